@@ -1,4 +1,4 @@
-//! What a scene shows at first sight: which worlds stand beside each other, which number tells them apart, and when it happens.
+//! Each scene's default comparison: which worlds are shown side by side, by which metric, and over which time range.
 
 use crate::figures::Series;
 use crate::intervention::InterventionKind;
@@ -7,35 +7,35 @@ use crate::simulation::Simulation;
 use crate::world::{MILLI, SECOND};
 use serde::Serialize;
 
-/// A number that can be read from a run at any moment.
+/// A metric that can be read from a run at any time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Gauge {
     /// Messages that wait to be received.
     Waiting,
-    /// Messages from before the second reader came that it has read.
+    /// Messages that the second consumer read, out of those produced before it joined.
     PastRead,
-    /// Effects that came twice.
+    /// Duplicate side effects.
     Doubled,
-    /// Messages that nobody will ever handle.
+    /// Lost messages.
     Lost,
     /// Attempts that begin in the current second.
     Calls,
     /// The age of the oldest unread message, in milliseconds.
     Lag,
-    /// Pairs of one key that were handled the wrong way round.
+    /// Pairs of messages with the same key that were processed out of order.
     OutOfOrder,
-    /// Dead letters that nobody has looked at.
+    /// Dead letters that have not been reviewed.
     Unseen,
-    /// Messages that were done later than promised.
+    /// Processed messages that missed the latency objective.
     Late,
-    /// How long it took to read what had heaped up, in milliseconds.
+    /// The time from the last intervention until the backlog was drained, in milliseconds.
     CaughtUp,
 }
 
 impl Gauge {
-    /// What it reads at the present moment of a run.
+    /// The value at the run's current time. For `Calls` it is the peak so far; a track computes the per-second values.
     pub(crate) fn read(self, run: &Simulation) -> u64 {
         let totals = &run.figures.totals;
         match self {
@@ -44,7 +44,9 @@ impl Gauge {
             Gauge::Doubled => totals.doubled,
             Gauge::Lost => run.messages.census.lost,
             Gauge::Calls => totals.busiest_second,
-            Gauge::Lag => run.oldest_unread().map_or(0, |born| run.now.saturating_sub(born)) / MILLI,
+            Gauge::Lag => {
+                run.oldest_unread().map_or(0, |produced_at| run.now.saturating_sub(produced_at)) / MILLI
+            }
             Gauge::OutOfOrder => run.order.pairs,
             Gauge::Unseen => run.dead.unseen(),
             Gauge::Late => totals.late,
@@ -55,7 +57,7 @@ impl Gauge {
         }
     }
 
-    /// Up to which reading nothing is wrong; none: it does not say so. Workers always have a few messages before them.
+    /// The highest healthy value, if the metric has one. Even a healthy system has a small backlog.
     pub(crate) fn calm(self) -> Option<u32> {
         match self {
             Gauge::Waiting => Some(9),
@@ -65,7 +67,7 @@ impl Gauge {
         }
     }
 
-    /// What it comes to over a whole run: of what rises and falls the most.
+    /// The result for a whole run: the peak for `Lag` and `Calls`, and otherwise the final value.
     pub(crate) fn result(self, run: &Simulation) -> u64 {
         match self {
             Gauge::Lag => run.figures.totals.greatest_lag,
@@ -74,23 +76,23 @@ impl Gauge {
     }
 }
 
-/// A world of a scene, by its twin's name; none: the scene's own.
+/// A variant's name, or `None` for the baseline.
 type Name = Option<&'static str>;
 
-/// What a scene shows at first sight.
+/// A scene's default side-by-side comparison.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Comparison {
-    /// The worlds in which something goes wrong, then the one in which it does not, each with its gauge.
+    /// The failing worlds, then the healthy one, each with its gauge.
     pub worlds: &'static [(Name, Gauge)],
-    /// What a whole run comes to, where that is told by another gauge.
+    /// The gauge for the whole run's result, if it differs from the worlds' gauges.
     pub result: Option<Gauge>,
-    /// From when until when it happens, in seconds; none: where the worlds part, which chance decides.
+    /// The time range to show, in seconds. `None` if it depends on the seed; use [`parting`] then.
     pub span: Option<(u32, u32)>,
-    /// What makes it right when it is done in the run; none where that takes another world.
+    /// The intervention that fixes the problem during the run, if there is one.
     pub mend: Option<InterventionKind>,
 }
 
-/// The comparison of a scene; its own world and the first beside it where there is none of its name.
+/// A scene's default comparison. An unknown scene gets only its baseline, with [`Gauge::Waiting`].
 pub fn comparison(scene: &Scene) -> Comparison {
     let mend = match scene.name {
         "idle-consumers" => Some(InterventionKind::Partitions(8)),
@@ -160,30 +162,30 @@ pub fn comparison(scene: &Scene) -> Comparison {
     }
 }
 
-/// So many more wait in one world than in the other when what happens has been seen: as many as can be drawn one by one.
-const SEEN: u32 = 320;
+/// The backlog difference at which the divergence is obvious: as many messages as the UI can draw individually.
+const VISIBLE_DIFFERENCE: u32 = 320;
 
-/// From when until when something happens, in microseconds: where two runs part, until it is seen; all of them when they do not.
+/// The time range, in microseconds, in which `one`'s backlog diverges from `other`'s. It is the whole run if they never diverge.
 ///
-/// It reads what waits at the end of each column, so both runs must be over.
+/// It reads the backlog time series, so both runs must have ended.
 pub fn parting(one: &Simulation, other: &Simulation) -> (u64, u64) {
     let (one, other, column) =
         (one.figures.of(Series::Depth), other.figures.of(Series::Depth), one.figures.column);
     let apart: Vec<u32> = one.iter().zip(other).map(|(one, other)| one.saturating_sub(*other)).collect();
     let most = apart.iter().copied().max().unwrap_or(0);
-    let end = apart.iter().position(|apart| *apart >= most.min(SEEN)).unwrap_or(0);
+    let end = apart.iter().position(|apart| *apart >= most.min(VISIBLE_DIFFERENCE)).unwrap_or(0);
     let start = apart[..end].iter().rposition(|apart| *apart == 0).unwrap_or(0);
     if end <= start {
         return (0, column * apart.len() as u64);
     }
     let (start, end) = (start as u64 * column, (end as u64 + 1) * column);
-    // A little of the time before belongs to it.
+    // Include a short lead-in.
     (start.saturating_sub((end - start) / 16 + SECOND), end)
 }
 
-/// When no more wait than always do, for the first time after another, in microseconds; the end of the run when that never comes.
+/// The first time after `time` at which the backlog is back to normal, in microseconds, or else the end of the run.
 ///
-/// It reads what waits at the end of each column, so the run must be over.
+/// It reads the backlog time series, so the run must have ended.
 pub fn calm_after(run: &Simulation, time: u64) -> u64 {
     let column = run.figures.column;
     let is_calm = |waits: &u32| Gauge::Waiting.calm().is_some_and(|calm| *waits <= calm);

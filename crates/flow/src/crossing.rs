@@ -1,38 +1,38 @@
-//! What becomes of many dead letters that are sent again at once: held and why, dead again, or done.
+//! The outcome of a bulk redrive: how many dead letters were held and why, failed again, or succeeded.
 
 use crate::scene::Scene;
 use crate::simulation::Simulation;
 use lifecycle::HoldReason;
 use serde::Serialize;
 
-/// Letters that a gate held.
+/// The dead letters that one gate held back.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct HeldView {
-    /// Why.
+    /// The gate's hold reason.
     pub reason: HoldReason,
-    /// How many.
+    /// The number of dead letters held.
     pub count: u64,
 }
 
-/// The letters of one redrive.
+/// The outcome of one bulk redrive.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct CrossingView {
-    /// Letters that were to be sent.
+    /// Dead letters that were evaluated: held or redriven.
     pub letters: u64,
-    /// Those that a gate held.
+    /// Dead letters that were held back, by gate.
     pub held: Vec<HeldView>,
-    /// Those that were sent.
+    /// Dead letters that were redriven.
     pub redriven: u64,
-    /// Those of them that died again.
+    /// Redriven messages that returned to the DLQ.
     pub failed: u64,
-    /// Those of them that were done.
+    /// Redriven messages that did not return to the DLQ.
     pub done: u64,
 }
 
 impl CrossingView {
-    /// The redrive of the shipped scene: ten thousand letters at once, with the gates on. None where that scene is gone.
+    /// Runs the built-in `redrive` scene: 10,000 dead letters at once, with the gates on. `None` if that scene is missing.
     ///
     /// ```
     /// let crossing = flow::CrossingView::shipped().unwrap();
@@ -46,7 +46,7 @@ impl CrossingView {
         Some(CrossingView::of(&run))
     }
 
-    /// What became of them in a run that has ended.
+    /// Summarizes the redrive of a finished run.
     pub fn of(run: &Simulation) -> Self {
         let totals = run.figures().totals;
         let held = run.dead.held().map(|(gate, count)| HeldView { reason: gate.reason(), count });

@@ -1,4 +1,4 @@
-//! The dead-letter queue: its messages, who looks at it, and the redrive.
+//! The dead-letter queue: its messages, its alert and review, and redrives.
 
 use crate::figures::Totals;
 use crate::intervention::Way;
@@ -9,42 +9,42 @@ use lifecycle::{Evidence, Fact, Gate, GateSet, REDRIVE_GATES, StateName, walk};
 use machine::rng::MILLION;
 use std::collections::VecDeque;
 
-/// How far sending again is.
+/// The progress of a redrive.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct Redrive {
     way: Way,
     since: u64,
-    /// Letters that were there when it began and were not asked yet.
+    /// Dead letters from the start of the redrive that have not been sent or held yet.
     left: u64,
-    /// Letters on their way.
+    /// Redriven messages that have no final outcome yet.
     out: u64,
-    /// Letters whose first try has ended, and those of them that failed.
+    /// Redriven messages whose first attempt has ended. `failed` counts the failures among them.
     tried: u64,
     failed: u64,
     is_paused: bool,
-    /// The event that sends the next.
+    /// The sequence number of the event that sends the next message.
     next: Option<u32>,
 }
 
 /// A dead letter.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Letter {
+pub(crate) struct DeadLetter {
     pub(crate) slot: Slot,
-    /// When it died.
+    /// When the message moved to the DLQ.
     pub(crate) died: u64,
 }
 
 /// The dead-letter queue.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct DeadLetters {
-    letters: VecDeque<Letter>,
-    /// When those died that nobody has looked at.
+    letters: VecDeque<DeadLetter>,
+    /// When each unreviewed message moved to the DLQ, oldest first.
     unseen: VecDeque<u64>,
-    pub(crate) is_look_planned: bool,
+    pub(crate) is_review_scheduled: bool,
     pub(crate) is_money_approved: bool,
     redrive: Option<Redrive>,
     began: Option<u64>,
-    /// Letters that were held, by the gate that held them.
+    /// The number of dead letters that each gate held back.
     held: [u64; REDRIVE_GATES.len()],
 }
 
@@ -53,8 +53,8 @@ impl DeadLetters {
         self.letters.len() as u64
     }
 
-    /// The last of them first.
-    pub(crate) fn newest(&self) -> impl Iterator<Item = &Letter> {
+    /// The dead letters, newest first.
+    pub(crate) fn newest(&self) -> impl Iterator<Item = &DeadLetter> {
         self.letters.iter().rev()
     }
 
@@ -67,17 +67,17 @@ impl DeadLetters {
         self.unseen.front().copied()
     }
 
-    /// The gates that held letters, each with how many.
+    /// The gates that held dead letters back, each with its count.
     pub(crate) fn held(&self) -> impl Iterator<Item = (Gate, u64)> {
         REDRIVE_GATES.into_iter().zip(self.held).filter(|(_, count)| *count > 0)
     }
 
-    /// When letters began to be sent again.
+    /// When the first redrive started.
     pub(crate) fn began(&self) -> Option<u64> {
         self.began
     }
 
-    /// The first try of a letter that was sent again has ended.
+    /// Records the result of a redriven message's first attempt.
     pub(crate) fn tried(&mut self, fails: bool) {
         if let Some(redrive) = &mut self.redrive {
             redrive.tried += 1;
@@ -85,7 +85,7 @@ impl DeadLetters {
         }
     }
 
-    /// A letter that was sent again is done, dead again, of no use any more, or lost.
+    /// Records that a message was processed, dead-lettered, expired or lost. Does nothing unless it was redriven.
     pub(crate) fn settled(&mut self, message: &Message, now: u64, totals: &mut Totals) {
         if message.redrives == 0 {
             return;
@@ -118,20 +118,20 @@ impl Simulation {
         self.dead.newest().filter(|it| !self.messages[it.slot].is_poison).count()
     }
 
-    /// The letters that are there at the start.
+    /// Creates the initial dead letters.
     pub(crate) fn fill_dead_letters(&mut self) {
         for _ in 0..self.world.letters {
             let letter = self.message(State::Dead);
-            self.order.closed(letter.key, letter.place_in_key);
+            self.order.closed(letter.key, letter.sequence_in_key);
             let slot = self.messages.add(letter);
-            self.dead.letters.push_back(Letter { slot, died: 0 });
+            self.dead.letters.push_back(DeadLetter { slot, died: 0 });
         }
     }
 
-    /// A message has used up its tries.
-    pub(crate) fn put_aside(&mut self, slot: Slot) {
+    /// Moves a message that has used all its attempts to the DLQ.
+    pub(crate) fn move_to_dlq(&mut self, slot: Slot) {
         let message = &self.messages[slot];
-        let (key, place, was_redriven) = (message.key, message.place_in_key, message.redrives > 0);
+        let (key, place, was_redriven) = (message.key, message.sequence_in_key, message.redrives > 0);
         self.order.closed(key, place);
         self.messages.set(slot, State::Dead);
         self.figures.totals.died += 1;
@@ -139,23 +139,23 @@ impl Simulation {
             self.figures.totals.died_again += 1;
             self.dead.settled(&self.messages[slot], self.now, &mut self.figures.totals);
         }
-        self.dead.letters.push_back(Letter { slot, died: self.now });
+        self.dead.letters.push_back(DeadLetter { slot, died: self.now });
         self.dead.unseen.push_back(self.now);
         self.alert();
     }
 
-    /// Calls the owner when there are more letters than the alert allows.
+    /// Pages the owner, which schedules a review, if the DLQ's depth exceeds the alert threshold.
     fn alert(&mut self) {
         let Some(response) = self.world.response else { return };
-        if self.dead.len() > u64::from(self.world.alert) && !self.dead.is_look_planned {
-            self.dead.is_look_planned = true;
-            let time = self.in_hours(self.now + response);
-            self.plan(time, Event::Look);
+        if self.dead.len() > u64::from(self.world.alert) && !self.dead.is_review_scheduled {
+            self.dead.is_review_scheduled = true;
+            let time = self.next_working_time(self.now + response);
+            self.plan(time, Event::Review);
         }
     }
 
-    /// The first time from this on at which the owner is there; a run begins at midnight.
-    fn in_hours(&self, time: u64) -> u64 {
+    /// The earliest time at or after `time` within the owner's working hours. A run starts at midnight.
+    fn next_working_time(&self, time: u64) -> u64 {
         const HOUR: u64 = 3600 * SECOND;
         let (from, until) = (u64::from(self.world.hours.0) * HOUR, u64::from(self.world.hours.1) * HOUR);
         let (day, of_day) = (time - time % (24 * HOUR), time % (24 * HOUR));
@@ -166,15 +166,15 @@ impl Simulation {
         }
     }
 
-    /// The owner looks at all that lies there.
-    pub(crate) fn look(&mut self) {
-        self.dead.is_look_planned = false;
+    /// The owner reviews all unreviewed dead letters.
+    pub(crate) fn review_dead_letters(&mut self) {
+        self.dead.is_review_scheduled = false;
         while let Some(died) = self.dead.unseen.pop_front() {
             self.figures.unseen.count(self.now - died);
         }
     }
 
-    /// Somebody presses the button: those letters that are there now are to be sent again.
+    /// Starts a redrive of the messages that are in the DLQ now.
     pub(crate) fn redrive(&mut self, way: Way) {
         let left = self.dead.len();
         self.dead.began.get_or_insert(self.now);
@@ -200,14 +200,14 @@ impl Simulation {
         self.dead.over(self.now, &mut self.figures.totals);
     }
 
-    /// It is time for the next letter, unless the button was pressed anew meanwhile.
-    pub(crate) fn redrive_goes_on(&mut self, sequence: u32) {
+    /// Continues the redrive, unless a newer redrive has made this event stale.
+    pub(crate) fn continue_redrive(&mut self, sequence: u32) {
         if self.dead.redrive.is_some_and(|redrive| redrive.next == Some(sequence)) {
             self.redrive_next();
         }
     }
 
-    /// The next letter is sent, unless too many of those before it failed.
+    /// Redrives the next dead letter, or pauses the redrive if its failure rate is too high.
     fn redrive_next(&mut self) {
         let Some(redrive) = self.dead.redrive else { return };
         let (rate, most_failed) = match redrive.way {
@@ -263,18 +263,18 @@ impl Simulation {
         self.dead.over(self.now, &mut self.figures.totals);
     }
 
-    /// The gate of the lifecycle that holds a letter: one of the eight that judge one message, over what is known of this one.
+    /// Evaluates the lifecycle's eight redrive gates on a dead letter. Returns the first gate that fails.
     fn gate(&self, slot: Slot) -> Option<Gate> {
         let message = &self.messages[slot];
         let seconds = |micros: u64| i64::try_from(micros / SECOND).unwrap_or(i64::MAX);
         let evidence = Evidence {
             state: Fact::Known(StateName::Quarantined),
             approved: Fact::Known(message.kind != Kind::Money || self.dead.is_money_approved),
-            // Whoever presses the button says so; whether it is true shows afterwards.
+            // The operator who starts the redrive claims that the cause is fixed. Only the result shows whether it is.
             remediation_fixed: Fact::Known(true),
             schema_supported: Fact::Known(true),
             effect_known: Fact::Known(!message.is_doubtful),
-            age: Fact::Known(seconds(self.now - message.born)),
+            age: Fact::Known(seconds(self.now - message.produced_at)),
             ttl: Fact::Known(self.world.letter_age.map_or(i64::MAX, seconds)),
             operation_id_intact: Fact::Known(true),
             body_intact: Fact::Known(true),

@@ -1,113 +1,113 @@
-//! The figures of a run: totals, a fixed number of columns over time, and distributions of times.
+//! A run's metrics: totals, time series with a fixed number of buckets, and latency histograms.
 
 use crate::histogram::Histogram;
 use crate::message::Census;
 use serde::Serialize;
 use std::hash::{Hash, Hasher};
 
-/// Columns of a run's time at most.
+/// The maximum number of time buckets (columns) in a series.
 pub const COLUMNS: u64 = 600;
 
-/// What happened in all.
+/// Totals since the start of a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Hash, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Totals {
-    /// Tries of the handler.
+    /// Processing attempts.
     pub tries: u64,
-    /// Tries that failed.
+    /// Attempts that failed.
     pub failures: u64,
-    /// Tries that failed because more was called than can be.
+    /// Attempts that failed while the downstream rate limit was exceeded.
     pub overloaded: u64,
-    /// The most tries that began in one second.
+    /// The highest number of attempts that started in one second.
     pub busiest_second: u64,
-    /// Effects that were there already and came a second time.
+    /// Duplicate side effects.
     pub doubled: u64,
-    /// Deliveries of a message that was handled already, which changed nothing since the consumer is idempotent.
+    /// Duplicate side effects that the idempotent consumer prevented.
     pub absorbed: u64,
     /// Messages that were read again from a log.
     pub read_again: u64,
-    /// Workers that died.
+    /// Worker crashes.
     pub crashes: u64,
-    /// Messages that were put aside, each time they were.
+    /// Moves to the DLQ. A message that returns after a redrive counts again.
     pub died: u64,
-    /// Letters that were sent again.
+    /// Dead letters that were redriven.
     pub redriven: u64,
-    /// Letters that a gate held.
+    /// Dead letters that a gate held back.
     pub held: u64,
-    /// Letters that died again.
+    /// Redriven messages that returned to the DLQ.
     pub died_again: u64,
-    /// Messages, letters apart, that were done later than promised, or are still not done and older than that.
+    /// Messages that missed the latency objective, whether finished or still pending. Excludes dead letters and redriven messages.
     pub late: u64,
-    /// Messages that were handled after a later one of their key.
+    /// Messages that were processed after a later one of their key.
     pub overtaken: u64,
-    /// Pairs of messages of one key that were handled the wrong way round.
+    /// Pairs of messages with the same key that were processed out of order.
     pub pairs: u64,
     /// Keys that changed their partition.
     pub keys_moved: u64,
-    /// The time that workers had something in hand, in milliseconds.
+    /// The workers' total busy time, in milliseconds.
     pub busy: u64,
-    /// Workers that never had anything in hand, of those there at the end.
+    /// Workers that are up and have never received a message.
     pub idle_workers: u64,
-    /// Messages that a second reader, who came later, could still read of those before it.
+    /// Messages that the second consumer read, out of those produced before it joined.
     pub past_read: u64,
-    /// Messages that were produced before it came.
+    /// Messages produced before the second consumer joined.
     pub past: u64,
-    /// Messages that it read of those after it came.
+    /// Messages that the second consumer read, out of those produced after it joined.
     pub second_read: u64,
-    /// The most that waited.
+    /// The largest backlog at the end of any time bucket.
     pub deepest: u64,
     /// The greatest age of an unread message, in milliseconds.
     pub greatest_lag: u64,
-    /// Dead letters that nobody has looked at.
+    /// Dead letters that have not been reviewed.
     pub unseen: u64,
-    /// How long the first redrive took until its last letter was done or dead, in milliseconds; absent while it is not over.
+    /// How long the first completed redrive took until every message had an outcome, in milliseconds. Absent until then.
     pub redrive_took: Option<u64>,
-    /// When it stopped by itself, in milliseconds.
+    /// When a canary redrive paused itself, in milliseconds from the start.
     pub redrive_paused: Option<u64>,
-    /// When nothing was unread for the first time after something was, at the end of a column, in milliseconds.
+    /// The end of the first time bucket in which an earlier backlog was fully drained, in milliseconds from the start.
     pub drained: Option<u64>,
 }
 
-/// What is told of each column of time.
+/// A time series: a metric with one value per time bucket.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Series {
-    /// Messages produced in it.
+    /// Messages produced in the bucket.
     Produced,
-    /// Messages done in it.
+    /// Messages processed in the bucket.
     Done,
-    /// Tries that began in it.
+    /// Attempts that started in the bucket.
     Tries,
-    /// Tries that failed in it.
+    /// Attempts that failed in the bucket.
     Failures,
-    /// Messages that wait at its end, delayed ones apart.
+    /// The backlog at the end of the bucket, excluding the delay queue.
     Depth,
-    /// Messages that wait for their next try at its end.
+    /// Messages in the delay queue at the end of the bucket.
     Delayed,
-    /// The age of the oldest unread message at its end, in milliseconds.
+    /// The age of the oldest unread message at the end of the bucket, in milliseconds.
     Lag,
-    /// Dead letters at its end.
+    /// Dead letters at the end of the bucket.
     Dead,
-    /// Messages lost so far at its end.
+    /// Messages lost from the start of the run to the end of the bucket.
     Lost,
-    /// Messages expired so far at its end.
+    /// Messages expired from the start of the run to the end of the bucket.
     Expired,
-    /// Workers that have something in hand at its end.
+    /// Busy workers at the end of the bucket.
     Busy,
-    /// The age that half of the messages done in it had at most, letters apart, in milliseconds.
+    /// The median end-to-end latency of the messages processed in the bucket, in milliseconds. Excludes redriven messages.
     Age50,
-    /// Nineteen of twenty.
+    /// The 95th percentile of the end-to-end latency, in milliseconds.
     Age95,
-    /// Ninety-nine of a hundred.
+    /// The 99th percentile of the end-to-end latency, in milliseconds.
     Age99,
-    /// The oldest.
+    /// The maximum end-to-end latency, in milliseconds.
     AgeMax,
-    /// Messages done in it later than promised, letters apart.
+    /// Messages processed in the bucket that missed the latency objective. Excludes redriven messages.
     Late,
 }
 
-/// All of them.
+/// Every time series, in index order.
 pub const SERIES: [Series; 16] = [
     Series::Produced,
     Series::Done,
@@ -127,7 +127,7 @@ pub const SERIES: [Series; 16] = [
     Series::Late,
 ];
 
-/// Counts of the column that is not over yet.
+/// The counters of the current time bucket.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Column {
     pub(crate) produced: u32,
@@ -138,41 +138,41 @@ pub(crate) struct Column {
     pub(crate) ages: Histogram,
 }
 
-/// What a run has shown so far.
+/// A run's metrics so far.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Hash)]
 pub struct Figures {
-    /// In all.
+    /// Totals since the start of the run.
     pub totals: Totals,
-    /// Where the messages are.
+    /// The number of messages in each state.
     pub census: Census,
-    /// How long a column is, in microseconds.
+    /// The width of a time bucket, in microseconds.
     pub column: u64,
-    /// The columns, one list for each of [`SERIES`].
+    /// The values of each time series, in the order of [`SERIES`].
     pub series: [Vec<u32>; SERIES.len()],
-    /// Of each partition what is unread at the end of each column.
+    /// For each partition, its unread message count at the end of each time bucket.
     pub partitions: Vec<Vec<u32>>,
-    /// How long messages waited until they were first received, in microseconds, letters apart.
+    /// The time from producing a message to its first delivery, in microseconds. Excludes the initial dead letters.
     pub waits: Histogram,
-    /// How old they were when they were done.
+    /// End-to-end latency: the time from producing a message to finishing it, in microseconds. Excludes redriven messages.
     pub ages: Histogram,
-    /// The same of those that were produced after dead letters began to be sent.
+    /// End-to-end latency of the messages produced after the first redrive started.
     pub ages_beside_redrive: Histogram,
-    /// How long dead letters lay before somebody looked, in microseconds.
+    /// How long dead letters waited for review, in microseconds.
     pub unseen: Histogram,
 }
 
-/// A count of a chart; beyond 2³² − 1 it stays there.
+/// Converts a count to `u32`, saturating at `u32::MAX`.
 pub(crate) fn bounded(count: u64) -> u32 {
     u32::try_from(count).unwrap_or(u32::MAX)
 }
 
 impl Figures {
-    /// A series.
+    /// The values of one time series.
     pub fn of(&self, series: Series) -> &[u32] {
         &self.series[series as usize]
     }
 
-    /// Sixteen hexadecimal digits that differ when any figure does, the same natively and in wasm.
+    /// A hash of all the metrics as 16 hexadecimal digits. It is the same natively and in wasm.
     pub fn digest(&self) -> String {
         let mut digest = Digest(0xCBF2_9CE4_8422_2325);
         self.hash(&mut digest);
@@ -180,7 +180,7 @@ impl Figures {
     }
 }
 
-/// FNV-1a of 64 bits, which takes a pointer-sized number for one of 64 bits wherever it runs.
+/// 64-bit FNV-1a. It hashes `usize` and `isize` as 64 bits, so that native and wasm results match.
 struct Digest(u64);
 
 impl Hasher for Digest {

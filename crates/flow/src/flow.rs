@@ -1,35 +1,35 @@
-//! The machine of the flow lab: a scene, its settings and seed, and a person's interventions.
+//! The flow lab's state machine: a scene, its settings and seed, and the user's interventions.
 
 use crate::intervention::{Intervention, InterventionKind, Refusal, Way};
 use crate::settings::{Parameter, SettingFault};
 use crate::simulation::Simulation;
 
-/// The most interventions of a run.
+/// The maximum number of interventions in a run.
 pub const MAX_INTERVENTIONS: usize = 200;
 
-/// What a run is made from, but for the interventions.
+/// A run's inputs other than the interventions: scene, seed and settings.
 pub type Setting = machine::Setting<Flow>;
 
-/// The machine: its state is what was done so far, and the run is what follows from it.
+/// The lab's state machine. Its state is the list of interventions so far, from which the run is computed.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Flow {
-    /// What the run is made from.
+    /// The scene, seed and settings.
     pub setting: Setting,
 }
 
 impl Flow {
-    /// The run with these interventions.
+    /// Creates a run with these interventions.
     ///
     /// # Errors
-    /// The settings are none of a world.
+    /// The settings are invalid.
     pub fn run(&self, interventions: &[Intervention]) -> Result<Simulation, SettingFault> {
         Simulation::new(&self.setting.settings, self.setting.seed, interventions)
     }
 
-    /// Whether an intervention can follow these.
+    /// Checks whether `next` may follow the interventions in `done`.
     ///
     /// # Errors
-    /// Why not.
+    /// The reason why `next` is refused.
     pub fn allows(&self, done: &[Intervention], next: Intervention) -> Result<(), Refusal> {
         let settings = &self.setting.settings;
         let is_log = settings.get(Parameter::Broker) == 1;

@@ -1,16 +1,16 @@
-//! A histogram of times with a fixed size, from which percentiles are read.
+//! A fixed-size histogram of durations, for percentiles.
 
-/// Binary digits of a length that are told apart below its first one.
+/// The bits of precision kept after a value's leading 1 bit.
 const DIGITS: u32 = 6;
 
-/// Columns for each doubling.
+/// Buckets per power of two.
 const WIDTH: usize = 1 << DIGITS;
 
-/// Doublings: the longest time is that of a u64.
+/// The number of bucket groups needed to cover every `u64`.
 const DOUBLINGS: usize = 64 - DIGITS as usize + 1;
 
-/// How often each length came. Lengths below 64 stand alone; above, a column is a 64th of a doubling wide, so that a percentile
-/// is told at most 1.6 % too long and never too short.
+/// A log-linear histogram of durations. Values below 64 are exact. Above that, each power of two has 64 buckets, so a
+/// percentile is at most 1.6% too high and never too low.
 ///
 /// ```
 /// use flow::Histogram;
@@ -38,7 +38,7 @@ fn column(length: u64) -> usize {
     (doubling as usize) * WIDTH + (length >> doubling) as usize
 }
 
-/// The longest length of a column.
+/// The largest value that falls in a bucket.
 fn longest_of(column: usize) -> u64 {
     let doubling = (column / WIDTH).saturating_sub(1);
     let first = (column - doubling * WIDTH) as u64;
@@ -46,7 +46,7 @@ fn longest_of(column: usize) -> u64 {
 }
 
 impl Histogram {
-    /// Counts one.
+    /// Records one value.
     #[inline]
     pub fn count(&mut self, length: u64) {
         self.columns[column(length)] += 1;
@@ -55,27 +55,27 @@ impl Histogram {
         self.longest = self.longest.max(length);
     }
 
-    /// How many were counted.
+    /// The number of recorded values.
     pub fn total(&self) -> u64 {
         self.total
     }
 
-    /// The longest.
+    /// The largest recorded value.
     pub fn longest(&self) -> u64 {
         self.longest
     }
 
-    /// All together.
+    /// The sum of the recorded values.
     pub fn sum(&self) -> u64 {
         self.sum
     }
 
-    /// The mean, rounded down; 0 when nothing was counted.
+    /// The mean, rounded down. 0 if the histogram is empty.
     pub fn mean(&self) -> u64 {
         self.sum.checked_div(self.total).unwrap_or(0)
     }
 
-    /// The length that this share, in parts of a million, does not exceed (nearest rank); 0 when nothing was counted.
+    /// The nearest-rank percentile for `share`, in parts per million. 0 if the histogram is empty.
     pub fn percentile(&self, share: u32) -> u64 {
         let rank = (u128::from(self.total) * u128::from(share)).div_ceil(1_000_000).max(1);
         let mut seen = 0;
@@ -88,12 +88,12 @@ impl Histogram {
         self.longest
     }
 
-    /// How many were longer than a length, which is taken to the end of its column.
+    /// The number of values in buckets above the one that contains `length`.
     pub fn longer_than(&self, length: u64) -> u64 {
         self.columns[column(length) + 1..].iter().map(|count| u64::from(*count)).sum()
     }
 
-    /// Forgets all.
+    /// Removes all recorded values.
     pub fn clear(&mut self) {
         if self.total > 0 {
             *self = Histogram::default();
@@ -106,7 +106,7 @@ mod tests {
     use super::{column, longest_of};
 
     #[test]
-    fn columns_lie_in_order_and_are_narrow() {
+    fn buckets_are_ordered_and_narrow() {
         let lengths = (0..2000).chain((11..64).flat_map(|doubling| [(1 << doubling) - 1, 1 << doubling]));
         let mut before = 0;
         for length in lengths.chain([u64::MAX]) {

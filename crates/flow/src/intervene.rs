@@ -7,10 +7,10 @@ use crate::simulation::{Event, Simulation};
 use crate::world::{Broker, MILLI};
 
 impl Simulation {
-    /// Does the n-th intervention.
+    /// Applies the intervention with this index.
     pub(crate) fn intervene(&mut self, number: u32) {
         match self.interventions[number as usize].deed {
-            InterventionKind::Workers(count) => self.employ(count),
+            InterventionKind::Workers(count) => self.scale_workers(count),
             InterventionKind::Kill(worker) => self.kill(worker),
             InterventionKind::Break => self.is_broken = true,
             InterventionKind::Heal => {
@@ -26,7 +26,7 @@ impl Simulation {
             }
             InterventionKind::Replay(time) => self.replay(self.now.saturating_sub(u64::from(time) * MILLI)),
             InterventionKind::Join => self.join(),
-            InterventionKind::Aside(tries) => self.set_aside(tries),
+            InterventionKind::Aside(tries) => self.enable_delay_queue(tries),
             InterventionKind::Approve => self.dead.is_money_approved = true,
             InterventionKind::Redrive(way) => self.redrive(way),
             InterventionKind::Pause => self.dead.pause(),
@@ -39,7 +39,7 @@ impl Simulation {
             return;
         }
         self.log.partitions.resize(count as usize, Partition::default());
-        // A new partition had nothing unread before it was there.
+        // Backfill a new partition's time series with zeros.
         let columns = self.figures.series[0].len();
         self.figures.partitions.resize(count as usize, vec![0; columns]);
         let moved = crate::keys::moved(self.world.keys, bounded(before as u64), count);
@@ -47,22 +47,22 @@ impl Simulation {
         self.membership_changed();
     }
 
-    /// The keys that have another partition than at the start: key, from, to.
+    /// The keys whose partition has changed since the start, as (key, from, to).
     pub(crate) fn moves(&self) -> impl Iterator<Item = (u32, u32, u32)> {
         let (before, after) = (self.world.partitions, bounded(self.log.partitions.len() as u64));
         crate::keys::moves(if after > before { self.world.keys } else { 0 }, before, after)
     }
 
-    /// The group reads again what came since a time.
+    /// Rewinds the group's offsets to the first message appended at or after `since`.
     fn replay(&mut self, since: u64) {
         for partition in &mut self.log.partitions {
             partition.position = partition.position.min(partition.offset_at(since, &self.messages));
             partition.committed = partition.position;
         }
-        self.call_all();
+        self.poll_all();
     }
 
-    /// A second reader comes and begins with the oldest that is kept.
+    /// Adds a second consumer, which starts at the oldest retained message.
     fn join(&mut self) {
         if self.second.is_some() {
             return;
@@ -72,12 +72,12 @@ impl Simulation {
         for number in 0..bounded(self.log.partitions.len() as u64) {
             let partition = &mut self.log.partitions[number as usize];
             partition.second = partition.base;
-            self.second_begins(number);
+            self.start_second_read(number);
         }
     }
 
-    /// The second reader reads on, when there is something and it does not read already.
-    pub(crate) fn second_begins(&mut self, number: u32) {
+    /// Starts the second consumer's next read of a partition, if a message is available and no read is in progress.
+    pub(crate) fn start_second_read(&mut self, number: u32) {
         let service = self.world.service;
         let partition = &mut self.log.partitions[number as usize];
         if !partition.is_second_busy && partition.second < partition.end() {
@@ -86,16 +86,16 @@ impl Simulation {
         }
     }
 
-    /// The second reader has read a message.
-    pub(crate) fn second_read(&mut self, number: u32) {
+    /// Finishes the second consumer's read of one message, and starts the next.
+    pub(crate) fn finish_second_read(&mut self, number: u32) {
         let partition = &mut self.log.partitions[number as usize];
         partition.is_second_busy = false;
         if let Some(slot) = partition.at(partition.second) {
             partition.second += 1;
-            let is_past = self.second.is_some_and(|since| self.messages[slot].born < since);
+            let is_past = self.second.is_some_and(|since| self.messages[slot].produced_at < since);
             let totals = &mut self.figures.totals;
             *(if is_past { &mut totals.past_read } else { &mut totals.second_read }) += 1;
         }
-        self.second_begins(number);
+        self.start_second_read(number);
     }
 }

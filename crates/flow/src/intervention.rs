@@ -1,62 +1,62 @@
-//! An intervention: what a person does in a run, and when.
+//! Interventions: the user's timed actions during a run.
 
 use serde::Serialize;
 
-/// How dead letters are sent again.
+/// A redrive strategy.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Way {
     /// All at once.
     All,
-    /// So many a minute.
+    /// At this many messages per minute.
     Rate(u32),
-    /// A few first; after they were watched for a while the rest at a rate, unless too many of them fail, then and later.
+    /// A small batch first, then the rest at a fixed rate. The redrive pauses as soon as too many have failed.
     Canary {
-        /// How many go first.
+        /// The size of the first batch.
         first: u32,
-        /// How long they are watched, in milliseconds.
+        /// How long to wait after the first batch, in milliseconds.
         watch: u32,
-        /// How many a minute after that.
+        /// Messages per minute after the wait.
         rate: u32,
-        /// The share of those sent that may fail, in parts of a million.
+        /// The maximum share of first attempts that may fail, in parts per million.
         most_failed: u32,
     },
 }
 
-/// What a person does.
+/// An action that the user can take during a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum InterventionKind {
-    /// So many workers from now on.
+    /// Scales to this many workers.
     Workers(u32),
-    /// The n-th worker dies and does not come back by itself before its time.
+    /// Crashes the worker with this index. It restarts as [`crate::Parameter::Restart`] specifies.
     Kill(u32),
-    /// What the consumer calls breaks down.
+    /// Starts an outage of the downstream service.
     Break,
-    /// It is there again.
+    /// Ends the outage.
     Heal,
-    /// So many partitions from now on.
+    /// Increases the number of partitions to this count.
     Partitions(u32),
-    /// The log keeps messages so many milliseconds from now on; 0: always.
+    /// Sets the log's retention, in milliseconds. 0 means forever.
     Retention(u32),
-    /// The group's offsets are moved back by so many milliseconds.
+    /// Rewinds the group's offsets to this many milliseconds ago.
     Replay(u32),
-    /// A second reader comes and wants all that there is.
+    /// Adds a second, independent consumer that reads from the oldest retained message.
     Join,
-    /// From now on a message that failed waits beside the others, not before them, and is dead after so many tries; 0: never.
+    /// Switches retries to a delay queue, and moves a message to the DLQ after this many attempts. 0 means unlimited.
     Aside(u32),
-    /// Dead letters that move money are approved.
+    /// Approves redriving the dead letters that move money.
     Approve,
-    /// Dead letters are sent again.
+    /// Redrives the dead letters.
     Redrive(Way),
-    /// Sending them stops.
+    /// Pauses the redrive.
     Pause,
 }
 
-/// Something that a person does in a run, and when.
+/// A user's action during a run, and its time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Intervention {
     /// Milliseconds from the start.
     pub at: u32,
-    /// What is done.
+    /// The action.
     pub deed: InterventionKind,
 }
 
@@ -65,20 +65,20 @@ pub struct Intervention {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Refusal {
-    /// It would lie before what was done last.
+    /// Its time is before the previous intervention's.
     InThePast,
-    /// It would lie after the end of the run.
+    /// Its time is after the end of the run.
     AfterTheEnd,
-    /// More of it than can be.
+    /// One of its values is out of bounds.
     OutOfBounds,
-    /// A queue has none of it: what is acknowledged is gone.
+    /// Retention and replay need a log: a queue deletes acknowledged messages.
     QueueHasNoPast,
     /// A queue has no partitions.
     QueueHasNoPartitions,
-    /// Partitions are only ever added: fewer would have to hold what the others have.
+    /// The number of partitions can only increase.
     PartitionsOnlyGrow,
-    /// The second reader is there.
+    /// The second consumer has already joined.
     AlreadyJoined,
-    /// More was done than a run keeps.
+    /// The run already has [`crate::MAX_INTERVENTIONS`].
     TooMany,
 }

@@ -1,18 +1,18 @@
-//! The order within each key: messages handled after a later one of their key, and the pairs out of order.
+//! Per-key ordering: counts the messages processed after a later one of their key, and the out-of-order pairs.
 
 use std::collections::VecDeque;
 
-/// What became of one key's messages, by their number within the key. Kept is only what is still open, and what was closed
-/// without being handled: those may come back from the dead-letter queue.
+/// The outcomes of one key's messages, by sequence number within the key. Before the oldest open message, only the unprocessed
+/// ones are kept, because a redrive may bring them back.
 #[derive(Clone, Debug, Default)]
-struct Line {
-    /// Numbers given so far.
+struct KeyHistory {
+    /// Sequence numbers assigned so far.
     given: u32,
-    /// Every number below is closed.
+    /// Every message below this sequence number is closed.
     low: u32,
-    /// Of the numbers from `low` on whether they are closed, and whether handled.
+    /// The status of each message from `low` onward.
     ahead: VecDeque<Closed>,
-    /// Those below `low` that were closed and not handled, ascending.
+    /// The sequence numbers below `low` that were closed without being processed, ascending.
     unhandled: Vec<u32>,
 }
 
@@ -23,25 +23,25 @@ enum Closed {
     Unhandled,
 }
 
-/// The order of every key.
+/// Tracks the processing order within every key.
 #[derive(Clone, Debug, Default)]
 pub struct KeyOrder {
-    lines: Vec<Line>,
-    /// Messages that were handled after a later one of their key.
+    lines: Vec<KeyHistory>,
+    /// Messages that were processed after a later one of their key.
     pub overtaken: u64,
-    /// Pairs of one key that were handled the wrong way round.
+    /// Pairs of messages with the same key that were processed out of order.
     pub pairs: u64,
-    /// The first such pair among open messages: its key, the earlier number and the later one.
+    /// The first out-of-order pair among open messages: its key, the earlier sequence number and the later one.
     pub(crate) first_reordering: Option<(u32, u32, u32)>,
 }
 
 impl KeyOrder {
-    /// The order of this many keys.
+    /// Creates a tracker for this many keys.
     pub fn new(keys: u32) -> Self {
-        KeyOrder { lines: vec![Line::default(); keys as usize], ..KeyOrder::default() }
+        KeyOrder { lines: vec![KeyHistory::default(); keys as usize], ..KeyOrder::default() }
     }
 
-    /// The number of a key's next message; 0 when nothing is kept of the key.
+    /// Assigns the sequence number of a key's next message. Returns 0 for an untracked key.
     #[inline]
     pub fn number(&mut self, key: u32) -> u32 {
         let Some(line) = self.lines.get_mut(key as usize) else { return 0 };
@@ -50,7 +50,7 @@ impl KeyOrder {
         line.given - 1
     }
 
-    /// A message was handled for the first time.
+    /// Records that a message was processed for the first time.
     #[inline]
     pub fn handled(&mut self, key: u32, number: u32) {
         let Some(line) = self.lines.get_mut(key as usize) else { return };
@@ -65,7 +65,7 @@ impl KeyOrder {
         line.close(number, Closed::Handled);
     }
 
-    /// A message will not be handled, unless it comes back.
+    /// Records that a message was abandoned without processing. A redrive may still bring it back.
     pub fn closed(&mut self, key: u32, number: u32) {
         if let Some(line) = self.lines.get_mut(key as usize) {
             line.close(number, Closed::Unhandled);
@@ -73,7 +73,7 @@ impl KeyOrder {
     }
 }
 
-impl Line {
+impl KeyHistory {
     fn handled_after(&self, number: u32) -> u32 {
         let count = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
         let handled = |of: &Closed| *of == Closed::Handled;
@@ -111,8 +111,8 @@ mod tests {
     use super::KeyOrder;
 
     #[test]
-    fn pairs_are_those_of_counting_by_hand() {
-        // Every way in which five messages can be handled, some of them after they were given up.
+    fn out_of_order_pairs_match_a_brute_force_count() {
+        // Every processing order of five messages, with every subset of them abandoned first.
         let mut orders = vec![vec![]];
         for _ in 0..5 {
             let longer = |order: &Vec<u32>| {
@@ -125,16 +125,16 @@ mod tests {
         assert_eq!(orders.len(), 120);
         for given_up in 0..32_u32 {
             for order in &orders {
-                let mut told = KeyOrder::new(1);
-                (0..5).for_each(|_| _ = told.number(0));
-                (0..5).filter(|it| given_up >> it & 1 == 1).for_each(|it| told.closed(0, it));
+                let mut tracker = KeyOrder::new(1);
+                (0..5).for_each(|_| _ = tracker.number(0));
+                (0..5).filter(|it| given_up >> it & 1 == 1).for_each(|it| tracker.closed(0, it));
                 for it in order {
-                    told.handled(0, *it);
+                    tracker.handled(0, *it);
                 }
                 let later = |at: usize| order[..at].iter().filter(|it| **it > order[at]).count() as u64;
                 let pairs: Vec<u64> = (0..5).map(later).collect();
-                assert_eq!(told.pairs, pairs.iter().sum::<u64>(), "{order:?} {given_up:b}");
-                assert_eq!(told.overtaken, pairs.iter().filter(|it| **it > 0).count() as u64);
+                assert_eq!(tracker.pairs, pairs.iter().sum::<u64>(), "{order:?} {given_up:b}");
+                assert_eq!(tracker.overtaken, pairs.iter().filter(|it| **it > 0).count() as u64);
             }
         }
     }

@@ -6,10 +6,10 @@ use crate::message::{Message, Slot, State};
 use crate::simulation::Simulation;
 use serde::Serialize;
 
-/// Messages that a frame lists per partition, and as processed.
+/// The maximum number of messages that a frame lists per partition, and in `processed`.
 const MAX_LISTED: usize = 6;
 
-/// Messages of a moved key that are followed on each side of the move.
+/// How many of a moved key's messages are followed before the move, and how many after it.
 const AROUND_MOVE: u32 = 3;
 
 /// One partition, with the followed key's messages in it.
@@ -19,9 +19,9 @@ const AROUND_MOVE: u32 = 3;
 pub struct KeyPartition {
     /// The partition's number.
     pub number: u32,
-    /// It was added during the run.
+    /// The partition was added during the run.
     pub is_new: bool,
-    /// Its consumer has nothing to process.
+    /// The partition has no unprocessed messages.
     pub is_idle: bool,
     /// The key's oldest unprocessed messages: the sequence number, and how many messages of any key are ahead.
     pub pending: Vec<(u32, u32)>,
@@ -36,19 +36,19 @@ pub struct KeyFrame {
     pub partitions: Vec<KeyPartition>,
     /// The latest processed messages, in processing order: sequence number, whether it overtook, and partition.
     pub processed: Vec<(u32, bool, u32)>,
-    /// The latest message that overtook, and the oldest one that it passed.
+    /// The latest message that was processed out of order, and the oldest message that it overtook.
     pub overtaking: Option<(u32, u32)>,
 }
 
-/// Assumes a run without failures, in which each partition is processed in offset order.
+/// Records one key's messages. Assumes a run without failures, in which each partition is processed in offset order.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct KeyTrace {
     key: u32,
-    /// By message number, which all variants of a scenario share: the sequence number of a followed message.
+    /// The sequence number of each followed message, indexed by message number, which all variants of a scenario share.
     sequence: Vec<Option<u32>>,
     /// Unprocessed sequence numbers, descending.
     remaining: Vec<u32>,
-    /// By partition, the offset up to which processing has been recorded.
+    /// For each partition, the offset up to which processing has been recorded.
     recorded: Vec<u64>,
     processed: Vec<(u32, bool, u32)>,
     overtaking: Option<(u32, u32)>,
@@ -63,7 +63,7 @@ impl KeyTrace {
     pub(crate) fn new(run: &Simulation, key: u32, skipped: u32, limit: u32) -> Self {
         let mut sequence = vec![None; run.arrived as usize];
         for message in retained(run).filter(|it| it.key == key) {
-            let index = message.place_in_key.checked_sub(skipped).filter(|index| *index < limit);
+            let index = message.sequence_in_key.checked_sub(skipped).filter(|index| *index < limit);
             sequence[message.number as usize] = index.map(|index| index + 1);
         }
         let remaining = sequence.iter().rev().flatten().copied().collect();
@@ -75,7 +75,7 @@ impl KeyTrace {
         let mut counts = vec![(0_u32, 0_u32, 0_u32); run.world.keys as usize];
         for message in retained(run) {
             let (older, waiting, overtaking) = &mut counts[message.key as usize];
-            let (is_older, is_done) = (message.born < moved_at, message.state == State::Done);
+            let (is_older, is_done) = (message.produced_at < moved_at, message.state == State::Done);
             *older += u32::from(is_older);
             *waiting += u32::from(is_older && !is_done);
             *overtaking += u32::from(!is_older && is_done);
@@ -90,7 +90,7 @@ impl KeyTrace {
         *self.sequence.get(run.messages[slot?].number as usize)?
     }
 
-    /// Records what the last event finished.
+    /// Records the followed messages that were processed since the last call.
     pub(crate) fn observe(&mut self, run: &Simulation) {
         self.recorded.resize(run.log.partitions.len(), 0);
         for (index, partition) in run.log.partitions.iter().enumerate() {

@@ -1,34 +1,34 @@
-//! The key of a message, and the partition of a key.
+//! Draws a message's partition key, and maps keys to partitions.
 
 use machine::rng::{MILLION, below, lower, mix, upper};
 
-/// How messages are spread over keys.
+/// How messages are distributed over keys.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Spread {
-    /// Every key as often.
+    /// Uniform: every key is equally frequent.
     Even,
-    /// The n-th key a n-th as often as the first.
+    /// Zipf: the n-th key is 1/n as frequent as the first.
     Zipf,
-    /// The first key has this share of all, in parts of a million; the others every one as often.
+    /// The first key has this share of the messages, in parts per million. The others share the rest equally.
     Hot(u32),
 }
 
-/// Draws keys by an alias table (Walker 1974, in Vose's form): one draw, one comparison, whatever the spread.
+/// Samples keys with the alias method (Walker 1974, in Vose's form): one draw and one comparison for any distribution.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Keys {
-    /// Of each column the part, in 2³²nds, that is its own key, and the key of the rest.
+    /// For each column, the probability of its own key in units of 2⁻³², and the alias key.
     columns: Vec<(u32, u32)>,
 }
 
 impl Keys {
-    /// `count` keys; with 0 there are none and every draw is 0.
+    /// Builds the table for `count` keys. With 0 keys, every draw returns 0.
     pub fn new(count: u32, spread: Spread) -> Self {
         let weights: Vec<u64> = (0..count).map(|key| weight(key, count, spread)).collect();
         let sum: u128 = weights.iter().map(|weight| u128::from(*weight)).sum();
         if sum == 0 {
             return Keys { columns: Vec::new() };
         }
-        // Each key's weight in columns, with 32 binary digits.
+        // Each key's weight in fixed point with 32 fractional bits, where 1 fills one column.
         let mut rest: Vec<u128> =
             weights.iter().map(|weight| ((u128::from(*weight) * u128::from(count)) << 32) / sum).collect();
         let full = |part: u128| part >= 1 << 32;
@@ -47,12 +47,12 @@ impl Keys {
         Keys { columns }
     }
 
-    /// How many there are.
+    /// The number of keys.
     pub fn count(&self) -> u32 {
         u32::try_from(self.columns.len()).unwrap_or(u32::MAX)
     }
 
-    /// The key of a draw.
+    /// Picks a key from random bits.
     #[inline]
     pub fn key(&self, bits: u64) -> u32 {
         let column = below(self.count(), upper(bits));
@@ -80,19 +80,19 @@ fn weight(key: u32, count: u32, spread: Spread) -> u64 {
     }
 }
 
-/// The partition of a key among `count`: its hash modulo the count, as the usual producers do.
+/// The partition of a key: its hash modulo `count`, as in common producer clients.
 #[inline]
 pub fn partition(key: u32, count: u32) -> u32 {
     upper(mix(u64::from(key) + 1)) % count.max(1)
 }
 
-/// The keys, of `keys`, that change their partition when there are `after` partitions instead of `before`: key, from, to.
+/// The keys in `0..keys` that move when the partition count changes from `before` to `after`, as (key, from, to).
 pub(crate) fn moves(keys: u32, before: u32, after: u32) -> impl Iterator<Item = (u32, u32, u32)> {
     let of = move |key| (key, partition(key, before), partition(key, after));
     (0..keys).map(of).filter(|(_, from, to)| from != to)
 }
 
-/// How many they are.
+/// How many of `keys` keys change partition when the partition count changes from `before` to `after`.
 pub fn moved(keys: u32, before: u32, after: u32) -> u32 {
     u32::try_from(moves(keys, before, after).count()).unwrap_or(u32::MAX)
 }
@@ -110,8 +110,8 @@ mod tests {
     }
 
     #[test]
-    fn keys_come_as_often_as_their_spread_says() {
-        // Within six standard deviations, which are below 500.
+    fn key_frequencies_match_their_distribution() {
+        // Allow six standard deviations, each of which is below 500.
         let near = |count: u32, expected: u32| assert!(count.abs_diff(expected) < 3000, "{count} {expected}");
         for count in counts(Spread::Even) {
             near(count, 100_000);
@@ -128,9 +128,9 @@ mod tests {
     }
 
     #[test]
-    fn a_changed_count_moves_most_keys() {
+    fn changing_the_partition_count_moves_most_keys() {
         assert_eq!(moved(1000, 8, 8), 0);
-        // Of a doubling half the keys move; of one more than eight, eight ninths.
+        // Doubling the count moves half of the keys. Going from 8 to 9 moves 8/9 of them.
         assert!(moved(10_000, 8, 16).abs_diff(5000) < 300);
         assert!(moved(10_000, 8, 9).abs_diff(8889) < 300);
     }

@@ -1,8 +1,7 @@
-//! Seeded simulation of queues and logs: workers, retries, dead letters and their redrive, in integer time.
+//! Seeded discrete-event simulation of queues and logs: workers, retries, dead letters and redrives, in integer time.
 //!
-//! [`Settings`] give each [`Parameter`] of a world its number. A run ([`Simulation`]) takes the settings, a seed, and what a
-//! person does during the run ([`Intervention`]). It gives figures ([`Figures`]): totals, columns over time, and the
-//! distribution of waiting times.
+//! [`Settings`] hold a value for each [`Parameter`]. A run ([`Simulation`]) takes the settings, a seed, and the user's timed
+//! actions ([`Intervention`]). It produces metrics ([`Figures`]): totals, time series and latency histograms.
 //!
 //! ```
 //! use flow::{Parameter, Settings, Simulation};
@@ -12,36 +11,40 @@
 //!     while !run.go_on(10_000) {}
 //!     run.figures().digest()
 //! };
-//! // The same settings and seed give the same figures on every machine.
+//! // The same settings and seed give the same metrics on every machine.
 //! assert_eq!(digest(1), digest(1));
 //! ```
 //!
-//! It is a model of what queues and logs have in common, *not* of one product: no network, no replicas, no disks. A
-//! group's offset is exact, and a broker never fails.
+//! It models what queues and logs have in common, *not* one product: there is no network, replication or disk. A consumer
+//! group's offset is exact, and the broker never fails.
+//!
+//! A *scene* ([`Scene`]) is a built-in scenario. It has a baseline and *twins* ([`Twin`]), which are variants to compare it
+//! with. A *world* ([`World`]) is the baseline or one twin. A *column* is one time bucket of a series.
 //!
 //! # Decisions
 //!
-//! - **A run depends only on settings, seed and interventions.** The machine's state is the list of
-//!   interventions. So history, branches and links work as in every lab, and a worker computes the simulation again.
-//! - **Random draws are numbered** ([`Chance`]): by message, try and purpose. A changed setting leaves every other draw
-//!   as it was. Two worlds side by side have the same arrivals and the same failures.
+//! - **A run depends only on settings, seed and interventions.** The state machine's state is the list of
+//!   interventions. So history, branches and links work as in every lab, and a web worker recomputes the simulation.
+//! - **Random draws are indexed** ([`Chance`]) by message, attempt and purpose. Changing a setting leaves every other draw
+//!   unchanged, so two compared worlds have the same arrivals and the same failures.
 //! - **Exponential delays are sampled with integers** ([`exponential`]), because floating-point logarithms differ
-//!   between machines. The leading zeros of a draw give the halvings; a table, which the compiler computes in integers,
-//!   gives the rest.
-//! - **Arrivals are counted in 256ths of a microsecond**, so that rounding does not add up at a million messages a
+//!   between machines. A draw's leading zeros give the integer part of its base-2 logarithm, and a lookup table computed at
+//!   compile time gives the rest.
+//! - **Arrival times are kept in 1/256 microseconds**, so that rounding errors do not accumulate at a million messages per
 //!   second.
-//! - **A message has one state, and the counts by state are updated with each change.** Tests count again after every
+//! - **A message has one state, and the counts by state are updated with each change.** Tests recount after every
 //!   event.
-//! - **Statistics have a fixed size**: 600 columns of time, and histograms with 64 columns for each doubling. A
-//!   percentile is at most 1.6 % too long.
-//! - **Pairs out of order are counted exactly** ([`KeyOrder`]). For each key only open and given-up messages are kept.
-//! - **A stretch of time is one run** ([`Track`]). Each picture between its ends is read from frames at equal distances.
-//!   All details of one moment ([`PictureView`]) are a run of their own, from the start to that time.
-//! - **Dead letters pass the lifecycle's gates**, by the same function that judges one message.
-//! - **Every parameter is a row of one table** ([`PARAMETERS`]): name, letters in a link, unit, bounds. A link names each
-//!   setting that differs from the usual value, not from the scene's. So it gives the same run even if the scene changes
+//! - **Statistics have a fixed size**: 600 time buckets, and histograms with 64 buckets per power of two. A
+//!   percentile is at most 1.6% too high.
+//! - **Out-of-order pairs are counted exactly** ([`KeyOrder`]). Each key tracks only the messages from its oldest open one
+//!   onward, and the abandoned ones.
+//! - **One run records a whole time range** ([`Track`]) as evenly spaced frames, from which the animation is drawn.
+//!   The full state at one time ([`PictureView`]) needs its own run, from the start to that time.
+//! - **A redrive evaluates the lifecycle's gates** on each dead letter, with the same function as for a single message.
+//! - **Every parameter is a row of one table** ([`PARAMETERS`]): name, link key, unit, bounds. A link lists each
+//!   setting that differs from the default, not from the scene's value. So it gives the same run even if the scene changes
 //!   later.
-//! - **An alert is judged after the run**, column by column ([`Alarms`]). A new threshold needs no new run.
+//! - **An alert is evaluated after the run**, on the time series ([`Alarms`]). A new threshold needs no new run.
 //!
 //! Source of the rules: the course's chapter on queues, streams and schedulers.
 
@@ -111,7 +114,7 @@ pub use view::{
     catalogue, parameter_views, scene_names, series_names,
 };
 
-// Earlier names of what is above.
+// Aliases for names from earlier releases.
 pub use flow::MAX_INTERVENTIONS as MAX_TURNS;
 pub use intervention::{Intervention as Turn, InterventionKind as Deed};
 pub use machine::settings as knobs;
@@ -124,6 +127,6 @@ pub use view::{
 #[expect(deprecated, reason = "a released name")]
 pub use compat::Playing;
 
-/// The order within each key.
+/// The former name of [`KeyOrder`].
 #[deprecated(note = "it is `KeyOrder`")]
 pub type Order = KeyOrder;

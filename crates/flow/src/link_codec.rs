@@ -1,13 +1,13 @@
-//! How a link writes interventions.
+//! The encoding of interventions in a link.
 //!
-//! Each has a letter, its time in milliseconds, and its numbers: `w60000-8` eight workers, `k` one killed, `b` and `h`
-//! broken and there again, `n` partitions, `e` retention, `y` replay, `j` a second reader, `s` what fails set aside, `m` money approved,
-//! `a` all letters sent, `r` at a rate, `c` a few first, `p` paused.
+//! Each is a one-character code, its time in milliseconds, and its values: `w60000-8` scales to eight workers at 60 seconds.
+//! The other codes are `k` crash a worker, `b` and `h` start and end an outage, `n` partitions, `e` retention, `y` replay,
+//! `j` second consumer, `s` delay queue and DLQ, `m` approval, `a` redrive all, `r` rate-limited, `c` canary, `p` pause.
 
 use crate::flow::Flow;
 use crate::intervention::{Intervention, InterventionKind, Way};
 
-/// A run's interventions as a short text.
+/// A shareable link that encodes a run's interventions.
 ///
 /// ```
 /// use flow::{Intervention, InterventionKind, Link};

@@ -1,4 +1,4 @@
-//! A log: partitions that keep handled messages, the offsets of their readers, and who reads which partition.
+//! A partitioned log: retained messages, consumer offsets and partition assignment.
 
 use crate::message::{Messages, Slot};
 use std::collections::VecDeque;
@@ -6,30 +6,30 @@ use std::collections::VecDeque;
 /// A partition.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Partition {
-    /// What is kept, oldest first.
+    /// The retained messages, oldest first.
     pub(crate) entries: VecDeque<Slot>,
-    /// The offset of the first.
+    /// The offset of the oldest retained message.
     pub(crate) base: u64,
     /// The offset that the group reads next.
     pub(crate) position: u64,
-    /// The offset from which it reads after a crash.
+    /// The committed offset, from which the group resumes after a crash.
     pub(crate) committed: u64,
-    /// Messages that were read here and handled.
+    /// The number of messages that were read from this partition and processed.
     pub(crate) done: u64,
-    /// A worker has one of its messages.
+    /// A worker is holding one of this partition's messages.
     pub(crate) is_busy: bool,
-    /// The offset that the second reader reads next.
+    /// The offset that the second consumer reads next.
     pub(crate) second: u64,
-    /// The second reader is reading one of its messages.
+    /// The second consumer is reading one of this partition's messages.
     pub(crate) is_second_busy: bool,
-    /// The event that deletes its oldest message.
+    /// The sequence number of the event that deletes the oldest message.
     pub(crate) retires: Option<u32>,
-    /// Its consumer in the group.
+    /// The consumer that this partition is assigned to.
     pub(crate) owner: Option<u32>,
 }
 
 impl Partition {
-    /// The offset of the next message to come.
+    /// The offset that the next appended message will get.
     pub(crate) fn end(&self) -> u64 {
         self.base + self.entries.len() as u64
     }
@@ -50,7 +50,7 @@ impl Partition {
         self.end() - self.position
     }
 
-    /// Deletes the oldest; it and whether the group had not read it.
+    /// Deletes the oldest message. Returns its slot, and whether the group had yet to read it.
     pub(crate) fn delete_oldest(&mut self) -> Option<(Slot, bool)> {
         let slot = self.entries.pop_front()?;
         let was_unread = self.position <= self.base;
@@ -62,13 +62,13 @@ impl Partition {
     }
 }
 
-/// The partitions, and what each consumer owns.
+/// The partitions, and their assignment to consumers.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Log {
     pub(crate) partitions: Vec<Partition>,
-    /// Of each worker the partitions that it reads, and which of them is next.
+    /// For each worker, its partitions and the index of the one to poll next.
     owned: Vec<(Vec<u32>, usize)>,
-    /// Nobody reads until then.
+    /// The end of the latest rebalance. The group reads no partition before this time.
     pub(crate) paused_until: u64,
 }
 
@@ -77,7 +77,7 @@ impl Log {
         Log { partitions: vec![Partition::default(); partitions as usize], ..Log::default() }
     }
 
-    /// Spreads the partitions over the members: the first to the first, and round.
+    /// Assigns the partitions to the group's members, round-robin.
     pub(crate) fn assign(&mut self, workers: usize, members: &[u32]) {
         self.owned = vec![(Vec::new(), 0); workers];
         for (partition, number) in self.partitions.iter_mut().zip(0_u32..) {
@@ -89,7 +89,7 @@ impl Log {
         }
     }
 
-    /// The next partition of a worker that has something unread and is not in other hands.
+    /// The worker's next partition, round-robin, that has unread messages and none in flight.
     pub(crate) fn pick(&mut self, worker: u32) -> Option<u32> {
         let (owned, next) = self.owned.get_mut(worker as usize)?;
         for _ in 0..owned.len() {

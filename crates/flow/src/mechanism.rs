@@ -8,7 +8,7 @@ use crate::simulation::Simulation;
 use crate::world::{Broker, MILLI, SECOND};
 use serde::Serialize;
 
-/// How long after repartitioning the overtaking is shown: the rebalance is over, and the old backlog is not.
+/// How long after repartitioning the reordering is shown: the rebalance has ended, but the old backlog has not drained.
 const AFTER_MOVE: u64 = 8 * SECOND;
 
 /// What the broker retains and where its consumers are. A log's offsets are summed over its partitions.
@@ -65,7 +65,7 @@ impl AlertFrame {
     fn of(run: &Simulation) -> Self {
         AlertFrame {
             oldest: run.dead.oldest_unseen().map_or(0, |since| (run.now - since) / MILLI),
-            is_firing: run.dead.is_look_planned,
+            is_firing: run.dead.is_review_scheduled,
             reviewed: run.figures.totals.died - run.dead.unseen(),
         }
     }
@@ -82,7 +82,7 @@ pub struct MechanismView {
     pub keys: Vec<KeyFrame>,
     /// For DLQ monitoring.
     pub alerts: Vec<AlertFrame>,
-    /// When the failure is best seen, in milliseconds, if that is before its count peaks.
+    /// The best time to show the failure, in milliseconds, if that is before its metric peaks.
     pub failure_at: Option<u64>,
 }
 
@@ -93,7 +93,7 @@ enum Subject {
     Alert,
 }
 
-/// Only reads the run, so it cannot change a result.
+/// Records a [`MechanismView`]. It advances and reads the run, but never changes its results.
 #[derive(Clone, Debug)]
 pub(crate) struct Recorder {
     subject: Subject,
@@ -101,7 +101,7 @@ pub(crate) struct Recorder {
 }
 
 impl Recorder {
-    /// None if the scenario has no such picture, or its settings or actions were changed.
+    /// Returns `None` if the scenario has no mechanism view, or its settings or actions were changed.
     pub(crate) fn new(World { setting, turns, .. }: &World) -> Option<Self> {
         let scene = setting.scene;
         if setting.settings != scene.setting().settings || turns != scene.turns {

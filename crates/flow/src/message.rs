@@ -1,43 +1,43 @@
-//! The messages in flight, in slots that are reused, and their number in each state.
+//! Storage for live messages in reusable slots, and the number of messages in each state.
 
 use crate::world::Kind;
 use serde::Serialize;
 
-/// Where a message is.
+/// The state of a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum State {
-    /// It can be received.
+    /// Available to be received.
     Waiting,
-    /// It waits for its next try.
+    /// In the delay queue, waiting for its next attempt.
     Delayed,
-    /// A worker has it, or had it and is gone.
+    /// Received and not yet finished. Its worker may have crashed.
     InFlight,
-    /// It was handled.
+    /// Processed successfully.
     Done,
-    /// It is in the dead-letter queue.
+    /// In the dead-letter queue.
     Dead,
-    /// It was of no use any more and was acknowledged.
+    /// Acknowledged without processing, because it outlived its TTL.
     Expired,
-    /// Nobody will ever handle it.
+    /// Deleted or acknowledged before it was processed successfully.
     Lost,
 }
 
-/// Why the last try of a message came to nothing.
+/// Why a message's last attempt failed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Cause {
-    /// None has.
+    /// No attempt has failed.
     None,
-    /// The message is poison: its handler fails in every try.
+    /// The message is poison: every attempt fails.
     Poison,
-    /// What the consumer calls was broken.
+    /// The downstream service was down.
     Outage,
-    /// More was called than can be.
+    /// The downstream service's rate limit was exceeded.
     Overload,
-    /// The try failed, as some do.
+    /// A random failure, or the unspecified failure of an initial dead letter.
     Failure,
-    /// It was received and never acknowledged: its worker died, or took too long.
+    /// The message was never acknowledged: its worker crashed or exceeded the visibility timeout.
     Unacknowledged,
 }
 
@@ -47,30 +47,30 @@ impl State {
     }
 }
 
-/// How many messages are in each state; together they are those that were produced.
+/// The number of messages in each state. The states add up to `produced`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Hash, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Census {
-    /// Produced so far, with the dead letters of the start.
+    /// Produced so far, including the initial dead letters.
     pub produced: u64,
     /// Waiting to be received.
     pub waiting: u64,
-    /// Waiting for their next try.
+    /// In the delay queue, waiting for their next attempt.
     pub delayed: u64,
-    /// Being handled.
+    /// Received and not yet finished.
     pub in_flight: u64,
-    /// Handled.
+    /// Processed successfully.
     pub done: u64,
     /// In the dead-letter queue.
     pub dead: u64,
-    /// Acknowledged without being handled, since they were of no use any more.
+    /// Acknowledged without processing, because they outlived their TTL.
     pub expired: u64,
-    /// Gone without being handled.
+    /// Deleted or acknowledged before they were processed successfully.
     pub lost: u64,
 }
 
 impl Census {
-    /// Whether each that was produced is in one state.
+    /// Whether the counts by state add up to `produced`.
     pub fn is_conserved(&self) -> bool {
         let states =
             [self.waiting, self.delayed, self.in_flight, self.done, self.dead, self.expired, self.lost];
@@ -94,44 +94,44 @@ impl Census {
 #[derive(Clone, Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own; no two exclude each other")]
 pub(crate) struct Message {
-    /// When it was produced.
-    pub(crate) born: u64,
-    /// When it came into the log; of one that was sent again the later time, so that no entry goes before its own.
+    /// When the message was produced.
+    pub(crate) produced_at: u64,
+    /// When the message was last appended to the log. A redrive updates this, so that a partition stays sorted by it.
     pub(crate) entered: u64,
-    /// Names its draws: how many came before it, and for a letter of the start that many from 2³¹ on.
+    /// The arrival index, which selects the message's random draws. Initial dead letters are numbered from 2³¹.
     pub(crate) number: u32,
     pub(crate) key: u32,
-    /// How many of its key were produced before it.
-    pub(crate) place_in_key: u32,
-    /// Deliveries so far: the last one's name.
+    /// The number of earlier messages with the same key.
+    pub(crate) sequence_in_key: u32,
+    /// Deliveries so far. The count also identifies the latest delivery.
     pub(crate) deliveries: u32,
-    /// Tries in its whole life.
+    /// All attempts so far, across redrives.
     pub(crate) attempts: u32,
-    /// Tries of this cycle.
+    /// Attempts that count toward the retry limit. A redrive resets this, and so does a crash of its log consumer.
     pub(crate) tries: u32,
-    /// The event by which it becomes visible again.
+    /// The sequence number of the event that ends the visibility timeout, or `u32::MAX` if there is none.
     pub(crate) visible: u32,
-    /// Entries of the log and workers that point here.
+    /// The reference count: log entries and workers that point to this slot.
     pub(crate) held: u32,
     pub(crate) state: State,
     pub(crate) kind: Kind,
-    /// It fails in every try.
+    /// Every attempt fails.
     pub(crate) is_poison: bool,
-    /// It was dead at the start.
-    pub(crate) is_letter: bool,
-    /// A try of it may have had its effect.
+    /// The message was in the DLQ at the start.
+    pub(crate) is_initial_dead_letter: bool,
+    /// A failed attempt may have applied the side effect.
     pub(crate) is_doubtful: bool,
     pub(crate) redrives: u8,
-    /// Whether its first try after a redrive has ended.
+    /// Whether the first attempt after the latest redrive has ended.
     pub(crate) is_tried: bool,
     pub(crate) has_effect: bool,
     pub(crate) cause: Cause,
 }
 
-/// The place of a message.
+/// An index into [`Messages`].
 pub(crate) type Slot = u32;
 
-/// The messages that are alive.
+/// The live messages. A slot is reused once its message is finished and unreferenced.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Messages {
     places: Vec<Message>,
@@ -163,28 +163,28 @@ impl Messages {
         self.places[slot as usize].held += 1;
     }
 
-    /// One holder less.
+    /// Drops one reference to the slot.
     #[inline]
     pub(crate) fn release(&mut self, slot: Slot) {
         self.places[slot as usize].held -= 1;
-        self.tidy(slot);
+        self.free_if_unused(slot);
     }
 
-    /// Gives the place away when nobody needs the message any more.
+    /// Frees the slot if its message is finished and unreferenced.
     #[inline]
-    pub(crate) fn tidy(&mut self, slot: Slot) {
+    pub(crate) fn free_if_unused(&mut self, slot: Slot) {
         let message = &self.places[slot as usize];
         if message.held == 0 && message.state.is_closed() {
             self.free.push(slot);
         }
     }
 
-    /// Those in use, for an audit.
+    /// The slots in use, with their messages.
     pub(crate) fn alive(&self) -> impl Iterator<Item = (Slot, &Message)> {
         (0..).zip(&self.places).filter(|(_, message)| message.held > 0 || !message.state.is_closed())
     }
 
-    /// How many places were ever in use at once.
+    /// The peak number of slots in use.
     pub(crate) fn places(&self) -> usize {
         self.places.len()
     }

@@ -1,4 +1,4 @@
-//! Measurements at the end of each column of time, and at the end of a run.
+//! Takes measurements at the end of each time bucket and of the run, and estimates the time to drain.
 
 use crate::figures::{Series, bounded};
 use crate::message::State;
@@ -8,7 +8,7 @@ use crate::workers::Worker;
 use crate::world::{Broker, MILLI};
 
 impl Simulation {
-    /// Ends every column that ends at or before a time.
+    /// Closes every time bucket that ends at or before `time`.
     pub(crate) fn close_columns(&mut self, time: u64) {
         while self.column_ends <= time {
             let end = self.column_ends;
@@ -18,7 +18,7 @@ impl Simulation {
     }
 
     fn close_column(&mut self, end: u64) {
-        let lag = self.oldest_unread().map_or(0, |born| end.saturating_sub(born)) / MILLI;
+        let lag = self.oldest_unread().map_or(0, |produced_at| end.saturating_sub(produced_at)) / MILLI;
         let census = self.messages.census;
         let ages = &self.column.ages;
         let age = |share| bounded(ages.percentile(share) / MILLI);
@@ -59,25 +59,25 @@ impl Simulation {
         column.ages.clear();
     }
 
-    /// When the oldest message was produced that nobody has received yet, letters apart.
+    /// When the oldest never-delivered message was produced. Excludes the initial dead letters.
     pub(crate) fn oldest_unread(&self) -> Option<u64> {
         let is_unread = |slot: &u32| {
             let message = &self.messages[*slot];
-            message.state == State::Waiting && message.deliveries == 0 && !message.is_letter
+            message.state == State::Waiting && message.deliveries == 0 && !message.is_initial_dead_letter
         };
         let of_queue = self.ready.iter().find(|slot| is_unread(slot)).copied();
         let of_log = self.log.partitions.iter().filter_map(|partition| {
             let mut unread = (partition.position..partition.end()).filter_map(|offset| partition.at(offset));
             unread.find(is_unread)
         });
-        of_queue.into_iter().chain(of_log).map(|slot| self.messages[slot].born).min()
+        of_queue.into_iter().chain(of_log).map(|slot| self.messages[slot].produced_at).min()
     }
 
-    /// When nothing will be unread any more, by what can be calculated at this moment: what waits, what is produced on average, and how
-    /// much those can handle who read; none when that is not enough. In microseconds.
+    /// Estimates when the backlog will be drained, in microseconds, from its size, the mean arrival rate and the active consumers'
+    /// throughput. Returns `None` if the consumers cannot keep up.
     ///
-    /// It takes the load for even: a hot partition, a failure or a burst makes the run differ from it. A lane that is blocked never drains.
-    pub(crate) fn drains(&self) -> Option<u64> {
+    /// It assumes an even load, so a hot partition, failures or a burst make it inaccurate. A blocked consumer never drains.
+    pub(crate) fn estimate_drain_time(&self) -> Option<u64> {
         if self.is_blocked() {
             return None;
         }
@@ -91,20 +91,20 @@ impl Simulation {
             self.workers.iter().filter(|worker| worker.is_member()).count()
         };
         let (unread, service) = (u128::from(self.messages.census.waiting), u128::from(self.world.service));
-        // Between two messages, in 256ths of a microsecond; where nothing is produced, longer than any run.
+        // The mean time between arrivals, in 1/256 microseconds. Without producers, use a time longer than any run.
         let gap = self.world.gap.map_or(1 << 80, u128::from);
         let spare = (readers as u128 * gap).checked_sub(256 * service).filter(|spare| *spare > 0)?;
         let time = u64::try_from(unread * service * gap / spare).ok()?;
         self.now.checked_add(time)
     }
 
-    /// Whether a worker tries a message without end that fails in every try, so that nothing behind it is read.
+    /// Whether a worker is retrying a poison message in place without a limit (head-of-line blocking).
     pub(crate) fn is_blocked(&self) -> bool {
         let is_endless = self.world.retry.budget.is_none() && self.world.retry.place == Place::InPlace;
         is_endless && self.workers.iter().any(|it| it.is_busy() && self.messages[it.slot].is_poison)
     }
 
-    /// The run is over: its last column, too.
+    /// Ends the run, and closes its last time bucket.
     pub(crate) fn end(&mut self) {
         let length = self.world.length;
         if std::mem::replace(&mut self.is_over, true) {
@@ -117,12 +117,15 @@ impl Simulation {
         }
     }
 
-    /// What is known of a run that stands still: figures that look at all that is alive.
-    pub(crate) fn settle(&self, totals: &mut crate::figures::Totals) {
+    /// Fills in the totals that depend on the current state, such as pending messages that are already late.
+    pub(crate) fn add_current_totals(&self, totals: &mut crate::figures::Totals) {
         let promise = self.world.promise;
         let is_late = |message: &crate::message::Message| {
             let is_open = matches!(message.state, State::Waiting | State::Delayed | State::InFlight);
-            is_open && !message.is_letter && message.redrives == 0 && self.now - message.born > promise
+            is_open
+                && !message.is_initial_dead_letter
+                && message.redrives == 0
+                && self.now - message.produced_at > promise
         };
         let late = self.messages.alive().filter(|(_, message)| is_late(message)).count();
         totals.late += late as u64;

@@ -1,48 +1,48 @@
-//! A plan for the number of partitions over the next years, from what one consumer can handle.
+//! Capacity planning: the number of partitions needed over the next years, given one consumer's throughput.
 
 use crate::settings::{Parameter, SettingFault, SettingProblem};
 use machine::rng::MILLION;
 use serde::Serialize;
 
-/// What is expected of the traffic and the consumer.
+/// The inputs of a capacity plan: the expected traffic and the consumer's speed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Growth {
-    /// Messages a minute at the highest hour of today.
+    /// Messages per minute in today's peak hour.
     pub rate: u32,
-    /// How much more that is each year, in hundredths; at most [`MOST_GROWTH`].
+    /// The annual growth, in percent. At most [`MOST_GROWTH`].
     pub growth: u32,
-    /// How long a consumer needs for a message, in microseconds.
+    /// The time that a consumer takes per message, in microseconds.
     pub service: u32,
-    /// The share of the most frequent key, in parts of a million.
+    /// The hottest key's share of the messages, in parts per million.
     pub hot_share: u32,
 }
 
-/// The largest growth of a year, in hundredths: elevenfold.
+/// The maximum annual growth, in percent: an elevenfold increase.
 pub const MOST_GROWTH: u32 = 1_000;
 
-/// The years that are planned.
+/// The number of years that a plan covers after today.
 pub const YEARS: usize = 10;
 
-/// The part of its time that a consumer may be busy, in hundredths: what is beyond is for catching up.
-const BUSY: u128 = 70;
+/// A consumer's target utilization, in percent. The rest is headroom for catching up.
+const TARGET_UTILIZATION: u128 = 70;
 
-/// A year of a plan; the first is today.
+/// One year of a plan. The first entry is today.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Year {
-    /// Messages a minute at its highest hour.
+    /// Messages per minute in the peak hour.
     pub rate: u64,
-    /// The partitions, each with a consumer of its own, that it needs.
+    /// The number of partitions needed, with one consumer each.
     pub partitions: u64,
-    /// Whether the most frequent key alone is more than one consumer should carry: no number of partitions helps then.
+    /// Whether the hottest key alone exceeds one consumer's target utilization. More partitions do not help then.
     pub is_too_hot: bool,
 }
 
 impl Growth {
-    /// What was typed: rate, growth, service and hot share, in their units.
+    /// Parses the rate, growth, service time and hot key share, each in its field's unit.
     ///
     /// # Errors
-    /// One of them is no number or out of its bounds; the fault names the setting, and none where it is the growth.
+    /// A value is not a number, or is out of bounds. The error names the parameter, or none for the growth.
     pub fn read([rate, growth, service, hot_share]: [&str; 4]) -> Result<Growth, SettingFault> {
         let known = |parameter: Parameter, text: &str| {
             let (min, max) = parameter.bounds();
@@ -58,16 +58,16 @@ impl Growth {
         })
     }
 
-    /// Today and the ten years after it.
+    /// Computes the plan for today and the next ten years.
     ///
-    /// It does *not* know how keys fall on partitions; one that has many frequent keys needs more than this.
+    /// It does *not* model how keys hash to partitions. A workload with many hot keys needs more partitions than this.
     ///
     /// ```
     /// use flow::Growth;
-    /// // 100 a second, of 20 ms each; half as many again each year; a merchant of a fifth of them.
+    /// // 100 messages per second at 20 ms each, 50% annual growth, and one merchant with 20% of the traffic.
     /// let plan = Growth { rate: 6_000, growth: 50, service: 20_000, hot_share: 200_000 }.plan();
     /// assert_eq!((plan[0].partitions, plan[5].partitions, plan[10].partitions), (6, 22, 165));
-    /// // In two years that merchant alone keeps a consumer busier than it should be.
+    /// // In two years that merchant alone exceeds a consumer's target utilization.
     /// assert_eq!(plan.iter().position(|year| year.is_too_hot), Some(2));
     /// ```
     pub fn plan(&self) -> [Year; YEARS + 1] {
@@ -76,8 +76,8 @@ impl Growth {
         std::array::from_fn(|_| {
             let work = rate * u128::from(self.service);
             let hot = work * u128::from(self.hot_share.min(MILLION)) / u128::from(MILLION);
-            let most = MINUTE * BUSY / 100;
-            // The partition of the most frequent key has its part of all others, too.
+            let most = MINUTE * TARGET_UTILIZATION / 100;
+            // The hot key's partition also gets its share of the other keys.
             let beside_hot = most.checked_sub(hot).filter(|room| *room > 0);
             let partitions =
                 work.div_ceil(most).max(beside_hot.map_or(1, |room| (work - hot).div_ceil(room))).max(1);

@@ -9,14 +9,14 @@ use crate::world::{Broker, Kind};
 use machine::rng::{exponential, happens, lower, upper};
 
 impl Simulation {
-    /// Plans the next message, at the rate of the present.
+    /// Schedules the next arrival at the current rate.
     #[inline]
     pub(crate) fn plan_arrival(&mut self) {
         let world = &self.world;
         let Some(mut mean) = world.gap else { return };
         if world.day > 0 || world.burst.until > world.burst.from {
             match self.rate_percent() {
-                // Nothing comes before the burst, here a lull, is over.
+                // A burst at 0% pauses production until it ends.
                 0 => {
                     self.arrival = self.world.burst.until * 256;
                     self.plan_next_arrival(self.world.burst.until);
@@ -30,7 +30,7 @@ impl Simulation {
         self.plan_next_arrival(self.arrival / 256);
     }
 
-    /// The present rate in hundredths of the mean.
+    /// The current rate, in percent of the mean.
     fn rate_percent(&self) -> u32 {
         let world = &self.world;
         let time = self.arrival / 256;
@@ -44,9 +44,9 @@ impl Simulation {
         if world.burst.has(time) { of_day * world.burst_percent / 100 } else { of_day }
     }
 
-    /// The message that the draws of a number make.
+    /// Creates the next message from its random draws. `State::Dead` creates an initial dead letter.
     pub(crate) fn message(&mut self, state: State) -> Message {
-        // Letters have numbers of their own: how many there are changes nothing for the others.
+        // Initial dead letters are numbered separately, so their count does not change the other messages' draws.
         let number = match state {
             State::Dead => 1 << 31 | self.messages.census.produced,
             _ => u64::from(self.arrived),
@@ -61,13 +61,13 @@ impl Simulation {
             if world.poison > 0 || state == State::Dead { self.draws.nature.draw(number) } else { 0 };
         let share = if state == State::Dead { machine::rng::MILLION - world.mended } else { world.poison };
         let is_doubtful = state == State::Dead && happens(world.doubtful, lower(nature));
-        let place_in_key = self.order.number(key);
+        let sequence_in_key = self.order.number(key);
         Message {
-            born: self.now,
+            produced_at: self.now,
             entered: self.now,
             number: bounded(number),
             key,
-            place_in_key,
+            sequence_in_key,
             deliveries: 0,
             attempts: 0,
             tries: 0,
@@ -76,12 +76,12 @@ impl Simulation {
             state,
             kind,
             is_poison: happens(share, upper(nature)),
-            is_letter: state == State::Dead,
+            is_initial_dead_letter: state == State::Dead,
             is_doubtful,
             redrives: 0,
             is_tried: false,
             has_effect: is_doubtful,
-            // Whether that cause is mended is not known to who looks at the letter.
+            // The cause is generic: an operator cannot see from a dead letter whether it has been fixed.
             cause: if state == State::Dead { Cause::Failure } else { Cause::None },
         }
     }
@@ -96,7 +96,7 @@ impl Simulation {
         self.plan_arrival();
     }
 
-    /// Puts a message where it can be received.
+    /// Adds a message to the queue, or appends it to the log.
     #[inline]
     pub(crate) fn publish(&mut self, slot: Slot) {
         match self.world.broker {
@@ -114,7 +114,7 @@ impl Simulation {
     fn append(&mut self, slot: Slot) {
         let count = bounded(self.log.partitions.len() as u64);
         let message = &self.messages[slot];
-        // Without keys they go round.
+        // Messages without a key are assigned round-robin.
         let number = if self.world.keys > 0 { partition(message.key, count) } else { message.number % count };
         self.messages.hold(slot);
         self.messages[slot].entered = self.now;
@@ -128,14 +128,14 @@ impl Simulation {
             self.delete_oldest(number);
         }
         if self.second.is_some() {
-            self.second_begins(number);
+            self.start_second_read(number);
         }
         if let Some(owner) = owner {
-            self.call(owner);
+            self.poll(owner);
         }
     }
 
-    /// Plans when a partition's oldest message will be too old; what was planned before is void.
+    /// Schedules the deletion of a partition's oldest message by retention, replacing any earlier schedule.
     pub(crate) fn plan_retirement(&mut self, number: u32) {
         let oldest = self.log.partitions[number as usize].entries.front().copied();
         let time = oldest
@@ -145,7 +145,7 @@ impl Simulation {
         self.log.partitions[number as usize].retires = planned;
     }
 
-    /// Deletes what is too old in a partition.
+    /// Deletes a partition's oldest message at its retention limit, unless the event is stale.
     pub(crate) fn retire(&mut self, number: u32, sequence: u32) {
         if self.log.partitions[number as usize].retires != Some(sequence) {
             return;
@@ -162,9 +162,9 @@ impl Simulation {
         self.messages.release(slot);
     }
 
-    /// Nobody will handle this message.
+    /// Marks a message as lost: it will never be processed.
     pub(crate) fn lose(&mut self, slot: Slot) {
-        let (key, place) = (self.messages[slot].key, self.messages[slot].place_in_key);
+        let (key, place) = (self.messages[slot].key, self.messages[slot].sequence_in_key);
         self.order.closed(key, place);
         self.messages.set(slot, State::Lost);
         self.lost.add(&self.messages[slot]);

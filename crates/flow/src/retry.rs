@@ -1,46 +1,46 @@
-//! How long a failed message waits before it is tried again.
+//! The retry policy: attempt limit, backoff and jitter.
 
 use machine::rng::up_to;
 
-/// How much of a wait is left to chance.
+/// How much of a retry delay is random.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Jitter {
-    /// Nothing: what failed together comes together.
+    /// No jitter: messages that failed together are retried together.
     None,
-    /// Its second half.
+    /// Equal jitter: a random delay between half and all of the backoff.
     Equal,
-    /// All of it.
+    /// Full jitter: a random delay between zero and the backoff.
     Full,
 }
 
-/// Where a message waits.
+/// Where a failed message waits for its retry.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Place {
-    /// In the hands of its worker, who does nothing else meanwhile; a partition's next messages wait too.
+    /// In its worker, which is blocked meanwhile. In a log, the rest of the partition is blocked too.
     InPlace,
-    /// In a delay queue, from which it comes again; the next messages are handled.
+    /// In a delay queue, so that later messages are processed meanwhile.
     DelayQueue,
 }
 
-/// When a message is tried again, and how often.
+/// A retry policy: when a failed message is retried, and how often.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Retry {
-    /// Tries before it is put aside; none: without end.
+    /// The number of attempts before a message moves to the DLQ. `None` means unlimited.
     pub budget: Option<u32>,
-    /// The wait after the first failure, in microseconds.
+    /// The delay after the first failure, in microseconds.
     pub first: u64,
-    /// Whether each wait is twice the one before.
+    /// Whether each delay is twice the previous one (exponential backoff).
     pub doubles: bool,
-    /// The longest wait, in microseconds.
+    /// The maximum delay, in microseconds.
     pub cap: u64,
-    /// Chance's part.
+    /// How much of each delay is random.
     pub jitter: Jitter,
-    /// Where it waits.
+    /// Where the message waits.
     pub place: Place,
 }
 
 impl Retry {
-    /// The wait after this many failures, in microseconds; `bits` are a draw.
+    /// The delay after this many failures, in microseconds. `bits` are random bits for the jitter.
     ///
     /// ```
     /// use flow::{Jitter, Place, Retry};
@@ -52,7 +52,7 @@ impl Retry {
     /// ```
     pub fn wait(&self, failures: u32, bits: u64) -> u64 {
         let doublings = if self.doubles { failures.saturating_sub(1) } else { 0 };
-        // Past 64 doublings any wait is beyond its cap.
+        // Limit the shift to avoid overflow. After 63 doublings any nonzero delay has reached its cap.
         let wait =
             u64::try_from(u128::from(self.first) << doublings.min(63)).unwrap_or(u64::MAX).min(self.cap);
         match self.jitter {

@@ -1,4 +1,4 @@
-//! The flow as a scenario: its scenes, what a person can do in them, and the worlds beside each other.
+//! Implements [`Scenario`] for the flow lab: its scenes, the available interventions, and the worlds to compare.
 
 use crate::flow::{Flow, Setting};
 use crate::intervention::{Intervention, InterventionKind, Refusal, Way};
@@ -7,14 +7,14 @@ use crate::settings::{Parameter, Settings};
 use machine::Scenario;
 use machine::rng::MILLION;
 
-/// A world that is run.
+/// The inputs of one run: a scene's baseline, or one of its variants.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct World {
-    /// Its name; none: the scene's own.
+    /// The variant's name. `None` for the baseline.
     pub name: Option<&'static str>,
-    /// What it is made from.
+    /// The scene, seed and settings.
     pub setting: Setting,
-    /// What is done in it.
+    /// The interventions.
     pub turns: Vec<Intervention>,
 }
 

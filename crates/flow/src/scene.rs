@@ -1,27 +1,27 @@
-//! The scenes: each has a world, a person's interventions, and twins with one difference.
+//! The built-in scenarios: each has settings, interventions, and variants to compare with.
 
 use crate::flow::Flow;
 use crate::intervention::{Intervention, InterventionKind, Way};
 use crate::settings::Parameter;
 
-/// A prepared world with a claim of the course that its figures show.
+/// A built-in scenario whose metrics demonstrate a claim of the course.
 pub type Scene = machine::Scene<Flow>;
 
-/// A world beside a scene's, with the same arrivals and the same failures.
+/// A variant of a scene, with the same arrivals and the same failures.
 pub type Twin = machine::Twin<Flow>;
 
 const SECOND: u32 = 1_000;
 const MINUTE: u32 = 60 * SECOND;
 const HOUR: u32 = 60 * MINUTE;
 
-/// How long a one-time code and a notification are of use, in milliseconds.
+/// The TTLs of a one-time code and of a notification, in milliseconds.
 pub(crate) const CODE_TTL: u32 = 2 * MINUTE;
 pub(crate) const NOTIFICATION_TTL: u32 = HOUR;
 
 const QUEUE: u32 = 0;
 const LOG: u32 = 1;
 
-/// When 40,000 messages lie there.
+/// When the backlog of `lag-in-time` reaches 40,000 messages.
 const LAG_FROM: u32 = 4_000 * SECOND;
 
 const fn at(at: u32, deed: InterventionKind) -> Intervention {
@@ -30,7 +30,7 @@ const fn at(at: u32, deed: InterventionKind) -> Intervention {
 
 /// All scenes, in the order of the course.
 pub static SCENES: &[Scene] = &[
-    // A second reader appears later and wants the past: only the log still has it.
+    // A second consumer joins later and needs the earlier messages. Only a log still has them.
     Scene {
         name: "second-reader",
         set: &[
@@ -42,7 +42,7 @@ pub static SCENES: &[Scene] = &[
         turns: &[at(MINUTE, InterventionKind::Join)],
         twins: &[Twin { name: "queue", set: &[(Parameter::Broker, QUEUE)], turns: None }],
     },
-    // Moving an offset back handles the past again; whether that doubles effects is the consumer's to say.
+    // Rewinding an offset reprocesses messages. That duplicates side effects unless the consumer is idempotent.
     Scene {
         name: "replay",
         set: &[
@@ -55,7 +55,7 @@ pub static SCENES: &[Scene] = &[
         turns: &[at(90 * SECOND, InterventionKind::Replay(MINUTE))],
         twins: &[Twin { name: "idempotent", set: &[(Parameter::Idempotent, 1)], turns: None }],
     },
-    // More consumers than partitions sit idle.
+    // Consumers beyond the number of partitions are idle.
     Scene {
         name: "idle-consumers",
         set: &[
@@ -68,7 +68,7 @@ pub static SCENES: &[Scene] = &[
         turns: &[],
         twins: &[Twin { name: "eight-partitions", set: &[(Parameter::Partitions, 8)], turns: None }],
     },
-    // At least once doubles, at most once loses; at least once with an idempotent consumer does neither.
+    // At-least-once delivery duplicates side effects, and at-most-once loses messages. An idempotent consumer avoids both.
     Scene {
         name: "guarantees",
         set: &[
@@ -84,7 +84,7 @@ pub static SCENES: &[Scene] = &[
             Twin { name: "effectively-once", set: &[(Parameter::Idempotent, 1)], turns: None },
         ],
     },
-    // Poison is tried five times with growing waits and then put aside, and the partition goes on; retried in place, it never does.
+    // A poison message moves to the DLQ after five retries with backoff. Unlimited in-place retries block its partition forever.
     Scene {
         name: "poison",
         set: &[
@@ -104,7 +104,7 @@ pub static SCENES: &[Scene] = &[
             turns: None,
         }],
     },
-    // What failed together comes again together, unless its waits are drawn apart.
+    // Messages that failed together are retried together, unless jitter spreads them out.
     Scene {
         name: "retry-storm",
         set: &[
@@ -121,7 +121,7 @@ pub static SCENES: &[Scene] = &[
         turns: &[],
         twins: &[Twin { name: "full-jitter", set: &[(Parameter::Jitter, 2)], turns: None }],
     },
-    // Forty thousand messages are minutes or hours, by how fast they are read.
+    // A backlog of 40,000 messages takes minutes or over an hour to drain, depending on the consumers' throughput.
     Scene {
         name: "lag-in-time",
         set: &[
@@ -138,7 +138,7 @@ pub static SCENES: &[Scene] = &[
             turns: Some(&[at(LAG_FROM, InterventionKind::Workers(2))]),
         }],
     },
-    // Many wait shortly in the rush, few wait long in the quiet: a count tells them the wrong way round.
+    // Peak traffic has a large backlog with short waits, and a quiet period the opposite. An alert on backlog size gets both wrong.
     Scene {
         name: "lag-alert",
         set: &[
@@ -165,7 +165,7 @@ pub static SCENES: &[Scene] = &[
             ]),
         }],
     },
-    // A merchant of two fifths of the traffic fills the one partition that its key names.
+    // One merchant with 40% of the traffic overloads the partition that its key maps to.
     Scene {
         name: "hot-key",
         set: &[
@@ -179,7 +179,7 @@ pub static SCENES: &[Scene] = &[
         turns: &[],
         twins: &[Twin { name: "even", set: &[(Parameter::Spread, 0)], turns: None }],
     },
-    // Another number of partitions sends keys elsewhere while their older messages still wait.
+    // Adding partitions moves keys while their older messages are still waiting, which breaks per-key order.
     Scene {
         name: "more-partitions",
         set: &[
@@ -192,7 +192,7 @@ pub static SCENES: &[Scene] = &[
         turns: &[at(2 * MINUTE, InterventionKind::Partitions(12))],
         twins: &[Twin { name: "n-stays", set: &[], turns: Some(&[]) }],
     },
-    // Two hours behind: what the log deletes before its reader comes is lost.
+    // The consumers are two hours behind. Messages that retention deletes before they are read are lost.
     Scene {
         name: "retention",
         set: &[
@@ -205,7 +205,7 @@ pub static SCENES: &[Scene] = &[
         turns: &[at(2 * HOUR, InterventionKind::Workers(4))],
         twins: &[Twin { name: "three-hours", set: &[(Parameter::Retention, 3 * HOUR)], turns: None }],
     },
-    // After two hours a one-time code is of no use to anybody; money still is.
+    // After a two-hour outage, one-time codes are useless and can be skipped. Ledger events must still be processed.
     Scene {
         name: "useful-age",
         set: &[
@@ -242,7 +242,7 @@ pub static SCENES: &[Scene] = &[
         turns: &[at(10 * MINUTE, InterventionKind::Workers(16))],
         twins: &[Twin { name: "sixteen-partitions", set: &[(Parameter::Partitions, 16)], turns: None }],
     },
-    // An alert beyond a hundred dead letters lets the first hundred lie.
+    // An alert threshold of 100 leaves the first 100 dead letters unreviewed.
     Scene {
         name: "run-book",
         set: &[
@@ -258,7 +258,7 @@ pub static SCENES: &[Scene] = &[
         turns: &[],
         twins: &[Twin { name: "above-hundred", set: &[(Parameter::Alert, 100)], turns: None }],
     },
-    // The blast radius of a redrive: all at once, at a rate, a few first.
+    // The blast radius of a redrive: all at once, rate-limited, or with a canary batch first.
     Scene {
         name: "redrive",
         set: &[

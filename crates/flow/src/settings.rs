@@ -1,9 +1,9 @@
-//! The settings of a world: their table, and how they are written, read, and checked against their bounds.
+//! The simulation's settings: the parameter table, and formatting, parsing and validation.
 
 use machine::Settings as _;
 use serde::Serialize;
 
-/// What a setting's number means.
+/// The unit of a setting's value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -14,24 +14,24 @@ pub enum Unit {
     Micros,
     /// Milliseconds.
     Millis,
-    /// Messages a minute.
+    /// Messages per minute.
     PerMinute,
-    /// Calls a second.
+    /// Calls per second.
     PerSecond,
-    /// Parts of a million.
+    /// Parts per million.
     Share,
-    /// Hundredths.
+    /// Percent.
     Percent,
     /// An hour of the day.
     Hour,
-    /// One of a few, by its place.
+    /// An index into this list of choices.
     Choice(#[cfg_attr(feature = "types", ts(type = "Array<Choice>"))] &'static [&'static str]),
 }
 
 const NO_YES: Unit = Unit::Choice(&["no", "yes"]);
 
 machine::settings! {
-    /// What is set; everything else is as usual.
+    /// A value for every parameter. [`Settings::usual`] returns the defaults.
     ///
     /// ```
     /// use flow::{Parameter, Settings};
@@ -44,109 +44,109 @@ machine::settings! {
     #[derive(Clone)]
     Settings;
     "A parameter of a world.";
-    /// A queue, where what is acknowledged is gone, or a log, where it stays and readers keep offsets.
+    /// A queue, which deletes acknowledged messages, or a log, which retains them while consumers track offsets.
     Broker "broker" "b" Unit::Choice(&["queue", "log"]), 0..=1, 0;
-    /// How long the run is.
+    /// The duration of the run.
     Length "length" "l" Unit::Millis, 1_000..=3_000_000_000, 600_000;
-    /// Messages that are produced.
+    /// The mean rate at which messages are produced.
     Rate "rate" "r" Unit::PerMinute, 0..=60_000_000, 600;
-    /// Whether they come at equal distances or at random.
+    /// Whether messages arrive at fixed intervals or at random (Poisson arrivals).
     Arrivals "arrivals" "ra" Unit::Choice(&["steady", "random"]), 0..=1, 1;
     /// When a burst begins.
     BurstFrom "burst_from" "uf" Unit::Millis, 0..=3_000_000_000, 0;
-    /// When it ends; not after its beginning: there is none.
+    /// When the burst ends. There is no burst unless this is later than its start.
     BurstUntil "burst_until" "uu" Unit::Millis, 0..=3_000_000_000, 0;
-    /// The rate in the burst; 0: nothing is produced.
+    /// The rate during the burst, in percent of the normal rate. 0 pauses production.
     Burst "burst" "u" Unit::Percent, 0..=10_000, 100;
-    /// The length of a day, over which the rate rises and falls; 0: it does not.
+    /// The period of the daily traffic cycle. 0 disables the cycle.
     Day "day" "dy" Unit::Millis, 0..=3_000_000_000, 0;
-    /// Keys; 0: messages have none.
+    /// The number of partition keys. With 0, messages have no key.
     Keys "keys" "k" Unit::Count, 0..=100_000, 0;
-    /// How messages are spread over the keys.
+    /// How messages are distributed over the keys.
     Spread "spread" "ks" Unit::Choice(&["even", "zipf", "hot"]), 0..=2, 0;
-    /// The hot key's share.
+    /// The hot key's share of the messages.
     HotShare "hot_share" "kh" Unit::Share, 0..=1_000_000, 400_000;
     /// The share of messages that are one-time codes.
     CodeShare "code_share" "ic" Unit::Share, 0..=1_000_000, 0;
-    /// The share that are notices.
+    /// The share of messages that are notifications.
     NoticeShare "notice_share" "in" Unit::Share, 0..=1_000_000, 0;
-    /// The share that move money.
+    /// The share of messages that are ledger events, which move money.
     MoneyShare "money_share" "im" Unit::Share, 0..=1_000_000, 0;
-    /// The age from which a one-time code is of no use; 0: never.
+    /// The TTL of a one-time code. 0 means no TTL.
     CodeAge "code_age" "ac" Unit::Millis, 0..=3_000_000_000, 0;
-    /// The age from which a notice is of no use; 0: never.
+    /// The TTL of a notification. 0 means no TTL.
     NoticeAge "notice_age" "an" Unit::Millis, 0..=3_000_000_000, 0;
-    /// The age from which money would be dropped: refused unless it is 0.
+    /// The TTL of a ledger event. Any value but 0 is rejected.
     MoneyAge "money_age" "am" Unit::Millis, 0..=3_000_000_000, 0;
-    /// Workers, or consumers of the group.
+    /// The number of workers. For a log, they are the consumers of one group.
     Workers "workers" "w" Unit::Count, 0..=512, 4;
-    /// How long a try takes, on average.
+    /// The mean duration of an attempt (service time).
     Service "service" "s" Unit::Micros, 1..=3_600_000_000, 100_000;
-    /// Whether every try takes that long, or at random.
+    /// Whether the service time is fixed or exponentially distributed.
     ServiceShape "service_shape" "ss" Unit::Choice(&["fixed", "random"]), 0..=1, 0;
-    /// When a message is acknowledged, or its offset committed.
+    /// Whether a message is acknowledged, or its offset committed, after or before processing.
     Ack "ack" "y" Unit::Choice(&["after", "before"]), 0..=1, 0;
-    /// After how many messages of a partition the offset is committed.
+    /// The number of messages between two offset commits of a partition.
     CommitEvery "commit_every" "ce" Unit::Count, 1..=10_000, 1;
-    /// Whether the consumer applies the effect of a message once, however often it comes.
+    /// Whether the consumer is idempotent: it applies a message's side effect only once, however often it is delivered.
     Idempotent "idempotent" "id" NO_YES, 0..=1, 0;
-    /// How long a message that was received stays hidden; 0: until its worker is gone.
+    /// A queue's visibility timeout. With 0, a received message is redelivered only if its worker crashes.
     Visibility "visibility" "v" Unit::Millis, 0..=43_200_000, 0;
-    /// Tries before a message is put aside; 0: without end.
+    /// The number of attempts before a message moves to the DLQ. 0 means unlimited retries.
     Budget "budget" "n" Unit::Count, 0..=200, 5;
-    /// The wait before the second try.
+    /// The delay before the second attempt.
     Wait "wait" "t" Unit::Millis, 0..=86_400_000, 0;
-    /// Whether later waits are as long, or each twice the one before.
+    /// Whether the retry delay is fixed or doubles each time (exponential backoff).
     Growth "growth" "tg" Unit::Choice(&["fixed", "doubling"]), 0..=1, 1;
-    /// The longest wait.
+    /// The maximum retry delay.
     Cap "cap" "tc" Unit::Millis, 0..=86_400_000, 60_000;
-    /// How much of a wait is left to chance: nothing, its second half, all of it.
+    /// How much of a retry delay is random: none of it, its second half, or all of it.
     Jitter "jitter" "j" Unit::Choice(&["none", "equal", "full"]), 0..=2, 0;
-    /// Where a message waits: in the worker's hands, or in a delay queue.
+    /// Where a failed message waits for its retry: in its worker, which is blocked, or in a delay queue.
     Place "place" "p" Unit::Choice(&["in_place", "delay_queue"]), 0..=1, 1;
-    /// The share of tries that fail.
+    /// The share of attempts that fail.
     Fail "fail" "f" Unit::Share, 0..=1_000_000, 0;
-    /// The share of messages that fail in every try.
+    /// The share of poison messages, which fail on every attempt.
     Poison "poison" "fp" Unit::Share, 0..=1_000_000, 0;
-    /// The share of failed tries that were only told late: their effect is there.
+    /// The share of failed attempts whose side effect happened anyway, as after a timeout.
     Late "late" "fl" Unit::Share, 0..=1_000_000, 0;
-    /// The share of tries in which the worker dies.
+    /// The share of attempts during which the worker crashes.
     Crash "crash" "c" Unit::Share, 0..=1_000_000, 0;
-    /// After how long a dead worker is there again; 0: never.
+    /// How long a crashed worker takes to restart. With 0, it never restarts.
     Restart "restart" "cr" Unit::Millis, 0..=86_400_000, 5_000;
-    /// When what the consumer calls breaks down.
+    /// When an outage of the downstream service begins.
     OutageFrom "outage_from" "of" Unit::Millis, 0..=3_000_000_000, 0;
-    /// When it is there again; not after its beginning: it never breaks.
+    /// When the outage ends. There is no outage unless this is later than its start.
     OutageUntil "outage_until" "ou" Unit::Millis, 0..=3_000_000_000, 0;
-    /// Calls in a second beyond which it fails; 0: without end.
+    /// The downstream service's rate limit, above which calls fail. 0 means no limit.
     Limit "limit" "o" Unit::PerSecond, 0..=1_000_000, 0;
-    /// Partitions of the log.
+    /// The number of partitions of the log.
     Partitions "partitions" "q" Unit::Count, 1..=256, 4;
-    /// How long the log keeps a message; 0: always.
+    /// How long the log retains a message. 0 means forever.
     Retention "retention" "e" Unit::Millis, 0..=3_000_000_000, 0;
-    /// How many messages a partition keeps; 0: all.
+    /// How many messages a partition retains. 0 means no limit.
     RetentionCount "retention_count" "ek" Unit::Count, 0..=1_000_000_000, 0;
-    /// How long nobody reads when a consumer joins or leaves.
+    /// How long a rebalance pauses the group after a consumer joins or leaves.
     Rebalance "rebalance" "g" Unit::Millis, 0..=600_000, 3_000;
-    /// Dead letters that are there at the start.
+    /// The number of messages in the DLQ at the start.
     Letters "letters" "d" Unit::Count, 0..=1_000_000, 0;
-    /// The share of them whose cause is mended.
+    /// The share of the initial dead letters whose cause has been fixed. The rest fail again.
     Mended "mended" "dm" Unit::Share, 0..=1_000_000, 1_000_000;
-    /// The share of them whose last try may have had its effect.
+    /// The share of the initial dead letters with an unknown effect: the last attempt may have applied its side effect.
     Doubtful "doubtful" "dd" Unit::Share, 0..=1_000_000, 0;
-    /// Whether each letter must pass the gates of the lifecycle.
+    /// Whether a dead letter must pass the lifecycle's gates to be redriven.
     Gates "gates" "dg" NO_YES, 0..=1, 1;
-    /// How old a letter may be to be redriven; 0: of any age.
+    /// The age limit for redriving a dead letter. 0 means no limit.
     LetterAge "letter_age" "da" Unit::Millis, 0..=3_000_000_000, 0;
-    /// What is promised: how long after it was produced a message is done.
+    /// The latency objective (SLO): the time allowed from producing a message to finishing it.
     Promise "promise" "m" Unit::Millis, 1..=3_000_000_000, 2_000;
-    /// Dead letters beyond which somebody is called.
+    /// The alert threshold: the DLQ's owner is paged when it holds more messages than this.
     Alert "alert" "x" Unit::Count, 0..=1_000_000, 0;
-    /// How long the owner needs to look after a call; 0: nobody owns the queue.
+    /// How long the owner takes to review the DLQ after an alert. With 0, the DLQ has no owner.
     Response "response" "xr" Unit::Millis, 0..=3_000_000_000, 0;
-    /// The hour from which the owner is there.
+    /// The hour at which the owner's working day starts.
     HoursFrom "hours_from" "xf" Unit::Hour, 0..=24, 0;
-    /// The hour until which.
+    /// The hour at which the owner's working day ends.
     HoursUntil "hours_until" "xu" Unit::Hour, 0..=24, 24;
 }
 
@@ -156,48 +156,48 @@ impl Default for Settings {
     }
 }
 
-/// What is wrong with settings.
+/// A settings error, with its location.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct SettingFault {
-    /// What.
+    /// The kind of error.
     pub what: SettingProblem,
-    /// Of which setting, where it is one's.
+    /// The parameter, if the error concerns one.
     pub knob: Option<Parameter>,
-    /// The line, from 1 on, where a text was read.
+    /// The 1-based line number, if the settings were parsed from text.
     pub line: Option<u32>,
 }
 
-/// What can be wrong.
+/// The kind of a settings error.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum SettingProblem {
-    /// The text is longer than any scenario.
+    /// The text is longer than [`MAX_SCENARIO`].
     #[serde(rename = "scenario_too_long")]
     TooLong,
-    /// A line is no name, equals sign and value.
+    /// A line does not have the form `name = value`.
     #[serde(rename = "scenario_not_a_setting")]
     NotASetting,
     /// No setting has this name.
     #[serde(rename = "setting_unknown")]
     Unknown,
-    /// The setting stands there twice.
+    /// The setting appears twice.
     #[serde(rename = "setting_twice")]
     Twice,
-    /// The value is no number, or none of the choices.
+    /// The value is not a valid number, or not one of the choices.
     #[serde(rename = "setting_not_a_value")]
     NotAValue,
-    /// The number is below the setting's bounds.
+    /// The value is below the setting's minimum.
     #[serde(rename = "setting_too_small")]
     TooSmall,
-    /// It is above them.
+    /// The value is above the setting's maximum.
     #[serde(rename = "setting_too_large")]
     TooLarge,
-    /// Money would be dropped for its age; what moves money is handled, however late.
+    /// A TTL is set for ledger events, which must be processed however late they are.
     MoneyNeverExpires,
-    /// The shares of the kinds are more than all.
+    /// The shares of the message kinds add up to more than 100%.
     TooManyKinds,
-    /// More messages would arrive in the run than a run is made for.
+    /// The run could produce more than [`MAX_MESSAGES`].
     TooManyMessages,
 }
 
@@ -226,17 +226,17 @@ impl SettingFault {
     }
 }
 
-/// The most messages of one run.
+/// The maximum number of messages in one run.
 pub const MAX_MESSAGES: u64 = 200_000_000;
 
-/// The longest text of a scenario, in bytes.
+/// The maximum length of a scenario's text, in bytes.
 pub const MAX_SCENARIO: usize = 16_384;
 
 impl Parameter {
-    /// The number that a text says.
+    /// Parses a numeric value for this parameter, without checking its bounds.
     ///
     /// # Errors
-    /// The text is no number.
+    /// The text is not a `u32`.
     pub fn number(self, text: &str) -> Result<u32, SettingFault> {
         let fault = SettingFault { what: SettingProblem::NotAValue, knob: Some(self), line: None };
         text.trim().parse().map_err(|_| fault)
@@ -244,7 +244,7 @@ impl Parameter {
 }
 
 impl Settings {
-    /// What is set otherwise than usual.
+    /// The parameters that differ from their defaults, with their values.
     pub fn set(&self) -> impl Iterator<Item = (Parameter, u32)> + '_ {
         PARAMETERS
             .iter()
@@ -252,12 +252,12 @@ impl Settings {
             .filter(|(parameter, value)| *value != parameter.usual())
     }
 
-    /// What is set otherwise here than there.
+    /// The parameters whose values differ from `other`.
     pub fn changed(&self, other: &Settings) -> Vec<Parameter> {
         self.differences(other).collect()
     }
 
-    /// How many messages the run may have, before any of them is drawn: the mean, with the day's and the burst's highest rate.
+    /// An upper estimate of the run's message count: the daily or burst peak rate for the whole run, plus the initial dead letters.
     pub fn most_messages(&self) -> u64 {
         let percent =
             100.max(self.get(Parameter::Burst)).max(if self.get(Parameter::Day) > 0 { DAY_PEAK } else { 0 });
@@ -267,7 +267,7 @@ impl Settings {
         u64::try_from(arrivals).unwrap_or(u64::MAX).saturating_add(u64::from(self.get(Parameter::Letters)))
     }
 
-    /// What is set otherwise here than there, as a link writes it.
+    /// Encodes the settings that differ from `other` in the link format.
     ///
     /// ```
     /// use flow::{Parameter, Settings};
@@ -279,15 +279,15 @@ impl Settings {
         self.link_parts(other).collect::<Vec<_>>().join("~")
     }
 
-    /// The same with what such a text sets; none when it says nothing.
+    /// Applies settings that [`Settings::letters`] encoded. Returns `None` if the text is malformed.
     pub fn with_letters(self, text: &str) -> Option<Settings> {
         text.split('~').filter(|_| !text.is_empty()).try_fold(self, Settings::with_link_part)
     }
 
-    /// Holds every setting against its bounds, and against the others.
+    /// Validates each setting's bounds, and the constraints between settings.
     ///
     /// # Errors
-    /// The first that is wrong.
+    /// The first violation.
     pub fn check(&self) -> Result<(), SettingFault> {
         let fault = |what, parameter| Err(SettingFault { what, knob: Some(parameter), line: None });
         if let Some((parameter, side)) = self.out_of_bounds() {
@@ -308,10 +308,10 @@ impl Settings {
         Ok(())
     }
 
-    /// Reads a scenario: a setting a line, its name and its value; lines that begin with `#` say nothing.
+    /// Parses a scenario: one `name = value` per line. Blank lines and lines that start with `#` are ignored.
     ///
     /// # Errors
-    /// The first line that is wrong, or what is wrong with all together.
+    /// The text is too long, a line is invalid, or the settings fail [`Settings::check`].
     pub fn read(text: &str) -> Result<Settings, SettingFault> {
         if text.len() > MAX_SCENARIO {
             return Err(SettingFault { what: SettingProblem::TooLong, knob: None, line: None });
@@ -366,10 +366,10 @@ impl std::fmt::Display for Settings {
     }
 }
 
-/// The highest rate of a day in hundredths of its mean.
+/// The daily cycle's peak rate, in percent of the mean.
 pub(crate) const DAY_PEAK: u32 = 175;
 
-/// The rate of each hour of a day in hundredths of its mean: quiet nights, a peak at noon and one in the evening.
+/// The rate in each hour of the day, in percent of the mean: quiet nights, a peak at noon and one in the evening.
 pub(crate) const DAY: [u32; 24] = [
     35, 20, 15, 15, 20, 35, 65, 100, 125, 140, 145, 160, 175, 155, 140, 125, 120, 125, 135, 145, 135, 110,
     80, 80,
@@ -381,13 +381,13 @@ mod tests {
     use machine::Parameter as _;
 
     #[test]
-    fn a_day_has_its_mean_rate() {
+    fn daily_cycle_averages_to_the_mean_rate() {
         assert_eq!(DAY.iter().sum::<u32>(), 2400);
         assert_eq!(DAY.iter().max(), Some(&DAY_PEAK));
     }
 
     #[test]
-    fn each_setting_is_told_apart_and_lies_in_its_bounds() {
+    fn parameters_have_unique_codes_and_valid_defaults() {
         for (index, parameter) in PARAMETERS.iter().enumerate() {
             let (min, max) = parameter.bounds();
             assert!((min..=max).contains(&parameter.usual()), "{parameter:?}");

@@ -1,4 +1,4 @@
-//! A run: events happen in their order, and move each message on.
+//! The event loop: a run processes scheduled events in time order.
 
 use crate::alert::{Alarms, Measure};
 use crate::dead::DeadLetters;
@@ -16,37 +16,37 @@ use machine::event_queue::{Calendar, Planned};
 use machine::rng::{Chance, Purpose};
 use std::collections::VecDeque;
 
-/// Something planned: what, and of which worker, message or partition.
+/// A scheduled event, with the worker, message, partition or intervention that it concerns.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Event {
     /// The next message is produced.
     Arrive,
-    /// A worker ends its try.
+    /// A worker finishes an attempt.
     Finish(u32),
-    /// A worker that waited in place begins its next try.
+    /// A worker that retries in place starts its next attempt.
     Resume(u32),
-    /// A message has waited for its next try.
+    /// A message's time in the delay queue ends.
     Due(Slot),
-    /// A message that was received becomes visible again.
+    /// A message's visibility timeout expires.
     Visible(Slot),
-    /// A dead worker is there again.
+    /// A crashed worker restarts.
     Restart(u32),
-    /// The group reads again.
+    /// The consumer group's rebalance ends.
     Rebalanced,
-    /// The oldest message of a partition is too old.
+    /// A partition's oldest message reaches the retention limit.
     Retire(u32),
-    /// The second reader has read a message of a partition.
+    /// The second consumer finishes reading a message from a partition.
     Read(u32),
-    /// A person intervenes.
+    /// The user's intervention with this index takes effect.
     Intervention(u32),
-    /// The next letter is sent.
+    /// The next dead letter is redriven.
     Redrive,
-    /// The owner looks at the dead letters.
-    Look,
+    /// The owner reviews the DLQ.
+    Review,
 }
 
-/// Bits of an event's number.
-const NUMBER: u32 = 28;
+/// The low bits of a packed event, which hold its payload. The remaining bits hold its kind.
+const PAYLOAD_BITS: u32 = 28;
 
 impl Event {
     #[inline]
@@ -63,15 +63,15 @@ impl Event {
             Event::Read(partition) => (8, partition),
             Event::Intervention(number) => (9, number),
             Event::Redrive => (10, 0),
-            Event::Look => (11, 0),
+            Event::Review => (11, 0),
         };
-        kind << NUMBER | number
+        kind << PAYLOAD_BITS | number
     }
 
     #[inline]
     fn unpack(what: u32) -> Event {
-        let number = what & ((1 << NUMBER) - 1);
-        match what >> NUMBER {
+        let number = what & ((1 << PAYLOAD_BITS) - 1);
+        match what >> PAYLOAD_BITS {
             0 => Event::Arrive,
             1 => Event::Finish(number),
             2 => Event::Due(number),
@@ -83,12 +83,12 @@ impl Event {
             8 => Event::Read(number),
             9 => Event::Intervention(number),
             10 => Event::Redrive,
-            _ => Event::Look,
+            _ => Event::Review,
         }
     }
 }
 
-/// Draws for each purpose.
+/// One independent random stream per purpose.
 #[derive(Clone, Debug)]
 pub(crate) struct Draws {
     pub(crate) arrival: Chance,
@@ -117,10 +117,10 @@ impl Draws {
     }
 }
 
-/// A run of a world from a seed, with what a person does in it.
+/// One simulation run, determined by settings, a seed and the user's interventions.
 ///
-/// It does *not* know a wall clock: a run is as long as its settings say and takes what time it takes. The same settings, seed and
-/// interventions give the same figures to the last bit, natively and in wasm.
+/// It uses simulated time and *never* reads a wall clock. The same settings, seed and interventions give bit-identical
+/// metrics, natively and in wasm.
 ///
 /// ```
 /// use flow::{Parameter, Settings, Simulation};
@@ -129,7 +129,7 @@ impl Draws {
 /// while !run.go_on(100_000) {}
 /// let census = run.figures().census;
 /// assert!(census.is_conserved());
-/// // Ten minutes at a thousand a second, all of them done but the last few.
+/// // Ten minutes at 1,000 messages per second. All but the last few are processed.
 /// assert!(census.produced.abs_diff(600_000) < 5_000 && census.produced - census.done < 300);
 /// ```
 #[derive(Clone, Debug)]
@@ -138,31 +138,31 @@ pub struct Simulation {
     pub(crate) interventions: Vec<Intervention>,
     pub(crate) now: u64,
     pub(crate) is_over: bool,
-    /// Events that happened.
+    /// The number of events processed.
     events: u64,
     calendar: Calendar,
-    /// The next message to be produced: half of all events, which need no heap.
+    /// The next arrival. Arrivals are half of all events, so they bypass the calendar's heap.
     next_arrival: Option<Planned>,
     pub(crate) draws: Draws,
     pub(crate) keys: Keys,
     pub(crate) order: KeyOrder,
     pub(crate) messages: Messages,
-    /// What can be received beside the log's partitions: all of a queue, and what comes from a delay queue.
+    /// Receivable messages outside the partitions: a queue's whole backlog, or a log's retries from the delay queue.
     pub(crate) ready: VecDeque<Slot>,
     pub(crate) log: Log,
     pub(crate) workers: Vec<Worker>,
-    /// Workers without anything in hand; those that have something since are passed over.
+    /// A stack of idle workers. An entry is skipped if its worker is no longer idle.
     pub(crate) idle: Vec<u32>,
     pub(crate) dead: DeadLetters,
-    /// When a second reader came.
+    /// When the second consumer joined.
     pub(crate) second: Option<u64>,
     pub(crate) is_broken: bool,
-    /// Messages that were produced since the start.
+    /// The number of messages produced, excluding the initial dead letters.
     pub(crate) arrived: u32,
-    /// When the next message is produced, in 256ths of a microsecond, so that no rounding adds up.
+    /// The time of the next arrival, in 1/256 microseconds so that rounding errors do not accumulate.
     pub(crate) arrival: u64,
-    /// When the second ends in which tries are being counted, and how many began in it.
-    pub(crate) second_now: (u64, u32),
+    /// The rate limit's current one-second window: its end time, and the attempts that started in it.
+    pub(crate) rate_window: (u64, u32),
     pub(crate) column: Column,
     pub(crate) column_ends: u64,
     pub(crate) figures: Figures,
@@ -171,10 +171,10 @@ pub struct Simulation {
 }
 
 impl Simulation {
-    /// A run before its first event.
+    /// Creates a run at time 0, before its first event.
     ///
     /// # Errors
-    /// The settings are none of a world.
+    /// The settings are invalid.
     pub fn new(settings: &Settings, seed: u32, interventions: &[Intervention]) -> Result<Self, SettingFault> {
         let world = World::new(settings)?;
         let column = world.length.div_ceil(crate::figures::COLUMNS);
@@ -199,7 +199,7 @@ impl Simulation {
             is_broken: false,
             arrived: 0,
             arrival: 0,
-            second_now: (0, 0),
+            rate_window: (0, 0),
             column: Column::default(),
             column_ends: column,
             figures: Figures { column, ..Figures::default() },
@@ -209,7 +209,7 @@ impl Simulation {
         };
         run.figures.partitions = vec![Vec::new(); partitions as usize];
         run.fill_dead_letters();
-        run.employ(run.world.workers);
+        run.scale_workers(run.world.workers);
         run.plan_arrival();
         for (intervention, number) in interventions.iter().zip(0..) {
             run.plan(u64::from(intervention.at) * crate::world::MILLI, Event::Intervention(number));
@@ -217,12 +217,12 @@ impl Simulation {
         Ok(run)
     }
 
-    /// Lets up to so many events happen; whether the run has ended.
-    // All of a run is written out in here: once is enough.
+    /// Processes up to `events` events. Returns whether the run has ended.
+    // The whole event loop is inlined here, so more copies would bloat the binary.
     #[inline(never)]
     pub fn go_on(&mut self, events: u64) -> bool {
         for _ in 0..events {
-            if !self.happen_until(self.world.length) {
+            if !self.process_next_event(self.world.length) {
                 self.end();
                 return true;
             }
@@ -230,18 +230,18 @@ impl Simulation {
         false
     }
 
-    /// Lets all happen until a time in microseconds, which is then the present; whether the run has ended.
+    /// Advances the run to `time`, in microseconds. Returns whether the run has ended.
     pub fn go_until(&mut self, time: u64) -> bool {
         while !self.go_towards(time, u64::MAX) {}
         self.is_over
     }
 
-    /// Lets up to so many events happen, none of them after a time; whether that time is the present.
+    /// Processes up to `events` events, none later than `time`. Returns whether the run reached `time` or its own end.
     #[inline(never)]
     pub(crate) fn go_towards(&mut self, time: u64, events: u64) -> bool {
         let time = time.min(self.world.length);
         for _ in 0..events {
-            if !self.happen_until(time) {
+            if !self.process_next_event(time) {
                 self.close_columns(time);
                 self.now = self.now.max(time);
                 if time == self.world.length {
@@ -253,9 +253,9 @@ impl Simulation {
         false
     }
 
-    /// Lets the next event happen; false when it lies after a time.
+    /// Processes the next event. Returns false if there is none at or before `end`.
     #[inline]
-    fn happen_until(&mut self, end: u64) -> bool {
+    fn process_next_event(&mut self, end: u64) -> bool {
         let next = self.calendar.peek().copied();
         let arrival = self.next_arrival.filter(|it| next.is_none_or(|next| it.is_before(&next)));
         let Some(Planned { time, sequence, what }) = arrival.or(next).filter(|it| it.time <= end) else {
@@ -280,15 +280,15 @@ impl Simulation {
             Event::Restart(worker) => self.restart(worker),
             Event::Rebalanced => self.rebalanced(),
             Event::Retire(partition) => self.retire(partition, sequence),
-            Event::Read(partition) => self.second_read(partition),
+            Event::Read(partition) => self.finish_second_read(partition),
             Event::Intervention(number) => self.intervene(number),
-            Event::Redrive => self.redrive_goes_on(sequence),
-            Event::Look => self.look(),
+            Event::Redrive => self.continue_redrive(sequence),
+            Event::Review => self.review_dead_letters(),
         }
         true
     }
 
-    /// Plans the next message to be produced.
+    /// Schedules the next arrival at `time`.
     #[inline]
     pub(crate) fn plan_next_arrival(&mut self, time: u64) {
         self.next_arrival = Some(self.calendar.number(time, Event::Arrive.pack()));
@@ -299,7 +299,7 @@ impl Simulation {
         self.calendar.plan(time, event.pack())
     }
 
-    /// The present, in microseconds from the start.
+    /// The current simulated time, in microseconds from the start.
     pub fn now(&self) -> u64 {
         self.now
     }
@@ -309,44 +309,44 @@ impl Simulation {
         self.world.length
     }
 
-    /// Events that happened so far.
+    /// The number of events processed so far.
     pub fn events(&self) -> u64 {
         self.events
     }
 
-    /// What the run has shown so far.
+    /// The run's metrics so far.
     pub fn figures(&self) -> Figures {
         let mut figures = self.figures.clone();
         figures.census = self.messages.census;
         figures.totals.overtaken = self.order.overtaken;
         figures.totals.pairs = self.order.pairs;
-        self.settle(&mut figures.totals);
+        self.add_current_totals(&mut figures.totals);
         figures
     }
 
-    /// What an alert beyond a threshold would have told so far, held against what this world promises.
+    /// Evaluates an alert with this threshold on the run so far, against the latency objective ([`crate::Parameter::Promise`]).
     pub fn alarms(&self, measure: Measure, threshold: u32) -> Alarms {
         self.figures.alarms(measure, threshold, self.world.promise / crate::world::MILLI)
     }
 
-    /// One of [`crate::SERIES`] so far, by its place.
+    /// A time series so far, by its index in [`crate::SERIES`].
     pub fn series(&self, place: usize) -> Option<&[u32]> {
         self.figures.series.get(place).map(Vec::as_slice)
     }
 
-    /// What was unread in a partition at the end of each column so far.
+    /// A partition's unread message count at the end of each time bucket so far.
     pub fn unread(&self, partition: usize) -> Option<&[u32]> {
         self.figures.partitions.get(partition).map(Vec::as_slice)
     }
 
-    /// Places for messages that were ever in use at once: what the run's memory grows with.
+    /// The peak number of message slots in use. The run's memory grows with it.
     pub fn places(&self) -> u64 {
         self.messages.places() as u64
     }
 
-    /// Counts the messages where they lie, without the census: waiting, delayed, in flight and dead ones.
+    /// Recounts the waiting, delayed, in-flight and dead messages from the data structures, independently of [`crate::Census`].
     ///
-    /// It looks at all that is alive, so it is for tests.
+    /// It scans every live message, so it is meant for tests.
     pub fn audit(&self) -> [u64; 4] {
         let mut places = [0; 4];
         let mut seen: Vec<Slot> = self.ready.iter().copied().collect();
@@ -360,11 +360,11 @@ impl Simulation {
         places[1] =
             self.calendar.waiting().filter(|what| matches!(Event::unpack(*what), Event::Due(_))).count()
                 as u64;
-        let in_hand = |(slot, message): &(Slot, &crate::message::Message)| {
+        let in_flight = |(slot, message): &(Slot, &crate::message::Message)| {
             let has = |worker: &Worker| worker.has(*slot, message.deliveries);
             message.state == State::InFlight && (self.workers.iter().any(has) || message.visible != u32::MAX)
         };
-        places[2] = self.messages.alive().filter(in_hand).count() as u64;
+        places[2] = self.messages.alive().filter(in_flight).count() as u64;
         places[3] = self.dead.len();
         places
     }

@@ -1,4 +1,4 @@
-//! What a run has cost its users at one time: the backlog with a sample of its messages, and what was discarded.
+//! A run's user impact at one time: the backlog with a sample of its messages, and the messages that were discarded.
 
 use crate::log::Partition;
 use crate::message::{Census, Message};
@@ -7,7 +7,7 @@ use crate::simulation::Simulation;
 use crate::world::{Kind, MILLI};
 use serde::Serialize;
 
-/// The most messages that a snapshot samples from one partition.
+/// The maximum number of messages that a snapshot samples from one partition.
 const SAMPLES: u64 = 36;
 
 /// Counts of messages by kind.
@@ -42,7 +42,7 @@ pub struct SampledMessage {
     /// A field name of [`KindCounts`], or `other`.
     #[cfg_attr(feature = "types", ts(type = "'code' | 'notification' | 'ledger' | 'other'"))]
     pub kind: &'static str,
-    /// In milliseconds.
+    /// The message's age, in milliseconds.
     pub age: u64,
     /// Whether it is too old to use, by the TTLs of the scene `useful-age`, even if this run applies none.
     pub is_stale: bool,
@@ -59,7 +59,7 @@ pub struct PartitionBacklog {
     pub waiting: u64,
     /// Evenly spaced unread messages, beginning with the oldest.
     pub sample: Vec<SampledMessage>,
-    /// The attempts of the poison message that its consumer retries without a limit.
+    /// If unlimited retries of a poison message block the partition, that message's attempt count.
     pub blocked_attempts: Option<u32>,
 }
 
@@ -74,7 +74,7 @@ impl PartitionBacklog {
                 Kind::Money => ("ledger", None),
                 Kind::Other => ("other", None),
             };
-            let age = (run.now - message.born) / MILLI;
+            let age = (run.now - message.produced_at) / MILLI;
             SampledMessage { kind, age, is_stale: ttl.is_some_and(|ttl| age >= u64::from(ttl)) }
         };
         let slots = (0..count).filter_map(|index| partition.at(partition.position + index * waiting / count));
@@ -94,9 +94,9 @@ impl PartitionBacklog {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Snapshot {
-    /// From the start of the run.
+    /// The time since the start of the run.
     pub at: u64,
-    /// Where the messages are.
+    /// The number of messages in each state.
     pub census: Census,
     /// Attempts that the API's rate limit refused.
     pub throttled: u64,
@@ -110,7 +110,7 @@ pub struct Snapshot {
     pub reviewed: u64,
     /// Consumers in the group.
     pub consumers: usize,
-    /// Empty for a queue.
+    /// Each partition's backlog. Empty for a queue.
     pub partitions: Vec<PartitionBacklog>,
     /// Messages that were deleted or acknowledged before they were processed.
     pub lost: KindCounts,
@@ -121,7 +121,7 @@ pub struct Snapshot {
 }
 
 impl Snapshot {
-    /// The run at its present time.
+    /// Takes a snapshot at the run's current time.
     pub fn of(run: &Simulation) -> Self {
         let age = |since: Option<u64>| since.map_or(0, |since| run.now.saturating_sub(since)) / MILLI;
         let oldest_unseen = age(run.dead.oldest_unseen());

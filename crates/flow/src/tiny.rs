@@ -1,18 +1,18 @@
-//! A log so small that every run can be tried: two keys, two or three partitions, three messages.
+//! A log small enough for the model checker: two keys, two or three partitions, three messages.
 
 use crate::keys::partition;
 use machine::{Model, Transition};
 
-/// Messages of a run.
+/// The number of messages in a run.
 const MESSAGES: u32 = 3;
 
-/// Two keys with a partition each; of three partitions the first keeps its own and the second has another.
+/// Two keys that map to different partitions. With three partitions, the first key stays and the second moves.
 const KEYS: [u32; 2] = [3, 6];
 
-/// Partitions at first.
+/// The initial number of partitions.
 const PARTITIONS: u32 = 2;
 
-/// Two keys whose messages are produced, and handled by a consumer for each partition, in every order that can be.
+/// A model of two keys and one consumer per partition. The model checker explores every interleaving of its actions.
 ///
 /// ```
 /// use flow::TinyLog;
@@ -23,11 +23,11 @@ const PARTITIONS: u32 = 2;
 /// ```
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct TinyLog {
-    /// Whether the number of partitions may become three.
+    /// Whether a third partition can be added.
     pub may_grow: bool,
 }
 
-/// What was produced, in order, and what became of it.
+/// The model's state: the messages in production order, with their partitions and whether they were processed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct TinyState {
     has_grown: bool,
@@ -41,22 +41,22 @@ struct TinyMessage {
     is_handled: bool,
 }
 
-/// What can happen.
+/// An action of the model.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum TinyAction {
-    /// A message of a key is produced.
+    /// Produces a message with this key.
     Produce(u32),
-    /// The consumer of a partition handles its oldest message.
+    /// This partition's consumer processes its oldest unprocessed message.
     Handle(u32),
-    /// There is one more partition from now on.
+    /// Adds a partition.
     Grow,
 }
 
 impl TinyLog {
-    /// The mark of a message that is handled before an earlier one of its key.
+    /// The mark for an ordering violation: a message is processed before an earlier one of its key.
     pub const ORDER_BROKEN: usize = 0;
 
-    /// What an action's number means.
+    /// Decodes an action number.
     pub fn action(number: u16) -> TinyAction {
         match number {
             0 | 1 => TinyAction::Produce(number.into()),

@@ -1,4 +1,4 @@
-//! What moved in a world between two moments: numbers at equal distances of time, all from one run.
+//! Records a time range of one run as evenly spaced frames, for the animation.
 
 use crate::comparison::Gauge;
 use crate::figures::bounded;
@@ -11,32 +11,33 @@ use crate::workers::{Activity, Worker};
 use crate::world::{Broker, SECOND};
 use serde::Serialize;
 
-/// The partitions of a log that has more are one lane together.
-const MOST_LANES: usize = 24;
+/// A log with more partitions than this is drawn as a single lane.
+const MAX_LANES: usize = 24;
 
-/// Messages that always fail which a track names.
-const MOST_POISON: usize = 200;
+/// The maximum number of poison messages that a track lists.
+const MAX_POISON: usize = 200;
 
-/// What a worker is at, as it is seen from afar.
+/// A worker's status in the animation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Stand {
-    /// It works, or waits for work.
+    /// Working, or waiting for work.
     Up,
-    /// It holds on to a message that fails in every try.
+    /// Retrying a poison message in place.
     Stuck,
-    /// It is dead.
+    /// Crashed.
     Down,
-    /// It is no worker any more.
+    /// Removed, or not added yet.
     Gone,
 }
 
 impl Stand {
     fn of(worker: &Worker, run: &Simulation) -> Stand {
-        let holds_on = || run.world.retry.place == Place::InPlace && run.messages[worker.slot].is_poison;
+        let is_retrying_in_place =
+            || run.world.retry.place == Place::InPlace && run.messages[worker.slot].is_poison;
         match worker.activity {
-            Activity::Busy | Activity::Leaving if holds_on() => Stand::Stuck,
+            Activity::Busy | Activity::Leaving if is_retrying_in_place() => Stand::Stuck,
             Activity::Idle | Activity::Busy | Activity::Leaving => Stand::Up,
             Activity::Down => Stand::Down,
             Activity::Gone => Stand::Gone,
@@ -44,7 +45,7 @@ impl Stand {
     }
 }
 
-/// Something that stays as it is for a while: the frames from which on it is otherwise.
+/// A value that rarely changes, stored as the frame and the new value of each change.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(transparent)]
@@ -58,42 +59,42 @@ impl<T: PartialEq> Changes<T> {
     }
 }
 
-/// What stands in a track beside its columns.
+/// A track's data other than its numeric columns. A *lane* is one row of the animation: a partition, or a whole queue.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct TrackView {
-    /// The first frame, in microseconds from the start of the run.
+    /// The time of the first frame, in microseconds from the start of the run.
     pub from: u64,
-    /// From frame to frame, in microseconds.
+    /// The time between two frames, in microseconds.
     pub step: u64,
-    /// Frames, the first and the last with them.
+    /// The number of frames, including the first and the last.
     pub frames: u32,
-    /// What the first column counts.
+    /// The metric in the first column.
     pub gauge: Gauge,
-    /// Up to which reading of it nothing is wrong; none: it does not say so.
+    /// The highest healthy value of that metric, if it has one.
     pub calm: Option<u32>,
-    /// Of each worker what it is at.
+    /// Each worker's status over time.
     pub workers: Vec<Changes<Stand>>,
-    /// Of each lane its worker; none where several take from it, or nobody.
+    /// Each lane's consumer over time. Absent if the lane has several consumers or none.
     pub owners: Vec<Changes<Option<u32>>>,
-    /// Partitions that are one lane together; 0: each has its own, or there are none.
+    /// The number of partitions merged into a single lane. 0 if they are not merged, or for a queue.
     pub merged: u32,
-    /// Messages that fail in every try: lane, place in it, and when they came, in microseconds.
+    /// Poison messages: the lane, the offset, and when each was appended, in microseconds.
     pub poison: Vec<(u32, u32, u64)>,
-    /// Whether what the workers call is broken.
+    /// Whether the downstream service is down, over time.
     pub broken: Changes<bool>,
 }
 
-/// Columns of a track that are of the whole world: the gauge, messages that wait for their next try, dead letters, and workers that hold on
-/// to a message that always fails.
+/// The number of a track's columns that cover the whole run: the gauge, delayed messages, dead letters, and workers stuck
+/// on a poison message.
 pub const OF_WORLD: usize = 4;
 
-/// Columns of each lane after those: messages that came so far, that wait, and that were done so far.
+/// The number of columns per lane: messages received so far, waiting now, and processed so far.
 pub const OF_LANE: usize = 3;
 
-/// A run from its start to the end of a stretch of time, of which each frame is kept.
+/// Runs a simulation to the end of a time range, and records evenly spaced frames of that range.
 ///
-/// It goes on in slices, like a run. A picture of any moment between is read from the frames, and needs no run of its own.
+/// It advances incrementally, like a [`Simulation`]. The UI draws any time in the range from the frames, without another run.
 ///
 /// ```
 /// use flow::{Gauge, Settings, Simulation, Track};
@@ -109,11 +110,11 @@ pub struct Track {
     run: Simulation,
     last: u32,
     view: TrackView,
-    /// Of the world, then of each lane, frame by frame.
+    /// The whole-run columns, then each lane's columns. Each has one value per frame.
     columns: Vec<Vec<u32>>,
-    /// Tries so far at each frame, from which those of a second are counted.
+    /// The cumulative attempts at each frame, from which attempts per second are computed.
     tries: Vec<u64>,
-    /// Up to where each lane was searched for messages that always fail.
+    /// For each partition, the offset up to which it has been searched for poison messages.
     searched: Vec<u64>,
     recorder: Option<Recorder>,
 }
@@ -126,12 +127,12 @@ struct Lane {
 }
 
 impl Track {
-    /// The track of a run that has not begun, over a stretch of time in microseconds, with so many frames after the first.
+    /// Creates a track for a run that has not started. The range is in microseconds, and `frames` excludes the first frame.
     pub fn new(run: Simulation, (from, until): (u64, u64), frames: u32, gauge: Gauge) -> Self {
         let until = until.min(run.length());
         let from = from.min(until);
         let frames = frames.max(1);
-        let merged = if run.log.partitions.len() > MOST_LANES { run.log.partitions.len() } else { 0 };
+        let merged = if run.log.partitions.len() > MAX_LANES { run.log.partitions.len() } else { 0 };
         let view = TrackView {
             from,
             step: ((until - from) / u64::from(frames)).max(1),
@@ -154,12 +155,12 @@ impl Track {
         Track { recorder: Recorder::new(baseline), ..self }
     }
 
-    /// The recorded mechanism. None if the scenario has none, or its settings or actions were changed.
+    /// The recorded mechanism. `None` if the scenario has none, or its settings or actions were changed.
     pub fn mechanism(&self) -> Option<&MechanismView> {
         self.recorder.as_ref().map(|recorder| &recorder.view)
     }
 
-    /// Lets up to so many events happen; whether the last frame is kept.
+    /// Processes up to `events` events. Returns whether the last frame has been recorded.
     pub fn go_on(&mut self, events: u64) -> bool {
         let until = self.run.events() + events;
         while self.view.frames <= self.last {
@@ -172,27 +173,27 @@ impl Track {
             if !has_arrived {
                 return false;
             }
-            self.keep();
+            self.record_frame();
         }
         true
     }
 
-    /// Lets the run go on to its own end; whether it is there.
+    /// Continues the run past the recorded range, by up to `events` events. Returns whether the run has ended.
     pub fn end(&mut self, events: u64) -> bool {
         self.run.go_on(events)
     }
 
-    /// What the whole run has come to, when it is over.
+    /// The gauge's result for the whole run. Call it after the run has ended.
     pub fn result(&self, gauge: Gauge) -> u64 {
         gauge.result(&self.run)
     }
 
-    /// What stands beside the columns.
+    /// The track's data other than its numeric columns.
     pub fn view(&self) -> &TrackView {
         &self.view
     }
 
-    /// All columns, one after the other: [`OF_WORLD`], then [`OF_LANE`] of each lane, each as long as there are frames.
+    /// All columns, concatenated: [`OF_WORLD`] columns, then [`OF_LANE`] per lane. Each has one value per frame.
     pub fn columns(&self) -> Vec<u32> {
         let mut columns = self.columns.concat();
         if self.view.gauge == Gauge::Calls {
@@ -211,12 +212,12 @@ impl Track {
         columns
     }
 
-    fn keep(&mut self) {
+    fn record_frame(&mut self) {
         let Track { run, view, .. } = self;
         let frame = view.frames;
         for (number, worker) in run.workers.iter().enumerate() {
             if view.workers.len() <= number {
-                // It came later: until then it was no worker.
+                // A worker that was added later counts as absent in the earlier frames.
                 view.workers.push(Changes(if frame > 0 { vec![(0, Stand::Gone)] } else { Vec::new() }));
             }
             view.workers[number].note(frame, Stand::of(worker, run));
@@ -241,13 +242,13 @@ impl Track {
         }
         self.tries.push(run.figures.totals.tries);
         if view.merged == 0 {
-            self.search();
+            self.find_poison();
         }
         self.view.frames += 1;
     }
 
-    /// Names the messages that always fail of those that came since the last frame.
-    fn search(&mut self) {
+    /// Lists the poison messages that were appended since the last frame.
+    fn find_poison(&mut self) {
         for (number, partition) in (0..).zip(&self.run.log.partitions) {
             if self.searched.len() <= number as usize {
                 self.searched.push(partition.position.saturating_sub(1));
@@ -256,7 +257,7 @@ impl Track {
             let is_poison = |slot: &Slot| self.run.messages[*slot].is_poison;
             for offset in (*searched).max(partition.base)..partition.end() {
                 if let Some(slot) = partition.at(offset).filter(is_poison)
-                    && self.view.poison.len() < MOST_POISON
+                    && self.view.poison.len() < MAX_POISON
                 {
                     let came = self.run.messages[slot].entered;
                     self.view.poison.push((number, bounded(offset), came));
@@ -267,7 +268,7 @@ impl Track {
     }
 }
 
-/// The partitions of a log, or a queue as a whole.
+/// The lanes to draw: one per partition, or a single one for a queue or for merged partitions.
 fn lanes(run: &Simulation, are_merged: bool) -> Vec<Lane> {
     if run.world.broker == Broker::Queue {
         let came = u64::from(run.arrived) + run.figures.totals.redriven;

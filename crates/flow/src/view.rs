@@ -1,7 +1,7 @@
-//! The values that a screen shows of the flow lab: codes and numbers, no sentences.
+//! The flow lab's view models for the UI. They hold codes and numbers, not display text.
 
 use crate::comparison::{Comparison, Gauge, comparison};
-use crate::dead::Letter;
+use crate::dead::DeadLetter;
 use crate::figures::{SERIES, Series, Totals};
 use crate::histogram::Histogram;
 use crate::intervention::{Intervention, InterventionKind, Way};
@@ -18,12 +18,12 @@ use serde::{Serialize, Serializer};
 
 machine::setting_views!();
 
-/// The names of all series, in their order.
+/// The names of all time series, in index order.
 pub fn series_names() -> [Series; SERIES.len()] {
     SERIES
 }
 
-/// What there is: the names of all scenes, all settings, and all series in their order.
+/// The names of all scenes, all parameters, and all time series in index order.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Catalogue(
@@ -32,12 +32,12 @@ pub struct Catalogue(
     #[cfg_attr(feature = "types", ts(as = "Vec<Series>"))] pub [Series; SERIES.len()],
 );
 
-/// What there is.
+/// Lists the lab's scenes, parameters and time series.
 pub fn catalogue() -> Catalogue {
     Catalogue(scene_names(), parameter_views(), series_names())
 }
 
-/// Names what a person can do.
+/// The name of an intervention, without its values.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename_all = "snake_case"))]
 #[expect(missing_docs, reason = "documented on InterventionKind and Way")]
@@ -105,16 +105,16 @@ impl Serialize for InterventionName {
     }
 }
 
-/// An intervention, as a screen shows it.
+/// An intervention, as the UI shows it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct InterventionView {
     /// Milliseconds from the start.
     pub at: u32,
-    /// What is done.
+    /// The action.
     #[cfg_attr(doc, doc = "\nUpgrading from `3fad54b`: call `.code()` for the string.")]
     pub deed: InterventionName,
-    /// Its numbers, in the order in which a link writes them.
+    /// The action's values, in the order in which a link encodes them.
     pub numbers: Vec<u32>,
 }
 
@@ -126,51 +126,51 @@ impl InterventionView {
     }
 }
 
-/// A world of a scene.
+/// A scene's baseline, or one of its variants.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct WorldView {
-    /// Its name in texts; absent of the scene's own.
+    /// The variant's name, which keys its UI text. Absent for the baseline.
     #[cfg_attr(feature = "types", ts(type = "TwinName | null"))]
     pub name: Option<&'static str>,
-    /// What is set otherwise than in the scene's own world.
+    /// The settings that differ from the baseline.
     pub changed: Vec<SetView>,
-    /// What is done.
+    /// The interventions.
     pub turns: Vec<InterventionView>,
-    /// Messages that may be produced: what a run's length is estimated by.
+    /// An upper estimate of the message count, used to estimate how long the run takes to compute.
     pub messages: u64,
 }
 
-/// The scene as it stands.
+/// The current state of the lab.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct FlowView {
-    /// Its name.
+    /// The scene's name.
     #[cfg_attr(feature = "types", ts(type = "Scene"))]
     pub scene: &'static str,
-    /// Whether its settings are those with which it is shipped, so that its texts say what is seen.
+    /// Whether the scene has its original settings, so that its text still describes the run.
     pub is_shipped: bool,
     /// The seed.
     pub seed: u32,
     /// Every setting.
     pub settings: Vec<SetView>,
-    /// The same as a text that can be kept and read again.
+    /// The settings as text that can be saved and parsed again.
     pub scenario: String,
-    /// The worlds.
+    /// The baseline and its variants.
     pub worlds: Vec<WorldView>,
-    /// Those that are seen first, by their places: where something goes wrong, then where it does not, each with what tells them apart.
+    /// The worlds shown first, as an index into `worlds` and the metric to compare. The failing ones come before the healthy one.
     pub compared: Vec<(u32, Gauge)>,
-    /// What mends it when it is done in the run, with its numbers; null where nothing does but another world.
+    /// The intervention that fixes the problem during the run, with its values. Null if the scene has no such fix.
     pub mend: Option<(InterventionName, Vec<u32>)>,
-    /// Which interventions start from here, as codes.
+    /// The interventions that are available now.
     pub deeds: Vec<InterventionName>,
-    /// Whether there is a moment before this one, and one after it.
+    /// Whether the history has a previous step, and a next step.
     pub can_go: [bool; 2],
 }
 
-/// What a session shows.
+/// Builds the view of a session.
 pub trait Views {
-    /// The scene as it stands.
+    /// The current state of the lab.
     fn view(&self) -> FlowView;
 }
 
@@ -201,17 +201,17 @@ impl Views for Session {
     }
 }
 
-/// Why a setting cannot be.
+/// A settings error, as the UI shows it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct SettingFaultView {
-    /// What is wrong.
+    /// The kind of error.
     #[cfg_attr(doc, doc = "\nUpgrading from `3fad54b`: call `.code()` for the string.")]
     pub code: SettingProblem,
-    /// Of which setting.
+    /// The parameter, if the error concerns one.
     #[cfg_attr(feature = "types", ts(type = "Parameter | null"))]
     pub knob: Option<&'static str>,
-    /// The line of a scenario's text.
+    /// The 1-based line number in the scenario's text.
     pub line: Option<u32>,
 }
 
@@ -221,21 +221,21 @@ impl From<SettingFault> for SettingFaultView {
     }
 }
 
-/// How long something took, in microseconds.
+/// A summary of a latency distribution, in microseconds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct SpreadView {
-    /// How many were counted.
+    /// The number of samples.
     pub count: u64,
     /// The mean.
     pub mean: u64,
-    /// Half took at most this.
+    /// The median.
     pub p50: u64,
-    /// Nineteen of twenty.
+    /// The 95th percentile.
     pub p95: u64,
-    /// Ninety-nine of a hundred.
+    /// The 99th percentile.
     pub p99: u64,
-    /// The longest.
+    /// The maximum.
     pub max: u64,
 }
 
@@ -253,7 +253,7 @@ impl SpreadView {
     }
 }
 
-/// What a run shows, but for its series.
+/// A run's metrics, without its time series.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct FiguresView {
@@ -261,28 +261,28 @@ pub struct FiguresView {
     pub now: u64,
     /// The length of the run, in microseconds.
     pub length: u64,
-    /// Events that happened.
+    /// The number of events processed.
     pub events: u64,
-    /// In all.
+    /// Totals since the start of the run.
     pub totals: Totals,
-    /// Where the messages are.
+    /// The number of messages in each state.
     pub census: Census,
-    /// How long a column of a series is, in microseconds.
+    /// The width of a time bucket, in microseconds.
     pub column: u64,
-    /// Waits until a message was first received.
+    /// The time from producing a message to its first delivery.
     pub waits: SpreadView,
-    /// Ages of what was done.
+    /// End-to-end latency: the time from producing a message to finishing it.
     pub ages: SpreadView,
-    /// Ages of what was produced after dead letters began to be sent.
+    /// End-to-end latency of the messages produced after the first redrive started.
     pub ages_beside_redrive: SpreadView,
-    /// How long dead letters lay unseen.
+    /// How long dead letters waited for review.
     pub unseen: SpreadView,
-    /// Differs when any figure does.
+    /// A hash of all the metrics, for comparing runs.
     pub digest: String,
 }
 
 impl FiguresView {
-    /// What a run has shown so far.
+    /// The run's metrics so far.
     pub fn of(run: &Simulation) -> Self {
         let figures = run.figures();
         FiguresView {
@@ -301,39 +301,39 @@ impl FiguresView {
     }
 }
 
-/// A partition at a moment: offsets from its first message on.
+/// A partition's offsets at one time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct PartitionView {
-    /// The oldest that is kept.
+    /// The offset of the oldest retained message.
     pub base: u64,
-    /// The group commits up to here.
+    /// The group's committed offset.
     pub committed: u64,
-    /// The group reads next.
+    /// The offset that the group reads next.
     pub position: u64,
-    /// The next message to come.
+    /// The offset that the next appended message will get.
     pub end: u64,
-    /// The second reader reads next.
+    /// The offset that the second consumer reads next.
     pub second: u64,
-    /// Its consumer.
+    /// The consumer that the partition is assigned to.
     pub owner: Option<u32>,
 }
 
-/// What a worker does at a moment.
+/// A worker's state at one time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum WorkerView {
-    /// It waits for a message.
+    /// Waiting for a message.
     Idle,
-    /// It has the message of this number in hand.
+    /// Holding the message with this number.
     Busy(u32),
-    /// It is dead.
+    /// Crashed.
     Down,
 }
 
 impl WorkerView {
-    /// None of a worker that is gone.
+    /// Returns `None` for a worker that was removed.
     fn of(worker: &Worker, messages: &Messages) -> Option<Self> {
         match worker.activity {
             Activity::Idle => Some(WorkerView::Idle),
@@ -344,60 +344,60 @@ impl WorkerView {
     }
 }
 
-/// A dead letter with what was written down about it.
+/// A dead letter, with its failure metadata.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct LetterView {
-    /// The message's number; of one that was dead at the start, its number among those.
+    /// The message's number. Initial dead letters are numbered separately.
     pub number: u32,
-    /// Tries in its whole life.
+    /// All attempts so far, across redrives.
     pub attempts: u32,
-    /// Why the last one came to nothing.
+    /// Why the last attempt failed.
     pub cause: Cause,
-    /// Its partition and offset; absent in a queue, and when the log has deleted it.
+    /// The partition and offset. Absent in a queue, or if the log does not hold the message.
     pub place: Option<(u32, u64)>,
-    /// When it died, in microseconds from the start.
+    /// When the message moved to the DLQ, in microseconds from the start.
     pub died: u64,
 }
 
-/// Dead letters that a picture names.
-const LETTERS: usize = 6;
+/// The maximum number of dead letters that a [`PictureView`] lists.
+const MAX_DEAD_LETTERS: usize = 6;
 
-/// Keys that moved which a picture names.
-const MOVES: usize = 24;
+/// The maximum number of moved keys that a [`PictureView`] lists.
+const MAX_MOVED_KEYS: usize = 24;
 
-/// Where everything is at a moment.
+/// The state of the broker, the workers and the DLQ at one time.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct PictureView {
     /// Microseconds from the start.
     pub now: u64,
-    /// Messages that can be received beside those of the partitions.
+    /// Receivable messages outside the partitions: a queue's backlog, or a log's retries that are due.
     pub ready: u64,
-    /// Messages that wait for their next try.
+    /// Messages in the delay queue.
     pub delayed: u64,
     /// Dead letters.
     pub dead: u64,
     /// The partitions of a log.
     pub partitions: Vec<PartitionView>,
-    /// The workers that are there.
+    /// The workers, except those that were removed.
     pub workers: Vec<WorkerView>,
-    /// Whether what the consumer calls is broken.
+    /// Whether the downstream service is down.
     pub is_broken: bool,
-    /// Whether nobody reads since a consumer came or went.
+    /// Whether a rebalance has paused the consumer group.
     pub is_rebalancing: bool,
-    /// Whether a message that always fails is tried without end, and holds up what is behind it.
+    /// Whether a worker is retrying a poison message in place without a limit (head-of-line blocking).
     pub is_blocked: bool,
-    /// When nothing will be unread any more, by calculation, in microseconds from the start; absent when it never will.
+    /// The estimated time at which the backlog is drained, in microseconds from the start. Absent if it never drains.
     pub drains: Option<u64>,
-    /// The last dead letters, the newest first.
+    /// The latest dead letters, newest first.
     pub letters: Vec<LetterView>,
-    /// The first keys that another number of partitions has moved: key, from, to.
+    /// The first keys that repartitioning has moved, as (key, from, to).
     pub moved: Vec<(u32, u32, u32)>,
 }
 
 impl LetterView {
-    fn of(run: &Simulation, letter: &Letter) -> Self {
+    fn of(run: &Simulation, letter: &DeadLetter) -> Self {
         let message = &run.messages[letter.slot];
         let find = |partition: &Partition| {
             let place = partition.entries.iter().position(|slot| *slot == letter.slot)?;
@@ -405,13 +405,13 @@ impl LetterView {
         };
         let place = run.log.partitions.iter().zip(0..).find_map(|(it, number)| Some((number, find(it)?)));
         let (attempts, cause) = (message.attempts, message.cause);
-        // The letters of the start are numbered from 2³¹ on.
+        // Initial dead letters are numbered from 2³¹, so clear that bit.
         LetterView { number: message.number & (u32::MAX >> 1), attempts, cause, place, died: letter.died }
     }
 }
 
 impl PictureView {
-    /// The moment at which a run stands.
+    /// The run's state at its current time.
     pub fn of(run: &Simulation) -> Self {
         let partitions = run.log.partitions.iter().map(|it| PartitionView {
             base: it.base,
@@ -431,9 +431,14 @@ impl PictureView {
             is_broken: run.is_broken || run.world.outage.has(run.now),
             is_rebalancing: run.now < run.log.paused_until,
             is_blocked: run.is_blocked(),
-            drains: run.drains(),
-            letters: run.dead.newest().take(LETTERS).map(|letter| LetterView::of(run, letter)).collect(),
-            moved: run.moves().take(MOVES).collect(),
+            drains: run.estimate_drain_time(),
+            letters: run
+                .dead
+                .newest()
+                .take(MAX_DEAD_LETTERS)
+                .map(|letter| LetterView::of(run, letter))
+                .collect(),
+            moved: run.moves().take(MAX_MOVED_KEYS).collect(),
         }
     }
 }

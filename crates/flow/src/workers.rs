@@ -1,4 +1,4 @@
-//! Workers: they receive, try, acknowledge, retry, die and come back.
+//! Workers: receiving, processing, acknowledging and retrying messages, and crashing and restarting.
 
 use crate::figures::bounded;
 use crate::message::{Cause, Slot, State};
@@ -7,35 +7,35 @@ use crate::simulation::{Event, Simulation};
 use crate::world::{Ack, Broker, MILLI, SECOND};
 use machine::rng::{exponential, happens, lower, upper};
 
-/// No partition: the message came from a queue.
+/// The partition number of a message that came from a queue or from the delay queue.
 pub(crate) const NO_PARTITION: u32 = u32::MAX;
 
-/// What a worker does.
+/// The state of a worker.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Activity {
-    /// Nothing.
+    /// Waiting for a message.
     Idle,
-    /// It has a message in hand.
+    /// Holding a message.
     Busy,
-    /// It has one in hand and goes when that is over.
+    /// Finishing its last message before it is removed.
     Leaving,
-    /// It is dead and will be there again.
+    /// Crashed, and not yet restarted.
     Down,
-    /// It is no worker any more.
+    /// Removed by scaling down.
     Gone,
 }
 
-/// How a try will end.
+/// How an attempt will end. This is decided before the attempt runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Fate {
-    /// By itself.
-    Ends,
-    /// The worker dies before the effect.
-    DiesBefore,
-    /// The worker dies after the effect, before it could acknowledge.
-    DiesAfter,
-    /// The message was handled before and is handled again.
-    Again,
+enum AttemptOutcome {
+    /// The attempt runs to completion, and succeeds or fails.
+    Completes,
+    /// The worker crashes before the side effect.
+    CrashesBeforeEffect,
+    /// The worker crashes after the side effect, before it acknowledges.
+    CrashesAfterEffect,
+    /// The message was already processed, and the log delivers it again.
+    Reread,
 }
 
 /// A worker.
@@ -43,23 +43,23 @@ enum Fate {
 pub(crate) struct Worker {
     pub(crate) activity: Activity,
     is_listed: bool,
-    fate: Fate,
+    outcome: AttemptOutcome,
     pub(crate) slot: Slot,
-    /// Names the draws of the try: the message's number, and which of its tries it is.
+    /// The index of this attempt's random draws: the message number and the attempt number.
     draw: u64,
-    /// Which delivery of the message.
+    /// The message's delivery count when this worker received it.
     delivery: u32,
     partition: u32,
-    /// The event that ends the try, or the wait in place.
+    /// The sequence number of the event that ends the attempt, or the in-place retry delay.
     event: u32,
-    /// It waits in place for the next try.
-    holds_on: bool,
+    /// The worker is waiting to retry its message in place.
+    is_retrying_in_place: bool,
     since: u64,
     handled: u32,
 }
 
 impl Worker {
-    /// Whether it has this delivery in hand.
+    /// Whether the worker is holding this delivery of the message.
     pub(crate) fn has(&self, slot: Slot, delivery: u32) -> bool {
         matches!(self.activity, Activity::Busy | Activity::Leaving)
             && self.slot == slot
@@ -70,7 +70,7 @@ impl Worker {
         matches!(self.activity, Activity::Busy | Activity::Leaving)
     }
 
-    /// Whether it is there and was never given anything.
+    /// Whether the worker is up and has never received a message.
     pub(crate) fn never_worked(&self) -> bool {
         self.activity == Activity::Idle && self.handled == 0
     }
@@ -81,8 +81,8 @@ impl Worker {
 }
 
 impl Simulation {
-    /// So many workers are there from now on.
-    pub(crate) fn employ(&mut self, count: u32) {
+    /// Scales the worker pool to `count`.
+    pub(crate) fn scale_workers(&mut self, count: u32) {
         let is_first = self.workers.is_empty();
         for number in 0..self.workers.len() {
             let is_wanted = number < count as usize;
@@ -99,13 +99,13 @@ impl Simulation {
             self.workers.push(Worker {
                 activity: Activity::Idle,
                 is_listed: false,
-                fate: Fate::Ends,
+                outcome: AttemptOutcome::Completes,
                 slot: 0,
                 draw: 0,
                 delivery: 0,
                 partition: NO_PARTITION,
                 event: u32::MAX,
-                holds_on: false,
+                is_retrying_in_place: false,
                 since: 0,
                 handled: 0,
             });
@@ -115,25 +115,25 @@ impl Simulation {
         } else {
             self.membership_changed();
         }
-        self.call_all();
+        self.poll_all();
     }
 
-    /// Everybody without anything in hand looks for something.
-    pub(crate) fn call_all(&mut self) {
+    /// Makes every idle worker poll for a message.
+    pub(crate) fn poll_all(&mut self) {
         for number in 0..bounded(self.workers.len() as u64) {
-            self.call(number);
+            self.poll(number);
         }
     }
 
-    /// A worker looks for something, if it has nothing in hand.
+    /// Makes this worker poll for a message, if it is idle.
     #[inline]
-    pub(crate) fn call(&mut self, number: u32) {
+    pub(crate) fn poll(&mut self, number: u32) {
         if self.workers[number as usize].activity == Activity::Idle {
             self.next(number);
         }
     }
 
-    /// Something can be received: one who has nothing in hand takes it.
+    /// Hands a newly available message to one idle worker, if there is one.
     #[inline]
     pub(crate) fn offer(&mut self) {
         while let Some(number) = self.idle.pop() {
@@ -154,7 +154,7 @@ impl Simulation {
         }
     }
 
-    /// A consumer of the group came or went: nobody reads until the partitions are spread anew.
+    /// Starts a rebalance: the group reads no partition until the partitions are reassigned.
     pub(crate) fn membership_changed(&mut self) {
         if self.world.broker == Broker::Log {
             self.log.paused_until = self.now + self.world.rebalance;
@@ -163,14 +163,14 @@ impl Simulation {
     }
 
     pub(crate) fn rebalanced(&mut self) {
-        // Another change may have come meanwhile.
+        // A later membership change may have extended the pause.
         if self.now >= self.log.paused_until {
             self.assign();
-            self.call_all();
+            self.poll_all();
         }
     }
 
-    /// The worker, whose hands are empty, takes the next message, or waits for one.
+    /// Gives an idle worker the next message, or adds the worker to the idle list.
     fn next(&mut self, number: u32) {
         loop {
             let taken = match self.ready.pop_front() {
@@ -194,7 +194,7 @@ impl Simulation {
         }
     }
 
-    /// The next message of the worker's partitions.
+    /// Reads the next message from one of the worker's partitions. Returns its slot and partition.
     fn read_next(&mut self, worker: u32) -> Option<(Slot, u32)> {
         let number = self.log.pick(worker)?;
         let partition = &mut self.log.partitions[number as usize];
@@ -206,31 +206,33 @@ impl Simulation {
         Some((slot, number))
     }
 
-    /// A worker receives a message; false when there is nothing to do with it.
+    /// Delivers a message to a worker. Returns false if the message is skipped or has expired.
     #[inline]
     fn receive(&mut self, number: u32, slot: Slot, partition: u32) -> bool {
         let now = self.now;
         let message = &mut self.messages[slot];
-        let is_again = match message.state {
+        let is_reread = match message.state {
             State::Waiting => false,
             State::Done => true,
-            // Put aside, or in other hands, since it was read for the first time.
+            // The log is being reread, and the message is now in another queue, held by another worker, expired or lost.
             State::Delayed | State::InFlight | State::Dead | State::Expired | State::Lost => {
                 self.figures.totals.read_again += 1;
-                self.passed(partition);
+                self.release_partition(partition);
                 return false;
             }
         };
-        if is_again {
+        if is_reread {
             self.figures.totals.read_again += 1;
         } else {
-            if self.world.useful[message.kind as usize].is_some_and(|useful| now - message.born >= useful) {
+            if self.world.useful[message.kind as usize]
+                .is_some_and(|useful| now - message.produced_at >= useful)
+            {
                 self.expire(slot);
-                self.passed(partition);
+                self.release_partition(partition);
                 return false;
             }
-            if message.deliveries == 0 && !message.is_letter {
-                self.figures.waits.count(now - message.born);
+            if message.deliveries == 0 && !message.is_initial_dead_letter {
+                self.figures.waits.count(now - message.produced_at);
             }
             self.messages.set(slot, State::InFlight);
         }
@@ -244,7 +246,7 @@ impl Simulation {
         worker.delivery = message.deliveries;
         worker.partition = partition;
         worker.handled += 1;
-        worker.fate = if is_again { Fate::Again } else { Fate::Ends };
+        worker.outcome = if is_reread { AttemptOutcome::Reread } else { AttemptOutcome::Completes };
         if partition != NO_PARTITION {
             self.log.partitions[partition as usize].is_busy = true;
         }
@@ -252,7 +254,7 @@ impl Simulation {
         true
     }
 
-    /// A try begins: how long it takes and whether the worker dies in it are drawn.
+    /// Starts an attempt. Draws its service time, and whether the worker crashes during it.
     #[inline]
     fn attempt(&mut self, number: u32) {
         let slot = self.workers[number as usize].slot;
@@ -266,27 +268,27 @@ impl Simulation {
         }
         let worker = &mut self.workers[number as usize];
         worker.since = self.now;
-        worker.holds_on = false;
+        worker.is_retrying_in_place = false;
         worker.draw = draw;
-        if self.world.crash > 0 && worker.fate != Fate::Again {
+        if self.world.crash > 0 && worker.outcome != AttemptOutcome::Reread {
             let bits = self.draws.crash.draw(draw);
-            worker.fate = match happens(self.world.crash, upper(bits)) {
-                false => Fate::Ends,
-                true if lower(bits) & 1 == 0 => Fate::DiesBefore,
-                true => Fate::DiesAfter,
+            worker.outcome = match happens(self.world.crash, upper(bits)) {
+                false => AttemptOutcome::Completes,
+                true if lower(bits) & 1 == 0 => AttemptOutcome::CrashesBeforeEffect,
+                true => AttemptOutcome::CrashesAfterEffect,
             };
-            if worker.fate == Fate::DiesBefore {
+            if worker.outcome == AttemptOutcome::CrashesBeforeEffect {
                 service /= 2;
             }
         }
-        let is_again = worker.fate == Fate::Again;
-        self.count_try();
+        let is_reread = worker.outcome == AttemptOutcome::Reread;
+        self.count_attempt();
         let event = self.plan(self.now + service, Event::Finish(number));
         self.workers[number as usize].event = event;
         if let Some(visibility) = self.world.visibility
             && self.world.broker == Broker::Queue
             && self.world.ack == Ack::After
-            && !is_again
+            && !is_reread
             && service > visibility
         {
             self.messages[slot].visible = self.plan(self.now + visibility, Event::Visible(slot));
@@ -294,15 +296,15 @@ impl Simulation {
     }
 
     #[inline]
-    fn count_try(&mut self) {
+    fn count_attempt(&mut self) {
         self.figures.totals.tries += 1;
         self.column.tries += 1;
-        if self.now >= self.second_now.0 {
-            self.second_now = (self.now - self.now % SECOND + SECOND, 0);
+        if self.now >= self.rate_window.0 {
+            self.rate_window = (self.now - self.now % SECOND + SECOND, 0);
         }
-        self.second_now.1 += 1;
+        self.rate_window.1 += 1;
         let busiest = &mut self.figures.totals.busiest_second;
-        *busiest = (*busiest).max(u64::from(self.second_now.1));
+        *busiest = (*busiest).max(u64::from(self.rate_window.1));
     }
 
     pub(crate) fn resume(&mut self, number: u32, sequence: u32) {
@@ -311,35 +313,35 @@ impl Simulation {
         }
     }
 
-    /// A try ends.
+    /// Handles the end of an attempt.
     #[inline]
     pub(crate) fn finish(&mut self, number: u32, sequence: u32) {
         let worker = &self.workers[number as usize];
-        // A worker that was killed meanwhile has another event, or none.
+        // Ignore a stale event: the worker crashed after it was scheduled.
         if worker.event != sequence || !worker.is_busy() {
             return;
         }
-        let Worker { slot, fate, partition, delivery, draw, .. } = *worker;
+        let Worker { slot, outcome, partition, delivery, draw, .. } = *worker;
         self.figures.totals.busy += self.now - worker.since;
-        match fate {
-            Fate::DiesBefore => return self.die_with(number, slot),
-            Fate::DiesAfter => {
-                self.affect(slot);
-                return self.die_with(number, slot);
+        match outcome {
+            AttemptOutcome::CrashesBeforeEffect => return self.crash_with_message(number, slot),
+            AttemptOutcome::CrashesAfterEffect => {
+                self.apply_side_effect(slot);
+                return self.crash_with_message(number, slot);
             }
-            Fate::Again => {
-                self.affect(slot);
-                self.passed(partition);
+            AttemptOutcome::Reread => {
+                self.apply_side_effect(slot);
+                self.release_partition(partition);
             }
-            Fate::Ends => {
-                let fails = self.fails(slot, draw);
+            AttemptOutcome::Completes => {
+                let fails = self.attempt_fails(slot, draw);
                 let message = &self.messages[slot];
                 let is_latest = message.deliveries == delivery;
                 let is_stale = message.state != State::InFlight || !is_latest;
-                // Visible again, and received by nobody since: its receipt still ends it.
+                // The visibility timeout expired, but no other worker has received the message, so this ack is still valid.
                 let is_back = message.state == State::Waiting && is_latest && partition == NO_PARTITION;
                 if !fails {
-                    self.affect(slot);
+                    self.apply_side_effect(slot);
                 }
                 if is_back && !fails {
                     if let Some(at) = self.ready.iter().rposition(|ready| *ready == slot) {
@@ -347,24 +349,24 @@ impl Simulation {
                     }
                     self.done(slot);
                 } else if is_stale {
-                    // It was delivered to somebody else meanwhile; this receipt counts for nothing.
+                    // The visibility timeout expired, and this delivery no longer decides the message's state.
                 } else if !fails {
                     self.done(slot);
                     if let Some(partition) = self.log.partitions.get_mut(partition as usize) {
                         partition.done += 1;
                     }
-                    self.passed(partition);
-                } else if self.failed(number, slot, partition) {
+                    self.release_partition(partition);
+                } else if self.handle_failure(number, slot, partition) {
                     return;
                 }
             }
         }
-        self.let_go(number, slot);
+        self.release_worker(number, slot);
     }
 
-    /// The worker's hands are empty.
+    /// Releases the worker's message. The worker then polls again, unless it is leaving.
     #[inline]
-    fn let_go(&mut self, number: u32, slot: Slot) {
+    fn release_worker(&mut self, number: u32, slot: Slot) {
         self.messages.release(slot);
         let worker = &mut self.workers[number as usize];
         if worker.activity == Activity::Leaving {
@@ -375,12 +377,12 @@ impl Simulation {
         self.next(number);
     }
 
-    /// Whether a try that ends now fails, and what that leaves behind.
+    /// Decides whether the attempt that ends now fails. Records a failure's cause, counters and any side effect.
     #[inline]
-    fn fails(&mut self, slot: Slot, draw: u64) -> bool {
+    fn attempt_fails(&mut self, slot: Slot, draw: u64) -> bool {
         let world = &self.world;
         let message = &self.messages[slot];
-        let is_overloaded = world.limit.is_some_and(|limit| self.second_now.1 > limit);
+        let is_overloaded = world.limit.is_some_and(|limit| self.rate_window.1 > limit);
         let mut fails = message.is_poison || self.is_broken || world.outage.has(self.now) || is_overloaded;
         let mut bits = 0;
         if world.fail > 0 || fails && world.late > 0 {
@@ -405,16 +407,16 @@ impl Simulation {
             self.figures.totals.overloaded += u64::from(is_overloaded);
             self.column.failures += 1;
             if is_late {
-                self.affect(slot);
+                self.apply_side_effect(slot);
                 self.messages[slot].is_doubtful = true;
             }
         }
         fails
     }
 
-    /// The effect of a message comes to be, once more or not.
+    /// Applies a message's side effect. A repeat counts as a duplicate, or as deduplicated if the consumer is idempotent.
     #[inline]
-    fn affect(&mut self, slot: Slot) {
+    fn apply_side_effect(&mut self, slot: Slot) {
         let message = &mut self.messages[slot];
         if !std::mem::replace(&mut message.has_effect, true) {
             return;
@@ -427,36 +429,36 @@ impl Simulation {
     fn done(&mut self, slot: Slot) {
         self.messages.set(slot, State::Done);
         let message = &self.messages[slot];
-        self.order.handled(message.key, message.place_in_key);
+        self.order.handled(message.key, message.sequence_in_key);
         self.column.done += 1;
-        if message.is_letter || message.redrives > 0 {
+        if message.is_initial_dead_letter || message.redrives > 0 {
             self.dead.settled(message, self.now, &mut self.figures.totals);
             return;
         }
-        let age = self.now - message.born;
+        let age = self.now - message.produced_at;
         self.figures.ages.count(age);
         self.column.ages.count(age);
         if age > self.world.promise {
             self.figures.totals.late += 1;
             self.column.late += 1;
         }
-        if self.dead.began().is_some_and(|began| message.born >= began) {
+        if self.dead.began().is_some_and(|began| message.produced_at >= began) {
             self.figures.ages_beside_redrive.count(age);
         }
     }
 
     fn expire(&mut self, slot: Slot) {
-        let (key, place) = (self.messages[slot].key, self.messages[slot].place_in_key);
+        let (key, place) = (self.messages[slot].key, self.messages[slot].sequence_in_key);
         self.order.closed(key, place);
         self.messages.set(slot, State::Expired);
         self.expired.add(&self.messages[slot]);
         self.dead.settled(&self.messages[slot], self.now, &mut self.figures.totals);
-        self.messages.tidy(slot);
+        self.messages.free_if_unused(slot);
     }
 
-    /// A partition is free for its next message, and its offset is committed when it is time.
+    /// Frees the partition for its next message, and commits its offset if a commit is due.
     #[inline]
-    fn passed(&mut self, partition: u32) {
+    fn release_partition(&mut self, partition: u32) {
         if partition == NO_PARTITION {
             return;
         }
@@ -467,18 +469,18 @@ impl Simulation {
         }
     }
 
-    /// A try has failed: the message waits, is put aside or is lost; true when the worker keeps it.
-    fn failed(&mut self, number: u32, slot: Slot, partition: u32) -> bool {
+    /// Handles a failed attempt: the message is retried, moved to the DLQ or lost. Returns true if the worker keeps it.
+    fn handle_failure(&mut self, number: u32, slot: Slot, partition: u32) -> bool {
         if self.world.ack == Ack::Before {
-            // It was acknowledged before it was tried: nobody brings it again.
+            // The message was acknowledged before processing, so it is never redelivered.
             self.lose(slot);
-            self.passed(partition);
+            self.release_partition(partition);
             return false;
         }
         let message = &self.messages[slot];
         if self.world.retry.budget.is_some_and(|budget| message.tries >= budget) {
-            self.put_aside(slot);
-            self.passed(partition);
+            self.move_to_dlq(slot);
+            self.release_partition(partition);
             return false;
         }
         let draw = self.workers[number as usize].draw;
@@ -486,60 +488,60 @@ impl Simulation {
         let time = self.now + wait;
         match self.world.retry.place {
             Place::InPlace => {
-                // The message stays hidden as long as the worker holds on to it.
+                // The visibility timeout does not expire while the worker waits to retry.
                 self.messages[slot].visible = u32::MAX;
                 let event = self.plan(time, Event::Resume(number));
                 let worker = &mut self.workers[number as usize];
-                (worker.event, worker.since, worker.holds_on) = (event, self.now, true);
+                (worker.event, worker.since, worker.is_retrying_in_place) = (event, self.now, true);
                 true
             }
             Place::DelayQueue => {
                 self.messages.set(slot, State::Delayed);
                 self.plan(time, Event::Due(slot));
-                self.passed(partition);
+                self.release_partition(partition);
                 false
             }
         }
     }
 
-    /// From now on a message that failed waits beside the others, and is dead after so many tries. Whoever holds on to one lets it go.
-    pub(crate) fn set_aside(&mut self, tries: u32) {
+    /// Switches to a delay queue and a DLQ after `tries` attempts (0: unlimited). Workers waiting to retry release their messages.
+    pub(crate) fn enable_delay_queue(&mut self, tries: u32) {
         self.world.retry.place = Place::DelayQueue;
         self.world.retry.budget = Some(tries).filter(|tries| *tries > 0);
         for number in 0..bounded(self.workers.len() as u64) {
             let worker = &mut self.workers[number as usize];
-            if !worker.holds_on || !worker.is_busy() {
+            if !worker.is_retrying_in_place || !worker.is_busy() {
                 continue;
             }
-            // Its wait in place is over.
+            // Cancel the in-place retry.
             worker.event = u32::MAX;
             let (slot, partition) = (worker.slot, worker.partition);
-            self.failed(number, slot, partition);
-            self.let_go(number, slot);
+            self.handle_failure(number, slot, partition);
+            self.release_worker(number, slot);
         }
     }
 
-    /// A message has waited long enough.
+    /// Makes a message available again after its retry delay.
     pub(crate) fn due(&mut self, slot: Slot) {
         self.messages.set(slot, State::Waiting);
         self.ready.push_back(slot);
         self.offer();
     }
 
-    /// A message that was received and not acknowledged can be received again.
+    /// Handles an expired visibility timeout, unless the event is stale.
     pub(crate) fn visible(&mut self, slot: Slot, sequence: u32) {
         let message = &self.messages[slot];
         if message.visible == sequence && message.state == State::InFlight {
-            self.returned(slot);
+            self.redeliver(slot);
         }
     }
 
-    fn returned(&mut self, slot: Slot) {
+    fn redeliver(&mut self, slot: Slot) {
         let message = &mut self.messages[slot];
         message.visible = u32::MAX;
         if self.world.retry.budget.is_some_and(|budget| message.tries >= budget) {
             message.cause = Cause::Unacknowledged;
-            self.put_aside(slot);
+            self.move_to_dlq(slot);
             return;
         }
         self.messages.set(slot, State::Waiting);
@@ -547,21 +549,21 @@ impl Simulation {
         self.offer();
     }
 
-    /// The n-th worker is killed.
+    /// Crashes the worker with this index.
     pub(crate) fn kill(&mut self, number: u32) {
         let Some(worker) = self.workers.get(number as usize) else { return };
         let (slot, since) = (worker.slot, worker.since);
         match worker.activity {
             Activity::Busy | Activity::Leaving => {
                 self.figures.totals.busy += self.now - since;
-                self.die_with(number, slot);
+                self.crash_with_message(number, slot);
             }
-            Activity::Idle => self.die(number),
+            Activity::Idle => self.crash(number),
             Activity::Down | Activity::Gone => {}
         }
     }
 
-    fn die(&mut self, number: u32) {
+    fn crash(&mut self, number: u32) {
         self.figures.totals.crashes += 1;
         let worker = &mut self.workers[number as usize];
         worker.event = u32::MAX;
@@ -574,41 +576,41 @@ impl Simulation {
         self.membership_changed();
     }
 
-    /// A worker dies with a message in its hands.
-    fn die_with(&mut self, number: u32, slot: Slot) {
-        let Worker { partition, delivery, since, fate, .. } = self.workers[number as usize];
-        self.die(number);
+    /// Crashes a worker that is holding a message.
+    fn crash_with_message(&mut self, number: u32, slot: Slot) {
+        let Worker { partition, delivery, since, outcome, .. } = self.workers[number as usize];
+        self.crash(number);
         let message = &self.messages[slot];
         let is_stale = message.state != State::InFlight || message.deliveries != delivery;
         if partition != NO_PARTITION {
-            // What was not committed is read again, by whoever gets the partition.
+            // The partition's next owner rereads from the committed offset.
             let partition = &mut self.log.partitions[partition as usize];
             partition.is_busy = false;
             partition.position = partition.committed.max(partition.base);
         }
-        if is_stale || fate == Fate::Again {
-            // Nobody waits for this delivery.
+        if is_stale || outcome == AttemptOutcome::Reread {
+            // This delivery is stale or a reread, so the message's state does not change.
         } else if self.world.ack == Ack::Before {
             self.lose(slot);
         } else if partition != NO_PARTITION {
             self.messages[slot].tries = 0;
             self.messages.set(slot, State::Waiting);
-            self.keep_readable(slot, partition);
+            self.lose_if_deleted(slot, partition);
         } else {
-            // The broker gives it out again at once when it sees the connection gone, else when its time is up.
+            // The broker redelivers when the visibility timeout expires. Without one, it does so as soon as the connection drops.
             let hidden = self.world.visibility.filter(|_| self.world.broker == Broker::Queue);
             match hidden.map(|visibility| since + visibility) {
                 Some(time) if time > self.now => {
                     self.messages[slot].visible = self.plan(time, Event::Visible(slot));
                 }
-                _ => self.returned(slot),
+                _ => self.redeliver(slot),
             }
         }
         self.messages.release(slot);
     }
 
-    /// A message that is to be read again, whose entry may be gone with the retention meanwhile: then it is lost.
-    fn keep_readable(&mut self, slot: Slot, partition: u32) {
+    /// Marks a message that must be reread as lost if the partition no longer has it, as after retention deleted its entry.
+    fn lose_if_deleted(&mut self, slot: Slot, partition: u32) {
         let partition = &self.log.partitions[partition as usize];
         let is_there = (partition.position..partition.end()).any(|offset| partition.at(offset) == Some(slot));
         if !is_there {
@@ -621,14 +623,14 @@ impl Simulation {
         if worker.activity == Activity::Down {
             worker.activity = Activity::Idle;
             self.membership_changed();
-            self.call(number);
+            self.poll(number);
         }
     }
 
-    /// The busy time in milliseconds, with what is in hand now.
+    /// The workers' total busy time in milliseconds, including attempts in progress.
     pub(crate) fn busy_time(&self) -> u64 {
-        let in_hand =
+        let in_flight =
             self.workers.iter().filter(|worker| worker.is_busy()).map(|worker| self.now - worker.since);
-        (self.figures.totals.busy + in_hand.sum::<u64>()) / MILLI
+        (self.figures.totals.busy + in_flight.sum::<u64>()) / MILLI
     }
 }

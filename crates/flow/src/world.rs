@@ -5,12 +5,12 @@ use crate::retry::{Jitter, Place, Retry};
 use crate::settings::{Parameter, SettingFault, Settings};
 use machine::rng::MILLION;
 
-/// Microseconds of a millisecond.
+/// Microseconds per millisecond.
 pub(crate) const MILLI: u64 = 1_000;
-/// Microseconds of a second.
+/// Microseconds per second.
 pub(crate) const SECOND: u64 = 1_000_000;
 
-/// Of what kind a message is: it says how long the message is of use.
+/// The kind of a message, which determines its TTL.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Kind {
     Code,
@@ -19,21 +19,21 @@ pub(crate) enum Kind {
     Other,
 }
 
-/// When a message is acknowledged, or its offset committed.
+/// Whether a message is acknowledged, or its offset committed, after or before processing.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Ack {
     After,
     Before,
 }
 
-/// Where messages wait.
+/// The type of broker.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Broker {
     Queue,
     Log,
 }
 
-/// A time from and until which something holds; none of it when it ends before it begins.
+/// A half-open time range. It is empty unless `until` is later than `from`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Span {
     pub(crate) from: u64,
@@ -46,13 +46,13 @@ impl Span {
     }
 }
 
-/// The settings of a run. Times are microseconds, shares parts of a million.
+/// The settings of a run. Times are in microseconds, and shares in parts per million.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a yes or no of the settings")]
 pub(crate) struct World {
     pub(crate) broker: Broker,
     pub(crate) length: u64,
-    /// Between two messages, on average, in 256ths of a microsecond; none: nothing is produced.
+    /// The mean time between two arrivals, in 1/256 microseconds. `None` if the rate is 0.
     pub(crate) gap: Option<u64>,
     pub(crate) is_random: bool,
     pub(crate) burst: Span,
@@ -157,7 +157,7 @@ impl World {
         })
     }
 
-    /// The kind of a message whose draw is `bits`, of the shares that were set; what is left is of no kind of its own.
+    /// Picks a message kind from the random `bits`, by the configured shares. The remaining share is `Kind::Other`.
     pub(crate) fn kind(&self, bits: u32) -> Kind {
         let mut place = machine::rng::below(MILLION, bits);
         for (share, kind) in self.kinds.into_iter().zip([Kind::Code, Kind::Notice, Kind::Money]) {

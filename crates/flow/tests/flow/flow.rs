@@ -1,4 +1,4 @@
-//! What every run keeps: no message is lost from sight, the same link gives the same run, and what is no scenario is refused.
+//! Invariants of every run: messages are conserved, the same link gives the same run, and invalid input is rejected.
 
 use crate::scenarios::scenario;
 use flow::{
@@ -7,35 +7,35 @@ use flow::{
 };
 use machine::{LinkFault, Machine};
 
-fn whole(lab: &Flow, interventions: &[Intervention]) -> Simulation {
+fn run_to_end(lab: &Flow, interventions: &[Intervention]) -> Simulation {
     let mut run = lab.run(interventions).unwrap();
     while !run.go_on(1_000) {}
     run
 }
 
-/// Where the messages lie is where the census says that they are.
-fn audited(run: &Simulation, name: &str) {
+/// Asserts that the counts by state match a recount of the messages.
+fn assert_counts_match(run: &Simulation, name: &str) {
     let census = run.figures().census;
     assert!(census.is_conserved(), "{name} at {}: {census:?}", run.now());
     let [waiting, delayed, in_flight, dead] = run.audit();
-    let told = [census.waiting, census.delayed, census.in_flight, census.dead];
-    assert_eq!([waiting, delayed, in_flight, dead], told, "{name} at {}: {census:?}", run.now());
+    let counted = [census.waiting, census.delayed, census.in_flight, census.dead];
+    assert_eq!([waiting, delayed, in_flight, dead], counted, "{name} at {}: {census:?}", run.now());
 }
 
 #[test]
-fn every_message_is_in_one_place_in_a_thousand_random_scenarios() {
+fn messages_are_conserved_in_a_thousand_random_scenarios() {
     let (mut events, mut kinds) = (0, [0_u64; 8]);
     for number in 0..1_000 {
         let (lab, interventions) = scenario(number);
         let mut run = lab.run(&interventions).unwrap();
-        // A number without a factor in common with the rhythm of a run.
+        // Step by a prime, so that the checks do not align with periodic events.
         while !run.go_on(37) {
             assert!(run.figures().census.is_conserved());
             if run.events() % 5 == 0 {
-                audited(&run, &format!("scenario {number}"));
+                assert_counts_match(&run, &format!("scenario {number}"));
             }
         }
-        audited(&run, &format!("scenario {number}"));
+        assert_counts_match(&run, &format!("scenario {number}"));
         events += run.events();
         let census = run.figures().census;
         let seen =
@@ -45,7 +45,7 @@ fn every_message_is_in_one_place_in_a_thousand_random_scenarios() {
             *sum += it;
         }
     }
-    // They are not all idle.
+    // Guard against a vacuous test: the scenarios reach every state, and duplicate some side effects.
     assert!(events > 1_000_000, "{events}");
     assert!(kinds.iter().all(|sum| *sum > 1_000), "{kinds:?}");
 }
@@ -56,17 +56,17 @@ fn conservation_holds_after_every_single_event() {
         let (lab, interventions) = scenario(number);
         let mut run = lab.run(&interventions).unwrap();
         while !run.go_on(1) && run.events() < 1_500 {
-            audited(&run, &format!("scenario {number}, event {}", run.events()));
+            assert_counts_match(&run, &format!("scenario {number}, event {}", run.events()));
         }
     }
 }
 
 #[test]
-fn the_same_link_gives_the_same_run_however_it_is_cut() {
+fn the_same_link_gives_the_same_run_at_any_step_size() {
     let mut same = 0;
     for number in 0..200 {
         let (lab, interventions) = scenario(number);
-        let digest = whole(&lab, &interventions).figures().digest();
+        let digest = run_to_end(&lab, &interventions).figures().digest();
         let link =
             Link { rules: Some(lab.setting.clone()), ..Link::to(interventions.clone()) }.write().unwrap();
         let mut session = Session::new(Flow::default());
@@ -81,17 +81,17 @@ fn the_same_link_gives_the_same_run_however_it_is_cut() {
         if number < 50 {
             let mut other = lab.clone();
             other.setting.seed += 1;
-            same += u32::from(whole(&other, &interventions).figures().digest() == digest);
+            same += u32::from(run_to_end(&other, &interventions).figures().digest() == digest);
         }
     }
-    // Another seed is another run, but where nothing is left to chance.
+    // A different seed gives a different run, except in the few scenarios without randomness.
     assert!(same < 5, "{same}");
 }
 
-/// The pinned runs: each world of each scene, and a hundred random scenarios, as links with the digest of their figures.
+/// The golden file's content: a link and a metrics digest for every world of every scene, and for 100 random scenarios.
 fn pinned() -> String {
     let line = |setting: Setting, interventions: Vec<Intervention>| {
-        let digest = whole(&Flow { setting: setting.clone() }, &interventions).figures().digest();
+        let digest = run_to_end(&Flow { setting: setting.clone() }, &interventions).figures().digest();
         let link = Link { rules: Some(setting), ..Link::to(interventions) }.write().unwrap();
         format!(r#"  {{"link":"{link}","digest":"{digest}"}}"#)
     };
@@ -109,7 +109,7 @@ fn pinned() -> String {
 }
 
 #[test]
-fn the_pinned_runs_are_those_of_every_scene_and_of_a_hundred_scenarios() {
+fn runs_match_their_pinned_digests() {
     let found = pinned();
     if std::env::var_os("PIN").is_some() {
         std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/vectors/runs.json"), &found)
@@ -123,7 +123,7 @@ fn the_pinned_runs_are_those_of_every_scene_and_of_a_hundred_scenarios() {
 }
 
 #[test]
-fn a_run_remembers_what_is_alive_and_not_what_has_passed() {
+fn memory_grows_with_live_messages_not_with_run_length() {
     let settings = Settings::usual()
         .with(Parameter::Workers, 8)
         .with(Parameter::Fail, 100_000)
@@ -138,7 +138,7 @@ fn a_run_remembers_what_is_alive_and_not_what_has_passed() {
 }
 
 #[test]
-fn a_turn_that_cannot_be_is_refused_with_its_reason_and_changes_nothing() {
+fn an_invalid_intervention_is_refused_with_a_reason_and_changes_nothing() {
     let queue = Flow::default();
     let mut queue = Flow { setting: flow::Setting { settings: Settings::usual(), ..queue.setting } };
     let refusal = |lab: &Flow, before: &[Intervention], at, deed| {
@@ -175,7 +175,7 @@ fn a_turn_that_cannot_be_is_refused_with_its_reason_and_changes_nothing() {
     assert_eq!(refusal(&queue, &grown, 1, InterventionKind::Partitions(10)), None);
     let many = vec![Intervention { at: 0, deed: InterventionKind::Break }; flow::MAX_INTERVENTIONS];
     assert_eq!(refusal(&queue, &many, 1, InterventionKind::Heal).as_deref(), Some("too_many"));
-    // What is offered can be done.
+    // Every offered intervention is accepted.
     for scene in SCENES {
         let lab = Flow { setting: scene.setting() };
         let interventions = scene.turns.to_vec();
@@ -191,7 +191,7 @@ fn a_turn_that_cannot_be_is_refused_with_its_reason_and_changes_nothing() {
 }
 
 #[test]
-fn a_world_beside_a_scene_has_only_the_turns_that_can_be_taken_there() {
+fn a_variant_drops_interventions_that_are_invalid_for_it() {
     let mut session = Session::new(Flow::default());
     session.begin(Scene::named("second-reader").unwrap());
     session.take(Intervention { at: 90_000, deed: InterventionKind::Partitions(9) }).unwrap().unwrap();
@@ -204,7 +204,7 @@ fn a_world_beside_a_scene_has_only_the_turns_that_can_be_taken_there() {
 }
 
 #[test]
-fn a_scenario_that_is_none_is_told_with_its_line() {
+fn an_invalid_scenario_is_reported_with_its_line() {
     let fault = |text: &str| {
         let fault = Settings::read(text).unwrap_err();
         (fault.code(), fault.line, fault.knob)
@@ -233,7 +233,7 @@ fn a_scenario_that_is_none_is_told_with_its_line() {
 }
 
 #[test]
-fn a_link_that_says_nothing_is_refused() {
+fn a_malformed_link_is_refused() {
     let read = |text: &str| Link::read(text).map(|_| ()).unwrap_err();
     assert_eq!(read("2.flow."), LinkFault::Newer);
     assert_eq!(read("1.delivery."), LinkFault::OtherLab);
@@ -254,13 +254,13 @@ fn a_link_that_says_nothing_is_refused() {
     ] {
         assert_eq!(read(text), LinkFault::Broken, "{text}");
     }
-    // An intervention that is refused where it stands makes no run.
+    // A link is broken if one of its interventions is refused: here the second is earlier than the first.
     let mut session = Session::new(Flow::default());
     assert_eq!(session.open("1.flow.b9~h5"), Err(LinkFault::Broken));
 }
 
 #[test]
-fn ten_thousand_letters_are_those_of_the_flow_lab() {
+fn the_bulk_redrive_summary_accounts_for_every_dead_letter() {
     let crossing = flow::CrossingView::shipped().unwrap();
     assert_eq!(crossing.letters, 10_000);
     let held: u64 = crossing.held.iter().map(|held| held.count).sum();

@@ -1,17 +1,17 @@
-//! The simulation beside what is known without one: waits of M/M/c, the share that uses up its tries, every run of a tiny log.
+//! Checks the simulation against theory (M/M/c waiting times, the share of dead letters), and model-checks a tiny log.
 
 use flow::{Chance, Figures, Parameter, Purpose, Settings, Simulation, TinyAction, TinyLog, exponential};
 use machine::{Bounds, Check, Ended, Progress};
 
 #[test]
-fn the_table_is_the_logarithm() {
-    // A draw without a leading zero, of a mean that shows every digit of the table.
+fn the_lookup_table_matches_the_logarithm() {
+    // Use draws without a leading zero, and a mean large enough to expose every bit of the lookup table.
     let unit = f64::from(1 << 24);
     for step in 0..256_u32 {
         let exact = -(1.0 - f64::from(step) / 512.0).ln();
         let time = number(exponential(1 << 24, 1 << 63 | u64::from(step) << 24));
         assert!((time / unit - exact).abs() <= 0.51 / unit, "{step}");
-        // In between, a straight line is near enough.
+        // Linear interpolation between two entries is accurate enough.
         let exact = -(1.0 - (f64::from(step) + 0.5) / 512.0).ln();
         let time = number(exponential(1 << 24, 1 << 63 | u64::from(step) << 24 | 1 << 23));
         assert!((time / unit - exact).abs() <= 3e-6, "{step}");
@@ -19,12 +19,12 @@ fn the_table_is_the_logarithm() {
 }
 
 #[test]
-fn an_exponential_time_has_the_distribution_of_one() {
+fn samples_follow_the_exponential_distribution() {
     let chance = Chance::new(1, Purpose::Service);
     let (count, mean) = (1_000_000_u32, 1 << 20);
     let times: Vec<u64> = (0..u64::from(count)).map(|n| exponential(mean, chance.draw(n))).collect();
     let sum: u64 = times.iter().sum();
-    // Six standard deviations of the mean of a million.
+    // Allow six standard errors of the mean of a million samples.
     assert!(sum.abs_diff(u64::from(count) * mean) < 6 * 1000 * mean);
     for quarters in 1..=16_u32 {
         let time = u64::from(quarters) * mean / 4;
@@ -41,7 +41,7 @@ fn run(settings: &Settings, seed: u32) -> Figures {
     run.figures()
 }
 
-/// The mean of some runs, and how far from it the truth may lie: three and a half standard errors, for ten runs one in two hundred.
+/// The mean of the runs and its margin of error: 3.7 standard errors, a 99.5% confidence interval for ten runs.
 fn mean(runs: &[f64]) -> (f64, f64) {
     let count = f64::from(u32::try_from(runs.len()).unwrap());
     let mean = runs.iter().sum::<f64>() / count;
@@ -53,25 +53,25 @@ fn number(count: u64) -> f64 {
     f64::from(u32::try_from(count).unwrap())
 }
 
-/// The probability that a message waits, of `servers` at a load (Erlang's C formula).
+/// The probability that a message has to wait, with `servers` servers at utilization `load` (the Erlang C formula).
 fn erlang_c(servers: u32, load: f64) -> f64 {
     let offered = load * f64::from(servers);
-    // Erlang's B by its recursion, which does not overflow.
+    // Compute Erlang B by its recurrence, which does not overflow.
     let blocked = (1..=servers)
         .fold(1.0, |blocked, server| offered * blocked / (f64::from(server) + offered * blocked));
     blocked / (1.0 - load * (1.0 - blocked))
 }
 
-/// How long one server is watched, in milliseconds: so long that a wrong model would be noticed, as the last of these tests shows.
+/// The run length for one server, in milliseconds. `detects_a_wrong_service_time_model` shows that it is long enough.
 const LONG: u32 = 10_000_000;
 
 #[test]
-fn waits_are_those_of_erlang() {
-    // By hand: one server waits with the probability of its load; two at half load with a third.
+fn waiting_times_match_erlang_c() {
+    // Known values: with one server the probability equals the load, and with two at half load it is 1/3.
     assert!((erlang_c(1, 0.7) - 0.7).abs() < 1e-12 && (erlang_c(2, 0.5) - 1.0 / 3.0).abs() < 1e-12);
     for (servers, percent) in [(1, 50), (1, 80), (2, 70), (8, 80), (8, 90), (40, 90)] {
         let load = f64::from(percent) / 100.0;
-        // A hundred milliseconds each, so that a rate a minute is six times servers times hundredths of load.
+        // With a 100 ms service time, the rate per minute is 6 × servers × load in percent.
         let settings = Settings::usual()
             .with(Parameter::Service, 100_000)
             .with(Parameter::ServiceShape, 1)
@@ -88,7 +88,7 @@ fn waits_are_those_of_erlang() {
             (share - expected).abs() < off + 1e-4,
             "{servers} at {percent} %: {share} ± {off}, not {expected}"
         );
-        // The mean wait is that probability times the mean service over what is free of the servers.
+        // Mean wait = probability of waiting × mean service time / (servers × (1 − load)).
         let expected = expected * 100_000.0 / (f64::from(servers) * (1.0 - load));
         let (wait, off) = mean(&waits);
         assert!(
@@ -99,7 +99,7 @@ fn waits_are_those_of_erlang() {
 }
 
 #[test]
-fn the_share_of_dead_letters_is_that_of_failing_each_time() {
+fn the_dlq_share_equals_the_probability_that_every_attempt_fails() {
     for (percent, budget) in [(50, 1), (50, 3), (30, 4), (20, 5)] {
         let settings = Settings::usual()
             .with(Parameter::Rate, 60_000)
@@ -122,8 +122,8 @@ fn the_share_of_dead_letters_is_that_of_failing_each_time() {
 }
 
 #[test]
-fn a_wrong_model_would_be_noticed() {
-    // Fixed services wait half as long as random ones: outside every interval above.
+fn detects_a_wrong_service_time_model() {
+    // A fixed service time halves the mean wait of an exponential one, which is far outside the margin of error.
     let settings = Settings::usual()
         .with(Parameter::Service, 100_000)
         .with(Parameter::Workers, 1)
@@ -136,24 +136,24 @@ fn a_wrong_model_would_be_noticed() {
     assert!((wait - exponential).abs() > 10.0 * off, "{wait} ± {off}");
 }
 
-fn every_run(may_grow: bool) -> Check<TinyLog> {
+fn model_check(may_grow: bool) -> Check<TinyLog> {
     let mut check = Check::new(TinyLog { may_grow }, Bounds::default());
     assert_eq!(check.run(u64::MAX), Ended::Done);
     check
 }
 
 #[test]
-fn no_order_within_a_key_is_broken_while_n_stands_still() {
-    let check = every_run(false);
+fn no_interleaving_breaks_key_order_with_fixed_partitions() {
+    let check = model_check(false);
     assert_eq!(check.first(TinyLog::ORDER_BROKEN), None);
-    // Of n messages in some order each partition has handled its first few: 1 + 4 + 14 + 44 states.
+    // With 0 to 3 messages produced, each partition has processed some prefix of its own: 1 + 4 + 14 + 44 states.
     let Progress { states, steps, depth, .. } = check.progress();
     assert_eq!((states, steps, depth), (63, 100, 6));
 }
 
 #[test]
-fn another_n_breaks_it_and_the_shortest_run_is_found() {
-    let check = every_run(true);
+fn finds_the_shortest_reordering_after_adding_a_partition() {
+    let check = model_check(true);
     let path = check.path(check.first(TinyLog::ORDER_BROKEN).unwrap());
     let path: Vec<TinyAction> = path.into_iter().map(TinyLog::action).collect();
     let expected = [TinyAction::Produce(1), TinyAction::Grow, TinyAction::Produce(1), TinyAction::Handle(2)];

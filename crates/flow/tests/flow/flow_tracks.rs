@@ -1,4 +1,4 @@
-//! What is seen of a scene first: tracks have what a run has at each moment, and the worlds beside each other come to different ends.
+//! Tests tracks and comparisons: a track's frames match the run, and a scene's compared worlds have different results.
 
 use flow::{
     Flow, Gauge, Intervention, InterventionKind, OF_LANE, OF_WORLD, PictureView, SCENES, Session, Simulation,
@@ -17,7 +17,7 @@ fn ended(world: &World) -> Simulation {
     run
 }
 
-/// The compared worlds of a scene as it is shipped, each with its gauge.
+/// A built-in scene's compared worlds, each with its gauge.
 fn worlds(scene: &'static str) -> Vec<(World, Gauge)> {
     let mut session = Session::new(Flow::default());
     session.begin(flow::Scene::named(scene).unwrap());
@@ -27,16 +27,17 @@ fn worlds(scene: &'static str) -> Vec<(World, Gauge)> {
     compared.iter().map(|(name, gauge)| (named(*name), *gauge)).collect()
 }
 
-fn whole(mut track: Track, slice: u64) -> Track {
+fn record(mut track: Track, slice: u64) -> Track {
     while !track.go_on(slice) {}
     track
 }
 
 #[test]
-fn a_track_has_at_each_frame_what_a_run_of_its_own_has() {
+fn track_frames_match_separate_runs() {
     for (scene, at) in [("poison", 20), ("more-partitions", 115), ("redrive", 55), ("guarantees", 10)] {
         for (world, gauge) in worlds(scene) {
-            let track = whole(Track::new(run(&world), (at * SECOND, (at + 20) * SECOND), 40, gauge), 100_000);
+            let track =
+                record(Track::new(run(&world), (at * SECOND, (at + 20) * SECOND), 40, gauge), 100_000);
             let (view, columns) = (track.view(), track.columns());
             let frames = view.frames as usize;
             assert_eq!((frames, columns.len()), (41, 41 * (OF_WORLD + OF_LANE * view.owners.len())));
@@ -60,9 +61,9 @@ fn a_track_has_at_each_frame_what_a_run_of_its_own_has() {
 }
 
 #[test]
-fn a_track_is_the_same_in_slices_of_any_size_and_leaves_the_run_as_it_is() {
+fn a_track_is_independent_of_step_size_and_changes_no_result() {
     for (world, gauge) in worlds("poison") {
-        let track = |slice| whole(Track::new(run(&world), (5 * SECOND, 60 * SECOND), 100, gauge), slice);
+        let track = |slice| record(Track::new(run(&world), (5 * SECOND, 60 * SECOND), 100, gauge), slice);
         let (mut coarse, fine) = (track(1_000_000), track(7));
         assert_eq!((coarse.view(), coarse.columns()), (fine.view(), fine.columns()));
         while !coarse.end(1_000) {}
@@ -71,21 +72,21 @@ fn a_track_is_the_same_in_slices_of_any_size_and_leaves_the_run_as_it_is() {
 }
 
 #[test]
-fn a_bad_letter_is_named_with_its_lane_and_its_worker_is_stuck_until_it_is_killed() {
+fn a_track_lists_a_poison_message_and_its_stuck_worker() {
     let (world, gauge) = worlds("poison").remove(0);
-    let track = whole(Track::new(run(&world), (5 * SECOND, 60 * SECOND), 200, gauge), 100_000);
+    let track = record(Track::new(run(&world), (5 * SECOND, 60 * SECOND), 200, gauge), 100_000);
     let view = track.view();
     let (lane, _, came) = view.poison[0];
     let owner = view.owners[lane as usize].0[0].1.unwrap();
     let (frame, stand) = view.workers[owner as usize].0[1];
     assert_eq!(stand, Stand::Stuck);
     assert!(view.from + u64::from(frame) * view.step >= came);
-    // It is stuck to the end: nobody has done anything about it.
+    // The worker stays stuck until the end, because nothing intervenes.
     assert_eq!(view.workers[owner as usize].0.len(), 2);
 }
 
 #[test]
-fn in_every_scene_the_worlds_come_to_different_ends() {
+fn in_every_scene_the_healthy_world_has_the_best_result() {
     for scene in SCENES {
         let compared = comparison(scene);
         let results = worlds(scene.name).into_iter().map(|(world, gauge)| {
@@ -95,7 +96,7 @@ fn in_every_scene_the_worlds_come_to_different_ends() {
         });
         let results: Vec<u64> = results.collect();
         let (good, wrong) = results.split_last().unwrap();
-        // A second reader is better off with more.
+        // Only in `second-reader` is a higher value better.
         let is_worse = |it: &u64| if scene.name == "second-reader" { it < good } else { it > good };
         assert!(!wrong.is_empty() && wrong.iter().all(is_worse), "{}: {results:?}", scene.name);
         if let Some((from, until)) = compared.span {
@@ -106,7 +107,7 @@ fn in_every_scene_the_worlds_come_to_different_ends() {
 }
 
 #[test]
-fn the_poison_is_shown_from_just_before_the_worlds_part_whatever_the_seed() {
+fn the_poison_scene_starts_just_before_the_backlogs_diverge() {
     for seed in 1..6 {
         let runs = worlds("poison").into_iter().map(|(mut world, _)| {
             world.setting.seed = seed;
@@ -124,13 +125,13 @@ fn the_poison_is_shown_from_just_before_the_worlds_part_whatever_the_seed() {
 }
 
 #[test]
-fn what_mends_a_scene_clears_its_jam_within_the_run() {
-    let mut mended = Vec::new();
+fn a_scenes_fix_drains_its_backlog_within_the_run() {
+    let mut fixed = Vec::new();
     for scene in SCENES {
         let compared = comparison(scene);
         let Some(deed) = compared.mend else { continue };
         let before: Vec<Simulation> = worlds(scene.name).iter().map(|(world, _)| ended(world)).collect();
-        // When it has heaped up, and the run still has time.
+        // Apply the fix after a backlog has built up, with enough time left to drain it.
         let middle = |(from, until)| u64::from(from + until) * SECOND / 2;
         let at = compared.span.map_or(parting(&before[0], &before[1]).1, middle);
         let mut session = Session::new(Flow::default());
@@ -144,13 +145,13 @@ fn what_mends_a_scene_clears_its_jam_within_the_run() {
         let run = ended(&world);
         assert!(calm_after(&run, at) < run.length(), "{}", scene.name);
         assert!(run.figures().census.is_conserved(), "{}", scene.name);
-        mended.push(scene.name);
+        fixed.push(scene.name);
     }
-    assert_eq!(mended, ["idle-consumers", "poison", "lag-in-time", "drain"]);
+    assert_eq!(fixed, ["idle-consumers", "poison", "lag-in-time", "drain"]);
 }
 
 #[test]
-fn whoever_holds_on_to_a_bad_letter_lets_it_go_when_it_is_set_aside() {
+fn enabling_the_dlq_releases_stuck_workers() {
     let (mut world, _) = worlds("poison").remove(0);
     world.turns.push(Intervention { at: 60_000, deed: InterventionKind::Aside(6) });
     let mut run = run(&world);
@@ -158,12 +159,12 @@ fn whoever_holds_on_to_a_bad_letter_lets_it_go_when_it_is_set_aside() {
     assert_eq!(PictureView::of(&run).dead, 0);
     let waiting = run.figures().census.waiting;
     run.go_until(60 * SECOND);
-    // Two of the three have used up their tries; the last one waits beside its lane.
+    // Two of the three poison messages have used all their attempts. The third moves to the delay queue.
     let picture = PictureView::of(&run);
     assert_eq!([picture.dead, picture.delayed], [2, 1]);
     run.go_until(75 * SECOND);
     assert!(run.figures().census.waiting < waiting / 4);
-    // Places and census agree after every event.
+    // The counts by state match a recount after every event.
     for _ in 0..5_000 {
         run.go_on(1);
         let census = run.figures().census;
@@ -172,7 +173,7 @@ fn whoever_holds_on_to_a_bad_letter_lets_it_go_when_it_is_set_aside() {
 }
 
 #[test]
-fn no_forecast_lies_in_the_past_and_what_is_blocked_has_none() {
+fn a_drain_estimate_is_never_in_the_past_and_is_absent_when_blocked() {
     for scene in SCENES {
         for (world, _) in worlds(scene.name) {
             let mut run = run(&world);
@@ -192,7 +193,7 @@ fn no_forecast_lies_in_the_past_and_what_is_blocked_has_none() {
 #[test]
 fn only_the_retry_storm_without_jitter_exceeds_the_rate_limit_of_its_track() {
     let exceeds = |(world, gauge): (World, Gauge)| {
-        let track = whole(Track::new(run(&world), (55 * SECOND, 80 * SECOND), 400, gauge), 100_000);
+        let track = record(Track::new(run(&world), (55 * SECOND, 80 * SECOND), 400, gauge), 100_000);
         assert_eq!(track.view().calm, Some(150));
         track.columns()[..track.view().frames as usize].iter().any(|calls| *calls > 150)
     };

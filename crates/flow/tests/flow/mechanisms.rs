@@ -1,4 +1,4 @@
-//! The mechanism pictures agree with the simulation's own counts, and recording them changes no result.
+//! The mechanism views agree with the simulation's own counts, and recording them changes no result.
 
 use flow::{Flow, Gauge, MechanismView, Parameter, Scene, Session, Simulation, Totals, Track, World};
 
@@ -16,7 +16,7 @@ fn simulation(world: &World) -> Simulation {
     Simulation::new(&world.setting.settings, world.setting.seed, &world.turns).unwrap()
 }
 
-/// The baseline and its variant up to a time, each with the totals of a separate run.
+/// Records the baseline and its first variant for `seconds`. Each comes with the totals of a separate run.
 fn record(scene: &str, seed: u32, seconds: u64) -> [(MechanismView, Totals); 2] {
     let worlds = worlds(scene, seed);
     [&worlds[0], &worlds[1]].map(|world| {

@@ -1,4 +1,4 @@
-//! Scenarios at random, each named by a number: settings, interventions and a seed that nobody chose.
+//! Generates random scenarios from a number: settings, interventions and a seed.
 
 use flow::{
     Chance, Flow, Intervention, InterventionKind, MILLION, Parameter, Purpose, SCENES, Setting, Settings,
@@ -6,8 +6,8 @@ use flow::{
 };
 use machine::Machine;
 
-/// What a setting of a random scenario is at most, so that a run of some seconds shows much.
-const MOST: &[(Parameter, u32)] = &[
+/// Each setting's maximum in a random scenario, chosen so that a run of a few seconds exercises many behaviors.
+const MAX_VALUES: &[(Parameter, u32)] = &[
     (Parameter::Broker, 1),
     (Parameter::Rate, 6_000),
     (Parameter::Arrivals, 1),
@@ -57,7 +57,7 @@ const MOST: &[(Parameter, u32)] = &[
     (Parameter::Response, 5_000),
 ];
 
-/// The scenario of a number. Half of its settings are as usual.
+/// Generates the scenario with this number. About half of its settings keep their defaults.
 pub(crate) fn scenario(number: u32) -> (Flow, Vec<Intervention>) {
     let chance = Chance::new(number, Purpose::Nature);
     let mut draws = 0;
@@ -66,10 +66,10 @@ pub(crate) fn scenario(number: u32) -> (Flow, Vec<Intervention>) {
         below(count, u32::try_from(chance.draw(draws) >> 32).unwrap_or(0))
     };
     let mut settings = Settings::usual().with(Parameter::Length, 5_000 + draw(25_000));
-    for &(parameter, most) in MOST {
+    for &(parameter, max) in MAX_VALUES {
         if draw(2) == 0 {
             let (min, _) = parameter.bounds();
-            settings = settings.with(parameter, min + draw(most - min + 1));
+            settings = settings.with(parameter, min + draw(max - min + 1));
         }
     }
     let lab = Flow { setting: Setting { scene: &SCENES[0], seed: draw(1000), settings } };
