@@ -1,15 +1,15 @@
-//! The difference between two texts, character by character, cut to what a person can read.
+//! A character-level diff of two texts, truncated to a readable length.
 
 use crate::part;
 use serde::Serialize;
 
-/// The most characters of each text that are compared one by one; longer parts are replaced as a whole.
-const MOST: usize = 256;
+/// The maximum length of a changed region that is diffed by character. A longer one is shown as a truncated replacement.
+const MAX_DIFF_CHARS: usize = 256;
 
-/// The most characters shown of what is the same at either end.
-const AROUND: usize = 64;
+/// The maximum number of unchanged context characters shown at each end.
+const CONTEXT_CHARS: usize = 64;
 
-/// A run of characters, and whose it is.
+/// One segment of a diff.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -18,13 +18,13 @@ pub enum Piece {
     Same(String),
     /// In the original only.
     Removed(String),
-    /// In the present text only.
+    /// In the new text only.
     Added(String),
-    /// So many characters are not shown.
+    /// This many characters are omitted.
     Cut(u32),
 }
 
-/// The way from `original` to `now` in runs of characters; one run when they are equal.
+/// The diff from `original` to `now`. If the texts are equal, it has no `Removed` or `Added` piece.
 ///
 /// ```
 /// use canonical::{Piece, difference};
@@ -35,55 +35,55 @@ pub enum Piece {
 /// );
 /// ```
 pub fn difference(original: &str, now: &str) -> Vec<Piece> {
-    let before = shared_start(original, now);
+    let before = common_prefix(original, now);
     let (same, original, now) = (part(original, ..before), part(original, before..), part(now, before..));
-    let after = shared_end(original, now);
+    let after = common_suffix(original, now);
     let (removed, added) = (part(original, ..original.len() - after), part(now, ..now.len() - after));
     let tail = part(original, removed.len()..);
 
     let mut pieces = Pieces::default();
     let count = same.chars().count();
-    pieces.cut(count.saturating_sub(AROUND));
-    pieces.push(Kind::Same, same.chars().skip(count.saturating_sub(AROUND)));
+    pieces.cut(count.saturating_sub(CONTEXT_CHARS));
+    pieces.push(Kind::Same, same.chars().skip(count.saturating_sub(CONTEXT_CHARS)));
     let (first_removed, first_added) = (first(removed), first(added));
-    if first_removed.len() <= MOST && first_added.len() <= MOST {
-        one_by_one(&first_removed, &first_added, &mut pieces);
+    if first_removed.len() <= MAX_DIFF_CHARS && first_added.len() <= MAX_DIFF_CHARS {
+        diff_by_lcs(&first_removed, &first_added, &mut pieces);
     } else {
         for (kind, part, whole) in
             [(Kind::Removed, first_removed, removed), (Kind::Added, first_added, added)]
         {
-            let shown = part.into_iter().take(MOST);
-            let more = whole.chars().count().saturating_sub(MOST);
+            let shown = part.into_iter().take(MAX_DIFF_CHARS);
+            let more = whole.chars().count().saturating_sub(MAX_DIFF_CHARS);
             pieces.push(kind, shown);
             pieces.cut(more);
         }
     }
-    pieces.push(Kind::Same, tail.chars().take(AROUND));
-    pieces.cut(tail.chars().count().saturating_sub(AROUND));
+    pieces.push(Kind::Same, tail.chars().take(CONTEXT_CHARS));
+    pieces.cut(tail.chars().count().saturating_sub(CONTEXT_CHARS));
     pieces.0
 }
 
-/// How many bytes of whole characters both texts begin with.
-fn shared_start(one: &str, other: &str) -> usize {
+/// The length of the common prefix in bytes, counting whole characters only.
+fn common_prefix(one: &str, other: &str) -> usize {
     let bytes = one.bytes().zip(other.bytes()).take_while(|(one, other)| one == other).count();
-    // Two characters can begin with the same bytes.
+    // Two different characters can share their first bytes.
     (0..=bytes).rev().find(|place| one.is_char_boundary(*place)).unwrap_or_default()
 }
 
-/// How many bytes of whole characters both texts end with.
-fn shared_end(one: &str, other: &str) -> usize {
+/// The length of the common suffix in bytes, counting whole characters only.
+fn common_suffix(one: &str, other: &str) -> usize {
     let bytes = one.bytes().rev().zip(other.bytes().rev()).take_while(|(one, other)| one == other).count();
     (0..=bytes).rev().find(|place| one.is_char_boundary(one.len() - place)).unwrap_or_default()
 }
 
 fn first(text: &str) -> Vec<char> {
-    // One more says that there are more.
-    text.chars().take(MOST + 1).collect()
+    // Take one extra character, so that the caller can detect a text that is too long.
+    text.chars().take(MAX_DIFF_CHARS + 1).collect()
 }
 
-/// Keeps a longest common subsequence; of what differs at one place the removed characters come first.
-fn one_by_one(removed: &[char], added: &[char], pieces: &mut Pieces) {
-    // kept[i][j]: how many characters of removed[i..] and added[j..] can be kept.
+/// Diffs by longest common subsequence. Within one change, the removed characters come first.
+fn diff_by_lcs(removed: &[char], added: &[char], pieces: &mut Pieces) {
+    // kept[i][j] is the length of the longest common subsequence of removed[i..] and added[j..].
     let width = added.len() + 1;
     let mut kept = vec![0_u16; (removed.len() + 1) * width];
     for i in (0..removed.len()).rev() {
@@ -123,7 +123,7 @@ enum Kind {
 struct Pieces(Vec<Piece>);
 
 impl Pieces {
-    /// Appends to the last run when it is of the same kind.
+    /// Appends characters, merging them into the last piece if it has the same kind.
     fn push(&mut self, kind: Kind, part: impl IntoIterator<Item = char>) {
         for character in part {
             match (self.0.last_mut(), kind) {
@@ -146,7 +146,7 @@ impl Pieces {
 
 #[cfg(test)]
 mod tests {
-    use super::{AROUND, MOST, Piece, difference};
+    use super::{CONTEXT_CHARS, MAX_DIFF_CHARS, Piece, difference};
 
     fn same(text: &str) -> Piece {
         Piece::Same(text.into())
@@ -161,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn every_changed_character_is_its_own() {
+    fn separate_changes_get_separate_pieces() {
         assert_eq!(
             difference(r#"{"a":1,"b":2}"#, r#"{"a":9,"b":8}"#),
             [
@@ -177,34 +177,37 @@ mod tests {
     }
 
     #[test]
-    fn equal_texts_are_one_run_and_empty_ones_are_none() {
+    fn equal_texts_give_one_piece_and_empty_texts_give_none() {
         assert_eq!(difference("วิดีโอ", "วิดีโอ"), [same("วิดีโอ")]);
         assert_eq!(difference("", ""), []);
     }
 
     #[test]
-    fn characters_of_many_bytes_are_never_split() {
+    fn multibyte_characters_are_never_split() {
         // Both begin with the same bytes in UTF-8.
         assert_eq!(difference("ก😀", "ข😁"), [removed("ก😀"), added("ข😁")]);
     }
 
     #[test]
-    fn something_put_in_or_taken_out_stands_alone() {
+    fn an_insertion_or_deletion_is_one_piece() {
         assert_eq!(difference("ac", "abc"), [same("a"), added("b"), same("c")]);
         assert_eq!(difference("abc", "ac"), [same("a"), removed("b"), same("c")]);
     }
 
     #[test]
-    fn long_texts_are_cut_to_what_can_be_looked_at() {
+    fn long_texts_are_truncated() {
         let long = "x".repeat(1_000);
         let (one, other) = (format!("{long}1{long}"), format!("{long}2{long}"));
-        let far = Piece::Cut(1_000 - u32::try_from(AROUND).unwrap());
-        let near = same(&"x".repeat(AROUND));
+        let far = Piece::Cut(1_000 - u32::try_from(CONTEXT_CHARS).unwrap());
+        let near = same(&"x".repeat(CONTEXT_CHARS));
         assert_eq!(
             difference(&one, &other),
             [far.clone(), near.clone(), removed("1"), added("2"), near, far]
         );
         let much = difference("", &"y".repeat(1_000));
-        assert_eq!(much, [added(&"y".repeat(MOST)), Piece::Cut(1_000 - u32::try_from(MOST).unwrap())]);
+        assert_eq!(
+            much,
+            [added(&"y".repeat(MAX_DIFF_CHARS)), Piece::Cut(1_000 - u32::try_from(MAX_DIFF_CHARS).unwrap())]
+        );
     }
 }

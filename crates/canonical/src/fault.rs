@@ -1,6 +1,6 @@
-//! Why a text is no body, and where: a stable code, a line and a column.
+//! The error for an invalid body: a stable code, a line and a column.
 
-/// Why a text is no body.
+/// Why a text is not a valid body, and where the error is.
 ///
 /// ```
 /// use canonical::{BodyFault, canonical_json};
@@ -9,30 +9,30 @@
 /// ```
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct BodyError {
-    /// What is wrong.
+    /// The kind of error.
     pub fault: BodyFault,
-    /// The line of the fault, from 1; 0 when it has no place.
+    /// The 1-based line number, or 0 if the error has no position.
     pub line: u32,
-    /// The column of the fault in code points, from 1; 0 when it has no place.
+    /// The 1-based column in code points, or 0 if the error has no position.
     pub column: u32,
 }
 
-/// What is wrong with a text that should be a body.
+/// The kind of a [`BodyError`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum BodyFault {
-    /// More than [`crate::MAX_BODY_BYTES`].
+    /// Larger than [`crate::MAX_BODY_BYTES`].
     TooLarge,
     /// The bytes are not UTF-8.
     NotUtf8,
     /// The text is not JSON.
     NotJson,
-    /// The text is JSON and not an object.
+    /// The text is JSON, but not an object.
     NotObject,
     /// Nested deeper than [`crate::MAX_DEPTH`].
     TooDeep,
-    /// An escape names half of a surrogate pair, which no UTF-8 text can hold.
+    /// An escape encodes an unpaired surrogate, which UTF-8 cannot represent.
     LoneSurrogate,
-    /// `NaN`, `Infinity`, or a number beyond a double.
+    /// `NaN`, `Infinity`, or a number that overflows a double.
     NotFinite,
 }
 
@@ -52,7 +52,7 @@ impl BodyFault {
 }
 
 impl BodyError {
-    pub(crate) fn nowhere(fault: BodyFault) -> Self {
+    pub(crate) fn without_position(fault: BodyFault) -> Self {
         BodyError { fault, line: 0, column: 0 }
     }
 
@@ -64,7 +64,7 @@ impl BodyError {
         BodyError {
             fault,
             line: count(before, |&byte| byte == b'\n').saturating_add(1),
-            // A code point has exactly one byte that does not continue it.
+            // Count code points by skipping UTF-8 continuation bytes.
             column: count(&before[line_start..], |&byte| byte & 0xC0 != 0x80).saturating_add(1),
         }
     }

@@ -1,4 +1,4 @@
-//! The SHA-256 of a body's canonical text: how a changed body is noticed.
+//! The SHA-256 hash of a body's canonical text, which detects a changed body.
 
 use serde::{Serialize, Serializer};
 use sha2::{Digest, Sha256};
@@ -6,7 +6,7 @@ use std::fmt;
 
 /// SHA-256 of a canonical body.
 ///
-/// It shows that a body is the same text as before. It does *not* say who sent it or whether it makes sense.
+/// It shows that a body is unchanged. It does *not* authenticate the sender or validate the content.
 ///
 /// ```
 /// let hash = canonical::BodyHash::of("{}");

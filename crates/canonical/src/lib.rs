@@ -1,7 +1,7 @@
-//! Canonical text and hash of a JSON body, and the difference between two texts. The results equal those of the course's Python.
+//! The canonical text and hash of a JSON body, and a diff of two texts. The results match the course's Python.
 //!
-//! Start with [`object`] and [`canonical_json`] (the text), then [`BodyHash`] and [`fn@difference`]. A [`BodyError`]
-//! says why a text is no body. The crate knows nothing of a message's life.
+//! Start with [`object`] and [`canonical_json`] for the text, then [`BodyHash`] and [`fn@difference`]. A [`BodyError`]
+//! reports why a text is not a valid body. The crate does not depend on the message lifecycle.
 //!
 //! ```
 //! use canonical::{BodyHash, object};
@@ -15,9 +15,9 @@
 //!
 //! # Decisions
 //!
-//! - **One pass gives the canonical text and one named member**, the schema version. No other member is interpreted.
-//! - **Bodies are bounded**: 1 MiB ([`MAX_BODY_BYTES`]) and 128 levels ([`MAX_DEPTH`]).
-//! - **Some texts are refused with a code where Python accepts them**: deeper nesting, lone surrogates, NaN and
+//! - **One pass produces the canonical text and extracts one named member**, the schema version. No other is interpreted.
+//! - **Bodies are bounded**: 1 MiB ([`MAX_BODY_BYTES`]) and 128 levels of nesting ([`MAX_DEPTH`]).
+//! - **Some input that Python accepts is rejected with an error code**: deeper nesting, lone surrogates, NaN and
 //!   Infinity.
 
 #![forbid(unsafe_code)]
@@ -36,14 +36,14 @@ pub use fault::{BodyError, BodyFault};
 pub use hash::BodyHash;
 pub use text::{canonical_json, object};
 
-/// A part of a text by its bytes, which the caller knows to begin and end with a character. Were it cut as `text[range]`, the
-/// words of the panic that never comes would be a twentieth of every module of the page.
+/// Slices `text` by a byte range that the caller knows to be on character boundaries. Unlike `text[range]` it cannot panic,
+/// which keeps out the panic's formatting code: about 5% of each wasm module.
 fn part(text: &str, range: impl SliceIndex<str, Output = str>) -> &str {
     text.get(range).unwrap_or_default()
 }
 
-/// The most bytes a body may have: 1 MiB, the largest message a hosted queue takes.
+/// The maximum size of a body in bytes: 1 MiB, the message size limit of a hosted queue such as SQS.
 pub const MAX_BODY_BYTES: usize = 1 << 20;
 
-/// How deep arrays and objects may lie inside each other; the outermost one is level 1.
+/// The maximum nesting depth of arrays and objects. The outermost one has depth 1.
 pub const MAX_DEPTH: u32 = 128;

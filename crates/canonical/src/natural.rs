@@ -1,7 +1,7 @@
-//! A natural number of any size, with what it takes to find the double nearest to a decimal.
+//! An arbitrary-precision unsigned integer, with only the operations needed to convert a decimal to the nearest double.
 //!
-//! The core does its own long division. The standard library's parser gives the same results, and a test compares the
-//! two, but its tables were a tenth of the first load.
+//! The standard library's float parser gives the same results, and a test compares the two. It is not used because its
+//! tables would be a tenth of the page's initial download.
 #![expect(
     clippy::cast_possible_truncation,
     clippy::cast_possible_wrap,
@@ -10,15 +10,15 @@
 
 use std::cmp::Ordering;
 
-/// Limbs of 64 bits, the least significant first, without a zero at the end.
+/// An unsigned integer as 64-bit limbs, least significant first. The last limb is never zero.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Natural(Vec<u64>);
 
 impl Natural {
-    /// Ten to the power of this is the largest that fits into a limb.
+    /// The number of decimal digits per limb: 10¹⁹ is the largest power of ten that fits in a `u64`.
     const CHUNK: usize = 19;
 
-    /// The number that decimal digits in ASCII spell.
+    /// Parses ASCII decimal digits.
     pub(crate) fn of_digits(digits: &[u8]) -> Self {
         let mut natural = Natural(Vec::new());
         for chunk in digits.chunks(Self::CHUNK) {
@@ -48,10 +48,10 @@ impl Natural {
         }
     }
 
-    /// This over `below`, neither of them zero, as `quotient × 2^power`: 63 or 64 bits, and whether nothing is left over.
+    /// Divides by `below`; both must be nonzero. Returns a 63- or 64-bit quotient, its power of two, and whether it is exact.
     pub(crate) fn divide(mut self, mut below: Self) -> (u64, i32, bool) {
-        // The highest bit of the divisor is that of a limb, and the quotient fits into one: a step of Knuth's
-        // algorithm D then overestimates it by two at most.
+        // Normalize so that the divisor's top limb has its high bit set and the quotient fits in one limb. One step of
+        // Knuth's algorithm D then overestimates the quotient by at most two.
         let aligned = below.bits().div_ceil(64).max(self.bits().saturating_sub(63).div_ceil(64)) * 64;
         let below_by = aligned - below.bits();
         below.shift_left(below_by);
@@ -69,7 +69,7 @@ impl Natural {
         (quotient, below_by as i32 - by as i32, product == self)
     }
 
-    /// How many bits it has without leading zeros.
+    /// The bit length, without leading zeros.
     fn bits(&self) -> usize {
         self.0.last().map_or(0, |top| self.0.len() * 64 - top.leading_zeros() as usize)
     }
@@ -80,7 +80,7 @@ impl Natural {
         self.0.splice(0..0, std::iter::repeat_n(0, bits / 64));
     }
 
-    /// Takes away `other`, which is not larger.
+    /// Subtracts `other`, which must not be larger.
     fn subtract(&mut self, other: &Self) {
         let mut borrow = false;
         for (place, limb) in self.0.iter_mut().enumerate() {
@@ -129,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn differences_borrow_and_lose_their_leading_zeros() {
+    fn subtraction_borrows_and_trims_leading_zeros() {
         let mut large = natural("340282366920938463463374607431768211456");
         large.subtract(&natural("1"));
         assert_eq!(large, natural("340282366920938463463374607431768211455"));
@@ -138,20 +138,20 @@ mod tests {
     }
 
     #[test]
-    fn a_quotient_has_a_whole_limb_and_says_what_is_left_over() {
+    fn division_returns_a_full_limb_and_reports_a_remainder() {
         let value =
             |(quotient, power, exact): (u64, i32, bool)| (quotient.trailing_zeros() as i32 + power, exact);
         assert_eq!(value(natural("40").divide(natural("5"))), (3, true));
         assert_eq!(value(natural("1").divide(natural("18446744073709551616"))), (-64, true));
         assert!(!natural("10").divide(natural("3")).2);
-        // Where the estimate is too large: the lower limbs of the divisor are all ones.
+        // The first estimate is too large here, because the divisor's lower limbs are all ones.
         let (ones, more) = (natural("340282366920938463463374607431768211455"), natural("3"));
         let (quotient, power, exact) = more.divide(ones);
         assert_eq!((quotient, power, exact), (3 << 61, -189, false));
     }
 
     #[test]
-    fn they_order_by_size() {
+    fn orders_by_numeric_value() {
         assert!(natural("18446744073709551616") > natural("18446744073709551615"));
         assert!(natural("36893488147419103233") > natural("36893488147419103232"));
         assert!(natural("18446744073709551617") < natural("36893488147419103232"));

@@ -1,4 +1,4 @@
-//! Canonical numbers, as Python's `json` prints them: the only file of the core in which a float may appear.
+//! Formats numbers as Python's `json` module does. This is the only core file that may use floats.
 #![expect(
     clippy::cast_possible_truncation,
     clippy::cast_possible_wrap,
@@ -11,10 +11,10 @@ use crate::natural::Natural;
 use std::cmp::Ordering;
 use std::fmt::Write as _;
 
-/// Appends a JSON number's canonical form; `None` when its value is beyond what a double can hold.
+/// Appends a JSON number's canonical form. Returns `None` if it overflows a double.
 ///
 /// An integer keeps every digit (`-0` is `0`). A number with a fraction or an exponent becomes a double and is
-/// printed as Python's `repr`: the shortest digits that read back as the same double, fixed notation while the
+/// printed as Python's `repr`: the shortest digits that round-trip to the same double, fixed notation while the
 /// decimal exponent is from -4 to 15, else an exponent of at least two digits (`1e+16`, `1e-05`, `100.0`).
 /// `token` must already be a well-formed JSON number.
 pub(crate) fn push_canonical(token: &str, form: Form, out: &mut String) -> Option<()> {
@@ -26,22 +26,22 @@ pub(crate) fn push_canonical(token: &str, form: Form, out: &mut String) -> Optio
     Some(())
 }
 
-/// How a number is written.
+/// The syntactic form of a JSON number.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Form {
     /// Digits only.
     Integer,
-    /// With a point and without an exponent.
+    /// With a decimal point and without an exponent.
     Fraction,
     /// With an exponent.
     Exponent,
 }
 
-/// Whether a number with a fraction is already as `repr` prints it, as most are: nothing is computed then.
+/// Fast path: whether a number with a fraction is known to be in `repr` form already, as most are, and can be copied.
 fn is_its_own_repr(token: &str) -> bool {
-    // With the point; the digits then are at most [`ALWAYS_TOLD_APART`].
-    let short = token.len() <= ALWAYS_TOLD_APART;
-    // From 1e-4 the notation is fixed; a trailing zero stays only behind the point itself.
+    // The length includes the point, so there are fewer than `ROUND_TRIP_DIGITS` digits.
+    let short = token.len() <= ROUND_TRIP_DIGITS;
+    // `repr` uses an exponent below 1e-4, and keeps a trailing zero only in `.0`.
     let far_below_one = token.as_bytes().windows(5).any(|bytes| bytes == b"0.000");
     short && !far_below_one && (!token.ends_with('0') || token.ends_with(".0"))
 }
@@ -59,15 +59,15 @@ fn push_double(token: &str, out: &mut String) -> Option<()> {
     value.is_finite().then(|| Decimal::shortest(value).push_repr(out))
 }
 
-/// The double nearest to a number without a sign, of two equally near ones the even one; infinity beyond them all.
+/// Parses an unsigned number to the nearest double, with ties to even. Returns infinity on overflow.
 ///
-/// The standard library's parser answers the same. It is not used because it brings tables that are a tenth of all
-/// that the page loads; most numbers come by [`Decimal::short`] and need neither.
+/// The standard library's parser gives the same result, but its tables would be a tenth of the page's download. Most numbers
+/// take the [`Decimal::short`] path and are never converted to a double.
 fn nearest_double(token: &str) -> f64 {
-    /// More digits than these decide nothing but whether they are all zero.
-    const ENOUGH: usize = 800;
+    /// Beyond this many digits, rounding depends only on whether the rest are all zero.
+    const MAX_PARSED_DIGITS: usize = 800;
     let (mantissa, exponent) = token.split_once(['e', 'E']).unwrap_or((token, "0"));
-    // Beyond any double, and far from the ends of the type when the mantissa's places are added.
+    // Clamp to a value outside the range of a double, but small enough that adding the digit count cannot overflow.
     let beyond = if exponent.starts_with('-') { -1_000_000_000 } else { 1_000_000_000 };
     let exponent =
         exponent.parse().map_or(beyond, |exponent: i64| exponent.clamp(-1_000_000_000, 1_000_000_000));
@@ -75,9 +75,9 @@ fn nearest_double(token: &str) -> f64 {
     let digits = whole.bytes().chain(fraction.bytes()).skip_while(|digit| *digit == b'0');
     let mut digits: Vec<u8> = digits.collect();
     let mut exponent = exponent - fraction.len() as i64;
-    if digits.len() > ENOUGH {
-        exponent += (digits.len() - ENOUGH) as i64 - 1;
-        let rest = digits.split_off(ENOUGH);
+    if digits.len() > MAX_PARSED_DIGITS {
+        exponent += (digits.len() - MAX_PARSED_DIGITS) as i64 - 1;
+        let rest = digits.split_off(MAX_PARSED_DIGITS);
         digits.push(if rest.iter().all(|digit| *digit == b'0') { b'0' } else { b'1' });
     }
     let magnitude = exponent + digits.len() as i64;
@@ -90,12 +90,12 @@ fn nearest_double(token: &str) -> f64 {
     }
 }
 
-/// The double nearest to `digits × 10^exponent`, which is in reach of one.
+/// The double nearest to `digits × 10^exponent`. The caller has ruled out values far outside the range of a double.
 fn nearest(digits: &[u8], exponent: i32) -> f64 {
     few_digits(digits, exponent).unwrap_or_else(|| any_digits(digits, exponent))
 }
 
-/// [`nearest`] where 128 bits are enough, as for most numbers that people write.
+/// The fast path of [`nearest`], if 128-bit arithmetic is enough. That covers most handwritten numbers.
 fn few_digits(digits: &[u8], exponent: i32) -> Option<f64> {
     const TWO_TO_64: f64 = 18_446_744_073_709_551_616.0;
     if digits.len() > 19 {
@@ -108,32 +108,32 @@ fn few_digits(digits: &[u8], exponent: i32) -> Option<f64> {
     }
     let scaled = digits << 64;
     let quotient = scaled / power;
-    // What is left over only says that the quotient is more than it seems, which its last bit may say as well:
-    // with 55 bits or more that bit is rounded away.
+    // Record a nonzero remainder in the lowest bit (a sticky bit). With 55 or more bits in the quotient,
+    // that bit only affects rounding.
     let quotient = quotient | u128::from(quotient * power != scaled);
     (quotient >> 54 != 0).then(|| quotient as f64 / TWO_TO_64)
 }
 
-/// [`nearest`] by long division.
+/// The slow path of [`nearest`], by arbitrary-precision division.
 fn any_digits(digits: &[u8], exponent: i32) -> f64 {
     const MANTISSA: i32 = f64::MANTISSA_DIGITS as i32;
     let (mut above, mut below) = (Natural::of_digits(digits), Natural::of_digits(b"1"));
     let scaled = if exponent < 0 { &mut below } else { &mut above };
     scaled.multiply_by_power_of_ten(exponent.unsigned_abs() as usize);
     let (quotient, power, exact) = above.divide(below);
-    // As 1.xxx × 2^power.
+    // Normalize to 1.xxx × 2^power.
     let length = 64 - quotient.leading_zeros() as i32;
     let power = power + length - 1;
     if power >= f64::MAX_EXP {
         return f64::INFINITY;
     }
-    // Below the least power a double has fewer bits, the nearer to zero.
+    // A subnormal double has fewer mantissa bits the closer it is to zero.
     let least = f64::MIN_EXP - 1;
     let bits = MANTISSA - (least - power).max(0);
     if bits < 0 {
         return 0.0;
     }
-    // One bit more for what the quotient does not say.
+    // Append a sticky bit for a nonzero remainder.
     let quotient = u128::from(quotient) << 1 | u128::from(!exact);
     let dropped = length + 1 - bits;
     let mantissa = (quotient >> dropped) as u64;
@@ -143,37 +143,37 @@ fn any_digits(digits: &[u8], exponent: i32) -> f64 {
         Ordering::Equal => mantissa & 1,
         Ordering::Greater => 1,
     };
-    // The leading bit of a mantissa, or one gained by rounding, counts the exponent up by itself.
+    // Adding the mantissa carries its leading bit, and any overflow from rounding, into the exponent field.
     let biased = (power.max(least) - least) as u64;
     f64::from_bits((biased << (MANTISSA - 1)) + mantissa + rounded)
 }
 
-/// The most significant digits of which every decimal is told apart by a double.
-const ALWAYS_TOLD_APART: usize = 15;
+/// Any decimal with at most this many significant digits round-trips through a double.
+const ROUND_TRIP_DIGITS: usize = 15;
 
 /// A decimal number `0.d1d2d3… × 10^point`, without leading or trailing zeros; zero has no digits.
 struct Decimal {
-    digits: [u8; Self::MOST],
+    digits: [u8; Self::MAX_DIGITS],
     count: usize,
     point: i32,
 }
 
 impl Decimal {
-    /// No double needs more.
-    const MOST: usize = 17;
+    /// 17 significant digits identify any double.
+    const MAX_DIGITS: usize = 17;
 
-    /// A number of so few digits that they are their own shortest form; no float is needed to see it.
+    /// Parses a number with so few digits that they are already its shortest form, without float arithmetic.
     ///
-    /// No two decimals of up to 15 digits are the same double, so none shorter than the given one reads back.
+    /// No two decimals of up to 15 digits map to the same double, so no shorter decimal can round-trip to it.
     fn short(token: &str) -> Option<Self> {
         let (mantissa, exponent) = token.split_once(['e', 'E']).unwrap_or((token, "0"));
         let exponent: i32 = exponent.parse().ok()?;
         let decimal = Decimal::read(mantissa, exponent)?;
-        // Near the ends of a double's range digits get lost, or the number does.
-        (decimal.count <= ALWAYS_TOLD_APART && (-290..290).contains(&decimal.point)).then_some(decimal)
+        // Near the limits of a double's range, the value can lose precision, underflow or overflow.
+        (decimal.count <= ROUND_TRIP_DIGITS && (-290..290).contains(&decimal.point)).then_some(decimal)
     }
 
-    /// The shortest digits that read back as `value`; of two equally near ones the even one, as Python.
+    /// The shortest digits that round-trip to `value`. Ties go to the even digit, as in Python.
     fn shortest(value: f64) -> Self {
         let mut buffer = zmij::Buffer::new();
         let written = buffer.format_finite(value);
@@ -181,9 +181,9 @@ impl Decimal {
         Decimal::read(mantissa, exponent.parse().unwrap_or_default()).unwrap_or(Decimal::ZERO)
     }
 
-    const ZERO: Decimal = Decimal { digits: [0; Self::MOST], count: 0, point: 0 };
+    const ZERO: Decimal = Decimal { digits: [0; Self::MAX_DIGITS], count: 0, point: 0 };
 
-    /// `mantissa` is digits, perhaps with a point; `None` when it has more significant digits than fit.
+    /// Parses digits with an optional decimal point. Returns `None` if there are too many significant digits.
     fn read(mantissa: &str, exponent: i32) -> Option<Self> {
         let mut decimal = Decimal::ZERO;
         let mut seen_point = false;
@@ -218,7 +218,7 @@ impl Decimal {
             if self.point <= 0 {
                 out.push_str("0.");
             }
-            // One digit is printed on either side of the point.
+            // At least one digit is printed on each side of the point.
             for at in self.point.min(0)..count.max(self.point + 1) {
                 out.push(usize::try_from(at).map_or('0', digit));
                 if at + 1 == self.point {
@@ -284,9 +284,9 @@ mod tests {
             ("1e-290", "1e-290"),
             ("123.456", "123.456"),
             ("0.1234567890123456789", "0.12345678901234568"),
-            // Exactly .125: both .12 and .13 read back as it, and the even one is printed.
+            // The value is exactly .125. Both .12 and .13 round-trip to it, and the even one is printed.
             ("-77749896985600.125", "-77749896985600.12"),
-            // 2^-44: the nearest number of as few digits does not read back, the next one does.
+            // 2^-44: the nearest 16-digit decimal does not round-trip, but the next one does.
             ("5.684341886080801486968994140625e-14", "5.684341886080802e-14"),
             ("1e-400", "0.0"),
             ("-1e-99999999999999999999", "-0.0"),
@@ -296,7 +296,7 @@ mod tests {
         }
     }
 
-    /// The long way answers the same, so a canonical text alone would not show that a short one is no longer taken.
+    /// The slow path gives the same output, so only this test would notice that a fast path is no longer taken.
     #[test]
     fn most_numbers_are_printed_without_arithmetic() {
         for (token, copied) in [
@@ -325,7 +325,7 @@ mod tests {
     }
 
     #[test]
-    fn the_nearest_double_is_the_standard_librarys() {
+    fn edge_cases_match_the_standard_parser() {
         let digits = "4".repeat(900);
         for token in [
             "9007199254740993",
@@ -350,7 +350,7 @@ mod tests {
             "9.5367431640625e-7",
             &digits,
         ] {
-            // The ends of the slow way and of the fast way, at every decimal exponent.
+            // Shift the exponent across the whole range, to cross the limits of the fast path and the slow path.
             for exponent in (-350..=320).step_by(7) {
                 let token = match token.split_once('e') {
                     Some((mantissa, own)) => format!("{mantissa}e{}", own.parse::<i32>().unwrap() + exponent),
@@ -360,7 +360,7 @@ mod tests {
             }
             assert_eq!(nearest_double(token), token.parse().unwrap(), "{token}");
         }
-        // Half way between two doubles, and a last digit more, far behind.
+        // Exactly halfway between two doubles, and then just above halfway because of a digit 900 places later.
         let half = "9007199254740993".to_owned() + "." + &"0".repeat(900);
         assert_eq!(nearest_double(&half), 9_007_199_254_740_992.0);
         assert_eq!(nearest_double(&(half + "1")), 9_007_199_254_740_994.0);
@@ -370,7 +370,7 @@ mod tests {
         #![proptest_config(proptest::prelude::ProptestConfig { failure_persistence: None, ..Default::default() })]
 
         #[test]
-        fn any_decimal_is_the_standard_librarys_double(token in "[0-9]{1,25}(\\.[0-9]{1,30})?(e-?[0-9]{1,3})?") {
+        fn random_decimals_match_the_standard_parser(token in "[0-9]{1,25}(\\.[0-9]{1,30})?(e-?[0-9]{1,3})?") {
             proptest::prop_assert_eq!(nearest_double(&token), token.parse().unwrap());
         }
     }
@@ -384,7 +384,7 @@ mod tests {
     }
 
     #[test]
-    fn a_number_beyond_a_double_is_refused() {
+    fn rejects_a_number_that_overflows_a_double() {
         for token in ["1e400", "-1e400", "10e2147483647", "1e99999999999999999999", "1.8e308"] {
             assert_eq!(canonical(token), None, "{token}");
         }

@@ -1,8 +1,8 @@
-//! Canonical JSON in one pass over the text: exactly what the course's `json.dumps` prints of `json.loads`.
+//! Single-pass JSON canonicalization. The output equals Python's `json.dumps(json.loads(text))` with the course's options.
 //!
-//! `json.dumps(value, sort_keys=True, separators=(",", ":"), ensure_ascii=False)`: keys in order of code points,
-//! the last of two equal keys counts, no white space, only `"`, `\` and control characters escaped, numbers as
-//! [`crate::number`] says. No tree is built: members are written as they come and put in order when their object ends.
+//! `json.dumps(value, sort_keys=True, separators=(",", ":"), ensure_ascii=False)`: keys are sorted by code point, the last
+//! duplicate key wins, whitespace is dropped, and only `"`, `\` and control characters are escaped. [`crate::number`] formats
+//! numbers. No tree is built: members are written as they are parsed, and sorted when their object ends.
 
 use crate::fault::{BodyError, BodyFault};
 use crate::number::{self, Form};
@@ -19,14 +19,14 @@ use std::collections::BinaryHeap;
 /// ```
 ///
 /// # Errors
-/// As [`object`], but for the size and the object.
+/// The same as [`object`], except that there is no size limit and the value need not be an object.
 pub fn canonical_json(text: &[u8]) -> Result<String, BodyError> {
-    Ok(Reader::read(text, None)?.out)
+    Ok(Parser::read(text, None)?.out)
 }
 
-/// The canonical form of an object of at most [`MAX_BODY_BYTES`], and that of the value of its own member `wanted`.
+/// Returns the canonical form of an object of at most [`MAX_BODY_BYTES`], and of the value of its top-level member `wanted`.
 ///
-/// `wanted` is named as canonical text names it: a quote, backslash or control character in it is escaped.
+/// Pass `wanted` in canonical form, with any quote, backslash or control character escaped.
 ///
 /// ```
 /// let (text, schema) = canonical::object(br#"{ "video_id": "V-17", "schema_version": 2.0 }"#, "schema_version")?;
@@ -37,51 +37,51 @@ pub fn canonical_json(text: &[u8]) -> Result<String, BodyError> {
 ///
 /// # Errors
 /// Too large, not UTF-8, not JSON, not an object, nested deeper than [`MAX_DEPTH`], a lone surrogate, or a number that is
-/// not finite; with the place.
+/// not finite. The error includes the position, if it has one.
 pub fn object(text: &[u8], wanted: &str) -> Result<(String, Option<String>), BodyError> {
     if text.len() > MAX_BODY_BYTES {
-        return Err(BodyError::nowhere(BodyFault::TooLarge));
+        return Err(BodyError::without_position(BodyFault::TooLarge));
     }
-    let reader = Reader::read(text, Some(wanted))?;
-    if !reader.out.starts_with('{') {
-        return Err(BodyError::nowhere(BodyFault::NotObject));
+    let parser = Parser::read(text, Some(wanted))?;
+    if !parser.out.starts_with('{') {
+        return Err(BodyError::without_position(BodyFault::NotObject));
     }
-    Ok((reader.out, reader.found))
+    Ok((parser.out, parser.found))
 }
 
-struct Reader<'a> {
+struct Parser<'a> {
     text: &'a str,
     bytes: &'a [u8],
     at: usize,
     depth: u32,
     out: String,
-    /// Members of the objects being read, outermost first; each object owns the tail that begins where it began.
+    /// A stack of the members of all open objects. The innermost object's members are at the end.
     members: Vec<Member>,
     scratch: String,
-    /// The member of the outermost object whose value is asked for.
+    /// The name of the top-level member to extract.
     wanted: Option<&'a str>,
-    /// That value.
+    /// The canonical value of the member `wanted`.
     found: Option<String>,
 }
 
-/// One member of an object as it stands in the output.
+/// The byte offsets of one object member in the output.
 #[derive(Clone, Copy)]
 struct Member {
     start: usize,
     key_end: usize,
     end: usize,
-    /// The key holds an escape.
+    /// The key contained an escape sequence.
     escaped: bool,
 }
 
-/// A fault's place is where the reader stands.
+/// The result of a parsing step. An error's position is the parser's current offset.
 type Read<T = ()> = Result<T, BodyFault>;
 
-impl<'a> Reader<'a> {
+impl<'a> Parser<'a> {
     fn read(text: &'a [u8], wanted: Option<&'a str>) -> Result<Self, BodyError> {
         let text = std::str::from_utf8(text)
             .map_err(|error| BodyError::at(BodyFault::NotUtf8, &text[..error.valid_up_to()]))?;
-        let mut reader = Reader {
+        let mut parser = Parser {
             text,
             bytes: text.as_bytes(),
             at: 0,
@@ -92,13 +92,13 @@ impl<'a> Reader<'a> {
             wanted,
             found: None,
         };
-        match reader.document() {
-            Ok(()) => Ok(reader),
-            Err(fault) => Err(BodyError::at(fault, &reader.bytes[..reader.at])),
+        match parser.document() {
+            Ok(()) => Ok(parser),
+            Err(fault) => Err(BodyError::at(fault, &parser.bytes[..parser.at])),
         }
     }
 
-    /// A fault at a place the reader has left.
+    /// Reports an error at the earlier offset `at`.
     fn fault_at<T>(&mut self, at: usize, fault: BodyFault) -> Read<T> {
         self.at = at;
         Err(fault)
@@ -180,7 +180,7 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    /// Reads `,` (false) or `end` (true).
+    /// Consumes `,` or `end`. Returns whether it was `end`.
     fn separator(&mut self, end: u8) -> Read<bool> {
         match self.peek_after_space() {
             Some(byte) if byte == b',' || byte == end => {
@@ -211,7 +211,7 @@ impl<'a> Reader<'a> {
             }
         }
         if !in_order {
-            self.put_in_order(first, start);
+            self.sort_members(first, start);
         }
         self.members.truncate(first);
         self.out.push('}');
@@ -238,8 +238,8 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    /// Writes the members that began at `first` again, sorted, the last of equal keys only.
-    fn put_in_order(&mut self, first: usize, start: usize) {
+    /// Rewrites the output from `start` with `members[first..]` sorted by key, keeping only the last of duplicate keys.
+    fn sort_members(&mut self, first: usize, start: usize) {
         let out = &self.out;
         let members = &mut self.members[first..];
         sort(members, out);
@@ -258,7 +258,7 @@ impl<'a> Reader<'a> {
         self.out.push_str(&self.scratch);
     }
 
-    /// Reads a string; whether its canonical form holds an escape.
+    /// Parses a string. Returns whether the input contained an escape sequence.
     fn string(&mut self) -> Read<bool> {
         self.at += 1;
         self.out.push('"');
@@ -305,7 +305,7 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    /// The character of `\uXXXX`, or of a surrogate pair; `start` is where the escape began.
+    /// Parses the character of a `\uXXXX` escape or of a surrogate pair. `start` is the offset of the backslash.
     fn code_point(&mut self, start: usize) -> Read<char> {
         let unit = self.code_unit()?;
         let code = match unit {
@@ -319,7 +319,7 @@ impl<'a> Reader<'a> {
             }
             _ => unit,
         };
-        // Half a pair is no character.
+        // An unpaired surrogate is not a valid `char`.
         match char::from_u32(code) {
             Some(character) => Ok(character),
             None => self.fault_at(start, BodyFault::LoneSurrogate),
@@ -370,7 +370,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// One digit or more.
+    /// Consumes one or more digits.
     fn digits(&mut self) -> Read {
         let start = self.at;
         while let Some(b'0'..=b'9') = self.peek() {
@@ -380,12 +380,12 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// Sorts by keys, and members of equal keys as they were read. Not by the standard library's sorts: each of them is a
-/// hundredth of all that the page loads.
+/// Stably sorts members by key. It avoids the standard library's sorts, because each would add about 1% to the page's
+/// download.
 fn sort(members: &mut [Member], out: &str) {
-    /// Objects of so few members, which nearly all are, are put in order one by one.
-    const FEW: usize = 20;
-    if members.len() > FEW {
+    /// Objects with at most this many members, which is nearly all of them, use insertion sort. Larger ones use heapsort.
+    const MAX_INSERTION_SORT: usize = 20;
+    if members.len() > MAX_INSERTION_SORT {
         let heap: BinaryHeap<_> = members.iter().map(|member| Keyed { out, member: *member }).collect();
         for (place, keyed) in members.iter_mut().zip(heap.into_sorted_vec()) {
             *place = keyed.member;
@@ -401,7 +401,7 @@ fn sort(members: &mut [Member], out: &str) {
     }
 }
 
-/// A member that orders by its key, and members of equal keys as they were read.
+/// A member that is ordered by key, then by input order.
 struct Keyed<'a> {
     out: &'a str,
     member: Member,
@@ -427,19 +427,19 @@ impl PartialEq for Keyed<'_> {
 
 impl Eq for Keyed<'_> {}
 
-/// Order of two keys by code point of what they say, not of how they are escaped.
+/// Compares two keys by their unescaped code points.
 fn compare_keys(out: &str, a: Member, b: Member) -> Ordering {
     // Without the closing quote, which sorts after "!"; the opening one is the same in both.
     let key = |member: Member| part(out, member.start..member.key_end - 1);
     if a.escaped || b.escaped {
         unescaped(key(a)).cmp(unescaped(key(b)))
     } else {
-        // UTF-8 bytes sort as code points do.
+        // UTF-8 byte order equals code point order.
         key(a).cmp(key(b))
     }
 }
 
-/// How many bytes come before a quote, a backslash, a control character or the end.
+/// The number of bytes before the first quote, backslash or control character, or the whole length if there is none.
 fn plain_bytes(text: &[u8]) -> usize {
     let special = |&byte: &u8| byte == b'"' || byte == b'\\' || byte < 0x20;
     text.iter().position(special).unwrap_or(text.len())
@@ -464,7 +464,7 @@ fn push_escaped(character: char, out: &mut String) {
     }
 }
 
-/// The characters that a canonical string stands for.
+/// Decodes the escapes in a canonical string.
 fn unescaped(canonical: &str) -> impl Iterator<Item = char> {
     let mut characters = canonical.chars();
     std::iter::from_fn(move || {
@@ -500,7 +500,7 @@ mod tests {
     }
 
     #[test]
-    fn keys_sort_by_code_point_of_what_they_say() {
+    fn keys_sort_by_unescaped_code_points() {
         // An escaped line feed begins with a backslash and still sorts before "!".
         assert_eq!(canonical(r#"{"!":1,"\n":2}"#), r#"{"\n":2,"!":1}"#);
         assert_eq!(canonical(r#"{"\u0002":1,"\u0001":2}"#), r#"{"\u0001":2,"\u0002":1}"#);
@@ -514,7 +514,7 @@ mod tests {
     }
 
     #[test]
-    fn the_last_of_equal_keys_counts_even_when_one_is_escaped() {
+    fn the_last_duplicate_key_wins_even_when_one_is_escaped() {
         assert_eq!(canonical(r#"{"a":1,"\u0061":2,"a":3}"#), r#"{"a":3}"#);
         assert_eq!(
             canonical(r#"{"b":{"y":1,"x":2},"a":0,"b":{"d":4,"c":3}}"#),
@@ -539,7 +539,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_json_is_refused_where_it_stops_being_json() {
+    fn reports_the_position_of_a_syntax_error() {
         for (text, line, column) in [
             ("", 1, 1),
             ("  ", 1, 3),
@@ -580,19 +580,19 @@ mod tests {
     }
 
     #[test]
-    fn bytes_that_are_not_utf8_are_refused_at_the_first_of_them() {
+    fn reports_the_first_invalid_utf8_byte() {
         assert_eq!(fault(b"{\"\xff\":1}"), (BodyFault::NotUtf8, 1, 3));
     }
 
     #[test]
-    fn an_object_is_asked_for_where_a_body_is() {
+    fn a_body_must_be_an_object() {
         for text in ["[]", "1", "\"{}\"", "null"] {
             assert_eq!(object(text.as_bytes(), "").unwrap_err().fault, BodyFault::NotObject);
         }
     }
 
     #[test]
-    fn the_member_asked_for_is_the_outermost_objects_last_one() {
+    fn extracts_the_last_matching_top_level_member() {
         let found = |text: &str| object(text.as_bytes(), "it").unwrap().1;
         assert_eq!(found(r#"{"it":1,"\u0069t":[2, 3]}"#).as_deref(), Some("[2,3]"));
         assert_eq!(found(r#"{"a":{"it":1},"b":[{"it":1}]}"#), None);
@@ -600,7 +600,7 @@ mod tests {
     }
 
     #[test]
-    fn an_object_of_the_largest_size_is_read_and_one_byte_more_is_not() {
+    fn accepts_the_maximum_size_and_rejects_one_byte_more() {
         let largest = format!(r#"{{"a":"{}"}}"#, "x".repeat(MAX_BODY_BYTES - 8));
         assert_eq!(largest.len(), MAX_BODY_BYTES);
         assert!(object(largest.as_bytes(), "").is_ok());
@@ -609,7 +609,7 @@ mod tests {
     }
 
     #[test]
-    fn depth_counts_what_is_open_and_not_what_was_closed() {
+    fn depth_counts_only_open_containers() {
         let deep = |levels: u32| {
             let levels = levels as usize;
             format!("{}{}", "[".repeat(levels), "]".repeat(levels))
