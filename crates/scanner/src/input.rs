@@ -66,8 +66,8 @@ pub fn decode(bytes: &[u8]) -> Decoded<'_> {
     Decoded { text, encoding, has_bom: bom > 0, invalid_at: invalid_at.map(|at| bom + at) }
 }
 
-/// Every supported format starts with ASCII, whose high byte is zero in UTF-16.
-/// Fewer zeros than `@daily` has are stray bytes.
+/// Detects UTF-16 without a byte order mark. Every supported format starts with ASCII, whose high byte is zero in UTF-16.
+/// Fewer than six zeros, the number in `@daily`, count as stray bytes.
 fn sniff(bytes: &[u8]) -> Encoding {
     let (pairs, _) = bytes[..bytes.len().min(4096)].as_chunks::<2>();
     let zeros = |side: usize| pairs.iter().filter(|pair| pair[side] == 0).count();
@@ -139,7 +139,7 @@ fn push_only(line: &str, code: Range<usize>, result: &mut String) {
     result.push_str(&line[end..]);
 }
 
-/// Appends the lines that follow a code block, without their prose. Plain words and labels count as code only beside other code.
+/// Appends the lines that follow a code block, with prose blanked. Plain words and labels are kept only next to other code.
 fn push_outside(lines: &[&str], result: &mut String) {
     let is_words =
         |line: &str| line.chars().all(|it| !it.is_ascii() || it.is_alphabetic() || " ,'-".contains(it));

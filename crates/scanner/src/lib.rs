@@ -1,4 +1,4 @@
-//! The parts of a JSON text as they stand in it, or where it stops being JSON.
+//! A single-pass JSON scanner that returns raw slices of the input, or the position of the first syntax error.
 //!
 //! ```
 //! let mut text = scanner::Scanner::of(r#"{"total": 120.50}"#);
@@ -9,9 +9,9 @@
 //!
 //! # Decisions
 //!
-//! - **One pass makes no tree, copies nothing and does not recurse**, so that no depth can use up the stack.
-//! - **It is a crate of its own**, so that it alone is compiled for speed. The readers of dead letters are much code that runs
-//!   once for each record.
+//! - **The scanner builds no tree, copies nothing and does not recurse**, so deep nesting cannot overflow the stack.
+//! - **It is a separate crate**, so that it can be optimized for speed. The dead-letter parsers that use it are large and run
+//!   once per record, so they are optimized for size.
 
 #![forbid(unsafe_code)]
 
@@ -21,21 +21,21 @@ pub use input::{Decoded, Encoding, Input, blank_fences, decode};
 
 use std::borrow::Cow;
 
-/// How far an opening bracket and the one that closes it lie apart, both kinds alike.
+/// The ASCII distance from an opening bracket to its closing bracket. It is the same for `{}` and `[]`.
 const FROM_OPEN_TO_CLOSE: u8 = b'}' - b'{';
 
-/// Why a text does not begin with a value.
+/// A JSON syntax error.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Mistake {
-    /// How much of the text was read, in bytes, with what is wrong.
+    /// The number of bytes consumed when the error was found, usually including the offending byte.
     pub at: usize,
-    /// The text ends within the value.
+    /// The input is truncated: it ends inside the value.
     pub is_cut: bool,
 }
 
-/// What a pass tells of the parts of a value; each text is as it stands, a string without its quotes.
+/// A visitor for the tokens of a JSON value. Each text is a raw slice of the input, and strings come without their quotes.
 pub trait Parts<'a> {
-    /// An object or a list begins.
+    /// An object or an array begins.
     fn open(&mut self, _is_object: bool) {}
     /// A member's name.
     fn name(&mut self, _raw: &'a str) {}
@@ -43,13 +43,13 @@ pub trait Parts<'a> {
     fn scalar(&mut self, _raw: &'a str, _is_string: bool) {}
     /// Another element or member follows.
     fn next(&mut self) {}
-    /// The object or list that began last ends.
+    /// The innermost open object or array ends.
     fn close(&mut self) {}
 }
 
 impl Parts<'_> for () {}
 
-/// The value that a text begins with, and where it ends; another may follow.
+/// Returns the first JSON value in `text` and its end offset. More values may follow it.
 ///
 /// ```
 /// assert_eq!(scanner::first(r#" {"a": 1.0} [2]"#), Ok((r#"{"a": 1.0}"#, 11)));
@@ -57,40 +57,40 @@ impl Parts<'_> for () {}
 /// ```
 ///
 /// # Errors
-/// Where it is none.
+/// The text does not start with a valid JSON value.
 pub fn first(text: &str) -> Result<(&str, usize), Mistake> {
     let mut scanner = Scanner::of(text);
     let value = scanner.value()?;
     let end = scanner.at();
-    // Only behind a quote or a bracket may anything stand.
+    // A number or a literal must be followed by a delimiter or by the end of the input.
     let follows = text.as_bytes().get(end);
     let is_apart =
         value.ends_with(['"', '}', ']']) || follows.is_none_or(|it| b" \n\r\t\"[]{},:".contains(it));
     if is_apart { Ok((value, end)) } else { Err(Mistake { at: end + 1, is_cut: false }) }
 }
 
-/// A place in a text.
+/// A cursor over a JSON text.
 #[derive(Clone, Debug)]
 pub struct Scanner<'a> {
     text: &'a str,
     bytes: &'a [u8],
     at: usize,
-    /// The brackets that are open.
+    /// The stack of open brackets.
     open: Vec<u8>,
 }
 
 impl<'a> Scanner<'a> {
-    /// The start of a text.
+    /// Creates a scanner at the start of `text`.
     pub fn of(text: &'a str) -> Self {
         Scanner { text, bytes: text.as_bytes(), at: 0, open: Vec::new() }
     }
 
-    /// How much was read.
+    /// The current byte offset.
     pub fn at(&self) -> usize {
         self.at
     }
 
-    /// What stands next behind white space.
+    /// Skips whitespace, and returns the next byte without consuming it.
     pub fn peek(&mut self) -> Option<u8> {
         while let Some(byte) = self.bytes.get(self.at) {
             if !matches!(byte, b' ' | b'\n' | b'\r' | b'\t') {
@@ -101,17 +101,17 @@ impl<'a> Scanner<'a> {
         None
     }
 
-    /// Reads this character, when it is the next behind white space.
+    /// Skips whitespace, and consumes `byte` if it comes next. Returns whether it did.
     pub fn take(&mut self, byte: u8) -> bool {
         let is_there = self.peek() == Some(byte);
         self.at += usize::from(is_there);
         is_there
     }
 
-    /// A value, as it stands.
+    /// Scans one value, and returns its raw text.
     ///
     /// # Errors
-    /// Where it is none.
+    /// The value is invalid or truncated.
     pub fn value(&mut self) -> Result<&'a str, Mistake> {
         self.peek();
         let from = self.at;
@@ -119,10 +119,10 @@ impl<'a> Scanner<'a> {
         Ok(self.since(from))
     }
 
-    /// A member's name without its quotes; the colon behind it is read, too.
+    /// Scans a member name and the colon after it. Returns the raw name without its quotes.
     ///
     /// # Errors
-    /// Where it is none.
+    /// The name is invalid or truncated, or the colon is missing.
     pub fn name(&mut self) -> Result<&'a str, Mistake> {
         self.expect(b'"')?;
         let name = self.string()?;
@@ -130,14 +130,14 @@ impl<'a> Scanner<'a> {
         Ok(name)
     }
 
-    /// A value, with all that is in it.
+    /// Scans one value, and reports each of its tokens to `parts`.
     ///
     /// # Errors
-    /// Where it is none; what was told until then holds nothing.
+    /// The value is invalid or truncated. The caller should discard the tokens reported so far.
     pub fn parts(&mut self, parts: &mut dyn Parts<'a>) -> Result<(), Mistake> {
         let outside = self.open.len();
         loop {
-            let Some(first) = self.peek() else { return self.wrong() };
+            let Some(first) = self.peek() else { return self.unexpected() };
             let from = self.at;
             match first {
                 b'"' => {
@@ -170,9 +170,9 @@ impl<'a> Scanner<'a> {
                     })?;
                     parts.scalar(self.since(from), false);
                 }
-                _ => return self.wrong(),
+                _ => return self.unexpected(),
             }
-            // A value has ended, and maybe what is around it.
+            // A value has ended. Close any containers that end with it.
             loop {
                 let Some(&open) = self.open.get(outside..).and_then(<[u8]>::last) else { return Ok(()) };
                 match self.peek() {
@@ -189,41 +189,41 @@ impl<'a> Scanner<'a> {
                         self.open.pop();
                         parts.close();
                     }
-                    _ => return self.wrong(),
+                    _ => return self.unexpected(),
                 }
             }
         }
     }
 
-    /// The text from there to here.
+    /// The text from the offset `from` to the current offset.
     pub fn since(&self, from: usize) -> &'a str {
         self.text.get(from..self.at).unwrap_or_default()
     }
 
-    /// What stands here is wrong, or missing.
-    fn wrong<T>(&self) -> Result<T, Mistake> {
+    /// The error for an unexpected next byte, or for the end of the input.
+    fn unexpected<T>(&self) -> Result<T, Mistake> {
         let length = self.bytes.len();
         Err(Mistake { at: length.min(self.at + 1), is_cut: self.at == length })
     }
 
-    /// What was read last is wrong.
-    fn bad<T>(&self) -> Result<T, Mistake> {
+    /// The error for an invalid token that ends at the current offset.
+    fn invalid<T>(&self) -> Result<T, Mistake> {
         Err(Mistake { at: self.at, is_cut: false })
     }
 
-    fn cut<T>(&self) -> Result<T, Mistake> {
+    fn truncated<T>(&self) -> Result<T, Mistake> {
         Err(Mistake { at: self.bytes.len(), is_cut: true })
     }
 
-    /// Reads this character behind white space.
+    /// Skips whitespace, and consumes `byte`.
     ///
     /// # Errors
-    /// Where another one stands.
+    /// The next byte is different, or the input has ended.
     pub fn expect(&mut self, byte: u8) -> Result<(), Mistake> {
-        if self.take(byte) { Ok(()) } else { self.wrong() }
+        if self.take(byte) { Ok(()) } else { self.unexpected() }
     }
 
-    /// The rest of a string behind its first quote.
+    /// Scans the rest of a string, after its opening quote.
     fn string(&mut self) -> Result<&'a str, Mistake> {
         let from = self.at;
         loop {
@@ -234,8 +234,8 @@ impl<'a> Scanner<'a> {
                     return Ok(self.text.get(from..self.at - 1).unwrap_or_default());
                 }
                 Some(b'\\') => self.escape()?,
-                Some(_) => return self.bad(),
-                None => return self.cut(),
+                Some(_) => return self.invalid(),
+                None => return self.truncated(),
             }
         }
     }
@@ -246,23 +246,23 @@ impl<'a> Scanner<'a> {
         match escape {
             Some(b'"' | b'\\' | b'/' | b'b' | b'f' | b'n' | b'r' | b't') => Ok(()),
             Some(b'u') => {
-                let Some(digits) = self.bytes.get(self.at..self.at + 4) else { return self.cut() };
+                let Some(digits) = self.bytes.get(self.at..self.at + 4) else { return self.truncated() };
                 self.at += 4;
-                if digits.iter().all(u8::is_ascii_hexdigit) { Ok(()) } else { self.bad() }
+                if digits.iter().all(u8::is_ascii_hexdigit) { Ok(()) } else { self.invalid() }
             }
-            Some(_) => self.bad(),
-            None => self.cut(),
+            Some(_) => self.invalid(),
+            None => self.truncated(),
         }
     }
 
     fn word(&mut self, word: &str) -> Result<(), Mistake> {
-        for letter in word.bytes() {
+        for expected in word.bytes() {
             match self.bytes.get(self.at) {
-                None => return self.cut(),
+                None => return self.truncated(),
                 Some(byte) => {
                     self.at += 1;
-                    if *byte != letter {
-                        return self.bad();
+                    if *byte != expected {
+                        return self.invalid();
                     }
                 }
             }
@@ -270,14 +270,14 @@ impl<'a> Scanner<'a> {
         Ok(())
     }
 
-    /// A number that is cut cannot be told from one that is wrong.
+    /// Scans a number. A truncated number is reported as invalid, not as truncated.
     fn number(&mut self) -> Result<(), Mistake> {
         let wrong = |it: &Self| Err(Mistake { is_cut: false, at: it.bytes.len().min(it.at + 1) });
         let here = |it: &Self| it.bytes.get(it.at).copied().unwrap_or_default();
         self.at += usize::from(here(self) == b'-');
         if here(self) == b'0' {
             self.at += 1;
-            // No digit follows a first 0.
+            // JSON does not allow leading zeros.
             if here(self).is_ascii_digit() {
                 return wrong(self);
             }
@@ -309,39 +309,39 @@ impl<'a> Scanner<'a> {
     }
 }
 
-/// How many bytes come before a quote, a backslash, a control character or the end.
+/// The number of bytes before the first quote, backslash or control character, or the whole length if there is none.
 pub fn plain(bytes: &[u8]) -> usize {
-    /// One in each byte.
+    /// The value 1 in each of the eight bytes.
     const EACH: u64 = u64::MAX / 255;
-    // The highest bit of a byte says that the byte was below the one taken off. What a byte borrows from the next is wrong only
-    // behind the first that is found.
+    // Test eight bytes at a time (SWAR): `below` sets the high bit of each byte that is less than `bound`. A borrow can cause
+    // false matches, but only after the first true match.
     let below = |word: u64, bound: u8| word.wrapping_sub(EACH * u64::from(bound)) & !word;
     let is = |word: u64, byte: u8| below(word ^ (EACH * u64::from(byte)), 1);
     let mut before = 0;
     let mut rest = bytes;
-    while let Some((word, behind)) = rest.split_first_chunk() {
+    while let Some((word, after)) = rest.split_first_chunk() {
         let word = u64::from_le_bytes(*word);
         let found = (below(word, b' ') | is(word, b'"') | is(word, b'\\')) & (EACH << 7);
         if found != 0 {
             return before + (found.trailing_zeros() >> 3) as usize;
         }
         before += 8;
-        rest = behind;
+        rest = after;
     }
     let is_special = |byte: &u8| *byte < b' ' || *byte == b'"' || *byte == b'\\';
     before + rest.iter().position(is_special).unwrap_or(rest.len())
 }
 
-/// A decoded string, and whether a half of a surrogate pair had to be replaced by U+FFFD.
+/// A decoded string, and whether an unpaired surrogate was replaced by U+FFFD.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Text<'a> {
-    /// What the string says.
+    /// The unescaped string.
     pub value: Cow<'a, str>,
-    /// Whether a half was replaced.
+    /// Whether an unpaired surrogate was replaced.
     pub is_lossy: bool,
 }
 
-/// What stands between the quotes of a well-formed string, decoded once.
+/// Decodes one level of escapes in the contents of a well-formed JSON string, given without its quotes.
 pub fn unescape(raw: &str) -> Text<'_> {
     if !raw.contains('\\') {
         return Text { value: Cow::Borrowed(raw), is_lossy: false };
@@ -350,7 +350,7 @@ pub fn unescape(raw: &str) -> Text<'_> {
     let mut is_lossy = false;
     let mut rest = raw;
     loop {
-        // Nothing but a backslash ends what is plain here, and most runs are too short for a search of the whole rest.
+        // In a well-formed string only a backslash stops `plain`. Most runs are too short for a general search to be faster.
         let at = plain(rest.as_bytes());
         value.push_str(&rest[..at]);
         let Some(&escape) = rest.as_bytes().get(at + 1) else { break };
@@ -382,7 +382,7 @@ pub fn unescape(raw: &str) -> Text<'_> {
     Text { value: Cow::Owned(value), is_lossy }
 }
 
-/// Four hexadecimal digits, and what follows them.
+/// Parses four hexadecimal digits. Returns the UTF-16 code unit and the remaining text.
 fn code_unit(text: &str) -> (u32, &str) {
     let unit = text.get(..4).and_then(|digits| u32::from_str_radix(digits, 16).ok());
     (unit.unwrap_or(0xfffd), text.get(4..).unwrap_or_default())
@@ -394,8 +394,8 @@ mod tests {
     use proptest::prelude::{prop, prop_assert_eq, proptest};
     use serde_json::value::RawValue;
 
-    /// The same by `serde_json`: the value, or where it has its mistake.
-    fn judged(text: &str) -> Result<&str, Mistake> {
+    /// The reference result from `serde_json`: the value, or the position of its error.
+    fn serde_json_result(text: &str) -> Result<&str, Mistake> {
         serde_json::Deserializer::from_str(text).into_iter::<&RawValue>().next().map_or(
             Err(Mistake { at: text.len(), is_cut: true }),
             |it| {
@@ -411,20 +411,20 @@ mod tests {
     }
 
     proptest! {
-        /// Whatever is wrong with a text, and wherever it ends.
+        /// Covers random token sequences, both whole and truncated.
         #[test]
-        fn a_value_and_a_mistake_are_where_serde_json_has_them(
+        fn values_and_error_positions_match_serde_json(
             parts in prop::collection::vec(prop::sample::select(PARTS), 0..12),
             cut in 0..40_usize,
         ) {
             let text: String = parts.concat();
             for text in [text.as_str(), text.get(..cut).unwrap_or_default()] {
-                prop_assert_eq!(first(text).map(|(value, _)| value), judged(text), "{}", text);
+                prop_assert_eq!(first(text).map(|(value, _)| value), serde_json_result(text), "{}", text);
             }
         }
 
         #[test]
-        fn a_quote_a_backslash_and_a_control_character_end_what_is_plain(text in "[ -~\0-\u{20}\"\\\\ก-ฮ😀]{0,40}") {
+        fn plain_stops_at_a_quote_backslash_or_control_character(text in "[ -~\0-\u{20}\"\\\\ก-ฮ😀]{0,40}") {
             let end = text.find(|it: char| it < ' ' || it == '"' || it == '\\').unwrap_or(text.len());
             prop_assert_eq!(plain(text.as_bytes()), end);
         }
@@ -437,7 +437,7 @@ mod tests {
     ];
 
     #[test]
-    fn a_half_of_a_surrogate_pair_is_replaced_and_told() {
+    fn an_unpaired_surrogate_is_replaced_and_reported() {
         for (raw, value, is_lossy) in [
             (r"\ud83d\ude00", "😀", false),
             (r"\ud83d", "\u{fffd}", true),
@@ -452,7 +452,7 @@ mod tests {
     }
 
     #[test]
-    fn depth_is_no_limit() {
+    fn nesting_depth_is_unlimited() {
         let deep = format!("{}{}", "[".repeat(100_000), "]".repeat(100_000));
         assert_eq!(Scanner::of(&deep).value(), Ok(deep.as_str()));
         let open = Mistake { at: 99_999, is_cut: true };
