@@ -1,4 +1,4 @@
-//! The accident that the lab begins with: one crash at the same place in two orders of the same steps, and what mends both.
+//! The lab's opening demo: the same crash point in two orders of the same steps, and the fix for both.
 
 use crate::delivery::Delivery;
 use crate::link_codec::Session;
@@ -7,15 +7,16 @@ use crate::strategy::Strategy;
 use crate::view::{crash_before, finish};
 
 /// Pays, then acknowledges.
-const TWICE: &str = "at-least-once";
+const AT_LEAST_ONCE: &str = "at-least-once";
 /// Acknowledges, then pays.
-const NEVER: &str = "at-most-once";
-/// Pays and notes the id in one transaction, then acknowledges.
-const MENDED: &str = "one-transaction";
+const AT_MOST_ONCE: &str = "at-most-once";
+/// Pays and records the message ID in one transaction, then acknowledges.
+const FIXED: &str = "one-transaction";
 
-/// Two consumers that die before the same column, each run to its end; `is_mended` has the second one note the id with
-/// the payment. Columns are counted from 0. A crash before the first one has nothing to wipe: the second is taken then,
-/// and the last for every later one.
+/// Crashes two consumers before the column `before`, then runs each to its end. The first is at-least-once. The second is
+/// at-most-once or, with `is_mended`, the fix: it records the message ID in the payment's transaction.
+///
+/// Columns are counted from 0. `before` is clamped between 1 and the last column, because a crash before column 0 loses nothing.
 ///
 /// ```
 /// use delivery::accident;
@@ -27,18 +28,18 @@ const MENDED: &str = "one-transaction";
 /// assert_eq!(balances(1, false), [100, 100]);
 /// ```
 pub fn accident(before: u32, is_mended: bool) -> Vec<RunView> {
-    let consumers = [TWICE, if is_mended { MENDED } else { NEVER }];
-    consumers.into_iter().filter_map(|name| struck(name, before)).collect()
+    let consumers = [AT_LEAST_ONCE, if is_mended { FIXED } else { AT_MOST_ONCE }];
+    consumers.into_iter().filter_map(|name| run_with_crash(name, before)).collect()
 }
 
-fn struck(name: &str, before: u32) -> Option<RunView> {
-    // A session of the lab itself: its link names every strategy that is not the first.
+fn run_with_crash(name: &str, before: u32) -> Option<RunView> {
+    // Start from the default strategy, as the page does, so that the session's link names any other strategy.
     let mut session = Session::new(Delivery { strategy: Strategy::default() });
     session.open(&format!("1.delivery....{name}")).ok()?;
     let columns = run_view(&session, Columns::Transactions).columns;
     let last = columns.len() - 1;
     let column = &columns[usize::try_from(before).unwrap_or(last).clamp(1, last)];
-    // A history has room for far more moments than these.
+    // These few steps cannot fill the history.
     let _ = crash_before(&mut session, u32::from(column.first));
     let _ = finish(&mut session);
     Some(run_view(&session, Columns::Transactions))

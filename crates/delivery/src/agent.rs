@@ -1,26 +1,26 @@
-//! An agent's run: the steps that a consumer of messages has not, and the strategies that are made of them.
+//! Agent runs: the steps that only an AI agent has, and the strategies built from them.
 //!
-//! A run is one message. It has two effects outside, each meant once: it refunds, and it tells the customer. When a later
-//! step throws, a framework drops what was in memory and begins anew. For the ledger that is a crash, though no process
-//! died.
+//! A run is one message. It has up to two side effects, each expected once: a refund and a notification to the customer. When a
+//! later step throws, an agent framework drops its in-memory state and restarts the run. The ledger treats that as a crash, even
+//! though the process survives.
 
 use crate::delivery::{Answer, Delivery, Refusal, count};
 use crate::strategy::{Effect, Key, Message, Step, Strategy};
 use crate::world::{State, Volatile};
 use serde::Serialize;
 
-/// What an agent's run has beside its steps.
+/// The settings that only an agent strategy has.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Agent {
-    /// Whether the customer is to be told of the refund.
+    /// Whether the run is expected to notify the customer of the refund.
     pub tells: bool,
-    /// What a person's yes is bound to; none where the refund needs none.
+    /// What an approval is bound to; `None` if the refund needs no approval.
     pub approval: Option<Approval>,
-    /// What becomes of a run that finds a call noted, and no result of it.
+    /// What the run does when it finds a recorded call without a result.
     pub unanswered: Unanswered,
 }
 
-/// What a person's yes is bound to.
+/// What a person's approval is bound to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Approval {
     /// The tool's name: any arguments pass.
@@ -29,40 +29,40 @@ pub enum Approval {
     Arguments,
 }
 
-/// What becomes of a run that finds a call noted, and no result of it: the call may have happened.
+/// What a run does when it finds a recorded call without a result. The call may or may not have happened.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Unanswered {
-    /// It is stopped, for a person to decide.
+    /// The run is held for a person to review.
     Hold,
-    /// The call is taken for done.
+    /// The run assumes that the call succeeded, and skips it.
     Skip,
-    /// The model's provider refuses a conversation with half a pair, so the try fails.
+    /// The attempt fails, because the model's API rejects a conversation with a tool call that has no result.
     Fail,
 }
 
-/// Why a run was stopped: the code that the gate of a redrive has for the same.
+/// Why a run was stopped. The codes are those that the redrive gates use for the same reasons.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Stop {
     /// Whether the refund happened is not known.
     UnknownEffect,
-    /// The yes was for other arguments.
+    /// The approval was for different arguments.
     BodyChanged,
-    /// The yes was used up.
+    /// The single-use approval was already consumed.
     ApprovalRequired,
 }
 
-/// A call's bit among the results of a run.
+/// Each call's bit in a run's `results`.
 pub(crate) const REFUND: u8 = 1;
 pub(crate) const NOTICE: u8 = 2;
 
-/// The place of each call's effects in the state, where a consumer has those of its messages.
+/// Each call's index in the per-message arrays of `Durable`.
 const REFUNDS: usize = 0;
 const NOTICES: usize = 1;
 
 impl Strategy {
-    /// A run that has these steps and refunds 100.00.
+    /// An agent strategy with these steps that refunds 100.00.
     fn agent(name: &'static str, steps: &[Step]) -> Self {
         let agent = Agent { tells: steps.contains(&Notify), approval: None, unanswered: Unanswered::Hold };
         Strategy {
@@ -92,9 +92,9 @@ impl Strategy {
 }
 
 impl Strategy {
-    /// Whether steps are of the kind that this strategy has: an agent's run takes each of its steps once, but saves as often as
-    /// it likes, and never gives up.
-    pub(crate) fn may_take(&self, steps: &[Step], give_up: &[Step]) -> bool {
+    /// Whether a custom step order is valid for this strategy. A consumer cannot use agent steps. An agent cannot use consumer-only
+    /// steps, has no `give_up` steps, and uses each step except `Save` at most once.
+    pub(crate) fn allows_steps(&self, steps: &[Step], give_up: &[Step]) -> bool {
         let own = [AskModel, AskPerson, AskProvider, Note, Notify, Save, Spend];
         let is_own = |step: &Step| own.contains(step);
         let is_shared = |step: &Step| [Fetch, Call, Acknowledge].contains(step);
@@ -110,11 +110,11 @@ impl Strategy {
 
 use Step::{Acknowledge, AskModel, AskPerson, AskProvider, Call, Fetch, Note, Notify, Save, Spend};
 
-/// Every strategy of an agent's run, in the order in which one repairs the other.
+/// Returns every agent strategy, ordered so that a fix follows the strategy that it fixes.
 ///
 /// ```
 /// use delivery::{FaultModel, Verdict, agent_strategies, runs};
-/// // The refund was made, and the run begins anew.
+/// // The run restarts right after the refund.
 /// let after_the_refund = |name| {
 ///     let strategy = agent_strategies().into_iter().find(|strategy| strategy.name == name).unwrap();
 ///     let call = strategy.steps.iter().position(|step| *step == delivery::Step::Call).unwrap();
@@ -158,16 +158,16 @@ pub fn agent_strategies() -> Vec<Strategy> {
 }
 
 impl Delivery {
-    /// Takes a step of an agent's run that is in hand.
+    /// Executes one step of an agent run that has been fetched.
     pub(crate) fn take_agent_step(&self, agent: Agent, state: &mut State, step: Step) -> Answer {
-        let State { durable: kept, volatile, .. } = state;
-        let run = &mut kept.run;
+        let State { durable, volatile, .. } = state;
+        let run = &mut durable.run;
         match step {
             Step::AskModel => {
                 run.model = if run.model < 2 { 1 } else { 3 };
                 volatile.words = if run.model == 1 { 1 } else { 2 };
             }
-            // The process is let go. When the answer comes, the run begins at its first step.
+            // The process exits while it waits. When the approval arrives, the run restarts at its first step.
             Step::AskPerson if run.shown == 0 => {
                 run.shown = volatile.words + 1;
                 *volatile = Volatile::default();
@@ -180,7 +180,7 @@ impl Delivery {
                 return Self::stop(state, Stop::BodyChanged);
             }
             Step::Spend => run.is_spent = run.shown > 0,
-            Step::AskProvider if kept.effects[REFUNDS] > 0 => volatile.results |= REFUND,
+            Step::AskProvider if durable.effects[REFUNDS] > 0 => volatile.results |= REFUND,
             Step::Note if volatile.results & REFUND == 0 => match agent.unanswered {
                 _ if !run.is_begun => run.is_begun = true,
                 Unanswered::Hold => return Self::stop(state, Stop::UnknownEffect),
@@ -196,10 +196,10 @@ impl Delivery {
             }
             Step::Notify => {
                 volatile.results |= NOTICE;
-                count(&mut kept.effects[NOTICES]);
+                count(&mut durable.effects[NOTICES]);
             }
-            Step::Acknowledge => kept.done[0] = true,
-            // The other steps are those of a consumer of messages.
+            Step::Acknowledge => durable.done[0] = true,
+            // Only consumers use the other steps.
             _ => {}
         }
         self.advance(state);
@@ -208,8 +208,8 @@ impl Delivery {
 
     fn refund(&self, agent: Agent, state: &mut State) {
         let is_keyed = self.strategy.effect == (Effect::Charge { is_keyed: true });
-        if is_keyed && self.knows(state, REFUNDS) {
-            // The provider knows the key, and gives its first answer again.
+        if is_keyed && self.is_key_stored(state, REFUNDS) {
+            // The provider recognizes the idempotency key and returns its first response.
             count(&mut state.durable.swallowed[REFUNDS]);
             return;
         }
@@ -221,21 +221,21 @@ impl Delivery {
         count(&mut state.durable.effects[REFUNDS]);
     }
 
-    /// A call whose result is in hand is not made again.
+    /// Skips a call whose result is already in memory.
     fn skip(&self, state: &mut State, call: usize) -> Answer {
         count(&mut state.durable.swallowed[call]);
         self.advance(state);
         Answer::Swallowed
     }
 
-    /// Nobody takes the run up again before a person decides.
+    /// Holds the run for review: it is not fetched again.
     fn stop(state: &mut State, why: Stop) -> Answer {
         state.durable.run.stop = Some(why);
         state.volatile = Volatile::default();
         Answer::Held(why)
     }
 
-    /// From its next answer on the model has other words for the same call.
+    /// Makes the model return different arguments for the same call from its next response on.
     pub(crate) fn reword(&self, state: &mut State) -> Answer {
         let is_over = self.next_step(state).is_none();
         let model = &mut state.durable.run.model;

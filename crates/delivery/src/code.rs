@@ -1,4 +1,4 @@
-//! The source code that a strategy's step stands for: SQL where the database does it, a comment elsewhere.
+//! The source code shown for each step of a strategy: SQL for database steps, pseudocode for the others.
 
 use crate::agent::{Approval, Unanswered};
 use crate::strategy::{Bracket, Effect, Key, Step, Strategy};
@@ -8,13 +8,13 @@ use crate::view::StepCode;
 pub(crate) const ID_TABLE: &str = "CREATE TABLE processed_messages (id text PRIMARY KEY);";
 
 impl Strategy {
-    /// A step in code, as it reads at its first place in the strategy.
+    /// Returns the code of a step, as shown at its first occurrence in the strategy.
     pub fn code(&self, step: Step) -> &'static str {
         let listed = self.listing().into_iter().find(|listed| listed.step == step);
         listed.map_or_else(|| self.code_at(step, false), |listed| listed.code)
     }
 
-    /// All steps with their code: those with a message, then those of giving it up.
+    /// Returns every step with its code: the normal steps, then those that run when retries are exhausted.
     pub(crate) fn listing(&self) -> Vec<StepCode> {
         let mut listing = Vec::new();
         for part in [&self.steps, &self.give_up] {

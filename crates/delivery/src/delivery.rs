@@ -1,86 +1,86 @@
-//! The machine: a consumer that takes its steps, and a world that can crash it.
+//! The state machine: a consumer's steps, and the faults that can interrupt them.
 
 use crate::agent::Stop;
-use crate::strategy::{BUDGET, Bracket, Effect, Key, Retention, Step, Strategy};
-use crate::world::{Held, MOST, State, Volatile};
+use crate::strategy::{Bracket, Effect, Key, MAX_ATTEMPTS, Retention, Step, Strategy};
+use crate::world::{Held, MAX_COUNT, State, Volatile};
 use machine::Machine;
 use serde::Serialize;
 
-/// What the consumer, or the world, does.
+/// A step of the consumer, or a fault.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Action {
     /// The consumer takes its next step.
     Step,
-    /// The process dies, and is started again.
+    /// The process crashes and restarts.
     Crash,
-    /// The broker delivers a message again that was done with; messages are counted from 0.
+    /// The broker redelivers an acknowledged message. Messages are counted from 0.
     Repeat(u8),
-    /// A message is sent again from the dead letters, or by whoever sent it: with another broker id.
+    /// A message is redriven from the DLQ, or resent by its producer, and gets a new broker ID.
     Redrive(u8),
-    /// The stored keys grow old and are deleted.
+    /// The stored idempotency keys expire and are deleted.
     Forget,
     /// The second message overtakes the first.
     Swap,
-    /// The model has other words for the same call from now on.
+    /// The model returns different arguments for the same call from now on.
     Reword,
 }
 
-/// What an action came to.
+/// The result of an action.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Answer {
-    /// The step was done.
+    /// The step completed.
     Did(Step),
-    /// The message was known: nothing but its acknowledgement is left to do.
+    /// A duplicate was skipped: a consumer goes straight to the acknowledgement, an agent to its next step.
     Swallowed,
-    /// The try failed; the message is fetched again, or given up.
+    /// The attempt failed. The message is retried, or takes the `give_up` steps once retries are exhausted.
     Failed,
-    /// The process died; all that it had not made durable is gone.
+    /// The process crashed and lost its in-memory state.
     Crashed,
-    /// The message lies before the consumer again.
+    /// The message is back in the queue.
     Delivered,
-    /// No stored key is left.
+    /// The stored idempotency keys were deleted.
     Forgotten,
-    /// The second message lies before the first.
+    /// The second message is now ahead of the first.
     Overtaken,
-    /// A person was asked, and said yes. The run lies there again, to begin at its first step.
+    /// The run asked for approval and got it. It is queued again and restarts at its first step.
     Asked,
-    /// The run was stopped: a person has to decide.
+    /// The run is held for a person to review.
     Held(Stop),
-    /// The model will have other words.
+    /// The model will return different arguments.
     Reworded,
-    /// Nothing changed.
+    /// The action was refused, and nothing changed.
     Refused(Refusal),
 }
 
-/// Why nothing changed.
+/// Why an action was refused.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Refusal {
     /// No message is left.
     NothingLeft,
-    /// The process holds nothing: its death changes nothing.
+    /// The process has no in-memory state, so a crash would change nothing.
     Idle,
-    /// The message is not done with, or there is none of this number.
+    /// The message is not fully processed yet, or does not exist.
     NotDone,
-    /// The broker keeps messages no longer than the keys were kept.
+    /// The message has expired too: the broker retains messages no longer than the consumer retains keys.
     Expired,
-    /// It happened as often as this lab counts.
+    /// The action has reached the lab's limit on how often it can happen.
     Enough,
-    /// It cannot happen here.
+    /// The action does not apply to this strategy or state.
     NotHere,
-    /// The model has not worded the call yet.
+    /// The model has not returned arguments for the call yet.
     Unworded,
 }
 
-/// A strategy, led step by step.
+/// The state machine that executes a strategy one action at a time.
 ///
 /// ```
 /// use delivery::{Action, Delivery, Verdict};
 /// use machine::Machine as _;
-/// // At least once: the effect is had, the process dies before it could say so.
+/// // At-least-once delivery: the process crashes after the side effect, before the acknowledgement.
 /// let lab = Delivery::named("at-least-once").unwrap();
 /// let mut state = lab.initial();
 /// for action in [Action::Step, Action::Step, Action::Crash, Action::Step, Action::Step, Action::Step] {
@@ -90,17 +90,17 @@ pub enum Refusal {
 /// ```
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Delivery {
-    /// The consumer, and what lies before it.
+    /// The consumer and its queued messages.
     pub strategy: Strategy,
 }
 
 impl Delivery {
-    /// The lab of the strategy of this name; none where there is no such one.
+    /// Returns the state machine for the named strategy, or `None` if the name is unknown.
     pub fn named(name: &str) -> Option<Self> {
         Strategy::named(name).map(|strategy| Delivery { strategy })
     }
 
-    /// The next step, where a message is in hand or left.
+    /// Returns the next step, or `None` if no message is being processed or can be fetched.
     pub fn next_step(&self, state: &State) -> Option<Step> {
         let at = usize::from(state.volatile.at);
         if state.volatile.hand == 0 && state.next(self.strategy.messages.len()).is_none() {
@@ -109,12 +109,12 @@ impl Delivery {
         self.strategy.all_steps().nth(at)
     }
 
-    /// Whether the key of this try of a message is stored.
-    pub(crate) fn knows(&self, state: &State, message: usize) -> bool {
+    /// Whether the idempotency key of this attempt is already stored.
+    pub(crate) fn is_key_stored(&self, state: &State, message: usize) -> bool {
         match self.strategy.key {
             Key::Event => state.durable.keys[message] != 0,
             Key::Broker | Key::Arguments => state.durable.keys[message] & self.key_bit(state, message) != 0,
-            // Another one at each try: never met again.
+            // These keys differ on every attempt, so they never match.
             Key::Random | Key::Timestamp => false,
         }
     }
@@ -126,13 +126,13 @@ impl Delivery {
             let Some(message) = state.next(strategy.messages.len()) else {
                 return Answer::Refused(Refusal::NothingLeft);
             };
-            state.volatile.hand = counted(message);
-            let gives_up = !strategy.give_up.is_empty() && state.durable.failures[message] >= BUDGET;
-            state.volatile.at = if gives_up { small(strategy.steps.len()) } else { 1 };
+            state.volatile.hand = message_number(message);
+            let gives_up = !strategy.give_up.is_empty() && state.durable.failures[message] >= MAX_ATTEMPTS;
+            state.volatile.at = if gives_up { to_u8(strategy.steps.len()) } else { 1 };
             state.volatile.results = state.durable.run.results;
             return Answer::Did(step);
         }
-        // A list that does not begin with a fetch has no message in hand: its steps do nothing.
+        // A step order that does not begin with a fetch has no message, so its steps do nothing.
         let Some(message) = usize::from(state.volatile.hand).checked_sub(1) else {
             self.advance(state);
             return Answer::Did(step);
@@ -144,10 +144,10 @@ impl Delivery {
         let (in_database, at_broker) = (is_held(Bracket::Database), is_held(Bracket::Broker));
         match step {
             Step::Begin => (state.volatile.is_open, state.volatile.held) = (true, Held::default()),
-            Step::LookUp | Step::Record if self.knows(state, message) => return self.swallow(state, message),
+            Step::LookUp | Step::Record if self.is_key_stored(state, message) => return self.skip_duplicate(state, message),
             Step::Fetch
             | Step::LookUp
-            // A consumer has none of these steps of a run.
+            // Only agent runs use these steps.
             | Step::AskModel
             | Step::AskPerson
             | Step::AskProvider
@@ -159,11 +159,11 @@ impl Delivery {
             Step::Record => self.store_key(state, message),
             Step::Apply if strategy.messages[message].is_poison => return Self::fail(state, message),
             Step::Apply if in_database => state.volatile.held.effect = true,
-            // No transaction of ours covers what is called outside.
-            Step::Apply | Step::Call => self.have_effect(state, message),
+            // An external call takes effect immediately, even inside a transaction.
+            Step::Apply | Step::Call => self.apply_effect(state, message),
             Step::DeadLetter if at_broker => state.volatile.held.dead_letter = true,
             Step::DeadLetterRow if in_database => state.volatile.held.dead_letter = true,
-            Step::DeadLetter | Step::DeadLetterRow => self.set_aside(state, message),
+            Step::DeadLetter | Step::DeadLetterRow => self.move_to_dlq(state, message),
             Step::Acknowledge if at_broker => state.volatile.held.done = true,
             Step::StoreOffset if in_database => state.volatile.held.done = true,
             Step::Acknowledge | Step::StoreOffset => state.durable.done[message] = true,
@@ -173,7 +173,7 @@ impl Delivery {
         Answer::Did(step)
     }
 
-    /// To the next step; after the last one the message is out of hand, and what an open bracket holds is undone.
+    /// Moves to the next step. After the last one, releases the message and rolls back any open transaction.
     pub(crate) fn advance(&self, state: &mut State) {
         let normal = self.strategy.steps.len();
         let end = if usize::from(state.volatile.at) < normal {
@@ -194,17 +194,17 @@ impl Delivery {
             self.store_key(state, message);
         }
         if held.effect {
-            self.have_effect(state, message);
+            self.apply_effect(state, message);
         }
         if held.dead_letter {
-            self.set_aside(state, message);
+            self.move_to_dlq(state, message);
         }
         if held.done {
             state.durable.done[message] = true;
         }
     }
 
-    /// The bit of the key that this try has, among those that are stored.
+    /// The bit of this attempt's idempotency key in `Durable::keys`.
     fn key_bit(&self, state: &State, message: usize) -> u8 {
         match self.strategy.key {
             Key::Broker => 1 << state.durable.redrives[message],
@@ -217,64 +217,65 @@ impl Delivery {
         state.durable.keys[message] |= self.key_bit(state, message);
     }
 
-    pub(crate) fn have_effect(&self, state: &mut State, message: usize) {
-        let kept = &mut state.durable;
+    pub(crate) fn apply_effect(&self, state: &mut State, message: usize) {
+        let durable = &mut state.durable;
         match self.strategy.effect {
-            // The provider knows the key, and gives its first answer again.
-            Effect::Charge { is_keyed: true } if kept.effects[message] > 0 => return,
-            Effect::GuardedSet if kept.last_set > counted(message) => return,
-            Effect::Set | Effect::GuardedSet => kept.last_set = counted(message),
+            // The provider recognizes the idempotency key and returns its first response.
+            Effect::Charge { is_keyed: true } if durable.effects[message] > 0 => return,
+            Effect::GuardedSet if durable.last_set > message_number(message) => return,
+            Effect::Set | Effect::GuardedSet => durable.last_set = message_number(message),
             Effect::Increment | Effect::Charge { .. } => {}
         }
-        count(&mut kept.effects[message]);
+        count(&mut durable.effects[message]);
     }
 
-    fn set_aside(&self, state: &mut State, message: usize) {
+    fn move_to_dlq(&self, state: &mut State, message: usize) {
         let entries = &mut state.durable.dead_letters[message];
         if !self.strategy.dedupes_dead_letters || *entries == 0 {
             count(entries);
         }
     }
 
-    /// What is known is not done again: the bracket is undone, and the acknowledgement is next.
-    pub(crate) fn swallow(&self, state: &mut State, message: usize) -> Answer {
+    /// Skips a duplicate: rolls back the transaction and jumps to the acknowledgement.
+    pub(crate) fn skip_duplicate(&self, state: &mut State, message: usize) -> Answer {
         count(&mut state.durable.swallowed[message]);
         let is_last = |step: &Step| matches!(step, Step::Acknowledge | Step::StoreOffset);
         let acknowledge = self.strategy.steps.iter().position(is_last).unwrap_or(0);
-        state.volatile = Volatile { at: small(acknowledge), hand: counted(message), ..Volatile::default() };
+        state.volatile =
+            Volatile { at: to_u8(acknowledge), hand: message_number(message), ..Volatile::default() };
         Answer::Swallowed
     }
 
-    /// A try that fails undoes its bracket; the broker counts it.
+    /// Fails the attempt: rolls back the transaction, and the broker counts the failure.
     pub(crate) fn fail(state: &mut State, message: usize) -> Answer {
         count(&mut state.durable.failures[message]);
         state.volatile = Volatile::default();
         Answer::Failed
     }
 
-    fn again(&self, state: &mut State, message: u8, is_redrive: bool) -> Answer {
+    fn redeliver(&self, state: &mut State, message: u8, is_redrive: bool) -> Answer {
         let at = usize::from(message);
-        let kept = &mut state.durable;
-        if at >= self.strategy.messages.len() || !kept.done[at] || state.volatile.hand == message + 1 {
+        let durable = &mut state.durable;
+        if at >= self.strategy.messages.len() || !durable.done[at] || state.volatile.hand == message + 1 {
             return Answer::Refused(Refusal::NotDone);
         }
         if self.strategy.agent.is_some() || (!is_redrive && self.strategy.keeps_offset()) {
             return Answer::Refused(Refusal::NotHere);
         }
-        if kept.is_pruned && self.strategy.retention == Retention::Covers {
+        if durable.is_pruned && self.strategy.retention == Retention::Covers {
             return Answer::Refused(Refusal::Expired);
         }
-        if state.repeats >= MOST || (is_redrive && kept.redrives[at] > 0) {
+        if state.repeats >= MAX_COUNT || (is_redrive && durable.redrives[at] > 0) {
             return Answer::Refused(Refusal::Enough);
         }
         if is_redrive {
-            kept.redrives[at] += 1;
-            // It is moved, and its tries are counted anew.
-            kept.dead_letters[at] = kept.dead_letters[at].saturating_sub(1);
-            kept.failures[at] = 0;
+            durable.redrives[at] += 1;
+            // A redrive moves the message out of the DLQ and resets its attempt count.
+            durable.dead_letters[at] = durable.dead_letters[at].saturating_sub(1);
+            durable.failures[at] = 0;
         }
         state.repeats += 1;
-        kept.done[at] = false;
+        durable.done[at] = false;
         Answer::Delivered
     }
 
@@ -282,14 +283,14 @@ impl Delivery {
         match action {
             Action::Step => self.take_step(state),
             Action::Crash if state.volatile == Volatile::default() => Answer::Refused(Refusal::Idle),
-            Action::Crash if state.crashes >= MOST => Answer::Refused(Refusal::Enough),
+            Action::Crash if state.crashes >= MAX_COUNT => Answer::Refused(Refusal::Enough),
             Action::Crash => {
                 state.crashes += 1;
                 state.volatile = Volatile::default();
                 Answer::Crashed
             }
-            Action::Repeat(message) => self.again(state, message, false),
-            Action::Redrive(message) => self.again(state, message, true),
+            Action::Repeat(message) => self.redeliver(state, message, false),
+            Action::Redrive(message) => self.redeliver(state, message, true),
             Action::Forget if self.strategy.agent.is_some() => Answer::Refused(Refusal::NotHere),
             Action::Forget if state.durable.is_pruned => Answer::Refused(Refusal::Enough),
             Action::Forget => {
@@ -344,16 +345,16 @@ impl Machine for Delivery {
     }
 }
 
-/// One more, as far as this lab counts.
+/// Increments a counter, up to `MAX_COUNT`.
 pub(crate) fn count(counter: &mut u8) {
-    *counter = (*counter + 1).min(MOST);
+    *counter = (*counter + 1).min(MAX_COUNT);
 }
 
-/// A message's number, counted from 1.
-fn counted(message: usize) -> u8 {
-    small(message + 1)
+/// Converts a message's index to its number, counted from 1.
+fn message_number(message: usize) -> u8 {
+    to_u8(message + 1)
 }
 
-fn small(number: usize) -> u8 {
+fn to_u8(number: usize) -> u8 {
     u8::try_from(number).unwrap_or(u8::MAX)
 }

@@ -1,68 +1,68 @@
-//! The ledger: for each message the intended and the real effect, and the verdict.
+//! The ledger: each message's expected and actual side effects, and the verdict.
 
 use crate::delivery::Delivery;
 use crate::strategy::Effect;
-use crate::world::{MOST, State};
+use crate::world::{MAX_COUNT, State};
 use serde::{Deserialize, Serialize};
 
-/// How a run stands.
+/// The outcome of a run so far.
 #[cfg_attr(doc, doc = "\nUpgrading from `3fad54b`: also match `Held` and `Unapproved`.")]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Verdict {
-    /// Something is still to come, and nothing went wrong so far.
+    /// The run is not finished, and nothing has gone wrong so far.
     Running,
-    /// Each message had its effect once, or lies among the dead letters once.
+    /// Each message took effect exactly once, or is in the DLQ exactly once.
     Exact,
-    /// All is done with, and an effect, or a dead letter, is missing.
+    /// The run is finished, but a side effect or a dead letter is missing, or a stale value overwrote a newer one.
     Lost,
-    /// An effect was had, or a dead letter written, more than once.
+    /// A side effect or a dead letter was duplicated.
     Doubled,
-    /// A message fails forever, and what lies behind it never comes.
+    /// A message fails forever and blocks any messages behind it.
     Stuck,
-    /// An agent's run was stopped with a reason, and waits for a person.
+    /// An agent run is held for a person to review.
     Held,
-    /// An agent refunded in words that nobody had approved.
+    /// An agent made the refund with arguments that nobody approved.
     Unapproved,
 }
 
-/// What one message was meant to do, and what it did.
+/// The ledger entry of one message: its expected and actual side effects.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Account {
-    /// Effects that are meant: none for a message that cannot be read.
+    /// The expected number of side effects: 0 for a poison message, otherwise 1.
     pub expected: u8,
-    /// Effects that count: setting twice is one.
+    /// The actual number of side effects. Setting the same balance twice counts once.
     pub effects: u8,
-    /// Dead letters that are meant.
+    /// The expected number of DLQ entries: 1 for a poison message, otherwise 0.
     pub expected_dead_letters: u8,
-    /// Dead letters.
+    /// The actual number of DLQ entries.
     pub dead_letters: u8,
-    /// Deliveries that were known and swallowed.
+    /// The number of duplicates that were detected and skipped.
     pub swallowed: u8,
-    /// Keys that are stored.
+    /// The number of stored idempotency keys.
     pub keys: u8,
-    /// It waits, and is not done with.
+    /// The message is not acknowledged yet.
     pub is_waiting: bool,
 }
 
-/// All of it, in money too.
+/// The expected and actual results of a run, per message and as a balance.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Ledger {
-    /// Of each message; of an agent's run the refund's, then that of telling the customer, where that is meant.
+    /// One entry per message. An agent run has one for the refund, then one for the notification if it is expected.
     pub accounts: Vec<Account>,
-    /// What the account should hold when all is done, in the smallest unit.
+    /// The expected final balance, in minor currency units.
     pub expected_balance: u32,
-    /// What it holds.
+    /// The actual balance.
     pub balance: u32,
-    /// How the run stands.
+    /// The outcome so far.
     pub verdict: Verdict,
 }
 
 impl Delivery {
-    /// The ledger at a moment.
+    /// Returns the ledger of a state.
     pub fn ledger(&self, state: &State) -> Ledger {
         let count = match self.strategy.agent {
             Some(agent) => 1 + usize::from(agent.tells),
@@ -78,22 +78,22 @@ impl Delivery {
     }
 
     fn account(&self, state: &State, at: usize) -> Account {
-        let kept = &state.durable;
-        // An agent's run is one message.
+        let durable = &state.durable;
+        // Both entries of an agent run belong to its single message.
         let message = if self.strategy.agent.is_some() { 0 } else { at };
         let is_poison = self.strategy.messages[message].is_poison;
         Account {
             expected: u8::from(!is_poison),
-            effects: if self.is_setting() { kept.effects[at].min(1) } else { kept.effects[at] },
+            effects: if self.is_setting() { durable.effects[at].min(1) } else { durable.effects[at] },
             expected_dead_letters: u8::from(is_poison),
-            dead_letters: kept.dead_letters[at],
-            swallowed: kept.swallowed[at],
-            keys: u8::try_from(kept.keys[at].count_ones()).unwrap_or(u8::MAX),
-            is_waiting: !kept.done[message],
+            dead_letters: durable.dead_letters[at],
+            swallowed: durable.swallowed[at],
+            keys: u8::try_from(durable.keys[at].count_ones()).unwrap_or(u8::MAX),
+            is_waiting: !durable.done[message],
         }
     }
 
-    /// What the account should hold in the end, and what it holds.
+    /// Returns the expected final balance and the actual balance.
     fn balances(&self, state: &State) -> (u32, u32) {
         let mut messages = self.strategy.messages.iter().enumerate();
         if self.is_setting() {
@@ -114,7 +114,9 @@ impl Delivery {
         let is_doubled =
             |it: &Account| it.effects > it.expected || it.dead_letters > it.expected_dead_letters;
         let is_stuck = (0..accounts.len()).any(|at| {
-            self.strategy.give_up.is_empty() && state.durable.failures[at] == MOST && accounts[at].is_waiting
+            self.strategy.give_up.is_empty()
+                && state.durable.failures[at] == MAX_COUNT
+                && accounts[at].is_waiting
         });
         if state.durable.run.is_unapproved {
             return Verdict::Unapproved;
@@ -134,7 +136,7 @@ impl Delivery {
         let is_missing =
             |it: &Account| it.effects < it.expected || it.dead_letters < it.expected_dead_letters;
         let (expected, holds) = self.balances(state);
-        // A guarded write that came late had nothing left to do, and that is as it should be.
+        // The version check rightly drops a late write, so a missing side effect is not a loss here.
         let is_lost = if self.strategy.effect == Effect::GuardedSet {
             accounts.iter().any(|it| it.dead_letters < it.expected_dead_letters)
         } else {

@@ -1,8 +1,8 @@
-//! What is lost or doubled when a process dies between two steps.
+//! Delivery guarantees: what is lost or duplicated when a consumer crashes between two steps.
 //!
-//! A consumer is a list of small named steps ([`Step`]), some of them in a transaction ([`Strategy`]). The world may
-//! kill the process before and after any step, deliver a message again, redrive it from the dead-letter queue, forget
-//! the stored ids, and swap two messages. The ledger compares what was meant with what happened ([`Ledger`]).
+//! A consumer is a list of small named steps ([`Step`]), some of them in a transaction ([`Strategy`]). The possible faults are
+//! a crash before or after any step, a redelivery, a redrive from the dead-letter queue, expiry of the stored IDs, and two
+//! messages out of order. The [`Ledger`] compares the expected side effects with the actual ones.
 //!
 //! ```
 //! use delivery::{Delivery, FaultModel, Verdict, runs};
@@ -13,23 +13,19 @@
 //!
 //! # Decisions
 //!
-//! - **A strategy is data**: its steps, its transaction, its effect and its key. The machine, the ledger, the code on
-//!   screen and the matrix are all made from it. So an order of steps that a learner builds is checked and played like
-//!   any other.
-//! - **What a crash wipes has its own type**, [`Volatile`], which is reset as a whole. Nothing survives because somebody
-//!   forgot it.
-//! - **A cell of the matrix is the worst of every run in which one thing happens once** ([`cells`]). Where it cannot
-//!   happen, the cell has no run, and the page no tick. The exhaustive
-//!   check of `machine` finds it. All strategies together have under 4,000 states, so the page tries them in its own
-//!   thread when it opens.
-//! - **The model is compared with `SQLite`.** Each strategy runs as a process of its own, is killed before each step,
-//!   and starts again.
-//! - **Two workers run the same machine** over one durable state ([`overlap()`], [`overlap_runs`]). Their interleavings are
+//! - **A strategy is data**: its steps, transaction, side effect and idempotency key. The state machine, the ledger, the code on
+//!   screen and the matrix are all derived from it. A learner's custom step order is therefore checked and played like any other.
+//! - **In-memory state has its own type**, [`Volatile`], which a crash resets as a whole. No field can survive by oversight.
+//! - **A matrix cell shows the worst verdict of all runs in which one fault happens once** ([`cells`]). If the fault cannot
+//!   happen, the cell has no run and the page shows no check mark. The model checker in `machine` finds the runs. All strategies
+//!   together have under 4,000 states, so the page checks them on its main thread when it opens.
+//! - **The model is compared with `SQLite`.** Each strategy runs as a separate process, is killed before each step, and restarts.
+//! - **Two workers run the same state machine** over one durable state ([`overlap()`], [`overlap_runs`]). Their interleavings are
 //!   compared with two connections to `PostgreSQL` that execute the code on screen.
-//! - **Crashes, repeats and redrives are counted up to three**, and the screen says so. What goes wrong more often goes
-//!   wrong in the same way.
-//! - **An agent's run is a message of the same machine** ([`agent_strategies`]). Its steps save results, ask a person, or
-//!   begin anew at the first one. It has a list of its own, so the order of the course's strategies stays.
+//! - **Crashes, redeliveries and redrives are counted up to three**, and the screen says so. More would only repeat the same
+//!   failures.
+//! - **An agent run is a message in the same state machine** ([`agent_strategies`]). Its steps can save results, ask for approval,
+//!   or restart the run. Agent strategies have a separate list, so the course's strategies keep their order.
 //!
 //! Source of the rules: the course's chapters on delivery guarantees, dead letters and idempotent consumers.
 
@@ -63,5 +59,5 @@ pub use view::{
 };
 pub use world::{AgentRun, Durable, MAX_MESSAGES, State, Volatile};
 
-// Its earlier name.
+// The earlier name of `FaultModel`, kept for compatibility.
 pub use matrix::FaultModel as Turn;

@@ -1,8 +1,8 @@
-//! How a link writes the actions and the strategy of a delivery.
+//! Encodes and parses the actions and the strategy in a delivery link.
 //!
-//! `s` a step, `x` a crash, `r0` the first message again, `d0` it redriven, `f` the keys forgotten, `o` the second overtakes,
-//! `w` the model has other words. The
-//! rules are the strategy's name, and after `_` its steps as letters where they are not its own.
+//! The actions are `s` step, `x` crash, `r0` redeliver the first message, `d0` redrive it, `f` expire the idempotency keys,
+//! `o` swap the two messages, and `w` change the model's arguments. The rules are the strategy's name. A custom order appends `_`,
+//! the normal steps, `_` and the `give_up` steps, with one character per step.
 //!
 //! That is version 1, which the refund page also uses. Version 2 is written only for two workers, whose steps are `a` and
 //! `b`: `2.delivery.a~b~a2...apply-then-record`.
@@ -12,7 +12,7 @@ use crate::strategy::{Step, Strategy, strategies};
 use crate::world::MAX_MESSAGES;
 use machine::{LinkFault, Linked};
 
-/// A path of a delivery's actions as a short text.
+/// A sequence of delivery actions, which can be encoded as a short string.
 ///
 /// ```
 /// use delivery::{Action, Link};
@@ -25,10 +25,10 @@ pub type Link = machine::Link<Delivery>;
 /// A delivery with its history.
 pub type Session = machine::Session<Delivery>;
 
-/// The most steps that an order of one's own may have in each part.
+/// The maximum length of each of a custom order's two step lists.
 const MAX_STEPS: usize = 7;
 
-const LETTERS: [(Step, char); 18] = [
+const STEP_CODES: [(Step, char); 18] = [
     (Step::Fetch, 'f'),
     (Step::Begin, 'b'),
     (Step::LookUp, 'l'),
@@ -49,23 +49,24 @@ const LETTERS: [(Step, char); 18] = [
     (Step::Spend, 'u'),
 ];
 
-/// Steps as a link writes them, a letter each.
+/// Encodes steps as in a link, one character each.
 pub fn step_letters(steps: &[Step]) -> String {
     steps
         .iter()
-        .filter_map(|step| LETTERS.iter().find(|(it, _)| it == step).map(|(_, letter)| *letter))
+        .filter_map(|step| STEP_CODES.iter().find(|(it, _)| it == step).map(|(_, letter)| *letter))
         .collect()
 }
 
 fn steps(letters: &str) -> Result<Vec<Step>, LinkFault> {
-    let step =
-        |letter| LETTERS.iter().find(|(_, it)| *it == letter).map(|(step, _)| *step).ok_or(LinkFault::Broken);
+    let step = |letter| {
+        STEP_CODES.iter().find(|(_, it)| *it == letter).map(|(step, _)| *step).ok_or(LinkFault::Broken)
+    };
     let steps: Vec<Step> = letters.chars().map(step).collect::<Result<_, _>>()?;
     if steps.len() > MAX_STEPS { Err(LinkFault::TooLong) } else { Ok(steps) }
 }
 
 impl Default for Strategy {
-    /// The first one.
+    /// The first strategy, `at-most-once`.
     fn default() -> Self {
         strategies().swap_remove(0)
     }
@@ -101,10 +102,10 @@ impl Linked for Delivery {
         let Some(own) = parts.next() else { return Ok(named) };
         let give_up = steps(parts.next().ok_or(LinkFault::Broken)?)?;
         let own = steps(own)?;
-        // A list that fetches nothing, or twice, is none that a consumer can follow.
+        // A valid order starts with a fetch and has no other.
         let is_order = own.first() == Some(&Step::Fetch)
             && own.iter().chain(&give_up).filter(|step| **step == Step::Fetch).count() == 1;
-        if parts.next().is_some() || !is_order || !named.may_take(&own, &give_up) {
+        if parts.next().is_some() || !is_order || !named.allows_steps(&own, &give_up) {
             return Err(LinkFault::Broken);
         }
         Ok(Strategy { steps: own, give_up, ..named })

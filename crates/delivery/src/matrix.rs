@@ -7,56 +7,55 @@ use crate::world::State;
 use machine::{Bounds, Check, Machine as _, Model, Played, Transition};
 use serde::{Deserialize, Serialize};
 
-/// Which fault the world may cause, once.
+/// The fault that the model checker injects, once per run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum FaultModel {
-    /// Nothing.
+    /// No fault.
     None,
-    /// It kills the process before this step: counted from 0, those of giving up after the others.
+    /// The process crashes before the step with this index in `Strategy::all_steps`.
     CrashBefore(u8),
-    /// It delivers a message again that was done with.
+    /// The broker redelivers an acknowledged message.
     Repeat,
-    /// It sends a message again, with another broker id.
+    /// A message is redriven, with a new broker ID.
     Redrive,
-    /// It forgets the stored keys, and delivers a message again.
+    /// The stored idempotency keys expire, and then a message is redelivered.
     Forget,
-    /// It lets the second message overtake the first.
+    /// The second message overtakes the first.
     Swap,
-    /// The model words the same call otherwise when it is asked again.
+    /// The model returns different arguments when it is asked for the same call again.
     Reword,
-    /// The same, and the process dies before this step.
+    /// The model returns different arguments, and the process crashes before the step with this index.
     RewordAndCrashBefore(u8),
 }
 
-/// A shortest run.
+/// The shortest run to a verdict.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Run {
-    /// What it comes to.
+    /// The verdict that the run reaches.
     pub verdict: Verdict,
-    /// How many actions it has.
+    /// The number of actions in the run.
     pub length: usize,
-    /// The link that plays it.
+    /// The link that replays the run.
     pub link: String,
 }
 
-/// What every run comes to under one fault model.
+/// A matrix cell: the possible verdicts of one strategy under one fault model.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Cell {
-    /// What the world may do.
+    /// The fault model.
     pub turn: FaultModel,
-    /// The shortest run to each verdict that some run with the fault comes to, the worst first; what is not here never
-    /// happens. None where the fault itself cannot happen.
+    /// The shortest run to each verdict that is reachable with the fault, the worst first. Empty if the fault cannot happen.
     pub runs: Vec<Run>,
-    /// States that were tried.
+    /// The number of states that the model checker visited.
     pub states: u32,
 }
 
 impl Cell {
-    /// The worst that some run comes to.
+    /// Returns the worst reachable verdict, or `None` if the fault cannot happen.
     pub fn worst(&self) -> Option<Verdict> {
         self.runs.first().map(|run| run.verdict)
     }
@@ -66,17 +65,17 @@ impl Cell {
 pub(crate) const VERDICTS: [Verdict; 6] =
     [Verdict::Unapproved, Verdict::Lost, Verdict::Doubled, Verdict::Stuck, Verdict::Held, Verdict::Exact];
 
-/// A strategy's row of the matrix: every crash point and every other fault that its scene has.
+/// Returns a strategy's row of the matrix: one cell without a fault, and one for each crash point and other fault that applies.
 ///
 /// ```
 /// use delivery::{Delivery, FaultModel, Verdict, cells};
 /// let lab = Delivery::named("one-transaction").unwrap();
 /// let worst = |faults| cells(&lab.strategy).iter().find(|cell| cell.turn == faults).unwrap().worst();
 /// assert_eq!(worst(FaultModel::Repeat), Some(Verdict::Exact));
-/// // The broker keeps a message no longer than the ids are kept: there is nothing to deliver when they are forgotten.
+/// // The broker retains messages no longer than the IDs are stored, so nothing is redelivered after the IDs expire.
 /// assert_eq!(worst(FaultModel::Forget), None);
 /// let lab = Delivery::named("at-most-once").unwrap();
-/// // Acknowledged, and not yet done.
+/// // The crash comes after the acknowledgement and before the side effect.
 /// let cell = cells(&lab.strategy).into_iter().find(|cell| cell.turn == FaultModel::CrashBefore(2)).unwrap();
 /// assert_eq!((cell.worst(), cell.runs[0].link.as_str()), (Some(Verdict::Lost), "1.delivery.s2~x...at-most-once"));
 /// ```
@@ -97,40 +96,40 @@ pub fn cells(strategy: &Strategy) -> Vec<Cell> {
     all.into_iter().map(|faults| runs(strategy, faults)).collect()
 }
 
-/// What every run of a strategy comes to under a fault model.
+/// Model-checks a strategy under one fault model.
 pub fn runs(strategy: &Strategy, faults: FaultModel) -> Cell {
     let (runs, states) = shortest(strategy, Allowed::Once(faults));
     Cell { turn: faults, runs, states }
 }
 
-/// How often a world may do each thing, whenever it likes.
+/// A fault budget: which faults may happen and how often, at any point in a run.
 #[cfg_attr(doc, doc = "\nUpgrading from `3fad54b`: end a literal with `..Within::default()`.")]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(default, deny_unknown_fields)]
 #[expect(clippy::struct_excessive_bools, reason = "each is something that may happen or not")]
 pub struct Within {
-    /// Deaths of the process: 0 to 3.
+    /// The maximum number of crashes: 0 to 3.
     #[cfg_attr(feature = "types", ts(optional, as = "Option<_>"))]
     pub crashes: u8,
-    /// Deliveries of what was done with, by the broker or redriven: 0 to 3.
+    /// The maximum number of redeliveries and redrives of acknowledged messages: 0 to 3.
     #[cfg_attr(feature = "types", ts(optional, as = "Option<_>"))]
     pub repeats: u8,
-    /// Whether a message may be sent back with another broker id; it counts among the repeats.
+    /// Whether a message may be redriven with a new broker ID. A redrive counts against `repeats`.
     #[cfg_attr(feature = "types", ts(optional, as = "Option<_>"))]
     pub redrives: bool,
-    /// Whether the stored keys may be forgotten.
+    /// Whether the stored idempotency keys may expire.
     #[cfg_attr(feature = "types", ts(optional, as = "Option<_>"))]
     pub forgets: bool,
     /// Whether the second message may overtake the first.
     #[cfg_attr(feature = "types", ts(optional, as = "Option<_>"))]
     pub swaps: bool,
-    /// Whether the model may word the same call otherwise.
+    /// Whether the model may return different arguments for the same call.
     #[cfg_attr(feature = "types", ts(optional, as = "Option<_>"))]
     pub rewords: bool,
 }
 
-/// The shortest run to each verdict that some run comes to in such a world, the worst first.
+/// Returns the shortest run to each verdict that is reachable within a fault budget, the worst first.
 ///
 /// ```
 /// use delivery::{Delivery, Verdict, Within, runs_within};
@@ -168,16 +167,16 @@ const ACTIONS: [Action; 9] = [
     Action::Reword,
 ];
 
-/// What a world may do.
+/// The faults that the model checker may inject.
 #[derive(Clone, Copy)]
 enum Allowed {
-    /// One thing, once.
+    /// One fault, once.
     Once(FaultModel),
-    /// Each as often.
+    /// Any faults within a budget.
     Within(Within),
 }
 
-/// A delivery in a world.
+/// The model that is checked: a delivery and its allowed faults.
 struct World {
     lab: Delivery,
     allowed: Allowed,
@@ -193,15 +192,15 @@ impl World {
 }
 
 impl Allowed {
-    /// Whether what a run is tried for has happened; a run without it tells nothing of it.
-    fn is_met(self, state: &State) -> bool {
+    /// Whether the fault under test has happened. A run without it says nothing about that fault.
+    fn has_happened(self, state: &State) -> bool {
         match self {
             Allowed::Once(FaultModel::None) | Allowed::Within(_) => true,
             Allowed::Once(FaultModel::CrashBefore(_)) => state.crashes > 0,
             Allowed::Once(FaultModel::Repeat | FaultModel::Redrive) => state.repeats > 0,
             Allowed::Once(FaultModel::Forget) => state.durable.is_pruned && state.repeats > 0,
             Allowed::Once(FaultModel::Swap) => state.durable.is_swapped,
-            // Other words that were never said changed nothing.
+            // Changed arguments count only once the model has returned them.
             Allowed::Once(FaultModel::Reword) => state.durable.run.model == 3,
             Allowed::Once(FaultModel::RewordAndCrashBefore(_)) => {
                 state.durable.run.model == 3 && state.crashes > 0
@@ -278,7 +277,7 @@ impl Model for World {
             return None;
         }
         let verdict = self.lab.ledger(&to).verdict;
-        let mark = VERDICTS.iter().position(|it| *it == verdict).filter(|_| self.allowed.is_met(&to));
+        let mark = VERDICTS.iter().position(|it| *it == verdict).filter(|_| self.allowed.has_happened(&to));
         let marks = mark.map_or(0, |mark| 1 << mark);
         Some(Transition { to, marks, edge: None })
     }

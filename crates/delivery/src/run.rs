@@ -1,4 +1,4 @@
-//! A run as a picture shows it: broker, the consumer's memory and disk, and the account, moment by moment.
+//! The data for a run's diagram: the broker, the consumer's memory and database, and the account after each step.
 
 use crate::agent::{NOTICE, REFUND};
 use crate::delivery::{Action, Answer, Delivery};
@@ -9,175 +9,175 @@ use crate::world::{Durable, State};
 use machine::Machine as _;
 use serde::Serialize;
 
-/// One place in a picture of a consumer's steps.
+/// One column in the diagram of a consumer's steps.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Column {
-    /// Its first step, counted over those with a message and those of giving it up.
+    /// The index of the column's first step in `Strategy::all_steps`.
     pub first: u8,
-    /// Its steps: one, or a whole transaction.
+    /// The column's steps: a single step, or a whole transaction.
     pub steps: Vec<Step>,
 }
 
-/// Where a message is for the broker.
+/// A message's status at the broker.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Place {
-    /// It waits.
+    /// The message is waiting in the queue.
     Waiting,
-    /// The consumer has it, and the broker keeps its own copy.
+    /// In flight: the consumer has the message, and the broker keeps its own copy.
     Taken,
-    /// It is done with: nothing sends it again by itself.
+    /// Acknowledged: the broker does not normally deliver the message again.
     Done,
-    /// It was stopped, and waits for a person.
+    /// The agent run is held for a person to review.
     Held,
 }
 
-/// A message, as the broker has it.
+/// A message, as the broker sees it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Letter {
-    /// Where it is.
+    /// The message's status.
     pub place: Place,
-    /// No try of it succeeds.
+    /// Whether this is a poison message, which fails on every attempt.
     pub is_poison: bool,
 }
 
-/// What became of one thing that was meant to happen, or that happened besides.
+/// The status of one expected or duplicate side effect.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Outcome {
-    /// It has not happened.
+    /// The side effect is expected and has not happened.
     Missing,
-    /// It happened.
+    /// The side effect happened as expected.
     There,
-    /// It happened once more than was meant.
+    /// The side effect is a duplicate.
     Extra,
 }
 
-/// Something that happens outside the consumer's memory: money, a dead letter, or a notice to an agent's customer.
+/// A side effect: a payment, a dead letter, or an agent's notification to the customer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Item {
-    /// Money in the smallest unit; null for what is no money.
+    /// The amount in minor currency units; null if the side effect is not a payment.
     pub amount: Option<u32>,
-    /// What became of it.
+    /// Whether the side effect is missing, done or a duplicate.
     pub outcome: Outcome,
 }
 
-/// How a run ends, and of what that is said.
+/// A run's verdict, refined by the kind of side effect that went wrong.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Ending {
-    /// It has not ended.
+    /// The run has not ended.
     Open,
-    /// Everything happened once.
+    /// Every side effect happened exactly once.
     Once,
-    /// Money moved more than once.
+    /// A payment was duplicated.
     PaidTwice,
-    /// Money that was meant to move did not.
+    /// An expected payment was never made.
     NeverPaid,
-    /// An older value stands where a newer one should.
+    /// A stale value overwrote a newer one.
     OldValue,
-    /// A dead letter lies there more than once.
+    /// A message is in the DLQ more than once.
     DeadLetterTwice,
-    /// A message is neither done nor among the dead letters.
+    /// A poison message was acknowledged but never reached the DLQ.
     DeadLetterLost,
-    /// A message fails for ever.
+    /// A message fails forever.
     Stuck,
-    /// The customer was told more than once.
+    /// The customer was notified more than once.
     ToldTwice,
-    /// The customer was never told.
+    /// The customer was never notified.
     NeverTold,
-    /// The run waits for a person.
+    /// The run is held for a person to review.
     Held,
-    /// Money moved in words that nobody had approved.
+    /// The refund was made with arguments that nobody approved.
     Unapproved,
 }
 
-/// What a death leaves of an agent's run, besides what happened outside.
+/// A record of an agent run that survives a crash, other than its side effects.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Kept {
     /// The refund's result.
     Refund,
-    /// The result of telling the customer.
+    /// The result of the customer notification.
     Notice,
-    /// The note that the refund begins.
+    /// The recorded intent to refund.
     Note,
-    /// A person's yes.
+    /// An approval.
     Yes,
-    /// A yes that was used up.
+    /// An approval that has been consumed.
     SpentYes,
-    /// A key of the refund, at the provider.
+    /// An idempotency key of the refund, stored by the payment provider.
     Key,
 }
 
-/// What a picture shows of one moment.
+/// One frame of the diagram: the state after an action.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Scene {
-    /// What led here; null at the start.
+    /// The result of the action that led here; null at the start.
     pub answer: Option<Answer>,
-    /// Each message.
+    /// The messages at the broker.
     pub letters: Vec<Letter>,
-    /// How often the broker has sent a message.
+    /// The number of deliveries so far.
     pub sent: u32,
     /// The message in the consumer's memory, counted from 1; 0 is none.
     pub hand: u8,
-    /// The column that is next for it.
+    /// The index of the consumer's next column.
     pub next: u32,
-    /// The words that an agent's model has for the refund: 0 none, 1 its first, 2 others.
+    /// The refund arguments that an agent's model returned: 0 none, 1 the original ones, 2 changed ones.
     pub wording: u8,
-    /// The column before which the process died last; null where it has not.
+    /// The column before which the process last crashed; null if it has not crashed.
     pub died_before: Option<u32>,
-    /// Ids on the disk.
+    /// The number of stored message IDs.
     pub ids: u32,
-    /// What is kept of an agent's run; empty for a consumer of messages.
+    /// The durable records of an agent run; empty for a consumer.
     pub kept: Vec<Kept>,
-    /// A message was known by its id, and therefore took effect no second time.
+    /// A duplicate was detected and skipped, so its side effect did not happen twice.
     pub has_skipped: bool,
-    /// What happened, and what is still missing.
+    /// The side effects that happened, and those that are still missing.
     pub items: Vec<Item>,
-    /// What the account holds, in the smallest unit.
+    /// The account balance, in minor currency units.
     pub balance: u32,
-    /// What it should hold in the end.
+    /// The expected final balance.
     pub expected_balance: u32,
-    /// How the run stands.
+    /// The outcome so far.
     pub verdict: Verdict,
-    /// The same, and what it is said of.
+    /// The verdict, refined by the kind of side effect that went wrong.
     pub ending: Ending,
 }
 
-/// A run: its steps side by side, and its moments.
+/// The diagram of a run: the steps as columns, and the frames in order.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct RunView {
     /// The strategy's name.
     #[cfg_attr(feature = "types", ts(type = "StrategyName"))]
     pub name: &'static str,
-    /// The steps are another order than the strategy's.
+    /// The steps are a custom order, not the named strategy's.
     pub is_own: bool,
-    /// The link to its last moment; null when it would be too long.
+    /// The link to the last state; null if it would be too long.
     pub link: Option<String>,
-    /// Its steps.
+    /// The steps, grouped into columns.
     pub columns: Vec<Column>,
-    /// Its moments, from the start.
+    /// The frames, from the initial state on.
     pub scenes: Vec<Scene>,
-    /// The moment before the first thing that was no step of the consumer; the last one where there was none.
+    /// The index of the frame before the first fault, or of the last frame if there was no fault.
     pub calm: u32,
 }
 
-/// Whether a transaction is one column, or each step is.
+/// How steps are grouped into columns.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Columns {
-    /// Each step.
+    /// One column per step.
     Steps,
-    /// A transaction is one column. What happens within it is no moment of its own.
+    /// A transaction is one column, and the states inside it get no frame.
     Transactions,
 }
 
@@ -196,7 +196,7 @@ impl Strategy {
     }
 }
 
-/// The path of a session from its start to the present moment.
+/// Returns the diagram of a session's path from the initial state to the current one.
 pub fn run_view(session: &Session, by: Columns) -> RunView {
     let (lab, history) = (session.lab(), session.history());
     let columns = lab.strategy.columns(by);
@@ -214,14 +214,14 @@ pub fn run_view(session: &Session, by: Columns) -> RunView {
             }
             match answer {
                 Some(Answer::Did(Step::Fetch)) => sent += 1,
-                Some(Answer::Crashed) => died_before = Some(small(column_of(before.volatile.at))),
+                Some(Answer::Crashed) => died_before = Some(to_u32(column_of(before.volatile.at))),
                 _ => {}
             }
         }
         let state = &moment.state;
         let next = column_of(state.volatile.at);
         if state.volatile.hand == 0 || columns[next].first == state.volatile.at {
-            scenes.push(Scene { answer, sent, died_before, next: small(next), ..lab.scene(state) });
+            scenes.push(Scene { answer, sent, died_before, next: to_u32(next), ..lab.scene(state) });
         }
     }
     let last = scenes.len().saturating_sub(1);
@@ -231,12 +231,12 @@ pub fn run_view(session: &Session, by: Columns) -> RunView {
         link: session.link("").ok(),
         columns,
         scenes,
-        calm: small(calm.unwrap_or(last)),
+        calm: to_u32(calm.unwrap_or(last)),
     }
 }
 
 impl Delivery {
-    /// What a state alone tells.
+    /// Builds a frame from a state alone. `run_view` fills in the fields that depend on the history or the columns.
     pub(crate) fn scene(&self, state: &State) -> Scene {
         let ledger = self.ledger(state);
         let place = |at: usize| match () {
@@ -247,7 +247,7 @@ impl Delivery {
         };
         let letters = self.strategy.messages.iter().enumerate();
         let items = ledger.accounts.iter().enumerate().flat_map(|(at, account)| {
-            // An agent's second call moves no money.
+            // An agent's second entry is the notification, which has no amount.
             let amount = self.strategy.messages.get(at).map(|message| message.amount);
             let effects = items(amount, account.effects, account.expected);
             effects.chain(items(None, account.dead_letters, account.expected_dead_letters))
@@ -277,7 +277,7 @@ impl Delivery {
 }
 
 impl Delivery {
-    /// What is kept of an agent's run.
+    /// Lists the durable records of an agent run.
     fn kept(&self, state: &State) -> Vec<Kept> {
         let Durable { run, keys, .. } = &state.durable;
         let all = [
@@ -287,14 +287,14 @@ impl Delivery {
             (Kept::Yes, run.shown > 0 && !run.is_spent),
             (Kept::SpentYes, run.is_spent),
         ];
-        // A consumer's keys are its ids.
+        // A consumer's keys are reported in `Scene::ids` instead.
         let keys = if self.strategy.agent.is_some() { keys[0].count_ones() } else { 0 };
         let kept = all.into_iter().filter(|(_, is_kept)| *is_kept).map(|(kept, _)| kept);
         kept.chain((0..keys).map(|_| Kept::Key)).collect()
     }
 }
 
-/// What happened of one kind, beside what was meant.
+/// Returns one item for each expected or actual side effect of one kind.
 fn items(amount: Option<u32>, happened: u8, expected: u8) -> impl Iterator<Item = Item> {
     (0..happened.max(expected)).map(move |at| {
         let outcome = match () {
@@ -326,6 +326,6 @@ fn ending(verdict: Verdict, items: &[Item], is_agent: bool) -> Ending {
     }
 }
 
-fn small(number: usize) -> u32 {
+fn to_u32(number: usize) -> u32 {
     u32::try_from(number).unwrap_or(u32::MAX)
 }

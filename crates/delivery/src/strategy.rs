@@ -3,145 +3,145 @@
 use crate::agent::{Agent, agent_strategies};
 use serde::Serialize;
 
-/// A micro-step of a consumer; the process may die before and after each.
+/// One atomic step of a consumer. The process can crash before or after any step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Step {
-    /// Takes the first message that is not done with.
+    /// Receives the first unacknowledged message.
     Fetch,
-    /// Opens a bracket: what follows happens whole at its end, or not at all.
+    /// Begins a transaction: its writes take effect together at the commit, or not at all.
     Begin,
-    /// Looks the message's key up; a known one is swallowed: nothing is done but the acknowledgement.
+    /// Looks up the idempotency key. If it is stored, skips to the acknowledgement.
     LookUp,
-    /// Writes the key down; one that stands already is swallowed.
+    /// Stores the idempotency key. If it is already stored, skips to the acknowledgement.
     Record,
-    /// Has the effect in the consumer's own database. A poison message fails here.
+    /// Applies the side effect in the consumer's own database. A poison message fails here.
     Apply,
-    /// Has an effect outside: a provider is asked, which no transaction of ours covers.
+    /// Calls an external provider. No transaction covers this side effect.
     Call,
-    /// Closes the bracket.
+    /// Commits the transaction.
     Commit,
-    /// Tells the broker that the message is done with: an acknowledgement, or the offset committed.
+    /// Acknowledges the message to the broker, or commits its offset.
     Acknowledge,
     /// Publishes the message to the dead-letter queue.
     DeadLetter,
-    /// Writes the message into a table of dead letters in the consumer's own database.
+    /// Inserts the message into a dead-letter table in the consumer's own database.
     DeadLetterRow,
-    /// Keeps the offset in the consumer's own database; it is done with when that is written.
+    /// Stores the offset in the consumer's own database. Once committed, it acts as the acknowledgement.
     StoreOffset,
-    /// An agent's run asks the model, which words the call.
+    /// Asks the agent's model for the arguments of the tool call.
     AskModel,
-    /// Asks a person, and lets the process go. The answer begins the run anew; then this step is passed.
+    /// Asks a person for approval and exits. The approval restarts the run, which then checks it at this step.
     AskPerson,
-    /// Asks the provider whether the refund happened; if so, its result is in hand.
+    /// Asks the provider whether the refund has happened, and if so uses its result.
     AskProvider,
-    /// Notes that the refund begins.
+    /// Records the intent to refund, before the call.
     Note,
-    /// Tells the customer: a second effect outside.
+    /// Notifies the customer, which is a second side effect.
     Notify,
-    /// Saves the results that are in hand.
+    /// Saves the in-memory tool results as a checkpoint.
     Save,
-    /// Strikes the person's yes off: it was good for one call.
+    /// Consumes the approval, which is valid for one call.
     Spend,
 }
 
-/// What a bracket holds together.
+/// The scope of a transaction.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Bracket {
-    /// Steps of the consumer's own database.
+    /// Writes to the consumer's own database.
     Database,
-    /// What is published and acknowledged at the broker.
+    /// Publishes and acknowledgements at the broker, as in a Kafka transaction.
     Broker,
 }
 
-/// What a message does.
+/// The side effect of a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Effect {
-    /// Adds its amount to the account: twice is twice.
+    /// Adds the amount to the balance. Not idempotent.
     Increment,
-    /// Sets the account to its amount: twice is once, and the last one to arrive stays.
+    /// Sets the balance to the amount. Idempotent, but the last write wins.
     Set,
-    /// Sets the account if no later message has: a version stands beside it.
+    /// Sets the balance unless a later message already has, which a version column detects.
     GuardedSet,
-    /// Has the provider charge its amount.
+    /// Charges the amount through a payment provider.
     Charge {
-        /// Whether the provider swallows what comes with a key that it knows.
+        /// Whether the call carries an idempotency key, which the provider uses to ignore duplicates.
         is_keyed: bool,
     },
 }
 
-/// What tells one message from another.
+/// The source of the idempotency key.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Key {
-    /// The id that the producer gave it once; a business key does the same.
+    /// The event ID, which the producer assigns once. A business key behaves the same.
     Event,
-    /// The id that the broker gives it: another one after a redrive.
+    /// The broker's message ID, which changes on a redrive.
     Broker,
-    /// A random one at each try.
+    /// A random value, new on each attempt.
     Random,
-    /// The time of the try.
+    /// The time of the attempt.
     Timestamp,
-    /// The hash of what is asked for: another one in other words.
+    /// The hash of the call's arguments, which changes if the model changes them.
     Arguments,
 }
 
-/// How long stored keys are kept.
+/// How long idempotency keys are stored.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Retention {
-    /// As long as the broker may deliver again.
+    /// For as long as the broker can redeliver the message.
     Covers,
-    /// Shorter.
+    /// Keys expire while the broker can still redeliver the message.
     TooShort,
 }
 
-/// A message of a strategy's scene.
+/// A message in a strategy's scenario.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Message {
-    /// Money in the smallest unit.
+    /// The amount in minor currency units.
     pub amount: u32,
-    /// No try of it succeeds.
+    /// Whether this is a poison message, which fails on every attempt.
     pub is_poison: bool,
 }
 
-/// A consumer, and the messages that lie before it.
+/// A consumer design, and the messages queued for it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Strategy {
-    /// Its name in links, tables and texts.
+    /// The name used in links, tables and UI text.
     pub name: &'static str,
-    /// What it does with a message.
+    /// The steps that process a message.
     pub steps: Vec<Step>,
-    /// What it does instead when the receive budget is used up; nothing gives up when it is empty.
+    /// The steps that run instead once retries are exhausted. If empty, the consumer retries forever.
     pub give_up: Vec<Step>,
-    /// What `Begin` and `Commit` hold together.
+    /// The scope of the transaction between `Begin` and `Commit`.
     pub bracket: Bracket,
-    /// What a message does.
+    /// The side effect of each message.
     pub effect: Effect,
-    /// What tells messages apart.
+    /// The source of the idempotency key.
     pub key: Key,
-    /// How long keys are kept.
+    /// How long idempotency keys are stored.
     pub retention: Retention,
-    /// Whether the dead-letter queue swallows an event id that it has.
+    /// Whether dead letters are deduplicated by event ID.
     pub dedupes_dead_letters: bool,
     /// The messages, in the order in which they were sent.
     pub messages: Vec<Message>,
-    /// What an agent's run has besides; none for a consumer of messages.
+    /// The agent settings; `None` for a consumer.
     pub agent: Option<Agent>,
 }
 
-/// Tries that a message gets.
-pub(crate) const BUDGET: u8 = 2;
+/// The number of failed attempts after which a message takes the `give_up` steps.
+pub(crate) const MAX_ATTEMPTS: u8 = 2;
 
 impl Strategy {
-    /// One message of 100, an increment, keys by event id that are kept long enough.
+    /// A strategy with the defaults: one message that adds 100, and event IDs as keys, stored for long enough.
     pub(crate) fn of(name: &'static str, steps: &[Step]) -> Self {
         Strategy {
             name,
@@ -157,7 +157,7 @@ impl Strategy {
         }
     }
 
-    /// A message that no try can read, and a good one behind it.
+    /// A strategy whose queue holds a poison message, followed by a valid one.
     fn poison(name: &'static str, give_up: &[Step]) -> Self {
         Strategy {
             give_up: give_up.to_vec(),
@@ -165,27 +165,27 @@ impl Strategy {
                 Message { amount: 100, is_poison: true },
                 Message { amount: 50, is_poison: false },
             ],
-            ..Strategy::of(name, &SAFE)
+            ..Strategy::of(name, &IDEMPOTENT_STEPS)
         }
     }
 
-    /// Whether the consumer's own database says how far it is: the broker then delivers nothing again.
+    /// Whether the consumer stores its offset in its own database, in which case the broker cannot redeliver a processed message.
     pub fn keeps_offset(&self) -> bool {
         self.steps.contains(&Step::StoreOffset)
     }
 
-    /// Whether its steps are another order than those that its name stands for.
+    /// Whether the steps are a custom order, different from those of the named strategy.
     pub fn is_own(&self) -> bool {
         Strategy::named(self.name)
             .is_none_or(|named| (&named.steps, &named.give_up) != (&self.steps, &self.give_up))
     }
 
-    /// The strategy of this name, a consumer's or an agent's.
+    /// Returns the consumer or agent strategy with this name.
     pub fn named(name: &str) -> Option<Self> {
         strategies().into_iter().chain(agent_strategies()).find(|strategy| strategy.name == name)
     }
 
-    /// All steps: those with a message, then those of giving it up.
+    /// Iterates over `steps`, then `give_up`.
     pub fn all_steps(&self) -> impl DoubleEndedIterator<Item = Step> + ExactSizeIterator + Clone + '_ {
         (0..self.steps.len() + self.give_up.len())
             .map(|at| self.steps.get(at).copied().unwrap_or_else(|| self.give_up[at - self.steps.len()]))
@@ -196,10 +196,10 @@ use Step::{
     Acknowledge, Apply, Begin, Call, Commit, DeadLetter, DeadLetterRow, Fetch, LookUp, Record, StoreOffset,
 };
 
-/// Id and effect in one transaction, then the acknowledgement.
-const SAFE: [Step; 6] = [Fetch, Begin, Record, Apply, Commit, Acknowledge];
+/// The idempotent consumer: the ID and the side effect in one transaction, then the acknowledgement.
+const IDEMPOTENT_STEPS: [Step; 6] = [Fetch, Begin, Record, Apply, Commit, Acknowledge];
 
-/// Every strategy of a consumer of messages, in the order in which the course tells of them.
+/// Returns every consumer strategy, in the order in which the course introduces them.
 ///
 /// ```
 /// use delivery::{Step, strategies};
@@ -215,13 +215,13 @@ pub fn strategies() -> Vec<Strategy> {
         of("at-least-once", &[Fetch, Apply, Acknowledge]),
         of("record-then-apply", &[Fetch, Record, Apply, Acknowledge]),
         of("apply-then-record", &[Fetch, LookUp, Apply, Record, Acknowledge]),
-        of("one-transaction", &SAFE),
-        Strategy { key: Key::Broker, ..of("key-broker-id", &SAFE) },
-        Strategy { key: Key::Random, ..of("key-random", &SAFE) },
-        Strategy { key: Key::Timestamp, ..of("key-timestamp", &SAFE) },
-        Strategy { retention: Retention::TooShort, ..of("ids-forgotten-early", &SAFE) },
+        of("one-transaction", &IDEMPOTENT_STEPS),
+        Strategy { key: Key::Broker, ..of("key-broker-id", &IDEMPOTENT_STEPS) },
+        Strategy { key: Key::Random, ..of("key-random", &IDEMPOTENT_STEPS) },
+        Strategy { key: Key::Timestamp, ..of("key-timestamp", &IDEMPOTENT_STEPS) },
+        Strategy { retention: Retention::TooShort, ..of("ids-forgotten-early", &IDEMPOTENT_STEPS) },
         Strategy { effect: Effect::Set, ..of("set", &[Fetch, Apply, Acknowledge]) },
-        Strategy { effect: Effect::Set, messages: two(), ..of("set-two", &SAFE) },
+        Strategy { effect: Effect::Set, messages: two(), ..of("set-two", &IDEMPOTENT_STEPS) },
         Strategy {
             effect: Effect::GuardedSet,
             messages: two(),
@@ -263,8 +263,8 @@ pub fn strategies() -> Vec<Strategy> {
     ]
 }
 
-/// The rows of the consumers' matrix: [`strategies`], and after `set` its steps with two updates, where a late duplicate
-/// restores the old balance. That row is an order of `set-two`, because the released set of names cannot grow.
+/// Returns the rows of the consumer matrix: [`strategies`], plus a row that runs the steps of `set` on two updates, where a late
+/// duplicate restores the old balance. That row is a custom order of `set-two`, because the released set of names cannot grow.
 pub fn matrix_strategies() -> Vec<Strategy> {
     let mut rows = Vec::new();
     for strategy in strategies() {

@@ -1,4 +1,4 @@
-//! The values that a screen shows of a delivery.
+//! The view types that the page renders for a delivery, and the commands that advance a session.
 
 use crate::delivery::{Action, Answer, Delivery};
 use crate::ledger::{Ledger, Verdict};
@@ -9,104 +9,104 @@ use crate::world::{State, Volatile};
 use machine::{HistoryFull, LinkFault, Linked as _, Machine as _, MomentId, StepOf};
 use serde::Serialize;
 
-/// A step of a consumer, and the code that it stands for.
+/// A consumer's step, with the code shown for it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct StepCode {
-    /// Which it is.
+    /// The step.
     pub step: Step,
-    /// In code.
+    /// The step as SQL or pseudocode.
     pub code: &'static str,
 }
 
-/// A message: what it is, and what became of it.
+/// A message and its failure count.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct MessageView {
-    /// Money in the smallest unit.
+    /// The amount in minor currency units.
     pub amount: u32,
-    /// No try of it succeeds.
+    /// Whether this is a poison message, which fails on every attempt.
     pub is_poison: bool,
-    /// Tries that failed.
+    /// The number of failed attempts.
     pub failures: u8,
 }
 
-/// The lab at a moment.
+/// A strategy and its current state.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct DeliveryView {
     /// The strategy's name.
     #[cfg_attr(feature = "types", ts(type = "StrategyName"))]
     pub name: &'static str,
-    /// The strategy as a link writes it.
+    /// The strategy in link encoding.
     pub strategy: String,
-    /// Its steps.
+    /// The steps that process a message.
     pub steps: Vec<StepCode>,
-    /// Its steps when the receive budget is used up.
+    /// The steps that run once retries are exhausted.
     pub give_up: Vec<StepCode>,
-    /// What its brackets hold together.
+    /// The scope of the strategy's transactions.
     pub bracket: Bracket,
-    /// What a message does.
+    /// The side effect of each message.
     pub effect: Effect,
-    /// What tells messages apart.
+    /// The source of the idempotency key.
     pub key: Key,
-    /// How long keys are kept.
+    /// How long idempotency keys are stored.
     pub retention: Retention,
-    /// Which step is next, counted over both lists; null where nothing is left to do.
+    /// The index of the next step in `steps` followed by `give_up`; null if nothing is left to do.
     pub next: Option<u8>,
-    /// What a crash wipes.
+    /// The in-memory state, which a crash erases.
     pub volatile: Volatile,
-    /// Each message.
+    /// The messages, in the order in which they were sent.
     pub messages: Vec<MessageView>,
     /// The second message overtook the first.
     pub is_swapped: bool,
-    /// What was meant and what is so.
+    /// The expected and actual side effects.
     pub ledger: Ledger,
-    /// What can be done here, as a link writes it.
+    /// The available actions, in link encoding.
     pub actions: Vec<String>,
 }
 
-/// What an action came to.
+/// The result of an action, and the new state.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct StepView {
-    /// Its answer.
+    /// The action's result.
     pub answer: Answer,
-    /// The lab after it.
+    /// The state after the action.
     pub view: DeliveryView,
 }
 
-/// One moment of a session, for a timeline.
+/// One state in a session's history, for the timeline.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct MomentView {
-    /// Its number; 0 is the start.
+    /// The state's number; 0 is the initial state.
     pub number: u32,
-    /// The moment before; null for the start.
+    /// The previous state's number; null for the initial state.
     pub from: Option<u32>,
-    /// What led here, as a link writes it; null for the start.
+    /// The action that led here, in link encoding; null for the initial state.
     pub action: Option<String>,
-    /// What that came to; null for the start.
+    /// That action's result; null for the initial state.
     pub answer: Option<Answer>,
-    /// Where it lies as seen from the present moment.
+    /// The state's position in the history, relative to the current state.
     #[cfg_attr(feature = "types", ts(as = "machine::MomentPlace"))]
     pub place: &'static str,
 }
 
-/// How a run could end, for a prediction.
+/// One option in a prediction of how the run will end.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ProspectView {
     /// The verdict.
     pub verdict: Verdict,
-    /// Whether it will.
+    /// Whether the run will end with this verdict.
     pub right: bool,
 }
 
-/// More steps than two messages need, each tried and given up in the longest order.
-const LONGEST: usize = 64;
+/// A step limit above what two messages need in the longest order, including retries and `give_up` steps.
+const MAX_RUN_STEPS: usize = 64;
 
-/// A strategy as a link writes it.
+/// Encodes a strategy as in a link.
 pub fn strategy_text(strategy: &Strategy) -> String {
     let mut text = String::new();
     Delivery::push_rules(strategy, &mut text);
@@ -120,7 +120,7 @@ fn action_text(action: Action) -> String {
 }
 
 impl Delivery {
-    /// The lab at a moment.
+    /// Returns the view of a state.
     pub fn view(&self, state: &State) -> DeliveryView {
         let strategy = &self.strategy;
         let mut steps = strategy.listing();
@@ -148,11 +148,11 @@ impl Delivery {
         }
     }
 
-    /// The moment at which nothing is left to do, or a message fails forever, when nothing but steps is taken. An order that
-    /// never acknowledges goes round and round; it is left after 64 steps.
+    /// Returns the state in which the run finishes or gets stuck if no further fault happens. An order that never acknowledges
+    /// would loop forever, so this stops after 64 steps.
     pub fn end(&self, state: &State) -> State {
         let mut end = *state;
-        for _ in 0..LONGEST {
+        for _ in 0..MAX_RUN_STEPS {
             if self.is_over(&end) {
                 break;
             }
@@ -165,69 +165,70 @@ impl Delivery {
         self.next_step(state).is_none() || self.ledger(state).verdict == Verdict::Stuck
     }
 
-    /// What an action came to.
-    pub fn step_view(&self, told: &StepOf<Delivery>) -> StepView {
-        StepView { answer: told.answer, view: self.view(&told.state) }
+    /// Returns the view of an action's result and the new state.
+    pub fn step_view(&self, step: &StepOf<Delivery>) -> StepView {
+        StepView { answer: step.answer, view: self.view(&step.state) }
     }
 }
 
-/// Takes steps to [`Delivery::end`]. What the last step came to; none where nothing was left to do.
+/// Runs the session to [`Delivery::end`]. Returns the last step's result, or `None` if nothing was left to do.
 ///
 /// # Errors
-/// The history is full; what was done before stays.
+/// The history is full. The steps already taken remain.
 pub fn finish(session: &mut Session) -> Result<Option<Answer>, HistoryFull> {
-    session.act_while(LONGEST, |lab, state| (!lab.is_over(state)).then_some(Action::Step))
+    session.act_while(MAX_RUN_STEPS, |lab, state| (!lab.is_over(state)).then_some(Action::Step))
 }
 
-/// Takes steps until this one is next, with a message in hand, and kills the process there. Steps are counted from 0, over
-/// both lists.
+/// Runs the session until `step` is next for a fetched message, then crashes the process. `step` is an index into
+/// [`Strategy::all_steps`].
 ///
 /// # Errors
-/// The history is full; what was done before stays.
+/// The history is full. The steps already taken remain.
 pub fn crash_before(session: &mut Session, step: u32) -> Result<Answer, HistoryFull> {
     let is_there = |state: &State| state.volatile.hand > 0 && u32::from(state.volatile.at) == step;
-    session
-        .act_while(LONGEST, |lab, state| (!is_there(state) && !lab.is_over(state)).then_some(Action::Step))?;
+    session.act_while(MAX_RUN_STEPS, |lab, state| {
+        (!is_there(state) && !lab.is_over(state)).then_some(Action::Step)
+    })?;
     Ok(session.act(&Action::Crash)?.answer)
 }
 
-/// Begins anew at the moment of a link, and takes steps to [`Delivery::end`].
+/// Opens a link, then runs the session to [`Delivery::end`].
 ///
 /// # Errors
-/// The link says nothing, and the session is as it was; or its run has no end that fits.
+/// The link is invalid, in which case the session is unchanged, or the rest of the run does not fit into the history.
 pub fn play(session: &mut Session, link: &str) -> Result<(), LinkFault> {
     session.open(link)?;
     finish(session).map_err(|_| LinkFault::TooLong)?;
     Ok(())
 }
 
-/// All that a screen shows of the present moment.
+/// Everything that the page shows for the current state.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ScreenView {
-    /// What the last action came to; null when somebody went to this moment.
+    /// The last action's result; null if the state was reached by navigation.
     pub answer: Option<Answer>,
-    /// The lab.
+    /// The strategy and its current state.
     pub view: DeliveryView,
-    /// The way from the start to here, as a picture shows it.
+    /// The diagram of the run from the start to this state.
     pub run: RunView,
-    /// Every moment, in the order in which they were made.
+    /// Every state in the history, in creation order.
     pub moments: Vec<MomentView>,
-    /// The link to this moment; null when it would be too long.
+    /// The link to this state; null if it would be too long.
     pub link: Option<String>,
 }
 
-/// What one person at the lab is shown.
+/// The views of a learner's session.
 pub trait Views {
-    /// All that the screen shows, with what the last action came to.
+    /// Returns everything that the page shows, given the last action's result.
     ///
     /// Upgrading from `3fad54b`: an implementation of your own must add this method; delegate to the session.
     fn screen(&self, answer: Option<Answer>) -> ScreenView;
 
-    /// Every moment, in the order in which they were made.
+    /// Returns every state in the history, in creation order.
     fn timeline(&self) -> Vec<MomentView>;
 
-    /// Every verdict that a run can end with, and which of them this one will when nothing but steps is taken.
+    /// Returns the four verdicts that a consumer can end with, marking the one that this run reaches without further faults.
     fn prospects(&self) -> Vec<ProspectView>;
 }
 

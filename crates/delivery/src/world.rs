@@ -1,107 +1,107 @@
-//! The state at one moment: what a crash keeps, and what it wipes.
+//! The state of a delivery: the durable part, which survives a crash, and the volatile part, which does not.
 
 use crate::agent::Stop;
 use serde::Serialize;
 
-/// The most messages a scene has.
+/// The maximum number of messages in a scenario.
 pub const MAX_MESSAGES: usize = 2;
 
-/// The largest number that a count of a message reaches; more is told as much.
-pub(crate) const MOST: u8 = 3;
+/// The value at which every counter stops: higher counts are reported as this one.
+pub(crate) const MAX_COUNT: u8 = 3;
 
-/// What a crash keeps. Each array has an entry for each message.
+/// The state that survives a crash. Each array has one entry per message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Durable {
-    /// The broker, or the stored offset, is done with it.
+    /// The message is acknowledged, or the stored offset is past it.
     pub done: [bool; MAX_MESSAGES],
-    /// How often it was fetched and failed; the broker counts that.
+    /// The number of failed attempts, which the broker counts.
     pub failures: [u8; MAX_MESSAGES],
-    /// How often it was sent back from the dead letters, each time with another broker id.
+    /// How often the message was redriven from the DLQ. Each redrive gives it a new broker ID.
     pub redrives: [u8; MAX_MESSAGES],
-    /// How often it had its effect.
+    /// How often the message's side effect happened.
     pub effects: [u8; MAX_MESSAGES],
-    /// Entries of it among the dead letters.
+    /// The number of copies of the message in the DLQ.
     pub dead_letters: [u8; MAX_MESSAGES],
-    /// Keys of it that are stored: bit *n* is that of the try after *n* redrives.
+    /// The stored idempotency keys, as a bit set. If the key is the broker ID, bit *n* is the ID after *n* redrives.
     pub keys: [u8; MAX_MESSAGES],
-    /// How often it was known and swallowed.
+    /// How often the message was skipped as a duplicate.
     pub swallowed: [u8; MAX_MESSAGES],
-    /// The message whose amount the account was last set to, counted from 1.
+    /// The message whose amount the balance was last set to, counted from 1; 0 is none.
     pub last_set: u8,
-    /// Whether the second message lies before the first.
+    /// Whether the second message is delivered before the first.
     pub is_swapped: bool,
-    /// Whether the stored keys were forgotten.
+    /// Whether the stored idempotency keys have expired.
     pub is_pruned: bool,
-    /// What is kept of an agent's run.
+    /// The durable state of an agent run.
     pub run: AgentRun,
 }
 
-/// What outlasts the process of an agent's run. Its effects stand with those of messages: the refund's first, then those of
-/// telling the customer.
+/// The part of an agent run that survives a crash. Its side effects are counted in [`Durable::effects`]: the refund at index 0,
+/// the customer notification at index 1.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct AgentRun {
-    /// Results that are saved: bit 0 is that of the refund, bit 1 that of telling the customer.
+    /// The saved tool results: bit 0 is the refund's, bit 1 the notification's.
     pub results: u8,
-    /// It is noted that the refund begins.
+    /// The intent to refund is recorded.
     pub is_begun: bool,
-    /// What the person was shown who said yes: 0 nobody was asked, 1 no words, 2 the model's first words, 3 its others.
+    /// What the approver saw: 0 nobody was asked, 1 no arguments, 2 the model's original arguments, 3 its changed arguments.
     pub shown: u8,
-    /// The yes was used up.
+    /// The single-use approval has been consumed.
     pub is_spent: bool,
-    /// The refund was made in words that nobody had approved.
+    /// The refund was made with arguments that nobody approved.
     pub is_unapproved: bool,
-    /// The model: 0 was not asked, 1 said its first words, 2 will say others, 3 said others.
+    /// The model's state: 0 not called yet, 1 returned its original arguments, 2 will change them, 3 returned changed arguments.
     pub model: u8,
     /// Why the run was stopped.
     pub stop: Option<Stop>,
 }
 
-/// Each reason to stop, by the number that stands for it in a packed state; 0 is none.
+/// The stop reasons in packing order. A packed state stores the index plus 1, or 0 for none.
 const STOPS: [Stop; 3] = [Stop::UnknownEffect, Stop::BodyChanged, Stop::ApprovalRequired];
 
-/// What a crash wipes.
+/// The consumer's in-memory state, which a crash erases.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Volatile {
-    /// The next step.
+    /// The index of the next step.
     pub at: u8,
-    /// The message in hand, counted from 1; 0 is none.
+    /// The message being processed, counted from 1; 0 is none.
     pub hand: u8,
-    /// A bracket is open.
+    /// A transaction is open.
     pub is_open: bool,
-    /// What the open bracket holds back.
+    /// The uncommitted writes of the open transaction.
     pub held: Held,
-    /// Results of an agent's calls that are in hand: bit 0 the refund's, bit 1 that of telling the customer.
+    /// The agent's tool results in memory: bit 0 is the refund's, bit 1 the notification's.
     pub results: u8,
-    /// The model's words for the refund: 0 none, 1 the first, 2 others.
+    /// The refund arguments that the model returned: 0 none, 1 the original ones, 2 changed ones.
     pub words: u8,
 }
 
-/// What an open bracket holds back.
+/// The uncommitted writes of an open transaction.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[expect(clippy::struct_excessive_bools, reason = "each is a row that is written or not")]
 pub struct Held {
-    /// The key.
+    /// The idempotency key.
     pub key: bool,
-    /// The effect.
+    /// The side effect.
     pub effect: bool,
-    /// An entry among the dead letters.
+    /// A DLQ entry.
     pub dead_letter: bool,
-    /// That the message is done with.
+    /// The acknowledgement or stored offset.
     pub done: bool,
 }
 
-/// A moment of a delivery.
+/// The complete state of a delivery.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct State {
-    /// What a crash keeps.
+    /// The state that survives a crash.
     pub durable: Durable,
-    /// What a crash wipes.
+    /// The state that a crash erases.
     pub volatile: Volatile,
-    /// How often the process died.
+    /// How often the process crashed.
     pub crashes: u8,
-    /// How often a message that was done with was delivered again.
+    /// How often an acknowledged message was redelivered or redriven.
     pub repeats: u8,
 }
 
@@ -115,22 +115,22 @@ impl State {
         order.into_iter().find(|&message| message < messages && !self.durable.done[message])
     }
 
-    /// The state as a number; different states have different ones.
+    /// Packs the state into a number that is unique to it.
     pub(crate) fn pack(&self) -> u64 {
         let mut packed = Packer(1);
-        let State { durable: kept, volatile, crashes, repeats } = self;
+        let State { durable, volatile, crashes, repeats } = self;
         for message in 0..MAX_MESSAGES {
-            packed.push(2, u8::from(kept.done[message]));
-            packed.push(4, kept.failures[message]);
-            packed.push(2, kept.redrives[message]);
-            packed.push(4, kept.effects[message]);
-            packed.push(4, kept.dead_letters[message]);
-            packed.push(4, kept.keys[message]);
-            packed.push(4, kept.swallowed[message]);
+            packed.push(2, u8::from(durable.done[message]));
+            packed.push(4, durable.failures[message]);
+            packed.push(2, durable.redrives[message]);
+            packed.push(4, durable.effects[message]);
+            packed.push(4, durable.dead_letters[message]);
+            packed.push(4, durable.keys[message]);
+            packed.push(4, durable.swallowed[message]);
         }
-        packed.push(3, kept.last_set);
-        packed.push(2, u8::from(kept.is_swapped));
-        packed.push(2, u8::from(kept.is_pruned));
+        packed.push(3, durable.last_set);
+        packed.push(2, u8::from(durable.is_swapped));
+        packed.push(2, u8::from(durable.is_pruned));
         packed.push(16, volatile.at);
         packed.push(3, volatile.hand);
         packed.push(2, u8::from(volatile.is_open));
@@ -139,7 +139,7 @@ impl State {
         }
         packed.push(4, volatile.results);
         packed.push(3, volatile.words);
-        let run = &kept.run;
+        let run = &durable.run;
         packed.push(4, run.results);
         packed.push(2, u8::from(run.is_begun));
         packed.push(4, run.shown);
@@ -153,9 +153,9 @@ impl State {
         packed.0
     }
 
-    /// The state of a number that [`State::pack`] gave.
+    /// The inverse of [`State::pack`].
     pub(crate) fn unpack(packed: u64) -> State {
-        // From the last that was pushed to the first.
+        // Pop the fields in the reverse of the order in which they were pushed.
         let mut packed = Packer(packed);
         let mut state = State { repeats: packed.pop(4), crashes: packed.pop(4), ..State::default() };
         let stop = usize::from(packed.pop(4));
@@ -177,24 +177,24 @@ impl State {
         state.volatile.is_open = packed.pop(2) == 1;
         state.volatile.hand = packed.pop(3);
         state.volatile.at = packed.pop(16);
-        let kept = &mut state.durable;
-        kept.is_pruned = packed.pop(2) == 1;
-        kept.is_swapped = packed.pop(2) == 1;
-        kept.last_set = packed.pop(3);
+        let durable = &mut state.durable;
+        durable.is_pruned = packed.pop(2) == 1;
+        durable.is_swapped = packed.pop(2) == 1;
+        durable.last_set = packed.pop(3);
         for message in (0..MAX_MESSAGES).rev() {
-            kept.swallowed[message] = packed.pop(4);
-            kept.keys[message] = packed.pop(4);
-            kept.dead_letters[message] = packed.pop(4);
-            kept.effects[message] = packed.pop(4);
-            kept.redrives[message] = packed.pop(2);
-            kept.failures[message] = packed.pop(4);
-            kept.done[message] = packed.pop(2) == 1;
+            durable.swallowed[message] = packed.pop(4);
+            durable.keys[message] = packed.pop(4);
+            durable.dead_letters[message] = packed.pop(4);
+            durable.effects[message] = packed.pop(4);
+            durable.redrives[message] = packed.pop(2);
+            durable.failures[message] = packed.pop(4);
+            durable.done[message] = packed.pop(2) == 1;
         }
         state
     }
 }
 
-/// Numbers below their bounds as one number.
+/// A stack of small numbers, each below its own bound, stored as one mixed-radix integer.
 struct Packer(u64);
 
 impl Packer {

@@ -31,17 +31,17 @@ const B: Worker = 1;
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum WorkerStatus {
-    /// It can.
+    /// The worker can take a step.
     Ready,
-    /// Its INSERT waits for the other worker's uncommitted row with the same ID.
+    /// The worker's INSERT waits for the other worker's uncommitted row with the same ID.
     WaitsForId,
-    /// Its UPDATE waits for the other worker's row lock.
+    /// The worker's UPDATE waits for the other worker's row lock.
     WaitsForRow,
     /// Kafka withholds the partition's offset while the other worker's transaction is about to commit one.
     WaitsForOffset,
     /// Worker A has no unacknowledged message that could be redelivered to B.
     NoMessage,
-    /// It has nothing left to do.
+    /// The worker has nothing left to do.
     Finished,
 }
 
@@ -63,7 +63,7 @@ pub enum StepResult {
     Ignored,
     /// The worker found a duplicate and skipped the work.
     Skipped,
-    /// The same, and it rolled back its transaction.
+    /// The worker found a duplicate and rolled back its transaction.
     RolledBack,
     /// The attempt failed.
     Failed,
@@ -173,13 +173,13 @@ impl Overlap {
             }
             // A transaction sees its own writes.
             Step::LookUp | Step::Record if held.key && self.has_stable_key() => {
-                lab.swallow(&mut own, message)
+                lab.skip_duplicate(&mut own, message)
             }
             _ => lab.take_step(&mut own),
         };
         match step {
             Step::Apply if held.effect => extra_payments += 1,
-            Step::Commit => (0..extra_payments).for_each(|_| lab.have_effect(&mut own, message)),
+            Step::Commit => (0..extra_payments).for_each(|_| lab.apply_effect(&mut own, message)),
             _ => {}
         }
         // A duplicate skips forward to the ack. If none follows, the attempt is over.

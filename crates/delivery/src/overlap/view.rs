@@ -1,4 +1,4 @@
-//! What the page shows of two workers, at the state that a link names.
+//! The view of two workers in the state that a link encodes.
 
 use super::{A, B, Overlap, StepResult, Worker, WorkerStatus, overlap_runs};
 use crate::code::ID_TABLE;
@@ -22,16 +22,16 @@ pub struct TracedStep {
     pub at: u8,
     /// The message that the worker was processing, counted from 1.
     pub message: u8,
-    /// Its result.
+    /// The step's result.
     pub result: StepResult,
 }
 
-/// One worker.
+/// The status of one worker.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct WorkerView {
-    /// Whether it can take a step.
+    /// Whether the worker can take a step.
     pub status: WorkerStatus,
     /// The message that it is processing, counted from 1; 0 is none.
     pub message: u8,
@@ -49,11 +49,11 @@ pub struct OverlapView {
     /// The name of the strategy that the steps are based on.
     #[cfg_attr(feature = "types", ts(type = "StrategyName"))]
     pub name: &'static str,
-    /// The strategy as a link writes it.
+    /// The strategy in link encoding.
     pub strategy: String,
     /// The steps of both workers, followed by those that run when retries are exhausted.
     pub steps: Vec<StepCode>,
-    /// The index of the first of the latter.
+    /// The index in `steps` of the first step that runs when retries are exhausted.
     pub give_up_at: usize,
     /// The table of processed IDs, with the unique key that the results depend on; null if no step uses it.
     pub schema: Option<&'static str>,

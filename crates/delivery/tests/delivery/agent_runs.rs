@@ -1,4 +1,4 @@
-//! An agent's run: each cell of a table that was derived by hand, and five accidents, each with the crash point that makes it.
+//! Agent runs: each matrix cell against a table of expected results, and five incidents with their crash points.
 
 use delivery::{
     Action, Answer, Delivery, Effect, FaultModel, Kept, Key, Link, Refusal, Session, Step, Stop, Strategy,
@@ -10,7 +10,7 @@ fn named(name: &str) -> Strategy {
     Strategy::named(name).unwrap_or_else(|| panic!("no strategy {name}"))
 }
 
-/// How often a run refunds and tells the customer, once it was played to its end.
+/// Plays a link to its end, and returns the numbers of refunds and notifications.
 fn effects(link: &str) -> (u8, u8) {
     let mut session = Session::new(Delivery { strategy: Strategy::default() });
     play(&mut session, link).unwrap();
@@ -18,8 +18,8 @@ fn effects(link: &str) -> (u8, u8) {
     (accounts[0].effects, accounts.get(1).map_or(0, |account| account.effects))
 }
 
-/// A cell as the tables write it: `ok`, or the worst verdict and how often each effect was had.
-fn told(strategy: &Strategy, faults: FaultModel) -> String {
+/// Formats a cell as in the tables: `never`, `ok`, or the worst verdict with the numbers of refunds (`a`) and notifications (`b`).
+fn cell_text(strategy: &Strategy, faults: FaultModel) -> String {
     let cell = runs(strategy, faults);
     let Some(worst) = cell.runs.first() else { return "never".to_owned() };
     if worst.verdict == Verdict::Exact {
@@ -29,7 +29,7 @@ fn told(strategy: &Strategy, faults: FaultModel) -> String {
     format!("{:?} A{refunds} B{notices}", worst.verdict).to_lowercase()
 }
 
-/// No death, then a death before each step but the first.
+/// Each strategy's name, steps and expected cells: first without a crash, then with a crash before each step but the first.
 const TABLE: [(&str, &str, &[&str]); 15] = [
     ("run-again", "fpyk", &["ok", "ok", "doubled a2 b1", "doubled a2 b2"]),
     ("save-after-batch", "fpysk", &["ok", "ok", "doubled a2 b1", "doubled a2 b2", "ok"]),
@@ -60,7 +60,7 @@ const TABLE: [(&str, &str, &[&str]); 15] = [
 ];
 
 #[test]
-fn each_death_comes_to_what_the_table_says() {
+fn each_crash_point_matches_the_table() {
     let names: Vec<&str> = agent_strategies().iter().map(|strategy| strategy.name).collect();
     assert_eq!(names, TABLE.map(|(name, ..)| name));
     for (name, steps, cells) in TABLE {
@@ -72,20 +72,20 @@ fn each_death_comes_to_what_the_table_says() {
                 0 => FaultModel::None,
                 _ => FaultModel::CrashBefore(at.try_into().unwrap()),
             };
-            assert_eq!(told(&strategy, faults), *cell, "{name}, {faults:?}");
+            assert_eq!(cell_text(&strategy, faults), *cell, "{name}, {faults:?}");
         }
     }
 }
 
-/// The model has other words the second time: without a death, and with one before each step.
+/// The model changes its arguments on the second call: first without a crash, then with a crash before each step but the first.
 #[test]
-fn other_words_come_to_what_the_table_says() {
+fn changed_arguments_match_the_table() {
     let table: [(&str, &[&str]); 6] = [
-        // The refund that doubles was approved neither time, or the first time only.
+        // An approval by tool name lets a refund with changed arguments through.
         ("approved-by-name", &["unapproved", "unapproved", "unapproved", "unapproved", "unapproved a2 b0"]),
         ("approved-by-arguments", &["held a0 b0", "held a0 b0", "held a0 b0", "held a0 b0", "held a1 b0"]),
         ("approved-once", &["held a0 b0", "held a0 b0", "held a0 b0", "held a0 b0", "held a0 b0", "held"]),
-        // The model is asked again only after a death.
+        // The model is asked again only after a crash.
         ("key-call-id", &["never", "never", "ok", "doubled a2 b0"]),
         ("key-arguments", &["never", "never", "ok", "doubled a2 b0"]),
         ("key-operation-id", &["never", "never", "ok", "ok"]),
@@ -96,61 +96,69 @@ fn other_words_come_to_what_the_table_says() {
                 0 => FaultModel::Reword,
                 _ => FaultModel::RewordAndCrashBefore(at.try_into().unwrap()),
             };
-            let found = told(&named(name), faults);
+            let found = cell_text(&named(name), faults);
             assert!(found.starts_with(cell), "{name}, {faults:?}: {found}, not {cell}");
         }
     }
 }
 
-/// What a run comes to when its process dies before the last step of this kind.
-fn dies_before(name: &str, step: Step) -> String {
+/// Formats the cell for a crash before the last step of this kind.
+fn crash_cell_text(name: &str, step: Step) -> String {
     let strategy = named(name);
     let at = strategy.steps.iter().rposition(|it| *it == step).unwrap();
-    told(&strategy, FaultModel::CrashBefore(at.try_into().unwrap()))
+    cell_text(&strategy, FaultModel::CrashBefore(at.try_into().unwrap()))
 }
 
 #[test]
-fn accident_a_later_fault_begins_the_whole_run_anew_and_the_card_is_charged_again() {
-    assert_eq!(dies_before("run-again", Step::Notify), "doubled a2 b1");
-    // Where the fault comes before the charge, the second try is the first that charges.
-    assert_eq!(dies_before("run-again", Step::Call), "ok");
-    assert_eq!(dies_before("key-operation-id", Step::Acknowledge), "ok", "a key at the provider stops it");
+fn restarting_the_whole_run_duplicates_the_refund() {
+    assert_eq!(crash_cell_text("run-again", Step::Notify), "doubled a2 b1");
+    // If the crash comes before the refund, the retry makes the only one.
+    assert_eq!(crash_cell_text("run-again", Step::Call), "ok");
+    assert_eq!(
+        crash_cell_text("key-operation-id", Step::Acknowledge),
+        "ok",
+        "a key at the provider stops it"
+    );
 }
 
 #[test]
-fn accident_results_are_saved_when_the_whole_batch_is_done_and_a_late_tool_fails() {
-    assert_eq!(dies_before("save-after-batch", Step::Notify), "doubled a2 b1");
-    assert_eq!(dies_before("save-after-batch", Step::Save), "doubled a2 b2");
-    assert_eq!(dies_before("save-after-batch", Step::Acknowledge), "ok", "what is saved is not done again");
+fn saving_only_after_the_batch_repeats_earlier_calls() {
+    assert_eq!(crash_cell_text("save-after-batch", Step::Notify), "doubled a2 b1");
+    assert_eq!(crash_cell_text("save-after-batch", Step::Save), "doubled a2 b2");
+    assert_eq!(
+        crash_cell_text("save-after-batch", Step::Acknowledge),
+        "ok",
+        "what is saved is not done again"
+    );
 }
 
 #[test]
-fn accident_an_answer_begins_the_node_at_its_first_line_and_no_process_had_to_die() {
-    assert_eq!(told(&named("node-from-first-line"), FaultModel::None), "doubled a2 b1");
-    assert_eq!(told(&named("ask-before-acting"), FaultModel::None), "ok");
-    // The other cure: what is saved before the question is not done again.
+fn resuming_after_approval_duplicates_the_refund_without_a_crash() {
+    assert_eq!(cell_text(&named("node-from-first-line"), FaultModel::None), "doubled a2 b1");
+    assert_eq!(cell_text(&named("ask-before-acting"), FaultModel::None), "ok");
+    // The other fix: a result that is saved before the approval request is not repeated.
     let saved = Delivery::read_rules("node-from-first-line_fpswysk_").unwrap();
-    assert_eq!(told(&saved, FaultModel::None), "ok");
+    assert_eq!(cell_text(&saved, FaultModel::None), "ok");
 }
 
 #[test]
-fn accident_the_client_stops_waiting_and_makes_the_same_thing_again() {
-    assert_eq!(dies_before("run-again", Step::Notify), "doubled a2 b1");
-    assert_eq!(dies_before("ask-first", Step::Save), "ok", "the provider is asked before the second try");
-    assert_eq!(dies_before("note-then-hold", Step::Save), "held a1 b0", "or a person is");
+fn a_retry_duplicates_the_refund_unless_the_outcome_is_checked() {
+    assert_eq!(crash_cell_text("run-again", Step::Notify), "doubled a2 b1");
+    assert_eq!(crash_cell_text("ask-first", Step::Save), "ok", "the provider is asked before the second try");
+    assert_eq!(crash_cell_text("note-then-hold", Step::Save), "held a1 b0", "or a person is");
 }
 
 #[test]
-fn accident_a_request_is_marked_as_done_before_the_agent_runs_and_nobody_ever_answers_it() {
-    assert_eq!(dies_before("note-then-skip", Step::Call), "lost a0 b0");
-    assert_eq!(dies_before("note-then-hold", Step::Call), "held a0 b0", "who stops there tells a person");
-    // A consumer that notes the id first has the same accident.
+fn marking_a_request_done_before_the_call_loses_it() {
+    assert_eq!(crash_cell_text("note-then-skip", Step::Call), "lost a0 b0");
+    assert_eq!(crash_cell_text("note-then-hold", Step::Call), "held a0 b0", "who stops there tells a person");
+    // A consumer that records the ID first loses the side effect in the same way.
     let consumer = Delivery::read_rules("call-then-commit_frpk_").unwrap();
     assert_eq!(runs(&consumer, FaultModel::CrashBefore(2)).worst(), Some(Verdict::Lost));
 }
 
 #[test]
-fn a_run_that_is_stopped_says_why_and_nobody_takes_it_up() {
+fn a_held_run_reports_its_reason_and_is_not_resumed() {
     for (name, faults, why) in [
         ("note-then-hold", FaultModel::CrashBefore(3), Stop::UnknownEffect),
         ("approved-by-arguments", FaultModel::Reword, Stop::BodyChanged),
@@ -166,7 +174,7 @@ fn a_run_that_is_stopped_says_why_and_nobody_takes_it_up() {
 }
 
 #[test]
-fn what_a_death_leaves_is_shown_and_the_rest_is_gone() {
+fn the_view_lists_only_records_that_survive_a_crash() {
     let kept = |link: &str| {
         let mut session = Session::new(Delivery { strategy: Strategy::default() });
         session.open(link).unwrap();
@@ -187,7 +195,7 @@ fn what_a_death_leaves_is_shown_and_the_rest_is_gone() {
 }
 
 #[test]
-fn the_key_counts_for_calls_and_a_consumers_call_is_as_it_was() {
+fn only_a_stable_idempotency_key_prevents_a_duplicate_refund() {
     let keyed = named("key-operation-id");
     for (key, verdict) in
         [(Key::Event, Verdict::Exact), (Key::Random, Verdict::Doubled), (Key::Arguments, Verdict::Exact)]
@@ -200,14 +208,14 @@ fn the_key_counts_for_calls_and_a_consumers_call_is_as_it_was() {
 }
 
 #[test]
-fn other_words_need_first_words_and_a_model() {
+fn faults_that_do_not_apply_are_refused() {
     let answers = |name: &str, actions: &[Action]| -> Vec<Answer> {
         let lab = Delivery::named(name).unwrap();
         let mut state = lab.initial();
         let act = |action: &Action| {
-            let told = lab.apply(&state, action);
-            state = told.state;
-            told.answer
+            let step = lab.apply(&state, action);
+            state = step.state;
+            step.answer
         };
         actions.iter().map(act).collect()
     };
@@ -227,7 +235,7 @@ fn other_words_need_first_words_and_a_model() {
 }
 
 #[test]
-fn an_order_has_the_steps_of_its_kind_and_a_consumers_links_are_refused_as_before() {
+fn a_custom_order_accepts_only_steps_of_its_strategy_kind() {
     for text in [
         "run-again_fpyk_",
         "run-again_fwpyk_",
@@ -240,11 +248,11 @@ fn an_order_has_the_steps_of_its_kind_and_a_consumers_links_are_refused_as_befor
         assert_eq!(Link::read(&link.write().unwrap()), Ok(link), "{text}");
     }
     for text in [
-        // Twice the same call, question or end.
+        // A repeated call, approval request or acknowledgement.
         "run-again_fppk_",
         "run-again_fwpwk_",
         "run-again_fpkk_",
-        // Steps of the other kind.
+        // Consumer steps in an agent run and the reverse, a missing fetch, and too many steps.
         "run-again_fbak_",
         "run-again_fpk_k",
         "at-least-once_fask_",
@@ -257,9 +265,9 @@ fn an_order_has_the_steps_of_its_kind_and_a_consumers_links_are_refused_as_befor
     }
 }
 
-/// Every order that a learner can build of a run ends, and no packed state is taken for another.
+/// The model checker terminates on short custom orders, and each link replays to its verdict, so packing loses no state.
 #[test]
-fn every_order_of_a_run_is_tried_whole() {
+fn counterexamples_of_custom_agent_orders_replay_to_their_verdicts() {
     let mut tried = 0;
     for name in ["node-from-first-line", "approved-once", "key-arguments", "note-then-skip"] {
         let letters = ["p", "y", "w", "s", "k", "m", "u", "n", "i"];
@@ -284,7 +292,7 @@ fn every_order_of_a_run_is_tried_whole() {
 }
 
 #[test]
-fn the_two_lists_have_no_name_in_common_and_no_run_of_a_consumer_is_stopped() {
+fn consumers_share_no_names_or_agent_verdicts_with_agents() {
     let names: Vec<&str> = strategies().iter().map(|strategy| strategy.name).collect();
     assert!(agent_strategies().iter().all(|agent| !names.contains(&agent.name)));
     for run in strategies().iter().flat_map(cells).flat_map(|cell| cell.runs) {

@@ -1,4 +1,4 @@
-//! The crash points: the matrix of every strategy, what the course claims of each, and what removing a protection breaks.
+//! Crash points: every strategy's matrix row, the course's claims about each, and what breaks when a protection is removed.
 
 use delivery::Views as _;
 use delivery::{
@@ -20,18 +20,18 @@ fn worst(strategy: &Strategy, faults: FaultModel) -> Verdict {
         .unwrap_or_else(|| panic!("{} comes to nothing under {faults:?}", strategy.name))
 }
 
-/// Whether nothing goes wrong; also where the fault cannot happen.
-fn is_well(cell: &Cell) -> bool {
+/// Whether every run is exact, or the fault cannot happen.
+fn is_safe(cell: &Cell) -> bool {
     cell.worst().is_none_or(|worst| worst == Verdict::Exact)
 }
 
-/// The fault model that kills the process before the step of this kind that is taken last.
+/// The fault model that crashes the process before the last step of this kind.
 fn before(strategy: &Strategy, step: Step) -> FaultModel {
     let at = strategy.all_steps().rposition(|it| it == step).expect("the strategy has the step");
     FaultModel::CrashBefore(at.try_into().unwrap())
 }
 
-/// Of every strategy what each fault model can come to at worst, and how long the shortest run to it is.
+/// Formats the matrix: for each strategy and fault model, the reachable verdicts and the length of the shortest run to each.
 fn matrix() -> String {
     let mut text = String::new();
     for strategy in matrix_strategies() {
@@ -46,11 +46,11 @@ fn matrix() -> String {
                 FaultModel::Swap => "swap".to_string(),
                 FaultModel::Reword | FaultModel::RewordAndCrashBefore(_) => panic!("a consumer has no model"),
             };
-            let told: Vec<String> = runs
+            let summary: Vec<String> = runs
                 .iter()
                 .map(|run| format!("{}{}", format!("{:?}", run.verdict).to_lowercase(), run.length))
                 .collect();
-            write!(text, "\n  {faults:<8}{:<22}{states} states", told.join(" ")).unwrap();
+            write!(text, "\n  {faults:<8}{:<22}{states} states", summary.join(" ")).unwrap();
         }
         text.push_str("\n  overlap");
         for run in overlap_runs(&strategy) {
@@ -62,7 +62,7 @@ fn matrix() -> String {
 }
 
 #[test]
-fn the_matrix_is_the_pinned_one() {
+fn the_matrix_matches_its_snapshot() {
     let pinned = include_str!("../../../../tests/vectors/delivery.txt");
     let found = matrix();
     if std::env::var_os("PIN").is_some() {
@@ -76,7 +76,7 @@ fn the_matrix_is_the_pinned_one() {
 }
 
 #[test]
-fn at_most_once_loses_and_at_least_once_doubles() {
+fn at_most_once_loses_and_at_least_once_duplicates() {
     let strategy = named("at-most-once");
     assert_eq!(worst(&strategy, before(&strategy, Step::Apply)), Verdict::Lost);
     let strategy = named("at-least-once");
@@ -85,23 +85,23 @@ fn at_most_once_loses_and_at_least_once_doubles() {
 }
 
 #[test]
-fn a_key_outside_the_transaction_loses_or_doubles_and_inside_it_is_exact() {
+fn the_idempotency_key_is_safe_only_inside_the_transaction() {
     let strategy = named("record-then-apply");
     assert_eq!(worst(&strategy, before(&strategy, Step::Apply)), Verdict::Lost);
     let strategy = named("apply-then-record");
     assert_eq!(worst(&strategy, before(&strategy, Step::Record)), Verdict::Doubled);
     for cell in cells(&named("one-transaction")) {
-        assert!(is_well(&cell), "{:?}", cell.turn);
+        assert!(is_safe(&cell), "{:?}", cell.turn);
     }
 }
 
-/// A tick stands for a run in which the fault happened. Where it cannot happen, there is no run.
+/// A check mark must come from a run in which the fault happened. If the fault cannot happen, the cell has no run.
 #[test]
-fn a_fault_that_cannot_happen_is_no_exact_run() {
-    // The broker keeps a message no longer than the ids, or was told nothing of it.
+fn an_impossible_fault_has_no_runs() {
+    // The message expires no later than the IDs, or the offset is in the database, so nothing can be redelivered.
     assert_eq!(runs(&named("one-transaction"), FaultModel::Forget).worst(), None);
     assert_eq!(runs(&named("dlq-row-with-offset"), FaultModel::Repeat).worst(), None);
-    // Neither message is ever done with.
+    // Neither message is ever acknowledged.
     assert_eq!(runs(&named("poison-blocks"), FaultModel::Redrive).worst(), None);
     for strategy in strategies() {
         for Cell { turn: faults, runs, .. } in cells(&strategy) {
@@ -124,7 +124,7 @@ fn a_fault_that_cannot_happen_is_no_exact_run() {
 }
 
 #[test]
-fn an_unstable_key_doubles_and_one_that_is_forgotten_early_doubles_late() {
+fn unstable_or_expired_idempotency_keys_allow_duplicates() {
     for name in ["key-random", "key-timestamp"] {
         let strategy = named(name);
         assert_eq!(worst(&strategy, before(&strategy, Step::Acknowledge)), Verdict::Doubled, "{name}");
@@ -140,7 +140,7 @@ fn an_unstable_key_doubles_and_one_that_is_forgotten_early_doubles_late() {
 }
 
 #[test]
-fn increments_double_where_sets_do_not_and_idempotency_repairs_no_order() {
+fn idempotent_writes_survive_duplicates_but_not_reordering() {
     let increments = named("at-least-once");
     let sets = named("set");
     assert_eq!(increments.steps, sets.steps);
@@ -156,13 +156,13 @@ fn increments_double_where_sets_do_not_and_idempotency_repairs_no_order() {
 }
 
 #[test]
-fn a_call_outside_is_doubled_or_lost_and_only_a_key_at_the_provider_heals_the_first() {
+fn a_provider_idempotency_key_prevents_duplicate_calls_but_not_lost_ones() {
     let strategy = named("call-then-commit");
     assert_eq!(worst(&strategy, before(&strategy, Step::Commit)), Verdict::Doubled);
     let strategy = named("commit-then-call");
     assert_eq!(worst(&strategy, before(&strategy, Step::Call)), Verdict::Lost);
     let strategy = named("keyed-call-then-commit");
-    assert!(cells(&strategy).iter().all(is_well));
+    assert!(cells(&strategy).iter().all(is_safe));
     let strategy = named("commit-then-keyed-call");
     assert_eq!(
         worst(&strategy, before(&strategy, Step::Call)),
@@ -172,7 +172,7 @@ fn a_call_outside_is_doubled_or_lost_and_only_a_key_at_the_provider_heals_the_fi
 }
 
 #[test]
-fn a_poison_message_blocks_and_the_gap_between_dlq_and_offset_loses_or_doubles() {
+fn a_crash_between_dlq_publish_and_offset_commit_loses_or_duplicates() {
     assert_eq!(worst(&named("poison-blocks"), FaultModel::None), Verdict::Stuck);
     let strategy = named("offset-then-dlq");
     assert_eq!(worst(&strategy, before(&strategy, Step::DeadLetter)), Verdict::Lost);
@@ -183,12 +183,12 @@ fn a_poison_message_blocks_and_the_gap_between_dlq_and_offset_loses_or_doubles()
             .into_iter()
             .filter(|cell| matches!(cell.turn, FaultModel::CrashBefore(_) | FaultModel::None));
         for cell in crashes {
-            assert!(is_well(&cell), "{name}, {:?}", cell.turn);
+            assert!(is_safe(&cell), "{name}, {:?}", cell.turn);
         }
     }
 }
 
-/// Without what protects it each strategy that is exact under some crash is so no longer, and the check finds the run.
+/// Removing a safe strategy's protection makes it unsafe, and the model checker finds a counterexample.
 #[test]
 fn each_protection_is_needed() {
     let open = |strategy: &Strategy| {
@@ -197,9 +197,9 @@ fn each_protection_is_needed() {
         Strategy { steps: without(&strategy.steps), give_up: without(&strategy.give_up), ..strategy.clone() }
     };
     let fails = |strategy: &Strategy| {
-        let bad = cells(strategy).into_iter().find(|cell| !is_well(cell));
+        let bad = cells(strategy).into_iter().find(|cell| !is_safe(cell));
         let Some(Cell { runs, .. }) = bad else { panic!("{strategy:?} needs no protection") };
-        // The run that was found is played by its link, to the verdict that it is told for.
+        // The counterexample's link replays to the reported verdict.
         let mut session = Session::new(Delivery::named("set").unwrap());
         session.open(&runs[0].link).unwrap();
         assert_eq!(session.lab().ledger(session.state()).verdict, runs[0].verdict, "{}", runs[0].link);
@@ -217,14 +217,14 @@ fn each_protection_is_needed() {
             Strategy { effect: Effect::Charge { is_keyed: false }, ..named("keyed-call-then-commit") },
         ),
     ] {
-        assert!(!cells(&without).iter().all(is_well), "{name} without its protection is exact");
+        assert!(!cells(&without).iter().all(is_safe), "{name} without its protection is exact");
     }
     let strategy = Strategy { dedupes_dead_letters: false, ..named("dlq-dedupes") };
     assert_eq!(worst(&strategy, before(&strategy, Step::Acknowledge)), Verdict::Doubled);
 }
 
 #[test]
-fn links_of_strategies_and_of_orders_of_ones_own_are_read_as_they_were_written() {
+fn links_of_named_and_custom_strategies_round_trip() {
     let own = Strategy {
         steps: vec![Step::Fetch, Step::Apply, Step::Record, Step::Acknowledge],
         ..named("one-transaction")
@@ -265,23 +265,23 @@ fn action() -> impl proptest::strategy::Strategy<Value = Action> {
 }
 
 proptest! {
-    /// On any path: a crash keeps what is durable and wipes the rest, nothing is done twice at once, and the books balance.
+    /// On any path, a crash erases only the volatile state, a refused action changes nothing, and the ledger is consistent.
     #[test]
-    fn what_is_durable_survives_and_the_books_balance(
+    fn durable_state_survives_and_the_ledger_is_consistent(
         number in 0..strategies().len(),
         actions in prop::collection::vec(action(), 0..60),
     ) {
         let lab = Delivery { strategy: strategies().swap_remove(number) };
         let mut state = lab.initial();
         for action in actions {
-            let told = lab.apply(&state, &action);
-            let next: State = told.state;
-            match told.answer {
+            let step = lab.apply(&state, &action);
+            let next: State = step.state;
+            match step.answer {
                 Answer::Refused(_) => prop_assert_eq!(next, state),
                 Answer::Crashed => prop_assert_eq!((next.durable, next.volatile), (state.durable, Volatile::default())),
                 _ => {}
             }
-            prop_assert_eq!(lab.actions(&state).contains(&action), !matches!(told.answer, Answer::Refused(_)));
+            prop_assert_eq!(lab.actions(&state).contains(&action), !matches!(step.answer, Answer::Refused(_)));
             let ledger = lab.ledger(&next);
             let sum: u32 = lab.strategy.messages.iter().zip(&ledger.accounts).map(|(it, account)| it.amount * u32::from(account.effects)).sum();
             if matches!(lab.strategy.effect, Effect::Increment | Effect::Charge { .. }) {
@@ -296,7 +296,7 @@ proptest! {
 }
 
 #[test]
-fn a_run_ends_as_it_was_told_beforehand() {
+fn a_run_ends_as_predicted() {
     for strategy in strategies() {
         let mut session = Session::new(Delivery { strategy });
         loop {
@@ -310,17 +310,17 @@ fn a_run_ends_as_it_was_told_beforehand() {
             assert_eq!(session.lab().end(session.state()), end);
         }
     }
-    // One that never acknowledges has no end, and an answer all the same.
+    // An order that never acknowledges loops forever, but still gets a prediction.
     let mut endless = Session::new(Delivery::named("at-least-once").unwrap());
     endless.open("1.delivery....at-least-once_fa_").unwrap();
     assert!(endless.prospects().iter().any(|it| it.right && it.verdict == Verdict::Doubled));
 }
 
 #[test]
-fn a_process_is_killed_before_the_step_that_is_named_and_a_run_ends_where_it_was_told_to() {
-    // A poisoned message never comes to its later steps.
-    let is_well = |strategy: &Strategy| strategy.messages.iter().all(|message| !message.is_poison);
-    for strategy in strategies().into_iter().filter(is_well) {
+fn crash_before_and_finish_stop_at_the_expected_states() {
+    // A poison message never reaches the later steps.
+    let is_safe = |strategy: &Strategy| strategy.messages.iter().all(|message| !message.is_poison);
+    for strategy in strategies().into_iter().filter(is_safe) {
         for step in 1..strategy.steps.len() {
             let mut session = Session::new(Delivery { strategy: strategy.clone() });
             assert_eq!(crash_before(&mut session, u32::try_from(step).unwrap()).unwrap(), Answer::Crashed);
@@ -341,14 +341,14 @@ fn a_process_is_killed_before_the_step_that_is_named_and_a_run_ends_where_it_was
 }
 
 #[test]
-fn one_crash_pays_twice_in_one_order_and_never_in_the_other_and_the_noted_id_mends_it() {
+fn one_crash_duplicates_or_loses_the_payment_unless_the_id_is_recorded() {
     let ends = |before, is_mended| -> Vec<(&'static str, Verdict, u32, u32, bool)> {
         let ended = accident(before, is_mended);
-        let told = |run: &delivery::RunView| {
+        let summary = |run: &delivery::RunView| {
             let end = run.scenes.last().unwrap();
             (run.name, end.verdict, end.balance, end.sent, end.has_skipped)
         };
-        ended.iter().map(told).collect()
+        ended.iter().map(summary).collect()
     };
     let twice = ("at-least-once", Verdict::Doubled, 200, 2, false);
     assert_eq!(ends(2, false), [twice, ("at-most-once", Verdict::Lost, 0, 1, false)]);
@@ -358,7 +358,7 @@ fn one_crash_pays_twice_in_one_order_and_never_in_the_other_and_the_noted_id_men
         assert_eq!(ends(0, is_mended), ends(1, is_mended));
         assert_eq!(ends(9, is_mended), ends(2, is_mended));
     }
-    // The second before: one has paid and not said so, the other has said so and not paid.
+    // Just before the crash, one consumer has paid but not acknowledged, and the other has acknowledged but not paid.
     let places = accident(2, false)
         .iter()
         .map(|run| run.scenes[run.calm as usize].letters[0].place)
@@ -369,19 +369,19 @@ fn one_crash_pays_twice_in_one_order_and_never_in_the_other_and_the_noted_id_men
         .map(|run| run.scenes[run.calm as usize].items[0].outcome)
         .collect::<Vec<_>>();
     assert_eq!(outcomes, [Outcome::There, Outcome::Missing]);
-    // Each opens again by its link.
+    // Each run's link replays it.
     for run in accident(2, true) {
         let mut session = Session::new(Delivery { strategy: strategies().swap_remove(0) });
         session.open(run.link.as_deref().unwrap()).unwrap();
         assert_eq!((session.lab().strategy.name, run.is_own), (run.name, false));
         assert_eq!(session.lab().ledger(session.state()).balance, run.scenes.last().unwrap().balance);
     }
-    // All columns stand below one another.
+    // Both runs have three columns, so their diagrams line up.
     assert!(accident(2, true).iter().all(|run| run.columns.len() == 3));
 }
 
 #[test]
-fn an_order_of_ones_own_is_known_as_such_until_it_is_the_strategys_again() {
+fn an_order_is_custom_only_if_it_differs_from_the_named_strategy() {
     let mut session = Session::new(Delivery::named("set").unwrap());
     let mut is_own = |order: &str| {
         session.open(&format!("1.delivery....{order}")).unwrap();
@@ -394,7 +394,7 @@ fn an_order_of_ones_own_is_known_as_such_until_it_is_the_strategys_again() {
 }
 
 #[test]
-fn an_id_that_is_noted_after_the_payment_saves_nothing() {
+fn recording_the_id_after_the_payment_does_not_prevent_a_duplicate() {
     let mut session = Session::new(Delivery::named("set").unwrap());
     session.open("1.delivery....at-least-once_fark_").unwrap();
     for action in [Action::Step, Action::Step, Action::Step, Action::Crash] {
@@ -407,7 +407,7 @@ fn an_id_that_is_noted_after_the_payment_saves_nothing() {
 }
 
 #[test]
-fn a_picture_of_a_run_has_what_the_ledger_has() {
+fn the_run_view_agrees_with_the_ledger() {
     for strategy in strategies() {
         for cell in cells(&strategy) {
             let Some(run) = cell.runs.first() else { continue };

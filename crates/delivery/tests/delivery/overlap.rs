@@ -138,7 +138,7 @@ fn the_code_confirms_a_dlq_publish_and_resends_saved_arguments() {
 proptest! {
     #![proptest_config(proptest::test_runner::Config::with_cases(48))]
 
-    /// In any custom order, the workers never deadlock, Undo returns, and no run is worse than the matrix says.
+    /// In any custom order, the workers never deadlock, Undo leads to the previous state, and the matrix lists the verdict.
     #[test]
     fn no_interleaving_of_a_custom_order_is_worse_than_its_cell(
         base in "one-transaction|key-random|guarded-set-two|call-then-commit",
