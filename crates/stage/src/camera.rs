@@ -1,32 +1,33 @@
-//! The camera: from a direction, the nearest place that has all of some points within the picture.
+//! A perspective camera that fits a set of points into the viewport from a given direction.
 
 use crate::space::{Point, add, dot, sin_cos};
 
-/// The picture's size, and what of each side is kept free, in pixels: top, right, bottom, left.
+/// The viewport's size and margins, in pixels.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Frame {
-    /// Pixels across.
+    /// The width in pixels.
     pub width: f32,
-    /// Pixels down.
+    /// The height in pixels.
     pub height: f32,
-    /// Pixels that are kept free.
+    /// The margins to keep empty, in pixels: top, right, bottom, left.
     pub free: [f32; 4],
 }
 
-/// A camera that stands.
+/// A perspective camera at a fixed position.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Camera {
-    /// Where it is.
+    /// The camera's position.
     pub eye: Point,
-    /// Its right, its up, and what is behind it.
+    /// The camera's right, up and backward unit vectors.
     axes: [Point; 3],
-    /// Half of what it sees at distance 1: across and up.
+    /// Half the width and height of the view at distance 1.
     half: [f32; 2],
     size: [f32; 2],
 }
 
 impl Camera {
-    /// Turned by `around` from "along the way" and raised by `up`, in radians, with a field of view of `field`.
+    /// Returns the nearest camera that shows all `points`. `around` is the yaw from the road's direction, `up` the elevation, and
+    /// `field` the vertical field of view, all in radians.
     pub(crate) fn fitting(around: f32, up: f32, field: f32, points: &[Point], frame: &Frame) -> Self {
         let (sin, cos) = sin_cos(around);
         let (rise, flat) = sin_cos(up);
@@ -36,10 +37,10 @@ impl Camera {
         let tall = across / along;
         let half = [tall * width / height, tall];
         let [top, right, bottom, left] = frame.free;
-        // The sides of what may be used, from -1 to 1.
+        // The edges of the area inside the margins, in normalized device coordinates (-1 to 1).
         let low = [2.0 * left / width - 1.0, 2.0 * bottom / height - 1.0];
         let high = [1.0 - 2.0 * right / width, 1.0 - 2.0 * top / height];
-        // Each side of the picture is a plane through the eye. The farthest point beyond each says how far back the eye must be.
+        // Each edge defines a plane through the eye. The outermost point on each side determines how far back the eye must be.
         let mut back = f32::MIN;
         let mut bounds = [[0.0_f32; 2]; 2];
         for side in 0..2 {
@@ -59,7 +60,7 @@ impl Camera {
         Camera { eye, axes, half, size: [width, height] }
     }
 
-    /// Where a point is in the picture, in pixels from its top left.
+    /// Projects a point to pixels from the viewport's top left.
     pub fn project(&self, point: Point) -> [f32; 2] {
         let away = add(point, self.eye, -1.0);
         let depth = -dot(away, self.axes[2]);
@@ -68,17 +69,17 @@ impl Camera {
         [(0.5 + across * 0.5) * self.size[0], (0.5 - up * 0.5) * self.size[1]]
     }
 
-    /// The direction in which a place of the picture lies.
+    /// Returns the direction of the ray from the eye through a pixel.
     pub(crate) fn ray(&self, [left, top]: [f32; 2]) -> Point {
         let across = (2.0 * left / self.size[0] - 1.0) * self.half[0];
         let up = (1.0 - 2.0 * top / self.size[1]) * self.half[1];
         add(add(add([0.0; 3], self.axes[0], across), self.axes[1], up), self.axes[2], -1.0)
     }
 
-    /// How words lie on a surface: six numbers of a transform in the picture. `right` and `down` are a word's own directions,
-    /// each as long as one of its pixels.
-    pub(crate) fn lying(&self, at: Point, right: Point, down: Point) -> [f32; 6] {
-        // Measured over the length of a word, since things get smaller along it.
+    /// Returns the 2D affine transform (six numbers) that places a label on a surface. `right` and `down` are the label's axes in
+    /// world space, each one label pixel long.
+    pub(crate) fn label_transform(&self, at: Point, right: Point, down: Point) -> [f32; 6] {
+        // Sample over a typical label's length, because perspective changes the scale along it.
         const LENGTH: f32 = 60.0;
         let here = self.project(at);
         let [across, below] = [right, down].map(|way| self.project(add(at, way, LENGTH)));
@@ -86,10 +87,10 @@ impl Camera {
         [part(across, 0), part(across, 1), part(below, 0), part(below, 1), here[0], here[1]]
     }
 
-    /// The matrix that a shader needs, column by column.
+    /// The view-projection matrix for the shader, in column-major order.
     #[cfg(feature = "canvas")]
     pub(crate) fn matrix(&self) -> [f32; 16] {
-        // A narrow view stands far away; what is near by and far off is measured by that, or depths would blur.
+        // A narrow field of view puts the camera far away. Scale the clip planes with that distance to keep depth precision.
         let away = dot(self.eye, self.axes[2]);
         let (near, far) = (away * 0.05, away * 4.0);
         let rows = [
@@ -108,7 +109,7 @@ impl Camera {
         matrix
     }
 
-    /// How a thing must be turned about its upright axis to face the viewer: cosine and sine.
+    /// The cosine and sine of the rotation about the vertical axis that makes an object face the viewer.
     pub(crate) fn turned(&self) -> [f32; 2] {
         [self.axes[0][0], self.axes[0][2]]
     }

@@ -1,56 +1,57 @@
-//! A canvas with WebGL2: one program, one box, drawn once for each kind of pieces.
+//! The WebGL2 renderer: one shader program that draws instanced boxes, opaque ones first and then translucent ones.
 
-use crate::light::{PLACES, light};
+use crate::light::{LIGHT_MAP_SIZE, light};
 use crate::picture::{Aim, Picture};
 use crate::pieces::{Colours, Piece, Pieces};
 use js_sys::Float32Array;
 use wasm_bindgen::{JsCast as _, JsValue};
 use web_sys::{HtmlCanvasElement, WebGl2RenderingContext as Gl, WebGlBuffer, WebGlProgram, WebGlTexture};
 
-/// A box needs no corners of its own: each follows from its number.
-const VERTICES: &str = include_str!("vertices.glsl");
+/// The vertex shader. It derives a box's corners from `gl_VertexID`, so no vertex buffer is needed.
+const VERTEX_SOURCE: &str = include_str!("vertices.glsl");
 
-/// The measures stand here once more: to write numbers into a text would be a third of the module. A test in `plan` compares them.
-const SURFACES: &str = include_str!("surfaces.glsl");
+/// The fragment shader. It repeats the dimensions in `plan`, where a test compares them, because formatting floats into the source
+/// would take a third of the wasm module.
+const FRAGMENT_SOURCE: &str = include_str!("surfaces.glsl");
 
-/// Numbers of a piece in a buffer.
-const NUMBERS: usize = 11;
+/// The number of floats per box in the instance buffer.
+const FLOATS_PER_BOX: usize = 11;
 
-/// What was made for one context; a context that was lost takes it along.
-struct Made {
+/// The GPU resources of one context. They become invalid when the context is lost.
+struct GpuResources {
     program: WebGlProgram,
     boxes: WebGlBuffer,
     light: WebGlTexture,
-    /// The walls through which that light falls.
+    /// The wall cells from which the light texture was computed.
     lit: [Vec<u8>; 3],
 }
 
-/// A canvas that can be drawn on.
+/// A canvas element with its WebGL2 context.
 pub struct Canvas {
     element: HtmlCanvasElement,
     gl: Gl,
-    made: Option<Made>,
+    resources: Option<GpuResources>,
 }
 
 impl Canvas {
-    /// The canvas of an element; none where it has no WebGL2.
+    /// Sets up rendering on a canvas element. Returns `None` if WebGL2 is unavailable or the setup fails.
     pub fn of(element: JsValue) -> Option<Canvas> {
         let element: HtmlCanvasElement = element.dyn_into().ok()?;
-        // What is given for this name is of this kind.
+        // A "webgl2" context always has this type, so the cast needs no check.
         let gl = element.get_context("webgl2").ok()??.unchecked_into();
-        let mut canvas = Canvas { element, gl, made: None };
+        let mut canvas = Canvas { element, gl, resources: None };
         canvas.restore();
-        canvas.made.is_some().then_some(canvas)
+        canvas.resources.is_some().then_some(canvas)
     }
 
-    /// Makes all that a context holds; for a new one, and for one that came back.
+    /// Creates the GPU resources, for a new context or a restored one.
     pub fn restore(&mut self) {
-        self.made = make(&self.gl);
+        self.resources = create_resources(&self.gl);
     }
 
     /// Draws a picture. Nothing happens while the context is lost.
     pub fn draw(&mut self, picture: &Picture, aim: &Aim, ratio: f32, colours: &Colours) {
-        let (Some(made), false) = (&mut self.made, self.gl.is_context_lost()) else { return };
+        let (Some(resources), false) = (&mut self.resources, self.gl.is_context_lost()) else { return };
         let gl = &self.gl;
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "pixels of a screen")]
         let [width, height] =
@@ -66,8 +67,8 @@ impl Canvas {
         let Pieces { solid, mut clear } = Pieces::of(picture, aim.view, colours);
         let away =
             |piece: &Piece| (0..3).map(|side| (piece.at[side] - camera.eye[side]).powi(2)).sum::<f32>();
-        // What lies behind shows through what stands before it.
-        // They are few: a sort of the library's own would be a tenth of the module.
+        // Blending needs translucent boxes sorted back to front.
+        // Insertion sort is enough for so few, and the standard library's sort would take a tenth of the wasm module.
         for end in 1..clear.len() {
             let mut at = end;
             while at > 0 && away(&clear[at]) > away(&clear[at - 1]) {
@@ -76,19 +77,19 @@ impl Canvas {
             }
         }
         let numbers: Vec<f32> = solid.iter().chain(&clear).flat_map(numbers).collect();
-        gl.bind_buffer(Gl::ARRAY_BUFFER, Some(&made.boxes));
+        gl.bind_buffer(Gl::ARRAY_BUFFER, Some(&resources.boxes));
         gl.buffer_data_with_array_buffer_view(
             Gl::ARRAY_BUFFER,
             &Float32Array::from(&numbers[..]),
             Gl::DYNAMIC_DRAW,
         );
-        gl.bind_texture(Gl::TEXTURE_2D, Some(&made.light));
-        if made.lit != picture.cells {
-            send_light(gl, picture);
-            made.lit.clone_from(&picture.cells);
+        gl.bind_texture(Gl::TEXTURE_2D, Some(&resources.light));
+        if resources.lit != picture.cells {
+            upload_light(gl, picture);
+            resources.lit.clone_from(&picture.cells);
         }
 
-        let place = |name| gl.get_uniform_location(&made.program, name);
+        let place = |name| gl.get_uniform_location(&resources.program, name);
         gl.uniform_matrix4fv_with_f32_array(place("seen").as_ref(), false, &camera.matrix());
         gl.uniform2fv_with_f32_array(place("turned").as_ref(), &camera.turned());
         gl.uniform3fv_with_f32_array(place("ink").as_ref(), &colours.ink);
@@ -98,17 +99,17 @@ impl Canvas {
         gl.uniform1f(place("rows").as_ref(), picture.rows as f32);
 
         let (solids, clears) = (solid.len(), clear.len());
-        point_at(gl, 0);
+        bind_attributes(gl, 0);
         gl.draw_arrays_instanced(Gl::TRIANGLES, 0, 36, count(solids));
         gl.depth_mask(false);
-        point_at(gl, solids);
+        bind_attributes(gl, solids);
         gl.draw_arrays_instanced(Gl::TRIANGLES, 0, 36, count(clears));
         gl.depth_mask(true);
     }
 }
 
-/// A piece as the buffer has it.
-fn numbers(piece: &Piece) -> [f32; NUMBERS] {
+/// Returns a box's attributes in the layout of the instance buffer.
+fn numbers(piece: &Piece) -> [f32; FLOATS_PER_BOX] {
     let Piece { at, size, tint, surface } = piece;
     [
         at[0],
@@ -129,8 +130,8 @@ fn count(pieces: usize) -> i32 {
     i32::try_from(pieces).unwrap_or(i32::MAX)
 }
 
-/// Which numbers of a piece go where, from the piece of this number on.
-fn point_at(gl: &Gl, piece: usize) {
+/// Points the vertex attributes at the instance buffer, starting at the box with index `piece`.
+fn bind_attributes(gl: &Gl, piece: usize) {
     let bytes = |numbers: usize| count(numbers * size_of::<f32>());
     for (place, size, from) in [(1, 3, 0), (2, 3, 3), (3, 4, 6), (4, 1, 10)] {
         gl.vertex_attrib_pointer_with_i32(
@@ -138,20 +139,20 @@ fn point_at(gl: &Gl, piece: usize) {
             size,
             Gl::FLOAT,
             false,
-            bytes(NUMBERS),
-            bytes(piece * NUMBERS + from),
+            bytes(FLOATS_PER_BOX),
+            bytes(piece * FLOATS_PER_BOX + from),
         );
     }
 }
 
-/// The light of the road, which the walls let through.
-fn send_light(gl: &Gl, picture: &Picture) {
+/// Computes the road's light map and uploads it to the bound texture.
+fn upload_light(gl: &Gl, picture: &Picture) {
     let _ = gl.tex_image_2d_with_i32_and_i32_and_i32_and_format_and_type_and_opt_u8_array(
         Gl::TEXTURE_2D,
         0,
         Gl::RG8.cast_signed(),
-        count(PLACES[0]),
-        count(PLACES[1]),
+        count(LIGHT_MAP_SIZE[0]),
+        count(LIGHT_MAP_SIZE[1]),
         0,
         Gl::RG,
         Gl::UNSIGNED_BYTE,
@@ -159,9 +160,9 @@ fn send_light(gl: &Gl, picture: &Picture) {
     );
 }
 
-fn make(gl: &Gl) -> Option<Made> {
+fn create_resources(gl: &Gl) -> Option<GpuResources> {
     let program = gl.create_program()?;
-    for (kind, source) in [(Gl::VERTEX_SHADER, VERTICES), (Gl::FRAGMENT_SHADER, SURFACES)] {
+    for (kind, source) in [(Gl::VERTEX_SHADER, VERTEX_SOURCE), (Gl::FRAGMENT_SHADER, FRAGMENT_SOURCE)] {
         let shader = gl.create_shader(kind)?;
         gl.shader_source(&shader, source);
         gl.compile_shader(&shader);
@@ -191,5 +192,5 @@ fn make(gl: &Gl) -> Option<Made> {
     gl.enable(Gl::CULL_FACE);
     gl.enable(Gl::BLEND);
     gl.blend_func(Gl::ONE, Gl::ONE_MINUS_SRC_ALPHA);
-    Some(Made { program, boxes, light, lit: Default::default() })
+    Some(GpuResources { program, boxes, light, lit: Default::default() })
 }

@@ -1,16 +1,16 @@
-//! What the picture is told: the walls' cells, the letter's way, marks, and from where it is seen.
+//! The scene to draw (wall cells, the message's path and highlights), with its cameras, picking and label positions.
 
 use crate::camera::{Camera, Frame};
 use crate::plan::{HALF, LANES, PLINTH, ROAD, ROWS, THICK, TOP, WALLS, corners, height, lane, row, stop};
 use crate::space::{Point, add, between};
 
-/// From where the walls are seen.
+/// A preset camera view.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum View {
     /// All three walls, from the side.
     #[default]
     Way,
-    /// Behind the letter.
+    /// From behind the message.
     Behind,
     /// The next wall from the front.
     Wall,
@@ -23,14 +23,14 @@ impl View {
     pub const ALL: [View; 4] = [View::Way, View::Behind, View::Wall, View::Above];
 }
 
-/// How the picture is looked at.
+/// The camera settings: a preset view, the user's rotation and the viewport.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Aim {
-    /// The named view.
+    /// The preset view.
     pub view: View,
-    /// By how much a hand has turned it: around and up, in degrees.
+    /// The rotation that the user added by dragging: yaw and elevation, in degrees.
     pub turn: [f32; 2],
-    /// The size of the picture.
+    /// The viewport.
     pub frame: Frame,
 }
 
@@ -44,30 +44,30 @@ impl Default for Aim {
     }
 }
 
-/// A place where the letter was.
+/// A waypoint on the message's path.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub(crate) struct Spot {
+pub(crate) struct Waypoint {
     pub(crate) passed: usize,
     pub(crate) is_held: bool,
     pub(crate) lane: usize,
-    /// In the lane of its row, before a wall or flat against it.
+    /// The position: in the message's lane and row, either before a wall or flat against it.
     pub(crate) at: Point,
-    /// Whether no road leads here from the spot before it.
-    pub(crate) is_apart: bool,
+    /// Whether the message jumps here, with no path from the previous waypoint.
+    pub(crate) is_jump: bool,
 }
 
-/// A cell that is marked.
+/// A highlighted cell.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Mark {
     pub(crate) cell: [usize; 3],
-    /// What was said before; else what is looked at.
+    /// True for a cell in the learner's prediction, false for the cell that is being pointed at.
     pub(crate) is_guess: bool,
 }
 
-/// Bits that a cell's share of open worlds, 0 to 100, is sent with.
-const WRONG: u8 = 128;
+/// The flag added to a cell's open percentage (0 to 100) if the cell should be closed.
+const WRONGLY_OPEN: u8 = 128;
 
-/// Many letters: how many come, how many of them fail at the third wall, and how many the second one holds in each lane.
+/// The counts of a bulk redrive: all messages, those that fail at the third wall, and those that the second wall holds, by lane.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) struct Band {
     pub(crate) all: f32,
@@ -75,18 +75,18 @@ pub(crate) struct Band {
     pub(crate) held: [f32; LANES],
 }
 
-/// All that is drawn.
+/// The scene to draw.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Picture {
-    /// Of each wall its cells, row by row: 0 to 100 is the share that is open, 128 more where it should not be.
+    /// Each wall's cells, row by row: the percentage that is open (0 to 100), plus 128 if the cell should be closed.
     pub(crate) cells: [Vec<u8>; 3],
-    /// How many rows there are, and from which on a letter is too old.
+    /// The number of rows. From row `old` on, a message has expired.
     pub(crate) rows: usize,
     pub(crate) old: usize,
-    /// Of each wall the cells that glow, where any do.
+    /// For each wall, 1 in the cells from which the message can still succeed; `None` if they are not shown.
     pub(crate) lives: Option<[Vec<u8>; 3]>,
-    pub(crate) way: Vec<Spot>,
-    /// How much of the last leg of the way is flown, 0 to 1.
+    pub(crate) way: Vec<Waypoint>,
+    /// The animation's progress along the last leg of the path, 0 to 1.
     pub(crate) flown: f32,
     pub(crate) marks: Vec<Mark>,
     pub(crate) band: Option<Band>,
@@ -108,27 +108,27 @@ impl Default for Picture {
     }
 }
 
-fn three(cells: &[u8]) -> [Vec<u8>; 3] {
+fn split_by_wall(cells: &[u8]) -> [Vec<u8>; 3] {
     let size = cells.len() / WALLS.len();
     std::array::from_fn(|wall| cells.iter().skip(wall * size).take(size).copied().collect())
 }
 
 impl Picture {
-    /// The cells of all walls, one after the other: of each the percentage that is open, and 128 more where that is wrong. From
-    /// row `old` on a letter is too old.
+    /// Sets the cells of all three walls, one wall after another. Each is the percentage that is open, plus 128 if the cell should
+    /// be closed. From row `old` on, a message has expired.
     pub fn set_walls(&mut self, cells: &[u8], old: usize) {
-        self.cells = three(cells);
+        self.cells = split_by_wall(cells);
         self.rows = (cells.len() / WALLS.len() / LANES).max(1);
         self.old = old;
     }
 
-    /// The cells that glow, in the same order; none: all look as they are.
+    /// Highlights the cells from which the message can still succeed: 1 or 0 for each, in the same order. Empty clears them.
     pub fn set_lives(&mut self, cells: &[u8]) {
-        self.lives = (!cells.is_empty()).then(|| three(cells));
+        self.lives = (!cells.is_empty()).then(|| split_by_wall(cells));
     }
 
-    /// Where the letter was and is. Each place is four numbers: how many walls lie behind it; 1 where it is held and 2 more where no
-    /// road leads there; its lane; its row.
+    /// Sets the message's path. Each waypoint is four numbers: walls passed, flags, lane and row. Flag 1 means that the message
+    /// is held, and flag 2 that it jumps there.
     pub fn set_way(&mut self, spots: &[u8]) {
         self.way = spots
             .chunks_exact(4)
@@ -136,68 +136,68 @@ impl Picture {
                 let (passed, is_held) = (usize::from(spot[0]), spot[1] & 1 == 1);
                 let at =
                     [stop(passed, is_held), row(f32::from(spot[3]), self.rows), lane(f32::from(spot[2]))];
-                Spot { passed, is_held, lane: spot[2].into(), at, is_apart: spot[1] & 2 == 2 }
+                Waypoint { passed, is_held, lane: spot[2].into(), at, is_jump: spot[1] & 2 == 2 }
             })
             .collect();
         self.flown = 1.0;
     }
 
-    /// Marks cells. Each is four numbers: wall, row, lane, and 1 for a place that was said before.
+    /// Highlights cells. Each is four numbers: wall, row, lane, and 1 if the cell is part of the learner's prediction.
     pub fn set_marks(&mut self, marks: &[u8]) {
         let mark =
             |mark: &[u8]| Mark { cell: [mark[0], mark[1], mark[2]].map(usize::from), is_guess: mark[3] == 1 };
         self.marks = marks.chunks_exact(4).map(mark).collect();
     }
 
-    /// Shows many letters instead of one: how many come, how many fail at the third wall, and how many the second one holds in each
-    /// lane. Nothing: the one letter is back.
+    /// Shows a bulk redrive instead of one message. The numbers are the total, the count that fails at the third wall, and the count
+    /// that the second wall holds in each lane. An empty slice shows the single message again.
     pub fn set_band(&mut self, numbers: &[f32]) {
         let held = std::array::from_fn(|lane| numbers.get(lane + 2).copied().unwrap_or_default());
         self.band = numbers.get(1).map(|failed| Band { all: numbers[0], failed: *failed, held });
     }
 
-    /// How much of the last leg the letter has flown, 0 to 1. It comes to rest; a wall stops it at full speed.
+    /// Sets the animation's progress along the last leg, 0 to 1. The message eases to a stop, or hits a wall at full speed if held.
     pub fn fly(&mut self, part: f32) {
         let is_held = self.way.last().is_some_and(|spot| spot.is_held);
         self.flown = if is_held { part * part } else { part * part * (3.0 - 2.0 * part) };
     }
 
-    /// How long the last leg takes, in milliseconds.
+    /// Returns the duration of the last leg's animation, in milliseconds.
     pub fn leg(&self) -> f32 {
         let [.., from, to] = self.way[..] else { return 0.0 };
-        if to.is_apart {
+        if to.is_jump {
             return 0.0;
         }
         let long: f32 = (0..3).map(|side| (to.at[side] - from.at[side]).abs()).sum();
         (260.0 + long * 75.0).min(1_500.0)
     }
 
-    /// Where the letter is.
-    pub(crate) fn letter(&self) -> Option<Point> {
+    /// The message's current position.
+    pub(crate) fn message(&self) -> Option<Point> {
         let last = self.way.last()?;
-        let before = self.way.iter().rev().nth(1).filter(|_| !last.is_apart);
+        let before = self.way.iter().rev().nth(1).filter(|_| !last.is_jump);
         Some(before.map_or(last.at, |before| between(before.at, last.at, self.flown)))
     }
 
-    /// The share of a cell that is open, 0 to 1, and whether that is wrong.
+    /// The fraction of a cell that is open, 0 to 1, and whether the cell should be closed.
     pub(crate) fn open(&self, [wall, row, lane]: [usize; 3]) -> (f32, bool) {
         let cell = self.cells[wall].get(row * LANES + lane).copied().unwrap_or(0);
-        (f32::from(cell % WRONG) / 100.0, cell >= WRONG)
+        (f32::from(cell % WRONGLY_OPEN) / 100.0, cell >= WRONGLY_OPEN)
     }
 
-    /// The middle of a cell's front.
+    /// Returns the center of a cell's front face.
     pub fn cell(&self, wall: usize, at_row: usize, at_lane: usize) -> Point {
         #[expect(clippy::cast_precision_loss, reason = "there are few rows and lanes")]
         let (at_row, at_lane) = (at_row as f32, at_lane as f32);
         [WALLS[wall.min(2)] - THICK / 2.0, row(at_row, self.rows), lane(at_lane)]
     }
 
-    /// The wall that the letter comes to, or hit.
+    /// The wall that the message reaches next or is held at, or the last wall once it has passed them all.
     pub(crate) fn next(&self) -> usize {
         self.way.last().map_or(0, |spot| spot.passed).min(WALLS.len() - 1)
     }
 
-    /// The first wall that a view draws: from the front, those that were passed would hide the next.
+    /// The first wall that a view draws. Seen from the front, the walls already passed would hide the next one.
     pub(crate) fn first(&self, view: View) -> usize {
         match view {
             View::Way | View::Above => 0,
@@ -210,12 +210,12 @@ impl Picture {
     pub fn camera(&self, Aim { view, turn, frame }: &Aim) -> Camera {
         let next = self.next();
         let is_narrow = frame.width < frame.height;
-        // Degrees around and up, the field of view, and what must be seen.
+        // Yaw and elevation in degrees, the field of view in radians, and the box that must be visible.
         let (around, up, field, points) = match view {
             View::Way => (57.0, 23.0, 0.5, corners([-5.4, 0.0, -HALF], [32.0, TOP, 7.6])),
             View::Behind => {
                 let from = if next == 0 { ROAD[0] + 2.0 } else { WALLS[next - 1] - 1.0 };
-                // On a phone the far lanes may leave the picture.
+                // On a phone the far lanes may be cropped.
                 let far = if is_narrow { -HALF / 2.0 } else { -HALF };
                 let (around, up) = if is_narrow { (29.0, 33.0) } else { (38.0, 27.0) };
                 (around, up, 0.5, corners([from, 0.0, far], [WALLS[next] + 1.0, TOP, HALF]))
@@ -236,7 +236,7 @@ impl Picture {
         Camera::fitting(around.to_radians(), up.to_radians(), field, &points, frame)
     }
 
-    /// The cell of a wall at a place of the picture: wall, row, lane. The nearest wall that is drawn counts.
+    /// Returns the cell at a pixel, as wall, row and lane. If several drawn walls overlap there, the nearest one wins.
     pub fn pick(&self, aim: &Aim, place: [f32; 2]) -> Option<[usize; 3]> {
         let camera = self.camera(aim);
         let ray = camera.ray(place);
@@ -253,20 +253,20 @@ impl Picture {
         })
     }
 
-    /// How words lie in the picture, six numbers of a transform for each: the lanes before the first wall, the lanes before the last
-    /// wall, the four states, the names of the walls, and the place above the letter. Words that a view has no place for are at 0.
+    /// Returns a 2D affine transform (six numbers) for each label: the lanes before the first wall, the lanes before the last wall,
+    /// the four states, the wall names, and the sign above the message, if any. A label that the view hides gets six zeros.
     pub fn words(&self, aim: &Aim) -> Vec<f32> {
         let camera = self.camera(aim);
         let first = self.first(aim.view);
         let mut words = Vec::new();
         let mut put = |is_there: bool, at: Point, right: Point, down: Point| {
-            words.extend(if is_there { camera.lying(at, right, down) } else { [0.0; 6] });
+            words.extend(if is_there { camera.label_transform(at, right, down) } else { [0.0; 6] });
         };
         let floor = 0.02;
         let is_along = aim.view != View::Wall;
         let size = if aim.view == View::Above { 0.06 } else { 0.052 };
         let flat = ([size, 0.0, 0.0], [0.0, 0.0, size]);
-        // From behind, the wall before would stand in front of those of the last one.
+        // In the `Behind` view, an earlier wall would cover the last wall's lane labels.
         let is_last_seen = aim.view != View::Behind || self.next() == 2;
         for (wall, is_seen) in [(0, first == 0), (2, is_last_seen)] {
             for lane in 0..LANES {
@@ -287,11 +287,11 @@ impl Picture {
                 [0.0, -size, 0.0],
             );
         }
-        // The sign stands above the letter, or where the last of many letters are.
+        // The sign is above the message, or at the end of the road for a bulk redrive.
         let above = if aim.view == View::Above { [0.0, 0.0, -1.0] } else { [0.0, 0.9, 0.0] };
         let many =
             self.band.map(|_| self.cell(2, self.rows / 2, 3)).map(|[_, up, near]| [stop(3, false), up, near]);
-        if let Some(letter) = many.or(self.letter()) {
+        if let Some(letter) = many.or(self.message()) {
             let [left, top] = camera.project(add(letter, above, 1.0));
             words.extend([1.0, 0.0, 0.0, 1.0, left, top]);
         }

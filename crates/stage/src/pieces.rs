@@ -1,39 +1,39 @@
-//! All that is drawn, as boxes: first what is solid, then what one can see through.
+//! Builds the scene's geometry as two lists of boxes: opaque and translucent.
 
-use crate::picture::{Picture, Spot, View};
+use crate::picture::{Picture, View, Waypoint};
 use crate::plan::{HALF, LANE, LANES, PLINTH, ROAD, ROWS, THICK, TOP, WALLS, height, row};
 use crate::space::{Point, mix};
 
 /// Red, green, blue; each 0 to 1.
 type Colour = [f32; 3];
 
-/// The colours of a theme, in the order in which a page gives them.
+/// A theme's colours, in the order in which the page passes them.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Colours {
     /// The road.
     pub road: Colour,
     /// The walls.
     pub wall: Colour,
-    /// Lines, shadows and the letter's edge.
+    /// Lines, shadows and the envelope's outline.
     pub ink: Colour,
-    /// The letter.
+    /// The envelope that represents the message.
     pub letter: Colour,
-    /// What is open.
+    /// The frames of openings, and the lane in which nothing is wrong.
     pub pass: Colour,
-    /// What is held, and what should not be open.
+    /// Held messages, and openings that should be closed.
     pub held: Colour,
-    /// The way that the letter came.
+    /// The message's recent path.
     pub way: Colour,
-    /// What was longer ago.
+    /// The earlier part of the path.
     pub past: Colour,
-    /// What is looked at.
+    /// Highlighted cells.
     pub mark: Colour,
-    /// Where success can still be reached; many letters.
+    /// The cells from which the message can still succeed, and the band of a bulk redrive.
     pub life: Colour,
 }
 
 impl Colours {
-    /// From three numbers for each colour.
+    /// Reads three numbers (red, green, blue) for each colour. A missing number defaults to 0.5.
     pub fn from_numbers(numbers: &[f32]) -> Self {
         let colour = |place: usize| -> Colour {
             std::array::from_fn(|part| numbers.get(place * 3 + part).copied().unwrap_or(0.5))
@@ -56,7 +56,7 @@ impl Colours {
 /// What the shader draws on a box.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Surface {
-    /// Its colour in the light.
+    /// A shaded colour.
     Plain,
     /// The lines between a wall's cells.
     Cells,
@@ -64,17 +64,17 @@ pub(crate) enum Surface {
     Letter,
     /// An envelope flat against a wall.
     HeldLetter,
-    /// Stripes: a frame that should not be there.
+    /// Stripes, for the frame of an opening that should be closed.
     Stripes,
-    /// Its colour alone.
+    /// An unshaded colour.
     Flat,
     /// A soft shadow.
     Shadow,
-    /// The road, with lanes and the light that falls through the walls.
+    /// The road, with its lanes and the light that shines through the walls.
     Road,
 }
 
-/// A box: its middle, its size, its colour with how solid it is, and its surface.
+/// A box to draw: its center, size, colour with opacity, and surface style.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Piece {
     pub(crate) at: Point,
@@ -103,7 +103,7 @@ fn number(count: usize) -> f32 {
     count as f32
 }
 
-/// A part of a wall in one lane: rows that look alike.
+/// Consecutive rows in one lane of a wall that look alike.
 #[derive(Clone, Copy, PartialEq)]
 struct Run<Look> {
     from: usize,
@@ -111,10 +111,10 @@ struct Run<Look> {
     look: Look,
 }
 
-/// Neighbouring lanes, from one to before another, that are open in the same rows.
+/// Adjacent lanes that are open in the same rows: the first lane, the end lane (exclusive), and the rows.
 type Opening = (usize, usize, Run<(u8, bool)>);
 
-/// The runs of a column.
+/// Groups a lane's rows into runs that look alike.
 fn runs<Look: PartialEq + Copy>(rows: usize, look: impl Fn(usize) -> Look) -> Vec<Run<Look>> {
     let mut runs: Vec<Run<Look>> = Vec::new();
     for row in 0..rows {
@@ -132,21 +132,21 @@ impl Pieces {
         let mut pieces = Pieces::default();
         let [from, until, near] = ROAD;
         for wall in picture.first(view)..WALLS.len() {
-            // From above a wall is cut at the letter's age, so that its openings are seen.
+            // Seen from above, cut the wall off at the message's row so that its openings are visible.
             let cut = picture.way.last().filter(|_| view == View::Above).map(|spot| spot.at[1]);
             pieces.wall(picture, wall, cut, colours);
         }
         if picture.band.is_some() {
             pieces.band(picture, colours);
         } else {
-            // From the front the way would only be seen from its end, in the letter's face.
+            // Seen from the front, the path would be end-on and cover the message.
             if view != View::Wall {
                 pieces.way(picture, picture.first(view), colours);
             }
-            pieces.letter(picture, view, colours);
+            pieces.message(picture, view, colours);
         }
         pieces.marks(picture, colours);
-        // The road comes last: what stands on it hides much of it.
+        // Draw the road last, so that the depth test skips the parts that other boxes cover.
         let middle = [mix(from, until, 0.5), -0.2, mix(-HALF - 0.4, near, 0.5)];
         pieces.solid(middle, [until - from, 0.4, near + HALF + 0.4], colours.road, Surface::Road);
         pieces
@@ -181,7 +181,7 @@ impl Pieces {
                     .as_ref()
                     .map(|lives| lives[wall].get(row * LANES + lane).copied().unwrap_or(0) == 1)
             };
-            // A share as a whole number, so that it can be compared.
+            // Convert the open fraction to an integer percentage, so that rows can be compared exactly.
             let look = |row: usize| {
                 let (open, is_wrong) = picture.open([wall, row, lane]);
                 #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "0 to 100")]
@@ -199,7 +199,7 @@ impl Pieces {
                     None if is_old => mixed(colours.wall, colours.ink, 0.2),
                     None => colours.wall,
                 };
-                // What is open in some worlds is a slit at the side of what is open in all.
+                // A partly open cell is drawn as a slit whose width is the open percentage.
                 let slit = LANE * f32::from(open) / 100.0;
                 let middle = [at, mix(high, low, 0.5), near + slit / 2.0];
                 self.solid(middle, [THICK, high - low, LANE - slit], colour, Surface::Cells);
@@ -221,7 +221,7 @@ impl Pieces {
         }
     }
 
-    /// The frame of an opening: green, or striped where it should not be.
+    /// Adds the frame of an opening: green, or striped if the opening should be closed.
     fn frame(
         &mut self,
         at: f32,
@@ -245,15 +245,15 @@ impl Pieces {
         }
     }
 
-    /// The way that the letter came, and its shadow on the road.
+    /// Adds the message's path and its shadow on the road.
     fn way(&mut self, picture: &Picture, first: usize, colours: &Colours) {
-        let Some(mut letter) = picture.letter() else { return };
-        // It ends at the letter's edge, not in its face.
+        let Some(mut letter) = picture.message() else { return };
+        // End the path near the envelope's edge, not at its center.
         letter[0] -= 0.4;
         let next = picture.next();
         for (place, legs) in picture.way.windows(2).enumerate() {
             let [from, to] = legs else { continue };
-            if to.is_apart || to.passed < first {
+            if to.is_jump || to.passed < first {
                 continue;
             }
             let end = if place + 2 == picture.way.len() { letter } else { to.at };
@@ -268,8 +268,8 @@ impl Pieces {
         }
     }
 
-    /// One leg, along the three directions one after the other: down with time, sideways with the world, then on.
-    fn leg(&mut self, from: &Spot, to: Point, colour: Colour, colours: &Colours) {
+    /// Adds one leg of the path as up to three segments: down for age, sideways for a changed condition, then forward.
+    fn leg(&mut self, from: &Waypoint, to: Point, colour: Colour, colours: &Colours) {
         let mut at = from.at;
         for side in [1, 2, 0] {
             let mut next = at;
@@ -294,8 +294,8 @@ impl Pieces {
         }
     }
 
-    fn letter(&mut self, picture: &Picture, view: View, colours: &Colours) {
-        let (Some(at), Some(last)) = (picture.letter(), picture.way.last()) else { return };
+    fn message(&mut self, picture: &Picture, view: View, colours: &Colours) {
+        let (Some(at), Some(last)) = (picture.message(), picture.way.last()) else { return };
         let lies = last.is_held && picture.flown >= 1.0;
         let colour = colours.letter;
         if lies {
@@ -315,7 +315,7 @@ impl Pieces {
         } else {
             self.solid(at, [2.2, 1.42, 0.1], colour, Surface::Letter);
         }
-        // How high it is, and where over the road, is read from its shadow.
+        // A shadow and a vertical line show the message's height and its position over the road.
         self.clear([at[0], 0.02, at[2]], [3.2, 0.01, 2.2], colours.ink, 0.55, Surface::Shadow);
         self.clear([at[0], at[1] / 2.0, at[2]], [0.035, at[1], 0.035], colours.ink, 0.35, Surface::Flat);
     }
@@ -330,7 +330,7 @@ impl Pieces {
         }
     }
 
-    /// Many letters: a band through the doorways, as high as there are letters in it.
+    /// Adds a bulk redrive: a band through the openings, with a height proportional to its number of messages.
     fn band(&mut self, picture: &Picture, colours: &Colours) {
         let Some(band) = picture.band else { return };
         let each = 3.4 / band.all.max(1.0);
@@ -359,7 +359,7 @@ impl Pieces {
             put(held, under, [second - 3.4, second], crate::plan::lane(number(lane)), colours.held);
             under += held;
         }
-        // The consumer itself refuses them: the lane of a schema that it does not support is the nearest to that.
+        // These messages fail in the consumer itself, so use the closest matching lane: the unsupported schema.
         put(band.failed, passed - band.failed, [third - 3.4, third], crate::plan::lane(2.0), colours.held);
     }
 }

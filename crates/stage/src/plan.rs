@@ -1,55 +1,55 @@
-//! The measures of the walls and of the road between them.
+//! The dimensions of the walls and the road, in world units.
 
 use crate::space::Point;
 
-/// Where the walls stand. The widest gap is where the world has the most time.
+/// The `x` position of each wall. The widest gap, between redrive and consume, is where conditions have the most time to change.
 pub(crate) const WALLS: [f32; 3] = [0.0, 10.5, 24.5];
 
-/// How thick a wall is.
+/// The thickness of a wall.
 pub(crate) const THICK: f32 = 0.5;
 
-/// Lanes of the road, from the far side to the near one.
+/// The number of lanes, which are counted from the far side of the road.
 pub(crate) const LANES: usize = 6;
 
-/// How wide a lane is.
+/// The width of a lane.
 pub(crate) const LANE: f32 = 2.0;
 
-/// Half of all lanes.
+/// Half the total width of the lanes.
 pub(crate) const HALF: f32 = 6.0;
 
-/// What lies under the lowest row.
+/// The height of the base below a wall's lowest row.
 pub(crate) const PLINTH: f32 = 0.5;
 
-/// How high all rows are together.
+/// The total height of a wall's rows.
 pub(crate) const ROWS: f32 = 7.0;
 
-/// The top of a wall.
+/// The `y` position of a wall's top edge.
 pub(crate) const TOP: f32 = 8.65;
 
-/// The road: where it begins and ends, and its near edge, on which the states are written.
+/// The road's start and end in `x`, and the `z` of its near edge, where the state labels are.
 pub(crate) const ROAD: [f32; 3] = [-10.0, 36.0, 8.2];
 
-/// Where a letter waits: before each wall, and behind the last one.
+/// The `x` positions where a message waits: before each wall, and after the last one.
 const STOPS: [f32; 4] = [-4.2, 6.4, 18.4, 31.0];
 
-/// The middle of a lane.
+/// The `z` position of a lane's center.
 pub(crate) fn lane(lane: f32) -> f32 {
     (lane + 0.5) * LANE - HALF
 }
 
-/// The middle of a row; row 0 is the highest.
+/// The `y` position of a row's center. Row 0 is the highest.
 pub(crate) fn row(row: f32, rows: usize) -> f32 {
     PLINTH + ROWS - (row + 0.5) * height(rows)
 }
 
-/// How high one row is.
+/// The height of one row in a wall with `rows` rows.
 pub(crate) fn height(rows: usize) -> f32 {
     #[expect(clippy::cast_precision_loss, reason = "there are few rows")]
     let rows = rows.max(1) as f32;
     ROWS / rows
 }
 
-/// Where a letter is that has so many walls behind it; one that is held lies flat against the next.
+/// The `x` position of a message that has passed `passed` walls. A held message is flat against the next wall.
 pub(crate) fn stop(passed: usize, is_held: bool) -> f32 {
     match WALLS.get(passed).filter(|_| is_held) {
         Some(wall) => wall - THICK / 2.0 - 0.08,
@@ -69,7 +69,7 @@ mod tests {
     use super::{HALF, LANE, PLINTH, ROAD, ROWS};
 
     #[test]
-    fn the_shader_has_the_measures_of_the_walls() {
+    fn shader_constants_match_the_wall_dimensions() {
         let (from, long) = (ROAD[0], ROAD[1] - ROAD[0]);
         let measures = format!(
             "LANE = {LANE:?}, HALF = {HALF:?}, PLINTH = {PLINTH:?}, HIGH = {ROWS:?}, FROM = {from:?}, LONG = {long:?};"

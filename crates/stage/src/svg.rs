@@ -1,4 +1,4 @@
-//! The same boxes as flat shapes, far ones first: a still picture for a page that is read without scripts.
+//! Renders the scene's boxes as SVG polygons, back to front: a static image that needs no scripts.
 
 use crate::camera::Camera;
 use crate::picture::{Aim, Picture};
@@ -7,31 +7,31 @@ use crate::plan::{HALF, LANE, PLINTH, ROWS, THICK, WALLS, height};
 use crate::space::{Point, mix};
 use std::fmt::Write as _;
 
-/// How far the light falls along the way for each unit of height.
+/// How far the light travels along the road per unit of height.
 const FALL: f32 = 1.0 / 0.78;
 
-/// Red, green, blue and how solid, each 0 to 1.
+/// Red, green, blue and opacity, each 0 to 1.
 type Paint = [f32; 4];
 
-/// A flat shape with its colour in the light theme and in the dark one.
+/// A polygon with its colours in the light and dark themes.
 struct Shape {
     corners: Vec<[f32; 2]>,
     paints: [Paint; 2],
 }
 
 impl Picture {
-    /// The picture as an SVG of the frame's size, without words. Its colours follow the theme of the page.
+    /// Returns the scene as an SVG of the viewport's size, without labels. Its colours follow the page's theme.
     pub fn svg(&self, aim: &Aim, themes: &[Colours; 2]) -> String {
         let camera = self.camera(aim);
         let [light, dark] = themes.each_ref().map(|colours| Pieces::of(self, aim.view, colours));
         let mut boxes: Vec<(Piece, [Paint; 2])> = Vec::new();
         for (one, other) in light.solid.iter().chain(&light.clear).zip(dark.solid.iter().chain(&dark.clear)) {
-            boxes.extend(apart(one).into_iter().map(|piece| (piece, [one.tint, other.tint])));
+            boxes.extend(split_at_walls(one).into_iter().map(|piece| (piece, [one.tint, other.tint])));
         }
         let rank = |piece: &Piece| match piece.surface {
             Surface::Road => 0,
             Surface::Shadow => 1,
-            // What lies on the road is under what stands on it.
+            // Draw flat marks on the road before the objects above them.
             Surface::Flat if piece.at[1] < 0.1 => 1,
             _ => 2,
         };
@@ -48,10 +48,10 @@ impl Picture {
             }
             faces(piece, *paints, &camera, &mut shapes);
         }
-        written(&shapes, [aim.frame.width, aim.frame.height])
+        to_svg(&shapes, [aim.frame.width, aim.frame.height])
     }
 
-    /// The light that falls through each opening onto the road behind it.
+    /// Adds the patch of light that each open cell casts on the road behind it.
     fn light(&self, camera: &Camera, themes: &[Colours; 2], shapes: &mut Vec<Shape>) {
         for (wall, at) in WALLS.into_iter().enumerate() {
             for row in 0..self.rows {
@@ -78,8 +78,8 @@ impl Picture {
     }
 }
 
-/// A box cut at the faces of the walls, so that each part lies wholly before, within or behind a wall.
-fn apart(piece: &Piece) -> Vec<Piece> {
+/// Splits a box at the walls' faces, so that each part is entirely before, inside or behind a wall.
+fn split_at_walls(piece: &Piece) -> Vec<Piece> {
     let [from, until] = [-0.5, 0.5].map(|side| piece.at[0] + side * piece.size[0]);
     if piece.surface == Surface::Road || until - from < 1.0 {
         return vec![*piece];
@@ -101,7 +101,7 @@ fn apart(piece: &Piece) -> Vec<Piece> {
     cuts.windows(2).map(part).collect()
 }
 
-/// The faces of a box that can be seen, shaded as in the moving picture.
+/// Adds the visible faces of a box, shaded as in the WebGL renderer.
 fn faces(piece: &Piece, paints: [Paint; 2], camera: &Camera, shapes: &mut Vec<Shape>) {
     let is_letter = matches!(piece.surface, Surface::Letter | Surface::HeldLetter);
     let is_flat = is_letter || matches!(piece.surface, Surface::Flat | Surface::Shadow);
@@ -143,7 +143,7 @@ fn faces(piece: &Piece, paints: [Paint; 2], camera: &Camera, shapes: &mut Vec<Sh
             own[2 - front] = across;
             camera.project(corner(own))
         };
-        // The edge of the envelope, its paper, and the flap.
+        // The envelope's outline, its paper, and its flap.
         let sheet = |side: f32, top: f32| {
             [(-1.0, 1.0), (1.0, 1.0), (1.0, -1.0), (-1.0, -1.0)].map(|(x, y)| place(x * side, y * top))
         };
@@ -159,7 +159,7 @@ fn area(corners: &[[f32; 2]]) -> f32 {
     corners.iter().zip(next).map(|([x, y], [to_x, to_y])| x * to_y - to_x * y).sum::<f32>().abs() / 2.0
 }
 
-fn written(shapes: &[Shape], [width, height]: [f32; 2]) -> String {
+fn to_svg(shapes: &[Shape], [width, height]: [f32; 2]) -> String {
     let mut svg = format!("<svg viewBox=\"0 0 {width:.0} {height:.0}\" aria-hidden=\"true\">");
     for Shape { corners, paints } in shapes {
         let [light, dark] = paints.map(colour);
@@ -173,7 +173,7 @@ fn written(shapes: &[Shape], [width, height]: [f32; 2]) -> String {
     svg
 }
 
-/// As CSS writes it: eight hexadecimal digits.
+/// Formats a colour as CSS `#rrggbbaa`.
 fn colour(paint: Paint) -> String {
     let mut text = "#".to_owned();
     for part in paint {

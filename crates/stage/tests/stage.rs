@@ -1,8 +1,8 @@
-//! The picture of the three walls: every cell can be seen and pressed, on any screen and from every side.
+//! The 3D view's geometry: cells are visible and clickable at every screen size, and animations have sensible durations.
 
 use stage::{Aim, Frame, Picture, View};
 
-/// From a narrow phone to a large screen.
+/// Viewport sizes, from a narrow phone to a large screen.
 const SIZES: [(f32, f32); 7] = [
     (296.0, 240.0),
     (366.0, 420.0),
@@ -24,7 +24,7 @@ fn aim(view: View, (width, height): (f32, f32), turn: [f32; 2]) -> Aim {
 }
 
 #[test]
-fn the_next_wall_is_within_the_picture_on_every_screen_however_it_is_turned() {
+fn the_next_wall_is_visible_at_every_screen_size_and_rotation() {
     for size in SIZES {
         for passed in 0..3 {
             let picture = picture(passed);
@@ -45,7 +45,7 @@ fn the_next_wall_is_within_the_picture_on_every_screen_however_it_is_turned() {
 }
 
 #[test]
-fn a_press_on_a_cell_of_the_nearest_wall_picks_it() {
+fn clicking_a_cell_of_the_nearest_wall_picks_it() {
     for size in SIZES {
         for passed in 0..3 {
             let picture = picture(passed);
@@ -63,7 +63,7 @@ fn a_press_on_a_cell_of_the_nearest_wall_picks_it() {
 }
 
 #[test]
-fn a_letter_flies_longer_where_the_way_is_longer_and_nowhere_where_no_road_leads() {
+fn animation_time_grows_with_distance_and_is_zero_for_a_jump() {
     let mut picture = Picture::default();
     let mut leg = |spots: &[u8]| {
         picture.set_way(spots);
