@@ -1,4 +1,4 @@
-//! The JavaScript class behind `readDeadLetters`: one export, in the released types.
+//! The JavaScript class behind `readDeadLetters`. It analyzes one DLQ export and returns that API's released types.
 
 use crate::triage::failure;
 use bindings::{error, from_js, to_js};
@@ -14,7 +14,7 @@ use scanner::Input;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::*;
 
-/// An export and the latest decisions on it.
+/// A DLQ export and the latest redrive decisions on its messages.
 #[wasm_bindgen]
 pub struct BenchLab {
     /// `None` if the export has no readable message.
@@ -22,20 +22,20 @@ pub struct BenchLab {
     summary: Summary,
 }
 
-/// What a decision rests on beside the export.
+/// The inputs to the redrive decisions, other than the export itself.
 #[derive(Default, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(default, deny_unknown_fields)]
 pub(crate) struct Terms {
     policy: Policy,
-    /// Of every record.
+    /// The facts stated for every record.
     common: Statement,
-    /// Of one record, by its number in the list, from 0.
+    /// The facts stated for individual records, by index from 0.
     own: Vec<(u32, Statement)>,
     ledger: String,
 }
 
-/// A paste without its records.
+/// A summary of the parsed export, without its records.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub(crate) struct Summary {
@@ -45,7 +45,7 @@ pub(crate) struct Summary {
     records: u32,
     broken: Vec<Broken>,
     refusal: Option<Refusal>,
-    /// Paths of which each record may have its operation id, with how many have one there.
+    /// The candidate paths of the operation ID, each with the number of records that have a value there.
     operations: Vec<(String, usize)>,
 }
 
@@ -73,7 +73,7 @@ impl Summary {
     }
 }
 
-/// The command that sends a record again, or why there is none.
+/// The command that redrives a record, or the reason why there is none.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -82,16 +82,16 @@ pub(crate) enum Sending {
     NoCommand(NoCommand),
 }
 
-/// What was decided on all records.
+/// The redrive decisions on all records.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub(crate) struct Sorted {
     bad_lines: Vec<BadLine>,
-    /// By record: the place of the gate that stops it, from 0; 8 where none does.
+    /// For each record, the index (from 0) of the gate that holds it, or 8 if it passes all gates.
     stops: Vec<u8>,
-    /// The paths of the summary anew, where a person's answer gave a record another body.
+    /// The updated operation ID paths, if an answer changed a record's body and they now differ from the summary's.
     operations: Option<Vec<(String, usize)>>,
-    /// The records by what stops each.
+    /// The records, grouped by what holds them.
     batch: Batch,
     /// How many ledger entries matched; absent without a ledger.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -101,10 +101,10 @@ pub(crate) struct Sorted {
 
 #[wasm_bindgen]
 impl BenchLab {
-    /// Reads a paste: its bytes, and the system's code where it is not to be recognised.
+    /// Parses an export. `wanted` is a system's code, or null to detect the system.
     ///
     /// # Errors
-    /// Throws when the code is none.
+    /// Throws when `wanted` is not a known system code.
     #[wasm_bindgen(constructor)]
     pub fn new(bytes: &[u8], wanted: JsValue, name: Option<String>) -> Result<BenchLab, Error> {
         let wanted: Option<Format> = from_js(wanted)?;
@@ -115,22 +115,22 @@ impl BenchLab {
         {
             return Ok(BenchLab { analysis: Some(analysis.into_owned()), summary });
         }
-        // Unlike the error, a reading also lists the unreadable records.
+        // Unlike the error from `analyze`, the result of `read` also lists the unreadable records.
         Ok(BenchLab { analysis: None, summary: Summary::refused(intake::read(bytes, wanted)) })
     }
 
-    /// What was recognised, and what could not be read.
+    /// Returns the detected format and the records that could not be parsed.
     ///
     /// # Errors
-    /// Never; JavaScript's own allocation could fail.
+    /// Only if JavaScript cannot allocate the result.
     pub fn summary(&self) -> Result<JsValue, Error> {
         to_js(&self.summary)
     }
 
-    /// Decides on every record on these terms; later questions are answered by them.
+    /// Evaluates the gates for every record under these terms. The other methods then use the same terms.
     ///
     /// # Errors
-    /// Throws when they are of another shape.
+    /// Throws when the terms are malformed or invalid.
     pub fn decide(&mut self, terms: JsValue) -> Result<JsValue, Error> {
         let Terms { policy, common, own, ledger: text } = from_js(terms)?;
         let (ledger, bad_lines) = Ledger::read(&text);
@@ -175,7 +175,7 @@ impl BenchLab {
         to_js(&self.detail(at).map(|detail| detail.inquiry))
     }
 
-    /// A record's evidence; null when there is none of this number, from 0.
+    /// Returns the record at this index (from 0) with its evidence, or null if there is none.
     ///
     /// # Errors
     /// As [`BenchLab::summary`].
@@ -183,7 +183,7 @@ impl BenchLab {
         to_js(&self.detail(at).and_then(|detail| Record::from_message(detail.message)))
     }
 
-    /// The decision on a record; null when there is none of this number.
+    /// Returns the decision on the record at this index, or null if there is none.
     ///
     /// # Errors
     /// As [`BenchLab::summary`].
@@ -191,8 +191,8 @@ impl BenchLab {
         to_js(&self.detail(at).map(|detail| Decision::from(&detail.verdict)))
     }
 
-    /// The command that sends a record again, or why there is none; null when there is no record of this number. `file` is the name
-    /// under which the exact bytes are saved.
+    /// Returns the command that redrives a record, or why there is none; null if the index has no record. `file` is the name of
+    /// the file in which the exact bytes are saved.
     ///
     /// # Errors
     /// As [`BenchLab::summary`].
@@ -204,7 +204,7 @@ impl BenchLab {
         to_js(&self.detail(at).map(sending))
     }
 
-    /// The bytes of a record's body, or of its envelope; none when it has none.
+    /// Returns the bytes of a record's body, or with `envelope` those of its envelope; undefined if it has none.
     ///
     /// # Errors
     /// Throws when there is no such record.

@@ -30,7 +30,7 @@ impl CaseKeys {
         self.0.find(name).zip(read_answer(answer)).is_some_and(|(key, answer)| key.is_correct(answer))
     }
 
-    /// The completion code, if the learner's first and latest answers are both correct.
+    /// Returns the completion code, if the learner's first and latest answers are both correct.
     pub fn code(&self, name: &str, first: &str, latest: &str) -> Option<String> {
         self.0.find(name)?.completion_code(name, read_answer(first)?, read_answer(latest)?)
     }

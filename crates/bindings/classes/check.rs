@@ -1,4 +1,4 @@
-//! The JavaScript class of the exhaustive check: one check of one set of rules.
+//! The JavaScript class that model-checks one set of lifecycle rules.
 
 use bindings::{error, to_js};
 use js_sys::Error;
@@ -6,10 +6,10 @@ use lifecycle::{Adversary, ProgressView, ReportView, Rules};
 use machine::{Bounds, Check, Ended};
 use wasm_bindgen::prelude::*;
 
-/// Steps between two looks at the messages that came for the worker.
-const SHARE: u64 = 400_000;
+/// The number of steps per call to `run`. Between calls, the web worker handles its incoming messages.
+const STEPS_PER_SLICE: u64 = 400_000;
 
-/// A check of the lifecycle under an adversary, as far as it went.
+/// A resumable model check of the lifecycle.
 #[wasm_bindgen]
 pub struct CheckLab {
     check: Check<Adversary>,
@@ -18,10 +18,10 @@ pub struct CheckLab {
 
 #[wasm_bindgen]
 impl CheckLab {
-    /// A check of rules as a link writes them (`p3-1-12~r5`): a text, so that nothing else of a page needs reading.
+    /// Starts a check of rules in link encoding, such as `p3-1-12~r5`. Taking a string keeps a deserializer out of the module.
     ///
     /// # Errors
-    /// Throws when they are no rules, or wider than a check is made for.
+    /// Throws when the rules are invalid, or exceed the model checker's bounds.
     #[wasm_bindgen(constructor)]
     pub fn new(rules: &str) -> Result<CheckLab, Error> {
         let rules = Rules::read(rules).map_err(error::link)?;
@@ -29,21 +29,21 @@ impl CheckLab {
         Ok(CheckLab { check: Check::new(adversary, Bounds::default()), ended: Ended::Paused })
     }
 
-    /// Goes on for a share of steps that a page does not feel; whether the check has ended.
+    /// Runs one short slice of the search. Returns whether the check has ended.
     pub fn run(&mut self) -> bool {
-        self.ended = self.check.run(SHARE);
+        self.ended = self.check.run(STEPS_PER_SLICE);
         self.ended != Ended::Paused
     }
 
-    /// How far it is.
+    /// Returns the search's progress.
     ///
     /// # Errors
-    /// Never; JavaScript's own allocation could fail.
+    /// Only if JavaScript cannot allocate the result.
     pub fn progress(&self) -> Result<JsValue, Error> {
         to_js(&ProgressView::of(&self.check))
     }
 
-    /// What it found.
+    /// Returns the results found so far.
     ///
     /// # Errors
     /// As [`CheckLab::progress`].

@@ -14,32 +14,32 @@ impl ClassPoll {
     /// Opens a poll's link. The four bytes of `random` become the ID of a new poll.
     ///
     /// # Errors
-    /// The link opens no poll, or `random` has another length.
+    /// Throws when the link is not a valid poll link, or `random` is not four bytes long.
     #[wasm_bindgen(constructor)]
     pub fn new(link: &str, random: &[u8]) -> Result<ClassPoll, Error> {
         let random = random.try_into().map_err(|_| error::bad_argument("expected four random bytes"))?;
         Poll::open(link, random).map(ClassPoll).map_err(error::link)
     }
 
-    /// The link to the teacher's page. Without an ID it starts a new poll.
+    /// Returns the link to the teacher's page. Without an ID, the link starts a new poll.
     #[wasm_bindgen(js_name = teacherLink)]
     #[expect(clippy::needless_pass_by_value, reason = "wasm-bindgen cannot pass `Option<&str>`")]
     pub fn teacher_link(question: &str, id: Option<String>, withholds: bool, note: &str) -> String {
         Poll::teacher_link(question, id.as_deref(), withholds, note)
     }
 
-    /// Everything that the poll's pages show before the outcome.
+    /// Returns everything that the poll's pages show before the result.
     ///
     /// # Errors
-    /// Never; JavaScript's own allocation could fail.
+    /// Only if JavaScript cannot allocate the result.
     pub fn view(&self) -> Result<JsValue, Error> {
         to_js(&self.0.view())
     }
 
-    /// The answers in a chat, given as UTF-8.
+    /// Counts the answers in a pasted chat, given as UTF-8.
     ///
     /// # Errors
-    /// Never; JavaScript's own allocation could fail.
+    /// Only if JavaScript cannot allocate the result.
     pub fn result(&self, pasted: &[u8]) -> Result<JsValue, Error> {
         to_js(&self.0.result(&String::from_utf8_lossy(pasted)))
     }

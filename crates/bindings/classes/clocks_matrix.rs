@@ -1,4 +1,4 @@
-//! The matrix of the clocks lab: what each policy loses, and how wrong a wall clock measures.
+//! The clocks lab's matrix: which writes each policy loses, and how far a wall clock's measurements can be off.
 
 use crate::clocks::ClocksLab;
 use bindings::to_js;
@@ -8,18 +8,18 @@ use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]
 impl ClocksLab {
-    /// Every policy: its name, and its row of the matrix.
+    /// Returns each policy's name and its row of the matrix.
     ///
     /// # Errors
-    /// As [`ClocksLab::beside`].
+    /// Only if JavaScript cannot allocate the result.
     pub fn matrix() -> Result<JsValue, Error> {
         to_js(&POLICIES.map(|policy| Row(policy.name, cells(policy))))
     }
 
-    /// For each thing that happens to a clock, the measurement that the wall clock gets most wrong.
+    /// Returns, for each clock event, the duration measurement with the largest error.
     ///
     /// # Errors
-    /// As [`ClocksLab::beside`].
+    /// Only if JavaScript cannot allocate the result.
     pub fn durations() -> Result<JsValue, Error> {
         to_js(&durations())
     }

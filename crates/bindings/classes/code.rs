@@ -6,7 +6,7 @@ use codecheck::lifecycle::Check;
 use js_sys::Error;
 use wasm_bindgen::prelude::*;
 
-/// The language and the task of a file, or of pasted text if there is no name.
+/// Detects the language and the task of a file, or of pasted text if there is no name.
 ///
 /// # Errors
 /// If JavaScript cannot allocate the value.
@@ -29,17 +29,17 @@ impl LifecycleCodeCheck {
         Self::default()
     }
 
-    /// The next request lines, or nothing when the check has finished.
+    /// Returns the next request lines, or undefined when the check has finished.
     pub fn next_batch(&mut self) -> Option<String> {
         self.0.next_batch()
     }
 
-    /// Takes the reply lines.
+    /// Accepts the reply lines from the learner's program.
     pub fn receive(&mut self, replies: &[u8]) {
         self.0.receive(replies);
     }
 
-    /// How far the search is.
+    /// Returns the search's progress.
     ///
     /// # Errors
     /// If JavaScript cannot allocate the value.
@@ -72,17 +72,17 @@ impl HandlerCodeCheck {
         Ok(Self(HandlerCheck::new(exercise.world)))
     }
 
-    /// The next request lines, or nothing when the check has finished. An empty batch needs no reply.
+    /// Returns the next request lines, or undefined when the check has finished. An empty batch needs no reply.
     pub fn next_batch(&mut self) -> Option<String> {
         self.0.report().is_none().then(|| self.0.requests())
     }
 
-    /// Takes the reply lines.
+    /// Accepts the reply lines from the learner's program.
     pub fn receive(&mut self, replies: &[u8]) {
         self.0.reply(replies);
     }
 
-    /// How far the search is.
+    /// Returns the search's progress.
     ///
     /// # Errors
     /// If JavaScript cannot allocate the value.

@@ -1,4 +1,4 @@
-//! The JavaScript class of the levels on crashes: level files, graded by replay.
+//! The JavaScript class of the crash point exercises, which are graded by replay.
 
 use bindings::{NamedLevels, named_levels, to_js};
 use js_sys::Error;
@@ -6,6 +6,6 @@ use levels::crash::Level;
 use wasm_bindgen::prelude::*;
 
 named_levels! {
-    /// The crash points' levels of a page.
+    /// The crash point exercises of a page.
     CrashLevelsLab, Level
 }

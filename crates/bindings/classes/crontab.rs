@@ -9,7 +9,7 @@ use scanner::Encoding;
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
-/// The sentences for an analysis. Each list is parallel to the list of the same name there.
+/// The translated text of an analysis. Each list is parallel to the list of the same name in the analysis.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub(crate) struct CronMessages {
@@ -18,7 +18,7 @@ pub(crate) struct CronMessages {
     option_errors: Vec<String>,
 }
 
-/// The sentences for one input.
+/// The translated text for one input file.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 struct FileMessages {
@@ -35,7 +35,7 @@ struct JobMessages {
     notes: Vec<String>,
 }
 
-/// The week while a job is being dragged.
+/// A preview of the week's load while a job is being dragged.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub(crate) struct Preview {
@@ -76,7 +76,7 @@ impl CronAnalyzer {
     /// Analyzes files. `zones(name, from, to)` returns a zone's UTC offsets, or nothing if it is unknown.
     ///
     /// # Errors
-    /// `bad_argument` for options of another shape, or the code of the analysis error.
+    /// `bad_argument` for malformed options, or the code of the analysis error.
     #[wasm_bindgen(constructor)]
     pub fn new(
         names: Vec<String>,
@@ -107,7 +107,7 @@ impl CronAnalyzer {
         self.analysis.has_problems()
     }
 
-    /// The sentences for the analysis.
+    /// Returns the translated text of the analysis.
     ///
     /// # Errors
     /// `bad_argument` for an unknown language.
@@ -127,17 +127,17 @@ impl CronAnalyzer {
         to_js(&CronMessages { files: files.collect(), jobs: jobs.collect(), option_errors })
     }
 
-    /// An input with its automatic fixes, if it needs any.
+    /// Returns an input file with its automatic fixes applied, if it needs any.
     pub fn fixed(&self, file: usize) -> Option<Vec<u8>> {
         self.analysis.files.get(file)?.fixed.clone()
     }
 
-    /// An input after its jobs were moved, if there is a proposal.
+    /// Returns an input file with its jobs moved as proposed, if there is a proposal.
     pub fn proposed(&self, file: usize) -> Option<Vec<u8>> {
         self.analysis.proposal.as_ref()?.files.get(file).cloned()
     }
 
-    /// The week with one job moved by some minutes; undefined if no job has this key.
+    /// Returns the week's load with one job moved by `by` minutes; undefined if no job has this key.
     ///
     /// # Errors
     /// Only if JavaScript cannot allocate.
@@ -169,7 +169,7 @@ impl CronAnalyzer {
     }
 }
 
-/// The text of a file, unless it is UTF-8 already.
+/// Decodes a file to text. Returns undefined if the file is already UTF-8.
 #[wasm_bindgen]
 pub fn decode_utf16(bytes: &[u8]) -> Option<String> {
     let decoded = scanner::decode(bytes);

@@ -1,20 +1,20 @@
-//! The JavaScript class of many letters that are sent again at once.
+//! The JavaScript class of the bulk redrive in the 3D view.
 
 use bindings::to_js;
 use flow::CrossingView;
 use js_sys::Error;
 use wasm_bindgen::prelude::*;
 
-/// Ten thousand letters before the walls.
+/// A simulated redrive of ten thousand messages.
 #[wasm_bindgen]
 pub struct Crossing;
 
 #[wasm_bindgen]
 impl Crossing {
-    /// What becomes of them; null where nothing does.
+    /// Returns how many messages are held, fail again and succeed; null if the redrive scenario is missing.
     ///
     /// # Errors
-    /// Never; JavaScript's own allocation could fail.
+    /// Only if JavaScript cannot allocate the result.
     pub fn letters() -> Result<JsValue, Error> {
         to_js(&CrossingView::shipped())
     }

@@ -1,4 +1,4 @@
-//! The JavaScript class of the crash lab: a session at its present moment, and the matrix.
+//! The JavaScript class of the crash lab: a session and the matrix.
 
 use bindings::{error, stepped_lab, to_js};
 use delivery::{
@@ -10,30 +10,30 @@ use machine::Linked as _;
 use wasm_bindgen::prelude::*;
 
 stepped_lab! {
-    /// The lab of crash points: a session at its present moment.
+    /// A session of the crash lab.
     DeliveryLab, Delivery, Session, Delivery { strategy: strategies().swap_remove(0) }
 }
 
 #[wasm_bindgen]
 impl DeliveryLab {
-    /// The rows of the agents' or the consumers' matrix, each as a link writes its strategy.
+    /// Returns the strategies of the agent matrix or the consumer matrix, in link encoding.
     ///
     /// # Errors
-    /// Never; JavaScript's own allocation could fail.
+    /// Only if JavaScript cannot allocate the result.
     pub fn strategies(are_agents: bool) -> Result<JsValue, Error> {
         let strategies = if are_agents { agent_strategies() } else { matrix_strategies() };
         to_js(&strategies.iter().map(strategy_text).collect::<Vec<_>>())
     }
 
-    /// A strategy's row of the matrix; the strategy as a link writes it.
+    /// Returns the matrix row of a link-encoded strategy.
     ///
     /// # Errors
-    /// Throws when it is none.
+    /// Throws when the strategy is invalid.
     pub fn cells(strategy: &str) -> Result<JsValue, Error> {
         to_js(&cells(&Delivery::read_rules(strategy).map_err(error::link)?))
     }
 
-    /// The worst interleaving of two workers under a strategy; null if none ends.
+    /// Returns the worst interleaving of two workers under a strategy; null if no interleaving terminates.
     ///
     /// # Errors
     /// As [`DeliveryLab::cells`].
@@ -41,7 +41,7 @@ impl DeliveryLab {
         to_js(&overlap_runs(&Delivery::read_rules(strategy).map_err(error::link)?).into_iter().next())
     }
 
-    /// Two workers at the state that a link names.
+    /// Returns the view of two workers in the state that a link encodes.
     ///
     /// # Errors
     /// Throws when the link is not a valid two-worker link.
@@ -49,7 +49,7 @@ impl DeliveryLab {
         to_js(&overlap(link).map_err(error::link)?)
     }
 
-    /// Two consumers that die at the same place, counted in columns from 0; the second one may be the mended one.
+    /// Returns the runs of two consumers that crash before the same column, counted from 0. `is_mended` fixes the second one.
     ///
     /// # Errors
     /// As [`DeliveryLab::strategies`].
@@ -57,16 +57,16 @@ impl DeliveryLab {
         to_js(&accident(before, is_mended))
     }
 
-    /// Begins anew at a link's moment, and takes steps to the end; what the screen shows there.
+    /// Opens a link and runs to the end. Returns the final screen.
     ///
     /// # Errors
-    /// Throws when the link says nothing.
+    /// Throws when the link is invalid.
     pub fn play(&mut self, link: &str) -> Result<JsValue, Error> {
         play(&mut self.0, link).map_err(error::link)?;
         to_js(&self.0.screen(None))
     }
 
-    /// How the run could end, and how it will when nothing but steps is taken.
+    /// Returns the verdicts to predict from, marking the one that the run reaches without further faults.
     ///
     /// # Errors
     /// As [`DeliveryLab::strategies`].
@@ -74,19 +74,19 @@ impl DeliveryLab {
         to_js(&self.0.prospects())
     }
 
-    /// Takes steps to the end; what the screen shows there, or null when nothing was left to do.
+    /// Runs to the end. Returns the final screen, or null if nothing was left to do.
     ///
     /// # Errors
-    /// Throws when no more moments fit.
+    /// Throws when the history is full.
     pub fn finish(&mut self) -> Result<JsValue, Error> {
         let answer = finish(&mut self.0).map_err(error::history_full)?;
         to_js(&answer.map(|answer| self.0.screen(Some(answer))))
     }
 
-    /// Takes steps until this one is next, and kills the process there; what the screen shows then.
+    /// Runs until `step` is next, then crashes the process. Returns the new screen.
     ///
     /// # Errors
-    /// Throws when no more moments fit.
+    /// Throws when the history is full.
     pub fn crash_before(&mut self, step: u32) -> Result<JsValue, Error> {
         let answer = crash_before(&mut self.0, step).map_err(error::history_full)?;
         to_js(&self.0.screen(Some(answer)))

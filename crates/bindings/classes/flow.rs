@@ -1,6 +1,8 @@
-//! The JavaScript class of the flow lab: a scene with a person's interventions, and the runs of its worlds.
+//! The JavaScript class of the flow lab: a scenario, the learner's interventions, and a simulation of each world.
+//!
+//! A world is the scenario itself (index 0) or a variant that is compared with it.
 
-use crate::flow_track::{FlowTrack, run_of};
+use crate::flow_track::{FlowTrack, new_simulation};
 use bindings::{error, to_js};
 use flow::{
     FiguresView, Flow, Gauge, Growth, Measure, Parameter, PictureView, Scene, Session, SettingFault,
@@ -11,17 +13,17 @@ use js_sys::Error;
 use machine::Linked as _;
 use wasm_bindgen::prelude::*;
 
-/// A scene at its present moment, and its runs.
+/// A session of the flow lab, with its simulations.
 #[wasm_bindgen]
 pub struct FlowLab {
     session: Session,
-    /// Of each world its run, as far as it went.
+    /// One simulation per world, finished or not.
     runs: Vec<Simulation>,
 }
 
 #[wasm_bindgen]
 impl FlowLab {
-    /// The first scene.
+    /// Starts at the first scenario.
     #[wasm_bindgen(constructor)]
     #[expect(clippy::new_without_default, reason = "it is JavaScript that makes one")]
     pub fn new() -> FlowLab {
@@ -30,15 +32,15 @@ impl FlowLab {
         FlowLab { session, runs: Vec::new() }
     }
 
-    /// What there is: scenes, settings, series.
+    /// Returns the available scenarios, settings and time series.
     ///
     /// # Errors
-    /// Never; JavaScript's own allocation could fail.
+    /// Only if JavaScript cannot allocate the result.
     pub fn catalogue() -> Result<JsValue, Error> {
         to_js(&catalogue())
     }
 
-    /// The scene as it stands.
+    /// Returns the view of the current scenario.
     ///
     /// # Errors
     /// As [`FlowLab::catalogue`].
@@ -46,7 +48,7 @@ impl FlowLab {
         to_js(&self.session.view())
     }
 
-    /// Begins a scene; false when there is none of this name.
+    /// Starts a scenario. Returns false if the name is unknown.
     pub fn begin(&mut self, scene: &str) -> bool {
         let scene = Scene::named(scene);
         if let Some(scene) = scene {
@@ -55,7 +57,7 @@ impl FlowLab {
         scene.is_some()
     }
 
-    /// Sets something otherwise, the number as a text; null, or why it cannot be.
+    /// Changes a setting to a number given as text. Returns null, or why the value was rejected.
     ///
     /// # Errors
     /// Throws when there is no such setting.
@@ -65,7 +67,7 @@ impl FlowLab {
         to_js(&set.err().map(SettingFaultView::from))
     }
 
-    /// Lets chance bring something else; null, or why the text is no seed.
+    /// Sets the random seed. Returns null, or why the text is not a valid seed.
     ///
     /// # Errors
     /// As [`FlowLab::catalogue`].
@@ -75,7 +77,7 @@ impl FlowLab {
         to_js(&seed.err().map(|_| SettingFaultView::from(fault)))
     }
 
-    /// Reads a scenario's text into the present scene; null, or why it says nothing.
+    /// Replaces the current settings with those parsed from a scenario's text. Returns null, or why the text was rejected.
     ///
     /// # Errors
     /// As [`FlowLab::catalogue`].
@@ -84,53 +86,53 @@ impl FlowLab {
         to_js(&read.err().map(SettingFaultView::from))
     }
 
-    /// Takes an intervention, as a link writes it; null, or the code of why it cannot be.
+    /// Applies a link-encoded intervention. Returns null, or the code of the refusal.
     ///
     /// # Errors
-    /// Throws when it is no intervention, or when no more moments fit.
+    /// Throws when the intervention is invalid or the history is full.
     pub fn take(&mut self, intervention: &str) -> Result<JsValue, Error> {
         let intervention = Flow::read_action(intervention).map_err(error::link)?;
         to_js(&self.session.take(intervention).map_err(error::history_full)?.err())
     }
 
-    /// One intervention back; false at the start.
+    /// Undoes one intervention. Returns false at the start.
     pub fn back(&mut self) -> bool {
         self.session.back()
     }
 
-    /// One intervention forward on the branch last gone; false at its end.
+    /// Redoes one intervention on the last visited branch. Returns false at its end.
     pub fn forward(&mut self) -> bool {
         self.session.forward()
     }
 
-    /// The link to this moment; without the `#`.
+    /// Returns the link to the current state, without the `#`.
     ///
     /// # Errors
-    /// Throws when it would be too long.
+    /// Throws when the link would be too long.
     pub fn link(&self, options: &str) -> Result<String, Error> {
         self.session.link(options).map_err(error::link)
     }
 
-    /// Begins anew and replays a link to its moment; the options that it carries.
+    /// Replaces the session with a replay of the link. Returns the link's page options.
     ///
     /// # Errors
-    /// Throws when the link says nothing; the scene is as it was.
+    /// Throws when the link is invalid. The session is then unchanged.
     pub fn open(&mut self, link: &str) -> Result<String, Error> {
         self.session.arrive(link).map_err(error::link)
     }
 
-    /// Makes the runs of the scene's worlds anew, before their first event, or that of its own world alone; how many there are.
+    /// Creates a fresh simulation for each world, or with `is_alone` only for the first. Returns their number.
     ///
     /// # Errors
-    /// Never: what stands in a session was checked.
+    /// Never in practice, because a session's settings are already validated.
     pub fn prepare(&mut self, is_alone: bool) -> Result<u32, Error> {
         let mut worlds = self.session.worlds();
         worlds.truncate(if is_alone { 1 } else { usize::MAX });
-        self.runs = worlds.iter().map(run_of).collect::<Result<_, _>>()?;
+        self.runs = worlds.iter().map(new_simulation).collect::<Result<_, _>>()?;
         Ok(u32::try_from(self.runs.len()).unwrap_or(u32::MAX))
     }
 
-    /// Lets up to so many events of a world happen; whether its run has ended.
+    /// Simulates up to `events` more events in a world. Returns whether its simulation has ended.
     ///
     /// # Errors
     /// Throws when there is no such world.
@@ -138,40 +140,40 @@ impl FlowLab {
         Ok(self.runs.get_mut(world as usize).ok_or_else(no_world)?.go_on(events.into()))
     }
 
-    /// How far a world is, in milliseconds of its time.
+    /// Returns a world's simulated time, in milliseconds.
     ///
     /// # Errors
     /// As [`FlowLab::run`].
     pub fn now(&self, world: u32) -> Result<u32, Error> {
-        Ok(u32::try_from(self.known(world)?.now() / 1_000).unwrap_or(u32::MAX))
+        Ok(u32::try_from(self.simulation(world)?.now() / 1_000).unwrap_or(u32::MAX))
     }
 
-    /// What a world has shown so far.
+    /// Returns a world's metrics so far.
     ///
     /// # Errors
     /// As [`FlowLab::run`].
     pub fn figures(&self, world: u32) -> Result<JsValue, Error> {
-        to_js(&FiguresView::of(self.known(world)?))
+        to_js(&FiguresView::of(self.simulation(world)?))
     }
 
-    /// A series of a world, by its place in the catalogue.
+    /// Returns one of a world's time series, by its index in the catalogue.
     ///
     /// # Errors
     /// Throws when there is no such world or series.
     pub fn series(&self, world: u32, series: u32) -> Result<Vec<u32>, Error> {
-        self.known(world)?.series(series as usize).map(<[u32]>::to_vec).ok_or_else(no_world)
+        self.simulation(world)?.series(series as usize).map(<[u32]>::to_vec).ok_or_else(no_world)
     }
 
-    /// What was unread in a partition of a world; empty when there is no such partition.
+    /// Returns a partition's unread message count over time; empty if there is no such partition.
     ///
     /// # Errors
     /// As [`FlowLab::run`].
     pub fn partition(&self, world: u32, partition: u32) -> Result<Vec<u32>, Error> {
-        Ok(self.known(world)?.unread(partition as usize).map(<[u32]>::to_vec).unwrap_or_default())
+        Ok(self.simulation(world)?.unread(partition as usize).map(<[u32]>::to_vec).unwrap_or_default())
     }
 
-    /// What an alert would have told in each run so far: beyond an age in milliseconds, or beyond a count; null when the threshold is no
-    /// number.
+    /// Returns how an alarm would have behaved in each simulation so far. The threshold is an age in milliseconds with `is_age`,
+    /// otherwise a message count. Returns null if it is not a number.
     ///
     /// # Errors
     /// As [`FlowLab::catalogue`].
@@ -181,7 +183,7 @@ impl FlowLab {
         to_js(&threshold.map(|it| self.runs.iter().map(|run| run.alarms(measure, it)).collect::<Vec<_>>()))
     }
 
-    /// The partitions that years ahead need, from numbers as they were typed; or why one of them cannot be.
+    /// Returns the partitions needed in each coming year, from numbers as typed, or why one of them is invalid.
     ///
     /// # Errors
     /// As [`FlowLab::catalogue`].
@@ -192,7 +194,7 @@ impl FlowLab {
         }
     }
 
-    /// From when until when the scene's accident happens, in milliseconds; read from the runs where chance decides it.
+    /// Returns the start and end of the scenario's incident, in milliseconds. If its timing is random, the simulations determine it.
     pub fn span(&self) -> Vec<u32> {
         let scene = self.session.lab().setting.scene;
         let places: Vec<u32> = self.session.view().compared.iter().map(|(place, _)| *place).collect();
@@ -203,21 +205,21 @@ impl FlowLab {
             (None, [Some(one), Some(other)]) => parting(one, other),
             _ => (0, length),
         };
-        // Who has made the run shorter sees all of it.
+        // If the run was shortened to end before the incident, show all of it.
         let (from, until) = if from < length { (from, until.min(length)) } else { (0, length) };
         [from, until].map(|time| u32::try_from(time / 1_000).unwrap_or(u32::MAX)).to_vec()
     }
 
-    /// When no more wait than always do in a world again after a time, by its run, in milliseconds.
+    /// Returns when a world's backlog is first back to normal after the given time, or else the run's end. Both are in milliseconds.
     ///
     /// # Errors
     /// As [`FlowLab::run`].
     pub fn calm_after(&self, world: u32, milliseconds: u32) -> Result<u32, Error> {
-        let calm = calm_after(self.known(world)?, u64::from(milliseconds) * 1_000);
+        let calm = calm_after(self.simulation(world)?, u64::from(milliseconds) * 1_000);
         Ok(u32::try_from(calm / 1_000).unwrap_or(u32::MAX))
     }
 
-    /// What moves in a world between two times, in milliseconds: a run of its own, before its first event.
+    /// Creates a separate simulation that records a world's animation frames between two times, in milliseconds.
     ///
     /// # Errors
     /// Throws when there is no such world.
@@ -229,24 +231,24 @@ impl FlowLab {
         FlowTrack::of(worlds.get(world as usize).ok_or_else(no_world)?, &worlds[0], gauge, [from, until])
     }
 
-    /// Where everything was in a world at a time, in milliseconds of its time.
+    /// Returns the state of a world's diagram at a simulated time, in milliseconds.
     ///
     /// # Errors
     /// Throws when there is no such world.
     pub fn picture(&self, world: u32, milliseconds: u32) -> Result<JsValue, Error> {
         let worlds = self.session.worlds();
         let world = worlds.get(world as usize).ok_or_else(no_world)?;
-        let mut run = run_of(world)?;
+        let mut run = new_simulation(world)?;
         run.go_until(u64::from(milliseconds) * 1_000);
         to_js(&PictureView::of(&run))
     }
 
-    /// Snapshots of the scene's own world at ascending times, in milliseconds, from a run of their own.
+    /// Returns snapshots of the first world at ascending times, in milliseconds, from a separate simulation.
     ///
     /// # Errors
     /// As [`FlowLab::prepare`].
     pub fn snapshots(&self, times: &[u32]) -> Result<JsValue, Error> {
-        let mut run = run_of(self.session.worlds().first().ok_or_else(no_world)?)?;
+        let mut run = new_simulation(self.session.worlds().first().ok_or_else(no_world)?)?;
         let at = |time: &u32| {
             run.go_until(u64::from(*time) * 1_000);
             Snapshot::of(&run)
@@ -254,7 +256,7 @@ impl FlowLab {
         to_js(&times.iter().map(at).collect::<Vec<_>>())
     }
 
-    fn known(&self, world: u32) -> Result<&Simulation, Error> {
+    fn simulation(&self, world: u32) -> Result<&Simulation, Error> {
         self.runs.get(world as usize).ok_or_else(no_world)
     }
 }

@@ -1,4 +1,4 @@
-//! The JavaScript class of the levels on queues and logs: level files, graded by running the repaired world.
+//! The JavaScript class of the queue and log exercises, which are graded by simulating the learner's fix.
 
 use bindings::{NamedLevels, named_levels, to_js};
 use js_sys::Error;
@@ -6,13 +6,13 @@ use levels::flow::Level;
 use wasm_bindgen::prelude::*;
 
 named_levels! {
-    /// The flows' levels of a page.
+    /// The flow exercises of a page.
     FlowLevelsLab, Level
 }
 
 #[wasm_bindgen]
 impl FlowLevelsLab {
-    /// The link to a level's start; none where it has no world, or there is no level of this name.
+    /// Returns the link to an exercise's start; undefined if the name is unknown or the exercise has no scenario.
     pub fn start(&self, name: &str) -> Option<String> {
         self.0.find(name)?.start()
     }

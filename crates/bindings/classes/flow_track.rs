@@ -1,21 +1,21 @@
-//! The JavaScript class of a flow's track: what moved in one world between two moments.
+//! The JavaScript class that records the animation frames of one flow simulation over a time span.
 
 use bindings::{error, to_js};
 use flow::{Gauge, Simulation, Track, World};
 use js_sys::Error;
 use wasm_bindgen::prelude::*;
 
-/// Frames after the first.
+/// The number of frames after the first.
 const FRAMES: u32 = 400;
 
-/// A run that is followed from frame to frame.
+/// A simulation that is recorded frame by frame.
 #[wasm_bindgen]
 pub struct FlowTrack {
     track: Track,
 }
 
 impl FlowTrack {
-    /// The track of a world of a session, over a stretch in milliseconds.
+    /// Prepares to record a world between two times, in milliseconds.
     pub(crate) fn of(
         world: &World,
         baseline: &World,
@@ -23,26 +23,28 @@ impl FlowTrack {
         [from, until]: [u32; 2],
     ) -> Result<FlowTrack, Error> {
         let span = (u64::from(from) * 1_000, u64::from(until) * 1_000);
-        Ok(FlowTrack { track: Track::new(run_of(world)?, span, FRAMES, gauge).with_mechanism(baseline) })
+        Ok(FlowTrack {
+            track: Track::new(new_simulation(world)?, span, FRAMES, gauge).with_mechanism(baseline),
+        })
     }
 }
 
 #[wasm_bindgen]
 impl FlowTrack {
-    /// Lets up to so many events happen; whether the last frame is kept.
+    /// Simulates up to `events` more events. Returns whether the last frame has been recorded.
     pub fn go_on(&mut self, events: u32) -> bool {
         self.track.go_on(events.into())
     }
 
-    /// What stands in the track beside its columns.
+    /// Returns the recording's data other than its per-frame columns.
     ///
     /// # Errors
-    /// Never; JavaScript's own allocation could fail.
+    /// Only if JavaScript cannot allocate the result.
     pub fn view(&self) -> Result<JsValue, Error> {
         to_js(self.track.view())
     }
 
-    /// Its columns, one after the other.
+    /// Returns the columns, concatenated. Each has one value per frame.
     pub fn columns(&self) -> Vec<u32> {
         self.track.columns()
     }
@@ -56,8 +58,8 @@ impl FlowTrack {
     }
 }
 
-/// A world's run before its first event.
-pub(crate) fn run_of(world: &World) -> Result<Simulation, Error> {
+/// Creates a world's simulation, positioned before its first event.
+pub(crate) fn new_simulation(world: &World) -> Result<Simulation, Error> {
     Simulation::new(&world.setting.settings, world.setting.seed, &world.turns)
         .map_err(|_| error::bad_argument("settings that cannot be"))
 }

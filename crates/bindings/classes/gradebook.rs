@@ -13,13 +13,13 @@ pub struct ClassGradebook(Option<Gradebook>);
 
 #[wasm_bindgen]
 impl ClassGradebook {
-    /// Without submissions.
+    /// Creates an empty gradebook.
     #[wasm_bindgen(constructor)]
     pub fn new() -> ClassGradebook {
         ClassGradebook::default()
     }
 
-    /// The most bytes, lines and students of an input.
+    /// Returns the maximum numbers of bytes, lines and students in an input.
     ///
     /// # Errors
     /// Only if JavaScript cannot allocate the result.
@@ -30,7 +30,7 @@ impl ClassGradebook {
     /// Reads an input. Returns `{ Ok: [reading, codes] }` or `{ Err: refusal }`.
     ///
     /// # Errors
-    /// Throws when the options are of another shape.
+    /// Throws when the options are malformed.
     pub fn read(&mut self, bytes: &[u8], options: JsValue) -> Result<JsValue, Error> {
         self.0 = None;
         let read = Gradebook::read(bytes, &from_js(options)?);
@@ -42,7 +42,7 @@ impl ClassGradebook {
     /// Records a verifier's verdict on a code.
     ///
     /// # Errors
-    /// Throws when the verdict or the count is of another shape.
+    /// Throws when the verdict or the count is malformed.
     pub fn record(&mut self, code: &str, verdict: JsValue, used: JsValue) -> Result<(), Error> {
         let verdict: Verdict = from_js(verdict)?;
         let used = from_js(used)?;
@@ -52,16 +52,16 @@ impl ClassGradebook {
         Ok(())
     }
 
-    /// The table; null before an input is read.
+    /// Returns the table of grades; null before an input is read.
     ///
     /// # Errors
-    /// Throws when the catalog is of another shape.
+    /// Throws when the catalog is malformed.
     pub fn grade(&self, catalog: JsValue) -> Result<JsValue, Error> {
         let catalog = from_js(catalog)?;
         to_js(&self.0.as_ref().map(|book| book.grade(&catalog)))
     }
 
-    /// A row for every code.
+    /// Returns one row for each completion code.
     ///
     /// # Errors
     /// Only if JavaScript cannot allocate the result.

@@ -5,19 +5,19 @@ use incident::Query;
 use js_sys::Error;
 use wasm_bindgen::prelude::*;
 
-/// Declares the class of one API.
+/// Declares the run class for one version of the drill API.
 macro_rules! run_class {
     ($name:ident, $run:ty, $view:ty) => {
-        /// One attempt at a variant.
+        /// One attempt at a variant of a drill.
         #[wasm_bindgen]
         pub struct $name($run);
 
         #[wasm_bindgen]
         impl $name {
-            /// Opens a variant's name, such as `payments-7`, or replays a link.
+            /// Opens a variant by name, such as `payments-7`, or replays a link.
             ///
             /// # Errors
-            /// Throws when it is neither.
+            /// Throws when `link` is neither a variant's name nor a valid link.
             #[wasm_bindgen(constructor)]
             pub fn new(link: &str, is_practice: bool) -> Result<$name, Error> {
                 let mut run = <$run>::open(link).map_err(error::link)?;
@@ -30,22 +30,22 @@ macro_rules! run_class {
             /// The current view.
             ///
             /// # Errors
-            /// Throws when the query is of another shape.
+            /// Throws when the query is malformed.
             pub fn screen(&self, query: JsValue) -> Result<JsValue, Error> {
                 to_js(&<$view>::new(&self.0, &from_js(query)?, None))
             }
 
-            /// Does an action, and returns the view after it.
+            /// Applies an action and returns the new view.
             ///
             /// # Errors
-            /// Throws when the action or the query is of another shape; the run is then unchanged.
+            /// Throws when the action or the query is malformed. The run is then unchanged.
             pub fn act(&mut self, action: JsValue, query: JsValue) -> Result<JsValue, Error> {
                 let query: Query = from_js(query)?;
                 let refusal = self.0.act(from_tagged_js(action)?).err();
                 to_js(&<$view>::new(&self.0, &query, refusal))
             }
 
-            /// The number of a variant with other complications, from `seed` on.
+            /// Returns the seed of a variant with different complications, searching from `seed`.
             ///
             /// # Errors
             /// Throws when `seed` is not a whole number.

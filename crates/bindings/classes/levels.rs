@@ -1,4 +1,4 @@
-//! The JavaScript class of the lifecycle's levels: level files, graded by replay.
+//! The JavaScript class of the lifecycle exercises, which are graded by replay.
 
 use bindings::{NamedLevels, error, from_js};
 use js_sys::{Array, Error, JSON};
@@ -6,7 +6,7 @@ use levels::custom::{CustomExercise, ExerciseError};
 use levels::{Graded, Level, Submission};
 use wasm_bindgen::prelude::*;
 
-/// One type for both, so that the module has one copy of the code that verifies a list.
+/// A built-in or custom exercise. Sharing one type gives the module a single copy of the code that verifies a roster.
 enum Exercise {
     BuiltIn(Box<Level>),
     Custom(Box<CustomExercise>),
@@ -39,23 +39,23 @@ fn refusal(refused: &ExerciseError) -> Error {
     error::exercise(refused.code(), refused.field(), refused.detail())
 }
 
-/// The levels of a page.
+/// The lifecycle exercises of a page.
 #[wasm_bindgen]
 #[derive(Default)]
 pub struct LevelsLab(NamedLevels<Exercise>);
 
 #[wasm_bindgen]
 impl LevelsLab {
-    /// A set without exercises.
+    /// Creates an empty set of exercises.
     #[wasm_bindgen(constructor)]
     pub fn new() -> LevelsLab {
         LevelsLab::default()
     }
 
-    /// Adds one of the course's exercise files. It is read like an author's, so that the module needs one reader.
+    /// Adds one of the course's exercise files. It is parsed like a custom exercise, so that the module needs only one parser.
     ///
     /// # Errors
-    /// Throws when it is no exercise file.
+    /// Throws when the JSON is not a valid exercise.
     pub fn add(&mut self, name: String, json: &str) -> Result<(), Error> {
         let level = Level::from_json(json.as_bytes()).map_err(|refused| refusal(&refused))?;
         self.0.add(name, Exercise::BuiltIn(Box::new(level)));
@@ -69,7 +69,7 @@ impl LevelsLab {
     #[wasm_bindgen(js_name = addCustom)]
     pub fn add_custom(&mut self, json: &[u8]) -> Result<Array, Error> {
         let exercise = CustomExercise::load(json).map_err(|refused| refusal(&refused))?;
-        // Every number in it was checked to be a small integer, so JavaScript changes none.
+        // All numbers in the JSON were validated as small integers, so `JSON.parse` loses no precision.
         let object = JSON::parse(exercise.json()).unwrap_or_default();
         let loaded =
             Array::of4(&exercise.id().into(), &exercise.home().into(), &exercise.par().into(), &object);
@@ -77,8 +77,8 @@ impl LevelsLab {
         Ok(loaded)
     }
 
-    /// What was done since the level's start, as a link writes it, at the moment that a link of the lab names; null when
-    /// the way there does not lead through the start, or there is no level of this name.
+    /// Returns the link's actions since the exercise's start, in link encoding. Returns undefined if the link does not pass
+    /// through that start, or the name is unknown.
     pub fn steps(&self, name: &str, link: &str) -> Option<String> {
         match self.0.find(name)? {
             Exercise::BuiltIn(level) => level.steps_of(link),
@@ -86,12 +86,12 @@ impl LevelsLab {
         }
     }
 
-    /// How a submission stands to a level; null when there is no level of this name.
+    /// Grades a submission. Returns null if there is no exercise with this name.
     ///
     /// `reason` is the hold reason of a decision note.
     ///
     /// # Errors
-    /// Throws when an argument is of another shape.
+    /// Throws when an argument is malformed.
     pub fn grade(&self, name: &str, submission: JsValue, reason: Option<String>) -> Result<JsValue, Error> {
         let reason = reason.unwrap_or_default();
         self.0.grade(name, submission, |exercise, submission| {
@@ -103,13 +103,13 @@ impl LevelsLab {
         })
     }
 
-    /// Every code and pass of a text, one per line.
+    /// Extracts every completion code and coding exercise pass from a text, one per line.
     #[wasm_bindgen(js_name = findCodes)]
     pub fn find_codes(text: &str) -> String {
         levels::find_codes(text).join("\n")
     }
 
-    /// The lines of a hand-in; undefined if the name is empty, or it or the ID is too long.
+    /// Returns the text that a student hands in; undefined if the name is empty, or the name or the ID is too long.
     ///
     /// # Errors
     /// Throws when the seed is not a 32-bit integer.
@@ -118,10 +118,10 @@ impl LevelsLab {
         Ok(levels::hand_in::write(name, id, codes, from_js(seed)?).map(|lines| lines.join("\n")))
     }
 
-    /// A teacher's list, a row for each line.
+    /// Verifies a teacher's list of completion codes. Returns one row per line.
     ///
     /// # Errors
-    /// Never; JavaScript's own allocation could fail.
+    /// Only if JavaScript cannot allocate the result.
     pub fn roster(&self, text: &str) -> Result<JsValue, Error> {
         self.0.roster(text)
     }

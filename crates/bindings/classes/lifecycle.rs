@@ -1,4 +1,4 @@
-//! The JavaScript class of the lifecycle lab: a session at its present moment.
+//! The JavaScript class of the lifecycle lab, which wraps a session.
 #![expect(clippy::needless_pass_by_value, reason = "a page hands its values over")]
 
 use bindings::{error, lifecycle_arguments as arguments, to_js};
@@ -7,18 +7,18 @@ use lifecycle::operator::Operator;
 use lifecycle::{ActedView, Lifecycle, Session, SessionViews as _};
 use wasm_bindgen::prelude::*;
 
-/// The lifecycle lab: a session at its present moment.
+/// A session of the lifecycle lab.
 ///
-/// A refused argument throws an `Error` with `code` and `detail` and leaves the session as it was.
+/// An invalid argument throws an `Error` with `code` and `detail`, and leaves the session unchanged.
 #[wasm_bindgen]
 pub struct LifecycleLab(Session, Operator);
 
 #[wasm_bindgen]
 impl LifecycleLab {
-    /// A lab at its start: the course's example, but for what `start` names.
+    /// Starts a session with the course's example. Fields in `start` override its defaults.
     ///
     /// # Errors
-    /// Throws when `start` is of another shape or out of bounds.
+    /// Throws when `start` is malformed or out of bounds.
     #[wasm_bindgen(constructor)]
     pub fn new(start: JsValue) -> Result<LifecycleLab, Error> {
         let session = if start.is_undefined() {
@@ -32,30 +32,30 @@ impl LifecycleLab {
     /// Runs one command of the operator and returns everything that the page shows next.
     ///
     /// # Errors
-    /// Throws when the argument is no command, a link cannot be opened, or the history is full.
+    /// Throws when the command is invalid, a link cannot be opened, or the history is full.
     pub fn run(&mut self, command: JsValue, options: &str) -> Result<JsValue, Error> {
         to_js(&self.1.run(&mut self.0, &arguments::command(&command)?, options).map_err(error::command)?)
     }
 
-    /// The lab as it is now.
+    /// Returns the view of the current state.
     ///
     /// # Errors
-    /// Never; JavaScript's own allocation could fail.
+    /// Only if JavaScript cannot allocate the result.
     pub fn view(&self) -> Result<JsValue, Error> {
         to_js(&self.0.lab().view(self.0.state()))
     }
 
-    /// Does one action; its answer, what happened in order, and the lab after it.
+    /// Applies one action. Returns its result, its events in order, and the new state.
     ///
     /// # Errors
-    /// Throws when the argument is no action or carries a text out of bounds, or when no more moments fit.
+    /// Throws when the action is invalid, a text in it exceeds a limit, or the history is full.
     pub fn act(&mut self, action: JsValue) -> Result<JsValue, Error> {
         let action = arguments::action(&action)?;
-        let told = self.0.act(&action).map_err(error::history_full)?;
-        to_js(&self.0.lab().step_view(&told))
+        let step = self.0.act(&action).map_err(error::history_full)?;
+        to_js(&self.0.lab().step_view(&step))
     }
 
-    /// Does one action, as [`LifecycleLab::act`]; its answer, what happened in order, and all that the screen shows next.
+    /// Applies one action, like [`LifecycleLab::act`]. Returns its result, its events in order, and the whole new screen.
     ///
     /// # Errors
     /// As [`LifecycleLab::act`].
@@ -67,12 +67,12 @@ impl LifecycleLab {
         with_previews: bool,
     ) -> Result<JsValue, Error> {
         let action = arguments::action(&action)?;
-        let told = self.0.act(&action).map_err(error::history_full)?;
+        let step = self.0.act(&action).map_err(error::history_full)?;
         let screen = self.0.screen(options, with_previews);
-        to_js(&ActedView { answer: told.answer, events: told.events, screen })
+        to_js(&ActedView { answer: step.answer, events: step.events, screen })
     }
 
-    /// All that the screen shows of this moment: the lab, its moments, the note, what each move would do, and the link.
+    /// Returns everything that the page shows: the state, the history, the decision note, each move's preview, and the link.
     ///
     /// # Errors
     /// As [`LifecycleLab::view`].
@@ -80,25 +80,25 @@ impl LifecycleLab {
         to_js(&self.0.screen(options, with_previews))
     }
 
-    /// What an action would do, on a copy: as [`LifecycleLab::act`], and nothing changes.
+    /// Previews an action: returns what [`LifecycleLab::act`] would, without changing the session.
     ///
     /// # Errors
-    /// Throws when the argument is no action or carries a text out of bounds.
+    /// Throws when the action is invalid, or a text in it exceeds a limit.
     #[wasm_bindgen(js_name = whatIf)]
     pub fn what_if(&self, action: JsValue) -> Result<JsValue, Error> {
         let action = arguments::action(&action)?;
         to_js(&self.0.lab().step_view(&self.0.what_if(&action)))
     }
 
-    /// A letter of the story, and where a redrive leads while the first `standing` gates stand; null when there is none.
+    /// Redrives the story's message number `letter` with only the first `standing` gates enabled. Returns the outcome, or null.
     ///
     /// # Errors
-    /// Throws when an argument is no number.
+    /// Throws when `letter` or `standing` is not a non-negative integer.
     pub fn story(letter: JsValue, standing: JsValue, is_mended: bool) -> Result<JsValue, Error> {
         to_js(&lifecycle::story(arguments::number(&letter)?, arguments::number(&standing)?, is_mended))
     }
 
-    /// Every moment of the session.
+    /// Returns every state in the session's history.
     ///
     /// # Errors
     /// As [`LifecycleLab::view`].
@@ -106,41 +106,41 @@ impl LifecycleLab {
         to_js(&self.0.timeline())
     }
 
-    /// One moment back; false at the start.
+    /// Undoes one action. Returns false at the start.
     pub fn back(&mut self) -> bool {
         self.0.back()
     }
 
-    /// One moment forward on the branch last gone; false at its end.
+    /// Redoes one action on the last visited branch. Returns false at its end.
     pub fn forward(&mut self) -> bool {
         self.0.forward()
     }
 
-    /// To the moment of this number; false when there is none.
+    /// Jumps to the state with this number in the history. Returns false if there is none.
     ///
     /// # Errors
-    /// Throws when the argument is no number of a moment.
+    /// Throws when the argument is not a non-negative integer.
     pub fn jump(&mut self, number: JsValue) -> Result<bool, Error> {
         Ok(self.0.jump(arguments::number(&number)?))
     }
 
-    /// The present moment beside that of a number; null when there is none of it.
+    /// Compares the current state with the state that has this number. Returns null if there is none.
     ///
     /// # Errors
-    /// Throws when the argument is no number of a moment.
+    /// Throws when the argument is not a non-negative integer.
     pub fn compare(&self, number: JsValue) -> Result<JsValue, Error> {
         to_js(&self.0.compare(arguments::number(&number)?))
     }
 
-    /// What a move could answer here, for a learner who predicts.
+    /// Returns the possible results of a move, as options for the learner's prediction.
     ///
     /// # Errors
-    /// Throws when the argument is no move.
+    /// Throws when the argument is not a move.
     pub fn prospects(&self, of: JsValue) -> Result<JsValue, Error> {
         to_js(&self.0.prospects(arguments::one_move(&of)?))
     }
 
-    /// The facts of a decision note for this moment; null before anything was decided.
+    /// Returns the facts for the current decision note; null before any decision.
     ///
     /// # Errors
     /// As [`LifecycleLab::view`].
@@ -148,23 +148,23 @@ impl LifecycleLab {
         to_js(&self.0.note())
     }
 
-    /// The link to this moment, with the branch ahead of it and the page's options; without the `#`.
+    /// Returns the link to the current state, without the `#`. It includes the redo branch and the page's options.
     ///
     /// # Errors
-    /// Throws when it would be too long.
+    /// Throws when the link would be too long.
     pub fn link(&self, options: &str) -> Result<String, Error> {
         self.0.link(options).map_err(error::link)
     }
 
-    /// Begins anew and replays a link to its moment; the options that it carries.
+    /// Replaces the session with a replay of the link. Returns the link's page options.
     ///
     /// # Errors
-    /// Throws when the link says nothing.
+    /// Throws when the link is invalid.
     pub fn open(&mut self, link: &str) -> Result<String, Error> {
         self.0.open(link).inspect(|_| self.1 = Operator::default()).map_err(error::link)
     }
 
-    /// Goes back to the start and forgets what was done; the lab there.
+    /// Resets the session and clears its history. Returns the view of the initial state.
     ///
     /// # Errors
     /// As [`LifecycleLab::view`].

@@ -36,10 +36,10 @@ impl PatternsLab {
         to_js(&if replays { self.0.replay() } else { vec![self.0.screen()] })
     }
 
-    /// Does one action, as a link writes it, and returns the next screen.
+    /// Applies one link-encoded action and returns the new screen.
     ///
     /// # Errors
-    /// Throws when it is not an action.
+    /// Throws when the action is invalid.
     pub fn act(&mut self, action: &str) -> Result<JsValue, Error> {
         to_js(&self.0.act(Design::read_action(action).map_err(error::link)?))
     }
@@ -52,7 +52,7 @@ impl PatternsLab {
         to_js(&self.0.finish())
     }
 
-    /// Takes back the last action, and returns the screen before it.
+    /// Undoes the last action and returns the screen before it.
     ///
     /// # Errors
     /// As `finish`.

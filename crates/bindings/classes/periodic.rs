@@ -1,4 +1,4 @@
-//! The JavaScript class of the periodic lab: a scene, the faults in it, and its days.
+//! The JavaScript class of the periodic jobs lab: a scenario, its injected faults, and the simulated days.
 
 use bindings::{error, to_js};
 use js_sys::Error;
@@ -6,13 +6,13 @@ use machine::Linked as _;
 use schedule::periodic::{Parameter, Periodic, Scene, Session, Views as _, catalogue};
 use wasm_bindgen::prelude::*;
 
-/// A scene at its present moment.
+/// A session of the periodic jobs lab.
 #[wasm_bindgen]
 pub struct PeriodicLab(Session);
 
 #[wasm_bindgen]
 impl PeriodicLab {
-    /// The first scene, with what goes wrong in it.
+    /// Starts at the first scenario, with its preset faults.
     #[wasm_bindgen(constructor)]
     #[expect(clippy::new_without_default, reason = "it is JavaScript that makes one")]
     pub fn new() -> PeriodicLab {
@@ -23,15 +23,15 @@ impl PeriodicLab {
         PeriodicLab(session)
     }
 
-    /// What there is: scenes and settings.
+    /// Returns the available scenarios and settings.
     ///
     /// # Errors
-    /// Never; JavaScript's own allocation could fail.
+    /// Only if JavaScript cannot allocate the result.
     pub fn catalogue() -> Result<JsValue, Error> {
         to_js(&catalogue())
     }
 
-    /// The scene as it stands, with all its days.
+    /// Returns the view of the current scenario, with all simulated days.
     ///
     /// # Errors
     /// As [`PeriodicLab::catalogue`].
@@ -39,7 +39,7 @@ impl PeriodicLab {
         to_js(&self.0.view())
     }
 
-    /// Begins a scene; false when there is none of this name.
+    /// Starts a scenario. Returns false if the name is unknown.
     pub fn begin(&mut self, scene: &str) -> bool {
         let scene = Scene::named(scene);
         if let Some(scene) = scene {
@@ -48,56 +48,56 @@ impl PeriodicLab {
         scene.is_some()
     }
 
-    /// Sets something otherwise, the number as a text; null, or why it cannot be.
+    /// Changes a setting to a number given as text. Returns null, or why the value was rejected.
     ///
     /// # Errors
-    /// Throws when there is no such setting, or the text is no number.
+    /// Throws when there is no such setting, or the text is not a number.
     pub fn set(&mut self, code: &str, number: &str) -> Result<JsValue, Error> {
         let parameter = Parameter::from_code(code).ok_or_else(|| error::bad_argument("no such setting"))?;
         let number = machine::number(number.trim()).map_err(error::link)?;
         to_js(&self.0.set(parameter, number).err())
     }
 
-    /// Lets chance bring something else.
+    /// Sets the random seed.
     ///
     /// # Errors
-    /// Throws when the text is no number.
+    /// Throws when the text is not a number.
     pub fn set_seed(&mut self, seed: &str) -> Result<(), Error> {
         self.0.set_seed(machine::number(seed.trim()).map_err(error::link)?);
         Ok(())
     }
 
-    /// Lets something go wrong, as a link writes it; null, or the code of why it cannot.
+    /// Injects a link-encoded fault. Returns null, or the code of the refusal.
     ///
     /// # Errors
-    /// Throws when it is no intervention, or when no more moments fit.
+    /// Throws when the intervention is invalid or the history is full.
     pub fn take(&mut self, intervention: &str) -> Result<JsValue, Error> {
         let intervention = Periodic::read_action(intervention).map_err(error::link)?;
         to_js(&self.0.take(intervention).map_err(error::history_full)?.err())
     }
 
-    /// One intervention back; false at the start.
+    /// Undoes one intervention. Returns false at the start.
     pub fn back(&mut self) -> bool {
         self.0.back()
     }
 
-    /// One intervention forward on the branch last gone; false at its end.
+    /// Redoes one intervention on the last visited branch. Returns false at its end.
     pub fn forward(&mut self) -> bool {
         self.0.forward()
     }
 
-    /// The link to this moment; without the `#`.
+    /// Returns the link to the current state, without the `#`.
     ///
     /// # Errors
-    /// Throws when it would be too long.
+    /// Throws when the link would be too long.
     pub fn link(&self, options: &str) -> Result<String, Error> {
         self.0.link(options).map_err(error::link)
     }
 
-    /// Begins anew and replays a link to its moment; the options that it carries.
+    /// Replaces the session with a replay of the link. Returns the link's page options.
     ///
     /// # Errors
-    /// Throws when the link says nothing; the scene is as it was.
+    /// Throws when the link is invalid. The session is then unchanged.
     pub fn open(&mut self, link: &str) -> Result<String, Error> {
         self.0.open(link).map_err(error::link)
     }

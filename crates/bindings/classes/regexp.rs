@@ -12,7 +12,7 @@ extern "C" {
     fn test(this: &RegExp, text: &str) -> bool;
 }
 
-/// A [`settings::RegexEngine`].
+/// Compiles a pattern, or returns `None` for a syntax error. This is a [`settings::RegexEngine`].
 pub fn compile(source: &str, flags: &str) -> Option<settings::RegexMatcher> {
     let regex = RegExp::new(source, flags).ok()?;
     Some(Box::new(move |text| regex.test(text)))

@@ -1,4 +1,4 @@
-//! The JavaScript class of the levels on timers, clocks and workflows: level files, graded by replay.
+//! The JavaScript class of the timer, clock and workflow exercises, which are graded by replay.
 
 use bindings::{NamedLevels, named_levels, to_js};
 use js_sys::Error;
@@ -6,21 +6,22 @@ use levels::schedule::{ClaimDesign, Level};
 use wasm_bindgen::prelude::*;
 
 named_levels! {
-    /// The levels of timers, clocks and workflows of a page.
+    /// The timer, clock and workflow exercises of a page.
     ScheduleLevelsLab, Level
 }
 
 #[wasm_bindgen]
 impl ScheduleLevelsLab {
-    /// The link to a variant of a level's lab, before anything was done; none when there is no level of this name.
+    /// Returns the link to the start of an exercise's lab in one variant; undefined if the exercise is unknown.
     pub fn start(&self, name: &str, variant: &str) -> Option<String> {
         Some(self.0.find(name)?.start(variant))
     }
 
-    /// The timers lab's screen for an assembled claim: at the end of a failing run, or else at its start. Null if there is none.
+    /// Returns the timers screen for the learner's claim design: at the end of a counterexample with `is_failure`, otherwise at the
+    /// start. Returns null if the design is invalid or the requested counterexample does not exist.
     ///
     /// # Errors
-    /// Never; JavaScript's own allocation could fail.
+    /// Only if JavaScript cannot allocate the result.
     pub fn claim(design: &str, is_failure: bool) -> Result<JsValue, Error> {
         let screen =
             |design: ClaimDesign| if is_failure { design.counterexample() } else { Some(design.start()) };

@@ -19,20 +19,20 @@ pub struct ConfigScreen<'a> {
     totals: Option<Totals>,
     /// Why no queue was read.
     error: Option<&'a settings::Error>,
-    /// The result in the released shape, which the element's step event carries.
+    /// The result in the released format, for the custom element's step event.
     answer: Result<Report, Refusal>,
     en: ConfigMessages,
     th: ConfigMessages,
 }
 
-/// The sentences of an analysis. `diagnostics` and `questions` have one list per queue.
+/// The translated text of an analysis. `diagnostics` and `questions` have one list per queue.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 struct ConfigMessages {
     rules: Vec<ConfigRule>,
     diagnostics: Vec<Vec<DiagnosticText>>,
     questions: Vec<Vec<String>>,
-    /// What the whole result assumed or did not check.
+    /// Assumptions and skipped checks that apply to the whole result.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "types", ts(as = "Option<Vec<String>>", optional))]
     caveats: Vec<String>,
@@ -74,12 +74,12 @@ impl ConfigAnalyzer {
         settings::text_of(link)
     }
 
-    /// The size limit in bytes for a file that starts like this.
+    /// The size limit in bytes for a file that begins with the bytes `start`.
     pub fn size_limit(start: &[u8]) -> usize {
         settings::size_limit(start)
     }
 
-    /// Which of the files that `is_relevant` rejected are imported or included by the others.
+    /// Returns the files in `rejected` (those that failed `is_relevant`) that the accepted files import or include.
     pub fn referenced_files(
         names: Vec<String>,
         contents: Vec<Uint8Array>,
@@ -122,7 +122,7 @@ impl ConfigAnalyzer {
         to_js(self.analysis()?)
     }
 
-    /// The sentences of the rules, diagnostics and questions.
+    /// Returns the translated text of the rules, diagnostics and questions.
     ///
     /// # Errors
     /// When the language is unknown.
@@ -185,7 +185,7 @@ impl ConfigAnalyzer {
         self.outcome.as_ref().map_err(failure)
     }
 
-    /// A fix refers to its file by name.
+    /// Returns the inputs if their names are unique, which is required because a fix refers to its file by name.
     fn distinct_inputs(&self) -> Result<Vec<Input<'_>>, Error> {
         let (inputs, mut names) = (self.files.inputs(), BTreeSet::new());
         if inputs.iter().all(|it| names.insert(it.name)) {

@@ -1,9 +1,9 @@
-//! The JavaScript class of the picture of the three walls. It is told numbers, and draws when it is asked.
+//! The JavaScript class of the 3D view's renderer. It takes the scene as plain numbers and draws on demand.
 
 use stage::{Aim, Canvas, Colours, Frame, Picture, View};
 use wasm_bindgen::prelude::*;
 
-/// A canvas with the three walls.
+/// A canvas that shows the 3D view.
 #[wasm_bindgen]
 pub struct Stage {
     canvas: Canvas,
@@ -15,7 +15,7 @@ pub struct Stage {
 
 #[wasm_bindgen]
 impl Stage {
-    /// The picture on a canvas; undefined where the browser has no WebGL2 for it.
+    /// Creates a renderer on a canvas; undefined if WebGL2 is unavailable.
     pub fn on(canvas: JsValue) -> Option<Stage> {
         let canvas = Canvas::of(canvas)?;
         Some(Stage {
@@ -27,19 +27,19 @@ impl Stage {
         })
     }
 
-    /// Three numbers from 0 to 1 for each colour, in the order of `Colours`.
+    /// Sets the theme: red, green and blue from 0 to 1 for each colour, in the order of `Colours`.
     pub fn dress(&mut self, colours: &[f32]) {
         self.colours = Colours::from_numbers(colours);
     }
 
-    /// The size in CSS pixels, how many of the screen's there are in each, and what is kept free: top, right, bottom, left.
+    /// Sets the size in CSS pixels, the device pixel ratio, and the margins: top, right, bottom, left.
     pub fn resize(&mut self, width: f32, height: f32, ratio: f32, free: &[f32]) {
         let side = |side: usize| free.get(side).copied().unwrap_or_default();
         self.aim.frame = Frame { width, height, free: [side(0), side(1), side(2), side(3)] };
         self.ratio = ratio;
     }
 
-    /// Chooses a view by its place in `View::ALL`, and how far a hand has turned it. Where there is none, the last one stays.
+    /// Selects a view by its index in `View::ALL`, and sets the user's rotation in degrees. An invalid index keeps the current view.
     pub fn look(&mut self, view: u32, around: f32, up: f32) {
         self.aim.view = View::ALL.get(view as usize).copied().unwrap_or(self.aim.view);
         self.aim.turn = [around, up];
@@ -57,7 +57,7 @@ impl Stage {
         self.picture.set_lives(cells);
     }
 
-    /// See `Picture::set_way`; how long the last leg takes, in milliseconds.
+    /// See `Picture::set_way`. Returns the duration of the last leg's animation, in milliseconds.
     #[wasm_bindgen(js_name = setWay)]
     pub fn set_way(&mut self, spots: &[u8]) -> f32 {
         self.picture.set_way(spots);
@@ -76,19 +76,19 @@ impl Stage {
         self.picture.set_band(numbers);
     }
 
-    /// Draws with a part of the last leg flown, 0 to 1; how the words lie now, as `Picture::words`.
+    /// Draws a frame at the animation progress `flown`, 0 to 1. Returns the label transforms from `Picture::words`.
     pub fn draw(&mut self, flown: f32) -> Vec<f32> {
         self.picture.fly(flown);
         self.canvas.draw(&self.picture, &self.aim, self.ratio, &self.colours);
         self.picture.words(&self.aim)
     }
 
-    /// Makes all that a context holds, after one was lost and came back.
+    /// Recreates the GPU resources after a lost WebGL context is restored.
     pub fn restore(&mut self) {
         self.canvas.restore();
     }
 
-    /// The cell at a place in CSS pixels: wall, row, lane; empty where there is none.
+    /// Returns the cell at a position in CSS pixels, as wall, row and lane; empty if there is none.
     pub fn pick(&self, left: f32, top: f32) -> Vec<u32> {
         let cell = self.picture.pick(&self.aim, [left, top]);
         cell.into_iter().flatten().map(|part| u32::try_from(part).unwrap_or_default()).collect()

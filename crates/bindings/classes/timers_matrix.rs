@@ -1,4 +1,4 @@
-//! The matrix of the timers lab: what is lost with a worker, and what a claim costs.
+//! The timers lab's matrix: what is lost when a worker crashes, and what a claim query costs.
 
 use crate::timers::TimersLab;
 use bindings::{error, to_js};
@@ -8,18 +8,18 @@ use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]
 impl TimersLab {
-    /// Every variant: its name, its row of the matrix, and what a death before each move comes to.
+    /// Returns each variant's name, its row of the matrix, and the result of a crash before each step.
     ///
     /// # Errors
-    /// Never; JavaScript's own allocation could fail.
+    /// Only if JavaScript cannot allocate the result.
     pub fn matrix() -> Result<JsValue, Error> {
         to_js(&variants().map(|variant| VariantRow(variant.name, cells(&variant), points(&variant))))
     }
 
-    /// Of each index its queries, and what successive claims of a backlog visit.
+    /// Returns each database index's queries, and how many rows successive claims visit while draining a backlog.
     ///
     /// # Errors
-    /// Throws when one of the counts is no number.
+    /// Throws when an argument is not a number.
     pub fn visits(due: &str, batch: &str, workers: &str) -> Result<JsValue, Error> {
         let count = |text| machine::number(text).map_err(error::link);
         let backlog = Backlog { due: count(due)?, batch: count(batch)?, workers: count(workers)? };

@@ -1,6 +1,6 @@
 //! Conversions that the three tools share: input files, reports and errors.
 //!
-//! In the library, they would make every module's link-time optimization load the tools' crates.
+//! They are not in the `bindings` library, where they would make every module's link-time optimization load the tools' crates.
 
 use bindings::{error, from_js};
 use js_sys::{Error, Uint8Array};
@@ -17,7 +17,7 @@ impl Files {
         Files(names.into_iter().zip(contents).map(|(name, bytes)| (name, bytes.to_vec())).collect())
     }
 
-    /// The argument of a tool's `analyze`.
+    /// Borrows the files as the input of a tool's `analyze`.
     pub fn inputs(&self) -> Vec<Input<'_>> {
         self.0.iter().map(|(name, bytes)| Input::new(name, bytes)).collect()
     }
@@ -38,7 +38,7 @@ pub fn report(
     Ok(String::from_utf8_lossy(&output).into_owned())
 }
 
-/// A tool's error: `message` is its sentence, and `detail` has its location.
+/// Builds a tool's error, with a readable `message` and with the file and line in `detail`.
 pub fn failure(code: &str, message: &str, file: Option<&str>, line: Option<u32>) -> Error {
     let detail = [file.map(|file| ("file", file.into())), line.map(|line| ("line", line.into()))];
     let error = error::error(code, &detail.into_iter().flatten().collect::<Vec<_>>());

@@ -38,9 +38,9 @@ struct TriageMessage<'a> {
     hold: Option<&'static str>,
     /// The specific reason for the hold. Later versions add reasons.
     reason: Option<&'static str>,
-    /// Its outcome in the overview, such as `duplicate`. Later versions add causes.
+    /// The message's outcome in the overview, such as `duplicate`. Later versions add causes.
     cause: &'static str,
-    /// The index of its group in the overview.
+    /// The index of the message's group in the overview.
     group: usize,
     warnings: Vec<&'static str>,
 }
@@ -50,11 +50,11 @@ struct TriageMessage<'a> {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub(crate) struct TriageGate {
     gate: Gate,
-    /// Whether its condition is met, even if an earlier gate holds the message; null if unknown.
+    /// Whether the gate's condition is met, even if an earlier gate holds the message; null if unknown.
     passes: Option<bool>,
-    /// Why, as a code. Later versions add reasons.
+    /// The reason for the result, as a code. Later versions add reasons.
     reason: &'static str,
-    /// Why, as a sentence.
+    /// The reason for the result, as a sentence.
     explanation: &'static str,
 }
 
@@ -163,7 +163,8 @@ impl TriageAnalyzer {
     }
 }
 
-/// The CLI opens the files that the terms name. Deciding without them here could release a message that they hold.
+/// Fails if the terms name a ledger or join file that was not passed. The CLI would open those files, and deciding without them
+/// could allow the redrive of a message that must be held.
 fn require_named_files(options: &Options) -> Result<(), Error> {
     let ledgers = usize::from(options.ledger.is_some());
     for (term, option, given) in [("ledger", "ledger", ledgers), ("join", "joins", options.joins.len())] {

@@ -10,8 +10,8 @@ use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]
 impl TriageAnalyzer {
-    /// Analyzes exports. The terms, ledger and joins cross as files, so that their errors are those of the CLI.
-    /// A `by` among the terms of `options` replaces that of the file.
+    /// Analyzes exports. The terms, ledger and joins are passed as file contents, so that their errors match the CLI's.
+    /// A `by` term in `options` overrides the one in the terms file.
     ///
     /// # Errors
     /// Throws when an option is invalid, or an export has no readable message.

@@ -1,4 +1,4 @@
-//! The JavaScript class of the three walls: a session of the lifecycle, seen from the gates.
+//! The JavaScript class of the 3D view: a lifecycle session, with the gates shown as three walls.
 
 use bindings::{error, from_js, stepped_lab, to_js};
 use js_sys::Error;
@@ -8,36 +8,36 @@ use machine::Linked as _;
 use wasm_bindgen::prelude::*;
 
 stepped_lab! {
-    /// The three walls: a session at its present moment.
+    /// A session of the 3D view.
     WallsLab, Lifecycle, Session, Lifecycle::course()
 }
 
 #[wasm_bindgen]
 impl WallsLab {
-    /// Does one thing after the other to the letter: a list of names; what the screen shows next.
+    /// Applies a list of named actions to the message, in order. Returns the new screen.
     ///
     /// # Errors
-    /// Throws when a name is none, or when no more moments fit.
+    /// Throws when a name is unknown or the history is full.
     pub fn live(&mut self, deeds: JsValue) -> Result<JsValue, Error> {
         let deeds: Vec<Deed> = from_js(deeds)?;
         let answer = self.0.live(&deeds).map_err(error::history_full)?;
         to_js(&self.0.screen(answer))
     }
 
-    /// Switches a gate of a wall; what the screen shows next.
+    /// Turns one gate of a wall on or off. Returns the new screen.
     ///
     /// # Errors
-    /// Throws when a name is none, or when no more moments fit.
+    /// Throws when a name is unknown or the history is full.
     pub fn switch(&mut self, at: JsValue, gate: JsValue) -> Result<JsValue, Error> {
         let (at, gate): (Checkpoint, Gate) = (from_js(at)?, from_js(gate)?);
         self.0.switch(at, gate).map_err(error::history_full)?;
         self.screen()
     }
 
-    /// Leads the letter before a cell of a wall; what the screen shows next, or null where no run leads there.
+    /// Moves the message in front of a wall's cell by the shortest run. Returns the new screen, or null if no run is found.
     ///
     /// # Errors
-    /// Throws when a name is none, or when no more moments fit.
+    /// Throws when a name is unknown or the history is full.
     #[wasm_bindgen(js_name = goTo)]
     pub fn go_to(&mut self, at: JsValue, lane: JsValue, row: u32) -> Result<JsValue, Error> {
         let (at, lane): (Checkpoint, Lane) = (from_js(at)?, from_js(lane)?);
@@ -45,10 +45,10 @@ impl WallsLab {
         to_js(&is_there.then(|| self.0.screen(None)))
     }
 
-    /// The cells from which the letter can still succeed; null where the bounds are too wide to search.
+    /// Returns the cells from which the message can still succeed; null if the rules exceed the model checker's bounds.
     ///
     /// # Errors
-    /// Never; JavaScript's own allocation could fail.
+    /// Only if JavaScript cannot allocate the result.
     pub fn lives(&self) -> Result<JsValue, Error> {
         to_js(&self.0.lives())
     }

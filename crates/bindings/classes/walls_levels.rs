@@ -1,4 +1,4 @@
-//! The JavaScript class of the levels on the three walls: level files, graded by replay.
+//! The JavaScript class of the 3D view's exercises, which are graded by replay.
 
 use bindings::{NamedLevels, named_levels, to_js};
 use js_sys::Error;
@@ -6,6 +6,6 @@ use levels::walls::Level;
 use wasm_bindgen::prelude::*;
 
 named_levels! {
-    /// The levels of the three walls of a page.
+    /// The 3D view exercises of a page.
     WallsLevelsLab, Level
 }

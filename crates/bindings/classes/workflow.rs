@@ -11,45 +11,45 @@ use schedule::workflow::{
 use wasm_bindgen::prelude::*;
 
 stepped_lab! {
-    /// The lab of workflows: a session at its present moment.
+    /// A session of the workflow lab.
     WorkflowLab, Workflow, Session, Workflow { variant: variants().into_iter().next().unwrap_or_default() }
 }
 
 stepped_lab! {
-    /// A payout whose call times out: a session at its current step.
+    /// A session of the scenario in which a payout call times out.
     PayoutTimeoutLab, PayoutTimeout, TimeoutSession, PayoutTimeout::new(Variant::default())
 }
 
 #[wasm_bindgen]
 impl WorkflowLab {
-    /// Does what is fair to the end; what the screen shows there.
+    /// Runs to the end without further faults. Returns the final screen.
     ///
     /// # Errors
-    /// Throws when no more moments fit.
+    /// Throws when the history is full.
     pub fn finish(&mut self) -> Result<JsValue, Error> {
         let answer = finish(&mut self.0).map_err(error::history_full)?;
         to_js(&self.0.screen(Some(answer)))
     }
 
-    /// Does what is fair from a moment to the end; what the screen shows there.
+    /// Jumps to the state with this number, then runs to the end without further faults. Returns the final screen.
     ///
     /// # Errors
-    /// Throws when no more moments fit.
+    /// Throws when the history is full.
     pub fn finish_from(&mut self, number: u32) -> Result<JsValue, Error> {
         let answer = finish_from(&mut self.0, number).map_err(error::history_full)?;
         to_js(&self.0.screen(Some(answer)))
     }
 
-    /// Kills who is at work at a moment, and does what is fair until the verdict is certain; what the screen shows there.
+    /// Crashes the active worker in the state with this number, then runs until the verdict is known. Returns the new screen.
     ///
     /// # Errors
-    /// Throws when no more moments fit.
+    /// Throws when the history is full.
     pub fn pull_plug(&mut self, number: u32) -> Result<JsValue, Error> {
         let answer = pull_plug(&mut self.0, number).map_err(error::history_full)?;
         to_js(&self.0.screen(Some(answer)))
     }
 
-    /// Lets the worker of another variant die where the last one died; what the screen shows when the verdict is certain.
+    /// Repeats the last crash in another variant. Returns the screen at the point where the verdict is known.
     ///
     /// # Errors
     /// Throws when there is no such variant.
@@ -59,10 +59,10 @@ impl WorkflowLab {
         self.screen()
     }
 
-    /// Opens a run at its first crash; what the screen shows there.
+    /// Opens a link and jumps to its first crash. Returns the screen there.
     ///
     /// # Errors
-    /// Throws when the link says nothing.
+    /// Throws when the link is invalid.
     pub fn open_at_crash(&mut self, link: &str) -> Result<JsValue, Error> {
         open_at_crash(&mut self.0, link).map_err(error::link)?;
         self.screen()

@@ -1,4 +1,4 @@
-//! The matrix of the workflow lab: the result of each variant, and where its worker can die.
+//! The workflow lab's matrix: each variant's results and crash points.
 
 use crate::workflow::{PayoutTimeoutLab, WorkflowLab};
 use bindings::to_js;
@@ -8,10 +8,10 @@ use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]
 impl WorkflowLab {
-    /// Every variant: its name, its row of the matrix, and every place at which its worker can die.
+    /// Returns each variant's name, its row of the matrix, and its crash points.
     ///
     /// # Errors
-    /// As [`WorkflowLab::prospects`].
+    /// Only if JavaScript cannot allocate the result.
     pub fn matrix() -> Result<JsValue, Error> {
         to_js(&variants().iter().map(|it| MatrixRow(it.name, cells(it), points(it))).collect::<Vec<_>>())
     }
@@ -19,7 +19,7 @@ impl WorkflowLab {
 
 #[wasm_bindgen]
 impl PayoutTimeoutLab {
-    /// The worst outcome of each recovery in each design.
+    /// Returns the worst outcome of each recovery action in each design.
     ///
     /// # Errors
     /// As [`PayoutTimeoutLab::screen`].

@@ -1,4 +1,4 @@
-//! The exhaustive check, built for speed.
+//! The lifecycle model checker, optimized for speed.
 
 #[path = "../classes/check.rs"]
 pub mod check;

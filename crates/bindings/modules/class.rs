@@ -1,4 +1,4 @@
-//! A question to a class: its codes, and what a pasted chat says.
+//! The class poll: its answer codes, and the results from a pasted chat.
 
 #[path = "../classes/class.rs"]
 pub mod class;

@@ -1,4 +1,4 @@
-//! What only the npm package has: the CLI and the triage API, which share most of their code.
+//! The module that only the npm package includes: the CLI and the triage API, which share most of their code.
 
 #[path = "../classes/tool.rs"]
 pub mod tool;

@@ -1,4 +1,4 @@
-//! The exercises of the crash points, with their lab.
+//! The crash point exercises, with their lab.
 
 #[path = "../classes/crash_levels.rs"]
 pub mod crash_levels;

@@ -1,4 +1,4 @@
-//! The reader of crontabs, built for speed.
+//! The cron analyzer, optimized for speed.
 
 #[path = "../classes/tool.rs"]
 pub mod tool;

@@ -1,4 +1,4 @@
-//! Ten thousand letters at once, for the picture of the three walls.
+//! The 3D view's bulk redrive of ten thousand messages.
 
 #[path = "../classes/crossing.rs"]
 pub mod crossing;

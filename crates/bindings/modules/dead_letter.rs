@@ -1,4 +1,4 @@
-//! The reader and judge of real dead letters.
+//! Dead-letter triage: parses real DLQ exports and decides which messages can be redriven.
 
 #[path = "../classes/tool.rs"]
 pub mod tool;

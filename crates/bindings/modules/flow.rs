@@ -1,4 +1,4 @@
-//! The flow lab and its exercises, built for speed.
+//! The flow lab and its exercises, optimized for speed.
 
 #[path = "../classes/flow.rs"]
 pub mod flow;

@@ -1,4 +1,4 @@
-//! The labs of a single-file build. One shared module is half the size of several, which would each bring what all of them need.
+//! The labs of the single-file build. One module is half the size of separate ones, which would each duplicate the shared code.
 
 #[path = "../classes/crash_levels.rs"]
 pub mod crash_levels;

@@ -1,4 +1,4 @@
-//! The exercises of the lifecycle, with their lab.
+//! The lifecycle exercises, with their lab.
 
 #[path = "../classes/levels.rs"]
 pub mod levels;

@@ -1,4 +1,4 @@
-//! The lifecycle lab: what a first visit loads.
+//! The lifecycle lab, which is the module that a first visit loads.
 
 #[path = "../classes/lifecycle.rs"]
 pub mod lifecycle;

@@ -1,6 +1,6 @@
-//! The picture of the three walls.
+//! The 3D view's renderer.
 
-// Its allocator is smaller than the default one.
+// Link `bindings` for its allocator, which is smaller than the default one.
 use bindings as _;
 
 #[path = "../classes/stage.rs"]

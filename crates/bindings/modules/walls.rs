@@ -1,4 +1,4 @@
-//! The three walls: the letter, and what each wall says. The picture has a module of its own.
+//! The 3D view's logic: the message and each wall's gate results. The renderer is a separate module, `stage`.
 
 #[path = "../classes/walls.rs"]
 pub mod walls;

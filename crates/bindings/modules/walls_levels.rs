@@ -1,4 +1,4 @@
-//! The exercises of the three walls, with their lab.
+//! The 3D view's exercises, with their lab.
 
 #[path = "../classes/walls.rs"]
 pub mod walls;

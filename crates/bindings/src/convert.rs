@@ -1,4 +1,4 @@
-//! The one place where JavaScript values become arguments of the core, and views become JavaScript values.
+//! Converts JavaScript values to Rust arguments, and Rust views to JavaScript values.
 
 use crate::error;
 use js_sys::{Array, Error, Object};
@@ -9,53 +9,53 @@ use serde_wasm_bindgen::Serializer;
 use std::fmt;
 use wasm_bindgen::JsValue;
 
-/// A view as a JavaScript value.
+/// Serializes a view to a JavaScript value.
 ///
 /// # Errors
-/// Never; JavaScript's own allocation could fail.
+/// Only if JavaScript cannot allocate the result.
 pub fn to_js(view: &impl Serialize) -> Result<JsValue, Error> {
     view.serialize(&Serializer::json_compatible()).map_err(|error| error::bad_argument(&error.to_string()))
 }
 
-/// An argument of the core; every member must be one that it knows.
+/// Deserializes an argument. Every field is visited, so `deny_unknown_fields` rejects a misspelled one.
 ///
 /// # Errors
-/// `bad_argument` when it is of another shape.
+/// `bad_argument` when the value does not match `T`.
 pub fn from_js<T: DeserializeOwned>(value: JsValue) -> Result<T, Error> {
     T::deserialize(Value::<false>(value)).map_err(|_| error::bad_argument("another shape"))
 }
 
-/// As [`from_js`], for an enum with a tag field, which serde reads before it knows the types of the members.
+/// Like [`from_js`], for an internally tagged enum, which serde buffers before it knows the fields' types.
 ///
 /// # Errors
-/// `bad_argument` when it is of another shape.
+/// `bad_argument` when the value does not match `T`.
 pub fn from_tagged_js<T: DeserializeOwned>(value: JsValue) -> Result<T, Error> {
     T::deserialize(Value::<true>(value)).map_err(|_| error::bad_argument("another shape"))
 }
 
-/// A value as JSON has it, read with every member that is there: serde-wasm-bindgen asks only for those it knows, so that a
-/// misspelt one would pass unseen.
+/// A deserializer for a JSON-like value that visits every field. serde-wasm-bindgen reads only the declared fields, so a
+/// misspelled one would go unnoticed.
 struct Value<const IS_TAGGED: bool>(JsValue);
 
-/// It does *not* say what is wrong: what would write that down is a tenth of a module, and no page shows it.
+/// A deserialization error without details. Formatting them would take a tenth of a module, and no page shows them.
 #[derive(Debug)]
-struct OtherShape;
+struct ShapeError;
 
-impl fmt::Display for OtherShape {
+impl fmt::Display for ShapeError {
     fn fmt(&self, _: &mut fmt::Formatter) -> fmt::Result {
         Ok(())
     }
 }
 
-impl std::error::Error for OtherShape {}
+impl std::error::Error for ShapeError {}
 
-impl serde::de::Error for OtherShape {
+impl serde::de::Error for ShapeError {
     fn custom<T: fmt::Display>(_: T) -> Self {
-        OtherShape
+        ShapeError
     }
 }
 
-impl<const IS_TAGGED: bool> IntoDeserializer<'_, OtherShape> for Value<IS_TAGGED> {
+impl<const IS_TAGGED: bool> IntoDeserializer<'_, ShapeError> for Value<IS_TAGGED> {
     type Deserializer = Self;
 
     fn into_deserializer(self) -> Self {
@@ -64,18 +64,18 @@ impl<const IS_TAGGED: bool> IntoDeserializer<'_, OtherShape> for Value<IS_TAGGED
 }
 
 impl<const IS_TAGGED: bool> Value<IS_TAGGED> {
-    fn whole_number(&self) -> Result<i64, OtherShape> {
-        let number = self.0.as_f64().ok_or(OtherShape)?;
+    fn whole_number(&self) -> Result<i64, ShapeError> {
+        let number = self.0.as_f64().ok_or(ShapeError)?;
         #[expect(
             clippy::cast_possible_truncation,
             reason = "what is no whole number is compared and refused"
         )]
         let whole = number as i64;
         #[expect(clippy::cast_precision_loss, clippy::float_cmp, reason = "as above")]
-        if whole as f64 == number { Ok(whole) } else { Err(OtherShape) }
+        if whole as f64 == number { Ok(whole) } else { Err(ShapeError) }
     }
 
-    /// The members of an object; what is none has none, where JavaScript would throw.
+    /// Returns an object's entries. Any other value has none, even one for which `Object.entries` would throw.
     fn members(&self) -> Vec<(Self, Self)> {
         if !self.0.is_object() {
             return Vec::new();
@@ -88,10 +88,10 @@ impl<const IS_TAGGED: bool> Value<IS_TAGGED> {
     }
 }
 
-/// Values as one kind of type wants them; each type brings only the one that it names.
+/// Defines several `deserialize_*` methods with one body. The kinds stay separate so that a type compiles only the one it uses.
 macro_rules! read {
     ($($deserialize:ident)+ => |$value:ident, $visitor:ident| $read:expr) => {$(
-        fn $deserialize<V: Visitor<'de>>(self, $visitor: V) -> Result<V::Value, OtherShape> {
+        fn $deserialize<V: Visitor<'de>>(self, $visitor: V) -> Result<V::Value, ShapeError> {
             let $value = self;
             $read
         }
@@ -99,11 +99,11 @@ macro_rules! read {
 }
 
 impl<'de, const IS_TAGGED: bool> Deserializer<'de> for Value<IS_TAGGED> {
-    type Error = OtherShape;
+    type Error = ShapeError;
 
     read! {
         deserialize_str deserialize_string deserialize_identifier deserialize_char => |value, visitor| {
-            value.0.as_string().ok_or(OtherShape).and_then(|text| visitor.visit_string(text))
+            value.0.as_string().ok_or(ShapeError).and_then(|text| visitor.visit_string(text))
         }
     }
 
@@ -116,14 +116,14 @@ impl<'de, const IS_TAGGED: bool> Deserializer<'de> for Value<IS_TAGGED> {
 
     read! {
         deserialize_bool => |value, visitor| {
-            value.0.as_bool().ok_or(OtherShape).and_then(|truth| visitor.visit_bool(truth))
+            value.0.as_bool().ok_or(ShapeError).and_then(|truth| visitor.visit_bool(truth))
         }
     }
 
     read! {
         deserialize_seq => |value, visitor| {
             if !Array::is_array(&value.0) {
-                return Err(OtherShape);
+                return Err(ShapeError);
             }
             visitor.visit_seq(SeqDeserializer::new(Array::from(&value.0).to_vec().into_iter().map(Self)))
         }
@@ -131,9 +131,9 @@ impl<'de, const IS_TAGGED: bool> Deserializer<'de> for Value<IS_TAGGED> {
 
     read! {
         deserialize_map => |value, visitor| {
-            // A list would have its places as names.
+            // Reject an array, whose indices would otherwise be read as keys.
             if !value.0.is_object() || Array::is_array(&value.0) {
-                return Err(OtherShape);
+                return Err(ShapeError);
             }
             visitor.visit_map(MapDeserializer::new(value.members().into_iter()))
         }
@@ -145,8 +145,8 @@ impl<'de, const IS_TAGGED: bool> Deserializer<'de> for Value<IS_TAGGED> {
         }
     }
 
-    /// Outside a tagged enum, only a stated fact has no declared type, and it is never a list or an object.
-    fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, OtherShape> {
+    /// Outside a tagged enum, only a stated fact in triage has no declared type, and it is never an array or an object.
+    fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ShapeError> {
         if IS_TAGGED && self.0.is_object() {
             let is_list = Array::is_array(&self.0);
             return if is_list { self.deserialize_seq(visitor) } else { self.deserialize_map(visitor) };
@@ -165,11 +165,11 @@ impl<'de, const IS_TAGGED: bool> Deserializer<'de> for Value<IS_TAGGED> {
         _: &'static str,
         _: &'static [&'static str],
         visitor: V,
-    ) -> Result<V::Value, OtherShape> {
+    ) -> Result<V::Value, ShapeError> {
         self.deserialize_map(visitor)
     }
 
-    fn deserialize_tuple<V: Visitor<'de>>(self, _: usize, visitor: V) -> Result<V::Value, OtherShape> {
+    fn deserialize_tuple<V: Visitor<'de>>(self, _: usize, visitor: V) -> Result<V::Value, ShapeError> {
         self.deserialize_seq(visitor)
     }
 
@@ -177,23 +177,23 @@ impl<'de, const IS_TAGGED: bool> Deserializer<'de> for Value<IS_TAGGED> {
         self,
         _: &'static str,
         visitor: V,
-    ) -> Result<V::Value, OtherShape> {
+    ) -> Result<V::Value, ShapeError> {
         visitor.visit_newtype_struct(self)
     }
 
-    /// A name, or an object whose one member is the name with its value.
+    /// Accepts a variant's name, or an object with one entry: the name and its value.
     fn deserialize_enum<V: Visitor<'de>>(
         self,
         _: &'static str,
         _: &'static [&'static str],
         visitor: V,
-    ) -> Result<V::Value, OtherShape> {
+    ) -> Result<V::Value, ShapeError> {
         if let Some(name) = self.0.as_string() {
             return visitor.visit_enum(name.into_deserializer());
         }
         let members = self.members();
         if members.len() != 1 {
-            return Err(OtherShape);
+            return Err(ShapeError);
         }
         visitor.visit_enum(MapAccessDeserializer::new(MapDeserializer::new(members.into_iter())))
     }

@@ -1,4 +1,4 @@
-//! What the page gets from the incident drill after each call.
+//! The view that the incident drill returns to the page after each call.
 
 use incident::v2::{Run, Screen};
 use incident::{Query, Refusal};
@@ -8,9 +8,9 @@ use serde::Serialize;
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct DrillView {
-    /// The run as it is now.
+    /// The run's current screen.
     screen: Screen,
-    /// Why the action changed nothing.
+    /// Why the action was refused, if it was.
     refusal: Option<Refusal>,
     /// The completion code of a run that passed and is not practice.
     code: Option<String>,

@@ -1,4 +1,4 @@
-//! What `incident()` returns after each call, for the drills of version 1.
+//! The view that `incident()` returns after each call, for the drills of version 1.
 
 use incident::{Query, Refusal, Run, Screen};
 use serde::Serialize;
@@ -7,9 +7,9 @@ use serde::Serialize;
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct DrillView {
-    /// The run as it is now.
+    /// The run's current screen.
     screen: Screen,
-    /// Why the action changed nothing.
+    /// Why the action was refused, if it was.
     refusal: Option<Refusal>,
     /// The completion code of a run that passed and is not practice.
     code: Option<String>,

@@ -7,42 +7,42 @@ use lifecycle::{MAX_OPERATION_ID_BYTES, MAX_SCHEMAS, MAX_SIDE_EFFECT_CHARS, Oper
 use machine::{HistoryFull, LinkFault, MAX_LINK, MAX_MOMENTS};
 use wasm_bindgen::JsValue;
 
-/// An argument of the wrong type or shape; `reason` is the converter's own words, for developers.
+/// The error for a malformed argument. `reason` is an untranslated hint for developers.
 pub fn bad_argument(reason: &str) -> Error {
     error("bad_argument", &[("reason", reason.into())])
 }
 
-/// A list of supported schemas that is too long.
+/// The error for a list of supported schemas that is too long.
 pub fn too_many_schemas() -> Error {
     error("too_many_schemas", &[("limit", number(MAX_SCHEMAS))])
 }
 
-/// Rules that no check is made for.
+/// The error for rules that exceed the model checker's bounds.
 pub fn too_wide(refused: TooWide) -> Error {
     error(refused.code(), &[])
 }
 
-/// A trace ID that is too long.
+/// The error for a trace ID that is too long.
 pub fn trace_id(_: OperationIdTooLong) -> Error {
     error("trace_id_too_long", &[("limit", number(MAX_OPERATION_ID_BYTES))])
 }
 
-/// An operation ID that is too long.
+/// The error for an operation ID that is too long.
 pub fn operation_id(refused: OperationIdTooLong) -> Error {
     error(refused.code(), &[("limit", number(MAX_OPERATION_ID_BYTES))])
 }
 
-/// A side effect's name that is blank, too long or not one line. The released error codes are a closed set, so it has none of its own.
+/// The error for a side effect name that is blank, too long or multi-line. It uses `bad_argument`, as no error code can be added.
 pub fn side_effect() -> Error {
     error("bad_argument", &[("reason", "side_effect".into()), ("limit", number(MAX_SIDE_EFFECT_CHARS))])
 }
 
-/// By value: it is what `map_err` hands over.
+/// The error for a full history. Takes its argument by value so that it can be passed to `map_err`.
 pub fn history_full(_: HistoryFull) -> Error {
     error("history_full", &[("limit", MAX_MOMENTS.into())])
 }
 
-/// A link that says nothing.
+/// The error for an invalid link.
 pub fn link(refused: LinkFault) -> Error {
     let limit = match refused {
         LinkFault::TooLong => Some(number(MAX_LINK)),
@@ -51,7 +51,7 @@ pub fn link(refused: LinkFault) -> Error {
     error(refused.code(), &limit.map(|limit| ("limit", limit)).into_iter().collect::<Vec<_>>())
 }
 
-/// A command of the operator failed.
+/// The error for a failed operator command.
 pub fn command(failed: CommandError) -> Error {
     match failed {
         CommandError::HistoryFull => history_full(HistoryFull),
@@ -60,7 +60,7 @@ pub fn command(failed: CommandError) -> Error {
     }
 }
 
-/// A body that is refused, with the place of the fault.
+/// The error for an invalid message body, with the line and column of the problem.
 pub fn body(refused: BodyError) -> Error {
     let limit = match refused.fault {
         BodyFault::TooLarge => Some(number(MAX_BODY_BYTES)),
@@ -72,12 +72,12 @@ pub fn body(refused: BodyError) -> Error {
     error(refused.fault.code(), &detail)
 }
 
-/// An author's exercise that is refused. The released error codes are a closed set, so the problem is a detail.
+/// The error for an invalid custom exercise. The released error codes are a closed set, so the problem goes in `detail`.
 pub fn exercise(problem: &str, field: &str, detail: &str) -> Error {
     error("bad_argument", &[("problem", problem.into()), ("field", field.into()), ("detail", detail.into())])
 }
 
-/// A refusal whose code says all.
+/// An error with a code and no details.
 pub fn coded(code: &str) -> Error {
     error(code, &[])
 }
@@ -86,7 +86,7 @@ fn number(value: usize) -> JsValue {
     u32::try_from(value).unwrap_or(u32::MAX).into()
 }
 
-/// An error with any code.
+/// Builds a `DlqLabError` with this code and these `detail` fields.
 pub fn error(code: &str, detail: &[(&str, JsValue)]) -> Error {
     let error = Error::new(code);
     error.set_name("DlqLabError");
@@ -100,6 +100,6 @@ pub fn error(code: &str, detail: &[(&str, JsValue)]) -> Error {
 }
 
 fn set(object: &JsValue, name: &str, value: &JsValue) {
-    // Setting a plain member of an object made here cannot fail.
+    // Setting a plain property on a new object cannot fail.
     let _ = Reflect::set(object, &name.into(), value);
 }

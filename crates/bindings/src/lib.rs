@@ -1,4 +1,4 @@
-//! What the wasm modules share: conversion of values, errors, and macros for similar classes. It decides nothing.
+//! Code shared by the wasm modules: value conversion, errors, and macros for similar classes. It contains no domain logic.
 //!
 //! Each file of `modules/` is one wasm module of the page. It includes the classes of `classes/` that its labs need, and
 //! nothing else. Classes are compiled with each module, because a library would export all of its classes to every
@@ -6,23 +6,20 @@
 //!
 //! # Decisions
 //!
-//! - **A page loads one module, with only what it needs.** Lab and exercises of a topic share a module. Those of the
-//!   lifecycle have one each, because its lab is what a first visit loads.
-//! - **Three schedule labs have one page and one module of exercises** (`schedule_levels`), so that a teacher has one
-//!   list of codes. It loads less than three pages would. The matrices are left out, since only the labs' own pages show
-//!   them.
-//! - **Text that a person typed or pasted crosses as bytes.** JavaScript never parses it: it would change
+//! - **A page loads one module, with only what it needs.** A topic's lab and exercises share a module. The lifecycle lab has a
+//!   module without its exercises, because a first visit loads it.
+//! - **The three scheduling labs share one exercise page and module** (`schedule_levels`), so that a teacher has one list of
+//!   completion codes. It is smaller than three separate ones. It omits the matrices, which only the labs' own pages show.
+//! - **Typed or pasted text is passed as bytes.** JavaScript never parses it, because it would round an integer such as
 //!   9007199254740993.
-//! - **Most classes take plain numbers and text.** Only the levels and the dead letters, which take files and terms,
-//!   read structures.
-//! - **An unknown field is refused.** `convert.rs` reads structures itself, because serde-wasm-bindgen asks an object
-//!   only for the fields it knows.
-//! - **A wrong structure is refused without details.** The code that writes serde's error texts would be 11 KB of a
-//!   module.
-//! - **Core crates avoid functions whose panic text is large**: slicing a text by bytes (`text[a..b]`), and searching a
-//!   text in a text (`contains`, `replace`). They cost 3 KB of a module. `get`, `split_once` at a character, and `chars`
-//!   do the same. Only `intake` may use them.
-//! - **`wasm-opt` gets no `--all-features`**: it would write encodings that browsers do not read yet.
+//! - **Most classes take plain numbers and strings.** Objects are for structured input, such as exercise files, terms and options.
+//! - **Unknown fields are rejected.** `convert.rs` has its own deserializer, because serde-wasm-bindgen reads only the fields that
+//!   the Rust type declares.
+//! - **A malformed object is rejected without details.** Formatting serde's error messages would add 11 KB to a module.
+//! - **Core crates avoid functions with large panic messages**: slicing a string by byte range (`text[a..b]`) and substring search
+//!   (`contains`, `replace`). They add 3 KB to a module. Use `get`, `split_once` with a character, or `chars` instead.
+//!   Only `intake` is exempt.
+//! - **`wasm-opt` runs without `--all-features`**, which would emit encodings that browsers do not support yet.
 
 mod convert;
 #[cfg(feature = "later-labs")]

@@ -1,4 +1,4 @@
-//! The arguments of the lifecycle lab, read value by value: a deserializer for so few shapes would be a tenth of the first load.
+//! Parses the lifecycle lab's arguments without serde, whose deserializer would take a tenth of the first page load.
 
 use crate::error;
 use canonical::MAX_BODY_BYTES;
@@ -11,10 +11,10 @@ use lifecycle::{
 use wasm_bindgen::convert::TryFromJsValue as _;
 use wasm_bindgen::{JsCast as _, JsValue};
 
-/// An action as a page writes it: `"redrive"`, `{ clock: 11 }`, `{ body: bytes }`.
+/// Parses an action, such as `"redrive"`, `{ clock: 11 }` or `{ body: bytes }`.
 ///
 /// # Errors
-/// When it is none, or a text in it is out of bounds.
+/// When the value is not an action, or a text in it exceeds a limit.
 pub fn action(value: &JsValue) -> Result<Action, Error> {
     let fixture = if let Some(name) = value.as_string() {
         match name.as_str() {
@@ -55,10 +55,10 @@ pub fn action(value: &JsValue) -> Result<Action, Error> {
     Ok(Action::Turn(fixture))
 }
 
-/// A command as a page writes it: `"hold"`, `{ jump: 3 }`, `{ act: "redrive" }`.
+/// Parses a command, such as `"hold"`, `{ jump: 3 }` or `{ act: "redrive" }`.
 ///
 /// # Errors
-/// When it is none, or its action is invalid.
+/// When the value is not a command, or its action is invalid.
 pub fn command(value: &JsValue) -> Result<Command, Error> {
     let unknown = || error::bad_argument("no such command");
     let (name, value) = match value.as_string() {
@@ -80,10 +80,10 @@ pub fn command(value: &JsValue) -> Result<Command, Error> {
     })
 }
 
-/// A move as a page writes it.
+/// Parses a move's name, such as `"redrive"`.
 ///
 /// # Errors
-/// `bad_argument` when it is none.
+/// `bad_argument` when the value is not a move's name.
 pub fn one_move(value: &JsValue) -> Result<Move, Error> {
     match text(value)?.as_str() {
         "receive_once" => Ok(Move::ReceiveOnce),
@@ -94,10 +94,10 @@ pub fn one_move(value: &JsValue) -> Result<Move, Error> {
     }
 }
 
-/// A start as a page writes it; what is left out is the course's.
+/// Creates a session from start options. Omitted fields default to the course's example.
 ///
 /// # Errors
-/// When it is of another shape or out of bounds.
+/// When the options are malformed or out of bounds.
 pub fn session(start: &JsValue) -> Result<Session, Error> {
     let Lifecycle { rules, start: World { record, supported, .. } } = Lifecycle::course();
     let (mut policy, mut supported) = (rules.policy, supported);
@@ -109,7 +109,7 @@ pub fn session(start: &JsValue) -> Result<Session, Error> {
             "policy" => policy = read_policy(value)?,
             "operation_id" => id = operation_id(value)?,
             "body" => stored = body(value)?,
-            // A trace id has the bound of the other name.
+            // A trace ID has the same length limit as an operation ID.
             "trace_id" => {
                 OperationId::new(&text(value)?).map_err(error::trace_id)?.as_str().clone_into(&mut trace_id);
             }
@@ -146,7 +146,7 @@ fn read_policy(value: &JsValue) -> Result<Policy, Error> {
     Ok(Policy { receive_budget: receives, redrive_budget: redrives.try_into().map_err(out_of_bounds)?, ttl })
 }
 
-/// The members of an object that are there, by name.
+/// Returns an object's entries as name and value pairs.
 fn members(value: &JsValue) -> Result<Vec<(String, JsValue)>, Error> {
     let object = value.dyn_ref::<Object>().ok_or_else(|| error::bad_argument("no object"))?;
     let pair = |entry: JsValue| {
@@ -156,12 +156,12 @@ fn members(value: &JsValue) -> Result<Vec<(String, JsValue)>, Error> {
     Ok(Object::entries(object).iter().map(pair).collect())
 }
 
-/// A whole number from 0 on.
+/// Parses a non-negative 32-bit integer.
 ///
 /// # Errors
-/// `bad_argument` when it is none.
+/// `bad_argument` for any other value.
 pub fn number(value: &JsValue) -> Result<u32, Error> {
-    // What is no such number is read as another, and is not equal to it.
+    // The conversion wraps or truncates other numbers, so compare the result with the input.
     let read = u32::try_from_js_value_ref(value).filter(|read| value == read);
     read.ok_or_else(|| error::bad_argument("no whole number"))
 }
@@ -174,10 +174,10 @@ fn is_true(value: &JsValue) -> Result<bool, Error> {
     value.as_bool().ok_or_else(|| error::bad_argument("neither true nor false"))
 }
 
-/// A text that a person typed or pasted: UTF-8 bytes, which JavaScript never parsed.
+/// Parses a message body. It arrives as UTF-8 bytes, so that JavaScript cannot round its numbers.
 fn body(value: &JsValue) -> Result<Body, Error> {
     let bytes = value.dyn_ref::<Uint8Array>().ok_or_else(|| error::bad_argument("a body is bytes"))?;
-    // One byte over the limit is enough for the core to refuse it; the rest need not be copied.
+    // One byte over the limit is enough for the parser to reject the body, so the rest is not copied.
     let limit = u32::try_from(MAX_BODY_BYTES).unwrap_or(u32::MAX).saturating_add(1);
     Body::parse(&bytes.subarray(0, bytes.length().min(limit)).to_vec()).map_err(error::body)
 }

@@ -1,4 +1,4 @@
-//! The level files of any lab: found by name, with codes that are written and replayed.
+//! A set of exercises for any lab: lookup by name, grading, and creating and verifying completion codes.
 
 use crate::convert::{from_js, to_js};
 use js_sys::Error;
@@ -7,7 +7,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::JsValue;
 
-/// A level file with the name that codes know it by.
+/// An exercise with the name that identifies it in completion codes.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Named<Level> {
@@ -15,7 +15,7 @@ struct Named<Level> {
     level: Level,
 }
 
-/// A grade, and the code when the level is solved.
+/// A grade, with the completion code if the exercise is solved.
 #[derive(Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct GradeView<Grade> {
@@ -24,14 +24,14 @@ pub struct GradeView<Grade> {
     code: Option<String>,
 }
 
-/// The levels of a page.
+/// The exercises of a page, by name.
 pub struct NamedLevels<Level>(Vec<Named<Level>>);
 
 impl<Level: Graded + DeserializeOwned> NamedLevels<Level> {
-    /// A list of `{ name, level }`.
+    /// Deserializes a list of `{ name, level }`.
     ///
     /// # Errors
-    /// `bad_argument` when one of them is no level.
+    /// `bad_argument` when an entry is not a valid exercise.
     pub fn read(files: JsValue) -> Result<Self, Error> {
         Ok(NamedLevels(from_js(files)?))
     }
@@ -44,20 +44,20 @@ impl<Level> Default for NamedLevels<Level> {
 }
 
 impl<Level: Graded> NamedLevels<Level> {
-    /// Adds an exercise that was already read.
+    /// Adds an exercise that is already parsed.
     pub fn add(&mut self, name: String, level: Level) {
         self.0.push(Named { name, level });
     }
 
-    /// The level of this name.
+    /// Returns the exercise with this name.
     pub fn find(&self, name: &str) -> Option<&Level> {
         self.0.iter().find(|named| named.name == name).map(|named| &named.level)
     }
 
-    /// The grade of a submission with its code; null when there is no level of this name. `grade` says whether it is passed, too.
+    /// Returns a submission's [`GradeView`], or null if the name is unknown. `grade` returns whether it passed, and the grade.
     ///
     /// # Errors
-    /// `bad_argument` when the submission is of another shape.
+    /// `bad_argument` when the submission is malformed.
     pub fn grade<Grade: Serialize>(
         &self,
         name: &str,
@@ -73,16 +73,16 @@ impl<Level: Graded> NamedLevels<Level> {
         to_js(&view)
     }
 
-    /// A teacher's list, a row for each line.
+    /// Verifies a teacher's list of completion codes. Returns one row per line.
     ///
     /// # Errors
-    /// Never; JavaScript's own allocation could fail.
+    /// Only if JavaScript cannot allocate the result.
     pub fn roster(&self, text: &str) -> Result<JsValue, Error> {
         to_js(&roster(text, &|name| self.find(name)))
     }
 }
 
-/// Makes the class `$lab` of a lab's levels, each a `$level`; what it alone has is added to it.
+/// Declares the class `$lab` for exercises of type `$level`. A lab adds its own methods in a separate `impl` block.
 #[macro_export]
 macro_rules! named_levels {
     ($(#[$documentation:meta])+ $lab:ident, $level:ty) => {
@@ -92,28 +92,27 @@ macro_rules! named_levels {
 
         #[wasm_bindgen]
         impl $lab {
-            /// Levels as their files say them: a list of `{ name, level }`.
+            /// Loads exercise files from a list of `{ name, level }`.
             ///
             /// # Errors
-            /// Throws when one of them is no level.
+            /// Throws when an entry is not a valid exercise.
             #[wasm_bindgen(constructor)]
             pub fn new(files: JsValue) -> Result<$lab, Error> {
                 NamedLevels::read(files).map($lab)
             }
 
-            /// What was done at the moment that a link of the lab names, `{ steps, said }`; null when the link says nothing, or
-            /// there is no level of this name.
+            /// Builds a submission, `{ steps, said }`, from a lab link. Returns null if the link is invalid or the name is unknown.
             ///
             /// # Errors
-            /// Never; JavaScript's own allocation could fail.
+            /// Only if JavaScript cannot allocate the result.
             pub fn done(&self, name: &str, link: &str) -> Result<JsValue, Error> {
                 to_js(&self.0.find(name).and_then(|level| level.done(link)))
             }
 
-            /// How a submission stands to a level; null when there is no level of this name.
+            /// Grades a submission. Returns null if there is no exercise with this name.
             ///
             /// # Errors
-            /// Throws when the submission is of another shape.
+            /// Throws when the submission is malformed.
             pub fn grade(&self, name: &str, submission: JsValue) -> Result<JsValue, Error> {
                 self.0.grade(name, submission, |level, submission| {
                     let grade = level.grade(submission);
@@ -121,7 +120,7 @@ macro_rules! named_levels {
                 })
             }
 
-            /// A teacher's list, a row for each line.
+            /// Verifies a teacher's list of completion codes. Returns one row per line.
             ///
             /// # Errors
             /// As `done`.

@@ -1,6 +1,6 @@
-//! The class of a lab that is played step by step: a session at its present moment. Each such lab adds only what is its own.
+//! The shared JavaScript class of the labs that run step by step. Each lab adds its own methods in a separate `impl` block.
 
-/// Makes the class `$lab` around a session of `$machine`, which begins as `$first`.
+/// Declares the class `$lab`, which wraps a `$session` of the state machine `$machine` and starts with `$first`.
 #[macro_export]
 macro_rules! stepped_lab {
     ($(#[$documentation:meta])+ $lab:ident, $machine:ty, $session:ty, $first:expr) => {
@@ -10,32 +10,32 @@ macro_rules! stepped_lab {
 
         #[wasm_bindgen]
         impl $lab {
-            /// The lab before anything was done.
+            /// Starts a session in the initial state.
             #[wasm_bindgen(constructor)]
             #[expect(clippy::new_without_default, reason = "it is JavaScript that makes one")]
             pub fn new() -> $lab {
                 $lab(<$session>::new($first))
             }
 
-            /// All that the screen shows of this moment.
+            /// Returns everything that the page shows for the current state.
             ///
             /// # Errors
-            /// Never; JavaScript's own allocation could fail.
+            /// Only if JavaScript cannot allocate the result.
             pub fn screen(&self) -> Result<JsValue, Error> {
                 to_js(&self.0.screen(None))
             }
 
-            /// Does one action, as a link writes it; its answer, and all that the screen shows next.
+            /// Applies one link-encoded action. Returns the new screen, which includes the action's result.
             ///
             /// # Errors
-            /// Throws when it is no action, or when no more moments fit.
+            /// Throws when the action is invalid or the history is full.
             pub fn act(&mut self, action: &str) -> Result<JsValue, Error> {
                 let action = <$machine>::read_action(action).map_err(error::link)?;
-                let told = self.0.act(&action).map_err(error::history_full)?;
-                to_js(&self.0.screen(Some(told.answer)))
+                let step = self.0.act(&action).map_err(error::history_full)?;
+                to_js(&self.0.screen(Some(step.answer)))
             }
 
-            /// One moment back; what the screen shows there, or null at the start.
+            /// Undoes one action. Returns the new screen, or null at the start.
             ///
             /// # Errors
             /// As `screen`.
@@ -43,7 +43,7 @@ macro_rules! stepped_lab {
                 to_js(&self.0.back().then(|| self.0.screen(None)))
             }
 
-            /// One moment forward on the branch last gone; what the screen shows there, or null at its end.
+            /// Redoes one action on the last visited branch. Returns the new screen, or null at the branch's end.
             ///
             /// # Errors
             /// As `screen`.
@@ -51,7 +51,7 @@ macro_rules! stepped_lab {
                 to_js(&self.0.forward().then(|| self.0.screen(None)))
             }
 
-            /// To the moment of this number; what the screen shows there, or null when there is none.
+            /// Jumps to the state with this number in the history. Returns its screen, or null if there is none.
             ///
             /// # Errors
             /// As `screen`.
@@ -59,10 +59,10 @@ macro_rules! stepped_lab {
                 to_js(&self.0.jump(number).then(|| self.0.screen(None)))
             }
 
-            /// Begins anew and replays a link to its moment; what the screen shows there.
+            /// Replaces the session with a replay of the link. Returns the new screen.
             ///
             /// # Errors
-            /// Throws when the link says nothing.
+            /// Throws when the link is invalid.
             pub fn open(&mut self, link: &str) -> Result<JsValue, Error> {
                 self.0.open(link).map_err(error::link)?;
                 self.screen()

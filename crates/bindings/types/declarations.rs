@@ -1,4 +1,4 @@
-//! The TypeScript declarations of Rust types and of all that these are made of, file by file.
+//! Collects the TypeScript declarations of Rust types and their dependencies, grouped by output file.
 
 use crate::layout;
 use std::any::type_name;
@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 use ts_rs::{Config, TS, TypeVisitor};
 
-/// Which module's types stand in which file; the first that fits counts.
+/// Maps a Rust module prefix to the TypeScript file for its types. The first match wins.
 const FILES: &[(&str, &str)] = &[
     ("canonical::", "lifecycle"),
     ("codecheck::handler::", "code-handler"),
@@ -58,7 +58,7 @@ const FILES: &[(&str, &str)] = &[
     ("settings::", "settings"),
 ];
 
-/// What the files declare.
+/// The declarations of all output files.
 pub(crate) struct Declarations {
     config: Config,
     files: BTreeMap<&'static str, File>,
@@ -66,24 +66,24 @@ pub(crate) struct Declarations {
 
 #[derive(Default)]
 struct File {
-    /// By name.
+    /// The declared types, by name.
     types: BTreeMap<String, Declared>,
-    /// By file, the names that this one takes from there.
+    /// The imported names, by source file.
     imports: BTreeMap<&'static str, BTreeSet<String>>,
-    /// Lists of names that the page goes through, each with its type.
+    /// Arrays that the page iterates over: each array's name, and the string union type whose members it lists.
     lists: BTreeMap<&'static str, &'static str>,
-    /// By name, objects with a text for each name of a type.
+    /// Label objects by name, each with the string union type whose members it labels.
     labels: BTreeMap<&'static str, (&'static str, Labels)>,
 }
 
-/// Names, each with its text.
+/// Pairs of a union member and its label.
 type Labels = Vec<(&'static str, &'static str)>;
 
 struct Declared {
-    /// The Rust type; two of one name cannot stand in one file.
+    /// The Rust type's path, used to detect two types with the same name in one file.
     path: String,
     documentation: String,
-    /// As ts-rs writes it: `type Name = …;`.
+    /// The declaration from ts-rs: `type Name = …;`.
     text: String,
 }
 
@@ -94,17 +94,17 @@ impl Declared {
 }
 
 impl Declarations {
-    /// None yet. Every integer is a plain number: what crosses is below 2^53.
+    /// Creates an empty set. Large integers are declared as `number`, because all values sent to JavaScript are below 2^53.
     pub(crate) fn new() -> Self {
         Declarations { config: Config::new().with_large_int("number"), files: BTreeMap::new() }
     }
 
-    /// A type, with all that it is made of.
+    /// Adds a type and every type that it depends on.
     pub(crate) fn add<T: TS + 'static>(&mut self) {
         Visitor { declarations: self, user: None }.visit::<T>();
     }
 
-    /// Names that are data in Rust, as a type; one that comes again counts once.
+    /// Declares a string union type from names that are runtime data in Rust. Duplicates are dropped.
     pub(crate) fn names(
         &mut self,
         file: &'static str,
@@ -121,23 +121,23 @@ impl Declarations {
         self.declare(file, name, Declared { path: String::new(), documentation: String::new(), text });
     }
 
-    /// The names that a type is made of.
+    /// Returns the string literals in a type's definition.
     pub(crate) fn names_of<T: TS>(&self) -> Vec<String> {
         T::inline(&self.config).split('"').skip(1).step_by(2).map(str::to_owned).collect()
     }
 
-    /// The members of a type of names also as a list.
+    /// Also exports the members of the string union `of` as the array `list`.
     pub(crate) fn list(&mut self, file: &'static str, list: &'static str, of: &'static str) {
         self.files.entry(file).or_default().lists.insert(list, of);
     }
 
-    /// Names of another file that a type has in `ts(type = …)`.
+    /// Imports names from another file. Needed for names in `ts(type = …)`, which ts-rs does not track.
     pub(crate) fn take<const N: usize>(&mut self, file: &'static str, from: &'static str, names: [&str; N]) {
         let imports = &mut self.files.entry(file).or_default().imports;
         imports.entry(from).or_default().extend(names.map(str::to_owned));
     }
 
-    /// A text for each name of a type that is no word of a language: what something calls itself.
+    /// Exports an object with a label for each member of the string union `of`. Labels are untranslated, such as product names.
     pub(crate) fn labels(
         &mut self,
         file: &'static str,
@@ -156,7 +156,7 @@ impl Declarations {
         types.insert(name.to_owned(), declared);
     }
 
-    /// Each file's name and text.
+    /// Returns each output file's name and contents.
     pub(crate) fn files(&self) -> impl Iterator<Item = (String, String)> {
         self.files.iter().map(|(name, file)| (format!("{name}.ts"), file.text(name)))
     }
@@ -168,7 +168,7 @@ impl File {
             "// What the core sends of `{name}`. `cargo xtask types` writes this file from the Rust types.\n"
         );
         for (from, names) in &self.imports {
-            // What a generic type was used with is no part of its own file.
+            // A generic type's file does not import the arguments that the type was instantiated with.
             let is_parameter = |name: &&str| self.types.values().any(|it| it.has_parameter(name));
             let names: Vec<&str> =
                 names.iter().map(String::as_str).filter(|name| !is_parameter(name)).collect();
@@ -192,17 +192,17 @@ impl File {
     }
 }
 
-/// Goes through what a type is made of.
+/// Declares a type and, recursively, its dependencies.
 struct Visitor<'a> {
     declarations: &'a mut Declarations,
-    /// The file that names what is visited.
+    /// The file that refers to the visited type, and so may need to import it.
     user: Option<&'static str>,
 }
 
 impl TypeVisitor for Visitor<'_> {
     fn visit<T: TS + 'static + ?Sized>(&mut self) {
         let path = type_name::<T>().split('<').next().unwrap_or_default();
-        // Numbers, lists and the like have no file.
+        // Built-in types such as numbers and lists need no declaration.
         let Some((_, file)) = FILES.iter().find(|(module, _)| path.starts_with(module)) else { return };
         let Visitor { declarations, user } = self;
         let name = T::ident(&declarations.config);

@@ -1,17 +1,17 @@
-//! The layout of generated TypeScript: one line where it fits, else one for each member.
+//! Formats the generated TypeScript: a type goes on one line if it fits, otherwise each member gets a line.
 
-/// The longest line.
-const WIDTH: usize = 140;
+/// The maximum line length.
+const MAX_WIDTH: usize = 140;
 
-/// An exported declaration with its documentation, from the text that ts-rs makes of a type.
+/// Formats a ts-rs declaration as an export with its doc comment.
 pub(crate) fn declaration(documentation: &str, text: &str) -> String {
     let text = text.trim().trim_end_matches(';');
     let (head, value) = text.split_once(" = ").unwrap_or((text, ""));
-    format!("{}export {head} = {};\n", comment(documentation, 0), laid_out(value, 0, head.len() + 11))
+    format!("{}export {head} = {};\n", comment(documentation, 0), format_type(value, 0, head.len() + 11))
         .replace(" = \n", " =\n")
 }
 
-/// A type of names, made from a list that the page can go through.
+/// Formats a string union as an array that the page can iterate over, and a type derived from that array.
 pub(crate) fn list(documentation: &str, list: &str, name: &str, text: &str) -> String {
     let line = |name| format!("  '{name}',\n");
     let names: String = text.split('"').skip(1).step_by(2).map(line).collect();
@@ -21,23 +21,23 @@ pub(crate) fn list(documentation: &str, list: &str, name: &str, text: &str) -> S
     )
 }
 
-/// A text for each name of a type.
+/// Formats an object with a label for each member of a string union.
 pub(crate) fn labels(name: &str, of: &str, labels: &[(&str, &str)]) -> String {
     let lines: Vec<String> = labels.iter().map(|(code, label)| format!("  {code}: '{label}',\n")).collect();
     format!("export const {name}: {{ [name in {of}]: string }} = {{\n{}}};\n", lines.concat())
 }
 
-/// A type that begins at a column of a line with this indentation.
-fn laid_out(text: &str, indentation: usize, column: usize) -> String {
+/// Formats a type that starts at `column` on a line with this indentation.
+fn format_type(text: &str, indentation: usize, column: usize) -> String {
     let text = text.trim();
     let flat = flat(text);
-    if !text.contains("/**") && column + flat.len() <= WIDTH {
+    if !text.contains("/**") && column + flat.len() <= MAX_WIDTH {
         return flat;
     }
     let inner = " ".repeat(indentation + 2);
     let alternatives = split(text, '|');
     if alternatives.len() > 1 {
-        let each = |one: &&str| format!("\n{inner}| {}", laid_out(one, indentation + 2, indentation + 4));
+        let each = |one: &&str| format!("\n{inner}| {}", format_type(one, indentation + 2, indentation + 4));
         return alternatives.iter().map(each).collect();
     }
     let Some(members) = text.strip_prefix('{').and_then(|text| text.strip_suffix('}')) else { return flat };
@@ -47,14 +47,14 @@ fn laid_out(text: &str, indentation: usize, column: usize) -> String {
             member.split_once("*/").filter(|_| is_documented).unwrap_or(("", member));
         let (name, value) = member.trim().split_once(": ").unwrap_or((member, ""));
         let name = self::flat(&format!("{}:", name.trim()));
-        let value = laid_out(value, indentation + 2, indentation + 4 + name.len());
+        let value = format_type(value, indentation + 2, indentation + 4 + name.len());
         format!("{}{inner}{name} {value};\n", comment(documentation, indentation + 2))
     };
     let lines: String = split(members, ',').into_iter().map(line).collect();
     format!("{{\n{lines}{}}}", " ".repeat(indentation))
 }
 
-/// The first paragraph of a documentation comment, as TypeScript has it.
+/// Formats the first paragraph of a doc comment as a TypeScript doc comment.
 fn comment(text: &str, indentation: usize) -> String {
     let text = text.trim().trim_start_matches("/**").trim_end_matches("*/").trim_start();
     let lines = text.lines().map(|line| line.trim().trim_start_matches('*').trim());
@@ -71,7 +71,7 @@ fn comment(text: &str, indentation: usize) -> String {
     }
 }
 
-/// The parts of a text between separators that stand in no bracket, text or comment.
+/// Splits a text at each separator that is outside brackets, strings and comments.
 fn split(text: &str, separator: char) -> Vec<&str> {
     let (mut parts, mut begin, mut depth, mut is_quoted, mut at) = (Vec::new(), 0, 0_u32, false, 0);
     while let Some(character) = text[at..].chars().next() {
@@ -97,7 +97,7 @@ fn split(text: &str, separator: char) -> Vec<&str> {
     parts
 }
 
-/// The same on one line, in the page's style: members end with a semicolon, names stand without quotes where they can.
+/// Formats a type on one line in the page's style: semicolons between members, and quotes on keys only where needed.
 fn flat(text: &str) -> String {
     let (mut flat, mut brackets, mut rest) = (String::new(), Vec::new(), text);
     while let Some(character) = rest.chars().next() {

@@ -1,4 +1,4 @@
-//! Writes the TypeScript types of what crosses to the page, from their Rust types. `cargo xtask types` runs it.
+//! Generates the page's TypeScript types from the Rust types that it exchanges with wasm. `cargo xtask types` runs it.
 
 #[path = "../classes/regexp.rs"]
 pub mod regexp;
@@ -185,7 +185,7 @@ fn intake(to: &mut Declarations) {
     to.add::<report::Format>();
     to.add::<report::Options>();
     let mut systems: Vec<_> = intake::Format::ALL.iter().map(|(_, code, name)| (*code, *name)).collect();
-    // A person looks for one in a long list.
+    // Sort by name, so that a system is easy to find in the long list.
     systems.sort_by_key(|(_, name)| name.to_lowercase());
     to.labels("intake", "systems", "Format", systems);
 }
@@ -209,7 +209,7 @@ fn lifecycle(to: &mut Declarations) {
 }
 
 fn levels(to: &mut Declarations) {
-    // A level tells none of the ways in which a run is still open apart.
+    // An exercise's possible endings exclude the states of an unfinished run.
     let is_end = |name: &String| !["sent", "running"].contains(&name.as_str());
     let verdicts =
         [to.names_of::<timers::Verdict>(), to.names_of::<clocks::Fate>(), to.names_of::<workflow::Verdict>()];

@@ -35,7 +35,7 @@ enum DoubtKind {
     Completed,
     /// The operation has no final status.
     Unresolved,
-    /// The file lists messages like these, but not these.
+    /// The file has rows for similar messages, but none for this group.
     MissingRow,
 }
 
@@ -66,7 +66,7 @@ fn is_from(value: &GroupValue, join: &JoinSummary) -> bool {
     join.paths.contains(&value.path)
 }
 
-/// Reads `status: charged` and `charged: true` alike. Only a whole value counts, so `not_charged` is no match.
+/// Classifies an evidence value. `status: charged` and `charged: true` both match; a partial match such as `not_charged` does not.
 fn status_kind(path: &str, value: &str) -> Option<DoubtKind> {
     let normalize = |text: &str| text.trim().to_ascii_lowercase().replace([' ', '-'], "_");
     let (column, value) = (normalize(path.rsplit('.').next()?), normalize(value));

@@ -19,14 +19,14 @@ pub(super) struct MessageView {
     number: u32,
     file: String,
     line: u32,
-    /// Selects it in a rule; null if it has no ID.
+    /// The selector that matches this message in a rule; null if the message has no ID.
     selector: Option<BTreeMap<&'static str, String>>,
     gates: Vec<GateView>,
     operation_id: Option<String>,
     sha256: Option<String>,
     age_seconds: Option<i64>,
     error: String,
-    /// Its origin and attempt counts, each with a label.
+    /// The message's origin and attempt counts, each with a label.
     facts: Vec<(String, String)>,
     warnings: Vec<String>,
     body: Option<String>,
@@ -44,7 +44,7 @@ pub(super) struct MessageView {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 struct GateView {
     gate: Gate,
-    /// Null if unknown.
+    /// Whether the gate passes; null if unknown.
     passes: Option<bool>,
     reason: String,
     /// The field or the author that the result is based on.

@@ -53,7 +53,7 @@ impl TriageSession {
         to_js(&intake::System::all().map(|system| (system.as_str(), system.name())).collect::<Vec<_>>())
     }
 
-    /// Decides again on the same exports.
+    /// Re-evaluates the same exports with a new setup.
     ///
     /// # Errors
     /// Throws when a term is invalid. The session is then unchanged.
@@ -114,7 +114,7 @@ fn id(row: &Row) -> Option<&str> {
     row.operation().or(row.message_id())
 }
 
-/// The core's sentence for a code, or else the code.
+/// Returns the translated sentence for a code, or the code itself if there is none.
 fn sentence(kind: &str, code: impl serde::Serialize, language: Language) -> String {
     let code = to_js(&code).ok().and_then(|code| code.as_string()).unwrap_or_default();
     report::triage::sentence(kind, &code, language).map_or(code, str::to_owned)

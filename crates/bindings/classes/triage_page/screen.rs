@@ -13,7 +13,7 @@ const MESSAGES_PER_PAGE: usize = 10;
 /// How many tool calls and unreadable records are listed. Reports have all of them.
 const MAX_LISTED: usize = 200;
 
-/// Comparing messages reads them again after every action, so a larger export compares only the expanded group.
+/// Above this many messages, only the expanded group is compared, because comparing parses the messages again after every action.
 const MAX_COMPARED: usize = 10_000;
 
 /// The terms that the page shows.
@@ -56,7 +56,7 @@ pub(crate) struct GroupFilter {
     group: usize,
     /// The ID of a cause; null for all.
     cause: Option<String>,
-    /// From 0.
+    /// The page number, from 0.
     page: usize,
     /// The number of the selected message; null for the first on the page.
     message: Option<u32>,
@@ -86,9 +86,9 @@ pub(crate) struct TriageScreen {
     /// The hold code of the selected or first message, or `redrive`.
     answer: &'static str,
     ledger: Option<String>,
-    /// The sentence for each notice of the overview, then those on held messages.
+    /// The sentence for each notice in the overview, followed by the alerts about held messages.
     notices: Vec<String>,
-    /// What differs within each group; null until it is expanded, if the export is large.
+    /// How the messages within each group differ. In a large export, null for a group that is not expanded.
     differences: Vec<Option<Vec<String>>>,
     /// The groups whose answer about the side effect is at odds with the evidence.
     doubts: Vec<EvidenceDoubt>,

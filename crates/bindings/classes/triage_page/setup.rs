@@ -86,7 +86,7 @@ impl TriageSetup {
     /// Adds an evidence file.
     ///
     /// # Errors
-    /// Throws when it cannot be read.
+    /// Throws when the file cannot be parsed.
     pub fn evidence(&mut self, name: &str, bytes: &[u8]) -> Result<(), Error> {
         let join = Join::parse(Input::new(name, bytes)).map_err(|error| self.failure(&error))?;
         self.options.joins.push(join);
@@ -96,7 +96,7 @@ impl TriageSetup {
     /// Sets the ledger.
     ///
     /// # Errors
-    /// Throws when it cannot be read.
+    /// Throws when the file cannot be parsed.
     pub fn ledger(&mut self, name: &str, bytes: &[u8]) -> Result<(), Error> {
         self.options.ledger =
             Some(Ledger::parse(Input::new(name, bytes)).map_err(|error| self.failure(&error))?);
@@ -107,7 +107,7 @@ impl TriageSetup {
 impl TriageSetup {
     pub(super) fn failure(&self, error: &intake::Error) -> Error {
         let mut message = report::triage::error(error, self.language);
-        // The CLI appends a refusal's code for scripts.
+        // Remove the refusal code, which the CLI appends for scripts.
         if let Some(refusal) = error.refusal() {
             message = message.replace(&format!(" ({})", refusal.code.as_str()), "");
         }
