@@ -1,6 +1,6 @@
-//! The glue between a wasm module and JavaScript, and the runner of wasm tests. `cargo xtask` and cargo call it.
+//! Generates the JavaScript glue for a wasm module, and runs wasm tests. `cargo xtask` and Cargo call it.
 //!
-//! It is a program of its own, so that `cargo xtask` starts before it is compiled.
+//! It is a separate binary so that `cargo xtask` can start before wasm-bindgen has compiled.
 
 use std::process::ExitCode;
 use wasm_bindgen_cli_support::Bindgen;
@@ -26,7 +26,7 @@ fn main() -> ExitCode {
     }
 }
 
-/// Writes the module and its glue into a folder.
+/// Runs wasm-bindgen on a module and writes the result, with its glue and types, into a folder.
 fn write(module: &str, name: &str, folder: &str) -> Result<(), String> {
     Bindgen::new()
         .input_path(module)
@@ -43,16 +43,16 @@ fn write(module: &str, name: &str, folder: &str) -> Result<(), String> {
         .map_err(|error| format!("{module}: {error}"))
 }
 
-/// Runs the tests of one wasm program.
+/// Runs the tests of one wasm binary.
 #[cfg(feature = "runner")]
 fn test(arguments: &[&str]) -> Result<(), String> {
-    // The runner refuses cargo's quiet flag.
+    // The runner rejects Cargo's quiet flag.
     let passed_on = arguments.iter().filter(|argument| !matches!(**argument, "-q" | "--quiet"));
     let words = std::iter::once(&"wasm-bindgen-test-runner").chain(passed_on);
     wasm_bindgen_cli::wasm_bindgen_test_runner::run_cli_with_args(words).map_err(|error| error.to_string())
 }
 
-/// Says how it is called.
+/// Without the `runner` feature, fails with the usage text.
 #[cfg(not(feature = "runner"))]
 fn test(_: &[&str]) -> Result<(), String> {
     Err(USAGE.into())
