@@ -1,14 +1,14 @@
-//! The exhaustive check: visits every reachable state breadth first, so that each run it reports is a shortest one.
+//! The model checker. It visits every reachable state breadth-first, so every path that it reports is a shortest one.
 
-/// A machine small enough to be explored whole.
+/// A state machine small enough for the model checker to explore exhaustively.
 ///
-/// Its states are plain values that fit into 64 bits, its actions are numbered, and each step says which marks it
-/// shows. A step must depend on the state and the action alone.
+/// States are plain values that pack into 64 bits, and actions are numbered. Each step returns a bit set of *marks*: the
+/// properties to search for, such as a violated invariant. A step must depend only on the state and the action.
 ///
 /// ```
 /// use machine::{Bounds, Check, Ended, Model, Transition};
 ///
-/// /// Two glasses of 3 and 5; fill, empty or pour. Can there ever be 4?
+/// /// The water jug puzzle: fill, empty or pour glasses of 3 and 5 units. Can one ever hold 4?
 /// struct Glasses;
 ///
 /// impl Model for Glasses {
@@ -35,46 +35,46 @@
 /// let mut check = Check::new(Glasses, Bounds::default());
 /// assert_eq!(check.run(u64::MAX), Ended::Done);
 /// assert_eq!(check.progress().states, 16);
-/// // The shortest way to 4 in the large glass has six steps.
+/// // The shortest path to 4 units in the large glass has six steps.
 /// assert_eq!(check.path(check.first(0).unwrap()).len(), 6);
 /// ```
 pub trait Model {
-    /// A state, unpacked.
+    /// The unpacked state.
     type State: Copy;
 
-    /// How many things a step can show, at most 64, numbered from 0: an invariant that it breaks, a branch it takes.
+    /// The number of marks, at most 64, numbered from 0. A mark is a property of a step, such as violating an invariant.
     const MARKS: usize;
 
-    /// How many kinds of step are counted apart; they are numbered from 0.
+    /// The number of edge kinds, numbered from 0. The checker counts the steps of each kind.
     const EDGES: usize;
 
-    /// The state before anything was done.
+    /// Returns the initial state.
     fn initial(&self) -> Self::State;
 
-    /// How many actions there are; they are numbered from 0 and tried in this order.
+    /// Returns the number of actions. They are numbered from 0 and explored in that order.
     fn actions(&self) -> u16;
 
-    /// A state as a number below 2⁶⁴ − 1: different states have different ones.
+    /// Packs a state into an integer below 2⁶⁴ − 1. Different states must pack to different integers.
     fn pack(&self, state: &Self::State) -> u64;
 
-    /// The state of a number that [`Model::pack`] gave.
+    /// Unpacks a state that [`Model::pack`] produced.
     fn unpack(&self, packed: u64) -> Self::State;
 
-    /// What an action does here; none when it is not possible or beyond the model's bounds.
+    /// Applies an action. Returns `None` if it is not enabled in this state or would exceed the model's bounds.
     fn step(&self, state: &Self::State, action: u16) -> Option<Transition<Self::State>>;
 
-    /// Tells every step that is possible here, packed, in the order of the actions. A model whose steps share their
-    /// work does better than to ask [`Model::step`] for each; what it tells must be the same.
-    fn steps(&self, state: &Self::State, mut tell: impl FnMut(u16, Transition<u64>)) {
+    /// Passes every enabled transition from this state to `emit`, packed, in action order. Override this to share work
+    /// between actions; the result must be the same as calling [`Model::step`] for each action.
+    fn steps(&self, state: &Self::State, mut emit: impl FnMut(u16, Transition<u64>)) {
         for action in 0..self.actions() {
             if let Some(transition) = self.step(state, action) {
-                tell(action, transition.packed(self));
+                emit(action, transition.packed(self));
             }
         }
     }
 
-    /// What every packed state is below, where that is small: the check then keeps a bit for each number instead of
-    /// the numbers that were met. None, the default, where few of them are ever reached.
+    /// An exclusive upper bound on packed states, if that range is small. The checker then tracks visited states in a bit set
+    /// instead of a hash table. Keep the default, `None`, if only a small part of the range is reachable.
     fn dense(&self) -> Option<u32> {
         None
     }
@@ -83,27 +83,27 @@ pub trait Model {
 /// One step of a model.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Transition<State> {
-    /// The state after it.
+    /// The state after the step.
     pub to: State,
-    /// What it, or the state after it, shows: bit *n* is mark *n*.
+    /// The marks of the step or of its resulting state: bit *n* is mark *n*.
     pub marks: u64,
-    /// Which kind of step it is, if it is of one that is counted.
+    /// The edge kind that this step is counted under, if any.
     pub edge: Option<u16>,
 }
 
 impl<State: Copy> Transition<State> {
-    /// The same with the state as a number.
+    /// Returns this transition with its target state packed.
     pub fn packed(&self, model: &(impl Model<State = State> + ?Sized)) -> Transition<u64> {
         Transition { to: model.pack(&self.to), marks: self.marks, edge: self.edge }
     }
 }
 
-/// Where a check stops at the latest.
+/// The limits at which the model checker stops.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Bounds {
-    /// States that are kept; with the default the check needs less than 200 MB.
+    /// The maximum number of states to store. With the default, the checker needs less than 200 MB.
     pub states: u32,
-    /// Steps from the start.
+    /// The maximum number of steps from the initial state.
     pub depth: u32,
 }
 
@@ -113,66 +113,66 @@ impl Default for Bounds {
     }
 }
 
-/// Why a run of a check returned.
+/// The reason that [`Check::run`] returned.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Ended {
-    /// Its share of steps is done; run it again to go on.
+    /// The step budget of this call is used up. Call `run` again to continue.
     Paused,
-    /// Every reachable state was expanded: what was not found does not exist.
+    /// Every reachable state was expanded, so any mark that was not found is unreachable.
     Done,
-    /// [`Bounds::states`] are kept; what was not found may lie beyond.
+    /// The limit [`Bounds::states`] was reached. Unexplored states may contain more marks.
     Full,
-    /// [`Bounds::depth`] is reached; what was not found may lie beyond.
+    /// The limit [`Bounds::depth`] was reached. Unexplored states may contain more marks.
     Deep,
 }
 
-/// How far a check is.
+/// The model checker's progress.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Progress {
-    /// States that were found.
+    /// The number of distinct states found.
     pub states: u32,
-    /// States that were found and not expanded yet.
+    /// The number of states found but not yet expanded.
     pub frontier: u32,
-    /// Steps from the start to the states that are being expanded.
+    /// The distance from the initial state to the states being expanded, in steps.
     pub depth: u32,
-    /// Steps that were tried and possible.
+    /// The number of transitions explored.
     pub steps: u64,
 }
 
-/// A step that was met: the state it was taken in, and its action.
+/// A transition that the checker found: its source state and its action. [`Check::path`] returns the path to it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Witness {
     from: u32,
     action: u16,
 }
 
-/// How often a kind of step is taken, and first.
+/// The count and the first occurrence of one edge kind.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Edge {
-    /// Steps of this kind, of all reachable states.
+    /// The number of transitions of this kind from all states expanded so far.
     pub count: u64,
-    /// The first of them: no shorter run has one.
+    /// The first one found. No shorter path contains a transition of this kind.
     pub first: Option<Witness>,
 }
 
-/// An exploration, as far as it went.
+/// The model checker: a resumable breadth-first search over the states of a [`Model`].
 ///
-/// It is exact: states are told apart by their whole number, the hash only says where to look. It keeps for each state
-/// its number and the state it was found from (12 bytes), and its number once more in a table that is at least half and
-/// at most five sixths full; or a bit for every number of a [dense](Model::dense) model.
+/// The search is exact: it compares whole packed states, and uses the hash only to pick a table slot. For each state it stores
+/// the packed value and its parent's index (12 bytes). The visited set holds the packed value again, in a hash table that
+/// grows by half when it is five-sixths full. A [dense](Model::dense) model uses a bit set instead.
 pub struct Check<M> {
     model: M,
     bounds: Bounds,
-    /// Packed states, in the order in which they were found.
+    /// The packed states, in discovery order.
     states: Vec<u64>,
-    /// Of each state the one it was found from.
+    /// For each state, the index of the state from which it was discovered.
     parents: Vec<u32>,
-    known: Known,
-    /// Successors that are still to be looked for, and what they were found from.
+    visited: VisitedSet,
+    /// Successors not yet looked up in the visited set, each with its parent's index.
     batch: Vec<(u64, u32)>,
-    /// The next state to expand.
+    /// The index of the next state to expand.
     next: u32,
-    /// The first state of the next depth.
+    /// The index of the first state at the next depth.
     level_end: u32,
     depth: u32,
     steps: u64,
@@ -181,16 +181,17 @@ pub struct Check<M> {
 }
 
 impl<M: Model> Check<M> {
-    /// A check that has found the start alone.
+    /// Creates a checker that has found only the initial state.
     pub fn new(model: M, bounds: Bounds) -> Self {
         let start = model.pack(&model.initial());
         let mut check = Check {
             bounds,
             states: Vec::new(),
             parents: Vec::new(),
-            known: model
-                .dense()
-                .map_or_else(|| Known::Hashed(Table::new()), |size| Known::Dense(Bits::new(size))),
+            visited: model.dense().map_or_else(
+                || VisitedSet::Hashed(HashTable::new()),
+                |size| VisitedSet::Dense(BitSet::new(size)),
+            ),
             batch: Vec::new(),
             next: 0,
             level_end: 1,
@@ -201,20 +202,20 @@ impl<M: Model> Check<M> {
             model,
         };
         check.batch.push((start, 0));
-        check.find_batch();
+        check.flush_batch();
         check
     }
 
-    /// Explores until about `share` more steps are tried; the same states in the same order however it is shared out.
-    pub fn run(&mut self, share: u64) -> Ended {
-        let until = self.steps.saturating_add(share);
+    /// Explores about `max_steps` more transitions. The states and their order do not depend on how the search is sliced.
+    pub fn run(&mut self, max_steps: u64) -> Ended {
+        let until = self.steps.saturating_add(max_steps);
         loop {
-            // What is asked here may not depend on what is still in the batch.
+            // Flush the batch whenever one of the checks below could depend on its contents.
             let ends = self.next == self.level_end
                 || self.steps >= until
                 || self.states.len() + self.batch.len() >= self.bounds.states as usize;
-            if ends || self.batch.len() >= TOGETHER {
-                self.find_batch();
+            if ends || self.batch.len() >= BATCH_SIZE {
+                self.flush_batch();
             }
             if self.next == self.found() {
                 return Ended::Done;
@@ -242,11 +243,11 @@ impl<M: Model> Check<M> {
         let here = self.states[from as usize];
         let state = self.model.unpack(here);
         let Check { model, batch, steps, marks, edges, .. } = self;
-        // Many steps lead nowhere else, or where the one before led: those need not be looked for.
+        // Self-loops and repeats of the previous successor are common, and need no lookup.
         let mut last = here;
         model.steps(&state, |action, transition| {
             *steps += 1;
-            note(marks, edges, Witness { from, action }, &transition);
+            record_transition(marks, edges, Witness { from, action }, &transition);
             let to = transition.to;
             if to != here && to != last {
                 last = to;
@@ -255,12 +256,12 @@ impl<M: Model> Check<M> {
         });
     }
 
-    /// Keeps those of the batch that are new.
-    fn find_batch(&mut self) {
-        let Check { known, batch, states, parents, .. } = self;
-        known.insert_all(batch, |(state, from)| {
+    /// Looks up the batched successors in the visited set and stores the new ones.
+    fn flush_batch(&mut self) {
+        let Check { visited, batch, states, parents, .. } = self;
+        visited.insert_all(batch, |(state, from)| {
             if states.len() == states.capacity() {
-                // By less than the usual twice: these two are the most of a check's memory.
+                // Grow by a quarter instead of doubling: these two vectors are a large part of the checker's memory.
                 let more = states.len() / 4 + 1024;
                 states.reserve_exact(more);
                 parents.reserve_exact(more);
@@ -279,28 +280,28 @@ impl<M: Model> Check<M> {
         self.states.len() as u32
     }
 
-    /// The model.
+    /// Returns the model being checked.
     pub fn model(&self) -> &M {
         &self.model
     }
 
-    /// How far it is.
+    /// Returns the progress so far.
     pub fn progress(&self) -> Progress {
         let states = self.found();
         Progress { states, frontier: states - self.next, depth: self.depth, steps: self.steps }
     }
 
-    /// The first step that shows a mark; none as far as the check went.
+    /// Returns the first transition found with this mark, or `None` if there is none so far.
     pub fn first(&self, mark: usize) -> Option<Witness> {
         self.marks[mark]
     }
 
-    /// How often a kind of step is taken.
+    /// Returns the count and the first occurrence of an edge kind.
     pub fn edge(&self, edge: usize) -> Edge {
         self.edges[edge]
     }
 
-    /// The shortest run that ends with a witness: its actions, from the start on.
+    /// Returns the actions of the shortest path from the initial state that ends with `witness`.
     pub fn path(&self, witness: Witness) -> Vec<u16> {
         let mut path = vec![witness.action];
         let mut at = witness.from;
@@ -313,7 +314,7 @@ impl<M: Model> Check<M> {
         path
     }
 
-    /// Every state with the shortest way by which it was first found: the state before, and the action.
+    /// Iterates over the search tree: each state in discovery order, with its parent's index and the action from that parent.
     pub fn tree(&self) -> impl Iterator<Item = (M::State, Option<(u32, u16)>)> {
         (0..self.found()).map(|at| {
             let from = self.parents[at as usize];
@@ -322,7 +323,7 @@ impl<M: Model> Check<M> {
         })
     }
 
-    /// The first action that leads from one state to another. It is not kept: that would cost every state two bytes.
+    /// Finds the first action that leads from one state to another. Storing it instead would cost two bytes per state.
     fn action_between(&self, from: u32, to: u32) -> u16 {
         let state = self.model.unpack(self.states[from as usize]);
         let leads = |action: &u16| {
@@ -332,15 +333,20 @@ impl<M: Model> Check<M> {
         (0..self.model.actions()).find(leads).unwrap_or_default()
     }
 
-    /// Bytes that are held now, for states and all that belongs to them.
+    /// Returns the bytes currently allocated for the states, their parents and the visited set.
     pub fn memory(&self) -> usize {
         self.states.capacity() * size_of::<u64>()
             + self.parents.capacity() * size_of::<u32>()
-            + self.known.memory()
+            + self.visited.memory()
     }
 }
 
-fn note(marks: &mut [Option<Witness>], edges: &mut [Edge], witness: Witness, transition: &Transition<u64>) {
+fn record_transition(
+    marks: &mut [Option<Witness>],
+    edges: &mut [Edge],
+    witness: Witness,
+    transition: &Transition<u64>,
+) {
     if let Some(edge) = transition.edge {
         let edge = &mut edges[edge as usize];
         edge.count += 1;
@@ -353,76 +359,76 @@ fn note(marks: &mut [Option<Witness>], edges: &mut [Edge], witness: Witness, tra
     }
 }
 
-/// Which packed states were found.
-enum Known {
-    Hashed(Table),
-    Dense(Bits),
+/// The set of packed states found so far.
+enum VisitedSet {
+    Hashed(HashTable),
+    Dense(BitSet),
 }
 
-impl Known {
-    /// Puts all of `states` in, in their order, and tells those that were not there.
-    fn insert_all(&mut self, states: &[(u64, u32)], tell: impl FnMut((u64, u32))) {
+impl VisitedSet {
+    /// Inserts `states` in order, and passes each new one to `emit`.
+    fn insert_all(&mut self, states: &[(u64, u32)], emit: impl FnMut((u64, u32))) {
         match self {
-            Known::Hashed(table) => table.insert_all(states, tell),
-            Known::Dense(bits) => bits.insert_all(states, tell),
+            VisitedSet::Hashed(table) => table.insert_all(states, emit),
+            VisitedSet::Dense(bits) => bits.insert_all(states, emit),
         }
     }
 
     fn memory(&self) -> usize {
         match self {
-            Known::Hashed(table) => (table.slots.len() + table.recent.len()) * size_of::<u64>(),
-            Known::Dense(bits) => bits.0.len() * size_of::<u64>(),
+            VisitedSet::Hashed(table) => (table.slots.len() + table.recent.len()) * size_of::<u64>(),
+            VisitedSet::Dense(bits) => bits.0.len() * size_of::<u64>(),
         }
     }
 }
 
-/// A bit for each number.
-struct Bits(Vec<u64>);
+/// A bit set with one bit per possible packed state.
+struct BitSet(Vec<u64>);
 
-impl Bits {
+impl BitSet {
     fn new(size: u32) -> Self {
-        Bits(vec![0; (size as usize).div_ceil(64)])
+        BitSet(vec![0; (size as usize).div_ceil(64)])
     }
 
-    fn insert_all(&mut self, states: &[(u64, u32)], mut tell: impl FnMut((u64, u32))) {
+    fn insert_all(&mut self, states: &[(u64, u32)], mut emit: impl FnMut((u64, u32))) {
         for &(state, from) in states {
             let bit = 1 << (state % 64);
-            let word = &mut self.0[place(state / 64)];
+            let word = &mut self.0[to_index(state / 64)];
             if *word & bit == 0 {
                 *word |= bit;
-                tell((state, from));
+                emit((state, from));
             }
         }
     }
 }
 
-/// The states themselves by their hash, in open addressing, so that a state that is known costs one look into memory.
-struct Table {
-    /// Each state plus 1; 0 is an empty slot.
+/// An open-addressing hash set that stores packed states inline, so finding a known state usually takes one memory access.
+struct HashTable {
+    /// Each slot holds a packed state plus 1, so that 0 can mean empty.
     slots: Vec<u64>,
     used: usize,
-    /// The state that was met last of those with the same end of their hash, plus 1: many are met again soon.
+    /// A cache of recently seen states (plus 1), indexed by the low bits of the hash. Many states recur soon after.
     recent: Vec<u64>,
 }
 
-/// How many states are kept that were met last.
-const RECENT: usize = 1 << 10;
+/// The number of entries in the cache of recent states.
+const RECENT_CACHE_SIZE: usize = 1 << 10;
 
-/// How many states of a batch are looked for together.
-const TOGETHER: usize = 48;
+/// The number of states that are looked up together.
+const BATCH_SIZE: usize = 48;
 
-impl Table {
+impl HashTable {
     fn new() -> Self {
-        Table { slots: vec![0; 1 << 10], used: 0, recent: vec![0; RECENT] }
+        HashTable { slots: vec![0; 1 << 10], used: 0, recent: vec![0; RECENT_CACHE_SIZE] }
     }
 
-    fn insert_all(&mut self, states: &[(u64, u32)], mut tell: impl FnMut((u64, u32))) {
-        for states in states.chunks(TOGETHER) {
-            // All are looked at before any is decided: the memory answers them at the same time.
-            let mut seen = [(0, 0); TOGETHER];
+    fn insert_all(&mut self, states: &[(u64, u32)], mut emit: impl FnMut((u64, u32))) {
+        for states in states.chunks(BATCH_SIZE) {
+            // Load every state's first slot before inserting any, so that the CPU can overlap the cache misses.
+            let mut seen = [(0, 0); BATCH_SIZE];
             for (seen, &(state, _)) in seen.iter_mut().zip(states) {
                 let hash = mix(state);
-                let recent = &mut self.recent[place(hash) % RECENT];
+                let recent = &mut self.recent[to_index(hash) % RECENT_CACHE_SIZE];
                 if *recent == state + 1 {
                     *seen = (0, state + 1);
                     continue;
@@ -436,11 +442,11 @@ impl Table {
                 if there == state + 1 {
                     continue;
                 }
-                // Places were those of a smaller table where it has grown since.
+                // Recompute the slot if the table has grown since the first pass.
                 let at = if self.slots.len() == slots { at } else { self.start(mix(state)) };
                 if self.insert(state, at) {
-                    tell((state, from));
-                    // After each, so that what is held does not depend on how the check is shared out.
+                    emit((state, from));
+                    // Check the load after every insert, so that memory use does not depend on how the search is sliced.
                     if (self.used + 1) * 6 > self.slots.len() * 5 {
                         self.grow();
                     }
@@ -449,7 +455,7 @@ impl Table {
         }
     }
 
-    /// Puts `state` in at the first free slot from `at` on; false when it was there already.
+    /// Inserts `state` by linear probing from slot `at`. Returns false if it was already present.
     fn insert(&mut self, state: u64, mut at: usize) -> bool {
         loop {
             match self.slots[at] {
@@ -464,7 +470,7 @@ impl Table {
         }
     }
 
-    /// Half as many slots again; by less than twice, for the memory.
+    /// Grows the table by half, which wastes less memory than doubling.
     fn grow(&mut self) {
         let slots = self.slots.len() + self.slots.len() / 2;
         let before = std::mem::replace(&mut self.slots, vec![0; slots]);
@@ -475,18 +481,18 @@ impl Table {
         }
     }
 
-    /// Where the search for a state begins: its hash as a share of the slots.
+    /// Returns the first slot to probe: the upper half of the hash, scaled to the table size.
     fn start(&self, hash: u64) -> usize {
-        place(((hash >> 32) * self.slots.len() as u64) >> 32)
+        to_index(((hash >> 32) * self.slots.len() as u64) >> 32)
     }
 }
 
 #[expect(clippy::cast_possible_truncation, reason = "a place in a table that is in memory")]
-fn place(at: u64) -> usize {
+fn to_index(at: u64) -> usize {
     at as usize
 }
 
-/// Spreads a number over the upper bits, the same on every machine and cheap where there are no 128-bit products.
+/// Hashes a state, mixing into the upper bits. It is platform-independent and avoids 128-bit multiplication, which wasm lacks.
 fn mix(state: u64) -> u64 {
     let product = (state ^ state >> 32).wrapping_mul(0x9e37_79b9_7f4a_7c15);
     (product ^ product >> 29).wrapping_mul(0xd6e8_feb8_6659_fd93)

@@ -1,13 +1,13 @@
-//! The planned events, in one total order: by time, then by the order in which they were planned.
+//! The event queue of a discrete-event simulation. Events are ordered by time, then by the order in which they were scheduled.
 
-/// A planned event.
+/// A scheduled event.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Planned {
-    /// When, in microseconds from the start.
+    /// When the event fires, in microseconds from the start.
     pub time: u64,
-    /// How many were planned before it.
+    /// The number of events scheduled before this one. It breaks ties in time.
     pub sequence: u32,
-    /// What, in the words of who planned it.
+    /// The payload, whose meaning is up to the caller.
     pub what: u32,
 }
 
@@ -20,10 +20,10 @@ impl Planned {
     }
 }
 
-/// A heap with four children a node: half as deep as one with two, and its children lie beside each other.
+/// A priority queue of events, stored as a 4-ary min-heap: half as deep as a binary heap, with siblings adjacent in memory.
 ///
-/// What was taken leaves its place at the top empty until something is planned or taken: most events plan one of their kind, which
-/// then goes down from the top once, instead of one going down and one going up.
+/// `pop` leaves the root vacant until the next `plan`, `peek` or `pop`. Most events schedule a follow-up event, which can then
+/// take the root with one sift-down, instead of a sift-down for the pop and a sift-up for the push.
 ///
 /// ```
 /// use machine::event_queue::Calendar;
@@ -37,19 +37,19 @@ impl Planned {
 #[derive(Clone, Debug, Default)]
 pub struct Calendar {
     heap: Vec<Planned>,
-    /// The first of the heap was taken.
+    /// Whether the root has been popped and not yet replaced.
     is_hollow: bool,
     planned: u32,
 }
 
 impl Calendar {
-    /// Plans an event; the number that names it. At most 2³² − 1 are planned in one run.
+    /// Schedules an event and returns its sequence number. At most 2³² − 1 events can be scheduled in one run.
     #[inline]
     pub fn plan(&mut self, time: u64, what: u32) -> u32 {
         let event = self.number(time, what);
         if self.is_hollow {
             self.is_hollow = false;
-            self.sink(event);
+            self.sift_down(event);
             return event.sequence;
         }
         let mut hole = self.heap.len();
@@ -66,7 +66,7 @@ impl Calendar {
         event.sequence
     }
 
-    /// An event with the next number, which whoever asked for it keeps beside the calendar.
+    /// Creates an event with the next sequence number without queueing it, for a caller that stores the event itself.
     #[inline]
     pub fn number(&mut self, time: u64, what: u32) -> Planned {
         let sequence = self.planned;
@@ -74,42 +74,42 @@ impl Calendar {
         Planned { time, sequence, what }
     }
 
-    /// The next event.
+    /// Returns the next event without removing it.
     #[inline]
     pub fn peek(&mut self) -> Option<&Planned> {
-        self.fill();
+        self.refill_root();
         self.heap.first()
     }
 
-    /// Takes the next event.
+    /// Removes and returns the next event.
     #[inline]
     pub fn pop(&mut self) -> Option<Planned> {
-        self.fill();
+        self.refill_root();
         let first = self.heap.first().copied();
         self.is_hollow = first.is_some();
         first
     }
 
-    /// Puts the last into the empty place at the top.
+    /// If the root is vacant, refills it with the heap's last element.
     #[inline]
-    fn fill(&mut self) {
+    fn refill_root(&mut self) {
         if std::mem::take(&mut self.is_hollow)
             && let Some(last) = self.heap.pop()
             && !self.heap.is_empty()
         {
-            self.sink(last);
+            self.sift_down(last);
         }
     }
 
-    /// Lets an event go down from the top to its place.
+    /// Sifts `event` down from the root to its position.
     #[inline]
-    fn sink(&mut self, event: Planned) {
+    fn sift_down(&mut self, event: Planned) {
         let heap = self.heap.as_mut_slice();
         let mut hole = 0;
         loop {
             let child = 4 * hole + 1;
             let next = if let Some([a, b, c, d]) = heap.get(child..child + 4) {
-                // Two pairs and their winners, without a branch that could be guessed wrong.
+                // Find the earliest of four children as two pairs and a final, which avoids branch mispredictions.
                 let left = child + usize::from(b.is_before(a));
                 let right = child + 2 + usize::from(d.is_before(c));
                 if heap[right].is_before(&heap[left]) { right } else { left }
@@ -128,17 +128,17 @@ impl Calendar {
         heap[hole] = event;
     }
 
-    /// All that waits, in no order.
+    /// Iterates over the payloads of all queued events, in no particular order.
     pub fn waiting(&self) -> impl Iterator<Item = u32> + '_ {
         self.heap.iter().skip(usize::from(self.is_hollow)).map(|event| event.what)
     }
 
-    /// How many wait.
+    /// Returns the number of queued events.
     pub fn len(&self) -> usize {
         self.heap.len() - usize::from(self.is_hollow)
     }
 
-    /// Whether nothing is to happen.
+    /// Whether no events are queued.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }

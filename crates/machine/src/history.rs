@@ -1,19 +1,19 @@
-//! The history: a tree of moments with back, forward and jump. Another action after going back keeps the old branch.
+//! The undo history: a tree of states with back, forward and jump. A different action after going back starts a new branch.
 
 use crate::{Machine, StepOf};
 
-/// The most moments a history keeps; a session by hand stays far below.
+/// The maximum number of entries in a history. An interactive session stays far below it.
 pub const MAX_MOMENTS: u32 = 20_000;
 
-/// The name of a moment in one history: 0 is the start, later ones count up in the order in which they were reached.
+/// The ID of a history entry. The initial state is 0, and later entries are numbered in creation order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct MomentId(u32);
 
 impl MomentId {
-    /// The start.
+    /// The entry of the initial state.
     pub const START: MomentId = MomentId(0);
 
-    /// Its number.
+    /// Returns the ID as a number.
     pub fn number(self) -> u32 {
         self.0
     }
@@ -23,22 +23,22 @@ impl MomentId {
     }
 }
 
-/// One moment: the state that an action led to.
+/// A history entry: a state and the action that led to it.
 #[derive(Clone, Debug)]
 pub struct Moment<State, Action> {
-    /// The moment before and the action that led here; none for the start.
+    /// The parent entry and the action taken from it; `None` for the initial state.
     pub from: Option<(MomentId, Action)>,
-    /// The state.
+    /// The state after that action.
     pub state: State,
-    /// What was done next, oldest first.
+    /// The child entries, oldest first.
     pub next: Vec<MomentId>,
-    /// Which of those `forward` takes: the one last gone.
+    /// The child that `forward` goes to: the one most recently visited.
     ahead: Option<MomentId>,
 }
 
-/// A tree of moments and where one stands in it.
+/// A tree of history entries, with a cursor on the current one.
 ///
-/// It keeps states, not events: those of a step are told once, when it is done.
+/// It stores states, not events. A step's events are returned once, when the step runs.
 ///
 /// ```
 /// use machine::{History, Machine, MomentId};
@@ -54,7 +54,7 @@ pub struct Moment<State, Action> {
 /// history.act(&Counter, 1);
 /// history.act(&Counter, 10);
 /// history.back();
-/// history.act(&Counter, 5); // a fork: the 10 stays
+/// history.act(&Counter, 5); // starts a second branch; the one that added 10 is kept
 /// assert_eq!(*history.state(), 6);
 /// assert_eq!(history.moment(history.path()[1]).next.len(), 2);
 /// ```
@@ -64,22 +64,22 @@ pub struct History<State, Action> {
     here: MomentId,
 }
 
-/// Where a moment lies from where one stands.
+/// The position of a history entry relative to the current one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename_all = "snake_case"))]
 pub enum MomentPlace {
-    /// On the way from the start to here.
+    /// An ancestor of the current entry.
     Behind,
-    /// Where one stands.
+    /// The current entry.
     Here,
-    /// `forward` leads there.
+    /// An entry that going forward would reach.
     Ahead,
-    /// On a branch that was left.
+    /// An entry on another branch.
     Aside,
 }
 
 impl MomentPlace {
-    /// The stable code.
+    /// Returns the stable string code.
     pub fn code(self) -> &'static str {
         match self {
             MomentPlace::Behind => "behind",
@@ -90,32 +90,32 @@ impl MomentPlace {
     }
 }
 
-/// How the ways to two moments lie to each other.
+/// The point where the paths to two history entries diverge.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Parting {
-    /// The last moment that both ways go through.
+    /// The last entry that both paths share.
     pub common: MomentId,
-    /// The moments after it on the way to the one, nearest first; none when the other way goes through that one.
+    /// The entries after `common` on the first path, in order. Empty if the first path ends at `common`.
     pub one: Vec<MomentId>,
-    /// The same on the way to the other.
+    /// The entries after `common` on the second path, in order.
     pub other: Vec<MomentId>,
 }
 
-/// No more moments fit.
+/// The error returned when a history already has [`MAX_MOMENTS`] entries.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct HistoryFull;
 
 impl<State: Clone, Action: Clone + PartialEq> History<State, Action> {
-    /// A history at the machine's start.
+    /// Creates a history at the machine's initial state.
     pub fn new<M: Machine<State = State, Action = Action>>(machine: &M) -> Self {
         let start = Moment { from: None, state: machine.initial(), next: Vec::new(), ahead: None };
         History { moments: vec![start], here: MomentId::START }
     }
 
-    /// Does `action` here. Doing again what was done before goes the same branch; anything else begins a new one.
+    /// Applies `action` to the current state. An action already taken from here reuses its branch; any other starts a new one.
     ///
     /// # Errors
-    /// [`MAX_MOMENTS`] are kept already; nothing changes.
+    /// The history already has [`MAX_MOMENTS`] entries. It is left unchanged.
     pub fn act<M: Machine<State = State, Action = Action>>(
         &mut self,
         machine: &M,
@@ -126,23 +126,23 @@ impl<State: Clone, Action: Clone + PartialEq> History<State, Action> {
         Ok(step)
     }
 
-    /// Keeps a step that was done elsewhere, from here: its action and the state it led to.
+    /// Records a step that the caller computed from the current state: its action and the resulting state.
     ///
     /// # Errors
-    /// [`MAX_MOMENTS`] are kept already; nothing changes.
+    /// The history already has [`MAX_MOMENTS`] entries. It is left unchanged.
     pub fn record(&mut self, action: Action, state: State) -> Result<MomentId, HistoryFull> {
         let again = self.moment(self.here).next.iter().copied();
         let again = again.into_iter().find(|next| self.action(*next) == Some(&action));
         let next = match again {
             Some(next) => next,
-            None => self.grow(action, state)?,
+            None => self.push_entry(action, state)?,
         };
         self.moments[self.here.index()].ahead = Some(next);
         self.here = next;
         Ok(next)
     }
 
-    fn grow(&mut self, action: Action, state: State) -> Result<MomentId, HistoryFull> {
+    fn push_entry(&mut self, action: Action, state: State) -> Result<MomentId, HistoryFull> {
         let next = u32::try_from(self.moments.len()).ok().filter(|count| *count < MAX_MOMENTS);
         let next = MomentId(next.ok_or(HistoryFull)?);
         self.moments.push(Moment { from: Some((self.here, action)), state, next: Vec::new(), ahead: None });
@@ -150,21 +150,21 @@ impl<State: Clone, Action: Clone + PartialEq> History<State, Action> {
         Ok(next)
     }
 
-    /// Goes one moment back; false at the start.
+    /// Goes back one entry. Returns false at the initial state.
     pub fn back(&mut self) -> bool {
         let before = self.moment(self.here).from.as_ref().map(|(before, _)| *before);
         before.map(|before| self.jump(before)).is_some()
     }
 
-    /// Goes one moment forward on the branch last gone; false at its end.
+    /// Goes forward one entry on the most recently visited branch. Returns false at the end of that branch.
     pub fn forward(&mut self) -> bool {
         self.moment(self.here).ahead.map(|ahead| self.jump(ahead)).is_some()
     }
 
-    /// Goes to any moment. `forward` then follows the way to it.
+    /// Goes to any entry. Going back and then forward will follow the path to that entry.
     ///
     /// # Panics
-    /// The name is of another, longer history.
+    /// The ID is out of range because it belongs to another, longer history.
     pub fn jump(&mut self, to: MomentId) {
         self.here = to;
         let mut later = to;
@@ -174,40 +174,40 @@ impl<State: Clone, Action: Clone + PartialEq> History<State, Action> {
         }
     }
 
-    /// Where one stands.
+    /// Returns the ID of the current entry.
     pub fn here(&self) -> MomentId {
         self.here
     }
 
-    /// The state there.
+    /// Returns the current state.
     pub fn state(&self) -> &State {
         &self.moment(self.here).state
     }
 
-    /// A moment of this history.
+    /// Returns the entry with this ID.
     ///
     /// # Panics
-    /// The name is of another, longer history.
+    /// The ID is out of range because it belongs to another, longer history.
     pub fn moment(&self, id: MomentId) -> &Moment<State, Action> {
         &self.moments[id.index()]
     }
 
-    /// The moment of this number, if there is one.
+    /// Returns the ID of the entry with this number, if it exists.
     pub fn find(&self, number: u32) -> Option<MomentId> {
         Some(MomentId(number)).filter(|id| id.index() < self.moments.len())
     }
 
-    /// Every moment with its name, in the order in which they were reached.
+    /// Iterates over all entries and their IDs, in creation order.
     pub fn moments(&self) -> impl Iterator<Item = (MomentId, &Moment<State, Action>)> {
         (0..).map(MomentId).zip(&self.moments)
     }
 
-    /// The action that led to a moment.
+    /// Returns the action that led to an entry, or `None` for the initial state.
     pub fn action(&self, id: MomentId) -> Option<&Action> {
         self.moment(id).from.as_ref().map(|(_, action)| action)
     }
 
-    /// Where each moment lies from here, in the order in which they were reached.
+    /// Returns each entry's position relative to the current one, in creation order.
     pub fn places(&self) -> Vec<MomentPlace> {
         let mut places = vec![MomentPlace::Aside; self.moments.len()];
         let mut put = |ids: &[MomentId], place| {
@@ -221,12 +221,12 @@ impl<State: Clone, Action: Clone + PartialEq> History<State, Action> {
         places
     }
 
-    /// The moments from the start to here, both included.
+    /// Returns the entries from the initial state to the current one, inclusive.
     pub fn path(&self) -> Vec<MomentId> {
         self.path_to(self.here)
     }
 
-    /// The moments from the start to `to`, both included.
+    /// Returns the entries from the initial state to `to`, inclusive.
     pub fn path_to(&self, to: MomentId) -> Vec<MomentId> {
         let before = |id: &MomentId| self.moment(*id).from.as_ref().map(|(before, _)| *before);
         let mut path: Vec<_> = std::iter::successors(Some(to), before).collect();
@@ -234,7 +234,7 @@ impl<State: Clone, Action: Clone + PartialEq> History<State, Action> {
         path
     }
 
-    /// Where the ways to two moments part.
+    /// Finds where the paths to two entries diverge.
     pub fn parting(&self, one: MomentId, other: MomentId) -> Parting {
         let (one, other) = (self.path_to(one), self.path_to(other));
         let shared = one.iter().zip(&other).take_while(|(one, other)| one == other).count();
@@ -245,7 +245,7 @@ impl<State: Clone, Action: Clone + PartialEq> History<State, Action> {
         }
     }
 
-    /// The moments that `forward` would visit, nearest first.
+    /// Returns the entries that repeated calls to `forward` would visit, nearest first.
     pub fn ahead(&self) -> Vec<MomentId> {
         std::iter::successors(self.moment(self.here).ahead, |id| self.moment(*id).ahead).collect()
     }

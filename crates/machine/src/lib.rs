@@ -1,8 +1,9 @@
-//! What every lab needs: pure steps over states, history, sessions, links, scenarios, and the exhaustive check.
+//! Building blocks shared by every lab: pure state machines, history, sessions, links, scenarios and the model checker.
 //!
-//! A lab implements [`Machine`] (its rules) and [`Linked`] (how a link writes its actions). A [`Session`] then adds
-//! history and links. A model whose states fit into 64 bits can also implement [`Model`]: a [`Check`] visits all of its
-//! states. A model whose worlds are compared implements [`Scenario`] instead, which gives it all but the check.
+//! A lab implements [`Machine`] (its rules) and [`Linked`] (how its actions are encoded in a shareable link). A [`Session`]
+//! then adds an undo history and links. If its states fit into 64 bits, it can also implement [`Model`], so that the model
+//! checker ([`Check`]) can visit every reachable state. A simulation whose runs are compared side by side implements
+//! [`Scenario`] instead, which provides everything except model checking.
 //!
 //! ```
 //! use machine::{LinkFault, Linked, Machine, Session};
@@ -25,8 +26,8 @@
 //!     const LAB: &'static str = "lamp";
 //!     type Rules = ();
 //!     fn push_step((): &(), text: &mut String) { text.push('s') }
-//!     fn read_step(letter: char, _: &str) -> Result<(), LinkFault> {
-//!         if letter == 's' { Ok(()) } else { Err(LinkFault::Broken) }
+//!     fn read_step(code: char, _: &str) -> Result<(), LinkFault> {
+//!         if code == 's' { Ok(()) } else { Err(LinkFault::Broken) }
 //!     }
 //! }
 //!
@@ -40,18 +41,18 @@
 //!
 //! # Decisions
 //!
-//! - **A new model supplies only its rules, link encoding and views.** History, links and check work for every model;
-//!   `crates/machine/tests/toy.rs` shows all of it for a model of a few lines.
-//! - **A scenario supplies only its settings, scenes, interventions and simulation.** Twins, seeds, links and earlier
-//!   interventions work for every [`Scenario`], so a bug is mended once.
-//! - **The history keeps states, not events.** Events are reported once, when the step runs. Going back shows the state
-//!   at rest. An action that was already done at this point follows its old branch. A step that changes nothing adds no
-//!   moment.
-//! - **The check is exact.** It compares whole states; the hash only says where to look first. It needs about 28 bytes
-//!   for each state of the lifecycle, and stops at 5,000,000 states ([`Bounds`]). It then reports what holds so far, and
-//!   no more.
-//! - **The check runs in slices** ([`Check::run`]), so that a worker can hear a stop or a newer question between two of
-//!   them.
+//! - **A new model supplies only its rules, link encoding and views.** History, links and the model checker are generic;
+//!   `crates/machine/tests/toy.rs` uses all three on a model of a few lines.
+//! - **A scenario supplies only its settings, presets, interventions and simulation.** Comparison runs, seeds, links and
+//!   backdated interventions are implemented once for every [`Scenario`], so a bug needs only one fix.
+//! - **The history stores states, not events.** Events are emitted once, when the step runs; going back only restores the
+//!   state. Repeating an action from the same history entry reuses the existing branch. A step that leaves the state unchanged
+//!   adds no entry.
+//! - **The model checker is exact.** It compares whole states, so a hash collision cannot hide one. It needs about 28 bytes
+//!   per state of the lifecycle model, and by default stops at 5,000,000 states ([`Bounds`]). Its results then cover only the
+//!   states explored so far.
+//! - **The model checker runs in slices** ([`Check::run`]), so that a web worker can handle a cancellation or a newer request
+//!   between slices.
 
 #![forbid(unsafe_code)]
 
@@ -73,11 +74,11 @@ pub use scenario::{Intervention, Scenario, Scene, Setting, Twin};
 pub use session::Session;
 pub use table::{Parameter, Settings};
 
-/// A deterministic machine without a clock, chance or memory of its own.
+/// A deterministic state machine with no clock, randomness or hidden state.
 ///
-/// The same state and action always give the same next state and the same events, natively and in wasm.
-/// A machine does *not* decide which actions a person is offered; it says which moves start here
-/// ([`Machine::actions`]) and answers any action, allowed or not, without a panic.
+/// The same state and action always produce the same next state and events, natively and in wasm.
+/// A machine does *not* decide which actions the UI offers. It lists the actions that apply in a state
+/// ([`Machine::actions`]), and it must handle any action, applicable or not, without panicking.
 ///
 /// ```
 /// use machine::Machine;
@@ -93,8 +94,8 @@ pub use table::{Parameter, Settings};
 ///
 ///     fn initial(&self) -> u8 { 0 }
 ///     fn actions(&self, state: &u8) -> Vec<()> { if *state < 3 { vec![()] } else { vec![] } }
-///     fn step(&self, state: &u8, _: &(), tell: &mut impl FnMut(&'static str)) -> (u8, bool) {
-///         if *state < 3 { tell("counted"); (state + 1, true) } else { tell("full"); (*state, false) }
+///     fn step(&self, state: &u8, _: &(), emit: &mut impl FnMut(&'static str)) -> (u8, bool) {
+///         if *state < 3 { emit("counted"); (state + 1, true) } else { emit("full"); (*state, false) }
 ///     }
 /// }
 ///
@@ -103,32 +104,32 @@ pub use table::{Parameter, Settings};
 /// assert!(ToThree.actions(&3).is_empty());
 /// ```
 pub trait Machine {
-    /// Everything that a later step can depend on.
+    /// The machine's state: everything that a later step can depend on.
     type State: Clone + PartialEq;
-    /// What a person, or the world, can do.
+    /// An input to the machine, from the user or the environment.
     type Action: Clone + PartialEq;
-    /// What a step answers whoever asked for it, whether it changed anything or not.
+    /// The outcome that a step returns to its caller, whether or not the state changed.
     type Answer;
-    /// One thing that happened during a step.
+    /// An event emitted during a step.
     type Event;
 
-    /// The state before anything was done.
+    /// Returns the initial state.
     fn initial(&self) -> Self::State;
 
-    /// The moves that start from this state, in a fixed order; others answer and change nothing.
+    /// Lists the actions that apply in this state, in a fixed order. An inapplicable action must leave the state unchanged.
     fn actions(&self, state: &Self::State) -> Vec<Self::Action>;
 
-    /// The state after `action`, and the answer; `tell` receives each event in the order in which it happened.
+    /// Applies `action` and returns the next state and the outcome. Each event is passed to `emit`, in order.
     ///
-    /// Events go through a closure because a search that only wants states then pays nothing for them.
+    /// Events go through a closure so that a search that needs only states can discard them at no cost.
     fn step(
         &self,
         state: &Self::State,
         action: &Self::Action,
-        tell: &mut impl FnMut(Self::Event),
+        emit: &mut impl FnMut(Self::Event),
     ) -> (Self::State, Self::Answer);
 
-    /// [`Machine::step`] with its events collected, for a screen.
+    /// Runs [`Machine::step`] and collects its events, for display.
     fn apply(&self, state: &Self::State, action: &Self::Action) -> StepOf<Self> {
         let mut events = Vec::new();
         let (state, answer) = self.step(state, action, &mut |event| events.push(event));
@@ -136,16 +137,16 @@ pub trait Machine {
     }
 }
 
-/// A step of a machine.
+/// The [`Step`] type of machine `M`.
 pub type StepOf<M> = Step<<M as Machine>::State, <M as Machine>::Answer, <M as Machine>::Event>;
 
-/// What one action did.
+/// The result of applying one action.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step<State, Answer, Event> {
     /// The state after the action.
     pub state: State,
-    /// What it answered.
+    /// The action's outcome.
     pub answer: Answer,
-    /// What happened, in order.
+    /// The events emitted, in order.
     pub events: Vec<Event>,
 }

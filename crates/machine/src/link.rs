@@ -1,183 +1,183 @@
-//! Links: a path of actions as a short, versioned text of URL-safe characters. A link is read back exactly, or refused.
+//! Links: a sequence of actions encoded as a short, versioned, URL-safe string. A link is parsed exactly or rejected.
 //!
-//! The form is `1.LAB.STEPS.POSITION.OPTIONS.RULES.START`, for example `1.lifecycle.c~s1-2~a~f~n11~d.5`:
+//! The format is `VERSION.LAB.STEPS.POSITION.OPTIONS.RULES.START`, for example `1.lifecycle.c~s1-2~a~f~n11~d.5`:
 //!
-//! - the version of the lab's rules, and the lab;
-//! - the actions, separated by `~`; each is a letter and, for some, a value;
-//! - how many of them come before the moment that the link names (absent: all);
-//! - the page's options (absent: none) and the rules (absent: the lab's own);
-//! - where the lab starts, as actions (absent: where its options have it start);
-//! - in some labs, an eighth field: an author's [label](crate::Session::label), which changes no rule (absent: none).
+//! - `VERSION`, `LAB`: the version of the lab's rules, and the lab's name.
+//! - `STEPS`: the actions, separated by `~`. Each is one character, optionally followed by a value.
+//! - `POSITION`: how many of the actions lead to the state that the link opens at (default: all).
+//! - `OPTIONS`, `RULES`: the page's options (default: none) and the rules (default: the lab's own).
+//! - `START`: a custom initial state, written as actions (default: the initial state that the options select).
+//! - In some labs, an eighth field holds an author's [label](crate::Session::label), which affects no rule (default: none).
 //!
-//! The machine defines how it writes an action and its rules ([`Linked`]). A link holds the branch ahead of its moment,
-//! but no side branches.
+//! Each machine defines the encoding of its actions and rules ([`Linked`]). A link includes the steps that can be redone after
+//! its position, but no other branches of the history.
 //!
-//! A link opens the same moment for ever. A machine whose rules change raises its version, and still reads the links of each
-//! older version by the rules of that version ([`Linked::VERSION`]).
+//! A link must always open the same state. When a machine's rules change, it increments its version and keeps replaying older
+//! links under the rules of their own version ([`Linked::VERSION`]).
 //!
-//! A link of a newer version is refused, as is one of more than 8,000 characters or 2,000 steps. A page may append a view
+//! A link is rejected if it has a newer version, more than 8,000 characters or more than 2,000 steps. A page may append a view
 //! suffix, `/v1~…`, which the core ignores.
 
 use crate::Machine;
 use std::fmt::{Debug, Write as _};
 
-/// The most characters a link may have.
+/// The maximum length of a link, in characters.
 pub const MAX_LINK: usize = 8_000;
 
-/// The most actions a link may name.
+/// The maximum number of actions in a link.
 const MAX_STEPS: usize = 2_000;
 
-/// A machine whose moments have links: how one of its actions, and its rules, are written and read.
+/// A machine whose runs can be shared as links. It defines how its actions and rules are encoded and parsed.
 ///
-/// What is written is part of links that people keep: a letter, once given, means the same forever. Only letters, digits, `-`
-/// and `_` may be written.
+/// People save links, so the meaning of an assigned character must never change. An encoded action may contain only ASCII
+/// alphanumerics, `-` and `_`.
 pub trait Linked: Machine + Clone + PartialEq + Debug {
     /// The lab's name in a link.
     const LAB: &'static str;
 
-    /// The version of the lab's rules, with which its links begin.
+    /// The latest version of the lab's rules. A link's first field is its version.
     ///
-    /// When an action is to lead elsewhere than it did, links that people keep must not follow it. So:
-    /// 1. Count this up.
-    /// 2. Give the machine a field that says by which version it runs, and keep the older rule beside the new one.
-    /// 3. Write [`Linked::version`] and [`Linked::of_version`], which read and set that field.
-    /// 4. Look for `1.LAB` in levels and pages: a start that is written by hand there begins by the older rules.
+    /// If you change what an action does, saved links must keep the old behavior:
+    /// 1. Increment this constant.
+    /// 2. Add a version field to the machine, and keep the old rule next to the new one.
+    /// 3. Implement [`Linked::version`] and [`Linked::of_version`] to read and set that field.
+    /// 4. Search exercises and pages for `1.LAB`: links written by hand there still run under the old rules.
     ///
-    /// A new letter needs no new version, nor does a move that was refused before.
+    /// Adding an action, or allowing one that used to be rejected, needs no new version.
     const VERSION: u32 = 1;
 
-    /// The version of links that need nothing newer: an older page opens them, too.
+    /// The version written for links that use no newer feature, so that older pages can still open them.
     const PLAIN: u32 = Self::VERSION;
 
-    /// The version of links that name their own start.
+    /// The version written for links with a custom initial state.
     const WITH_START: u32 = Self::VERSION;
 
     /// The version of links that carry a [label](crate::Session::label); `None` if this lab has no labels.
     const WITH_LABEL: Option<u32> = None;
 
-    /// Writes a label.
+    /// Appends an encoded label to the link text.
     fn push_label(_: &str, _: &mut String) {}
 
-    /// Reads a label.
+    /// Parses a label.
     ///
     /// # Errors
-    /// [`LinkFault::Broken`].
+    /// [`LinkFault::Broken`] if the label is invalid or this lab has no labels.
     fn read_label(_: &str) -> Result<String, LinkFault> {
         Err(LinkFault::Broken)
     }
 
-    /// The version of the rules by which this lab runs.
+    /// Returns the version of the rules that this lab runs under.
     fn version(&self) -> u32 {
         Self::PLAIN
     }
 
-    /// The same lab by the rules of a version, from 1 to [`Linked::VERSION`]; none where it no longer has them.
+    /// Returns this lab under the rules of a version from 1 to [`Linked::VERSION`], or `None` if that version is unsupported.
     fn of_version(&self, version: u32) -> Option<Self> {
         (version == Self::VERSION).then(|| self.clone())
     }
 
-    /// What a link can bring beside actions: the rules that hold; `()` where there is nothing to choose.
+    /// The configurable rules that a link can carry. Use `()` if the lab has none.
     type Rules: Clone + PartialEq + Debug + Default;
 
-    /// The rules that hold.
+    /// Returns the rules in effect.
     fn rules(&self) -> Self::Rules {
         Self::Rules::default()
     }
 
-    /// The same lab under other rules.
+    /// Returns a copy of this lab with different rules.
     #[must_use]
     fn under(&self, _: Self::Rules) -> Self {
         self.clone()
     }
 
-    /// Writes rules.
+    /// Appends encoded rules to the link text.
     fn push_rules(_: &Self::Rules, _: &mut String) {}
 
-    /// Reads rules.
+    /// Parses the rules field.
     ///
     /// # Errors
-    /// [`LinkFault::Broken`].
+    /// [`LinkFault::Broken`] if the field is invalid.
     fn read_rules(_: &str) -> Result<Self::Rules, LinkFault> {
         Err(LinkFault::Broken)
     }
 
-    /// Whether the page's options choose where the lab starts.
+    /// Whether these page options select the lab's initial state.
     fn chooses(_options: &str) -> bool {
         false
     }
 
-    /// The lab that a link with these options has in mind where it names neither rules nor a start.
+    /// Returns the default lab for these options, used when a link specifies neither rules nor an initial state.
     #[must_use]
     fn usual(&self, _options: &str) -> Self {
         self.clone()
     }
 
-    /// Where this lab starts, as a link says it; empty where that is the start of `usual`.
+    /// Returns this lab's initial state as the actions of a link's `START` field. Empty if it equals the default lab's.
     fn start(&self, _usual: &Self) -> Vec<Self::Action> {
         Vec::new()
     }
 
-    /// The same lab with another start; none where that is no start.
+    /// Returns this lab with the initial state that these actions describe, or `None` if they do not describe a valid one.
     fn starting(&self, _start: &[Self::Action]) -> Option<Self> {
         None
     }
 
-    /// Writes an action: a letter of its own, then its value.
+    /// Appends an encoded action to the link text: its one-character code, then its value.
     fn push_step(action: &Self::Action, text: &mut String);
 
-    /// Reads an action.
+    /// Parses an action from its one-character code and its value.
     ///
     /// # Errors
-    /// [`LinkFault::Broken`].
-    fn read_step(letter: char, value: &str) -> Result<Self::Action, LinkFault>;
+    /// [`LinkFault::Broken`] if the code is unknown or the value is invalid.
+    fn read_step(code: char, value: &str) -> Result<Self::Action, LinkFault>;
 
-    /// Reads an action as it stands in a link, its letter first.
+    /// Parses one action as it is written in a link, such as `n11`.
     ///
     /// # Errors
-    /// [`LinkFault::Broken`].
+    /// [`LinkFault::Broken`] if the text is not a valid action.
     fn read_action(text: &str) -> Result<Self::Action, LinkFault> {
-        lettered(text).and_then(|(letter, value)| Self::read_step(letter, value))
+        lettered(text).and_then(|(code, value)| Self::read_step(code, value))
     }
 
-    /// Whether an action, which then has no value, is written once with its count when it stands several times in a row.
+    /// Whether repeats of this action are run-length encoded, as in `t3`. Such an action must have no value of its own.
     fn is_counted(_: &Self::Action) -> bool {
         false
     }
 }
 
-/// What a link says.
+/// A parsed link.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Link<M: Linked> {
-    /// The version of the rules by which the actions lead to their moments.
+    /// The version of the rules under which the actions are replayed.
     pub version: u32,
-    /// What was done, from the start on.
+    /// The actions, in order from the initial state.
     pub actions: Vec<M::Action>,
-    /// How many of the actions lie before the moment that the link names.
+    /// How many of the actions lead to the state that the link opens at.
     pub position: usize,
-    /// Letters that the page understands; at most 16 lower-case ones.
+    /// One-character flags for the page: at most 16, each from `a` to `z`.
     pub options: String,
-    /// The rules that hold; none: those of the lab that opens it.
+    /// The rules to apply. `None` keeps the rules of the lab that opens the link.
     pub rules: Option<M::Rules>,
-    /// Where the lab starts; empty: where the options have it start, or the lab that opens it does.
+    /// A custom initial state, as actions. If empty, the options or the lab that opens the link determine the initial state.
     pub start: Vec<M::Action>,
 }
 
-/// Why a link says nothing.
+/// The reason that a link cannot be parsed, opened or written.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LinkFault {
-    /// It is longer than [`MAX_LINK`], or names more steps than fit.
+    /// The link is longer than [`MAX_LINK`] or has too many steps.
     TooLong,
-    /// A later version of this lab made it.
+    /// The link was created by a newer version of this lab.
     Newer,
-    /// It is of another lab.
+    /// The link belongs to a different lab.
     OtherLab,
-    /// A part of it is no part of a link, is out of bounds, or does nothing where it stands; or the lab no longer has the rules
-    /// of the version that made it.
+    /// A field is malformed or out of range, a step has no effect when replayed, or the lab no longer supports the link's
+    /// version.
     Broken,
 }
 
 impl LinkFault {
-    /// The stable code.
+    /// Returns the stable error code.
     pub fn code(self) -> &'static str {
         match self {
             LinkFault::TooLong => "link_too_long",
@@ -189,7 +189,7 @@ impl LinkFault {
 }
 
 impl<M: Linked> Link<M> {
-    /// The link to the end of these actions.
+    /// Creates a link to the state after all of these actions.
     pub fn to(actions: Vec<M::Action>) -> Self {
         Link {
             version: M::PLAIN,
@@ -201,22 +201,22 @@ impl<M: Linked> Link<M> {
         }
     }
 
-    /// The link's text.
+    /// Encodes the link as text.
     ///
     /// # Errors
-    /// The text would be longer than [`MAX_LINK`] (a large body does not fit into a link), or name more than 2,000
-    /// steps; or the options are none.
+    /// [`LinkFault::TooLong`] if the text would exceed [`MAX_LINK`] (as with a large message body) or 2,000 steps.
+    /// [`LinkFault::Broken`] if the options are invalid.
     pub fn write(&self) -> Result<String, LinkFault> {
         self.write_labelled(None)
     }
 
     pub(crate) fn write_labelled(&self, label: Option<&str>) -> Result<String, LinkFault> {
-        if !are_options(&self.options) {
+        if !are_valid_options(&self.options) {
             return Err(LinkFault::Broken);
         }
         let mut text = format!("{}.{}", self.version, M::LAB);
-        // The place of the actions is there even when there are none.
-        let least = text.len() + 1;
+        // Keep the separator before `STEPS` even if there are no actions.
+        let min_len = text.len() + 1;
         Self::push_steps(&self.actions, &mut text)?;
         text.push('.');
         if self.position != self.actions.len() {
@@ -233,7 +233,7 @@ impl<M: Linked> Link<M> {
             text.push('.');
             M::push_label(label, &mut text);
         }
-        text.truncate(text.trim_end_matches('.').len().max(least));
+        text.truncate(text.trim_end_matches('.').len().max(min_len));
         let fits = text.len() <= MAX_LINK && self.actions.len() <= MAX_STEPS;
         if fits { Ok(text) } else { Err(LinkFault::TooLong) }
     }
@@ -242,24 +242,24 @@ impl<M: Linked> Link<M> {
         text.push('.');
         let mut rest = actions;
         while let Some(action) = rest.first() {
-            let again =
+            let repeats =
                 rest.iter().take_while(|next| M::is_counted(action) && *next == action).count().max(1);
             if !text.ends_with('.') {
                 text.push('~');
             }
             M::push_step(action, text);
-            if again > 1 {
-                let _ = write!(text, "{again}");
+            if repeats > 1 {
+                let _ = write!(text, "{repeats}");
             }
             if text.len() > MAX_LINK {
                 return Err(LinkFault::TooLong);
             }
-            rest = &rest[again..];
+            rest = &rest[repeats..];
         }
         Ok(())
     }
 
-    /// Reads a link's text, without the `#`. A label is validated but not returned; [`crate::Session::open`] keeps it.
+    /// Parses a link, given without the leading `#`. A label is validated but not returned; [`crate::Session::open`] keeps it.
     ///
     /// # Errors
     /// See [`LinkFault`].
@@ -268,7 +268,7 @@ impl<M: Linked> Link<M> {
     }
 
     pub(crate) fn read_labelled(text: &str) -> Result<(Self, Option<String>), LinkFault> {
-        // A page adds `/v1~…` for how it shows the run. That does not change the run.
+        // A page may append `/v1~…` with display settings, which do not affect the run.
         let is_view = |suffix: &str| matches!(suffix.as_bytes(), [b'v', b'1'..=b'9', ..]);
         let text = text.split_once('/').filter(|(_, suffix)| is_view(suffix)).map_or(text, |(run, _)| run);
         if text.len() > MAX_LINK {
@@ -277,7 +277,7 @@ impl<M: Linked> Link<M> {
         let mut parts = text.split('.');
         let version = number(parts.next().unwrap_or_default())?;
         let (lab, steps) = (parts.next(), parts.next());
-        // Each lab counts its own versions, so the lab is asked first.
+        // Versions are numbered per lab, so check the lab before the version.
         if lab.is_some_and(|lab| lab != M::LAB) {
             return Err(LinkFault::OtherLab);
         }
@@ -296,9 +296,9 @@ impl<M: Linked> Link<M> {
         let start = parts.next();
         let may_have_label = M::WITH_LABEL.is_some_and(|first| version >= first);
         let label = if may_have_label { parts.next().map(M::read_label).transpose()? } else { None };
-        // Where nothing newer can be said, there is no start to name.
-        let is_over = parts.next().is_none() && (start.is_none() || M::VERSION > M::PLAIN);
-        if position > actions.len() || !are_options(options) || !is_over {
+        // A `START` field is allowed only if the lab has a version above `PLAIN`.
+        let has_no_extra_fields = parts.next().is_none() && (start.is_none() || M::VERSION > M::PLAIN);
+        if position > actions.len() || !are_valid_options(options) || !has_no_extra_fields {
             return Err(LinkFault::Broken);
         }
         let start = start.map(Self::read_steps).transpose()?.unwrap_or_default();
@@ -311,53 +311,53 @@ impl<M: Linked> Link<M> {
     fn read_steps(steps: &str) -> Result<Vec<M::Action>, LinkFault> {
         let mut actions = Vec::new();
         for step in steps.split('~').filter(|_| !steps.is_empty()) {
-            let (letter, value) = lettered(step)?;
+            let (code, value) = lettered(step)?;
             let counted =
-                M::read_step(letter, "").ok().filter(|action| !value.is_empty() && M::is_counted(action));
-            let (action, again) = match counted {
+                M::read_step(code, "").ok().filter(|action| !value.is_empty() && M::is_counted(action));
+            let (action, repeats) = match counted {
                 Some(action) => (action, number(value)? as usize),
-                None => (M::read_step(letter, value)?, 1),
+                None => (M::read_step(code, value)?, 1),
             };
-            if actions.len() + again > MAX_STEPS {
+            if actions.len() + repeats > MAX_STEPS {
                 return Err(LinkFault::TooLong);
             }
-            actions.extend(std::iter::repeat_n(action, again));
+            actions.extend(std::iter::repeat_n(action, repeats));
         }
         Ok(actions)
     }
 }
 
-fn are_options(text: &str) -> bool {
-    text.len() <= 16 && text.bytes().all(|letter| letter.is_ascii_lowercase())
+fn are_valid_options(text: &str) -> bool {
+    text.len() <= 16 && text.bytes().all(|byte| byte.is_ascii_lowercase())
 }
 
-/// A part of a link: its letter, and what follows.
+/// Splits a part of a link into its first character and the rest.
 ///
 /// # Errors
-/// [`LinkFault::Broken`]: it is empty.
+/// [`LinkFault::Broken`] if the part is empty.
 pub fn lettered(part: &str) -> Result<(char, &str), LinkFault> {
-    let mut letters = part.chars();
-    let letter = letters.next().ok_or(LinkFault::Broken)?;
-    Ok((letter, letters.as_str()))
+    let mut chars = part.chars();
+    let code = chars.next().ok_or(LinkFault::Broken)?;
+    Ok((code, chars.as_str()))
 }
 
-/// A setting of a link: the letters that name it, and its number.
+/// Splits a setting in a link into its key and its numeric value.
 ///
 /// # Errors
-/// [`LinkFault::Broken`]: it does not end in a number.
+/// [`LinkFault::Broken`] if the text does not end in a valid number.
 ///
 /// ```
 /// assert_eq!(machine::setting("ra500"), Ok(("ra", 500)));
 /// ```
 pub fn setting(text: &str) -> Result<(&str, u32), LinkFault> {
-    let letters = text.trim_end_matches(|letter: char| letter.is_ascii_digit());
-    Ok((letters, number(text.strip_prefix(letters).unwrap_or_default())?))
+    let key = text.trim_end_matches(|c: char| c.is_ascii_digit());
+    Ok((key, number(text.strip_prefix(key).unwrap_or_default())?))
 }
 
-/// Reads a number of a link: digits only, without a sign.
+/// Parses a number in a link: digits only, with no sign.
 ///
 /// # Errors
-/// [`LinkFault::Broken`]: no digits, other characters, or beyond 2³² − 1.
+/// [`LinkFault::Broken`] if the text is empty, contains a non-digit or exceeds 2³² − 1.
 pub fn number(text: &str) -> Result<u32, LinkFault> {
     let digits = text.bytes().all(|byte| byte.is_ascii_digit());
     text.parse().ok().filter(|_| digits).ok_or(LinkFault::Broken)

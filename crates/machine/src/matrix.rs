@@ -1,26 +1,26 @@
-//! From an exhaustive check to a matrix: the shortest run to an end, with the link that plays it.
+//! Turns a path found by the model checker into a link that replays it, for a cell of a results matrix.
 
 use crate::check::{Check, Model};
 use crate::link::{Link, Linked};
 
-/// A run that a link plays.
+/// A run and the link that replays it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Played {
-    /// How many actions it has.
+    /// The number of actions in the run.
     pub length: u32,
-    /// The link; empty when the run is too long for one.
+    /// The link. Empty if the run is too long to fit into one.
     pub link: String,
 }
 
 impl Played {
-    /// These actions of a lab, under these rules.
+    /// Builds the link that replays `actions` under `rules`.
     pub fn of<L: Linked>(rules: L::Rules, actions: Vec<L::Action>) -> Self {
         let length = u32::try_from(actions.len()).unwrap_or(u32::MAX);
         let link = Link::<L> { rules: Some(rules), ..Link::to(actions) }.write().unwrap_or_default();
         Played { length, link }
     }
 
-    /// The shortest run to a mark of a check; none where no run comes to it. `action` gives the lab's action of a number.
+    /// Returns the shortest run to `mark`, or `None` if the checker found none. `action` maps action numbers to the lab's actions.
     pub fn shortest<L: Linked, M: Model>(
         check: &Check<M>,
         mark: usize,

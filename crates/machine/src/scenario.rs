@@ -1,4 +1,4 @@
-//! A scenario: a world that follows from settings, a seed and interventions, with scenes that are shipped and worlds to compare.
+//! Scenarios: simulations determined by settings, a seed and interventions, with built-in presets and comparison runs.
 
 use crate::link::{Link, LinkFault, Linked, number};
 use crate::table::{Parameter, Settings};
@@ -6,61 +6,61 @@ use crate::{HistoryFull, Machine, Session};
 use std::borrow::Borrow;
 use std::fmt::{Debug, Write as _};
 
-/// What is done in a world, and when.
+/// An action that the user takes at a given time in a simulation.
 pub trait Intervention: Copy + Eq + Debug + 'static {
-    /// When, in the world's own unit from its start.
+    /// Returns the time of the intervention, in the simulation's own unit, counted from its start.
     fn at(&self) -> u32;
 
-    /// The letter that a link gives it, and its numbers.
+    /// Returns its link encoding: a one-character code and numeric arguments.
     fn link_parts(&self) -> (char, Vec<u32>);
 
-    /// The one that a link writes so; none where it writes none so.
-    fn from_link(letter: char, at: u32, numbers: &[u32]) -> Option<Self>;
+    /// Decodes an intervention from a link. Returns `None` if the code or the arguments are invalid.
+    fn from_link(code: char, at: u32, numbers: &[u32]) -> Option<Self>;
 }
 
-/// A model whose worlds are compared. It supplies settings, scenes, interventions and a simulation. [`Machine`], [`Linked`] and
-/// more methods of [`Session`] follow from these. `crates/schedule/src/periodic/scenario.rs` is a short example.
+/// A simulation whose runs are compared side by side. It supplies settings, presets ([`Scene`]), interventions and the simulation
+/// itself, and gets [`Machine`], [`Linked`] and extra [`Session`] methods. See `crates/schedule/src/periodic/scenario.rs`.
 ///
-/// Its state is what was done so far. Its links are of version 1. Before the rules of a model change, give this trait the members of
-/// [`Linked`] that name a version, and pass them on.
+/// Its state is the list of interventions so far. Its links have version 1. Before changing a scenario's rules, add the
+/// versioning members of [`Linked`] to this trait and forward them.
 pub trait Scenario: Clone + Eq + Debug + 'static {
     /// The lab's name in a link.
     const NAME: &'static str;
-    /// A parameter.
+    /// Identifies one setting.
     type Parameter: Parameter;
-    /// The settings.
+    /// The values of all settings.
     type Settings: Settings<Parameter = Self::Parameter>;
-    /// What can be done.
+    /// An action that the user can take during a run.
     type Intervention: Intervention;
-    /// Why it cannot be done.
+    /// The reason that an intervention is rejected.
     type Refusal;
-    /// What a twin sets otherwise than its scene: at most one setting, or a list.
+    /// The settings that a comparison run ([`Twin`]) overrides: an `Option` or a slice of (parameter, value) pairs.
     type Difference: Copy + Eq + Debug + IntoIterator<Item: Borrow<(Self::Parameter, u32)>> + 'static;
-    /// A world with its name; none: the scene's own.
+    /// One simulation run, as [`Scenario::world`] creates it.
     type World;
 
-    /// All scenes; at least one.
+    /// Returns all presets. There must be at least one.
     fn scenes() -> &'static [Scene<Self>];
 
-    /// The model at a setting.
+    /// Creates the model from a configuration.
     fn new(setting: Setting<Self>) -> Self;
 
-    /// What it is made from.
+    /// Returns the configuration that the model was created from.
     fn setting(&self) -> &Setting<Self>;
 
-    /// Whether something can be done after what was done.
+    /// Checks whether `next` is allowed after the interventions in `done`.
     ///
     /// # Errors
-    /// Why not.
+    /// The reason that it is not allowed.
     fn answer(&self, done: &[Self::Intervention], next: Self::Intervention) -> Result<(), Self::Refusal>;
 
-    /// One intervention of each kind after what was done. Those that cannot be are left out later.
+    /// Returns one candidate intervention of each kind to follow `done`. The caller filters out those that are not allowed.
     fn offers(&self, done: &[Self::Intervention]) -> Vec<Self::Intervention>;
 
-    /// Names a world in which this is done.
+    /// Creates a run with these interventions. `name` is the comparison run's name, or `None` for the main run.
     fn world(self, name: Option<&'static str>, done: Vec<Self::Intervention>) -> Self::World;
 
-    /// Those of the interventions that can come one after the other.
+    /// Filters `interventions` in order, keeping each one that is allowed after those already kept.
     fn kept(&self, interventions: &[Self::Intervention]) -> Vec<Self::Intervention> {
         let mut kept = Vec::new();
         for next in interventions {
@@ -72,77 +72,77 @@ pub trait Scenario: Clone + Eq + Debug + 'static {
     }
 }
 
-/// What a world is made from, but for what is done in it.
+/// The configuration of a run: everything that determines it except the interventions.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Setting<M: Scenario> {
-    /// The scene it belongs to.
+    /// The preset that the run is based on.
     pub scene: &'static Scene<M>,
-    /// Names what chance brings.
+    /// The random seed.
     pub seed: u32,
-    /// The settings.
+    /// The values of all settings.
     pub settings: M::Settings,
 }
 
-/// A prepared world with a claim of the course that its figures show.
+/// A preset: a built-in configuration whose results demonstrate one claim of the course.
 #[derive(PartialEq, Eq, Debug)]
 pub struct Scene<M: Scenario> {
-    /// Its name in links and texts.
+    /// The preset's name in links and UI text.
     pub name: &'static str,
-    /// What is set otherwise than usual.
+    /// The settings that differ from the defaults.
     pub set: &'static [(M::Parameter, u32)],
-    /// What is done.
+    /// The preset's interventions.
     pub turns: &'static [M::Intervention],
-    /// The worlds beside it, with the same chance.
+    /// The comparison runs, which use the same random seed.
     pub twins: &'static [Twin<M>],
 }
 
-/// A world beside a scene's: something is set otherwise, or something else is done.
+/// A comparison run: a variant of a preset with different settings or different interventions.
 #[derive(PartialEq, Eq, Debug)]
 pub struct Twin<M: Scenario> {
-    /// Its name in texts.
+    /// The run's name in UI text.
     pub name: &'static str,
-    /// What is set otherwise than in the scene.
+    /// The settings that differ from the main run.
     pub set: M::Difference,
-    /// What is done instead; none: the same.
+    /// The interventions that replace those of the main run; `None` to use the same ones.
     pub turns: Option<&'static [M::Intervention]>,
 }
 
 impl<M: Scenario> Default for Setting<M> {
-    /// The first scene as it is shipped.
+    /// Returns the configuration of the first preset.
     fn default() -> Self {
         M::scenes()[0].setting()
     }
 }
 
 impl<M: Scenario> Setting<M> {
-    /// The link to a world in which this is done. Its rules are always named.
+    /// Returns the link to a run with this configuration and these interventions. The link always includes the configuration.
     ///
     /// # Errors
-    /// [`LinkFault::TooLong`].
+    /// [`LinkFault::TooLong`] if the run does not fit into a link.
     pub fn link(self, done: Vec<M::Intervention>) -> Result<String, LinkFault> {
         Link::<M> { rules: Some(self), ..Link::to(done) }.write()
     }
 }
 
 impl<M: Scenario> Scene<M> {
-    /// The scene of a name.
+    /// Finds a preset by name.
     pub fn named(name: &str) -> Option<&'static Scene<M>> {
         M::scenes().iter().find(|scene| scene.name == name)
     }
 
-    /// The scene as it is shipped, with the first seed.
+    /// Returns the preset's configuration, with seed 1.
     pub fn setting(&'static self) -> Setting<M> {
         Setting { scene: self, seed: 1, settings: with(M::Settings::usual(), self.set) }
     }
 }
 
 impl<M: Scenario> Twin<M> {
-    /// The settings of the world beside one with these.
+    /// Returns this comparison run's settings, given those of the main run.
     pub fn settings(&self, settings: &M::Settings) -> M::Settings {
         with(settings.clone(), self.set)
     }
 
-    /// What is done in the world beside one with these.
+    /// Returns this comparison run's interventions, given those of the main run.
     pub fn turns<'a>(&self, turns: &'a [M::Intervention]) -> &'a [M::Intervention] {
         self.turns.unwrap_or(turns)
     }
@@ -165,7 +165,7 @@ impl<M: Scenario> Machine for M {
         Vec::new()
     }
 
-    /// One of each kind: a person chooses time and numbers.
+    /// Lists one example of each allowed kind of intervention. The user chooses the actual time and arguments.
     fn actions(&self, done: &Self::State) -> Vec<M::Intervention> {
         let mut offers = self.offers(done);
         offers.retain(|next| self.answer(done, *next).is_ok());
@@ -187,8 +187,8 @@ impl<M: Scenario> Machine for M {
     }
 }
 
-/// An intervention is a letter, its time, and after `-` its numbers: `w60000-8`. The rules are the scene, the seed, and each setting
-/// that is not as usual: a link gives the same world even when the scene is shipped otherwise one day.
+/// An intervention is encoded as its code, its time and its arguments, as in `w60000-8`. The rules field holds the preset, the
+/// seed and every non-default setting, so a link still opens the same run if the preset changes later.
 impl<M: Scenario> Linked for M {
     const LAB: &'static str = M::NAME;
 
@@ -219,31 +219,31 @@ impl<M: Scenario> Linked for M {
     }
 
     fn push_step(it: &M::Intervention, text: &mut String) {
-        let (letter, numbers) = it.link_parts();
-        let _ = write!(text, "{letter}{}", it.at());
+        let (code, numbers) = it.link_parts();
+        let _ = write!(text, "{code}{}", it.at());
         for number in numbers {
             let _ = write!(text, "-{number}");
         }
     }
 
-    fn read_step(letter: char, value: &str) -> Result<M::Intervention, LinkFault> {
+    fn read_step(code: char, value: &str) -> Result<M::Intervention, LinkFault> {
         let numbers: Vec<u32> = value.split('-').map(number).collect::<Result<_, _>>()?;
         let (&at, numbers) = numbers.split_first().ok_or(LinkFault::Broken)?;
-        M::Intervention::from_link(letter, at, numbers).ok_or(LinkFault::Broken)
+        M::Intervention::from_link(code, at, numbers).ok_or(LinkFault::Broken)
     }
 }
 
-/// What a person does with a scenario beside interventions in their order.
+/// Session methods for scenarios: loading presets, changing settings and intervening at an earlier time.
 impl<M: Scenario> Session<M> {
-    /// Begins a scene as it is shipped, with what is done in it.
+    /// Loads a preset with its interventions.
     pub fn begin(&mut self, scene: &'static Scene<M>) {
-        self.restage(scene.setting(), scene.turns);
+        self.reload(scene.setting(), scene.turns);
     }
 
-    /// Opens a link; one that names a scene and nothing else begins it as it is shipped. The options that the link carries.
+    /// Opens a link and returns its page options. A link that has only a preset's name loads that preset.
     ///
     /// # Errors
-    /// The link says nothing; the scene is as it was.
+    /// The link is invalid. The session is left unchanged.
     pub fn arrive(&mut self, link: &str) -> Result<String, LinkFault> {
         match link.strip_prefix(&format!("1.{}....", M::NAME)).and_then(Scene::named) {
             Some(scene) => {
@@ -254,10 +254,10 @@ impl<M: Scenario> Session<M> {
         }
     }
 
-    /// Sets something otherwise; what was done stays, but for what cannot be any more.
+    /// Changes one setting. Interventions are kept, except those that are no longer allowed.
     ///
     /// # Errors
-    /// The setting is out of bounds; nothing changes.
+    /// The resulting settings are invalid. The session is left unchanged.
     pub fn set(
         &mut self,
         parameter: M::Parameter,
@@ -266,27 +266,27 @@ impl<M: Scenario> Session<M> {
         self.replace(self.lab().setting().settings.clone().with(parameter, value))
     }
 
-    /// Replaces all settings; what was done stays, but for what cannot be any more.
+    /// Replaces all settings. Interventions are kept, except those that are no longer allowed.
     ///
     /// # Errors
-    /// A setting is out of bounds; nothing changes.
+    /// The settings are invalid. The session is left unchanged.
     pub fn replace(&mut self, settings: M::Settings) -> Result<(), <M::Settings as Settings>::Fault> {
         settings.check()?;
         let setting = Setting { settings, ..self.lab().setting().clone() };
-        self.restage(setting, &self.state().clone());
+        self.reload(setting, &self.state().clone());
         Ok(())
     }
 
-    /// Lets chance bring something else.
+    /// Changes the random seed.
     pub fn set_seed(&mut self, seed: u32) {
         let setting = Setting { seed, ..self.lab().setting().clone() };
-        self.restage(setting, &self.state().clone());
+        self.reload(setting, &self.state().clone());
     }
 
-    /// Does something at its time. What was done after that time is left on its branch.
+    /// Applies an intervention at its own time. Any later interventions stay behind on the previous branch of the history.
     ///
     /// # Errors
-    /// No more moments fit.
+    /// The history is full.
     pub fn take(&mut self, next: M::Intervention) -> Result<Result<(), M::Refusal>, HistoryFull> {
         let here = self.history().here().number();
         while self.state().last().is_some_and(|last| last.at() > next.at()) && self.back() {}
@@ -297,14 +297,14 @@ impl<M: Scenario> Session<M> {
         answer
     }
 
-    /// The worlds of the scene: its own, and those beside it.
+    /// Returns the main run, followed by its comparison runs.
     pub fn worlds(&self) -> Vec<M::World> {
         let (setting, done) = (self.lab().setting(), self.state().as_slice());
         let twins = setting.scene.twins.iter().map(|twin| {
             let settings = twin.settings(&setting.settings);
             (Some(twin.name), Setting { settings, ..setting.clone() }, twin.turns(done))
         });
-        // Beside a world that was set otherwise a twin can be none.
+        // Skip a comparison run whose overrides are invalid in combination with the user's settings.
         let twins = twins.filter(|(_, setting, _)| setting.settings.check().is_ok());
         let worlds = std::iter::once((None, setting.clone(), done)).chain(twins);
         worlds
@@ -316,9 +316,9 @@ impl<M: Scenario> Session<M> {
             .collect()
     }
 
-    fn restage(&mut self, setting: Setting<M>, done: &[M::Intervention]) {
+    fn reload(&mut self, setting: Setting<M>, done: &[M::Intervention]) {
         let done = M::new(setting.clone()).kept(done);
-        // What was checked has a link that opens; a test opens that of each scene.
+        // Validated settings always produce a link that opens; a test opens the link of every preset.
         let _ = setting.link(done).and_then(|link| self.open(&link));
     }
 }

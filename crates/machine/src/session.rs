@@ -1,15 +1,15 @@
-//! A session: one machine with its history and the links to its moments.
+//! A session: one machine with its undo history, which can be saved to a link and restored from one.
 
 use crate::StepOf;
 use crate::history::{History, HistoryFull, MomentId};
 use crate::link::{Link, LinkFault, Linked};
 
-/// A machine with its history.
+/// A running machine with its undo history.
 ///
 /// ```
 /// use machine::{LinkFault, Linked, Machine, Session};
 ///
-/// /// Adds.
+/// /// Adds each action's value to a running total.
 /// #[derive(Clone, PartialEq, Debug)]
 /// struct Adder;
 ///
@@ -27,8 +27,8 @@ use crate::link::{Link, LinkFault, Linked};
 ///     const LAB: &'static str = "adder";
 ///     type Rules = ();
 ///     fn push_step(action: &u32, text: &mut String) { text.push_str(&format!("a{action}")) }
-///     fn read_step(letter: char, value: &str) -> Result<u32, LinkFault> {
-///         if letter == 'a' { machine::number(value) } else { Err(LinkFault::Broken) }
+///     fn read_step(code: char, value: &str) -> Result<u32, LinkFault> {
+///         if code == 'a' { machine::number(value) } else { Err(LinkFault::Broken) }
 ///     }
 /// }
 ///
@@ -44,24 +44,24 @@ use crate::link::{Link, LinkFault, Linked};
 #[derive(Clone, Debug)]
 pub struct Session<M: Linked> {
     lab: M,
-    /// The lab as it began; a link may bring other rules, or those of an older version.
+    /// The lab that the session was created with. `lab` may differ after a link with other rules or an older version is opened.
     own: M,
     history: History<M::State, M::Action>,
     label: Option<String>,
-    /// The label that the session began with.
+    /// The label that the session was created with.
     own_label: Option<String>,
 }
 
 impl<M: Linked> Session<M> {
-    /// A session at the lab's start.
+    /// Creates a session at the lab's initial state.
     pub fn new(lab: M) -> Self {
         Session { history: History::new(&lab), own: lab.clone(), lab, label: None, own_label: None }
     }
 
-    /// A session whose links carry a label.
+    /// Creates a session whose links carry a label.
     ///
     /// # Errors
-    /// [`LinkFault::Broken`]: the lab has no labels, or would not read this one back.
+    /// [`LinkFault::Broken`] if the lab has no labels or this label is invalid.
     pub fn with_label(lab: M, label: &str) -> Result<Self, LinkFault> {
         let mut written = String::new();
         M::push_label(label, &mut written);
@@ -69,41 +69,41 @@ impl<M: Linked> Session<M> {
         Ok(Session { own_label: label.clone(), label, ..Session::new(lab) })
     }
 
-    /// The author's label, which a link carries and no rule reads. In the lifecycle lab it names the side effect.
+    /// Returns the author's label, which links carry but no rule reads. In the lifecycle lab it names the side effect.
     pub fn label(&self) -> Option<&str> {
         self.label.as_deref()
     }
 
-    /// A session at the start of `lab` that still restarts as this one does.
+    /// Returns a new session for `lab` that still resets to this session's original lab and label.
     fn switched_to(&self, lab: M, label: Option<String>) -> Self {
         let (own, own_label) = (self.own.clone(), self.own_label.clone());
         Session { history: History::new(&lab), lab, own, label, own_label }
     }
 
-    /// The machine.
+    /// Returns the machine, with the rules currently in effect.
     pub fn lab(&self) -> &M {
         &self.lab
     }
 
-    /// What was done.
+    /// Returns the undo history.
     pub fn history(&self) -> &History<M::State, M::Action> {
         &self.history
     }
 
-    /// The state at this moment.
+    /// Returns the current state.
     pub fn state(&self) -> &M::State {
         self.history.state()
     }
 
-    /// Goes back to the start of the lab's own rules and forgets what was done.
+    /// Resets the session to its original lab and label, and clears the history.
     pub fn restart(&mut self) {
         *self = self.switched_to(self.own.clone(), self.own_label.clone());
     }
 
-    /// Does an action and keeps the moment. What changes nothing is answered and makes no moment.
+    /// Applies an action and records it in the history. An action that leaves the state unchanged is not recorded.
     ///
     /// # Errors
-    /// The history is full; nothing changes.
+    /// The history is full. The session is left unchanged.
     pub fn act(&mut self, action: &M::Action) -> Result<StepOf<M>, HistoryFull> {
         let step = self.what_if(action);
         if step.state != *self.state() {
@@ -112,62 +112,62 @@ impl<M: Linked> Session<M> {
         Ok(step)
     }
 
-    /// Does up to `most` actions, each as `next` names it; what the last came to, or none where none was named.
+    /// Applies up to `max_actions` actions chosen by `next`, until it returns `None`. Returns the last outcome, if any.
     ///
     /// # Errors
-    /// The history is full; what was done before stays.
+    /// The history is full. The actions already applied are kept.
     pub fn act_while(
         &mut self,
-        most: usize,
+        max_actions: usize,
         next: impl Fn(&M, &M::State) -> Option<M::Action>,
     ) -> Result<Option<M::Answer>, HistoryFull> {
         let mut last = None;
-        for _ in 0..most {
+        for _ in 0..max_actions {
             let Some(action) = next(&self.lab, self.state()) else { break };
             last = Some(self.act(&action)?.answer);
         }
         Ok(last)
     }
 
-    /// What an action would do here, on a copy.
+    /// Returns what an action would do in the current state, without changing the session.
     pub fn what_if(&self, action: &M::Action) -> StepOf<M> {
         self.lab.apply(self.state(), action)
     }
 
-    /// One moment back; false at the start.
+    /// Goes back one history entry. Returns false at the initial state.
     pub fn back(&mut self) -> bool {
         self.history.back()
     }
 
-    /// One moment forward on the branch last gone; false at its end.
+    /// Goes forward one entry on the most recently visited branch. Returns false at the end of that branch.
     pub fn forward(&mut self) -> bool {
         self.history.forward()
     }
 
-    /// To the moment of this number; false when there is none.
+    /// Goes to the history entry with this number. Returns false if there is none.
     pub fn jump(&mut self, number: u32) -> bool {
         self.history.find(number).map(|id| self.history.jump(id)).is_some()
     }
 
-    /// Does the first `count` of the actions that led here anew under other rules. What changes nothing there is left out, and
-    /// every branch is forgotten.
+    /// Replays the first `count` actions of the current path under different rules. Actions that then have no effect are
+    /// dropped, and so is the rest of the history.
     ///
     /// # Errors
-    /// The history is full; the session is as it was.
+    /// The history is full. The session is left unchanged.
     pub fn replay_under(&mut self, rules: M::Rules, count: usize) -> Result<(), HistoryFull> {
-        let mut anew = self.switched_to(self.lab.under(rules), self.label.clone());
+        let mut replayed = self.switched_to(self.lab.under(rules), self.label.clone());
         let path = self.history.path();
         for action in path.iter().filter_map(|id| self.history.action(*id)).take(count) {
-            anew.act(action)?;
+            replayed.act(action)?;
         }
-        *self = anew;
+        *self = replayed;
         Ok(())
     }
 
-    /// The link to this moment, with the branch ahead of it.
+    /// Returns the link to the current state, including the steps that can be redone from it.
     ///
     /// # Errors
-    /// [`LinkFault::TooLong`].
+    /// [`LinkFault::TooLong`] if the run does not fit into a link; [`LinkFault::Broken`] if the options are invalid.
     pub fn link(&self, options: &str) -> Result<String, LinkFault> {
         let path = self.history.path();
         let ahead = self.history.ahead();
@@ -182,10 +182,10 @@ impl<M: Linked> Session<M> {
             .write_labelled(self.label())
     }
 
-    /// Begins anew and replays a link to the moment that it names, by the rules of the version that made it; the page's options.
+    /// Replaces the history by replaying a link under the rules of the link's version. Returns the link's page options.
     ///
     /// # Errors
-    /// The link says nothing, or an action of it changes nothing where it stands; the session is as it was.
+    /// The link is invalid, or one of its actions has no effect when replayed. The session is left unchanged.
     pub fn open(&mut self, link: &str) -> Result<String, LinkFault> {
         let (Link { version, actions, position, options, rules, start }, mut label) =
             Link::<M>::read_labelled(link)?;
@@ -210,7 +210,7 @@ impl<M: Linked> Session<M> {
             }
         }
         opened.history.jump(named);
-        // `jump` leads forward to the named moment; the branch beyond it is still the only one.
+        // The steps after the link's position stay in the history, so `forward` can redo them.
         *self = opened;
         Ok(options)
     }

@@ -1,4 +1,4 @@
-//! The table of a scenario's settings: a row for each, and the number that it has.
+//! A scenario's settings: the traits, and macros that generate them from a table with one row per parameter.
 
 use crate::link::setting;
 use std::cmp::Ordering;
@@ -6,45 +6,45 @@ use std::fmt::Debug;
 
 /// A parameter of a scenario. [`settings!`](crate::settings) implements it.
 pub trait Parameter: Copy + Eq + Debug + 'static {
-    /// All of them, in the order of their table.
+    /// All parameters, in table order.
     const ALL: &'static [Self];
 
-    /// The letters that name it in a link. Once given, they mean the same forever.
+    /// Returns the parameter's key in a link. Saved links depend on it, so it must never change.
     fn link_key(self) -> &'static str;
 
-    /// The least and the largest number.
+    /// Returns the minimum and maximum value, inclusive.
     fn bounds(self) -> (u32, u32);
 }
 
-/// A number for each parameter. [`settings!`](crate::settings) implements it.
+/// A value for each parameter of a scenario. [`settings!`](crate::settings) implements it.
 pub trait Settings: Clone + Eq + Debug + 'static {
-    /// The parameters.
+    /// Identifies one setting.
     type Parameter: Parameter;
-    /// Why they cannot be.
+    /// The validation error.
     type Fault;
 
-    /// Each has its usual number.
+    /// Returns the default settings.
     fn usual() -> Self;
 
-    /// The same with one number set; whether it may be is for [`Settings::check`] to say.
+    /// Returns these settings with one value changed. Call [`Settings::check`] to validate the result.
     #[must_use]
     fn with(self, parameter: Self::Parameter, value: u32) -> Self;
 
-    /// The number of one.
+    /// Returns the value of one parameter.
     fn get(&self, parameter: Self::Parameter) -> u32;
 
-    /// Holds them against their bounds, and against each other.
+    /// Validates the values against their bounds and against each other.
     ///
     /// # Errors
-    /// The first that is wrong.
+    /// The first problem found.
     fn check(&self) -> Result<(), Self::Fault>;
 
-    /// Those that have another number there.
-    fn differences(&self, there: &Self) -> impl Iterator<Item = Self::Parameter> {
-        Self::Parameter::ALL.iter().copied().filter(|parameter| self.get(*parameter) != there.get(*parameter))
+    /// Iterates over the parameters whose values differ in `other`.
+    fn differences(&self, other: &Self) -> impl Iterator<Item = Self::Parameter> {
+        Self::Parameter::ALL.iter().copied().filter(|parameter| self.get(*parameter) != other.get(*parameter))
     }
 
-    /// The first that is out of its bounds: `Less` is below them, `Greater` above.
+    /// Returns the first parameter that is out of bounds, with `Less` if it is too small or `Greater` if it is too large.
     fn out_of_bounds(&self) -> Option<(Self::Parameter, Ordering)> {
         Self::Parameter::ALL.iter().find_map(|&parameter| {
             let (min, max) = parameter.bounds();
@@ -56,12 +56,12 @@ pub trait Settings: Clone + Eq + Debug + 'static {
         })
     }
 
-    /// Each that has another number there, as a link writes it: its letters and its number here.
-    fn link_parts(&self, there: &Self) -> impl Iterator<Item = String> {
-        self.differences(there).map(|parameter| format!("{}{}", parameter.link_key(), self.get(parameter)))
+    /// Encodes each value that differs from `other` as a link part: the parameter's key, then its value in `self`.
+    fn link_parts(&self, other: &Self) -> impl Iterator<Item = String> {
+        self.differences(other).map(|parameter| format!("{}{}", parameter.link_key(), self.get(parameter)))
     }
 
-    /// The same with one number set as a link writes it; none where that says nothing.
+    /// Applies one link part, such as `ra500`. Returns `None` if it is malformed or its key is unknown.
     fn with_link_part(self, part: &str) -> Option<Self> {
         let (key, value) = setting(part).ok()?;
         let parameter = Self::Parameter::ALL.iter().find(|parameter| parameter.link_key() == key)?;
@@ -69,12 +69,12 @@ pub trait Settings: Clone + Eq + Debug + 'static {
     }
 }
 
-/// Makes the settings of a scenario from a table.
+/// Generates a scenario's `Parameter` and `Settings` types from a table.
 ///
-/// A row has the documentation of a parameter, its name, code and letters in a link, its unit, bounds and usual number.
-/// `Unit` and `SettingFault` are the caller's, and so is `Settings::check`.
+/// Each row has a parameter's doc comment, variant name, code, link key, unit, bounds and default value.
+/// The caller defines `Unit`, `SettingFault` and `Settings::check`.
 ///
-/// With the documentation of `Settings` in front it makes `Settings` and `Parameter`; without it `Parameter` alone.
+/// If the table starts with a documented `Settings;`, both types are generated. Otherwise only `Parameter` is.
 ///
 /// ```
 /// #[derive(Clone, Copy)]
@@ -126,27 +126,27 @@ macro_rules! settings {
                 &TABLE[self as usize]
             }
 
-            /// The stable code.
+            /// Returns the parameter's stable string code.
             pub fn code(self) -> &'static str {
                 self.row().code
             }
 
-            /// What its number means.
+            /// Returns the unit of the parameter's value.
             pub fn unit(self) -> Unit {
                 self.row().unit
             }
 
-            /// The least and the largest number.
+            /// Returns the minimum and maximum value, inclusive.
             pub fn bounds(self) -> (u32, u32) {
                 (self.row().min, self.row().max)
             }
 
-            /// What it is unless it is set.
+            /// Returns the default value.
             pub fn usual(self) -> u32 {
                 self.row().usual
             }
 
-            /// The parameter of a code.
+            /// Finds a parameter by its code.
             pub fn from_code(code: &str) -> Option<Parameter> {
                 PARAMETERS.iter().copied().find(|parameter| parameter.code() == code)
             }
@@ -172,19 +172,19 @@ macro_rules! settings {
         pub struct Settings([u32; PARAMETERS.len()]);
 
         impl Settings {
-            /// Nothing is set.
+            /// Returns the default settings.
             pub fn usual() -> Self {
                 Settings(std::array::from_fn(|place| PARAMETERS[place].usual()))
             }
 
-            /// The same with one thing set; whether it may be is for [`Settings::check`] to say.
+            /// Returns these settings with one value changed. Call [`Settings::check`] to validate the result.
             #[must_use]
             pub fn with(mut self, parameter: Parameter, value: u32) -> Self {
                 self.0[parameter as usize] = value;
                 self
             }
 
-            /// What a setting is.
+            /// Returns the value of one parameter.
             pub fn get(&self, parameter: Parameter) -> u32 {
                 self.0[parameter as usize]
             }
@@ -213,29 +213,29 @@ macro_rules! settings {
     };
 }
 
-/// Makes the views of a scenario's parameters and scenes. `Parameter`, `PARAMETERS`, `Settings`, `Unit` and `SCENES` are
-/// the caller's, and so are `serde` and `ts_rs`: this crate has no dependencies.
+/// Generates the serializable views of a scenario's parameters and presets. The caller defines `Parameter`, `PARAMETERS`,
+/// `Settings`, `Unit` and `SCENES`. It must also depend on `serde` and `ts_rs`, which this crate does not provide.
 #[macro_export]
 macro_rules! setting_views {
     () => {
-        /// A parameter, as a screen shows it.
+        /// A parameter's unit, bounds and default, for the UI.
         #[derive(Clone, Copy, PartialEq, Eq, Debug, serde::Serialize)]
         #[cfg_attr(feature = "types", derive(ts_rs::TS))]
         pub struct ParameterView {
-            /// Its code.
+            /// The parameter's code.
             #[cfg_attr(feature = "types", ts(type = "Parameter"))]
             pub code: &'static str,
-            /// What its number means.
+            /// The unit of its value.
             pub unit: Unit,
-            /// The least.
+            /// The minimum value.
             pub min: u32,
-            /// The largest.
+            /// The maximum value.
             pub max: u32,
-            /// What it is unless it is set.
+            /// The default value.
             pub usual: u32,
         }
 
-        /// The views of all parameters.
+        /// Returns the views of all parameters.
         pub fn parameter_views() -> Vec<ParameterView> {
             let view = |parameter: &Parameter| {
                 let (min, max) = parameter.bounds();
@@ -250,19 +250,19 @@ macro_rules! setting_views {
             PARAMETERS.iter().map(view).collect()
         }
 
-        /// The names of all scenes.
+        /// Returns the names of all presets.
         pub fn scene_names() -> Vec<&'static str> {
             SCENES.iter().map(|scene| scene.name).collect()
         }
 
-        /// What a setting is.
+        /// The current value of one setting.
         #[derive(Clone, Copy, PartialEq, Eq, Debug, serde::Serialize)]
         #[cfg_attr(feature = "types", derive(ts_rs::TS))]
         pub struct SetView {
-            /// Which.
+            /// The parameter's code.
             #[cfg_attr(feature = "types", ts(type = "Parameter"))]
             pub code: &'static str,
-            /// The number.
+            /// The parameter's value.
             pub value: u32,
         }
 

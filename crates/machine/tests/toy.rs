@@ -1,10 +1,10 @@
-//! A second machine costs its rules and its letters: history, links and the check are those of every lab.
+//! A minimal lab: it defines only its rules and link encoding, and gets history, links and the model checker from this crate.
 //!
-//! Its rules have changed once, and the links of before still open as they did.
+//! Its rules have two versions, to show that old links still open under the old rules.
 
 use machine::{Bounds, Check, Ended, LinkFault, Linked, Machine, Model, Session, Transition};
 
-/// A dial that is turned up by one or two and stops at its end: at 4 in version 1, at 6 since.
+/// A dial that goes up by one or two, to a maximum of 4 in version 1 and 6 in version 2.
 #[derive(Clone, Copy, PartialEq, Debug)]
 struct Dial {
     version: u32,
@@ -34,8 +34,8 @@ impl Linked for Dial {
     fn version(&self) -> u32 { self.version }
     fn of_version(&self, version: u32) -> Option<Self> { Some(Dial { version }) }
     fn push_step(by: &u8, text: &mut String) { text.push(if *by == 1 { 'o' } else { 't' }) }
-    fn read_step(letter: char, value: &str) -> Result<u8, LinkFault> {
-        "ot".find(letter).filter(|_| value.is_empty()).map_or(Err(LinkFault::Broken), |at| Ok([1, 2][at]))
+    fn read_step(code: char, value: &str) -> Result<u8, LinkFault> {
+        "ot".find(code).filter(|_| value.is_empty()).map_or(Err(LinkFault::Broken), |at| Ok([1, 2][at]))
     }
 }
 
@@ -55,7 +55,7 @@ impl Model for Dial {
 }
 
 #[test]
-fn a_toy_has_history_links_and_the_check() {
+fn a_minimal_machine_gets_history_links_and_model_checking() {
     let mut session = Session::new(NEW);
     for by in [1, 2, 2, 1] {
         session.act(&by).unwrap();
@@ -63,7 +63,11 @@ fn a_toy_has_history_links_and_the_check() {
     session.back();
     assert_eq!((session.link("p").as_deref(), *session.state()), (Ok("2.dial.o~t~t~o.3.p"), 5));
     assert_eq!(session.open("2.door.o"), Err(LinkFault::OtherLab));
-    assert_eq!(session.open("2.dial.t~t~t~o"), Err(LinkFault::Broken), "a dial at its end does not turn");
+    assert_eq!(
+        session.open("2.dial.t~t~t~o"),
+        Err(LinkFault::Broken),
+        "a step past the maximum has no effect"
+    );
     assert_eq!((session.open("2.dial.t~t"), *session.state()), (Ok(String::new()), 4));
     let mut check = Check::new(NEW, Bounds::default());
     assert_eq!((check.run(u64::MAX), check.progress().states, check.first(0)), (Ended::Done, 7, None));
@@ -77,13 +81,13 @@ fn a_view_suffix_does_not_change_the_run() {
 }
 
 #[test]
-fn a_link_is_opened_and_gone_on_with_by_the_rules_of_its_version() {
+fn a_link_opens_and_continues_under_the_rules_of_its_version() {
     let mut session = Session::new(NEW);
     assert_eq!((session.open("1.dial.t~o~t"), *session.state()), (Ok(String::new()), 4));
     session.act(&2).unwrap();
     assert_eq!((session.link("").as_deref(), *session.state()), (Ok("1.dial.t~o~t"), 4));
-    assert_eq!(session.open("1.dial.t~o~t~o"), Err(LinkFault::Broken), "it was at its end then");
-    // Whoever opens a link of today, or starts over, has the rules of today.
+    assert_eq!(session.open("1.dial.t~o~t~o"), Err(LinkFault::Broken), "the maximum is 4 in version 1");
+    // Opening a version 2 link, or resetting the session, switches back to the current rules.
     assert_eq!((session.open("2.dial.t~o~t"), *session.state()), (Ok(String::new()), 5));
     session.open("1.dial.t").unwrap();
     session.restart();
