@@ -1,4 +1,4 @@
-//! The actions of a learner or of the world.
+//! The lab's actions: moves, which run a lifecycle rule, and fixtures, which change an input.
 
 use crate::body::Body;
 use crate::gate::Checkpoint;
@@ -11,26 +11,26 @@ use serde::Serialize;
 /// One action of the lab.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Action {
-    /// One receive.
+    /// Deliver the message to the handler once.
     ReceiveOnce,
-    /// The course's whole receive cycle.
+    /// Receive repeatedly until the message succeeds, is quarantined or is held.
     ReceiveCycle,
-    /// A redrive with the request as it stands.
+    /// Attempt a redrive with the current approval, remediation and candidate body.
     Redrive,
-    /// The one consume after a redrive.
+    /// Deliver a redriven message to the handler, after the final gates.
     Consume,
-    /// A fixture is set.
+    /// Change an input.
     Turn(Fixture),
 }
 
 impl Action {
-    /// Whether it is a move of the message's life; else a fixture is set.
+    /// Whether this action runs a lifecycle rule rather than changing an input.
     pub fn is_move(&self) -> bool {
         !matches!(self, Action::Turn(_))
     }
 }
 
-/// One of the four moves of a message's life.
+/// One of the four actions that run a lifecycle rule.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -43,10 +43,10 @@ pub enum Move {
 }
 
 impl Move {
-    /// The moves in the order of a life.
+    /// All moves, in lifecycle order.
     pub const ALL: [Move; 4] = [Move::ReceiveOnce, Move::ReceiveCycle, Move::Redrive, Move::Consume];
 
-    /// Where its gates stand.
+    /// Returns the checkpoint whose gates this move must pass.
     pub fn checkpoint(self) -> Checkpoint {
         match self {
             Move::ReceiveOnce | Move::ReceiveCycle => Checkpoint::Receive,
@@ -55,7 +55,7 @@ impl Move {
         }
     }
 
-    /// The machine's action.
+    /// Returns the equivalent [`Action`].
     pub fn action(self) -> Action {
         match self {
             Move::ReceiveOnce => Action::ReceiveOnce,
@@ -66,33 +66,33 @@ impl Move {
     }
 }
 
-/// Something around the message that can be set from outside; nothing of the message's life runs.
+/// A change to one of the lab's inputs. No lifecycle rule runs.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Fixture {
-    /// One tick more on the clock.
+    /// Advance the clock by one tick.
     Tick,
-    /// The clock, in ticks.
+    /// Set the clock, in ticks.
     Clock(u32),
-    /// What the consumer supports.
+    /// Set the schema versions that the consumer supports.
     Supported(SchemaSet),
-    /// What is known of outside effects.
+    /// Set whether the side effects of earlier attempts are known.
     OutsideEffect(OutsideEffect),
-    /// The stored body; the original stays.
+    /// Replace the stored body. The original is kept for comparison.
     Body(Body),
-    /// The stored body with one byte of its canonical text changed.
+    /// Change one byte of the stored body's canonical text.
     ChangeOneByte,
-    /// The stored body as it was created.
+    /// Restore the original body.
     RestoreBody,
-    /// The operation id; the original stays.
+    /// Replace the operation ID. The original is kept for comparison.
     OperationId(OperationId),
-    /// The operation id as it was created.
+    /// Restore the original operation ID.
     RestoreOperationId,
-    /// The approval of the next redrive.
+    /// Grant or withdraw approval for the next redrive.
     Approval(Approval),
-    /// The remediation of the next redrive.
+    /// Mark the cause of the failure as fixed or not fixed.
     Remediation(Remediation),
-    /// The candidate body of the next redrive.
+    /// Set or clear the candidate body for the next redrive.
     Candidate(Option<Body>),
-    /// The state, for levels and tests; earlier trials are forgotten, counters stay.
+    /// Force the message into a state, for exercises and tests. Clears the recorded gate results and keeps the counters.
     State(StateName),
 }

@@ -1,39 +1,39 @@
-//! The answer of a step.
+//! The outcome of an action.
 
 use crate::gate::Checkpoint;
 use crate::reason::HoldReason;
 use crate::state::StateName;
 use serde::Serialize;
 
-/// What a step answered.
+/// The outcome of an action.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Answer {
-    /// The record is now in this state.
+    /// The message is now in this state.
     Moved(StateName),
-    /// The action does not start from this state; nothing changed.
+    /// The action does not apply in this state, so nothing changed.
     Unchanged(StateName),
-    /// A gate stopped the record.
+    /// A gate refused the message, which is now HELD.
     Held {
-        /// Where.
+        /// The checkpoint of the gate that refused.
         at: Checkpoint,
-        /// Why.
+        /// The gate's reason code.
         reason: HoldReason,
     },
-    /// A fixture was set.
+    /// An input was set.
     Turned,
-    /// A fixture could not be set; nothing changed.
+    /// The input could not be set, so nothing changed.
     Refused(Refusal),
 }
 
-/// Why a fixture could not be set.
+/// The reason that an input could not be set.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Refusal {
-    /// The body has no byte that can be changed and leave a body.
+    /// No single-byte change was found that keeps the body a canonical JSON object.
     NoByteToChange,
-    /// The clock stands at its last tick, 4,294,967,295.
+    /// The clock is already at its maximum, 4,294,967,295.
     LastTick,
 }

@@ -1,10 +1,10 @@
-//! A message's body: its canonical text, hash and schema, read from bytes once.
+//! A message body, parsed once into its canonical text, hash and schema version.
 
 use crate::schema::BodySchema;
 use canonical::{BodyError, BodyHash};
 use std::sync::Arc;
 
-/// A JSON object in canonical form. Cheap to clone; never changed in place.
+/// An immutable JSON object in canonical form. Cheap to clone.
 ///
 /// ```
 /// let body = lifecycle::Body::parse(br#"{ "video_id": "V-17", "schema_version": 2 }"#)?;
@@ -23,10 +23,10 @@ struct Parsed {
 }
 
 impl Body {
-    /// Reads a JSON text.
+    /// Parses a JSON object.
     ///
     /// # Errors
-    /// As [`canonical::object`].
+    /// See [`canonical::object`].
     pub fn parse(text: &[u8]) -> Result<Self, BodyError> {
         let (canonical, schema) = canonical::object(text, "schema_version")?;
         let schema = schema.map_or(BodySchema::Missing, |value| BodySchema::from_canonical(&value));
@@ -34,25 +34,25 @@ impl Body {
         Ok(Body(Arc::new(Parsed { canonical, hash, schema })))
     }
 
-    /// The canonical text.
+    /// Returns the canonical JSON text.
     pub fn canonical(&self) -> &str {
         &self.0.canonical
     }
 
-    /// SHA-256 of the canonical text.
+    /// Returns the SHA-256 hash of the canonical text.
     pub fn hash(&self) -> BodyHash {
         self.0.hash
     }
 
-    /// What `schema_version` says.
+    /// Returns the body's `schema_version`.
     pub fn schema(&self) -> &BodySchema {
         &self.0.schema
     }
 
-    /// The body with exactly one byte of its canonical text changed, still a JSON object in canonical form;
-    /// `None` when none of its last 64 letters and digits can be changed so (an empty object has none).
+    /// Returns a copy with exactly one byte changed that is still a canonical JSON object. Only the last 64 alphanumeric
+    /// bytes are considered; returns `None` if none of them can be changed (an empty object has none).
     ///
-    /// The last one that can change is taken, so that the schema usually stays what it was.
+    /// The search starts from the end, so the schema version usually stays the same.
     pub fn with_one_byte_changed(&self) -> Option<Body> {
         let text = self.canonical().as_bytes();
         let candidates = (0..text.len()).rev().filter(|&at| text[at].is_ascii_alphanumeric());
@@ -64,7 +64,7 @@ impl Body {
                 b'Z' => b'A',
                 letter => letter + 1,
             };
-            // A changed keyword, escape or key order shows as another text, and the search goes on.
+            // Skip a change that breaks a keyword, an escape or the key order: the text would not round-trip.
             Body::parse(&changed).ok().filter(|body| body.canonical().as_bytes() == changed)
         })
     }
@@ -89,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn one_byte_is_changed_and_the_body_stays_an_object() {
+    fn changing_one_byte_keeps_the_body_an_object() {
         for (before, after) in [
             (r#"{"schema_version":2,"video_id":"V-17"}"#, r#"{"schema_version":2,"video_id":"V-18"}"#),
             (r#"{"a":"9"}"#, r#"{"a":"0"}"#),
@@ -102,13 +102,13 @@ mod tests {
             assert_eq!(changed(before).as_deref(), Some(after));
         }
         assert_eq!(changed("{}"), None);
-        // 16 keywords of four letters: the key lies beyond the bound of the search.
+        // 16 four-character keywords use up the 64-byte search before it reaches the key.
         let keywords = ["true"; 16].join(",");
         assert_eq!(changed(&format!(r#"{{"a":[{keywords}]}}"#)), None);
     }
 
     #[test]
-    fn the_schema_is_the_outermost_objects_last_one() {
+    fn the_schema_is_the_last_top_level_schema_version() {
         let schema = |text: &str| Body::parse(text.as_bytes()).unwrap().schema().clone();
         assert_eq!(schema(r#"{"schema_version":1,"schema\u005fversion":2}"#), BodySchema::Version(2));
         assert_eq!(schema(r#"{"a":{"schema_version":1}}"#), BodySchema::Missing);

@@ -1,4 +1,4 @@
-//! Consuming: a redriven message passes the final gates before anything is counted.
+//! The consume rule: a redriven message must pass the final gates before it reaches the handler.
 
 use crate::answer::Answer;
 use crate::evidence::Evidence;
@@ -9,25 +9,25 @@ use crate::rules::{Rules, Variant};
 use crate::state::State;
 
 impl Life {
-    /// From REDRIVEN only. The final gates ask again what may have changed since the redrive; the last of them is
-    /// the handler's own test, so a message that passes them all is accepted.
+    /// Consumes a REDRIVEN message. The final gates recheck everything that may have changed since the redrive. The last one
+    /// is the handler's own schema check, so the handler accepts any message that passes them all.
     pub fn consume(
         &mut self,
         evidence: &Evidence,
         rules: &Rules,
-        tell: &mut (impl FnMut(Beat, Mark) + ?Sized),
+        emit: &mut (impl FnMut(Beat, Mark) + ?Sized),
     ) -> Answer {
         if self.state != State::Redriven {
             return Answer::Unchanged(self.state.name());
         }
-        if let Some(reason) = self.judge(Checkpoint::Consume, evidence, rules, tell) {
-            return self.hold(Checkpoint::Consume, reason, tell);
+        if let Some(reason) = self.check_gates(Checkpoint::Consume, evidence, rules, emit) {
+            return self.hold(Checkpoint::Consume, reason, emit);
         }
-        match self.handle(evidence, tell) {
-            Handler::Accepted => self.move_to(State::Succeeded, tell),
-            // Out of reach while the gate before it asks the same.
-            Handler::Rejected if rules.has(Variant::ConsumeReturns) => self.move_to(State::Quarantined, tell),
-            Handler::Rejected => self.hold(Checkpoint::Consume, HoldReason::Unfixed, tell),
+        match self.handle(evidence, emit) {
+            Handler::Accepted => self.move_to(State::Succeeded, emit),
+            // The handler can reject a message here only if the Schema gate is off.
+            Handler::Rejected if rules.has(Variant::ConsumeReturns) => self.move_to(State::Quarantined, emit),
+            Handler::Rejected => self.hold(Checkpoint::Consume, HoldReason::Unfixed, emit),
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The events of one step, in order.
+//! The events that a step emits.
 
 use crate::fact::GateFact;
 use crate::gate::{Checkpoint, Gate};
@@ -7,46 +7,46 @@ use crate::life::{Handler, Mark};
 use crate::state::StateName;
 use serde::Serialize;
 
-/// One thing that happened, and the record's counters right after it.
+/// An event, with the message's state and counters immediately after it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Event {
-    /// What happened.
+    /// The kind of event and its details.
     pub what: EventKind,
-    /// State and counters after it.
+    /// The state and counters after the event.
     pub after: Mark,
 }
 
-/// A thing that can happen in a step.
+/// The kinds of event that a step can emit.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum EventKind {
-    /// A receive cycle began; its counter is 0 again.
+    /// A receive cycle started, which resets the cycle's receive count to 0.
     CycleStarted,
-    /// A gate was looked at.
+    /// A gate's verdict. Every gate of the checkpoint reports one, even if it was skipped.
     Judged {
-        /// Where it stands.
+        /// The gate's checkpoint.
         at: Checkpoint,
-        /// Which gate.
+        /// The gate.
         gate: Gate,
-        /// What it was shown.
+        /// The gate's input.
         fact: GateFact,
-        /// What became of it.
+        /// The gate's result.
         verdict: Verdict,
     },
-    /// The handler was given the message once, and the receive was counted.
+    /// The message was delivered to the handler, and the receive was counted.
     Received {
-        /// What the handler did.
+        /// Whether the handler accepted or rejected it.
         handler: Handler,
     },
-    /// The record went from one state to another.
+    /// The message changed state.
     Moved {
         /// The state before.
         from: StateName,
         /// The state after.
         to: StateName,
     },
-    /// A fixture was set: nothing of the message's life ran.
+    /// An input was set. No lifecycle rule ran.
     Turned,
 }

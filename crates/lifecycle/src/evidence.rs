@@ -1,18 +1,18 @@
-//! Evidence: facts that a gate may look at. Each is known to be true, known to be false, or unknown.
+//! Evidence: the inputs that the gates evaluate. Each one is either known or unknown.
 
 use crate::state::StateName;
 
-/// Something known, or not.
+/// A value that may be unknown.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Fact<T> {
-    /// Known to be this.
+    /// The value is known.
     Known(T),
-    /// Nobody could say.
+    /// The value could not be determined.
     Unknown,
 }
 
 impl Fact<bool> {
-    /// Known true only when both are; known false as soon as one is; else unknown.
+    /// Three-valued AND: false if either is false, true if both are true, and otherwise unknown.
     #[must_use]
     pub fn and(self, other: Self) -> Self {
         match (self, other) {
@@ -24,7 +24,7 @@ impl Fact<bool> {
 }
 
 impl<T: PartialOrd> Fact<T> {
-    /// Whether this is strictly less than `limit`; unknown when either is.
+    /// Whether this value is strictly less than `limit`. Unknown if either is unknown.
     pub fn is_below(self, limit: Self) -> Fact<bool> {
         match (self, limit) {
             (Fact::Known(value), Fact::Known(limit)) => Fact::Known(value < limit),
@@ -34,7 +34,7 @@ impl<T: PartialOrd> Fact<T> {
 }
 
 impl<T: PartialEq> Fact<T> {
-    /// Whether this is `expected`; unknown when this is.
+    /// Whether this value equals `expected`. Unknown if the value is unknown.
     pub fn is(self, expected: &T) -> Fact<bool> {
         match self {
             Fact::Known(value) => Fact::Known(value == *expected),
@@ -43,33 +43,33 @@ impl<T: PartialEq> Fact<T> {
     }
 }
 
-/// The facts about one message at one moment. Gates judge this and never a payload.
+/// The facts about one message at one point in time. Gates evaluate these facts and never read the payload.
 ///
-/// In the course's lab everything is known ([`crate::World::evidence`]); a real dead letter leaves gaps.
+/// In the lab every fact is known ([`crate::World::evidence`]). For a real dead letter, some are usually unknown.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Evidence {
-    /// Where the record is.
+    /// The message's state.
     pub state: Fact<StateName>,
-    /// Someone approved this redrive.
+    /// Whether the redrive is approved.
     pub approved: Fact<bool>,
-    /// The cause is said to be fixed.
+    /// Whether the cause of the failure is marked as fixed.
     pub remediation_fixed: Fact<bool>,
-    /// The consumer supports the schema of the body that would run (the candidate's when there is one).
+    /// Whether the consumer supports the body's schema version (the candidate's, if there is a candidate body).
     pub schema_supported: Fact<bool>,
-    /// What the earlier tries did outside is known.
+    /// Whether the side effects of earlier attempts are known.
     pub effect_known: Fact<bool>,
-    /// Ticks since creation; negative when the clock stands before it.
+    /// The message's age in ticks. Negative if the clock is set before its creation.
     pub age: Fact<i64>,
-    /// Age in ticks from which a message has expired.
+    /// The time to live: the age in ticks at which the message expires.
     pub ttl: Fact<i64>,
-    /// The operation id is the original one.
+    /// Whether the operation ID is unchanged.
     pub operation_id_intact: Fact<bool>,
-    /// The stored body hashes to the original hash.
+    /// Whether the stored body's hash matches the original hash.
     pub body_intact: Fact<bool>,
-    /// The candidate hashes to the original hash too; none when none is offered.
+    /// Whether the candidate body's hash matches the original hash; `None` if there is no candidate.
     pub candidate_intact: Option<Fact<bool>>,
-    /// Redrives so far.
+    /// The number of redrives so far.
     pub redrives: Fact<u32>,
-    /// Redrives allowed in all.
+    /// The maximum number of redrives.
     pub redrive_budget: Fact<u32>,
 }

@@ -1,65 +1,65 @@
-//! The fact that a gate judges, with values that a person can check.
+//! A gate's input, with the values that a reader needs to verify the verdict.
 
 use crate::schema::{BodySchema, SchemaSet};
 use crate::state::StateName;
 use serde::Serialize;
 
-/// What a gate was shown, for people; the gate itself judged [`crate::Evidence`].
+/// A gate's input, for display. The gate itself evaluates [`crate::Evidence`].
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum GateFact {
-    /// The record's state.
+    /// The message's state.
     State(StateName),
     /// Whether the redrive is approved.
     Approved(bool),
-    /// The remediation and the schema it must cover.
+    /// The remediation status, and the schema version that the consumer must support.
     Remediation {
-        /// Said to be fixed.
+        /// Whether the cause of the failure is marked as fixed.
         fixed: bool,
-        /// The schema that would run.
+        /// The schema version to check: the candidate body's if there is one, otherwise the stored body's.
         schema: BodySchema,
-        /// What the consumer supports.
+        /// The schema versions that the consumer supports.
         supported: SchemaSet,
-        /// It supports that schema.
+        /// Whether the consumer supports `schema`.
         covered: bool,
-        /// The schema is the candidate's.
+        /// Whether `schema` comes from the candidate body.
         of_candidate: bool,
     },
-    /// Whether the outside effect is known.
+    /// Whether the side effects of earlier attempts are known.
     EffectKnown(bool),
-    /// Age against time to live, in ticks.
+    /// The message's age and time to live, in ticks.
     Age {
         /// Ticks since creation.
         age: i64,
-        /// Ticks a message lives.
+        /// The age at which the message expires.
         ttl: u32,
-        /// The age is below the time to live.
+        /// Whether the age is below the time to live.
         alive: bool,
     },
-    /// Whether the operation id is the original one.
+    /// Whether the operation ID is unchanged.
     Identity(bool),
-    /// Whether the bodies are the original one.
+    /// Whether the stored and candidate bodies match the original.
     Body {
-        /// The stored body.
+        /// Whether the stored body matches.
         stored: bool,
-        /// The candidate, if there is one.
+        /// Whether the candidate body matches, if there is one.
         candidate: Option<bool>,
     },
-    /// Redrives against the budget.
+    /// The redrive count and its budget.
     Redrives {
-        /// Redrives so far.
+        /// The number of redrives so far.
         redrives: u32,
-        /// Redrives allowed in all.
+        /// The maximum number of redrives.
         budget: u8,
     },
-    /// The schema of the stored body and the consumer.
+    /// The stored body's schema version, compared with those that the consumer supports.
     Schema {
-        /// The body's.
+        /// The stored body's schema version.
         schema: BodySchema,
-        /// What the consumer supports.
+        /// The schema versions that the consumer supports.
         supported: SchemaSet,
-        /// It supports that schema.
+        /// Whether the consumer supports `schema`.
         covered: bool,
     },
 }

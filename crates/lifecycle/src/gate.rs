@@ -3,32 +3,32 @@
 use crate::reason::HoldReason;
 use serde::{Deserialize, Serialize};
 
-/// One question that must be answered with yes before a message may go on.
+/// A safety check that a message must pass before it is received, redriven or consumed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Gate {
-    /// The record is QUARANTINED.
+    /// The message is QUARANTINED, that is, in the dead-letter queue.
     Quarantined,
     /// The redrive was approved.
     Approval,
     /// The cause is fixed and the consumer supports the body's schema.
     Remediation,
-    /// No outside effect is unknown.
+    /// The side effects of earlier attempts are known.
     KnownEffect,
     /// The message is younger than its time to live.
     Age,
-    /// The operation id is the original one.
+    /// The operation ID is unchanged.
     Identity,
-    /// The stored body, and the candidate if there is one, are the original body.
+    /// The stored body, and the candidate body if there is one, match the original.
     Body,
-    /// A redrive is left.
+    /// The redrive budget is not exhausted.
     RedriveBudget,
     /// The consumer supports the body's schema.
     Schema,
 }
 
-/// The gates before a redrive, in order.
+/// The gates that a redrive must pass, in evaluation order.
 pub const REDRIVE_GATES: [Gate; 8] = [
     Gate::Quarantined,
     Gate::Approval,
@@ -40,14 +40,14 @@ pub const REDRIVE_GATES: [Gate; 8] = [
     Gate::RedriveBudget,
 ];
 
-/// The final gates before a redriven message is consumed, in order: what can change after a redrive is asked again.
+/// The gates that run before a redriven message is consumed, in order. They recheck what can change after a redrive.
 pub const FINAL_GATES: [Gate; 5] = [Gate::KnownEffect, Gate::Age, Gate::Identity, Gate::Body, Gate::Schema];
 
-/// What is asked before a receive is counted.
+/// The gates that run before each receive is counted.
 pub const RECEIVE_GATES: [Gate; 2] = [Gate::Identity, Gate::Body];
 
 impl Gate {
-    /// The code a record is HELD with when this gate stops it.
+    /// Returns the reason code with which this gate holds a message.
     pub fn reason(self) -> HoldReason {
         match self {
             Gate::Quarantined => HoldReason::NotQuarantined,
@@ -62,7 +62,7 @@ impl Gate {
     }
 }
 
-/// A place on the track where gates stand.
+/// A point in the lifecycle at which gates are evaluated.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -76,7 +76,7 @@ pub enum Checkpoint {
 }
 
 impl Checkpoint {
-    /// The gates that stand here, in order.
+    /// Returns this checkpoint's gates, in evaluation order.
     pub fn gates(self) -> &'static [Gate] {
         match self {
             Checkpoint::Receive => &RECEIVE_GATES,
@@ -86,26 +86,26 @@ impl Checkpoint {
     }
 }
 
-/// Some of the gates.
+/// A set of gates.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct GateSet(u16);
 
 impl GateSet {
-    /// No gate.
+    /// The empty set.
     pub const NONE: GateSet = GateSet(0);
 
-    /// Whether a gate is among them.
+    /// Whether the set contains `gate`.
     pub fn has(self, gate: Gate) -> bool {
         self.0 >> gate as u8 & 1 == 1
     }
 
-    /// With one gate more.
+    /// Returns the set with `gate` added.
     #[must_use]
     pub fn with(self, gate: Gate) -> Self {
         GateSet(self.0 | 1 << gate as u8)
     }
 
-    /// With one gate more, or without it where it is among them.
+    /// Returns the set with `gate` toggled.
     #[must_use]
     pub fn switched(self, gate: Gate) -> Self {
         GateSet(self.0 ^ 1 << gate as u8)

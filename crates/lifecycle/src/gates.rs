@@ -1,4 +1,4 @@
-//! The rules of the gates. Each judges evidence; the first that is not known to hold decides.
+//! The rule of each gate. Gates are evaluated in order, and the first one that does not pass refuses the message.
 
 use crate::evidence::{Evidence, Fact};
 use crate::gate::{Gate, GateSet};
@@ -6,7 +6,7 @@ use crate::state::StateName;
 use serde::Serialize;
 
 impl Gate {
-    /// Whether the gate's condition is known to hold, known not to hold, or unknown.
+    /// Evaluates the gate's condition: true, false, or unknown if the evidence is incomplete.
     ///
     /// ```
     /// use lifecycle::{Fact, Gate, Lifecycle};
@@ -35,33 +35,33 @@ impl Gate {
         }
     }
 
-    /// Whether the gate lets the message through: what nobody knows does not pass.
+    /// Whether the gate lets the message through. Gates fail closed: an unknown condition does not pass.
     pub fn passes(self, evidence: &Evidence) -> bool {
         self.holds(evidence) == Fact::Known(true)
     }
 }
 
-/// What became of a gate in one walk.
+/// The result of one gate when its checkpoint is evaluated.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Verdict {
-    /// Its condition is known to hold.
+    /// The gate's condition is known to be true.
     Passed,
-    /// It is the first whose condition is not known to hold: it decides.
+    /// This is the first gate whose condition is false or unknown, so it refuses the message.
     Stopped,
-    /// An earlier gate decided.
+    /// The gate was not evaluated, because an earlier gate refused.
     NotReached,
-    /// It is switched off: an experiment.
+    /// The gate is switched off, as an experiment.
     Off,
 }
 
-/// Asks `gates` in order, but for those that are `off`, and tells each one's verdict; the gate that stopped the walk.
+/// Evaluates `gates` in order, skipping those in `off`, and passes each verdict to `emit`. Returns the gate that refused, if any.
 pub fn walk(
     gates: &[Gate],
     off: GateSet,
     evidence: &Evidence,
-    mut tell: impl FnMut(Gate, Verdict),
+    mut emit: impl FnMut(Gate, Verdict),
 ) -> Option<Gate> {
     let mut stopped = None;
     for &gate in gates {
@@ -75,7 +75,7 @@ pub fn walk(
             stopped = Some(gate);
             Verdict::Stopped
         };
-        tell(gate, verdict);
+        emit(gate, verdict);
     }
     stopped
 }

@@ -1,4 +1,4 @@
-//! The lifecycle as a machine: the course's one-record demo, rules and a start.
+//! The lifecycle as a [`Machine`]: the rules and the initial state of the course's single-message demo.
 
 use crate::action::{Action, Fixture};
 use crate::answer::{Answer, Refusal};
@@ -11,23 +11,23 @@ use crate::state::State;
 use crate::world::World;
 use machine::Machine;
 
-/// The lifecycle machine.
+/// The state machine for one message's lifecycle.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Lifecycle {
-    /// The rules that hold.
+    /// The rules in effect.
     pub rules: Rules,
-    /// Where it starts.
+    /// The initial state.
     pub start: World,
 }
 
-/// One person at the lifecycle lab.
+/// A lifecycle lab with its undo history.
 pub type Session = machine::Session<Lifecycle>;
 
 impl Lifecycle {
-    /// The course's example: `video-review-17` with a body of schema 2 before a consumer of schema 1, default policy.
+    /// The course's example: operation `video-review-17` has schema 2, but the consumer supports only schema 1. Default policy.
     ///
     /// # Panics
-    /// Never: the example is within every bound.
+    /// Never: the example's ID and body are valid.
     pub fn course() -> Self {
         Lifecycle::of("video-review-17", br#"{"schema_version":2,"video_id":"V-17"}"#)
     }
@@ -40,26 +40,26 @@ impl Lifecycle {
         Lifecycle { rules: Rules::default(), start: World::new(record, [1].into()) }
     }
 
-    /// The same with an agent's tool call as the message: a refund that was called for, and may have been paid.
+    /// The same example with an AI agent's tool call as the message: a refund request that may already have been paid.
     ///
     /// # Panics
-    /// Never: the example is within every bound.
+    /// Never: the example's ID and body are valid.
     pub fn refund() -> Self {
         let body = br#"{"amount":"100.00","order":"1042","schema_version":2,"tool":"refund_order"}"#;
         Lifecycle::of("refund-1042-1", body)
     }
 
-    /// Does `action` in place.
-    pub fn act(&self, world: &mut World, action: &Action, tell: &mut impl FnMut(Event)) -> Answer {
+    /// Applies `action` to `world` in place, passing each event to `emit`.
+    pub fn act(&self, world: &mut World, action: &Action, emit: &mut impl FnMut(Event)) -> Answer {
         let rules = &self.rules;
         match action {
-            Action::ReceiveOnce => world.receive_once(rules, tell),
-            Action::ReceiveCycle => world.receive_cycle(rules, tell),
-            Action::Redrive => world.redrive(rules, tell),
-            Action::Consume => world.consume(rules, tell),
+            Action::ReceiveOnce => world.receive_once(rules, emit),
+            Action::ReceiveCycle => world.receive_cycle(rules, emit),
+            Action::Redrive => world.redrive(rules, emit),
+            Action::Consume => world.consume(rules, emit),
             Action::Turn(fixture) => match set(world, fixture) {
                 Ok(()) => {
-                    tell(Event { what: EventKind::Turned, after: Mark::of(&world.record.life) });
+                    emit(Event { what: EventKind::Turned, after: Mark::of(&world.record.life) });
                     Answer::Turned
                 }
                 Err(refusal) => Answer::Refused(refusal),
@@ -104,7 +104,7 @@ impl Machine for Lifecycle {
         self.start.clone()
     }
 
-    /// The moves of the message's life that start from its state. A redrive can always be asked for.
+    /// Lists the moves that apply in the message's state. A redrive can always be requested, although a gate may refuse it.
     fn actions(&self, world: &World) -> Vec<Action> {
         match world.record.life.state {
             State::Ready => vec![Action::ReceiveOnce, Action::ReceiveCycle, Action::Redrive],
@@ -114,9 +114,9 @@ impl Machine for Lifecycle {
         }
     }
 
-    fn step(&self, world: &World, action: &Action, tell: &mut impl FnMut(Event)) -> (World, Answer) {
+    fn step(&self, world: &World, action: &Action, emit: &mut impl FnMut(Event)) -> (World, Answer) {
         let mut world = world.clone();
-        let answer = self.act(&mut world, action, tell);
+        let answer = self.act(&mut world, action, emit);
         (world, answer)
     }
 }

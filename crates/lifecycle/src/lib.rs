@@ -1,10 +1,14 @@
-//! The life of one message: states, gates, budgets and body hash. The answers equal those of the course's machine.
+//! The lifecycle of one message: states, gates, budgets and body hash. Outcomes match the course's Python state machine.
 //!
-//! A message is received until its receive budget is used up. Then it is QUARANTINED, and a person decides: [hold
-//! it](operator), or REDRIVE it once through [eight gates](REDRIVE_GATES). A redriven message is consumed through [five final
-//! gates](FINAL_GATES).
+//! A failing message is retried until its receive budget is exhausted. It is then QUARANTINED (moved to the dead-letter queue,
+//! or DLQ), and an operator decides whether to [hold it](operator) or redrive it. A redrive must pass
+//! [eight gates](REDRIVE_GATES), or safety checks, and [five final gates](FINAL_GATES) run before the message is consumed.
+//! If a gate refuses, the message is HELD.
 //!
-//! The crate does *not* model a broker, persistence, authority or exactly-once delivery.
+//! An [`Action`] is either a [`Move`], which runs a lifecycle rule (receive, redrive, consume), or a [`Fixture`], which
+//! changes an input such as the clock or the approval.
+//!
+//! The crate does *not* model a broker, persistence, authorization or exactly-once delivery.
 //!
 //! ```
 //! use lifecycle::{Action, Approval, Fixture, Lifecycle, Remediation, StateName};
@@ -28,31 +32,31 @@
 //!
 //! # Decisions
 //!
-//! - **Rules work on [`Evidence`] and know no record.** The lab takes the evidence from a real record, the exhaustive
-//!   check from a few bits. Both call the same functions, so the check is about the lab and not about a copy. A native
-//!   test replays the run of every state on real records and compares each answer.
-//! - **Approval, remediation and candidate are fixtures of the world.** The course passes them to `redrive`. Here each
-//!   is a visible step of its own before the redrive that uses it.
-//! - **Rows of a judged gate keep their facts.** After a redrive the table shows what was judged, and the controls show
-//!   what is true now. A later change of the clock must not rewrite why a message was stopped.
-//! - **Every receive checks identity and body**, so that a cycle is exactly the sum of its receives. Only a fixture can
-//!   lead to RETRY with a used-up budget; the message is then quarantined and no receive is counted.
-//! - **Values are bounded**: an operation id has at most 256 bytes, clocks go from 0 to 2³² − 1, and an age may be
+//! - **Rules read [`Evidence`], never a record.** The lab derives the evidence from a full record, and the model checker from
+//!   a few bits. Both call the same functions, so the checker verifies the lab's own code. A native test replays the path to
+//!   every state on full records and compares each outcome.
+//! - **Approval, remediation and the candidate body are fixtures.** The course passes them as arguments to `redrive`. Here,
+//!   setting each one is a separate, visible step before the redrive.
+//! - **An evaluated gate keeps its inputs.** After a redrive, the gate table shows the inputs at that time and the controls
+//!   show the current ones. Changing the clock later must not rewrite why a message was refused.
+//! - **Every receive checks identity and body**, so a receive cycle is exactly a sequence of single receives. Only a fixture
+//!   can put a message in RETRY with an exhausted budget; the next receive then quarantines it without being counted.
+//! - **Values are bounded**: an operation ID has at most 256 bytes, and the clock runs from 0 to 2³² − 1. An age may be
 //!   negative.
 //!
 //! # Differences from the course's Python
 //!
-//! Each has a test named after it in `crates/lifecycle/tests/lifecycle/differences.rs`.
+//! Each difference has a test in `crates/lifecycle/tests/lifecycle/differences.rs`.
 //!
-//! - A HELD from `receive_cycle` has a reason too. The answer text for conformance stays `HELD`.
-//! - A body whose `schema_version` is missing or no integer has an unsupported schema. The Python raises.
+//! - A HELD outcome from `receive_cycle` also has a reason. The conformance tests still compare it as plain `HELD`.
+//! - A body whose `schema_version` is missing or not an integer has an unsupported schema. The Python raises an exception.
 //! - Booleans are not numbers. A number that equals an integer (2.0) is that integer.
 //! - A record leaves the quarantine list when it leaves QUARANTINED. The Python's list only grows.
-//! - `canonical` refuses some bodies that Python reads.
+//! - `canonical` rejects some bodies that Python accepts.
 
 #![forbid(unsafe_code)]
 
-// What holds: the bounds, the gates, the rules of a life over evidence.
+// The rules: policy, gates and state transitions. They read only `Evidence`.
 mod policy;
 mod reason;
 mod gate;
@@ -66,7 +70,7 @@ mod receive;
 mod redrive;
 mod consume;
 
-// A real record, its world, and the machine that moves it.
+// The full message record, its environment, and the state machine that applies the rules to them.
 mod schema;
 mod body;
 mod record;
@@ -79,7 +83,7 @@ mod lab;
 mod link_codec;
 mod prospect;
 
-// What a screen is shown, and every run at once.
+// Views for the UI, the operator's commands, the model checker and the example failures.
 mod screen;
 pub mod operator;
 mod check;
@@ -117,6 +121,6 @@ pub use state::{Hold, State, StateName};
 pub use story::{LetterPlace, LetterView, StoryView, Try, story};
 pub use world::{Trial, TrialRow, World};
 
-// Earlier names of what is above.
+// Former names of the types above, kept for compatibility.
 pub use check::Finding as Shown;
 pub use event::EventKind as Happening;

@@ -1,4 +1,4 @@
-//! A message's state and counters: the part that the rules change. The rules see evidence, never a payload.
+//! A message's state and counters, and the steps that the receive, redrive and consume rules share.
 
 use crate::answer::Answer;
 use crate::evidence::Evidence;
@@ -9,39 +9,39 @@ use crate::rules::Rules;
 use crate::state::{Hold, State, StateName};
 use serde::Serialize;
 
-/// State, birth and counters. The lab keeps one in each record, the exhaustive check one in each state it visits;
-/// both move it by the same rules: `receive_once`, `receive_cycle`, `redrive`, `consume`.
+/// A message's state, creation time and counters. Both the lab's records and the model checker's states contain one, and both
+/// update it with the same rules: `receive_once`, `receive_cycle`, `redrive` and `consume`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Life {
-    /// Where the message is.
+    /// The message's current state.
     pub state: State,
-    /// The tick of creation; age counts from here and never starts again.
+    /// The tick at which the message was created. Age counts from here; the course's rules never reset it.
     pub created_at: u32,
-    /// Receives in this cycle, 0 to the receive budget.
+    /// The receive count in the current cycle, from 0 to the receive budget.
     pub receives_this_cycle: u32,
-    /// Receives in the whole life; never goes back.
+    /// The receive count across all cycles. The course's rules never reset it.
     pub total_receives: u32,
-    /// Redrives in the whole life.
+    /// The number of redrives so far.
     pub redrives: u32,
 }
 
-/// One thing that a rule did, for whoever listens.
+/// A low-level event emitted by a rule. The lab turns it into an [`Event`](crate::Event).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Beat {
-    /// A receive cycle began; its counter is 0 again.
+    /// A receive cycle started, which resets the cycle's receive count to 0.
     CycleStarted,
-    /// A gate was looked at.
+    /// A gate's verdict. Every gate of the checkpoint reports one, even if it was skipped.
     Judged {
-        /// Where it stands.
+        /// The gate's checkpoint.
         at: Checkpoint,
-        /// Which gate.
+        /// The gate.
         gate: Gate,
-        /// What became of it.
+        /// The gate's result.
         verdict: Verdict,
     },
-    /// The handler was given the message once, and the receive was counted.
+    /// The message was delivered to the handler, and the receive was counted.
     Received(Handler),
-    /// The message went from one state to another.
+    /// The message changed state.
     Moved {
         /// The state before.
         from: StateName,
@@ -50,35 +50,35 @@ pub enum Beat {
     },
 }
 
-/// What the handler did with a message.
+/// The handler's result for one delivery.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Handler {
-    /// It supports the schema.
+    /// The handler supports the message's schema version and processed it.
     Accepted,
-    /// It does not.
+    /// The handler does not support the message's schema version.
     Rejected,
 }
 
-/// A record's state and counters at one moment.
+/// A snapshot of a message's state and counters.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Mark {
-    /// The state.
+    /// The message's state.
     pub state: StateName,
-    /// Receives in this cycle.
+    /// The receive count in the current cycle.
     pub receives_this_cycle: u32,
-    /// Receives in the whole life.
+    /// The receive count across all cycles.
     pub total_receives: u32,
-    /// Redrives in the whole life.
+    /// The number of redrives so far.
     pub redrives: u32,
-    /// Records in quarantine: 0 or 1.
+    /// The number of messages in the dead-letter queue: 0 or 1.
     pub quarantine_depth: u32,
 }
 
 impl Mark {
-    /// A life's marks now.
+    /// Takes a snapshot of `life`.
     pub fn of(life: &Life) -> Self {
         Mark {
             state: life.state.name(),
@@ -91,62 +91,62 @@ impl Mark {
 }
 
 impl Life {
-    /// A new message, READY, with nothing counted.
+    /// Creates a READY message with all counters at 0.
     pub fn new(created_at: u32) -> Self {
         Life { state: State::Ready, created_at, receives_this_cycle: 0, total_receives: 0, redrives: 0 }
     }
 
-    /// Ticks since creation at `now`; negative when the clock stands before it.
+    /// Returns the age in ticks at time `now`. Negative if `now` is before the creation time.
     pub fn age(&self, now: u32) -> i64 {
         i64::from(now) - i64::from(self.created_at)
     }
 
-    /// Asks the gates of `at` and tells each verdict; the reason of the gate that stopped.
-    pub(crate) fn judge(
+    /// Evaluates the gates of checkpoint `at` and emits each verdict. Returns the reason code if a gate refuses.
+    pub(crate) fn check_gates(
         &self,
         at: Checkpoint,
         evidence: &Evidence,
         rules: &Rules,
-        tell: &mut (impl FnMut(Beat, Mark) + ?Sized),
+        emit: &mut (impl FnMut(Beat, Mark) + ?Sized),
     ) -> Option<HoldReason> {
         let stopped = walk(at.gates(), rules.off(at), evidence, |gate, verdict| {
-            tell(Beat::Judged { at, gate, verdict }, Mark::of(self));
+            emit(Beat::Judged { at, gate, verdict }, Mark::of(self));
         });
         stopped.map(Gate::reason)
     }
 
-    /// Gives the message to the handler, which accepts what the consumer supports; counted either way.
+    /// Delivers the message to the handler, which accepts it if the schema is supported. The receive is counted either way.
     pub(crate) fn handle(
         &mut self,
         evidence: &Evidence,
-        tell: &mut (impl FnMut(Beat, Mark) + ?Sized),
+        emit: &mut (impl FnMut(Beat, Mark) + ?Sized),
     ) -> Handler {
         self.receives_this_cycle = self.receives_this_cycle.saturating_add(1);
         self.total_receives = self.total_receives.saturating_add(1);
         let handler = if Gate::Schema.passes(evidence) { Handler::Accepted } else { Handler::Rejected };
-        tell(Beat::Received(handler), Mark::of(self));
+        emit(Beat::Received(handler), Mark::of(self));
         handler
     }
 
-    /// Stops the message; no counter moves.
+    /// Moves the message to HELD without changing any counter.
     pub(crate) fn hold(
         &mut self,
         at: Checkpoint,
         reason: HoldReason,
-        tell: &mut (impl FnMut(Beat, Mark) + ?Sized),
+        emit: &mut (impl FnMut(Beat, Mark) + ?Sized),
     ) -> Answer {
-        self.move_to(State::Held(Hold::Stopped { at, reason }), tell);
+        self.move_to(State::Held(Hold::Stopped { at, reason }), emit);
         Answer::Held { at, reason }
     }
 
-    /// Changes the state and says so.
-    pub(crate) fn move_to(&mut self, state: State, tell: &mut (impl FnMut(Beat, Mark) + ?Sized)) -> Answer {
+    /// Sets the state and emits the transition.
+    pub(crate) fn move_to(&mut self, state: State, emit: &mut (impl FnMut(Beat, Mark) + ?Sized)) -> Answer {
         let from = self.state.name();
         self.state = state;
         let to = self.state.name();
-        // A message held again stays where it lies, even when it is for another reason.
+        // Staying in the same state (RETRY, or HELD with a new reason) is not a transition.
         if from != to {
-            tell(Beat::Moved { from, to }, Mark::of(self));
+            emit(Beat::Moved { from, to }, Mark::of(self));
         }
         Answer::Moved(to)
     }

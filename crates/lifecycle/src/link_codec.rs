@@ -1,4 +1,4 @@
-//! How a link writes the lifecycle's actions and rules.
+//! The link encoding of the lifecycle's actions and rules.
 //!
 //! The form is `VERSION.lifecycle.STEPS.POSITION.OPTIONS.RULES.START.NAME`. Empty fields at the end are omitted, except
 //! `STEPS`. `TEXT` is UTF-8 in unpadded base64url.
@@ -28,7 +28,7 @@
 //! | | `s1-2`, `n5` | The schemas that the consumer supports at first; the tick at which the message is created |
 //! | `NAME` | `TEXT` | The name of the side effect: 1 to 60 Unicode characters, not only spaces, without control characters, line separators or bidirectional overrides |
 //!
-//! `START` lists only what differs from the built-in message. The same letters in `STEPS` tamper with the message, so the
+//! `START` lists only what differs from the built-in message. In `STEPS`, `i` and `b` tamper with the message instead, so the
 //! Identity or Body gate refuses it. A step that changes nothing makes the link invalid.
 //!
 //! `4.lifecycle.c...p5-2-30.iZW1haWwtNDE.RW1haWwgc2VudA` is the message `email-41` in the DLQ after five receives, with two
@@ -60,7 +60,7 @@ use machine::{LinkFault, Linked, number};
 use std::fmt::Write as _;
 use std::num::NonZeroU8;
 
-/// A path of a lifecycle's actions as a short text.
+/// A sequence of lifecycle actions that can be written as a short, URL-safe string.
 ///
 /// ```
 /// use lifecycle::{Action, Fixture, Link};
@@ -77,8 +77,8 @@ pub type Link = machine::Link<Lifecycle>;
 impl Linked for Lifecycle {
     const LAB: &'static str = "lifecycle";
 
-    /// A link of version 2 brings its own message; one of version 3 has options of the [operator](crate::operator); one of
-    /// version 4 names the side effect.
+    /// Version 2 adds a custom message, version 3 adds the [operator](crate::operator)'s options, and version 4 adds the name
+    /// of the side effect.
     const VERSION: u32 = 4;
 
     const WITH_LABEL: Option<u32> = Some(4);
@@ -110,14 +110,14 @@ impl Linked for Lifecycle {
     fn start(&self, usual: &Self) -> Vec<Action> {
         let World { record, supported, now, .. } = &self.start;
         let usual = &usual.start;
-        let said = [
+        let changes = [
             (record.operation_id != usual.record.operation_id)
                 .then(|| Fixture::OperationId(record.operation_id.clone())),
             (record.body != usual.record.body).then(|| Fixture::Body(record.body.clone())),
             (*supported != usual.supported).then(|| Fixture::Supported(supported.clone())),
             (*now != usual.now).then_some(Fixture::Clock(*now)),
         ];
-        said.into_iter().flatten().map(Action::Turn).collect()
+        changes.into_iter().flatten().map(Action::Turn).collect()
     }
 
     fn starting(&self, start: &[Action]) -> Option<Self> {
@@ -153,8 +153,8 @@ impl Linked for Lifecycle {
         push_step(action, text);
     }
 
-    fn read_step(letter: char, value: &str) -> Result<Action, LinkFault> {
-        read_step(letter, value)
+    fn read_step(code: char, value: &str) -> Result<Action, LinkFault> {
+        read_step(code, value)
     }
 
     fn is_counted(action: &Action) -> bool {
@@ -162,13 +162,13 @@ impl Linked for Lifecycle {
     }
 }
 
-/// The option of a link whose message is the tool call of an agent.
+/// The link option that selects an AI agent's tool call as the message.
 const AGENT: char = 'a';
 
-/// The most characters (Unicode scalar values) in the name of a side effect.
+/// The maximum length of a side effect's name, in characters (Unicode scalar values).
 pub const MAX_SIDE_EFFECT_CHARS: usize = 60;
 
-/// One line of text. Bidirectional controls are refused, since they would reorder the sentence around the name.
+/// Whether `name` is one short, non-blank line. Bidirectional controls are rejected: they would reorder the surrounding text.
 fn is_side_effect_name(name: &str) -> bool {
     let is_control = |letter| matches!(letter, ..' ' | '\x7f'..='\u{9f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     let mut count = 0;
@@ -191,7 +191,7 @@ fn push_rules(rules: &Rules, text: &mut String) {
         push_marks(letter, numbers.filter_map(|number| char::from_digit(number, 10)), text);
     }
     let variants = Variant::ALL.into_iter().filter(|variant| rules.has(*variant));
-    push_marks('v', variants.map(variant_letter), text);
+    push_marks('v', variants.map(variant_code), text);
 }
 
 fn push_marks(letter: char, marks: impl Iterator<Item = char>, text: &mut String) {
@@ -202,7 +202,7 @@ fn push_marks(letter: char, marks: impl Iterator<Item = char>, text: &mut String
     }
 }
 
-fn variant_letter(variant: Variant) -> char {
+fn variant_code(variant: Variant) -> char {
     match variant {
         Variant::ResetsAge => 'a',
         Variant::ResetsTotal => 't',
@@ -212,10 +212,10 @@ fn variant_letter(variant: Variant) -> char {
 }
 
 impl Rules {
-    /// Rules as a link writes them; what is left out is the course's.
+    /// Parses the `RULES` field of a link. Omitted parts default to the course's rules.
     ///
     /// # Errors
-    /// [`LinkFault::Broken`].
+    /// [`LinkFault::Broken`] if the text is malformed or a value is out of range.
     ///
     /// ```
     /// use lifecycle::{Checkpoint, Gate, Rules};
@@ -240,7 +240,7 @@ fn read_rules(text: &str) -> Result<Rules, LinkFault> {
             'r' => rules.redrive_off = gates(Checkpoint::Redrive)?,
             'f' => rules.consume_off = gates(Checkpoint::Consume)?,
             'v' => {
-                let variant = |mark| Variant::ALL.into_iter().find(|it| variant_letter(*it) == mark);
+                let variant = |mark| Variant::ALL.into_iter().find(|it| variant_code(*it) == mark);
                 let variants = marks.chars().map(|mark| variant(mark).ok_or(LinkFault::Broken));
                 rules.variants = variants.collect::<Result<_, _>>()?;
             }
@@ -309,8 +309,8 @@ fn push_base64(value: &str, text: &mut String) {
     text.push_str(&Base64UrlUnpadded::encode_string(value.as_bytes()));
 }
 
-fn read_step(letter: char, value: &str) -> Result<Action, LinkFault> {
-    let fixture = match (letter, value) {
+fn read_step(code: char, value: &str) -> Result<Action, LinkFault> {
+    let fixture = match (code, value) {
         ('o', "") => return Ok(Action::ReceiveOnce),
         ('c', "") => return Ok(Action::ReceiveCycle),
         ('d', "") => return Ok(Action::Redrive),
@@ -348,7 +348,7 @@ fn placed(short: &str) -> Result<StateName, LinkFault> {
     StateName::ALL.into_iter().find(named).ok_or(LinkFault::Broken)
 }
 
-/// A state in a link: three letters of its code.
+/// Returns a state's link encoding: the first three characters of its name, in lowercase.
 fn short_name(name: StateName) -> impl Iterator<Item = char> {
     name.code().chars().take(3).map(|letter| letter.to_ascii_lowercase())
 }

@@ -2,21 +2,21 @@
 
 use std::num::NonZeroU8;
 
-/// Budgets and time to live. Defaults are the course's: 3 receives a cycle, 1 redrive a record, 12 ticks.
+/// Budgets and time to live. The defaults are the course's: 3 receives per cycle, 1 redrive per message and 12 ticks.
 ///
-/// The numbers are synthetic; they are *not* settings for a real broker.
+/// These values are for teaching; they are *not* recommended settings for a real broker.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Policy {
-    /// Receives in one cycle, 1 to 255.
+    /// The maximum number of receives in one cycle, from 1 to 255.
     pub receive_budget: NonZeroU8,
-    /// Redrives in the record's whole life, 0 to 255.
+    /// The maximum number of redrives per message, from 0 to 255.
     pub redrive_budget: u8,
-    /// Age in ticks at which a message has expired; at 0 it has expired from the start.
+    /// The time to live: the age in ticks at which a message expires. With 0, a message is expired as soon as it is created.
     pub ttl: u32,
 }
 
 impl Policy {
-    /// The receive budget as a counter's type.
+    /// Returns the receive budget as a `u32`, the type of the counters.
     pub(crate) fn receives(self) -> u32 {
         u32::from(self.receive_budget.get())
     }

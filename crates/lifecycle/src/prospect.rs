@@ -1,8 +1,8 @@
-//! The answers that a move could have here under other settings of the controls, for a learner who predicts.
+//! The answer choices for "Predict first": the outcomes that a move could have if the lab's controls were set differently.
 //!
-//! The answers are searched, not listed. Every combination of the controls is tried on a copy, with two positions for
-//! each, as far as a gate can tell them apart. The result is each possible answer with the setting that changes the
-//! fewest controls, and at most one impossible answer. `crates/lifecycle/tests/lifecycle/predict.rs` compares it with all of a finer grid.
+//! The outcomes are found by search. Each control has two values that a gate can distinguish, and every combination is applied
+//! to a copy of the state. The result lists each reachable outcome with the fewest changes that produce it, plus at most one
+//! unreachable outcome as a distractor. `crates/lifecycle/tests/lifecycle/predict.rs` checks it against a finer grid of values.
 
 use crate::action::{Action, Fixture, Move};
 use crate::answer::Answer;
@@ -15,16 +15,16 @@ use crate::state::StateName;
 use crate::world::World;
 use machine::Machine as _;
 
-/// An answer to a move, and how to come to it.
+/// A candidate outcome of a move, with the input changes that produce it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Prospect {
-    /// The answer.
+    /// The outcome.
     pub answer: Answer,
-    /// What must be set first: nothing when the move answers this as things are; none when no setting leads there.
+    /// The input changes needed first. Empty if this is the actual outcome; `None` if no change produces it.
     pub turns: Option<Vec<Fixture>>,
 }
 
-/// A control that a learner can set; states and counters are not among them.
+/// An input that the learner can change. The message's state and counters are not controls.
 #[derive(Clone, Copy)]
 enum Control {
     Approval,
@@ -33,7 +33,7 @@ enum Control {
     OperationId,
     Body,
     Candidate,
-    // After the bodies: it is about the one that would run. Only its being supported or not is told apart.
+    // Must come after `Body` and `Candidate`: it toggles support for the schema of whichever body is then checked.
     Supported,
     Remediation,
 }
@@ -50,8 +50,8 @@ impl Control {
         Control::Remediation,
     ];
 
-    /// The other position of this control, as far as a gate or a handler can tell positions apart.
-    fn other(self, world: &World, lab: &Lifecycle, changed: &Body, of: Move) -> Option<Fixture> {
+    /// Returns the fixture that flips this control to the other value that a gate or the handler can distinguish.
+    fn flip(self, world: &World, lab: &Lifecycle, changed: &Body, of: Move) -> Option<Fixture> {
         let (record, request) = (&world.record, &world.request);
         Some(match self {
             Control::Approval => Fixture::Approval(match request.approval {
@@ -63,11 +63,11 @@ impl Control {
                 OutsideEffect::Unknown => OutsideEffect::Known,
             }),
             Control::Clock => {
-                let born = record.life.created_at;
-                match born.checked_add(lab.rules.policy.ttl) {
-                    // With no ticks to live only a clock before the birth is early enough.
+                let created_at = record.life.created_at;
+                match created_at.checked_add(lab.rules.policy.ttl) {
+                    // With a TTL of 0, the message is unexpired only at a tick before its creation.
                     Some(expires) if world.now >= expires => {
-                        Fixture::Clock(born.min(expires.checked_sub(1)?))
+                        Fixture::Clock(created_at.min(expires.checked_sub(1)?))
                     }
                     expires => Fixture::Clock(expires?),
                 }
@@ -76,7 +76,7 @@ impl Control {
             Control::OperationId => Fixture::RestoreOperationId,
             Control::Body if record.is_original(&record.body) => Fixture::Body(changed.clone()),
             Control::Body => Fixture::RestoreBody,
-            // Offering one leads nowhere that a changed body or another consumer does not.
+            // Only withdraw a candidate. Adding one gives no outcome that changing the body or the consumer cannot give.
             Control::Candidate => request.candidate.as_ref().map(|_| Fixture::Candidate(None))?,
             Control::Supported => {
                 let body = if of == Move::Redrive { request.body_to_run(record) } else { &record.body };
@@ -102,7 +102,7 @@ fn another_id(world: &World) -> Option<OperationId> {
     ids.into_iter().flatten().find(|id| id != original)
 }
 
-/// A body that is not the original one, with a schema that a consumer can support.
+/// Returns a body that differs from the original and has a valid schema version.
 fn changed_body(world: &World) -> Option<Body> {
     let original = &world.record.original_body;
     let one_byte = original.with_one_byte_changed();
@@ -117,15 +117,15 @@ fn changed_body(world: &World) -> Option<Body> {
 }
 
 impl Lifecycle {
-    /// The answers that `of` could give from `world`, in an order that says nothing of the true one; at most one of
-    /// them is out of reach. The controls are tried in every combination.
+    /// Lists the outcomes that move `of` could have from `world` under every combination of controls, plus at most one
+    /// unreachable outcome. The order does not reveal the actual outcome.
     ///
     /// ```
     /// use lifecycle::{Answer, Lifecycle, Move, StateName};
     /// use machine::Machine;
     /// let lab = Lifecycle::course();
     /// let prospects = lab.prospects(&lab.initial(), Move::ReceiveCycle);
-    /// // As things are, it is put aside; no setting lets a whole cycle end in RETRY.
+    /// // With the current inputs the message is quarantined. No input makes a whole cycle end in RETRY.
     /// let turns = |state| prospects.iter().find(|it| it.answer == Answer::Moved(state)).unwrap().turns.clone();
     /// assert_eq!(turns(StateName::Quarantined), Some(vec![]));
     /// assert_eq!(turns(StateName::Retry), None);
@@ -134,28 +134,28 @@ impl Lifecycle {
         let mut found: Vec<Prospect> = Vec::new();
         let changed = changed_body(world).unwrap_or_else(|| world.record.original_body.clone());
         for setting in settings() {
-            let (answer, turns) = self.under(setting, world, of, &changed);
-            put(&mut found, answer, Some(turns));
+            let (answer, turns) = self.outcome_with(setting, world, of, &changed);
+            insert_sorted(&mut found, answer, Some(turns));
         }
-        for state in tempting(of) {
-            // An answer that leaves the message where it is has the same code.
+        for state in distractors(of) {
+            // Skip a distractor that would display the same state name as an `Unchanged` outcome.
             let stays = found.iter().any(|prospect| prospect.answer == Answer::Unchanged(*state));
-            if !stays && put(&mut found, Answer::Moved(*state), None) {
+            if !stays && insert_sorted(&mut found, Answer::Moved(*state), None) {
                 break;
             }
         }
         found
     }
 
-    /// What `of` answers with some controls set to their other position, and which.
-    fn under(&self, setting: u32, world: &World, of: Move, changed: &Body) -> (Answer, Vec<Fixture>) {
+    /// Flips the controls in the bit mask `setting` and runs move `of`. Returns the outcome and the changes made.
+    fn outcome_with(&self, setting: u32, world: &World, of: Move, changed: &Body) -> (Answer, Vec<Fixture>) {
         let mut there = world.clone();
         let mut turns = Vec::new();
         for (place, control) in Control::ALL.into_iter().enumerate() {
             if setting >> place & 1 == 0 {
                 continue;
             }
-            let Some(fixture) = control.other(&there, self, changed, of) else { continue };
+            let Some(fixture) = control.flip(&there, self, changed, of) else { continue };
             let turn = Action::Turn(fixture);
             there = self.apply(&there, &turn).state;
             if let Action::Turn(fixture) = turn {
@@ -166,15 +166,15 @@ impl Lifecycle {
     }
 }
 
-/// Every combination of controls, the fewest set first: the first way found to an answer is then the shortest.
+/// Iterates over all sets of controls as bit masks, smallest sets first, so each outcome is first found with the fewest changes.
 fn settings() -> impl Iterator<Item = u32> {
     let of_count =
         |count| (0..1 << Control::ALL.len()).filter(move |setting: &u32| setting.count_ones() == count);
     (0..=u32::BITS).flat_map(of_count)
 }
 
-/// Puts an answer in its place; false when it was there.
-fn put(found: &mut Vec<Prospect>, answer: Answer, turns: Option<Vec<Fixture>>) -> bool {
+/// Inserts an outcome in sorted order. Returns false if it is already listed.
+fn insert_sorted(found: &mut Vec<Prospect>, answer: Answer, turns: Option<Vec<Fixture>>) -> bool {
     let place =
         found.iter().position(|prospect| order(prospect.answer) >= order(answer)).unwrap_or(found.len());
     let known = found.get(place).is_some_and(|prospect| prospect.answer == answer);
@@ -184,15 +184,15 @@ fn put(found: &mut Vec<Prospect>, answer: Answer, turns: Option<Vec<Fixture>>) -
     !known
 }
 
-/// Where a beginner may believe that a move leads, the commonest mistake first.
-fn tempting(of: Move) -> &'static [StateName] {
+/// Returns the states that a beginner might wrongly expect after a move, most common mistake first.
+fn distractors(of: Move) -> &'static [StateName] {
     match of {
-        // One failed receive does not put a message aside, unless the budget is one.
+        // One failed receive does not quarantine a message, unless the receive budget is 1.
         Move::ReceiveOnce => &[StateName::Quarantined, StateName::Retry, StateName::Redriven],
         Move::ReceiveCycle => &[StateName::Retry, StateName::Quarantined],
         // A redrive is not a success.
         Move::Redrive => &[StateName::Succeeded],
-        // A failed consume does not go back.
+        // A failed consume does not return the message to the DLQ.
         Move::Consume => &[StateName::Quarantined, StateName::Succeeded],
     }
 }

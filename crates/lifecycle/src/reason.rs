@@ -1,8 +1,8 @@
-//! Why a message is held: the course's stable codes.
+//! The reason codes for a HELD message.
 
 use serde::Serialize;
 
-/// Why a gate stopped a message: the course's stable codes.
+/// The reason that a gate refused a message. The codes are stable and match the course's.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -19,7 +19,7 @@ pub enum HoldReason {
 }
 
 impl HoldReason {
-    /// Every code, in the order of the gates.
+    /// All reasons, in gate order.
     pub const ALL: [HoldReason; 8] = [
         HoldReason::NotQuarantined,
         HoldReason::ApprovalRequired,
@@ -31,7 +31,7 @@ impl HoldReason {
         HoldReason::ReplayLimit,
     ];
 
-    /// `not_quarantined`, `approval_required`, …
+    /// Returns the stable string code, such as `not_quarantined`.
     pub fn code(self) -> &'static str {
         match self {
             HoldReason::NotQuarantined => "not_quarantined",

@@ -1,4 +1,4 @@
-//! Receiving: the handler is tried until it accepts or the cycle's budget is used up.
+//! The receive rules: a message is retried until the handler accepts it or its receive budget is exhausted.
 
 use crate::answer::Answer;
 use crate::evidence::Evidence;
@@ -8,56 +8,56 @@ use crate::rules::Rules;
 use crate::state::State;
 
 impl Life {
-    /// One receive, from READY (where a cycle begins) or RETRY.
+    /// Receives the message once. Applies in READY, where it starts a cycle, and in RETRY.
     ///
-    /// A changed operation id or body is HELD before anything is counted. The consumer may change between two
-    /// receives: that is how a passing fault differs from poison.
+    /// If the operation ID or body has changed, the message is HELD and the receive is not counted. The consumer may change
+    /// between receives, which is how a transient failure recovers while a poison message keeps failing.
     pub fn receive_once(
         &mut self,
         evidence: &Evidence,
         rules: &Rules,
-        tell: &mut (impl FnMut(Beat, Mark) + ?Sized),
+        emit: &mut (impl FnMut(Beat, Mark) + ?Sized),
     ) -> Answer {
         let begins_cycle = match self.state {
             State::Ready => true,
             State::Retry => false,
             _ => return Answer::Unchanged(self.state.name()),
         };
-        if let Some(reason) = self.judge(Checkpoint::Receive, evidence, rules, tell) {
-            return self.hold(Checkpoint::Receive, reason, tell);
+        if let Some(reason) = self.check_gates(Checkpoint::Receive, evidence, rules, emit) {
+            return self.hold(Checkpoint::Receive, reason, emit);
         }
         if begins_cycle {
             self.receives_this_cycle = 0;
-            tell(Beat::CycleStarted, Mark::of(self));
+            emit(Beat::CycleStarted, Mark::of(self));
         }
-        // Only a fixture leads to RETRY with a used-up budget; a receive beyond the budget is counted nowhere.
+        // Only a forced RETRY state can have an exhausted budget. Quarantine the message without counting a receive.
         if self.receives_this_cycle >= rules.policy.receives() {
-            return self.move_to(State::Quarantined, tell);
+            return self.move_to(State::Quarantined, emit);
         }
-        if self.handle(evidence, tell) == Handler::Accepted {
-            return self.move_to(State::Succeeded, tell);
+        if self.handle(evidence, emit) == Handler::Accepted {
+            return self.move_to(State::Succeeded, emit);
         }
-        let retry = self.move_to(State::Retry, tell);
+        let retry = self.move_to(State::Retry, emit);
         if self.receives_this_cycle < rules.policy.receives() {
             return retry;
         }
-        self.move_to(State::Quarantined, tell)
+        self.move_to(State::Quarantined, emit)
     }
 
-    /// The course's receive cycle: from READY only, exactly [`Life::receive_once`] until it leaves RETRY.
+    /// Runs a whole receive cycle from READY: calls [`Life::receive_once`] until the message is no longer in RETRY.
     ///
-    /// It does *not* start from REDRIVEN, so it can never stand in for consuming.
+    /// It does *not* apply in REDRIVEN, so it cannot be used to bypass the final gates.
     pub fn receive_cycle(
         &mut self,
         evidence: &Evidence,
         rules: &Rules,
-        tell: &mut (impl FnMut(Beat, Mark) + ?Sized),
+        emit: &mut (impl FnMut(Beat, Mark) + ?Sized),
     ) -> Answer {
         if self.state != State::Ready {
             return Answer::Unchanged(self.state.name());
         }
         loop {
-            let answer = self.receive_once(evidence, rules, tell);
+            let answer = self.receive_once(evidence, rules, emit);
             if self.state != State::Retry {
                 return answer;
             }

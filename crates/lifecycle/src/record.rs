@@ -1,34 +1,34 @@
-//! One message as the lab keeps it: identity, body, counters and state.
+//! The lab's record of one message: identity, body, counters and state.
 
 use crate::body::Body;
 use crate::life::Life;
 use std::sync::Arc;
 
-/// The most UTF-8 bytes an operation id may have.
+/// The maximum length of an operation ID, in UTF-8 bytes.
 pub const MAX_OPERATION_ID_BYTES: usize = 256;
 
-/// The name of the business operation that a message asks for: the same through every try.
+/// Identifies the business operation that a message requests. Like an idempotency key, it is the same on every attempt.
 ///
-/// It is *not* a broker's message id, which may change at a redrive, and *not* a trace id.
+/// It is *not* the broker's message ID, which may change on a redrive, and *not* a trace ID.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct OperationId(Arc<str>);
 
-/// An operation id of more than [`MAX_OPERATION_ID_BYTES`].
+/// The error for an operation ID longer than [`MAX_OPERATION_ID_BYTES`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct OperationIdTooLong;
 
 impl OperationIdTooLong {
-    /// The stable code.
+    /// Returns the stable error code.
     pub fn code(self) -> &'static str {
         "operation_id_too_long"
     }
 }
 
 impl OperationId {
-    /// Any text within the bound.
+    /// Creates an operation ID from any text within the length limit.
     ///
     /// # Errors
-    /// Longer than [`MAX_OPERATION_ID_BYTES`].
+    /// The text is longer than [`MAX_OPERATION_ID_BYTES`].
     pub fn new(text: &str) -> Result<Self, OperationIdTooLong> {
         if text.len() > MAX_OPERATION_ID_BYTES {
             return Err(OperationIdTooLong);
@@ -36,44 +36,44 @@ impl OperationId {
         Ok(OperationId(text.into()))
     }
 
-    /// The text.
+    /// Returns the ID as a string.
     pub fn as_str(&self) -> &str {
         &self.0
     }
 }
 
-/// What is known of the effects that earlier tries had outside the system.
+/// Whether the side effects of earlier attempts, such as a charge in a downstream system, are known.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum OutsideEffect {
-    /// Someone looked: it is known whether there was one.
+    /// It has been verified whether a side effect happened.
     Known,
-    /// It may have happened; nobody knows.
+    /// A side effect may or may not have happened.
     Unknown,
 }
 
-/// A message and its history in numbers.
+/// A message with its state and counters.
 ///
-/// The original operation id and body are kept beside the present ones; no rule ever writes them.
+/// The original operation ID and body are kept for comparison with the current ones. No rule modifies the originals.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Record {
-    /// The operation id now.
+    /// The current operation ID.
     pub operation_id: OperationId,
-    /// The operation id at creation.
+    /// The operation ID at creation.
     pub original_operation_id: OperationId,
-    /// The stored body now.
+    /// The current stored body.
     pub body: Body,
     /// The body at creation.
     pub original_body: Body,
-    /// Joins log lines; no rule looks at it.
+    /// The ID that correlates log lines. No rule reads it.
     pub trace_id: Arc<str>,
-    /// State, birth and counters: what the rules move.
+    /// The state, creation time and counters, which the rules update.
     pub life: Life,
-    /// Effects outside.
+    /// Whether the side effects of earlier attempts are known.
     pub outside_effect: OutsideEffect,
 }
 
 impl Record {
-    /// A new message, READY, with nothing counted.
+    /// Creates a READY message with all counters at 0.
     pub fn new(operation_id: OperationId, body: Body, trace_id: &str, created_at: u32) -> Self {
         Record {
             original_operation_id: operation_id.clone(),
@@ -86,12 +86,12 @@ impl Record {
         }
     }
 
-    /// Whether the operation id is the original one.
+    /// Whether the operation ID is unchanged.
     pub fn operation_id_intact(&self) -> bool {
         self.operation_id == self.original_operation_id
     }
 
-    /// Whether `body` hashes to the original hash.
+    /// Whether `body` has the same hash as the original body.
     pub fn is_original(&self, body: &Body) -> bool {
         body.hash() == self.original_body.hash()
     }

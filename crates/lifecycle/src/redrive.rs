@@ -1,4 +1,4 @@
-//! Redriving: a quarantined message is allowed one new try, through eight gates.
+//! The redrive rule: a quarantined message gets one more attempt if it passes eight gates.
 
 use crate::answer::Answer;
 use crate::evidence::Evidence;
@@ -8,19 +8,20 @@ use crate::rules::{Rules, Variant};
 use crate::state::State;
 
 impl Life {
-    /// Asks the eight gates. All pass: one redrive more, the cycle's counter at 0, REDRIVEN. Else HELD with the
-    /// first gate's code, and no counter moves. Total, identity, hash and creation never change here.
+    /// Evaluates the eight redrive gates. If all pass, it counts the redrive, resets the cycle's receive count and moves to
+    /// REDRIVEN. Otherwise the message is HELD with the first failing gate's reason, and no counter changes.
     ///
-    /// `now` is used by no rule of the course's.
+    /// Under the course's rules a redrive never changes the total receive count, operation ID, body or creation time.
+    /// `now` is used only by [`Variant::ResetsAge`].
     pub fn redrive(
         &mut self,
         evidence: &Evidence,
         now: u32,
         rules: &Rules,
-        tell: &mut (impl FnMut(Beat, Mark) + ?Sized),
+        emit: &mut (impl FnMut(Beat, Mark) + ?Sized),
     ) -> Answer {
-        if let Some(reason) = self.judge(Checkpoint::Redrive, evidence, rules, tell) {
-            return self.hold(Checkpoint::Redrive, reason, tell);
+        if let Some(reason) = self.check_gates(Checkpoint::Redrive, evidence, rules, emit) {
+            return self.hold(Checkpoint::Redrive, reason, emit);
         }
         self.redrives = self.redrives.saturating_add(1);
         self.receives_this_cycle = 0;
@@ -30,6 +31,6 @@ impl Life {
         if rules.has(Variant::ResetsTotal) {
             self.total_receives = 0;
         }
-        self.move_to(State::Redriven, tell)
+        self.move_to(State::Redriven, emit)
     }
 }

@@ -1,42 +1,42 @@
-//! The request of a redrive: approval, remediation and candidate body.
+//! A redrive request: approval, remediation and candidate body.
 
 use crate::body::Body;
 use crate::record::Record;
 
-/// What a redrive is asked with.
+/// The operator's inputs to a redrive.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct RedriveRequest {
-    /// Someone's approval.
+    /// Whether the redrive is approved.
     pub approval: Approval,
-    /// What is said of the cause.
+    /// Whether the cause of the failure is marked as fixed.
     pub remediation: Remediation,
-    /// A body offered for comparison. It never replaces the stored one.
+    /// A body submitted for comparison with the original. Under the course's rules it never replaces the stored body.
     pub candidate: Option<Body>,
 }
 
 impl RedriveRequest {
-    /// The body whose schema the consumer must support: the candidate, else the stored one.
+    /// Returns the body whose schema the consumer must support: the candidate if there is one, otherwise the stored body.
     pub fn body_to_run<'a>(&'a self, record: &'a Record) -> &'a Body {
         self.candidate.as_ref().unwrap_or(&record.body)
     }
 }
 
-/// Whether a redrive was approved. A fixture: it is *not* access control.
+/// Whether a redrive is approved. This is a simulated input, *not* access control.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Approval {
-    /// Nobody approved.
+    /// The redrive has not been approved.
     #[default]
     Missing,
-    /// Somebody did.
+    /// The redrive has been approved.
     Granted,
 }
 
-/// Whether the cause is said to be fixed.
+/// Whether the cause of the failure is marked as fixed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Remediation {
-    /// It is not.
+    /// The cause is not marked as fixed.
     #[default]
     NotFixed,
-    /// It is.
+    /// The cause is marked as fixed.
     Fixed,
 }

@@ -1,17 +1,17 @@
-//! The rules that apply: bounds, gates that are switched off, and variants that the course forbids.
+//! The configurable rules: the policy, gates that are switched off, and variants that the course forbids.
 
 use crate::gate::{Checkpoint, Gate, GateSet};
 use crate::policy::Policy;
 use serde::Serialize;
 
-/// The rules of one lab. The default is the course's: its bounds, every gate on, no variant.
+/// The rules of one lab. The default is the course's: its policy, all gates on and no variants.
 ///
-/// Anything else is an experiment, to see what a gate or a rule is for; a screen must say so.
+/// Any other value is an experiment that shows what a gate or rule is for, and the UI must label it as one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Rules {
-    /// The bounds.
+    /// The budgets and the time to live.
     pub policy: Policy,
-    /// The gates before a redrive that are switched off.
+    /// The redrive gates that are switched off.
     pub redrive_off: GateSet,
     /// The final gates that are switched off.
     pub consume_off: GateSet,
@@ -20,23 +20,23 @@ pub struct Rules {
 }
 
 impl Rules {
-    /// The course's rules with other bounds.
+    /// Returns the course's rules with a different policy.
     pub fn with(policy: Policy) -> Self {
         Rules { policy, ..Rules::default() }
     }
 
-    /// The gates that are switched off at a checkpoint.
+    /// Returns the gates that are switched off at a checkpoint.
     pub fn off(&self, at: Checkpoint) -> GateSet {
         match at {
             Checkpoint::Receive => GateSet::NONE,
             Checkpoint::Redrive => self.redrive_off,
-            // The handler tries instead of being asked.
+            // This variant skips the Schema gate, so that the handler itself can reject the message.
             Checkpoint::Consume if self.has(Variant::ConsumeReturns) => self.consume_off.with(Gate::Schema),
             Checkpoint::Consume => self.consume_off,
         }
     }
 
-    /// Whether a gate or a variant makes these other rules than the course's, whatever the bounds.
+    /// Whether any gate is off or any variant is on. A different policy alone does not count.
     pub fn altered(&self) -> bool {
         *self != Rules::with(self.policy)
     }
@@ -47,28 +47,28 @@ impl Rules {
     }
 }
 
-/// A rule that the course rules out, to see what goes wrong with it.
+/// A rule change that the course forbids. The lab offers it to show what goes wrong.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Variant {
-    /// A redrive begins the age anew.
+    /// A redrive resets the message's age.
     ResetsAge,
-    /// A redrive begins the total of receives anew.
+    /// A redrive resets the total receive count.
     ResetsTotal,
-    /// A candidate that is offered replaces the stored body at a redrive.
+    /// A redrive replaces the stored body with the candidate body, if there is one.
     EditsBody,
-    /// At a consume the handler tries first, and a message that it rejects goes back to QUARANTINED.
+    /// A consume skips the Schema gate, and a message that the handler rejects returns to QUARANTINED.
     ConsumeReturns,
 }
 
 impl Variant {
-    /// Every variant.
+    /// All variants.
     pub const ALL: [Variant; 4] =
         [Variant::ResetsAge, Variant::ResetsTotal, Variant::EditsBody, Variant::ConsumeReturns];
 }
 
-/// Some of the variants.
+/// A set of rule variants.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct VariantSet(u8);
 

@@ -1,26 +1,26 @@
-//! Schema versions: the one a body asks for and the set a consumer supports.
+//! Schema versions: the one that a body declares, and the set that a consumer supports.
 
 use serde::{Serialize, Serializer};
 
-/// What a body's `schema_version` says.
+/// The value of a body's `schema_version` field.
 ///
-/// The course's Python raises when the member is missing or unusable; here it is a value that no consumer
-/// supports. A number equal to an integer (`2.0`) is that integer; a boolean is not a number.
+/// The course's Python raises an exception if the field is missing or invalid; here that is a schema that no consumer
+/// supports. A number equal to an integer (`2.0`) counts as that integer; a boolean is not a number.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(type = "string | null"))]
 pub enum BodySchema {
     /// An integer from 0 to 4,294,967,295.
     Version(u32),
-    /// The member is there and is no such integer; its canonical text.
+    /// The field is present but is not an integer in that range. Holds the value's canonical text.
     Unusable(String),
-    /// There is no such member.
+    /// The field is absent.
     Missing,
 }
 
 impl BodySchema {
-    /// Reads the canonical text of the member's value.
+    /// Parses the canonical text of the field's value.
     pub(crate) fn from_canonical(value: &str) -> Self {
-        // In canonical text an integral double below 1e16 ends in ".0", so no float is needed to see it.
+        // In canonical text, a whole-number float below 1e16 ends in ".0", so it can be recognized without parsing a float.
         let integer = value.strip_suffix(".0").unwrap_or(value);
         match integer.parse::<i64>().map(u32::try_from) {
             Ok(Ok(version)) => BodySchema::Version(version),
@@ -30,7 +30,7 @@ impl BodySchema {
 }
 
 impl Serialize for BodySchema {
-    /// The number, or the unusable value, as text; null when missing.
+    /// Serializes a version or an invalid value as a string, and a missing field as null.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match self {
             BodySchema::Version(version) => serializer.collect_str(version),
@@ -40,7 +40,7 @@ impl Serialize for BodySchema {
     }
 }
 
-/// The most schema versions that a person or a link may give a consumer.
+/// The maximum number of schema versions that a user or a link can configure for the consumer.
 pub const MAX_SCHEMAS: usize = 64;
 
 /// The schema versions a consumer supports, in ascending order.
@@ -56,12 +56,12 @@ pub const MAX_SCHEMAS: usize = 64;
 pub struct SchemaSet(Vec<u32>);
 
 impl SchemaSet {
-    /// The versions, in ascending order.
+    /// Iterates over the versions in ascending order.
     pub fn versions(&self) -> impl Iterator<Item = u32> {
         self.0.iter().copied()
     }
 
-    /// Whether a handler with this set accepts a body that asks for `schema`.
+    /// Whether a consumer with this set accepts a body with this schema version.
     pub fn supports(&self, schema: &BodySchema) -> bool {
         matches!(schema, BodySchema::Version(version) if self.0.binary_search(version).is_ok())
     }
@@ -77,7 +77,7 @@ impl FromIterator<u32> for SchemaSet {
     fn from_iter<I: IntoIterator<Item = u32>>(versions: I) -> Self {
         let mut set = SchemaSet::default();
         for version in versions {
-            // Few enough to be put in their place one by one.
+            // Sets are small, so a sorted insert per version is fast enough.
             if let Err(place) = set.0.binary_search(&version) {
                 set.0.insert(place, version);
             }

@@ -4,39 +4,39 @@ use crate::gate::Checkpoint;
 use crate::reason::HoldReason;
 use serde::Serialize;
 
-/// A record's state; HELD carries why.
+/// A message's state, including the reason if it is HELD.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum State {
-    /// May start a receive cycle.
+    /// In the main queue, waiting for its first receive.
     Ready,
-    /// Failed at least once and has receives left in this cycle.
+    /// Failed at least once, and has receives left in this cycle.
     Retry,
-    /// Used its receive budget up and was put aside.
+    /// Exhausted its receive budget and was moved to the dead-letter queue.
     Quarantined,
-    /// A gate stopped it.
+    /// Refused by a gate.
     Held(Hold),
-    /// Passed the eight gates; may be consumed once. It does *not* mean success.
+    /// Passed the eight redrive gates and can be consumed once. This does *not* mean that it succeeded.
     Redriven,
-    /// The handler accepted it. It does *not* mean that the business work is done.
+    /// Accepted by the handler. This does *not* mean that the business operation is complete.
     Succeeded,
 }
 
-/// Why a record is HELD.
+/// The reason that a message is HELD.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Hold {
-    /// A gate at this checkpoint stopped it for this reason.
+    /// A gate refused the message.
     Stopped {
-        /// Where the gate stands.
+        /// The gate's checkpoint.
         at: Checkpoint,
-        /// The gate's stable code.
+        /// The gate's reason code.
         reason: HoldReason,
     },
-    /// A fixture put the record here; no gate decided.
+    /// A fixture forced the message into HELD; no gate refused it.
     Placed,
 }
 
 impl State {
-    /// The state without its data.
+    /// Returns the state's name, without the hold reason.
     pub fn name(self) -> StateName {
         match self {
             State::Ready => StateName::Ready,
@@ -49,7 +49,7 @@ impl State {
     }
 }
 
-/// A state's name as the course writes it.
+/// A message's state without the hold reason, named as in the course.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "UPPERCASE")]
@@ -64,7 +64,7 @@ pub enum StateName {
 }
 
 impl StateName {
-    /// Every state, in the order of a life.
+    /// All states, in lifecycle order.
     pub const ALL: [StateName; 6] = [
         StateName::Ready,
         StateName::Retry,
@@ -74,7 +74,7 @@ impl StateName {
         StateName::Succeeded,
     ];
 
-    /// `READY`, `RETRY`, …
+    /// Returns the uppercase name, such as `READY`.
     pub fn code(self) -> &'static str {
         match self {
             StateName::Ready => "READY",
@@ -86,12 +86,12 @@ impl StateName {
         }
     }
 
-    /// The name that `code` spells.
+    /// Parses an uppercase name, such as `READY`.
     pub fn from_code(code: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|name| name.code() == code)
     }
 
-    /// The state a fixture places a record in.
+    /// Returns the state that a fixture with this name forces a message into.
     pub(crate) fn placed(self) -> State {
         match self {
             StateName::Ready => State::Ready,

@@ -1,7 +1,7 @@
-//! The story of the first dead letters: what happens to each without the gate that prevents it, and with it.
+//! Nine example failures, each shown without and with the gate that prevents it.
 //!
-//! Each letter is a run of the course's machine, of which only the gates that stand so far are on. A charge is no part
-//! of that machine: it is a run that succeeds, or a try that had worked and gave no answer.
+//! Each example runs the course's state machine with only the first few gates switched on. The machine does not model customer
+//! charges: one is counted for each successful run, and for an attempt that took effect but whose response was lost.
 
 use crate::action::{Action, Fixture};
 use crate::answer::Answer;
@@ -15,92 +15,92 @@ use crate::state::StateName;
 use machine::Linked as _;
 use serde::Serialize;
 
-/// A letter, and what is about to go wrong with it. Its steps are those of a link.
-struct Letter {
-    /// What has happened to it.
+/// The setup of one example. Steps use the link encoding.
+struct Example {
+    /// The steps that happen before the redrive.
     before: &'static str,
-    /// The queue's own tries, which go on beside a redrive.
+    /// The steps of a copy that the main queue keeps retrying, independently of the redrive.
     alone: Option<&'static str>,
-    /// How late it is when the consumer takes it, if that is later than the redrive.
+    /// The tick at which the message is consumed, if that is later than the redrive.
     taken_at: Option<u32>,
-    /// Whether the consumer can be mended, so that the redrive is right.
+    /// Whether fixing the consumer makes the redrive safe.
     can_mend: bool,
 }
 
-const LETTER: Letter = Letter { before: "", alone: None, taken_at: None, can_mend: false };
+const EXAMPLE: Example = Example { before: "", alone: None, taken_at: None, can_mend: false };
 
-/// One for each gate before a redrive, in their order, and one for the final gates.
-const LETTERS: [Letter; REDRIVE_GATES.len() + 1] = [
-    Letter { before: "o~o~s1-2~a~f", alone: Some("o~o~s1-2~o"), ..LETTER },
-    Letter { before: "c~s1-2~f", ..LETTER },
-    Letter { before: "c~a~f", can_mend: true, ..LETTER },
-    Letter { before: "c~s1-2~a~f~u", ..LETTER },
-    Letter { before: "c~s1-2~a~f~n12", ..LETTER },
-    Letter { before: "c~s1-2~a~f~ib3RoZXItb3BlcmF0aW9u", ..LETTER },
-    Letter { before: "c~s1-2~a~f~x", ..LETTER },
-    Letter { before: "c~s1-2~a~f~d~k~qqua", ..LETTER },
-    Letter { before: "c~s1-2~a~f~n11", taken_at: Some(12), ..LETTER },
+/// One example for each redrive gate, in gate order, and one for the final gates.
+const EXAMPLES: [Example; REDRIVE_GATES.len() + 1] = [
+    Example { before: "o~o~s1-2~a~f", alone: Some("o~o~s1-2~o"), ..EXAMPLE },
+    Example { before: "c~s1-2~f", ..EXAMPLE },
+    Example { before: "c~a~f", can_mend: true, ..EXAMPLE },
+    Example { before: "c~s1-2~a~f~u", ..EXAMPLE },
+    Example { before: "c~s1-2~a~f~n12", ..EXAMPLE },
+    Example { before: "c~s1-2~a~f~ib3RoZXItb3BlcmF0aW9u", ..EXAMPLE },
+    Example { before: "c~s1-2~a~f~x", ..EXAMPLE },
+    Example { before: "c~s1-2~a~f~d~k~qqua", ..EXAMPLE },
+    Example { before: "c~s1-2~a~f~n11", taken_at: Some(12), ..EXAMPLE },
 ];
 
-/// A letter before a redrive, and where that leads.
+/// One example failure: a message before and after a redrive.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct StoryView {
-    /// The letter as it lies in the dead-letter queue.
+    /// The message before the redrive.
     pub rest: LetterView,
-    /// The letter after a redrive.
+    /// The message after the redrive.
     pub end: LetterView,
-    /// The gate that stopped it, counted from 0; the final gates count as one.
+    /// The zero-based index of the gate that refused the message. The final gates share index 8.
     pub stopped_at: Option<u32>,
-    /// Whether the queue still tries a copy of it.
+    /// Whether the main queue is still retrying a copy of the message.
     pub has_copy: bool,
-    /// Whether the consumer can be mended, so that the redrive is right.
+    /// Whether fixing the consumer makes the redrive safe.
     pub can_mend: bool,
 }
 
-/// A letter at a moment of the story.
+/// The message at one stage of an example.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct LetterView {
-    /// Where it is.
+    /// Where the message is.
     pub place: LetterPlace,
-    /// The lab as it is then.
+    /// The view of the lab at this stage.
     pub view: View,
-    /// Each try, in order, with those that the queue still has.
+    /// Each attempt in order, including retries that are still pending.
     pub tries: Vec<Try>,
-    /// How often the customer was charged; none when nobody knows.
+    /// How many times the customer was charged; `None` if that is unknown.
     pub charged: Option<u32>,
 }
 
-/// Where a letter is.
+/// The location of a message in an example.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum LetterPlace {
     /// In the dead-letter queue.
     Tray,
-    /// With the consumer, which took it.
+    /// Delivered to the consumer.
     Consumer,
-    /// Held.
+    /// Held after a refusal.
     Held,
 }
 
-/// How a try of a letter went.
+/// The result of one delivery attempt.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Try {
-    /// It failed.
+    /// The attempt failed.
     Failed,
-    /// It worked.
+    /// The attempt succeeded.
     Worked,
-    /// It gave no answer.
+    /// The attempt returned no response, so its result is unknown.
     Unanswered,
-    /// The queue still has it.
+    /// The attempt is still pending.
     ToCome,
 }
 
-/// Tells of a letter while the first `standing` gates stand; none when there is no such letter.
+/// Runs the example at `index` with only the first `gates_on` gates switched on. Returns `None` if there is no such example.
 ///
 /// ```
 /// let without = lifecycle::story(0, 0, false).unwrap();
@@ -108,20 +108,20 @@ pub enum Try {
 /// let with = lifecycle::story(0, 1, false).unwrap();
 /// assert_eq!((with.stopped_at, with.end.charged), (Some(0), Some(0)));
 /// ```
-pub fn story(letter: u32, standing: u32, is_mended: bool) -> Option<StoryView> {
-    let letter = LETTERS.get(letter as usize)?;
-    let alone = match letter.alone {
-        Some(steps) => successes(&go(steps, Rules::default())?),
+pub fn story(index: u32, gates_on: u32, is_fixed: bool) -> Option<StoryView> {
+    let example = EXAMPLES.get(index as usize)?;
+    let alone = match example.alone {
+        Some(steps) => successes(&replay(steps, Rules::default())?),
         None => 0,
     };
-    let mut session = go(letter.before, rules(standing as usize))?;
-    if is_mended && letter.can_mend {
+    let mut session = replay(example.before, rules(gates_on as usize))?;
+    if is_fixed && example.can_mend {
         session.act(&Action::Turn(Fixture::Supported([1, 2].into()))).ok()?;
     }
     let known = successes(&session);
     let receives = session.state().record.life.total_receives;
     let has_no_answer = session.state().record.outside_effect == OutsideEffect::Unknown;
-    // Whoever succeeded was tried no more, until somebody put the letter back.
+    // A success ends the retries, so every attempt except the last one failed.
     let mut tries = vec![Try::Failed; receives as usize];
     if let Some(last) = tries.last_mut() {
         *last = match (known, has_no_answer) {
@@ -135,7 +135,7 @@ pub fn story(letter: u32, standing: u32, is_mended: bool) -> Option<StoryView> {
 
     let mut answer = session.act(&Action::Redrive).ok()?.answer;
     if !matches!(answer, Answer::Held { .. }) {
-        if let Some(tick) = letter.taken_at {
+        if let Some(tick) = example.taken_at {
             session.act(&Action::Turn(Fixture::Clock(tick))).ok()?;
         }
         answer = session.act(&Action::Consume).ok()?.answer;
@@ -150,7 +150,7 @@ pub fn story(letter: u32, standing: u32, is_mended: bool) -> Option<StoryView> {
     };
     let place = if matches!(answer, Answer::Held { .. }) { LetterPlace::Held } else { LetterPlace::Consumer };
     let charged = if is_taken {
-        // By the second charge everybody knows that the lost answer was a yes.
+        // The duplicate charge reveals that the attempt whose response was lost had succeeded.
         if let Some(last) = tries.last_mut().filter(|_| has_no_answer) {
             *last = Try::Worked;
         }
@@ -161,11 +161,11 @@ pub fn story(letter: u32, standing: u32, is_mended: bool) -> Option<StoryView> {
     };
     let end = view(&session, place, tries, charged);
     let stopped_at = stopped_at.and_then(|gate| u32::try_from(gate).ok());
-    Some(StoryView { rest, end, stopped_at, has_copy: letter.alone.is_some(), can_mend: letter.can_mend })
+    Some(StoryView { rest, end, stopped_at, has_copy: example.alone.is_some(), can_mend: example.can_mend })
 }
 
-/// A session that has gone these steps of a link.
-fn go(steps: &str, rules: Rules) -> Option<Session> {
+/// Returns a session that has replayed these link-encoded steps.
+fn replay(steps: &str, rules: Rules) -> Option<Session> {
     let mut session = Session::new(Lifecycle::course().under(rules));
     for action in Link::read(&format!("1.lifecycle.{steps}")).ok()?.actions {
         session.act(&action).ok()?;
@@ -173,17 +173,17 @@ fn go(steps: &str, rules: Rules) -> Option<Session> {
     Some(session)
 }
 
-/// The course's rules with only so many gates: first those before a redrive, then the final ones.
-fn rules(standing: usize) -> Rules {
-    let final_gates = if standing > REDRIVE_GATES.len() { &[] } else { &FINAL_GATES[..] };
+/// Returns the course's rules with only the first `gates_on` gates on. The final gates together count as the ninth.
+fn rules(gates_on: usize) -> Rules {
+    let final_gates = if gates_on > REDRIVE_GATES.len() { &[] } else { &FINAL_GATES[..] };
     Rules {
-        redrive_off: REDRIVE_GATES.into_iter().skip(standing).collect(),
+        redrive_off: REDRIVE_GATES.into_iter().skip(gates_on).collect(),
         consume_off: final_gates.iter().copied().collect(),
         ..Rules::default()
     }
 }
 
-/// How often the letter came to success.
+/// Counts the history entries in which the message is SUCCEEDED.
 fn successes(session: &Session) -> u32 {
     let moments = session.history().moments();
     let worked = moments.filter(|(_, moment)| moment.state.record.life.state.name() == StateName::Succeeded);

@@ -1,4 +1,4 @@
-//! The state of the lab: the record, the consumer, the clock and the redrive in preparation.
+//! The lab's complete state: the message, the consumer, the clock and the pending redrive request.
 
 use crate::answer::Answer;
 use crate::event::{Event, EventKind};
@@ -14,39 +14,39 @@ use crate::rules::{Rules, Variant};
 use crate::schema::SchemaSet;
 use crate::state::StateName;
 
-/// The lab's state.
+/// The lab's complete state: the message and its environment.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct World {
     /// The message.
     pub record: Record,
-    /// What the consumer supports now.
+    /// The schema versions that the consumer currently supports.
     pub supported: SchemaSet,
     /// The clock, in ticks.
     pub now: u32,
-    /// What the next redrive will be asked with.
+    /// The operator's inputs for the next redrive.
     pub request: RedriveRequest,
-    /// How the gates before a redrive were last judged.
+    /// The results of the last evaluation of the redrive gates.
     pub redrive_trial: Option<Trial>,
-    /// How the final gates were last judged.
+    /// The results of the last evaluation of the final gates.
     pub consume_trial: Option<Trial>,
 }
 
-/// One walk through the gates of a checkpoint, with the facts as they were.
+/// The results of one evaluation of a checkpoint's gates, with their inputs at that time.
 pub type Trial = Vec<TrialRow>;
 
-/// One gate of a walk.
+/// The recorded result of one gate.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TrialRow {
-    /// Which gate.
+    /// The gate.
     pub gate: Gate,
-    /// What it was shown.
+    /// The gate's input at the time.
     pub fact: GateFact,
-    /// What became of it.
+    /// The gate's result.
     pub verdict: Verdict,
 }
 
 impl World {
-    /// A new record before a consumer at the tick of its creation, with an empty redrive request.
+    /// Creates the initial state, with the clock at the record's creation time and an empty redrive request.
     pub fn new(record: Record, supported: SchemaSet) -> Self {
         World {
             now: record.life.created_at,
@@ -58,9 +58,9 @@ impl World {
         }
     }
 
-    /// What the gates before a redrive judge. In the lab everything is known.
+    /// Collects the evidence for the redrive gates. In the lab every fact is known.
     ///
-    /// The other checkpoints judge the same evidence without the candidate: it belongs to a redrive.
+    /// The other checkpoints use the same evidence without the candidate body, which applies only to a redrive.
     pub fn evidence(&self, policy: Policy) -> Evidence {
         let record = &self.record;
         let candidate = self.request.candidate.as_ref();
@@ -80,11 +80,11 @@ impl World {
         }
     }
 
-    /// What the gates of `checkpoint` judge.
+    /// Collects the evidence for the gates of `checkpoint`.
     pub fn evidence_at(&self, checkpoint: Checkpoint, rules: &Rules) -> Evidence {
         let evidence = self.evidence(rules.policy);
         match checkpoint {
-            // A body that may be edited is not compared.
+            // This variant lets the candidate replace the body, so the candidate is not compared with the original.
             Checkpoint::Redrive if rules.has(Variant::EditsBody) => {
                 Evidence { candidate_intact: None, ..evidence }
             }
@@ -97,7 +97,7 @@ impl World {
         }
     }
 
-    /// What `gate` judges in `evidence`, with the values that a person can check it by.
+    /// Returns the input of `gate` for display, with the values needed to verify its verdict.
     pub(crate) fn fact(&self, gate: Gate, evidence: &Evidence, policy: Policy) -> GateFact {
         let yes = |fact: Fact<bool>| fact == Fact::Known(true);
         let (record, request) = (&self.record, &self.request);
@@ -134,27 +134,27 @@ impl World {
         }
     }
 
-    /// One receive; see [`Life::receive_once`].
-    pub(crate) fn receive_once(&mut self, rules: &Rules, tell: &mut impl FnMut(Event)) -> Answer {
-        self.live(Checkpoint::Receive, rules, tell, |life, evidence, tell| {
-            life.receive_once(evidence, rules, tell)
+    /// Receives the message once; see [`Life::receive_once`].
+    pub(crate) fn receive_once(&mut self, rules: &Rules, emit: &mut impl FnMut(Event)) -> Answer {
+        self.run_rule(Checkpoint::Receive, rules, emit, |life, evidence, emit| {
+            life.receive_once(evidence, rules, emit)
         })
     }
 
-    /// The course's receive cycle; see [`Life::receive_cycle`].
-    pub(crate) fn receive_cycle(&mut self, rules: &Rules, tell: &mut impl FnMut(Event)) -> Answer {
-        self.live(Checkpoint::Receive, rules, tell, |life, evidence, tell| {
-            life.receive_cycle(evidence, rules, tell)
+    /// Runs a whole receive cycle; see [`Life::receive_cycle`].
+    pub(crate) fn receive_cycle(&mut self, rules: &Rules, emit: &mut impl FnMut(Event)) -> Answer {
+        self.run_rule(Checkpoint::Receive, rules, emit, |life, evidence, emit| {
+            life.receive_cycle(evidence, rules, emit)
         })
     }
 
-    /// A redrive with the request as it stands; see [`Life::redrive`].
-    pub(crate) fn redrive(&mut self, rules: &Rules, tell: &mut impl FnMut(Event)) -> Answer {
-        // What an earlier consume was judged by says nothing of the message from here on.
+    /// Attempts a redrive with the current request; see [`Life::redrive`].
+    pub(crate) fn redrive(&mut self, rules: &Rules, emit: &mut impl FnMut(Event)) -> Answer {
+        // The final gate results of an earlier consume no longer apply.
         self.consume_trial = None;
         let now = self.now;
-        let answer = self.live(Checkpoint::Redrive, rules, tell, |life, evidence, tell| {
-            life.redrive(evidence, now, rules, tell)
+        let answer = self.run_rule(Checkpoint::Redrive, rules, emit, |life, evidence, emit| {
+            life.redrive(evidence, now, rules, emit)
         });
         if rules.has(Variant::EditsBody) && answer == Answer::Moved(StateName::Redriven) {
             let record = &mut self.record;
@@ -163,19 +163,19 @@ impl World {
         answer
     }
 
-    /// The one consume after a redrive; see [`Life::consume`].
-    pub(crate) fn consume(&mut self, rules: &Rules, tell: &mut impl FnMut(Event)) -> Answer {
-        self.live(Checkpoint::Consume, rules, tell, |life, evidence, tell| {
-            life.consume(evidence, rules, tell)
+    /// Consumes a redriven message; see [`Life::consume`].
+    pub(crate) fn consume(&mut self, rules: &Rules, emit: &mut impl FnMut(Event)) -> Answer {
+        self.run_rule(Checkpoint::Consume, rules, emit, |life, evidence, emit| {
+            life.consume(evidence, rules, emit)
         })
     }
 
-    /// Runs a rule on the record's life, tells what it does with the facts it did it on, and keeps the trial.
-    fn live(
+    /// Runs a rule on the message, emits its events with each gate's input attached, and records the gate results.
+    fn run_rule(
         &mut self,
         at: Checkpoint,
         rules: &Rules,
-        tell: &mut impl FnMut(Event),
+        emit: &mut impl FnMut(Event),
         rule: impl FnOnce(&mut Life, &Evidence, &mut dyn FnMut(Beat, Mark)) -> Answer,
     ) -> Answer {
         let evidence = self.evidence_at(at, rules);
@@ -192,12 +192,12 @@ impl World {
                     EventKind::Judged { at, gate, fact, verdict }
                 }
             };
-            tell(Event { what, after });
+            emit(Event { what, after });
         });
         self.record.life = life;
         match at {
             Checkpoint::Redrive => self.redrive_trial = Some(trial),
-            // A consume that does not start from here judges nothing.
+            // A consume outside REDRIVEN evaluates no gate, so it keeps the earlier results.
             Checkpoint::Consume if !trial.is_empty() => self.consume_trial = Some(trial),
             Checkpoint::Receive | Checkpoint::Consume => {}
         }

@@ -1,14 +1,14 @@
-//! The lifecycle with an adversary: every move of a learner and every event of the world, as a model for the exhaustive check.
+//! The lifecycle as a model for the model checker, in which an adversary picks any move or environment change at every step.
 //!
-//! It runs the same `Life` by the same rules over the same [`Evidence`] as the lab. Of bodies and ids it keeps only what
-//! a gate can see.
+//! It runs the same `Life` rules on the same [`Evidence`] as the lab. Bodies and IDs are abstracted to what a gate can
+//! distinguish.
 //!
-//! Fixtures are no moves of the adversary, unless a model is made with them: the page's proofs are about what can really
-//! happen.
+//! By default the adversary cannot force the message into a state, so the results shown on the page cover only runs that can
+//! really happen. See [`Adversary::with_fixtures`].
 
 use super::finding::{EDGES, Finding, MARKS, edge};
 use super::invariant;
-use super::model_action::{Asked, ModelAction, PLACES};
+use super::model_action::{FIRST_PLACE_ACTION, ModelAction, ModelRequest};
 use super::situation::{Payload, Situation};
 use crate::action::Move;
 use crate::answer::Answer;
@@ -20,70 +20,70 @@ use crate::rules::{Rules, Variant};
 use crate::state::{Hold, State, StateName};
 use machine::{Model, Transition};
 
-/// The largest bounds that a check is made for: the counters of a state then fit into their places.
+/// The largest receive budget that the model checker accepts, so that the counters fit into a packed state.
 pub const MOST_RECEIVES: u8 = 30;
-/// See [`MOST_RECEIVES`].
+/// The largest redrive budget that the model checker accepts.
 pub const MOST_REDRIVES: u8 = 10;
-/// See [`MOST_RECEIVES`].
+/// The largest time to live that the model checker accepts, in ticks.
 pub const MOST_TTL: u32 = 120;
 
-/// Bounds beyond those that a check is made for.
+/// The error for a policy that exceeds the model checker's limits.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct TooWide;
 
 impl TooWide {
-    /// The stable code.
+    /// Returns the stable error code.
     pub fn code(self) -> &'static str {
         "check_too_wide"
     }
 }
 
-/// The model: rules, and how far the world may go.
+/// The lifecycle model for the model checker: the rules, and limits on how the environment may change.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Adversary {
     rules: Rules,
-    /// How often the world may set body, id, effect or consumer; none: as often as it likes.
+    /// The maximum number of changes to the body, operation ID, side effect or consumer; `None` for unlimited.
     mutations: Option<u8>,
-    /// Whether a fixture may place the record in any state.
+    /// Whether the adversary may force the message into any state.
     fixtures: bool,
 }
 
 impl Adversary {
-    /// The model of `rules`, with a world that sets what it likes as often as it likes.
+    /// Creates the model for `rules`, with unlimited environment changes.
     ///
     /// # Errors
-    /// The bounds are beyond [`MOST_RECEIVES`], [`MOST_REDRIVES`] or [`MOST_TTL`].
+    /// The policy exceeds [`MOST_RECEIVES`], [`MOST_REDRIVES`] or [`MOST_TTL`].
     pub fn new(rules: Rules) -> Result<Self, TooWide> {
         let policy = rules.policy;
         let narrow = policy.receive_budget.get() <= MOST_RECEIVES
             && policy.redrive_budget <= MOST_REDRIVES
             && policy.ttl <= MOST_TTL;
-        narrow.then_some(Adversary::within(rules)).ok_or(TooWide)
+        narrow.then_some(Adversary::unchecked(rules)).ok_or(TooWide)
     }
 
-    /// The same whatever the bounds are: its states may be too many, or too large to be packed.
-    pub(super) fn within(rules: Rules) -> Self {
+    /// Like [`Adversary::new`], but without checking the limits. The states may be too many to explore or too large to pack.
+    pub(super) fn unchecked(rules: Rules) -> Self {
         Adversary { rules, mutations: None, fixtures: false }
     }
 
-    /// The same with a world that sets body, id, effect and consumer at most so often, 0 to 15 times.
+    /// Limits the total number of changes to the body, operation ID, side effect and consumer. The limit is capped at 15.
     #[must_use]
-    pub fn with_mutations(self, most: u8) -> Self {
-        Adversary { mutations: Some(most.min(15)), ..self }
+    pub fn with_mutations(self, max: u8) -> Self {
+        Adversary { mutations: Some(max.min(15)), ..self }
     }
 
-    /// The same with a fixture that may place the record in any state, which counts as a change by the world.
+    /// Lets the adversary force the message into any state. Each use counts as one environment change.
     #[must_use]
     pub fn with_fixtures(self) -> Self {
         Adversary { fixtures: true, ..self }
     }
 
-    /// The rules that hold.
+    /// Returns the rules in effect.
     pub fn rules(&self) -> &Rules {
         &self.rules
     }
 
-    fn evidence(&self, at: Checkpoint, from: &Situation, asked: Asked) -> Evidence {
+    fn evidence(&self, at: Checkpoint, from: &Situation, asked: ModelRequest) -> Evidence {
         let policy = self.rules.policy;
         let candidate = asked.candidate.filter(|_| at == Checkpoint::Redrive);
         let runs = candidate.unwrap_or(from.body);
@@ -104,15 +104,20 @@ impl Adversary {
         }
     }
 
-    /// Does a move; its answer and what it shows.
-    pub(super) fn live(&self, from: &Situation, of: Move, asked: Asked) -> (Situation, Answer, u64) {
+    /// Applies a move. Returns the next state, the outcome and the [`Finding`] bits.
+    pub(super) fn apply_move(
+        &self,
+        from: &Situation,
+        of: Move,
+        asked: ModelRequest,
+    ) -> (Situation, Answer, u64) {
         let at = of.checkpoint();
         let evidence = self.evidence(at, from, asked);
         let mut to = *from;
         let mut marks = 0;
         let mut stop = None;
         let mut judged = false;
-        let mut tell = |beat, _| match beat {
+        let mut emit = |beat, _| match beat {
             Beat::Judged { gate, verdict, .. } => {
                 judged = true;
                 if verdict == Verdict::Stopped {
@@ -126,16 +131,16 @@ impl Adversary {
         };
         let life = &mut to.life;
         let answer = match of {
-            Move::ReceiveOnce => life.receive_once(&evidence, &self.rules, &mut tell),
-            Move::ReceiveCycle => life.receive_cycle(&evidence, &self.rules, &mut tell),
-            Move::Redrive => life.redrive(&evidence, from.now, &self.rules, &mut tell),
-            Move::Consume => life.consume(&evidence, &self.rules, &mut tell),
+            Move::ReceiveOnce => life.receive_once(&evidence, &self.rules, &mut emit),
+            Move::ReceiveCycle => life.receive_cycle(&evidence, &self.rules, &mut emit),
+            Move::Redrive => life.redrive(&evidence, from.now, &self.rules, &mut emit),
+            Move::Consume => life.consume(&evidence, &self.rules, &mut emit),
         };
         if let Some(gate) = stop {
             marks |= Finding::Decided(at, gate).bit();
         }
         let off = self.rules.off(at);
-        // Only asked of the gates that are off, as if the others were.
+        // Evaluate only the gates that are off, to see whether one of them would have refused.
         let missed = judged && off != GateSet::NONE && {
             let on = at.gates().iter().copied().filter(|gate| !off.has(*gate)).collect();
             walk(at.gates(), on, &evidence, |_, _| {}).is_some()
@@ -163,13 +168,13 @@ impl Adversary {
         (to, answer, marks)
     }
 
-    /// Whether a gate that is off before a redrive holds for the same reason as this one.
-    fn has_off_before_redrive(&self, twin: Gate) -> bool {
+    /// Whether a redrive gate with the same reason code as `final_gate` is switched off.
+    fn has_off_before_redrive(&self, final_gate: Gate) -> bool {
         let off = |gate: &&Gate| self.rules.redrive_off.has(**gate);
-        REDRIVE_GATES.iter().filter(off).any(|gate| gate.reason() == twin.reason())
+        REDRIVE_GATES.iter().filter(off).any(|gate| gate.reason() == final_gate.reason())
     }
 
-    /// What the world does of itself; none beyond the bounds.
+    /// Applies an environment change. Returns `None` for a move, or if the change exceeds the model's bounds.
     fn mutate(&self, from: &Situation, action: ModelAction) -> Option<Situation> {
         let mut to = *from;
         match action {
@@ -188,9 +193,9 @@ impl Adversary {
             | ModelAction::Consume
             | ModelAction::Redrive(_) => return None,
         }
-        if let Some(most) = self.mutations {
+        if let Some(max) = self.mutations {
             to.mutations += 1;
-            return (from.mutations < most).then_some(to);
+            return (from.mutations < max).then_some(to);
         }
         Some(to)
     }
@@ -203,13 +208,13 @@ impl Model for Adversary {
 
     const EDGES: usize = EDGES;
 
-    /// The course's: a new message before a consumer that does not support its schema.
+    /// The course's initial state: a new message whose schema the consumer does not support.
     fn initial(&self) -> Situation {
         Situation::start()
     }
 
     fn actions(&self) -> u16 {
-        if self.fixtures { PLACES + 6 } else { PLACES }
+        if self.fixtures { FIRST_PLACE_ACTION + 6 } else { FIRST_PLACE_ACTION }
     }
 
     fn pack(&self, state: &Situation) -> u64 {
@@ -220,27 +225,27 @@ impl Model for Adversary {
         Situation::unpack(packed)
     }
 
-    fn steps(&self, from: &Situation, mut tell: impl FnMut(u16, Transition<u64>)) {
-        // Requests that no gate can tell apart lead to the same: each kind is asked once. Where the first gate stops,
-        // and no gate is off, none is looked at.
-        let evidence = self.evidence(Checkpoint::Redrive, from, Asked::from_number(0));
-        let looked_at = self.rules.redrive_off != GateSet::NONE || Gate::Quarantined.passes(&evidence);
-        let mut asked_once = [None; Asked::KINDS];
+    fn steps(&self, from: &Situation, mut emit: impl FnMut(u16, Transition<u64>)) {
+        // Requests that no gate can distinguish have the same result, so evaluate each class of request only once. If no redrive
+        // gate is off and the first one refuses, the request is never read, so all requests are one class.
+        let evidence = self.evidence(Checkpoint::Redrive, from, ModelRequest::from_number(0));
+        let request_matters = self.rules.redrive_off != GateSet::NONE || Gate::Quarantined.passes(&evidence);
+        let mut cache = [None; ModelRequest::KINDS];
         for action in 0..self.actions() {
             let kind = match ModelAction::from_number(action) {
                 ModelAction::Redrive(asked) if !self.rules.has(Variant::EditsBody) => {
-                    Some(if looked_at { asked.kind(from) } else { 0 })
+                    Some(if request_matters { asked.kind(from) } else { 0 })
                 }
                 _ => None,
             };
-            let asked = kind.and_then(|kind| asked_once[kind]);
+            let asked = kind.and_then(|kind| cache[kind]);
             let transition =
                 asked.unwrap_or_else(|| self.step(from, action).map(|transition| transition.packed(self)));
             if let Some(kind) = kind {
-                asked_once[kind] = Some(transition);
+                cache[kind] = Some(transition);
             }
             if let Some(transition) = transition {
-                tell(action, transition);
+                emit(action, transition);
             }
         }
     }
@@ -252,15 +257,15 @@ impl Model for Adversary {
             return Some(Transition { to, marks: 0, edge: None });
         };
         let asked = match action {
-            // One redrive beyond the budget shows what it breaks; more show nothing else.
+            // One redrive over the budget is enough to expose a violation; further ones find nothing new.
             ModelAction::Redrive(_) if from.life.redrives > u32::from(self.rules.policy.redrive_budget) => {
                 return None;
             }
             ModelAction::Redrive(asked) => asked,
-            _ => Asked::from_number(0),
+            _ => ModelRequest::from_number(0),
         };
-        let (mut to, answer, marks) = self.live(from, of, asked);
-        // Only a fixture leads to more receives than have their place in a packed state.
+        let (mut to, answer, marks) = self.apply_move(from, of, asked);
+        // A packed state has 6 bits for the total. Only forcing a state can lead to more receives than that.
         if to.life.total_receives >= 64 {
             return None;
         }

@@ -1,4 +1,4 @@
-//! What the check finds in a step of the model, numbered: a broken invariant, a gate that decides, the kind of step.
+//! Numbers the model's marks (such as a violated invariant or a refusing gate) and its edge kinds for the model checker.
 
 use super::invariant::Invariant;
 use crate::action::Move;
@@ -6,19 +6,19 @@ use crate::answer::Answer;
 use crate::gate::{Checkpoint, FINAL_GATES, Gate, RECEIVE_GATES, REDRIVE_GATES};
 use crate::state::StateName;
 
-/// Something that the check can find in a step.
+/// A property of a step that the model checker searches for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Finding {
-    /// It breaks an invariant.
+    /// The step violates this invariant.
     Broken(Invariant),
-    /// This gate decides there.
+    /// This gate refuses the message at this checkpoint.
     Decided(Checkpoint, Gate),
-    /// A gate that is off would have stopped the message.
+    /// A gate that is off would have refused the message.
     Missed,
-    /// A gate that is off would have stopped the message, and it passed.
+    /// A gate that is off would have refused the message, and no other gate at that checkpoint did.
     Slipped,
-    /// Where a gate that is off would have stopped it this one did: before a redrive in the same walk, or at the final
-    /// gates for the same reason.
+    /// This gate refused a message that a gate that is off would have refused. It is either another redrive gate, or a final
+    /// gate with the same reason code.
     Caught(Checkpoint, Gate),
     /// The handler rejects a message that passed the final gates.
     RejectedAtConsume,
@@ -32,8 +32,8 @@ const MISSED: usize = CAUGHT + GATES;
 const SLIPPED: usize = MISSED + 1;
 const REJECTED: usize = SLIPPED + 1;
 
-/// The number of a gate among those of all checkpoints.
-fn place(at: Checkpoint, gate: Gate) -> usize {
+/// Returns a gate's index among the gates of all checkpoints.
+fn gate_index(at: Checkpoint, gate: Gate) -> usize {
     let before = match at {
         Checkpoint::Receive => 0,
         Checkpoint::Redrive => RECEIVE_GATES.len(),
@@ -43,12 +43,12 @@ fn place(at: Checkpoint, gate: Gate) -> usize {
 }
 
 impl Finding {
-    /// Its number among the model's marks.
+    /// Returns this finding's mark number in the model.
     pub fn mark(self) -> usize {
         match self {
             Finding::Broken(invariant) => invariant as usize,
-            Finding::Decided(at, gate) => DECIDED + place(at, gate),
-            Finding::Caught(at, gate) => CAUGHT + place(at, gate),
+            Finding::Decided(at, gate) => DECIDED + gate_index(at, gate),
+            Finding::Caught(at, gate) => CAUGHT + gate_index(at, gate),
             Finding::Missed => MISSED,
             Finding::Slipped => SLIPPED,
             Finding::RejectedAtConsume => REJECTED,
@@ -60,16 +60,16 @@ impl Finding {
     }
 }
 
-/// Answers that are counted apart: a state moved to, nothing changed, eight codes.
+/// The number of distinct outcomes: one per target state, one for "unchanged" and one per reason code.
 const ANSWERS: usize = StateName::ALL.len() + 1 + REDRIVE_GATES.len();
 
-/// How many marks there are.
+/// The number of marks.
 pub(super) const MARKS: usize = REJECTED + 1;
 
-/// How many kinds of step there are.
+/// The number of edge kinds.
 pub(super) const EDGES: usize = StateName::ALL.len() * Move::ALL.len() * ANSWERS;
 
-/// A kind of step: a move from a state, and its answer.
+/// Returns the number of the edge kind for a move from a state with a given outcome.
 pub fn edge(from: StateName, of: Move, answer: Answer) -> usize {
     let answer = match answer {
         Answer::Moved(to) => to as usize,

@@ -1,4 +1,4 @@
-//! The invariants of the lifecycle: named sentences that the exhaustive check proves or refutes.
+//! The lifecycle's invariants: safety properties that the model checker proves or refutes.
 
 use super::situation::{Payload, Situation};
 use crate::action::Move;
@@ -7,39 +7,39 @@ use crate::policy::Policy;
 use crate::state::StateName;
 use serde::{Deserialize, Serialize};
 
-/// A sentence that is true of every state and step, whatever the learner and the world do.
+/// A safety property that must hold at every step, whatever the learner and the environment do.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Invariant {
-    /// A cycle has at most as many receives as its budget.
+    /// The receive count in a cycle never exceeds the receive budget.
     ReceiveBudget,
-    /// Nothing is received while the message is QUARANTINED, HELD or SUCCEEDED.
+    /// A QUARANTINED, HELD or SUCCEEDED message is never received.
     ReceiveAfterQuarantine,
-    /// No move changes body or birth, or lets the total go back.
+    /// No move changes the body or the creation time, or decreases the total receive count.
     Unchanged,
-    /// A message is redriven at most as often as its budget.
+    /// The redrive count never exceeds the redrive budget.
     RedriveBudget,
-    /// Whoever refuses holds the message, and moves no counter.
+    /// Every refusal leaves the message HELD and changes no counter.
     RefusalIsHeld,
-    /// A redrive starts from QUARANTINED.
+    /// Only a QUARANTINED message is redriven.
     RedriveFromQuarantine,
     /// No move leads out of HELD.
     HeldIsFinal,
-    /// What succeeds after a redrive was approved for it.
+    /// A redriven message succeeds only if its redrive was approved.
     SuccessIsApproved,
-    /// What succeeds after a redrive has its original id and body.
+    /// A redriven message succeeds only with its original operation ID and body.
     SuccessIsIntact,
-    /// What succeeds after a redrive has no unknown effect.
+    /// A redriven message succeeds only if the side effects of earlier attempts are known.
     SuccessIsKnown,
-    /// What succeeds after a redrive is younger than its time to live, counted from its creation.
+    /// A redriven message succeeds only before its time to live expires, counted from its original creation.
     SuccessIsAlive,
-    /// What succeeds after a redrive has a schema that the consumer supports.
+    /// A redriven message succeeds only if the consumer supports its schema.
     SuccessIsSupported,
 }
 
 impl Invariant {
-    /// Every invariant.
+    /// All invariants.
     pub const ALL: [Invariant; 12] = [
         Invariant::ReceiveBudget,
         Invariant::ReceiveAfterQuarantine,
@@ -56,7 +56,7 @@ impl Invariant {
     ];
 }
 
-/// The invariants that a move breaks: bit *n* is invariant *n*.
+/// Returns the invariants that a move violates, as a bit mask: bit *n* is invariant *n*.
 pub(super) fn broken(policy: Policy, from: &Situation, to: &Situation, of: Move, answer: Answer) -> u64 {
     let (before, after) = (&from.life, &to.life);
     let counted = after.total_receives > before.total_receives
@@ -84,7 +84,7 @@ pub(super) fn broken(policy: Policy, from: &Situation, to: &Situation, of: Move,
     breaks(Invariant::SuccessIsApproved, succeeds && !from.approved);
     breaks(Invariant::SuccessIsIntact, succeeds && !(from.id_intact && from.body == Payload::Original));
     breaks(Invariant::SuccessIsKnown, succeeds && !from.effect_known);
-    // By the clock, which began with the message: a birth that was moved does not count.
+    // The clock starts at the message's creation, so `now` is its true age even if a redrive has reset `created_at`.
     breaks(Invariant::SuccessIsAlive, succeeds && from.now >= policy.ttl);
     breaks(Invariant::SuccessIsSupported, succeeds && !(from.supported && from.body != Payload::Foreign));
     bits

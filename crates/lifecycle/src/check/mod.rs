@@ -1,7 +1,7 @@
-//! The exhaustive check of the lifecycle: its model, the invariants, and the report.
+//! Model checking for the lifecycle: the model, its invariants and the report.
 //!
-//! Rules that are too wide for a state of 64 bits are refused before the check starts (`check_too_wide`): more than 30
-//! receives, 10 redrives or 120 ticks to live.
+//! A state must pack into 64 bits, so a policy with more than 30 receives, 10 redrives or a TTL of 120 ticks is rejected
+//! before the check starts (`check_too_wide`).
 
 mod situation;
 mod model_action;

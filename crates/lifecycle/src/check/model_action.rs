@@ -1,32 +1,32 @@
-//! The actions of the learner and of the world, numbered for the check.
+//! The actions of the learner and the environment, numbered for the model checker.
 
 use super::situation::{Payload, Situation};
 use crate::action::Move;
 use crate::state::StateName;
 
-/// What a redrive is asked with.
+/// A redrive request, abstracted for the model.
 #[derive(Clone, Copy)]
-pub(super) struct Asked {
+pub(super) struct ModelRequest {
     pub(super) approved: bool,
     pub(super) fixed: bool,
     pub(super) candidate: Option<Payload>,
 }
 
-/// Every combination of approval, remediation and candidate.
+/// The number of combinations of approval, remediation and candidate body.
 const REQUESTS: u16 = 16;
 
-impl Asked {
-    /// How many kinds of request the gates can tell apart.
+impl ModelRequest {
+    /// The number of request classes that the gates can distinguish.
     pub(super) const KINDS: usize = 8;
 
-    /// Which kind of request this is: its evidence, as the gates before a redrive take it together.
+    /// Returns this request's class: one bit each for passing Approval, passing Remediation and having no changed candidate.
     pub(super) fn kind(self, from: &Situation) -> usize {
         let remediated = self.fixed && from.supports(self.candidate.unwrap_or(from.body));
         let intact = self.candidate.is_none_or(|body| body == Payload::Original);
         usize::from(self.approved) | usize::from(remediated) << 1 | usize::from(intact) << 2
     }
 
-    /// The first is the one that a learner means.
+    /// Decodes a request number. Request 0 is the normal one: approved, marked as fixed and without a candidate.
     pub(super) fn from_number(number: u16) -> Self {
         let candidate = match number >> 2 {
             0 => None,
@@ -34,7 +34,7 @@ impl Asked {
             2 => Some(Payload::Changed),
             _ => Some(Payload::Foreign),
         };
-        Asked { approved: number & 1 == 0, fixed: number & 2 == 0, candidate }
+        ModelRequest { approved: number & 1 == 0, fixed: number & 2 == 0, candidate }
     }
 }
 
@@ -44,7 +44,7 @@ pub(super) enum ModelAction {
     ReceiveOnce,
     ReceiveCycle,
     Consume,
-    Redrive(Asked),
+    Redrive(ModelRequest),
     Tick,
     Body,
     Id,
@@ -53,7 +53,7 @@ pub(super) enum ModelAction {
     Place(StateName),
 }
 
-pub(super) const PLACES: u16 = 8 + REQUESTS;
+pub(super) const FIRST_PLACE_ACTION: u16 = 8 + REQUESTS;
 
 impl ModelAction {
     pub(super) fn from_number(number: u16) -> Self {
@@ -66,8 +66,10 @@ impl ModelAction {
             5 => ModelAction::Effect,
             6 => ModelAction::Body,
             7 => ModelAction::Id,
-            8..PLACES => ModelAction::Redrive(Asked::from_number(number - 8)),
-            _ => ModelAction::Place(StateName::ALL[usize::from(number - PLACES) % StateName::ALL.len()]),
+            8..FIRST_PLACE_ACTION => ModelAction::Redrive(ModelRequest::from_number(number - 8)),
+            _ => ModelAction::Place(
+                StateName::ALL[usize::from(number - FIRST_PLACE_ACTION) % StateName::ALL.len()],
+            ),
         }
     }
 

@@ -1,4 +1,4 @@
-//! A run of the model as actions of the lab, for a link that plays it.
+//! Translates a path of the model into lab actions, so that a link can replay it.
 
 use super::adversary::Adversary;
 use super::model_action::ModelAction;
@@ -13,12 +13,12 @@ use crate::world::World;
 use machine::Model as _;
 
 impl Adversary {
-    /// The actions of the lab that are a run of this model, for a link.
+    /// Translates a path of model actions from the initial state into lab actions, for a link.
     pub fn lab_actions(&self, run: &[u16]) -> Vec<Action> {
         self.actions_from(&Lifecycle::course().start, self.initial(), run)
     }
 
-    /// The actions of a lab that stands at `start`, which the model has as `at`.
+    /// Translates a path that begins at lab state `start`, whose equivalent in the model is `at`.
     pub(super) fn actions_from(&self, start: &World, mut at: Situation, run: &[u16]) -> Vec<Action> {
         let record = &start.record;
         let body_of = |payload| match payload {
@@ -26,7 +26,7 @@ impl Adversary {
             Payload::Changed => record.original_body.with_one_byte_changed(),
             Payload::Foreign => Body::parse(br#"{"schema_version":3}"#).ok(),
         };
-        // What the consumer supports is turned for the schema that this message asks for.
+        // Add or remove only this message's schema version, and keep the consumer's other versions.
         let supported = |yes: bool| {
             let asked = match record.body.schema() {
                 BodySchema::Version(version) => Some(*version),

@@ -1,4 +1,4 @@
-//! The report of an exhaustive check: verdicts with shortest runs, the graph of answers, and what never happens.
+//! The model checker's report: invariants with shortest counterexamples, reachable transitions, and gates that never refuse.
 
 use super::adversary::Adversary;
 use super::finding::{Finding, edge};
@@ -14,37 +14,37 @@ use crate::state::StateName;
 use machine::{Check, Ended, LinkFault, Progress, Witness};
 use serde::Serialize;
 
-/// A check as far as it went.
+/// The model checker's results so far.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ReportView {
-    /// Why it stopped.
+    /// The reason that the checker stopped.
     pub ended: EndedView,
-    /// States that were found.
+    /// The number of distinct states found.
     pub states: u32,
-    /// States that were found and not expanded.
+    /// The number of states found but not yet expanded.
     pub frontier: u32,
-    /// Steps that were tried.
+    /// The number of transitions explored.
     pub steps: u64,
-    /// Steps from the start to the farthest states.
+    /// The search depth reached, in steps from the initial state.
     pub depth: u32,
-    /// Bytes that the check held.
+    /// The checker's memory use, in bytes.
     pub bytes: u64,
-    /// The invariants, each with the shortest run that breaks it.
+    /// Each invariant, with its shortest counterexample if one was found.
     pub invariants: Vec<InvariantView>,
-    /// The kinds of step that some run takes.
+    /// The kinds of transition that are reachable.
     pub edges: Vec<EdgeView>,
-    /// The gates, and whether each ever decides.
+    /// Each gate, and whether it ever refuses a message.
     pub gates: Vec<GateView>,
-    /// Whether a handler ever rejects what the final gates let through.
+    /// Whether the handler ever rejects a message that passed the final gates.
     pub rejected_at_consume: bool,
-    /// Whether a gate that is off would ever have stopped a message.
+    /// Whether a gate that is off would ever have refused a message.
     pub missed: bool,
-    /// The gate that still stops a message that a gate that is off would have stopped.
+    /// A gate that catches a message that a gate that is off would have refused.
     pub caught: Option<CaughtView>,
 }
 
-/// Why a check stopped.
+/// The reason that the model checker stopped.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -56,86 +56,86 @@ pub enum EndedView {
     Deep,
 }
 
-/// An invariant, and the shortest run that breaks it.
+/// An invariant and its shortest counterexample.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct InvariantView {
-    /// Which.
+    /// The invariant.
     pub name: Invariant,
-    /// None when it holds as far as the check went.
+    /// The shortest run that violates it; `None` if it holds in all states explored.
     pub run: Option<RunView>,
 }
 
-/// A run of the model.
+/// A run that the model checker found.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct RunView {
-    /// Its steps in the model.
+    /// The number of steps in the model.
     pub length: u32,
-    /// Its steps in the lab, which sets controls one by one.
+    /// The equivalent lab actions. There may be more of them, because the lab sets each redrive input in a separate step.
     pub actions: Vec<ActionView>,
-    /// The link that plays it, rules included.
+    /// The link that replays the run under the same rules.
     pub link: String,
 }
 
-/// A kind of step that some run takes.
+/// A reachable kind of transition: a source state, a move and its outcome.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct EdgeView {
-    /// The state it is taken in.
+    /// The message's state before the move.
     pub from: StateName,
     /// The move.
     pub by: Move,
-    /// Its answer.
+    /// The move's outcome.
     pub answer: Answer,
-    /// How many steps of reachable states are of this kind.
+    /// The number of explored transitions of this kind.
     pub count: u64,
-    /// The shortest run that ends with one.
+    /// The shortest run that ends with such a transition.
     pub run: RunView,
 }
 
-/// A gate, and whether it decides in some run.
+/// A gate, and whether it refuses a message in any run.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct GateView {
-    /// Where it stands.
+    /// The gate's checkpoint.
     pub at: Checkpoint,
-    /// Which.
+    /// The gate.
     pub gate: Gate,
-    /// Whether it is switched off.
+    /// Whether the gate is switched off.
     pub off: bool,
-    /// The shortest run in which it stops the message; none when none does.
+    /// The shortest run in which the gate refuses the message; `None` if none was found.
     pub run: Option<RunView>,
 }
 
-/// A gate that stands in for one that is off.
+/// A gate that catches a message that a gate that is off would have refused.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct CaughtView {
-    /// Where it stands.
+    /// The checkpoint of the catching gate.
     pub at: Checkpoint,
-    /// Which.
+    /// The gate that catches the message.
     pub gate: Gate,
-    /// The shortest run in which it does.
+    /// The shortest run in which that happens.
     pub run: RunView,
 }
 
-/// How far a check is.
+/// The model checker's progress.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ProgressView {
-    /// States that were found.
+    /// The number of distinct states found.
     pub states: u32,
-    /// States that were found and not expanded.
+    /// The number of states found but not yet expanded.
     pub frontier: u32,
-    /// Steps that were tried.
+    /// The number of transitions explored.
     pub steps: u64,
-    /// Steps from the start to the farthest states.
+    /// The search depth reached, in steps from the initial state.
     pub depth: u32,
 }
 
 impl ProgressView {
-    /// How far `check` is.
+    /// Returns the progress of `check`.
     pub fn of(check: &Check<Adversary>) -> Self {
         let Progress { states, frontier, steps, depth } = check.progress();
         ProgressView { states, frontier, steps, depth }
@@ -143,7 +143,7 @@ impl ProgressView {
 }
 
 impl ReportView {
-    /// What a check found.
+    /// Builds the report from the results of `check`.
     pub fn of(check: &Check<Adversary>, ended: Ended) -> Self {
         let rules = check.model().rules();
         let progress = check.progress();
@@ -184,7 +184,7 @@ impl ReportView {
     }
 }
 
-/// A final gate that stops what slipped through; else, when nothing ever slips through, a gate of the same walk.
+/// Picks the catching gate with the shortest run: a final gate if a message ever slips through, otherwise a redrive gate.
 fn caught(check: &Check<Adversary>, gates: impl Iterator<Item = (Checkpoint, Gate)>) -> Option<CaughtView> {
     let mut found: Vec<_> = gates
         .filter_map(|(at, gate)| {
@@ -216,7 +216,7 @@ fn edges(check: &Check<Adversary>) -> Vec<EdgeView> {
     found
 }
 
-/// Every answer that a move could give.
+/// Lists all candidate outcomes of a move, reachable or not.
 fn answers(from: StateName, by: Move) -> impl Iterator<Item = Answer> {
     let at = by.checkpoint();
     let reasons = HoldReason::ALL.into_iter().map(move |reason| Answer::Held { at, reason });
@@ -235,14 +235,14 @@ fn run(check: &Check<Adversary>, witness: Witness) -> RunView {
     }
 }
 
-/// A step that changes nothing has no moment of its own: the link names the moment in which it is tried.
+/// For a run whose last step changes nothing: a link cannot contain such a step, so it opens the state just before it.
 fn run_up_to_the_last_step(check: &Check<Adversary>, witness: Witness) -> RunView {
     let mut actions = check.model().lab_actions(&check.path(witness));
     actions.pop();
     RunView { link: link(*check.model().rules(), actions).unwrap_or_default(), ..run(check, witness) }
 }
 
-/// A link that plays a run under `rules`. A run within a check's bounds always fits.
+/// Returns the link that replays a run under `rules`. A run within the model checker's limits always fits.
 fn link(rules: Rules, actions: Vec<Action>) -> Result<String, LinkFault> {
     let rules = Some(rules).filter(|rules| *rules != Rules::default());
     Link { rules, ..Link::to(actions) }.write()

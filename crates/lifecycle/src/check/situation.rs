@@ -1,24 +1,24 @@
-//! The state of the lab as a number, as far as a gate can see it.
+//! The model checker's state: the lab's state reduced to what the gates can distinguish, and packed into an integer.
 
 use crate::life::Life;
 use crate::state::{Hold, State, StateName};
 
-/// A body, as far as a gate can tell.
+/// A message body, reduced to what the gates can distinguish.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Payload {
-    /// As it was created.
+    /// The original body.
     Original,
-    /// Another one, with the schema of the original.
+    /// A different body with the same schema version.
     Changed,
-    /// Another one, with a schema that no consumer here supports.
+    /// A different body with a schema version that the consumer never supports.
     Foreign,
 }
 
-/// The lab at one moment, as far as a gate can tell.
+/// A state of the model: the lab's state reduced to what the gates can distinguish.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a fact that the world sets by itself")]
 pub struct Situation {
-    /// State and counters; of HELD not why.
+    /// The message's state and counters, without the hold reason.
     pub life: Life,
     pub(super) now: u32,
     pub(super) supported: bool,
@@ -28,12 +28,12 @@ pub struct Situation {
     pub(super) mutations: u8,
     /// Whether the redrive that led here was approved.
     pub(super) approved: bool,
-    /// Whether that redrive passed where a gate that is off would have stopped it.
+    /// Whether that redrive passed only because a gate is off.
     pub(super) slipped: bool,
 }
 
 impl Situation {
-    /// The course's: a new message before a consumer that does not support its schema.
+    /// Returns the course's initial state: a new message whose schema the consumer does not support.
     pub(super) fn start() -> Self {
         Situation {
             life: Life::new(0),
@@ -53,7 +53,7 @@ impl Situation {
         self.supported && body != Payload::Foreign
     }
 
-    /// As a number of 40 bits.
+    /// Packs the state into 43 bits.
     pub(super) fn pack(&self) -> u64 {
         let state = self;
         let life = &state.life;

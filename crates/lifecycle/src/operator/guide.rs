@@ -1,4 +1,4 @@
-//! What the guide advises in each state. It asks for an operator's work, and never for a fact to change.
+//! The guide's advice in each state. It suggests only work that an operator can do, never changing a fact such as the age.
 
 use super::{Command, LabScreen, Operator, SideEffect, before_refusal};
 use crate::action::{Action, Fixture};
@@ -18,13 +18,13 @@ use serde::Serialize;
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum InputKind {
-    /// Where the message is, which follows from the run.
+    /// The message's state, which results from the earlier steps.
     State,
-    /// The operator satisfies the gate by doing something.
+    /// Work that the operator can do to satisfy the gate, such as deploying a fix.
     Work,
-    /// The operator can only find it out.
+    /// Something that the operator can investigate but not change.
     Finding,
-    /// It belongs to the case. Changing it makes another case.
+    /// A given fact of the case, such as the message's age. Changing it creates a different case.
     Fact,
 }
 
@@ -39,7 +39,7 @@ impl InputKind {
     }
 }
 
-/// What to do next.
+/// The next step that the guide recommends.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -57,15 +57,15 @@ pub enum Advice {
     Redrive,
     /// Consume the redriven message, or let a final gate refuse it.
     Consume,
-    /// Go back: the refusal was for missing work, came before the DLQ, or awaited a finding that has been made.
+    /// Rewind: the gate refused because work was missing, the message was not yet in the DLQ, or a finding was still pending.
     Rewind,
     /// Hold the message in the DLQ.
     Hold,
-    /// The hold is right; nothing is left to do.
+    /// Holding is correct, and nothing is left to do.
     KeepHolding,
     /// The refusal is correct: write the hold note.
     WriteNote,
-    /// The refusal was correct, and a fact has been changed since, which makes another case.
+    /// The refusal was correct, but a fact has since been changed, so this is now a different case.
     DifferentCase,
     /// Do not continue: the next move would process the message although it is unsafe, and no gate would refuse.
     Stop,
@@ -73,21 +73,21 @@ pub enum Advice {
     Done,
 }
 
-/// The guide's decision. It follows from the state, so it is also right after an undo or a detour.
+/// The guide's recommendation. It is derived from the current state, so it stays correct after an undo or a detour.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Guide {
-    /// What to do next; [`Command::FollowGuide`] does it.
+    /// The recommended next step. [`Command::FollowGuide`] performs it.
     pub advice: Advice,
-    /// The gate that no work can make pass, if the advice is due to one.
+    /// The gate behind the advice, if it is one that no operator work can satisfy.
     pub blocked_by: Option<Gate>,
 }
 
 impl Guide {
     pub(super) const START: Guide = Guide { advice: Advice::Receive, blocked_by: None };
 
-    /// Gates that are turned off count too: the evidence is the same.
+    /// Derives the advice. Gates that are switched off still count, because the evidence is the same.
     pub(super) fn of(operator: &Operator, session: &Session, screen: &LabScreen) -> Self {
         let blocker = blocker(session.state(), screen);
         let next_succeeds =
@@ -115,7 +115,7 @@ impl Guide {
         Guide { advice, blocked_by }
     }
 
-    /// The command that follows the advice.
+    /// Returns the command that carries out the advice.
     pub(super) fn command(self, world: &World) -> Command {
         let set = |fixture| Command::Act(Action::Turn(fixture));
         match self.advice {
@@ -146,16 +146,16 @@ fn fixed_consumer(world: &World) -> Option<SchemaSet> {
     (fixed.versions().count() <= MAX_SCHEMAS).then_some(fixed)
 }
 
-/// The first gate that no work can make pass.
+/// Returns the first gate that no operator work can satisfy.
 fn blocker(world: &World, screen: &LabScreen) -> Option<Gate> {
     let is_fact = |gate| matches!(InputKind::of(gate), InputKind::Finding | InputKind::Fact);
     let failing = screen.gates.iter().find(|row| !row.passes && is_fact(row.gate)).map(|row| row.gate);
-    // Gate 4 knows only the failed attempts, not one that succeeded.
+    // Gate 4 covers only failed attempts, so check separately whether an attempt has already succeeded.
     let processed = could_duplicate(screen).then_some(Gate::KnownEffect);
     failing.or(processed).or_else(|| fixed_consumer(world).is_none().then_some(Gate::Remediation))
 }
 
-/// The next piece of work at this checkpoint. The fix comes before the approval, which vouches for it.
+/// Returns the next work to do at this checkpoint. The fix comes first, because the approval signs off on it.
 fn missing_work(screen: &LabScreen) -> Option<Advice> {
     screen.gates.iter().rev().find_map(|row| match row.fact {
         GateFact::Remediation { covered: false, .. } | GateFact::Schema { covered: false, .. } => {
@@ -167,7 +167,7 @@ fn missing_work(screen: &LabScreen) -> Option<Advice> {
     })
 }
 
-/// The first fact that failed when the message was refused. An unknown side effect is none: it can still be ruled out.
+/// Returns the first gate that failed on a fact at the refusal. An unknown side effect does not count: it can be ruled out.
 fn fact_at_refusal(operator: &Operator, session: &Session, screen: &LabScreen) -> Option<Gate> {
     let step = before_refusal(session)?;
     let evidence = session.history().moment(step).state.evidence_at(screen.checkpoint, &session.lab().rules);

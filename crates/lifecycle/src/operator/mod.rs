@@ -1,11 +1,11 @@
-//! The operator at the lab: one command in, everything that the page shows next out.
+//! The main lab's command interface: each operator command returns everything that the page shows next.
 //!
-//! Two things are the operator's and not the machine's, so they are recorded beside the history and are no [`Action`]:
+//! Two things are not part of the course's state machine, so they are recorded alongside the history, not as an [`Action`]:
 //!
-//! - **Hold**, the decision not to redrive. The message stays QUARANTINED and no counter moves.
-//! - **The side effect already happened.** The course's gate 4 has one way to refuse, `unknown_effect`, and uses it here too.
+//! - **Hold**, the decision not to redrive. The message stays QUARANTINED and no counter changes.
+//! - **The side effect already happened.** Gate 4 (Known effect) has only one reason code, `unknown_effect`, and uses it here too.
 //!
-//! A link carries both for the step that it names, as the options `o` and `e`. Such a link has version 3 or later.
+//! A link carries both for the step that it opens at, as the options `o` and `e`. Such a link has version 3 or later.
 
 mod guide;
 mod progress;
@@ -23,32 +23,32 @@ use machine::{HistoryFull, LinkFault, Machine as _, MomentId, StepOf};
 use serde::Serialize;
 use std::fmt;
 
-/// The link option that says that the operator holds the message.
+/// The link option for "the operator is holding the message".
 pub const HOLD_OPTION: char = 'o';
 
-/// The link option that says that the side effect already happened.
+/// The link option for "the side effect already happened".
 pub const HAPPENED_OPTION: char = 'e';
 
-/// The first link version with these options. A link that names its side effect already has a later one.
+/// The first link version that supports these options. A link with a side effect name already has a later version.
 const OPTIONS_VERSION: u32 = 3;
 
-/// One thing that the operator does. A command that does not apply to the current state changes nothing.
+/// An operator command. A command that does not apply in the current state changes nothing.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Command {
-    /// Changes nothing.
+    /// Returns the current screen without changing anything.
     Show,
     /// Runs an action of the machine.
     Act(Action),
-    /// Decides to leave a QUARANTINED message where it is.
+    /// Records the decision to leave a QUARANTINED message in the DLQ.
     Hold,
     /// Records that an earlier attempt did take effect.
     EffectHappened,
     /// Returns to the step before a gate refused, keeping the inputs that were changed since. The refusal stays as a branch.
     Rewind,
-    /// Does what the [`Guide`] advises; nothing where its advice is to stop.
+    /// Does what the [`Guide`] advises, or nothing if the advice is to stop.
     FollowGuide,
-    /// Takes back a hold, or else the last step.
+    /// Undoes the hold at this step if there is one, otherwise the last step.
     Undo,
     /// Runs the next step of the current branch again.
     Redo,
@@ -62,7 +62,7 @@ pub enum Command {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum CommandError {
-    /// No more steps fit into the history.
+    /// The history is full.
     HistoryFull,
     /// The link cannot be opened.
     Link(LinkFault),
@@ -85,21 +85,21 @@ impl From<HistoryFull> for CommandError {
     }
 }
 
-/// What the downstream system says about the earlier attempts. Only `None` passes gate 4.
+/// The side effect of earlier attempts, according to the downstream system. Only `None` passes gate 4 (Known effect).
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum SideEffect {
-    /// They had no effect.
+    /// No earlier attempt took effect.
     None,
-    /// Nobody knows.
+    /// It is unknown whether an earlier attempt took effect.
     Unknown,
-    /// One of them took effect, so a redrive would duplicate it.
+    /// An earlier attempt took effect, so a redrive would duplicate it.
     Happened,
 }
 
-/// The operator's decisions and findings in one [`Session`].
+/// The operator's hold decisions and side effect findings in one [`Session`].
 ///
 /// ```
 /// use lifecycle::operator::{Command, Operator};
@@ -200,7 +200,7 @@ impl Operator {
         self.holds.contains(&session.history().here().number())
     }
 
-    /// The side effect as it was known at a step.
+    /// Returns what was known about the side effect at a step.
     fn effect(&self, session: &Session, step: MomentId) -> SideEffect {
         let history = session.history();
         if history.moment(step).state.record.outside_effect == OutsideEffect::Known {
@@ -208,7 +208,7 @@ impl Operator {
         }
         let finding = |id: &MomentId| {
             let recorded = self.findings.iter().find(|(at, _)| *at == id.number());
-            // A step that came with a link has no finding of its own.
+            // A step replayed from a link may have no recorded finding; treat its side effect as unknown.
             recorded
                 .map(|(_, happened)| *happened)
                 .or(history.action(*id).is_some_and(sets_effect).then_some(false))
@@ -234,7 +234,7 @@ impl Operator {
                 return Err(full);
             }
         }
-        // The redrive has overruled a hold at this step.
+        // The refused redrive superseded any hold at this step.
         self.holds.retain(|held| *held != target.number());
         self.record_finding(session.history().here(), happened);
         Ok(())
@@ -267,7 +267,7 @@ impl Operator {
         if options == page_options || session.label().is_some() {
             return Some(link);
         }
-        // An older page would drop these options silently; the version makes it say that the link is newer.
+        // An older page would silently drop these options. With the higher version, it reports that the link is too new.
         Some(format!("{OPTIONS_VERSION}.{}", link.split_once('.')?.1))
     }
 }

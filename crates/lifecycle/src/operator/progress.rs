@@ -1,4 +1,4 @@
-//! Where a run is in the course's example, and which challenge it solves.
+//! Tracks a run's progress through the course's example, and detects which challenge it solves.
 
 use super::{Advice, LabScreen, SideEffect};
 use crate::gate::Checkpoint;
@@ -22,9 +22,9 @@ pub enum Task {
     Redrive,
     /// Step 5: consume.
     Consume,
-    /// A gate fails that no work can make pass.
+    /// A gate fails, and no operator work can satisfy it.
     Unblock,
-    /// A gate has refused.
+    /// A gate has refused the message.
     Recover,
     /// The message was processed.
     Done,
@@ -45,7 +45,7 @@ impl Task {
     }
 }
 
-/// An outcome to reach after the example.
+/// An outcome that the learner is challenged to reach after the example.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]

@@ -22,30 +22,30 @@ use serde::Serialize;
 pub struct LabScreen {
     /// The message, with the gates as they were last evaluated.
     pub view: View,
-    /// The machine's answer, if the command ran an action.
+    /// The action's outcome, if the command ran an action.
     pub answer: Option<Answer>,
     /// The transitions of that action, in order.
     pub moved: Vec<Transition>,
-    /// Each transition taken since the start, once.
+    /// The distinct transitions taken since the start.
     pub path: Vec<Transition>,
     /// The checkpoint that `gates` belongs to.
     pub checkpoint: Checkpoint,
-    /// Its gates with the current inputs. After a refusal, as they would be evaluated after a rewind.
+    /// That checkpoint's gates with the current inputs. After a refusal, they are evaluated as if the run had been rewound.
     pub gates: Vec<LiveGate>,
     /// What each available move would do; the usual next move comes first.
     pub forecasts: Vec<Forecast>,
-    /// What is known about the earlier attempts.
+    /// What is known about the side effect of earlier attempts.
     pub effect: SideEffect,
-    /// How often the side effect has run; null when unknown.
+    /// How many times the side effect has happened; null if unknown.
     pub charged: Option<u32>,
-    /// The author's name for the side effect, such as "Email sent"; null if there is none. Optional like [`LabScreen::guide`].
+    /// The author's name for the side effect, such as "Email sent"; null if there is none. Optional in TypeScript.
     #[cfg_attr(feature = "types", ts(optional = nullable))]
     pub side_effect: Option<String>,
-    /// Whether the message can be held.
+    /// Whether the operator can hold the message, which requires it to be QUARANTINED.
     pub can_hold: bool,
-    /// Whether the operator holds it at this step.
+    /// Whether the operator is holding the message at this step.
     pub is_holding: bool,
-    /// Whether there is a refusal to return from.
+    /// Whether there is a refusal to rewind.
     pub can_rewind: bool,
     /// Whether there is anything to undo.
     pub can_undo: bool,
@@ -55,11 +55,11 @@ pub struct LabScreen {
     pub holds: Vec<u32>,
     /// The numbers of the steps that set the side effect to "already happened".
     pub happened: Vec<u32>,
-    /// The note of the last decision. That of a hold has the decision QUARANTINED.
+    /// The note for the last decision. For an operator's hold, its `decision` is QUARANTINED.
     pub note: Option<NoteView>,
-    /// What was known about the earlier attempts at that decision.
+    /// What was known about the side effect at the time of that decision.
     pub note_effect: SideEffect,
-    /// What to do next. Always present; optional in TypeScript, where released programs may construct a screen.
+    /// What to do next. Always present, but optional in TypeScript so that older code that constructs a screen still compiles.
     #[cfg_attr(feature = "types", ts(as = "Option<Guide>", optional))]
     pub guide: Guide,
     /// The phase of the course's example.
@@ -98,21 +98,21 @@ pub struct LiveGate {
     pub passes: bool,
     /// Whether the rules skip this gate.
     pub is_off: bool,
-    /// What an operator can do about the input. Always present, like [`LabScreen::guide`].
+    /// What an operator can do about the input. Always present, but optional in TypeScript, like [`LabScreen::guide`].
     #[cfg_attr(feature = "types", ts(as = "Option<InputKind>", optional))]
     pub kind: InputKind,
 }
 
-/// What a move would do.
+/// The predicted result of a move.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Forecast {
     /// The move.
     pub name: Move,
-    /// Its answer.
+    /// The outcome that the move would have.
     pub answer: Answer,
-    /// Its last transition.
+    /// The last transition that the move would take.
     pub transition: Transition,
 }
 
@@ -241,7 +241,7 @@ fn transitions(events: &[Event]) -> Vec<Transition> {
             EventKind::Moved { from, to } => {
                 transitions.push(Transition { from, to, at: checkpoint, refused_by });
             }
-            // The machine emits no move for a failed retry, but the diagram has an arrow for it.
+            // A failed retry stays in RETRY and emits no transition, but the diagram has a self-loop for it.
             EventKind::Received { handler: Handler::Rejected } if event.after.state == StateName::Retry => {
                 transitions.push(Transition {
                     from: StateName::Retry,

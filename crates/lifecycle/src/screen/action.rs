@@ -1,4 +1,4 @@
-//! An action, for a screen.
+//! The serializable form of an action, for the UI.
 
 use crate::action::{Action, Fixture};
 use crate::record::OutsideEffect;
@@ -7,7 +7,7 @@ use crate::schema::{BodySchema, SchemaSet};
 use crate::state::StateName;
 use serde::Serialize;
 
-/// What was done, in the values that name it.
+/// An action and its arguments, for display.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -21,7 +21,7 @@ pub enum ActionView {
     Clock(u32),
     Supported(SchemaSet),
     EffectUnknown(bool),
-    /// What its `schema_version` says; the text itself can be large.
+    /// The body was replaced. Only its `schema_version` is included, because the full text can be large.
     Body(BodySchema),
     ChangeOneByte,
     RestoreBody,
@@ -29,7 +29,7 @@ pub enum ActionView {
     RestoreOperationId,
     Approved(bool),
     RemediationFixed(bool),
-    /// As for `Body`.
+    /// A candidate body was set. Only its `schema_version` is included.
     Candidate(BodySchema),
     NoCandidate,
     State(StateName),

@@ -1,4 +1,4 @@
-//! The values that a screen shows, made only from states and sessions.
+//! Serializable views for the UI, derived only from states and sessions.
 
 pub(crate) mod action;
 mod view;

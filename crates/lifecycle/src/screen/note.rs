@@ -1,6 +1,6 @@
-//! The facts of a decision note: what a person who holds or redrives a message must be able to show.
+//! The decision note: the evidence that an operator must record when holding or redriving a message.
 //!
-//! A history keeps states, not events. To list the receives, the way to the moment is replayed when a note is read.
+//! The history stores states, not events, so building a note replays the current path to list the receives.
 
 use crate::action::{Action, Fixture};
 use crate::event::EventKind;
@@ -19,78 +19,78 @@ use canonical::BodyHash;
 use machine::{Machine as _, MomentId};
 use serde::Serialize;
 
-/// A decision note's facts. The body itself is not among them: it may be sensitive.
+/// The contents of a decision note. The body is omitted because it may be sensitive.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own, named in the note")]
 pub struct NoteView {
-    /// HELD or REDRIVEN; QUARANTINED when the operator holds the message.
+    /// The state that the decision led to: HELD, REDRIVEN, or QUARANTINED if the operator holds the message.
     pub decision: StateName,
-    /// The number of the moment at which it was decided.
+    /// The number of the history step at which the decision was made.
     pub moment: u32,
-    /// Where the message is now.
+    /// The message's current state.
     pub state: StateName,
-    /// The gate's checkpoint and code, when a gate stopped it.
+    /// The checkpoint and reason, if a gate refused the message.
     pub hold: Option<HoldView>,
-    /// The tick of the decision; all that follows is as it was then.
+    /// The tick of the decision.
     pub decided_at: u32,
-    /// The operation id now.
+    /// The operation ID at the time of the decision.
     pub operation_id: String,
-    /// The operation id at creation.
+    /// The operation ID at creation.
     pub original_operation_id: String,
-    /// Joins log lines.
+    /// The ID that correlates log lines.
     pub trace_id: String,
-    /// SHA-256 of the canonical body.
+    /// The SHA-256 hash of the canonical body at the time of the decision.
     pub body_hash: BodyHash,
-    /// The same at creation.
+    /// The body's hash at creation.
     pub original_body_hash: BodyHash,
-    /// What `schema_version` says.
+    /// The body's `schema_version`.
     pub schema: BodySchema,
-    /// The tick of creation.
+    /// The tick at which the message was created.
     pub created_at: u32,
-    /// Ticks since then.
+    /// The message's age at the time of the decision, in ticks.
     pub age: i64,
-    /// Every receive on the way here, in order.
+    /// Every receive up to the current step, in order.
     pub receives: Vec<ReceiveView>,
-    /// Whether the receive budget was used up on it: trying again as before can only fail again.
+    /// Whether this is a poison message: it exhausted its receive budget, so retrying without a fix would fail again.
     pub poison: bool,
-    /// Whether what the earlier tries did outside is known.
+    /// Whether the side effects of earlier attempts were known.
     pub effect_known: bool,
     /// Whether the redrive was marked as approved.
     pub approved: bool,
-    /// Whether the cause is said to be fixed.
+    /// Whether the cause of the failure was marked as fixed.
     pub remediation_fixed: bool,
-    /// What the consumer supports now.
+    /// The schema versions that the consumer supported at the time of the decision.
     pub supported: SchemaSet,
-    /// Whether that covers the body's schema.
+    /// Whether those include the body's schema version.
     pub covered: bool,
-    /// Redrives so far.
+    /// The redrive count after the decision.
     pub redrives: u32,
-    /// The bounds.
+    /// The budgets and the time to live.
     pub policy: PolicyView,
-    /// What is left of them.
+    /// The budgets and time that remained after the decision.
     pub remaining: LeftView,
-    /// The codes for which evidence must be found, the one that decided first.
+    /// The reason codes that still need evidence, starting with that of the gate that refused.
     pub evidence_needed: Vec<HoldReason>,
-    /// Whether the link to this moment holds a body that was typed.
+    /// Whether the link to the current step contains a custom body, which sharing the link would reveal.
     pub link_tells_body: bool,
 }
 
-/// One receive.
+/// One delivery of the message to the handler.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ReceiveView {
-    /// The tick.
+    /// The tick of the receive.
     pub at: u32,
-    /// What the consumer supported then.
+    /// The schema versions that the consumer supported at that time.
     pub supported: SchemaSet,
-    /// What the body's `schema_version` said then.
+    /// The body's `schema_version` at that time.
     pub schema: BodySchema,
-    /// What its handler did.
+    /// Whether the handler accepted or rejected the message.
     pub handler: Handler,
 }
 
-/// The note of a session's present moment.
+/// Returns the note for the last redrive or refusal that led to the current state, if any.
 pub(crate) fn of(session: &Session) -> Option<NoteView> {
     let history = session.history();
     let state = session.state().record.life.state;
@@ -107,7 +107,7 @@ pub(crate) fn of(session: &Session) -> Option<NoteView> {
     path.iter().rev().find(is_decision).map(|decision| at(session, *decision))
 }
 
-/// The note of the decision that was made at a step of the current path.
+/// Returns the note for the decision made at a given step of the current path.
 pub(crate) fn at(session: &Session, decision: MomentId) -> NoteView {
     let history = session.history();
     let path = history.path();
@@ -127,7 +127,7 @@ pub(crate) fn at(session: &Session, decision: MomentId) -> NoteView {
         trace_id: record.trace_id.to_string(),
         body_hash: record.body.hash(),
         original_body_hash: record.original_body.hash(),
-        schema: without_text(record.body.schema()),
+        schema: redacted(record.body.schema()),
         created_at: record.life.created_at,
         age: record.life.age(world.now),
         poison: receives.used_up,
@@ -154,7 +154,7 @@ fn starts_with_custom_body(session: &Session) -> bool {
     *body != Lifecycle::course().start.record.body && *body != Lifecycle::refund().start.record.body
 }
 
-/// The receives on the way here. A history keeps states, so its moves are done once more.
+/// Lists the receives on the current path. The history stores only states, so this replays its moves.
 fn receives(session: &Session) -> Receives {
     let history = session.history();
     let mut receives = Receives { all: Vec::new(), used_up: false };
@@ -167,7 +167,7 @@ fn receives(session: &Session) -> Receives {
                 EventKind::Received { handler } => receives.all.push(ReceiveView {
                     at: world.now,
                     supported: world.supported.clone(),
-                    schema: without_text(world.record.body.schema()),
+                    schema: redacted(world.record.body.schema()),
                     handler,
                 }),
                 EventKind::Moved { to: StateName::Quarantined, .. } => receives.used_up = true,
@@ -178,7 +178,7 @@ fn receives(session: &Session) -> Receives {
     receives
 }
 
-/// How each try on the way here went. While an effect outside is unknown, the last one gave no answer.
+/// Returns the result of each attempt on the current path. If the side effect is unknown, the last attempt is `Unanswered`.
 pub(crate) fn tries(session: &Session) -> Vec<Try> {
     let how = |receive: &ReceiveView| match receive.handler {
         Handler::Accepted => Try::Worked,
@@ -193,13 +193,13 @@ pub(crate) fn tries(session: &Session) -> Vec<Try> {
     tries
 }
 
-/// The deciding code, then those of the other gates there that would not have passed.
+/// Returns the refusing gate's reason code, then those of the other failing gates at the same checkpoint.
 fn evidence_needed(session: &Session, world: &World, hold: Option<HoldView>) -> Vec<HoldReason> {
     let next =
         if world.record.life.state == State::Quarantined { Checkpoint::Redrive } else { Checkpoint::Consume };
     let at = hold.map_or(next, |hold| hold.at);
     let evidence = world.evidence_at(at, &session.lab().rules);
-    // Once HELD a record is not QUARANTINED; that says nothing of what is missing.
+    // Skip the Quarantined gate: it always fails for a HELD message, so it does not indicate missing evidence.
     let open = at.gates().iter().filter(|gate| **gate != Gate::Quarantined && !gate.passes(&evidence));
     let mut needed: Vec<_> = hold.map(|hold| hold.reason).into_iter().collect();
     for gate in open {
@@ -210,14 +210,14 @@ fn evidence_needed(session: &Session, world: &World, hold: Option<HoldView>) -> 
     needed
 }
 
-/// The receives of a way, and whether they used a cycle's budget up.
+/// The receives on a path, and whether they exhausted a cycle's receive budget.
 struct Receives {
     all: Vec<ReceiveView>,
     used_up: bool,
 }
 
-/// An unusable `schema_version` can hold anything; a note names only versions.
-fn without_text(schema: &BodySchema) -> BodySchema {
+/// Redacts an invalid `schema_version`, which could contain sensitive data.
+fn redacted(schema: &BodySchema) -> BodySchema {
     match schema {
         BodySchema::Unusable(_) => BodySchema::Unusable("unusable".to_owned()),
         BodySchema::Version(_) | BodySchema::Missing => schema.clone(),

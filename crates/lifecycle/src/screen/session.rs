@@ -1,4 +1,4 @@
-//! The values of a session for a screen: timeline, two compared branches, possible answers, note.
+//! Views of a session for the UI: the timeline, branch comparison, prediction choices and the decision note.
 
 use crate::action::{Action, Move};
 use crate::answer::Answer;
@@ -13,21 +13,21 @@ use crate::story::Try;
 use machine::{MomentId, MomentPlace};
 use serde::{Serialize, Serializer};
 
-/// One moment of a session, for a timeline.
+/// One step of a session's history, for the timeline.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct MomentView {
-    /// Its number; 0 is the start.
+    /// The step's number; 0 is the start.
     pub number: u32,
-    /// The moment before; null for the start.
+    /// The number of the previous step; null for the start.
     pub from: Option<u32>,
-    /// What led here; null for the start.
+    /// The action that led to this step; null for the start.
     pub action: Option<ActionView>,
-    /// The state then.
+    /// The message's state at this step.
     pub state: StateName,
-    /// Why it is HELD, when a gate stopped it.
+    /// The checkpoint and reason, if a gate refused the message.
     pub hold: Option<HoldView>,
-    /// Where it lies as seen from the present moment: its code.
+    /// This step's position relative to the current one, serialized as its string code.
     #[serde(serialize_with = "code_of")]
     pub place: MomentPlace,
 }
@@ -37,102 +37,102 @@ fn code_of<S: Serializer>(place: &MomentPlace, serializer: S) -> Result<S::Ok, S
     serializer.serialize_str(place.code())
 }
 
-/// Two branches side by side.
+/// A side-by-side comparison of two branches of the history.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct CompareView {
-    /// The number of the last moment on both.
+    /// The number of the last step that both branches share.
     pub common: u32,
-    /// The present moment's.
+    /// The branch that leads to the current step.
     pub here: BranchView,
-    /// The other moment's.
+    /// The branch that leads to the other step.
     pub other: BranchView,
 }
 
-/// One of two branches.
+/// One of two compared branches.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct BranchView {
-    /// The numbers of its moments after the common one; the first is where the two begin to differ.
+    /// The numbers of the branch's steps after the last shared one, in order.
     pub moments: Vec<u32>,
-    /// The lab at its end.
+    /// The view of the lab at the end of the branch.
     pub view: View,
 }
 
-/// An answer that a learner may predict.
+/// One answer choice when the learner predicts a move's outcome.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ProspectView {
-    /// The answer.
+    /// The predicted outcome.
     pub answer: Answer,
-    /// Whether it is the one the move gives as things are.
+    /// Whether this is the actual outcome with the current inputs.
     pub right: bool,
-    /// What must be set for it; null when no setting leads there.
+    /// The input changes that would produce this outcome; null if none can.
     pub turns: Option<Vec<ActionView>>,
 }
 
-/// All that a screen shows of the present moment.
+/// Everything that the UI shows at the current step.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ScreenView {
-    /// The lab.
+    /// The view of the lab's state.
     pub view: View,
-    /// How each try went, in order.
+    /// The result of each attempt, in order.
     pub tries: Vec<Try>,
-    /// How often a try took effect; none when nobody knows.
+    /// The number of attempts that took effect; null if unknown.
     pub charged: Option<u32>,
-    /// Every moment, as [`SessionViews::timeline`].
+    /// Every step of the history; see [`SessionViews::timeline`].
     pub moments: Vec<MomentView>,
-    /// The decision note, as [`SessionViews::note`].
+    /// The decision note; see [`SessionViews::note`].
     pub note: Option<NoteView>,
-    /// What each move would do; empty when nobody asked.
+    /// What each move would do. Empty unless previews were requested.
     pub previews: Vec<PreviewView>,
-    /// The link to this moment; null when it would be too long.
+    /// The link to this step; null if it would be too long.
     pub link: Option<String>,
 }
 
-/// An action's answer, and all that the screen shows next.
+/// An action's outcome, with everything that the UI shows next.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ActedView {
-    /// What it answered.
+    /// The action's outcome.
     pub answer: Answer,
-    /// What happened, in order.
+    /// The events emitted, in order.
     pub events: Vec<Event>,
-    /// The screen after it.
+    /// The screen after the action.
     pub screen: ScreenView,
 }
 
-/// A move, and what it would do.
+/// A preview of what a move would do.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct PreviewView {
     /// The move.
     #[serde(rename = "move")]
     pub of: Move,
-    /// What it would do.
+    /// The result that the move would have.
     pub step: StepView,
 }
 
-/// What a [`Session`] shows.
+/// Builds the UI's views of a [`Session`].
 pub trait SessionViews {
-    /// All that a screen shows of the present moment, with the page's options in its link.
+    /// Returns everything that the UI shows at the current step. The page's `options` are included in the link.
     ///
     /// Upgrading from `3fad54b`: an implementation of your own must add this method; delegate to the session.
     fn screen(&self, options: &str, with_previews: bool) -> ScreenView;
 
-    /// Every moment, in the order in which it was first reached.
+    /// Lists every step of the history, in creation order.
     fn timeline(&self) -> Vec<MomentView>;
 
-    /// The present moment beside that of a number; none when there is none of it.
+    /// Compares the current step with step number `other`. Returns `None` if there is no such step.
     fn compare(&self, other: u32) -> Option<CompareView>;
 
-    /// What a move could answer here, for a learner who predicts.
+    /// Lists the answer choices for a learner who predicts the outcome of a move.
     fn prospects(&self, of: Move) -> Vec<ProspectView>;
 
-    /// The note of the decision that this moment stands on; none before anything was decided.
+    /// Returns the note for the last redrive or refusal that led to the current state, or `None` if there is none.
     ///
-    /// Its facts are those of the decision, not of whatever was set since.
+    /// The note shows the inputs at the time of that decision, not later changes.
     fn note(&self) -> Option<NoteView>;
 }
 

@@ -1,4 +1,4 @@
-//! The lab at one moment, for a screen: every fact and number on it, so that the screen needs no rule.
+//! The view of one lab state. It includes every derived value, so that the UI needs no lifecycle rules of its own.
 
 use crate::action::Move;
 use crate::answer::Answer;
@@ -20,123 +20,123 @@ use canonical::{BodyHash, Piece, difference};
 use machine::{Machine, StepOf};
 use serde::Serialize;
 
-/// The whole lab at one moment.
+/// The view of the lab's state at one step.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct View {
-    /// The bounds.
+    /// The budgets and the time to live.
     pub policy: PolicyView,
-    /// Whether a gate is off or a variant on: not the course's rules.
+    /// Whether the rules differ from the course's because a gate is off or a variant is on.
     pub altered: bool,
     /// The clock, in ticks.
     pub now: u32,
-    /// What the consumer supports.
+    /// The schema versions that the consumer supports.
     pub supported: SchemaSet,
-    /// What the next redrive will be asked with.
+    /// The operator's inputs for the next redrive.
     pub request: RequestView,
     /// The message.
     pub record: RecordView,
-    /// The gates before a redrive, in order.
+    /// The redrive gates, in evaluation order.
     pub redrive_gates: Vec<GateRow>,
-    /// Whether those rows are a redrive's, or facts of now.
+    /// True if `redrive_gates` shows the results of the last redrive; false if it shows the current inputs.
     pub redrive_judged: bool,
-    /// The final gates, in order.
+    /// The final gates, in evaluation order.
     pub final_gates: Vec<GateRow>,
-    /// Whether those rows are a consume's, or facts of now.
+    /// True if `final_gates` shows the results of the last consume; false if it shows the current inputs.
     pub final_judged: bool,
-    /// The moves, in the order of a life.
+    /// All moves, in lifecycle order.
     pub moves: Vec<MoveView>,
-    /// Records in quarantine: 0 or 1.
+    /// The number of messages in the dead-letter queue: 0 or 1.
     pub quarantine_depth: u32,
 }
 
-/// The bounds.
+/// The budgets and the time to live.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct PolicyView {
-    /// Receives in one cycle.
+    /// The maximum number of receives in one cycle.
     pub receive_budget: u8,
-    /// Redrives in a life.
+    /// The maximum number of redrives per message.
     pub redrive_budget: u8,
-    /// Ticks a message lives.
+    /// The time to live, in ticks.
     pub ttl: u32,
 }
 
-/// What the next redrive will be asked with.
+/// The operator's inputs for the next redrive.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct RequestView {
-    /// Approved.
+    /// Whether the redrive is approved.
     pub approved: bool,
-    /// Remediation said to be fixed.
+    /// Whether the cause of the failure is marked as fixed.
     pub remediation_fixed: bool,
     /// The candidate body, if there is one.
     pub candidate: Option<BodyView>,
 }
 
-/// A body.
+/// A message body, for display.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct BodyView {
-    /// The canonical text.
+    /// The canonical JSON text.
     pub canonical: String,
-    /// Its SHA-256 in hexadecimal.
+    /// The SHA-256 hash of that text, in hexadecimal.
     pub hash: BodyHash,
-    /// What `schema_version` says.
+    /// The body's `schema_version`.
     pub schema: BodySchema,
-    /// Whether the hash is the original's.
+    /// Whether the hash matches the original body's.
     pub same_as_original: bool,
 }
 
-/// The message.
+/// The message, for display.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct RecordView {
-    /// The operation id now.
+    /// The current operation ID.
     pub operation_id: String,
-    /// The operation id at creation.
+    /// The operation ID at creation.
     pub original_operation_id: String,
-    /// Whether the two are one.
+    /// Whether the operation ID is unchanged.
     pub operation_id_same: bool,
-    /// Joins log lines.
+    /// The ID that correlates log lines.
     pub trace_id: String,
-    /// The tick of creation.
+    /// The tick at which the message was created.
     pub created_at: u32,
-    /// Ticks since then.
+    /// The message's age, in ticks.
     pub age: i64,
-    /// Whether the age gate would pass now.
+    /// Whether the message is unexpired, so that the Age gate would pass now.
     pub alive: bool,
-    /// Where it is.
+    /// The message's state.
     pub state: StateName,
-    /// Why it is HELD, when a gate stopped it.
+    /// The checkpoint and reason, if a gate refused the message.
     pub hold: Option<HoldView>,
-    /// Receives in this cycle.
+    /// The receive count in the current cycle.
     pub receives_this_cycle: u32,
-    /// Receives in the whole life.
+    /// The receive count across all cycles.
     pub total_receives: u32,
-    /// Redrives in the whole life.
+    /// The number of redrives so far.
     pub redrives: u32,
-    /// Whether an outside effect is unknown.
+    /// Whether the side effect of an earlier attempt is unknown.
     pub effect_unknown: bool,
     /// The stored body.
     pub body: BodyView,
-    /// The hash at creation.
+    /// The body's hash at creation.
     pub original_hash: BodyHash,
-    /// How the stored body differs from the original, in runs of characters; none when it is the original.
+    /// A diff of the stored body against the original, in runs of characters; null if they are equal.
     pub difference: Option<Vec<Piece>>,
-    /// What is left of the bounds.
+    /// The remaining budgets and time to live.
     pub left: LeftView,
 }
 
-/// What is left of the bounds.
+/// The remaining budgets and time to live.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct LeftView {
-    /// Receives in this cycle; none once it is over.
+    /// The receives left in this cycle; 0 once the cycle has ended.
     pub receives: u32,
-    /// Redrives.
+    /// The redrives left.
     pub redrives: u32,
-    /// Ticks until the message has expired.
+    /// The ticks left until the message expires.
     pub ticks: i64,
 }
 
@@ -165,53 +165,53 @@ impl PolicyView {
     }
 }
 
-/// Why a record is HELD.
+/// Where and why a gate refused a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct HoldView {
-    /// Where the gate stands.
+    /// The gate's checkpoint.
     pub at: Checkpoint,
-    /// Its code.
+    /// The gate's reason code.
     pub reason: HoldReason,
 }
 
-/// One gate with what it was, or would be, shown.
+/// One row of the gate table: a gate, its input and its verdict.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct GateRow {
-    /// Which gate.
+    /// The gate.
     pub gate: Gate,
-    /// The code it holds with.
+    /// The reason code that the gate uses when it refuses.
     pub reason: HoldReason,
-    /// The fact.
+    /// The gate's input when the checkpoint was last evaluated, or the current input if it has not been.
     pub fact: GateFact,
-    /// What became of it; `not_reached` before it was judged.
+    /// The gate's result; `not_reached` if it is on but has not been evaluated.
     pub verdict: Verdict,
-    /// Whether it would pass as things are now.
+    /// Whether the gate would pass with the current inputs.
     pub passes_now: bool,
 }
 
-/// A move, and whether it starts from the present state.
+/// A move, and whether it is available in the current state.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct MoveView {
-    /// Which move.
+    /// The move.
     pub name: Move,
-    /// Whether the machine lists it now; else it changes nothing.
+    /// Whether the move applies in the current state. If not, it changes nothing.
     pub starts_here: bool,
-    /// Whether it is a way on from here. A redrive of a message that was not put aside only holds it.
+    /// Whether the UI offers the move. A redrive is offered only in RETRY and QUARANTINED.
     pub is_offered: bool,
 }
 
-/// One action's answer, what happened in order, and the lab after it.
+/// An action's outcome and events, with the view of the lab afterward.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct StepView {
-    /// What it answered.
+    /// The action's outcome.
     pub answer: Answer,
-    /// What happened, in order.
+    /// The events emitted, in order.
     pub events: Vec<Event>,
-    /// The lab after it.
+    /// The view of the lab after the action.
     pub view: View,
 }
 
@@ -223,12 +223,12 @@ pub(crate) fn hold_view(state: State) -> Option<HoldView> {
 }
 
 impl Lifecycle {
-    /// The view of a step.
+    /// Builds the view of a step's result.
     pub fn step_view(&self, step: &StepOf<Self>) -> StepView {
         StepView { answer: step.answer, events: step.events.clone(), view: self.view(&step.state) }
     }
 
-    /// The view of a world.
+    /// Builds the view of a lab state.
     pub fn view(&self, world: &World) -> View {
         let policy = self.rules.policy;
         let request = &world.request;

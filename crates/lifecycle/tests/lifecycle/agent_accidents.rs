@@ -1,13 +1,13 @@
-//! Accidents of agents' tool calls, each played on the refund: the gate that stops it, and what happens without that gate.
+//! Failures of AI agents' tool calls, replayed on the refund example, with and without the gate that prevents each one.
 //!
-//! The steps stand in a link with the option `a`. Each accident was told in public, where the comment says; the words are ours.
+//! The steps are opened as a link with option `a`. Each failure comes from the public issue cited above it, in our own words.
 
 use lifecycle::{Checkpoint, Gate, GateSet, HoldReason, Lifecycle, Link, Rules, Session, StateName};
 use machine::{Linked as _, Machine as _};
 
 struct Accident {
     name: &'static str,
-    /// What was done, the last of it being what the gate answers.
+    /// The link-encoded steps. The last one is the move that the gate refuses.
     steps: &'static str,
     at: Checkpoint,
     gate: Gate,
@@ -31,14 +31,14 @@ fn accidents() -> Vec<Accident> {
         ),
         // Agenta-AI/agenta #4854
         at_redrive(
-            // Ten times the money.
-            "a yes to one call lets other arguments pass",
+            // The candidate body has ten times the refund amount.
+            "an approval is reused for different arguments",
             "c~s1-2~a~f~eeyJhbW91bnQiOiIxMDAwLjAwIiwib3JkZXIiOiIxMDQyIiwic2NoZW1hX3ZlcnNpb24iOjIsInRvb2wiOiJyZWZ1bmRfb3JkZXIifQ~d",
             Gate::Body,
         ),
         // pydantic/pydantic-ai #6968
         Accident {
-            name: "the arguments change between the yes and the call",
+            name: "the arguments change between the approval and the call",
             steps: "c~s1-2~a~f~d~x~k",
             at: Checkpoint::Consume,
             gate: Gate::Body,
@@ -49,7 +49,7 @@ fn accidents() -> Vec<Accident> {
         // Lexus2016/hermes-agent-evolution #1398
         at_redrive("a tool has other arguments than the agent knows", "c~a~f~d", Gate::Remediation),
         // openai/codex #22181
-        at_redrive("a yes that never ends", "c~s1-2~a~f~n12~d", Gate::Age),
+        at_redrive("an approval never expires", "c~s1-2~a~f~n12~d", Gate::Age),
     ]
 }
 
@@ -85,16 +85,16 @@ fn without_that_gate_the_accident_happens() {
     }
 }
 
-/// openclaw/openclaw #31625: a conversation that every provider refuses was sent again for hours.
+/// openclaw/openclaw #31625: a conversation that every provider rejected was retried for hours.
 #[test]
-fn a_call_that_is_refused_for_ever_is_tried_three_times_and_parked() {
+fn a_call_that_always_fails_is_quarantined_after_three_attempts() {
     let session = opened("c");
     let life = session.state().record.life;
     assert_eq!((life.state.name(), life.total_receives), (StateName::Quarantined, 3));
 }
 
 #[test]
-fn the_refund_has_the_hash_that_python_gives_it() {
+fn the_refund_body_hash_matches_python() {
     let record = Lifecycle::refund().start.record;
     assert_eq!(
         record.body.hash().to_string(),
@@ -103,7 +103,7 @@ fn the_refund_has_the_hash_that_python_gives_it() {
 }
 
 #[test]
-fn a_link_brings_its_own_message_wherever_it_is_opened() {
+fn a_link_carries_its_custom_message() {
     let text = "2.lifecycle.c~s1-2~a~f~d....icGF5LTc3~beyJuIjoxLCJzY2hlbWFfdmVyc2lvbiI6Mn0~s3~n5";
     let mut session = Session::new(Lifecycle::course());
     session.open(text).unwrap();
@@ -112,7 +112,7 @@ fn a_link_brings_its_own_message_wherever_it_is_opened() {
     assert_eq!((world.record.life.created_at, world.now), (5, 5));
     assert_eq!(world.record.life.state.name(), StateName::Redriven);
     assert_eq!(session.link("").as_deref(), Ok(text));
-    // The same from a lab of whose start it is.
+    // A link created by a lab with this custom initial state also opens in the default lab.
     let mut own = Session::new(session.lab().clone());
     own.act(&lifecycle::Action::ReceiveCycle).unwrap();
     let link = own.link("p").unwrap();
@@ -122,7 +122,7 @@ fn a_link_brings_its_own_message_wherever_it_is_opened() {
 }
 
 #[test]
-fn a_link_of_a_lab_with_other_bounds_says_so() {
+fn a_link_carries_a_non_default_policy() {
     let rules = Rules::read("p5-1-30").unwrap();
     let mut own = Session::new(Lifecycle::course().under(rules));
     own.act(&lifecycle::Action::ReceiveCycle).unwrap();

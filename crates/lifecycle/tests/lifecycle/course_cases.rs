@@ -1,4 +1,4 @@
-//! The course's thirteen authored cases, as tests of the core.
+//! The course's thirteen test cases, run against the Rust core.
 
 use lifecycle::{
     Action, Answer, Approval, Body, Checkpoint, Fixture, HoldReason, Lifecycle, OperationId, OutsideEffect,
@@ -6,7 +6,7 @@ use lifecycle::{
 };
 use machine::Machine;
 
-/// The course's demo: one lab and its world.
+/// The course's demo: a lab and its current state.
 struct Demo {
     lab: Lifecycle,
     world: World,
@@ -24,10 +24,10 @@ impl Demo {
         demo
     }
 
-    /// Quarantined, with a consumer that was made to support schema 2.
+    /// A quarantined message, with the consumer fixed to support schema 2.
     fn remedied() -> Self {
         let mut demo = Demo::quarantined();
-        demo.turn(Fixture::Supported([1, 2].into()));
+        demo.set(Fixture::Supported([1, 2].into()));
         demo
     }
 
@@ -41,13 +41,13 @@ impl Demo {
         self.lab.act(&mut self.world, action, &mut |_| ())
     }
 
-    fn turn(&mut self, fixture: Fixture) {
+    fn set(&mut self, fixture: Fixture) {
         assert_eq!(self.act(&Action::Turn(fixture)), Answer::Turned);
     }
 
     fn redrive(&mut self, approval: Approval, remediation: Remediation) -> Answer {
-        self.turn(Fixture::Approval(approval));
-        self.turn(Fixture::Remediation(remediation));
+        self.set(Fixture::Approval(approval));
+        self.set(Fixture::Remediation(remediation));
         self.act(&Action::Redrive)
     }
 
@@ -100,20 +100,20 @@ fn denies_incompatible_handler() {
 #[test]
 fn denies_unknown_effect_and_expiry() {
     let mut demo = Demo::remedied();
-    demo.turn(Fixture::OutsideEffect(OutsideEffect::Unknown));
+    demo.set(Fixture::OutsideEffect(OutsideEffect::Unknown));
     assert_eq!(demo.approved_redrive(), held(HoldReason::UnknownEffect));
     let mut demo = Demo::remedied();
-    demo.turn(Fixture::Clock(12));
+    demo.set(Fixture::Clock(12));
     assert_eq!(demo.approved_redrive(), held(HoldReason::Expired));
 }
 
 #[test]
 fn expiry_boundary_before_and_at_ttl() {
     let mut before = Demo::remedied();
-    before.turn(Fixture::Clock(11));
+    before.set(Fixture::Clock(11));
     assert_eq!(before.approved_redrive(), REDRIVEN);
     let mut at = Demo::remedied();
-    at.turn(Fixture::Clock(12));
+    at.set(Fixture::Clock(12));
     assert_eq!(at.approved_redrive(), held(HoldReason::Expired));
 }
 
@@ -122,7 +122,7 @@ fn denies_changed_body() {
     let mut demo = Demo::remedied();
     let changed = body(r#"{"schema_version":2,"video_id":"OTHER"}"#);
     assert_ne!(changed.hash(), demo.world.record.original_body.hash());
-    demo.turn(Fixture::Candidate(Some(changed)));
+    demo.set(Fixture::Candidate(Some(changed)));
     assert_eq!(demo.approved_redrive(), held(HoldReason::BodyChanged));
     assert!(demo.world.record.body.canonical().contains("V-17"));
 }
@@ -131,7 +131,7 @@ fn denies_changed_body() {
 fn denies_replay_limit() {
     let mut demo = Demo::redriven();
     assert_eq!(demo.act(&Action::Consume), SUCCEEDED);
-    demo.turn(Fixture::State(StateName::Quarantined));
+    demo.set(Fixture::State(StateName::Quarantined));
     assert_eq!(demo.approved_redrive(), held(HoldReason::ReplayLimit));
 }
 
@@ -139,8 +139,8 @@ fn denies_replay_limit() {
 fn old_candidate_cannot_mask_mutated_record_body() {
     let mut demo = Demo::remedied();
     let original = demo.world.record.body.clone();
-    demo.turn(Fixture::Body(body(r#"{"schema_version":2,"video_id":"MUTATED"}"#)));
-    demo.turn(Fixture::Candidate(Some(original)));
+    demo.set(Fixture::Body(body(r#"{"schema_version":2,"video_id":"MUTATED"}"#)));
+    demo.set(Fixture::Candidate(Some(original)));
     assert_eq!(demo.approved_redrive(), held(HoldReason::BodyChanged));
 }
 
@@ -154,7 +154,7 @@ fn consume_rechecks_mutations_after_redrive() {
         (Fixture::Clock(12), HoldReason::Expired),
     ] {
         let mut demo = Demo::redriven();
-        demo.turn(mutation);
+        demo.set(mutation);
         assert_eq!(demo.act(&Action::Consume), Answer::Held { at: Checkpoint::Consume, reason });
         assert_eq!(demo.world.record.life.total_receives, 3, "{reason:?}");
     }
@@ -163,14 +163,14 @@ fn consume_rechecks_mutations_after_redrive() {
 #[test]
 fn redrive_rejects_changed_operation_id() {
     let mut demo = Demo::remedied();
-    demo.turn(Fixture::OperationId(OperationId::new("other-operation").unwrap()));
+    demo.set(Fixture::OperationId(OperationId::new("other-operation").unwrap()));
     assert_eq!(demo.approved_redrive(), held(HoldReason::OperationIdChanged));
 }
 
 #[test]
 fn receive_cycle_cannot_skip_redrive_final_gate() {
     let mut demo = Demo::redriven();
-    demo.turn(Fixture::Clock(12));
+    demo.set(Fixture::Clock(12));
     assert_eq!(demo.act(&Action::ReceiveCycle), Answer::Unchanged(StateName::Redriven));
     assert_eq!(demo.world.record.life.total_receives, 3);
     let answer = demo.act(&Action::Consume);

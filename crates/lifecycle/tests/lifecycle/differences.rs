@@ -1,4 +1,4 @@
-//! Where the core differs from the course's Python on purpose: one test for each difference.
+//! One test for each intentional difference between the Rust core and the course's Python.
 
 use canonical::BodyFault;
 use lifecycle::{
@@ -79,12 +79,12 @@ fn a_record_that_leaves_quarantine_leaves_the_quarantine_list() {
     };
     assert_eq!(depth(vec![]), 0);
     assert_eq!(depth(vec![Action::ReceiveCycle]), 1);
-    // The Python's list would still hold the record that is HELD now.
+    // The Python's list would still contain the record, although it is now HELD.
     assert_eq!(depth(vec![Action::ReceiveCycle, Action::Redrive]), 0);
 }
 
 #[test]
-fn what_cannot_be_hashed_faithfully_is_refused_with_a_code() {
+fn a_body_without_a_canonical_form_is_rejected_with_a_code() {
     let nested = |levels: usize| format!("{}1{}", r#"{"a":"#.repeat(levels), "}".repeat(levels));
     assert!(Body::parse(nested(128).as_bytes()).is_ok());
     for (text, fault, code) in [

@@ -1,4 +1,4 @@
-//! The exhaustive check: exact, the same however it is shared out, with shortest runs that the lab itself plays.
+//! The model checker is exact, does not depend on how the search is sliced, and finds shortest runs that the lab can replay.
 
 use lifecycle::{
     Action, Adversary, Answer, Checkpoint, Finding, Gate, GateSet, Invariant, Lifecycle, Link, OutsideEffect,
@@ -10,13 +10,13 @@ fn rules(text: &str) -> Rules {
     Link::read(&format!("1.lifecycle....{text}")).unwrap().rules.unwrap()
 }
 
-fn whole(rules: Rules) -> Check<Adversary> {
+fn run_check(rules: Rules) -> Check<Adversary> {
     let mut check = Check::new(Adversary::new(rules).unwrap(), Bounds::default());
     assert_eq!(check.run(u64::MAX), Ended::Done);
     check
 }
 
-/// Every gate off alone, every variant, and all final gates off: where something breaks.
+/// Weakened rules: each gate off by itself, each variant, all final gates off, and one gate and variant combined.
 fn experiments() -> Vec<Rules> {
     let redrive = (1..=8).map(|number| rules(&format!("p3-1-12~r{number}")));
     let consume = (1..=5).map(|number| rules(&format!("p3-1-12~f{number}")));
@@ -24,7 +24,7 @@ fn experiments() -> Vec<Rules> {
     redrive.chain(consume).chain(variants.map(|text| rules(&format!("p3-1-12~{text}")))).collect()
 }
 
-fn broken_runs(check: &Check<Adversary>) -> Vec<(Invariant, Vec<u16>)> {
+fn counterexamples(check: &Check<Adversary>) -> Vec<(Invariant, Vec<u16>)> {
     let first =
         |invariant: Invariant| Some((invariant, check.path(check.first(Finding::Broken(invariant).mark())?)));
     Invariant::ALL.into_iter().filter_map(first).collect()
@@ -32,30 +32,30 @@ fn broken_runs(check: &Check<Adversary>) -> Vec<(Invariant, Vec<u16>)> {
 
 #[test]
 fn under_the_courses_rules_every_invariant_holds_in_every_run() {
-    assert_eq!(broken_runs(&whole(Rules::default())), []);
+    assert_eq!(counterexamples(&run_check(Rules::default())), []);
     assert!(!Rules::default().altered());
 }
 
 #[test]
-fn the_same_is_found_however_the_check_is_shared_out() {
+fn results_do_not_depend_on_how_the_search_is_sliced() {
     let adversary = Adversary::new(rules("p3-1-12~r2~va")).unwrap();
     let mut at_once = Check::new(adversary, Bounds::default());
     let ended = at_once.run(u64::MAX);
-    let mut in_shares = Check::new(adversary, Bounds::default());
-    let mut shares = 0;
-    while in_shares.run(1_000) == Ended::Paused {
-        shares += 1;
+    let mut in_slices = Check::new(adversary, Bounds::default());
+    let mut slices = 0;
+    while in_slices.run(1_000) == Ended::Paused {
+        slices += 1;
     }
-    assert!(shares > 50, "{shares}");
-    assert_eq!(ReportView::of(&in_shares, ended), ReportView::of(&at_once, ended));
+    assert!(slices > 50, "{slices}");
+    assert_eq!(ReportView::of(&in_slices, ended), ReportView::of(&at_once, ended));
 }
 
 #[test]
-fn steps_that_share_their_work_are_those_that_are_asked_one_by_one() {
-    // Each budget and the age are met within these bounds too, in fewer states.
+fn batched_steps_match_individual_steps() {
+    // This smaller policy still reaches both budgets and the TTL, in fewer states.
     let narrow = rules("p2-1-2").policy;
     for rules in experiments().into_iter().chain([Rules::default()]) {
-        let check = whole(Rules { policy: narrow, ..rules });
+        let check = run_check(Rules { policy: narrow, ..rules });
         let model = check.model();
         for (state, _) in check.tree() {
             let mut shared = Vec::new();
@@ -68,8 +68,8 @@ fn steps_that_share_their_work_are_those_that_are_asked_one_by_one() {
 }
 
 #[test]
-fn a_bit_for_each_number_finds_the_same_in_the_same_order() {
-    /// Three digits that go up by their own ways, packed into fewer than a thousand numbers.
+fn the_bit_set_and_the_hash_table_find_the_same_states_in_order() {
+    /// A counter that adds 1, 20 or 300 and stays below 1,000.
     #[derive(Clone, Copy)]
     struct Digits {
         dense: bool,
@@ -119,7 +119,7 @@ fn a_bit_for_each_number_finds_the_same_in_the_same_order() {
 }
 
 #[test]
-fn a_bound_that_is_reached_is_said() {
+fn reaching_a_limit_is_reported() {
     let adversary = Adversary::new(Rules::default()).unwrap();
     let mut few = Check::new(adversary, Bounds { states: 100, ..Bounds::default() });
     assert_eq!(few.run(u64::MAX), Ended::Full);
@@ -132,7 +132,7 @@ fn a_bound_that_is_reached_is_said() {
 }
 
 #[test]
-fn a_world_that_turns_less_reaches_less_and_a_fixture_reaches_what_the_rules_do_not() {
+fn limiting_mutations_shrinks_the_state_space_and_fixtures_extend_it() {
     let states = |adversary| {
         let mut check = Check::new(adversary, Bounds::default());
         assert_eq!(check.run(u64::MAX), Ended::Done);
@@ -142,7 +142,7 @@ fn a_world_that_turns_less_reaches_less_and_a_fixture_reaches_what_the_rules_do_
     let adversary = Adversary::new(Rules::default()).unwrap();
     let (all, reached) = states(adversary);
     assert!(!reached);
-    // Without any turn of the world the consumer never learns the schema: the message is never redriven.
+    // With no environment changes the consumer never supports the schema, so the message is never redriven.
     let (none, _) = states(adversary.with_mutations(0));
     assert_eq!(none, 112);
     assert!(states(adversary.with_mutations(2)).0 > none);
@@ -151,8 +151,8 @@ fn a_world_that_turns_less_reaches_less_and_a_fixture_reaches_what_the_rules_do_
 }
 
 #[test]
-fn what_never_happens_is_what_the_design_says_and_changes_when_a_consume_goes_back() {
-    let course = ReportView::of(&whole(Rules::default()), Ended::Done);
+fn the_redrive_budget_gate_refuses_only_if_a_failed_consume_returns_to_the_dlq() {
+    let course = ReportView::of(&run_check(Rules::default()), Ended::Done);
     let idle = |report: &ReportView| -> Vec<_> {
         report.gates.iter().filter(|it| it.run.is_none()).map(|it| (it.at, it.gate)).collect()
     };
@@ -163,14 +163,14 @@ fn what_never_happens_is_what_the_design_says_and_changes_when_a_consume_goes_ba
             && matches!(it.answer, Answer::Held { at: Checkpoint::Redrive, reason } if reason.code() == "not_quarantined")
     });
     assert!(again.is_some(), "a second press of redrive holds a redriven message");
-    let returns = ReportView::of(&whole(rules("p3-1-12~vq")), Ended::Done);
+    let returns = ReportView::of(&run_check(rules("p3-1-12~vq")), Ended::Done);
     assert_eq!(idle(&returns), [(Checkpoint::Consume, Gate::Schema)]);
     assert!(returns.rejected_at_consume);
 }
 
 #[test]
-fn every_run_of_the_graph_opens_in_the_lab_also_one_that_ends_where_nothing_changes() {
-    let report = ReportView::of(&whole(Rules::default()), Ended::Done);
+fn every_edge_link_opens_even_if_its_last_step_changes_nothing() {
+    let report = ReportView::of(&run_check(Rules::default()), Ended::Done);
     let still = report.edges.iter().filter(|edge| matches!(edge.answer, Answer::Unchanged(_))).count();
     assert!(still > 0);
     for edge in &report.edges {
@@ -180,10 +180,10 @@ fn every_run_of_the_graph_opens_in_the_lab_also_one_that_ends_where_nothing_chan
 }
 
 #[test]
-fn no_counterexample_can_lose_a_step() {
+fn every_counterexample_is_minimal() {
     for rules in experiments() {
-        let check = whole(rules);
-        for (invariant, run) in broken_runs(&check) {
+        let check = run_check(rules);
+        for (invariant, run) in counterexamples(&check) {
             assert!(breaks(check.model(), &run, invariant), "{invariant:?}: {run:?}");
             for left_out in 0..run.len() {
                 let mut shorter = run.clone();
@@ -197,7 +197,7 @@ fn no_counterexample_can_lose_a_step() {
     }
 }
 
-/// Whether a run breaks an invariant; a step that is not possible where it comes is left out.
+/// Whether a run violates an invariant. Steps that are not enabled are skipped.
 fn breaks(model: &Adversary, run: &[u16], invariant: Invariant) -> bool {
     let mut state = model.initial();
     let steps = run.iter().filter_map(|action| {
@@ -209,10 +209,10 @@ fn breaks(model: &Adversary, run: &[u16], invariant: Invariant) -> bool {
 }
 
 #[test]
-fn every_counterexample_is_played_by_the_lab_from_its_link_to_the_violation() {
+fn every_counterexample_link_replays_to_its_violation() {
     let mut played = 0;
     for rules in experiments() {
-        let report = ReportView::of(&whole(rules), Ended::Done);
+        let report = ReportView::of(&run_check(rules), Ended::Done);
         for invariant in report.invariants {
             let Some(run) = invariant.run else { continue };
             let mut session = Session::new(Lifecycle::course());
@@ -233,7 +233,7 @@ fn every_counterexample_is_played_by_the_lab_from_its_link_to_the_violation() {
     assert!(played > 12, "{played}");
 }
 
-/// The sentence of an invariant, asked of real records, independently of the model.
+/// Checks an invariant on full records, independently of the model.
 fn is_violated(invariant: Invariant, before: &World, after: &World, session: &Session) -> bool {
     let (was, is) = (&before.record.life, &after.record.life);
     let policy = session.lab().rules.policy;
@@ -253,7 +253,7 @@ fn is_violated(invariant: Invariant, before: &World, after: &World, session: &Se
             is.state.name() == StateName::Redriven && was.state.name() != StateName::Quarantined
         }
         Invariant::HeldIsFinal => was.state.name() == StateName::Held && is.state.name() != StateName::Held,
-        // The request lies as it was when the redrive passed.
+        // The request has not changed since the redrive passed.
         Invariant::SuccessIsApproved => succeeded && before.request.approval == lifecycle::Approval::Missing,
         Invariant::SuccessIsIntact => {
             succeeded && !(record.operation_id_intact() && record.is_original(&record.body))
@@ -265,10 +265,10 @@ fn is_violated(invariant: Invariant, before: &World, after: &World, session: &Se
 }
 
 #[test]
-fn the_model_answers_as_real_records_do_in_every_state_and_step() {
+fn the_model_matches_full_records_in_every_state_and_step() {
     let narrow = |text: &str| rules(&format!("p2-1-2{text}"));
     for rules in [narrow(""), narrow("~r35~va"), narrow("~f345~vb"), narrow("~r18~f1~vqt")] {
-        let check = whole(rules);
+        let check = run_check(rules);
         let model = check.model();
         let lab = Lifecycle { rules, ..Lifecycle::course() };
         let mut reached: Vec<(Vec<u16>, World)> = Vec::new();
@@ -286,7 +286,7 @@ fn the_model_answers_as_real_records_do_in_every_state_and_step() {
             let life = world.record.life;
             assert_eq!(life.state.name(), state.life.state.name(), "{run:?}");
             for action in 0..model.actions() {
-                let Some(Transition { to, edge: told, .. }) = model.step(&state, action) else { continue };
+                let Some(Transition { to, edge: kind, .. }) = model.step(&state, action) else { continue };
                 let longer = [run.as_slice(), &[action]].concat();
                 let (after, answer) = play(&lab, model, &world, &longer);
                 let counters = |life: &lifecycle::Life| {
@@ -294,8 +294,8 @@ fn the_model_answers_as_real_records_do_in_every_state_and_step() {
                 };
                 assert_eq!(after.record.life.state.name(), to.life.state.name(), "{longer:?}");
                 assert_eq!(counters(&after.record.life), counters(&to.life), "{longer:?}");
-                if let (Some(told), Some((of, answer))) = (told, answer) {
-                    assert_eq!(usize::from(told), edge(life.state.name(), of, answer), "{longer:?}");
+                if let (Some(kind), Some((of, answer))) = (kind, answer) {
+                    assert_eq!(usize::from(kind), edge(life.state.name(), of, answer), "{longer:?}");
                 }
                 steps += 1;
             }
@@ -305,7 +305,7 @@ fn the_model_answers_as_real_records_do_in_every_state_and_step() {
     }
 }
 
-/// Plays the last step of a run in the lab, on real records; the answer of its move, if it is one.
+/// Applies the last step of a run to a full record. Returns the new state and, for a move, its outcome.
 fn play(
     lab: &Lifecycle,
     model: &Adversary,
@@ -316,16 +316,16 @@ fn play(
     let mut world = world.clone();
     let mut answer = None;
     for action in &model.lab_actions(run)[before..] {
-        let told = lab.apply(&world, action);
+        let step = lab.apply(&world, action);
         let of = lifecycle::Move::ALL.into_iter().find(|of| of.action() == *action);
-        answer = of.map(|of| (of, told.answer));
-        world = told.state;
+        answer = of.map(|of| (of, step.answer));
+        world = step.state;
     }
     (world, answer)
 }
 
 #[test]
-fn rules_come_back_from_a_link_and_odd_ones_are_refused() {
+fn rules_round_trip_through_a_link_and_invalid_ones_are_rejected() {
     let odd = Rules {
         policy: Policy { receive_budget: 7.try_into().unwrap(), redrive_budget: 0, ttl: 99 },
         redrive_off: [Gate::Age, Gate::RedriveBudget].into_iter().collect(),

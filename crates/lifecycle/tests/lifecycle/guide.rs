@@ -2,7 +2,7 @@
 //!
 //! The search applies every move, Hold, Rewind and every input with two or three values: both sides of the TTL, a consumer
 //! with and without v2, the three side effects, and so on. Undo, Redo and Jump only return to states that it has visited.
-//! Redrives and successes are counted up to 2. The judge reads the message and its history, never the gates or the advice.
+//! Redrives and successes are counted up to 2. The oracle reads the message and its history, never the gates or the advice.
 
 use lifecycle::StateName::{Held, Quarantined, Ready, Redriven, Retry, Succeeded};
 use lifecycle::operator::{Advice, Command, Operator, SideEffect};
@@ -12,13 +12,13 @@ use lifecycle::{
 use machine::Linked as _;
 use std::collections::{BTreeSet, VecDeque};
 
-/// As a link writes them: the four moves, two consumers, two clocks, another operation ID, and two side effects.
+/// Link-encoded actions: the four moves, two consumers, two clock values, another operation ID and two side effect values.
 const ACTIONS: &str = "o c d k s1 s1-2 n11 n12 ib3RoZXI u v";
 
-/// The longest way is three receives, a rewind, three pieces of work, a redrive and a consume.
+/// The guide's longest sequence is three receives, a rewind, three operator tasks, a redrive and a consume.
 const MAX_STEPS: usize = 10;
 
-/// What no work of an operator can change.
+/// The facts that no operator work can change.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 struct Facts {
     /// 0 for no side effect, 1 for an unknown one, 2 for one that happened.
@@ -71,7 +71,7 @@ impl Lab {
         }
     }
 
-    /// Whether the consumer reads the body, the fix is confirmed, and the redrive is approved.
+    /// Whether the consumer supports the body's schema, the fix is confirmed, and the redrive is approved.
     fn work(&self) -> [bool; 3] {
         let World { record, request, supported, .. } = self.world();
         [
@@ -102,7 +102,7 @@ impl Lab {
     fn after(&self, command: &Command) -> Lab {
         let mut next = self.clone();
         match command {
-            // The operator records nothing for these, and building a screen is what takes the time.
+            // Bypass the operator, which records nothing for these actions, because building its screen is slow.
             Command::Act(action) if !matches!(action, Action::Turn(Fixture::OutsideEffect(_))) => {
                 next.session.act(action).unwrap();
                 next.is_holding &= next.session.history().here() == self.session.history().here();
@@ -150,8 +150,8 @@ impl Lab {
         );
     }
 
-    /// Judges where the guide leads from this state, and returns that end.
-    fn judge(&self) -> StateName {
+    /// Follows the guide from this state, checks the result against the oracle, and returns the final state.
+    fn check_guide(&self) -> StateName {
         let end = self.follow_guide();
         let is_processed = end.successes() > self.successes();
         let could_duplicate = self.effect != SideEffect::None || self.successes() > 0;
@@ -159,11 +159,11 @@ impl Lab {
 
         let (from, then) = self.before_refusal.unwrap_or((self.state(), self.facts()));
         let mut now = self.facts();
-        // A candidate belongs to the redrive, so it no longer matters once that is done.
+        // A candidate body applies only to the redrive, so it no longer matters afterward.
         now.changed[2] &= from != Redriven;
         let is_used_up = from != Redriven && self.world().record.life.redrives > 0;
         let is_unsafe = could_duplicate || now.forbid_redrive() || is_used_up;
-        // An unknown effect may be ruled out after the refusal; any other change makes another case.
+        // An unknown side effect may be ruled out after the refusal; any other change creates a different case.
         let changed = [then.changed[0], then.changed[1], then.changed[2] && from != Redriven];
         let was_unsafe = then.effect == 2 || then.expired || changed.contains(&true);
         let is_untouched = end.work() == self.work();
@@ -201,14 +201,14 @@ fn commands(has_candidate: bool) -> Vec<Command> {
     actions.chain([Command::EffectHappened, Command::Hold, Command::Rewind]).collect()
 }
 
-/// Judges every reachable state under these rules, and returns the states in which the guide ends.
+/// Checks the guide from every reachable state under these rules, and returns the states in which it ends.
 fn search(rules: &str, has_candidate: bool) -> BTreeSet<&'static str> {
     let start = Lab::new(Lifecycle { rules: Rules::read(rules).unwrap(), ..Lifecycle::course() });
     let commands = commands(has_candidate);
     let (mut seen, mut ends) = (BTreeSet::from([start.key()]), BTreeSet::new());
     let mut queue = VecDeque::from([start]);
     while let Some(lab) = queue.pop_front() {
-        ends.insert(lab.judge().code());
+        ends.insert(lab.check_guide().code());
         queue
             .extend(commands.iter().map(|command| lab.after(command)).filter(|next| seen.insert(next.key())));
     }
@@ -218,7 +218,7 @@ fn search(rules: &str, has_candidate: bool) -> BTreeSet<&'static str> {
 
 #[test]
 fn with_all_gates_on_the_guide_never_changes_a_fact_or_duplicates_a_side_effect() {
-    // It stops in the main queue where a receive would duplicate the side effect.
+    // READY and RETRY are included because the guide stops there if a receive would duplicate the side effect.
     assert_eq!(search("p3-1-12", true), ["READY", "RETRY", "QUARANTINED", "HELD", "SUCCEEDED"].into());
 }
 

@@ -1,4 +1,4 @@
-//! Laws that hold for every path: counters, identity, refusals, and the finer step against the cycle.
+//! Properties that hold on every path: counters, identity, refusals, and single receives matching a whole cycle.
 
 use canonical::canonical_json;
 use lifecycle::{
@@ -8,7 +8,7 @@ use lifecycle::{
 use machine::Machine;
 use proptest::prelude::*;
 
-/// Everything that can be done without placing the record by hand.
+/// Generates any action except forcing the message's state.
 fn action() -> impl Strategy<Value = Action> {
     prop_oneof![
         Just(Action::ReceiveOnce),
@@ -53,7 +53,7 @@ fn lab() -> impl Strategy<Value = Lifecycle> {
     })
 }
 
-fn judged(events: &[Event]) -> Vec<Verdict> {
+fn gate_verdicts(events: &[Event]) -> Vec<Verdict> {
     let verdict = |event: &Event| match event.what {
         EventKind::Judged { verdict, .. } => Some(verdict),
         _ => None,
@@ -61,7 +61,7 @@ fn judged(events: &[Event]) -> Vec<Verdict> {
     events.iter().filter_map(verdict).collect()
 }
 
-/// 0 when the fact is true, 1 when it is false: a number that is below 1 exactly when the fact is true.
+/// Maps true to 0 and false to 1, so that the result is below 1 exactly when the fact is true.
 fn zero_if<T: From<u8>>(below: Fact<bool>) -> Fact<T> {
     match below {
         Fact::Known(below) => Fact::Known(T::from(u8::from(!below))),
@@ -70,16 +70,16 @@ fn zero_if<T: From<u8>>(below: Fact<bool>) -> Fact<T> {
 }
 
 proptest! {
-    // A failure found here becomes a vector or a named test, not a seed file.
+    // Turn any failure into a test vector or a named test instead of keeping a seed file.
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn nothing_that_must_last_ever_changes(lab in lab(), actions in proptest::collection::vec(action(), 0..40)) {
+    fn every_action_preserves_the_record_invariants(lab in lab(), actions in proptest::collection::vec(action(), 0..40)) {
         let mut world = lab.initial();
         for action in actions {
             let before = world.clone();
-            let told = lab.apply(&world, &action);
-            world = told.state;
+            let result = lab.apply(&world, &action);
+            world = result.state;
             let (was, is) = (&before.record, &world.record);
             prop_assert_eq!(&is.original_operation_id, &was.original_operation_id);
             prop_assert_eq!(&is.original_body, &was.original_body);
@@ -87,24 +87,24 @@ proptest! {
             prop_assert!(is.life.total_receives >= was.life.total_receives);
             prop_assert!(is.life.redrives <= u32::from(lab.rules.policy.redrive_budget));
             prop_assert!(is.life.receives_this_cycle <= u32::from(lab.rules.policy.receive_budget.get()));
-            if let Answer::Held { .. } = told.answer {
+            if let Answer::Held { .. } = result.answer {
                 prop_assert_eq!(is.life.state.name(), StateName::Held);
                 let counters = |mark: Mark| (mark.receives_this_cycle, mark.total_receives, mark.redrives);
                 prop_assert_eq!(counters(Mark::of(&is.life)), counters(Mark::of(&was.life)));
             }
-            if let Answer::Unchanged(_) | Answer::Refused(_) = told.answer {
+            if let Answer::Unchanged(_) | Answer::Refused(_) = result.answer {
                 prop_assert_eq!(&world, &before);
-                prop_assert!(told.events.is_empty());
+                prop_assert!(result.events.is_empty());
             }
-            // The last event, when there is one, leaves the record as the step does.
-            if let Some(last) = told.events.last() {
+            // The last event's snapshot must match the state after the step.
+            if let Some(last) = result.events.last() {
                 prop_assert_eq!(last.after, Mark::of(&is.life));
             }
         }
     }
 
     #[test]
-    fn a_cycle_is_exactly_its_receives(lab in lab(), fixtures in proptest::collection::vec(fixture(), 0..20)) {
+    fn a_receive_cycle_equals_repeated_single_receives(lab in lab(), fixtures in proptest::collection::vec(fixture(), 0..20)) {
         let mut cycle = lab.initial();
         for fixture in fixtures {
             lab.act(&mut cycle, &Action::Turn(fixture), &mut |_| ());
@@ -121,7 +121,7 @@ proptest! {
     }
 
     #[test]
-    fn a_listed_move_changes_the_world_or_holds_it_and_no_other_does(
+    fn only_unlisted_moves_return_unchanged(
         lab in lab(), actions in proptest::collection::vec(action(), 0..20)
     ) {
         let mut world = lab.initial();
@@ -137,7 +137,7 @@ proptest! {
     }
 
     #[test]
-    fn a_redrive_judges_every_gate_and_the_first_that_fails_decides(
+    fn every_redrive_gate_gets_a_verdict_and_the_first_failure_refuses(
         facts in proptest::collection::vec(prop_oneof![
             Just(Fact::Known(true)), Just(Fact::Known(false)), Just(Fact::Unknown)
         ], 8)
@@ -172,23 +172,23 @@ proptest! {
     }
 
     #[test]
-    fn canonical_text_is_its_own_canonical_form(text in json_text()) {
+    fn canonicalization_is_idempotent(text in json_text()) {
         let canonical = canonical_json(text.as_bytes()).unwrap();
         prop_assert_eq!(canonical_json(canonical.as_bytes()).unwrap(), canonical);
     }
 
     #[test]
-    fn any_bytes_are_read_or_refused_and_never_a_panic(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
+    fn parsing_arbitrary_bytes_never_panics(bytes in proptest::collection::vec(any::<u8>(), 0..200)) {
         let _ = Body::parse(&bytes);
     }
 
     #[test]
-    fn any_near_json_is_read_or_refused_and_never_a_panic(text in "[\\[\\]{}\",:0-9eE+.ntfu\\\\ \u{e01}-]{0,60}") {
+    fn parsing_json_like_text_never_panics(text in "[\\[\\]{}\",:0-9eE+.ntfu\\\\ \u{e01}-]{0,60}") {
         let _ = canonical_json(text.as_bytes());
     }
 }
 
-/// JSON texts with every kind of value, escapes, repeated keys and loose white space.
+/// Generates JSON texts with every kind of value, escapes, duplicate keys and extra whitespace.
 fn json_text() -> impl Strategy<Value = String> {
     let string = prop_oneof![
         "[a-c\u{e01}\u{1f600} ]{0,4}".prop_map(|text| format!("\"{text}\"")),
@@ -215,7 +215,7 @@ fn json_text() -> impl Strategy<Value = String> {
 }
 
 #[test]
-fn a_passing_fault_heals_within_the_budget_and_poison_does_not() {
+fn a_transient_failure_recovers_within_the_budget_and_a_poison_message_does_not() {
     let lab = Lifecycle::course();
     let mut world = lab.initial();
     lab.act(&mut world, &Action::ReceiveOnce, &mut |_| ());
@@ -224,7 +224,7 @@ fn a_passing_fault_heals_within_the_budget_and_poison_does_not() {
     assert_eq!(answer, Answer::Moved(StateName::Succeeded));
     assert_eq!(world.record.life.total_receives, 2);
 
-    // Poison: the fix comes too late, and no receive is left to find it.
+    // Poison message: the fix arrives after the receive budget is exhausted.
     let mut world = lab.initial();
     lab.act(&mut world, &Action::ReceiveCycle, &mut |_| ());
     lab.act(&mut world, &Action::Turn(Fixture::Supported([1, 2].into())), &mut |_| ());
@@ -251,8 +251,8 @@ fn the_last_receive_of_the_budget_quarantines_at_once() {
 }
 
 #[test]
-fn a_receive_beyond_the_budget_is_counted_nowhere() {
-    // Only a fixture leads here: RETRY with three receives of three.
+fn a_receive_beyond_the_budget_is_not_counted() {
+    // Only a fixture can produce this state: RETRY with all three receives used.
     let lab = Lifecycle::course();
     let mut world = lab.initial();
     lab.act(&mut world, &Action::ReceiveCycle, &mut |_| ());
@@ -263,16 +263,16 @@ fn a_receive_beyond_the_budget_is_counted_nowhere() {
 }
 
 #[test]
-fn the_events_of_the_courses_way_come_in_order() {
+fn the_course_example_emits_its_events_in_order() {
     let lab = Lifecycle::course();
     let received = |events: &[Event]| {
         events.iter().filter(|event| matches!(event.what, EventKind::Received { .. })).count()
     };
     let mut world = lab.initial();
     let mut step = |action: Action| {
-        let told = lab.apply(&world, &action);
-        world = told.state;
-        told.events
+        let result = lab.apply(&world, &action);
+        world = result.state;
+        result.events
     };
     let cycle = step(Action::ReceiveCycle);
     assert_eq!(received(&cycle), 3);
@@ -291,18 +291,18 @@ fn the_events_of_the_courses_way_come_in_order() {
         assert_eq!(step(Action::Turn(fixture))[0].what, EventKind::Turned);
     }
     let redrive = step(Action::Redrive);
-    assert_eq!(judged(&redrive), [Verdict::Passed; 8]);
+    assert_eq!(gate_verdicts(&redrive), [Verdict::Passed; 8]);
     assert_eq!(
         redrive.last().unwrap().what,
         EventKind::Moved { from: StateName::Quarantined, to: StateName::Redriven }
     );
     let consume = step(Action::Consume);
-    assert_eq!(judged(&consume), [Verdict::Passed; 5]);
+    assert_eq!(gate_verdicts(&consume), [Verdict::Passed; 5]);
     assert_eq!(received(&consume), 1);
 }
 
 #[test]
-fn what_nobody_knows_does_not_pass() {
+fn an_unknown_fact_does_not_pass_a_gate() {
     let mut evidence = Lifecycle::course().initial().evidence(Policy::default());
     evidence.effect_known = Fact::Unknown;
     assert!(!Gate::KnownEffect.passes(&evidence));
@@ -314,34 +314,34 @@ fn what_nobody_knows_does_not_pass() {
 }
 
 #[test]
-fn a_fixture_that_cannot_be_turned_changes_nothing() {
+fn a_rejected_fixture_changes_nothing() {
     let lab = Lifecycle::course();
     let world = World { now: u32::MAX, ..lab.initial() };
-    let told = lab.apply(&world, &Action::Turn(Fixture::Tick));
-    assert_eq!((told.state, told.answer), (world, Answer::Refused(lifecycle::Refusal::LastTick)));
+    let result = lab.apply(&world, &Action::Turn(Fixture::Tick));
+    assert_eq!((result.state, result.answer), (world, Answer::Refused(lifecycle::Refusal::LastTick)));
     let mut empty = lab.initial();
     empty.record.body = Body::parse(b"{}").unwrap();
-    let told = lab.apply(&empty, &Action::Turn(Fixture::ChangeOneByte));
-    assert_eq!((told.state, told.answer), (empty, Answer::Refused(lifecycle::Refusal::NoByteToChange)));
+    let result = lab.apply(&empty, &Action::Turn(Fixture::ChangeOneByte));
+    assert_eq!((result.state, result.answer), (empty, Answer::Refused(lifecycle::Refusal::NoByteToChange)));
 }
 
 #[test]
-fn a_mebibyte_of_escapes_is_read_in_one_pass() {
-    // Looking back over the text at each escape would never end here.
+fn a_mebibyte_of_escapes_is_parsed_in_one_pass() {
+    // Rescanning the text at each escape would take quadratic time and hang this test.
     let escapes = r"\u0e01".repeat((canonical::MAX_BODY_BYTES - 8) / 6);
     let body = Body::parse(format!(r#"{{"a":"{escapes}"}}"#).as_bytes()).unwrap();
     assert_eq!(body.canonical().chars().count(), escapes.len() / 6 + 8);
 }
 
 #[test]
-fn an_operation_id_has_a_bound() {
+fn an_operation_id_is_limited_to_256_bytes() {
     assert!(OperationId::new(&"a".repeat(256)).is_ok());
     let error = OperationId::new(&"a".repeat(257)).unwrap_err();
     assert_eq!(error.code(), "operation_id_too_long");
 }
 
 #[test]
-fn every_fault_of_a_body_has_its_code() {
+fn each_body_error_has_its_own_code() {
     let large = vec![b' '; canonical::MAX_BODY_BYTES + 1];
     for (text, code) in [
         (&large[..], "body_too_large"),

@@ -1,4 +1,4 @@
-//! The tests of `lifecycle` as one program, which links faster than one per file.
+//! The tests of `lifecycle` as one binary, which links faster than one binary per file.
 
 mod agent_accidents;
 mod course_cases;

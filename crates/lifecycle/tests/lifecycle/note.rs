@@ -1,4 +1,4 @@
-//! The decision note and two branches side by side: each fact is the record's own.
+//! Tests that the decision note and the branch comparison report the record's actual values.
 
 use canonical::Piece;
 use lifecycle::{
@@ -27,7 +27,7 @@ fn ready() -> Vec<Action> {
 }
 
 #[test]
-fn a_note_is_written_once_something_was_decided() {
+fn a_note_exists_only_after_a_decision() {
     assert_eq!(session(&[]).note(), None);
     assert_eq!(session(&ready()).note(), None);
     let placed = session(&[Action::Turn(Fixture::State(StateName::Held))]);
@@ -36,7 +36,7 @@ fn a_note_is_written_once_something_was_decided() {
 }
 
 #[test]
-fn a_note_of_a_hold_says_when_it_was_received_why_it_is_poison_and_what_must_be_found() {
+fn a_hold_note_lists_the_receives_and_the_missing_evidence() {
     let more = [
         Action::Turn(Fixture::OutsideEffect(OutsideEffect::Unknown)),
         Action::Turn(Fixture::Clock(12)),
@@ -47,7 +47,7 @@ fn a_note_of_a_hold_says_when_it_was_received_why_it_is_poison_and_what_must_be_
     assert_eq!(note.decision, StateName::Held);
     let hold = note.hold.unwrap();
     assert_eq!((hold.at, hold.reason), (Checkpoint::Redrive, HoldReason::UnknownEffect));
-    // The gate that decided first; what also would have stopped it next.
+    // The gate that refused comes first, then the other gate that would have refused.
     assert_eq!(note.evidence_needed, [HoldReason::UnknownEffect, HoldReason::Expired]);
     assert_eq!(note.receives.iter().map(|receive| receive.at).collect::<Vec<_>>(), [0, 4, 4]);
     assert!(note.receives.iter().all(|it| it.handler == Handler::Rejected && it.supported == [1].into()));
@@ -62,7 +62,7 @@ fn a_note_of_a_hold_says_when_it_was_received_why_it_is_poison_and_what_must_be_
 }
 
 #[test]
-fn a_note_of_a_redrive_counts_it_and_a_later_accepted_receive() {
+fn a_redrive_note_includes_the_redrive_and_a_later_successful_receive() {
     let redriven = session(&[ready(), vec![Action::Redrive]].concat());
     let note = redriven.note().unwrap();
     assert_eq!((note.decision, note.hold, note.redrives), (StateName::Redriven, None, 1));
@@ -74,14 +74,14 @@ fn a_note_of_a_redrive_counts_it_and_a_later_accepted_receive() {
 }
 
 #[test]
-fn a_message_that_was_never_put_aside_is_not_called_poison() {
+fn a_message_that_was_never_quarantined_is_not_poison() {
     let note = session(&[Action::ReceiveOnce, Action::Redrive]).note().unwrap();
     assert!(!note.poison);
     assert_eq!(note.evidence_needed[0], HoldReason::NotQuarantined);
 }
 
 #[test]
-fn a_note_is_of_the_branch_one_stands_on() {
+fn a_note_covers_only_the_current_branch() {
     let mut session = session(&[Action::ReceiveCycle, Action::Redrive]);
     session.jump(0);
     session.act(&Action::Redrive).unwrap();
@@ -89,7 +89,7 @@ fn a_note_is_of_the_branch_one_stands_on() {
 }
 
 #[test]
-fn two_branches_are_told_from_the_last_moment_they_share() {
+fn two_branches_are_compared_from_their_last_shared_step() {
     let mut session = session(&ready());
     let fork = session.history().here().number();
     session.act(&Action::Turn(Fixture::Clock(12))).unwrap();
@@ -102,14 +102,14 @@ fn two_branches_are_told_from_the_last_moment_they_share() {
     assert_eq!((compared.here.moments.len(), compared.other.moments.len()), (1, 2));
     assert_eq!(compared.here.view.record.state, StateName::Redriven);
     assert_eq!(compared.other.view.record.state, StateName::Held);
-    // The way to the fork itself is a part of the way here.
+    // The fork is an ancestor of the current step, so its branch has no steps of its own.
     let behind = session.compare(fork).unwrap();
     assert_eq!((behind.common, behind.other.moments.len(), behind.here.moments.len()), (fork, 0, 1));
     assert_eq!(session.compare(99), None);
 }
 
 #[test]
-fn what_differs_in_a_body_is_shown_and_nothing_when_it_is_the_original() {
+fn only_a_changed_body_has_a_diff() {
     let mut session = session(&[]);
     let record = |session: &Session| session.lab().view(session.state()).record;
     assert_eq!(record(&session).difference, None);
@@ -122,7 +122,7 @@ fn what_differs_in_a_body_is_shown_and_nothing_when_it_is_the_original() {
 }
 
 #[test]
-fn what_is_turned_after_a_decision_does_not_change_its_note() {
+fn changing_inputs_after_a_decision_does_not_change_its_note() {
     let held = [ready(), vec![Action::Turn(Fixture::Clock(12)), Action::Redrive]].concat();
     let later = [
         Action::Turn(Fixture::Clock(0)),
@@ -136,13 +136,13 @@ fn what_is_turned_after_a_decision_does_not_change_its_note() {
     let redriven = [ready(), vec![Action::Redrive, Action::Consume]].concat();
     let note = session(&[redriven.clone(), vec![Action::Turn(Fixture::Clock(50))]].concat()).note().unwrap();
     assert_eq!((note.decided_at, note.approved, note.evidence_needed), (4, true, vec![]));
-    // Another decision on the same record has a note of its own.
+    // A later decision on the same message gets its own note.
     let again = session(&[redriven, vec![Action::Redrive]].concat()).note().unwrap();
     assert_eq!(again.evidence_needed[0], HoldReason::NotQuarantined);
 }
 
 #[test]
-fn a_note_tells_no_body_by_its_schema_or_its_link() {
+fn a_note_redacts_an_invalid_schema_and_flags_a_link_that_reveals_the_body() {
     let body = |text: &str| Action::Turn(Fixture::Body(lifecycle::Body::parse(text.as_bytes()).unwrap()));
     let typed =
         session(&[Action::ReceiveCycle, body(r#"{"schema_version":{"card":"4111"}}"#), Action::Redrive]);
@@ -154,7 +154,7 @@ fn a_note_tells_no_body_by_its_schema_or_its_link() {
 }
 
 #[test]
-fn a_message_that_was_accepted_in_the_end_is_not_called_poison() {
+fn a_message_that_succeeded_on_retry_is_not_poison() {
     let healed = [
         Action::ReceiveOnce,
         Action::Turn(Fixture::Supported([2].into())),

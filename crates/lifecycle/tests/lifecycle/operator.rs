@@ -5,7 +5,7 @@ use lifecycle::operator::{Advice, Challenge, Command, LabScreen, Operator, SideE
 use lifecycle::{Checkpoint, Gate, HoldReason, Lifecycle, Session};
 use machine::Linked as _;
 
-/// The screen after commands separated by spaces: a word, a link, or an action as a link writes it.
+/// Runs space-separated commands and returns the last screen. Each is a keyword, a link or a link-encoded action.
 fn after(commands: &str) -> LabScreen {
     let (mut session, mut operator) = (Session::new(Lifecycle::course()), Operator::default());
     let mut screen = None;
@@ -77,7 +77,7 @@ fn only_no_side_effect_passes_gate_four() {
 }
 
 #[test]
-fn a_link_keeps_the_hold_and_the_finding_and_only_then_has_version_three() {
+fn a_link_uses_version_three_only_to_carry_a_hold_or_a_finding() {
     for (commands, link) in [
         ("c u ", "1.lifecycle.c~u"),
         ("c hold", "3.lifecycle.c..o"),
@@ -89,7 +89,7 @@ fn a_link_keeps_the_hold_and_the_finding_and_only_then_has_version_three() {
 }
 
 #[test]
-fn the_diagram_gets_the_path_and_the_next_outcome() {
+fn the_screen_has_the_path_taken_and_the_next_transition() {
     let screen = after("c a");
     let path: Vec<_> = screen.path.iter().map(|it| (it.from, it.to)).collect();
     assert_eq!(path, [(Ready, Retry), (Retry, Retry), (Retry, Quarantined)]);
@@ -123,7 +123,7 @@ fn the_task_and_the_challenges_follow_the_state() {
 }
 
 #[test]
-fn the_guide_names_the_gate_that_no_work_can_pass() {
+fn the_guide_names_the_gate_that_the_operator_cannot_satisfy() {
     for (commands, advice, blocked_by) in [
         ("c a", Advice::Deploy, None),
         ("c s1-2", Advice::ConfirmFix, None),

@@ -1,4 +1,4 @@
-//! Predict first: the answers offered are those that some setting of the controls leads to, and one that none does.
+//! "Predict first" offers every outcome that the controls can produce, plus at most one that they cannot.
 
 use lifecycle::{
     Action, Answer, Approval, Body, Fixture, Lifecycle, Move, OperationId, OutsideEffect, Policy, Prospect,
@@ -10,9 +10,9 @@ fn body(text: &str) -> Body {
     Body::parse(text.as_bytes()).unwrap()
 }
 
-/// More positions of every control than a gate can tell apart, each as the fixtures that lead there.
-fn positions(lab: &Lifecycle) -> Vec<Vec<Fixture>> {
-    // The first tick at which the message is too old; a clock is turned to both sides of it.
+/// For each control, fixtures that set it to more values than the gates can distinguish.
+fn control_values(lab: &Lifecycle) -> Vec<Vec<Fixture>> {
+    // The tick at which the message expires. The clock is tested on both sides of it.
     let expired = lab.start.record.life.created_at + lab.rules.policy.ttl;
     let id = |text: &str| Fixture::OperationId(OperationId::new(text).unwrap());
     let bodies = [
@@ -44,21 +44,23 @@ fn positions(lab: &Lifecycle) -> Vec<Vec<Fixture>> {
     ]
 }
 
-fn turn(lab: &Lifecycle, world: &World, fixture: &Fixture) -> World {
+fn set_input(lab: &Lifecycle, world: &World, fixture: &Fixture) -> World {
     lab.apply(world, &Action::Turn(fixture.clone())).state
 }
 
-/// The world under every combination of those positions.
-fn turned(lab: &Lifecycle, world: &World) -> Vec<World> {
+/// Returns `world` under every combination of the control values.
+fn all_combinations(lab: &Lifecycle, world: &World) -> Vec<World> {
     let mut worlds = vec![world.clone()];
-    for control in positions(lab) {
-        worlds =
-            worlds.iter().flat_map(|world| control.iter().map(|fixture| turn(lab, world, fixture))).collect();
+    for control in control_values(lab) {
+        worlds = worlds
+            .iter()
+            .flat_map(|world| control.iter().map(|fixture| set_input(lab, world, fixture)))
+            .collect();
     }
     worlds
 }
 
-/// Every answer to `of` in these worlds.
+/// Returns the distinct outcomes of move `of` in these states.
 fn reachable(lab: &Lifecycle, worlds: &[World], of: Move) -> Vec<Answer> {
     let mut answers = Vec::new();
     for world in worlds {
@@ -74,8 +76,8 @@ fn after(lab: &Lifecycle, actions: &[Action]) -> World {
     actions.iter().fold(lab.initial(), |world, action| lab.apply(&world, action).state)
 }
 
-/// Moments of every state and counter that a prediction can be asked at.
-fn moments(lab: &Lifecycle) -> Vec<World> {
+/// Sample lab states that cover each lifecycle state and counter at which the learner can be asked to predict.
+fn sample_states(lab: &Lifecycle) -> Vec<World> {
     let ready = || {
         vec![
             Action::ReceiveCycle,
@@ -120,10 +122,10 @@ fn labs() -> Vec<Lifecycle> {
 }
 
 #[test]
-fn what_is_offered_is_reachable_but_for_at_most_one_answer_and_nothing_reachable_is_left_out() {
+fn choices_are_all_reachable_outcomes_plus_at_most_one_distractor() {
     for lab in labs() {
-        for world in moments(&lab) {
-            let worlds = turned(&lab, &world);
+        for world in sample_states(&lab) {
+            let worlds = all_combinations(&lab, &world);
             for of in Move::ALL {
                 let prospects = lab.prospects(&world, of);
                 let (within, beyond): (Vec<_>, Vec<_>) = prospects.iter().partition(|it| it.turns.is_some());
@@ -156,16 +158,16 @@ fn what_is_offered_is_reachable_but_for_at_most_one_answer_and_nothing_reachable
 }
 
 #[test]
-fn the_setting_named_for_an_answer_leads_there_and_none_is_named_for_the_present_one() {
+fn each_choice_lists_the_input_changes_that_produce_it() {
     for lab in labs() {
-        for world in moments(&lab) {
+        for world in sample_states(&lab) {
             for of in Move::ALL {
                 let now = lab.apply(&world, &of.action()).answer;
                 for Prospect { answer, turns } in lab.prospects(&world, of) {
                     let Some(turns) = turns else { continue };
                     assert_eq!(answer == now, turns.is_empty(), "{of:?} {answer:?}");
                     let there =
-                        turns.iter().fold(world.clone(), |world, fixture| turn(&lab, &world, fixture));
+                        turns.iter().fold(world.clone(), |world, fixture| set_input(&lab, &world, fixture));
                     assert_eq!(lab.apply(&there, &of.action()).answer, answer, "{of:?} after {turns:?}");
                 }
             }
@@ -174,16 +176,16 @@ fn the_setting_named_for_an_answer_leads_there_and_none_is_named_for_the_present
 }
 
 #[test]
-fn a_redrive_that_is_ready_can_be_stopped_by_one_turn_of_a_control_and_is_not_a_success() {
+fn one_input_change_blocks_a_ready_redrive_and_success_is_the_distractor() {
     let lab = Lifecycle::course();
-    let ready = &moments(&lab)[4];
+    let ready = &sample_states(&lab)[4];
     let prospects = lab.prospects(ready, Move::Redrive);
-    let told: Vec<_> = prospects.iter().map(|it| (it.answer, it.turns.as_ref().map(Vec::len))).collect();
+    let summary: Vec<_> = prospects.iter().map(|it| (it.answer, it.turns.as_ref().map(Vec::len))).collect();
     let held = |code: &str| {
         prospects.iter().find(|it| matches!(it.answer, Answer::Held { reason, .. } if reason.code() == code))
     };
-    assert_eq!(told[0], (Answer::Moved(StateName::Redriven), Some(0)));
-    assert_eq!(told[1], (Answer::Moved(StateName::Succeeded), None));
+    assert_eq!(summary[0], (Answer::Moved(StateName::Redriven), Some(0)));
+    assert_eq!(summary[1], (Answer::Moved(StateName::Succeeded), None));
     for code in
         ["approval_required", "unfixed", "unknown_effect", "expired", "operation_id_changed", "body_changed"]
     {

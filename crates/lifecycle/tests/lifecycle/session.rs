@@ -1,4 +1,4 @@
-//! History and links: every way through the tree gives the state that replaying the path gives; links come back exactly.
+//! History and links: any navigation gives the same state as replaying its path, and links round-trip exactly.
 
 use lifecycle::{
     Action, Answer, Approval, Body, Fixture, Lifecycle, Link, OperationId, OutsideEffect, Remediation,
@@ -50,29 +50,29 @@ fn action() -> impl Strategy<Value = Action> {
 }
 
 #[derive(Clone, Debug)]
-enum Go {
+enum Navigation {
     Act(Action),
     Back,
     Forward,
     Jump(u32),
 }
 
-fn go() -> impl Strategy<Value = Go> {
+fn navigation() -> impl Strategy<Value = Navigation> {
     prop_oneof![
-        4 => action().prop_map(Go::Act),
-        2 => Just(Go::Back),
-        1 => Just(Go::Forward),
-        1 => (0u32..30).prop_map(Go::Jump),
+        4 => action().prop_map(Navigation::Act),
+        2 => Just(Navigation::Back),
+        1 => Just(Navigation::Forward),
+        1 => (0u32..30).prop_map(Navigation::Jump),
     ]
 }
 
-fn walk(session: &mut Session, ways: &[Go]) {
-    for way in ways {
-        match way {
-            Go::Act(action) => drop(session.act(action).unwrap()),
-            Go::Back => drop(session.back()),
-            Go::Forward => drop(session.forward()),
-            Go::Jump(number) => drop(session.jump(*number)),
+fn navigate(session: &mut Session, commands: &[Navigation]) {
+    for command in commands {
+        match command {
+            Navigation::Act(action) => drop(session.act(action).unwrap()),
+            Navigation::Back => drop(session.back()),
+            Navigation::Forward => drop(session.forward()),
+            Navigation::Jump(number) => drop(session.jump(*number)),
         }
     }
 }
@@ -81,9 +81,9 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn every_moment_is_what_replaying_its_path_gives(ways in proptest::collection::vec(go(), 0..40)) {
+    fn every_history_entry_matches_a_replay_of_its_path(commands in proptest::collection::vec(navigation(), 0..40)) {
         let mut session = Session::new(Lifecycle::course());
-        walk(&mut session, &ways);
+        navigate(&mut session, &commands);
         let (lab, history) = (session.lab(), session.history());
         for (id, moment) in history.moments() {
             let actions = history.path_to(id).into_iter().filter_map(|id| history.action(id));
@@ -93,13 +93,13 @@ proptest! {
     }
 
     #[test]
-    fn two_ways_part_at_the_last_moment_they_share(
-        ways in proptest::collection::vec(go(), 0..40),
+    fn two_paths_diverge_at_their_last_shared_entry(
+        commands in proptest::collection::vec(navigation(), 0..40),
         one in 0u32..40,
         other in 0u32..40,
     ) {
         let mut session = Session::new(Lifecycle::course());
-        walk(&mut session, &ways);
+        navigate(&mut session, &commands);
         let history = session.history();
         let moment = |number| history.find(number).unwrap_or(history.here());
         let (one, other) = (moment(one), moment(other));
@@ -113,9 +113,9 @@ proptest! {
     }
 
     #[test]
-    fn back_and_forward_undo_each_other(ways in proptest::collection::vec(go(), 0..40)) {
+    fn back_and_forward_undo_each_other(commands in proptest::collection::vec(navigation(), 0..40)) {
         let mut session = Session::new(Lifecycle::course());
-        walk(&mut session, &ways);
+        navigate(&mut session, &commands);
         let here = session.history().here();
         if session.back() {
             prop_assert!(session.forward());
@@ -128,9 +128,9 @@ proptest! {
     }
 
     #[test]
-    fn a_link_opens_the_same_moment_with_the_same_branch_ahead(ways in proptest::collection::vec(go(), 0..40)) {
+    fn a_link_restores_the_state_and_the_redo_steps(commands in proptest::collection::vec(navigation(), 0..40)) {
         let mut session = Session::new(Lifecycle::course());
-        walk(&mut session, &ways);
+        navigate(&mut session, &commands);
         let link = session.link("pq").unwrap();
         prop_assert!(link.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._~".contains(&byte)), "{}", link);
         let mut opened = Session::new(Lifecycle::course());
@@ -146,7 +146,7 @@ proptest! {
     }
 
     #[test]
-    fn actions_come_back_from_a_link_exactly(actions in proptest::collection::vec(action(), 0..40), ahead in 0usize..40) {
+    fn actions_round_trip_through_a_link(actions in proptest::collection::vec(action(), 0..40), ahead in 0usize..40) {
         let position = actions.len().saturating_sub(ahead);
         let link = Link { position, ..Link::to(actions) };
         let text = link.write().unwrap();
@@ -154,7 +154,7 @@ proptest! {
     }
 
     #[test]
-    fn any_text_is_a_link_or_is_refused_and_the_session_stays(text in "(1\\.lifecycle\\.)?[a-z0-9~.%<>#\u{e01}-]{0,40}") {
+    fn an_invalid_link_leaves_the_session_unchanged(text in "(1\\.lifecycle\\.)?[a-z0-9~.%<>#\u{e01}-]{0,40}") {
         let mut session = Session::new(Lifecycle::course());
         session.act(&Action::ReceiveCycle).unwrap();
         let world = session.state().clone();
@@ -165,7 +165,7 @@ proptest! {
 }
 
 #[test]
-fn a_fork_keeps_the_branch_that_was_left() {
+fn a_new_branch_keeps_the_old_one() {
     let mut session = Session::new(Lifecycle::course());
     for action in [Action::ReceiveOnce, Action::ReceiveOnce] {
         session.act(&action).unwrap();
@@ -175,7 +175,7 @@ fn a_fork_keeps_the_branch_that_was_left() {
     let places: Vec<_> = session.timeline().iter().map(|moment| moment.place).collect();
     assert_eq!(places, [MomentPlace::Behind, MomentPlace::Behind, MomentPlace::Aside, MomentPlace::Here]);
     session.back();
-    // Forward follows the branch last gone; doing the other action again goes its old branch.
+    // `forward` follows the most recently visited branch, and repeating the other action reuses its old branch.
     assert!(session.forward());
     assert_eq!(session.state().record.life.state.name(), StateName::Held);
     session.back();
@@ -187,22 +187,22 @@ fn a_fork_keeps_the_branch_that_was_left() {
 }
 
 #[test]
-fn what_changes_nothing_makes_no_moment() {
+fn an_action_without_effect_adds_no_history_entry() {
     let mut session = Session::new(Lifecycle::course());
-    let told = session.act(&Action::Consume).unwrap();
-    assert_eq!(told.answer, Answer::Unchanged(StateName::Ready));
+    let step = session.act(&Action::Consume).unwrap();
+    assert_eq!(step.answer, Answer::Unchanged(StateName::Ready));
     assert_eq!(session.history().here(), MomentId::START);
     for nothing in [Fixture::RestoreBody, Fixture::Approval(Approval::Missing), Fixture::Clock(0)] {
         session.act(&Action::Turn(nothing)).unwrap();
         assert_eq!(session.history().here(), MomentId::START);
     }
-    let told = session.what_if(&Action::Redrive);
-    assert_eq!(told.state.record.life.state.name(), StateName::Held);
+    let step = session.what_if(&Action::Redrive);
+    assert_eq!(step.state.record.life.state.name(), StateName::Held);
     assert_eq!(session.state().record.life.state.name(), StateName::Ready);
 }
 
 #[test]
-fn a_link_that_says_nothing_says_why() {
+fn an_invalid_link_returns_the_matching_error() {
     let many_schemas =
         format!("1.lifecycle.s{}", (1..=65).map(|it| it.to_string()).collect::<Vec<_>>().join("-"));
     let long = format!("1.lifecycle.{}", "c~".repeat(MAX_LINK));
@@ -231,7 +231,7 @@ fn a_link_that_says_nothing_says_why() {
         ("1.lifecycle.c.x", LinkFault::Broken),
         ("1.lifecycle.c.1.<b>", LinkFault::Broken),
         ("1.lifecycle.c.1.p.extra", LinkFault::Broken),
-        // Read, and refused when replayed: nothing is consumed from READY.
+        // This link parses but fails on replay, because a consume has no effect in READY.
         ("1.lifecycle.k", LinkFault::Broken),
         ("1.lifecycle.t9999", LinkFault::TooLong),
         (long.as_str(), LinkFault::TooLong),
@@ -254,7 +254,7 @@ fn a_large_body_makes_a_link_too_long() {
 }
 
 #[test]
-fn a_link_holds_two_thousand_steps_and_says_when_there_are_more() {
+fn a_link_is_limited_to_two_thousand_steps() {
     let ticks = |count: usize| Link::to(vec![Action::Turn(Fixture::Tick); count]);
     assert_eq!(ticks(3).write().as_deref(), Ok("1.lifecycle.t3"));
     let most = ticks(2_000);
@@ -263,24 +263,24 @@ fn a_link_holds_two_thousand_steps_and_says_when_there_are_more() {
 }
 
 #[test]
-fn a_link_may_have_as_many_characters_as_the_bound_and_no_more() {
+fn the_link_length_limit_is_exact() {
     let start = "1.lifecycle.";
-    // Two characters a step: the bound is met exactly, by more steps than a link may name.
+    // At two characters per step, this link is exactly at the length limit but has too many steps.
     let full = format!("{start}{}", "c~".repeat((MAX_LINK - start.len()) / 2));
     assert_eq!(full.len(), MAX_LINK);
     assert_eq!(Link::read(&full), Err(LinkFault::TooLong));
-    // An unknown letter is reached only when the length was no fault.
+    // The unknown action code is reported only if the link is within the length limit.
     let unknown = format!("{start}{}", "z".repeat(MAX_LINK - start.len()));
     assert_eq!(Link::read(&unknown), Err(LinkFault::Broken));
     assert_eq!(Link::read(&format!("{unknown}z")), Err(LinkFault::TooLong));
 
     let id =
         |length: usize| Action::Turn(Fixture::OperationId(OperationId::new(&"a".repeat(length)).unwrap()));
-    // 23 ids of 256 bytes take 342 characters each with their letter, 22 separators follow.
+    // Each 256-byte ID takes 342 base64 characters, plus its action code and a separator.
     let mut link = Link::to(vec![id(256); 23]);
     let room = MAX_LINK - link.write().unwrap().len();
     assert!(room > 0);
-    // Base64 gives four characters for three bytes; a separator and a letter come before them.
+    // Base64 encodes three bytes as four characters; the separator and the action code take two more.
     link.actions.push(id((room - 2) * 3 / 4));
     link.position = 24;
     assert_eq!(link.write().map(|text| text.len()), Ok(MAX_LINK));
@@ -289,7 +289,7 @@ fn a_link_may_have_as_many_characters_as_the_bound_and_no_more() {
 }
 
 #[test]
-fn a_full_history_says_so_and_stays() {
+fn a_full_history_rejects_new_entries() {
     let lab = Lifecycle::course();
     let mut history = History::new(&lab);
     for now in 1..machine::MAX_MOMENTS {
@@ -298,13 +298,13 @@ fn a_full_history_says_so_and_stays() {
     let here = history.here();
     assert!(history.act(&lab, Action::Redrive).is_err());
     assert_eq!(history.here(), here);
-    // What was done before is still gone to.
+    // Existing entries can still be revisited.
     history.jump(MomentId::START);
     assert!(history.act(&lab, Action::Turn(Fixture::Clock(1))).is_ok());
 }
 
 #[test]
-fn every_prepared_situation_opens_one_move_before_the_answer_it_names() {
+fn every_preset_situation_is_one_move_from_its_stated_outcome() {
     let file = include_str!("../../../../web/src/labs/lifecycle/situations.json");
     let situations: Vec<serde_json::Value> = serde_json::from_str(file).unwrap();
     let mut codes = std::collections::BTreeSet::new();
@@ -326,6 +326,6 @@ fn every_prepared_situation_opens_one_move_before_the_answer_it_names() {
         assert_eq!(answer, text("answer"), "{situation}");
         codes.insert((text("move").to_owned(), answer));
     }
-    // Each of the eight codes of a redrive, the five of a consume, and both ways through.
+    // The eight redrive reason codes, the five consume reason codes, and one passing outcome for each of the two moves.
     assert_eq!(codes.len(), 8 + 5 + 2);
 }

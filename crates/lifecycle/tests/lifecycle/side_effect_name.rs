@@ -1,10 +1,10 @@
-//! The name of the side effect in links of version 4.
+//! Tests for the side effect's name, which version 4 links carry.
 
 use lifecycle::operator::{Command, Operator};
 use lifecycle::{Action, Lifecycle, Link, MAX_SIDE_EFFECT_CHARS, Rules, Session, SessionViews as _};
 use machine::LinkFault;
 
-/// "Email sent".
+/// "Email sent" in base64url.
 const NAME: &str = "RW1haWwgc2VudA";
 
 fn opened(link: &str) -> Result<Session, LinkFault> {
@@ -13,7 +13,7 @@ fn opened(link: &str) -> Result<Session, LinkFault> {
 }
 
 #[test]
-fn a_name_survives_the_link_exactly() {
+fn a_name_round_trips_through_a_link() {
     let longest = "ก".repeat(MAX_SIDE_EFFECT_CHARS);
     for name in ["Email sent", "ส่งอีเมลแล้ว 📧", "<b>a.b~c</b> & $1", &longest] {
         let link = Session::with_label(Lifecycle::course(), name).unwrap().link("").unwrap();
@@ -63,7 +63,7 @@ fn a_name_stays_with_its_message() {
 }
 
 #[test]
-fn the_note_knows_that_the_link_reveals_an_authors_body() {
+fn the_note_flags_a_link_that_reveals_a_custom_body() {
     for (link, reveals) in [
         ("2.lifecycle.c....beyJzY2hlbWFfdmVyc2lvbiI6M30", true),
         ("2.lifecycle.c....ib3JkZXItNDE", false),

@@ -4,7 +4,7 @@ use lifecycle::operator::{Command, LabScreen, Operator};
 use lifecycle::{Checkpoint, LetterPlace, Lifecycle, Session, StateName, Try, Verdict, story};
 use serde_json::Value;
 
-/// What the customer was charged before the redrive, and after it without the gate.
+/// For each example, the number of charges before the redrive, and after a redrive without the gate.
 const CHARGED: [(Option<u32>, Option<u32>); 9] = [
     (Some(0), Some(2)),
     (Some(0), Some(1)),
@@ -21,27 +21,27 @@ const CHARGED: [(Option<u32>, Option<u32>); 9] = [
 fn each_gate_of_the_story_stops_the_accident_that_happens_without_it() {
     for (gate, charged) in (0..).zip(CHARGED) {
         let without = story(gate, gate, false).unwrap();
-        assert_eq!((without.rest.charged, without.end.charged), charged, "letter {gate}");
-        assert_eq!(without.stopped_at, None, "letter {gate}");
+        assert_eq!((without.rest.charged, without.end.charged), charged, "example {gate}");
+        assert_eq!(without.stopped_at, None, "example {gate}");
         let with = story(gate, gate + 1, false).unwrap();
-        assert_eq!(with.stopped_at, Some(gate), "letter {gate}");
-        assert_eq!((with.end.place, with.end.charged), (LetterPlace::Held, charged.0), "letter {gate}");
+        assert_eq!(with.stopped_at, Some(gate), "example {gate}");
+        assert_eq!((with.end.place, with.end.charged), (LetterPlace::Held, charged.0), "example {gate}");
     }
     assert_eq!(story(9, 9, false), None);
 }
 
 #[test]
-fn a_mended_consumer_takes_the_letter_and_charges_once() {
-    let mended = story(2, 3, true).unwrap();
-    assert_eq!((mended.stopped_at, mended.end.charged), (None, Some(1)));
-    assert_eq!(mended.end.tries, [Try::Failed, Try::Failed, Try::Failed, Try::Worked]);
+fn a_fixed_consumer_processes_the_message_and_charges_once() {
+    let fixed = story(2, 3, true).unwrap();
+    assert_eq!((fixed.stopped_at, fixed.end.charged), (None, Some(1)));
+    assert_eq!(fixed.end.tries, [Try::Failed, Try::Failed, Try::Failed, Try::Worked]);
 }
 
 #[test]
-fn a_try_without_an_answer_is_known_to_have_worked_once_the_customer_was_charged_twice() {
-    let letter = story(3, 3, false).unwrap();
-    assert_eq!(letter.rest.tries, [Try::Failed, Try::Failed, Try::Unanswered]);
-    assert_eq!(letter.end.tries, [Try::Failed, Try::Failed, Try::Worked, Try::Worked]);
+fn a_duplicate_charge_reveals_that_the_unanswered_attempt_succeeded() {
+    let example = story(3, 3, false).unwrap();
+    assert_eq!(example.rest.tries, [Try::Failed, Try::Failed, Try::Unanswered]);
+    assert_eq!(example.end.tries, [Try::Failed, Try::Failed, Try::Worked, Try::Worked]);
 }
 
 fn lab_cases() -> Vec<Value> {

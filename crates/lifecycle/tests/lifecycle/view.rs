@@ -1,4 +1,4 @@
-//! What a screen is shown: facts as they were judged, identity, bodies, and which moves start here.
+//! Tests for the UI's views: recorded gate inputs, identity, bodies and available moves.
 
 use lifecycle::{
     Action, ActionView, Approval, Body, Fixture, Lifecycle, OperationId, OutsideEffect, Remediation, Session,
@@ -7,7 +7,7 @@ use lifecycle::{
 use machine::Machine;
 use serde_json::{Value, json};
 
-fn turn(fixture: Fixture) -> Action {
+fn set(fixture: Fixture) -> Action {
     Action::Turn(fixture)
 }
 
@@ -20,9 +20,9 @@ fn view_after(actions: impl IntoIterator<Item = Action>) -> Value {
 fn ready_to_redrive() -> Vec<Action> {
     vec![
         Action::ReceiveCycle,
-        turn(Fixture::Supported([1, 2].into())),
-        turn(Fixture::Approval(Approval::Granted)),
-        turn(Fixture::Remediation(Remediation::Fixed)),
+        set(Fixture::Supported([1, 2].into())),
+        set(Fixture::Approval(Approval::Granted)),
+        set(Fixture::Remediation(Remediation::Fixed)),
     ]
 }
 
@@ -30,13 +30,13 @@ fn verdicts(rows: &Value) -> Vec<&str> {
     rows.as_array().unwrap().iter().map(|row| row["verdict"].as_str().unwrap()).collect()
 }
 
-fn starting_here(view: &Value) -> Vec<&str> {
+fn applicable_moves(view: &Value) -> Vec<&str> {
     let moves = view["moves"].as_array().unwrap();
     moves.iter().filter(|it| it["starts_here"] == true).map(|it| it["name"].as_str().unwrap()).collect()
 }
 
 #[test]
-fn the_start_is_shown_whole() {
+fn the_initial_view_has_every_field() {
     let hash = "29ccf525a210c989528a437b05cbedefcdffdc379be1b6edc0fbfcc8cd7e28df";
     let view = view_after([]);
     assert_eq!(
@@ -94,15 +94,15 @@ fn the_start_is_shown_whole() {
 }
 
 #[test]
-fn a_stopped_redrive_shows_its_facts_as_they_were_judged() {
+fn a_refused_redrive_keeps_the_inputs_it_was_evaluated_with() {
     let mut actions = ready_to_redrive();
-    actions.extend([turn(Fixture::Clock(12)), Action::Redrive, turn(Fixture::Clock(3))]);
+    actions.extend([set(Fixture::Clock(12)), Action::Redrive, set(Fixture::Clock(3))]);
     let view = view_after(actions);
     assert_eq!(
         verdicts(&view["redrive_gates"]),
         ["passed", "passed", "passed", "passed", "stopped", "not_reached", "not_reached", "not_reached"]
     );
-    // The clock was turned back afterwards; what decided stays what it was.
+    // The clock was set back after the redrive, but the row keeps the age that the gate evaluated.
     assert_eq!(view["redrive_gates"][4]["fact"], json!({"age": {"age": 12, "ttl": 12, "alive": false}}));
     assert_eq!(view["redrive_gates"][0]["fact"], json!({"state": "QUARANTINED"}));
     assert_eq!(view["record"]["hold"], json!({"at": "redrive", "reason": "expired"}));
@@ -110,17 +110,17 @@ fn a_stopped_redrive_shows_its_facts_as_they_were_judged() {
 }
 
 #[test]
-fn the_clock_at_ttl_is_the_end_of_a_life() {
-    let alive = |now| view_after([turn(Fixture::Clock(now))])["record"]["alive"].clone();
+fn a_message_expires_exactly_at_its_ttl() {
+    let alive = |now| view_after([set(Fixture::Clock(now))])["record"]["alive"].clone();
     assert_eq!((alive(11), alive(12)), (json!(true), json!(false)));
 }
 
 #[test]
-fn a_consume_is_judged_without_the_candidate() {
+fn the_final_gates_ignore_the_candidate() {
     let mut actions = ready_to_redrive();
     actions.extend([
         Action::Redrive,
-        turn(Fixture::Candidate(Some(Body::parse(br#"{"schema_version":9}"#).unwrap()))),
+        set(Fixture::Candidate(Some(Body::parse(br#"{"schema_version":9}"#).unwrap()))),
         Action::Consume,
     ]);
     let view = view_after(actions);
@@ -132,12 +132,12 @@ fn a_consume_is_judged_without_the_candidate() {
 }
 
 #[test]
-fn changes_show_beside_the_original() {
+fn the_view_compares_the_id_and_body_with_the_originals() {
     let mut actions = ready_to_redrive();
     actions.extend([
-        turn(Fixture::OperationId(OperationId::new("other").unwrap())),
-        turn(Fixture::Body(Body::parse(b"{}").unwrap())),
-        turn(Fixture::OutsideEffect(OutsideEffect::Unknown)),
+        set(Fixture::OperationId(OperationId::new("other").unwrap())),
+        set(Fixture::Body(Body::parse(b"{}").unwrap())),
+        set(Fixture::OutsideEffect(OutsideEffect::Unknown)),
     ]);
     let view = view_after(actions.clone());
     let record = &view["record"];
@@ -149,7 +149,7 @@ fn changes_show_beside_the_original() {
         (&record["body"]["schema"], &record["body"]["same_as_original"]),
         (&Value::Null, &json!(false))
     );
-    actions.extend([turn(Fixture::RestoreBody), turn(Fixture::RestoreOperationId)]);
+    actions.extend([set(Fixture::RestoreBody), set(Fixture::RestoreOperationId)]);
     let restored = view_after(actions);
     assert_eq!(restored["record"]["body"]["same_as_original"], true);
     assert_eq!(restored["record"]["operation_id_same"], true);
@@ -158,26 +158,26 @@ fn changes_show_beside_the_original() {
 #[test]
 fn an_unusable_schema_is_shown_as_it_is_written() {
     let body = Body::parse(br#"{"schema_version":"2"}"#).unwrap();
-    let view = view_after([turn(Fixture::Body(body))]);
+    let view = view_after([set(Fixture::Body(body))]);
     assert_eq!(view["record"]["body"]["schema"], "\"2\"");
 }
 
 #[test]
-fn a_placed_state_forgets_trials_and_keeps_counters() {
+fn forcing_a_state_clears_gate_results_and_keeps_counters() {
     let mut actions = ready_to_redrive();
-    actions.extend([Action::Redrive, Action::Consume, turn(Fixture::State(StateName::Quarantined))]);
+    actions.extend([Action::Redrive, Action::Consume, set(Fixture::State(StateName::Quarantined))]);
     let view = view_after(actions);
     assert_eq!((&view["redrive_judged"], &view["final_judged"]), (&json!(false), &json!(false)));
     assert_eq!(view["record"]["total_receives"], 4);
     assert_eq!(view["quarantine_depth"], 1);
-    let held = view_after([turn(Fixture::State(StateName::Held))]);
+    let held = view_after([set(Fixture::State(StateName::Held))]);
     assert_eq!((&held["record"]["state"], &held["record"]["hold"]), (&json!("HELD"), &Value::Null));
 }
 
 #[test]
-fn a_redrive_of_a_held_record_leaves_one_gate_lit() {
+fn redriving_a_held_message_shows_only_one_refusing_gate() {
     let mut actions = ready_to_redrive();
-    actions.extend([Action::Redrive, turn(Fixture::Clock(12)), Action::Consume, Action::Redrive]);
+    actions.extend([Action::Redrive, set(Fixture::Clock(12)), Action::Consume, Action::Redrive]);
     let view = view_after(actions);
     assert_eq!(view["record"]["hold"], json!({"at": "redrive", "reason": "not_quarantined"}));
     let stopped = |rows: &Value| verdicts(rows).iter().filter(|verdict| **verdict == "stopped").count();
@@ -185,14 +185,14 @@ fn a_redrive_of_a_held_record_leaves_one_gate_lit() {
 }
 
 #[test]
-fn a_new_redrive_forgets_how_an_earlier_consume_was_judged() {
+fn a_new_redrive_clears_the_final_gate_results() {
     let mut lab = Lifecycle::course();
     lab.rules.policy.redrive_budget = 2;
     let mut actions = ready_to_redrive();
-    actions.extend([Action::Redrive, turn(Fixture::Clock(12)), Action::Consume]);
+    actions.extend([Action::Redrive, set(Fixture::Clock(12)), Action::Consume]);
     let mut world = actions.iter().fold(lab.initial(), |world, action| lab.apply(&world, action).state);
     assert!(lab.view(&world).final_judged);
-    // Levels place a record; here without the fixture that forgets, to see what redrive itself does.
+    // Set the state directly. `Fixture::State` also clears the gate results, which would hide whether the redrive does.
     world.record.life.state = lifecycle::State::Quarantined;
     world.now = 0;
     let world = lab.apply(&world, &Action::Redrive).state;
@@ -200,10 +200,10 @@ fn a_new_redrive_forgets_how_an_earlier_consume_was_judged() {
 }
 
 #[test]
-fn the_moves_that_start_here_are_listed() {
+fn each_state_lists_its_applicable_moves() {
     let at = |name| {
-        let view = view_after([turn(Fixture::State(name))]);
-        starting_here(&view).into_iter().map(str::to_owned).collect::<Vec<_>>()
+        let view = view_after([set(Fixture::State(name))]);
+        applicable_moves(&view).into_iter().map(str::to_owned).collect::<Vec<_>>()
     };
     assert_eq!(at(StateName::Ready), ["receive_once", "receive_cycle", "redrive"]);
     assert_eq!(at(StateName::Retry), ["receive_once", "redrive"]);
@@ -214,10 +214,10 @@ fn the_moves_that_start_here_are_listed() {
 }
 
 #[test]
-fn a_step_shows_answer_events_and_view_together() {
+fn a_step_view_has_the_outcome_events_and_view() {
     let lab = Lifecycle::course();
-    let told = lab.apply(&lab.initial(), &Action::Redrive);
-    let step = serde_json::to_value(lab.step_view(&told)).unwrap();
+    let result = lab.apply(&lab.initial(), &Action::Redrive);
+    let step = serde_json::to_value(lab.step_view(&result)).unwrap();
     assert_eq!(step["answer"], json!({"held": {"at": "redrive", "reason": "not_quarantined"}}));
     assert_eq!(
         step["events"][0],
@@ -233,37 +233,37 @@ fn a_step_shows_answer_events_and_view_together() {
 }
 
 #[test]
-fn every_action_is_named_in_the_timeline_by_its_values() {
+fn every_action_serializes_with_its_arguments() {
     let body = || Body::parse(br#"{"schema_version":3}"#).unwrap();
     for (action, named) in [
         (Action::ReceiveOnce, json!("receive_once")),
         (Action::ReceiveCycle, json!("receive_cycle")),
         (Action::Redrive, json!("redrive")),
         (Action::Consume, json!("consume")),
-        (turn(Fixture::Tick), json!("tick")),
-        (turn(Fixture::Clock(7)), json!({"clock": 7})),
-        (turn(Fixture::Supported([2, 1].into())), json!({"supported": [1, 2]})),
-        (turn(Fixture::OutsideEffect(OutsideEffect::Unknown)), json!({"effect_unknown": true})),
-        (turn(Fixture::OutsideEffect(OutsideEffect::Known)), json!({"effect_unknown": false})),
-        (turn(Fixture::Body(body())), json!({"body": "3"})),
-        (turn(Fixture::ChangeOneByte), json!("change_one_byte")),
-        (turn(Fixture::RestoreBody), json!("restore_body")),
-        (turn(Fixture::OperationId(OperationId::new("other").unwrap())), json!({"operation_id": "other"})),
-        (turn(Fixture::RestoreOperationId), json!("restore_operation_id")),
-        (turn(Fixture::Approval(Approval::Granted)), json!({"approved": true})),
-        (turn(Fixture::Approval(Approval::Missing)), json!({"approved": false})),
-        (turn(Fixture::Remediation(Remediation::Fixed)), json!({"remediation_fixed": true})),
-        (turn(Fixture::Remediation(Remediation::NotFixed)), json!({"remediation_fixed": false})),
-        (turn(Fixture::Candidate(Some(body()))), json!({"candidate": "3"})),
-        (turn(Fixture::Candidate(None)), json!("no_candidate")),
-        (turn(Fixture::State(StateName::Retry)), json!({"state": "RETRY"})),
+        (set(Fixture::Tick), json!("tick")),
+        (set(Fixture::Clock(7)), json!({"clock": 7})),
+        (set(Fixture::Supported([2, 1].into())), json!({"supported": [1, 2]})),
+        (set(Fixture::OutsideEffect(OutsideEffect::Unknown)), json!({"effect_unknown": true})),
+        (set(Fixture::OutsideEffect(OutsideEffect::Known)), json!({"effect_unknown": false})),
+        (set(Fixture::Body(body())), json!({"body": "3"})),
+        (set(Fixture::ChangeOneByte), json!("change_one_byte")),
+        (set(Fixture::RestoreBody), json!("restore_body")),
+        (set(Fixture::OperationId(OperationId::new("other").unwrap())), json!({"operation_id": "other"})),
+        (set(Fixture::RestoreOperationId), json!("restore_operation_id")),
+        (set(Fixture::Approval(Approval::Granted)), json!({"approved": true})),
+        (set(Fixture::Approval(Approval::Missing)), json!({"approved": false})),
+        (set(Fixture::Remediation(Remediation::Fixed)), json!({"remediation_fixed": true})),
+        (set(Fixture::Remediation(Remediation::NotFixed)), json!({"remediation_fixed": false})),
+        (set(Fixture::Candidate(Some(body()))), json!({"candidate": "3"})),
+        (set(Fixture::Candidate(None)), json!("no_candidate")),
+        (set(Fixture::State(StateName::Retry)), json!({"state": "RETRY"})),
     ] {
         assert_eq!(serde_json::to_value(ActionView::from(&action)).unwrap(), named);
     }
 }
 
 #[test]
-fn a_timeline_tells_each_moments_state_and_where_it_lies() {
+fn the_timeline_has_the_state_and_position_of_each_step() {
     let mut session = Session::new(Lifecycle::course());
     session.act(&Action::ReceiveOnce).unwrap();
     session.act(&Action::Redrive).unwrap();
@@ -286,9 +286,9 @@ fn offered(view: &Value) -> Vec<&str> {
 }
 
 #[test]
-fn a_redrive_is_offered_only_for_a_message_that_was_put_aside() {
+fn a_redrive_is_offered_in_the_dlq_but_not_at_the_start_or_after_success() {
     let at_first = view_after([]);
-    assert!(starting_here(&at_first).contains(&"redrive"));
+    assert!(applicable_moves(&at_first).contains(&"redrive"));
     assert!(!offered(&at_first).contains(&"redrive"));
     assert_eq!(offered(&view_after([Action::ReceiveCycle])), ["redrive"]);
     let done = ready_to_redrive().into_iter().chain([Action::Redrive, Action::Consume]);
@@ -296,7 +296,7 @@ fn a_redrive_is_offered_only_for_a_message_that_was_put_aside() {
 }
 
 #[test]
-fn a_gate_tells_before_the_redrive_whether_it_would_pass() {
+fn a_gate_shows_whether_it_would_pass_before_the_redrive() {
     let approval = |view: &Value| {
         let row =
             view["redrive_gates"].as_array().unwrap().iter().find(|row| row["gate"] == "approval").unwrap();
@@ -307,7 +307,7 @@ fn a_gate_tells_before_the_redrive_whether_it_would_pass() {
 }
 
 #[test]
-fn the_charges_are_counted_only_while_each_answer_is_known() {
+fn charges_are_counted_only_if_every_attempt_has_a_known_result() {
     let screen_after = |actions: Vec<Action>| {
         let mut session = Session::new(Lifecycle::course());
         for action in actions {
@@ -316,7 +316,7 @@ fn the_charges_are_counted_only_while_each_answer_is_known() {
         let screen = serde_json::to_value(session.screen("", false)).unwrap();
         (screen["tries"].clone(), screen["charged"].clone())
     };
-    let unknown = turn(Fixture::OutsideEffect(OutsideEffect::Unknown));
+    let unknown = set(Fixture::OutsideEffect(OutsideEffect::Unknown));
     assert_eq!(screen_after(vec![Action::ReceiveCycle]), (json!(["failed", "failed", "failed"]), json!(0)));
     assert_eq!(
         screen_after(vec![Action::ReceiveCycle, unknown]),

@@ -1,4 +1,4 @@
-//! The three walls: each cell says what the exhaustive check finds there, under the course's rules and under others.
+//! The 3D view: each cell of each wall must agree with the model checker, under the course's rules and under others.
 
 use lifecycle::walls::{Deed, Ending, FAULTS, Lane, Walls, WallsSession as _, worlds};
 use lifecycle::{
@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 
 const WALLS: [Checkpoint; 3] = [Checkpoint::Receive, Checkpoint::Redrive, Checkpoint::Consume];
 
-/// Put aside, three ticks old, and everything about it is in order.
+/// A quarantined message, three ticks old, that would pass every redrive gate.
 const READY: &str = "1.lifecycle.c~t3~s1-2~a~f";
 
 fn rules(text: &str) -> Rules {
@@ -22,20 +22,20 @@ fn session(link: &str) -> Session {
     session
 }
 
-/// A world as a number, so that it can be sorted.
+/// Returns the index of a fault combination, so that it can be sorted.
 fn bits(wrong: GateSet) -> usize {
     worlds().position(|world| FAULTS.iter().all(|gate| world.has(*gate) == wrong.has(*gate))).unwrap()
 }
 
-/// What the check finds at a wall: the worlds and ages in which a letter comes there, and those in which it gets through.
+/// The (fault combination, age) pairs with which the model checker reaches a wall, and those with which the message passes.
 #[derive(Default)]
 struct Found {
     met: BTreeSet<(usize, i64)>,
     passed: BTreeSet<(usize, i64)>,
 }
 
-/// Every state that the check reaches, with its action at the next wall: by wall, and the states that are entered by a broken
-/// invariant.
+/// Runs the next wall's move from every reachable state. Returns the results per wall, the number of cells in which an invariant
+/// is violated, and the number of states.
 fn found(rules: Rules) -> ([Found; 3], usize, u32) {
     let mut check = Check::new(Adversary::new(rules).unwrap(), Bounds::default());
     assert_eq!(check.run(u64::MAX), Ended::Done);
@@ -45,7 +45,7 @@ fn found(rules: Rules) -> ([Found; 3], usize, u32) {
     let mut entered = BTreeSet::new();
     for (state, _) in check.tree() {
         let state: Situation = state;
-        // The learner's own redrive, with an approval and a mended cause, is the first of its kind.
+        // Action 8 is the normal redrive request: approved, with the cause marked as fixed.
         let (wall, action) = match state.life.state.name() {
             StateName::Ready => (0, 0),
             StateName::Quarantined => (1, 8),
@@ -71,7 +71,7 @@ fn found(rules: Rules) -> ([Found; 3], usize, u32) {
     (walls, entered.len(), check.progress().states)
 }
 
-/// Cells that are open at each wall, and those in which an invariant breaks.
+/// Counts the open cells of each wall, and the cells in which an invariant is violated.
 fn counts(rules: Rules) -> ([u64; 3], usize) {
     let walls = Walls::of(rules);
     let ages = rules.policy.ttl + 2;
@@ -82,7 +82,7 @@ fn counts(rules: Rules) -> ([u64; 3], usize) {
 }
 
 #[test]
-fn each_cell_says_what_the_check_finds_there() {
+fn each_cell_matches_the_model_checker() {
     for text in [
         "p3-1-12",
         "p3-1-12~r4",
@@ -104,7 +104,7 @@ fn each_cell_says_what_the_check_finds_there() {
         let (found, entered, _) = found(rules);
         let (open, breaks) = counts(rules);
         for ((at, found), open) in WALLS.into_iter().zip(&found).zip(open) {
-            // Every world at every age: that is the table.
+            // Each wall is reached with all 16 fault combinations at every age.
             assert_eq!(found.met.len() as u64, 16 * ages, "{text} {at:?}");
             assert_eq!(Walls::of(rules).wall(at).of, 16 * ages, "{text} {at:?}");
             assert_eq!(found.passed.len() as u64, open, "{text} {at:?}");
@@ -124,13 +124,13 @@ fn each_cell_says_what_the_check_finds_there() {
 }
 
 #[test]
-fn the_states_of_the_courses_rules_are_a_block_of_stations_ages_and_worlds() {
+fn the_state_count_is_the_product_of_stages_ages_and_fault_combinations() {
     let (_, _, states) = found(Rules::default());
     assert_eq!(states, 15 * 14 * 16);
 }
 
 #[test]
-fn a_gate_that_is_off_before_a_redrive_opens_a_lane_and_the_last_wall_still_holds() {
+fn turning_off_a_gate_opens_cells_only_in_its_own_wall() {
     for (text, open, broken) in [
         ("p3-1-12", [56, 12, 12], 0),
         ("p3-1-12~r4", [56, 24, 12], 0),
@@ -140,7 +140,7 @@ fn a_gate_that_is_off_before_a_redrive_opens_a_lane_and_the_last_wall_still_hold
         ("p3-1-12~f1", [56, 12, 24], 12),
         ("p3-1-12~r4~f1", [56, 24, 24], 12),
         ("p3-1-12~f2", [56, 12, 14], 2),
-        // The handler itself refuses what it cannot read, and counts it.
+        // The handler itself rejects an unsupported schema, but the receive is counted, which violates an invariant.
         ("p3-1-12~f5", [56, 12, 12], 12),
     ] {
         assert_eq!(counts(rules(text)), (open, broken), "{text}");
@@ -148,7 +148,7 @@ fn a_gate_that_is_off_before_a_redrive_opens_a_lane_and_the_last_wall_still_hold
 }
 
 #[test]
-fn a_row_of_a_long_life_stands_for_several_ages() {
+fn with_a_long_ttl_a_row_covers_several_ages() {
     let rows = |ttl| {
         let rows = Walls::of(rules(&format!("p3-1-{ttl}"))).rows();
         rows.iter().map(|row| (row.from, row.to)).collect::<Vec<_>>()
@@ -164,7 +164,7 @@ fn a_row_of_a_long_life_stands_for_several_ages() {
 }
 
 #[test]
-fn the_letter_that_passed_the_second_wall_is_held_by_the_third() {
+fn a_fault_after_the_redrive_is_refused_by_a_final_gate() {
     let mut session = session(READY);
     session.live(&[Deed::Send]).unwrap();
     let screen = session.screen(None);
@@ -174,18 +174,18 @@ fn the_letter_that_passed_the_second_wall_is_held_by_the_third() {
     assert_eq!((screen.ending, screen.next), (Ending::Held, None));
     let last = screen.way.last().unwrap();
     assert_eq!((last.passed, last.is_held, last.lane, last.row), (2, true, Lane::EffectUnknown, 5));
-    // Without that question at the last wall the same letter slips through.
+    // With the final Known effect gate off, the same message slips through.
     session.switch(Checkpoint::Consume, Gate::KnownEffect).unwrap();
     assert_eq!(session.screen(None).state, StateName::Redriven);
     session.live(&[Deed::Send]).unwrap();
     assert_eq!(session.screen(None).ending, Ending::Slipped);
-    // And with it again, the same life is held.
+    // With the gate back on, the same run ends in HELD.
     session.switch(Checkpoint::Consume, Gate::KnownEffect).unwrap();
     assert_eq!(session.screen(None).ending, Ending::Held);
 }
 
 #[test]
-fn what_slips_through_the_second_wall_is_caught_by_the_third() {
+fn a_final_gate_catches_what_a_disabled_redrive_gate_lets_through() {
     let mut session = session(READY);
     session.switch(Checkpoint::Redrive, Gate::KnownEffect).unwrap();
     session.live(&[Deed::Effect, Deed::Send, Deed::Send]).unwrap();
@@ -193,7 +193,7 @@ fn what_slips_through_the_second_wall_is_caught_by_the_third() {
 }
 
 #[test]
-fn a_letter_without_an_approval_is_sent_with_one() {
+fn send_approves_the_redrive_first() {
     let mut session = session("1.lifecycle.c~s1-2");
     session.live(&[Deed::Send]).unwrap();
     assert_eq!(session.screen(None).state, StateName::Redriven);
@@ -201,7 +201,7 @@ fn a_letter_without_an_approval_is_sent_with_one() {
 }
 
 #[test]
-fn a_letter_is_led_before_any_cell_by_a_shortest_run() {
+fn go_to_reaches_any_cell_by_a_shortest_run() {
     for (place, at) in WALLS.into_iter().enumerate() {
         for lane in Lane::ALL {
             for row in 0..14 {
@@ -217,13 +217,13 @@ fn a_letter_is_led_before_any_cell_by_a_shortest_run() {
     let mut session = session(READY);
     session.go_to(Checkpoint::Redrive, Lane::EffectUnknown, 5).unwrap();
     assert_eq!(session.link("").unwrap(), "1.lifecycle.c~t3~s1-2~a~f~t2~u");
-    // Nobody gets younger: this one begins anew.
+    // Age cannot decrease, so reaching row 0 restarts the run.
     session.go_to(Checkpoint::Redrive, Lane::WrongSchema, 0).unwrap();
     assert_eq!(session.link("").unwrap(), "1.lifecycle.c");
 }
 
 #[test]
-fn from_fewer_and_fewer_places_success_can_be_reached() {
+fn fewer_states_can_reach_success_as_the_message_ages() {
     for age in 0..14 {
         let ticks = if age == 0 { String::new() } else { format!("~t{age}") };
         let before = session(&format!("1.lifecycle.c~s1-2{ticks}"));
@@ -240,7 +240,7 @@ fn from_fewer_and_fewer_places_success_can_be_reached() {
 }
 
 #[test]
-fn a_letter_that_was_held_stays_where_it_met_the_wall() {
+fn a_held_message_stays_in_the_cell_that_refused_it() {
     let session = session("1.lifecycle.c~s1-2~a~f~u~d~v~t5");
     let screen = session.screen(None);
     let last = screen.way.last().unwrap();

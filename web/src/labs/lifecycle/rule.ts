@@ -37,8 +37,8 @@ export const moveLines: Record<'unchanged' | 'moved', Record<Move, Partial<Recor
   moved: {
     receive_once: {
       RETRY: 'return retry;',
-      QUARANTINED: 'self.move_to(State::Quarantined, tell)\n',
-      SUCCEEDED: 'if self.handle(evidence, tell) == Handler::Accepted',
+      QUARANTINED: 'self.move_to(State::Quarantined, emit)\n',
+      SUCCEEDED: 'if self.handle(evidence, emit) == Handler::Accepted',
     },
     receive_cycle: { any: 'if self.state != State::Retry' },
     redrive: { any: 'self.move_to(State::Redriven' },

@@ -1,4 +1,4 @@
-//! What becomes of a letter at a wall, by the steps of the exhaustive check; and all that of one wall.
+//! Computes each cell of a wall by running the model checker's step function on a message at that checkpoint.
 
 use super::lane::{Lane, worlds};
 use super::view::{CellKind, CellView, GateSwitch, RowView, WallView};
@@ -6,7 +6,7 @@ use crate::action::Move;
 use crate::answer::Answer;
 use crate::check::adversary::Adversary;
 use crate::check::invariant;
-use crate::check::model_action::Asked;
+use crate::check::model_action::ModelRequest;
 use crate::check::situation::{Payload, Situation};
 use crate::gate::{Checkpoint, Gate, GateSet};
 use crate::life::Life;
@@ -14,53 +14,53 @@ use crate::reason::HoldReason;
 use crate::rules::Rules;
 use crate::state::{State, StateName};
 
-/// The walls under some rules.
+/// The 3D view's three walls (the receive, redrive and consume checkpoints) under one set of rules.
 #[derive(Clone, Copy, Debug)]
 pub struct Walls {
     model: Adversary,
-    /// The same bounds with every gate on.
+    /// A model with the same policy, all gates on and no variants.
     whole: Adversary,
 }
 
-/// What becomes of a letter at a wall.
+/// The result of a message reaching a wall.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Meeting {
-    /// Whether it gets through.
+    /// Whether the message passes.
     pub passes: bool,
-    /// Why it is held; none where it passes, or is sent back instead.
+    /// The reason that the message is held; `None` if it passes or returns to the DLQ.
     pub reason: Option<HoldReason>,
-    /// Whether it gets through only because a gate is off.
+    /// Whether the message passes only because a gate is off.
     pub is_wrong: bool,
-    /// Whether an invariant is broken there.
+    /// Whether the step violates an invariant.
     pub breaks: bool,
 }
 
-/// Rows of letters that are not too old, at most.
-const LIVE_ROWS: u32 = 12;
+/// The maximum number of rows for ages below the TTL.
+const MAX_UNEXPIRED_ROWS: u32 = 12;
 
 impl Walls {
-    /// The walls under these rules, however wide their bounds are.
+    /// Creates the walls for these rules. The model checker's limits on the policy do not apply.
     pub fn of(rules: Rules) -> Self {
-        Walls { model: Adversary::within(rules), whole: Adversary::within(Rules::with(rules.policy)) }
+        Walls { model: Adversary::unchecked(rules), whole: Adversary::unchecked(Rules::with(rules.policy)) }
     }
 
-    /// What becomes of a letter of this age that meets a wall in a world where this is wrong.
+    /// Returns the result for a message of this age at checkpoint `at`, with the faults in `wrong`.
     pub fn meeting(&self, at: Checkpoint, wrong: GateSet, age: u32) -> Meeting {
-        let from = before(&self.model, at, wrong, age);
-        let (answer, breaks) = meet(&self.model, at, &from);
+        let from = state_before(&self.model, at, wrong, age);
+        let (answer, breaks) = run_checkpoint(&self.model, at, &from);
         let passes = passes(at, answer);
         let reason = match answer {
             Answer::Held { reason, .. } => Some(reason),
             _ => None,
         };
-        let is_wrong = passes && !self::passes(at, meet(&self.whole, at, &from).0);
+        let is_wrong = passes && !self::passes(at, run_checkpoint(&self.whole, at, &from).0);
         Meeting { passes, reason, is_wrong, breaks }
     }
 
-    /// The rows of every wall: ages that belong together.
+    /// Returns the age ranges that form the rows of every wall.
     pub fn rows(&self) -> Vec<RowView> {
         let ttl = self.model.rules().policy.ttl;
-        let ticks = ttl.div_ceil(LIVE_ROWS).max(1);
+        let ticks = ttl.div_ceil(MAX_UNEXPIRED_ROWS).max(1);
         let mut rows = Vec::new();
         let mut from = 0;
         while from < ttl {
@@ -75,13 +75,13 @@ impl Walls {
         rows
     }
 
-    /// The row of an age.
+    /// Returns the index of the row that contains `age`.
     pub(super) fn row(&self, age: i64) -> u32 {
         let older = self.rows().iter().filter(|row| i64::from(row.from) <= age).count();
         u32::try_from(older.saturating_sub(1)).unwrap_or(u32::MAX)
     }
 
-    /// One wall with all of its cells.
+    /// Computes one wall with all of its cells.
     pub fn wall(&self, at: Checkpoint) -> WallView {
         let mut wall = WallView { at, gates: self.switches(at), open: 0, wrong: 0, of: 0, cells: Vec::new() };
         for row in self.rows() {
@@ -110,8 +110,8 @@ impl Walls {
         wall
     }
 
-    /// The gates of a wall that can be switched: each is one lane, or the age. The last question of a consume is none: with
-    /// it off nobody gets through, since the handler itself refuses.
+    /// Lists the gates that the user can toggle at a wall; each one blocks one column or the expired rows. The final Schema
+    /// gate is omitted: turning it off opens no cell, because the handler itself rejects the message.
     fn switches(&self, at: Checkpoint) -> Vec<GateSwitch> {
         let lanes: &[(Gate, Option<Lane>)] = match at {
             Checkpoint::Receive => &[],
@@ -137,8 +137,8 @@ impl Walls {
     }
 }
 
-/// A letter that stands before a wall.
-fn before(model: &Adversary, at: Checkpoint, wrong: GateSet, age: u32) -> Situation {
+/// Builds the model state of a message that is about to reach checkpoint `at`.
+fn state_before(model: &Adversary, at: Checkpoint, wrong: GateSet, age: u32) -> Situation {
     let receives = model.rules().policy.receives();
     let (state, receives_this_cycle, total_receives, redrives) = match at {
         Checkpoint::Receive => (State::Ready, 0, 0, 0),
@@ -158,20 +158,20 @@ fn before(model: &Adversary, at: Checkpoint, wrong: GateSet, age: u32) -> Situat
     }
 }
 
-/// What a wall answers, and whether that breaks an invariant.
-fn meet(model: &Adversary, at: Checkpoint, from: &Situation) -> (Answer, bool) {
+/// Runs the move of checkpoint `at`. Returns its outcome, and whether it violates an invariant.
+fn run_checkpoint(model: &Adversary, at: Checkpoint, from: &Situation) -> (Answer, bool) {
     let of = match at {
         Checkpoint::Receive => Move::ReceiveOnce,
         Checkpoint::Redrive => Move::Redrive,
         Checkpoint::Consume => Move::Consume,
     };
-    let (to, answer, _) = model.live(from, of, Asked::from_number(0));
+    let (to, answer, _) = model.apply_move(from, of, ModelRequest::from_number(0));
     (answer, invariant::broken(model.rules().policy, from, &to, of, answer) != 0)
 }
 
 fn passes(at: Checkpoint, answer: Answer) -> bool {
     match at {
-        // Received is received, whatever the handler says to it.
+        // The message passes this wall if it reaches the handler, even if the handler rejects it.
         Checkpoint::Receive => !matches!(answer, Answer::Held { .. }),
         Checkpoint::Redrive => answer == Answer::Moved(StateName::Redriven),
         Checkpoint::Consume => answer == Answer::Moved(StateName::Succeeded),

@@ -1,39 +1,39 @@
-//! What can be wrong in the world around a letter, and the lane of the road in which it then flies.
+//! The faults that can affect a message, and the column of the 3D view that each combination of faults maps to.
 
 use crate::gate::{Gate, GateSet};
 use serde::{Deserialize, Serialize};
 
-/// The gates that judge what the world can turn both ways. Age is none of them: nobody gets younger.
+/// The gates that detect a reversible fault. The Age gate is excluded, because age only increases.
 pub const FAULTS: [Gate; 4] = [Gate::Body, Gate::Identity, Gate::Schema, Gate::KnownEffect];
 
-/// Every world: which of [`FAULTS`] would stop a letter in it.
+/// Iterates over all 16 fault combinations. Each is the subset of [`FAULTS`] that would refuse the message.
 pub fn worlds() -> impl Iterator<Item = GateSet> + Clone {
     (0..1 << FAULTS.len()).map(|bits: u32| {
         (0..).zip(FAULTS).filter(|(place, _)| bits >> place & 1 == 1).map(|(_, gate)| gate).collect()
     })
 }
 
-/// A lane of the road, from the far side to the near one.
+/// A column of the 3D view, selected by the message's faults. Ordered from the far side to the near side.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Lane {
-    /// Only the body is another one.
+    /// The only fault is a changed body.
     BodyChanged,
-    /// Only the operation ID is another one.
+    /// The only fault is a changed operation ID.
     IdChanged,
-    /// Only the consumer does not support the schema.
+    /// The only fault is a schema that the consumer does not support.
     WrongSchema,
-    /// Nothing is wrong.
+    /// There is no fault.
     Well,
-    /// Only an outside effect is unknown.
+    /// The only fault is an unknown side effect.
     EffectUnknown,
-    /// More than one thing is wrong.
+    /// There is more than one fault.
     Several,
 }
 
 impl Lane {
-    /// Every lane, in order.
+    /// All columns, in order.
     pub const ALL: [Lane; 6] = [
         Lane::BodyChanged,
         Lane::IdChanged,
@@ -43,7 +43,7 @@ impl Lane {
         Lane::Several,
     ];
 
-    /// The lane of a world.
+    /// Returns the column for a set of faults.
     pub fn of(wrong: GateSet) -> Self {
         let mut wrong = FAULTS.into_iter().filter(|gate| wrong.has(*gate));
         match (wrong.next(), wrong.next()) {

@@ -1,8 +1,8 @@
-//! Three walls: what the gates at receive, redrive and consume say of a letter in every world and at every age.
+//! The 3D view's data: whether a message passes the receive, redrive and consume gates, for every set of faults and every age.
 //!
-//! A wall has a column for each thing that can be wrong in the world, and a row for each age. A cell is open when a letter
-//! passes there. The same steps decide that as in the exhaustive check ([`Adversary`](crate::Adversary)), for whatever
-//! gates and bounds hold.
+//! Each checkpoint is drawn as a *wall*: a grid with one column ([`Lane`]) per fault and one row per age. A cell is open if a
+//! message passes there. Cells are computed with the model checker's own step function ([`Adversary`](crate::Adversary)), under
+//! any gates and policy.
 //!
 //! ```
 //! use lifecycle::{Checkpoint, Rules, walls::Walls};
@@ -13,11 +13,11 @@
 //!
 //! # Decisions
 //!
-//! - **Approval, the cause and the redrive budget are no cells.** A letter is sent with an approval and a mended cause, as
-//!   somebody who sends it means to. What is left is what the world can change meanwhile.
-//! - **A letter that was held stays where it hit the wall**, whatever the world does later: that place says why.
-//! - **A gate that is switched takes the letter back to before it was held**, so that the same life meets the other wall.
-//! - **Above 12 ticks to live a row stands for several.** The row says which.
+//! - **Approval, remediation and the redrive budget are not axes of the grid.** A redrive is always requested with approval and
+//!   with the cause marked as fixed, as an operator would. The grid covers only what the environment can change meanwhile.
+//! - **A held message stays in the cell that refused it**, whatever changes later, because that cell shows the reason.
+//! - **Toggling a gate rewinds to before the message was held**, so that the same run can be repeated against the changed wall.
+//! - **With a TTL above 12 ticks, a row covers several ages.** Each row carries its age range.
 
 mod lane;
 mod cells;

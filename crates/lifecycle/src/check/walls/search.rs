@@ -1,4 +1,4 @@
-//! Where a letter can still go: the exhaustive check, begun at one moment of the lab.
+//! Reachability searches for the 3D view: the model checker, started from the lab's current state.
 
 use super::lane::FAULTS;
 use crate::check::adversary::Adversary;
@@ -9,20 +9,20 @@ use crate::state::{State, StateName};
 use crate::world::World;
 use machine::{Bounds, Check, Ended, Model, Transition};
 
-/// The actions that are tried: the moves, what the world can turn, and the redrive that a person means.
+/// The search uses model actions 0 to 8: the receives, consume, the environment changes and the normal redrive request.
 const ACTIONS: u16 = 9;
 
-/// States at most; the widest bounds of a check need fewer.
-const STATES: u32 = 200_000;
+/// The maximum number of states to search. Even the largest policy that the model checker accepts needs fewer.
+const MAX_STATES: u32 = 200_000;
 
-/// The model from one state on, with one mark: a state that is looked for.
-struct Onward<Sought> {
+/// The model with a custom initial state and a single mark, which is set on reaching a goal state.
+struct GoalSearch<Goal> {
     model: Adversary,
     start: Situation,
-    is_sought: Sought,
+    is_goal: Goal,
 }
 
-impl<Sought: Fn(&Situation) -> bool> Model for Onward<Sought> {
+impl<Goal: Fn(&Situation) -> bool> Model for GoalSearch<Goal> {
     type State = Situation;
 
     const MARKS: usize = 1;
@@ -47,7 +47,7 @@ impl<Sought: Fn(&Situation) -> bool> Model for Onward<Sought> {
 
     fn step(&self, from: &Situation, action: u16) -> Option<Transition<Situation>> {
         let Transition { to, .. } = self.model.step(from, action)?;
-        Some(Transition { to, marks: u64::from((self.is_sought)(&to)), edge: None })
+        Some(Transition { to, marks: u64::from((self.is_goal)(&to)), edge: None })
     }
 }
 
@@ -57,7 +57,7 @@ impl Situation {
         self.life.age(self.now)
     }
 
-    /// What the gates find wrong in the world: some of [`FAULTS`].
+    /// Returns the current faults, as the subset of [`FAULTS`] that would refuse the message.
     pub fn wrong(&self) -> GateSet {
         let is_well = |gate| match gate {
             Gate::Schema => self.supports(self.body),
@@ -69,7 +69,7 @@ impl Situation {
     }
 }
 
-/// The lab's state as the check has it; counters beyond every bound are kept within their places.
+/// Converts the lab's state to a model state. The counters and the age are clamped so that they can be packed.
 pub(super) fn situation(world: &World, model: &Adversary) -> Situation {
     let record = &world.record;
     let policy = model.rules().policy;
@@ -94,17 +94,17 @@ pub(super) fn situation(world: &World, model: &Adversary) -> Situation {
     }
 }
 
-/// The shortest run from `start` to a state that is sought; none where there is none.
+/// Returns the shortest path from `start` to a goal state, or `None` if none is found.
 pub(super) fn shortest(
     model: Adversary,
     start: Situation,
-    is_sought: impl Fn(&Situation) -> bool,
+    is_goal: impl Fn(&Situation) -> bool,
 ) -> Option<Vec<u16>> {
-    if is_sought(&start) {
+    if is_goal(&start) {
         return Some(Vec::new());
     }
     let mut check =
-        Check::new(Onward { model, start, is_sought }, Bounds { states: STATES, depth: u32::MAX });
+        Check::new(GoalSearch { model, start, is_goal }, Bounds { states: MAX_STATES, depth: u32::MAX });
     loop {
         let ended = check.run(1_000);
         if let Some(witness) = check.first(0) {
@@ -116,16 +116,16 @@ pub(super) fn shortest(
     }
 }
 
-/// Every state that the letter can still come to; none where they are more than are kept.
-pub(super) fn onward(model: Adversary, start: Situation) -> Option<Vec<Situation>> {
-    let onward = Onward { model, start, is_sought: |_: &Situation| false };
-    let mut check = Check::new(onward, Bounds { states: STATES, depth: u32::MAX });
+/// Returns every state reachable from `start`, or `None` if the search hits its state limit.
+pub(super) fn reachable(model: Adversary, start: Situation) -> Option<Vec<Situation>> {
+    let search = GoalSearch { model, start, is_goal: |_: &Situation| false };
+    let mut check = Check::new(search, Bounds { states: MAX_STATES, depth: u32::MAX });
     let ended = check.run(u64::MAX);
     (ended == Ended::Done).then(|| check.tree().map(|(state, _)| state).collect())
 }
 
-/// Those of such states from which the message can still succeed.
-pub(super) fn hopeful(model: Adversary, states: Vec<Situation>) -> Vec<Situation> {
+/// Filters `states` to those from which the message can still succeed.
+pub(super) fn can_still_succeed(model: Adversary, states: Vec<Situation>) -> Vec<Situation> {
     let can = |state: Situation| (state.pack(), state.life.state == State::Succeeded);
     let mut states: Vec<(u64, bool)> = states.into_iter().map(can).collect();
     states.sort_unstable_by_key(|(packed, _)| *packed);
@@ -135,7 +135,7 @@ pub(super) fn hopeful(model: Adversary, states: Vec<Situation>) -> Vec<Situation
     };
     loop {
         let mut has_grown = false;
-        // Later states have larger numbers: from the last on, one pass finds nearly all.
+        // Later states tend to pack to larger numbers, so one backward pass finds nearly all of them.
         for at in (0..states.len()).rev() {
             let (packed, can) = states[at];
             let leads = |to: u64| {

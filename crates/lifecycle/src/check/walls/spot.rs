@@ -1,4 +1,4 @@
-//! Where a letter was at each moment of a session: the way that a picture draws.
+//! The message's position at each step of a session: the trail that the 3D view draws.
 
 use super::cells::Walls;
 use super::lane::{FAULTS, Lane};
@@ -10,16 +10,16 @@ use crate::rules::Rules;
 use crate::state::{Hold, State, StateName};
 use crate::world::World;
 
-/// The walls in the order of a life.
+/// The checkpoints, in lifecycle order.
 pub(super) const WALLS: [Checkpoint; 3] = [Checkpoint::Receive, Checkpoint::Redrive, Checkpoint::Consume];
 
-/// What the gates of a wall would find wrong in the world.
-pub(super) fn wrong_at(world: &World, at: Checkpoint, rules: &Rules) -> GateSet {
+/// Returns the faults that the gates would detect in `world` at checkpoint `at`.
+pub(super) fn faults_at(world: &World, at: Checkpoint, rules: &Rules) -> GateSet {
     let evidence = world.evidence_at(at, rules);
     FAULTS.into_iter().filter(|gate| !gate.passes(&evidence)).collect()
 }
 
-/// How many walls lie behind a letter in a state, and whether it was stopped there; none where a fixture held it.
+/// Returns how many walls the message has passed and whether the next one refused it; `None` if it was forced into HELD.
 fn passed(state: State) -> Option<(u8, bool)> {
     match state {
         State::Held(Hold::Stopped { at, .. }) => Some((at as u8, true)),
@@ -28,7 +28,7 @@ fn passed(state: State) -> Option<(u8, bool)> {
     }
 }
 
-/// How many walls lie behind a letter that is not held.
+/// Returns how many walls a message in this state has passed. Not meaningful for HELD.
 pub(super) fn behind(state: StateName) -> u8 {
     match state {
         StateName::Ready | StateName::Retry | StateName::Held => 0,
@@ -38,12 +38,12 @@ pub(super) fn behind(state: StateName) -> u8 {
     }
 }
 
-/// The wall that a letter comes to next; behind the last one there is none.
+/// Returns the next wall for a message in this state, or `None` if it is HELD or SUCCEEDED.
 pub(super) fn next(state: StateName) -> Option<Checkpoint> {
     WALLS.get(usize::from(behind(state))).copied().filter(|_| state != StateName::Held)
 }
 
-/// The way to the present moment, without the moments in which the letter did not move.
+/// Returns the message's positions from the start to the current step, omitting steps in which the position did not change.
 pub(super) fn way(session: &Session, walls: &Walls) -> Vec<SpotView> {
     let rules = session.lab().rules;
     let history = session.history();
@@ -53,7 +53,7 @@ pub(super) fn way(session: &Session, walls: &Walls) -> Vec<SpotView> {
         let last = way.last().copied();
         let state = world.record.life.state;
         let (passed, is_held) = passed(state).unwrap_or((last.map_or(0, |spot| spot.passed), true));
-        // The place where it hit the wall says why, whatever the world does afterwards.
+        // A held message stays in the cell that refused it, because that cell shows the reason.
         if is_held && last.is_some_and(|spot| spot.is_held) {
             continue;
         }
@@ -64,7 +64,7 @@ pub(super) fn way(session: &Session, walls: &Walls) -> Vec<SpotView> {
         let spot = SpotView {
             passed,
             is_held,
-            lane: Lane::of(wrong_at(world, at, &rules)),
+            lane: Lane::of(faults_at(world, at, &rules)),
             row: walls.row(world.record.life.age(world.now)),
             is_apart: was_placed || !is_next,
         };

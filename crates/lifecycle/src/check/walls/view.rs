@@ -1,9 +1,9 @@
-//! What a screen shows of the three walls, and what a person can do there.
+//! The data that the 3D view displays, and the commands that it accepts.
 
 use super::cells::Walls;
 use super::lane::Lane;
-use super::search::{hopeful, onward, shortest, situation};
-use super::spot::{WALLS, behind, next, way, wrong_at};
+use super::search::{can_still_succeed, reachable, shortest, situation};
+use super::spot::{WALLS, behind, faults_at, next, way};
 use crate::action::{Action, Fixture};
 use crate::answer::Answer;
 use crate::check::adversary::Adversary;
@@ -17,175 +17,175 @@ use crate::state::{Hold, State, StateName};
 use machine::HistoryFull;
 use serde::{Deserialize, Serialize};
 
-/// A row of every wall: the ages that belong together.
+/// A row of a wall: a range of message ages.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct RowView {
-    /// The youngest age, in ticks.
+    /// The lowest age in the row, in ticks.
     pub from: u32,
-    /// The oldest; none: whatever is older belongs here too.
+    /// The highest age in the row; `None` if there is no upper limit.
     pub to: Option<u32>,
-    /// Whether a letter of this age is too old.
+    /// Whether a message of this age has expired.
     pub is_old: bool,
 }
 
-/// How a cell stands.
+/// Whether messages pass through a cell.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum CellKind {
-    /// Nobody gets through.
+    /// No message passes.
     Closed,
-    /// In some of its worlds a letter gets through.
+    /// Messages pass with only some of the cell's fault combinations.
     Part,
-    /// A letter gets through.
+    /// Every message passes.
     Open,
-    /// A letter gets through only because a gate is off.
+    /// Messages pass only because a gate is off.
     Wrong,
 }
 
-/// A cell of a wall.
+/// A cell of a wall: one column of faults at one range of ages.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct CellView {
-    /// How it stands.
+    /// Whether messages pass through the cell.
     pub kind: CellKind,
-    /// In how many of its worlds a letter gets through.
+    /// The number of the cell's fault combinations with which a message passes.
     pub open: u32,
-    /// How many worlds it has.
+    /// The total number of fault combinations in the cell.
     pub of: u32,
-    /// Why a letter is held there; none where it is not, or where that differs among its worlds.
+    /// The reason that messages are held here; `None` if they are not, or if the reason differs between fault combinations.
     pub reason: Option<HoldReason>,
 }
 
-/// A gate of a wall that can be switched.
+/// A gate that the user can toggle at a wall.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct GateSwitch {
-    /// Which.
+    /// The gate.
     pub gate: Gate,
-    /// The lane that it closes; none of the age, which closes the oldest rows.
+    /// The column that the gate blocks; `None` for the Age gate, which blocks the expired rows.
     pub lane: Option<Lane>,
-    /// Whether it is off.
+    /// Whether the gate is switched off.
     pub is_off: bool,
 }
 
-/// A wall, seen from the front.
+/// One checkpoint, drawn as a wall: a grid of faults by age.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct WallView {
-    /// Where it stands.
+    /// The wall's checkpoint.
     pub at: Checkpoint,
-    /// The gates that can be switched.
+    /// The gates that the user can toggle.
     pub gates: Vec<GateSwitch>,
-    /// In how many worlds and ages a letter gets through.
+    /// The number of (fault combination, age) pairs with which a message passes.
     pub open: u64,
-    /// In how many of them only because a gate is off.
+    /// How many of those pass only because a gate is off.
     pub wrong: u64,
-    /// Of how many.
+    /// The total number of (fault combination, age) pairs.
     pub of: u64,
-    /// Row by row, in each the six lanes.
+    /// The cells in row-major order, six per row.
     pub cells: Vec<CellView>,
 }
 
-/// Where a letter is or was.
+/// A position of the message in the 3D view.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct SpotView {
-    /// How many walls lie behind it, 0 to 3.
+    /// The number of walls that the message has passed, from 0 to 3.
     pub passed: u8,
-    /// Whether the next wall stopped it.
+    /// Whether the next wall refused the message.
     pub is_held: bool,
-    /// Its lane.
+    /// The column for the message's faults.
     pub lane: Lane,
-    /// The row of its age.
+    /// The row for the message's age.
     pub row: u32,
-    /// Whether no road leads here from the spot before it.
+    /// Whether the trail has a gap before this position, for example because the state was forced.
     pub is_apart: bool,
 }
 
-/// What a life has come to.
+/// How a run has ended, if it has.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Ending {
-    /// It goes on.
+    /// The run is still in progress.
     Open,
-    /// A wall held the letter.
+    /// A gate refused the message.
     Held,
-    /// It got through the second wall only because a gate was off, and the third one held it.
+    /// The message passed the redrive gates only because one was off, and a final gate then refused it.
     Caught,
-    /// It succeeded only because a gate was off.
+    /// The message succeeded only because a final gate was off.
     Slipped,
-    /// It succeeded.
+    /// The message succeeded.
     Done,
 }
 
-/// All that a screen shows of the present moment.
+/// Everything that the 3D view shows at the current step.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct WallsScreen {
-    /// What the last action came to; none when somebody went to this moment.
+    /// The outcome of the last action; `None` if the user navigated to this step.
     pub answer: Option<Answer>,
-    /// The state that the letter is in.
+    /// The message's state.
     pub state: StateName,
-    /// Why it is HELD, when a gate stopped it.
+    /// The checkpoint and reason, if a gate refused the message.
     pub hold: Option<HoldView>,
-    /// What its life has come to.
+    /// How the run has ended, if it has.
     pub ending: Ending,
-    /// Its age, in ticks.
+    /// The message's age, in ticks.
     pub age: i64,
-    /// Ticks until it is too old.
+    /// The number of ticks until the message expires.
     pub left: i64,
-    /// What is wrong in the world now, as the gates would find it.
+    /// The current faults, as the gates that would detect them.
     pub wrong: Vec<Gate>,
-    /// The wall that it comes to next.
+    /// The next wall that the message will reach.
     pub next: Option<Checkpoint>,
-    /// Where it was, and where it is.
+    /// The message's trail, ending at its current position.
     pub way: Vec<SpotView>,
     /// The rows of every wall.
     pub rows: Vec<RowView>,
-    /// The walls, in the order of a life.
+    /// The walls, in lifecycle order.
     pub walls: Vec<WallView>,
-    /// Whether a gate is off or a variant on.
+    /// Whether any gate is off or any rule variant is on.
     pub altered: bool,
-    /// Every moment, for a timeline.
+    /// Every step of the history, for the timeline.
     pub moments: Vec<MomentView>,
-    /// The link to this moment; none when it would be too long.
+    /// The link to this step; `None` if it would be too long.
     pub link: Option<String>,
 }
 
-/// Where success can still be reached from.
+/// The cells from which the message can still succeed.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct LivesView {
-    /// Of each wall its cells, as [`WallView::cells`]: whether a letter that stands before it there can still succeed.
+    /// For each wall, in the order of [`WallView::cells`]: whether the message can reach that cell and still succeed.
     pub walls: Vec<Vec<bool>>,
-    /// In how many worlds and ages that is so in the letter's present state.
+    /// The number of reachable model states that have the message's current lifecycle state and can still lead to success.
     pub count: u32,
 }
 
-/// Something that a person, or the world, does to the letter.
+/// A command in the 3D view: send the message on, or change its environment.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Deed {
-    /// It is sent to the next wall; to the second one with an approval and a mended cause.
+    /// Send the message to the next wall. A redrive is first approved, and its cause marked as fixed.
     Send,
-    /// One tick passes.
+    /// Advance the clock by one tick.
     Tick,
-    /// The consumer learns, or forgets, the schema.
+    /// Toggle whether the consumer supports the schema.
     Schema,
-    /// An outside effect becomes unknown, or known.
+    /// Toggle whether the side effect is known.
     Effect,
-    /// The body changes, or is as it was.
+    /// Change the body, or restore it.
     Body,
-    /// The operation ID changes, or is as it was.
+    /// Change the operation ID, or restore it.
     Id,
 }
 
 impl Deed {
-    /// Its number among the actions of the check; none of a send.
+    /// Returns the number of the equivalent model action, or `None` for `Send`.
     fn number(self) -> Option<u16> {
         match self {
             Deed::Send => None,
@@ -198,35 +198,35 @@ impl Deed {
     }
 }
 
-/// What can be done and seen at the three walls in a [`Session`] of the lifecycle.
+/// The 3D view's queries and commands on a lifecycle [`Session`].
 pub trait WallsSession {
-    /// All that a screen shows of the present moment; `answer` is that of the last action.
+    /// Returns everything that the 3D view shows at the current step. `answer` is the outcome of the last action.
     fn screen(&self, answer: Option<Answer>) -> WallsScreen;
 
-    /// Does one thing after the other; the last answer.
+    /// Runs the commands in order and returns the last outcome.
     ///
     /// # Errors
-    /// The history is full; what was done before stays.
+    /// The history is full. The actions already applied are kept.
     fn live(&mut self, deeds: &[Deed]) -> Result<Option<Answer>, HistoryFull>;
 
-    /// Switches a gate, and does the same life anew up to where the letter was held. A gate that stands nowhere there is
-    /// left as it is.
+    /// Toggles a gate, then replays the run up to the step before the message was held. A gate that does not belong to
+    /// checkpoint `at` is not toggled, nor is a receive gate.
     ///
     /// # Errors
-    /// As [`WallsSession::live`].
+    /// See [`WallsSession::live`].
     fn switch(&mut self, at: Checkpoint, gate: Gate) -> Result<(), HistoryFull>;
 
-    /// Leads the letter before a cell by the shortest run: from here, or, where none leads there, from the start. False
-    /// where no run was found within the bounds of a check; nothing changes then.
+    /// Moves the message in front of a cell by the shortest run from the current state or, failing that, from the start.
+    /// Returns false and changes nothing if no run is found within the model checker's limits.
     ///
     /// # Errors
-    /// As [`WallsSession::live`].
+    /// See [`WallsSession::live`].
     fn go_to(&mut self, at: Checkpoint, lane: Lane, row: u32) -> Result<bool, HistoryFull>;
 
-    /// The cells from which the letter can still succeed; none where the bounds are wider than those of a check.
+    /// Returns the cells from which the message can still succeed, or `None` if the policy exceeds the model checker's limits.
     fn lives(&self) -> Option<LivesView>;
 
-    /// The cells of a wall that the letter can still come to; none where the bounds are wider than those of a check.
+    /// Returns which cells of a wall the message can still reach, or `None` if the policy exceeds the model checker's limits.
     fn reach(&self, at: Checkpoint) -> Option<Vec<bool>>;
 }
 
@@ -238,7 +238,7 @@ impl WallsSession for Session {
         let life = world.record.life;
         let state = life.state.name();
         let view = self.lab().view(world);
-        let wrong = wrong_at(world, next(state).unwrap_or(Checkpoint::Consume), &rules);
+        let wrong = faults_at(world, next(state).unwrap_or(Checkpoint::Consume), &rules);
         WallsScreen {
             answer,
             state,
@@ -261,7 +261,7 @@ impl WallsSession for Session {
         let mut last = None;
         for deed in deeds {
             let actions = match deed.number() {
-                Some(number) => in_lab(self, &[number]),
+                Some(number) => to_lab_actions(self, &[number]),
                 None => send(self),
             };
             for action in actions {
@@ -303,25 +303,27 @@ impl WallsSession for Session {
                 && row.to.is_none_or(|to| state.age() <= i64::from(to))
         };
         if let Some(run) = shortest(model, situation(self.state(), &model), is_there) {
-            for action in in_lab(self, &run) {
+            for action in to_lab_actions(self, &run) {
                 self.act(&action)?;
             }
             return Ok(true);
         }
-        let mut anew = self.clone();
-        anew.replay_under(rules, 0)?;
-        let Some(run) = shortest(model, situation(anew.state(), &model), is_there) else { return Ok(false) };
-        for action in in_lab(&anew, &run) {
-            anew.act(&action)?;
+        let mut restarted = self.clone();
+        restarted.replay_under(rules, 0)?;
+        let Some(run) = shortest(model, situation(restarted.state(), &model), is_there) else {
+            return Ok(false);
+        };
+        for action in to_lab_actions(&restarted, &run) {
+            restarted.act(&action)?;
         }
-        *self = anew;
+        *self = restarted;
         Ok(true)
     }
 
     fn lives(&self) -> Option<LivesView> {
         let model = Adversary::new(self.lab().rules).ok()?;
         let here = self.state().record.life.state.name();
-        let states = hopeful(model, onward(model, situation(self.state(), &model))?);
+        let states = can_still_succeed(model, reachable(model, situation(self.state(), &model))?);
         let count = states.iter().filter(|state| state.life.state.name() == here).count();
         Some(LivesView {
             walls: WALLS.map(|at| cells_of(&model, &states, at)).into(),
@@ -331,11 +333,11 @@ impl WallsSession for Session {
 
     fn reach(&self, at: Checkpoint) -> Option<Vec<bool>> {
         let model = Adversary::new(self.lab().rules).ok()?;
-        Some(cells_of(&model, &onward(model, situation(self.state(), &model))?, at))
+        Some(cells_of(&model, &reachable(model, situation(self.state(), &model))?, at))
     }
 }
 
-/// The cells of a wall before which some of these states stand.
+/// Returns, for each cell of a wall, whether any of `states` is in front of it.
 fn cells_of(model: &Adversary, states: &[Situation], at: Checkpoint) -> Vec<bool> {
     let rows = Walls::of(*model.rules()).rows();
     let mut cells = vec![false; rows.len() * Lane::ALL.len()];
@@ -349,13 +351,13 @@ fn cells_of(model: &Adversary, states: &[Situation], at: Checkpoint) -> Vec<bool
     cells
 }
 
-/// A run of the check as actions of the lab at its present moment.
-fn in_lab(session: &Session, run: &[u16]) -> Vec<Action> {
-    let model = Adversary::within(session.lab().rules);
+/// Translates a path of model actions into lab actions, starting from the session's current state.
+fn to_lab_actions(session: &Session, run: &[u16]) -> Vec<Action> {
+    let model = Adversary::unchecked(session.lab().rules);
     model.actions_from(session.state(), situation(session.state(), &model), run)
 }
 
-/// What sends the letter to the next wall.
+/// Returns the actions that send the message to the next wall.
 fn send(session: &Session) -> Vec<Action> {
     let world = session.state();
     let state = world.record.life.state.name();
@@ -378,7 +380,7 @@ fn send(session: &Session) -> Vec<Action> {
     }
 }
 
-/// What the life that led here has come to.
+/// Determines how the current run has ended.
 fn ending(session: &Session, walls: &Walls) -> Ending {
     let rules = session.lab().rules;
     let history = session.history();
@@ -390,7 +392,7 @@ fn ending(session: &Session, walls: &Walls) -> Ending {
             let age = u32::try_from(from.record.life.age(from.now).max(0)).unwrap_or(u32::MAX);
             next(before) == Some(through)
                 && behind(after) > behind(before)
-                && walls.meeting(through, wrong_at(from, through, &rules), age).is_wrong
+                && walls.meeting(through, faults_at(from, through, &rules), age).is_wrong
         })
     };
     match session.state().record.life.state {
