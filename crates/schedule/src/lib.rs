@@ -1,32 +1,32 @@
-//! Schedules, timers and clocks: which jobs overlap, which timers ring once, and which write wins.
+//! Schedules, timers and clocks: which jobs overlap, which timers fire exactly once, and which write wins.
 //!
-//! Each module is a model of its own: [`crontab`], [`periodic`], [`timers`], [`clocks`], [`workflow`], and [`bulk`] for
+//! Each module is an independent model: [`crontab`], [`periodic`], [`timers`], [`clocks`], [`workflow`], and [`bulk`] for
 //! ten million timers. Time is an argument and randomness comes from a seed; nothing here reads a clock.
 //!
 //! ```
 //! use schedule::timers::{Timers, Verdict, cells};
 //! let worst = |name| cells(&Timers::named(name).unwrap().variant).iter().filter_map(|cell| cell.found.worst()).max();
-//! // A worker claims a timer and dies. The timer then rings only if workers check the lease.
+//! // A worker claims a timer and crashes. The timer then fires only if workers reclaim expired leases.
 //! assert_eq!(worst("as-the-course-writes-it"), Some(Verdict::Silent));
 //! assert_eq!(worst("lease"), Some(Verdict::Absorbed));
 //! ```
 //!
 //! # Decisions
 //!
-//! - **Each model has its own machine, links, matrix and views.** They share the timeline. [`periodic`] is a scenario,
-//!   as the flows are ([`machine::Scenario`]).
-//! - **A variant is data.** Its SQL or pseudocode is made from it, and the matrix tries every run of each variant.
-//! - **The timers' claims are compared with `SQLite` and `PostgreSQL`.** A test stops workers at every point and
-//!   compares each row with the model's. It starts a `PostgreSQL` server of its own, and says so where there is none.
-//! - **The course's own claim query never looks at the lease of a claimed row.** It is one of the variants, beside the
-//!   corrected one.
-//! - **Time zones come from the browser.** The page passes the offsets of the weeks on screen. A time-zone database
+//! - **Each model has its own state machine, link format, results matrix and views.** They share the timeline view.
+//!   [`periodic`] is a [`machine::Scenario`], like the models of the `flow` crate.
+//! - **A variant is data.** Its SQL or pseudocode is generated from that data, and the model checker explores all of its runs.
+//! - **The timers' claim queries are tested on `SQLite` and `PostgreSQL`.** The test stops workers at every point and compares
+//!   each row with the model's. It starts its own `PostgreSQL` server, and reports when `PostgreSQL` is not installed.
+//! - **The course's own claim query never checks the lease of a claimed row.** It is kept as a variant, next to the corrected
+//!   query.
+//! - **Time zones come from the browser.** The page passes the UTC offsets of the weeks on screen. A time-zone database
 //!   would be larger than the lab.
-//! - **`croner` only reads the fields of a schedule.** Which days a schedule means is cron's own rule, compared with
-//!   another implementation.
-//! - **A spread of jobs is searched, not guessed.** The result says whether every other way was ruled out.
-//! - **Ten million timers are kept in buckets by due time**, and sorted when their time comes. Heap and timing wheel are
-//!   there to compare.
+//! - **`croner` only parses the fields of a schedule.** Day matching follows cron's own rule, and is tested against another
+//!   implementation.
+//! - **Start times that spread jobs out are found by search.** The result says whether the search ruled out every alternative.
+//! - **Ten million timers are bucketed by due time**, and a bucket is sorted when it comes due. The heap and the timing wheel
+//!   exist for comparison.
 //!
 //! Source of the rules: the course's chapter on queues, streams and schedulers.
 

@@ -1,17 +1,17 @@
-//! The result of trying every run: the shortest run to each end, with the link that plays it.
+//! A result of the model checker: the shortest run that reaches a verdict, with a link that replays it.
 
 use machine::{Check, Linked, Model, Played};
 use serde::Serialize;
 
-/// A shortest run.
+/// A run that reaches a verdict. Runs found by the model checker are the shortest possible.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Run<Verdict> {
-    /// What it comes to.
+    /// The verdict at the end of the run.
     pub verdict: Verdict,
-    /// How many actions it has.
+    /// The number of actions in the run.
     pub length: u32,
-    /// The link that plays it.
+    /// The link that replays the run.
     pub link: String,
 }
 
@@ -20,7 +20,7 @@ impl<Verdict> Run<Verdict> {
         Run::played(verdict, Played::of::<M>(rules, actions))
     }
 
-    /// The shortest run to a mark of a check, whose actions are numbered as `actions` are; none where no run comes to it.
+    /// The shortest run that reaches `mark` in `check`, or `None` if no run does. `actions` maps action numbers to actions.
     pub(crate) fn to<M: Linked, W: Model>(
         check: &Check<W>,
         mark: usize,

@@ -1,52 +1,52 @@
-//! The bucket calendar: a timer goes into the bucket of its time, and a bucket is sorted when its time comes.
+//! The bucket calendar: timers are bucketed by due time, and a bucket is sorted when it comes due.
 
 use super::near::Near;
-use super::plan::{BATCH, NUMBERS, SPAN};
+use super::plan::{BATCH, ID_BITS, SPAN};
 use super::store::{Refusal, bytes, filled};
 
-/// Binary digits of a due time that lie within a bucket: those that an entry of 32 bits has left beside the number.
-const WIDTH: u32 = 32 - NUMBERS;
+/// The number of low due-time bits that a bucket spans: what a 32-bit entry has left after the timer ID.
+const WIDTH: u32 = 32 - ID_BITS;
 
-/// How many buckets there are. They are used in a ring, so that time can go on behind the last.
+/// The number of buckets. They form a circular buffer, so time can continue past the last one.
 const BUCKETS: u32 = SPAN >> WIDTH;
 
-/// Words of a chunk; the first leads to the chunk before, the others are entries. Longer ones cost memory, shorter ones time.
+/// Words per chunk: a link to the previous chunk, then entries. Larger chunks waste memory, and smaller ones are slower.
 const CHUNK: u32 = 64;
 
 /// The end of a chain: chunk 0 belongs to no bucket.
 const NONE: u32 = 0;
 
-/// An entry is 32 bits: the seconds since its bucket began, then the timer's number.
+/// A bucket calendar. Each entry is 32 bits: the seconds since the start of its bucket, then the timer ID.
 ///
-/// A bucket is a chain of chunks, and an entry is written behind its last. Those last chunks are few enough to stay near the
-/// processor, and nothing is touched again before its bucket's time has come: that, and 4 bytes a timer, is why it is fast.
+/// A bucket is a linked list of chunks, and entries are appended to the last chunk. This is fast because the last chunks are few
+/// enough to stay in the CPU cache, an entry is not read again until its bucket is due, and a timer takes only 4 bytes.
 pub(super) struct Buckets {
-    /// The last word that is written of each bucket.
+    /// For each bucket, the index in `chunks` of the last word written.
     last: Vec<u32>,
     chunks: Vec<u32>,
-    /// The first of the chunks that were given back; each leads to the next.
+    /// The head of the linked list of freed chunks.
     free: u32,
-    /// The first chunk that nobody had yet.
+    /// The first chunk that has never been used.
     fresh: u32,
-    /// What the last opened bucket held.
+    /// The sorted entries of the most recently opened bucket.
     near: Near,
-    /// The first bucket that was not opened yet, counted from time 0.
+    /// The first bucket that has not been opened, counted from time 0.
     next: u32,
 }
 
 impl Buckets {
     pub(super) fn bytes_for(timers: u32) -> u64 {
-        let words = u64::from(most_chunks(timers)) * u64::from(CHUNK);
-        4 * (u64::from(BUCKETS) + words + u64::from(most_near(timers)))
+        let words = u64::from(max_chunks(timers)) * u64::from(CHUNK);
+        4 * (u64::from(BUCKETS) + words + u64::from(near_capacity(timers)))
     }
 
     pub(super) fn new(timers: u32) -> Result<Self, Refusal> {
         Ok(Buckets {
             last: filled(BUCKETS, last_word(NONE))?,
-            chunks: filled(most_chunks(timers) * CHUNK, 0)?,
+            chunks: filled(max_chunks(timers) * CHUNK, 0)?,
             free: NONE,
             fresh: NONE + 1,
-            near: Near::new(most_near(timers))?,
+            near: Near::new(near_capacity(timers))?,
             next: 0,
         })
     }
@@ -57,8 +57,8 @@ impl Buckets {
 
     #[inline]
     pub(super) fn insert(&mut self, timer: u32, due: u32) {
-        // The upper digits of the due time fall away: the bucket says them.
-        let entry = due << NUMBERS | timer;
+        // The shift drops the high bits of the due time, which the bucket implies.
+        let entry = due << ID_BITS | timer;
         if due >> WIDTH < self.next {
             return self.near.insert(entry);
         }
@@ -82,8 +82,8 @@ impl Buckets {
     pub(super) fn claim(&mut self, now: u32, batch: &mut Vec<u32>) {
         loop {
             let is_open = now >> WIDTH < self.next;
-            // What lies in a bucket behind the present one is all due.
-            let end = if is_open { now << NUMBERS | ((1 << NUMBERS) - 1) } else { u32::MAX };
+            // Every entry in a bucket earlier than the current one is due.
+            let end = if is_open { now << ID_BITS | ((1 << ID_BITS) - 1) } else { u32::MAX };
             if !self.near.claim(end, batch) || is_open {
                 return;
             }
@@ -91,7 +91,7 @@ impl Buckets {
         }
     }
 
-    /// Empties the next bucket and puts what was there in order: counted by seconds, each then has its place.
+    /// Moves the next bucket's entries into `near`, with a counting sort by second.
     fn open(&mut self) {
         let last = std::mem::replace(&mut self.last[(self.next % BUCKETS) as usize], last_word(NONE));
         self.next += 1;
@@ -100,7 +100,7 @@ impl Buckets {
         while chunk != NONE {
             let (before, entries) = split(&mut self.chunks, chunk, words);
             for entry in entries {
-                places[(*entry >> NUMBERS) as usize] += 1;
+                places[(*entry >> ID_BITS) as usize] += 1;
             }
             (chunk, words) = (*before, CHUNK - 1);
         }
@@ -115,9 +115,9 @@ impl Buckets {
             let (mut chunk, mut words) = (last / CHUNK, last % CHUNK);
             while chunk != NONE {
                 let (before, entries) = split(chunks, chunk, words);
-                // From the last to the first, so that those of one second keep their order.
+                // Iterate in reverse so that the sort is stable.
                 for entry in entries.iter().rev() {
-                    let place = &mut places[(*entry >> NUMBERS) as usize];
+                    let place = &mut places[(*entry >> ID_BITS) as usize];
                     *place -= 1;
                     near[*place as usize] = *entry;
                 }
@@ -129,7 +129,7 @@ impl Buckets {
     }
 }
 
-/// The word that leads to the chunk before, and the first `words` entries.
+/// Splits a chunk into its link to the previous chunk and its first `words` entries.
 fn split(chunks: &mut [u32], chunk: u32, words: u32) -> (&mut u32, &[u32]) {
     let at = (chunk * CHUNK) as usize;
     let (before, entries) = chunks[at..=at + words as usize].split_at_mut(1);
@@ -140,12 +140,12 @@ fn last_word(chunk: u32) -> u32 {
     chunk * CHUNK + CHUNK - 1
 }
 
-/// The most chunks that so many timers need: the full ones, one that is not full for each bucket, and nobody's.
-fn most_chunks(timers: u32) -> u32 {
+/// An upper bound on the chunks needed: the full ones, a partial one per bucket, and the reserved chunk 0.
+fn max_chunks(timers: u32) -> u32 {
     timers / (CHUNK - 1) + timers.min(BUCKETS) + 1
 }
 
-/// Room for a bucket that holds twice as many as the average one, and for batches that come again.
-fn most_near(timers: u32) -> u32 {
+/// The capacity of `near`: twice the average bucket size, plus room for retried batches.
+fn near_capacity(timers: u32) -> u32 {
     timers.min(timers / BUCKETS * 2 + 8 * BATCH)
 }

@@ -1,14 +1,13 @@
 //! The binary heap: the timer that is due first is at the top.
 
 use super::plan::BATCH;
-use super::store::{Refusal, room};
+use super::store::{Refusal, try_with_capacity};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// An entry is 64 bits: when the timer is due, then its number.
+/// A min-heap of 64-bit entries: the due time, then the timer ID.
 ///
-/// Each claim takes the top and lets the last go down to its place, through as many levels as the number of timers has binary
-/// digits; all but the first few of them lie far from the processor.
+/// Each pop sifts an entry down through log2(n) levels, and all but the first few levels miss the CPU cache.
 pub(super) struct Heap(BinaryHeap<Reverse<u64>>);
 
 impl Heap {
@@ -17,7 +16,7 @@ impl Heap {
     }
 
     pub(super) fn new(timers: u32) -> Result<Self, Refusal> {
-        Ok(Heap(room(timers)?.into()))
+        Ok(Heap(try_with_capacity(timers)?.into()))
     }
 
     pub(super) fn bytes(&self) -> u64 {

@@ -1,13 +1,13 @@
-//! Ten million timers in memory: three stores that ring the same timers in the same order, at different costs.
+//! Ten million timers in memory: three stores that fire the same timers in the same order, at different costs.
 //!
-//! Each of N users has a timer of their own, due at any second of 48 days. Workers ask every minute for what is due, claim at
-//! most 500 at once under a lease, and one batch in a hundred is left half done by a worker that dies: when the lease has run
-//! out, all of it comes again, and what had rung already is known and not rung again. A store ([`Kind`]) is a bucket calendar,
-//! a binary heap or a hierarchical timing wheel; how much memory it takes is told before it is taken ([`bytes_for`]), and the
-//! work ([`Bulk`]) goes in slices.
+//! Each of N users has one timer, due at a random second within about 48 days. Workers poll every minute and claim up to 500 due
+//! timers under a lease. In one batch out of a hundred, the worker crashes halfway. When the lease expires the whole batch is
+//! claimed again, and the timers that already fired are deduplicated. A store ([`Kind`]) is a bucket calendar, a binary heap or a
+//! hierarchical timing wheel. Its memory use is known before allocation ([`bytes_for`]), and the workload ([`Bulk`]) runs in
+//! slices.
 //!
-//! What this is *not*: a timer here is its number and its due time, without a payload; nothing is written to a disk, so that a
-//! store that dies has lost them all; the time that it takes is for whoever has a clock to measure.
+//! Simplifications: a timer is only an ID and a due time, with no payload. Nothing is written to disk, so a crash of the store would
+//! lose every timer. Measuring the elapsed time is up to the caller.
 //!
 //! Source of the rules: the course's chapter on queues, streams and schedulers.
 

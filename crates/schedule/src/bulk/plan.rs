@@ -1,29 +1,29 @@
-//! The workload: how many timers there can be, when each is due, and which workers die.
+//! The workload: its limits, when each timer is due, and which workers crash.
 
 use machine::rng::{Chance, Purpose, below, happens};
 
-/// Binary digits of a timer's number.
-pub(super) const NUMBERS: u32 = 24;
+/// The number of bits in a timer ID.
+pub(super) const ID_BITS: u32 = 24;
 
-/// The most timers: 16,777,216.
-pub const MAX_TIMERS: u32 = 1 << NUMBERS;
+/// The maximum number of timers: 16,777,216.
+pub const MAX_TIMERS: u32 = 1 << ID_BITS;
 
-/// Every timer is due within so many seconds of the start: about 48 days.
+/// Every timer is due within this many seconds of the start: about 48 days.
 pub const SPAN: u32 = 1 << 22;
 
-/// Every so many seconds workers ask for what is due.
+/// The polling interval, in seconds.
 pub const POLL: u32 = 60;
 
-/// The most timers that a worker claims at once.
+/// The maximum number of timers that a worker claims at once.
 pub const BATCH: u32 = 500;
 
-/// How long a claim holds, in seconds: what is not said to be done by then comes again.
+/// The lease duration, in seconds. Timers that are not marked done by then become due again.
 pub const LEASE: u32 = 120;
 
-/// The share of batches whose worker dies, in parts of a million.
-const DEATHS: u32 = 10_000;
+/// The share of batches whose worker crashes, in parts per million.
+const CRASH_PPM: u32 = 10_000;
 
-/// When a timer of a seed is due, in seconds from the start: below [`SPAN`].
+/// The due time of a timer for a given seed, in seconds from the start. Always less than [`SPAN`].
 ///
 /// ```
 /// use schedule::bulk::{SPAN, due};
@@ -34,7 +34,7 @@ pub fn due(seed: u32, timer: u32) -> u32 {
     Plan::new(seed).due(timer)
 }
 
-/// What a seed brings.
+/// The due times and crashes that a seed determines.
 #[derive(Clone, Copy)]
 pub(super) struct Plan {
     due: Chance,
@@ -51,9 +51,9 @@ impl Plan {
         below(SPAN, upper(self.due.draw(timer.into())))
     }
 
-    /// Whether the worker of a batch dies when it has rung half of it.
-    pub(super) fn dies(self, batch: u32) -> bool {
-        happens(DEATHS, upper(self.deaths.draw(batch.into())))
+    /// Whether the worker crashes halfway through this batch.
+    pub(super) fn crashes(self, batch: u32) -> bool {
+        happens(CRASH_PPM, upper(self.deaths.draw(batch.into())))
     }
 }
 

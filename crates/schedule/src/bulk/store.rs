@@ -1,4 +1,4 @@
-//! The three stores behind one interface, and the memory that each needs, known before it is allocated.
+//! A common interface to the three stores, and the memory that each needs, computed before allocation.
 
 use super::buckets::Buckets;
 use super::heap::Heap;
@@ -6,32 +6,32 @@ use super::plan::BATCH;
 use super::wheel::Wheel;
 use serde::Serialize;
 
-/// How timers are kept.
+/// The data structure that stores the timers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Kind {
-    /// An array of buckets by due time; a bucket is put in order when its time has come.
+    /// An array of buckets by due time. A bucket is sorted when it comes due.
     BucketCalendar,
     /// A binary heap.
     BinaryHeap,
-    /// Wheels of slots, each coarser than the one before.
+    /// A hierarchical timing wheel: wheels of slots, each coarser than the one before.
     TimingWheel,
 }
 
 impl Kind {
-    /// All of them.
+    /// Every kind of store.
     pub const ALL: [Kind; 3] = [Kind::BucketCalendar, Kind::BinaryHeap, Kind::TimingWheel];
 }
 
-/// Why the work does not begin.
+/// Why a workload cannot start.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Refusal {
-    /// There would be more than [`super::MAX_TIMERS`].
+    /// The number of timers exceeds [`super::MAX_TIMERS`].
     TooManyTimers,
-    /// The memory that [`bytes_for`] tells is not to be had.
+    /// The memory that [`bytes_for`] reports could not be allocated.
     OutOfMemory,
 }
 
@@ -45,7 +45,7 @@ impl Refusal {
     }
 }
 
-/// What waits, by its due time. Nothing is put in that was due at or before the last claim's time, nor a timer that waits.
+/// Pending timers, ordered by due time. Callers must not insert a pending timer twice, or one due at or before the last claim.
 pub(super) enum Store {
     Buckets(Buckets),
     Heap(Heap),
@@ -61,7 +61,7 @@ impl Store {
         })
     }
 
-    /// Bytes that are held now.
+    /// The number of bytes currently allocated.
     pub(super) fn bytes(&self) -> u64 {
         match self {
             Store::Buckets(store) => store.bytes(),
@@ -70,7 +70,6 @@ impl Store {
         }
     }
 
-    /// Puts a timer in.
     #[inline]
     pub(super) fn insert(&mut self, timer: u32, due: u32) {
         match self {
@@ -80,7 +79,7 @@ impl Store {
         }
     }
 
-    /// Takes what is due by now into an empty batch, as far as it has room: by due time, and in the same second by number.
+    /// Moves timers that are due by `now` into the empty `batch` until it is full, ordered by due time and then by ID.
     pub(super) fn claim(&mut self, now: u32, batch: &mut Vec<u32>) {
         match self {
             Store::Buckets(store) => store.claim(now, batch),
@@ -90,9 +89,9 @@ impl Store {
     }
 }
 
-/// How many bytes the work with so many timers takes, all in all: the store, a bit for each timer that has rung, and a batch.
+/// The total bytes that a workload of this size needs: the store, one "has fired" bit per timer, and one batch.
 ///
-/// It can be asked for any number, also for those that are refused.
+/// Accepts any number of timers, even above the maximum.
 ///
 /// ```
 /// use schedule::bulk::{Kind, bytes_for};
@@ -108,21 +107,21 @@ pub fn bytes_for(kind: Kind, timers: u32) -> u64 {
     store + 4 * u64::from(timers.div_ceil(32) + BATCH)
 }
 
-/// An empty list with room for so many.
-pub(super) fn room<T>(count: u32) -> Result<Vec<T>, Refusal> {
+/// Allocates an empty vector with capacity `count`, returning an error if allocation fails.
+pub(super) fn try_with_capacity<T>(count: u32) -> Result<Vec<T>, Refusal> {
     let mut list = Vec::new();
     list.try_reserve_exact(count as usize).map_err(|_| Refusal::OutOfMemory)?;
     Ok(list)
 }
 
-/// A list of so many.
+/// Allocates a vector of `count` copies of `with`, returning an error if allocation fails.
 pub(super) fn filled<T: Clone>(count: u32, with: T) -> Result<Vec<T>, Refusal> {
-    let mut list = room(count)?;
+    let mut list = try_with_capacity(count)?;
     list.resize(count as usize, with);
     Ok(list)
 }
 
-/// The bytes that a list holds.
+/// The number of bytes that a vector has allocated.
 pub(super) fn bytes<T>(list: &Vec<T>) -> u64 {
     (list.capacity() * size_of::<T>()) as u64
 }

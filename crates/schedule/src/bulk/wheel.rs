@@ -1,50 +1,50 @@
-//! The hierarchical timing wheel: a slot for each of the next seconds, and wheels of longer slots that are spread into it later.
+//! The hierarchical timing wheel: a wheel of one-second slots, and coarser wheels whose timers cascade down into it.
 
 use super::near::Near;
 use super::plan::BATCH;
 use super::store::{Refusal, bytes, filled};
 
-/// Slots of a wheel: each wheel goes by eight binary digits of the due time.
+/// Slots per wheel. Each wheel is indexed by eight bits of the due time.
 const SLOTS: u32 = 256;
 
-/// Wheels: a slot of theirs is a second, four minutes, eighteen hours.
+/// The number of wheels. Their slots span one second, about four minutes, and about eighteen hours.
 const WHEELS: u32 = 3;
 
 /// The end of a slot's list.
 const NONE: u32 = u32::MAX;
 
-/// A timer in the list of its slot.
+/// A timer in its slot's linked list.
 #[derive(Clone, Copy)]
 struct Node {
     due: u32,
     next: u32,
 }
 
-/// Scheme 7 of Varghese and Lauck (1987).
+/// A hierarchical timing wheel: scheme 7 of Varghese and Lauck (1987).
 ///
-/// To put a timer in costs a few steps, however many there are. But a timer is touched again in each wheel that it comes
-/// through, and the neighbours of a list lie far from each other.
+/// Insertion takes constant time. However, a timer is reinserted at each wheel that it cascades through, and neighboring list
+/// nodes are far apart in memory.
 pub(super) struct Wheel {
     /// The first timer of each slot.
     slots: Vec<u32>,
-    /// Every timer by its number.
+    /// Every timer, indexed by ID.
     nodes: Vec<Node>,
-    /// What the last emptied slot held.
+    /// The timers of the most recently emptied slot.
     near: Near,
-    /// The first second whose slot was not emptied yet.
+    /// The first second whose slot has not been emptied.
     next: u32,
 }
 
 impl Wheel {
     pub(super) fn bytes_for(timers: u32) -> u64 {
-        8 * u64::from(timers) + 4 * u64::from(WHEELS * SLOTS + most_near(timers))
+        8 * u64::from(timers) + 4 * u64::from(WHEELS * SLOTS + near_capacity(timers))
     }
 
     pub(super) fn new(timers: u32) -> Result<Self, Refusal> {
         Ok(Wheel {
             slots: filled(WHEELS * SLOTS, NONE)?,
             nodes: filled(timers, Node { due: 0, next: NONE })?,
-            near: Near::new(most_near(timers))?,
+            near: Near::new(near_capacity(timers))?,
             next: 0,
         })
     }
@@ -55,7 +55,7 @@ impl Wheel {
 
     #[inline]
     pub(super) fn insert(&mut self, timer: u32, due: u32) {
-        // The highest digit in which the due time differs from the present one says which wheel it is.
+        // The highest byte in which the due time differs from the current time selects the wheel.
         let differs = due ^ self.next;
         let wheel = u32::from(differs >= SLOTS) + u32::from(differs >= SLOTS * SLOTS);
         let slot = &mut self.slots[slot(wheel, due)];
@@ -69,7 +69,7 @@ impl Wheel {
         }
     }
 
-    /// Empties the slot of the next second, and before it those of the longer slots that begin with it.
+    /// Cascades the coarser slots that start at the next second, then moves that second's timers into `near`.
     fn open(&mut self) {
         for wheel in (1..WHEELS).rev() {
             if self.next.is_multiple_of(1 << (8 * wheel)) {
@@ -97,7 +97,7 @@ fn slot(wheel: u32, time: u32) -> usize {
     (wheel * SLOTS + (time >> (8 * wheel)) % SLOTS) as usize
 }
 
-/// Room for what rings in one second.
-fn most_near(timers: u32) -> u32 {
+/// The capacity of `near`: room for the timers that fire in one second.
+fn near_capacity(timers: u32) -> u32 {
     timers.min(8 * BATCH)
 }

@@ -1,32 +1,32 @@
-//! The work, in slices: insert timers, then claim what is due until each timer has rung.
+//! Runs the workload in slices: inserts the timers, then claims due timers until all have fired.
 
 use super::plan::{BATCH, LEASE, MAX_TIMERS, POLL, Plan};
-use super::store::{Kind, Refusal, Store, bytes, filled, room};
+use super::store::{Kind, Refusal, Store, bytes, filled, try_with_capacity};
 use serde::Serialize;
 
-/// What was done so far.
+/// The workload's progress so far.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Tally {
-    /// How many timers were put in.
+    /// The number of timers inserted.
     pub inserted: u32,
-    /// How many have rung: each once, at the end all of them.
+    /// The number of timers that have fired. Each fires once, so this ends equal to `inserted`.
     pub rung: u32,
-    /// How often one was claimed that had rung already; it was not rung again.
+    /// The number of duplicates suppressed: timers that were processed again after they had fired.
     pub repeated: u32,
-    /// How often one was claimed, all in all.
+    /// The total number of timers claimed, including retries.
     pub claimed: u32,
     /// How many batches were claimed.
     pub batches: u32,
-    /// How many of them came again because their worker died half-way.
+    /// The number of batches that were retried because their worker crashed halfway.
     pub deaths: u32,
-    /// Seconds from the start.
+    /// Simulated seconds since the start.
     pub now: u32,
-    /// Differs when any claim does: who, when, or in what order. The stores agree in it.
+    /// A hash of every claim's timer, time and order. All stores produce the same hash.
     pub digest: String,
 }
 
-/// So many timers, from the first that is put in to the last that rings.
+/// A workload of timers, from the first insertion until the last timer fires.
 ///
 /// ```
 /// use schedule::bulk::{Bulk, Kind, Refusal};
@@ -41,8 +41,8 @@ pub struct Bulk {
     timers: u32,
     plan: Plan,
     store: Store,
-    /// A bit for each timer that has rung, kept where the effect is.
-    has_rung: Vec<u32>,
+    /// One bit per timer, set once it has fired. Models deduplication by the system that receives the side effect.
+    has_fired: Vec<u32>,
     batch: Vec<u32>,
     waiting: u32,
     tally: Tally,
@@ -50,10 +50,10 @@ pub struct Bulk {
 }
 
 impl Bulk {
-    /// The work with 0 to [`MAX_TIMERS`] timers; all of its memory is taken here.
+    /// Creates a workload of 0 to [`MAX_TIMERS`] timers and allocates all of its memory.
     ///
     /// # Errors
-    /// There are too many, or there is not enough memory.
+    /// There are too many timers, or there is not enough memory.
     pub fn new(kind: Kind, timers: u32, seed: u32) -> Result<Self, Refusal> {
         if timers > MAX_TIMERS {
             return Err(Refusal::TooManyTimers);
@@ -72,16 +72,16 @@ impl Bulk {
             timers,
             plan: Plan::new(seed),
             store: Store::new(kind, timers)?,
-            has_rung: filled(timers.div_ceil(32), 0)?,
-            batch: room(BATCH)?,
+            has_fired: filled(timers.div_ceil(32), 0)?,
+            batch: try_with_capacity(BATCH)?,
             waiting: 0,
             tally,
             digest: 0,
         })
     }
 
-    /// Goes on for about so many steps; whether all is done. A step is a timer that is put in or claimed, or a minute that
-    /// passes. How the work is cut changes nothing in what it comes to.
+    /// Runs about `steps` steps and returns whether the workload is finished. A step inserts a timer, claims a timer, or advances
+    /// time by a minute. The result does not depend on how the work is sliced.
     pub fn go_on(&mut self, steps: u32) -> bool {
         let inserted = self.tally.inserted;
         let more = steps.min(self.timers - inserted);
@@ -97,7 +97,7 @@ impl Bulk {
         self.waiting == 0 && self.tally.inserted == self.timers
     }
 
-    /// A worker claims a batch and rings it; how many there were.
+    /// Claims a batch and fires its timers. Returns the size of the batch.
     fn claim(&mut self) -> u32 {
         let now = self.tally.now;
         self.batch.clear();
@@ -110,7 +110,7 @@ impl Bulk {
         if count == 0 {
             return 0;
         }
-        let dies = self.plan.dies(self.tally.batches);
+        let crashes = self.plan.crashes(self.tally.batches);
         self.tally.batches += 1;
         self.tally.claimed += count;
         self.waiting -= count;
@@ -118,17 +118,17 @@ impl Bulk {
             let claim = u64::from(now) << 32 | u64::from(*timer);
             self.digest = (self.digest ^ claim).wrapping_mul(0x9E37_79B9_7F4A_7C15).rotate_left(32);
         }
-        let done = if dies { count / 2 } else { count };
+        let done = if crashes { count / 2 } else { count };
         let mut repeated = 0;
         for timer in &self.batch[..done as usize] {
-            let bits = &mut self.has_rung[(timer / 32) as usize];
+            let bits = &mut self.has_fired[(timer / 32) as usize];
             repeated += *bits >> (timer % 32) & 1;
             *bits |= 1 << (timer % 32);
         }
         self.tally.repeated += repeated;
         self.tally.rung += done - repeated;
-        if dies {
-            // Nobody says that they are done: they are due again when the lease has run out.
+        if crashes {
+            // The batch is never marked done, so all of it is due again when the lease expires.
             self.tally.deaths += 1;
             self.waiting += count;
             for timer in &self.batch {
@@ -138,13 +138,13 @@ impl Bulk {
         count
     }
 
-    /// What was done so far.
+    /// The progress so far.
     pub fn tally(&self) -> Tally {
         Tally { digest: format!("{:016x}", self.digest), ..self.tally.clone() }
     }
 
-    /// Bytes that are held now; [`super::bytes_for`] told them before.
+    /// The number of bytes currently allocated, as predicted by [`super::bytes_for`].
     pub fn bytes(&self) -> u64 {
-        self.store.bytes() + bytes(&self.has_rung) + bytes(&self.batch)
+        self.store.bytes() + bytes(&self.has_fired) + bytes(&self.batch)
     }
 }

@@ -1,29 +1,29 @@
-//! A machine's wall clock: true time plus its error, and what can happen to it.
+//! A machine's wall clock, modeled as true time plus an offset, and the events that disturb it.
 
 use serde::Serialize;
 
-/// What happens to a wall clock. A tick is half a second, so that a leap second can be spread.
+/// An event that disturbs a wall clock. A tick is half a second, so that a leap second can be smeared.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum ClockEvent {
-    /// It runs a little fast, and has gained one more tick.
+    /// The clock runs slightly fast, and gains one tick.
     Drift,
-    /// The time service (NTP) sets it back by 3 ticks at once.
+    /// The time service (NTP) steps the clock back by 3 ticks.
     StepBack,
-    /// A leap second, stepped: it goes back by 2 ticks at once, and shows them again.
+    /// A stepped leap second: the clock jumps back by 2 ticks and repeats them.
     LeapStepped,
-    /// A leap second, smeared: it runs at half speed for 4 ticks, and never goes back. Clocks that do not smear disagree
-    /// with it.
+    /// A smeared leap second: the clock runs at half speed for 4 ticks and never goes back. It then disagrees with clocks that
+    /// do not smear.
     LeapSmeared,
-    /// The machine is suspended for 2 ticks. It wakes with its clock right: Linux sets it by the clock that runs on.
+    /// The machine is suspended for 2 ticks. Its wall clock is correct on resume, because Linux restores it from the hardware clock.
     ///
-    /// By the rules of version 1 it wakes with the clock of before; a tick later the time service sets it forward.
+    /// In version 1 of the rules, the clock resumes where it stopped, and the time service corrects it one tick later.
     Suspend,
 }
 
 impl ClockEvent {
-    /// All of them.
+    /// Every clock event.
     pub const ALL: [ClockEvent; 5] = [
         ClockEvent::Drift,
         ClockEvent::StepBack,
@@ -33,19 +33,19 @@ impl ClockEvent {
     ];
 }
 
-/// How a wall clock runs.
+/// The mode in which a wall clock is currently running.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Course {
-    /// As time does.
+    /// Running at normal speed.
     #[default]
     Steady,
-    /// At half speed, for so many more ticks: 1 to 4.
+    /// Running at half speed for this many more ticks: 1 to 4.
     Smeared(u8),
-    /// Not at all, nor does its machine, for so many more ticks: 1 or 2.
+    /// The machine is suspended for this many more ticks: 1 or 2.
     Asleep(u8),
-    /// As time does, 2 ticks behind; the next tick sets it forward. Only by the rules of version 1.
+    /// Running 2 ticks behind after a resume, until the next tick corrects it. Only in version 1 of the rules.
     Behind,
 }
 
@@ -56,24 +56,24 @@ const SLEEP: i8 = 2;
 /// A wall clock.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub struct WallClock {
-    /// What it shows less the true time, in ticks.
+    /// The clock's reading minus true time, in ticks.
     pub offset: i8,
-    /// How it runs.
+    /// The mode in which the clock is running.
     pub course: Course,
 }
 
 impl WallClock {
-    /// Whether its machine is suspended.
+    /// Whether the clock's machine is suspended.
     pub fn is_asleep(self) -> bool {
         matches!(self.course, Course::Asleep(_))
     }
 
-    /// A tick of true time passes. `wakes_late`: a machine wakes with the clock with which it was suspended.
+    /// Advances true time by one tick. With `wakes_late`, the clock stops while its machine is suspended.
     pub(super) fn pass(&mut self, wakes_late: bool) {
         match self.course {
             Course::Steady => {}
             Course::Smeared(left) => {
-                // Every other tick it stands still.
+                // Half speed: the clock skips every other tick.
                 self.offset -= i8::from(left % 2 == 0);
                 self.course = if left > 1 { Course::Smeared(left - 1) } else { Course::Steady };
             }
@@ -89,7 +89,7 @@ impl WallClock {
         }
     }
 
-    /// Something happens to it; false, and nothing does, while something else still goes on.
+    /// Applies a clock event. Returns `false` and changes nothing if an earlier event is still in progress.
     pub(super) fn disturb(&mut self, event: ClockEvent) -> bool {
         if self.course != Course::Steady {
             return false;

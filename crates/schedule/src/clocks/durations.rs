@@ -1,4 +1,4 @@
-//! A duration measured by three clocks while something happens to one of them.
+//! Measures a duration with a machine's three clocks while a clock event occurs.
 
 use super::clock::ClockEvent;
 use super::lab::{Action, Clocks};
@@ -7,33 +7,35 @@ use super::stopwatch::Stopwatch;
 use machine::Machine as _;
 use serde::Serialize;
 
-/// A measured time.
+/// One measurement of a duration.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Duration {
-    /// What happened to the clock meanwhile; null: nothing.
+    /// The clock event during the measurement; null if there was none.
     pub clock: Option<ClockEvent>,
-    /// What was measured.
+    /// The readings of the clocks.
     pub stopwatch: Stopwatch,
-    /// The link that plays it.
+    /// The link that replays the measurement.
     pub link: String,
 }
 
-/// The most ticks that are measured: after them every event has done all that it does.
-const LONGEST: usize = 4;
+/// The longest measurement, in ticks. Every clock event has finished by then.
+const MAX_MEASURED_TICKS: usize = 4;
 
-/// For each thing that can happen to a clock the measurement of 1 to 4 ticks that the wall clock, or the monotonic one, gets most
-/// wrong; of several the shortest.
+/// For each clock event, and for no event, the measurement of 1 to 4 ticks with the largest wall-clock or monotonic-clock error.
+/// Ties go to the shortest measurement.
 ///
 /// ```
 /// use schedule::clocks::{ClockEvent, durations};
 /// let stepped = durations().into_iter().find(|it| it.clock == Some(ClockEvent::StepBack)).unwrap();
-/// // A tick passed, and the wall clock says that it took −2.
+/// // One tick passed, but the wall clock measured −2.
 /// assert_eq!((stepped.stopwatch.wall, stepped.stopwatch.monotonic), (-2, 1));
 /// ```
 pub fn durations() -> Vec<Duration> {
     let clocks = [None].into_iter().chain(ClockEvent::ALL.map(Some));
-    clocks.filter_map(|clock| (1..=LONGEST).map(|ticks| measure(clock, ticks)).reduce(worse)).collect()
+    clocks
+        .filter_map(|clock| (1..=MAX_MEASURED_TICKS).map(|ticks| measure(clock, ticks)).reduce(worse))
+        .collect()
 }
 
 fn worse(one: Duration, other: Duration) -> Duration {

@@ -1,4 +1,4 @@
-//! The machine of the clocks lab: writers, a store that writes reach late, and clocks that go wrong.
+//! The state machine of the clocks lab: writers, delayed writes to a store, and clock faults.
 
 use super::clock::{ClockEvent, Course};
 use super::policy::{POLICIES, Policy};
@@ -7,100 +7,100 @@ use super::stopwatch::Stopwatch;
 use machine::{Linked as _, Machine};
 use serde::Serialize;
 
-/// What a writer, or the world, does. Writers are counted from 0.
+/// An action of a writer or of the environment. Writers are numbered from 0.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Action {
     /// A tick of true time passes.
     Pass,
     /// A writer reads the record.
     Read(u8),
-    /// A writer writes a value made from what it read, or wrote, last.
+    /// A writer sends a value based on what it last read or wrote.
     Write(u8),
-    /// The write that this writer waits for arrives at the store, and the store's answer at the writer.
+    /// The writer's in-flight write reaches the store, and the writer receives the response.
     Arrive(u8),
-    /// Something happens to a writer's wall clock.
+    /// A clock event occurs on a writer's wall clock.
     Clock(u8, ClockEvent),
-    /// Somebody sets a writer's wall clock: to true time and so many ticks more, or less. [`Machine::actions`] leaves these
-    /// out: there is one for each offset up to [`MAX_OFFSET`] less 2.
+    /// Sets a writer's wall clock to this offset from true time, in ticks. [`Machine::actions`] omits these actions, because there
+    /// is one for every offset up to ±([`MAX_OFFSET`] − 2).
     Set(u8, i8),
-    /// A writer starts to measure how long something takes.
+    /// A writer starts its stopwatch.
     Start(u8),
-    /// It stops.
+    /// A writer stops its stopwatch.
     Stop(u8),
 }
 
-/// What whoever did something hears of it.
+/// The result of an action, as the writer sees it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Answer {
-    /// It is done.
+    /// The action was applied.
     Done,
-    /// The write is on its way.
+    /// The write is in flight.
     Sent,
-    /// The store's answer to a write: all is well. Under some policies a write that was dropped hears the same.
+    /// The store acknowledged the write. Some policies also acknowledge a write that they drop.
     Ok,
-    /// The store's answer to a write: refused, for it was made from an old version; read again.
+    /// The store rejected the write because it was based on an old version. The writer must read again.
     Stale,
-    /// The store's answer to a write: kept, beside another that it had not seen.
+    /// The store kept the write alongside a concurrent one.
     Conflict,
-    /// Nothing changed.
+    /// The action was rejected, and the state is unchanged.
     Refused(Refusal),
 }
 
-/// Why nothing changed.
+/// Why an action was rejected.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Refusal {
-    /// There is no writer of this number.
+    /// There is no writer with this number.
     NoSuchWriter,
-    /// The writer waits for the store's answer.
+    /// The writer is waiting for the store's response.
     Waiting,
     /// The writer's machine is suspended.
     Asleep,
-    /// The writer has seen what the record holds.
+    /// The writer has already seen the record's current value.
     NothingNew,
-    /// No write of this writer is on its way.
+    /// The writer has no write in flight.
     NothingSent,
-    /// Something still happens to this clock.
+    /// An earlier event on this clock is still in progress.
     ClockBusy,
-    /// The clock shows that already.
+    /// The clock already has this offset.
     SetAlready,
-    /// The stopwatch runs already, or does not run.
+    /// The stopwatch is already running, or already stopped.
     Stopwatch,
-    /// This lab counts no further: [`MAX_TICKS`], [`MAX_WRITES`](super::MAX_WRITES), [`MAX_OFFSET`].
+    /// The action would exceed a limit: [`MAX_TICKS`], [`MAX_WRITES`](super::MAX_WRITES) or [`MAX_OFFSET`].
     Enough,
 }
 
-/// What became of a write during a step.
+/// A change in a write's outcome during a step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Change {
-    /// Which, counted from 0.
+    /// The write's index, from 0.
     pub write: u8,
-    /// Its fate now.
+    /// The write's new outcome.
     pub fate: Fate,
 }
 
-/// Writers with clocks of their own, and one record. It is its own rules in links.
+/// The state machine of writers with separate clocks and one shared record. It also serves as the rules field of a link.
 ///
-/// Links of version 1 run by an older rule for suspended machines: see [`ClockEvent::Suspend`].
+/// Version 1 links use an older rule for suspended machines: see [`ClockEvent::Suspend`].
 ///
 /// ```
 /// use machine::Machine as _;
 /// use schedule::clocks::{Action, Answer, ClockEvent, Clocks, Fate};
-/// // A writer writes, its clock is set back, it writes again: the store keeps the first, and says that all is well.
+/// // A writer writes, its clock steps back, and it writes again. The store keeps the first write but acknowledges both.
 /// let lab = Clocks::named("newest-timestamp-wins", 2).unwrap();
 /// let mut state = lab.initial();
-/// let mut heard = Answer::Done;
+/// let mut answer = Answer::Done;
 /// for action in [
 ///     Action::Write(0), Action::Arrive(0), Action::Clock(0, ClockEvent::StepBack), Action::Write(0), Action::Arrive(0),
 /// ] {
 ///     let step = lab.apply(&state, &action);
-///     (state, heard) = (step.state, step.answer);
+///     (state, answer) = (step.state, step.answer);
 /// }
-/// assert_eq!(heard, Answer::Ok);
+/// assert_eq!(answer, Answer::Ok);
 /// assert_eq!(state.worst(), Some(Fate::NewestLost));
 /// ```
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -112,14 +112,14 @@ pub struct Clocks {
 }
 
 impl Default for Clocks {
-    /// The newest timestamp wins, and two write.
+    /// Two writers under the newest-timestamp-wins policy.
     fn default() -> Self {
         Clocks::of_two(POLICIES[0])
     }
 }
 
 impl Clocks {
-    /// The lab of a policy with 2 or 3 writers; none for other numbers.
+    /// Creates a lab with this policy. Returns `None` unless `writers` is 2 or 3.
     pub fn new(policy: Policy, writers: u8) -> Option<Self> {
         (2..=MAX_WRITERS).contains(&usize::from(writers)).then_some(Clocks {
             policy,
@@ -128,12 +128,12 @@ impl Clocks {
         })
     }
 
-    /// The lab of a policy with two writers.
+    /// Creates a lab with this policy and two writers.
     pub fn of_two(policy: Policy) -> Self {
         Clocks { policy, writers: 2, version: Clocks::VERSION }
     }
 
-    /// The lab of the policy of this name; none where there is no such one, or for other numbers of writers.
+    /// Creates a lab from a policy name. Returns `None` if the name is unknown or `writers` is not 2 or 3.
     pub fn named(policy: &str, writers: u8) -> Option<Self> {
         Clocks::new(Policy::named(policy)?, writers)
     }
@@ -142,12 +142,12 @@ impl Clocks {
         Clocks { version, ..self }
     }
 
-    /// How the store decides.
+    /// The store's conflict resolution policy.
     pub fn policy(&self) -> &Policy {
         &self.policy
     }
 
-    /// How many writers there are.
+    /// The number of writers.
     pub fn writers(&self) -> u8 {
         self.writers
     }
@@ -166,17 +166,17 @@ impl Clocks {
         if number >= self.writers {
             return Err(Refusal::NoSuchWriter);
         }
-        let on_its_way = state.on_its_way(number);
+        let in_flight = state.in_flight(number);
         let contents = state.contents();
         let writer = &mut state.writers[usize::from(number)];
         let is_asleep = writer.clock.is_asleep();
         match action {
-            // The store takes what comes, whatever its writer does; that one hears the answer when it can.
+            // A write arrives even while its writer is suspended.
             Action::Arrive(_) => {
-                return on_its_way.map(|write| self.store(state, write)).ok_or(Refusal::NothingSent);
+                return in_flight.map(|write| self.store(state, write)).ok_or(Refusal::NothingSent);
             }
             _ if is_asleep => return Err(Refusal::Asleep),
-            Action::Read(_) | Action::Write(_) if on_its_way.is_some() => return Err(Refusal::Waiting),
+            Action::Read(_) | Action::Write(_) if in_flight.is_some() => return Err(Refusal::Waiting),
             Action::Read(_) if writer.saw == contents => return Err(Refusal::NothingNew),
             Action::Read(_) => writer.saw = contents,
             Action::Clock(_, event) => {
@@ -219,7 +219,7 @@ impl Clocks {
         if !writer.clock.disturb(event) {
             return Err(Refusal::ClockBusy);
         }
-        // What an event does later, it does to at most 2 ticks.
+        // Leave a margin, because an event in progress can move the clock by up to 2 more ticks.
         if writer.clock.offset.abs() > MAX_OFFSET - 2 {
             writer.clock = before;
             return Err(Refusal::Enough);
@@ -236,7 +236,7 @@ impl Clocks {
         if offset == before.offset {
             return Err(Refusal::SetAlready);
         }
-        // As far as an event may bring it.
+        // The same limit as for clock events.
         if offset.unsigned_abs() > MAX_OFFSET.unsigned_abs() - 2 {
             return Err(Refusal::Enough);
         }

@@ -1,9 +1,9 @@
-//! How a link writes the actions and rules of the clocks lab.
+//! The link encoding of the clocks lab's actions and rules.
 //!
-//! `t` a tick passes; then with the writer's number `r0` reads, `w0` writes, `a0` the write arrives, `d0` the clock drifts,
-//! `b0` is stepped back, `l0` steps over a leap second, `s0` smears it, `z0` sleeps, `o0-3` is set to 3 ticks behind true time,
-//! `g0` the stopwatch goes, `h0` halts.
-//! The rules are the policy's name, and `_3` where three write.
+//! `t` is a tick. The other codes are followed by a writer number: `r0` read, `w0` write, `a0` write arrives, `d0` clock drift,
+//! `b0` step back, `l0` stepped leap second, `s0` smeared leap second, `z0` suspend, `o0-3` set the clock 3 ticks behind true time,
+//! `g0` start the stopwatch, `h0` stop it.
+//! The link's rules field is the policy's name, followed by `_3` if there are three writers.
 
 use super::clock::ClockEvent;
 use super::lab::{Action, Clocks};
@@ -11,7 +11,7 @@ use super::record::MAX_WRITERS;
 use machine::{LinkFault, Linked, number};
 use std::fmt::Write as _;
 
-/// A path of this lab's actions as a short text.
+/// A sequence of this lab's actions, encoded as a short string.
 ///
 /// ```
 /// use schedule::clocks::{Action, Link};
@@ -21,13 +21,13 @@ use std::fmt::Write as _;
 /// ```
 pub type Link = machine::Link<Clocks>;
 
-/// This lab with its history.
+/// The clocks lab with its history.
 pub type Session = machine::Session<Clocks>;
 
 impl Linked for Clocks {
     const LAB: &'static str = "clocks";
 
-    /// By the rules of version 1 a suspended machine wakes with an old clock.
+    /// In version 1, the wall clock of a suspended machine is behind when the machine resumes.
     const VERSION: u32 = 2;
 
     fn version(&self) -> u32 {
@@ -40,7 +40,7 @@ impl Linked for Clocks {
 
     type Rules = Clocks;
 
-    /// The version is no part of them: a link says it at its beginning.
+    /// The rules exclude the version, which a link stores in its prefix.
     fn rules(&self) -> Clocks {
         self.by_version(Self::VERSION)
     }
@@ -77,7 +77,7 @@ impl Linked for Clocks {
             Action::Stop(writer) => ('h', writer),
         };
         text.push(letter);
-        // A writer whom no lab has is left out, and the link is then refused.
+        // A writer number above 9 is omitted, which makes the link fail to parse.
         text.extend(char::from_digit(writer.into(), 10));
         if let Action::Set(_, offset) = action {
             let _ = write!(text, "{offset}");

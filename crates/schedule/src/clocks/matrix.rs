@@ -1,59 +1,59 @@
-//! The matrix: for each policy and each clock fault, the results of every run and the shortest run to the worst one.
+//! The results matrix: for each policy and clock fault, the reachable outcomes and the shortest run to each.
 
 use super::clock::ClockEvent;
 use super::lab::{Action, Answer, Change, Clocks};
-use super::packed::{Bounded, MOST_WRITES, TICKS};
+use super::packed::{Bounded, MAX_CHECKED_WRITES, TICKS};
 use super::policy::Policy;
 use super::record::{Fate, State};
 use machine::{Bounds, Check, Machine as _, Model, Played, Transition};
 use serde::Serialize;
 
-/// A shortest run.
+/// The shortest run that reaches an outcome.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Run {
-    /// The worst that becomes of a write in it.
+    /// The worst outcome of any write in the run.
     pub fate: Fate,
-    /// How many actions it has.
+    /// The number of actions in the run.
     pub length: u32,
-    /// The link that plays it.
+    /// The link that replays the run.
     pub link: String,
 }
 
-/// What two writers and one clock may do within 3 ticks.
+/// The bounds of a model check, which always has two writers and at most 3 ticks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Within {
-    /// What may happen, once and at any moment, to the clock of the first writer; null: the clocks agree.
+    /// The event that may occur once, at any point, on the first writer's clock; null if the clocks agree.
     pub clock: Option<ClockEvent>,
-    /// Whether writers take turns: each has read what there is before it writes, and nobody writes while a write is on its
-    /// way.
+    /// Whether writes are sequential: each writer has seen the current value before it writes, and no write starts while another is
+    /// in flight.
     pub in_turns: bool,
-    /// How many writes there are: 1 to 4.
+    /// The maximum number of writes: 1 to 4.
     pub writes: u8,
 }
 
 impl Default for Within {
-    /// Clocks that agree, and three writes whenever their writers like: one each, and one more try.
+    /// Synchronized clocks and three possibly concurrent writes: enough for one per writer plus a retry.
     fn default() -> Self {
         Within { clock: None, in_turns: false, writes: 3 }
     }
 }
 
-/// What every run comes to.
+/// One cell of the matrix: the result of model-checking a policy.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Cell {
-    /// Every run of what.
+    /// The bounds of the check.
     pub within: Within,
-    /// The shortest run to each worst fate that some run comes to, the worst first; what is not here never happens.
+    /// For each outcome that is the worst of some run, the shortest such run; worst first. Other outcomes are never a run's worst.
     pub runs: Vec<Run>,
-    /// States that were tried.
+    /// The number of states explored.
     pub states: u32,
 }
 
 impl Cell {
-    /// The worst that some run comes to.
+    /// The worst reachable outcome.
     pub fn worst(&self) -> Option<Fate> {
         self.runs.first().map(|run| run.fate)
     }
@@ -64,12 +64,12 @@ impl Cell {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Row(#[cfg_attr(feature = "types", ts(type = "Policy"))] pub &'static str, pub Vec<Cell>);
 
-/// What a run can come to, the worst first.
+/// The outcomes of a write that has arrived, worst first. An outcome's index is its mark in the model checker.
 const FATES: [Fate; 6] =
     [Fate::NewestLost, Fate::ConcurrentLost, Fate::Conflict, Fate::Refused, Fate::Superseded, Fate::Current];
 
-/// A policy's row of the matrix: clocks that agree and each thing that happens to one, with writers that take turns and
-/// without.
+/// Computes a policy's row of the matrix: synchronized clocks and each clock event, first with sequential writes and then with
+/// concurrent ones.
 ///
 /// ```
 /// use schedule::clocks::{Fate, Policy, cells};
@@ -86,10 +86,10 @@ pub fn cells(policy: Policy) -> Vec<Cell> {
         .collect()
 }
 
-/// What every run of a policy comes to within these bounds: all of them are tried.
+/// Model-checks every run of a policy within these bounds.
 pub fn runs(policy: Policy, within: Within) -> Cell {
     let lab = Clocks::of_two(policy);
-    let writes = within.writes.clamp(1, MOST_WRITES);
+    let writes = within.writes.clamp(1, MAX_CHECKED_WRITES);
     let world = World { lab, within, bounded: Bounded { order: policy.order, writes } };
     let mut check = Check::new(world, Bounds::default());
     check.run(u64::MAX);
@@ -101,7 +101,7 @@ pub fn runs(policy: Policy, within: Within) -> Cell {
     Cell { within, runs: runs.collect(), states: check.progress().states }
 }
 
-/// Two writers in a world that does one thing to one clock.
+/// The model to check: two writers, and at most one event on one clock.
 struct World {
     lab: Clocks,
     within: Within,
@@ -125,7 +125,7 @@ impl World {
     fn allows(&self, state: &State, action: Action) -> bool {
         match action {
             Action::Arrive(_) => true,
-            // After the last write nothing else can change what becomes of one.
+            // After the last write is sent, only arrivals can change an outcome.
             _ if state.written >= self.bounded.writes => false,
             Action::Pass => state.now < TICKS,
             Action::Write(writer) => {

@@ -1,21 +1,21 @@
-//! Which of two writes wins, and who learns about the other: writers with drifting wall clocks share one record.
+//! Clock skew and last write wins: writers with unreliable wall clocks share one record, and some writes are silently lost.
 //!
-//! Two or three writers read the record, write what they made of it, and wait for the store's answer; a write arrives when
-//! it arrives. The same writes under five policies ([`POLICIES`]): the newest timestamp wins, a version is compared, the
-//! database counts, a logical clock, a vector clock. Of each write the lab says what became of it ([`Fate`]), and the matrix
-//! tries every run within its bounds for the worst that a policy and a clock can come to ([`cells`]).
+//! Two or three writers read the record, write a value based on it, and wait for the store's response. A write can be delayed for
+//! any length of time. The same writes can be run under five policies ([`POLICIES`]): newest timestamp wins, compare-and-set on a
+//! version, a database sequence, a logical clock, and a vector clock. The lab reports each write's outcome ([`Fate`]), and the
+//! model checker finds the worst outcome for each policy and clock fault ([`cells`]).
 //!
-//! **What counts as lost.** A write is lost when its writer was told that all is well, and yet the record neither holds it
-//! nor anything that was built on it: whoever reads from now on does not see it. (Its own writer still remembers it, and may
-//! bring it back with its next write.) Two causes are told apart:
-//! - [`Fate::NewestLost`]: an *older* write beat a newer one, because the clocks say otherwise;
-//! - [`Fate::ConcurrentLost`]: neither had seen the other, one had to go, and nobody was told.
+//! **What counts as lost.** A write is lost if the store acknowledged it, but the record holds neither the write nor anything based
+//! on it, so later readers never see it. (Its writer still remembers it, and may restore it with the next write.) There are two
+//! causes:
+//! - [`Fate::NewestLost`]: an *older* write beat a newer one, because the timestamps were in the wrong order;
+//! - [`Fate::ConcurrentLost`]: neither write had seen the other, and one was dropped without an error.
 //!
-//! What a lost write was built on is lost with it, where nothing else holds it.
-//! A write that was refused is not lost, for its writer knows; nor is one whose place was taken by a write that had seen it.
+//! The writes that a lost write was based on are lost with it, unless the record still includes them.
+//! A rejected write is not lost, because its writer gets an error. Neither is a write replaced by one that had seen it.
 //!
-//! What this is *not*: there is one store, so nothing is said of replicas that have to agree; no message is lost or doubled;
-//! a value is only the set of writes that it was made from.
+//! Simplifications: there is one store, so replication is not modeled. No message is lost or duplicated. A value is only the set of
+//! writes that it is based on.
 
 mod policy;
 mod clock;

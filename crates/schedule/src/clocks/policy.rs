@@ -1,37 +1,37 @@
-//! The policies as data: what orders the writes, and the line of code that does it.
+//! The conflict resolution policies as data: how each orders writes, and the line of code that shows it.
 
 use serde::Serialize;
 
-/// What puts two writes in order.
+/// How the store orders two writes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Order {
-    /// The wall clock of whoever wrote. An equal stamp is as good as a newer one: of two, the later to arrive stays.
+    /// By the writer's wall-clock timestamp. If the timestamps are equal, the write that arrives later wins.
     WallClock,
-    /// The version that was read: a write made from another one than the store's is refused.
+    /// By version (compare-and-set). A write based on any version other than the store's is rejected.
     Version,
-    /// The store numbers writes as they arrive; the last one stays.
+    /// By arrival: the store numbers writes as they arrive, and the last one wins.
     Arrival,
-    /// Lamport's clock: one more than what was read, the writer's number between equals. What has seen another comes after
-    /// it; of two that saw nothing of each other one is still dropped without a word.
+    /// By Lamport clock: the counter that was read plus one, with ties broken by writer number. This preserves causal order, but
+    /// still silently drops one of two concurrent writes.
     Counter,
-    /// A vector clock: it knows whether one write had seen the other, and where neither had it keeps both.
+    /// By vector clock, which detects concurrent writes. The store keeps both.
     Vector,
 }
 
 /// How the store decides between two writes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Policy {
-    /// Its name in links, tables and texts.
+    /// The identifier used in links, tables and display text.
     pub name: &'static str,
-    /// What puts writes in order.
+    /// How writes are ordered.
     pub order: Order,
-    /// What the store runs for a write.
+    /// The SQL or pseudocode that the store runs for a write.
     pub code: &'static str,
 }
 
-/// Every policy; the first is the one that the others are held against.
+/// Every policy. The first is the baseline that the others are compared with.
 pub const POLICIES: [Policy; 5] = [
     Policy {
         name: "newest-timestamp-wins",
@@ -61,7 +61,7 @@ pub const POLICIES: [Policy; 5] = [
 ];
 
 impl Policy {
-    /// The policy of this name; none where there is no such one.
+    /// The policy with this name, or `None` if there is no such policy.
     pub fn named(name: &str) -> Option<Self> {
         POLICIES.into_iter().find(|policy| policy.name == name)
     }

@@ -1,86 +1,86 @@
-//! The state at one moment: the record, the writes with their fates, and what each writer knows.
+//! The state of the clocks lab: the record, the writes and their outcomes, and what each writer has seen.
 
 use super::clock::WallClock;
 use super::stopwatch::Stopwatch;
 use serde::Serialize;
 
-/// The most writers.
+/// The maximum number of writers.
 pub const MAX_WRITERS: usize = 3;
 
-/// The most writes of a run.
+/// The maximum number of writes in a run.
 pub const MAX_WRITES: usize = 8;
 
-/// The most ticks of a run.
+/// The maximum length of a run, in ticks.
 pub const MAX_TICKS: u8 = 40;
 
-/// How far a wall clock may be off, in ticks.
+/// The maximum distance between a wall clock and true time, in ticks.
 pub const MAX_OFFSET: i8 = 20;
 
-/// What became of a write; the later in this list, the worse.
+/// The outcome of a write, ordered from best to worst.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Fate {
-    /// It is on its way.
+    /// The write is in flight.
     #[default]
     Sent,
-    /// The record holds it.
+    /// The record holds the write.
     Current,
-    /// A write that had seen it took its place: as it should be.
+    /// The write was correctly replaced by one that had seen it.
     Superseded,
-    /// The store refused it, and its writer was told.
+    /// The store rejected the write and returned an error to the writer.
     Refused,
-    /// The record holds it and another, neither of which had seen the other; whoever reads gets both, and has to choose.
+    /// The record holds both this write and a concurrent one. A reader gets both and must resolve the conflict.
     Conflict,
-    /// Lost, and its writer was told that all is well. Neither it nor the write that beat it had seen the other.
+    /// Acknowledged, but lost to a concurrent write: neither had seen the other.
     ConcurrentLost,
-    /// Lost, and its writer was told that all is well. It was the newer one: it had seen the write that beat it, or both
-    /// were put in order by clocks, and it was truly written later.
+    /// Acknowledged, but lost to an older write. This write had either seen the winner or, under wall-clock ordering, was made later
+    /// in true time.
     NewestLost,
 }
 
-/// A write.
+/// A write to the record.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub struct Write {
-    /// Who wrote it, counted from 0.
+    /// The writer's index, from 0.
     pub writer: u8,
-    /// When, in true time.
+    /// When the write was made, in ticks of true time.
     pub at: u8,
-    /// What the writer's wall clock showed.
+    /// The timestamp from the writer's wall clock.
     pub wall: i8,
-    /// The writes that its value was made from: bit *n* is write *n*.
+    /// The writes that this value is based on. Bit *n* is write *n*.
     pub saw: u8,
-    /// Its place among the writes that arrived, from 1; 0 while it is on its way.
+    /// The write's position in arrival order, from 1; 0 while it is in flight.
     pub arrival: u8,
-    /// What became of it.
+    /// The write's outcome.
     pub fate: Fate,
 }
 
-/// A writer.
+/// A client that reads and writes the record.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub struct Writer {
-    /// Its wall clock.
+    /// The writer's wall clock.
     pub clock: WallClock,
-    /// The writes that its next value will be made from: what it read last, or wrote since. Bit *n* is write *n*.
+    /// The writes that its next value will be based on: what it last read, plus its own writes since. Bit *n* is write *n*.
     pub saw: u8,
-    /// What it measures.
+    /// The writer's stopwatch.
     pub stopwatch: Stopwatch,
 }
 
-/// A moment. Moments have an order so that a sorted set can hold them; it means nothing else.
+/// The state of a run. `Ord` exists only so that states can be stored in a sorted set.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub struct State {
     /// Ticks of true time since the start.
     pub now: u8,
-    /// Each writer; those that the lab does not have stay as they are.
+    /// The writers. Entries beyond the lab's writer count are unused.
     pub writers: [Writer; MAX_WRITERS],
-    /// How many writes there are.
+    /// The number of writes made so far.
     pub written: u8,
     /// Each write, in the order in which they were made.
     pub writes: [Write; MAX_WRITES],
     /// The writes that the record holds: none at the start, several in a conflict. Bit *n* is write *n*.
     pub holds: u8,
-    /// How often something happened to a clock.
+    /// The number of clock events and manual clock changes so far.
     pub clock_events: u8,
 }
 
@@ -90,17 +90,17 @@ impl State {
         &self.writes[..usize::from(self.written).min(MAX_WRITES)]
     }
 
-    /// Everything that the record's value was made from, itself included. Bit *n* is write *n*.
+    /// The writes that the record holds, and all writes that they are based on. Bit *n* is write *n*.
     pub fn contents(&self) -> u8 {
-        numbers(self.holds).fold(self.holds, |all, number| all | self.writes[number].saw)
+        set_bits(self.holds).fold(self.holds, |all, number| all | self.writes[number].saw)
     }
 
-    /// The number of the write that a writer waits for.
-    pub(super) fn on_its_way(&self, writer: u8) -> Option<usize> {
+    /// The index of a writer's in-flight write, if it has one.
+    pub(super) fn in_flight(&self, writer: u8) -> Option<usize> {
         self.writes().iter().position(|write| write.fate == Fate::Sent && write.writer == writer)
     }
 
-    /// The worst that became of a write; none while one is on its way, or where there is none.
+    /// The worst outcome of any write; `None` if there are no writes or one is still in flight.
     pub fn worst(&self) -> Option<Fate> {
         let writes = self.writes();
         let is_settled = writes.iter().all(|write| write.fate != Fate::Sent);
@@ -108,7 +108,7 @@ impl State {
     }
 }
 
-/// The numbers whose bits are set.
-pub(super) fn numbers(bits: u8) -> impl Iterator<Item = usize> {
+/// The indexes of the set bits.
+pub(super) fn set_bits(bits: u8) -> impl Iterator<Item = usize> {
     (0..MAX_WRITES).filter(move |number| bits & 1 << number != 0)
 }

@@ -1,34 +1,34 @@
-//! A stopwatch with three clocks of one machine.
+//! A stopwatch that measures the same interval with a machine's three clocks.
 
 use super::clock::WallClock;
 use serde::Serialize;
 
-/// What a writer measures, in ticks.
+/// A writer's measurement of an interval, in ticks.
 ///
-/// Only the wall clock can be set, so only its answer can be negative. The other two run as fast as their machine does: what makes
-/// it fast, or slows it down on purpose to smear a leap second, reaches them, too. They differ in one thing: on Linux
-/// `CLOCK_MONOTONIC` stands still while the machine is suspended, and `CLOCK_BOOTTIME` does not. The model is of a machine that
-/// knows that it slept; what a virtual machine learns of a pause is its host's affair.
+/// Only the wall clock can be set, so only its reading can be negative. The two monotonic clocks run at the machine's rate, so drift
+/// and leap smearing affect them too. They differ in one way: on Linux, `CLOCK_MONOTONIC` stops while the machine is suspended, and
+/// `CLOCK_BOOTTIME` does not. The model assumes that the machine knows it was suspended; for a paused virtual machine, that
+/// depends on the host.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Stopwatch {
-    /// It was started and not stopped.
+    /// Whether the stopwatch is running.
     pub is_running: bool,
-    /// How long it truly took.
+    /// The true elapsed time.
     pub took: u8,
-    /// What the wall clock shows now less what it showed at the start.
+    /// The wall clock's current reading minus its reading at the start.
     pub wall: i8,
-    /// By a monotonic clock that does not count the time in which the machine is suspended.
+    /// The time elapsed on `CLOCK_MONOTONIC`, which excludes time spent suspended.
     pub monotonic: u8,
-    /// By a monotonic clock that does.
+    /// The time elapsed on `CLOCK_BOOTTIME`, which includes time spent suspended.
     pub boottime: u8,
 }
 
 impl Stopwatch {
-    /// Time passes, or something happens to the wall clock; `gained` is what the machine itself ran ahead of true time meanwhile.
+    /// Updates the readings after a tick or a clock change. `gained` is how far the machine's clocks ran ahead of true time.
     pub(super) fn follow(&mut self, before: WallClock, after: WallClock, ticks: u8, gained: i8) {
         if self.is_running {
-            // Below 128 by the bounds of time and of offsets.
+            // The limits on time and offsets keep these values below 128.
             let shown = ticks.saturating_add_signed(gained);
             self.took += ticks;
             self.wall = self.wall.saturating_add_unsigned(ticks).saturating_add(after.offset - before.offset);

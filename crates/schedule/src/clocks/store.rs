@@ -2,14 +2,14 @@
 
 use super::lab::{Answer, Clocks};
 use super::policy::Order;
-use super::record::{Fate, State, Write, numbers};
+use super::record::{Fate, State, Write, set_bits};
 
 impl Clocks {
-    /// A write that was on its way arrives, and its writer hears the answer.
+    /// Applies an in-flight write to the record and returns the store's response.
     pub(super) fn store(&self, state: &mut State, number: usize) -> Answer {
         let own = 1 << number;
         let arrived = state.writes().iter().filter(|write| write.fate != Fate::Sent).count();
-        let there = numbers(state.holds).next().map(|there| state.writes[there]);
+        let there = set_bits(state.holds).next().map(|there| state.writes[there]);
         let write = &mut state.writes[number];
         write.arrival = u8::try_from(arrived + 1).unwrap_or(u8::MAX);
         let write = *write;
@@ -20,12 +20,12 @@ impl Clocks {
             return Answer::Stale;
         }
         state.writers[usize::from(write.writer)].saw = write.saw | own;
-        if let Some(there) = there.filter(|there| !self.gives_way(*there, write)) {
+        if let Some(there) = there.filter(|there| !self.is_replaced_by(*there, write)) {
             state.writes[number].fate = self.lost(write, there, state.holds);
             return Answer::Ok;
         }
 
-        // A vector clock takes away only what the write had seen; the others have room for one.
+        // A vector clock replaces only the writes that the new one had seen. The other policies keep a single write.
         let beside = if self.policy().order == Order::Vector { state.holds & !write.saw } else { 0 };
         let before = there.map_or(Fate::Current, |there| self.lost(there, write, own));
         state.holds = beside | own;
@@ -36,7 +36,7 @@ impl Clocks {
                 _ if is(state.holds) && beside != 0 => Fate::Conflict,
                 _ if is(state.holds) => Fate::Current,
                 _ if is(contents) => Fate::Superseded,
-                // What the record's last value was made from is lost with it.
+                // The previous value is lost, along with the writes that it was based on.
                 Fate::Current | Fate::Superseded | Fate::Conflict => before,
                 other => other,
             };
@@ -44,8 +44,8 @@ impl Clocks {
         if beside == 0 { Answer::Ok } else { Answer::Conflict }
     }
 
-    /// Whether what the record holds makes place for a write.
-    fn gives_way(&self, there: Write, write: Write) -> bool {
+    /// Whether the incoming `write` replaces the stored write `there`.
+    fn is_replaced_by(&self, there: Write, write: Write) -> bool {
         match self.policy().order {
             Order::WallClock => write.wall >= there.wall,
             Order::Counter => (write.version(), write.writer) > (there.version(), there.writer),
@@ -53,7 +53,7 @@ impl Clocks {
         }
     }
 
-    /// How a write is lost to another, whose bit is given.
+    /// Classifies how `loser` was lost. `bit` is the winner's bit in a set of writes.
     fn lost(&self, loser: Write, winner: Write, bit: u8) -> Fate {
         let is_later = self.policy().order == Order::WallClock && loser.at > winner.at;
         if loser.saw & bit != 0 || is_later { Fate::NewestLost } else { Fate::ConcurrentLost }
@@ -61,14 +61,14 @@ impl Clocks {
 }
 
 impl Write {
-    /// How many writes it was made from. Each is made from one value, so that this is the version that it had read, and one
-    /// less than Lamport's counter.
+    /// The number of writes that this write is based on. With one value in the record, that equals the version that it read, and its
+    /// Lamport counter minus one.
     pub(super) fn version(self) -> u8 {
         version(self.saw)
     }
 }
 
-/// How many writes a value was made from.
+/// The version of a value: the number of writes that it is based on.
 fn version(contents: u8) -> u8 {
     u8::try_from(contents.count_ones()).unwrap_or(u8::MAX)
 }

@@ -1,76 +1,76 @@
-//! The values that a screen shows of the clocks lab.
+//! View models of the clocks lab.
 
 use super::clock::Course;
 use super::lab::{Action, Answer, Change, Clocks};
 use super::link_codec::{Link, Session};
 use super::policy::{Order, POLICIES};
-use super::record::{Fate, State, Write, Writer, numbers};
+use super::record::{Fate, State, Write, Writer, set_bits};
 use super::stopwatch::Stopwatch;
-use crate::timeline::{MomentView, timeline, written};
+use crate::timeline::{MomentView, link_text, timeline};
 use machine::{HistoryFull, LinkFault, Linked as _, Machine as _, Step, StepOf};
 use serde::Serialize;
 
-/// By what the store puts a write in order.
+/// The value by which the store orders a write.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Stamp {
-    /// What the writer's wall clock showed, in ticks; negative when it was behind at the start.
+    /// The writer's wall-clock timestamp, in ticks. It can be negative if the clock is behind.
     WallClock(i8),
-    /// The version that it was made from: 0 is the record of the start.
+    /// The version that the write is based on; 0 is the initial record.
     Version(u8),
-    /// Its place among the writes that arrived, from 1; null while it is on its way.
+    /// The write's position in arrival order, from 1; null while it is in flight.
     Arrival(Option<u8>),
-    /// Lamport's counter; between equals the higher writer wins.
+    /// The Lamport counter. The higher writer number wins a tie.
     Counter(u8),
-    /// How many writes of each writer it knows, itself included.
+    /// The vector clock: for each writer, how many of its writes this write has seen, including itself.
     Vector(Vec<u8>),
 }
 
-/// A writer.
+/// A writer, for display.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct WriterView {
-    /// What its wall clock shows, in ticks.
+    /// The wall clock's reading, in ticks.
     pub wall: i8,
-    /// That less the true time.
+    /// The wall clock's reading minus true time.
     pub offset: i8,
-    /// How the clock runs.
+    /// The mode in which the clock is running.
     pub course: Course,
-    /// The writes that its next value will be made from.
+    /// The writes that the writer's next value will be based on.
     pub saw: Vec<u8>,
-    /// The write that it waits for; null: it waits for none.
+    /// The writer's in-flight write; null if there is none.
     pub waits_for: Option<u8>,
-    /// What it measures.
+    /// The writer's stopwatch.
     pub stopwatch: Stopwatch,
 }
 
-/// A write.
+/// A write, for display.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct WriteView {
-    /// Who wrote it.
+    /// The writer's index.
     pub writer: u8,
-    /// When, in true time.
+    /// When the write was made, in ticks of true time.
     pub at: u8,
-    /// By what the store puts it in order.
+    /// The value by which the store orders the write.
     pub stamp: Stamp,
-    /// The writes that its value was made from.
+    /// The writes that this value is based on.
     pub saw: Vec<u8>,
-    /// What became of it.
+    /// The write's outcome.
     pub fate: Fate,
 }
 
-/// The lab at a moment. Writers and writes are counted from 0.
+/// One state of the lab, for display. Writers and writes are numbered from 0.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ClocksView {
     /// The policy's name.
     #[cfg_attr(feature = "types", ts(type = "Policy"))]
     pub policy: &'static str,
-    /// What the store runs for a write.
+    /// The SQL or pseudocode that the store runs for a write.
     pub code: &'static str,
-    /// The rules as a link writes them.
+    /// The policy and the writer count, in link notation.
     pub rules: String,
     /// Ticks of true time since the start.
     pub now: u8,
@@ -80,58 +80,58 @@ pub struct ClocksView {
     pub record: Vec<u8>,
     /// Each write, in the order in which they were made.
     pub writes: Vec<WriteView>,
-    /// The worst that became of a write; null while one is on its way, or where there is none.
+    /// The worst outcome of any write; null if there are no writes or one is still in flight.
     pub worst: Option<Fate>,
-    /// What can be done here, as a link writes it.
+    /// The available actions, in link notation.
     pub actions: Vec<String>,
 }
 
-/// What an action came to.
+/// The result of an action, with the new state.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct StepView {
-    /// What whoever did it hears.
+    /// The result as the writer sees it.
     pub answer: Answer,
-    /// What became of which write, whether anybody hears of it or not.
+    /// The writes whose outcome changed, whether or not any writer is notified.
     pub changes: Vec<Change>,
-    /// The lab after it.
+    /// The lab after the action.
     pub view: ClocksView,
 }
 
-/// The same writes under another policy.
+/// The result of the same actions under one policy, for a side-by-side comparison.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct BesideView {
     /// The policy's name.
     #[cfg_attr(feature = "types", ts(type = "Policy"))]
     pub policy: &'static str,
-    /// What became of each write.
+    /// The outcome of each write.
     pub fates: Vec<Fate>,
     /// The writes that the record holds.
     pub record: Vec<u8>,
 }
 
-/// What would become of a writer's next write, if its clock were set so and the write arrived at once.
+/// A what-if result: the outcome of a writer's next write if its clock had this offset and the write arrived immediately.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct TrialView {
-    /// What the clock would show less the true time, in ticks.
+    /// The clock's offset from true time, in ticks.
     pub offset: i8,
-    /// What became of it.
+    /// The write's outcome.
     pub fate: Fate,
-    /// The same under each policy; where the write would cost another one, what becomes of that.
+    /// The outcome under each policy. If the write would cause another write to be lost, this is the outcome of that write.
     pub beside: Vec<Fate>,
 }
 
-/// As far as a hand is turned: half a face.
-const REACH: i8 = 6;
+/// What-if results cover clock offsets of at least this many ticks in each direction.
+const TRIAL_RANGE: i8 = 6;
 
 fn list(bits: u8) -> Vec<u8> {
-    numbers(bits).filter_map(|number| u8::try_from(number).ok()).collect()
+    set_bits(bits).filter_map(|number| u8::try_from(number).ok()).collect()
 }
 
 impl Clocks {
-    /// The lab at a moment.
+    /// Builds the view of a state.
     pub fn view(&self, state: &State) -> ClocksView {
         let mut rules = String::new();
         Clocks::push_rules(self, &mut rules);
@@ -140,7 +140,7 @@ impl Clocks {
             offset: writer.clock.offset,
             course: writer.clock.course,
             saw: list(writer.saw),
-            waits_for: state.on_its_way(number).and_then(|write| u8::try_from(write).ok()),
+            waits_for: state.in_flight(number).and_then(|write| u8::try_from(write).ok()),
             stopwatch: writer.stopwatch,
         };
         let write = |(number, write): (usize, &Write)| WriteView {
@@ -159,14 +159,14 @@ impl Clocks {
             record: list(state.holds),
             writes: state.writes().iter().enumerate().map(write).collect(),
             worst: state.worst(),
-            actions: self.actions(state).iter().map(written::<Clocks>).collect(),
+            actions: self.actions(state).iter().map(link_text::<Clocks>).collect(),
         }
     }
 
     fn stamp(&self, state: &State, number: usize, write: Write) -> Stamp {
         let knows = |writer| {
             let of_writer = |&at: &usize| state.writes[at].writer == writer;
-            u8::try_from(numbers(write.saw | 1 << number).filter(of_writer).count()).unwrap_or(u8::MAX)
+            u8::try_from(set_bits(write.saw | 1 << number).filter(of_writer).count()).unwrap_or(u8::MAX)
         };
         match self.policy().order {
             Order::WallClock => Stamp::WallClock(write.wall),
@@ -177,12 +177,12 @@ impl Clocks {
         }
     }
 
-    /// What an action came to.
+    /// Builds the view of an applied action.
     pub fn step_view(&self, told: &StepOf<Clocks>) -> StepView {
         StepView { answer: told.answer, changes: told.events.clone(), view: self.view(&told.state) }
     }
 
-    /// The moment after the same actions under every policy; a reading that finds nothing new there is left out.
+    /// The final state after the same actions under each policy. Actions that a policy's run rejects are skipped.
     fn ends<'a>(&'a self, actions: &'a [Action]) -> impl Iterator<Item = (Clocks, State)> + 'a {
         POLICIES.into_iter().filter_map(|policy| {
             let lab = self.under(Clocks::new(policy, self.writers())?);
@@ -195,7 +195,7 @@ impl Clocks {
         self.step(state, &action, &mut |_| ()).0
     }
 
-    /// What becomes of a writer's next write, and, where it costs another one, of that; none where it writes none now.
+    /// The outcome of a writer's next write, and the worst loss it causes (or its own outcome again). `None` if it cannot write.
     fn trial(&self, state: &State, writer: u8, offset: i8) -> Option<(Fate, Fate)> {
         let turned = self.what_if(state, Action::Set(writer, offset));
         let sent = self.what_if(&turned, Action::Write(writer));
@@ -208,12 +208,12 @@ impl Clocks {
         Some((fate, changed.map(|(_, now)| now.fate).filter(is_lost).max().unwrap_or(fate)))
     }
 
-    /// What would become of each writer's next write, for each way in which its clock can be set; empty where it cannot write.
+    /// For each writer, the what-if result at each clock offset; empty for a writer that cannot write now.
     fn trials(&self, state: &State, actions: &[Action]) -> Vec<Vec<TrialView>> {
         let ends: Vec<_> = self.ends(actions).collect();
         let of = |writer: u8| {
             let now = state.writers[usize::from(writer)].clock;
-            let reach = REACH.max(now.offset.saturating_abs());
+            let reach = TRIAL_RANGE.max(now.offset.saturating_abs());
             let offsets = if now.course == Course::Steady { -reach..=reach } else { now.offset..=now.offset };
             let trial = |offset| {
                 let (fate, _) = self.trial(state, writer, offset)?;
@@ -225,7 +225,7 @@ impl Clocks {
         (0..self.writers()).map(of).collect()
     }
 
-    /// The same actions under every policy; a reading that finds nothing new there is left out.
+    /// Replays the same actions under each policy. Actions that a policy's run rejects, such as a redundant read, are skipped.
     pub fn beside(&self, actions: &[Action]) -> Vec<BesideView> {
         let view = |(lab, end): (Clocks, State)| {
             let fates = end.writes().iter().map(|write| write.fate).collect();
@@ -235,51 +235,51 @@ impl Clocks {
     }
 }
 
-/// A step on the path to the present moment. The start is the first, without an action.
+/// A step on the path to the current state. The first step is the initial state and has no action.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct PathStepView {
-    /// The action as a link writes it; empty for the start.
+    /// The action in link notation; empty for the initial state.
     pub action: String,
-    /// What whoever did it heard.
+    /// The result as the writer saw it.
     pub answer: Answer,
-    /// What became of which write.
+    /// The writes whose outcome changed.
     pub changes: Vec<Change>,
-    /// The lab after it.
+    /// The lab after the action.
     pub view: ClocksView,
 }
 
-/// All that a screen shows of the present moment.
+/// Everything that the screen shows for the current state.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ScreenView {
-    /// What the last action came to; null when somebody went to this moment.
+    /// The result of the last action; null after a jump in the history.
     pub answer: Option<Answer>,
-    /// The lab.
+    /// The current state.
     pub view: ClocksView,
-    /// Every moment, in the order in which they were made.
+    /// Every state in the history, in creation order.
     pub moments: Vec<MomentView<Answer>>,
-    /// The link to this moment; null when it would be too long.
+    /// The link to the current state; null if it would be too long.
     pub link: Option<String>,
-    /// The steps from the start to this moment.
+    /// The steps from the initial state to the current one.
     pub path: Vec<PathStepView>,
-    /// The same steps under every policy.
+    /// The result of the same steps under each policy.
     pub beside: Vec<BesideView>,
-    /// For each writer what would become of its next write, by how its clock is set; empty where it cannot write now.
+    /// For each writer, the outcome of its next write at each clock offset; empty for a writer that cannot write now.
     pub trials: Vec<Vec<TrialView>>,
 }
 
-/// What one person at the lab is shown.
+/// The views of a session.
 pub trait Views {
-    /// All that the screen shows, with what the last action came to.
+    /// Builds the whole screen. `answer` is the result of the last action.
     ///
     /// Upgrading from `3fad54b`: an implementation of your own must add this method; delegate to the session.
     fn screen(&self, answer: Option<Answer>) -> ScreenView;
 
-    /// Every moment, in the order in which they were made.
+    /// Every state in the history, in creation order.
     fn timeline(&self) -> Vec<MomentView<Answer>>;
 
-    /// What was done up to this moment, under every policy.
+    /// The result of the actions so far under each policy.
     fn beside(&self) -> Vec<BesideView>;
 }
 
@@ -292,22 +292,22 @@ fn path(session: &Session) -> Vec<PathStepView> {
             return PathStepView { action: String::new(), answer: Answer::Done, changes: Vec::new(), view };
         };
         let Step { state, answer, events } = lab.apply(&history.moment(*before).state, action);
-        PathStepView { action: written::<Clocks>(action), answer, changes: events, view: lab.view(&state) }
+        PathStepView { action: link_text::<Clocks>(action), answer, changes: events, view: lab.view(&state) }
     };
     history.path().into_iter().map(step).collect()
 }
 
-/// What was done up to this moment.
+/// The actions that led to the current state.
 fn done(session: &Session) -> Vec<Action> {
     let history = session.history();
     history.path().into_iter().filter_map(|id| history.action(id).copied()).collect()
 }
 
-/// Sets a writer's clock, if it shows something else, lets it write, and lets the write arrive; `set` is [`Action::Set`]. What is
-/// refused on the way is the answer.
+/// Applies `set`, an [`Action::Set`], then sends a write from that writer and delivers it. Returns the store's response, or the
+/// rejection if the writer cannot write. A rejection of `set` itself, as when the clock already has that offset, is ignored.
 ///
 /// # Errors
-/// The history is full; what was done before stays.
+/// The history is full. Actions already applied are kept.
 pub fn send(session: &mut Session, set: &Action) -> Result<Answer, HistoryFull> {
     let told = session.act(set)?.answer;
     let Action::Set(writer, _) = *set else { return Ok(told) };
@@ -320,7 +320,7 @@ pub fn send(session: &mut Session, set: &Action) -> Result<Answer, HistoryFull> 
     Ok(told)
 }
 
-/// Opens the steps to this moment under other rules. What is refused there is left out.
+/// Replays the actions so far under other rules, dropping those that the new rules reject.
 ///
 /// # Errors
 /// [`LinkFault::TooLong`].

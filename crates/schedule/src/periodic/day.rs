@@ -1,59 +1,59 @@
-//! The result of a day: every run, missing runs, who led when, and the counts.
+//! The result of a simulated day: runs, missed slots, leadership terms and totals.
 
 use serde::Serialize;
 
-/// A day in seconds.
+/// The length of a day in seconds.
 pub const DAY: u32 = 86_400;
 
-/// What a run is beside the others of its job.
+/// How a run relates to the other runs of its job.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Kind {
-    /// The first of its slot, while no other ran.
+    /// The first run of its slot, started while no other run of the job was active.
     Ran,
-    /// Its slot was begun before.
+    /// A duplicate: the slot had already been started.
     Doubled,
-    /// The first of its slot, while another slot's still ran.
+    /// The first run of its slot, started while a run of another slot was still active.
     Overlapping,
 }
 
-/// What became of a run's effect.
+/// The outcome of a run's side effect.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Effect {
-    /// It did not come to it: the replica died, or the day ended.
+    /// The run never reached its side effect: the replica crashed, or the day ended.
     None,
-    /// The first of its slot.
+    /// The first side effect of the slot.
     First,
-    /// It came again.
+    /// A duplicate side effect.
     Again,
-    /// It had come before, and was known.
+    /// Deduplicated: the job is idempotent, and the side effect had already happened.
     Known,
-    /// Another leads, and shut it out.
+    /// Rejected by fencing, because a newer leader had taken over.
     Fenced,
 }
 
-/// A run. Times are in seconds from midnight.
+/// One execution of a job. Times are in seconds from midnight.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Run {
-    /// Which job, counted from 0.
+    /// The job's index, from 0.
     pub job: u32,
-    /// On which replica, counted from 0.
+    /// The replica's index, from 0.
     pub replica: u32,
-    /// Which slot of the job, counted from 0.
+    /// The slot's index within the job, from 0.
     pub slot: u32,
-    /// When the slot was due, with its jitter.
+    /// When the slot was due, including jitter.
     pub due: u32,
-    /// When the run began.
+    /// When the run started.
     pub from: u32,
-    /// When it was over, its replica died, or the day ended.
+    /// When the run finished, its replica crashed, or the day ended.
     pub until: u32,
-    /// What it is beside the others.
+    /// How the run relates to the job's other runs.
     pub kind: Kind,
-    /// What became of its effect.
+    /// The outcome of the run's side effect.
     pub effect: Effect,
 }
 
@@ -62,11 +62,11 @@ pub struct Run {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Why {
-    /// Nobody was there who would have run it.
+    /// No replica was available to run the slot.
     Nobody,
-    /// The run before was not over.
+    /// The slot was skipped because the previous run had not finished.
     Overrun,
-    /// It waited for the run before until the day ended, or until its replica led no more.
+    /// The slot was still queued behind the previous run when the day ended, or when its replica crashed or lost leadership.
     Waited,
 }
 
@@ -74,76 +74,76 @@ pub enum Why {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Missed {
-    /// Which job.
+    /// The job's index, from 0.
     pub job: u32,
-    /// Which of its slots.
+    /// The slot's index within the job, from 0.
     pub slot: u32,
-    /// When it was due, in seconds from midnight.
+    /// When the slot was due, in seconds from midnight.
     pub due: u32,
-    /// Why.
+    /// Why the slot was not run.
     pub why: Why,
 }
 
-/// A time in which a replica believed that it leads.
+/// A leadership term: a period in which a replica believed it was the leader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Lead {
-    /// Which replica.
+    /// The replica's index, from 0.
     pub replica: u32,
-    /// The how manieth lead it is, from 1; a later one has the higher term.
+    /// The term number, from 1. Each new leader gets a higher one.
     pub term: u32,
-    /// Since when, in seconds from midnight.
+    /// The start of the period, in seconds from midnight.
     pub from: u32,
-    /// Until when.
+    /// The end of the period, in seconds from midnight.
     pub until: u32,
 }
 
-/// What a day comes to. Each slot is in one of the first three.
+/// The totals of a day. Each slot is counted in exactly one of `once`, `doubled` and `missed`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Counts {
-    /// Slots that were begun once.
+    /// Slots that were started exactly once.
     pub once: u32,
-    /// Slots that were begun more than once.
+    /// Slots that were started more than once.
     pub doubled: u32,
     /// Slots that were not run.
     pub missed: u32,
-    /// Slots of all jobs.
+    /// The total number of slots across all jobs.
     pub slots: u32,
-    /// Runs that began while another slot's still ran.
+    /// Slots whose first run started while a run of another slot of the same job was still active.
     pub overlapping: u32,
-    /// Effects that came again.
+    /// Duplicate side effects.
     pub effects_again: u32,
-    /// Slots that were begun, and whose effect never came.
+    /// Slots that were started, but whose side effect never happened.
     pub without_effect: u32,
-    /// Seconds in which more than one replica believed that it leads.
+    /// Seconds in which more than one replica believed it was the leader (split brain).
     pub two_leaders: u32,
-    /// The most runs at one time, of all jobs and replicas.
+    /// The peak number of concurrent runs, across all jobs and replicas.
     pub most_at_once: u32,
-    /// The longest that a slot waited until it was begun, in seconds.
+    /// The longest delay between a slot's due time and its first start, in seconds.
     pub latest: u32,
 }
 
-/// What a day came to.
+/// The result of a simulated day.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Day {
-    /// Every run, in the order in which they began: at most 5 of each slot, and those that were begun again.
+    /// Every run, in start order: at most 5 per slot (one per replica), plus retries.
     pub runs: Vec<Run>,
     /// Every slot that was not run.
     pub missed: Vec<Missed>,
-    /// Who believed to lead, and when.
+    /// Every leadership term, in start order.
     pub leads: Vec<Lead>,
-    /// The counts.
+    /// The day's totals.
     pub counts: Counts,
 }
 
 impl Day {
-    /// The most runs at one time in each of the day's columns of so many seconds; 0 seconds are taken for 1.
+    /// The peak number of concurrent runs in each interval of `seconds` seconds. A value of 0 is treated as 1.
     pub fn at_once(&self, seconds: u32) -> Vec<u32> {
         let mut changes: Vec<(u32, bool)> =
             self.runs.iter().flat_map(|run| [(run.from, true), (run.until, false)]).collect();
-        // In the same second one ends before another begins.
+        // Within one second, ends sort before starts.
         changes.sort_unstable();
         let mut changes = changes.into_iter().peekable();
         let seconds = seconds.max(1);
@@ -162,7 +162,7 @@ impl Day {
         (0..DAY).step_by(seconds as usize).map(column).collect()
     }
 
-    /// Differs when anything of the day does.
+    /// A hash of the day's result, for comparing two days.
     pub fn digest(&self) -> String {
         let mut digest = 0_u64;
         let mut add = |numbers: &[u32]| {

@@ -1,62 +1,62 @@
-//! A fault during a day, and its time.
+//! Faults that can be injected into a day, and their validation.
 
 use super::day::DAY;
 use super::settings::{Parameter, Settings};
 use serde::Serialize;
 
-/// The most interventions of a day.
+/// The maximum number of interventions in a day.
 pub const MAX_INTERVENTIONS: usize = 100;
 
-/// Something that goes wrong, or right again. Replicas are counted from 0; the first leader is 0.
+/// A failure, or a recovery from one. Replicas are numbered from 0, and replica 0 is the first leader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Fault {
-    /// A replica dies, and with it what it runs.
+    /// The replica crashes, which aborts its active runs.
     Die(u32),
-    /// It comes back, with nothing in mind.
+    /// The replica restarts, without its in-memory state.
     Return(u32),
-    /// A replica stands still for so many seconds, and then goes on where it was.
+    /// The replica pauses for this many seconds, then resumes where it stopped.
     Pause(u32, u32),
-    /// A replica cannot reach the lease store for so many seconds. Everything else it can reach.
+    /// The replica cannot reach the lease store for this many seconds. It can still reach everything else.
     CutOff(u32, u32),
-    /// Nobody can reach the lease store for so many seconds.
+    /// No replica can reach the lease store for this many seconds.
     StoreDown(u32),
 }
 
-/// A fault at its time.
+/// A fault and the time at which it is injected.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Intervention {
     /// Seconds from midnight.
     pub at: u32,
-    /// What happens.
+    /// The fault to inject.
     pub fault: Fault,
 }
 
-/// Why something does not happen.
+/// Why an intervention was rejected.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Refusal {
-    /// It would lie before what happened last.
+    /// Its time is earlier than the previous intervention's.
     InThePast,
-    /// It would lie after the day.
+    /// Its time is after the end of the day.
     AfterTheEnd,
-    /// It would last no time, or longer than a day.
+    /// Its duration is zero, or longer than a day.
     OutOfBounds,
-    /// There is no replica of this number.
+    /// There is no replica with this number.
     NoSuchReplica,
-    /// The replica is dead.
+    /// The replica has crashed.
     Dead,
-    /// The replica is not dead.
+    /// The replica has not crashed, so it cannot restart.
     Alive,
-    /// The replica pauses already.
+    /// The replica is already paused.
     Paused,
-    /// Nobody leads, and so there is no lease store.
+    /// Leader election is off, so there is no lease store.
     NoLeaseStore,
-    /// More happened than a day keeps.
+    /// The day already has the maximum number of interventions.
     TooMany,
 }
 
-/// Whether an intervention can follow these.
+/// Checks whether `next` is valid after the interventions in `done`.
 pub(super) fn allows(settings: &Settings, done: &[Intervention], next: Intervention) -> Result<(), Refusal> {
     if done.len() >= MAX_INTERVENTIONS {
         return Err(Refusal::TooMany);
@@ -78,19 +78,19 @@ pub(super) fn allows(settings: &Settings, done: &[Intervention], next: Intervent
     if !(1..=DAY).contains(&seconds) {
         return Err(Refusal::OutOfBounds);
     }
-    let (mut is_dead, mut wakes) = (false, 0);
+    let (mut is_crashed, mut resumes_at) = (false, 0);
     for before in done {
         match before.fault {
-            Fault::Die(it) if it == replica => (is_dead, wakes) = (true, 0),
-            Fault::Return(it) if it == replica => is_dead = false,
-            Fault::Pause(it, seconds) if it == replica => wakes = before.at.saturating_add(seconds),
+            Fault::Die(it) if it == replica => (is_crashed, resumes_at) = (true, 0),
+            Fault::Return(it) if it == replica => is_crashed = false,
+            Fault::Pause(it, seconds) if it == replica => resumes_at = before.at.saturating_add(seconds),
             _ => {}
         }
     }
     match next.fault {
-        Fault::Return(_) if !is_dead => Err(Refusal::Alive),
-        Fault::Die(_) | Fault::Pause(..) if is_dead => Err(Refusal::Dead),
-        Fault::Pause(..) if next.at < wakes => Err(Refusal::Paused),
+        Fault::Return(_) if !is_crashed => Err(Refusal::Alive),
+        Fault::Die(_) | Fault::Pause(..) if is_crashed => Err(Refusal::Dead),
+        Fault::Pause(..) if next.at < resumes_at => Err(Refusal::Paused),
         Fault::CutOff(..) | Fault::StoreDown(_) if !settings.is(Parameter::Coordination) => {
             Err(Refusal::NoLeaseStore)
         }

@@ -1,4 +1,4 @@
-//! Leadership: a lease that one replica holds and renews, and what a replica believes about it.
+//! Leader election: a lease that one replica holds and renews, and each replica's local view of it.
 
 use super::day::{DAY, Lead};
 use super::settings::Parameter;
@@ -6,54 +6,54 @@ use super::simulation::{Event, Simulation};
 
 /// The lease store.
 #[derive(Default)]
-pub(super) struct Store {
-    /// The how manieth lead it is; 0: nobody had it yet.
+pub(super) struct LeaseStore {
+    /// The latest leadership term; 0 before the first leader.
     pub(super) term: u32,
-    /// When it is free again.
+    /// When the lease expires.
     expires: u32,
-    /// Until when nobody can reach the store.
+    /// When the store's current outage ends.
     pub(super) down: u32,
 }
 
 impl Simulation<'_> {
-    /// Whether a replica would run what is due.
+    /// Whether a replica would run a due slot: it believes it is the leader, or leader election is off.
     pub(super) fn leads(&self, number: u32) -> bool {
         !self.settings.is(Parameter::Coordination) || self.replicas[number as usize].lead.is_some()
     }
 
-    /// The term of the lead that a replica believes to have; 0 where nobody leads.
+    /// The term that a replica believes it holds; 0 if it does not consider itself the leader.
     pub(super) fn term(&self, number: u32) -> u32 {
         self.replicas[number as usize].lead.map_or(0, |lead| self.day.leads[lead].term)
     }
 
-    /// A replica renews its lead, sees that it has lost it, or takes one that is free.
-    pub(super) fn look(&mut self, number: u32) {
+    /// Polls the lease store: the replica renews its lease, steps down, or acquires an expired lease.
+    pub(super) fn poll_lease(&mut self, number: u32) {
         let now = self.now;
         let it = &mut self.replicas[number as usize];
-        if it.is_dead || it.looks != now {
+        if it.is_crashed || it.next_poll != now {
             return;
         }
         if !self.settings.is(Parameter::Coordination) {
             return self.catch_up(number);
         }
-        it.looks = now + self.settings.get(Parameter::Renewal);
-        let (looks, renewed) = (it.looks, it.renewed);
-        let reaches = now >= it.cut_off.max(self.store.down);
-        self.plan(looks, Event::Look, number);
+        it.next_poll = now + self.settings.get(Parameter::Renewal);
+        let (next_poll, renewed) = (it.next_poll, it.renewed);
+        let is_reachable = now >= it.cut_off.max(self.store.down);
+        self.plan(next_poll, Event::PollLease, number);
         let expires = now + self.settings.get(Parameter::Lease);
         match self.term(number) {
-            0 if reaches && now >= self.store.expires => {
+            0 if is_reachable && now >= self.store.expires => {
                 self.store.term += 1;
                 self.store.expires = expires;
                 self.lead(number);
             }
             0 => {}
-            term if reaches && term == self.store.term => {
+            term if is_reachable && term == self.store.term => {
                 self.store.expires = expires;
                 self.replicas[number as usize].renewed = now;
             }
-            _ if reaches || now - renewed >= self.settings.get(Parameter::Belief) => {
-                self.give_up_lead(number);
+            _ if is_reachable || now - renewed >= self.settings.get(Parameter::Belief) => {
+                self.step_down(number);
             }
             _ => {}
         }
@@ -66,8 +66,8 @@ impl Simulation<'_> {
         self.catch_up(number);
     }
 
-    /// A replica believes no more that it leads. What it runs goes on; what waited for that is forgotten.
-    pub(super) fn give_up_lead(&mut self, number: u32) {
+    /// Makes a replica step down. Its active runs continue, and its queued slots are dropped.
+    pub(super) fn step_down(&mut self, number: u32) {
         let it = &mut self.replicas[number as usize];
         for task in &mut it.tasks {
             task.queue.clear();

@@ -1,12 +1,12 @@
-//! How a link writes faults.
+//! The link encoding of the periodic lab's faults.
 //!
-//! After its letter and its time in seconds a fault has its numbers: `d43200-0` replica 0 dies, `r` it returns, `p43200-0-60` it
-//! pauses for a minute, `c` it is cut off from the lease store, `s43200-60` nobody reaches that.
+//! A fault is a one-character code, a time in seconds, and its arguments: `d43200-0` crashes replica 0, `r` restarts a replica,
+//! `p43200-0-60` pauses one for a minute, `c` cuts one off from the lease store, and `s43200-60` takes the store down for a minute.
 
 use super::intervention::{Fault, Intervention};
 use super::lab::Periodic;
 
-/// What goes wrong in a day as a short text.
+/// A day's interventions, encoded as a short string.
 ///
 /// ```
 /// use schedule::periodic::{Fault, Intervention, Link};
@@ -18,7 +18,7 @@ use super::lab::Periodic;
 /// ```
 pub type Link = machine::Link<Periodic>;
 
-/// A scene with the history of what went wrong.
+/// A scene with its history of interventions.
 pub type Session = machine::Session<Periodic>;
 
 impl machine::Intervention for Intervention {

@@ -1,17 +1,19 @@
-//! A periodic job on several replicas: one day in whole seconds, with faults.
+//! A periodic job on several replicas, simulated for one day in whole seconds, with injected faults.
 //!
-//! What the course asks of such a job can be set, and taken away: somebody who leads, so that not every replica runs it; jitter,
-//! so that not everything begins at :00; what happens to a slot when the run before is not over; and effects that may come
-//! twice. Replicas die, pause and lose sight of the lease store by an [`Intervention`]. What a day came to ([`Day`])
-//! follows from its settings, its seed and those interventions alone.
+//! Each safeguard that the course recommends is configurable: leader election, so that only one replica runs the job;
+//! jitter, so that jobs do not all start at :00; an overrun policy, for when the previous run has not finished; and idempotent side
+//! effects. An [`Intervention`] crashes a replica, pauses it, or cuts it off from the lease store. The result ([`Day`]) depends
+//! only on the settings, the seed and the interventions.
 //!
-//! **A slot** is a time at which a job is to run once. **Who runs it** is every replica that is there, or every one that
-//! *believes* that it leads; a replica knows its own runs and not those of others. **The effect** of a run comes half-way, what
-//! says that it is done at its end. **Whoever comes to lead**, or comes back, begins the last slot again if nothing says that it
-//! is done: a run that was broken off and one that only pauses look the same from outside.
+//! - A **slot** is a scheduled time at which a job should run once.
+//! - Every live replica runs the slot or, with leader election, every replica that *believes* it is the leader. A replica knows
+//!   only its own runs.
+//! - A run's **side effect** happens halfway through. Its completion is recorded at the end.
+//! - A new leader, or a restarted replica, retries the latest slot if no completion is recorded: other replicas cannot distinguish
+//!   a crashed run from a paused one.
 //!
-//! What this is *not*: runs do not slow each other down, all clocks agree, the lease store forgets nothing, and a run that has
-//! begun goes on when its replica leads no more.
+//! Simplifications: runs do not slow each other down, all clocks agree, the lease store never loses data, and a started run
+//! continues after its replica loses leadership.
 //!
 //! Source of the rules: the course's chapter on queues, streams and schedulers.
 
@@ -40,7 +42,7 @@ pub use view::{
     catalogue, parameter_views, scene_names,
 };
 
-// Earlier names of what is above.
+// Aliases from earlier releases.
 pub use intervention::{Intervention as Turn, MAX_INTERVENTIONS as MAX_TURNS};
 pub use settings::{PARAMETERS as KNOBS, Parameter as Knob};
 pub use view::{InterventionView as TurnView, ParameterView as KnobView, parameter_views as knob_views};

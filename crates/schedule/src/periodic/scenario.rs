@@ -1,4 +1,4 @@
-//! The day as a scenario: its scenes, what can go wrong in them, and the days beside each other.
+//! The periodic lab's [`Scenario`] implementation: its scenes, the available faults, and the days that are compared.
 
 use super::intervention::{Fault, Intervention, Refusal, allows};
 use super::lab::{Periodic, Setting};
@@ -6,21 +6,21 @@ use super::scene::{SCENES, Scene};
 use super::settings::{Parameter, Settings};
 use machine::Scenario;
 
-/// A day that is run.
+/// The complete input of one simulated day.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct World {
-    /// Its name; none: the scene's own.
+    /// The name of the comparison day (twin); `None` for the scene's main day.
     pub name: Option<&'static str>,
-    /// What it is made from.
+    /// The scene, settings and seed.
     pub lab: Periodic,
-    /// What goes wrong in it.
+    /// The faults to inject.
     pub turns: Vec<Intervention>,
 }
 
 impl World {
-    /// The link that opens it: its rules are always named.
+    /// The link that opens this day. It always includes the scene and settings.
     pub fn link(&self) -> String {
-        // Of bounded length: a day keeps few interventions.
+        // The link cannot get too long, because the number of interventions is capped.
         self.lab.setting.clone().link(self.turns.clone()).unwrap_or_default()
     }
 }
@@ -51,7 +51,7 @@ impl Scenario for Periodic {
         allows(&self.setting.settings, done, next)
     }
 
-    /// Everything that can happen to each replica, a minute long, at the time of the last intervention.
+    /// Every fault for every replica, at the time of the last intervention. Faults with a duration last one minute.
     fn offers(&self, done: &[Intervention]) -> Vec<Intervention> {
         let at = done.last().map_or(0, |last| last.at);
         let of = |it| [Fault::Die(it), Fault::Return(it), Fault::Pause(it, 60), Fault::CutOff(it, 60)];

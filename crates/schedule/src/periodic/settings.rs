@@ -1,9 +1,9 @@
-//! The settings of a day: their table, and how they are checked against their bounds.
+//! The settings of a day: the parameter table and its validation.
 
 use machine::Settings as _;
 use serde::Serialize;
 
-/// What a setting's number means.
+/// The unit of a setting's value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -12,14 +12,14 @@ pub enum Unit {
     Count,
     /// Seconds.
     Seconds,
-    /// One of a few, by its place.
+    /// An index into this list of choices.
     Choice(#[cfg_attr(feature = "types", ts(type = "Array<Choice>"))] &'static [&'static str]),
 }
 
 const NO_YES: Unit = Unit::Choice(&["no", "yes"]);
 
 machine::settings! {
-    /// What is set; everything else is as usual.
+    /// The value of each parameter. Parameters that are not set have their default.
     ///
     /// ```
     /// use schedule::periodic::{Parameter, Problem, Settings};
@@ -31,43 +31,43 @@ machine::settings! {
     #[derive(Clone, Copy)]
     Settings;
     "A parameter of a day.";
-    /// Jobs that are alike, each with a jitter of its own.
+    /// The number of identical jobs, each with independent jitter.
     Jobs "jobs" "j" Unit::Count, 1..=10, 1;
-    /// Replicas of the program that runs them.
+    /// The number of replicas of the service that runs the jobs.
     Replicas "replicas" "n" Unit::Count, 1..=5, 3;
-    /// Who runs a slot: every replica, or the one that leads.
+    /// Which replicas run a slot: all of them, or only the leader.
     Coordination "coordination" "c" Unit::Choice(&["none", "leader"]), 0..=1, 1;
-    /// How long the lead lasts unless it is renewed.
+    /// How long the leader's lease lasts unless it is renewed.
     Lease "lease" "l" Unit::Seconds, 2..=3_600, 60;
-    /// How often the leader renews it, and the others look whether it is free.
+    /// How often the leader renews the lease, and the other replicas check whether it has expired.
     Renewal "renewal" "lr" Unit::Seconds, 1..=3_599, 20;
-    /// How long a leader that cannot renew believes that it leads. Longer than the lease, and there are two.
+    /// How long a leader that cannot renew keeps acting as leader. A value above the lease allows two leaders at once.
     Belief "belief" "lb" Unit::Seconds, 1..=86_400, 40;
-    /// Whether a new leader first shuts out the effects of those before it.
+    /// Whether fencing is on: side effects from earlier leadership terms are rejected.
     Fenced "fenced" "f" NO_YES, 0..=1, 0;
-    /// From one slot to the next; the first is at midnight.
+    /// The interval between slots. The first slot is at midnight.
     Period "period" "p" Unit::Seconds, 60..=86_400, 300;
     /// How long a run takes, on average.
     Length "length" "d" Unit::Seconds, 1..=86_400, 30;
-    /// Whether every run takes that long, or at random.
+    /// Whether every run takes exactly the average length, or a random time.
     LengthShape "length_shape" "ds" Unit::Choice(&["fixed", "random"]), 0..=1, 0;
-    /// A slot is late by chance, by up to so much.
+    /// The maximum random delay added to a slot.
     Jitter "jitter" "i" Unit::Seconds, 0..=300, 0;
-    /// What becomes of a slot when this replica still runs the one before: it is left out, it waits, it runs beside it.
+    /// What a replica does with a slot while its previous run is still active: skip it, queue it, or run both at once.
     Overrun "overrun" "o" Unit::Choice(&["skip", "queue", "overlap"]), 0..=2, 0;
-    /// Whether the effect of a slot comes once, however often the slot is run.
+    /// Whether a slot's side effect happens at most once, however often the slot is run.
     Idempotent "idempotent" "id" NO_YES, 0..=1, 0;
-    /// Whether the last slot is begun again by who comes to lead, or comes back, when nothing says that it is done.
+    /// Whether a new leader, or a restarted replica, retries the latest slot if no completion is recorded.
     Retry "retry" "r" NO_YES, 0..=1, 1;
 }
 
-/// Why settings are none of a day.
+/// Why the settings are invalid.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct SettingFault {
     /// What is wrong.
     pub what: Problem,
-    /// The code of the setting.
+    /// The code of the invalid setting.
     #[cfg_attr(feature = "types", ts(type = "Parameter"))]
     pub knob: &'static str,
 }
@@ -77,31 +77,31 @@ pub struct SettingFault {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Problem {
-    /// It is below its bounds.
+    /// The value is below the minimum.
     TooSmall,
-    /// It is above them.
+    /// The value is above the maximum.
     TooLarge,
-    /// The lead would run out before it is renewed.
+    /// The lease would expire before it is renewed.
     RenewedTooLate,
-    /// A slot could come after the next one.
+    /// The jitter could delay a slot until the next one is due.
     JitterBeyondPeriod,
 }
 
 impl Settings {
-    /// Whether a setting of two choices is the second: yes, a leader, at random.
+    /// Whether a two-choice setting has its second value (`yes`, `leader` or `random`).
     pub(super) fn is(&self, parameter: Parameter) -> bool {
         self.get(parameter) == 1
     }
 
-    /// What is set otherwise here than there.
+    /// The parameters whose values differ from those in `other`.
     pub fn changed<'a>(&'a self, other: &'a Settings) -> impl Iterator<Item = Parameter> + 'a {
         self.differences(other)
     }
 
-    /// Holds every setting against its bounds, and against the others.
+    /// Validates every setting against its bounds and against related settings.
     ///
     /// # Errors
-    /// The first that is wrong.
+    /// The first invalid setting.
     pub fn check(&self) -> Result<(), SettingFault> {
         let fault = |what, parameter: Parameter| Err(SettingFault { what, knob: parameter.code() });
         if let Some((parameter, side)) = self.out_of_bounds() {

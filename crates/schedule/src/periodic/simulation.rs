@@ -1,27 +1,27 @@
-//! The simulation: events happen in their order, and replicas die, return and pause.
+//! The discrete-event simulation of a day, including replica crashes, restarts and pauses.
 
 use super::day::{DAY, Day};
 use super::intervention::{Fault, Intervention};
-use super::lease::Store;
+use super::lease::LeaseStore;
 use super::settings::{Parameter, Settings};
 use super::slots::{Job, Task};
 use machine::event_queue::Calendar;
 use machine::rng::{Chance, Purpose};
 
-/// What is to happen. At the same second it happens in this order: a replica that dies at noon does not begin what is due at
-/// noon, and what ends then is over.
+/// A scheduled event. Events in the same second are processed in declaration order, so a replica that crashes at noon does not
+/// start the noon slot, and a run that ends at noon finishes before that slot starts.
 #[derive(Clone, Copy)]
 pub(super) enum Event {
-    /// The n-th fault happens.
+    /// A fault is injected.
     Fault,
-    /// A run comes to its effect.
+    /// A run performs its side effect.
     Effect,
-    /// A run is over.
+    /// A run finishes.
     End,
-    /// A replica wakes.
-    Wake,
-    /// A replica looks at the lease store; where nobody leads it does so once, when it has come back.
-    Look,
+    /// A paused replica resumes.
+    Resume,
+    /// A replica polls the lease store. Without leader election this happens only at startup, to retry the latest slot.
+    PollLease,
     /// The next slot of a job is due.
     Slot,
 }
@@ -29,39 +29,39 @@ pub(super) enum Event {
 const KINDS: u32 = 6;
 
 const EVENTS: [Event; KINDS as usize] =
-    [Event::Fault, Event::Effect, Event::End, Event::Wake, Event::Look, Event::Slot];
+    [Event::Fault, Event::Effect, Event::End, Event::Resume, Event::PollLease, Event::Slot];
 
-/// A run that is not over.
+/// A run in progress.
 #[derive(Clone, Copy)]
-pub(super) struct Active {
-    /// Its place among the day's runs.
+pub(super) struct ActiveRun {
+    /// The run's index in `Day::runs`.
     pub(super) run: u32,
-    /// When its effect comes.
+    /// When the side effect happens.
     pub(super) effect: u32,
-    /// The term in which it began.
+    /// The leadership term in which the run started.
     pub(super) term: u32,
 }
 
-/// A replica. What it plans counts only while the time of it stands here: whoever dies or stands still plans anew.
+/// A replica. Scheduled events are never canceled: one whose time no longer matches the replica's state is ignored.
 #[derive(Clone, Default)]
 pub(super) struct Replica {
-    pub(super) is_dead: bool,
-    /// When it wakes; it is awake from then on.
-    pub(super) wakes: u32,
-    /// Until when it cannot reach the lease store.
+    pub(super) is_crashed: bool,
+    /// When the current pause ends.
+    pub(super) resumes_at: u32,
+    /// When the replica can reach the lease store again.
     pub(super) cut_off: u32,
-    /// When it looks at the lease store next.
-    pub(super) looks: u32,
-    /// Where the lead that it believes to have stands among the day's leads.
+    /// When the replica next polls the lease store.
+    pub(super) next_poll: u32,
+    /// The index in `Day::leads` of the term that the replica believes it holds.
     pub(super) lead: Option<usize>,
-    /// When it last renewed that.
+    /// When the replica last renewed its lease.
     pub(super) renewed: u32,
-    pub(super) active: Vec<Active>,
-    /// What it knows of each job.
+    pub(super) active: Vec<ActiveRun>,
+    /// The replica's local state for each job.
     pub(super) tasks: Vec<Task>,
 }
 
-/// A day on its way.
+/// A day being simulated.
 pub(super) struct Simulation<'a> {
     pub(super) settings: &'a Settings,
     interventions: &'a [Intervention],
@@ -71,14 +71,14 @@ pub(super) struct Simulation<'a> {
     pub(super) now: u32,
     pub(super) replicas: Vec<Replica>,
     pub(super) jobs: Vec<Job>,
-    pub(super) store: Store,
-    /// How many runs are not over.
+    pub(super) store: LeaseStore,
+    /// The number of runs in progress.
     pub(super) active: u32,
     pub(super) day: Day,
 }
 
 impl<'a> Simulation<'a> {
-    /// The settings are checked, and each intervention can come.
+    /// Sets up a day. The caller must have validated the settings and the interventions.
     pub(super) fn new(settings: &'a Settings, seed: u32, interventions: &'a [Intervention]) -> Self {
         let jobs = settings.get(Parameter::Jobs);
         let replica = Replica { tasks: vec![Task::default(); jobs as usize], ..Replica::default() };
@@ -91,7 +91,7 @@ impl<'a> Simulation<'a> {
             now: 0,
             replicas: vec![replica; settings.get(Parameter::Replicas) as usize],
             jobs: vec![Job::default(); jobs as usize],
-            store: Store::default(),
+            store: LeaseStore::default(),
             active: 0,
             day: Day::default(),
         };
@@ -99,21 +99,21 @@ impl<'a> Simulation<'a> {
             simulation.plan(intervention.at, Event::Fault, number);
         }
         for replica in 0..settings.get(Parameter::Replicas) {
-            simulation.plan(0, Event::Look, replica);
+            simulation.plan(0, Event::PollLease, replica);
         }
         for job in 0..jobs {
-            simulation.plan_slot(job);
+            simulation.schedule_slot(job);
         }
         simulation
     }
 
-    /// Plans what happens to an intervention, replica, run or job.
+    /// Schedules an event. Depending on the event, `number` identifies an intervention, replica, run or job.
     pub(super) fn plan(&mut self, at: u32, event: Event, number: u32) {
         let kind = event as u32;
         self.calendar.plan(u64::from(at) * u64::from(KINDS) + u64::from(kind), number * KINDS + kind);
     }
 
-    /// The whole day.
+    /// Simulates the whole day.
     pub(super) fn run(mut self) -> Day {
         while let Some(next) = self.calendar.pop() {
             self.now = u32::try_from(next.time / u64::from(KINDS)).unwrap_or(DAY);
@@ -125,8 +125,8 @@ impl<'a> Simulation<'a> {
                 Event::Fault => self.inject(self.interventions[number as usize].fault),
                 Event::Effect => self.effect(number),
                 Event::End => self.end(number),
-                Event::Wake => self.wake(number),
-                Event::Look => self.look(number),
+                Event::Resume => self.resume(number),
+                Event::PollLease => self.poll_lease(number),
                 Event::Slot => self.slot(number),
             }
         }
@@ -136,11 +136,11 @@ impl<'a> Simulation<'a> {
     fn inject(&mut self, fault: Fault) {
         let now = self.now;
         match fault {
-            Fault::Die(number) => self.die(number),
+            Fault::Die(number) => self.crash(number),
             Fault::Return(number) => {
                 let it = &mut self.replicas[number as usize];
-                (it.is_dead, it.looks) = (false, now);
-                self.plan(now, Event::Look, number);
+                (it.is_crashed, it.next_poll) = (false, now);
+                self.plan(now, Event::PollLease, number);
             }
             Fault::Pause(number, seconds) => self.pause(number, seconds),
             Fault::CutOff(number, seconds) => {
@@ -151,10 +151,10 @@ impl<'a> Simulation<'a> {
         }
     }
 
-    fn die(&mut self, number: u32) {
-        self.give_up_lead(number);
+    fn crash(&mut self, number: u32) {
+        self.step_down(number);
         let it = &mut self.replicas[number as usize];
-        (it.is_dead, it.wakes) = (true, self.now);
+        (it.is_crashed, it.resumes_at) = (true, self.now);
         for task in &mut it.tasks {
             (task.active, task.overdue) = (0, None);
         }
@@ -166,15 +166,15 @@ impl<'a> Simulation<'a> {
         }
     }
 
-    /// All that a replica was about to do comes later by as much as it stands still.
+    /// Pauses a replica, which delays all of its pending events by `seconds`.
     fn pause(&mut self, number: u32, seconds: u32) {
         let it = &mut self.replicas[number as usize];
-        it.wakes = self.now + seconds;
+        it.resumes_at = self.now + seconds;
         it.renewed += seconds;
-        let mut later = vec![(it.wakes, Event::Wake, number)];
-        if it.looks >= self.now {
-            it.looks += seconds;
-            later.push((it.looks, Event::Look, number));
+        let mut later = vec![(it.resumes_at, Event::Resume, number)];
+        if it.next_poll >= self.now {
+            it.next_poll += seconds;
+            later.push((it.next_poll, Event::PollLease, number));
         }
         for active in &mut it.active {
             let run = &mut self.day.runs[active.run as usize];
@@ -190,10 +190,10 @@ impl<'a> Simulation<'a> {
         }
     }
 
-    /// A replica begins what came due while it stood still, of each job the last.
-    fn wake(&mut self, number: u32) {
+    /// Resumes a paused replica. For each job, it takes the latest slot that came due during the pause.
+    fn resume(&mut self, number: u32) {
         let it = &mut self.replicas[number as usize];
-        if it.is_dead || it.wakes != self.now {
+        if it.is_crashed || it.resumes_at != self.now {
             return;
         }
         for job in 0..self.settings.get(Parameter::Jobs) {

@@ -1,77 +1,77 @@
-//! Slots: when they are due, who begins them, what becomes of their effect, and their result at the end of the day.
+//! Slots: when they are due, which replicas run them, their side effects, and the totals at the end of the day.
 
 use super::day::{DAY, Day, Effect, Kind, Missed, Run, Why};
 use super::settings::Parameter;
-use super::simulation::{Active, Event, Simulation};
+use super::simulation::{ActiveRun, Event, Simulation};
 use machine::rng::{exponential, up_to};
 use std::collections::VecDeque;
 
-/// A slot that was due.
+/// A slot that has come due.
 #[derive(Clone)]
 struct Slot {
     due: u32,
     begun: u32,
     has_effect: bool,
-    /// Why it is missed, if it is.
+    /// The reason to report if the slot is never started.
     why: Why,
 }
 
-/// A job, as nobody in the world sees it all.
+/// The global state of a job, which no single replica can see in full.
 #[derive(Clone, Default)]
 pub(super) struct Job {
     slots: Vec<Slot>,
-    /// How many of its runs are not over.
+    /// The number of the job's runs in progress.
     pub(super) active: u32,
-    /// The number behind that of the last slot that a leader's run said to be done.
+    /// One past the index of the latest slot that a leader recorded as complete.
     done: u32,
 }
 
-/// What a replica knows of a job.
+/// A replica's local state for one job.
 #[derive(Clone, Default)]
 pub(super) struct Task {
-    /// How many runs of its own are not over.
+    /// The number of runs in progress on this replica.
     pub(super) active: u32,
-    /// Slots that wait for that.
+    /// Slots queued behind the run in progress.
     pub(super) queue: VecDeque<u32>,
-    /// The last slot that was due while it stood still.
+    /// The latest slot that came due while the replica was paused.
     pub(super) overdue: Option<u32>,
-    /// The number behind that of the last slot that it said to be done, kept while it is dead; for replicas without a leader.
+    /// One past the index of the latest slot that this replica completed. Survives a crash; used only without leader election.
     done: u32,
 }
 
 impl Simulation<'_> {
-    /// When a slot is due. Its jitter is that of the job and the slot, on whichever replica.
+    /// When a slot is due. The jitter depends on the job and the slot, so it is the same on every replica.
     fn due(&self, job: u32, slot: u32) -> u32 {
         let draw = self.jitter.draw(u64::from(job) << 32 | u64::from(slot));
         let jitter = up_to(self.settings.get(Parameter::Jitter).into(), draw);
         slot * self.settings.get(Parameter::Period) + u32::try_from(jitter).unwrap_or(0)
     }
 
-    /// Plans the next slot of a job. One whose jitter leads beyond midnight is the next day's.
-    pub(super) fn plan_slot(&mut self, job: u32) {
+    /// Schedules a job's next slot. A slot that jitter pushes past midnight belongs to the next day.
+    pub(super) fn schedule_slot(&mut self, job: u32) {
         let slot = self.jobs[job as usize].slots.len();
         let due = self.due(job, u32::try_from(slot).unwrap_or(u32::MAX));
         self.plan(due, Event::Slot, job);
     }
 
-    /// A slot is due.
+    /// Handles a job's next slot coming due.
     pub(super) fn slot(&mut self, job: u32) {
         let now = self.now;
         let slots = &mut self.jobs[job as usize].slots;
         let slot = u32::try_from(slots.len()).unwrap_or(u32::MAX);
         slots.push(Slot { due: now, begun: 0, has_effect: false, why: Why::Nobody });
-        self.plan_slot(job);
+        self.schedule_slot(job);
         for number in 0..self.settings.get(Parameter::Replicas) {
             let it = &mut self.replicas[number as usize];
-            if now < it.wakes {
+            if now < it.resumes_at {
                 it.tasks[job as usize].overdue = Some(slot);
-            } else if !it.is_dead && self.leads(number) {
+            } else if !it.is_crashed && self.leads(number) {
                 self.take(number, job, slot);
             }
         }
     }
 
-    /// Whoever comes to lead, or comes back, begins the last slot of each job that nothing says to be done.
+    /// Makes a new leader, or a restarted replica, retry each job's latest slot if no completion is recorded.
     pub(super) fn catch_up(&mut self, number: u32) {
         if !self.settings.is(Parameter::Retry) {
             return;
@@ -79,7 +79,7 @@ impl Simulation<'_> {
         for job in 0..self.settings.get(Parameter::Jobs) {
             let done = *self.done(number, job);
             let slots = u32::try_from(self.jobs[job as usize].slots.len()).unwrap_or(u32::MAX);
-            let is_mine = |active: &Active| {
+            let is_mine = |active: &ActiveRun| {
                 let run = &self.day.runs[active.run as usize];
                 (run.job, run.slot + 1) == (job, slots)
             };
@@ -89,7 +89,7 @@ impl Simulation<'_> {
         }
     }
 
-    /// What says which slots are done: the leaders' common book, or a replica's own.
+    /// A job's completion record: the shared one with leader election, otherwise the replica's own.
     fn done(&mut self, number: u32, job: u32) -> &mut u32 {
         if self.settings.is(Parameter::Coordination) {
             &mut self.jobs[job as usize].done
@@ -98,7 +98,7 @@ impl Simulation<'_> {
         }
     }
 
-    /// A replica takes a slot: it begins it, unless it still runs another and the policy says otherwise.
+    /// Starts a slot on a replica. If the job is still running there, the overrun policy may skip or queue the slot instead.
     pub(super) fn take(&mut self, number: u32, job: u32, slot: u32) {
         let task = &mut self.replicas[number as usize].tasks[job as usize];
         let it = &mut self.jobs[job as usize].slots[slot as usize];
@@ -147,7 +147,7 @@ impl Simulation<'_> {
         });
         let replica = &mut self.replicas[number as usize];
         replica.tasks[job as usize].active += 1;
-        replica.active.push(Active { run, effect, term });
+        replica.active.push(ActiveRun { run, effect, term });
         self.plan(effect, Event::Effect, run);
         self.plan(until, Event::End, run);
     }
@@ -163,15 +163,15 @@ impl Simulation<'_> {
         u32::try_from(seconds).unwrap_or(DAY).clamp(1, DAY)
     }
 
-    /// A run that is not over, by its place among the day's.
+    /// Finds a run in progress by its index in `Day::runs`. Returns its replica and its index in that replica's `active` list.
     fn active(&self, run: u32) -> Option<(u32, usize)> {
         let number = self.day.runs[run as usize].replica;
-        // They stand in the order in which they began.
+        // The list is in start order, so it is sorted by run index.
         let place = self.replicas[number as usize].active.binary_search_by_key(&run, |active| active.run);
         Some((number, place.ok()?))
     }
 
-    /// A run comes to its effect.
+    /// Performs a run's side effect, unless it is fenced or deduplicated.
     pub(super) fn effect(&mut self, run: u32) {
         let Some((number, place)) = self.active(run) else { return };
         let active = self.replicas[number as usize].active[place];
@@ -192,7 +192,7 @@ impl Simulation<'_> {
         };
     }
 
-    /// A run is over; what waited for it begins.
+    /// Finishes a run and starts the next queued slot.
     pub(super) fn end(&mut self, run: u32) {
         let Some((number, place)) = self.active(run) else { return };
         let Run { job, slot, until, effect, .. } = self.day.runs[run as usize];
@@ -212,7 +212,7 @@ impl Simulation<'_> {
         }
     }
 
-    /// The day is over: what still runs ends with it, and every slot is counted.
+    /// Ends the day: cuts off active runs at midnight and counts every slot.
     pub(super) fn close(mut self) -> Day {
         for run in &mut self.day.runs {
             run.until = run.until.min(DAY);
@@ -232,7 +232,7 @@ impl Simulation<'_> {
                 counts.without_effect += u32::from(it.begun > 0 && !it.has_effect);
             }
         }
-        // Leads stand in the order in which they began: what lies before the end of an earlier one is led twice.
+        // Terms are in start order, so any part of a term before the end of an earlier one had two leaders.
         let (mut led, mut led_twice) = (0, 0);
         for lead in &self.day.leads {
             let until = lead.until.min(led);

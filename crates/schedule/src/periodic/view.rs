@@ -1,4 +1,4 @@
-//! The values that a screen shows of the periodic lab: codes and numbers, no sentences.
+//! View models of the periodic lab. They hold codes and numbers, never display text.
 
 use super::day::Day;
 use super::intervention::{Fault, Intervention};
@@ -7,13 +7,13 @@ use super::link_codec::Session;
 use super::scenario::World;
 use super::scene::SCENES;
 use super::settings::{PARAMETERS, Parameter, Settings, Unit};
-use crate::timeline::written;
+use crate::timeline::link_text;
 use machine::Machine as _;
 use serde::Serialize;
 
 machine::setting_views!();
 
-/// What there is: the names of all scenes, and all settings.
+/// The names of all scenes, and the definitions of all settings.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Catalogue(
@@ -21,12 +21,12 @@ pub struct Catalogue(
     pub Vec<ParameterView>,
 );
 
-/// What there is.
+/// Lists all scenes and settings.
 pub fn catalogue() -> Catalogue {
     Catalogue(scene_names(), parameter_views())
 }
 
-/// What can go wrong.
+/// The kind of a fault, without its arguments.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -52,20 +52,20 @@ impl FaultName {
     }
 }
 
-/// Something that goes wrong.
+/// An injected fault, for display.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct InterventionView {
     /// Seconds from midnight.
     pub at: u32,
-    /// What happens.
+    /// The kind of fault.
     #[cfg_attr(doc, doc = "\nUpgrading from `3fad54b`: call `.code()` for the string.")]
     pub fault: FaultName,
-    /// To which replica; null: to none.
+    /// The affected replica; null for a lease store outage.
     pub replica: Option<u32>,
-    /// For how many seconds; null: it stays so.
+    /// The duration in seconds; null for a crash or a restart.
     pub seconds: Option<u32>,
-    /// The same as a link writes it.
+    /// The intervention in link notation.
     pub letters: String,
 }
 
@@ -83,50 +83,50 @@ impl From<&Intervention> for InterventionView {
             fault,
             replica,
             seconds,
-            letters: written::<Periodic>(intervention),
+            letters: link_text::<Periodic>(intervention),
         }
     }
 }
 
-/// A day of a scene.
+/// One simulated day of a scene.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct WorldView {
-    /// Its name in texts; null: the scene's own.
+    /// The name of the comparison day (twin), used to look up display text; null for the scene's main day.
     #[cfg_attr(feature = "types", ts(type = "TwinName | null"))]
     pub name: Option<&'static str>,
-    /// What is set otherwise than in the scene's own.
+    /// The settings that differ from the main day's.
     pub changed: Vec<SetView>,
-    /// What goes wrong.
+    /// The injected faults.
     pub turns: Vec<InterventionView>,
-    /// What it came to.
+    /// The result of the simulation.
     pub day: Day,
-    /// Differs when anything of that does.
+    /// A hash of `day`.
     pub digest: String,
 }
 
-/// The scene as it stands.
+/// The current scene with its results.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct PeriodicView {
-    /// Its name.
+    /// The scene's name.
     #[cfg_attr(feature = "types", ts(type = "Scene"))]
     pub scene: &'static str,
     /// The seed.
     pub seed: u32,
     /// Every setting.
     pub settings: Vec<SetView>,
-    /// The scene's own day, and those beside it.
+    /// The scene's main day, followed by the days to compare it with.
     pub worlds: Vec<WorldView>,
-    /// What can go wrong from here.
+    /// The faults that can be injected next.
     pub turns: Vec<InterventionView>,
-    /// Whether there is a moment before this one, and one after it.
+    /// Whether the session can step back, and whether it can step forward.
     pub can_go: [bool; 2],
 }
 
-/// What a session shows.
+/// The views of a session.
 pub trait Views {
-    /// The scene as it stands; all its days are run.
+    /// Simulates all days of the current scene and returns the view.
     fn view(&self) -> PeriodicView;
 }
 
@@ -135,7 +135,7 @@ impl Views for Session {
         let own = &self.lab().setting;
         let world = |World { name, lab, turns }: World| {
             let settings = &lab.setting.settings;
-            // A session's settings are checked, and so is each scene's twin by a test.
+            // This cannot fail: `worlds` returns only days with valid settings.
             let day = lab.run(&turns).unwrap_or_default();
             WorldView {
                 name,

@@ -1,4 +1,4 @@
-//! The machine of the timers lab: workers that act, die and return, and time that passes.
+//! The state machine of the timers lab: workers act, crash and restart, and time passes.
 
 use super::table::{MAX_TICKS, State, TIMERS};
 use super::variant::Variant;
@@ -6,23 +6,23 @@ use super::worker::{Next, WORKERS, Worker};
 use machine::Machine;
 use serde::Serialize;
 
-/// What a worker, or the world, does. Workers are counted from 0.
+/// An action of a worker or of the environment. Workers are numbered from 0.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Action {
     /// A tick passes.
     Pass,
-    /// A worker looks for timers that are due.
+    /// The worker polls for due timers.
     Poll(u8),
-    /// It takes its next move.
+    /// The worker performs its next operation.
     Step(u8),
-    /// It dies; the database ends its transaction.
+    /// The worker crashes, and the database rolls back its open transaction.
     Die(u8),
-    /// It is started again.
+    /// The crashed worker restarts.
     Return(u8),
 }
 
 impl Action {
-    /// Who does it; none where time passes.
+    /// The worker that the action applies to; `None` for a tick.
     pub(super) fn worker(self) -> Option<u8> {
         match self {
             Action::Pass => None,
@@ -33,85 +33,85 @@ impl Action {
     }
 }
 
-/// What an action came to. Timers are counted from 0.
+/// The result of an action. Timers are numbered from 0.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Answer {
     /// A tick passed.
     Passed,
-    /// What is due is locked; nothing is written yet.
+    /// The due rows are locked; nothing is written yet.
     Locked,
-    /// Another has locked what is due: the worker waits until that transaction ends.
+    /// Another worker has locked a due row, so this worker waits until that transaction ends.
     Waits,
-    /// What was locked is claimed, and the transaction has ended.
+    /// The locked rows are claimed, and the transaction is committed.
     Claimed {
-        /// How many of them were claimed too often, and went to the dead letters instead.
+        /// How many of the rows had reached the attempt limit and were dead-lettered instead.
         dead_letters: u8,
-        /// Of each timer the last tick of the lease that it got; null: it got none.
+        /// For each timer, the last tick of the lease that this claim set; null if it set none.
         leases: [Option<u8>; TIMERS],
     },
-    /// The timer rang.
+    /// The timer fired.
     Rang(u8),
-    /// It had rung before: the constraint forbade a second time.
+    /// The timer had already fired, and the unique constraint rejected the duplicate.
     Absorbed(u8),
     /// The work failed; the row stays claimed.
     Failed(u8),
-    /// Its row is marked `DONE`.
+    /// The timer's row was marked `DONE`.
     Marked(u8),
-    /// The worker died.
+    /// The worker crashed.
     Died,
-    /// It was started again.
+    /// The worker restarted.
     Returned,
-    /// Nothing changed.
+    /// The action was rejected, and the state is unchanged.
     Refused(Refusal),
 }
 
-/// Why nothing changed.
+/// Why an action was rejected.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Refusal {
     /// There is no such worker.
     NoSuchWorker,
-    /// Nothing is due that is neither claimed nor locked.
+    /// No due timer is available to claim.
     NothingDue,
-    /// The worker has timers in hand, or is waiting for some: it polls when it is done with them.
+    /// The worker holds timers or is waiting for a lock, so it cannot poll yet.
     Busy,
-    /// It has nothing in hand.
+    /// The worker holds no timers.
     Idle,
-    /// It is dead.
+    /// The worker has crashed.
     Dead,
-    /// It is alive.
+    /// The worker has not crashed, so it cannot restart.
     Alive,
-    /// Its work takes time.
+    /// The work needs more ticks to finish.
     Working,
     /// Another transaction has locked the row.
     Waiting,
-    /// A transaction is open, which takes less than a tick.
+    /// Time cannot pass while a transaction is open, because transactions take less than a tick.
     InTransaction,
-    /// The clock is at its end.
+    /// The run has reached the maximum number of ticks.
     Enough,
 }
 
-/// A variant, led move by move.
+/// The state machine that runs a variant one action at a time.
 ///
 /// ```
 /// use machine::Machine as _;
 /// use schedule::timers::{Action, Answer, Refusal, Timers};
-/// // The chapter's query: a worker claims a timer and dies. Its lease runs out, and nobody looks at it.
+/// // The course's query: a worker claims a timer and crashes. The lease expires, but no query checks it.
 /// let run = [Action::Poll(0), Action::Step(0), Action::Die(0), Action::Pass, Action::Pass, Action::Pass];
 /// let end = |name| {
 ///     let lab = Timers::named(name).unwrap();
 ///     let state = run.iter().fold(lab.initial(), |state, action| lab.apply(&state, action).state);
-///     // The other timer has rung meanwhile.
-///     let ring = [Action::Poll(1), Action::Step(1), Action::Step(1), Action::Step(1)];
-///     let state = ring.iter().fold(state, |state, action| lab.apply(&state, action).state);
+///     // The second worker polls and fires one timer.
+///     let fire = [Action::Poll(1), Action::Step(1), Action::Step(1), Action::Step(1)];
+///     let state = fire.iter().fold(state, |state, action| lab.apply(&state, action).state);
 ///     (lab.overdue(&state), lab.apply(&state, &Action::Poll(1)).answer)
 /// };
 /// assert_eq!(end("as-the-course-writes-it"), (1, Answer::Refused(Refusal::NothingDue)));
 /// assert_eq!(end("claimed-without-lease"), (0, Answer::Refused(Refusal::NothingDue)));
-/// // With the lease looked at where it is written, both are taken, and the first has rung.
+/// // A query that checks the leases of claimed rows takes both timers, so none is overdue.
 /// assert_eq!(end("lease").0, 0);
 /// ```
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -120,10 +120,10 @@ pub struct Timers {
     pub variant: Variant,
 }
 
-/// The most deaths that are counted.
-pub(super) const MOST_DEATHS: u8 = 3;
+/// The crash counter saturates at this value.
+pub(super) const MAX_CRASHES: u8 = 3;
 
-/// Every action, in the order in which they are listed and tried.
+/// Every action, in the order used by `actions` and by the model checker.
 pub(super) const ACTIONS: [Action; 9] = [
     Action::Poll(0),
     Action::Poll(1),
@@ -151,16 +151,16 @@ impl Timers {
             Action::Poll(_) if next != Next::Poll => Err(Refusal::Busy),
             Action::Poll(_) => self.poll(state, number),
             Action::Die(_) => {
-                state.deaths = state.deaths.saturating_add(u8::from(next != Next::Poll)).min(MOST_DEATHS);
+                state.deaths = state.deaths.saturating_add(u8::from(next != Next::Poll)).min(MAX_CRASHES);
                 state.workers[number] = Worker { next: Next::Return, ..Worker::default() };
                 self.wake(state);
                 Ok(Answer::Died)
             }
-            Action::Pass | Action::Step(_) => self.take_move(state, number),
+            Action::Pass | Action::Step(_) => self.advance(state, number),
         }
     }
 
-    /// Rows that are claimed and whose lease is over: the figure of [`DASHBOARD`](super::DASHBOARD).
+    /// The number of claimed rows whose lease has expired: the result of the [`DASHBOARD`](super::DASHBOARD) query.
     pub fn overdue(&self, state: &State) -> u8 {
         let is_overdue =
             |row: &&super::Row| row.status == super::Status::Claimed && row.is_lease_over(state.now);

@@ -1,14 +1,14 @@
-//! How a link writes the actions and the variant of the timers lab.
+//! The link encoding of the timers lab's actions and variant.
 //!
-//! `t` a tick passes; then with the worker's number `p0` it polls, `s0` takes its next move, `x0` dies, `r0` comes back. The
-//! rules are the variant's name.
+//! `t` is a tick. The other codes are followed by a worker number: `p0` polls, `s0` performs the next operation, `x0` crashes and
+//! `r0` restarts. The link's rules field is the variant's name.
 
 use super::lab::{Action, Timers};
 use super::variant::{Variant, variants};
 use super::worker::WORKERS;
 use machine::{LinkFault, Linked};
 
-/// A path of this lab's actions as a short text.
+/// A sequence of this lab's actions, encoded as a short string.
 ///
 /// ```
 /// use schedule::timers::{Action, Link};
@@ -18,11 +18,11 @@ use machine::{LinkFault, Linked};
 /// ```
 pub type Link = machine::Link<Timers>;
 
-/// This lab with its history.
+/// The timers lab with its history.
 pub type Session = machine::Session<Timers>;
 
 impl Default for Variant {
-    /// The first one.
+    /// The first of [`variants`].
     fn default() -> Self {
         let [first, ..] = variants();
         first
@@ -30,7 +30,7 @@ impl Default for Variant {
 }
 
 impl Timers {
-    /// The lab of the variant of this name; none where there is no such one.
+    /// The lab for the variant with this name, or `None` if there is no such variant.
     pub fn named(name: &str) -> Option<Self> {
         variants().into_iter().find(|variant| variant.name == name).map(|variant| Timers { variant })
     }
@@ -66,7 +66,7 @@ impl Linked for Timers {
             Action::Return(worker) => ('r', worker),
         };
         text.push(letter);
-        // A worker whom no lab has is left out, and the link is then refused.
+        // A worker number above 9 is omitted, which makes the link fail to parse.
         text.extend(char::from_digit(worker.into(), 10));
     }
 

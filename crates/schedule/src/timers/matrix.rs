@@ -1,4 +1,4 @@
-//! The matrix: for each variant and each fault, the results of every run and the shortest run to each.
+//! The results matrix: for each variant and fault model, the reachable verdicts and the shortest run to each.
 
 use super::lab::{ACTIONS, Action, Answer, Timers};
 use super::points::Point;
@@ -9,31 +9,31 @@ use super::worker::Next;
 use machine::{Bounds, Check, Machine as _, Model, Transition};
 use serde::{Deserialize, Serialize};
 
-/// A shortest run.
+/// A run of the timers lab that reaches a verdict.
 pub type Run = crate::run::Run<Verdict>;
 
-/// Which faults the world may cause.
+/// The faults that the model checker may inject.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum FaultModel {
-    /// Nothing.
+    /// No faults.
     None,
-    /// A worker dies once, anywhere.
+    /// One worker crash, at any point.
     Crash,
-    /// Workers die twice.
+    /// Up to two worker crashes.
     CrashTwice,
-    /// Time passes while a worker could go on.
+    /// Workers can stall: time may pass even though a worker is ready to continue.
     SlowWork,
 }
 
-/// How often a world may do each thing, whenever it likes.
+/// The fault budget of a model check. Faults can occur at any point in a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Within {
-    /// Deaths of workers that are not idle: 0 to 3.
+    /// The maximum number of crashes of busy workers: 0 to 3.
     pub deaths: u8,
-    /// Whether time may pass while a worker could go on.
+    /// Whether time may pass even though a worker is ready to continue.
     pub is_slow: bool,
 }
 
@@ -42,7 +42,7 @@ impl FaultModel {
     pub const ALL: [FaultModel; 4] =
         [FaultModel::None, FaultModel::Crash, FaultModel::CrashTwice, FaultModel::SlowWork];
 
-    /// What it lets the world do.
+    /// The fault budget of this fault model.
     pub fn within(self) -> Within {
         match self {
             FaultModel::None => Within::default(),
@@ -53,36 +53,36 @@ impl FaultModel {
     }
 }
 
-/// What every run comes to in a world.
+/// The result of model-checking a variant within a fault budget.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Found {
-    /// The shortest run to each verdict that some run comes to, the worst first; what is not here never happens.
+    /// The shortest run to each reachable verdict, worst first. Final verdicts that are not listed are unreachable.
     pub runs: Vec<Run>,
-    /// The shortest run in which a worker waits for another's transaction; null where none does. Its verdict is open.
+    /// The shortest run in which a worker blocks on another's transaction; null if there is none. Its verdict is `Open`.
     pub waits: Option<Run>,
-    /// States that were tried.
+    /// The number of states explored.
     pub states: u32,
 }
 
 impl Found {
-    /// The worst that some run comes to.
+    /// The worst reachable verdict.
     pub fn worst(&self) -> Option<Verdict> {
         self.runs.first().map(|run| run.verdict)
     }
 }
 
-/// What every run comes to under one fault model.
+/// One cell of the matrix: a variant's results under one fault model.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Cell {
-    /// What the world may do.
+    /// The fault model.
     pub turn: FaultModel,
-    /// What was found.
+    /// The model checker's result.
     pub found: Found,
 }
 
-/// A variant's name, its row of the matrix, and each place where its worker can die.
+/// A variant's name, its row of the matrix, and its crash points.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct VariantRow(
@@ -91,14 +91,14 @@ pub struct VariantRow(
     pub Vec<Point>,
 );
 
-/// The verdicts that a run can come to, the worst first.
+/// The final verdicts, worst first. A verdict's index is its mark in the model checker.
 const VERDICTS: [Verdict; 5] =
     [Verdict::Doubled, Verdict::Silent, Verdict::DeadLetter, Verdict::Absorbed, Verdict::Once];
 
-/// The mark of a worker that waits for another.
+/// The model checker's mark for a worker that blocks on another's lock.
 const WAITS: usize = VERDICTS.len();
 
-/// A variant's row of the matrix.
+/// Computes a variant's row of the matrix: one cell per fault model.
 ///
 /// ```
 /// use schedule::timers::{Timers, Verdict, cells};
@@ -117,7 +117,7 @@ pub fn cells(variant: &Variant) -> Vec<Cell> {
         .collect()
 }
 
-/// What every run of a variant comes to in such a world.
+/// Model-checks every run of a variant within a fault budget.
 pub fn every_run(variant: &Variant, within: Within) -> Found {
     let mut check = Check::new(World { lab: Timers { variant: *variant }, within }, Bounds::default());
     check.run(u64::MAX);
@@ -129,7 +129,7 @@ pub fn every_run(variant: &Variant, within: Within) -> Found {
     }
 }
 
-/// A variant in a world.
+/// The model to check: a variant and a fault budget.
 struct World {
     lab: Timers,
     within: Within,
@@ -144,7 +144,7 @@ impl World {
                     |it: &super::Worker| matches!(it.next, Next::Poll | Next::Return) || it.left > 0;
                 self.within.is_slow || state.workers.iter().all(is_prompt)
             }
-            // Two idle workers are alike.
+            // Symmetry reduction: when both workers are idle, only worker 0 polls.
             Action::Poll(number) => number == 0 || next(0) != Next::Poll,
             Action::Die(number) => state.deaths < self.within.deaths && next(number) != Next::Poll,
             Action::Step(_) | Action::Return(_) => true,
@@ -179,7 +179,7 @@ impl Model for World {
             return None;
         }
         let (to, answer) = self.lab.step(state, &action, &mut |_| ());
-        // Most actions are refused in most states, so that is asked first.
+        // Check for a rejection first, because most actions are rejected in most states.
         if matches!(answer, Answer::Refused(_)) || self.lab.is_over(state) {
             return None;
         }

@@ -1,20 +1,20 @@
-//! One row for each timer, and workers that poll: which claim rings each timer once even if a worker dies.
+//! Timers stored as database rows and polled by workers: which claim query fires each timer once, even if a worker crashes.
 //!
-//! Two workers share two rows. A worker locks what is due, writes that it has claimed it, does the work, and marks it done; it
-//! may die before each of these, be slow, and come back. A [`Variant`] says what its queries do, and they are written from it
-//! ([`Variant::statements`]): they are the ones that run in the tests on real databases. What each variant comes to is found
-//! by trying every run ([`points()`], [`cells`]); what comes of one death, by looking on for a while ([`aftermath`]); what a claim costs where leased rows stand in its way, [`visits()`] says.
+//! Two workers share two rows. A worker locks the due rows, claims them, does the work, and marks them done. It can crash before
+//! any of these operations, stall, and restart. A [`Variant`] describes a design, and its SQL is generated from it
+//! ([`Variant::statements`]); the tests run the same SQL on real databases. [`cells`] model-checks a variant, [`points()`] tries
+//! each crash point, [`aftermath`] plays out one crash, and [`visits()`] computes how many rows a claim query scans.
 //!
-//! **The chapter's own query** is the variant `as-the-course-writes-it`. Its `SELECT` looks for rows that are `PENDING` and
-//! whose lease is over; its `UPDATE` makes them `CLAIMED`. A claimed row is never `PENDING` again, so its lease is never looked
-//! at: where a worker dies, its timers stay silent, though the chapter says that the query takes them back. The figure that the
-//! chapter puts on the dashboard ([`Timers::overdue`]) does show them. The variant `lease` has the condition that takes them
-//! back: `status = 'PENDING' OR status = 'CLAIMED' AND lease_expires_at < now()`.
+//! **The course's own query** is the variant `as-the-course-writes-it`. Its `SELECT` finds `PENDING` rows with no active lease, and
+//! its `UPDATE` makes them `CLAIMED`. A claimed row never returns to `PENDING`, so its lease is never checked. If a worker crashes,
+//! its timers never fire, although the course says that the query reclaims them. The course's dashboard metric
+//! ([`Timers::overdue`]) does reveal them. The variant `lease` has the condition that reclaims them:
+//! `status = 'PENDING' OR status = 'CLAIMED' AND lease_expires_at < now()`.
 //!
-//! What this is *not*: a transaction takes less than a tick, and a database notices at once that its worker is dead. (Where a
-//! transaction stays open, its rows stay locked, and `now()` is the time at which it began; so a lease is counted from
-//! `clock_timestamp()`.) Clocks of workers are not asked,
-//! only the database's. The work is a row in the same database; outside of it, its key must be known there.
+//! Simplifications: a transaction takes less than a tick, and the database detects a crashed worker immediately. (In a real
+//! database, an open transaction keeps its rows locked and `now()` returns the transaction's start time, so leases are computed from
+//! `clock_timestamp()`.) Only the database's clock is used, never a worker's. The side effect is a row in the same database; an
+//! external system would have to deduplicate by idempotency key.
 //!
 //! Source of the rules: the course's chapter on queues, streams and schedulers.
 
@@ -46,5 +46,5 @@ pub use view::{RowView, ScreenView, StepView, TimersView, Views, WorkerView};
 pub use visits::{Backlog, Index, IndexVisits, MAX_POLLS, Visit, visits};
 pub use worker::{Next, WORKERS, Worker};
 
-// Its earlier name.
+// An alias from an earlier release.
 pub use matrix::FaultModel as Turn;

@@ -1,4 +1,4 @@
-//! A state as a number, for the check: only what a later step or a verdict can depend on.
+//! Packs a state into a `u64` for the model checker, keeping only what can affect a later step or a verdict.
 
 use super::lab::Timers;
 use super::table::{DUE_AT, Row, State, Status};
@@ -8,7 +8,7 @@ use super::worker::{Next, Worker};
 const STATUSES: [Status; 4] = [Status::Pending, Status::Claimed, Status::Done, Status::Dead];
 const MOVES: [Next; 6] = [Next::Poll, Next::Wait, Next::Claim, Next::Work, Next::Mark, Next::Return];
 
-/// When every timer is due: from then on no query asks how late it is, only how long a lease still runs.
+/// The tick by which every timer is due. From then on only the remaining lease time matters, not the absolute time.
 const ALL_DUE: u8 = DUE_AT[DUE_AT.len() - 1];
 
 impl Timers {
@@ -20,10 +20,10 @@ impl Timers {
         for row in &state.rows {
             let is_claimed = row.status == Status::Claimed;
             put(2, row.status as u8);
-            // One more than the ticks that are left: 0 is over.
+            // The remaining ticks plus one, so that 0 means expired.
             let left = row.lease_expires_at.map_or(0, |at| at.saturating_add(1).saturating_sub(state.now));
             put(3, if is_claimed && self.variant.claim == Claim::Lease { left } else { 0 });
-            put(3, if self.counts() { row.attempts } else { 0 });
+            put(3, if self.uses_attempts() { row.attempts } else { 0 });
             put(2, row.rings);
             put(1, row.absorbed);
             put(1, row.is_dead_letter.into());
@@ -36,7 +36,7 @@ impl Timers {
         packed
     }
 
-    /// The moment of a number, without what [`Timers::pack`] left out.
+    /// Restores a packed state, except for the details that [`Timers::pack`] drops.
     pub(super) fn unpack(packed: u64) -> State {
         let mut packed = packed;
         let mut take = |bits: u32| {
@@ -45,7 +45,7 @@ impl Timers {
             value
         };
         let mut state = State::default();
-        // From the last that was put to the first.
+        // Read the fields in reverse order of packing.
         for worker in state.workers.iter_mut().rev() {
             let (left, hand) = (take(3), take(2));
             *worker =
@@ -64,14 +64,14 @@ impl Timers {
         state.deaths = take(2);
         state.now = take(1);
         for row in &mut state.rows {
-            // At tick 0 no lease is over.
+            // Saturating is safe here: no lease has expired at tick 0.
             row.lease_expires_at = row.lease_expires_at.map(|left| (state.now + left).saturating_sub(1));
         }
         state
     }
 
-    /// Whether anything depends on how often a timer was claimed.
-    fn counts(&self) -> bool {
+    /// Whether the attempt count affects this variant's behavior or verdict.
+    fn uses_attempts(&self) -> bool {
         self.variant.cap.is_some() || self.variant.has_poison
     }
 }

@@ -1,4 +1,4 @@
-//! The scenes of a run: what the picture shows of each moment, from the start to the present.
+//! The frames that the lab's diagram draws: one for each state from the start of the run to the current state.
 
 use super::lab::{Action, Answer, Timers};
 use super::link_codec::Session;
@@ -7,29 +7,29 @@ use super::worker::{Next, WORKERS};
 use machine::Machine as _;
 use serde::Serialize;
 
-/// One moment of a run.
+/// One frame of the diagram: a state, and the action that led to it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Scene {
     /// Ticks since the start.
     pub now: u8,
-    /// The worker whose action led here; null at the start, and where time passed.
+    /// The worker whose action led to this state; null at the start and after a tick.
     pub worker: Option<u8>,
-    /// What that action came to; null at the start.
+    /// The result of that action; null at the start.
     pub answer: Option<Answer>,
     /// Each timer's status column.
     pub status: [Status; TIMERS],
-    /// The last tick of each timer's lease; null: it never had one.
+    /// The last tick of each timer's lease; null if it never had one.
     pub leases: [Option<u8>; TIMERS],
-    /// A worker that has each timer in hand; null: none has.
+    /// For each timer, a worker that holds it; null if none does.
     pub holders: [Option<u8>; TIMERS],
     /// What each worker does next.
     pub next: [Next; WORKERS],
-    /// Whether each worker has nothing in hand, and its query finds nothing that it may take.
+    /// For each worker, whether it is idle and a poll would find nothing to claim.
     pub finds_nothing: [bool; WORKERS],
 }
 
-/// The scenes of the run that led to the present moment, which is the last.
+/// The frames from the start of the run to the current state, inclusive.
 pub(super) fn scenes(session: &Session) -> Vec<Scene> {
     let history = session.history();
     let scene = |id| {

@@ -1,4 +1,4 @@
-//! The queries of a variant in the SQL of `PostgreSQL`, written from its data.
+//! Generates a variant's `PostgreSQL` statements.
 
 use super::lab::Timers;
 use super::table::State;
@@ -6,25 +6,25 @@ use super::variant::{Claim, First, Variant};
 use super::worker::{Next, WORKERS};
 use serde::Serialize;
 
-/// The figure that belongs on a dashboard: rows that are claimed and whose lease is over. Where it stays above 0, nobody takes
-/// them back.
+/// The query for a dashboard metric: the number of claimed rows whose lease has expired. If it stays above 0, no worker is
+/// reclaiming them.
 pub const DASHBOARD: &str =
     "SELECT count(*) FROM timers WHERE status = 'CLAIMED' AND lease_expires_at < now();";
 
-/// A query, and the workers that run it next.
+/// A SQL statement, and which workers run it next.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Line {
-    /// What it says. `:ids` are the timers that were locked, `:id` is one of them.
+    /// The SQL text. `:ids` is the list of locked timers, and `:id` is one of them.
     pub code: String,
-    /// The move that it belongs to.
+    /// The worker operation that the statement belongs to.
     pub of: Next,
-    /// Whether the first worker, and the second, run it next.
+    /// For each worker, whether it runs this statement next.
     pub is_next: [bool; WORKERS],
 }
 
 impl Variant {
-    /// The tables.
+    /// The statements that create the tables and the index.
     pub fn schema(&self) -> Vec<String> {
         let lease = if self.claim == Claim::Status { "" } else { "lease_expires_at timestamptz, " };
         let unique = if self.is_unique { ", UNIQUE (timer_id)" } else { "" };
@@ -42,14 +42,14 @@ impl Variant {
         schema
     }
 
-    /// The queries of a worker's move; none where it asks the database nothing.
+    /// The statements of one worker operation; empty if the operation does not query the database.
     ///
     /// ```
     /// use schedule::timers::{Next, variants};
-    /// let [naive, course, mended, ..] = variants().map(|variant| variant.statements(Next::Poll).swap_remove(1));
+    /// let [naive, course, fixed, ..] = variants().map(|variant| variant.statements(Next::Poll).swap_remove(1));
     /// assert!(naive.contains("AND status = 'PENDING' ORDER BY"));
     /// assert!(course.contains("AND status = 'PENDING' AND (lease_expires_at IS NULL OR lease_expires_at < now())"));
-    /// assert!(mended.contains("AND (status = 'PENDING' OR status = 'CLAIMED' AND lease_expires_at < now())"));
+    /// assert!(fixed.contains("AND (status = 'PENDING' OR status = 'CLAIMED' AND lease_expires_at < now())"));
     /// ```
     pub fn statements(&self, of: Next) -> Vec<String> {
         match of {
@@ -91,7 +91,7 @@ impl Variant {
         }
         let lease = match self.claim {
             Claim::Status => String::new(),
-            // `now()` is when the transaction began: after a wait for locked rows a lease from then on would be too short.
+            // `now()` is the transaction's start time, so after a wait for locks, a lease based on it would be too short.
             _ => format!("lease_expires_at = clock_timestamp() + interval '{} minutes', ", self.lease),
         };
         lines.push(format!(
@@ -104,16 +104,16 @@ impl Variant {
 }
 
 impl Timers {
-    /// The queries in the order in which a worker runs them, and where each worker stands.
+    /// The statements in execution order, each marked with the workers that run it next.
     pub fn lines(&self, state: &State) -> Vec<Line> {
         let moves = match self.variant.first {
             First::Work => [Next::Poll, Next::Claim, Next::Work, Next::Mark],
             First::Mark => [Next::Poll, Next::Claim, Next::Mark, Next::Work],
         };
         let lines = |of| {
-            // Who waits stands at the query that it has asked.
-            let stands = |next| next == of || (of == Next::Poll && next == Next::Wait);
-            let is_next = state.workers.map(|worker| stands(worker.next));
+            // A blocked worker is shown at the poll query that it is waiting on.
+            let is_at = |next| next == of || (of == Next::Poll && next == Next::Wait);
+            let is_next = state.workers.map(|worker| is_at(worker.next));
             self.variant.statements(of).into_iter().map(move |code| Line { code, of, is_next })
         };
         moves.into_iter().flat_map(lines).collect()

@@ -1,15 +1,15 @@
-//! The database: a row for each timer, and the timers that rang.
+//! The database state: one row per timer, and how often each timer fired.
 
 use super::worker::{WORKERS, Worker};
 use serde::Serialize;
 
-/// How many timers there are.
+/// The number of timers.
 pub const TIMERS: usize = 2;
 
-/// When each is due, in ticks since the start.
+/// When each timer is due, in ticks since the start.
 pub const DUE_AT: [u8; TIMERS] = [0, 1];
 
-/// The most ticks that a run lasts.
+/// The maximum length of a run, in ticks.
 pub const MAX_TICKS: u8 = 99;
 
 /// The status column.
@@ -17,35 +17,35 @@ pub const MAX_TICKS: u8 = 99;
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum Status {
-    /// Nobody has claimed it.
+    /// No worker has claimed the timer.
     #[default]
     Pending,
-    /// Somebody has.
+    /// A worker has claimed the timer.
     Claimed,
-    /// It is done, as far as the row says.
+    /// The timer is marked as done, whether or not its work happened.
     Done,
-    /// It was claimed as often as it may be, and lies among the dead letters.
+    /// The timer reached the attempt limit and was dead-lettered.
     Dead,
 }
 
-/// A timer's row, and what other tables say of it.
+/// A timer's row, plus its entries in the `effects` and `dead_letters` tables.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub struct Row {
     /// The status column.
     pub status: Status,
-    /// The last tick of its lease; none: it never had one.
+    /// The last tick of the lease; `None` if the timer never had one.
     pub lease_expires_at: Option<u8>,
-    /// How often it was claimed.
+    /// How often the timer was claimed.
     pub attempts: u8,
-    /// How often it rang.
+    /// How often the timer fired.
     pub rings: u8,
-    /// How often it would have rung once more, and the constraint forbade it.
+    /// How many duplicate firings the unique constraint rejected.
     pub absorbed: u8,
-    /// Whether it lies among the dead letters.
+    /// Whether the timer was dead-lettered.
     pub is_dead_letter: bool,
 }
 
-/// A moment of a run.
+/// The state of a run.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub struct State {
     /// Ticks since the start: 0 to [`MAX_TICKS`].
@@ -54,12 +54,12 @@ pub struct State {
     pub rows: [Row; TIMERS],
     /// Each worker.
     pub workers: [Worker; WORKERS],
-    /// How often a worker died that was not idle; at most 3 are counted.
+    /// The number of crashes of busy workers, saturating at 3.
     pub deaths: u8,
 }
 
 impl Row {
-    /// Whether it has a lease, and that is over.
+    /// Whether the row has a lease that has expired.
     pub(super) fn is_lease_over(self, now: u8) -> bool {
         self.lease_expires_at.is_some_and(|expires_at| expires_at < now)
     }

@@ -1,17 +1,17 @@
-//! Variants as data: what a claim writes, what brings a claimed row back, and what is guarded.
+//! The variants as data: what a claim writes, how a claimed row is reclaimed, and which safeguards apply.
 
 use serde::Serialize;
 
-/// What keeps others away from a claimed row, and what brings it back.
+/// How a claim excludes other workers, and whether an abandoned row is reclaimed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Claim {
-    /// The status alone: nothing brings the row back, and no figure shows it.
+    /// Status only. An abandoned row is never reclaimed, and the dashboard metric does not show it.
     Status,
-    /// A lease, which is looked at in rows that are `PENDING`. The claim makes them `CLAIMED`: nothing brings them back.
+    /// A lease that is checked only on `PENDING` rows. Claimed rows are `CLAIMED`, so they are never reclaimed.
     LeaseOfPending,
-    /// A lease, which is looked at in rows that are `CLAIMED`: when it is over, the next claim takes the row.
+    /// A lease that is checked on `CLAIMED` rows. Once it expires, the next claim takes the row.
     Lease,
 }
 
@@ -20,40 +20,40 @@ pub enum Claim {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum First {
-    /// The work; then the row is marked `DONE`.
+    /// Do the work, then mark the row `DONE`.
     Work,
-    /// The row is marked `DONE`; then the work.
+    /// Mark the row `DONE`, then do the work.
     Mark,
 }
 
-/// A way to claim timers and to ring them. Times are in ticks; the queries call a tick a minute.
+/// A design for claiming and firing timers. Times are in ticks; in the SQL, a tick is one minute.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Variant {
-    /// Its name in links, tables and texts.
+    /// The identifier used in links, tables and display text.
     pub name: &'static str,
-    /// The variant that differs in the one thing that this one lacks; none where it lacks nothing.
+    /// The name of the variant that fixes this one's flaw; `None` if it has no flaw.
     pub mended_by: Option<&'static str>,
-    /// What keeps others away.
+    /// How a claim excludes other workers.
     pub claim: Claim,
-    /// How long a lease is: 1 to 6.
+    /// The lease duration: 1 to 6.
     pub lease: u8,
-    /// How long the work on one timer takes: 0, which is less than a tick, to 7.
+    /// The duration of the work on one timer: 0 (less than a tick) to 7.
     pub work: u8,
-    /// How many timers one claim takes at most.
+    /// The maximum number of timers per claim.
     pub batch: u8,
-    /// How often a timer is claimed before it goes to the dead letters: 1 to 7; none: as often as it likes.
+    /// The number of attempts before a timer is dead-lettered: 1 to 7, or `None` for unlimited attempts.
     pub cap: Option<u8>,
-    /// Whether a constraint lets each timer's effect exist once.
+    /// Whether a unique constraint prevents a duplicate side effect.
     pub is_unique: bool,
-    /// Whether a claim passes over rows that another transaction has locked; it waits for them otherwise.
+    /// Whether the claim uses `SKIP LOCKED`. Otherwise it waits for rows that another transaction has locked.
     pub skips_locked: bool,
-    /// What is done first.
+    /// Whether the work or the `DONE` update comes first.
     pub first: First,
-    /// Whether the work on the first timer fails each time.
+    /// Whether the first timer is a poison timer, whose work always fails.
     pub has_poison: bool,
 }
 
-/// The right one; the others are made from it.
+/// The correct design, from which the other variants are derived.
 const LEASE: Variant = Variant {
     name: "lease",
     mended_by: None,
@@ -68,13 +68,13 @@ const LEASE: Variant = Variant {
     has_poison: false,
 };
 
-/// Every variant: the claims that people write, each beside the one that mends it.
+/// Every variant: common flawed designs, and the designs that fix them.
 ///
 /// ```
 /// use schedule::timers::variants;
 /// let variants = variants();
-/// let mends = |name| variants.iter().any(|variant| variant.name == name);
-/// assert!(variants.iter().filter_map(|variant| variant.mended_by).all(mends));
+/// let exists = |name| variants.iter().any(|variant| variant.name == name);
+/// assert!(variants.iter().filter_map(|variant| variant.mended_by).all(exists));
 /// ```
 pub fn variants() -> [Variant; 10] {
     let mended = |by| Variant { mended_by: Some(by), ..LEASE };

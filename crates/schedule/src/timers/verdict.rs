@@ -1,4 +1,4 @@
-//! The verdict: how often a timer rang, and whether anybody learns about one that never will.
+//! Verdicts: how often a timer fired, and whether a timer that will never fire is reported.
 
 use super::lab::{ACTIONS, Action, Answer, Timers};
 use super::link_codec::Session;
@@ -8,49 +8,51 @@ use super::worker::{Next, Worker};
 use machine::{HistoryFull, Machine as _};
 use serde::Serialize;
 
-/// How a timer, or a run, stands; the worse, the greater. A run is as its worst timer is, and [`Verdict::Open`] as long as one
-/// of them can still ring and none is silent or doubled.
+/// The outcome of a timer or a run, ordered from best to worst. A run has the verdict of its worst timer, so it is
+/// [`Verdict::Open`] while a timer can still fire and none is lost or duplicated.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Verdict {
-    /// It rang once, and nobody will try again.
+    /// The timer fired once and will not be retried.
     Once,
-    /// It was rung twice, and the constraint made it once.
+    /// The work ran more than once, but the unique constraint kept the side effect to one.
     Absorbed,
-    /// It lies among the dead letters, whether it rang or not: somebody is told, and has to look.
+    /// The timer was dead-lettered for a person to inspect, whether or not it fired.
     DeadLetter,
-    /// It can still be rung.
+    /// The timer can still fire.
     Open,
-    /// It never rang, no run from here will ever ring it, and it lies nowhere that anybody looks. A timer whose work fails each
-    /// time, and that no cap puts aside, counts as silent from its third claim on.
+    /// Silently lost: the timer never fired, can no longer fire, and was not dead-lettered. A poison timer without an attempt limit
+    /// counts as lost after its third attempt.
     Silent,
-    /// It rang twice.
+    /// Duplicated: the timer fired more than once.
     Doubled,
 }
 
-/// Claims after which a timer whose work always fails, and that no cap puts aside, is called silent.
-pub(super) const SEEN: u8 = 3;
+/// The number of attempts after which a poison timer without an attempt limit counts as lost.
+pub(super) const POISON_ATTEMPTS: u8 = 3;
 
-/// More moves than a run of two timers has.
-pub(super) const LONGEST: usize = 128;
+/// An upper bound on the number of actions in a fault-free run of two timers.
+pub(super) const MAX_ACTIONS: usize = 128;
 
 impl Timers {
-    /// How a run stands.
+    /// The verdict of a run: that of its worst timer.
     pub fn verdict(&self, state: &State) -> Verdict {
         (0..TIMERS).map(|timer| self.verdict_of(state, timer)).max().unwrap_or(Verdict::Open)
     }
 
-    /// How a timer stands; 0 is the first. One that does not exist is open.
+    /// The verdict of the timer with this index. An index out of range gives [`Verdict::Open`].
     pub fn verdict_of(&self, state: &State, timer: usize) -> Verdict {
         let Some(row) = state.rows.get(timer) else { return Verdict::Open };
         let is_endless = self.variant.has_poison && timer == 0 && self.variant.cap.is_none();
         let is_claimed_again = match row.status {
             Status::Pending => true,
-            Status::Claimed => self.variant.claim == Claim::Lease && !(is_endless && row.attempts >= SEEN),
+            Status::Claimed => {
+                self.variant.claim == Claim::Lease && !(is_endless && row.attempts >= POISON_ATTEMPTS)
+            }
             Status::Done | Status::Dead => false,
         };
-        let is_open = is_claimed_again || state.workers.iter().any(|&worker| self.will_ring(worker, timer));
+        let is_open = is_claimed_again || state.workers.iter().any(|&worker| self.will_fire(worker, timer));
         match row.rings {
             2.. => Verdict::Doubled,
             _ if is_open => Verdict::Open,
@@ -61,27 +63,28 @@ impl Timers {
         }
     }
 
-    /// Whether a worker has the work on a timer before it, after it has claimed it.
-    fn will_ring(&self, worker: Worker, timer: usize) -> bool {
+    /// Whether a worker has claimed a timer and has yet to do its work.
+    fn will_fire(&self, worker: Worker, timer: usize) -> bool {
         let has_worked = worker.next == Next::Mark && self.variant.first == First::Work;
         let is_claimed = matches!(worker.next, Next::Work | Next::Mark);
         is_claimed && worker.hand & 1 << timer != 0 && !(has_worked && worker.timer() == Some(timer))
     }
 
-    /// Whether no timer can ring any more.
+    /// Whether no timer can fire any more.
     pub(super) fn is_over(&self, state: &State) -> bool {
         (0..TIMERS).all(|timer| self.verdict_of(state, timer) != Verdict::Open)
     }
 
-    /// What happens next where nobody dies and nobody is slow: who can go on does, who is idle polls, who is dead comes back, and
-    /// only when all that leads nowhere does time pass. Who has a timer in hand still ends with it when no timer can ring any more;
-    /// after that there is none.
+    /// The next action of a fair schedule, one without crashes or stalls. In priority order: a busy worker continues, an idle worker
+    /// polls, a crashed worker restarts, and time passes. Once no timer can fire any more, workers only finish the timers that they
+    /// hold, and then this returns `None`.
     pub fn fair(&self, state: &State) -> Option<Action> {
-        self.goes_on(state).filter(|action| matches!(action, Action::Step(_)) || !self.is_over(state))
+        self.next_fair_action(state)
+            .filter(|action| matches!(action, Action::Step(_)) || !self.is_over(state))
     }
 
-    /// As [`Timers::fair`], whether any timer can still ring or not: workers poll on, and time does not stop.
-    fn goes_on(&self, state: &State) -> Option<Action> {
+    /// Like [`Timers::fair`], but keeps polling and ticking after no timer can fire any more.
+    fn next_fair_action(&self, state: &State) -> Option<Action> {
         let fair = [
             Action::Step(0),
             Action::Step(1),
@@ -96,10 +99,10 @@ impl Timers {
         fair.into_iter().find(can)
     }
 
-    /// Where a run ends when nothing but fair things happen.
+    /// The final state that the fair schedule ([`Timers::fair`]) reaches from `state`.
     pub fn end(&self, state: &State) -> State {
         let mut end = *state;
-        for _ in 0..LONGEST {
+        for _ in 0..MAX_ACTIONS {
             let Some(action) = self.fair(&end) else { break };
             end = self.step(&end, &action, &mut |_| ()).0;
         }
@@ -107,45 +110,45 @@ impl Timers {
     }
 }
 
-/// How long one looks on after an accident, in ticks: longer than any lease of the variants.
-const AFTERMATH: u8 = 9;
+/// How many ticks [`aftermath`] simulates: more than any variant's lease.
+const AFTERMATH_TICKS: u8 = 9;
 
-/// Does an action, such as a worker's death. A tick later who is dead comes back, and everything goes on until nine ticks have
-/// passed, whether a timer can still ring or not: so one that never rings is seen not to. What the last action came to. Where the
-/// first is refused, nothing goes on.
+/// Applies an action, such as a crash, and simulates the next nine ticks without faults. Crashed workers restart after one tick.
+/// The simulation continues even if no timer can fire, so that a lost timer is visible as lost. Returns the result of the last
+/// action. If `action` is rejected, returns the rejection and simulates nothing.
 ///
 /// # Errors
-/// The history is full; what was done before stays.
+/// The history is full. Actions already applied are kept.
 ///
 /// ```
 /// use schedule::timers::{Action, Session, Timers, aftermath};
-/// let rings = |variant| {
+/// let firings = |variant| {
 ///     let mut session = Session::new(Timers::named(variant).unwrap());
 ///     session.open(&format!("1.timers.p0~s0...{variant}")).unwrap();
 ///     aftermath(&mut session, &Action::Die(0)).unwrap();
 ///     (session.state().now, session.state().rows[0].rings)
 /// };
-/// assert_eq!(rings("claimed-without-lease"), (9, 0));
-/// assert_eq!(rings("lease"), (9, 1));
+/// assert_eq!(firings("claimed-without-lease"), (9, 0));
+/// assert_eq!(firings("lease"), (9, 1));
 /// ```
 pub fn aftermath(session: &mut Session, action: &Action) -> Result<Answer, HistoryFull> {
-    let until = session.state().now.saturating_add(AFTERMATH);
+    let until = session.state().now.saturating_add(AFTERMATH_TICKS);
     let answer = session.act(action)?.answer;
     if matches!(answer, Answer::Refused(_)) {
         return Ok(answer);
     }
-    // Nobody starts a worker again in the tick in which it dies. Where a transaction is open, time waits for it.
+    // Tick first, so that a worker does not restart in the tick of its crash. The tick is rejected if a transaction is open.
     session.act(&Action::Pass)?;
-    let goes_on = |lab: &Timers, state: &State| {
-        lab.goes_on(state).filter(|action| *action != Action::Pass || state.now < until)
+    let next_fair_action = |lab: &Timers, state: &State| {
+        lab.next_fair_action(state).filter(|action| *action != Action::Pass || state.now < until)
     };
-    Ok(session.act_while(LONGEST, goes_on)?.unwrap_or(answer))
+    Ok(session.act_while(MAX_ACTIONS, next_fair_action)?.unwrap_or(answer))
 }
 
-/// Does what is fair until nothing is left. What the last action came to; none where nothing was left.
+/// Runs to the end without faults. Returns the result of the last action, or `None` if the run was already over.
 ///
 /// # Errors
-/// The history is full; what was done before stays.
+/// The history is full. Actions already applied are kept.
 pub fn finish(session: &mut Session) -> Result<Option<Answer>, HistoryFull> {
-    session.act_while(LONGEST, Timers::fair)
+    session.act_while(MAX_ACTIONS, Timers::fair)
 }

@@ -1,4 +1,4 @@
-//! The values that a screen shows of the timers lab.
+//! View models of the timers lab.
 
 use super::lab::{Answer, Timers};
 use super::link_codec::Session;
@@ -7,54 +7,54 @@ use super::sql::{DASHBOARD, Line};
 use super::table::{DUE_AT, State, Status, TIMERS};
 use super::verdict::Verdict;
 use super::worker::{Next, WORKERS, Worker};
-use crate::timeline::{MomentView, timeline, written};
+use crate::timeline::{MomentView, link_text, timeline};
 use machine::{Machine as _, StepOf};
 use serde::Serialize;
 
-/// A timer: its row, and what other tables say of it.
+/// A timer's row, plus its entries in the `effects` and `dead_letters` tables.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct RowView {
-    /// When it is due, in ticks since the start.
+    /// When the timer is due, in ticks since the start.
     pub due_at: u8,
     /// The status column.
     pub status: Status,
-    /// The last tick of its lease; null: it never had one.
+    /// The last tick of the lease; null if the timer never had one.
     pub lease_expires_at: Option<u8>,
-    /// How often it was claimed.
+    /// How often the timer was claimed.
     pub attempts: u8,
-    /// The worker whose open transaction has locked it; null: none has.
+    /// The worker whose open transaction has locked the row; null if the row is not locked.
     pub locked_by: Option<u8>,
-    /// How often it rang.
+    /// How often the timer fired.
     pub rings: u8,
-    /// How often the constraint forbade that it ring once more.
+    /// How many duplicate firings the unique constraint rejected.
     pub absorbed: u8,
-    /// Whether it lies among the dead letters.
+    /// Whether the timer was dead-lettered.
     pub is_dead_letter: bool,
-    /// How it stands.
+    /// The timer's verdict.
     pub verdict: Verdict,
 }
 
-/// A worker.
+/// A worker, for display.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct WorkerView {
-    /// What it does next.
+    /// The worker's next operation.
     pub next: Next,
-    /// The timers that it has in hand, the one that it is at first; 0 is the first timer.
+    /// The indexes of the timers that the worker holds, starting with the current one.
     pub hand: Vec<u8>,
-    /// Ticks until the work on its timer is done.
+    /// Ticks until the work on the current timer finishes.
     pub left: u8,
 }
 
-/// The lab at a moment.
+/// One state of the lab, for display.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct TimersView {
     /// The variant's name.
     #[cfg_attr(feature = "types", ts(type = "VariantName"))]
     pub name: &'static str,
-    /// The variant that has what this one lacks; null where it lacks nothing.
+    /// The name of the variant that fixes this one's flaw; null if it has no flaw.
     #[cfg_attr(feature = "types", ts(type = "VariantName | null"))]
     pub mended_by: Option<&'static str>,
     /// Ticks since the start.
@@ -63,29 +63,29 @@ pub struct TimersView {
     pub rows: [RowView; TIMERS],
     /// Each worker.
     pub workers: [WorkerView; WORKERS],
-    /// The tables.
+    /// The statements that create the tables and the index.
     pub schema: Vec<String>,
-    /// The queries.
+    /// The statements that a worker runs, in order.
     pub lines: Vec<Line>,
     /// The query for the dashboard.
     pub dashboard: &'static str,
-    /// Its figure: rows that are claimed and whose lease is over.
+    /// The result of the dashboard query: the number of claimed rows whose lease has expired.
     pub overdue: u8,
-    /// How the run stands.
+    /// The run's verdict.
     pub verdict: Verdict,
-    /// What happens next where nobody dies and nobody is slow, as a link writes it; null when no timer can ring any more.
+    /// The next action without crashes or stalls, in link notation; null when the run is over.
     pub fair: Option<String>,
-    /// What can be done here, as a link writes it.
+    /// The available actions, in link notation.
     pub actions: Vec<String>,
 }
 
-/// What an action came to.
+/// The result of an action, with the new state.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct StepView {
-    /// Its answer.
+    /// The action's result.
     pub answer: Answer,
-    /// The lab after it.
+    /// The lab after the action.
     pub view: TimersView,
 }
 
@@ -95,7 +95,7 @@ fn worker_view(worker: Worker) -> WorkerView {
 }
 
 impl Timers {
-    /// The lab at a moment.
+    /// Builds the view of a state.
     pub fn view(&self, state: &State) -> TimersView {
         TimersView {
             name: self.variant.name,
@@ -108,8 +108,8 @@ impl Timers {
             dashboard: DASHBOARD,
             overdue: self.overdue(state),
             verdict: self.verdict(state),
-            fair: self.fair(state).map(|action| written::<Timers>(&action)),
-            actions: self.actions(state).iter().map(written::<Timers>).collect(),
+            fair: self.fair(state).map(|action| link_text::<Timers>(&action)),
+            actions: self.actions(state).iter().map(link_text::<Timers>).collect(),
         }
     }
 
@@ -132,36 +132,36 @@ impl Timers {
         }
     }
 
-    /// What an action came to.
+    /// Builds the view of an applied action.
     pub fn step_view(&self, told: &StepOf<Timers>) -> StepView {
         StepView { answer: told.answer, view: self.view(&told.state) }
     }
 }
 
-/// All that a screen shows of the present moment.
+/// Everything that the screen shows for the current state.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ScreenView {
-    /// What the last action came to; null when somebody went to this moment.
+    /// The result of the last action; null after a jump in the history.
     pub answer: Option<Answer>,
-    /// The lab.
+    /// The current state.
     pub view: TimersView,
-    /// Every moment, in the order in which they were made.
+    /// Every state in the history, in creation order.
     pub moments: Vec<MomentView<Answer>>,
-    /// Each moment of the run that led here; the last is the present one.
+    /// The diagram's frames, from the start of the run to the current state.
     pub scenes: Vec<Scene>,
-    /// The link to this moment; null when it would be too long.
+    /// The link to the current state; null if it would be too long.
     pub link: Option<String>,
 }
 
-/// What one person at the lab is shown.
+/// The views of a session.
 pub trait Views {
-    /// All that the screen shows, with what the last action came to.
+    /// Builds the whole screen. `answer` is the result of the last action.
     ///
     /// Upgrading from `3fad54b`: an implementation of your own must add this method; delegate to the session.
     fn screen(&self, answer: Option<Answer>) -> ScreenView;
 
-    /// Every moment, in the order in which they were made.
+    /// Every state in the history, in creation order.
     fn timeline(&self) -> Vec<MomentView<Answer>>;
 }
 

@@ -1,39 +1,39 @@
-//! The cost of a claim: the rows that it passes before the first one that it may take.
+//! The cost of a claim query: how many rows it scans before it reaches rows that it can claim.
 
 use serde::Serialize;
 
-/// The most polls whose cost is told.
+/// The maximum number of polls that [`visits()`] reports.
 pub const MAX_POLLS: u32 = 1_000;
 
-/// What the claim's query walks along, in the order of `due_at`, and what the claim writes.
+/// An indexing strategy: which rows the claim query scans in `due_at` order, and what the claim writes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Index {
-    /// Every row that there is: those that are leased, and those that are done, stand in front for good.
+    /// Indexes all rows. Every claim scans past the leased rows and all finished rows.
     Due,
-    /// The rows that are not done: those that are leased stand in front.
+    /// Indexes unfinished rows. Every claim scans past the leased rows.
     Open,
-    /// The rows that are pending; another query, along an index of its own, sets back those whose lease is over.
+    /// Indexes pending rows. A second query, with its own index, resets rows whose lease has expired.
     Pending,
-    /// The rows that are not done, and a claim moves `due_at` to the end of its lease: the row goes behind those that are due,
-    /// and comes back by itself. No `CLAIMED`, and no second query.
+    /// Indexes unfinished rows, and a claim moves `due_at` to the end of the lease. The row then sorts after the due rows and
+    /// becomes due again by itself, so neither a `CLAIMED` status nor a second query is needed.
     Moved,
 }
 
-/// Timers that are all due at once, and the workers that ring them.
+/// A backlog of timers that are all due at once, and the workers that process it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Backlog {
     /// How many timers are due.
     pub due: u32,
-    /// How many of them one claim takes at most.
+    /// The maximum number of timers per claim.
     pub batch: u32,
-    /// How many claims are out under lease at a time: the workers, each with a batch in hand, and the dead. Who polls has marked
-    /// its last batch as done.
+    /// The number of batches under lease at a time: one per worker, including crashed workers. A worker marks its previous batch as
+    /// done before it polls.
     pub workers: u32,
 }
 
-/// What one claim found, in rows.
+/// The row counts of one claim query.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Visit {
@@ -41,14 +41,14 @@ pub struct Visit {
     pub leased: u32,
     /// Rows that are done.
     pub done: u32,
-    /// Rows that it took.
+    /// Rows that this query claimed.
     pub taken: u32,
-    /// Rows that it visited, those that it took among them. Old versions of rows, which a database walks past too until it is
+    /// Rows that this query scanned, including those it claimed. Dead row versions, which a database also scans until they are
     /// vacuumed, are not counted.
     pub visited: u32,
 }
 
-/// An index: how it is made and asked, what a claim writes, what else brings rows back, and what successive claims visit.
+/// An indexing strategy, its index and `SELECT`, its claim `UPDATE`, its reclaim statements, and the cost of successive claims.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct IndexVisits(
@@ -60,10 +60,10 @@ pub struct IndexVisits(
 );
 
 impl Index {
-    /// Every index, the dearest first.
+    /// Every strategy, most expensive first.
     pub const ALL: [Index; 4] = [Index::Due, Index::Open, Index::Pending, Index::Moved];
 
-    /// The index and the query of the claim.
+    /// The `CREATE INDEX` statement and the claim's `SELECT`.
     pub fn code(self) -> [&'static str; 2] {
         match self {
             Index::Due => ["CREATE INDEX timers_due ON timers (due_at);", ANY],
@@ -75,10 +75,10 @@ impl Index {
         }
     }
 
-    /// What the claim writes.
+    /// The claim's `UPDATE` statement.
     pub fn claim(self) -> &'static str {
         match self {
-            // From the present, as in `Variant::statements`: `now()` is when the transaction began.
+            // Uses `clock_timestamp()`, as `Variant::statements` does, because `now()` is the transaction's start time.
             Index::Moved => {
                 "UPDATE timers SET due_at = clock_timestamp() + interval '2 minutes', attempts = attempts + 1 \
                  WHERE timer_id = ANY(:ids);"
@@ -90,8 +90,8 @@ impl Index {
         }
     }
 
-    /// What else brings back the rows whose lease is over: an index, and a query that runs now and then. Nothing where the claim
-    /// does it.
+    /// The extra index and the periodic query that reclaim rows whose lease has expired. Empty if the claim query reclaims them
+    /// itself.
     pub fn reclaim(self) -> &'static [&'static str] {
         match self {
             Index::Pending => &[
@@ -109,7 +109,7 @@ const ANY: &str = "SELECT timer_id FROM timers WHERE due_at <= now() \
 const PENDING: &str = "SELECT timer_id FROM timers WHERE due_at <= now() AND status = 'PENDING' \
      ORDER BY due_at LIMIT :batch FOR UPDATE SKIP LOCKED;";
 
-/// What successive claims visit until every timer is taken, at most [`MAX_POLLS`] of them; nothing where a claim takes nothing.
+/// The row counts of successive claims until the backlog is drained, up to [`MAX_POLLS`]. Empty if nothing can be claimed.
 ///
 /// ```
 /// use schedule::timers::{Backlog, Index, visits};
@@ -129,7 +129,7 @@ pub fn visits(index: Index, backlog: Backlog) -> Vec<Visit> {
         if taken == 0 || workers == 0 {
             break;
         }
-        // Whoever polls has none in hand.
+        // The polling worker holds no batch.
         let leased = claimed.min(batch.saturating_mul(workers.saturating_sub(1)));
         let done = claimed - leased;
         let passed = match index {

@@ -1,62 +1,62 @@
-//! A worker, and its moves: it polls, claims, works and marks.
+//! A worker and its operations: poll, claim, do the work, and mark the row done.
 
 use super::lab::{Answer, Refusal, Timers};
 use super::table::{DUE_AT, State, Status, TIMERS};
 use super::variant::{Claim, First};
 use serde::Serialize;
 
-/// How many workers there are.
+/// The number of workers.
 pub const WORKERS: usize = 2;
 
-/// What a worker does next; it may die before each.
+/// A worker's next operation. The worker can crash before each one.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Next {
-    /// Begins a transaction and locks what is due.
+    /// Begins a transaction and locks the due rows.
     #[default]
     Poll,
-    /// Nothing: it waits for rows that another has locked.
+    /// Blocked: waits for rows that another worker has locked.
     Wait,
-    /// Writes that it has claimed what it locked, and commits.
+    /// Marks the locked rows as claimed, and commits.
     Claim,
     /// Does the work of a timer.
     Work,
     /// Marks a timer `DONE`.
     Mark,
-    /// Nothing: it is dead until somebody starts it again.
+    /// Crashed: does nothing until it is restarted.
     Return,
 }
 
-/// A worker; a death wipes all of this.
+/// A worker's in-memory state, which a crash erases.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub struct Worker {
-    /// What it does next.
+    /// The worker's next operation.
     pub next: Next,
-    /// The timers that it has in hand, as bits; it takes the lowest first.
+    /// The timers that the worker holds, as a bit set. It processes the lowest bit first.
     pub hand: u8,
-    /// Ticks until the work on its timer is done.
+    /// Ticks until the work on the current timer finishes.
     pub left: u8,
 }
 
 impl Worker {
-    /// The timer that it is at.
+    /// The timer that the worker is currently processing.
     pub(super) fn timer(self) -> Option<usize> {
         (0..TIMERS).find(|timer| self.hand & 1 << timer != 0)
     }
 
-    /// Whether another must wait for its rows.
+    /// Whether the worker has an open transaction, and so holds row locks.
     pub(super) fn is_in_transaction(self) -> bool {
         self.next == Next::Claim
     }
 }
 
 impl Timers {
-    /// Looks for timers that are due. What another has locked is passed over, or waited for.
+    /// Polls for due timers. Depending on the variant, rows that another worker has locked are skipped or waited for.
     pub(super) fn poll(&self, state: &mut State, number: usize) -> Result<Answer, Refusal> {
         let locked = locked(state, number);
         let (mut hand, mut waits) = (0_u8, false);
-        for timer in (0..TIMERS).filter(|&timer| self.is_free(state, timer)) {
+        for timer in (0..TIMERS).filter(|&timer| self.is_claimable(state, timer)) {
             let bit = 1 << timer;
             waits |= locked & bit != 0 && !self.variant.skips_locked;
             if waits || hand.count_ones() >= self.variant.batch.into() {
@@ -73,19 +73,19 @@ impl Timers {
         Ok(answer)
     }
 
-    /// Whether the query's condition holds for a row.
-    fn is_free(&self, state: &State, timer: usize) -> bool {
+    /// Whether a row matches the claim query's `WHERE` clause.
+    fn is_claimable(&self, state: &State, timer: usize) -> bool {
         let row = &state.rows[timer];
         DUE_AT[timer] <= state.now
             && match row.status {
-                // The lease of a row that is pending was never written.
+                // A pending row has never had a lease.
                 Status::Pending => true,
                 Status::Claimed => self.variant.claim == Claim::Lease && row.is_lease_over(state.now),
                 Status::Done | Status::Dead => false,
             }
     }
 
-    /// A worker that waited goes on at once when the other's transaction ends.
+    /// Reruns the poll of each blocked worker after a transaction ends.
     pub(super) fn wake(&self, state: &mut State) {
         for number in 0..WORKERS {
             if state.workers[number].next == Next::Wait && self.poll(state, number).is_err() {
@@ -94,8 +94,8 @@ impl Timers {
         }
     }
 
-    /// A worker's next move after it polled.
-    pub(super) fn take_move(&self, state: &mut State, number: usize) -> Result<Answer, Refusal> {
+    /// Performs a worker's next operation after its poll.
+    pub(super) fn advance(&self, state: &mut State, number: usize) -> Result<Answer, Refusal> {
         let worker = state.workers[number];
         match (worker.next, worker.timer()) {
             (Next::Wait, _) => Err(Refusal::Waiting),
@@ -108,15 +108,15 @@ impl Timers {
             (Next::Mark, Some(timer)) => {
                 state.rows[timer].status = Status::Done;
                 match self.variant.first {
-                    First::Work => self.put_down(state, number),
-                    First::Mark => self.take_up(state, number, Next::Work),
+                    First::Work => self.next_timer(state, number),
+                    First::Mark => self.set_next(state, number, Next::Work),
                 }
                 Ok(Answer::Marked(number_of(timer)))
             }
         }
     }
 
-    /// Claims what was locked, puts aside what was claimed too often, and commits.
+    /// Claims the locked rows, dead-letters those that have reached the attempt limit, and commits.
     fn claim(&self, state: &mut State, number: usize) -> Answer {
         let mut dead_letters = 0;
         let mut leases = [None; TIMERS];
@@ -156,17 +156,17 @@ impl Timers {
             row.rings = row.rings.saturating_add(1);
             Answer::Rang(at)
         };
-        // Who fails leaves the row as it is: its lease runs out, and it is tried again.
+        // Failed work leaves the row unchanged, so the timer is retried when its lease expires.
         if is_poison || self.variant.first == First::Mark {
-            self.put_down(state, number);
+            self.next_timer(state, number);
         } else {
-            self.take_up(state, number, Next::Mark);
+            self.set_next(state, number, Next::Mark);
         }
         answer
     }
 
-    /// Goes on with the next timer in hand, if there is one.
-    fn put_down(&self, state: &mut State, number: usize) {
+    /// Drops the current timer and starts on the next one that the worker holds, if any.
+    fn next_timer(&self, state: &mut State, number: usize) {
         let worker = &mut state.workers[number];
         worker.hand &= worker.hand.wrapping_sub(1);
         self.begin(state, number);
@@ -178,16 +178,16 @@ impl Timers {
             First::Work => Next::Work,
             First::Mark => Next::Mark,
         };
-        self.take_up(state, number, next);
+        self.set_next(state, number, next);
     }
 
-    fn take_up(&self, state: &mut State, number: usize, next: Next) {
+    fn set_next(&self, state: &mut State, number: usize, next: Next) {
         let left = if next == Next::Work { self.variant.work } else { 0 };
         state.workers[number] = Worker { next, left, ..state.workers[number] };
     }
 }
 
-/// The rows that others have locked, as bits.
+/// The rows that other workers have locked, as a bit set.
 fn locked(state: &State, number: usize) -> u8 {
     let others =
         state.workers.iter().enumerate().filter(|&(it, worker)| it != number && worker.is_in_transaction());

@@ -1,4 +1,4 @@
-//! The source code of a variant, and the lines at which its workers are.
+//! The code listing of a variant, and the line that each worker runs next.
 
 use super::process::{DONE, Step, Task};
 use super::run::Workflow;
@@ -10,20 +10,19 @@ use serde::Serialize;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Line {
-    /// What it says.
+    /// The text of the line.
     pub code: &'static str,
-    /// The step that it does; null for the lines around the steps.
+    /// The step that the line performs; null for lines that read or update the status.
     pub task: Option<Task>,
-    /// Whether the first worker, and the second, take this line next.
+    /// For each of the two workers, whether it runs this line next.
     pub is_next: [bool; 2],
 }
 
 impl Workflow {
-    /// The whole code. A job's is gone through once for each step, that of a durable workflow from its first line on.
+    /// The whole listing. A cron job goes through it once per step; a durable workflow runs it from top to bottom.
     pub fn lines(&self, state: &State) -> Vec<Line> {
         let variant = &self.variant;
-        let is_next =
-            |stands: &dyn Fn(Worker) -> bool| state.volatile.workers.map(|it| it.is_some_and(stands));
+        let is_next = |is_at: &dyn Fn(Worker) -> bool| state.volatile.workers.map(|it| it.is_some_and(is_at));
         let around = |code, next| Line { code, task: None, is_next: is_next(&|it| Some(it.next) == next) };
         let is_marked = matches!(variant.claim, Claim::Mark { .. });
         let mut lines = Vec::new();
@@ -33,12 +32,12 @@ impl Workflow {
         }
         let places = (0..).zip(variant.process.steps).chain((DONE + 1..).zip(variant.process.undo));
         lines.extend(places.map(|(place, step): (u8, Step)| {
-            // Code over a history stands at its line until the completion is written.
-            let stands = |it: Worker| it.place == place && (it.next == Move::Act || variant.is_replayed());
+            // A durable workflow stays on a line until the step's completion is recorded.
+            let is_at = |it: Worker| it.place == place && (it.next == Move::Act || variant.is_replayed());
             Line {
                 code: call(variant, step, state.durable.is_corrected),
                 task: Some(step.task),
-                is_next: is_next(&stands),
+                is_next: is_next(&is_at),
             }
         }));
         if !variant.is_replayed() {
@@ -86,7 +85,7 @@ fn call(variant: &Variant, step: Step, is_corrected: bool) -> &'static str {
         Task::CheckIdentity => "identity.check(customer)",
         Task::AskBureau if variant.is_replayed() => "bureau.ask(customer, max_attempts = 3)",
         Task::AskBureau => "bureau.ask(customer)",
-        // The branch that the history took, and no question to the clock.
+        // The fixed code follows the branch in the history instead of reading the clock.
         Task::ReserveMoney if is_corrected => "bank.reserve_today(amount, key)",
         Task::ReserveMoney if variant.reads_clock() => {
             "if now() < closing { bank.reserve_today(amount, key) } else { bank.reserve_overnight(amount, key) }"

@@ -1,8 +1,8 @@
-//! How a link writes the actions and the variant of the workflow lab.
+//! The link encoding of the workflow lab's actions and variant.
 //!
-//! `p` a worker begins, `s` and `t` a move of the first and of the second, `f` and `g` a refusal of theirs, `x` a crash, `l` time
-//! passes, `c` the customer signs, `r` the timer rings, `m` a person mends the code or the mark. The rules are the variant's name,
-//! or the parts of an assembled design.
+//! `p` starts a worker, `s` and `t` advance the first and second worker, `f` and `g` reject their calls, `x` is a crash, `l` lets
+//! time pass, `c` is the customer's signature, `r` fires the timer, and `m` is a manual fix of the code or the marker. The link's
+//! rules field is the variant's name, or the parts of an assembled design.
 
 use super::assembled::assembled;
 use super::run::{Action, Workflow};
@@ -10,7 +10,7 @@ use super::variant::{Variant, variants};
 use super::world::Which;
 use machine::{LinkFault, Linked};
 
-/// A path of actions as a short text.
+/// A sequence of this lab's actions, encoded as a short string.
 ///
 /// ```
 /// use schedule::workflow::{Action, Link, Which};
@@ -38,14 +38,14 @@ const LETTERS: [(Action, char); 10] = [
 ];
 
 impl Default for Variant {
-    /// The first one.
+    /// The first of [`variants`].
     fn default() -> Self {
         variants().swap_remove(0)
     }
 }
 
 impl Workflow {
-    /// The lab of the variant of this name; none where there is no such one.
+    /// The lab for the variant with this name, or `None` if there is no such variant.
     pub fn named(name: &str) -> Option<Self> {
         variants().into_iter().find(|variant| variant.name == name).map(|variant| Workflow { variant })
     }

@@ -1,4 +1,4 @@
-//! The matrix: for each variant and each fault, the results of every run and the shortest run to each.
+//! The results matrix: for each variant and fault model, the reachable verdicts and the shortest run to each.
 
 use super::points::Point;
 use super::run::{ACTIONS, Action, Answer, Workflow};
@@ -9,41 +9,41 @@ use super::world::State;
 use machine::{Bounds, Check, Machine as _, Model, Transition};
 use serde::{Deserialize, Serialize};
 
-/// A shortest run.
+/// A run of the workflow lab that reaches a verdict.
 pub type Run = crate::run::Run<Verdict>;
 
-/// Which faults the world may cause.
+/// The faults that the model checker may inject.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum FaultModel {
-    /// Nothing.
+    /// No faults.
     None,
-    /// The bureau and the bank may refuse.
+    /// The credit bureau and the bank may reject calls.
     Refusal,
-    /// The timer may ring.
+    /// The signature timer may fire.
     Ring,
-    /// The workers die once.
+    /// The workers may crash once.
     Crash,
-    /// They die twice.
+    /// The workers may crash twice.
     CrashTwice,
-    /// A worker begins, or loses its claim, while one is at work.
+    /// A second worker may start, or a claim may expire, while a worker is active.
     Overlap,
-    /// They die once, and the bureau and the bank may refuse.
+    /// The workers may crash once, and the credit bureau and the bank may reject calls.
     CrashAndRefusal,
 }
 
-/// How often a world may do each thing, whenever it likes.
+/// The fault budget of a model check. Faults can occur at any point in a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Within {
-    /// Deaths of the workers: 0 to 3.
+    /// The maximum number of crashes: 0 to 3.
     pub crashes: u8,
-    /// Claims that are lost, or other workers that begin, while one is at work: 0 to 3.
+    /// How often a second worker may start, or a claim may expire, while a worker is active: 0 to 3.
     pub overlaps: u8,
-    /// Whether the bureau and the bank may refuse.
+    /// Whether the credit bureau and the bank may reject calls.
     pub refusals: bool,
-    /// Whether the timer may ring.
+    /// Whether the signature timer may fire.
     pub rings: bool,
 }
 
@@ -59,7 +59,7 @@ impl FaultModel {
         FaultModel::CrashAndRefusal,
     ];
 
-    /// What it lets the world do.
+    /// The fault budget of this fault model.
     pub fn within(self) -> Within {
         let none = Within::default();
         match self {
@@ -74,38 +74,38 @@ impl FaultModel {
     }
 }
 
-/// What every run comes to in a world.
+/// The result of model-checking a variant within a fault budget.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Found {
-    /// The shortest run to each verdict that some run comes to, the worst first; what is not here never happens.
+    /// The shortest run to each reachable verdict, worst first. Verdicts that are not listed are unreachable.
     pub runs: Vec<Run>,
-    /// The shortest run that pays the loan out twice; null where none does.
+    /// The shortest run that pays out the loan twice; null if there is none.
     pub paid_twice: Option<Run>,
-    /// States that were tried.
+    /// The number of states explored.
     pub states: u32,
 }
 
 impl Found {
-    /// The worst that some run comes to.
+    /// The worst reachable verdict.
     pub fn worst(&self) -> Option<Verdict> {
         self.runs.first().map(|run| run.verdict)
     }
 }
 
-/// What every run comes to under one fault model.
+/// One cell of the matrix: a variant's results under one fault model.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Cell {
-    /// What the world may do.
+    /// The fault model.
     pub turn: FaultModel,
-    /// What was found.
+    /// The model checker's result.
     pub found: Found,
-    /// How many runs come to each verdict.
+    /// The number of runs that reach each verdict.
     pub tally: Tally,
 }
 
-/// A variant's name, its row of the matrix, and each place where its worker can die.
+/// A variant's name, its row of the matrix, and its crash points.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct MatrixRow(
@@ -114,14 +114,14 @@ pub struct MatrixRow(
     pub Vec<Point>,
 );
 
-/// The verdicts that a run can come to, the worst first.
+/// The final verdicts, worst first. A verdict's index is its mark in the model checker.
 const VERDICTS: [Verdict; 5] =
     [Verdict::Doubled, Verdict::HalfDone, Verdict::Stuck, Verdict::Compensated, Verdict::DoneOnce];
 
-/// The mark of a loan that is paid twice.
+/// The model checker's mark for a loan that is paid twice.
 const PAID_TWICE: usize = VERDICTS.len();
 
-/// A variant's row of the matrix.
+/// Computes a variant's row of the matrix: one cell per fault model.
 ///
 /// ```
 /// use schedule::workflow::{Verdict, Workflow, cells};
@@ -140,8 +140,8 @@ pub fn cells(variant: &Variant) -> Vec<Cell> {
     FaultModel::ALL.into_iter().map(cell).collect()
 }
 
-/// What every run of a variant comes to in such a world. A death and an overlap with all else are a few thousand
-/// states; three of each, some hundred thousand.
+/// Model-checks every run of a variant within a fault budget. With rejections and the timer enabled, one crash and one overlap give
+/// a few thousand states; three of each give on the order of a hundred thousand.
 pub fn every_run(variant: &Variant, within: Within) -> Found {
     let mut check = Check::new(World::new(variant, within), Bounds::default());
     check.run(u64::MAX);
@@ -154,7 +154,7 @@ pub fn every_run(variant: &Variant, within: Within) -> Found {
     }
 }
 
-/// A variant in a world.
+/// The model to check: a variant and a fault budget.
 pub(super) struct World {
     pub(super) lab: Workflow,
     within: Within,
@@ -170,13 +170,13 @@ impl World {
         match action {
             Action::Step(_) | Action::Sign => true,
             Action::Poll => state.volatile.is_idle() || overlaps || self.lab.variant.claim == Claim::Lease,
-            // Time that passes while nothing is at work and nothing is claimed changes nothing that matters.
+            // With no active worker and no claim, letting time pass changes nothing that matters.
             Action::Lapse if state.volatile.is_idle() => state.durable.claimed_by.is_some(),
             Action::Lapse => overlaps,
             Action::Refuse(_) => self.within.refusals,
             Action::Ring => self.within.rings,
             Action::Crash => state.crashes < self.within.crashes,
-            // What only a person mends counts as stuck.
+            // Manual fixes are excluded: a run that needs one counts as stuck.
             Action::Mend => false,
         }
     }

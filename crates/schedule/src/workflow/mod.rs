@@ -1,14 +1,14 @@
-//! One business process, run by a cron job over a status column and by a durable workflow, when a worker dies.
+//! Durable execution versus a cron job over a status column: how each runs one business process when a worker crashes.
 //!
-//! The process, a loan's approval, is data and written once ([`Process`]). A [`Variant`] says who runs it: a job that polls a
-//! row and writes two things one after the other, or code that is run again from its start and is answered from a history.
-//! The world kills the worker between any two moves, lets a second one begin before the first has ended, refuses what is
-//! asked of it and lets the signature's timer ring. What each variant comes to is found by trying every run ([`points()`],
-//! [`cells`]). A refusal is a definite rejection; [`timeout`] models a call whose outcome is unknown.
+//! The process, a loan approval, is defined once as data ([`Process`]). A [`Variant`] defines how it runs: as a job that polls a row
+//! and performs each side effect and status update separately, or as code that is replayed from an event history. The environment
+//! can crash workers between any two operations, start a second worker before the first has finished, reject calls, and fire the
+//! signature timer. [`cells`] model-checks a variant, and [`points()`] tries each crash point. A refusal is a definite rejection;
+//! [`timeout`] models a call whose outcome is unknown.
 //!
-//! This is a model of the idea, not of an engine. It has one loan and at most two workers. The history keeps what was
-//! completed, not what was scheduled; timers start with the event before them; nothing is queued, versioned or paged. Whether
-//! the outside keeps keys long enough, and how long anything takes, is not asked here.
+//! This models the idea, not a particular engine. It has one loan and at most two workers. The history records completed steps, not
+//! scheduled ones; a timer starts with the event before it; and there are no task queues, versioning or pagination. Durations,
+//! and how long external systems retain idempotency keys, are not modeled.
 //!
 //! Source of the rules: the course's chapter on queues, streams and schedulers.
 
@@ -43,5 +43,5 @@ pub use view::{
 };
 pub use world::{Durable, EFFECTS, Move, Outside, Reply, State, Volatile, Which, Worker};
 
-// Its earlier name.
+// An alias from an earlier release.
 pub use matrix::FaultModel as Turn;

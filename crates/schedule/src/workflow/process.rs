@@ -1,27 +1,27 @@
-//! The process as data: a loan's approval in six steps, and the steps that undo them.
+//! The process as data: a loan approval in six steps, and its compensation steps.
 
 use serde::Serialize;
 
-/// What a step does, and its name.
+/// The task that a step performs, which also serves as the step's name.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Task {
-    /// Asks who the customer is: asked twice is no harm.
+    /// Verifies the customer's identity. Safe to repeat.
     CheckIdentity,
-    /// Asks the credit bureau: asked twice is no harm here, though a real one may charge for it.
+    /// Queries the credit bureau. Safe to repeat in this model, although a real bureau may charge per query.
     AskBureau,
-    /// Sets the money aside.
+    /// Reserves the funds.
     ReserveMoney,
-    /// Waits until the customer signs, or the timer rings.
+    /// Waits until the customer signs or the timer fires.
     AwaitSignature,
     /// Pays the loan out.
     PayOut,
-    /// Tells the customer that it is paid.
+    /// Notifies the customer that the loan was paid.
     Notify,
-    /// Gives the money free that was set aside.
+    /// Releases the reserved funds.
     ReleaseMoney,
-    /// Tells the customer that there is no loan.
+    /// Notifies the customer that the loan was declined.
     Decline,
 }
 
@@ -29,56 +29,56 @@ pub enum Task {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Step {
-    /// What it does.
+    /// The task that the step performs.
     pub task: Task,
-    /// How often it is asked before the process turns back, at most [`MAX_TRIES`]; with 0 it is never refused.
+    /// The number of attempts before compensation starts, at most [`MAX_TRIES`]. A step with 0 is never rejected.
     pub tries: u8,
-    /// Whether a timer ends its wait.
+    /// Whether the step's wait can time out.
     pub has_timer: bool,
-    /// What undoes it when a later step fails: one of [`Process::undo`].
+    /// The task in [`Process::undo`] that compensates for this step if a later step fails.
     pub compensation: Option<Task>,
-    /// Whether an idempotency key goes with it: the outside then gives its first answer again, and does nothing twice.
+    /// Whether the call has an idempotency key. If so, the external system returns its first response to a retry and does no more.
     pub is_keyed: bool,
 }
 
-/// Steps of the process.
+/// The number of forward steps.
 pub const STEPS: usize = 6;
 
-/// Steps of turning back.
+/// The number of compensation steps.
 pub const UNDOING: usize = 2;
 
-/// The most that [`Step::tries`] counts.
+/// The maximum value of [`Step::tries`].
 pub const MAX_TRIES: u8 = 3;
 
-/// The process: what is done, and what is done when it cannot be.
+/// A process: its forward steps, and the compensation steps that run if one of them fails.
 ///
-/// A *place* counts both lists: the steps from 0, the end after them, then those of turning back, and their end.
+/// A *place* is a position across both lists: 0 to 5 are the forward steps, 6 is done, 7 and 8 are compensation, and 9 is undone.
 ///
 /// ```
 /// use schedule::workflow::{Process, Task};
 /// let loan = Process::loan(true);
 /// assert_eq!(loan.step(4).map(|step| step.task), Some(Task::PayOut));
-/// // The bureau says no: nothing is reserved yet, the customer is told. The bank says no: the money is given free first.
+/// // If the bureau rejects, nothing is reserved yet, so the loan is declined. If the bank rejects, the funds are released first.
 /// let then = |place| loan.step(loan.after(place, true)).map(|step| step.task);
 /// assert_eq!((then(1), then(4)), (Some(Task::Decline), Some(Task::ReleaseMoney)));
 /// ```
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Process {
-    /// What is done, in order.
+    /// The forward steps, in order.
     pub steps: [Step; STEPS],
-    /// What is done after a step that failed for good: those that undo a step are left out where it was not done yet.
+    /// The steps that run after a permanent failure. Compensation is skipped for steps that had not completed.
     pub undo: [Step; UNDOING],
 }
 
-/// The place at which everything is done.
+/// The position after the last forward step.
 pub(crate) const DONE: u8 = 6;
 
-/// The place at which everything is undone.
+/// The position after the last compensation step.
 pub(crate) const UNDONE: u8 = 9;
 
 impl Process {
-    /// The approval of a loan, with or without idempotency keys.
+    /// The loan approval process, with or without idempotency keys.
     pub fn loan(is_keyed: bool) -> Self {
         let step = |task| Step { task, tries: 0, has_timer: false, compensation: None, is_keyed };
         Process {
@@ -94,13 +94,13 @@ impl Process {
         }
     }
 
-    /// The step at a place; none at the ends.
+    /// The step at a position; `None` at the two end positions.
     pub fn step(&self, place: u8) -> Option<Step> {
         let place = usize::from(place);
         self.steps.get(place).or_else(|| self.undo.get(place.checked_sub(STEPS + 1)?)).copied()
     }
 
-    /// The place after a step that was done, or that failed for good.
+    /// The next position after the step at `place` has completed or permanently failed.
     pub fn after(&self, place: u8, has_failed: bool) -> u8 {
         if !has_failed || place >= DONE {
             return place.saturating_add(1).min(UNDONE);

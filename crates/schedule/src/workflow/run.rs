@@ -1,104 +1,104 @@
-//! The machine of the workflow lab: workers that act, and a world that can stop them.
+//! The state machine of the workflow lab: the workers' actions, and the faults that interrupt them.
 
 use super::process::Task;
 use super::variant::{Claim, Variant};
-use super::world::{MOST, Reply, State, Volatile, Which};
+use super::world::{MAX_FAULTS, Reply, State, Volatile, Which};
 use machine::Machine;
 use serde::Serialize;
 
-/// What a worker, or the world, does.
+/// An action of a worker or of the environment.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Action {
-    /// The job's time has come, or the engine looks for a worker: one begins.
+    /// Starts a worker: the cron job is triggered, or the engine dispatches the workflow.
     Poll,
-    /// A worker takes its next move.
+    /// The worker performs its next operation.
     Step(Which),
-    /// A worker does its step, and is refused.
+    /// The worker makes its step's call, and the external system rejects it.
     Refuse(Which),
-    /// All workers die.
+    /// All workers crash.
     Crash,
-    /// So much time passes that a lease runs out, an old mark is set back, and the office closes.
+    /// Enough time passes for a lease to expire, a reaper to reset a stale marker, and the office to close.
     Lapse,
     /// The customer signs.
     Sign,
-    /// The signature's timer rings.
+    /// The signature timer fires.
     Ring,
-    /// A person mends what keeps every worker away: corrects the code, or sets the mark back by hand.
+    /// An operator unblocks a stuck run by fixing the code or resetting the in-progress marker.
     Mend,
 }
 
-/// What an action came to.
+/// The result of an action.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Answer {
-    /// A worker began; this is the step that is next.
+    /// A worker started. The task is the process's next step.
     Began(Task),
-    /// "Doing it" is written.
+    /// The in-progress marker was written.
     Marked(Task),
-    /// The step was done; nothing of ours says so yet.
+    /// The step was performed, but its result is not recorded yet.
     Did(Task),
-    /// The outside knew the key, gave its first answer again and did nothing.
+    /// Deduplicated: the external system recognized the idempotency key and returned its first response.
     Known(Task),
-    /// The step was refused, or its time was over.
+    /// The step was rejected or timed out.
     Failed(Task),
-    /// What the step came to is written.
+    /// The step's result was recorded.
     Wrote(Task),
-    /// The history answered; nothing was done.
+    /// The step was replayed from the history, with no side effect.
     Replayed(Task),
-    /// Another was faster, or has the claim: what the worker would have written does not count, and it ends.
+    /// The conditional write failed because the process had moved on or the claim was lost. The worker stops.
     Superseded(Task),
-    /// The code does something else here than the history says: the engine stops it.
+    /// The replayed code diverged from the history, so the engine stopped it.
     NonDeterministic(Task),
-    /// The workers died; all that was not durable is gone.
+    /// The workers crashed and lost their in-memory state.
     Crashed,
     /// Time passed.
     Lapsed,
     /// The customer signed.
     Signed,
-    /// The timer rang.
+    /// The timer fired.
     Rang,
-    /// The code was corrected, or the mark set back.
+    /// The code was fixed, or the marker was reset.
     Mended,
-    /// Nothing changed.
+    /// The action was rejected, and the state is unchanged.
     Refused(Refusal),
 }
 
-/// Why nothing changed.
+/// Why an action was rejected.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Refusal {
     /// The process has ended.
     Ended,
-    /// Another has marked or claimed it.
+    /// Another worker has marked or claimed the loan.
     Claimed,
-    /// The history does not fit to the code: however often a worker begins, it ends at the same line.
+    /// The code does not match the history, so every new worker would fail on the same line.
     Unfit,
-    /// It waits for the signature.
+    /// The process is waiting for the signature.
     Waiting,
-    /// Both workers are at work.
+    /// Both workers are already active.
     NoneFree,
-    /// This worker is not at work.
+    /// The worker is not active.
     Idle,
-    /// This step is not refused: it cannot fail here, or its key was answered before.
+    /// The next operation cannot be rejected: it is not a call that can fail, or its idempotency key already has a response.
     CannotFail,
-    /// Nothing here ends by itself.
+    /// Letting time pass would change nothing.
     NothingLapses,
-    /// Nobody waits for that, or no longer.
+    /// The process is not waiting for this signature or timer.
     NotAwaited,
-    /// Nothing keeps the workers away for good.
+    /// The run is not stuck.
     NothingToMend,
-    /// It happened as often as this lab counts.
+    /// The run has reached the limit on crashes or overlaps.
     Enough,
 }
 
-/// A variant, led move by move.
+/// The state machine that runs a variant one action at a time.
 ///
 /// ```
 /// use machine::Machine as _;
 /// use schedule::workflow::{Action, Answer, Refusal, Which, Workflow};
-/// // "Doing it" is written, the worker dies: no poll takes the row again, and nothing sets it back.
+/// // The worker writes the in-progress marker and crashes. No poll picks up the row again, and nothing resets the marker.
 /// let lab = Workflow::named("status-before").unwrap();
 /// let mut state = lab.initial();
 /// for action in [Action::Poll, Action::Step(Which::First), Action::Crash] {
@@ -109,11 +109,11 @@ pub enum Refusal {
 /// ```
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Workflow {
-    /// Who runs the process, and how.
+    /// The design that runs the process.
     pub variant: Variant,
 }
 
-/// Every action, in the order in which they are listed and tried.
+/// Every action, in the order used by `actions` and by the model checker.
 pub(crate) const ACTIONS: [Action; 10] = [
     Action::Poll,
     Action::Step(Which::First),
@@ -136,7 +136,7 @@ impl Workflow {
             return Answer::Refused(Refusal::NothingLapses);
         }
         if !state.volatile.is_idle() {
-            if state.overlaps >= MOST {
+            if state.overlaps >= MAX_FAULTS {
                 return Answer::Refused(Refusal::Enough);
             }
             state.overlaps += 1;
@@ -158,7 +158,7 @@ impl Workflow {
         }
         kept.reply = reply;
         if self.variant.is_replayed() {
-            // The engine writes it into the history itself; a row waits for the next poll.
+            // An engine records the event and advances immediately. A status row advances only at the next poll.
             kept.place = self.variant.process.after(kept.place, reply == Reply::Expired);
         }
         if reply == Reply::Signed { Answer::Signed } else { Answer::Rang }
@@ -167,10 +167,10 @@ impl Workflow {
     fn perform(&self, state: &mut State, action: Action) -> Answer {
         match action {
             Action::Poll => self.poll(state),
-            Action::Step(which) => self.take_move(state, which, false),
-            Action::Refuse(which) => self.take_move(state, which, true),
+            Action::Step(which) => self.advance(state, which, false),
+            Action::Refuse(which) => self.advance(state, which, true),
             Action::Crash if state.volatile.is_idle() => Answer::Refused(Refusal::Idle),
-            Action::Crash if state.crashes >= MOST => Answer::Refused(Refusal::Enough),
+            Action::Crash if state.crashes >= MAX_FAULTS => Answer::Refused(Refusal::Enough),
             Action::Crash => {
                 state.crashes += 1;
                 state.volatile = Volatile::default();

@@ -1,26 +1,26 @@
-//! The number of runs, and of runs with each verdict.
+//! Counts how many runs reach each verdict.
 
 use super::matrix::World;
-use super::verdict::{LONGEST, Verdict};
+use super::verdict::{MAX_ACTIONS, Verdict};
 use machine::Model as _;
 use serde::Serialize;
 
-/// How many runs come to each verdict, each followed to where its verdict is certain.
+/// The number of runs that reach each verdict. A run is followed until its verdict is known.
 ///
-/// Two runs differ where something happens in another order: with two workers at work that makes many of them, so compare
-/// what is 0 and what is not, or the shares, and not one variant's number with another's.
+/// Each interleaving is a separate run, so two active workers inflate the counts. Compare proportions, or zero with nonzero, rather
+/// than the absolute counts of two variants.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Tally {
-    /// All was done, once.
+    /// Runs that completed with each side effect happening once.
     pub done_once: u32,
-    /// All was undone, once.
+    /// Runs that were fully compensated.
     pub compensated: u32,
-    /// It never ends.
+    /// Runs that cannot finish without a manual fix.
     pub stuck: u32,
-    /// It ended between the two.
+    /// Runs that ended neither complete nor fully compensated.
     pub half_done: u32,
-    /// Something happened twice.
+    /// Runs with a duplicate side effect.
     pub doubled: u32,
 }
 
@@ -37,11 +37,11 @@ impl Tally {
     }
 }
 
-/// Counts the runs of a world: of each state how many runs of the same length lead there, one move after the other.
+/// Counts runs breadth-first, tracking how many runs of the current length lead to each state.
 pub(super) fn tally(world: &World) -> Tally {
     let mut tally = Tally::default();
     let mut here = vec![(world.pack(&world.initial()), 1_u32)];
-    for _ in 0..LONGEST {
+    for _ in 0..MAX_ACTIONS {
         let mut then: Vec<(u64, u32)> = Vec::new();
         for (state, runs) in here {
             world.steps(&world.unpack(state), |_, next| {

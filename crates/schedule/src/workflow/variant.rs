@@ -1,92 +1,92 @@
-//! Variants as data: where the progress is kept, who may take the next step, and what is guarded.
+//! The variants as data: where progress is stored, how workers exclude each other, and which safeguards apply.
 
 use super::process::Process;
 use serde::Serialize;
 
-/// Where the progress is kept.
+/// Where progress is stored.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Store {
-    /// In a status column: a job polls it, does one step and writes the next status.
+    /// In a status column. A cron job polls it, performs one step, and writes the next status.
     Status,
-    /// In a history of what was completed: the code runs from its start, and what stands there is not done again.
+    /// In an event history. The code is replayed from the start, and recorded steps are not executed again.
     History {
-        /// Whether the code takes a branch by the clock: it reserves the money in another way, with the same key, when the
-        /// office has closed.
+        /// Whether the code branches on the current time, which is nondeterministic: after the office closes, it reserves the funds
+        /// with a different call and the same idempotency key.
         reads_clock: bool,
     },
 }
 
-/// What keeps a second worker away.
+/// How a second worker is kept from running the same step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Claim {
-    /// Nothing.
+    /// No mutual exclusion.
     None,
-    /// A status that says "doing it", written before the step, after the row was read.
+    /// An in-progress marker in the status column, written after the row is read and before the step runs.
     Mark {
-        /// Whether a reaper sets it back when it is old.
+        /// Whether a reaper job resets stale markers.
         is_reaped: bool,
     },
-    /// A lease, taken in the statement that reads: it runs out by itself.
+    /// A lease that expires by itself, acquired in the same statement that reads the row.
     Lease,
 }
 
-/// What must be written, run or kept in mind for a variant.
+/// Something that a variant requires you to build, operate or guarantee.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Need {
     /// A job that polls.
     Poll,
-    /// A column for the status, and a value for each step.
+    /// A status column, with a value for each step.
     StatusColumn,
-    /// A column that counts tries, and the branch that gives up.
+    /// A column that counts attempts, and the logic that gives up.
     TriesColumn,
-    /// A column for the time at which the wait ends, and the branch that looks at it.
+    /// A deadline column for the wait, and the logic that checks it.
     DueColumn,
-    /// The steps that undo.
+    /// Compensation steps.
     Compensation,
-    /// A status more for each step: "doing it".
+    /// An additional in-progress status for each step.
     Mark,
-    /// A job that sets old marks back.
+    /// A job that resets stale in-progress markers.
     Reaper,
-    /// A claim that runs out, taken in the statement that reads.
+    /// An expiring claim, acquired in the same statement that reads the row.
     Lease,
-    /// A write that only counts where the row is as it was read.
+    /// A conditional update, which succeeds only if the row is unchanged since it was read.
     GuardedWrite,
-    /// An idempotency key with each step, that the outside honours.
+    /// An idempotency key for each step, which the external system honors.
     Keys,
-    /// A service that keeps histories, timers and tries.
+    /// A workflow engine that stores histories, timers and attempt counts.
     Engine,
-    /// Code that does the same each time it runs: no clock, no chance, no call of its own.
+    /// Deterministic workflow code: no clock reads, randomness or direct I/O.
     Determinism,
 }
 
-/// A way to run the process.
+/// A design for running the process.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Variant {
-    /// Its name in links, tables and texts.
+    /// The identifier used in links, tables and display text.
     pub name: &'static str,
-    /// The process, with its keys.
+    /// The process, including which steps have idempotency keys.
     pub process: Process,
-    /// Where the progress is kept.
+    /// Where progress is stored.
     pub store: Store,
-    /// What keeps a second worker away.
+    /// How a second worker is kept from running the same step.
     pub claim: Claim,
-    /// Whether progress is only written by who still holds the claim, onto the step that was read.
+    /// Whether the progress update is conditional: the step must be unchanged, and the worker must still hold its lease, if any.
     pub is_guarded: bool,
 }
 
 impl Variant {
-    /// A job over a status column, without keys.
+    /// A cron job over a status column, without idempotency keys.
     fn cron(name: &'static str, claim: Claim) -> Self {
         Variant { name, process: Process::loan(false), store: Store::Status, claim, is_guarded: false }
     }
 
-    /// Code over a history.
+    /// A durable workflow, replayed from an event history.
     fn durable(name: &'static str, is_keyed: bool, reads_clock: bool) -> Self {
         Variant {
             name,
@@ -97,17 +97,17 @@ impl Variant {
         }
     }
 
-    /// Whether a history answers for what was completed.
+    /// Whether this is a durable workflow, which replays completed steps from its history.
     pub fn is_replayed(&self) -> bool {
         self.store != Store::Status
     }
 
-    /// Whether the code takes a branch by the clock.
+    /// Whether the code branches on the current time.
     pub(crate) fn reads_clock(&self) -> bool {
         self.store == Store::History { reads_clock: true }
     }
 
-    /// What it takes, by hand or from an engine.
+    /// What this variant requires, whether built by hand or provided by an engine.
     pub fn needs(&self) -> Vec<Need> {
         let mut needs = vec![Need::Compensation];
         if self.is_replayed() {
@@ -131,7 +131,7 @@ impl Variant {
     }
 }
 
-/// Every variant: the cron machines that people write, the repaired one, the durable workflow and how it is broken.
+/// Every variant: three flawed cron designs, the repaired one, the durable workflow, and two broken versions of that.
 ///
 /// ```
 /// use schedule::workflow::variants;

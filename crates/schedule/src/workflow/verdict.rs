@@ -1,4 +1,4 @@
-//! The verdict: compares what the outside was asked to do with what the process says about itself.
+//! Verdicts: compares the side effects that happened with the progress that the process recorded.
 
 use super::link_codec::Session;
 use super::points::points;
@@ -9,32 +9,32 @@ use super::world::{Move, State, Which};
 use machine::{HistoryFull, LinkFault, Machine as _};
 use serde::Serialize;
 
-/// How a run stands; the worse, the greater.
+/// The outcome of a run, ordered from best to worst.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Verdict {
-    /// Something is still to come, and nothing went wrong so far.
+    /// The run is not finished, and nothing has gone wrong so far.
     Running,
-    /// Reserved, paid and told, each once, and nothing undone.
+    /// The funds were reserved and paid and the customer was notified, once each, with no compensation.
     DoneOnce,
-    /// Not paid; what was reserved is free again, and the customer was told, each once.
+    /// Nothing was paid. Any reserved funds were released and the customer was declined, once each.
     Compensated,
-    /// It has not ended, and does not until a person mends the code or the row: its mark, or its history, turns every worker
-    /// away, however often one begins and however much time passes. An engine may still note a signature; no step is completed
-    /// meanwhile.
+    /// The run cannot finish until an operator fixes the code or the row. A stale marker or a mismatched history blocks every
+    /// worker, however many start and however much time passes. An engine may still record a signature, but no worker completes a
+    /// step.
     Stuck,
-    /// It has ended, and what was done is neither the whole nor undone: paid and refused, or reserved for good.
+    /// The run ended neither complete nor fully compensated: for example paid but declined, or with funds reserved forever.
     HalfDone,
-    /// Something outside happened twice.
+    /// Duplicated: a side effect happened more than once.
     Doubled,
 }
 
-/// More moves than any run of the loan has; a process of one's own that goes round and round is left there.
-pub(super) const LONGEST: usize = 256;
+/// An upper bound on the number of actions in a run of the loan. It also stops a custom process that loops forever.
+pub(super) const MAX_ACTIONS: usize = 256;
 
 impl Workflow {
-    /// How a run stands.
+    /// The verdict of a run.
     pub fn verdict(&self, state: &State) -> Verdict {
         let [reserved, paid, told, released, declined] = state.outside.times;
         let is_idle = state.volatile.is_idle();
@@ -53,21 +53,21 @@ impl Workflow {
         }
     }
 
-    /// Whether the process has not ended and nothing but a person will move it.
+    /// Whether the process cannot continue without a manual fix.
     pub(super) fn is_stuck(&self, state: &State) -> bool {
         let is_marked =
             self.variant.claim == Claim::Mark { is_reaped: false } && state.durable.claimed_by.is_some();
         state.volatile.is_idle() && (state.durable.is_unfit || is_marked)
     }
 
-    /// Whether nothing is at work and nothing is to come.
+    /// Whether the run has finished or is stuck, with no worker active.
     pub(super) fn is_over(&self, state: &State) -> bool {
         let has_ended = matches!(state.durable.place, DONE | UNDONE) && state.volatile.is_idle();
         has_ended || self.is_stuck(state)
     }
 
-    /// What happens next where the world is fair: who is at work goes on, the customer signs or the timer rings (`reply`), the
-    /// job is run, and only when all that leads nowhere does time pass.
+    /// The next action of a fair, fault-free schedule, and the state after it. In priority order: an active worker continues,
+    /// `reply` happens (the signature or the timer), a worker starts, and time passes.
     pub(super) fn fair(&self, state: &State, reply: Action) -> Option<(Action, State)> {
         if self.is_over(state) {
             return None;
@@ -79,10 +79,10 @@ impl Workflow {
         })
     }
 
-    /// The moment at which all is over when nothing but fair things happen, and the customer signs.
+    /// The final state that `state` leads to if there are no more faults and the customer signs.
     pub fn end(&self, state: &State) -> State {
         let mut end = *state;
-        for _ in 0..LONGEST {
+        for _ in 0..MAX_ACTIONS {
             let Some((_, next)) = self.fair(&end, Action::Sign) else { break };
             end = next;
         }
@@ -90,22 +90,22 @@ impl Workflow {
     }
 }
 
-/// Does what is fair until all is over, and the customer signs. Where all is over, one more poll says why.
+/// Runs to the end with no more faults, and with the customer signing. If the run is already over, returns a poll's rejection.
 ///
 /// # Errors
-/// The history is full; what was done before stays.
+/// The history is full. Actions already applied are kept.
 pub fn finish(session: &mut Session) -> Result<Answer, HistoryFull> {
     let next = |lab: &Workflow, state: &State| lab.fair(state, Action::Sign).map(|(action, _)| action);
-    match session.act_while(LONGEST, next)? {
+    match session.act_while(MAX_ACTIONS, next)? {
         Some(answer) => Ok(answer),
         None => Ok(session.act(&Action::Poll)?.answer),
     }
 }
 
-/// Opens a run, and goes to the first crash in it: what comes of that lies ahead.
+/// Opens a link and jumps to just after its first crash, so that the consequences can be stepped through.
 ///
 /// # Errors
-/// The link says nothing; the session is as it was.
+/// The link is invalid. The session is unchanged.
 pub fn open_at_crash(session: &mut Session, link: &str) -> Result<(), LinkFault> {
     session.open(link)?;
     let history = session.history();
@@ -115,20 +115,20 @@ pub fn open_at_crash(session: &mut Session, link: &str) -> Result<(), LinkFault>
     Ok(())
 }
 
-/// Goes to a moment and does what is fair from there until all is over. What was done after it stays as a branch.
+/// Jumps to state `number` and runs to the end without faults. The previous continuation is kept as a branch.
 ///
 /// # Errors
-/// The history is full; what was done before stays.
+/// The history is full. Actions already applied are kept.
 pub fn finish_from(session: &mut Session, number: u32) -> Result<Answer, HistoryFull> {
     session.jump(number);
     finish(session)
 }
 
-/// Goes to a moment, kills who is at work there, and does what is fair until the verdict is certain. Where nobody is at work
-/// the loan goes on as if nothing had happened.
+/// Crashes the active workers at state `number`, then continues without faults until the verdict is known. If no worker is active
+/// there, the run simply continues.
 ///
 /// # Errors
-/// The history is full; what was done before stays.
+/// The history is full. Actions already applied are kept.
 pub fn pull_plug(session: &mut Session, number: u32) -> Result<Answer, HistoryFull> {
     session.jump(number);
     let answer = session.act(&Action::Crash)?.answer;
@@ -136,14 +136,14 @@ pub fn pull_plug(session: &mut Session, number: u32) -> Result<Answer, HistoryFu
         let (action, _) = lab.fair(state, Action::Sign)?;
         (lab.verdict(state) == Verdict::Running).then_some(action)
     };
-    Ok(session.act_while(LONGEST, next)?.unwrap_or(answer))
+    Ok(session.act_while(MAX_ACTIONS, next)?.unwrap_or(answer))
 }
 
-/// Opens a run of another variant in which the worker dies where the last one here did, up to where the verdict is certain.
-/// Where nobody died, or that variant has no such place, it dies after paying, before that is written.
+/// Repeats the session's latest crash under another variant, and opens that run up to its verdict. If there was no crash, or the
+/// variant has no such crash point, the worker crashes between paying out and recording the payout.
 ///
 /// # Errors
-/// The session is as it was.
+/// The variant has no usable crash point, or its run cannot be opened. The session is unchanged.
 pub fn die_under(session: &mut Session, variant: &Variant) -> Result<(), LinkFault> {
     let history = session.history();
     let death = history.path().into_iter().rev().find(|id| history.action(*id) == Some(&Action::Crash));

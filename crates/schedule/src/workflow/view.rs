@@ -1,4 +1,4 @@
-//! The values that a screen shows of the workflow lab.
+//! View models of the workflow lab.
 
 use super::code::Line;
 use super::link_codec::Session;
@@ -7,181 +7,181 @@ use super::run::{Action, Answer, Workflow};
 use super::variant::Need;
 use super::verdict::Verdict;
 use super::world::{EFFECTS, Move, Reply, State, Which, Worker};
-use crate::timeline::{MomentView, timeline, written};
+use crate::timeline::{MomentView, link_text, timeline};
 use machine::{Machine as _, Moment, MomentId, StepOf};
 use serde::Serialize;
 
-/// How far the process is.
+/// The progress of the process.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Place {
     /// This step is next.
     Next(Task),
-    /// Everything is done.
+    /// All forward steps are complete.
     Done,
-    /// Everything is undone.
+    /// All compensation steps are complete.
     Undone,
 }
 
-/// The branch that code took which reads the clock.
+/// The branch taken by workflow code that reads the clock.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Branch {
     /// The office was open.
     Today,
-    /// It had closed.
+    /// The office had closed.
     Overnight,
 }
 
-/// An entry of the history.
+/// An entry in the workflow's event history.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Event {
-    /// The step was done.
+    /// The step completed.
     Completed(Task),
-    /// It was refused once.
+    /// One attempt at the step was rejected.
     Failed(Task),
     /// The code took this branch.
     Took(Branch),
-    /// The wait began, and its timer.
+    /// The wait for the signature began, and its timer started.
     TimerStarted,
     /// The customer signed.
     Signed,
-    /// The timer rang.
+    /// The timer fired.
     TimerRang,
-    /// The code did something else here than stands above.
+    /// The replayed code diverged from the earlier events.
     NonDeterministic,
 }
 
-/// What a crash keeps.
+/// The durable state, which survives a crash.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Stored {
-    /// A row of a table.
+    /// A row in the `loans` table.
     Row {
         /// The status column.
         status: Place,
-        /// "Doing it" stands before the status, or a lease beside it: who wrote that.
+        /// The worker that wrote the in-progress marker or holds the lease.
         claimed_by: Option<Which>,
-        /// The column that counts the refusals of this step.
+        /// The number of rejected attempts at the current step.
         tries: u8,
-        /// The columns of the signature and its time.
+        /// Whether the customer has signed or the deadline has passed.
         reply: Reply,
     },
-    /// A history.
+    /// An event history.
     History {
-        /// Its entries, the oldest first.
+        /// The events, oldest first.
         events: Vec<Event>,
-        /// The worker that the engine waits for.
+        /// The worker that holds the engine's lease.
         claimed_by: Option<Which>,
     },
 }
 
-/// A worker, which a crash wipes.
+/// A worker's in-memory state, which a crash erases.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct WorkerView {
-    /// The step that it is at.
+    /// The step that the worker is on.
     pub task: Task,
-    /// What it does next.
+    /// The worker's next operation.
     pub next: Move,
-    /// The step was refused, which is not written yet.
+    /// Whether the step was rejected and the rejection is not recorded yet.
     pub is_refused: bool,
-    /// Its next move is answered from the history.
+    /// Whether the next operation is replayed from the history.
     pub is_replaying: bool,
 }
 
-/// What happened outside.
+/// One side effect, as the external system recorded it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct AccountView {
-    /// The step that did it.
+    /// The task that causes the side effect.
     pub task: Task,
-    /// How often; 2 is twice or more.
+    /// How often the side effect happened; 2 means two or more.
     pub times: u8,
-    /// Its key was answered with a refusal.
+    /// Whether the response stored for its idempotency key is a rejection.
     pub is_refused: bool,
 }
 
-/// The lab at a moment.
+/// One state of the lab, for display.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct WorkflowView {
     /// The variant's name.
     #[cfg_attr(feature = "types", ts(type = "VariantName"))]
     pub name: &'static str,
-    /// What it takes.
+    /// What the variant requires.
     pub needs: Vec<Need>,
     /// The process.
     pub process: Process,
-    /// How far it is.
+    /// The progress of the process.
     pub place: Place,
-    /// What a crash keeps.
+    /// The durable state, which survives a crash.
     pub stored: Stored,
-    /// What a crash wipes: the first worker and the second; null where none is at work.
+    /// The in-memory state of the two workers; null for a worker that is not active.
     pub workers: [Option<WorkerView>; 2],
-    /// What happened outside.
+    /// The side effects in external systems.
     pub outside: Vec<AccountView>,
-    /// The office has closed; only code that reads the clock cares.
+    /// Whether the office has closed. This affects only code that reads the clock.
     pub is_closed: bool,
-    /// The code.
+    /// The code listing.
     pub lines: Vec<Line>,
-    /// How the run stands.
+    /// The run's verdict.
     pub verdict: Verdict,
-    /// What happens next where the world is fair, as a link writes it; null when all is over.
+    /// The next action of a fault-free run, in link notation; null when the run is over.
     pub fair: Option<String>,
-    /// What can be done here, as a link writes it.
+    /// The available actions, in link notation.
     pub actions: Vec<String>,
 }
 
-/// A moment of the line that the session is on, as a picture shows it that plays.
+/// One frame of the lab's animation: a state on the session's current branch.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct SceneView {
-    /// Its number in the timeline.
+    /// The state's number in the timeline.
     pub number: u32,
-    /// What the action that led here came to; null for the start.
+    /// The result of the action that led to this state; null for the initial state.
     pub answer: Option<Answer>,
-    /// How far the process is.
+    /// The progress of the process.
     pub place: Place,
-    /// What a crash keeps.
+    /// The durable state, which survives a crash.
     pub stored: Stored,
-    /// What a crash wipes.
+    /// The workers' in-memory state, which a crash erases.
     pub workers: [Option<WorkerView>; 2],
-    /// What happened outside.
+    /// The side effects in external systems.
     pub outside: Vec<AccountView>,
-    /// The office has closed; only code that reads the clock cares.
+    /// Whether the office has closed. This affects only code that reads the clock.
     pub is_closed: bool,
-    /// How the run stands.
+    /// The run's verdict.
     pub verdict: Verdict,
 }
 
-/// What an action came to.
+/// The result of an action, with the new state.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct StepView {
-    /// Its answer.
+    /// The action's result.
     pub answer: Answer,
-    /// The lab after it.
+    /// The lab after the action.
     pub view: WorkflowView,
 }
 
-/// How a run could end, for a prediction.
+/// One option that the learner can choose when predicting how a run ends.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ProspectView {
-    /// The verdict.
+    /// The predicted verdict.
     pub verdict: Verdict,
-    /// Whether it will.
+    /// Whether the run ends with this verdict if there are no more faults.
     pub right: bool,
 }
 
 impl Workflow {
-    /// The lab at a moment.
+    /// Builds the view of a state.
     pub fn view(&self, state: &State) -> WorkflowView {
         WorkflowView {
             name: self.variant.name,
@@ -194,12 +194,12 @@ impl Workflow {
             is_closed: state.is_closed,
             lines: self.lines(state),
             verdict: self.verdict(state),
-            fair: self.fair(state, Action::Sign).map(|(action, _)| written::<Workflow>(&action)),
-            actions: self.actions(state).iter().map(written::<Workflow>).collect(),
+            fair: self.fair(state, Action::Sign).map(|(action, _)| link_text::<Workflow>(&action)),
+            actions: self.actions(state).iter().map(link_text::<Workflow>).collect(),
         }
     }
 
-    /// A moment of a session, and what led to it.
+    /// Builds the animation frame for one state of a session.
     fn scene(&self, session: &Session, id: MomentId) -> SceneView {
         let history = session.history();
         let Moment { from, state, .. } = history.moment(id);
@@ -217,7 +217,7 @@ impl Workflow {
         }
     }
 
-    /// What an action came to.
+    /// Builds the view of an applied action.
     pub fn step_view(&self, told: &StepOf<Workflow>) -> StepView {
         StepView { answer: told.answer, view: self.view(&told.state) }
     }
@@ -251,7 +251,7 @@ impl Workflow {
         Stored::Row { status: self.place(state), claimed_by, tries, reply: kept.reply }
     }
 
-    /// The history is kept as how far it is and what was refused; here it is told entry by entry.
+    /// Reconstructs the event history. The state stores only a summary of it, such as the position and the failure counts.
     fn history(&self, state: &State) -> Vec<Event> {
         let kept = &state.durable;
         let mut events = Vec::new();
@@ -286,21 +286,21 @@ fn outside(state: &State) -> Vec<AccountView> {
     EFFECTS.iter().zip(accounts).map(outside).collect()
 }
 
-/// All that a screen shows of the present moment.
+/// Everything that the screen shows for the current state.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ScreenView {
-    /// What the last action came to; null when somebody went to this moment.
+    /// The result of the last action; null after a jump in the history.
     pub answer: Option<Answer>,
-    /// The lab.
+    /// The current state.
     pub view: WorkflowView,
-    /// Every moment, in the order in which they were made.
+    /// Every state in the session's history, in creation order.
     pub moments: Vec<MomentView<Answer>>,
-    /// The link to this moment; null when it would be too long.
+    /// The link to the current state; null if it would be too long.
     pub link: Option<String>,
-    /// How the run could end, and how it will when only fair things happen.
+    /// The possible verdicts, marking the one that the run reaches if there are no more faults.
     pub prospects: Vec<ProspectView>,
-    /// The moments from the start to this one, and those ahead of it.
+    /// The animation frames of the current branch, both before and after the current state.
     pub scenes: Vec<SceneView>,
 }
 
@@ -310,17 +310,17 @@ fn scenes(session: &Session) -> Vec<SceneView> {
     line.map(|id| session.lab().scene(session, id)).collect()
 }
 
-/// What one person at the lab is shown.
+/// The views of a session.
 pub trait Views {
-    /// All that the screen shows, with what the last action came to.
+    /// Builds the whole screen. `answer` is the result of the last action.
     ///
     /// Upgrading from `3fad54b`: an implementation of your own must add this method; delegate to the session.
     fn screen(&self, answer: Option<Answer>) -> ScreenView;
 
-    /// Every moment, in the order in which they were made.
+    /// Every state in the session's history, in creation order.
     fn timeline(&self) -> Vec<MomentView<Answer>>;
 
-    /// Every verdict that a run can end with, and which of them this one will when nothing but fair things happen.
+    /// Every final verdict, marking the one that this run reaches if there are no more faults.
     fn prospects(&self) -> Vec<ProspectView>;
 }
 

@@ -1,18 +1,18 @@
-//! The moves of a worker: it begins, marks, acts, writes, or gets its answer from the history.
+//! A worker's operations: start, write the marker, perform a step, record its result, or replay it from the history.
 
 use super::process::{MAX_TRIES, Step, Task};
 use super::run::{Answer, Refusal, Workflow};
 use super::variant::Claim;
-use super::world::{Durable, EFFECTS, MOST, Move, Reply, State, Which, Worker};
+use super::world::{Durable, EFFECTS, MAX_FAULTS, Move, Reply, State, Which, Worker};
 
 impl Workflow {
-    /// A worker begins.
+    /// Starts a worker, if the process can take one.
     pub(super) fn poll(&self, state: &mut State) -> Answer {
         let Some(step) = self.variant.process.step(state.durable.place) else {
             return Answer::Refused(Refusal::Ended);
         };
         let is_replayed = self.variant.is_replayed();
-        // A lease must be lost before another can begin: that was counted when it was.
+        // With a lease, a second worker can start only after it expires, and the expiry was already counted as the overlap.
         let is_overlap = !state.volatile.is_idle() && self.variant.claim != Claim::Lease;
         let waits = step.task == Task::AwaitSignature && state.durable.reply == Reply::None;
         let free = Which::BOTH.into_iter().find(|&which| state.volatile.workers[which as usize].is_none());
@@ -21,7 +21,7 @@ impl Workflow {
             _ if state.durable.claimed_by.is_some() => Refusal::Claimed,
             _ if waits && !is_replayed => Refusal::Waiting,
             None => Refusal::NoneFree,
-            Some(_) if is_overlap && state.overlaps >= MOST => Refusal::Enough,
+            Some(_) if is_overlap && state.overlaps >= MAX_FAULTS => Refusal::Enough,
             Some(which) => {
                 state.overlaps += u8::from(is_overlap);
                 if self.variant.claim == Claim::Lease {
@@ -29,7 +29,7 @@ impl Workflow {
                 }
                 let is_marked = matches!(self.variant.claim, Claim::Mark { .. });
                 let next = if is_marked { Move::Mark } else { Move::Act };
-                // Code begins at its first line, whatever was done before.
+                // A durable workflow always replays from its first line.
                 let place = if is_replayed { 0 } else { state.durable.place };
                 state.volatile.workers[which as usize] = Some(Worker { place, next, is_refused: false });
                 return Answer::Began(step.task);
@@ -38,8 +38,8 @@ impl Workflow {
         Answer::Refused(refusal)
     }
 
-    /// A worker's next move; its step is refused where it is told so.
-    pub(super) fn take_move(&self, state: &mut State, which: Which, is_refused: bool) -> Answer {
+    /// Performs a worker's next operation. With `is_refused`, the external system rejects the step's call.
+    pub(super) fn advance(&self, state: &mut State, which: Which, is_refused: bool) -> Answer {
         let worker = state.volatile.workers[which as usize];
         let step = |worker: Worker| Some((worker, self.variant.process.step(worker.place)?));
         let Some((worker, step)) = worker.and_then(step) else { return Answer::Refused(Refusal::Idle) };
@@ -49,7 +49,7 @@ impl Workflow {
         }
         match worker.next {
             Move::Mark => {
-                // One column says both: which step it is, and that somebody does it.
+                // One column holds both the step and the in-progress marker, so marking overwrites the step.
                 state.durable.place = worker.place;
                 state.durable.claimed_by = Some(which);
                 state.volatile.workers[which as usize] = Some(Worker { next: Move::Act, ..worker });
@@ -74,12 +74,12 @@ impl Workflow {
         }
     }
 
-    /// Whether a worker's next move is answered from the history.
+    /// Whether a worker's next operation is replayed from the history.
     pub(super) fn is_replaying(&self, state: &State, worker: Worker) -> bool {
         self.variant.is_replayed() && worker.next == Move::Act && worker.place != state.durable.place
     }
 
-    /// Answers a line of the code from the history.
+    /// Replays one step from the history, and detects nondeterminism.
     fn replay(&self, state: &mut State, which: Which, place: u8, task: Task) -> Answer {
         let kept = &mut state.durable;
         let reads_clock = self.variant.reads_clock() && !kept.is_corrected;
@@ -98,7 +98,7 @@ impl Workflow {
         Answer::Replayed(task)
     }
 
-    /// Whether the step at a place was refused for good.
+    /// Whether the step at `place` failed permanently: it timed out or used up its attempts.
     pub(crate) fn has_failed(&self, kept: &Durable, place: u8) -> bool {
         let at = usize::from(place);
         self.variant.process.steps.get(at).is_some_and(|step| {
@@ -126,7 +126,7 @@ impl Workflow {
             if is_tried_again { worker.place } else { self.variant.process.after(worker.place, has_failed) };
         kept.claimed_by = None;
         if self.variant.is_replayed() {
-            // The lease goes when time passes, so this is what the code saw when it took its branch.
+            // Closing time would have expired the lease, so `is_closed` still has the value that the code branched on.
             kept.was_open |=
                 self.variant.reads_clock() && step.task == Task::ReserveMoney && !state.is_closed;
             if self.variant.process.step(kept.place).is_some() {
@@ -139,12 +139,12 @@ impl Workflow {
     }
 }
 
-/// Where a task's effects are counted; none where asking twice is no harm.
+/// A task's index in `EFFECTS`; `None` for a task with no side effect.
 pub(crate) fn effect(task: Task) -> Option<usize> {
     EFFECTS.iter().position(|effect| *effect == task)
 }
 
-/// Does a step outside, or is refused.
+/// Performs a step's call to the external system, which rejects it if `is_refused` is set.
 fn act(state: &mut State, step: Step, is_refused: bool) -> Answer {
     let task = step.task;
     let Some(at) = effect(task) else {
@@ -157,7 +157,7 @@ fn act(state: &mut State, step: Step, is_refused: bool) -> Answer {
         (true, true) => Answer::Refused(Refusal::CannotFail),
         (true, false) => Answer::Known(task),
         (false, true) => {
-            // A refusal is an answer too: the same key gets it again.
+            // A rejection is stored too, so a retry with the same idempotency key gets it again.
             *refused = step.is_keyed;
             Answer::Failed(task)
         }

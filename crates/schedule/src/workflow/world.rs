@@ -1,54 +1,54 @@
-//! The state at one moment: what a crash keeps, what it wipes, and what happened outside.
+//! The state of the workflow lab: durable state, in-memory state, and side effects.
 
 use super::process::{MAX_TRIES, STEPS, Task};
 use serde::Serialize;
 
-/// The largest number that is counted of deaths and of overlaps.
-pub(crate) const MOST: u8 = 3;
+/// The limit on crashes, and separately on overlaps, in one run.
+pub(crate) const MAX_FAULTS: u8 = 3;
 
-/// Steps that leave something outside, in the order of [`Outside`].
+/// The tasks that have a side effect, in the order of the arrays in [`Outside`].
 pub const EFFECTS: [Task; 5] =
     [Task::ReserveMoney, Task::PayOut, Task::Notify, Task::ReleaseMoney, Task::Decline];
 
-/// What the customer's wait came to.
+/// The result of waiting for the customer's signature.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Reply {
-    /// Nothing yet.
+    /// Neither signed nor timed out yet.
     #[default]
     None,
     /// The customer signed in time.
     Signed,
-    /// The timer rang first.
+    /// The timer fired first.
     Expired,
 }
 
-/// What a crash keeps: the row, or the history.
+/// The state that survives a crash: the status row or the event history.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Durable {
-    /// The place that is next; see [`Process`](super::Process).
+    /// The position of the next step; see [`Process`](super::Process).
     pub place: u8,
-    /// Who marked or claimed it.
+    /// The worker that wrote the in-progress marker or holds the lease.
     pub claimed_by: Option<Which>,
-    /// Of each step how often it was refused, as far as that was written.
+    /// For each step, the number of recorded rejections.
     pub failures: [u8; STEPS],
-    /// What the wait came to.
+    /// The result of waiting for the signature.
     pub reply: Reply,
-    /// Of code that reads the clock: the office was open when the money was reserved.
+    /// Whether the office was open when the funds were reserved. Set only for code that reads the clock.
     pub was_open: bool,
-    /// The history does not fit to what the code does now.
+    /// Whether a replay found that the code does not match the history.
     pub is_unfit: bool,
-    /// A person corrected the code: it takes the branch that the history took.
+    /// Whether an operator fixed the code to follow the branch in the history.
     pub is_corrected: bool,
 }
 
-/// What happened outside, where no crash of ours undoes it. Each array has an entry for each of [`EFFECTS`].
+/// The side effects in external systems, which a crash does not undo. Each array has one entry per task in [`EFFECTS`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Outside {
-    /// How often it happened; 2 is twice or more.
+    /// How often each side effect happened; 2 means two or more.
     pub times: [u8; 5],
-    /// Its key was answered with a refusal.
+    /// Whether the response stored for each idempotency key is a rejection.
     pub is_refused: [bool; 5],
 }
 
@@ -57,64 +57,64 @@ pub struct Outside {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Which {
-    /// The one that begins where none is at work.
+    /// The worker that starts when none is active.
     First,
-    /// The one that begins before the other has ended.
+    /// The worker that starts while the first is still active.
     Second,
 }
 
-/// What a worker does next; it may die before and after each.
+/// A worker's next operation. The worker can crash before or after each one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Move {
-    /// Writes that it is doing the step.
+    /// Writes the in-progress marker.
     Mark,
-    /// Does the step.
+    /// Performs the step.
     Act,
-    /// Writes what it came to.
+    /// Records the step's result.
     Write,
 }
 
-/// A worker at work.
+/// An active worker.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Worker {
-    /// The place that it read, or that its code has come to.
+    /// The position that the worker read from the row, or that its workflow code has reached.
     pub place: u8,
-    /// What it does next.
+    /// The worker's next operation.
     pub next: Move,
-    /// The step was refused, which is not written yet.
+    /// Whether the step was rejected and the rejection is not recorded yet.
     pub is_refused: bool,
 }
 
-/// What a crash wipes.
+/// The in-memory state, which a crash erases.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Volatile {
-    /// The workers, those of them that are at work.
+    /// The two workers; absent for a worker that is not active.
     pub workers: [Option<Worker>; 2],
 }
 
-/// A moment of a run.
+/// The state of a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct State {
-    /// What a crash keeps.
+    /// The state that survives a crash.
     pub durable: Durable,
-    /// What happened outside.
+    /// The side effects in external systems.
     pub outside: Outside,
-    /// What a crash wipes.
+    /// The in-memory state, which a crash erases.
     pub volatile: Volatile,
-    /// The office has closed; only code that reads the clock cares.
+    /// Whether the office has closed. This affects only code that reads the clock.
     pub is_closed: bool,
-    /// How often the workers died.
+    /// The number of crashes so far.
     pub crashes: u8,
-    /// How often a worker lost its claim while it was at work, or, where there is no lease to lose, another began.
+    /// How often time lapsed while a worker was active or, in a design without a lease, a second worker started.
     pub overlaps: u8,
 }
 
 impl Volatile {
-    /// Whether no worker is at work.
+    /// Whether no worker is active.
     pub fn is_idle(&self) -> bool {
         self.workers == [None; 2]
     }
@@ -128,10 +128,10 @@ const MOVES: [Move; 3] = [Move::Mark, Move::Act, Move::Write];
 const REPLIES: [Reply; 3] = [Reply::None, Reply::Signed, Reply::Expired];
 const PLACES: u64 = 10;
 const TRIES: u64 = MAX_TRIES as u64 + 1;
-const COUNTED: u64 = MOST as u64 + 1;
+const COUNTED: u64 = MAX_FAULTS as u64 + 1;
 
 impl State {
-    /// The state as a number, for a check of one's own; different reachable states have different ones.
+    /// Packs the state into a `u64`, for use in a model checker. Distinct reachable states give distinct values.
     pub fn pack(&self) -> u64 {
         let State { durable: kept, outside, volatile, is_closed, crashes, overlaps } = self;
         let mut packed = Packer(0);
@@ -154,9 +154,9 @@ impl State {
         packed.0
     }
 
-    /// The state of a number that [`State::pack`] gave.
+    /// Restores a state from the result of [`State::pack`].
     pub fn unpack(packed: u64) -> State {
-        // From the last that was pushed to the first.
+        // Pop the fields in reverse order of pushing.
         let mut packed = Packer(packed);
         let mut state =
             State { overlaps: packed.pop(COUNTED), crashes: packed.pop(COUNTED), ..State::default() };
@@ -181,7 +181,7 @@ impl State {
     }
 }
 
-/// Numbers below their bounds as one number.
+/// Packs bounded values into one mixed-radix number.
 struct Packer(u64);
 
 impl Packer {

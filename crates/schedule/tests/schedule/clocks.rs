@@ -1,4 +1,4 @@
-//! Which of two writes wins: what each policy makes of clocks that drift and jump, and that every run told of is a shortest one.
+//! Tests of the clocks lab: how each policy handles clock drift and jumps, and that the model checker reports shortest runs.
 
 use machine::{LinkFault, Machine as _};
 use proptest::prelude::{Just, Strategy, any, prop, prop_assert, prop_assert_eq, prop_oneof, proptest};
@@ -25,7 +25,7 @@ fn named(policy: &str) -> Policy {
     *lab(policy).policy()
 }
 
-/// Plays a link's steps; the state they lead to, and every answer.
+/// Applies steps in link notation. Returns the final state and the result of each step.
 fn play(lab: Clocks, steps: &str) -> (State, Vec<Answer>) {
     let actions = Link::read(&format!("1.clocks.{steps}")).unwrap().actions;
     let mut state = lab.initial();
@@ -46,34 +46,38 @@ fn in_turns(clock: Option<ClockEvent>) -> Within {
     Within { clock, in_turns: true, ..Within::default() }
 }
 
-fn at_will(clock: Option<ClockEvent>) -> Within {
+fn concurrent(clock: Option<ClockEvent>) -> Within {
     Within { clock, ..Within::default() }
 }
 
 #[test]
-fn the_newest_timestamp_loses_a_newer_write_when_a_clock_steps_back_and_nothing_tells() {
+fn last_write_wins_silently_loses_a_newer_write_when_a_clock_steps_back() {
     let (state, answers) = play(lab("newest-timestamp-wins"), "w0~a0~b0~w0~a0");
     assert_eq!(fates(&state), [Fate::Current, Fate::NewestLost]);
     assert_eq!(
         (answers[1], answers[4]),
         (Answer::Ok, Answer::Ok),
-        "the lost one hears what the kept one heard"
+        "the lost write is acknowledged like the kept one"
     );
     for clock in CLOCKS.into_iter().flatten() {
         let cell = runs(named("newest-timestamp-wins"), in_turns(Some(clock)));
-        // A machine that was suspended wakes with its clock right.
+        // A suspended machine resumes with a correct clock.
         let worst = if clock == ClockEvent::Suspend { Fate::Superseded } else { Fate::NewestLost };
-        assert_eq!(cell.worst(), Some(worst), "{clock:?}, although nobody writes at the same time");
+        assert_eq!(cell.worst(), Some(worst), "{clock:?}, even with sequential writes");
     }
 }
 
 #[test]
-fn with_clocks_that_agree_and_no_overlap_the_newest_timestamp_loses_none() {
+fn last_write_wins_loses_nothing_with_synchronized_clocks_and_sequential_writes() {
     let cell = runs(named("newest-timestamp-wins"), Within { writes: 4, ..in_turns(None) });
     assert_eq!(cell.worst(), Some(Fate::Superseded));
-    let cell = runs(named("newest-timestamp-wins"), Within { writes: 4, ..at_will(None) });
-    assert_eq!(cell.worst(), Some(Fate::ConcurrentLost), "with overlap one is lost, and never the newer one");
-    // The run that loses under a clock that steps back, without that step.
+    let cell = runs(named("newest-timestamp-wins"), Within { writes: 4, ..concurrent(None) });
+    assert_eq!(
+        cell.worst(),
+        Some(Fate::ConcurrentLost),
+        "a concurrent write is lost, but never the newer one"
+    );
+    // The same run as in the test above, but without the clock stepping back.
     assert_eq!(
         fates(&play(lab("newest-timestamp-wins"), "w0~a0~w0~a0").0),
         [Fate::Superseded, Fate::Current]
@@ -81,38 +85,38 @@ fn with_clocks_that_agree_and_no_overlap_the_newest_timestamp_loses_none() {
 }
 
 #[test]
-fn versions_refuse_a_stale_write_and_tell_and_a_second_try_is_kept() {
+fn compare_and_set_rejects_a_stale_write_until_the_writer_reads_again() {
     let (state, answers) = play(lab("version-compare-and-set"), "w0~w1~a0~a1~r1~w1~a1");
     assert_eq!((answers[2], answers[3], answers[6]), (Answer::Ok, Answer::Stale, Answer::Ok));
     assert_eq!(fates(&state), [Fate::Superseded, Fate::Refused, Fate::Current]);
     let (state, answers) = play(lab("version-compare-and-set"), "w0~w1~a0~a1~w1~a1");
-    assert_eq!(answers[5], Answer::Stale, "who does not read again is refused again");
+    assert_eq!(answers[5], Answer::Stale, "a retry without a new read is rejected again");
     assert_eq!(state.worst(), Some(Fate::Refused));
 }
 
 #[test]
-fn versions_lose_no_write_whatever_a_clock_does() {
+fn compare_and_set_loses_no_write_under_any_clock_event() {
     for clock in CLOCKS {
-        let cell = runs(named("version-compare-and-set"), Within { writes: 4, ..at_will(clock) });
+        let cell = runs(named("version-compare-and-set"), Within { writes: 4, ..concurrent(clock) });
         assert_eq!(cell.worst(), Some(Fate::Refused), "{clock:?}");
         let cell = runs(named("version-compare-and-set"), in_turns(clock));
-        assert_eq!(cell.worst(), Some(Fate::Superseded), "{clock:?}: nobody is refused without cause");
+        assert_eq!(cell.worst(), Some(Fate::Superseded), "{clock:?}: sequential writes are never rejected");
     }
 }
 
 #[test]
-fn a_vector_clock_says_conflict_keeps_both_and_chooses_nothing() {
+fn a_vector_clock_reports_a_conflict_and_keeps_both_writes() {
     let lab = lab("vector-clock");
     let (state, answers) = play(lab, "w0~w1~a0~a1");
     assert_eq!(answers[3], Answer::Conflict);
     assert_eq!(fates(&state), [Fate::Conflict, Fate::Conflict]);
     assert_eq!(lab.view(&state).record, [0, 1]);
-    // Who reads gets both; what is made of both takes their place.
+    // A reader gets both values, and a write based on both replaces them.
     let (state, _) = play(lab, "w0~w1~a0~a1~r0~w0~a0");
     assert_eq!(fates(&state), [Fate::Superseded, Fate::Superseded, Fate::Current]);
     assert_eq!(lab.view(&state).writes[2].stamp, Stamp::Vector(vec![2, 1]));
     for clock in CLOCKS {
-        let cell = runs(named("vector-clock"), Within { writes: 4, ..at_will(clock) });
+        let cell = runs(named("vector-clock"), Within { writes: 4, ..concurrent(clock) });
         assert_eq!(cell.worst(), Some(Fate::Conflict), "{clock:?}");
         assert_eq!(runs(named("vector-clock"), in_turns(clock)).worst(), Some(Fate::Superseded), "{clock:?}");
     }
@@ -121,33 +125,33 @@ fn a_vector_clock_says_conflict_keeps_both_and_chooses_nothing() {
 #[test]
 fn a_logical_clock_and_a_sequence_still_drop_one_of_two_concurrent_writes() {
     for policy in ["logical-clock", "database-sequence"] {
-        // Whichever arrives first: a logical clock chooses by the writers' numbers, a sequence by the arrival.
+        // Try both arrival orders: a logical clock decides by writer number, and a sequence by arrival.
         for (steps, sequence_keeps) in [("w0~w1~a0~a1", 1), ("w0~w1~a1~a0", 0)] {
             let (state, answers) = play(lab(policy), steps);
-            assert_eq!(answers[2..], [Answer::Ok, Answer::Ok], "{policy}: nobody is told");
+            assert_eq!(answers[2..], [Answer::Ok, Answer::Ok], "{policy}: both writes are acknowledged");
             let kept = if policy == "logical-clock" { 1 } else { sequence_keeps };
             assert_eq!(state.writes[kept].fate, Fate::Current, "{policy}");
             assert_eq!(state.writes[1 - kept].fate, Fate::ConcurrentLost, "{policy}");
         }
         for clock in CLOCKS {
-            let cell = runs(named(policy), at_will(clock));
+            let cell = runs(named(policy), concurrent(clock));
             assert_eq!(
                 cell.worst(),
                 Some(Fate::ConcurrentLost),
-                "{policy}, {clock:?}: no clock makes it worse"
+                "{policy}, {clock:?}: clock events have no effect"
             );
             let cell = runs(named(policy), in_turns(clock));
             assert_eq!(
                 cell.worst(),
                 Some(Fate::Superseded),
-                "{policy}, {clock:?}: what saw another comes after it"
+                "{policy}, {clock:?}: causal order is preserved"
             );
         }
     }
 }
 
 #[test]
-fn the_same_writes_are_kept_by_every_policy_that_asks_no_wall_clock() {
+fn clock_drift_affects_only_the_wall_clock_policy() {
     let mut session = Session::new(Clocks::default());
     session.open("1.clocks.d0~w0~a0~r1~w1~a1").unwrap();
     let beside = session.beside();
@@ -157,14 +161,14 @@ fn the_same_writes_are_kept_by_every_policy_that_asks_no_wall_clock() {
 }
 
 #[test]
-fn a_lost_write_comes_back_with_the_next_one_of_its_writer() {
+fn a_lost_write_is_restored_by_its_writers_next_write() {
     let lab = lab("database-sequence");
     let (state, _) = play(lab, "w0~w1~a0~a1~w0~a0");
     assert_eq!(fates(&state), [Fate::Superseded, Fate::ConcurrentLost, Fate::Current]);
 }
 
 #[test]
-fn a_duration_by_wall_clock_can_be_negative_and_one_by_a_clock_that_nobody_sets_cannot() {
+fn only_wall_clock_durations_can_be_negative() {
     let found: Vec<_> = durations()
         .into_iter()
         .map(|it| {
@@ -177,12 +181,12 @@ fn a_duration_by_wall_clock_can_be_negative_and_one_by_a_clock_that_nobody_sets_
         .collect();
     let expected = [
         (None, 1, 1, 1, 1),
-        // All clocks of a machine run as fast as it does.
+        // Drift affects all of a machine's clocks.
         (Some(ClockEvent::Drift), 1, 2, 2, 2),
         (Some(ClockEvent::StepBack), 1, -2, 1, 1),
         (Some(ClockEvent::LeapStepped), 1, -1, 1, 1),
         (Some(ClockEvent::LeapSmeared), 3, 1, 1, 1),
-        // A monotonic clock that does not count sleep has not seen it.
+        // `CLOCK_MONOTONIC` excludes the time spent suspended.
         (Some(ClockEvent::Suspend), 2, 2, 0, 2),
     ];
     assert_eq!(found, expected);
@@ -199,11 +203,11 @@ fn a_smeared_leap_second_never_turns_a_clock_back_and_a_stepped_one_does() {
     };
     assert_eq!(walls("s0"), [5, 5, 6, 6, 7, 8]);
     assert_eq!(walls("l0"), [3, 4, 5, 6, 7, 8]);
-    assert_eq!(walls("z0"), [5, 6, 7, 8, 9, 10], "a suspended machine wakes with its clock right");
+    assert_eq!(walls("z0"), [5, 6, 7, 8, 9, 10], "a suspended machine resumes with a correct clock");
 }
 
 #[test]
-fn links_of_version_1_keep_the_rule_by_which_a_machine_woke_with_an_old_clock() {
+fn version_1_links_keep_the_old_suspend_rule() {
     let mut session = Session::new(Clocks::default());
     for (version, offsets) in [(1, [-1, -2, 0]), (2, [0, 0, 0])] {
         let offset = |ticks| {
@@ -211,7 +215,7 @@ fn links_of_version_1_keep_the_rule_by_which_a_machine_woke_with_an_old_clock() 
             session.state().writers[1].clock.offset
         };
         assert_eq!([1, 2, 3].map(offset), offsets, "{version}");
-        // What is done from there on, and the same under another policy, keeps the version.
+        // Changing the policy and adding actions both preserve the link's version.
         open_under(&mut session, lab("vector-clock")).unwrap();
         session.act(&Action::Write(0)).unwrap();
         assert_eq!(session.link("").unwrap(), format!("{version}.clocks.z1~t3~w0...vector-clock"));
@@ -220,7 +224,7 @@ fn links_of_version_1_keep_the_rule_by_which_a_machine_woke_with_an_old_clock() 
 }
 
 #[test]
-fn a_hand_that_is_turned_loses_the_newer_write_from_the_tick_on_that_was_told() {
+fn what_if_results_match_the_actual_write_at_each_clock_offset() {
     let before = "2.clocks.t2~w0~a0~r1~t";
     let mut session = Session::new(Clocks::default());
     session.open(before).unwrap();
@@ -228,10 +232,10 @@ fn a_hand_that_is_turned_loses_the_newer_write_from_the_tick_on_that_was_told() 
     let trials = &screen.trials[1];
     assert_eq!(trials.iter().map(|trial| trial.offset).collect::<Vec<_>>(), (-6..=6).collect::<Vec<_>>());
     for trial in trials {
-        // It wrote at tick 3, the other at 2: an equal stamp still wins.
+        // This writer writes at tick 3 and the other wrote at tick 2. An equal timestamp still wins.
         let fate = if trial.offset < -1 { Fate::NewestLost } else { Fate::Current };
         assert_eq!((trial.fate, trial.beside[0]), (fate, fate), "{trial:?}");
-        assert_eq!(trial.beside[1..], [Fate::Current; 4], "no other policy asks the clock");
+        assert_eq!(trial.beside[1..], [Fate::Current; 4], "no other policy reads the clock");
         session.open(before).unwrap();
         assert_eq!(send(&mut session, &Action::Set(1, trial.offset)).unwrap(), Answer::Ok);
         assert_eq!(session.state().writes()[1].fate, trial.fate);
@@ -239,14 +243,14 @@ fn a_hand_that_is_turned_loses_the_newer_write_from_the_tick_on_that_was_told() 
         session.open(&link).unwrap();
         assert_eq!(session.state().writes()[1].fate, trial.fate, "{link}");
     }
-    // Who waits for an answer writes nothing.
+    // A writer with a write in flight cannot write again.
     session.open("2.clocks.w0").unwrap();
     assert!(session.screen(None).trials[0].is_empty());
     assert_eq!(send(&mut session, &Action::Set(0, 0)).unwrap(), Answer::Refused(Refusal::Waiting));
 }
 
-/// Tries every run without the check, its numbers and its shortcuts, and with an event at either clock.
-fn every_run(policy: Policy, within: Within) -> Vec<(Fate, u32)> {
+/// A reference breadth-first search, without the model checker's state packing and pruning. Allows the event on either clock.
+fn reference_search(policy: Policy, within: Within) -> Vec<(Fate, u32)> {
     let lab = Clocks::new(policy, 2).unwrap();
     let mut actions = vec![Action::Pass];
     for writer in 0..2 {
@@ -272,7 +276,7 @@ fn every_run(policy: Policy, within: Within) -> Vec<(Fate, u32)> {
         let mut next = Vec::new();
         for state in &level {
             for action in actions.iter().filter(|&&action| allows(state, action)) {
-                // What is refused leads back to where it was tried, and that is known.
+                // A rejected action returns the same state, which is already in `known`.
                 let (to, _) = lab.step(state, action, &mut |_| ());
                 if known.insert(to) {
                     next.push(to);
@@ -294,21 +298,21 @@ fn every_run(policy: Policy, within: Within) -> Vec<(Fate, u32)> {
 }
 
 #[test]
-fn no_run_is_shorter_than_the_one_that_is_told_and_none_is_overlooked() {
+fn shortest_runs_match_a_reference_search() {
     for policy in POLICIES {
         for clock in CLOCKS {
             for in_turns in [true, false] {
                 let within = Within { clock, in_turns, writes: 2 };
-                let told: Vec<_> =
+                let result: Vec<_> =
                     runs(policy, within).runs.iter().map(|run| (run.fate, run.length)).collect();
-                assert_eq!(told, every_run(policy, within), "{}, {within:?}", policy.name);
+                assert_eq!(result, reference_search(policy, within), "{}, {within:?}", policy.name);
             }
         }
     }
 }
 
 #[test]
-fn every_run_that_is_told_ends_as_promised_when_its_link_is_opened() {
+fn each_reported_link_replays_to_its_outcome() {
     for cell in POLICIES.into_iter().flat_map(cells) {
         for Run { fate, length, link } in cell.runs {
             let mut session = Session::new(Clocks::default());
@@ -320,7 +324,7 @@ fn every_run_that_is_told_ends_as_promised_when_its_link_is_opened() {
 }
 
 #[test]
-fn hostile_links_are_refused() {
+fn rejects_invalid_links() {
     for (text, fault) in [
         ("1.clocks.w3", LinkFault::Broken),
         ("1.clocks.w", LinkFault::Broken),
@@ -338,7 +342,7 @@ fn hostile_links_are_refused() {
         ("1.clocks.w0...no-such", LinkFault::Broken),
         ("1.clocks.w0...newest-timestamp-wins_4", LinkFault::Broken),
         ("1.delivery.s", LinkFault::OtherLab),
-        // These can be read, and name what cannot be done.
+        // These links parse, but contain an action that is rejected.
         ("1.clocks.w2", LinkFault::Broken),
         ("1.clocks.a0", LinkFault::Broken),
         ("1.clocks.r0", LinkFault::Broken),
@@ -353,7 +357,7 @@ fn hostile_links_are_refused() {
     assert_eq!(session.lab().writers(), 3);
     assert_eq!(session.link("").unwrap(), "1.clocks.w2~a2...vector-clock_3");
     assert_eq!(Clocks::named("vector-clock", 4), None);
-    // A writer whom nobody has is no panic, and no link.
+    // An out-of-range writer does not panic, and produces an invalid link.
     let link = Link::to(vec![Action::Write(200)]).write().unwrap();
     assert_eq!(Link::read(&link), Err(LinkFault::Broken));
 }
@@ -373,8 +377,8 @@ fn action() -> impl Strategy<Value = Action> {
 }
 
 proptest! {
-    /// On any path: what is refused changes nothing, who loses is told that all is well, and only a wall clock loses the
-    /// newer one.
+    /// On any path, a rejected action changes nothing, a write is lost only in a step that the store acknowledges, and only
+    /// wall-clock ordering loses the newer write.
     #[test]
     fn a_write_is_lost_only_where_the_policy_can_lose_it(
         policy in prop::sample::select(POLICIES.to_vec()),
@@ -384,21 +388,21 @@ proptest! {
         let lab = Clocks::new(policy, writers).unwrap();
         let mut state = lab.initial();
         for action in actions {
-            let told = lab.apply(&state, &action);
-            let next = told.state;
-            let is_refused = matches!(told.answer, Answer::Refused(_));
+            let result = lab.apply(&state, &action);
+            let next = result.state;
+            let is_refused = matches!(result.answer, Answer::Refused(_));
             prop_assert_eq!(lab.actions(&state).contains(&action), !is_refused);
             prop_assert_eq!(is_refused, next == state);
             prop_assert!(next.now <= MAX_TICKS);
             prop_assert!(next.writers.iter().all(|writer| writer.clock.offset.abs() <= MAX_OFFSET));
-            for change in &told.events {
+            for change in &result.events {
                 let is_lost = matches!(change.fate, Fate::NewestLost | Fate::ConcurrentLost);
-                prop_assert!(!is_lost || told.answer == Answer::Ok);
+                prop_assert!(!is_lost || result.answer == Answer::Ok);
                 prop_assert!(!is_lost || !matches!(policy.order, Order::Version | Order::Vector));
                 prop_assert!(change.fate != Fate::NewestLost || policy.order == Order::WallClock);
-                prop_assert_eq!(change.fate == Fate::Refused, told.answer == Answer::Stale);
+                prop_assert_eq!(change.fate == Fate::Refused, result.answer == Answer::Stale);
             }
-            // Whatever neither stands in the record, nor went into it, is lost or refused; and nothing else is.
+            // A write is missing from the record's contents exactly when it is lost or rejected.
             for (number, write) in next.writes().iter().enumerate().filter(|(_, write)| write.fate != Fate::Sent) {
                 let is_kept = next.contents() & 1 << number != 0;
                 prop_assert_eq!(is_kept, write.fate <= Fate::Superseded || write.fate == Fate::Conflict);
@@ -410,7 +414,7 @@ proptest! {
         }
     }
 
-    /// Whatever happens to clocks, those that nobody sets only go on, and what a machine sleeps is all in which they differ.
+    /// The monotonic clocks never go back, and differ from each other only by the time spent suspended.
     #[test]
     fn only_the_wall_clock_ever_goes_back(actions in prop::collection::vec(action(), 0..60)) {
         let lab = Clocks::default();
@@ -431,7 +435,7 @@ proptest! {
     }
 
     #[test]
-    fn no_text_makes_a_link_panic(steps in "[trwadblszgho0-9~.-]{0,40}", rules in any::<bool>()) {
+    fn arbitrary_links_do_not_panic(steps in "[trwadblszgho0-9~.-]{0,40}", rules in any::<bool>()) {
         let text = format!("1.clocks.{steps}{}", if rules { "...logical-clock_3" } else { "" });
         let mut session = Session::new(Clocks::default());
         if session.open(&text).is_ok() {
@@ -444,7 +448,7 @@ proptest! {
 }
 
 #[test]
-fn what_cannot_be_done_says_why() {
+fn rejected_actions_report_the_reason() {
     let refused = |steps: &str, refusal| {
         assert_eq!(play(Clocks::default(), steps).1.last(), Some(&Answer::Refused(refusal)), "{steps}");
     };
@@ -463,7 +467,7 @@ fn what_cannot_be_done_says_why() {
 }
 
 #[test]
-fn the_steps_to_a_moment_are_told_one_by_one_and_opened_under_every_policy() {
+fn the_current_path_replays_under_every_policy() {
     let mut session = Session::new(Clocks::default());
     session.open("1.clocks.w0~a0~b1~t~r1~w1~a1").unwrap();
     let done = session.screen(None);

@@ -1,4 +1,4 @@
-//! The tests of `schedule` as one program, which links faster than one per file.
+//! The tests of `schedule` as one binary, which links faster than one per file.
 
 mod bulk;
 mod clocks;

@@ -1,5 +1,5 @@
-//! A job that must run every so often: what it costs to leave out the leader, the jitter, the overrun policy or idempotence, and
-//! that it costs nothing where its cause is taken away.
+//! Tests of the periodic lab: what goes wrong without leader election, jitter, an overrun policy or idempotency, and that each
+//! problem disappears when its cause is removed.
 
 use machine::{LinkFault, Machine as _};
 use proptest::prelude::{Just, Strategy, any, prop, prop_assert, prop_assert_eq, prop_oneof, proptest};
@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 const NOON: u32 = DAY / 2;
 
-/// Days of five seeds, so that no claim rests on one.
+/// Five seeds, so that no assertion depends on a single one.
 const SEEDS: std::ops::RangeInclusive<u32> = 1..=5;
 
 struct World {
@@ -19,7 +19,7 @@ struct World {
     turns: Vec<Intervention>,
 }
 
-/// A scene's own day, or that of a name beside it.
+/// A scene's main day, or its twin with the given name.
 fn world(scene: &str, twin: Option<&str>) -> World {
     let mut session = Session::new(Periodic::default());
     session.begin(Scene::named(scene).unwrap_or_else(|| panic!("no scene {scene}")));
@@ -45,13 +45,13 @@ impl World {
         self
     }
 
-    /// Something else goes wrong.
-    fn but(self, interventions: &[Intervention]) -> World {
+    /// Replaces the injected faults.
+    fn with_faults(self, interventions: &[Intervention]) -> World {
         World { turns: interventions.to_vec(), ..self }
     }
 
-    /// Holds what must be so for every seed.
-    fn shows(mut self, what: impl Fn(Counts, &Day) -> bool) {
+    /// Asserts that the predicate holds for every seed.
+    fn assert_all_seeds(mut self, what: impl Fn(Counts, &Day) -> bool) {
         for seed in SEEDS {
             self.lab.setting.seed = seed;
             let day = self.lab.run(&self.turns).unwrap();
@@ -63,137 +63,154 @@ impl World {
 #[test]
 fn without_a_leader_every_replica_runs_every_slot() {
     let thrice = |it: Counts, _: &Day| it.doubled == it.slots && it.effects_again == 2 * it.slots;
-    scene("every-replica").shows(thrice);
-    // Being late by chance keeps replicas no more apart than running for a random time.
+    scene("every-replica").assert_all_seeds(thrice);
+    // Neither jitter nor random run lengths prevent the duplicates.
     scene("every-replica")
         .with(Parameter::Jitter, 200)
         .with(Parameter::LengthShape, 1)
-        .shows(|it, _| it.doubled == it.slots);
+        .assert_all_seeds(|it, _| it.doubled == it.slots);
 }
 
 #[test]
-fn a_leader_or_being_alone_runs_every_slot_once() {
+fn a_leader_or_a_single_replica_runs_every_slot_once() {
     let once =
         |it: Counts, day: &Day| it.once == it.slots && it.slots >= 287 && day.runs.len() == it.slots as usize;
-    twin("every-replica", "leader").shows(once);
-    twin("every-replica", "leader").with(Parameter::Jitter, 200).shows(once);
-    scene("every-replica").with(Parameter::Replicas, 1).shows(once);
-    // Idempotence saves the effect, and not the work.
-    twin("every-replica", "idempotent").shows(|it, _| it.doubled == it.slots && it.effects_again == 0);
+    twin("every-replica", "leader").assert_all_seeds(once);
+    twin("every-replica", "leader").with(Parameter::Jitter, 200).assert_all_seeds(once);
+    scene("every-replica").with(Parameter::Replicas, 1).assert_all_seeds(once);
+    // Idempotency prevents duplicate side effects, but not duplicate runs.
+    twin("every-replica", "idempotent")
+        .assert_all_seeds(|it, _| it.doubled == it.slots && it.effects_again == 0);
 }
 
 #[test]
-fn a_leader_that_stands_still_wakes_beside_another_and_its_effect_comes_again() {
-    scene("lead-lost").shows(|it, _| (it.doubled, it.effects_again, it.two_leaders) == (1, 1, 80));
-    twin("lead-lost", "awake").shows(|it, _| (it.doubled, it.two_leaders) == (0, 0));
-    // It wakes before its lease is over.
+fn a_leader_paused_past_its_lease_duplicates_the_side_effect() {
+    scene("lead-lost").assert_all_seeds(|it, _| (it.doubled, it.effects_again, it.two_leaders) == (1, 1, 80));
+    twin("lead-lost", "awake").assert_all_seeds(|it, _| (it.doubled, it.two_leaders) == (0, 0));
+    // The leader resumes before its lease expires.
     let short = [at(NOON + 10, Fault::Pause(0, 40))];
-    scene("lead-lost").but(&short).shows(|it, _| (it.doubled, it.two_leaders) == (0, 0));
+    scene("lead-lost").with_faults(&short).assert_all_seeds(|it, _| (it.doubled, it.two_leaders) == (0, 0));
 }
 
 #[test]
-fn a_fence_stops_the_effects_of_an_old_leader_and_cannot_call_one_back() {
-    twin("lead-lost", "fenced").shows(|it, day| {
+fn fencing_blocks_an_old_leaders_side_effect_but_cannot_undo_one() {
+    twin("lead-lost", "fenced").assert_all_seeds(|it, day| {
         let fenced = day.runs.iter().filter(|run| run.effect == Effect::Fenced).count();
         (it.doubled, it.effects_again, fenced) == (1, 0, 1)
     });
-    // It stands still when its effect is there, and nothing says so.
+    // The leader pauses after its side effect, but before recording completion.
     let late = [at(NOON + 40, Fault::Pause(0, 120))];
-    twin("lead-lost", "fenced").but(&late).shows(|it, _| (it.doubled, it.effects_again) == (1, 1));
-    twin("lead-lost", "idempotent").but(&late).shows(|it, _| (it.doubled, it.effects_again) == (1, 0));
+    twin("lead-lost", "fenced")
+        .with_faults(&late)
+        .assert_all_seeds(|it, _| (it.doubled, it.effects_again) == (1, 1));
+    twin("lead-lost", "idempotent")
+        .with_faults(&late)
+        .assert_all_seeds(|it, _| (it.doubled, it.effects_again) == (1, 0));
 }
 
 #[test]
-fn a_leader_that_believes_for_longer_than_its_lease_is_one_of_two() {
-    scene("cut-off").shows(|it, _| it.two_leaders > 1_700 && (it.doubled, it.effects_again) == (5, 5));
+fn acting_as_leader_past_the_lease_causes_split_brain() {
+    scene("cut-off")
+        .assert_all_seeds(|it, _| it.two_leaders > 1_700 && (it.doubled, it.effects_again) == (5, 5));
     twin("cut-off", "fenced")
-        .shows(|it, _| it.two_leaders > 1_700 && (it.doubled, it.effects_again) == (5, 0));
-    twin("cut-off", "doubts-in-time")
-        .shows(|it, day| (it.doubled, it.missed, it.two_leaders) == (0, 0, 0) && day.leads.len() == 2);
+        .assert_all_seeds(|it, _| it.two_leaders > 1_700 && (it.doubled, it.effects_again) == (5, 0));
+    twin("cut-off", "doubts-in-time").assert_all_seeds(|it, day| {
+        (it.doubled, it.missed, it.two_leaders) == (0, 0, 0) && day.leads.len() == 2
+    });
 }
 
 #[test]
-fn a_leader_that_doubts_in_time_leads_nobody_while_the_lease_store_is_down() {
+fn stepping_down_in_time_misses_slots_during_a_lease_store_outage() {
     let down = [at(NOON, Fault::StoreDown(1_700))];
-    twin("cut-off", "doubts-in-time").but(&down).shows(|it, day| {
+    twin("cut-off", "doubts-in-time").with_faults(&down).assert_all_seeds(|it, day| {
         it.missed == 4 && day.missed.iter().all(|slot| slot.why == Why::Nobody && slot.due > NOON)
     });
-    // The same belief that makes two leaders keeps the one that there is.
-    scene("cut-off").but(&down).shows(|it, day| (it.missed, it.doubled, day.leads.len()) == (0, 0, 1));
+    // The long step-down delay that causes split brain also keeps the only leader running through the outage.
+    scene("cut-off")
+        .with_faults(&down)
+        .assert_all_seeds(|it, day| (it.missed, it.doubled, day.leads.len()) == (0, 0, 1));
 }
 
 #[test]
-fn a_run_that_was_broken_off_is_run_again_and_its_effect_may_have_been_there() {
-    scene("retried").shows(|it, _| (it.doubled, it.effects_again) == (1, 1));
-    twin("retried", "idempotent").shows(|it, _| (it.doubled, it.effects_again) == (1, 0));
+fn retrying_a_crashed_run_can_duplicate_its_side_effect() {
+    scene("retried").assert_all_seeds(|it, _| (it.doubled, it.effects_again) == (1, 1));
+    twin("retried", "idempotent").assert_all_seeds(|it, _| (it.doubled, it.effects_again) == (1, 0));
     let sooner = || twin("retried", "died-sooner");
-    sooner().shows(|it, _| (it.doubled, it.effects_again, it.without_effect) == (1, 0, 0));
-    // From outside both deaths look the same: who does not run again loses the effect of this one.
-    sooner().with(Parameter::Retry, 0).shows(|it, _| (it.doubled, it.without_effect) == (0, 1));
-    scene("retried").but(&[]).shows(|it, _| (it.doubled, it.without_effect) == (0, 0));
+    sooner().assert_all_seeds(|it, _| (it.doubled, it.effects_again, it.without_effect) == (1, 0, 0));
+    // Other replicas cannot distinguish the two crashes. Without a retry, the earlier crash loses the side effect.
+    sooner().with(Parameter::Retry, 0).assert_all_seeds(|it, _| (it.doubled, it.without_effect) == (0, 1));
+    scene("retried").with_faults(&[]).assert_all_seeds(|it, _| (it.doubled, it.without_effect) == (0, 0));
 }
 
 #[test]
-fn a_run_longer_than_its_period_costs_slots_or_time_or_room() {
+fn a_run_longer_than_its_period_causes_skips_delays_or_overlaps() {
     let overrun = |why| move |day: &Day| day.missed.iter().all(|slot| slot.why == why);
-    scene("overrun").shows(|it, day| {
+    scene("overrun").assert_all_seeds(|it, day| {
         (it.missed, it.most_at_once, it.latest) == (144, 1, 0) && overrun(Why::Overrun)(day)
     });
-    // A queue that fills faster than it empties: at midnight a run is almost seven hours late, and the rest still waits.
-    twin("overrun", "queue").shows(|it, day| {
+    // The queue grows faster than it drains. By midnight, runs start almost seven hours late and the rest are still queued.
+    twin("overrun", "queue").assert_all_seeds(|it, day| {
         (it.missed, it.most_at_once, it.latest) == (82, 1, 24_600) && overrun(Why::Waited)(day)
     });
-    twin("overrun", "overlap").shows(|it, _| (it.missed, it.most_at_once, it.overlapping) == (0, 2, 287));
+    twin("overrun", "overlap")
+        .assert_all_seeds(|it, _| (it.missed, it.most_at_once, it.overlapping) == (0, 2, 287));
 }
 
 #[test]
 fn a_run_shorter_than_its_period_needs_no_policy() {
     for policy in 0..3 {
         let short = scene("overrun").with(Parameter::Length, 300).with(Parameter::Overrun, policy);
-        short.shows(|it, _| (it.once, it.overlapping, it.latest, it.most_at_once) == (288, 0, 0, 1));
+        short.assert_all_seeds(|it, _| {
+            (it.once, it.overlapping, it.latest, it.most_at_once) == (288, 0, 0, 1)
+        });
     }
 }
 
 #[test]
-fn without_jitter_all_jobs_meet_in_one_database() {
-    scene("on-the-hour").shows(|it, day| {
-        // Ten at once, in each first minute, and then nobody for the rest of the hour.
+fn without_jitter_all_jobs_run_at_the_same_time() {
+    scene("on-the-hour").assert_all_seeds(|it, day| {
+        // Ten jobs run in the first minute of each hour, and none for the rest of it.
         it.most_at_once == 10
             && day.at_once(60).iter().zip(0..).all(|(&most, at)| most == if at % 60 == 0 { 10 } else { 0 })
     });
-    twin("on-the-hour", "jitter").shows(|it, day| {
+    twin("on-the-hour", "jitter").assert_all_seeds(|it, day| {
         let mean = day.at_once(3_600).iter().sum::<u32>() / 24;
         it.most_at_once < 8 && mean <= 4 && (it.once, it.latest) == (240, 0)
     });
-    // One job has nobody to meet.
-    scene("on-the-hour").with(Parameter::Jobs, 1).shows(|it, _| it.most_at_once == 1);
+    // A single job has nothing to overlap with.
+    scene("on-the-hour").with(Parameter::Jobs, 1).assert_all_seeds(|it, _| it.most_at_once == 1);
 }
 
 #[test]
-fn who_comes_back_runs_the_last_slot_and_not_all_that_were_missed() {
+fn a_restarted_replica_runs_only_the_latest_missed_slot() {
     let gone = [at(NOON + 60, Fault::Die(0)), at(NOON + 3_630, Fault::Return(0))];
     for coordination in 0..2 {
         let alone =
             scene("every-replica").with(Parameter::Replicas, 1).with(Parameter::Coordination, coordination);
-        // Twelve slots were due, the last of them half a minute ago.
-        alone.but(&gone).shows(|it, _| (it.missed, it.doubled, it.latest) == (11, 0, 30));
+        // Twelve slots came due during the outage, the last one half a minute before the restart.
+        alone.with_faults(&gone).assert_all_seeds(|it, _| (it.missed, it.doubled, it.latest) == (11, 0, 30));
     }
 }
 
 #[test]
-fn a_run_that_ends_as_its_replica_wakes_keeps_no_slot_from_running() {
-    // The slot of the time in between is begun at that second.
+fn a_run_that_ends_on_resume_does_not_block_the_overdue_slot() {
+    // The slot that came due during the pause starts in the second when the replica resumes.
     let slept = [at(NOON + 30, Fault::Pause(0, 280))];
     let alone = || scene("every-replica").with(Parameter::Replicas, 1);
-    alone().but(&slept).shows(|it, _| (it.missed, it.latest, it.most_at_once) == (0, 10, 1));
-    // Who dies while it stands still comes back awake.
+    alone()
+        .with_faults(&slept)
+        .assert_all_seeds(|it, _| (it.missed, it.latest, it.most_at_once) == (0, 10, 1));
+    // A replica that crashes during a pause is no longer paused when it restarts.
     let dead =
         [at(NOON, Fault::Pause(0, 3_600)), at(NOON + 10, Fault::Die(0)), at(NOON + 20, Fault::Return(0))];
-    alone().but(&dead).shows(|it, _| (it.missed, it.latest) == (0, 20));
-    alone().with(Parameter::Coordination, 1).but(&dead).shows(|it, _| (it.missed, it.latest) == (0, 40));
+    alone().with_faults(&dead).assert_all_seeds(|it, _| (it.missed, it.latest) == (0, 20));
+    alone()
+        .with(Parameter::Coordination, 1)
+        .with_faults(&dead)
+        .assert_all_seeds(|it, _| (it.missed, it.latest) == (0, 40));
 }
 
-/// A day as a link, and the digest of what it came to.
+/// The link to a day, and the digest of its result.
 #[derive(Serialize, Deserialize, PartialEq, Debug)]
 struct Pin {
     link: String,
@@ -201,13 +218,13 @@ struct Pin {
 }
 
 #[test]
-fn every_scene_is_the_pinned_one_when_its_link_is_opened() {
+fn every_scene_link_matches_its_pinned_digest() {
     let mut session = Session::new(Periodic::default());
     let mut found = Vec::new();
     for scene in SCENES {
         session.begin(scene);
         for world in session.worlds() {
-            // With a day in which chance has a part.
+            // Also pin a day with random run lengths.
             for (seed, shape) in [(1, 0), (7, 1)] {
                 let mut world = world.clone();
                 world.lab.setting.seed = seed;
@@ -231,7 +248,7 @@ fn every_scene_is_the_pinned_one_when_its_link_is_opened() {
 }
 
 #[test]
-fn a_twin_differs_from_its_scene_in_one_thing_and_in_what_it_comes_to() {
+fn each_twin_changes_one_input_and_gets_a_different_result() {
     for scene in SCENES {
         let mut session = Session::new(Periodic::default());
         session.begin(scene);
@@ -247,7 +264,7 @@ fn a_twin_differs_from_its_scene_in_one_thing_and_in_what_it_comes_to() {
 }
 
 #[test]
-fn what_cannot_happen_says_why() {
+fn rejected_interventions_report_the_reason() {
     let lab = Periodic::default();
     let led = Periodic { setting: Scene::named("lead-lost").unwrap().setting() };
     let before = [at(10, Fault::Die(1)), at(20, Fault::Pause(0, 60))];
@@ -268,14 +285,14 @@ fn what_cannot_happen_says_why() {
         assert_eq!(led.apply(&before.to_vec(), &at(time, fault)).answer, answer, "{time} {fault:?}");
     }
     let answer = lab.apply(&vec![], &at(0, Fault::CutOff(0, 60))).answer;
-    assert_eq!(answer, Err(Refusal::NoLeaseStore), "nobody leads there");
+    assert_eq!(answer, Err(Refusal::NoLeaseStore), "the default scene has no leader election");
     let many = vec![at(0, Fault::StoreDown(1)); MAX_INTERVENTIONS];
     assert_eq!(led.apply(&many, &at(0, Fault::Die(0))).answer, Err(Refusal::TooMany));
     assert_eq!(serde_json::to_string(&Refusal::NoLeaseStore).unwrap(), "\"no_lease_store\"");
 }
 
 #[test]
-fn settings_that_are_no_day_are_refused_with_their_code() {
+fn invalid_settings_are_rejected_with_their_code() {
     for (parameter, value, what) in [
         (Parameter::Replicas, 0, Problem::TooSmall),
         (Parameter::Replicas, 6, Problem::TooLarge),
@@ -300,19 +317,19 @@ fn settings_that_are_no_day_are_refused_with_their_code() {
 }
 
 #[test]
-fn something_that_went_wrong_earlier_can_be_put_in_later() {
+fn inserting_an_earlier_fault_drops_the_later_ones() {
     let mut session = Session::new(Periodic::default());
     session.begin(Scene::named("lead-lost").unwrap());
     assert_eq!(session.take(at(100, Fault::Die(2))), Ok(Ok(())));
     assert_eq!(*session.state(), [at(100, Fault::Die(2))]);
     assert_eq!(session.take(at(50, Fault::Die(9))), Ok(Err(Refusal::NoSuchReplica)));
-    assert_eq!(*session.state(), [at(100, Fault::Die(2))], "what is refused leads nowhere");
+    assert_eq!(*session.state(), [at(100, Fault::Die(2))], "a rejected fault changes nothing");
     session.set(Parameter::Replicas, 2).unwrap();
     assert_eq!(*session.state(), [], "there is no such replica any more");
 }
 
 #[test]
-fn hostile_links_are_refused() {
+fn rejects_invalid_links() {
     for (text, fault) in [
         ("1.periodic.d", LinkFault::Broken),
         ("1.periodic.d1", LinkFault::Broken),
@@ -343,12 +360,12 @@ fn intervention() -> impl Strategy<Value = Intervention> {
         (0..5_u32, seconds()).prop_map(|(replica, seconds)| Fault::CutOff(replica, seconds)),
         seconds().prop_map(Fault::StoreDown),
     ];
-    // Many at the same second, and many soon after each other.
+    // Bias the times so that many faults are simultaneous or close together.
     let at = prop_oneof![0..DAY, NOON..NOON + 200, (0..24_u32).prop_map(|hour| hour * 3_600)];
     (at, fault).prop_map(|(at, fault)| Intervention { at, fault })
 }
 
-/// Any settings, more often near their lower bounds.
+/// Arbitrary valid settings, biased toward their lower bounds.
 fn settings() -> impl Strategy<Value = Settings> {
     let one = |parameter: Parameter| {
         let (min, max) = parameter.bounds();
@@ -370,7 +387,7 @@ fn settings() -> impl Strategy<Value = Settings> {
 }
 
 proptest! {
-    /// Whatever is set, and whatever goes wrong.
+    /// Holds for any settings and any faults.
     #[test]
     fn every_slot_is_counted_once_and_no_policy_is_broken(
         settings in settings(),
@@ -388,7 +405,7 @@ proptest! {
         let count = |what: &dyn Fn(&schedule::periodic::Run) -> bool| {
             u32::try_from(day.runs.iter().filter(|run| what(run)).count()).unwrap()
         };
-        // Each slot that was begun has one first run, and one first effect if it has any.
+        // Each started slot has exactly one first run, and at most one first side effect.
         prop_assert_eq!(count(&|run| run.kind != Kind::Doubled), once + doubled);
         prop_assert_eq!(count(&|run| run.effect == Effect::First) + day.counts.without_effect, once + doubled);
         prop_assert_eq!(count(&|run| run.effect == Effect::Again), day.counts.effects_again);
@@ -396,7 +413,7 @@ proptest! {
         prop_assert!(day.runs.iter().all(|run| run.due <= run.from && run.from < run.until && run.until <= DAY));
         prop_assert_eq!(day.at_once(1).into_iter().max().unwrap_or(0), day.counts.most_at_once);
         prop_assert_eq!(day.at_once(DAY), [day.counts.most_at_once]);
-        // A replica that leaves out or queues what is due never runs two of one job.
+        // With the skip or queue policy, a replica never has two concurrent runs of one job.
         if settings.get(Parameter::Overrun) != 2 {
             let mut last = [[0; 10]; 5];
             for run in &day.runs {
@@ -405,7 +422,7 @@ proptest! {
                 *last = run.until;
             }
         }
-        // Who doubts in time is never one of two, unless time passes without it.
+        // A leader that steps down before its lease expires never overlaps with another, unless it is paused.
         let looks = settings.get(Parameter::Belief).next_multiple_of(settings.get(Parameter::Renewal));
         let pauses = kept.iter().any(|intervention| matches!(intervention.fault, Fault::Pause(..)));
         if looks <= settings.get(Parameter::Lease) && !pauses {
@@ -421,7 +438,7 @@ proptest! {
     }
 
     #[test]
-    fn no_text_makes_a_link_panic(steps in "[drpcs0-9~.-]{0,40}", rules in "[a-z0-9~]{0,20}") {
+    fn arbitrary_links_do_not_panic(steps in "[drpcs0-9~.-]{0,40}", rules in "[a-z0-9~]{0,20}") {
         let _ = Session::new(Periodic::default()).open(&format!("1.periodic.{steps}...overrun~1~{rules}"));
     }
 }

@@ -1,4 +1,4 @@
-//! Timers that workers claim: which claim leaves one silent or rings it twice, and that taking its cause away mends it.
+//! Tests of the timers lab: which claim queries lose or duplicate a timer, and that removing the cause fixes each problem.
 
 use machine::{LinkFault, Machine as _};
 use proptest::prelude::{Strategy, any, prop, prop_assert, prop_assert_eq, proptest};
@@ -16,10 +16,10 @@ fn named(name: &str) -> Variant {
 fn worst(variant: Variant, faults: FaultModel) -> Verdict {
     every_run(&variant, faults.within())
         .worst()
-        .unwrap_or_else(|| panic!("{} comes to nothing", variant.name))
+        .unwrap_or_else(|| panic!("{} reaches no verdict", variant.name))
 }
 
-/// The state after these steps, none of which is refused.
+/// The lab and its state after these steps. Panics if a step is rejected.
 fn play(variant: Variant, steps: &str) -> (Timers, State) {
     let mut session = Session::new(Timers { variant });
     session.open(&format!("1.timers.{steps}")).unwrap_or_else(|fault| panic!("{steps}: {fault:?}"));
@@ -29,36 +29,38 @@ fn play(variant: Variant, steps: &str) -> (Timers, State) {
 const ALL: Within = Within { deaths: 2, is_slow: true };
 
 #[test]
-fn a_timer_claimed_without_a_lease_is_silent_once_its_worker_dies_and_no_figure_shows_it() {
+fn without_a_lease_a_crash_silently_loses_the_timer() {
     let naive = named("claimed-without-lease");
     assert_eq!(worst(naive, FaultModel::Crash), Verdict::Silent);
     let (lab, state) = play(naive, "p0~s0~x0~t9");
     assert_eq!((lab.verdict_of(&state, 0), lab.overdue(&state)), (Verdict::Silent, 0));
-    // The missing lease is the cause, and the death: without either nothing is silent.
+    // The loss needs both the missing lease and the crash.
     assert_eq!(worst(Variant { claim: Claim::Lease, ..naive }, FaultModel::Crash), Verdict::Absorbed);
     assert_eq!(worst(naive, FaultModel::None), Verdict::Once);
     assert_eq!(worst(naive, FaultModel::SlowWork), Verdict::Once);
 }
 
-/// The first timer is in the hand of a worker, which dies; the other has rung.
-const IN_HAND: &str = "p0~s0~t~p1~s1~s1~s1";
+/// Steps after which worker 0 holds the first timer, and the second timer has fired.
+const HOLDS_FIRST_TIMER: &str = "p0~s0~t~p1~s1~s1~s1";
 
 #[test]
-fn after_a_death_the_worker_is_back_and_only_a_lease_that_is_looked_at_lets_it_ring_the_timer() {
+fn a_restarted_worker_fires_the_timer_only_if_leases_are_checked() {
     let run = |name: &str| {
         let mut session = Session::new(Timers { variant: named(name) });
-        session.open(&format!("1.timers.{IN_HAND}...{name}")).unwrap_or_else(|fault| panic!("{fault:?}"));
+        session
+            .open(&format!("1.timers.{HOLDS_FIRST_TIMER}...{name}"))
+            .unwrap_or_else(|fault| panic!("{fault:?}"));
         aftermath(&mut session, &Action::Die(0)).unwrap_or_else(|_| panic!("{name}: the history is full"));
         session.screen(None).scenes
     };
-    let rang =
+    let fired_at =
         |name| run(name).iter().find(|scene| scene.answer == Some(Answer::Rang(0))).map(|scene| scene.now);
-    // Due at 0: with a lease to the end of tick 2 it rings in tick 3.
+    // The timer is due at tick 0 and leased through tick 2, so it fires at tick 3.
     assert_eq!(
-        ["claimed-without-lease", "as-the-course-writes-it", "lease"].map(rang),
+        ["claimed-without-lease", "as-the-course-writes-it", "lease"].map(fired_at),
         [None, None, Some(3)]
     );
-    // Silence: the worker lives, looks and finds nothing, and the row stays claimed while nobody has it in hand.
+    // Without a lease, the restarted worker finds nothing, and the row stays claimed although no worker holds it.
     let silence = run("claimed-without-lease");
     let later: Vec<_> = silence.iter().filter(|scene| scene.now > 2).collect();
     assert_eq!(later.iter().map(|scene| scene.now).collect::<Vec<_>>(), (3..=10).collect::<Vec<_>>());
@@ -68,7 +70,7 @@ fn after_a_death_the_worker_is_back_and_only_a_lease_that_is_looked_at_lets_it_r
             (Status::Claimed, None, true)
         );
     }
-    // Who is dead does not die again, and no time passes.
+    // A second crash of the same worker is rejected, and no time passes.
     let (lab, state) = play(named("lease"), "x0");
     let mut session = Session::new(lab);
     session.open("1.timers.x0").unwrap_or_else(|fault| panic!("{fault:?}"));
@@ -77,7 +79,7 @@ fn after_a_death_the_worker_is_back_and_only_a_lease_that_is_looked_at_lets_it_r
 }
 
 #[test]
-fn a_lease_is_counted_from_the_present_since_now_is_when_a_transaction_began() {
+fn leases_are_computed_from_clock_timestamp() {
     let claims = variants().into_iter().filter(|variant| variant.claim != Claim::Status);
     let written = claims.flat_map(|variant| variant.statements(Next::Claim));
     let indexed = Index::ALL.map(|index| index.claim().to_owned());
@@ -89,35 +91,35 @@ fn a_lease_is_counted_from_the_present_since_now_is_when_a_transaction_began() {
 }
 
 #[test]
-fn the_query_as_the_course_writes_it_takes_no_claimed_timer_back() {
+fn the_course_query_never_reclaims_a_timer() {
     let written = named("as-the-course-writes-it");
     assert_eq!(worst(written, FaultModel::Crash), Verdict::Silent);
-    // The lease is over, the dashboard says so, and no poll ever takes the timer.
+    // The lease has expired and the dashboard shows it, but no poll reclaims the timer.
     let (lab, state) = play(written, "t~p0~s0~x0~t3");
     assert_eq!((lab.overdue(&state), state.rows.map(|row| row.status)), (2, [Status::Claimed; 2]));
     assert_eq!(lab.apply(&state, &Action::Poll(1)).answer, Answer::Refused(Refusal::NothingDue));
-    // The only difference is the status whose lease is looked at.
-    let mended = Variant { claim: Claim::Lease, ..written };
-    assert_eq!(worst(mended, FaultModel::Crash), Verdict::Absorbed);
-    let (lab, state) = play(mended, "t~p0~s0~x0~t3~p1~s1");
+    // The fix only changes which status the lease check applies to.
+    let fixed = Variant { claim: Claim::Lease, ..written };
+    assert_eq!(worst(fixed, FaultModel::Crash), Verdict::Absorbed);
+    let (lab, state) = play(fixed, "t~p0~s0~x0~t3~p1~s1");
     assert_eq!((lab.overdue(&state), state.rows.map(|row| row.attempts)), (0, [2; 2]));
 }
 
 #[test]
-fn with_a_lease_a_constraint_and_a_cap_no_timer_is_silent_or_doubled_in_any_run() {
+fn a_lease_constraint_and_attempt_limit_prevent_loss_and_duplicates() {
     let right = named("lease");
     for faults in FaultModel::ALL {
         assert!(worst(right, faults) <= Verdict::Absorbed, "{faults:?}");
     }
-    // As often as the lab counts: three deaths anywhere, and time that passes whenever it likes.
+    // The largest fault budget: three crashes at any points, and arbitrary stalls.
     let every = |variant: Variant| {
         let found = every_run(&variant, Within { deaths: 3, is_slow: true });
         (found.runs.iter().map(|run| run.verdict).collect::<Vec<_>>(), found.states)
     };
-    let told = vec![Verdict::DeadLetter, Verdict::Absorbed, Verdict::Once];
-    assert_eq!(every(right), (told.clone(), 21_051));
-    assert_eq!(every(Variant { has_poison: true, ..right }).0, told[..1]);
-    // Each of the three is needed.
+    let result = vec![Verdict::DeadLetter, Verdict::Absorbed, Verdict::Once];
+    assert_eq!(every(right), (result.clone(), 21_051));
+    assert_eq!(every(Variant { has_poison: true, ..right }).0, result[..1]);
+    // The lease, the unique constraint and the attempt limit are each necessary.
     let without_lease = Variant { claim: Claim::Status, ..right };
     assert_eq!(worst(without_lease, FaultModel::Crash), Verdict::Silent);
     assert_eq!(worst(Variant { is_unique: false, ..right }, FaultModel::Crash), Verdict::Doubled);
@@ -125,44 +127,44 @@ fn with_a_lease_a_constraint_and_a_cap_no_timer_is_silent_or_doubled_in_any_run(
 }
 
 #[test]
-fn a_lease_shorter_than_the_work_rings_twice_though_nobody_dies_and_the_constraint_makes_it_once() {
+fn a_lease_shorter_than_the_work_fires_twice_without_a_unique_constraint() {
     let (without, with) =
         (named("lease-shorter-than-work"), named("lease-shorter-than-work-with-constraint"));
     assert_eq!(worst(without, FaultModel::None), Verdict::Doubled);
     assert_eq!(worst(with, FaultModel::None), Verdict::Absorbed);
     for faults in FaultModel::ALL {
-        assert!(worst(with, faults) < Verdict::Open, "{faults:?}: told of, or right");
+        assert!(worst(with, faults) < Verdict::Open, "{faults:?}: correct or dead-lettered");
     }
-    // One timer's work fits into the lease; that of the batch does not.
+    // The lease covers the work on one timer, but not on the whole batch.
     let batch = Variant { work: 2, ..without };
     assert_eq!(worst(batch, FaultModel::None), Verdict::Doubled);
     assert_eq!(worst(Variant { batch: 1, ..batch }, FaultModel::None), Verdict::Once);
     assert_eq!(worst(Variant { lease: 4, ..batch }, FaultModel::None), Verdict::Once);
-    // A longer lease saves work, and makes nothing right: a slow worker still rings twice.
+    // A longer lease reduces duplicates but cannot prevent them: a stalled worker still fires the timer twice.
     assert_eq!(worst(Variant { lease: 4, ..batch }, FaultModel::SlowWork), Verdict::Doubled);
 }
 
 #[test]
-fn a_timer_whose_work_always_fails_is_claimed_for_ever_unless_a_cap_puts_it_among_the_dead_letters() {
+fn a_poison_timer_is_retried_forever_without_an_attempt_limit() {
     let (without, with) = (named("attempts-without-cap"), named("attempts-with-cap"));
     for faults in FaultModel::ALL {
         assert_eq!(worst(without, faults), Verdict::Silent, "{faults:?}");
         assert_eq!(worst(with, faults), Verdict::DeadLetter, "{faults:?}");
     }
-    // It takes a worker's time as often as its lease runs out.
+    // The poison timer is retried every time its lease expires.
     let again = "~t3~p0~s0~s0".repeat(5);
     let (_, state) = play(without, &format!("p0~s0~s0~t3~p0~s0~s0~s0~s0{again}"));
     assert_eq!((state.rows[0].attempts, state.rows[0].rings), (7, 0));
     let (lab, state) = play(with, "p0~s0~s0~t3~p0~s0~s0~s0~s0~t3~p0~s0~s0~t3~p0");
-    let told = lab.apply(&state, &Action::Step(0));
-    assert_eq!(told.answer, Answer::Claimed { dead_letters: 1, leases: [None; 2] });
-    assert_eq!((told.state.rows[0].status, told.state.rows[0].attempts), (Status::Dead, 3));
-    // The failing work is the cause.
+    let result = lab.apply(&state, &Action::Step(0));
+    assert_eq!(result.answer, Answer::Claimed { dead_letters: 1, leases: [None; 2] });
+    assert_eq!((result.state.rows[0].status, result.state.rows[0].attempts), (Status::Dead, 3));
+    // Without the poison timer, the missing attempt limit does no harm.
     assert_eq!(worst(Variant { has_poison: false, ..without }, FaultModel::None), Verdict::Once);
 }
 
 #[test]
-fn without_skip_locked_the_second_worker_waits_and_nothing_is_wrong() {
+fn omitting_skip_locked_blocks_the_second_worker_but_stays_correct() {
     let (waiting, skipping) = (named("without-skip-locked"), named("skip-locked"));
     for faults in FaultModel::ALL {
         assert_eq!(worst(waiting, faults), worst(skipping, faults), "{faults:?}");
@@ -175,7 +177,7 @@ fn without_skip_locked_the_second_worker_waits_and_nothing_is_wrong() {
     let (lab, state) = play(waiting, both_poll);
     assert_eq!(state.workers[1].next, Next::Wait);
     assert_eq!(lab.apply(&state, &Action::Step(1)).answer, Answer::Refused(Refusal::Waiting));
-    // When the first has claimed its timer, the second takes the next; when it dies, the same.
+    // The second worker unblocks when the first commits (and takes the next timer) or crashes (and takes the same timer).
     for (action, hand) in [(Action::Step(0), 2), (Action::Die(0), 1)] {
         let second = lab.apply(&state, &action).state.workers[1];
         assert_eq!((second.next, second.hand), (Next::Claim, hand), "{action:?}");
@@ -183,35 +185,31 @@ fn without_skip_locked_the_second_worker_waits_and_nothing_is_wrong() {
 }
 
 #[test]
-fn a_timer_marked_done_before_its_work_is_lost_with_its_worker() {
+fn a_timer_marked_done_before_its_work_is_lost_in_a_crash() {
     let before = named("done-before-work");
     assert_eq!(worst(before, FaultModel::Crash), Verdict::Silent);
     let (lab, state) = play(before, "p0~s0~s0~x0~t9");
-    assert_eq!(
-        (state.rows[0].status, lab.overdue(&state)),
-        (Status::Done, 0),
-        "it looks as if all were well"
-    );
+    assert_eq!((state.rows[0].status, lab.overdue(&state)), (Status::Done, 0), "the lost timer looks done");
     assert_eq!(worst(before, FaultModel::None), Verdict::Once);
     assert_eq!(worst(Variant { first: First::Work, ..before }, FaultModel::Crash), Verdict::Absorbed);
 }
 
 #[test]
-fn each_variant_that_lacks_something_is_mended_by_the_one_it_names() {
+fn each_flawed_variant_names_a_correct_one_as_its_fix() {
     let worst =
         |variant: &Variant| cells(variant).iter().filter_map(|cell| cell.found.worst()).max().unwrap();
     let waits = |variant: &Variant| cells(variant).iter().any(|cell| cell.found.waits.is_some());
     for variant in variants() {
         let is_right = worst(&variant) < Verdict::Open && !waits(&variant);
         assert_eq!(is_right, variant.mended_by.is_none(), "{}", variant.name);
-        if let Some(mended) = variant.mended_by.map(named) {
-            assert!(mended.mended_by.is_none(), "{}", variant.name);
+        if let Some(fixed) = variant.mended_by.map(named) {
+            assert!(fixed.mended_by.is_none(), "{}", variant.name);
         }
     }
 }
 
-/// Every state of a variant that at most so many steps lead to: without the check, its numbers and its shortcuts. With each the
-/// steps that led there, and the one it was found from.
+/// A reference breadth-first search, without the model checker's state packing and pruning. Returns every state within `depth`
+/// steps, with its distance from the initial state.
 fn every_state(lab: Timers, within: Within, depth: u32) -> Vec<(State, u32)> {
     let mut known = BTreeSet::from([lab.initial()]);
     let (mut found, mut level) = (vec![(lab.initial(), 0)], vec![lab.initial()]);
@@ -243,7 +241,7 @@ fn every_state(lab: Timers, within: Within, depth: u32) -> Vec<(State, u32)> {
 }
 
 #[test]
-fn no_run_is_shorter_than_the_one_that_is_told_and_none_is_overlooked() {
+fn shortest_runs_match_a_reference_search() {
     const DEPTH: u32 = 13;
     for variant in variants() {
         for faults in FaultModel::ALL {
@@ -256,21 +254,24 @@ fn no_run_is_shorter_than_the_one_that_is_told_and_none_is_overlooked() {
                 }
             }
             shortest.sort_by_key(|(verdict, _)| std::cmp::Reverse(*verdict));
-            let told = every_run(&variant, faults.within()).runs;
-            let told: Vec<_> =
-                told.iter().filter(|run| run.length <= DEPTH).map(|run| (run.verdict, run.length)).collect();
-            assert_eq!(told, shortest, "{}, {faults:?}", variant.name);
+            let result = every_run(&variant, faults.within()).runs;
+            let result: Vec<_> = result
+                .iter()
+                .filter(|run| run.length <= DEPTH)
+                .map(|run| (run.verdict, run.length))
+                .collect();
+            assert_eq!(result, shortest, "{}, {faults:?}", variant.name);
         }
     }
 }
 
 #[test]
-fn what_is_called_silent_never_rings_and_everything_else_ends() {
+fn final_verdicts_never_change_and_fair_runs_terminate() {
     for variant in variants() {
         let lab = Timers { variant };
         for (state, _) in every_state(lab, Within { deaths: 1, is_slow: true }, 9) {
             let end = lab.end(&state);
-            assert!(lab.fair(&end).is_none(), "{}: {state:?} goes on for ever", variant.name);
+            assert!(lab.fair(&end).is_none(), "{}: {state:?} never terminates", variant.name);
             for action in lab.actions(&state) {
                 let next = lab.apply(&state, &action).state;
                 for timer in 0..TIMERS {
@@ -283,7 +284,7 @@ fn what_is_called_silent_never_rings_and_everything_else_ends() {
 }
 
 #[test]
-fn each_run_that_was_found_is_played_by_its_link_to_the_verdict_it_is_told_for() {
+fn each_reported_link_replays_to_its_verdict() {
     let mut session = Session::new(Timers { variant: named("lease") });
     for variant in variants() {
         let found = cells(&variant).into_iter().map(|cell| cell.found).chain([every_run(&variant, ALL)]);
@@ -298,7 +299,7 @@ fn each_run_that_was_found_is_played_by_its_link_to_the_verdict_it_is_told_for()
 }
 
 #[test]
-fn what_is_fair_leads_on_to_the_end_that_the_variant_has() {
+fn the_fair_schedule_reaches_the_expected_verdict() {
     let ends = |link: &str| {
         let mut session = Session::new(Timers { variant: Variant::default() });
         session.open(link).unwrap();
@@ -311,17 +312,17 @@ fn what_is_fair_leads_on_to_the_end_that_the_variant_has() {
 }
 
 #[test]
-fn leased_rows_that_stay_in_front_make_each_claim_dearer_until_the_index_leaves_them_out() {
+fn claims_scan_leased_rows_unless_the_index_skips_them() {
     let backlog = Backlog { due: 100_000, batch: 500, workers: 20 };
     let visited = |index| visits(index, backlog).iter().map(|visit| visit.visited).collect::<Vec<_>>();
     let [due, open, pending, moved] = Index::ALL.map(visited);
     assert_eq!((due.len(), due[0], due[199]), (200, 500, 100_000), "done rows stay for good");
     assert_eq!((open[0], open[10], open[19], open[199]), (500, 5_500, 10_000, 10_000));
     assert!(pending == [500; 200] && moved == pending);
-    // The leased rows are the cause: one worker alone leaves none.
+    // Leased rows cause the extra cost: a single worker has none to scan past.
     let alone = visits(Index::Open, Backlog { workers: 1, ..backlog });
     assert!(alone.iter().all(|visit| visit.visited == 500 && visit.leased == 0));
-    // Whatever is asked, there is an answer of bounded length.
+    // The result is bounded even for extreme inputs.
     for index in Index::ALL {
         assert_eq!(visits(index, Backlog { due: 5, batch: 0, workers: 1 }), []);
         let most = visits(index, Backlog { due: u32::MAX, batch: 1, workers: u32::MAX });
@@ -332,15 +333,18 @@ fn leased_rows_that_stay_in_front_make_each_claim_dearer_until_the_index_leaves_
 }
 
 #[test]
-fn each_worker_stands_at_the_queries_of_its_next_move() {
+fn the_listing_marks_each_workers_next_statements() {
     for variant in variants() {
         let lab = Timers { variant };
         let mut state = lab.initial();
         while let Some(action) = lab.fair(&state) {
             let view = lab.view(&state);
             for (number, worker) in view.workers.iter().enumerate() {
-                let stands: Vec<_> = view.lines.iter().filter(|line| line.is_next[number]).collect();
-                assert!(!stands.is_empty() && stands.iter().all(|line| line.of == worker.next), "{stands:?}");
+                let current_lines: Vec<_> = view.lines.iter().filter(|line| line.is_next[number]).collect();
+                assert!(
+                    !current_lines.is_empty() && current_lines.iter().all(|line| line.of == worker.next),
+                    "{current_lines:?}"
+                );
             }
             state = lab.apply(&state, &action).state;
         }
@@ -348,7 +352,7 @@ fn each_worker_stands_at_the_queries_of_its_next_move() {
 }
 
 #[test]
-fn hostile_links_are_refused() {
+fn rejects_invalid_links() {
     for (text, fault) in [
         ("1.timers.p2", LinkFault::Broken),
         ("1.timers.p", LinkFault::Broken),
@@ -362,7 +366,7 @@ fn hostile_links_are_refused() {
         ("1.timers.p0...", LinkFault::Broken),
         ("2.timers.p0", LinkFault::Newer),
         ("1.delivery.s", LinkFault::OtherLab),
-        // These can be read, and name what cannot be done.
+        // These links parse, but contain an action that is rejected.
         ("1.timers.s0", LinkFault::Broken),
         ("1.timers.r0", LinkFault::Broken),
         ("1.timers.p0~t", LinkFault::Broken),
@@ -374,7 +378,7 @@ fn hostile_links_are_refused() {
         assert_eq!(session.open(text), Err(fault), "{text}");
         assert_eq!(*session.state(), State::default(), "{text}");
     }
-    // A worker whom nobody has is no panic, and no link.
+    // An out-of-range worker does not panic, and produces an invalid link.
     let link = Link::to(vec![Action::Poll(200)]).write().unwrap();
     assert_eq!(Link::read(&link), Err(LinkFault::Broken));
     let lab = Timers { variant: Variant::default() };
@@ -408,25 +412,25 @@ fn variant() -> impl Strategy<Value = Variant> {
 }
 
 proptest! {
-    /// On any path of any variant, sensible or not: what is refused changes nothing, and a constraint holds.
+    /// On any path of any variant, however unrealistic, a rejected action changes nothing and the unique constraint holds.
     #[test]
-    fn no_timer_rings_twice_where_a_constraint_forbids_it(
+    fn no_timer_fires_twice_with_a_unique_constraint(
         variant in variant(),
         actions in prop::collection::vec(action(), 0..120),
     ) {
         let lab = Timers { variant };
         let mut state = lab.initial();
         for action in actions {
-            let told = lab.apply(&state, &action);
-            let next = told.state;
-            let is_refused = matches!(told.answer, Answer::Refused(_));
-            prop_assert_eq!(next == state, is_refused, "{:?}", told.answer);
+            let result = lab.apply(&state, &action);
+            let next = result.state;
+            let is_refused = matches!(result.answer, Answer::Refused(_));
+            prop_assert_eq!(next == state, is_refused, "{:?}", result.answer);
             prop_assert_eq!(lab.actions(&state).contains(&action), !is_refused);
             prop_assert!(next.now <= MAX_TICKS);
             for (was, is) in state.rows.iter().zip(&next.rows) {
                 prop_assert!(is.rings >= was.rings && is.rings <= was.rings + 1);
                 prop_assert!(!variant.is_unique || is.rings <= 1);
-                prop_assert!(told.answer != Answer::Died || is == was, "a death changes no row");
+                prop_assert!(result.answer != Answer::Died || is == was, "a crash changes no row");
             }
             let locked = lab.view(&next).rows.iter().filter(|row| row.locked_by.is_some()).count();
             prop_assert_eq!(locked > 0, next.workers.iter().any(|worker| worker.next == Next::Claim));
@@ -435,16 +439,16 @@ proptest! {
     }
 
     #[test]
-    fn no_link_is_a_panic(text in "1\\.timers\\.[ptsxr0-9~.a-z-]{0,60}") {
+    fn arbitrary_links_do_not_panic(text in "1\\.timers\\.[ptsxr0-9~.a-z-]{0,60}") {
         let mut session = Session::new(Timers { variant: named("lease") });
         if session.open(&text).is_err() {
-            prop_assert_eq!(*session.state(), State::default(), "what is refused leaves the session as it was");
+            prop_assert_eq!(*session.state(), State::default(), "a rejected link leaves the session unchanged");
         }
     }
 }
 
 #[test]
-fn a_claim_tells_the_leases_that_it_gave() {
+fn a_claim_reports_the_leases_it_set() {
     let claimed = |variant: &str| {
         let lab = Timers { variant: named(variant) };
         let locked = lab.apply(&lab.initial(), &Action::Poll(0)).state;
@@ -455,7 +459,7 @@ fn a_claim_tells_the_leases_that_it_gave() {
 }
 
 #[test]
-fn a_run_that_is_finished_comes_to_the_end_that_was_told() {
+fn finish_reaches_the_predicted_final_state() {
     for variant in variants() {
         let mut session = Session::new(Timers { variant });
         let end = session.lab().end(session.state());

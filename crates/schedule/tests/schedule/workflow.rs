@@ -1,4 +1,4 @@
-//! A loan run by cron machines and by durable workflows: every death and every fault, and what removing a protection breaks.
+//! Tests of the workflow lab: cron jobs and durable workflows under every fault, and what breaks when a safeguard is removed.
 
 use machine::{Bounds, Check, Ended, LinkFault, Machine as _, Model, Transition};
 use proptest::prelude::{prop, prop_assert, prop_assert_eq, proptest};
@@ -16,30 +16,30 @@ fn named(name: &str) -> Variant {
 }
 
 fn worst(variant: &Variant, within: Within) -> Verdict {
-    every_run(variant, within).worst().unwrap_or_else(|| panic!("{} comes to nothing", variant.name))
+    every_run(variant, within).worst().unwrap_or_else(|| panic!("{} reaches no verdict", variant.name))
 }
 
-/// The state after these actions, none of which is refused.
+/// The state after these actions. Panics if an action is rejected.
 fn after(lab: &Workflow, actions: &[Action]) -> State {
     actions.iter().fold(lab.initial(), |state, action| {
-        let told = lab.apply(&state, action);
-        assert!(!matches!(told.answer, Answer::Refused(_)), "{action:?}: {:?}", told.answer);
-        told.state
+        let result = lab.apply(&state, action);
+        assert!(!matches!(result.answer, Answer::Refused(_)), "{action:?}: {:?}", result.answer);
+        result.state
     })
 }
 
-/// Deaths at each place of a variant, by what comes of them.
-fn deaths(variant: &Variant, verdict: Verdict) -> Vec<(Task, Move)> {
+/// The crash points of a variant that lead to `verdict`.
+fn crash_points(variant: &Variant, verdict: Verdict) -> Vec<(Task, Move)> {
     let points = points(variant).into_iter().filter(|point| point.run.verdict == verdict);
     points.map(|point| (point.task, point.before)).collect()
 }
 
-const DIES_ONCE: Within = Within { crashes: 1, overlaps: 0, refusals: false, rings: false };
+const ONE_CRASH: Within = Within { crashes: 1, overlaps: 0, refusals: false, rings: false };
 const OVERLAPS: Within = Within { crashes: 0, overlaps: 1, refusals: false, rings: false };
 const ALL: Within = Within { crashes: 2, overlaps: 2, refusals: true, rings: true };
 
 #[test]
-fn where_no_worker_dies_and_none_overlaps_all_variants_come_to_the_same() {
+fn all_variants_agree_without_crashes_or_overlaps() {
     let fair = |variant: &Variant| -> Vec<Tally> {
         let cells = cells(variant).into_iter();
         cells
@@ -57,23 +57,23 @@ fn where_no_worker_dies_and_none_overlaps_all_variants_come_to_the_same() {
 }
 
 #[test]
-fn a_status_written_after_the_step_doubles_it_and_one_written_before_leaves_it_stuck() {
+fn a_crash_duplicates_with_status_after_and_gets_stuck_with_status_before() {
     let (after, before) = (named("status-after"), named("status-before"));
-    assert!(deaths(&after, Verdict::Doubled).contains(&(Task::PayOut, Move::Write)));
-    assert!(deaths(&after, Verdict::Stuck).is_empty());
-    // Whatever was marked is stuck, paid or not.
-    let stuck = deaths(&before, Verdict::Stuck);
+    assert!(crash_points(&after, Verdict::Doubled).contains(&(Task::PayOut, Move::Write)));
+    assert!(crash_points(&after, Verdict::Stuck).is_empty());
+    // A crash after the marker is written leaves the loan stuck, whether or not it was paid.
+    let stuck = crash_points(&before, Verdict::Stuck);
     assert!(stuck.contains(&(Task::PayOut, Move::Act)) && stuck.contains(&(Task::PayOut, Move::Write)));
     assert!(stuck.iter().all(|(_, before)| *before != Move::Mark));
-    assert!(deaths(&before, Verdict::Doubled).is_empty());
+    assert!(crash_points(&before, Verdict::Doubled).is_empty());
 }
 
 #[test]
-fn a_reaper_frees_what_was_stuck_and_doubles_what_was_done() {
+fn a_reaper_unblocks_stuck_loans_but_duplicates_side_effects() {
     let reaped = named("status-before-with-reaper");
-    assert!(deaths(&reaped, Verdict::Stuck).is_empty());
-    assert!(deaths(&reaped, Verdict::Doubled).contains(&(Task::PayOut, Move::Write)));
-    // Nobody has to die: a worker that is slow looks dead.
+    assert!(crash_points(&reaped, Verdict::Stuck).is_empty());
+    assert!(crash_points(&reaped, Verdict::Doubled).contains(&(Task::PayOut, Move::Write)));
+    // No crash is needed: the reaper cannot distinguish a slow worker from a crashed one.
     let lab = Workflow { variant: reaped };
     let state = after(
         &lab,
@@ -91,7 +91,7 @@ fn a_reaper_frees_what_was_stuck_and_doubles_what_was_done() {
 }
 
 #[test]
-fn two_polls_that_overlap_pay_twice_unless_the_outside_knows_the_key() {
+fn overlapping_workers_pay_twice_without_an_idempotency_key() {
     for variant in variants() {
         let found = every_run(&variant, OVERLAPS);
         assert_eq!(found.paid_twice.is_some(), !variant.process.steps[4].is_keyed, "{}", variant.name);
@@ -99,16 +99,16 @@ fn two_polls_that_overlap_pay_twice_unless_the_outside_knows_the_key() {
 }
 
 #[test]
-fn the_repaired_cron_machine_is_right_and_needs_what_it_lists() {
+fn the_repaired_cron_job_is_correct_only_with_its_safeguards() {
     let repaired = named("status-and-key");
     assert!(worst(&repaired, ALL) <= Verdict::Compensated);
     let without_keys = Variant { process: Process::loan(false), ..repaired.clone() };
-    assert_eq!(worst(&without_keys, DIES_ONCE), Verdict::Doubled);
+    assert_eq!(worst(&without_keys, ONE_CRASH), Verdict::Doubled);
     let without_guard = Variant { is_guarded: false, ..repaired.clone() };
-    assert_eq!(worst(&without_guard, ALL), Verdict::HalfDone, "a late write sets the row back");
+    assert_eq!(worst(&without_guard, ALL), Verdict::HalfDone, "a late write reverts the row");
     let without_end = Variant { claim: Claim::Mark { is_reaped: false }, ..repaired.clone() };
-    assert_eq!(worst(&without_end, DIES_ONCE), Verdict::Stuck, "a claim that never runs out");
-    // The lease saves work; what makes it right are the keys and the guarded write.
+    assert_eq!(worst(&without_end, ONE_CRASH), Verdict::Stuck, "the claim never expires");
+    // The lease only avoids wasted work. Correctness comes from the idempotency keys and the conditional update.
     let without_claim = Variant { claim: Claim::None, ..repaired.clone() };
     assert!(worst(&without_claim, ALL) <= Verdict::Compensated);
     for need in [Need::Keys, Need::GuardedWrite, Need::Lease, Need::TriesColumn, Need::DueColumn] {
@@ -118,30 +118,30 @@ fn the_repaired_cron_machine_is_right_and_needs_what_it_lists() {
 }
 
 #[test]
-fn the_durable_workflow_is_done_once_or_undone_in_every_run() {
+fn the_durable_workflow_always_completes_once_or_compensates() {
     let variant = named("durable-workflow");
     for faults in FaultModel::ALL {
         assert!(worst(&variant, faults.within()) <= Verdict::Compensated, "{faults:?}");
     }
-    // As often as the lab counts: three deaths and three lost leases, wherever they fall, with every refusal and the timer.
+    // The largest fault budget: three crashes and three lost leases at any points, plus rejections and the timer.
     let found = every_run(&variant, Within { crashes: 3, overlaps: 3, refusals: true, rings: true });
     let verdicts: Vec<Verdict> = found.runs.iter().map(|run| run.verdict).collect();
     assert_eq!((verdicts, found.states), (vec![Verdict::Compensated, Verdict::DoneOnce], 78_026));
 }
 
 #[test]
-fn without_keys_the_durable_workflow_pays_twice_at_the_one_place_between_paying_and_recording() {
+fn without_keys_a_crash_between_paying_and_recording_pays_twice() {
     let at_paying = |name, verdict| -> Vec<Move> {
-        let deaths = deaths(&named(name), verdict).into_iter();
-        deaths.filter(|(task, _)| *task == Task::PayOut).map(|(_, before)| before).collect()
+        let crash_points = crash_points(&named(name), verdict).into_iter();
+        crash_points.filter(|(task, _)| *task == Task::PayOut).map(|(_, before)| before).collect()
     };
     assert_eq!(at_paying("durable-workflow-without-keys", Verdict::Doubled), [Move::Write]);
     assert_eq!(at_paying("durable-workflow-without-keys", Verdict::DoneOnce), [Move::Act]);
     assert_eq!(at_paying("durable-workflow", Verdict::DoneOnce), [Move::Act, Move::Write]);
 }
 
-/// The durable workflow with the money reserved, paid and recorded, and its worker dead.
-const PAID_AND_DEAD: [Action; 14] = [
+/// Actions that reserve, pay and record the payout in the durable workflow, then crash the worker and start a new one.
+const PAID_THEN_RESTARTED: [Action; 14] = [
     Action::Poll,
     FIRST,
     FIRST,
@@ -159,49 +159,49 @@ const PAID_AND_DEAD: [Action; 14] = [
 ];
 
 #[test]
-fn after_a_death_completed_steps_are_answered_from_the_history_and_done_no_second_time() {
+fn completed_steps_are_replayed_without_side_effects_after_a_crash() {
     let lab = Workflow { variant: named("durable-workflow-without-keys") };
-    let mut state = after(&lab, &PAID_AND_DEAD);
+    let mut state = after(&lab, &PAID_THEN_RESTARTED);
     let outside = state.outside;
     for task in [Task::CheckIdentity, Task::AskBureau, Task::ReserveMoney, Task::AwaitSignature, Task::PayOut]
     {
-        let told = lab.apply(&state, &FIRST);
-        assert_eq!((told.answer, told.state.outside), (Answer::Replayed(task), outside));
-        state = told.state;
+        let result = lab.apply(&state, &FIRST);
+        assert_eq!((result.answer, result.state.outside), (Answer::Replayed(task), outside));
+        state = result.state;
     }
     assert_eq!(lab.apply(&state, &FIRST).answer, Answer::Did(Task::Notify));
 }
 
 #[test]
-fn code_that_reads_the_clock_no_longer_fits_its_history_and_is_stuck_with_its_code() {
+fn code_that_reads_the_clock_gets_stuck_on_replay() {
     let lab = Workflow { variant: named("workflow-that-reads-the-clock") };
-    let state = after(&lab, &[&PAID_AND_DEAD[..], &[FIRST, FIRST]].concat());
-    let told = lab.apply(&state, &FIRST);
-    assert_eq!(told.answer, Answer::NonDeterministic(Task::ReserveMoney));
-    let state = told.state;
+    let state = after(&lab, &[&PAID_THEN_RESTARTED[..], &[FIRST, FIRST]].concat());
+    let result = lab.apply(&state, &FIRST);
+    assert_eq!(result.answer, Answer::NonDeterministic(Task::ReserveMoney));
+    let state = result.state;
     assert_eq!(lab.verdict(&state), Verdict::Stuck);
     assert_eq!(lab.apply(&state, &Action::Poll).answer, Answer::Refused(Refusal::Unfit));
     let Stored::History { events, .. } = lab.view(&state).stored else { panic!("it keeps a history") };
     assert!(events.contains(&Event::Took(Branch::Today)) && events.ends_with(&[Event::NonDeterministic]));
-    // Reading the clock is the cause: without it, or without a replay, nothing is stuck.
+    // Getting stuck needs both the clock read and a replay.
     let without = Variant { store: Store::History { reads_clock: false }, ..lab.variant.clone() };
-    assert_eq!(worst(&lab.variant, DIES_ONCE), Verdict::Stuck);
-    assert_eq!(worst(&without, DIES_ONCE), Verdict::DoneOnce);
+    assert_eq!(worst(&lab.variant, ONE_CRASH), Verdict::Stuck);
+    assert_eq!(worst(&without, ONE_CRASH), Verdict::DoneOnce);
     assert_eq!(worst(&lab.variant, Within::default()), Verdict::DoneOnce);
 }
 
 #[test]
-fn tries_and_timers_outlive_the_worker_as_far_as_they_were_written() {
+fn recorded_attempts_and_timers_survive_a_crash() {
     let lab = Workflow { variant: named("durable-workflow") };
     let refuse = Action::Refuse(Which::First);
     let again = [Action::Crash, Action::Lapse, Action::Poll, FIRST];
     let begin = [Action::Poll, FIRST, FIRST, refuse, FIRST, refuse];
-    // The second refusal is written, or not, when the worker dies; then two more come.
+    // The worker crashes after, or before, recording the second rejection. One more rejection follows.
     let written = after(&lab, &[&begin[..], &[FIRST], &again, &[refuse, FIRST]].concat());
     assert_eq!(lab.view(&written).place, Place::Next(Task::Decline));
     let unwritten = after(&lab, &[&begin[..], &again, &[refuse, FIRST]].concat());
     assert_eq!(lab.view(&unwritten).place, Place::Next(Task::AskBureau));
-    // Nobody is at work when the timer rings.
+    // The timer fires while no worker is active.
     let reserved = [Action::Poll, FIRST, FIRST, FIRST, FIRST, FIRST, FIRST, Action::Crash, Action::Ring];
     let state = after(&lab, &reserved);
     let Stored::History { events, .. } = lab.view(&state).stored else { panic!("it keeps a history") };
@@ -210,7 +210,7 @@ fn tries_and_timers_outlive_the_worker_as_far_as_they_were_written() {
 }
 
 #[test]
-fn without_its_tries_its_timer_or_its_compensation_the_process_ends_otherwise() {
+fn removing_retries_the_timer_or_compensation_changes_the_verdict() {
     let variant = named("durable-workflow");
     let with = |change: fn(&mut Process)| {
         let mut variant = variant.clone();
@@ -225,13 +225,13 @@ fn without_its_tries_its_timer_or_its_compensation_the_process_ends_otherwise() 
     let rings = Within { rings: true, ..Within::default() };
     assert_eq!(worst(&variant, rings), Verdict::Compensated);
     assert_eq!(worst(&with(|process| process.steps[3].has_timer = false).variant, rings), Verdict::DoneOnce);
-    // Nothing gives the money free: the customer is told, and it stays reserved.
+    // Without the release step, the loan is declined but the funds stay reserved.
     let kept = with(|process| process.undo[0].task = Task::CheckIdentity);
     assert_eq!(worst(&kept.variant, rings), Verdict::HalfDone);
 }
 
-/// Everything that can be done with a variant, with one death and one overlap; marks are what must never be seen.
-struct Whole(Workflow);
+/// A model of every run with at most one crash and one overlap. Each mark is an invariant violation.
+struct Invariants(Workflow);
 
 const ACTIONS: [Action; 9] = [
     Action::Poll,
@@ -245,7 +245,7 @@ const ACTIONS: [Action; 9] = [
     Action::Ring,
 ];
 
-impl Model for Whole {
+impl Model for Invariants {
     type State = State;
     const MARKS: usize = 5;
     const EDGES: usize = 0;
@@ -267,21 +267,21 @@ impl Model for Whole {
     }
 
     fn step(&self, from: &State, action: u16) -> Option<Transition<State>> {
-        let told = self.0.apply(from, &ACTIONS[usize::from(action)]);
-        let to = told.state;
-        if matches!(told.answer, Answer::Refused(_)) || to.crashes > 1 || to.overlaps > 1 {
+        let result = self.0.apply(from, &ACTIONS[usize::from(action)]);
+        let to = result.state;
+        if matches!(result.answer, Answer::Refused(_)) || to.crashes > 1 || to.overlaps > 1 {
             return None;
         }
         let (was, is) = (self.0.verdict(from), self.0.verdict(&to));
         let is_stuck = was == Verdict::Stuck;
         let seen = [
             is_stuck && is != was,
-            // An engine still notes a signature, or that the timer rang; no worker completes a step.
+            // A stuck run cannot advance, except that an engine still records the signature or the timer.
             is_stuck
-                && told.answer != Answer::Signed
-                && told.answer != Answer::Rang
+                && result.answer != Answer::Signed
+                && result.answer != Answer::Rang
                 && to.durable.place != from.durable.place,
-            // Stuck is the only way not to end: every other state does, where the world is fair.
+            // Without further faults, every run reaches a final verdict.
             self.0.verdict(&self.0.end(&to)) == Verdict::Running,
             was == Verdict::Doubled && is != was,
             State::unpack(to.pack()) != to,
@@ -292,16 +292,16 @@ impl Model for Whole {
 }
 
 #[test]
-fn what_is_called_stuck_never_moves_again_and_everything_else_ends() {
+fn stuck_runs_stay_stuck_and_all_others_terminate() {
     let mut states = Vec::new();
     for variant in variants() {
         let name = variant.name;
-        let mut check = Check::new(Whole(Workflow { variant }), Bounds::default());
+        let mut check = Check::new(Invariants(Workflow { variant }), Bounds::default());
         assert_eq!(check.run(u64::MAX), Ended::Done);
-        for mark in 0..Whole::MARKS {
+        for mark in 0..Invariants::MARKS {
             let path = check.first(mark).map(|witness| check.path(witness));
             let path = path.map(|path| path.iter().map(|&at| ACTIONS[usize::from(at)]).collect::<Vec<_>>());
-            assert_eq!(path, None, "{name} shows {mark}");
+            assert_eq!(path, None, "{name} violates invariant {mark}");
         }
         states.push(check.progress().states);
     }
@@ -309,7 +309,7 @@ fn what_is_called_stuck_never_moves_again_and_everything_else_ends() {
 }
 
 #[test]
-fn each_run_that_was_found_is_played_by_its_link_to_the_verdict_it_is_told_for() {
+fn each_reported_link_replays_to_its_verdict() {
     let mut session = Session::new(Workflow { variant: named("status-before") });
     for variant in variants() {
         let found = cells(&variant).into_iter().map(|cell| cell.found).chain([every_run(&variant, ALL)]);
@@ -324,7 +324,7 @@ fn each_run_that_was_found_is_played_by_its_link_to_the_verdict_it_is_told_for()
 }
 
 #[test]
-fn a_run_ends_as_it_was_told_beforehand() {
+fn prospects_mark_the_verdict_that_the_run_reaches() {
     for variant in variants() {
         let session = Session::new(Workflow { variant });
         let right: Vec<Verdict> =
@@ -337,9 +337,9 @@ fn a_run_ends_as_it_was_told_beforehand() {
 }
 
 #[test]
-fn a_workflow_that_does_not_fit_its_history_goes_on_once_the_code_is_corrected() {
+fn a_nondeterministic_workflow_resumes_once_the_code_is_fixed() {
     let mut session = Session::new(Workflow { variant: named("workflow-that-reads-the-clock") });
-    // The money is reserved while the office is open; the worker dies, and the next one finds it closed.
+    // The funds are reserved while the office is open. The worker crashes, and the next one replays after closing time.
     session.open("1.workflow.p~s6~x~l~p~s3...workflow-that-reads-the-clock").unwrap();
     assert_eq!(session.lab().verdict(session.state()), Verdict::Stuck);
     assert_eq!(session.act(&Action::Poll).unwrap().answer, Answer::Refused(Refusal::Unfit));
@@ -350,7 +350,7 @@ fn a_workflow_that_does_not_fit_its_history_goes_on_once_the_code_is_corrected()
     );
     finish(&mut session).unwrap();
     assert_eq!(session.lab().verdict(session.state()), Verdict::DoneOnce);
-    // It is the same code from then on: another death later does not stop it again.
+    // The fix is permanent: a later crash does not get the run stuck again.
     let link = session.link("").unwrap();
     session.open(&link).unwrap();
     session.back();
@@ -360,21 +360,21 @@ fn a_workflow_that_does_not_fit_its_history_goes_on_once_the_code_is_corrected()
 }
 
 #[test]
-fn a_mark_that_is_set_back_by_hand_lets_the_loan_go_on_and_may_pay_twice() {
-    let mended = |steps: &str| {
+fn resetting_the_marker_unblocks_the_loan_but_can_duplicate_a_side_effect() {
+    let after_reset = |steps: &str| {
         let mut session = Session::new(Workflow { variant: named("status-before") });
         session.open(&format!("1.workflow.{steps}~x~m...status-before")).unwrap();
         finish(&mut session).unwrap();
         session.lab().verdict(session.state())
     };
-    // Who sets it back cannot see whether the money was reserved before the worker died.
-    assert_eq!(mended("p~s3~p~s3~p~s"), Verdict::DoneOnce);
-    assert_eq!(mended("p~s3~p~s3~p~s2"), Verdict::Doubled);
+    // The operator who resets the marker cannot see whether the funds were reserved before the crash.
+    assert_eq!(after_reset("p~s3~p~s3~p~s"), Verdict::DoneOnce);
+    assert_eq!(after_reset("p~s3~p~s3~p~s2"), Verdict::Doubled);
 }
 
-/// Runs a variant undisturbed and pulls the plug at each of its moments.
+/// Runs each variant without faults, then injects a crash at each state of that run.
 #[test]
-fn the_plug_is_pulled_at_any_moment_of_a_run_and_what_comes_of_it_is_what_the_places_to_die_say() {
+fn a_crash_at_any_state_matches_the_verdict_of_its_crash_point() {
     for variant in variants() {
         let mut session = Session::new(Workflow { variant: variant.clone() });
         finish_from(&mut session, 0).unwrap();
@@ -390,8 +390,8 @@ fn the_plug_is_pulled_at_any_moment_of_a_run_and_what_comes_of_it_is_what_the_pl
             let points = points(&variant);
             let mut at =
                 points.iter().filter(|point| (point.task, point.before) == (worker.task, worker.next));
-            let point = at.next().unwrap_or_else(|| panic!("no place for {worker:?}"));
-            // A code that is answered from its history stands at places that it has passed: a death there is none of a step.
+            let point = at.next().unwrap_or_else(|| panic!("no crash point for {worker:?}"));
+            // A replaying worker is on a step that has already completed, so that step's crash point does not apply.
             if !worker.is_replaying {
                 assert_eq!(found, point.run.verdict, "{}: {worker:?}", variant.name);
             }
@@ -400,7 +400,7 @@ fn the_plug_is_pulled_at_any_moment_of_a_run_and_what_comes_of_it_is_what_the_pl
 }
 
 #[test]
-fn the_same_death_is_shown_under_another_variant() {
+fn the_same_crash_can_be_repeated_under_another_variant() {
     let mut session = Session::new(Workflow { variant: named("status-after") });
     let mut under = |name: &str| {
         die_under(&mut session, &named(name)).unwrap();
@@ -409,7 +409,7 @@ fn the_same_death_is_shown_under_another_variant() {
         let worker = scenes[death - 1].workers[0].unwrap();
         (worker.task, worker.next, session.lab().verdict(session.state()))
     };
-    // Nobody died yet: it is the death between paying and writing.
+    // There is no earlier crash to repeat, so the default is used: between paying and recording.
     assert_eq!(under("status-after"), (Task::PayOut, Move::Write, Verdict::Doubled));
     assert_eq!(under("durable-workflow-without-keys"), (Task::PayOut, Move::Write, Verdict::Doubled));
     assert_eq!(under("durable-workflow"), (Task::PayOut, Move::Write, Verdict::DoneOnce));
@@ -422,24 +422,24 @@ fn the_same_death_is_shown_under_another_variant() {
 }
 
 #[test]
-fn each_worker_stands_at_one_line_of_the_code_and_none_where_none_is_at_work() {
+fn the_listing_marks_one_line_per_active_worker() {
     for variant in variants() {
         let lab = Workflow { variant };
         let (mut state, mut moves) = (lab.initial(), 0);
         while !matches!(lab.verdict(&state), Verdict::DoneOnce) {
             let lines = lab.view(&state).lines;
-            let stands = lines.iter().filter(|line| line.is_next[0]).count();
-            assert_eq!(stands, usize::from(state.volatile.workers[0].is_some()), "{lines:?}");
+            let current_lines = lines.iter().filter(|line| line.is_next[0]).count();
+            assert_eq!(current_lines, usize::from(state.volatile.workers[0].is_some()), "{lines:?}");
             let next = [FIRST, Action::Sign, Action::Poll].map(|action| lab.apply(&state, &action));
-            let next = next.into_iter().find(|told| !matches!(told.answer, Answer::Refused(_)));
-            (state, moves) = (next.expect("a fair run goes on").state, moves + 1);
+            let next = next.into_iter().find(|result| !matches!(result.answer, Answer::Refused(_)));
+            (state, moves) = (next.expect("a fair run has a next action").state, moves + 1);
             assert!(moves < 40);
         }
     }
 }
 
 #[test]
-fn links_are_read_as_they_were_written_and_hostile_ones_are_refused() {
+fn links_round_trip_and_invalid_ones_are_rejected() {
     for variant in variants() {
         let link = Link { rules: Some(variant), ..Link::to(ACTIONS.to_vec()) };
         assert_eq!(Link::read(&link.write().unwrap()), Ok(link));
@@ -458,7 +458,7 @@ fn links_are_read_as_they_were_written_and_hostile_ones_are_refused() {
     ] {
         assert_eq!(Link::read(text), Err(fault), "{text}");
     }
-    // Read, but not possible: the second worker is not at work.
+    // This link parses, but cannot be replayed because the second worker is not active.
     let mut session = Session::new(Workflow { variant: named("status-after") });
     session.open("1.workflow.p").unwrap();
     assert_eq!(session.open("1.workflow.p~t"), Err(LinkFault::Broken));
@@ -466,21 +466,21 @@ fn links_are_read_as_they_were_written_and_hostile_ones_are_refused() {
 }
 
 proptest! {
-    /// On any path: a crash keeps what is durable and what happened outside, and what is refused changes nothing.
+    /// On any path, a crash preserves the durable state and the side effects, and a rejected action changes nothing.
     #[test]
-    fn what_is_durable_survives_and_what_is_refused_changes_nothing(
+    fn crashes_keep_durable_state_and_rejected_actions_change_nothing(
         number in 0..variants().len(),
         actions in prop::collection::vec(prop::sample::select(ACTIONS.to_vec()), 0..80),
     ) {
         let lab = Workflow { variant: variants().swap_remove(number) };
         let mut state = lab.initial();
         for action in actions {
-            let told = lab.apply(&state, &action);
-            let next = told.state;
-            let is_refused = matches!(told.answer, Answer::Refused(_));
-            prop_assert_eq!(next == state, is_refused, "{:?}", told.answer);
+            let result = lab.apply(&state, &action);
+            let next = result.state;
+            let is_refused = matches!(result.answer, Answer::Refused(_));
+            prop_assert_eq!(next == state, is_refused, "{:?}", result.answer);
             prop_assert_eq!(lab.actions(&state).contains(&action), !is_refused);
-            if told.answer == Answer::Crashed {
+            if result.answer == Answer::Crashed {
                 prop_assert_eq!((next.durable, next.outside), (state.durable, state.outside));
                 prop_assert_eq!(next.volatile, Volatile::default());
             }
@@ -490,18 +490,18 @@ proptest! {
         }
     }
 
-    /// Whatever stands in the address bar.
+    /// A link comes from the address bar, so it can contain anything.
     #[test]
-    fn no_link_is_a_panic(text in "1\\.workflow\\.[pstfgxlcr0-9~.a-z-]{0,60}") {
+    fn arbitrary_links_do_not_panic(text in "1\\.workflow\\.[pstfgxlcr0-9~.a-z-]{0,60}") {
         let mut session = Session::new(Workflow { variant: named("durable-workflow") });
         if session.open(&text).is_err() {
-            prop_assert_eq!(*session.state(), State::default(), "what is refused leaves the session as it was");
+            prop_assert_eq!(*session.state(), State::default(), "a rejected link leaves the session unchanged");
         }
     }
 }
 
 #[test]
-fn a_run_that_is_finished_comes_to_the_end_that_was_told_also_after_a_crash() {
+fn finish_reaches_the_predicted_final_state_after_a_crash() {
     for variant in variants() {
         let mut session = Session::new(Workflow { variant: variant.clone() });
         for point in points(&variant) {
@@ -513,7 +513,7 @@ fn a_run_that_is_finished_comes_to_the_end_that_was_told_also_after_a_crash() {
             let answer = finish(&mut session).unwrap();
             assert_eq!((*session.state(), session.screen(Some(answer)).view.fair), (end, None));
             assert_eq!(session.lab().verdict(&end), point.run.verdict, "{}", point.run.link);
-            // Where all is over, a poll says so and makes no moment.
+            // Once the run is over, `finish` returns a rejection and adds nothing to the history.
             let moments = session.timeline().len();
             assert!(matches!(finish(&mut session).unwrap(), Answer::Refused(_)), "{}", point.run.link);
             assert_eq!(session.timeline().len(), moments);

@@ -39,7 +39,7 @@ fn only_a_keyed_retry_or_a_reconciliation_is_safe_whichever_message_was_lost() {
 }
 
 #[test]
-fn the_workflow_cannot_tell_a_lost_response_from_a_lost_request() {
+fn a_lost_response_and_a_lost_request_look_the_same_to_the_workflow() {
     let [paid, unpaid] = ["o", "q"].map(|fault| view(fault, "durable-workflow"));
     assert_eq!((paid.payouts, unpaid.payouts), (1, 0));
     assert_eq!(paid.place, unpaid.place);

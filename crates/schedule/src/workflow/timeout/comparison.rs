@@ -27,7 +27,7 @@ pub struct TimeoutRow {
     pub cells: Vec<TimeoutCell>,
 }
 
-/// The worse of the two runs that the worker cannot tell apart: the response was lost, or the request was.
+/// The worse of the two runs that look the same to the worker: a lost response, and a lost request.
 pub fn worst_run(variant: &Variant, recovery: Recovery) -> Run {
     let lab = PayoutTimeout::new(variant.clone());
     let [response_lost, request_lost] = [CallFault::ResponseLost, CallFault::RequestLost].map(|fault| {

@@ -1,6 +1,6 @@
 //! The state machine of a payout timeout, which drives a loan through one faulty call and its recovery.
 
-use crate::workflow::verdict::LONGEST;
+use crate::workflow::verdict::MAX_ACTIONS;
 use crate::workflow::{Action, Answer, Move, State, Task, Variant, Verdict, Which, Worker, Workflow};
 use machine::Machine;
 use serde::Serialize;
@@ -79,9 +79,9 @@ pub enum TimeoutEvent {
     ConfirmedUnpaid,
     /// The reserved funds are released.
     Released,
-    /// The customer is told that the loan was paid.
+    /// The customer is notified that the loan was paid.
     Notified,
-    /// The customer is told that there is no loan.
+    /// The customer is notified that the loan was declined.
     Declined,
 }
 
@@ -135,7 +135,7 @@ impl TimeoutState {
         self.fault.is_some_and(|fault| fault != CallFault::Rejected) && self.recovery.is_none()
     }
 
-    /// An action that does not apply changes nothing.
+    /// Applies an action. An action that is not available leaves the state unchanged.
     fn after(self, action: TimeoutAction) -> Self {
         match action {
             TimeoutAction::Call(fault) if self.fault.is_none() => TimeoutState { fault: Some(fault), ..self },
@@ -156,7 +156,7 @@ impl<'a> Trace<'a> {
         let run = std::iter::successors(Some(workflow.initial()), |loan| {
             workflow.fair(loan, Action::Sign).map(|(_, next)| next)
         });
-        let loan = run.take(LONGEST).find(|loan| loan.volatile.workers[0].is_some_and(is_about_to_pay));
+        let loan = run.take(MAX_ACTIONS).find(|loan| loan.volatile.workers[0].is_some_and(is_about_to_pay));
         Trace { workflow, loan: loan.unwrap_or_default(), events: Vec::new() }
     }
 
@@ -199,14 +199,14 @@ impl<'a> Trace<'a> {
         self.finish();
     }
 
-    /// Sets what the worker does next, and what it believes of the payout, whatever the bank did.
+    /// Overrides the worker's next operation and whether it treats the payout as rejected, regardless of what the bank did.
     fn resume(&mut self, next: Move, is_refused: bool) {
         let worker = &mut self.loan.volatile.workers[0];
         *worker = worker.map(|worker| Worker { next, is_refused, ..worker });
     }
 
     fn finish(&mut self) {
-        for _ in 0..LONGEST {
+        for _ in 0..MAX_ACTIONS {
             let Some((action, _)) = self.workflow.fair(&self.loan, Action::Sign) else { break };
             self.apply(action);
         }

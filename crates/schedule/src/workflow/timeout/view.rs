@@ -1,4 +1,4 @@
-//! The values that a screen shows of a payout timeout.
+//! View models of the payout timeout scenario.
 
 use super::link_codec::TimeoutSession;
 use super::model::{CallFault, PayoutTimeout, Recovery, TimeoutEvent};
@@ -12,7 +12,7 @@ use serde::Serialize;
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct TimeoutView {
-    /// The design, as a link writes it.
+    /// The design, in link notation.
     pub design: String,
     /// Whether the payout has an idempotency key.
     pub is_keyed: bool,
@@ -24,7 +24,7 @@ pub struct TimeoutView {
     pub is_unknown: bool,
     /// The events since the call, oldest first.
     pub events: Vec<TimeoutEvent>,
-    /// How far the loan is, according to the workflow's records.
+    /// The loan's progress, according to the workflow's records.
     pub place: Place,
     /// How often the bank has paid.
     pub payouts: u8,
@@ -32,7 +32,7 @@ pub struct TimeoutView {
     pub verdict: Verdict,
 }
 
-/// All that a screen shows of the current step.
+/// Everything that the screen shows for the current step.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -47,7 +47,7 @@ pub struct TimeoutScreen {
     pub link: Option<String>,
 }
 
-/// What a session shows.
+/// The views of a session.
 pub trait TimeoutViews {
     /// The screen, with the result of the last action.
     fn screen(&self, answer: Option<Verdict>) -> TimeoutScreen;
