@@ -75,7 +75,7 @@ pub struct Analysis<'a> {
 pub struct Source<'a> {
     /// The input's name.
     pub name: String,
-    /// Its decoded contents.
+    /// The input's decoded contents.
     pub export: Export<'a>,
 }
 
@@ -83,11 +83,11 @@ pub struct Source<'a> {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Unreadable {
-    /// The index of its input.
+    /// The index of the input that contains the record.
     pub input: usize,
-    /// Its position in that input.
+    /// The record's location in that input.
     pub place: Place,
-    /// What is wrong with it.
+    /// Why the record could not be parsed.
     pub flaw: Flaw,
 }
 
@@ -95,7 +95,7 @@ pub struct Unreadable {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Detail {
-    /// The index of its input.
+    /// The index of the input that contains the message.
     pub input: usize,
     /// The message, with any stated body encoding applied.
     pub message: Message,
@@ -116,7 +116,7 @@ impl<'a> Analysis<'a> {
         self.results.summary.as_ref()
     }
 
-    /// One row per readable message, in input order, whatever is selected.
+    /// One row per readable message, in input order, regardless of the selection.
     pub fn rows(&self) -> &[Row] {
         &self.results.rows
     }
@@ -131,12 +131,12 @@ impl<'a> Analysis<'a> {
         self.settings.policy.now
     }
 
-    /// The limits in force, with the terms applied.
+    /// The effective limits, after the terms are applied.
     pub fn policy(&self) -> &Policy {
         &self.settings.policy
     }
 
-    /// The terms in force, including the rules.
+    /// The effective terms, including the rules.
     pub fn terms(&self) -> &Terms {
         &self.settings.terms
     }
@@ -185,7 +185,7 @@ impl<'a> Analysis<'a> {
             || self.rows()[self.selection()].iter().any(|row| row.stopped().is_some())
     }
 
-    /// All messages, grouped by what holds them.
+    /// All messages, grouped by the gate and reason that hold them.
     pub fn batch(&self) -> Batch {
         let inquiries: Vec<Inquiry> = self.rows().iter().map(Row::inquiry).collect();
         Batch::new(&inquiries, self.rows().iter().filter_map(Row::schema))
@@ -204,7 +204,7 @@ impl<'a> Analysis<'a> {
         Some(self.settings.ledger.as_ref()?.count_matches(self.rows().iter().filter_map(Row::operation)))
     }
 
-    /// Decides again with other options. The system stays as it was when the inputs were opened.
+    /// Reruns the analysis with new options. The inputs are not reopened, so a different `system` has no effect.
     ///
     /// # Errors
     /// When an option is invalid. The analysis is then unchanged.

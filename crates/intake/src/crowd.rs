@@ -1,17 +1,18 @@
-//! Many dead letters to try: ten thousand payments as SQS shows them, of which some may never go.
+//! Generates a large sample export: 10,000 SQS payment messages, some of which cannot be redriven.
 
 use crate::read::body::hexadecimal;
 use md5::{Digest as _, Md5};
 use std::fmt::Write as _;
 
-/// How many letters there are.
-const LETTERS: u32 = 10_000;
+/// The number of messages to generate.
+const MESSAGE_COUNT: u32 = 10_000;
 
 const DAY: u64 = 86_400_000;
 
-/// Lines of SQS messages that died within the hours before `now`, in milliseconds since 1970-01-01T00:00:00Z.
+/// Generates a sample export of 10,000 SQS dead letters as JSON Lines. `now` is in milliseconds since the Unix epoch.
 ///
-/// Some are of an older schema, some are days old, and some are one payment with two bodies.
+/// Most were sent one to three hours before `now`. Some have an older schema, some are 12 days old, and some share an
+/// operation ID but have different bodies.
 ///
 /// ```
 /// let reading = intake::read(intake::crowd(1_773_489_600_000).as_bytes(), None);
@@ -19,10 +20,10 @@ const DAY: u64 = 86_400_000;
 /// ```
 pub fn crowd(now: u64) -> String {
     let mut lines = String::new();
-    for number in 0..LETTERS {
+    for number in 0..MESSAGE_COUNT {
         let schema = if number % 24 == 7 { "payment.v1" } else { "payment.v2" };
         let age = if number % 118 == 3 { 12 * DAY } else { u64::from(number) * 700 };
-        // Two letters of one payment, the second over another amount.
+        // Occasionally reuse the previous message's operation ID with a different amount.
         let (payment, amount) =
             if number % 193 == 1 { (number - 1, 4990) } else { (number, 1000 + number % 700) };
         let body = format!(

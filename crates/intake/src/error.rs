@@ -42,7 +42,7 @@ pub(crate) enum ErrorKind {
     MissingAuthor,
 }
 
-/// A line of an input. The default stands for a value that came from no file.
+/// A file name and line number. The default is for a value that did not come from a file.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Location {
     file: Option<String>,

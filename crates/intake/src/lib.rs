@@ -4,18 +4,21 @@
 //! export's evidence and the user's [`Options`]. The `report` crate formats the resulting [`Analysis`]. To read messages without
 //! deciding, use [`Export`].
 //!
-//! [`read()`], [`decide()`] and the other functions on [`Record`] are adapters for earlier releases.
+//! A *term* is a named option, such as `ttl`. A *statement* is a fact that the user asserts, such as "the cause is fixed". A message
+//! that does not pass every gate is *held* in the DLQ.
+//!
+//! [`read()`], [`decide()`] and the other functions on [`Record`] keep the API of earlier releases working.
 //!
 //! # Decisions
 //!
-//! - **A missing fact stays missing.** No count is a number of redrives, and unknown is not zero. An unknown fact passes no gate.
-//! - **No gate is judged here.** This crate only says what each gate is based on.
-//! - **A paste is read as bytes and never printed again.** So a body keeps its hash. Lost bytes are reported, not repaired.
-//! - **One file for each system**, under `read/families/`. The first family that fits a record reads it.
-//! - **Commands are text for a person**, and are never run here. Every value of the paste is quoted.
-//! - **A paste can contain anything.** `cargo xtask fuzz MINUTES` changes the samples at random. It fails on a panic, a hang, or more
-//!   than 32 bytes of memory for each byte of the paste.
-//! - **Real tools are the judges of what is read.** `tests/intake/exports` has what servers and their tools printed, with hashes
+//! - **Missing values stay missing.** Attempts are not redrives, and unknown is not zero. An unknown fact passes no gate.
+//! - **The gate logic is in `lifecycle`.** This crate only supplies the evidence for each gate.
+//! - **An export is parsed as bytes and never re-serialized**, so a body keeps its hash. Lost bytes are reported, not repaired.
+//! - **Each system has its own parser**, under `read/families/`. The first parser that recognizes a record reads it.
+//! - **Redrive commands are printed for the user** and never run here. Every value taken from the export is quoted.
+//! - **Input is untrusted.** `cargo xtask fuzz MINUTES` mutates the samples at random. It fails on a panic, a hang, or more
+//!   than 32 bytes of memory per input byte.
+//! - **The parsers are tested against real output.** `tests/intake/exports` has what servers and their tools printed, with hashes
 //!   that the producers computed.
 
 #![forbid(unsafe_code)]
@@ -75,6 +78,6 @@ pub use summary::held::{BlockedGroup, FirstDeletion};
 pub use summary::overview::{MessageGroup, Notice, OpenQuestion, Outcome, Overview};
 pub use summary::tool_call::{CallOutcome, ToolCall};
 
-/// A sign of an earlier redrive.
+/// The deprecated name of [`RedriveSign`]: an indication of an earlier redrive.
 #[deprecated(note = "it is `RedriveSign`: evidence is what gates judge")]
 pub type Evidence = RedriveSign;

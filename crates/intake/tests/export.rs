@@ -1,4 +1,4 @@
-//! The streaming reader, and the released readers as its adapters.
+//! Tests the streaming `Export` reader, and the backward-compatible `read` functions built on it.
 
 #![expect(clippy::disallowed_methods, reason = "the tests read sample files")]
 

@@ -1,4 +1,4 @@
-//! One operation in several queues, the script's ledger, and evidence files as providers export them.
+//! Tests operations that failed in several queues, the `redrive.py` ledger, and evidence files as providers export them.
 
 use intake::{Analysis, Input, Join, Ledger, Options, Terms, analyze};
 use serde_json::{Value, json};
@@ -50,7 +50,7 @@ fn run(messages: &[Value], options: &Options) -> Result<Analysis<'static>, intak
         .map(Analysis::into_owned)
 }
 
-/// Each message's reason, which rereading it must confirm; or the error's code.
+/// Each message's reason, or the error's code. Also checks that rereading a message gives the same reasons.
 fn reasons(messages: &[Value], options: &Options) -> Vec<&'static str> {
     let analysis = match run(messages, options) {
         Ok(analysis) => analysis,

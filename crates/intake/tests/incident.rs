@@ -1,4 +1,4 @@
-//! Groups, evidence files and rules, on the sample incident and on small exports.
+//! Tests groups, evidence files and rules, on the sample incident and on small exports.
 
 use intake::{
     Analysis, Cause, Effect, Error, Input, Join, Ledger, Options, Question, Reason, Row, Terms, analyze,
@@ -77,7 +77,7 @@ fn with_provider(ids: &[&str], csv: &str) -> Vec<&'static str> {
 }
 
 #[test]
-fn the_incident_matches_its_truth() {
+fn the_sample_incident_has_its_expected_results() {
     let terms = json!({"supports": "order.v2", "unedited": null, "rules": [
         {"where": {"consumer-log.error": "KeyError: tax_rate"}, "effect": "none"},
         {"where": {"provider.status": "not_charged"}, "effect": "none"},
@@ -149,7 +149,7 @@ fn a_groups_selector_becomes_a_rule_that_survives_saving() {
 }
 
 #[test]
-fn groups_are_bounded_and_errors_that_differ_by_id_are_one() {
+fn groups_are_bounded_and_errors_that_differ_by_id_share_a_group() {
     let export = sqs((0..1_100).map(|it| json!({"type": it})));
     let groups = run(&export, &Options::default()).unwrap().overview().groups;
     assert_eq!((groups.len(), groups[50].count, &groups[50].selector), (51, 1_050, &None));

@@ -1,4 +1,4 @@
-//! Readers agree with what each system writes, and refusals identify the input.
+//! Tests that the parsers handle each system's output, and that read errors identify the kind of input.
 
 #![expect(clippy::disallowed_methods, reason = "the tests read sample files")]
 
@@ -176,7 +176,7 @@ fn dashboard_and_client_output_is_read() {
 }
 
 #[test]
-fn refusals_identify_the_input() {
+fn read_errors_identify_the_kind_of_input() {
     let refusal = |text: &str, system| {
         Export::open(text.as_bytes(), system).unwrap().messages().finish().unwrap_err().code
     };
@@ -207,7 +207,7 @@ fn service_bus_dates_from_older_serializers_are_read() {
 }
 
 #[test]
-fn a_body_that_the_service_bus_sdk_parsed_has_a_next_step() {
+fn a_body_that_the_service_bus_sdk_parsed_has_a_warning() {
     for (body, is_parsed) in
         [(json!("a"), true), (json!({}), true), (json!({"type": "Buffer", "data": [97]}), false)]
     {

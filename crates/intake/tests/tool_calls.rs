@@ -1,4 +1,4 @@
-//! Tool calls in the dumps of agent frameworks.
+//! Tests the parsing of tool calls in dumps from agent frameworks.
 
 use intake::CallOutcome::{
     Approved, AwaitingApproval, Failed, NoResult, Paused, Rejected, Succeeded, TimedOut,
@@ -195,7 +195,7 @@ fn the_released_reader_refuses_new_systems_and_still_reads_a_providers_copy() {
 }
 
 #[test]
-fn a_custom_rejection_is_no_success_and_releases_no_repeat() {
+fn a_custom_rejection_is_not_a_success_and_its_repeat_is_held() {
     let call = |id| json!({"type": "function_call", "call_id": id, "name": "refund", "arguments": ARGUMENTS});
     for (output, outcome) in [
         ("Refund denied by finance.", Rejected),

@@ -1,37 +1,37 @@
-//! The released body, whose hashes are computed in advance.
+//! The backward-compatible body type, with precomputed hashes.
 
 use crate::read::{inside, message};
 use crate::{Absence, BodyEncoding, Layer, Loss};
 use serde::Serialize;
 
-/// A body's bytes, and how far they are those that were sent.
+/// A message body, and whether its bytes match what the producer sent.
 ///
-/// The bytes are not serialised: a page asks for them by themselves.
+/// The bytes are not serialized: the UI requests them separately.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Body {
-    /// The bytes after [`Body::layers`] were taken off.
+    /// The bytes after [`Body::layers`] were decoded.
     #[serde(skip)]
     pub bytes: Vec<u8>,
-    /// The path of the field that holds them.
+    /// The path of the field that holds the body.
     pub path: String,
-    /// How many bytes there are.
+    /// The length in bytes.
     pub length: u64,
-    /// What was taken off, outermost first.
+    /// The encodings and envelopes that were removed, outermost first.
     pub layers: Vec<Layer>,
     /// The media type that the record declares.
     pub content_type: Option<String>,
-    /// Whether they are the bytes that were sent, byte for byte.
+    /// Whether the bytes are unaltered from what the producer sent.
     pub is_exact: bool,
-    /// Whether none are missing.
+    /// Whether the body is whole, not truncated.
     pub is_complete: bool,
-    /// Why they are not exact or not complete.
+    /// Why the body is inexact or incomplete.
     pub loss: Option<Loss>,
-    /// How the tool printed it, as a person says; absent where nobody was asked, or has answered.
+    /// The encoding that the user chose for an ambiguous body; absent if the user has not chosen one.
     pub encoding: Option<BodyEncoding>,
-    /// SHA-256 of the bytes in 64 hexadecimal digits; only when they are exact and complete.
+    /// The SHA-256 of the bytes as 64 hexadecimal digits; present only if the body is exact and complete.
     pub sha256: Option<String>,
-    /// SHA-256 of the characters in the paste, where those are all there is; it is *not* the hash of what was sent.
+    /// The SHA-256 of the export's own JSON text, if that is all there is. It is *not* the hash of what was sent.
     pub span_sha256: Option<String>,
 }
 
@@ -40,9 +40,9 @@ pub struct Body {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Content {
-    /// It is here, maybe of no bytes.
+    /// The body, which may be empty.
     Body(Body),
-    /// There is none.
+    /// The reason that the record has no body.
     Absent(Absence),
 }
 
@@ -52,9 +52,9 @@ impl Body {
         str::from_utf8(&self.bytes).ok()
     }
 
-    /// What the bytes hold as base64, when a person says that they are it; `None` when they are none.
+    /// Decodes the body as base64; `None` if it is not valid base64.
     ///
-    /// Nothing here says so by looks: text can be base64 by accident.
+    /// Base64 is never detected automatically, because plain text can be valid base64 by accident.
     ///
     /// ```
     /// let reading = intake::read(br#"{"MessageId":"m","Body":"cGFy"}"#, None);

@@ -1,4 +1,4 @@
-//! The decision functions on [`Record`], as adapters. A later [`Reason`](crate::Reason) becomes the closest [`Why`].
+//! The backward-compatible decision API on [`Record`]. A newer [`Reason`](crate::Reason) maps to the closest [`Why`].
 
 use crate::decide::evaluate;
 use crate::decide::identity::{BatchEvidence, operation_of};
@@ -13,50 +13,50 @@ use crate::{
 use lifecycle::Gate;
 use serde::Serialize;
 
-/// The decision on a record.
+/// Whether a record can be redriven, and the result at each gate.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Decision {
     /// The eight gates, in order.
     pub gates: Vec<Judged>,
-    /// The first that does not pass; absent when all do.
+    /// The first gate that does not pass; absent if the record can be redriven.
     pub stopped: Option<Gate>,
-    /// The code that the record is held with.
+    /// That gate's hold code, such as `approval_required`.
     #[cfg_attr(feature = "types", ts(as = "Option<lifecycle::HoldReason>"))]
     pub reason: Option<&'static str>,
-    /// The operation, where its path is chosen.
+    /// The operation ID, if its path is set and has a value.
     pub operation: Option<String>,
-    /// Age in seconds, where the creation is known; negative when it lies ahead.
+    /// The age in seconds, if the creation time is known; negative if that is in the future.
     pub age_seconds: Option<i64>,
-    /// Redrives so far, where they are known.
+    /// The number of earlier redrives, if known.
     pub redrives: Option<u32>,
-    /// Redrives after this one; only when every gate passes.
+    /// The redrive count including this redrive; present only if every gate passes.
     pub redrives_after: Option<u32>,
-    /// Redrives allowed, where that is said.
+    /// The number of redrives allowed, if set.
     pub redrive_budget: Option<u32>,
-    /// When the broker deletes it, where that is known.
+    /// When the broker deletes the message, if known.
     pub deletion: Option<Deletion>,
-    /// How many records of the paste have its ordering key and come after it: they wait while it is held.
+    /// How many later records in the export have the same ordering key, and so are blocked while this one is held.
     pub waiting: u32,
 }
 
-/// A gate, what became of it, and what it stands on.
+/// One gate's result and its evidence.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Judged {
-    /// Which.
+    /// The gate that was evaluated.
     pub gate: Gate,
-    /// What became of it.
+    /// Whether the gate passed, stopped the message or was not reached.
     pub verdict: lifecycle::Verdict,
-    /// Whether its condition is known to hold, or not to; absent when unknown.
+    /// Whether the gate's condition is met; absent if unknown.
     pub holds: Option<bool>,
-    /// What its fact stands on.
+    /// Where the evidence comes from.
     pub basis: Basis,
-    /// Why.
+    /// Why the condition is met, not met or unknown.
     pub why: Why,
-    /// The field that shows it, where one does.
+    /// The path of the field that has the evidence, if any.
     pub path: Option<String>,
-    /// Who states it and from what, where a person does.
+    /// The author and source of the statement, if the evidence is a user's statement.
     pub said: Option<Word>,
 }
 
@@ -115,7 +115,7 @@ pub fn inquire(record: &Record, policy: &Policy, said: &Statement, decision: &De
     Inquiry::from_gates(decision.gates.iter().map(state))
 }
 
-/// How each record relates to the others, in order. The same operation at two consumers is two deliveries.
+/// Finds each record's duplicates and ordering context, in order. One operation at two consumers is not a duplicate.
 pub fn siblings(records: &[Record], policy: &Policy) -> Vec<Beside> {
     let mut strings = Interner::default();
     let fingerprint = |message: Message| {

@@ -1,4 +1,4 @@
-//! The released enums of systems and their export variants.
+//! The backward-compatible enums of systems and their export variants.
 
 use super::map_ids;
 use crate::{System, VariantId};
@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 macro_rules! formats {
     ($($variant:ident $system:ident $id:tt $name:tt $doc:tt;)+) => {
-        /// A system that wrote the record; where one lies inside another, the inner one.
+        /// The broker or framework that wrote a record. For a format nested in a transport, it is the inner one.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
         #[cfg_attr(feature = "types", derive(ts_rs::TS))]
         pub enum Format {
@@ -14,7 +14,7 @@ macro_rules! formats {
         }
 
         impl Format {
-            /// Every system in this enum, with its ID and display name. [`System::ALL`] also has later ones.
+            /// Every system in this enum, with its ID and display name. [`System::ALL`] also has newer systems.
             pub const ALL: &[(Format, &str, &str)] = &[$((Format::$variant, $id, $name),)+];
         }
 
@@ -64,26 +64,26 @@ formats! {
     River RIVER "river" "River" "A River job.";
 }
 
-/// Which of a system's forms a record has.
+/// The queue type, transport or export tool within a system.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Variant {
-    /// The system has one form only, or its plain one.
+    /// The system's default or only format.
     Plain,
-    /// SQS, a standard queue.
+    /// An SQS standard queue.
     Standard,
-    /// SQS, a queue that keeps order.
+    /// An SQS FIFO queue.
     Fifo,
-    /// SNS in the body of SQS; EventBridge and Lambda likewise.
+    /// Carried in an SQS message, as from SNS, EventBridge or Lambda.
     InSqs,
-    /// In RabbitMQ.
+    /// Carried in a RabbitMQ message.
     InRabbitmq,
-    /// In Redis.
+    /// Stored in Redis.
     InRedis,
     /// Rebus in RabbitMQ.
     Rebus,
-    /// A report of `EasyNetQ` in RabbitMQ, with the message inside.
+    /// An `EasyNetQ` error report in RabbitMQ, which wraps the message.
     #[serde(rename = "easynetq")]
     EasyNetQ,
     /// Kafka Connect's error headers.
@@ -98,37 +98,37 @@ pub enum Variant {
     Streams,
     /// Kafka's own dead-letter headers, for the consumers of a share group.
     ShareGroup,
-    /// Service Bus as its software kit peeks.
+    /// A Service Bus message peeked with the SDK.
     SdkPeek,
     /// Service Bus Explorer's export.
     ServiceBusExplorer,
-    /// Pub/Sub, pulled.
+    /// A message from a Pub/Sub pull subscription.
     Pull,
-    /// Pub/Sub, pushed.
+    /// A message from a Pub/Sub push subscription.
     Push,
-    /// A task as its monitor shows it.
+    /// A task as its monitoring dashboard shows it.
     Monitor,
-    /// A task as a program of Go prints it.
+    /// An Asynq `TaskInfo`, as a Go program prints it.
     TaskInfo,
-    /// A job hash as Redis holds it.
+    /// A job as its Redis hash stores it.
     RedisHash,
-    /// A job as the board's interface answers.
+    /// A BullMQ job as a dashboard's API returns it.
     BoardApi,
     /// Wrapped by Rails' ActiveJob.
     ActiveJob,
-    /// Lambda, one failed asynchronous invocation.
+    /// One failed asynchronous Lambda invocation.
     Invocation,
-    /// Lambda, a batch of stream records.
+    /// A batch of stream records that Lambda failed to process.
     StreamBatch,
     /// Lines of header names and values.
     HeaderText,
-    /// NATS, an advisory that a message is given up.
+    /// A NATS advisory that delivery of a message has stopped.
     Advisory,
-    /// NATS, a stored message.
+    /// A message stored in a NATS stream.
     StoredMessage,
-    /// Temporal, an event of a workflow's history.
+    /// An event in a Temporal workflow's history.
     HistoryEvent,
-    /// Temporal, a task of the server's own queue.
+    /// A task from the Temporal server's internal queue.
     ServerTask,
     /// ActiveMQ Artemis.
     Artemis,

@@ -1,4 +1,4 @@
-//! Released types and functions, as adapters. Their enums are frozen: add to the open IDs instead.
+//! Adapters that keep the API of earlier releases working. Their enums are frozen: add new values to the open ID types.
 
 mod body;
 mod decision;

@@ -1,52 +1,52 @@
-//! The released readers, which collect a whole export.
+//! The backward-compatible `read` functions, which parse a whole export into memory.
 
 use super::{Format, Record, Refusal};
 use crate::read::source;
 use crate::{Broken, Detection, Encoding, Export, Form, Mark, ReadError, ReadErrorCode};
 use serde::Serialize;
 
-/// What a paste holds.
+/// The result of parsing an export.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Reading {
-    /// How the text is encoded; absent when it is refused.
+    /// The text encoding; absent if the input is empty or cannot be decoded.
     pub encoding: Option<Encoding>,
-    /// How the records stand in it; absent when it is refused.
+    /// The layout of the records, such as a JSON array or JSON Lines; absent if the input is blank or cannot be decoded.
     pub form: Option<Form>,
-    /// The system of the first record that is read, and by what it was told.
+    /// The system of the first parsed record, and how it was detected.
     pub recognition: Option<Recognition>,
-    /// The records in the order of the paste.
+    /// The parsed records, in export order.
     pub records: Vec<Record>,
-    /// What could not be read, in the order of the paste.
+    /// The records that could not be parsed, in export order.
     pub broken: Vec<Broken>,
-    /// Why no record is read at all.
+    /// The error, if no record could be parsed.
     pub refusal: Option<Refusal>,
 }
 
-/// Which system a record is of, and by what it was told.
+/// The detected system, and how it was detected.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Recognition {
     /// The system.
     pub format: Format,
-    /// By what it was told.
+    /// The feature that identified the system.
     pub because: Because,
 }
 
-/// By what a system was told.
+/// The detection reason: the feature of a record that identified its system.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Because {
-    /// Which kind of mark.
+    /// The kind of feature.
     pub mark: Mark,
     /// The path of the field, or the name or the start of a line.
     pub path: String,
 }
 
-/// Reads a paste: its system, its records, and what of it is broken.
+/// Parses an export into its system, its records and a list of unreadable records.
 ///
-/// `wanted` names the system instead of its recognition; a record that is clearly of another is listed as broken then.
-/// The time is linear in the length, and the memory a small multiple of it.
+/// `wanted` selects the system instead of detecting it. A record that clearly belongs to another system is then listed as broken.
+/// Time is linear in the input size, and memory use is a small multiple of that size.
 ///
 /// ```
 /// let reading = intake::read(br#"{"Messages":[{"MessageId":"m-1","Body":"{\"operation_id\":\"pay-1\",\"n\":1.0}"}]}"#, None);
@@ -63,7 +63,7 @@ pub fn read(bytes: &[u8], wanted: Option<Format>) -> Reading {
     }
 }
 
-/// The same, with the text of the paste as its places count it.
+/// Like [`read`], and also returns the decoded text that the records' offsets refer to.
 ///
 /// ```
 /// let (reading, text) = intake::read_and_keep(br#"{"MessageId":"m-1","Body":"x"}"#.to_vec(), None);
@@ -73,7 +73,7 @@ pub fn read_and_keep(bytes: Vec<u8>, wanted: Option<Format>) -> (Reading, String
     (read(&bytes, wanted), text_of(bytes))
 }
 
-/// The decoded text that a record's place refers to; empty for a binary file.
+/// The decoded text that a record's `place` refers to; empty for a binary file.
 pub fn text_of(bytes: Vec<u8>) -> String {
     source::Source::from_vec(bytes).map(|source| source.text.into_owned()).unwrap_or_default()
 }

@@ -1,4 +1,4 @@
-//! The released form of a message, and the functions that take it.
+//! The backward-compatible form of a message, and the functions that take it.
 
 use super::{Body, Caution, Content, Format, Variant, Warning};
 use crate::decide::body_time::BodyTime;
@@ -12,52 +12,52 @@ use serde::Serialize;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-/// One dead letter as evidence.
+/// A dead letter, parsed from an export.
 ///
-/// It states what the paste says and where. It does *not* decide anything, and a fact that the paste does not hold is absent,
+/// It records what the export contains and where, and makes no redrive decision. A value that the export lacks is absent,
 /// never zero.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Record {
-    /// Where it stands in the paste.
+    /// The record's location in the export.
     pub place: Place,
     /// The system that wrote it.
     pub format: Format,
-    /// Which of the system's forms it has.
+    /// The queue type, transport or export tool within that system.
     pub variant: Variant,
-    /// What kind of thing it is.
+    /// Whether the record is a message, a pointer to one, or other failure data.
     pub nature: Nature,
-    /// What the business operation may be called; the person chooses a path once for each source.
+    /// Candidates for the business operation's ID (its idempotency key). The user selects one path per source.
     pub operations: Vec<Candidate>,
-    /// The broker's own id of the message.
+    /// The broker's message ID.
     pub broker_id: Option<Found>,
-    /// The kind of message, with its version where one is told.
+    /// The message types that the message declares, with their versions if present.
     pub schemas: Vec<Schema>,
     /// The body, or why there is none.
     pub body: Content,
-    /// What a redrive must send, where that is more than the body.
+    /// The envelope around the body, if a redrive must send that instead.
     pub envelope: Option<Body>,
-    /// A digest of the envelope's or else the body's bytes that the export declares.
+    /// The export's checksum of the envelope, or of the body if there is no envelope.
     pub declared_digest: Option<Digest>,
-    /// The path of the field that shows that it was put aside; absent where a message that is still live looks the same.
+    /// The path of the field that proves that the message was dead-lettered; absent if a live message would look the same.
     pub put_aside: Option<String>,
-    /// Four different times, never one.
+    /// The message's four lifecycle timestamps, which are never substituted for each other.
     pub clocks: Clocks,
-    /// What the export counts, each with its meaning; none of it is a number of redrives.
+    /// Attempt and delivery counters, each with its meaning. None of them counts redrives.
     pub attempts: Vec<Count>,
-    /// What is known of earlier redrives.
+    /// Evidence of earlier redrives.
     pub redrives: Redrives,
-    /// Why it failed, as the export says.
+    /// Why the message failed, according to the export.
     pub failure: Failure,
-    /// Where it came from.
+    /// Where the message came from, such as its queue, topic or partition.
     pub source: Vec<Origin>,
-    /// What keeps it in order with others: a group, a session, a key.
+    /// The key that orders it with other messages: a message group, session or partition key.
     pub ordering_key: Option<Found>,
-    /// A trace that it belongs to.
+    /// The distributed tracing ID or context.
     pub trace_id: Option<Found>,
-    /// When its producer said that it would be of no more use.
+    /// The expiry time that the producer set.
     pub expires_at: Option<Time>,
-    /// What a person must know before trusting a field.
+    /// Warnings to review before relying on a field.
     pub warnings: Vec<Warning>,
     #[serde(skip)]
     kept_since: Option<Time>,
@@ -139,7 +139,7 @@ impl From<&Record> for Message {
 }
 
 impl Record {
-    /// Converts a message; `None` if [`Format`] lacks its system. Later warnings are omitted, and a later variant becomes `Plain`.
+    /// Converts a message; `None` if [`Format`] lacks its system. Newer warnings are omitted, and a newer variant becomes `Plain`.
     pub fn from_message(message: Message) -> Option<Self> {
         let format = Format::released(message.system)?;
         let variant = Variant::released(message.variant).unwrap_or(Variant::Plain);
@@ -161,10 +161,10 @@ impl Record {
         self.envelope.as_ref().or(self.body())
     }
 
-    /// Gives the record the body and the key that it has when its tool printed them so, or again those that were read.
+    /// Applies the user's choice of encoding to the body and the ordering key. `None` restores the values as parsed.
     ///
-    /// It does nothing where the tool says itself how it prints. What is said to be base64 and is none stays as it is, and the body
-    /// keeps its loss.
+    /// Has no effect unless the body could be either text or base64. A value that is not valid base64 stays unchanged, and such a
+    /// body keeps its `loss`.
     ///
     /// ```
     /// use intake::{BodyEncoding, read};
@@ -190,11 +190,10 @@ impl Record {
     }
 }
 
-/// The command that sends a record again, or why there is none: one that cannot keep what it promises is not given. `file` is the
-/// name under which the exact bytes were saved.
+/// Builds the command that redrives a record. `file` is the name of the file in which the exact bytes were saved.
 ///
 /// # Errors
-/// Says why there is no command.
+/// When a gate holds the record, or no command can redrive it unchanged. [`NoCommand`] gives the reason.
 ///
 /// ```
 /// use intake::{Decision, read, resend};
@@ -213,7 +212,7 @@ pub fn resend(record: &Record, decision: &Decision, file: &str) -> Result<Resend
     Message::from(record).resend(decision, file)
 }
 
-/// Where in `text` that stands which was read of a record; in order, and none within another.
+/// Locates the record's parsed values in `text`. The passages are in order and do not overlap.
 ///
 /// ```
 /// use intake::{Beside, Ledger, Policy, Statement, decide, passages, read};
@@ -232,7 +231,7 @@ pub fn excerpt(text: &str, record: &Record, decision: &Decision) -> Vec<Piece> {
     Message::from(record).excerpt(text, decision)
 }
 
-/// The paths at which records may have their operation's name, with how many have one there; the commonest first.
+/// The candidate paths of the operation ID with their record counts, the most common first.
 ///
 /// ```
 /// let reading = intake::read(br#"[{"MessageId":"a","Body":"{\"id\":1}"},{"MessageId":"b","Body":"x"}]"#, None);

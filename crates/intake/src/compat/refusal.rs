@@ -1,112 +1,112 @@
-//! The released form of a read error.
+//! The backward-compatible form of a read error.
 
 use super::map_ids;
 use crate::{ReadError, ReadErrorCode};
 use serde::Serialize;
 use std::fmt;
 
-/// Why a paste is not read.
+/// A read error: why no record could be parsed from an export.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Refusal {
-    /// Why.
+    /// The cause.
     pub code: RefusalCode,
-    /// Where, in bytes from the start of the paste as it was given.
+    /// The byte offset: in the input for an encoding error, otherwise in the decoded text.
     pub offset: u64,
 }
 
-/// Why a paste is not read.
+/// The cause of a read error.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum RefusalCode {
-    /// There is nothing in it.
+    /// The input is empty.
     Empty,
-    /// It holds white space only.
+    /// The input contains only whitespace.
     Blank,
-    /// It is not UTF-8 from here on.
+    /// The input has invalid UTF-8 at the offset.
     NotUtf8,
-    /// Its mark says UTF-16, and it is not that from here on.
+    /// The input was detected as UTF-16, but is invalid at the offset.
     NotUtf16,
-    /// It is a picture.
+    /// The input is an image.
     Picture,
-    /// It is a compressed archive.
+    /// The input is a compressed archive.
     Archive,
-    /// It is an answer with no messages in it.
+    /// The export contains no messages.
     NoRecords,
-    /// It is neither JSON nor a known text.
+    /// The input is neither JSON nor a supported text format.
     NotJson,
-    /// It is JSON with a mistake at the offset: a comma too many, `NaN`, a quote that is missing.
+    /// The JSON has a syntax error at the offset, such as a trailing comma, `NaN` or a missing quote.
     BrokenJson,
-    /// It is of no system that is known here.
+    /// The system could not be detected.
     NotRecognized,
-    /// Its end is missing.
+    /// The input is truncated.
     EndsTooEarly,
-    /// It is what a program sent, without the facts that its queue keeps around it.
+    /// The input is a message body without the broker's metadata.
     BodyAlone,
-    /// It is the text of a known tool or language, which can print JSON as well.
+    /// The input is in a recognized but unsupported format, usually from a tool that can also print JSON.
     #[serde(untagged)]
     Look(Look),
-    /// It is a text of one of Kafka's tools, which can print the record as JSON.
+    /// The input is unsupported output of a Kafka tool. The record must be exported as JSON.
     #[serde(untagged)]
     Kafka(KafkaText),
 }
 
-/// Which tool or language printed a text; each has its own way to print JSON.
+/// A text format that is recognized but not supported. Each has its own way to export JSON instead.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Look {
-    /// The AWS command line or kit: YAML, text, a table, or a printed object of SQS.
+    /// SQS output of the AWS CLI or an SDK: YAML, text, a table or a printed object.
     SqsText,
-    /// The Google Cloud command line: YAML or a table of Pub/Sub.
+    /// Pub/Sub output of the Google Cloud CLI: YAML or a table.
     GcloudText,
-    /// A table, list or lines of `rabbitmqadmin`.
+    /// Table, list or line output of `rabbitmqadmin`.
     RabbitmqadminText,
     /// Laravel's table of failed jobs, which has no payload.
     LaravelTable,
     /// Symfony's list of failed messages, which has no body.
     SymfonyTable,
-    /// Rows of a database as psql or MySQL shows them.
+    /// Database rows as psql or MySQL prints them.
     DatabaseTable,
     /// A value as Python prints it.
     PythonValue,
-    /// An entry of Sidekiq as Ruby shows it.
+    /// A Sidekiq dead set entry as Ruby prints it.
     SidekiqEntry,
-    /// A value as Ruby shows it.
+    /// A value as Ruby prints it.
     RubyValue,
     /// A value as JavaScript's console prints it.
     JavascriptValue,
     /// A value as Elixir prints it.
     ElixirValue,
-    /// The lines of the NATS command line around a message.
+    /// Text output of the NATS CLI.
     NatsText,
     /// A value as PHP prints it.
     PhpValue,
-    /// A line of a log.
+    /// A log line.
     LogLine,
-    /// JSON that begins in the middle.
+    /// JSON whose start is missing.
     StartsTooLate,
-    /// A table that people read.
+    /// A text table.
     Table,
     /// YAML.
     Yaml,
-    /// Values between tabs or commas.
+    /// CSV or TSV.
     Csv,
 }
 
-/// Which text of Kafka's tools a paste is.
+/// An unsupported kind of output from a Kafka tool.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum KafkaText {
-    /// The console consumer's lines, with another separator than the tab.
+    /// Console consumer output whose fields are ambiguous, such as with a separator other than a tab.
     KafkaFieldsNotApart,
-    /// Fields with labels that a person wrote for kcat, or that kaf prints for the eye.
+    /// Labeled fields, from a custom kcat format string or kaf's human-readable output.
     KafkaFieldsLabelled,
-    /// A record as a program prints it into a log.
+    /// A record that an application printed to its log.
     KafkaRecordInALog,
-    /// Bodies alone, as the console consumer prints them when nothing else is asked for.
+    /// Bodies without metadata, which is the console consumer's default output.
     KafkaValuesOnly,
 }
 
@@ -141,7 +141,7 @@ map_ids! {
 }
 
 impl From<ReadError> for Refusal {
-    /// A code added later becomes [`RefusalCode::NotRecognized`].
+    /// A code that [`RefusalCode`] lacks becomes [`RefusalCode::NotRecognized`].
     fn from(error: ReadError) -> Self {
         let code = match error.code {
             ReadErrorCode::EMPTY => RefusalCode::Empty,

@@ -1,95 +1,95 @@
-//! The released warning types.
+//! The backward-compatible warning types.
 
 use super::map_ids;
 use crate::WarningCode;
 use serde::Serialize;
 
-/// What a person must know before trusting a field.
+/// A warning to review before relying on a field.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Warning {
-    /// What.
+    /// The kind of warning.
     pub code: Caution,
-    /// The path of the field it is about.
+    /// The path of the field.
     pub path: String,
 }
 
-/// What a person must know.
+/// The kind of a [`Warning`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Caution {
-    /// A name stands twice in an object; consumers differ in which they take.
+    /// A JSON key is repeated, and consumers may read either value.
     DuplicateMember,
-    /// A field that should be a time is none.
+    /// The value is not a valid timestamp.
     NotATime,
-    /// A field that should be a count is none, or above 2^53.
+    /// The value is not a valid count, or is at least 2^53.
     NotACount,
-    /// The digits speak of another unit than the one that the format declares.
+    /// The timestamp appears to use a different unit than the format specifies.
     UnitIsNotTheDeclaredOne,
-    /// The attributes were not asked for; ask again with all of them.
+    /// The attributes were not requested. Export again with all attributes.
     AttributesMissing,
-    /// `SentTimestamp` is later than a time inside the body: it is not the creation.
+    /// `SentTimestamp` is later than a timestamp in the body, so it is not the creation time.
     SentAfterATimeInTheBody,
-    /// The body holds U+FFFD: characters may have been replaced on the way.
+    /// The body contains U+FFFD, so characters may have been lost in transit.
     ReplacementCharacters,
-    /// Half of a surrogate pair was replaced by U+FFFD in reading.
+    /// An unpaired surrogate was replaced with U+FFFD during parsing.
     LoneSurrogate,
     /// The body's bytes are not UTF-8.
     BodyIsNotUtf8,
-    /// The body is shorter or longer than the export says.
+    /// The body's length differs from the declared length.
     LengthIsNotTheDeclaredOne,
-    /// The source queue is not named; an emulator may have written it.
+    /// The source queue is missing. The export may come from an emulator.
     SourceMissing,
-    /// The broker's count starts again when a client publishes the message anew.
+    /// The broker's count resets when a client republishes the message.
     CountRestartsOnRepublish,
-    /// The reason is a required word of the operator: the format has none.
+    /// The format does not record the failure reason, so the operator must find it elsewhere.
     ReasonMissing,
-    /// Equal header names were merged by the tool: an earlier redrive cannot be ruled out.
+    /// The export tool merged repeated headers, which can hide an earlier redrive.
     HeadersWereMerged,
-    /// A binary header is shown by a guess of the tool.
+    /// The export tool guessed how to decode a binary header.
     BinaryHeaderIsAGuess,
     /// A binary header could not be read.
     HeaderNotReadable,
-    /// The consumer was never reached.
+    /// The message never reached the consumer.
     ConsumerNotReached,
-    /// A consumer may have done its work and failed afterwards.
+    /// The consumer may have caused a side effect before it failed.
     ConsumerMayHaveRun,
-    /// Only a pointer: fetch the messages before they expire there.
+    /// The record only points to messages. Fetch them before they expire.
     PointerOnly,
-    /// One command moves every message up to an id, not one.
+    /// The redrive command moves every message up to an ID, not just this one.
     ActsOnARange,
-    /// The failure is declared as not worth a retry.
+    /// The failure is marked as non-retryable.
     NotRetryable,
-    /// Manual retries leave no trace in the count.
+    /// The count excludes manual retries.
     ManualRetriesAreInvisible,
-    /// The stack is compressed and not shown.
+    /// The stack trace is compressed and not shown.
     StackIsCompressed,
-    /// Two pastes are needed: join them by stream and sequence number.
+    /// Both the NATS advisory and the stored message are needed. Match them by stream and sequence number.
     JoinByStreamAndSequence,
-    /// No consumer knows the kind of message.
+    /// No consumer handles this message type.
     NoConsumerForTheKind,
-    /// A field has another shape than the format says and was left out.
+    /// A field has an unexpected type and was ignored.
     UnexpectedShape,
-    /// Dead-letter properties travel with a message that a tool sends again: outside a dead-letter queue they show a redrive.
+    /// A resent message keeps its dead-letter properties. Outside a DLQ, they indicate an earlier redrive.
     DeadLetterPropertiesTravel,
-    /// A manual retry raises the limit: compare it with the one that the worker declares.
+    /// A manual retry raises the attempt limit. Compare it with the worker's configured limit.
     CompareTheLimit,
-    /// The fields of a line of text cannot be told apart: export the record as JSON.
+    /// The fields in a line of text are ambiguous. Export the record as JSON.
     FieldsNotApart,
-    /// The tool parsed key and body; with one row for each record it prints them as they are.
+    /// kaf parsed the record key and body. `--output json-each-row` exports them unchanged.
     OneRowForEach,
-    /// The count that the message carries is where its next try starts.
+    /// The count is stored in the message, so the next attempt continues from it.
     CountTravelsWithTheMessage,
-    /// Each look counts as a delivery, and the limit is near: the next one may delete the message. Save the bytes now.
+    /// Each read counts as a delivery, and the limit is near, so the next read may delete the message. Save the body now.
     NextLookMayDelete,
-    /// A line of a log about a job, not the job.
+    /// The record is a log entry about a job, not the job itself.
     LineOfALog,
-    /// The paste has no result of the tool call: whether it happened is not known.
+    /// The export has no result for the tool call, so its side effect is unknown.
     NoResult,
-    /// The tool call has a result: read it before the call is made again.
+    /// The tool call has a result. Review it before retrying.
     HasResult,
-    /// Each call of this tool is approved, whatever its arguments are.
+    /// Every call of this tool is approved, whatever its arguments.
     ApprovedByName,
 }
 

@@ -27,7 +27,8 @@ impl BodyTime {
 
 /// The earliest time in the body that contradicts the broker's timestamp or a stated creation time, and its path.
 ///
-/// A selected path outweighs the dates of nested entities. A stated time settles an ambiguous date on its later reading.
+/// If `created` is a path, the dates of nested entities are ignored. If a creation time is stated, a date with an ambiguous
+/// day and month takes its later interpretation, unless that is in the future.
 pub(crate) fn earliest<'a>(message: &'a Message, scope: &Scope, now: i64) -> Option<(i64, &'a str)> {
     let is_stated = scope.statement.created.is_some();
     if !is_stated && !message.warnings.iter().any(|it| it.code == WarningCode::SENT_AFTER_A_TIME_IN_THE_BODY)

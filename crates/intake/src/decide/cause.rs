@@ -3,7 +3,7 @@
 use crate::Reason;
 use serde::Serialize;
 
-/// A message's result in a few words. Of several holds that no answer can lift, the first in this order is reported.
+/// The category of a message's result. If several holds are final, the first in this order is reported.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "TriageCause"))]
 #[serde(rename_all = "snake_case")]
@@ -21,15 +21,15 @@ pub enum Cause {
     Conflict,
     /// Another message is the same operation.
     Duplicate,
-    /// Its time to live has passed.
+    /// The message's time to live has passed.
     Expired,
-    /// The consumer does not support its schema.
+    /// The consumer does not support the message's schema.
     UnsupportedSchema,
     /// The cause of the failure is not fixed.
     NotFixed,
     /// An earlier attempt may have had its side effect.
     EffectUnknown,
-    /// Another [`Reason`] holds it.
+    /// The message is held for another [`Reason`].
     Other,
     /// A question is still open.
     Unanswered,

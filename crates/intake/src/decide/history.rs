@@ -1,4 +1,4 @@
-//! What a ledger says about one message: the attempts for its operation and queue, and the attempt that it came back from.
+//! Looks up a message in the ledger: the redrive attempts for its operation and queue, and the attempt that produced it.
 
 use crate::decide::identity::label;
 use crate::decide::route::{Broker, sqs_queue_name};
@@ -12,17 +12,17 @@ use lifecycle::Gate;
 #[derive(Default)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent findings")]
 pub(crate) struct History<'a> {
-    /// The redrives to its queue; `None` if the ledger does not list it.
+    /// The redrives to the message's queue; `None` if the ledger does not list the message.
     pub(crate) entry: Option<Entry>,
-    /// Whether a send of its operation, to any queue, has no result.
+    /// Whether a send of the message's operation, to any queue, has no recorded result.
     pub(crate) is_pending: bool,
-    /// Whether it was redriven and nothing shows that it failed again. Such a copy is held even if budget is left.
+    /// Whether the message was already redriven, with no sign that it failed again. It is held even if budget is left.
     pub(crate) is_leftover: bool,
     /// Whether its operation was redriven to another queue.
     pub(crate) in_other_queue: bool,
     /// Whether its operation was redriven to its queue with another body.
     has_other_body: bool,
-    /// The operation ID of the attempt that it came back from, and the time of that operation's first send.
+    /// If an earlier redrive produced this message: that redrive's operation ID, and the time of the operation's first send.
     pub(crate) lineage: Option<(&'a str, i64)>,
     has_similar_id: bool,
     /// Whether its body was redriven to its queue under another operation ID.
@@ -64,7 +64,7 @@ impl<'a> History<'a> {
         let sqs_id = message.broker_id.as_ref().filter(|_| broker == Some(Broker::Sqs)).map(|it| &*it.value);
         let retried = message.retry_of.as_deref().and_then(|id| attempts.that_produced(id));
         let source = sqs_id.or(message.redrive_id()).and_then(|id| attempts.that_produced(id)).or(retried);
-        // Equal RabbitMQ messages share a fingerprint. Without an operation ID, a completed send was that of another one.
+        // Identical RabbitMQ messages share a fingerprint. Without an operation ID, assume that a completed send was of another one.
         let sent_as =
             match sqs_id {
                 Some(id) => attempts.that_sent(id).next(),
@@ -107,7 +107,7 @@ impl<'a> History<'a> {
         }
     }
 
-    /// Why the ledger fails `gate`, whatever is stated.
+    /// Why the ledger's evidence fails `gate`, regardless of the user's statements.
     pub(crate) fn holds(&self, gate: Gate, policy: &Policy) -> Option<Reason> {
         match gate {
             // A redrive resets timestamps, but the message is at least as old as its first send.

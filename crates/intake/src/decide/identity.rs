@@ -1,4 +1,4 @@
-//! What identifies a message's operation, and when its copies in other source queues hold it.
+//! Finds a message's operation ID, and decides when copies in other source queues hold the message.
 
 use crate::evidence::path::{Path, Target, in_json};
 use crate::evidence::scope::Scope;
@@ -7,7 +7,7 @@ use crate::{Candidate, Doubt, FoundIn, Message, Policy, Reason};
 use lifecycle::Gate;
 use std::borrow::Cow;
 
-/// Top-level fields of a record that hold what the producer sent.
+/// The top-level fields of a record that contain the producer's data.
 const PAYLOAD_FIELDS: [&str; 11] = [
     "body",
     "md5ofbody",
@@ -22,7 +22,7 @@ const PAYLOAD_FIELDS: [&str; 11] = [
     "message",
 ];
 
-/// Parts of the names of headers and properties that a broker, a failure or a redrive sets.
+/// Substrings of the names of headers and properties that a broker, a failure or a redrive sets.
 const TRANSIENT_NAMES: [&str; 17] = [
     "death",
     "deadletter",
@@ -62,7 +62,8 @@ pub(crate) fn operation_of<'a>(message: &'a Message, policy: &Policy) -> Option<
     Some(Cow::Owned(Candidate { value, path: path.to_owned(), found_in: FoundIn::Body, warning: None }))
 }
 
-/// The operation ID at a path outside the body that no reader offers. A field that the producer did not set changes on redrive.
+/// Builds an operation ID candidate for a path outside the body that the parser did not offer. A field that the producer did
+/// not set is assumed to change on redrive.
 pub(crate) fn candidate_at(message: &Message, path: &Path, value: String) -> Candidate {
     let same = message.operations.iter().find(|it| it.value == value);
     let warning = match path.target {
@@ -102,7 +103,7 @@ pub(crate) fn is_own_operation(operation: Option<&Candidate>, scope: &Scope) -> 
         })
 }
 
-/// The name in a plan of a message that is its own operation.
+/// The name that a plan uses in place of an operation ID, for a message that is its own operation.
 pub(crate) fn label(message: &Message) -> String {
     match message.broker_id.as_ref().map(|it| &it.value).or(message.fingerprint.as_ref()) {
         Some(id) => format!("message:{id}"),
@@ -110,7 +111,7 @@ pub(crate) fn label(message: &Message) -> String {
     }
 }
 
-/// What is known about a message only after the whole batch is read.
+/// The evidence about a message that is available only after the whole batch is read.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub(crate) struct BatchEvidence {
     /// The worst evidence of a side effect among the copies of the operation in its queue.
@@ -122,7 +123,7 @@ pub(crate) struct BatchEvidence {
 }
 
 impl BatchEvidence {
-    /// Why a gate that would pass does not: it fails (`Some(false)`), or waits for a statement (`None`).
+    /// Why the batch holds a gate that would otherwise pass. The gate then fails (`Some(false)`) or needs a statement (`None`).
     pub(crate) fn holds(self, gate: Gate, independent: Option<bool>) -> Option<(Option<bool>, Reason)> {
         match (gate, independent) {
             (Gate::KnownEffect, _) if self.has_unmatched_input => Some((None, Reason::UnmatchedInput)),

@@ -1,4 +1,4 @@
-//! Shares the values that many messages have in common.
+//! Interns the values that many messages have in common, to save memory.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

@@ -1,10 +1,10 @@
-//! The decision on one record: the eight gates of `lifecycle` over what the export shows and what a person states.
+//! Decides on one message by evaluating the eight gates of `lifecycle` over the export and the user's statements.
 //!
-//! No gate is judged twice. This module only says what each gate is based on: a field of the export, a person's statement with its
-//! source, or nothing. An unknown fact does not pass.
+//! The gate logic is not repeated here. This module only supplies each gate's evidence: a field of the export, a user's statement
+//! with its source, or nothing. An unknown fact does not pass.
 //!
-//! Evidence against a redrive outweighs evidence for it: an obstacle at the destination, a hazard of the effect, the earlier of two
-//! creation times, a schema that is not in the list. A person's statement fills what the export leaves open, and never improves it.
+//! Evidence against a redrive outweighs evidence for it: an obstacle at the destination, a side-effect hazard, the earlier of two
+//! creation times, an unlisted schema. A statement can fill a gap in the export, but cannot override evidence against a redrive.
 //!
 //! A redrive resets the broker's timestamp and digest. After that, the timestamp proves only a minimum age, and the digest no longer
 //! proves the original bytes.
@@ -45,43 +45,43 @@ use serde::Serialize;
 
 const MICROS: i64 = 1_000_000;
 
-/// How far the clocks of two machines may lie apart, in microseconds; a creation further ahead is none.
-const CLOCKS_DIFFER: i64 = 300 * MICROS;
+/// The tolerated clock skew, in microseconds. A creation time further in the future is treated as unknown.
+const MAX_CLOCK_SKEW: i64 = 300 * MICROS;
 
 /// When the broker deletes a dead letter.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Deletion {
-    /// Microseconds since 1970-01-01T00:00:00Z.
+    /// The deletion time, in microseconds since the Unix epoch.
     pub at: i64,
-    /// Whether that moment has come.
+    /// Whether that time has been reached.
     pub is_past: bool,
-    /// The field that it is counted from.
+    /// The path of the field that the time is derived from.
     pub path: String,
 }
 
-/// Who states a fact, and from what.
+/// The attribution of a statement: its author, source and time.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Word {
-    /// Who.
+    /// The author.
     pub who: String,
-    /// From what.
+    /// The author's source, such as a ticket or a query.
     pub source: String,
-    /// When: microseconds since 1970-01-01T00:00:00Z.
+    /// When the statement was made, in microseconds since the Unix epoch.
     pub when: i64,
 }
 
-/// What a fact stands on.
+/// Where a gate's evidence comes from.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Basis {
-    /// The export shows it.
+    /// The export.
     Shown,
-    /// A person states it.
+    /// The user: a statement or a supplied file.
     Given,
-    /// Nobody does.
+    /// There is no conclusive evidence.
     Unknown,
 }
 
@@ -138,15 +138,15 @@ pub(crate) fn evaluate(
     let id = operation.as_ref().map(|it| it.value.as_str());
     let history = ledger.map(|it| History::new(it, message, id, policy)).unwrap_or_default();
     let batch = BatchEvidence { in_other_queue: batch.in_other_queue || history.in_other_queue, ..batch };
-    // The later of the two: nobody ends a window by a word.
+    // Use the later time, so that a statement cannot end a deduplication window early.
     let last_sent = said.last_sent.as_ref().map(|said| said.value).max(history.entry.and_then(|it| it.last));
     let (redrives, budget_grounds) = redrives(message, policy, said, history.entry.map(|it| it.redrives));
     let (state, state_grounds) = dead(message, said);
     let (approved, approval_grounds) = approval(message, said);
     let (fixed, supported, remediation_grounds) = remediation(message, policy, said, last_sent);
     let (effect_known, effect_grounds) = effect(message, scope, history.is_pending);
-    let was_sent_again = !history.is_leftover && matches!(redrives, Fact::Known(1..));
-    let (age, ttl, age_grounds) = age_in_scope(message, policy, scope, was_sent_again);
+    let was_redriven = !history.is_leftover && matches!(redrives, Fact::Known(1..));
+    let (age, ttl, age_grounds) = age_in_scope(message, policy, scope, was_redriven);
     let doubt = (ledger.is_some_and(|it| it.is_incomplete).then_some(Reason::LedgerUnreadable))
         .or((history.has_same_body && !scope.counts_own_redrives).then_some(Reason::LedgerSameBody));
     let (redrives, budget_grounds) = match doubt.filter(|_| budget_grounds.why != Reason::BudgetUsedUp) {
@@ -157,7 +157,7 @@ pub(crate) fn evaluate(
         Some(idempotent) => (Fact::Known(true), Grounds::given(Reason::IdempotentConsumer, idempotent)),
         None => identity(operation.as_deref(), policy, said),
     };
-    let (intact_body, body_grounds) = body(message, scope, was_sent_again);
+    let (intact_body, body_grounds) = body(message, scope, was_redriven);
     let mut evidence = Evidence {
         state,
         approved,
@@ -172,11 +172,11 @@ pub(crate) fn evaluate(
         redrives,
         redrive_budget: policy.redrive_budget.map_or(Fact::Unknown, Fact::Known),
     };
-    // By name: the walk has an order of its own, and each gate shows the reason that is its own.
+    // Match by gate, not by position, so that each gate gets its own evidence in any evaluation order.
     let own = |gate: Gate| match gate {
         Gate::Quarantined => &state_grounds,
         Gate::Approval => &approval_grounds,
-        // Here the schema is a part of the remediation.
+        // In triage, the schema check is part of the Remediation gate.
         Gate::Remediation | Gate::Schema => &remediation_grounds,
         Gate::KnownEffect => &effect_grounds,
         Gate::Age => &age_grounds,
@@ -260,7 +260,7 @@ fn gate_results(evidence: &Evidence, grounds: &[Grounds<'_>]) -> (Vec<GateResult
     (gates, stopped)
 }
 
-/// Changes the evidence for a gate that [`BatchEvidence::holds`].
+/// Applies the result of [`BatchEvidence::holds`] to the evidence for `gate`.
 fn set_batch_fact(evidence: &mut Evidence, gate: Gate, passes: Option<bool>) {
     let fact =
         if gate == Gate::Identity { &mut evidence.operation_id_intact } else { &mut evidence.effect_known };
@@ -294,7 +294,7 @@ fn deadline(message: &Message, policy: &Policy, scope: &Scope, known: [Option<i6
     by_age.into_iter().chain(expiry.map(|it| it.micros_since_epoch)).min()
 }
 
-/// When the broker deletes it: the earlier of what the export says and what follows from the stated retention period.
+/// When the broker deletes the message: the earlier of the time in the export and the end of the stated retention period.
 fn deletion(message: &Message, policy: &Policy) -> Option<Deletion> {
     let shown = message.clocks.broker_deletes.as_ref().map(|it| (it.micros_since_epoch, &it.source));
     let derived = policy.retention_seconds.zip(message.kept_since.as_ref()).map(|(retention, sent)| {
@@ -314,7 +314,7 @@ fn approval<'a>(message: &'a Message, said: &'a Statement) -> (Fact<bool>, Groun
     }
 }
 
-/// Gate 4: what a person says of the effect; what speaks against it goes before what speaks for it.
+/// Gate 4: whether a redrive is known not to repeat a side effect. Evidence against the redrive is checked first.
 fn effect<'a>(message: &'a Message, scope: &'a Scope, is_pending: bool) -> (Fact<bool>, Grounds<'a>) {
     let said = &scope.statement;
     if let Some(effect) = scope.effect.as_ref().filter(|it| it.value == Effect::Happened) {
@@ -356,7 +356,7 @@ fn operation_path(operation: Option<&Candidate>) -> &str {
     operation.map_or("", |operation| operation.path.as_str())
 }
 
-/// A person's yes or no; `[yes, no, unknown]`.
+/// Converts an optional boolean statement to a fact, with the reason for `yes`, `no` or `unknown`.
 fn given(said: Option<&Said<bool>>, [yes, no, unknown]: [Reason; 3]) -> (Fact<bool>, Grounds<'_>) {
     match said {
         None => (Fact::Unknown, Grounds::unknown(unknown)),
@@ -364,7 +364,7 @@ fn given(said: Option<&Said<bool>>, [yes, no, unknown]: [Reason; 3]) -> (Fact<bo
     }
 }
 
-/// Gate 1: whether it lies among the dead letters.
+/// Gate 1: whether the message is dead-lettered.
 fn dead<'a>(message: &'a Message, said: &'a Statement) -> (Fact<StateName>, Grounds<'a>) {
     match message.nature {
         Nature::Pointer => return (Fact::Unknown, Grounds::unknown(Reason::OnlyAPointer)),
@@ -375,7 +375,7 @@ fn dead<'a>(message: &'a Message, said: &'a Statement) -> (Fact<StateName>, Grou
         return (Fact::Known(StateName::Ready), Grounds::shown(Reason::NotDead, path));
     }
     if let Some(dead) = &said.dead {
-        // Whatever it is instead: not put aside.
+        // `Ready` represents any state other than quarantined.
         let state = if dead.value { StateName::Quarantined } else { StateName::Ready };
         let why = if dead.value { Reason::DeadLettered } else { Reason::NotDead };
         return (Fact::Known(state), Grounds::given(why, dead));
@@ -388,9 +388,9 @@ fn dead<'a>(message: &'a Message, said: &'a Statement) -> (Fact<StateName>, Grou
     }
 }
 
-/// Whether the consumer supports the schema, and what that would be held with; absent when nobody says so.
+/// Whether the consumer supports the schema, with the evidence to report if it does not; `None` if unknown.
 fn support<'a>(message: &'a Message, policy: &Policy, said: &'a Statement) -> Option<(bool, Grounds<'a>)> {
-    // Only a schema that can be looked up in a list is; a person's word fills what is left.
+    // A stated "no" wins. Otherwise the list decides, and a stated "yes" counts only without a list or a declared schema.
     match (message.schemas.first().filter(|_| !policy.supported.is_empty()), &said.schema_supported) {
         (_, Some(stated)) if !stated.value => {
             Some((false, Grounds::given(Reason::SchemaNotSupported, stated)))
@@ -406,12 +406,12 @@ fn support<'a>(message: &'a Message, policy: &Policy, said: &'a Statement) -> Op
     }
 }
 
-/// Whether somebody says if the consumer supports the schema.
+/// Whether the policy or a statement says if the consumer supports the message's schema.
 pub(crate) fn is_support_known(message: &Message, policy: &Policy, said: &Statement) -> bool {
     support(message, policy, said).is_some()
 }
 
-/// Gate 3: the cause is fixed, the consumer supports the schema, and the destination takes the redrive for one.
+/// Gate 3: the cause is fixed, the consumer supports the schema, and the destination will not drop or reject the redrive.
 fn remediation<'a>(
     message: &'a Message,
     policy: &Policy,
@@ -448,7 +448,7 @@ fn remediation<'a>(
     (fixed, supported, grounds)
 }
 
-/// When a record was created, and who says so.
+/// A creation time, from either the export or a statement.
 enum Creation<'a> {
     Shown(&'a Time),
     Stated(&'a Said<i64>),
@@ -470,8 +470,8 @@ impl<'a> Creation<'a> {
     }
 }
 
-/// The earlier of what the export shows and what a person states: a field may have been set anew on the way, and nobody makes a
-/// message younger by a word.
+/// The creation time: the earlier of the exported and the stated one. The field may have been reset in transit, and a statement
+/// must not make a message younger.
 fn created<'a>(message: &'a Message, said: &'a Statement) -> Option<Creation<'a>> {
     let shown = message.clocks.created.as_ref().map(Creation::Shown);
     let stated = said.created.as_ref().map(Creation::Stated);
@@ -479,19 +479,19 @@ fn created<'a>(message: &'a Message, said: &'a Statement) -> Option<Creation<'a>
     let bounds = [&message.earliest_time, &message.clocks.last_attempt];
     let bounds = bounds.into_iter().flatten().filter(|_| said.created.is_some()).map(Creation::Shown);
     let known = shown.into_iter().chain(stated).chain(bounds).min_by_key(Creation::at)?;
-    // It was there before it was put aside.
-    let aside = message.clocks.dead_lettered.as_ref().map(Creation::Shown);
-    Some(aside.filter(|aside| aside.at() < known.at()).unwrap_or(known))
+    // A message cannot have been created after it was dead-lettered.
+    let dead_lettered = message.clocks.dead_lettered.as_ref().map(Creation::Shown);
+    Some(dead_lettered.filter(|it| it.at() < known.at()).unwrap_or(known))
 }
 
-/// Gate 5 with `created` as a path. A message without a time there does not pass on the broker's timestamp.
+/// Gate 5, allowing for `created` being a path. A message with no time at that path cannot pass on the broker's timestamp.
 fn age_in_scope<'a>(
     message: &'a Message,
     policy: &Policy,
     scope: &'a Scope,
-    was_sent_again: bool,
+    was_redriven: bool,
 ) -> (Fact<i64>, Fact<i64>, Grounds<'a>) {
-    let (age, ttl, grounds) = age(message, policy, scope, was_sent_again);
+    let (age, ttl, grounds) = age(message, policy, scope, was_redriven);
     match scope.created_path.as_ref().map(|it| it.value.text.as_str()) {
         Some(path) if scope.statement.created.is_none() && age.is_below(ttl) != Fact::Known(false) => {
             (Fact::Unknown, ttl, Grounds::shown(Reason::CreationUnknown, path).of_unknown())
@@ -515,15 +515,15 @@ fn age<'a>(
     message: &'a Message,
     policy: &Policy,
     scope: &'a Scope,
-    was_sent_again: bool,
+    was_redriven: bool,
 ) -> (Fact<i64>, Fact<i64>, Grounds<'a>) {
     let said = &scope.statement;
     let ttl = policy.ttl_seconds.map_or(Fact::Unknown, |ttl| Fact::Known(i64::from(ttl) * MICROS));
-    // The producer's own limit holds, whatever the policy says; but where a queue does not look at it among the dead letters, it
-    // may be the queue's own setting: there the age decides.
+    // The producer's expiry applies regardless of the policy. The exception is an expiry that the broker ignores in the DLQ:
+    // it may come from the queue's own TTL setting, so the age decides instead.
     let lapsed = message.expires_at.as_ref().filter(|it| it.micros_since_epoch <= policy.now);
-    let is_watched = |it: &&Time| it.trap != Some(Trap::NotObservedInTheDeadLetterQueue);
-    if let Some(expires) = lapsed.filter(is_watched) {
+    let is_enforced = |it: &&Time| it.trap != Some(Trap::NotObservedInTheDeadLetterQueue);
+    if let Some(expires) = lapsed.filter(is_enforced) {
         let grounds = Grounds::shown(Reason::ProducerExpired, expires.source.as_str());
         return (Fact::Known(policy.now.saturating_sub(expires.micros_since_epoch)), Fact::Known(0), grounds);
     }
@@ -531,18 +531,18 @@ fn age<'a>(
         return (Fact::Unknown, ttl, Grounds::unknown(Reason::CreationUnknown));
     };
     let age = policy.now.saturating_sub(created.at());
-    if age < -CLOCKS_DIFFER {
+    if age < -MAX_CLOCK_SKEW {
         return (Fact::Unknown, ttl, created.grounds(Reason::CreationAhead).of_unknown());
     }
-    // Such a clock begins anew with each redrive: what it shows is the least that the age can be.
+    // These timestamps reset on each redrive, so after one they give only a lower bound on the age.
     let is_set_on_sending = |time: &Time| {
         time.trap == Some(Trap::AcceptedByTheBroker)
             || [System::KAFKA, System::EVENTBRIDGE].contains(&message.system)
     };
-    let is_anew = was_sent_again
-        && said.created.as_ref().is_none_or(|it| it.value > created.at().saturating_add(CLOCKS_DIFFER))
+    let was_reset = was_redriven
+        && said.created.as_ref().is_none_or(|it| it.value > created.at().saturating_add(MAX_CLOCK_SKEW))
         && matches!(&created, Creation::Shown(time) if is_set_on_sending(time));
-    if is_anew && matches!(ttl, Fact::Known(ttl) if age < ttl) {
+    if was_reset && matches!(ttl, Fact::Known(ttl) if age < ttl) {
         return (Fact::Unknown, ttl, created.grounds(Reason::YoungSinceSentAgain).of_unknown());
     }
     if let Fact::Known(ttl) = ttl
@@ -563,7 +563,7 @@ fn age<'a>(
     (Fact::Known(age), ttl, grounds)
 }
 
-/// Gate 6: the operation id is the original one, and stays so.
+/// Gate 6: the operation ID is the original one, and a redrive will not change it.
 fn identity<'a>(
     operation: Option<&Candidate>,
     policy: &'a Policy,
@@ -593,12 +593,12 @@ fn identity<'a>(
 }
 
 /// Gate 7: a digest or hash decides if there is one. Otherwise a retry by ID passes, and so does a body stated to be unedited.
-fn body<'a>(message: &'a Message, scope: &'a Scope, was_sent_again: bool) -> (Fact<bool>, Grounds<'a>) {
+fn body<'a>(message: &'a Message, scope: &'a Scope, was_redriven: bool) -> (Fact<bool>, Grounds<'a>) {
     if let Some(edited) = scope.unedited.as_ref().filter(|it| !it.value) {
         return (Fact::Known(false), Grounds::given(Reason::Edited, edited));
     }
-    let (intact, grounds) = body_by_hash(message, &scope.statement, was_sent_again);
-    // A stated hash or encoding that could not be checked stays open.
+    let (intact, grounds) = body_by_hash(message, &scope.statement, was_redriven);
+    // If a stated hash or encoding could not be checked, the gate stays unknown.
     if intact != Fact::Unknown || grounds.said.is_some() {
         return (intact, grounds);
     }
@@ -606,7 +606,7 @@ fn body<'a>(message: &'a Message, scope: &'a Scope, was_sent_again: bool) -> (Fa
     if let Some(id) = message.broker_id.as_ref().filter(|_| is_retried_by_id) {
         return (Fact::Known(true), Grounds::shown(Reason::RetryById, &id.path));
     }
-    // No statement restores bytes that the export lost.
+    // A statement cannot vouch for bytes that the export lost.
     let is_whole = message.body().is_some_and(|body| body.is_exact || is_data(message, body));
     let edit = message.redrives.evidence.iter().find(|it| it.sign == Sign::EditedCopy);
     match (&scope.unedited, edit) {
@@ -629,11 +629,11 @@ fn is_data(message: &Message, body: &Body) -> bool {
     }
 }
 
-/// Whether the body is the original one, byte for byte, or as JSON where its canonical hash was approved.
+/// Whether the body is the original: byte for byte, or as canonical JSON if a canonical hash was stated.
 fn body_by_hash<'a>(
     message: &'a Message,
     said: &'a Statement,
-    was_sent_again: bool,
+    was_redriven: bool,
 ) -> (Fact<bool>, Grounds<'a>) {
     let body = match &message.body {
         Content::Body(body) => body,
@@ -650,13 +650,14 @@ fn body_by_hash<'a>(
     if let Some(digest) = digest.filter(|digest| digest.verdict == DigestVerdict::DoesNotMatch) {
         return (Fact::Known(false), Grounds::shown(Reason::DigestDiffers, digest.path.as_str()));
     }
-    // The person's answer cannot be: what is no base64 has no other bytes by it.
+    // The user chose base64, but the body is not valid base64.
     if let Some(encoding) = said.body_encoding.as_ref().filter(|_| body.encoding.is_some() && !body.is_exact)
     {
         return (Fact::Unknown, Grounds::given(Reason::NotBase64, encoding));
     }
     if let Some(original) = &said.original_sha256 {
-        let (is_original, why) = compared(message, body, &original.value.trim().to_ascii_lowercase());
+        let (is_original, why) =
+            compare_with_original(message, body, &original.value.trim().to_ascii_lowercase());
         return (is_original, Grounds::given(why, original));
     }
     if let Some(original) = &said.original_canonical {
@@ -670,17 +671,17 @@ fn body_by_hash<'a>(
         return (is_original, Grounds::given(why, original));
     }
     if !body.is_exact {
-        return (Fact::Unknown, Grounds::shown(lost(body), path).of_unknown());
+        return (Fact::Unknown, Grounds::shown(loss_reason(body), path).of_unknown());
     }
-    // The broker's digest is of what was sent last: of the original only where nothing was sent again.
-    match digest.filter(|digest| !was_sent_again && digest.verdict == DigestVerdict::Matches) {
+    // The broker's digest covers the latest send, so it proves the original bytes only if there was no redrive.
+    match digest.filter(|digest| !was_redriven && digest.verdict == DigestVerdict::Matches) {
         Some(digest) => (Fact::Known(true), Grounds::shown(Reason::BodyHasTheDigest, digest.path.as_str())),
         None => (Fact::Unknown, Grounds::unknown(Reason::OriginalUnknown)),
     }
 }
 
-/// Why the bytes of a body that is not exact are not known.
-fn lost(body: &Body) -> Reason {
+/// The reason to report for a body whose exact bytes are unknown.
+fn loss_reason(body: &Body) -> Reason {
     match body.loss {
         Some(Loss::TextOrBase64) => Reason::TextOrBase64,
         Some(Loss::KeptAsData) => Reason::KeptAsData,
@@ -693,8 +694,8 @@ fn canonical_hash(body: &Body) -> Option<String> {
     canonical::canonical_json(&body.bytes).ok().map(|text| BodyHash::of(&text).to_string())
 }
 
-/// Holds a body against the hash of the original's bytes.
-fn compared(message: &Message, body: &Body, original: &str) -> (Fact<bool>, Reason) {
+/// Compares a body with the stated SHA-256 of the original.
+fn compare_with_original(message: &Message, body: &Body, original: &str) -> (Fact<bool>, Reason) {
     let is = |hash: Option<&str>| hash == Some(original);
     let envelope = message.envelope.as_ref().and_then(Body::digest);
     if is(body.digest().as_deref()) || is(envelope.as_deref()) {
@@ -709,7 +710,7 @@ fn compared(message: &Message, body: &Body, original: &str) -> (Fact<bool>, Reas
         );
     }
     if !body.is_exact {
-        return (Fact::Unknown, lost(body));
+        return (Fact::Unknown, loss_reason(body));
     }
     let why = if [body.with_line_ends("\n"), body.with_line_ends("\r\n")]
         .iter()
@@ -725,7 +726,8 @@ fn compared(message: &Message, body: &Body, original: &str) -> (Fact<bool>, Reas
     (Fact::Known(false), why)
 }
 
-/// Gate 8: redrives so far; a sign of one that the ledger does not know makes it unknown, unless a person says whose it is.
+/// Gate 8: the number of earlier redrives. A count of zero becomes unknown if the export shows a sign of a redrive. A sign
+/// that may be an ordinary retry is ignored if the user states the count.
 fn redrives<'a>(
     message: &'a Message,
     policy: &Policy,
@@ -751,7 +753,7 @@ fn redrives<'a>(
     let grounds = match &said.redrives {
         _ if why == Reason::BudgetUnknown => Grounds::unknown(why),
         Some(said) => Grounds::given(why, said),
-        // A person pasted it: no export holds one.
+        // The count comes from the ledger, which the user supplies.
         None => Grounds { basis: Basis::Given, ..Grounds::shown(why, "ledger") },
     };
     (Fact::Known(redrives), grounds)

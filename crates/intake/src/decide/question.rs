@@ -1,100 +1,100 @@
-//! What is still asked of a person about a record: one question at a time, and only those that can change its decision.
+//! Finds the questions to ask the user about a message: one at a time, and only those that can change the decision.
 //!
-//! A question is a fact that a gate lacks. None is dropped, merged or assumed: `evaluate` alone says REDRIVE, and it needs them all.
-//! Once a gate is known not to hold, no answer to another one changes the decision, so nothing more is asked.
+//! Each question is a fact that a gate lacks. None is skipped, merged or assumed: only `evaluate` allows a redrive, and it needs
+//! them all. Once a gate is known to fail, no other answer can change the decision, so nothing more is asked.
 
 use crate::decide::is_support_known;
 use crate::{Message, Nature, Policy, Reason, Statement, Why};
 use lifecycle::Gate;
 use serde::Serialize;
 
-/// A fact that only a person can state.
+/// A fact that the user must supply.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Question {
-    /// Whether it lies among the dead letters and nowhere else.
+    /// Whether the message is in a dead-letter queue and nowhere else.
     Dead,
-    /// Whether its redrive is approved.
+    /// Whether the redrive is approved.
     Approval,
-    /// Whether the cause is fixed.
+    /// Whether the cause of the failure is fixed.
     Fix,
-    /// Whether the consumer supports its schema.
+    /// Whether the consumer supports the message's schema.
     Schema,
-    /// Whether a redrive would repeat what the earlier tries did outside.
+    /// Whether a redrive would repeat a side effect of an earlier attempt.
     Effect,
-    /// When it was created.
+    /// When the message was created.
     Creation,
-    /// How long such a message is of use.
+    /// The message's time to live (TTL).
     TimeToLive,
-    /// Which field names the operation.
+    /// Which field has the operation ID.
     Operation,
     /// Whether the body is printed as text or as base64.
     Encoding,
-    /// What the original bytes were.
+    /// Whether the body is the original one, as shown by its hash.
     Original,
-    /// How often it was redriven.
+    /// How many times the message was redriven.
     Redrives,
-    /// How often it may be redriven.
+    /// How many redrives are allowed.
     RedriveBudget,
 }
 
 impl Question {
-    /// Whether one answer can hold for many records; a hash or a time of creation is of one alone.
+    /// Whether one answer can apply to many messages. A hash or a creation time applies to only one.
     pub fn is_shared(self) -> bool {
         !matches!(self, Question::Original | Question::Creation)
     }
 }
 
-/// How a decision stands.
+/// The status of a decision.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Standing {
     /// Every gate passes.
     Redrive,
-    /// It holds so far: an answer can change that.
+    /// The message is held for now, but an answer can change that.
     Open,
-    /// It holds, whatever is answered to what is still open.
+    /// The message is held, regardless of any remaining answers.
     Hold,
 }
 
-/// How a gate stands among the questions.
+/// The status of one gate while questions are being answered.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Light {
-    /// It is known to hold.
+    /// The gate's condition is met.
     Passed,
-    /// It decides the hold.
+    /// The gate holds the message, and no remaining answer can change that.
     Stopped,
-    /// The next question is about it.
+    /// The next question is about this gate.
     Asked,
-    /// It will be asked about.
+    /// A later question is about this gate.
     Open,
-    /// It is unknown, and no longer matters.
+    /// The gate's result is unknown, but no longer matters.
     Moot,
 }
 
-/// What is still asked about a record.
+/// The open questions about a message, and the status of each gate.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Inquiry {
-    /// How the decision stands.
+    /// The status of the decision.
     pub standing: Standing,
-    /// The next question; absent when no answer changes the decision.
+    /// The next question; absent if no answer can change the decision.
     pub next: Option<Question>,
-    /// How many questions can still change the decision, the next one included. An answer can open another one.
+    /// How many questions can still change the decision, including the next one. An answer can raise a new question.
     pub left: u32,
-    /// How many are unanswered and no longer matter.
+    /// How many questions are unanswered but no longer matter.
     pub moot: u32,
-    /// The gate that the next question is about, or that decides the hold.
+    /// The gate that the next question is about, or that holds the message.
     pub gate: Option<Gate>,
-    /// Why that gate stands as it does.
+    /// Why that gate does not pass.
     pub why: Option<Why>,
-    /// The eight gates, in order.
+    /// The status of each of the eight gates, in order.
     pub lights: Vec<Light>,
-    /// The questions that are left, in order.
+    /// The remaining questions, in order.
     #[serde(skip)]
     pub open: Vec<Question>,
 }
@@ -105,7 +105,7 @@ impl Inquiry {
         let mut blocking = gates.clone().filter(|(_, state)| state.passes != Some(true));
         let mut open: Vec<Question> =
             blocking.clone().flat_map(|(_, state)| state.questions).flatten().collect();
-        // An unknown gate that no answer can open also settles the hold; only another export could change it.
+        // An unknown gate with no question to ask also makes the hold final. Only another export could change it.
         let settled = blocking.clone().find(|(_, state)| state.questions == [None; 2]);
         let deciding = settled.or_else(|| blocking.next());
         let count = u32::try_from(open.len()).unwrap_or(u32::MAX);
@@ -170,7 +170,7 @@ impl GateState {
     }
 }
 
-/// The facts that an unknown gate lacks and that a person can state.
+/// The questions whose answers an unknown gate needs.
 fn missing(
     gate: Gate,
     reason: Reason,

@@ -2,7 +2,7 @@
 
 use serde::{Serialize, Serializer};
 
-/// Declares the open [`Reason`] and the closed [`Why`] from one list. A later reason names the closest `Why`.
+/// Declares the non-exhaustive [`Reason`] and the frozen [`Why`] from one list. Each `later` reason maps to the closest `Why`.
 macro_rules! reasons {
     (released { $($name:ident = $id:literal,)* } later { $($later:ident = $later_id:literal => $closest:ident,)* }) => {
         /// Why a gate passes or holds a message. It serializes as its [ID](Reason::id).
@@ -26,7 +26,7 @@ macro_rules! reasons {
             }
         }
 
-        /// Why a gate's fact is what it is.
+        /// Why a gate passes or holds a message: the frozen subset of [`Reason`] that earlier releases had.
         #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
         #[cfg_attr(feature = "types", derive(ts_rs::TS))]
         #[serde(rename_all = "snake_case")]

@@ -1,8 +1,8 @@
-//! How a record is sent again with the tools of its own system: a text for a person to run, never run here.
+//! Builds the command that redrives a message with its own system's tools. The user runs it; this crate never does.
 //!
-//! A command is given when every gate passes and when it keeps the exact bytes with all that the consumer needs. Otherwise there is a
-//! reason instead ([`NoCommand`]). Each value from the paste is quoted for its console; a value with a control character is in no
-//! command.
+//! There is a command only if every gate passes and the command preserves the exact bytes and all metadata that the consumer
+//! needs. Otherwise [`NoCommand`] gives the reason. Each value from the export is quoted for the target console, and a value
+//! with a control character is never put in a command.
 
 use crate::Decision;
 use crate::read::families::Again;
@@ -12,17 +12,17 @@ use crate::read::warning::WarningCode;
 use lifecycle::Gate;
 use serde::Serialize;
 
-/// A command for a shell or a console, and what it does not do.
+/// A redrive command for a shell or console, with its caveats.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Resend {
-    /// Where it is run.
+    /// Where to run the command.
     pub console: Console,
-    /// The text. What is written in capitals behind `$` is for the person to fill in; every value of the paste is quoted.
+    /// The command text. The user supplies its uppercase variables, such as `$BROKERS`. Every value from the export is quoted.
     pub command: String,
-    /// What deletes the dead letter, once somebody saw that the copy has arrived; absent where the command moves it, or nothing can.
+    /// The command that deletes the original after the copy has arrived; absent if `command` moves it, or it cannot be deleted.
     pub deletion: Option<String>,
-    /// What a person must know of it.
+    /// What to know before running the command.
     pub caveats: Vec<Caveat>,
 }
 
@@ -41,75 +41,74 @@ pub enum Console {
     Javascript,
 }
 
-/// What a command does not do, or does besides.
+/// A limitation or side effect of a redrive command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Caveat {
-    /// The message gets another broker id.
+    /// The broker assigns a new message ID.
     NewBrokerId,
-    /// Attributes or headers are not taken along; they are given by hand.
+    /// Attributes and headers are not copied, and must be added by hand.
     HeadersNotKept,
-    /// Properties, headers or attributes go along as the export shows them: a date, a number or bytes among them may change its type.
+    /// Properties, headers and attributes are copied as exported. Dates, numbers and binary values may change type.
     HeadersAsShown,
-    /// It is copied: the dead letter stays until it is deleted.
+    /// The command sends a copy. The original stays in the DLQ until it is deleted.
     CopyNotMove,
-    /// It is copied; but each look at the dead letter counts as a delivery, and the next one may delete it.
+    /// The command sends a copy. Each read of the original counts as a delivery, and the next one may delete it.
     NextLookMayDelete,
-    /// The service's own redrive moves every message of the queue, so it is not printed.
+    /// The built-in SQS redrive is not used, because it moves every message in the queue.
     MoveTaskMovesAll,
-    /// The dead letter stays where it is and cannot be deleted alone: its partition and offset are to be noted as done.
+    /// The record stays in the dead-character topic. Note its partition and offset so that it is not sent twice.
     OffsetStays,
-    /// Every consumer of the topic receives it, not only the one that failed.
+    /// Every consumer group of the topic receives the message, not only the one that failed.
     EveryConsumerReceives,
-    /// The consumer that failed could go back to the message by itself, where the server is new enough.
+    /// On a recent NATS server, the failed consumer alone can be rewound to the message instead.
     ConsumerCanGoBack,
-    /// Within five minutes of the last send with this deduplication id it is accepted and dropped.
+    /// SQS accepts and drops a message whose deduplication ID was used in the last five minutes.
     FifoWindow,
-    /// It comes behind what was sent meanwhile.
+    /// The message will arrive after those sent in the meantime.
     OrderIsLost,
-    /// The count of tries goes on or starts again, as the system has it.
+    /// The attempt count either continues or resets, depending on the system.
     CountOfTries,
-    /// The job is built anew from its stored arguments.
+    /// The job is rebuilt from its stored arguments.
     ArgumentsFromTheStore,
 }
 
-/// Why there is no command.
+/// Why there is no redrive command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum NoCommand {
-    /// A gate holds it.
+    /// A gate holds the message.
     Held,
-    /// None is known for its system.
+    /// No redrive command is available for the message's system.
     NoTool,
-    /// The export no longer holds the bytes that were sent.
+    /// The export does not preserve the exact bytes that were sent.
     BytesLost,
     /// The record does not name the queue, topic, key or job that the command needs.
     NameMissing,
-    /// It has a key, and the export does not hold the key's bytes.
+    /// The export does not preserve the bytes of the partition key.
     KeyLost,
-    /// Its key is no text, and the tool takes a key as text.
+    /// The partition key is binary, and the tool accepts only text.
     KeyIsNoText,
-    /// It has a header of its producer, and the export does not hold the header's bytes.
+    /// The export does not preserve the bytes of one of the producer's headers.
     HeaderLost,
     /// The body is empty, and the tool skips an empty file without an error.
     EmptyBody,
-    /// It only expired: no field says which queue a consumer reads.
+    /// The message only expired, so no field identifies the queue that a consumer reads.
     ConsumerUnknown,
-    /// The operation id stands in a field that the command cannot take along.
+    /// The command would drop the field that has the operation ID.
     IdNotCarried,
-    /// The consumer needs properties, headers or attributes that the command cannot take along.
+    /// The command would drop properties, headers or attributes that the consumer needs.
     HeadersNotCarried,
-    /// A name holds characters that do no good in a command.
+    /// A name contains characters that are unsafe in a command.
     UnsafeName,
 }
 
-/// The command that sends a record again, or why there is none: one that cannot keep what it promises is not given. `file` is the
-/// name under which the exact bytes were saved.
+/// Builds the command that redrives a message. `file` is the name of the file in which the exact bytes were saved.
 ///
 /// # Errors
-/// Says why there is no command.
+/// When a gate holds the message, or no command can redrive it unchanged.
 pub(crate) fn resend(record: &Message, decision: &Decision, file: &str) -> Result<Resend, NoCommand> {
     if decision.stopped.is_some() {
         return Err(NoCommand::Held);
@@ -118,7 +117,7 @@ pub(crate) fn resend(record: &Message, decision: &Decision, file: &str) -> Resul
         Again::NoTool => Err(NoCommand::NoTool),
         Again::Bytes { command, takes_along } => {
             let id = decision.gates.iter().find(|judged| judged.gate == Gate::Identity);
-            // A function's log spells the names of SQS in small letters.
+            // Ignore case: Lambda events spell the SQS field names in camel case.
             let begins = |path: &str, start: &str| {
                 path.get(..start.len()).is_some_and(|it| it.eq_ignore_ascii_case(start))
             };
@@ -126,21 +125,21 @@ pub(crate) fn resend(record: &Message, decision: &Decision, file: &str) -> Resul
             if id.and_then(|judged| judged.path.as_deref()).is_some_and(is_left) {
                 return Err(NoCommand::IdNotCarried);
             }
-            // What a tool has decoded or printed anew is not what was sent: such bytes are never sent.
+            // Never send a body that the export tool decoded or re-serialized: its bytes may differ from the original.
             record.to_send().filter(|body| body.is_exact).ok_or(NoCommand::BytesLost)?;
             command(record, file)
         }
         Again::Job(command) => {
             let (console, command) = command(record, id_of(record)?)?;
-            Ok(Resend::in_the_store(console, command))
+            Ok(Resend::retry_in_place(console, command))
         }
         Again::Row(console, around) => {
-            Ok(Resend::in_the_store(console, around.join(row_id(id_of(record)?)?)))
+            Ok(Resend::retry_in_place(console, around.join(row_id(id_of(record)?)?)))
         }
     }
 }
 
-/// A row's id is a number or a UUID: `all` would retry every job, and a dash begins an option.
+/// Accepts only hex digits and dashes, as in a number or UUID: `all` would retry every job, and a leading dash starts an option.
 pub(crate) fn row_id(id: &str) -> Result<&str, NoCommand> {
     let is_plain = id.bytes().all(|byte| byte.is_ascii_hexdigit() || byte == b'-');
     (is_plain && !id.is_empty() && !id.starts_with('-')).then_some(id).ok_or(NoCommand::UnsafeName)
@@ -158,15 +157,16 @@ pub(crate) fn part(record: &Message, part: Part) -> Option<&str> {
     record.source.iter().find(|origin| origin.part == part).map(|origin| origin.value.as_str())
 }
 
-/// A value as one word of a POSIX shell; `None` when it holds a control character, which no name should.
+/// Quotes a value as one POSIX shell word; `None` if it contains a control character.
 pub(crate) fn quoted(value: &str) -> Option<String> {
     let is_plain = !value.chars().any(char::is_control);
     is_plain.then(|| format!("'{}'", value.replace('\'', r"'\''")))
 }
 
-/// A value as a text in single quotes, as Ruby and JavaScript have it.
+/// Quotes a value as a single-quoted Ruby or JavaScript string; `None` if it contains a control character or line separator.
 pub(crate) fn quoted_in_a_program(value: &str) -> Option<String> {
-    let is_plain = !value.chars().any(|letter| letter.is_control() || "\u{2028}\u{2029}".contains(letter));
+    let is_plain =
+        !value.chars().any(|character| character.is_control() || "\u{2028}\u{2029}".contains(character));
     is_plain.then(|| format!("'{}'", value.replace('\\', r"\\").replace('\'', r"\'")))
 }
 
@@ -175,8 +175,8 @@ impl Resend {
         Resend { console, command, deletion: None, caveats: caveats.to_vec() }
     }
 
-    /// A job is tried again by its id where it lies: the bytes never leave the store.
-    fn in_the_store(console: Console, command: String) -> Self {
+    /// A command that retries a job in place by its ID, so the bytes never leave the job store.
+    fn retry_in_place(console: Console, command: String) -> Self {
         Resend::of(console, command, &[Caveat::ArgumentsFromTheStore, Caveat::CountOfTries])
     }
 

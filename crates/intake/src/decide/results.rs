@@ -32,7 +32,7 @@ const PROGRESS_INTERVAL: usize = 20_000;
 /// How many combinations of rules are cached.
 const MAX_SCOPES: usize = 1_024;
 
-/// What one pass over the inputs yields.
+/// The results of one pass over the inputs.
 #[derive(Debug, Default)]
 pub(crate) struct Results {
     pub(crate) rows: Vec<Row>,
@@ -48,13 +48,13 @@ pub(crate) struct Results {
     pub(crate) rule_matches: Vec<usize>,
     /// The paths in the terms at which no message has a value.
     pub(crate) unknown_paths: Vec<String>,
-    /// The files and paths that match nothing, and hold every message until that is recorded as expected.
+    /// The files and paths that match nothing. They hold every message until `expect-unmatched` names them.
     pub(crate) unconfirmed: Vec<Notice>,
-    /// When the broker deletes each row's message: `i64::MAX` if unknown, and absent after the last that is known.
+    /// When the broker deletes each row's message, or `i64::MAX` if unknown. The list ends at the last known time.
     pub(crate) deletions: Vec<i64>,
 }
 
-/// What the messages show about a candidate path of the operation ID.
+/// Statistics about a candidate path of the operation ID, over all messages.
 #[derive(Debug, Default)]
 pub(crate) struct CandidateStats {
     pub(crate) messages: usize,
@@ -256,7 +256,7 @@ impl<'a> Pass<'a> {
 
     fn finish(mut self, mut results: Results) -> Result<Results, Error> {
         let Settings { policy, rules, terms, .. } = self.settings;
-        // A word that names no field, such as `yesterday`, was meant as a time.
+        // If `created` is a word that names no field, such as `yesterday`, report it as an invalid timestamp.
         if let Some(path) = rules.blanket.created_path.as_ref().map(|it| &it.value)
             && path.target == Target::Record
             && !path.text.contains('.')
@@ -309,7 +309,7 @@ fn id_argument(message: &Message) -> Option<String> {
     body_paths(message).into_iter().find(|path| path.ends_with("_id") || path.ends_with("Id"))
 }
 
-/// For each row, the worst evidence of a side effect among the copies of its operation: an attempt at any copy may have had it.
+/// For each row, the worst evidence of a side effect among its operation's copies, since any copy may have caused it.
 fn evidence_of_copies(rows: &[Row], copies: &[Vec<usize>], has_effect_rules: bool) -> Vec<Option<Reason>> {
     let own = |row: &Row| match row.reason(Gate::KnownEffect)? {
         Reason::EffectHappened | Reason::PartlyDone => Some(Reason::CopyTookEffect),
@@ -318,7 +318,7 @@ fn evidence_of_copies(rows: &[Row], copies: &[Vec<usize>], has_effect_rules: boo
         | Reason::RedrivePending
         | Reason::ConflictingRows
         | Reason::ConflictingRules => Some(Reason::CopyEffectUnknown),
-        // Without rules, the answer about the first copy is about the operation.
+        // Without effect rules, the statement about the first copy covers the whole operation.
         Reason::EffectUnknown | Reason::NoResult => has_effect_rules.then_some(Reason::CopyEffectUnknown),
         _ => None,
     };

@@ -1,4 +1,4 @@
-//! How a broker client finds a message in its DLQ, and the queue that it goes back to.
+//! Determines how a broker client finds a message in its DLQ, and which queue the message is redriven to.
 
 use crate::decide::resend::part;
 use crate::read::json::Object;
@@ -8,7 +8,7 @@ use serde::Serialize;
 /// The header in which `redrive.py` names the queue that it sent a message to.
 pub(crate) const QUEUE_HEADER: &str = "x-dlq-lab-queue";
 
-/// How the names of the exchanges of `redrive.py` start.
+/// The name prefix of the exchanges that `redrive.py` uses.
 pub(crate) const EXCHANGE_PREFIX: &str = "dlq-lab.redrive.";
 
 /// The header that links a message to its attempt in the ledger.
@@ -39,13 +39,13 @@ pub struct Route {
     pub origin: Option<String>,
 }
 
-/// The origin that `redrive.py` found when it exported a message. It can see the bindings, which the headers lack.
+/// The origin that `redrive.py` recorded when it exported a message. The script can see bindings, which headers do not show.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct ExportedOrigin {
     json: String,
     /// The source queue, if it is certain.
     queue: Option<String>,
-    /// Whether the script found no clue, so that a framework's own header may still name the queue.
+    /// Whether the script could not determine the origin. A framework's own header may then still name the queue.
     is_unknown: bool,
 }
 
@@ -62,12 +62,12 @@ impl ExportedOrigin {
 impl Message {
     /// The route back to the source queue. `text` is the export that the message was read from.
     ///
-    /// `None` for other brokers, and where publishing it unchanged is no redrive: a Lambda failure has no source queue, nor has
-    /// an EventBridge failure unless its target is a queue, and `EasyNetQ` wraps the message in an error report.
+    /// `None` for other brokers, and if republishing the message unchanged would not redrive it: a Lambda failure has no source
+    /// queue, nor does an EventBridge failure unless its target is a queue, and `EasyNetQ` wraps the message in an error report.
     pub fn route(&self, text: &str) -> Option<Route> {
         let broker = self.broker()?;
         let source = self.source_queue().map(str::to_owned);
-        // A destination given by hand could contradict a framework's address, which the script reads only on RabbitMQ.
+        // Offer no route: a manual destination could contradict the framework's address, which the script reads only on RabbitMQ.
         let is_framework = broker == Broker::Sqs && !matches!(self.system, System::SQS | System::SNS);
         if source.is_none() && is_framework && self.source.iter().any(|it| it.part == Part::Queue) {
             return None;
@@ -76,7 +76,7 @@ impl Message {
         Some(Route { broker, message_id: self.transport_id(text), source, origin })
     }
 
-    /// The SQS `MessageId` or AMQP `message_id` of a message in one of these brokers, and otherwise its system's own ID.
+    /// The SQS `MessageId` or AMQP `message_id` if the message is in SQS or RabbitMQ; otherwise its own system's ID.
     pub fn transport_id(&self, text: &str) -> Option<String> {
         let record = || Some(Object::of(text.get(self.place.range()?)?, "")?.ignoring_case());
         let id = match self.variant {
@@ -110,7 +110,7 @@ impl Message {
         self.redrives.evidence.iter().find(|it| it.path.ends_with(REDRIVE_ID_HEADER)).map(|it| &*it.value)
     }
 
-    /// The source queue on SQS or RabbitMQ, in the form by which queues are compared.
+    /// The source queue on SQS or RabbitMQ, normalized for comparison.
     pub(crate) fn queue_name(&self) -> Option<&str> {
         let queue = self.source_queue().or_else(|| self.target_queue())?;
         if self.broker()? == Broker::Sqs { sqs_queue_name(queue) } else { Some(queue) }
@@ -122,14 +122,14 @@ impl Message {
         part(self, Part::Target).filter(|arn| has_rule && arn.split(':').nth(2) == Some("sqs"))
     }
 
-    /// The ARN or name of the queue whose consumer failed; `None` if the export names none, or two.
+    /// The ARN or name of the queue whose consumer failed; `None` if the export names no queue, or conflicting ones.
     pub(crate) fn source_queue(&self) -> Option<&str> {
         let broker = self.broker()?;
         if let Some(origin) = self.exported_origin.as_ref().filter(|it| !it.is_unknown) {
             return origin.queue.as_deref();
         }
         let is_from_broker = |path: &str| path.ends_with("QueueSourceArn") || path.contains("-death");
-        // If a consumer republished a message that had only expired, that was in a delay queue.
+        // If the broker recorded only expiries and a consumer republished the message, the broker's queue was a delay queue.
         let was_delayed =
             self.has_only_expired && self.put_aside.as_deref().is_some_and(|it| !is_from_broker(it));
         let clues = || self.source.iter().filter(|it| it.part == Part::Queue);
@@ -141,7 +141,7 @@ impl Message {
     }
 }
 
-/// The queue in a framework's failure header, where its address certainly names one.
+/// The queue in a framework's failure header, if the address names one unambiguously.
 fn reported_queue(origin: &Origin, broker: Broker) -> Option<&str> {
     let mut name = &*origin.value;
     if origin.path.contains("MT-Fault-InputAddress") {

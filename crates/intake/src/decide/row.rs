@@ -36,7 +36,7 @@ pub(crate) struct Profile {
     pub(crate) effect: Option<Effect>,
     pub(crate) independent: Option<bool>,
     pub(crate) batch: BatchEvidence,
-    /// Whether it is in an SQS FIFO queue.
+    /// Whether the message is in an SQS FIFO queue.
     pub(crate) is_fifo: bool,
     pub(crate) system: System,
     pub(crate) queue: Option<Arc<str>>,
@@ -51,12 +51,12 @@ impl Row {
         self.profile.input
     }
 
-    /// Its position in that input. Numbers continue from one input to the next.
+    /// The message's location in that input. Message numbers continue from one input to the next.
     pub fn place(&self) -> Place {
         self.place
     }
 
-    /// The system that wrote it.
+    /// The system that wrote the message.
     pub fn system(&self) -> System {
         self.profile.system
     }
@@ -86,7 +86,7 @@ impl Row {
         self.states().find(|(_, state)| state.passes != Some(true)).map(|(gate, state)| (gate, state.reason))
     }
 
-    /// The hold to report: one that no answer can lift, or else the first open question with approval last.
+    /// The hold to report: a final hold if there is one, otherwise the first open question, with approval last.
     pub fn deciding(&self) -> Option<(Gate, Reason)> {
         self.deciding_state().map(|(gate, state)| (gate, state.reason))
     }
@@ -96,12 +96,12 @@ impl Row {
         self.deciding_state().map_or(Cause::Redrive, |(_, it)| Cause::of_hold(it.reason, it.is_open()))
     }
 
-    /// Why a gate passes or not; `None` if it is not a redrive gate.
+    /// Why `gate` passes or does not; `None` if it is not a redrive gate.
     pub fn reason(&self, gate: Gate) -> Option<Reason> {
         self.states().find(|(it, _)| *it == gate).map(|(_, state)| state.reason)
     }
 
-    /// Its index in [`Overview::groups`](crate::Overview::groups).
+    /// The index of the message's group in [`Overview::groups`](crate::Overview::groups).
     pub fn group(&self) -> usize {
         self.group
     }
@@ -146,7 +146,7 @@ impl Row {
             .flat_map(|(_, state)| state.questions.into_iter().flatten().map(move |it| (it, state.reason)))
     }
 
-    /// Applies what is known only after all messages are read. It can fail a gate, never pass one.
+    /// Applies the evidence that is available only after all messages are read. It can make a gate fail, but never pass.
     pub(crate) fn set_context(
         &mut self,
         context: BatchContext,

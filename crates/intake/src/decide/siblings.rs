@@ -18,10 +18,10 @@ use std::sync::Arc;
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Sibling {
-    /// There is no other, or it is the first of identical copies.
+    /// No other message has its operation ID, or it is the one identical copy that can pass.
     #[default]
     Alone,
-    /// An earlier message has the same operation ID and body, or is an identical job with another ID.
+    /// A duplicate: another message has the same operation ID and body, or is an identical job with another ID.
     SecondCopy,
     /// Another message has the same operation ID and a different body.
     OtherBody,
@@ -52,7 +52,7 @@ impl Sibling {
 /// How a message relates to the others in its batch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct BatchContext {
-    /// Its relation to those with the same operation ID.
+    /// The message's relation to others with the same operation ID.
     pub sibling: Sibling,
     /// How many later messages have the same ordering key.
     pub waiting: u32,
@@ -71,16 +71,16 @@ pub(crate) struct Fingerprint {
     pub(crate) ordering_key: Option<Box<str>>,
     /// Whether the operation ID identifies only this copy of a job.
     is_job_id: bool,
-    /// Whether `operation` is the SQS message ID of a message that is its own operation. It finds one that was exported twice.
+    /// Whether the message is its own operation. `operation` is then its SQS message ID, which detects a double export.
     pub(crate) is_own_operation: bool,
     is_live: bool,
-    /// Whether it came back from its operation's latest redrive.
+    /// Whether the message failed again after its operation's latest redrive.
     pub(crate) failed_again: bool,
     is_tool_call: bool,
     call: Option<Box<ToolCall>>,
 }
 
-/// A tool call. The reader holds repeats of a successful call within an export; this finds them across exports.
+/// A tool call. The parser detects repeats of a successful call within one export; this detects them across exports.
 #[derive(Clone, Debug)]
 struct ToolCall {
     tool: Arc<str>,
@@ -130,7 +130,7 @@ impl Fingerprint {
     }
 }
 
-/// What failed to process the message; empty if that is unknown.
+/// Identifies the consumer that failed to process the message; empty if unknown.
 fn consumer(message: &Message, strings: &mut Interner<str>) -> Arc<str> {
     if message.broker().is_some() {
         return strings.intern(message.queue_name().unwrap_or_default());
@@ -156,7 +156,7 @@ pub(crate) fn copies(messages: &[&Fingerprint]) -> Copies {
     let consumer = |at: &usize| &*messages[*at].consumer;
     let (mut copies, mut at_several) = (Vec::new(), Vec::new());
     for mut group in groups(messages, |it| it.operation.as_deref()) {
-        // Calls of different tools are different operations, and so are different jobs that two queues numbered alike.
+        // Tool calls are skipped here. Jobs in two queues that share a numeric ID are one operation only if their bodies match.
         let is_numbered = |it: &Fingerprint| {
             it.is_job_id && it.operation.as_ref().is_some_and(|id| id.parse::<u64>().is_ok())
         };
@@ -191,7 +191,7 @@ pub(crate) fn copies(messages: &[&Fingerprint]) -> Copies {
 /// The context of each message, in order, given their [`copies`].
 pub(crate) fn compare(messages: &[&Fingerprint], copies: &Copies) -> Vec<BatchContext> {
     let mut contexts = vec![BatchContext::default(); messages.len()];
-    // If a copy has finished or is still live, the dead one is the duplicate, whatever their order.
+    // If one copy has finished or is still live, the dead-lettered copy is the duplicate, regardless of order.
     // After a redrive, only the copy that failed again can use the rest of the budget.
     let original = |group: &[usize]| {
         let first = |is: fn(&Fingerprint) -> bool| group.iter().copied().find(|at| is(messages[*at]));
@@ -216,7 +216,7 @@ pub(crate) fn compare(messages: &[&Fingerprint], copies: &Copies) -> Vec<BatchCo
         }
     }
     for mut group in groups(messages, |it| Some((it.ordering_key.as_deref()?, &*it.consumer))) {
-        // Without a creation time for each, the order of the export decides.
+        // Sort by creation time if every message has one. Otherwise keep the export's order.
         if group.iter().all(|at| messages[*at].created.is_some()) {
             group.sort_by_key(|at| (messages[*at].created, *at));
         }
@@ -232,7 +232,7 @@ fn groups<'a, K: Ord + Hash>(
     messages: &[&'a Fingerprint],
     key: impl Fn(&'a Fingerprint) -> Option<K>,
 ) -> Vec<Vec<usize>> {
-    // Most keys are unique. Sorting their hashes rules those out without following pointers; the result does not depend on the hash.
+    // Most keys are unique, and sorting by hash discards those without following pointers. Collisions do not affect the result.
     let hasher = BuildHasherDefault::<DefaultHasher>::default();
     let mut by_hash: Vec<(u64, usize)> =
         messages.iter().enumerate().filter_map(|(at, it)| Some((hasher.hash_one(key(it)?), at))).collect();

@@ -19,18 +19,18 @@ pub struct Verdict {
     pub operation: Option<String>,
     /// The age in seconds, if the creation time is known; negative if that is in the future.
     pub age_seconds: Option<i64>,
-    /// When it becomes too old to redrive, in microseconds since the Unix epoch.
+    /// When the message becomes too old to redrive, in microseconds since the Unix epoch.
     #[serde(skip)]
     pub deadline: Option<i64>,
     /// The creation time that the age is counted from.
     #[serde(skip)]
     pub(crate) created: Option<i64>,
-    /// Whether it came back from its operation's latest redrive.
+    /// Whether the message failed again after its operation's latest redrive.
     #[serde(skip)]
     pub(crate) failed_again: bool,
     /// The number of earlier redrives, if known.
     pub redrives: Option<u32>,
-    /// The number including this redrive, if every gate passes.
+    /// The redrive count including this redrive, if every gate passes.
     pub redrives_after: Option<u32>,
     /// The number of redrives allowed, if set.
     pub redrive_budget: Option<u32>,
@@ -38,10 +38,10 @@ pub struct Verdict {
     pub deletion: Option<Deletion>,
     /// How many later messages have the same ordering key.
     pub waiting: u32,
-    /// The name that stands in for the operation ID of a message that has none, if its consumer is stated to be idempotent.
+    /// A substitute name for a message that has no operation ID, if its consumer is stated to be idempotent.
     #[serde(skip)]
     pub label: Option<String>,
-    /// Whether its effects are stated to be independent of those of its copies in other queues.
+    /// Whether the message's side effects are stated to be independent of those of its copies in other queues.
     #[serde(skip)]
     pub independent_queues: bool,
 }
@@ -65,7 +65,7 @@ pub struct GateResult {
     pub reason: Reason,
     /// The field that has the evidence, if any.
     pub path: Option<String>,
-    /// Who made the statement, if the evidence is one.
+    /// The author and source of the statement, if the evidence is a user's statement.
     #[serde(rename = "said")]
     pub author: Option<Word>,
 }

@@ -4,7 +4,7 @@ use crate::evidence::options::Settings;
 use crate::{Error, Notice, Options, Source};
 use std::hash::{DefaultHasher, Hasher as _};
 
-/// Validates the options, and moves the ID column of each evidence file whose own matches no message.
+/// Validates the options. If an evidence file's ID column matches no message, switches to a column that does.
 pub(crate) fn settings(options: &Options, sources: &[Source<'_>]) -> Result<Settings, Error> {
     let mut settings = options.resolve()?;
     let mut unmatched: Vec<usize> =
@@ -28,7 +28,7 @@ pub(crate) fn settings(options: &Options, sources: &[Source<'_>]) -> Result<Sett
         let matching = join.columns_with(|cell| ids.binary_search(&hash(cell)).is_ok());
         match matching[..] {
             [] => {}
-            // Its IDs differ in case, which the analysis reports.
+            // The current column matches except for case or leading zeros. The analysis reports that later.
             _ if matching.contains(&join.id_column()) => {}
             [column] => *join = join.with_id_column(column),
             _ => {

@@ -40,7 +40,7 @@ pub struct Join {
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct JoinRow {
     id: Box<str>,
-    /// One per named column. That of the ID column is moved to `id`.
+    /// One cell per named column. The ID column's cell is empty, because its value is moved to `id`.
     cells: Box<[Box<str>]>,
     line: u32,
 }
@@ -76,7 +76,7 @@ impl Join {
         let header: Vec<&str> = header.iter().map(clean).collect();
         let named: Vec<usize> = (0..header.len()).filter(|at| !header[*at].is_empty()).collect();
         let columns: Vec<String> = named.iter().map(|at| format!("{name}.{}", header[*at])).collect();
-        // A data frame writes its index as a first column without a name.
+        // A data frame export, as from pandas, has its index in an unnamed first column.
         let lacks_id = header.first().is_none_or(|it| it.is_empty()) && named.len() < 2;
         if lacks_id || columns.iter().collect::<BTreeSet<_>>().len() < columns.len() {
             return Err(no_header(Some(header_line)));
@@ -210,7 +210,7 @@ impl Join {
         if column == self.id_column { &row.id } else { fold_boolean(&row.cells[column]) }
     }
 
-    /// The row that has `id` as a spreadsheet saves it.
+    /// Finds the row whose ID is `id` as a spreadsheet would rewrite it.
     fn find_mangled(&self, id: &str) -> Option<usize> {
         spreadsheet_forms(id)?.iter().find_map(|it| self.find(it).next())
     }
@@ -236,7 +236,7 @@ impl<'de> Deserialize<'de> for Join {
     }
 }
 
-/// The records from the header on that are not blank, each with its line. A malformed record is `None`.
+/// The non-blank records, starting at the header, with their line numbers. A malformed record is `None`.
 fn records<'a>(
     text: &'a str,
     layout: &Layout,
@@ -281,21 +281,21 @@ pub(crate) fn fold_boolean(text: &str) -> &str {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct JoinSummary {
-    /// The first segment of its paths.
+    /// The first segment of the file's paths: its name without the extension.
     pub name: String,
     /// The file name.
     pub file: String,
     /// The path of each column other than the ID column.
     pub paths: Vec<String>,
-    /// The rows below the header.
+    /// The number of rows below the header.
     pub rows: usize,
-    /// The rows that name an exported message.
+    /// How many rows name an exported message.
     pub matched_rows: usize,
-    /// The messages that have a row.
+    /// How many messages have a row.
     pub matched_messages: usize,
-    /// The messages that have none.
+    /// How many messages have no row.
     pub unmatched_messages: usize,
-    /// The messages that are held because their rows disagree.
+    /// How many messages are held because their rows disagree.
     pub conflicts: usize,
 }
 
@@ -327,7 +327,7 @@ impl<'a> JoinTally<'a> {
     }
 
     pub(crate) fn add(&mut self, ids: [Option<&str>; 2], rows: &MatchedRows, is_conflict: bool) {
-        // A row that names a message was taken for the header, or skipped above it.
+        // If a message's ID is in the header or above it, a data row was mistaken for the header or skipped.
         let Join { columns, id_column, name, skipped, .. } = self.join;
         let header = &columns[*id_column][name.len() + 1..];
         self.lacks_header |= ids

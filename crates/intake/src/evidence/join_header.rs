@@ -3,10 +3,10 @@
 use csv::ReaderBuilder;
 use std::cmp::Reverse;
 
-/// How many lines that are not blank can precede the header.
+/// The maximum number of non-blank lines before the header.
 const MAX_PREAMBLE: usize = 30;
 
-/// The last words of the names of ID columns.
+/// The words that an ID column's name typically ends with.
 const ID_WORDS: [&str; 7] = ["id", "op", "operation", "key", "ref", "reference", "uuid"];
 
 /// Where the table of an evidence file starts.
@@ -21,7 +21,7 @@ pub(crate) struct Layout {
 struct Line {
     offset: usize,
     delimiter: u8,
-    /// Those that are not empty.
+    /// The non-empty cells.
     cells: Vec<String>,
     follows_blank: bool,
 }
@@ -85,7 +85,7 @@ fn first_lines(text: &str) -> Vec<Line> {
             lines.push(Line { offset, delimiter, cells, follows_blank });
         }
         follows_blank = is_blank;
-        // A quoted cell continues on the next line, which is then no row of its own.
+        // Also stop at an unclosed quote: the next line continues that cell and is not a row.
         if lines.len() > MAX_PREAMBLE || lines.len() > 1 && line.matches('"').count() % 2 == 1 {
             break;
         }

@@ -6,16 +6,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 const MAX_DEPTH: usize = 8;
 
-/// How many items of each list are read.
+/// The maximum number of items to read from each list.
 const MAX_ITEMS: usize = 20;
 
-/// How many scalars of one message are read.
+/// The maximum number of scalars to read from one message's body, or from its metadata.
 const MAX_LEAVES: usize = 1_000;
 
 /// The shape of a body that is text, binary or missing.
 pub(crate) const NOT_JSON: &str = "(not JSON)";
 
-/// The starts of the headers that the broker or the redrive script writes about a delivery.
+/// The prefixes of the delivery headers that the broker or the redrive script writes.
 const DELIVERY_HEADERS: [&str; 6] =
     ["x-death", "x-first-death-", "x-last-death-", "x-delivery-count", "x-acquired-count", "x-dlq-lab-"];
 
@@ -57,7 +57,7 @@ impl Leaves {
         }
     }
 
-    /// The names of a body's fields in order, without the indexes of lists.
+    /// A sorted list of the body's field names, without list indexes.
     pub(crate) fn shape(&self) -> String {
         let name = |path: &String| {
             let mut parts = path["body".len()..].trim_start_matches('.').split('[');
@@ -89,14 +89,14 @@ pub(crate) fn embedded_json(text: &str) -> Option<Node<'_>> {
     text.starts_with(['{', '[']).then(|| Node::of(text)).flatten()
 }
 
-/// `None` unless the body is JSON.
+/// The scalars in the body; `None` unless the body is JSON.
 pub(crate) fn of_body(message: &Message) -> Option<Leaves> {
     let mut leaves = Leaves::default();
     leaves.add(Node::of(message.body()?.text()?)?, "body", 0);
     Some(leaves)
 }
 
-/// Whether a top-level field of an exported record has what the producer sent beside the body.
+/// Whether a top-level field of an exported record contains the producer's headers, attributes or properties.
 pub(crate) fn is_metadata(name: &str) -> bool {
     let lowercase = name.to_ascii_lowercase();
     // SQS's own attributes are counters and times. Pub/Sub's `attributes` are the producer's.
@@ -105,7 +105,7 @@ pub(crate) fn is_metadata(name: &str) -> bool {
         && ["header", "attributes", "properties"].iter().any(|it| lowercase.contains(it))
 }
 
-/// `record` is the message as it was exported.
+/// The scalars in the headers, attributes and properties. `record` is the message's exported text.
 pub(crate) fn of_metadata(record: &str) -> Leaves {
     let mut leaves = Leaves::default();
     for (name, node) in Object::of(record, "").iter().flat_map(Object::members) {

@@ -1,6 +1,6 @@
 //! A ledger of earlier redrives, as CSV with one operation per line, or as the events that `redrive.py` records.
 //!
-//! It counts redrives, never attempts.
+//! The ledger counts redrives, not delivery attempts.
 
 use crate::error::{Error, ErrorKind, Location};
 use crate::evidence::ledger_events::{self, Attempt, Attempts, ParseError, State};
@@ -10,20 +10,20 @@ use crate::read::message::Message;
 use scanner::Input;
 use serde::{Deserialize, Deserializer, Serialize};
 
-/// What a ledger says of one operation.
+/// The redrive history of one operation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Entry {
-    /// Redrives so far.
+    /// The number of earlier redrives.
     pub redrives: u32,
-    /// The last of them: microseconds since 1970-01-01T00:00:00Z.
+    /// The time of the latest redrive, in microseconds since the Unix epoch.
     pub last: Option<i64>,
 }
 
-/// A line that says nothing.
+/// A ledger line that could not be parsed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct BadLine {
-    /// Its number, from 1.
+    /// The line number, from 1.
     pub line: u32,
 }
 
@@ -32,13 +32,13 @@ pub struct BadLine {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct LedgerMatches {
-    /// The entries that were read, one per CSV line or per operation in the script's ledger.
+    /// The number of entries: one per CSV line, or one per operation in the script's ledger.
     pub entries: u32,
-    /// Those whose operation ID is in the export.
+    /// How many entries have an operation ID that is in the export.
     pub matched: u32,
 }
 
-/// Redrives by operation id.
+/// A record of earlier redrives, by operation ID.
 ///
 /// ```
 /// let (ledger, bad) = intake::Ledger::read("pay-7f31, 2, 2026-03-14T11:56:00Z\npay-8 0\nnonsense");
@@ -48,12 +48,12 @@ pub struct LedgerMatches {
 /// ```
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Ledger {
-    /// Sorted, each once.
+    /// Sorted by operation ID, without duplicates.
     operations: Vec<(String, Entry)>,
     lines: Vec<Line>,
     /// The sends in the script's ledger. A CSV ledger has none.
     pub(crate) attempts: Attempts,
-    /// The redriven operations of a CSV ledger. The script writes IDs exactly.
+    /// The redriven operation IDs of a CSV ledger, for fuzzy matching. The script writes exact IDs, so its ledger needs none.
     redriven: SimilarIds,
     /// The first ID in scientific notation, and its line.
     mangled: Option<(String, u32)>,
@@ -61,10 +61,10 @@ pub struct Ledger {
     pub(crate) is_incomplete: bool,
 }
 
-/// A line that reads as an entry.
+/// A line that parses as an entry.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct Line {
-    /// The operation IDs that it may mean.
+    /// The operation IDs of the line's possible interpretations.
     ids: Vec<String>,
     /// Whether it starts with `#` and a space. Such a line is reported as an entry only if it matches.
     is_prose: bool,
@@ -184,7 +184,7 @@ impl Ledger {
         })
     }
 
-    /// What it says of an operation.
+    /// The entry for an operation ID, if there is one.
     pub fn of(&self, operation: &str) -> Option<Entry> {
         self.operations.get(self.position(operation)?).map(|(_, entry)| *entry)
     }

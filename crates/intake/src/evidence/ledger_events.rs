@@ -1,6 +1,6 @@
 //! Parses the ledger that `redrive.py` writes: a version header, then one JSON event per line.
 //!
-//! No order of the events hides a send or an open intent, because a spreadsheet may have sorted them.
+//! A spreadsheet may have sorted the lines, so a send or an open intent is found in any event order.
 //!
 //! Every event has `event`, `operation_id`, `redrive` and `at`. Further keys identify the copy that was sent:
 //!
@@ -28,7 +28,7 @@ use std::num::NonZeroU32;
 const FORMAT: &str = "dlq-lab-redrive-ledger";
 const VERSION: u32 = 1;
 
-/// What spreadsheets write between cells, and after a short row.
+/// The delimiters that spreadsheets write between cells, and as padding after a short row.
 const DELIMITERS: [char; 3] = [',', ';', '\t'];
 
 #[derive(Deserialize)]
@@ -92,7 +92,7 @@ pub(crate) struct Attempt {
 }
 
 impl Attempt {
-    /// The redrives that it proves or, while it is open, may have made.
+    /// The operation's redrive count after this attempt. An open attempt counts, and a failed one does not.
     pub(crate) fn redrives(&self) -> u32 {
         self.redrive - u32::from(self.state == State::Failed)
     }
@@ -262,7 +262,7 @@ pub(crate) fn parse(text: &str) -> Result<Attempts, ParseError> {
     Ok(Attempts::new(operations.into_values().flatten().collect()))
 }
 
-/// Drops a partial last line. The script acts only after a line is on disk, so nothing followed from it.
+/// Drops a partial last line. That is safe, because the script acts only after a line is fully on disk.
 fn without_interrupted_write(text: &str) -> &str {
     let Some((complete, last)) = text.rsplit_once('\n') else { return text };
     let last = last.trim_end_matches(['\0', '\u{fffd}']);

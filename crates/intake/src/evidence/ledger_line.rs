@@ -10,12 +10,12 @@ use std::io::{Cursor, SeekFrom};
 
 const DELIMITERS: [u8; 5] = *b",;\t| ";
 
-/// What separates unquoted fields, in any mix.
+/// The separators of unquoted fields. One line may mix them.
 const SEPARATORS: [char; 4] = [',', ';', '\t', ' '];
 
 const QUOTES: [char; 7] = ['"', '\'', '`', '“', '”', '‘', '’'];
 
-/// Header names in lowercase letters, the most specific first.
+/// Header names, lowercase and without punctuation, the most specific first.
 const ID_COLUMNS: [&str; 7] = ["operationid", "operation", "opid", "op", "idempotencykey", "id", "key"];
 const COUNT_COLUMNS: [&str; 5] = ["redrives", "redrivecount", "redrivessofar", "count", "n"];
 
@@ -114,7 +114,7 @@ impl LineParser {
 
     /// The line's cells under each delimiter that it contains.
     fn split(&mut self, line: &str) -> Vec<StringRecord> {
-        // In `pay-71,about 1` the space is no delimiter: the count is unreadable.
+        // In `pay-71,about 1` the space is not a delimiter, so the count is unreadable.
         let splits_on_space =
             !line.contains([',', ';', '\t', '|']) || line.starts_with('"') && line.contains("\" ");
         let readers = DELIMITERS.into_iter().zip(&mut self.readers);
@@ -172,7 +172,7 @@ fn entry(count: &str, time: &str) -> Option<Entry> {
     Some(Entry { redrives, last })
 }
 
-/// A year-first time. Missing parts take their latest value, so a deduplication window never ends early.
+/// Parses a year-first time. Missing parts take their latest value, so a deduplication window never ends early.
 fn timestamp(text: &str) -> Option<i64> {
     let mut text = text.to_owned();
     if let Some(separator @ (b'-' | b'/' | b'.')) = text.as_bytes().get(4).copied()

@@ -1,4 +1,4 @@
-//! What the user adds to an export: terms, rules, evidence files and the ledger.
+//! The inputs that the user supplies besides the export: terms, rules, evidence files and the ledger.
 
 pub(crate) mod id_column;
 pub(crate) mod join;

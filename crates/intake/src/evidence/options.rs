@@ -1,4 +1,4 @@
-//! What an analysis needs besides the exports.
+//! The options of an analysis, and their validated form.
 
 use crate::decide::identity::candidate_at;
 use crate::error::{Error, ErrorKind};
@@ -11,7 +11,7 @@ use serde::Deserialize;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The options of [`analyze`](crate::analyze()). Whatever is not set is unknown, and an unknown fact holds a message.
+/// The options of [`analyze`](crate::analyze()). An unset value is unknown, and an unknown fact holds a message.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
@@ -34,7 +34,7 @@ pub struct Options {
     pub statement: Statement,
     /// Statements about one message, by its index from 0. They take precedence over all other statements.
     pub overrides: Vec<(u32, Statement)>,
-    /// The statements of `terms` whose "no" takes precedence over every rule, as on the command line.
+    /// The names of statements in `terms` whose "no" overrides every rule, as it does when given on the command line.
     #[serde(skip)]
     pub denied: Vec<String>,
 }
@@ -50,7 +50,7 @@ pub(crate) struct Settings {
     pub(crate) joins: Vec<Join>,
     pub(crate) by: Vec<Path>,
     pub(crate) rules: RuleSet,
-    /// How the evidence files were read.
+    /// Notices about how the evidence files were parsed.
     pub(crate) notices: Vec<Notice>,
     /// The path of the operation ID, if it is outside the body.
     pub(crate) operation_path: Option<Path>,
@@ -84,7 +84,7 @@ impl Options {
         for path in terms.items("id-column") {
             match resolve(path, "id-column")?.target {
                 Target::Column { join, column } => joins[join] = joins[join].with_id_column(column),
-                // A page has the term before it has the file.
+                // In a draft, the UI may have this term before the evidence file is loaded.
                 _ if self.draft => {}
                 _ => return Err(Error::new(ErrorKind::IdColumn, path).at(terms.location("id-column"))),
             }
@@ -119,7 +119,7 @@ impl Settings {
         Fields::new(message, export, &self.policy, &self.joins)
     }
 
-    /// Decodes the body of the message at `index`, and reads its operation ID if its reader does not offer that path.
+    /// Decodes the body of the message at `index`, and reads its operation ID if the parser did not offer that path.
     pub(crate) fn prepare(&self, index: usize, message: &mut Message, export: &str) {
         self.decode(index, message, export);
         if let Some(path) = &self.operation_path
@@ -144,7 +144,7 @@ impl Settings {
         }
     }
 
-    /// Adds what is particular to the message at `index` to the statements of its rules.
+    /// Combines the statements of a message's rules (`shared`) with its own overrides, row conflicts and creation time.
     pub(crate) fn scope<'a>(&self, index: usize, fields: &Fields<'_>, shared: &'a Scope) -> Cow<'a, Scope> {
         let mut scope = Cow::Borrowed(shared);
         if let Some(own) = self.overrides.get(&index) {

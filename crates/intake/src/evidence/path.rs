@@ -19,7 +19,7 @@ pub(crate) const HAS_ROW: &str = "has_row";
 /// The routing key that the producer used, which dead-lettering can replace.
 pub(crate) const ORIGINAL_ROUTING_KEY: &str = "original_routing_key";
 
-/// The names of a body's fields.
+/// The path whose value is the list of a body's field names.
 pub(crate) const BODY_SHAPE: &str = "body_shape";
 
 /// The body fields that name a message's type, the likeliest first.
@@ -38,7 +38,7 @@ const TYPE_FIELDS: [&str; 12] = [
     "task",
 ];
 
-/// The most bytes of an error message that `error` includes.
+/// The maximum number of bytes of an error message that `error` includes.
 const MAX_ERROR_LENGTH: usize = 200;
 
 /// A path as written, and what it refers to.
@@ -110,7 +110,7 @@ impl Path {
     }
 }
 
-/// What a message has at a path.
+/// The result of looking up a path in a message.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Field<'a> {
     Text(Cow<'a, str>),
@@ -128,7 +128,7 @@ pub(crate) struct Fields<'a> {
     text: &'a str,
     joins: &'a [Join],
     policy: &'a Policy,
-    /// For each evidence file.
+    /// The matching rows in each evidence file.
     pub(crate) rows: Vec<MatchedRows>,
     operation: OnceCell<Option<Cow<'a, Candidate>>>,
     body: OnceCell<Option<Object<'a>>>,
@@ -221,7 +221,7 @@ impl<'a> Fields<'a> {
     }
 
     fn in_record(&self, path: &str) -> Field<'a> {
-        // Readers also decode fields that are not plain JSON members, such as Kafka headers.
+        // Check the parsed values first: parsers also decode fields that are not plain JSON members, such as Kafka headers.
         let Message { operations, schemas, source, failure, ordering_key, .. } = self.message;
         let found =
             [&failure.class, &failure.condition, &failure.message, ordering_key].into_iter().flatten();

@@ -1,46 +1,46 @@
-//! What no export proves: the bounds of the decision, and what a person states, with who says it, from where and when.
+//! The facts that no export contains: the policy's limits, and the user's statements with their author, source and time.
 
 use crate::read::body::BodyEncoding;
 use serde::de::{Error, IntoDeserializer, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
 use std::fmt;
 
-/// The bounds of a decision, the same for every record of a source. What nobody has set is unknown, and unknown holds.
+/// The limits that apply to every record from one source. An unset limit is unknown, and a gate that needs it does not pass.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(optional_fields))]
 #[serde(default, deny_unknown_fields)]
 pub struct Policy {
-    /// The moment of the decision: microseconds since 1970-01-01T00:00:00Z.
+    /// The time of the decision, in microseconds since the Unix epoch.
     pub now: i64,
-    /// How long a message lives from its creation, in seconds.
+    /// A message's time to live from its creation, in seconds.
     pub ttl_seconds: Option<u32>,
-    /// Redrives allowed in a record's whole life.
+    /// The total number of redrives allowed per message.
     pub redrive_budget: Option<u32>,
     /// The schemas that the consumer supports: `payment.v2`, or a version alone.
     pub supported: Vec<String>,
-    /// How long the destination drops a message with an id that it has seen, in seconds.
+    /// The destination's deduplication window, in seconds: how long it drops messages with an ID that it has already seen.
     pub dedupe_seconds: Option<u32>,
     /// How long the dead-letter queue keeps a message, in seconds.
     pub retention_seconds: Option<u32>,
-    /// The path of the operation id: one of the candidates', or a path inside the body.
+    /// The path of the operation ID: a candidate's path, or a path inside the body.
     pub operation: Option<String>,
 }
 
-/// A fact that a person states: a yes or no, a whole number, a text or a code.
+/// A value that a user states, with its author, source and time. The value is a boolean, integer, string or code.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Said<T> {
-    /// What is stated.
+    /// The stated value.
     pub value: T,
-    /// Who states it.
+    /// The author.
     pub who: String,
-    /// From what: a ticket, a deploy id, a query.
+    /// The author's source, such as a ticket, a deploy ID or a query.
     pub source: String,
-    /// When: microseconds since 1970-01-01T00:00:00Z.
+    /// When the statement was made, in microseconds since the Unix epoch.
     pub when: i64,
 }
 
-/// Any fact as it is read. A reader for each kind would make the page's module larger.
+/// The untyped form that every `Said<T>` is deserialized through. A deserializer per `T` would enlarge the WebAssembly module.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Stated {
@@ -100,38 +100,38 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for Said<T> {
     }
 }
 
-/// What a person states of a record.
+/// The facts that a user states about a message.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(optional_fields))]
 #[serde(default, deny_unknown_fields)]
 pub struct Statement {
-    /// It lies in a dead-letter queue and nowhere else.
+    /// Whether the message is in a dead-letter queue and nowhere else.
     pub dead: Option<Said<bool>>,
-    /// Its redrive is approved.
+    /// Whether the redrive is approved.
     pub approved: Option<Said<bool>>,
-    /// The cause is fixed.
+    /// Whether the cause of the failure is fixed.
     pub fixed: Option<Said<bool>>,
-    /// The consumer supports its schema; asked only where the record names none, or no list of schemas is given.
+    /// Whether the consumer supports the schema. Needed only if the message declares no schema, or the policy lists none.
     pub schema_supported: Option<Said<bool>>,
-    /// When it was created: microseconds since 1970-01-01T00:00:00Z. Of this and what the export shows the earlier holds.
+    /// The creation time, in microseconds since the Unix epoch. If the export shows an earlier time, that one is used.
     pub created: Option<Said<i64>>,
-    /// What the earlier tries did outside is known, and a redrive does not do it again.
+    /// Whether the side effects of earlier attempts are known, and a redrive will not repeat them.
     pub effect_known: Option<Said<bool>>,
-    /// What is known of the effect that speaks against a redrive, whatever else is said of it.
+    /// A side-effect hazard. It holds the message regardless of `effect_known`.
     pub hazard: Option<Said<Hazard>>,
-    /// What the destination would do with a redrive that would then not be one.
+    /// An obstacle at the destination that would make the redrive fail or misbehave.
     pub obstacle: Option<Said<Obstacle>>,
-    /// The operation id at creation.
+    /// The operation ID that the message was created with.
     pub original_id: Option<Said<String>>,
     /// SHA-256 of the original body's bytes.
     pub original_sha256: Option<Said<String>>,
-    /// SHA-256 of a JSON body's canonical text, where that is what was agreed on: weaker, for other bytes may have it too.
+    /// SHA-256 of the original body's canonical JSON. This check is weaker, because different bytes can have the same hash.
     pub original_canonical: Option<Said<String>>,
-    /// How body and key were printed; asked only where the tool prints text and base64 alike.
+    /// The encoding of the exported body and key. Needed only if the export does not distinguish text from base64.
     pub body_encoding: Option<Said<BodyEncoding>>,
-    /// Redrives so far.
+    /// The number of earlier redrives.
     pub redrives: Option<Said<u32>>,
-    /// When it was last sent with its present id: microseconds since 1970-01-01T00:00:00Z.
+    /// When the message was last sent with its current ID, in microseconds since the Unix epoch.
     pub last_sent: Option<Said<i64>>,
 }
 
@@ -142,31 +142,31 @@ pub struct Statement {
 pub enum Obstacle {
     /// A lock on the job is still held.
     LockHeld,
-    /// The broker sees a cycle and drops it.
+    /// The broker detects a dead-letter cycle and drops the message.
     CycleDropped,
-    /// The receive count travels along and is used up.
+    /// The message keeps its receive count, which is already at the limit.
     CountNotReset,
-    /// It is not proven that the destination leads to the consumer.
+    /// The destination is not proven to route to the consumer.
     RouteNotProven,
-    /// The tool moves more records than this one.
+    /// The redrive tool would also move other messages.
     MovesOthersToo,
 }
 
-/// What an earlier try may have done outside, so that a redrive would do harm.
+/// A side effect that may already have happened, and would make a redrive harmful.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Hazard {
-    /// A part of it is done, and a redrive would do that part again.
+    /// An earlier attempt did part of the work, and a redrive would repeat that part.
     PartlyDone,
-    /// A later message of the same key has had its effect: this one would come out of order.
+    /// A later message with the same ordering key already took effect, so this one would be processed out of order.
     LaterOneDone,
-    /// It may have run to its end: it was cut off by a timeout, or given to a second worker meanwhile.
+    /// An earlier attempt may have completed: it timed out, or the message was also delivered to a second worker.
     MayHaveRun,
 }
 
 impl Statement {
-    /// This, and from `common` whatever this leaves open.
+    /// Fills each unset field from `common`.
     #[must_use]
     pub fn or(self, common: &Statement) -> Statement {
         let common = common.clone();

@@ -11,11 +11,11 @@ use std::fmt;
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "StatedEffect"))]
 #[serde(rename_all = "snake_case")]
 pub enum Effect {
-    /// It did not. Only this passes the Known effect gate.
+    /// The side effect did not happen. Only this value passes the Known effect gate.
     None,
-    /// It did, so a redrive would repeat it.
+    /// The side effect happened, so a redrive would repeat it.
     Happened,
-    /// Nobody knows.
+    /// It is unknown whether the side effect happened.
     Unknown,
 }
 
@@ -88,7 +88,7 @@ pub struct Rule {
 }
 
 impl Rule {
-    /// The messages that it covers.
+    /// The `where` that selects the rule's messages.
     pub fn selector(&self) -> &Selector {
         &self.selector
     }

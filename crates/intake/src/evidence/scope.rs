@@ -7,11 +7,11 @@ use crate::{Effect, Join, Options, Reason, Said, Statement};
 use lifecycle::Gate;
 use std::collections::BTreeSet;
 
-/// Everything that is stated about a message. [`Statement`] is released and cannot gain fields.
+/// All statements that apply to a message. It extends [`Statement`], which is a released type and cannot gain fields.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Scope {
     pub(crate) statement: Statement,
-    /// Also sets `statement.effect_known`.
+    /// The stated side effect. Stating it also sets `statement.effect_known`.
     pub(crate) effect: Option<Said<Effect>>,
     pub(crate) unedited: Option<Said<bool>>,
     pub(crate) independent: Option<Said<bool>>,
@@ -54,7 +54,7 @@ impl Scope {
         self.conflicts.extend(gates.map(|gate| (gate, Reason::ConflictingRules)));
     }
 
-    /// The statements that are yes or no, by their terms.
+    /// The boolean statements, each with its term name.
     fn booleans(&mut self) -> [(&'static str, &mut Option<Said<bool>>); 8] {
         let Statement { dead, approved, fixed, schema_supported, effect_known, .. } = &mut self.statement;
         [
@@ -83,7 +83,7 @@ impl Scope {
         self.conflicts.iter().find(|(it, _)| *it == gate).map(|(_, reason)| *reason)
     }
 
-    /// What is stated about the fix, unless rules conflict.
+    /// Whether the cause is stated to be fixed; `None` if that is unstated or rules conflict.
     pub(crate) fn stated_fix(&self) -> Option<bool> {
         self.statement
             .fixed
@@ -92,7 +92,7 @@ impl Scope {
             .filter(|_| self.conflict(Gate::Remediation).is_none())
     }
 
-    /// What is stated about the side effect, unless rules or rows conflict.
+    /// The stated side effect; `None` if it is unstated, or rules or rows conflict.
     pub(crate) fn stated_effect(&self) -> Option<Effect> {
         let known =
             self.statement.effect_known.as_ref().filter(|_| self.conflict(Gate::KnownEffect).is_none())?;
@@ -108,9 +108,9 @@ impl Scope {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct RuleSet {
     pub(crate) blanket: Scope,
-    /// The blanket statements of "no" that rules cannot replace.
+    /// The blanket "no" statements that rules cannot override.
     denied: Vec<(&'static str, Said<bool>)>,
-    /// Each path that a rule or `created` reads, once.
+    /// The distinct paths that rules or `created` read.
     pub(crate) paths: Vec<Path>,
     rules: Vec<CompiledRule>,
     /// For each evidence file, the columns on which a message's rows must agree.
@@ -193,8 +193,8 @@ impl RuleSet {
         self.rules[rule].conditions.iter().map(|(path, _)| &self.paths[*path])
     }
 
-    /// The paths whose lack of values can release a message: those of a holding rule that matched nothing, and `has_row` where a
-    /// rule accepts `no`.
+    /// The paths at which missing values could let a message pass: those of a holding rule that matched nothing, and `has_row`
+    /// in a rule that accepts `no`.
     pub(crate) fn paths_relied_on<'a>(&'a self, matches: &'a [usize]) -> impl Iterator<Item = &'a Path> {
         self.rules.iter().zip(matches).flat_map(move |(rule, matches)| {
             let is_idle = *matches == 0 && rule.scope.clone().can_hold();
@@ -225,7 +225,7 @@ impl RuleSet {
         (0..self.rules.len()).filter(|at| self.rules[*at].conditions.iter().all(is_met)).collect()
     }
 
-    /// The statements of these rules, and the blanket statements that they leave open.
+    /// Merges the statements of these rules, and fills the gaps from the blanket statements.
     pub(crate) fn combine(&self, rules: &[usize]) -> Scope {
         let mut scope = Scope::default();
         for rule in rules {

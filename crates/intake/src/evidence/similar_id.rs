@@ -1,13 +1,13 @@
 //! Recognizes an ID that a spreadsheet, database or file system has rewritten.
 //!
-//! A resemblance only ever holds a message, so it needs no Unicode tables and errs towards a match.
+//! A match can only hold a message, never release one, so the comparison errs toward matching and needs no Unicode tables.
 
 use std::collections::BTreeSet;
 
 /// How many significant digits of a number a spreadsheet keeps.
 pub(crate) const SPREADSHEET_DIGITS: usize = 15;
 
-/// The shortest ID that is taken for hexadecimal, whose case has no meaning.
+/// The minimum length at which a hexadecimal ID is compared case-insensitively.
 const MIN_HEX_LENGTH: usize = 16;
 
 /// How an ID's non-ASCII characters are written.
@@ -20,7 +20,7 @@ enum Spelling {
     Damaged,
 }
 
-/// IDs, reduced to what a rewrite preserves.
+/// A set of IDs, each normalized to the parts that survive a rewrite.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct SimilarIds(BTreeSet<(String, Spelling)>);
 
@@ -37,7 +37,7 @@ impl SimilarIds {
                 .flatten()
                 .chain([key])
                 .any(|key| self.0.contains(&(key, Spelling::Ascii))),
-            // Two IDs with the same spelling differ in their letters.
+            // Require a different `Spelling`: with the same one, the two IDs really have different characters.
             (key, own) => [Spelling::Composed, Spelling::Decomposed, Spelling::Damaged]
                 .into_iter()
                 .any(|other| other != own && self.0.contains(&(key.clone(), other))),

@@ -11,7 +11,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 
-/// The newest format. Every version up to it is read alike.
+/// The newest file version. All versions up to it are parsed the same way.
 const VERSION: u32 = 2;
 
 /// The terms that need version 2. A file without them is written as version 1, which earlier releases read.
@@ -38,7 +38,7 @@ const SETTINGS: &[&str] = &[
     EXPECT_UNMATCHED,
 ];
 
-/// Each of these needs `who` and `source`.
+/// The terms that are statements. Each needs `who` and `source`.
 const STATEMENTS: &[&str] = &[
     "dead",
     "approved",
@@ -188,7 +188,7 @@ impl Terms {
             }
         }
         if let Some(value) = value {
-            // A rule with its own author must not gain a statement by somebody else.
+            // Never add to a rule that has its own author, which would misattribute the statement.
             let is_own =
                 |rule: &Rule| rule.selector == *selector && rule.get("who").or(rule.get("source")).is_none();
             let index = self.rules.iter().position(is_own).unwrap_or_else(|| {
@@ -276,7 +276,7 @@ impl Terms {
         let [who, source] = ["who", "source"]
             .map(|name| self.get(name).or(options.terms.get(name)).filter(|it| !it.trim().is_empty()));
         let is_signed = who.and(source).is_some();
-        // A path points at evidence, so it needs no author.
+        // A `created` path refers to evidence in the data, so it needs no author.
         let mut names = self
             .statements()
             .map(|(name, _)| name)

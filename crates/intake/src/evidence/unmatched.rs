@@ -11,7 +11,7 @@ use crate::evidence::terms::EXPECT_UNMATCHED;
 /// A notice for each such file or path that `expect-unmatched` does not name. `unseen` are the paths without any value.
 pub(crate) fn unconfirmed(settings: &Settings, results: &Results, unseen: &[&Path]) -> Vec<Notice> {
     let terms = &settings.terms;
-    // A name can contain a comma itself.
+    // A name can itself contain a comma, so search the joined list as well as its items.
     let list = format!(",{},", terms.values(EXPECT_UNMATCHED).join(","));
     let is_expected = |name: &str| {
         list.contains(&format!(",{name},"))

@@ -1,4 +1,4 @@
-//! Many records at once: grouped by what stops each, with the one question that the most of them wait for.
+//! Groups the records of a batch by what holds them, and finds the question that blocks the most records.
 
 use crate::Why;
 use crate::decide::question::{Inquiry, Light, Question, Standing};
@@ -7,43 +7,43 @@ use serde::Serialize;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-/// All records of a paste by what stops them.
+/// All records of an export, grouped by the gate and reason that hold them.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Batch {
-    /// Those that may go first, then those that wait for an answer, then those that stay; the largest of each first.
+    /// Redrivable groups first, then those that await an answer, then held ones. Within each kind, the largest is first.
     pub groups: Vec<Group>,
-    /// By record: the place of its group.
+    /// For each record, the index of its group.
     pub group_of: Vec<u32>,
-    /// The question that the most records wait for, of those that one answer can settle for many.
+    /// The next question for the most records, among the questions whose answer can apply to many.
     pub next: Option<Question>,
-    /// The gate that it is about.
+    /// The gate that `next` is about.
     pub gate: Option<Gate>,
-    /// How many records wait for it.
+    /// How many records have `next` as their next question.
     pub waiting: u32,
-    /// How many different questions can still change a decision.
+    /// How many distinct questions can still change a decision.
     pub left: u32,
-    /// Redrive when a record may go and no answer frees another one.
+    /// `Open` if any record awaits an answer; otherwise `Redrive` if any record can be redriven; otherwise `Hold`.
     pub standing: Standing,
-    /// How many records may go.
+    /// How many records can be redriven.
     pub may_go: u32,
-    /// The eight gates, in order.
+    /// The combined status of each of the eight gates, in order.
     pub lights: Vec<Light>,
-    /// The schemas of the records, with how many have each; the commonest first.
+    /// The declared schemas with their record counts, the most common first.
     pub schemas: Vec<(String, u32)>,
 }
 
-/// Records that the same thing stops.
+/// Records with the same status, gate and reason.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Group {
-    /// How their decisions stand.
+    /// The status of their decisions.
     pub standing: Standing,
-    /// The gate that stops them; absent where all pass.
+    /// The gate that stops them; absent if all gates pass.
     pub gate: Option<Gate>,
-    /// Why it does.
+    /// Why that gate stops them.
     pub why: Option<Why>,
-    /// How many they are.
+    /// The number of records.
     pub count: u32,
 }
 
@@ -72,7 +72,7 @@ impl Batch {
             let Inquiry { standing, gate, why, .. } = inquiries[members[0]];
             found.push(Group { standing, gate, why, count: count(members.len()) });
         }
-        let (next, waiting) = most_waited_for(inquiries);
+        let (next, waiting) = most_common_question(inquiries);
         let asked = inquiries.iter().find(|inquiry| next.is_some() && inquiry.next == next);
         let open = inquiries.iter().flat_map(|inquiry| &inquiry.open);
         let open = open.fold(0_u32, |open, question| open | 1 << *question as u32);
@@ -100,13 +100,13 @@ impl Batch {
     }
 }
 
-/// The question that comes next for the most records; of equal ones the first by its gate.
-fn most_waited_for(inquiries: &[Inquiry]) -> (Option<Question>, u32) {
+/// The most common next question among the shared ones, and its count. Ties go to the earliest gate.
+fn most_common_question(inquiries: &[Inquiry]) -> (Option<Question>, u32) {
     let next = inquiries.iter().filter_map(|inquiry| inquiry.next).filter(|next| next.is_shared());
     most_common(next).first().map_or((None, 0), |(question, count)| (Some(*question), *count))
 }
 
-/// How the gates stand for all records that may still go; where none may, which gates stop them.
+/// Each gate's combined status over the records that can still pass. If none can, marks the gates that stop them.
 fn lights(inquiries: &[Inquiry], asked: Option<&Inquiry>) -> Vec<Light> {
     let asked = asked.and_then(|inquiry| inquiry.lights.iter().position(|light| *light == Light::Asked));
     let gates = inquiries.first().map_or(0, |inquiry| inquiry.lights.len());

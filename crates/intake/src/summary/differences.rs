@@ -1,4 +1,4 @@
-//! Finds what differs among a group's messages, so that nobody answers for a kind of message that they have not seen.
+//! Finds the fields that differ within a group, so that the user sees each kind of message before answering for the group.
 
 use crate::Analysis;
 use crate::evidence::leaves::{self, Leaves};
@@ -7,19 +7,19 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
 
-/// A field with more distinct values is only named.
+/// A field with more distinct values than this is listed without its values.
 const MAX_VALUES: usize = 20;
 
-/// How many paths are counted. An object whose keys are IDs has new ones in every message.
+/// The maximum number of paths to count. An object keyed by IDs adds new paths with every message.
 const MAX_PATHS: usize = 500;
 
-/// How many fields are listed with their values.
+/// The maximum number of fields to list with their values.
 const MAX_FIELDS: usize = 40;
 
-/// How many bytes of a value are kept. Values are compared whole.
+/// The maximum number of bytes to keep of each value. Comparisons use the whole value.
 const MAX_VALUE_BYTES: usize = 4_000;
 
-/// What differs among some messages.
+/// The fields whose values differ within a set of messages.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default)]
 pub struct Differences {
@@ -63,7 +63,7 @@ struct Tally {
     values: Option<Vec<(u64, CountedValue)>>,
     /// How many messages have a value.
     present: usize,
-    /// How many have one before the first that does not.
+    /// The number of messages before the first one that has no value.
     leading: usize,
 }
 

@@ -1,7 +1,7 @@
-//! The text of a record as it was pasted, with the places of what was read in it.
+//! Builds an excerpt of a record's original text, with the parsed values marked.
 //!
-//! A place is known where the paste is JSON: a path leads to it, also through JSON within a string. Elsewhere nothing is marked,
-//! because a text that only looks like a value may be another one.
+//! Values are located only in JSON, by following their paths, including into JSON nested in a string. Other formats get no marks,
+//! because a text search could match the wrong occurrence.
 
 use crate::Decision;
 use crate::read::json::Node;
@@ -11,51 +11,51 @@ use scanner::unescape;
 use serde::Serialize;
 use std::ops::Range;
 
-/// The longest record in which places are looked for, in bytes: each path is searched for anew.
-const LARGEST: usize = 1 << 18;
+/// Values are not located in a longer record, because each path needs its own search.
+const MAX_RECORD_BYTES: usize = 1 << 18;
 
-/// The longest paste that is shown whole, in bytes; of a longer one the record alone is.
-const WHOLE: usize = 6_000;
+/// An export up to this size is shown whole. For a larger one, only the record is shown.
+const MAX_WHOLE_EXPORT_BYTES: usize = 6_000;
 
-/// The most characters between two marks; of more the middle is left out.
-const PLAIN: usize = 900;
+/// Unmarked text that is longer than this has its middle omitted.
+const MAX_PLAIN_CHARS: usize = 900;
 
-/// The most characters of a mark.
-const MARKED: usize = 160;
+/// A marked value is truncated to this length.
+const MAX_MARKED_CHARS: usize = 160;
 
-/// Something that was read, and where it stands.
+/// The location of a parsed value in the export.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Passage {
-    /// UTF-8 bytes from the start of the paste, after a byte order mark.
+    /// The byte range in the export's UTF-8 text, not counting a byte order mark.
     pub range: Range<usize>,
     /// The path of the field.
     pub path: String,
-    /// The gate that stands on it.
+    /// The gate that uses the value as evidence.
     pub gate: Option<Gate>,
-    /// Whether that gate holds, where that is known.
+    /// Whether that gate's condition is met, if known.
     pub holds: Option<bool>,
 }
 
-/// A piece of a text: plain, or something that was read.
+/// A segment of an excerpt: either plain text or a parsed value.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Piece {
-    /// As it was pasted.
+    /// The text as it appears in the export.
     pub text: String,
-    /// How many characters are left out behind it.
+    /// How many characters are omitted after `text`.
     pub left_out: u32,
-    /// The path of the field; absent where nothing was read.
+    /// The path of the field; absent for plain text.
     pub path: Option<String>,
-    /// The gate that stands on it.
+    /// The gate that uses the value as evidence.
     pub gate: Option<Gate>,
-    /// Whether that gate holds, where that is known.
+    /// Whether that gate's condition is met, if known.
     pub holds: Option<bool>,
 }
 
-/// Where in `text` that stands which was read of a record; in order, and none within another.
+/// Locates the record's parsed values in `text`. The passages are in order and do not overlap.
 pub(crate) fn passages(text: &str, record: &Message, decision: &Decision) -> Vec<Passage> {
     let Some((from, span)) = span(text, record) else { return Vec::new() };
-    let Some(node) = Some(span).filter(|span| span.len() <= LARGEST).and_then(Node::of) else {
+    let Some(node) = Some(span).filter(|span| span.len() <= MAX_RECORD_BYTES).and_then(Node::of) else {
         return Vec::new();
     };
     let mut found: Vec<Passage> = Vec::new();
@@ -66,7 +66,7 @@ pub(crate) fn passages(text: &str, record: &Message, decision: &Decision) -> Vec
             Some((body, rest)) if is_path(rest) => format!("{body}{rest}"),
             _ => path.to_owned(),
         };
-        let Some(range) = within(span, node, &whole) else { continue };
+        let Some(range) = locate(span, node, &whole) else { continue };
         let range = from + range.start..from + range.end;
         let is_free = |mark: &Passage| mark.range.end <= range.start || range.end <= mark.range.start;
         if range.is_empty() || !found.iter().all(is_free) {
@@ -84,17 +84,17 @@ pub(crate) fn passages(text: &str, record: &Message, decision: &Decision) -> Vec
     found
 }
 
-/// The text around a record in pieces, so that a screen can mark what was read. Long stretches lose their middle.
+/// Splits the text around a record into pieces, so that the UI can highlight parsed values. Long pieces are shortened.
 pub(crate) fn excerpt(text: &str, record: &Message, decision: &Decision) -> Vec<Piece> {
     let Some((from, span)) = span(text, record) else { return Vec::new() };
-    let is_whole = text.len() <= WHOLE && !record.is_shown_alone;
+    let is_whole = text.len() <= MAX_WHOLE_EXPORT_BYTES && !record.is_shown_alone;
     let (mut at, end) = if is_whole { (0, text.len()) } else { (from, from + span.len()) };
     let mut pieces = Vec::new();
     for Passage { range, path, gate, holds } in passages(text, record, decision) {
-        plain(&text[at..range.start], &mut pieces);
+        push_plain(&text[at..range.start], &mut pieces);
         at = range.end;
         let whole = &text[range];
-        let shown: String = whole.chars().take(MARKED).collect();
+        let shown: String = whole.chars().take(MAX_MARKED_CHARS).collect();
         let left_out = whole[shown.len()..].chars().count();
         pieces.push(Piece {
             text: shown,
@@ -104,11 +104,11 @@ pub(crate) fn excerpt(text: &str, record: &Message, decision: &Decision) -> Vec<
             holds,
         });
     }
-    plain(text[at..end].trim_end(), &mut pieces);
+    push_plain(text[at..end].trim_end(), &mut pieces);
     pieces
 }
 
-fn plain(text: &str, pieces: &mut Vec<Piece>) {
+fn push_plain(text: &str, pieces: &mut Vec<Piece>) {
     let piece = |text: &str, left_out: usize| Piece {
         text: text.to_owned(),
         left_out: u32::try_from(left_out).unwrap_or(u32::MAX),
@@ -120,24 +120,24 @@ fn plain(text: &str, pieces: &mut Vec<Piece>) {
         return;
     }
     let cut = |at: usize| text.char_indices().nth(at).map(|(place, _)| place);
-    let Some(_) = cut(PLAIN) else {
+    let Some(_) = cut(MAX_PLAIN_CHARS) else {
         pieces.push(piece(text, 0));
         return;
     };
-    let head = cut(PLAIN / 2).unwrap_or(text.len());
-    let tail = text.char_indices().rev().nth(PLAIN / 4).map_or(head, |(place, _)| place.max(head));
+    let head = cut(MAX_PLAIN_CHARS / 2).unwrap_or(text.len());
+    let tail = text.char_indices().rev().nth(MAX_PLAIN_CHARS / 4).map_or(head, |(place, _)| place.max(head));
     pieces.push(piece(&text[..head], text[head..tail].chars().count()));
     pieces.push(piece(&text[tail..], 0));
 }
 
-/// The record's own characters, and where they begin.
+/// The record's start offset and its text.
 fn span<'a>(text: &'a str, record: &Message) -> Option<(usize, &'a str)> {
     let from = usize::try_from(record.place.offset).ok()?;
     let length = usize::try_from(record.place.length).ok()?;
     Some((from, text.get(from..from.checked_add(length)?)?))
 }
 
-/// The paths of all that was read, the weightiest first: of two that lie within one another the first is marked.
+/// The paths of all parsed values, the most important first. If two values overlap, only the first is marked.
 fn read_paths<'a>(record: &'a Message, decision: &'a Decision) -> Vec<&'a str> {
     let clocks = &record.clocks;
     let times = [
@@ -175,8 +175,8 @@ fn read_paths<'a>(record: &'a Message, decision: &'a Decision) -> Vec<&'a str> {
     paths
 }
 
-/// Where the value at `path` stands in `text`, of which `node` is a part; of a string what is between its quotes.
-fn within(text: &str, node: Node<'_>, path: &str) -> Option<Range<usize>> {
+/// The byte range in `text` of the value at `path` below `node`, which is part of `text`. A string's range excludes its quotes.
+fn locate(text: &str, node: Node<'_>, path: &str) -> Option<Range<usize>> {
     let from = node.offset_in(text);
     let span = node.span();
     if let Some(raw) = span.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')) {
@@ -184,38 +184,38 @@ fn within(text: &str, node: Node<'_>, path: &str) -> Option<Range<usize>> {
             return Some(from + 1..from + 1 + raw.len());
         }
         let value = unescape(raw).value;
-        let inner = within(&value, Node::of(&value)?, path)?;
-        return Some(from + 1 + escaped(raw, inner.start)..from + 1 + escaped(raw, inner.end));
+        let inner = locate(&value, Node::of(&value)?, path)?;
+        return Some(from + 1 + escaped_offset(raw, inner.start)..from + 1 + escaped_offset(raw, inner.end));
     }
     if path.is_empty() {
         return Some(from..from + span.len());
     }
     if let Some(items) = node.items() {
         let (index, rest) = path.strip_prefix('[')?.split_once(']')?;
-        return within(text, *items.get(index.parse::<usize>().ok()?)?, rest);
+        return locate(text, *items.get(index.parse::<usize>().ok()?)?, rest);
     }
     let object = node.object("")?;
     let mut members: Vec<_> = object.members().collect();
-    // Of equal names the last is the one that is read.
+    // If a key is repeated, the parser uses the last one.
     members.reverse();
-    members.into_iter().find_map(|(name, value)| within(text, value, behind(path, name)?))
+    members.into_iter().find_map(|(name, value)| locate(text, value, strip_member(path, name)?))
 }
 
-/// What a path says behind a member's name; none where it leads elsewhere.
-fn behind<'a>(path: &'a str, name: &str) -> Option<&'a str> {
+/// The rest of `path` after the member `name`; `None` if the path starts with another member.
+fn strip_member<'a>(path: &'a str, name: &str) -> Option<&'a str> {
     let quoted = path.strip_prefix("['").and_then(|path| path.strip_prefix(name)?.strip_prefix("']"));
     let plain = || path.strip_prefix('.').unwrap_or(path).strip_prefix(name);
     quoted.or_else(plain).filter(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
 }
 
-/// Where in the escaped text that stands which is at `at` in what it says.
-fn escaped(raw: &str, at: usize) -> usize {
-    let (mut said, mut place) = (0, 0);
-    while said < at && place < raw.len() {
+/// Converts the byte offset `at` in an unescaped string to the offset in its escaped form, `raw`.
+fn escaped_offset(raw: &str, at: usize) -> usize {
+    let (mut unescaped, mut place) = (0, 0);
+    while unescaped < at && place < raw.len() {
         let rest = &raw[place..];
         if !rest.starts_with('\\') {
-            let plain = rest.find('\\').unwrap_or(rest.len()).min(at - said);
-            said += plain;
+            let plain = rest.find('\\').unwrap_or(rest.len()).min(at - unescaped);
+            unescaped += plain;
             place += plain;
             continue;
         }
@@ -228,7 +228,7 @@ fn escaped(raw: &str, at: usize) -> usize {
             _ => 2,
         };
         let Some(escape) = rest.get(..length) else { break };
-        said += unescape(escape).value.len();
+        unescaped += unescape(escape).value.len();
         place += length;
     }
     place

@@ -6,21 +6,21 @@ use serde::Serialize;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-/// The most values that an optional column can have and still be used.
+/// An optional column with more distinct values than this is dropped.
 const FEW_VALUES: usize = 12;
-/// The most values of any column, and the most groups with `by`.
+/// The maximum number of distinct values per column, and of groups when `by` is set.
 const MAX_VALUES: usize = 1_000;
 const MAX_DEFAULT_GROUPS: usize = 50;
 /// How many columns of each evidence file the default grouping considers.
 const MAX_JOINED_COLUMNS: usize = 16;
 
-// Codes above those of a column's values.
+// Sentinel codes, above the range that a column's values use.
 const ABSENT: u16 = u16::MAX - 3;
 const NO_ROW: u16 = u16::MAX - 2;
 const CONFLICT: u16 = u16::MAX - 1;
 const OVERFLOW: u16 = u16::MAX;
 
-/// What a group's messages have at one path.
+/// The value that a group's messages share at one path.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -35,7 +35,7 @@ pub struct GroupValue {
     pub is_conflict: bool,
 }
 
-/// What defines a group. The default is the group of all remaining messages.
+/// The values and selector that define a group. The default is the catch-all group of the remaining messages.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct GroupKey {
     pub(crate) values: Vec<GroupValue>,
@@ -54,7 +54,7 @@ pub(crate) struct Grouping {
 /// Every message's value at one path, dictionary-encoded.
 struct Column {
     path: Path,
-    /// Whether it is dropped when it has more than [`FEW_VALUES`].
+    /// Whether the column is dropped when it has more than [`FEW_VALUES`] distinct values.
     is_optional: bool,
     values: BTreeMap<Box<str>, u16>,
     codes: Vec<u16>,
@@ -85,7 +85,7 @@ impl Column {
         matches!(self.path.target, Target::Error | Target::ErrorPattern | Target::ErrorClass)
     }
 
-    /// Whether values repeat, as a status does and a timestamp does not. Three values are too few to tell.
+    /// Whether values repeat, as statuses do and timestamps do not. Up to three distinct values always count as categorical.
     fn is_categorical(&self) -> bool {
         self.values.len() <= 3 || self.values.len() < self.codes.iter().filter(|code| **code < ABSENT).count()
     }
@@ -176,7 +176,7 @@ impl<'a> Grouper<'a> {
     }
 }
 
-/// Type, the most exact form of the error that has few values, schema, and evidence columns with few values.
+/// The default grouping candidates: type, the error at three levels of detail, schema, and the evidence files' columns.
 fn default_columns(joins: &[Join]) -> Vec<Column> {
     let own = [
         ("type", false),

@@ -1,10 +1,10 @@
-//! What follows from leaving messages in the DLQ: the broker deletes them, and they block their FIFO message group.
+//! The consequences of leaving messages in the DLQ: the broker deletes them, and they block their FIFO message group.
 
 use crate::{Analysis, Cause, Row};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The first deletion of a held message by the broker.
+/// The earliest time at which the broker deletes a held message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]

@@ -1,4 +1,4 @@
-//! An incident at a glance: groups, results by cause, open questions and the choices for the options.
+//! Summarizes an analysis: groups, results by cause, open questions and suggested values for the options.
 
 use crate::decide::identity::is_deduplication_id;
 use crate::evidence::path::{body_paths, in_json};
@@ -14,24 +14,24 @@ use serde::Serialize;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How many groups' samples are searched for paths, and how many paths are offered.
+/// The maximum number of sample messages to search for paths, and of paths to suggest.
 const MAX_SAMPLES: usize = 20;
 const MAX_PATHS: usize = 100;
 
-/// The summary of all messages, whatever is selected.
+/// The summary of all messages, regardless of the selection.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "TriageOverview"))]
 #[non_exhaustive]
 pub struct Overview {
-    /// The readable messages.
+    /// The number of readable messages.
     pub total: usize,
-    /// Those that can be redriven.
+    /// How many messages can be redriven.
     pub redrive: usize,
-    /// Those that lack only the approval.
+    /// How many messages lack only the approval.
     pub ready: usize,
     /// The paths that define the groups.
     pub by: Vec<String>,
-    /// The largest first. If there are too many, the last has all remaining messages.
+    /// The groups, the largest first. If there are too many, the last has all remaining messages.
     pub groups: Vec<MessageGroup>,
     /// The results: redrives first, and then the most common holds.
     pub outcomes: Vec<Outcome>,
@@ -39,7 +39,7 @@ pub struct Overview {
     pub questions: Vec<OpenQuestion>,
     /// The chosen path of the operation ID.
     pub operation_path: Option<String>,
-    /// The likeliest path among those that survive a redrive.
+    /// The most likely operation ID path, among those whose value survives a redrive.
     pub likely_operation_path: Option<String>,
     /// The candidate paths with their message counts, the most common first.
     pub operation_paths: Vec<(String, usize)>,
@@ -47,9 +47,9 @@ pub struct Overview {
     pub schemas: Vec<(String, usize)>,
     /// The source queues with their message counts, the most common first.
     pub queues: Vec<(String, usize)>,
-    /// Suggestions for `by`.
+    /// Suggested paths for `by`.
     pub paths: Vec<String>,
-    /// How each evidence file matches.
+    /// How well each evidence file matches the export.
     pub joins: Vec<JoinSummary>,
     /// How many messages each rule selects.
     pub rule_matches: Vec<usize>,
@@ -77,17 +77,17 @@ pub struct MessageGroup {
     pub values: Vec<GroupValue>,
     /// The `where` that selects exactly these messages, if there is one.
     pub selector: Option<Selector>,
-    /// The messages in the group.
+    /// The number of messages in the group.
     pub count: usize,
-    /// Those that can be redriven.
+    /// How many of them can be redriven.
     pub redrive: usize,
-    /// Those that lack only the approval.
+    /// How many of them lack only the approval.
     pub ready: usize,
     /// The lowest known age.
     pub min_age_seconds: Option<i64>,
     /// The highest known age.
     pub max_age_seconds: Option<i64>,
-    /// The index of its first row.
+    /// The row index of the group's first message.
     pub sample: usize,
     /// The results: redrives first, and then the most common holds.
     pub outcomes: Vec<Outcome>,
@@ -97,16 +97,16 @@ pub struct MessageGroup {
     pub effect: Option<Effect>,
 }
 
-/// How many messages have one result.
+/// A result, and how many messages have it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "TriageOutcome"))]
 #[non_exhaustive]
 pub struct Outcome {
     /// The category.
     pub cause: Cause,
-    /// The gate that holds them.
+    /// The gate that holds the messages.
     pub gate: Option<Gate>,
-    /// Why it does.
+    /// Why that gate holds them.
     #[cfg_attr(feature = "types", ts(as = "Option<String>"))]
     pub reason: Option<Reason>,
     /// The number of messages.
@@ -118,7 +118,7 @@ pub struct Outcome {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct OpenQuestion {
-    /// What is asked.
+    /// The question.
     pub question: Question,
     /// The term that answers it.
     pub term: &'static str,
@@ -199,8 +199,8 @@ impl Analysis<'_> {
         results.unconfirmed.iter().chain(&self.settings.notices).cloned().chain(others).collect()
     }
 
-    /// The evidence files and paths that match no message although a rule depends on them. While there is one, no message
-    /// passes; the term `expect-unmatched` records that it is expected.
+    /// The evidence files and paths that match no message although a rule depends on them. Any such entry holds every message
+    /// until the term `expect-unmatched` names it.
     pub fn unconfirmed(&self) -> &[Notice] {
         &self.results.unconfirmed
     }
@@ -301,7 +301,7 @@ fn unanimous<T: PartialEq>(mut values: impl Iterator<Item = Option<T>>) -> Optio
 fn questions(rows: &[Row]) -> Vec<OpenQuestion> {
     let mut counts = BTreeMap::new();
     for (question, reason) in rows.iter().flat_map(Row::questions) {
-        // `Question` is frozen, so these two share a variant and differ in their term.
+        // `Question` cannot gain variants, so these two reasons reuse existing questions with a different term.
         let term = match reason {
             Reason::IndependenceUnknown => Some("independent-queues"),
             Reason::UnmatchedInput => Some(EXPECT_UNMATCHED),

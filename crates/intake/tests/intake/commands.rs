@@ -1,4 +1,4 @@
-//! The commands that send a dead letter again, held against what arrived when each was run against the real program.
+//! Checks the redrive commands against recorded runs on real servers: the command that ran, and the message that arrived.
 
 #![expect(clippy::disallowed_methods, reason = "the tables are read where they stand")]
 
@@ -10,14 +10,14 @@ use std::path::{Path, PathBuf};
 /// A dead letter that passes every gate.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Letter {
+struct Case {
     name: String,
-    /// The program that a script starts and sends it to.
+    /// The server that a script starts for this message.
     server: String,
     paste: String,
 }
 
-/// What is run, and the bytes that lie in its file.
+/// A redrive command and its inputs, for the scripts to run.
 #[derive(Serialize)]
 struct Run {
     name: String,
@@ -25,15 +25,15 @@ struct Run {
     command: String,
     /// The queue or topic whose consumer failed.
     queue: String,
-    /// The letter, for a system that tries it again where it lies.
+    /// The exported message, for systems that retry a job in place.
     paste: String,
-    /// The file's bytes.
+    /// The contents of the body file.
     body: Vec<u8>,
-    /// SHA-256 of the body, as the page shows it.
+    /// The SHA-256 of the body, as the UI shows it.
     sha256: String,
 }
 
-/// What a run was seen to do.
+/// The recorded result of running a command.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Arrival {
@@ -41,11 +41,11 @@ struct Arrival {
     command: String,
     /// Names and versions of the server and of the tools.
     programs: String,
-    /// The queue in which it was found.
+    /// The queue in which the message arrived.
     queue: String,
     /// SHA-256 of the bytes that a consumer received.
     sha256: String,
-    /// What else the consumer received.
+    /// The metadata that the consumer received with the body.
     along: serde_json::Value,
 }
 
@@ -71,7 +71,7 @@ fn runs() -> Vec<Run> {
         deletion: None,
         waiting: 0,
     };
-    let run = |Letter { name, server, paste }: Letter| {
+    let run = |Case { name, server, paste }: Case| {
         let reading = read(paste.as_bytes(), None);
         let record = &reading.records[0];
         let command =
@@ -86,7 +86,7 @@ fn runs() -> Vec<Run> {
 }
 
 #[test]
-fn every_command_was_run_and_brought_the_bytes_and_what_belongs_to_them() {
+fn every_command_delivered_the_body_and_its_metadata() {
     let arrivals: Vec<Arrival> = table("arrivals.json");
     let mut wrong = String::new();
     for run in runs() {
@@ -115,19 +115,19 @@ fn every_command_was_run_and_brought_the_bytes_and_what_belongs_to_them() {
     let producers = along("the producer's headers");
     assert_eq!(producers["headers"], serde_json::json!(["tenant", "a 'b'=c"]));
     assert_eq!((&producers["key"], &producers["partition"]), (&"loan-77".into(), &2.into()));
-    // Of four partitions a producer in Java takes this one for the key; kcat by itself takes another.
+    // With four partitions, the Java producer maps this key to partition 0. kcat's default partitioner picks another.
     assert_eq!(along("a producer in Java takes")["partition"], 0);
-    // A job is moved, not copied; the next death of one of BullMQ is told by the count that it keeps.
+    // Jobs are moved, not copied. BullMQ keeps the attempt count (`atm`), which reveals the redrive if the job fails again.
     assert_eq!((&along("dead set")["dead"], &along("BullMQ")["failed"]), (&0.into(), &0.into()));
     assert_eq!(along("BullMQ")["atm"], "3");
     assert_eq!((&along("Laravel")["failed"], &along("Symfony")["failed"]), (&0.into(), &0.into()));
     assert!(wrong.is_empty(), "\n{wrong}Run the scripts of tests/intake/commands again.\n");
 }
 
-/// What the scripts run: `cargo test -p intake --test intake commands:: -- --ignored` writes it to the file that `COMMANDS` names.
+/// Writes the scripts' input to the file named by `COMMANDS`: `cargo test -p intake --test intake commands:: -- --ignored`.
 #[test]
 #[ignore = "writes a file for the scripts of tests/intake/commands"]
-fn the_commands_as_a_file() {
+fn write_commands_file() {
     let file = std::env::var("COMMANDS").unwrap_or_else(|_| panic!("COMMANDS names no file"));
     std::fs::write(folder().join(file), serde_json::to_vec(&runs()).unwrap()).unwrap();
 }

@@ -1,4 +1,4 @@
-//! Real cases of people who redrove dead letters: which gate holds, and why. Each stands for a kind of mistake.
+//! Tests which gate holds a message and why. Each case is a kind of mistake reported from real redrives.
 
 use intake::{
     Basis, BodyEncoding, Decision, Ledger, Policy, Said, Statement, Why, decide, read, resend, siblings,
@@ -17,8 +17,8 @@ fn said<T>(value: T) -> Option<Said<T>> {
     Some(Said { value, who: "on call".to_owned(), source: "TICKET-1".to_owned(), when: NOW })
 }
 
-/// Everything that a person can state, in favour of a redrive.
-fn yes() -> Statement {
+/// Statements that all favor a redrive.
+fn favorable() -> Statement {
     Statement {
         dead: said(true),
         approved: said(true),
@@ -50,7 +50,7 @@ fn sha256(bytes: &[u8]) -> String {
 
 const BODY: &str = r#"{"operation_id":"pay-1","schema":"payment.v2","n":9007199254740993}"#;
 
-/// A standard queue's dead letter that was sent an hour ago.
+/// A dead letter from an SQS standard queue, sent an hour ago.
 fn sqs(id: &str, body: &str) -> String {
     let body = serde_json::to_string(body).unwrap();
     let sent = (NOW - 60 * MINUTE) / 1_000;
@@ -59,7 +59,7 @@ fn sqs(id: &str, body: &str) -> String {
     )
 }
 
-/// The decisions on every record of a paste.
+/// The decision for each record of an export.
 fn decided(paste: &str, policy: &Policy, said: &Statement, ledger: &str) -> Vec<Decision> {
     let mut reading = read(paste.as_bytes(), None);
     assert!(!reading.records.is_empty(), "{paste}: {:?}", reading.refusal);
@@ -72,7 +72,7 @@ fn decided(paste: &str, policy: &Policy, said: &Statement, ledger: &str) -> Vec<
     records.map(|(record, sibling)| decide(record, policy, said, &ledger, sibling)).collect()
 }
 
-/// The gate that holds the one record, and why.
+/// The gate that holds the export's only record, and why.
 fn held(paste: &str, policy: &Policy, said: &Statement, ledger: &str) -> Option<(Gate, Why)> {
     let decisions = decided(paste, policy, said, ledger);
     assert_eq!(decisions.len(), 1);
@@ -91,9 +91,9 @@ fn with_body(mut statement: Statement, body: &str) -> Statement {
 }
 
 #[test]
-fn all_that_is_needed_lets_a_record_pass_and_each_thing_alone_is_needed() {
+fn a_record_passes_with_all_facts_and_is_held_if_any_is_missing() {
     let paste = sqs("m-1", BODY);
-    let (policy, whole) = (policy("body.operation_id"), with_body(yes(), BODY));
+    let (policy, whole) = (policy("body.operation_id"), with_body(favorable(), BODY));
     assert_eq!(held(&paste, &policy, &whole, ""), None);
     let without = |change: &dyn Fn(&mut Statement)| {
         let mut statement = whole.clone();
@@ -118,11 +118,11 @@ fn all_that_is_needed_lets_a_record_pass_and_each_thing_alone_is_needed() {
 }
 
 #[test]
-fn what_a_tool_prints_as_text_or_base64_is_exact_once_a_person_says_which() {
-    // `cGF5LTE=` is base64 of `pay-1`, and may as well be what was sent.
+fn an_ambiguous_body_is_exact_once_its_encoding_is_stated() {
+    // `cGF5LTE=` is `pay-1` in base64, but could also be the literal body.
     let paste = r#"[{"topic":"t.DLT","key":"cGF5LTE=","value":"cGF5LTE=","partition":0,"offset":5}]"#;
     let policy = Policy { supported: Vec::new(), ..policy("key") };
-    let mut said = Statement { created: said(NOW - MINUTE), schema_supported: said(true), ..yes() };
+    let mut said = Statement { created: said(NOW - MINUTE), schema_supported: said(true), ..favorable() };
     let mut held = |encoding: Option<BodyEncoding>, body: &str| {
         said.body_encoding = encoding.and_then(self::said);
         held(paste, &policy, &with_body(said.clone(), body), "")
@@ -137,23 +137,23 @@ fn what_a_tool_prints_as_text_or_base64_is_exact_once_a_person_says_which() {
 }
 
 #[test]
-fn a_bare_export_holds_at_the_first_thing_that_nobody_says_and_names_it() {
+fn without_statements_the_first_unknown_gate_holds_the_record() {
     let bare =
         decided(&sqs("m-1", BODY), &Policy { now: NOW, ..Policy::default() }, &Statement::default(), "");
     assert_eq!(stop(&bare[0]), Some((Gate::Approval, Why::ApprovalUnknown)));
-    // What the export shows is told with its field, and what nobody says as unknown.
+    // Evidence from the export cites its field. A fact without evidence is unknown.
     let of = |gate: Gate| bare[0].gates.iter().find(|judged| judged.gate == gate).unwrap();
     assert_eq!((of(Gate::Quarantined).basis, of(Gate::Quarantined).holds), (Basis::Shown, Some(true)));
     assert_eq!(of(Gate::Quarantined).path.as_deref(), Some("Attributes.DeadLetterQueueSourceArn"));
     assert_eq!((of(Gate::RedriveBudget).basis, of(Gate::RedriveBudget).holds), (Basis::Unknown, None));
     assert_eq!(bare[0].age_seconds, Some(3_600));
-    assert_eq!(bare[0].redrives, None, "seven receives are no redrives, and unknown is not zero");
+    assert_eq!(bare[0].redrives, None, "a receive count is not a redrive count, and unknown is not zero");
 }
 
 #[test]
-fn what_is_no_dead_letter_holds_at_the_first_gate() {
-    let whole = with_body(yes(), BODY);
-    // Resolved meanwhile, or still alive in its source because the move was a copy.
+fn a_message_not_known_to_be_dead_lettered_is_held_at_the_first_gate() {
+    let whole = with_body(favorable(), BODY);
+    // For example, it was resolved in the meantime, or is still live in its source queue because it was only copied.
     let resolved = Statement { dead: said(false), ..whole.clone() };
     assert_eq!(
         held(&sqs("m-1", BODY), &policy("body.operation_id"), &resolved, ""),
@@ -167,24 +167,24 @@ fn what_is_no_dead_letter_holds_at_the_first_gate() {
 }
 
 #[test]
-fn time_holds_by_the_creation_and_by_the_producers_own_limit() {
-    let whole = with_body(yes(), BODY);
+fn the_age_gate_checks_the_ttl_and_the_producers_expiry() {
+    let whole = with_body(favorable(), BODY);
     let hour = |ttl| Policy { ttl_seconds: Some(ttl), ..policy("body.operation_id") };
     assert_eq!(held(&sqs("m-1", BODY), &hour(3_601), &whole, ""), None);
-    // Below means below.
+    // The age must be strictly below the TTL.
     assert_eq!(held(&sqs("m-1", BODY), &hour(3_600), &whole, ""), Some((Gate::Age, Why::TooOld)));
     let bare = format!(
         r#"{{"MessageId":"m","Body":{},"Attributes":{{"DeadLetterQueueSourceArn":"a:b:payments"}}}}"#,
         serde_json::to_string(BODY).unwrap()
     );
     assert_eq!(held(&bare, &hour(3_600), &whole, ""), Some((Gate::Age, Why::CreationUnknown)));
-    // A worker would discard it: its producer said so.
+    // A Celery worker discards a task after the producer's `expires` time.
     let celery = |expires: &str| {
         format!(
             r#"{{"payload_bytes":2,"payload_encoding":"string","payload":"{{}}","properties":{{"headers":{{"id":"t","task":"t","lang":"py","expires":"{expires}","x-death":[{{"queue":"q","reason":"rejected","count":1}}]}}}}}}"#
         )
     };
-    let mut statement = with_body(yes(), "{}");
+    let mut statement = with_body(favorable(), "{}");
     statement.original_id = None;
     let loose = Policy { supported: vec!["t".to_owned()], ..policy("properties.headers.id") };
     for (expires, is_over) in [
@@ -200,14 +200,14 @@ fn time_holds_by_the_creation_and_by_the_producers_own_limit() {
 }
 
 #[test]
-fn an_operation_id_that_a_redrive_changes_or_that_is_not_there_is_none() {
-    let whole = with_body(yes(), BODY);
+fn an_unstable_missing_or_changed_operation_id_is_held() {
+    let whole = with_body(favorable(), BODY);
     let paste = sqs("m-1", BODY);
     assert_eq!(
         held(&paste, &policy("MessageId"), &whole, ""),
         Some((Gate::Identity, Why::IdChangesOnRedrive))
     );
-    // A tool nested the payload under another name: nothing stands at the path any more.
+    // A tool nested the payload under another key, so the path has no value.
     let nested = format!(r#"{{"data":{BODY}}}"#);
     let found = held(
         &sqs("m-1", &nested),
@@ -225,10 +225,11 @@ fn an_operation_id_that_a_redrive_changes_or_that_is_not_there_is_none() {
 }
 
 #[test]
-fn a_body_that_is_not_the_same_bytes_holds_and_says_in_which_way() {
+fn a_changed_body_is_held_with_the_kind_of_change() {
     let policy = Policy { supported: vec!["1".to_owned()], ..policy("body.id") };
-    let against =
-        |offered: &str, approved: &str| held(&sqs("m-1", offered), &policy, &with_body(yes(), approved), "");
+    let against = |offered: &str, approved: &str| {
+        held(&sqs("m-1", offered), &policy, &with_body(favorable(), approved), "")
+    };
     let body = |members: &str| format!(r#"{{"id":"1","schema_version":"1",{members}}}"#);
     for (approved, offered) in [
         (body(r#""n":202201180000000014"#), body(r#""n":202201180000000000"#)),
@@ -242,12 +243,12 @@ fn a_body_that_is_not_the_same_bytes_holds_and_says_in_which_way() {
     let (unix, windows) = (body("\n\"x\":1"), body("\r\n\"x\":1"));
     assert_eq!(against(&unix, &windows), Some((Gate::Body, Why::OnlyLineEndsDiffer)));
     assert_eq!(against(&windows, &unix), Some((Gate::Body, Why::OnlyLineEndsDiffer)));
-    // Laid out anew: the same JSON, and other bytes.
+    // Reformatted: the same JSON value with different bytes.
     let (plain, laid_out) = (body(r#""x":1"#), body(" \"x\" : 1"));
     assert_eq!(against(&laid_out, &plain), Some((Gate::Body, Why::SameJsonOtherBytes)));
-    // Where the canonical text is what was agreed on, that is the same body; another value is not.
+    // With a canonical hash, the reformatted body passes, but a different value does not.
     let agreed = |offered: &str| {
-        let canonical = Statement { original_canonical: said(sha256(plain.as_bytes())), ..yes() };
+        let canonical = Statement { original_canonical: said(sha256(plain.as_bytes())), ..favorable() };
         held(&sqs("m-1", offered), &policy, &canonical, "")
     };
     assert_eq!(agreed(&laid_out), None);
@@ -257,71 +258,72 @@ fn a_body_that_is_not_the_same_bytes_holds_and_says_in_which_way() {
 #[test]
 fn a_job_stored_as_data_passes_by_id_or_by_canonical_hash() {
     let policy = Policy { supported: vec!["2".to_owned()], ..policy("args.id") };
-    // The arguments are kept as data: a retry by ID leaves them in the store.
+    // The arguments are stored as parsed data, and a retry by ID leaves them in the store.
     let oban = r#"{"id":7,"worker":"W","queue":"q","state":"discarded","args":{"id":"a-1","schema_version":2},"attempt":3,"max_attempts":3,"errors":[{"at":"2026-03-14T11:00:00Z","attempt":3,"error":"boom"}],"inserted_at":"2026-03-14T10:00:00Z"}"#;
-    let found = decided(oban, &policy, &yes(), "");
+    let found = decided(oban, &policy, &favorable(), "");
     let body = found[0].gates.iter().find(|judged| judged.gate == Gate::Body).unwrap();
     assert_eq!((body.holds, body.basis, body.why), (Some(true), Basis::Shown, Why::BodyIsTheOriginal));
     // An approved canonical hash is still checked.
     let canonical =
-        Statement { original_canonical: said(sha256(br#"{"id":"a-1","schema_version":2}"#)), ..yes() };
+        Statement { original_canonical: said(sha256(br#"{"id":"a-1","schema_version":2}"#)), ..favorable() };
     let found = decided(oban, &policy, &canonical, "");
     let body = found[0].gates.iter().find(|judged| judged.gate == Gate::Body).unwrap();
     assert_eq!((body.holds, body.why), (Some(true), Why::CanonicalIsTheOriginal));
 }
 
 #[test]
-fn one_operation_with_two_bodies_holds_both_and_of_equal_copies_one_may_go() {
+fn conflicting_bodies_are_all_held_and_one_identical_copy_passes() {
     let policy = policy("body.operation_id");
     let other = BODY.replace("993}", "992}");
     let both = format!("[{},{}]", sqs("m-1", BODY), sqs("m-2", &other));
-    for decision in decided(&both, &policy, &with_body(yes(), BODY), "") {
+    for decision in decided(&both, &policy, &with_body(favorable(), BODY), "") {
         assert_eq!(stop(&decision), Some((Gate::Body, Why::TwoBodies)));
     }
     let ten: Vec<String> = (0..10).map(|job| sqs(&format!("m-{job}"), BODY)).collect();
-    let decisions = decided(&format!("[{}]", ten.join(",")), &policy, &with_body(yes(), BODY), "");
+    let decisions = decided(&format!("[{}]", ten.join(",")), &policy, &with_body(favorable(), BODY), "");
     assert_eq!(stop(&decisions[0]), None);
     for decision in &decisions[1..] {
         assert_eq!(stop(decision), Some((Gate::KnownEffect, Why::SecondCopy)));
     }
-    // The same operation at another consumer is another delivery.
+    // The same operation at another consumer is not a duplicate.
     let elsewhere = sqs("m-1", BODY).replace(":payments", ":invoices");
     let decisions =
-        decided(&format!("[{},{elsewhere}]", sqs("m-1", BODY)), &policy, &with_body(yes(), BODY), "");
+        decided(&format!("[{},{elsewhere}]", sqs("m-1", BODY)), &policy, &with_body(favorable(), BODY), "");
     assert!(decisions.iter().all(|decision| stop(decision).is_none()));
 }
 
 #[test]
-fn the_budget_counts_redrives_by_the_ledger_and_never_attempts() {
+fn the_budget_counts_ledger_redrives_not_delivery_attempts() {
     let policy = policy("body.operation_id");
-    let whole = Statement { created: said(NOW - 60 * MINUTE), ..with_body(yes(), BODY) };
+    let whole = Statement { created: said(NOW - 60 * MINUTE), ..with_body(favorable(), BODY) };
     let by_ledger = Statement { redrives: None, ..whole.clone() };
     let found = |ledger: &str| held(&sqs("m-1", BODY), &policy, &by_ledger, ledger);
     assert_eq!(found("pay-1 2"), None);
     assert_eq!(found("pay-1 3"), Some((Gate::RedriveBudget, Why::BudgetUsedUp)));
     assert_eq!(found("another 1"), Some((Gate::RedriveBudget, Why::RedrivesUnknown)));
-    // Whoever says fewer than the ledger is not believed.
+    // A stated count cannot be lower than the ledger's.
     assert_eq!(
         held(&sqs("m-1", BODY), &policy, &whole, "pay-1 3"),
         Some((Gate::RedriveBudget, Why::BudgetUsedUp))
     );
-    // A sign of an earlier redrive stands against a ledger that knows of none.
+    // A sign of an earlier redrive makes a count of zero unknown.
     let replayed = r#"{"payload_bytes":2,"payload_encoding":"string","payload":"{}","properties":{"headers":{"NServiceBus.MessageId":"m","NServiceBus.FailedQ":"q","ServiceControl.Retry.UniqueMessageId":"u","x-death":[]}}}"#;
-    let decisions = decided(replayed, &policy, &yes(), "");
+    let decisions = decided(replayed, &policy, &favorable(), "");
     let budget = decisions[0].gates.iter().find(|judged| judged.gate == Gate::RedriveBudget).unwrap();
     assert_eq!((budget.holds, budget.why), (None, Why::LedgerBelowTheEvidence));
 }
 
 #[test]
-fn who_states_a_fact_and_from_what_stands_beside_it() {
-    let decisions = decided(&sqs("m-1", BODY), &policy("body.operation_id"), &with_body(yes(), BODY), "");
+fn a_gate_reports_the_author_and_source_of_its_statement() {
+    let decisions =
+        decided(&sqs("m-1", BODY), &policy("body.operation_id"), &with_body(favorable(), BODY), "");
     let approval = decisions[0].gates.iter().find(|judged| judged.gate == Gate::Approval).unwrap();
     let word = approval.said.as_ref().unwrap();
     assert_eq!((word.who.as_str(), word.source.as_str(), word.when), ("on call", "TICKET-1", NOW));
     assert_eq!(approval.basis, Basis::Given);
-    // What is said of one record goes before what is said of all.
+    // A statement about one record overrides a statement about all records.
     let one = Statement { approved: said(false), ..Statement::default() };
-    let merged = one.or(&yes());
+    let merged = one.or(&favorable());
     assert_eq!(
         (merged.approved.map(|it| it.value), merged.fixed.map(|it| it.value)),
         (Some(false), Some(true))
@@ -336,7 +338,7 @@ fn resent(paste: &str, decision: &Decision) -> Option<intake::Resend> {
 #[test]
 fn a_command_is_shown_only_when_every_gate_passes() {
     let (policy, paste) = (policy("body.operation_id"), sqs("m-1", BODY));
-    let passes = decided(&paste, &policy, &with_body(yes(), BODY), "");
+    let passes = decided(&paste, &policy, &with_body(favorable(), BODY), "");
     let resend = resent(&paste, &passes[0]).unwrap();
     assert!(
         resend.command.starts_with("jq -Rs '{MessageBody: .}' 'dlq-lab-body-1.bin'"),
@@ -350,9 +352,9 @@ fn a_command_is_shown_only_when_every_gate_passes() {
 }
 
 #[test]
-fn no_value_of_a_paste_leaves_its_quotes_in_a_command() {
+fn exported_values_cannot_escape_their_quotes_in_a_command() {
     let (policy, paste) = (policy("body.operation_id"), sqs("m-1", BODY));
-    let passes = &decided(&paste, &policy, &with_body(yes(), BODY), "")[0];
+    let passes = &decided(&paste, &policy, &with_body(favorable(), BODY), "")[0];
     let kafka = |topic: &str, key: &str| {
         let headers = serde_json::json!([
             "__connect.errors.topic",
@@ -375,12 +377,12 @@ fn no_value_of_a_paste_leaves_its_quotes_in_a_command() {
             r#"kcat -P -b "$BROKERS" -t 'a'\''; rm -rf ~ #' -X partitioner=murmur2_random -k '$(id)' 'dlq-lab-body-1.bin'"#
         )
     );
-    // What the tool decoded is no longer what was sent.
+    // A body that the tool decoded no longer has the bytes that were sent.
     let decoded = kafka("orders", "k-1").replacen('{', "{\"value_schema_id\":5,", 1);
     assert_eq!(command(&decoded), None);
-    // A line end could begin another command wherever quotes are lost on the way.
+    // A newline could start another command if the quotes were lost.
     assert_eq!(command(&kafka("a\nb", "k")), None);
-    // On a command line the tool would send what lies at such a place, and take a dash for an option: in a file it is a text.
+    // The AWS CLI would expand a `file://` argument and treat a leading dash as an option. In JSON input, both are plain text.
     let grouped = |group: &str| {
         let attributes = serde_json::json!({"MessageGroupId": group, "SequenceNumber": "1"});
         command(&serde_json::json!({"MessageId": "m", "Body": "{}", "Attributes": attributes}).to_string())

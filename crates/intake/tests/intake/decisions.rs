@@ -1,4 +1,4 @@
-//! The table of decisions: every reported case that names an input, with the gate that holds it and why.
+//! Table-driven decision tests: each case has an export, and the gate and reason that must hold it.
 
 #![expect(clippy::disallowed_methods, reason = "the tables are read where they stand")]
 
@@ -14,51 +14,51 @@ use std::path::Path;
 /// 2026-03-14T12:00:00Z.
 const NOW: i64 = 1_773_489_600_000_000;
 
-/// A situation, and what of its decision must hold.
+/// A test case: the inputs and the expected results.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Row {
     name: String,
-    /// The text, a sample's file, or the file of a fault; beside that may lie what a person stated.
+    /// The export's text. A case has either this, a file in `samples/`, or a file in `faults/`.
     paste: Option<String>,
     sample: Option<String>,
     fault: Option<String>,
-    /// What differs from a policy that is in favour.
+    /// Overrides of the default policy, which favors a redrive.
     #[serde(default)]
     policy: Map<String, Value>,
-    /// What differs from a person who states all in favour: values alone; `null` where nothing is stated.
+    /// Overrides of the default statements, which favor a redrive. Values have no author, and `null` removes a statement.
     #[serde(default)]
     says: Map<String, Value>,
     #[serde(default)]
     ledger: String,
-    /// The body that was approved; its own where none is given, and none at all where it is `null`.
+    /// The approved body. Defaults to the record's own body; `null` means that no hash is stated.
     #[serde(default = "its_own")]
     original: Option<String>,
-    /// Of each record the gate that holds it and why, or `null` where all pass.
+    /// For each record, the gate that holds it and why, or `null` if all gates pass.
     holds: Vec<Option<(String, String)>>,
-    /// Places in the first record's decision (RFC 6901) and what stands there.
+    /// JSON Pointers (RFC 6901) into the first record's decision, with their expected values.
     #[serde(default)]
     decides: Map<String, Value>,
     /// Codes that must be among the first record's warnings.
     #[serde(default)]
     warns: Vec<String>,
-    /// What must stand in the command that sends the first record again.
+    /// Substrings that the first record's redrive or deletion command must contain.
     #[serde(default)]
     command: Vec<String>,
-    /// Codes that must be among its caveats.
+    /// Codes that must be among the command's caveats.
     #[serde(default)]
     caveats: Vec<String>,
-    /// Why there is no command.
+    /// The expected reason that there is no command.
     no_command: Option<String>,
-    /// Places in the first record (RFC 6901) and what stands there.
+    /// JSON Pointers into the first record, with their expected values.
     #[serde(default)]
     reads: Map<String, Value>,
-    /// Places in the whole reading (RFC 6901) and what stands there.
+    /// JSON Pointers into the whole `Reading`, with their expected values.
     #[serde(default)]
     reading: BTreeMap<String, Value>,
 }
 
-/// What a person stated of a fault's record.
+/// The policy and statements in the `.terms.json` file next to a `faults/` input.
 #[derive(Deserialize)]
 struct Terms {
     policy: Policy,
@@ -94,7 +94,7 @@ fn sha256(bytes: &[u8]) -> String {
     })
 }
 
-/// The reported cases that name an input, as their list numbers them.
+/// The IDs of the reported cases that have an input. Each must appear in a row's name.
 const CASES: &str = "A1 A3 A4 A6 A7 A9 A10 A12 A13 A15 A16 A18 A19 A21 A22 A24 A25 A27 A28 A30 B1 B3 B4 B6 B7 B9 B10 B12 B13 \
                      B15 B16 B18 B19 B21 B22 C2 C3 C5 C6 C8 C9 C11 C12 C14 D1 D3 D4 D6 D7 D9 D10 D12 D13 D15 D17 E1 E2 E4 E5 \
                      E7 E8 E10 E11 E13 E14 F1 F2 F4 F5 F7 F8 F10 F11";
@@ -135,7 +135,7 @@ fn statement(differs: &Map<String, Value>) -> Statement {
 }
 
 #[test]
-fn every_reported_case_is_held_by_its_gate_or_passes() {
+fn every_case_has_its_expected_decision() {
     let mut wrong = String::new();
     for row in rows() {
         let Row { name, paste, sample, ledger, original, holds, decides, warns, command, caveats, .. } = row;
@@ -171,8 +171,8 @@ fn every_reported_case_is_held_by_its_gate_or_passes() {
                 when: NOW,
             }));
             let decision = decide(record, &policy, &said, &ledger, beside);
-            let told = serde_json::to_value(&decision).unwrap();
-            let stop = told["gates"].as_array().unwrap().iter().find(|it| it["verdict"] == "stopped");
+            let actual = serde_json::to_value(&decision).unwrap();
+            let stop = actual["gates"].as_array().unwrap().iter().find(|it| it["verdict"] == "stopped");
             found.push(
                 stop.map(|it| {
                     (it["gate"].as_str().unwrap().to_owned(), it["why"].as_str().unwrap().to_owned())
@@ -182,7 +182,7 @@ fn every_reported_case_is_held_by_its_gate_or_passes() {
                 continue;
             }
             for (place, value) in &decides {
-                let there = told.pointer(place).unwrap_or(&Value::Null);
+                let there = actual.pointer(place).unwrap_or(&Value::Null);
                 if there != value {
                     writeln!(wrong, "{name} {place}: expected {value}, found {there}").unwrap();
                 }
@@ -227,7 +227,7 @@ fn every_reported_case_is_held_by_its_gate_or_passes() {
 }
 
 #[test]
-fn a_fault_cut_anywhere_is_read_or_refused() {
+fn a_truncated_regression_input_is_parsed_or_rejected() {
     let entries = std::fs::read_dir(folder().join("intake/faults")).unwrap();
     for path in entries.map(|entry| entry.unwrap().path()).filter(|path| path.is_file()) {
         let bytes = std::fs::read(&path).unwrap();

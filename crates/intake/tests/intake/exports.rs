@@ -1,4 +1,4 @@
-//! Dead letters as real servers and tools print them: each body has the hash that its producer computed, or the reading says why not.
+//! Tests exports from real servers and tools: each body has the hash that its producer computed, unless the export lost bytes.
 
 #![expect(
     clippy::disallowed_methods,
@@ -12,28 +12,28 @@ use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
-/// An export, and what whoever made it knows.
+/// An export file and its expected results.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Export {
     file: String,
-    /// Name and version.
+    /// The server's name and version.
     server: String,
-    /// Name, version and command.
+    /// The export tool's name, version and command.
     tool: String,
-    /// What the producer sent, in the order of the records.
+    /// The bodies that the producer sent, in record order.
     bodies: Vec<Sent>,
-    /// Places in the reading (RFC 6901) and their values; `null` where nothing must be.
+    /// JSON Pointers (RFC 6901) into the `Reading`, with their expected values; `null` means absent.
     holds: BTreeMap<String, Value>,
 }
 
-/// A body's bytes as the producer sent them.
+/// The hash and length of a body as the producer sent it.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Sent {
     sha256: Option<String>,
     length: Option<u64>,
-    /// Why the export cannot hold them.
+    /// Why the export cannot preserve the bytes, if `sha256` is absent.
     why: Option<String>,
 }
 
@@ -42,7 +42,7 @@ fn exports() -> Vec<Export> {
 }
 
 #[test]
-fn every_export_is_read_as_its_producer_knows_it() {
+fn every_export_matches_what_its_producer_sent() {
     let mut wrong = String::new();
     for Export { file, bodies, holds, server, tool } in exports() {
         assert!(!server.is_empty() && !tool.is_empty(), "{file}");
@@ -66,7 +66,7 @@ fn every_export_is_read_as_its_producer_knows_it() {
 }
 
 #[test]
-fn an_export_cut_anywhere_is_read_or_refused() {
+fn a_truncated_export_is_parsed_or_rejected() {
     for Export { file, .. } in exports() {
         let bytes = std::fs::read(folder().join("exports").join(&file)).unwrap();
         for end in (0..bytes.len()).step_by(7) {

@@ -1,4 +1,4 @@
-//! Dead letters as people paste them: every sample with its hash and its facts, the reported cases, broken and huge input.
+//! Tests parsing: each sample's hash and fields, the reported cases, and malformed or very large input.
 
 #![expect(
     clippy::disallowed_methods,
@@ -17,20 +17,20 @@ fn sample(file: &str) -> Vec<u8> {
     std::fs::read(folder().join("samples").join(file)).unwrap_or_else(|error| panic!("{file}: {error}"))
 }
 
-/// Something pasted, and what of its reading must hold.
+/// An input and its expected parse results.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Expected {
     /// The sample's file, or the name of the reported case.
     name: String,
-    /// The text; a sample has its own.
+    /// The input text. If both this and `fault` are absent, `name` is a file in `samples/`.
     paste: Option<String>,
-    /// The file of a fault.
+    /// A file in `faults/`.
     fault: Option<String>,
-    /// The system that the person names.
+    /// The system that the user selects, overriding detection.
     #[serde(default)]
     wanted: Option<Format>,
-    /// Places in the reading (RFC 6901) and their values; `null` where nothing must be.
+    /// JSON Pointers (RFC 6901) into the `Reading`, with their expected values; `null` means absent.
     holds: BTreeMap<String, Value>,
     /// Codes that must be among the warnings of the first record.
     #[serde(default)]
@@ -47,9 +47,11 @@ fn check(expected: &[Expected]) {
         };
         let reading = serde_json::to_value(read(&bytes, *wanted)).unwrap();
         wrong.push_str(&differences(name, &reading, holds));
-        let told = reading.pointer("/records/0/warnings").and_then(Value::as_array);
+        let warnings = reading.pointer("/records/0/warnings").and_then(Value::as_array);
         for code in warns {
-            if !told.is_some_and(|told| told.iter().any(|warning| warning["code"] == code.as_str())) {
+            if !warnings
+                .is_some_and(|warnings| warnings.iter().any(|warning| warning["code"] == code.as_str()))
+            {
                 writeln!(wrong, "{name}: no warning {code}").unwrap();
             }
         }
@@ -65,7 +67,7 @@ struct Indexed {
 }
 
 #[test]
-fn every_sample_has_the_body_of_the_index_or_says_why_not() {
+fn every_sample_body_matches_its_indexed_hash_or_reports_a_loss() {
     for Indexed { file, body_sha256, body_bytes } in table::<Indexed>("samples/index.json") {
         let reading = read(&sample(&file), None);
         assert!(reading.broken.is_empty() && reading.refusal.is_none(), "{file}: {reading:?}");
@@ -86,7 +88,7 @@ fn every_sample_has_the_body_of_the_index_or_says_why_not() {
 }
 
 #[test]
-fn every_sample_gives_the_facts_of_its_format() {
+fn every_sample_has_its_expected_fields() {
     let expected: Vec<Expected> = table("expected.json");
     check(&expected);
     let systems: Vec<Expected> = table("systems-read.json");
@@ -98,32 +100,32 @@ fn every_sample_gives_the_facts_of_its_format() {
     }
 }
 
-/// Reports of people whose tools changed a body, a time or a count; each as a kind of input, not as the one value reported.
+/// Reports of tools that changed a body, a timestamp or a count. Each case covers the kind of input, not just the reported value.
 #[test]
-fn the_reported_cases() {
+fn reported_cases_parse_as_expected() {
     check(&table::<Expected>("cases.json"));
 }
 
-/// What a tool prints that was once read as something else.
+/// Regression cases for tool output that was misparsed.
 #[test]
-fn the_faults_that_brokers_and_their_tools_showed() {
+fn broker_regression_cases_parse_as_expected() {
     check(&table::<Expected>("brokers-read.json"));
 }
 
-/// Texts that are no JSON, and systems beside the large brokers: each row says what an engineer would lose.
+/// Covers non-JSON text and systems other than the major brokers. Each row's name describes the failure that it guards against.
 #[test]
-fn what_people_have_is_read_or_refused_with_the_next_step() {
+fn other_formats_are_parsed_or_rejected_with_a_specific_code() {
     check(&table::<Expected>("systems-read.json"));
 }
 
-/// A call belongs to its result, wherever the two lie: read apart, a call that worked would look as if nobody knew.
+/// A call must be paired with its result wherever that is in the export. Otherwise a successful call would appear to have none.
 #[test]
 fn each_tool_call_has_its_own_result_or_none() {
     check(&table::<Expected>("calls-read.json"));
 }
 
 #[test]
-fn every_refusal_has_its_sentence_in_each_language() {
+fn every_read_error_has_a_message_in_each_language() {
     let rows: Vec<Expected> = table("systems-read.json");
     for language in ["en", "th"] {
         let file = folder().join(format!("../../crates/report/messages/triage.{language}.json"));
@@ -135,7 +137,7 @@ fn every_refusal_has_its_sentence_in_each_language() {
 }
 
 #[test]
-fn no_attempt_is_a_redrive() {
+fn attempt_counts_are_never_read_as_redrive_counts() {
     for Indexed { file, .. } in table("samples/index.json") {
         let redrives = &read(&sample(&file), None).records[0].redrives;
         assert_eq!(redrives.known, None, "{file}");
@@ -150,7 +152,7 @@ fn refused(bytes: &[u8]) -> (RefusalCode, u64) {
 }
 
 #[test]
-fn what_is_no_export_is_refused_with_its_place() {
+fn invalid_input_is_rejected_with_a_code_and_offset() {
     assert_eq!(refused(b""), (RefusalCode::Empty, 0));
     assert_eq!(refused(b" \r\n\t"), (RefusalCode::Blank, 0));
     assert_eq!(refused(b"\xef\xbb\xbf "), (RefusalCode::Blank, 0));
@@ -168,7 +170,7 @@ fn what_is_no_export_is_refused_with_its_place() {
 }
 
 #[test]
-fn old_line_ends_and_blank_lines_at_the_end_change_no_text() {
+fn cr_line_endings_and_trailing_blank_lines_do_not_change_bodies() {
     let texts =
         ["ibm-mq-2-amqsbcg.txt", "kafka-connect-2-console-consumer.txt", "nservicebus-2-headers-text.txt"];
     for file in texts {
@@ -183,7 +185,7 @@ fn old_line_ends_and_blank_lines_at_the_end_change_no_text() {
 }
 
 #[test]
-fn a_mark_and_a_wider_encoding_change_no_fact() {
+fn a_byte_order_mark_or_utf16_does_not_change_the_records() {
     let text = String::from_utf8(sample("sqs-1-standard.json")).unwrap();
     let plain = read(text.as_bytes(), None);
     let marked = [b"\xef\xbb\xbf", text.as_bytes()].concat();
@@ -197,7 +199,7 @@ fn a_mark_and_a_wider_encoding_change_no_fact() {
     }
 }
 
-/// `count` messages of SQS, one a piece.
+/// `count` SQS messages, each as its own JSON string.
 fn messages(count: usize) -> Vec<String> {
     (0..count)
         .map(|n| {
@@ -211,7 +213,7 @@ fn operations(reading: &Reading) -> Vec<&str> {
 }
 
 #[test]
-fn the_same_records_in_every_form() {
+fn every_json_layout_gives_the_same_records() {
     let pieces = messages(3);
     for (form, text) in [
         (Form::JsonArray, format!("[{}]", pieces.join(","))),
@@ -236,7 +238,7 @@ fn the_same_records_in_every_form() {
 }
 
 #[test]
-fn a_broken_record_costs_only_itself() {
+fn a_malformed_record_does_not_affect_the_others() {
     type Spoil = fn(&str) -> String;
     let ways: [(&str, Spoil); 7] = [
         ("cut short", |text| text[..text.len() / 2].to_owned()),
@@ -268,7 +270,7 @@ fn a_broken_record_costs_only_itself() {
 }
 
 #[test]
-fn a_record_that_cannot_be_decoded_costs_only_its_body() {
+fn a_record_with_invalid_base64_loses_only_its_body() {
     let good = String::from_utf8(sample("rabbitmq-2-get-base64.json")).unwrap();
     let bad = good.replace("CgdzaHAt", "!!!!");
     let reading = read(format!("{good}\n{bad}\n{good}").as_bytes(), None);
@@ -277,7 +279,7 @@ fn a_record_that_cannot_be_decoded_costs_only_its_body() {
 }
 
 #[test]
-fn bytes_that_are_no_text_cost_only_the_body_that_holds_them() {
+fn invalid_utf8_affects_only_the_field_that_contains_it() {
     let record = |offset: u8, payload: &[u8]| {
         let head = format!("{{\"topic\":\"t\",\"partition\":0,\"offset\":{offset},\"payload\":\"");
         [head.as_bytes(), payload, b"\"}\n"].concat()
@@ -295,7 +297,7 @@ fn bytes_that_are_no_text_cost_only_the_body_that_holds_them() {
 }
 
 #[test]
-fn a_foreign_record_among_others_is_listed() {
+fn an_unrecognized_record_is_listed_as_broken() {
     let mut pieces = messages(3);
     pieces[1] = r#"{"colour":"red"}"#.to_owned();
     let reading = read(pieces.join("\n").as_bytes(), None);
@@ -308,7 +310,7 @@ fn sqs_with_body(body: &str) -> String {
 }
 
 #[test]
-fn depth_and_size_cost_no_stack_and_no_byte() {
+fn deep_or_large_bodies_are_read_intact_without_stack_overflow() {
     let deep = format!("{}1{}", "{\"a\":[".repeat(100), "]}".repeat(100));
     let deeper = format!("{}1{}", "[".repeat(200_000), "]".repeat(200_000));
     let long = format!("{{\"text\":\"{}\",\"operation_id\":\"x\"}}", "ก".repeat(5 << 20));
@@ -327,9 +329,9 @@ fn ten_thousand_records_are_read_one_by_one() {
     assert_eq!(reading.records[9_999].place.line, 10_000);
 }
 
-/// What would take hours if each broken piece were searched to the end.
+/// These inputs would take hours if the parser scanned to the end of the text for each malformed record.
 #[test]
-fn a_paste_of_nothing_but_broken_pieces_ends() {
+fn parsing_only_malformed_records_terminates() {
     for piece in [
         "{\"a\":\n",
         "[{\"a\":",
@@ -350,7 +352,7 @@ fn samples() -> Vec<(String, Vec<u8>)> {
     table::<Indexed>("samples/index.json").into_iter().map(|it| (it.file.clone(), sample(&it.file))).collect()
 }
 
-/// Every format, by reading each sample once.
+/// Every format, collected by parsing each sample.
 fn formats() -> Vec<Format> {
     let mut formats: Vec<Format> =
         samples().iter().map(|(_, bytes)| read(bytes, None).records[0].format).collect();
@@ -361,7 +363,7 @@ fn formats() -> Vec<Format> {
 }
 
 #[test]
-fn naming_the_system_changes_nothing_where_it_is_right_and_invents_nothing_where_it_is_wrong() {
+fn selecting_a_system_matches_detection_and_yields_no_other_system() {
     let formats = formats();
     assert_eq!(formats.len(), Format::ALL.len());
     for (file, bytes) in samples() {
@@ -379,7 +381,7 @@ fn naming_the_system_changes_nothing_where_it_is_right_and_invents_nothing_where
 }
 
 #[test]
-fn a_sample_cut_anywhere_is_read_or_refused() {
+fn a_truncated_sample_is_parsed_or_rejected() {
     for (file, bytes) in samples() {
         for end in (0..bytes.len()).step_by(7) {
             let reading = read(&bytes[..end], None);
@@ -390,13 +392,13 @@ fn a_sample_cut_anywhere_is_read_or_refused() {
 
 proptest! {
     #[test]
-    fn no_bytes_end_in_a_panic(bytes in prop::collection::vec(any::<u8>(), 0..200)) {
+    fn arbitrary_bytes_never_panic(bytes in prop::collection::vec(any::<u8>(), 0..200)) {
         let reading = read(&bytes, None);
         prop_assert_eq!(reading.records.is_empty(), reading.refusal.is_some());
     }
 
     #[test]
-    fn no_slip_of_the_hand_ends_in_a_panic(
+    fn a_one_character_edit_never_panics(
         which in any::<prop::sample::Index>(),
         at in any::<prop::sample::Index>(),
         character in "[\\\\\"{}\\[\\],:a0 \t\nก]",
@@ -413,7 +415,7 @@ proptest! {
     }
 
     #[test]
-    fn any_text_comes_out_of_a_string_as_it_went_in(body in ".*") {
+    fn any_text_body_round_trips(body in ".*") {
         let reading = read(sqs_with_body(&body).as_bytes(), None);
         prop_assert_eq!(&reading.records[0].body().unwrap().bytes, body.as_bytes());
         prop_assert!(reading.records[0].body().unwrap().is_exact);
@@ -421,7 +423,7 @@ proptest! {
 }
 
 #[test]
-fn a_record_that_repeats_one_trouble_is_told_of_it_a_few_times() {
+fn repeated_warnings_are_capped_per_code() {
     let deaths = vec![r#"{"count":"x"}"#; 5_000].join(",");
     let paste = format!(
         r#"{{"payload":"{{}}","payload_encoding":"string","properties":{{"headers":{{"x-death":[{deaths}]}}}}}}"#
@@ -429,6 +431,6 @@ fn a_record_that_repeats_one_trouble_is_told_of_it_a_few_times() {
     let warnings = &read(paste.as_bytes(), None).records[0].warnings;
     let of = |code| warnings.iter().filter(|warning| warning.code == code).count();
     assert_eq!(of(Caution::NotACount), 16);
-    // What is told behind them is not lost.
+    // Later warnings with other codes are still reported.
     assert_eq!(of(Caution::CountRestartsOnRepublish), 1);
 }

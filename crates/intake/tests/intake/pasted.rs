@@ -1,4 +1,4 @@
-//! What the tests of pasted dead letters share: the tables of `tests/intake`, and a reading held against one.
+//! Shared test helpers: load the tables in `tests/intake`, and compare a parse result with expected values.
 
 #![expect(clippy::disallowed_methods, reason = "the tables are read where they stand")]
 
@@ -17,7 +17,7 @@ pub(crate) fn table<T: for<'de> Deserialize<'de>>(file: &str) -> Vec<T> {
     serde_json::from_slice(&text).unwrap_or_else(|error| panic!("{file}: {error}"))
 }
 
-/// A line for each place of a reading (RFC 6901) that has another value; `null` where nothing must be.
+/// Returns one line for each JSON Pointer (RFC 6901) in `holds` whose value in `reading` differs. `null` means absent.
 pub(crate) fn differences(name: &str, reading: &Value, holds: &BTreeMap<String, Value>) -> String {
     let mut wrong = String::new();
     for (place, value) in holds {

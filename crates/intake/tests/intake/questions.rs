@@ -1,4 +1,4 @@
-//! What is asked about a dead letter: only what can change its decision, and nothing less than a REDRIVE needs.
+//! Tests that the user is asked every question that a redrive needs, and none that cannot change the decision.
 
 #![expect(clippy::disallowed_methods, reason = "the samples are read where they stand")]
 
@@ -10,7 +10,7 @@ use std::path::Path;
 
 const HOUR: i64 = 3_600_000_000;
 
-/// What was answered so far.
+/// The answers given so far.
 #[derive(Clone)]
 struct Answers {
     policy: Policy,
@@ -23,14 +23,14 @@ fn said<T>(value: T) -> Option<Said<T>> {
 }
 
 impl Answers {
-    /// Nothing yet; asked an hour after the letter was created, or in March 2026.
+    /// Starts with no answers. `now` is an hour after the message was dead-lettered or created, or else in March 2026.
     fn to(record: &Record) -> Self {
         let created = record.clocks.dead_lettered.as_ref().or(record.clocks.created.as_ref());
         let now = created.map_or(1_773_489_600_000_000, |time| time.micros_since_epoch + HOUR);
         Answers { policy: Policy { now, ..Policy::default() }, said: Statement::default() }
     }
 
-    /// Answers one question in favour of a redrive.
+    /// Answers one question in favor of a redrive.
     fn answer(&mut self, question: Question, record: &Record) {
         let Answers { policy, said: statement } = self;
         match question {
@@ -73,8 +73,8 @@ fn samples() -> Vec<(String, Vec<u8>)> {
     files.iter().filter(is_sample).map(|path| (name(path), std::fs::read(path).unwrap())).collect()
 }
 
-/// Answers whatever is asked until nothing is; the questions in their order, and the end.
-fn walked(record: &mut Record) -> (Vec<Question>, Inquiry) {
+/// Answers questions until none is left. Returns the questions in the order asked, and the final inquiry.
+fn answer_all(record: &mut Record) -> (Vec<Question>, Inquiry) {
     let mut answers = Answers::to(record);
     let mut asked = Vec::new();
     loop {
@@ -82,7 +82,7 @@ fn walked(record: &mut Record) -> (Vec<Question>, Inquiry) {
         assert_eq!(decision.reason.is_none(), inquiry.standing == Standing::Redrive);
         assert_eq!(inquiry.next.is_some(), inquiry.standing == Standing::Open);
         assert_eq!(inquiry.left > 0, inquiry.standing == Standing::Open);
-        // What cannot be answered, like the hash of lost bytes, is asked until somebody gives up.
+        // Some questions, such as the hash of lost bytes, can never be resolved. Give up after two answers.
         let Some(question) = inquiry.next.filter(|next| asked.iter().filter(|it| *it == next).count() < 2)
         else {
             return (asked, inquiry);
@@ -100,7 +100,7 @@ fn a_redrive_needs_an_answer_to_each_fact_that_the_export_does_not_show() {
     };
     let of = |file: &str| {
         let sample = samples().into_iter().find(|(name, _)| name == file).unwrap().1;
-        let (asked, end) = walked(&mut read(&sample, None).records[0]);
+        let (asked, end) = answer_all(&mut read(&sample, None).records[0]);
         assert_eq!(end.standing, Standing::Redrive, "{file}: {end:?}");
         asked
     };
@@ -109,18 +109,18 @@ fn a_redrive_needs_an_answer_to_each_fact_that_the_export_does_not_show() {
     let rabbitmq =
         [Dead, Approval, Fix, Schema, Effect, TimeToLive, Operation, Original, Redrives, RedriveBudget];
     assert_eq!(of("rabbitmq-1-get-string.json"), rabbitmq);
-    // Kafka Connect writes into its headers that it put the record aside.
+    // Kafka Connect's headers prove that the record was dead-lettered, so `Dead` is not asked.
     assert_eq!(of("kafka-connect-1-kcat.jsonl"), rabbitmq[1..]);
 }
 
 #[test]
-fn the_count_of_questions_is_right_and_each_answer_counts() {
+fn the_question_count_is_a_lower_bound_and_a_final_hold_asks_nothing() {
     for (file, sample) in samples() {
         for mut record in read(&sample, None).records {
             let before = Answers::to(&record).decided(&record).1;
-            let (asked, end) = walked(&mut record);
+            let (asked, end) = answer_all(&mut record);
             if end.standing == Standing::Redrive {
-                // An answer may open a question, and never closes one.
+                // An answer can raise a new question, but never removes another one.
                 assert!(asked.len() >= before.left as usize, "{file}: {asked:?}, {before:?}");
             }
             if before.standing == Standing::Hold {
@@ -131,7 +131,7 @@ fn the_count_of_questions_is_right_and_each_answer_counts() {
 }
 
 #[test]
-fn once_it_holds_for_good_no_answer_changes_that() {
+fn no_answer_lifts_a_final_hold() {
     for (file, sample) in samples() {
         for record in read(&sample, None).records {
             let mut answers = Answers::to(&record);
@@ -148,7 +148,7 @@ fn once_it_holds_for_good_no_answer_changes_that() {
 }
 
 #[test]
-fn what_was_read_is_marked_where_it_stands() {
+fn parsed_values_are_marked_at_their_location() {
     for (file, sample) in samples() {
         let text = String::from_utf8(sample).unwrap();
         let Reading { records, .. } = read(text.as_bytes(), None);
@@ -182,7 +182,7 @@ fn an_escaped_value_is_marked_with_its_escapes() {
 }
 
 #[test]
-fn many_letters_are_grouped_by_what_stops_them_with_the_question_that_the_most_wait_for() {
+fn a_large_batch_is_grouped_by_hold_after_its_shared_questions_are_answered() {
     let now = 1_773_489_600_000;
     let records = read(crowd(now).as_bytes(), None).records;
     let mut answers = Answers {

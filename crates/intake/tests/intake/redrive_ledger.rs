@@ -1,4 +1,4 @@
-//! The redrive ledger in the spellings that programs, spreadsheets and people write.
+//! Tests the CSV ledger in the dialects that programs, spreadsheets and people write.
 
 use intake::{Entry, Ledger};
 
@@ -9,7 +9,7 @@ fn entry(text: &str, id: &str) -> Option<Entry> {
 }
 
 #[test]
-fn every_spelling_gives_the_same_count() {
+fn every_csv_dialect_gives_the_same_count() {
     for text in [
         "\"a\",2",
         "\"a\",\"2\",\"\"",

@@ -1,4 +1,4 @@
-//! Statements never release a message against its export, and printed commands name the right job and report failure.
+//! Tests that statements cannot override an export's evidence, and that redrive commands name the right job and report failure.
 
 #![expect(clippy::disallowed_methods, reason = "it reads fixtures and runs a shell")]
 
@@ -20,7 +20,7 @@ fn with(mut row: Value, changes: &Value) -> Value {
     row
 }
 
-/// The decisions when every fact is stated in favour of a redrive.
+/// The decisions when every fact is stated in favor of a redrive.
 fn decisions(export: &Value, ledger: &str) -> Vec<Decision> {
     let said = |value: Value| json!({"value": value, "who": "on-call", "source": "INC-1", "when": NOW});
     let mut stated = json!({"created": said(NOW.into()), "redrives": said(0.into())});
@@ -44,7 +44,7 @@ fn decisions(export: &Value, ledger: &str) -> Vec<Decision> {
         .collect()
 }
 
-/// What holds each message at the five gates that the statements answer.
+/// Why each message is held at the first five gates, which the statements cover; `None` if it passes them.
 fn holds(export: &Value) -> Vec<Option<Why>> {
     let first =
         |it: &Decision| it.gates[..5].iter().find(|gate| gate.holds != Some(true)).map(|gate| gate.why);
@@ -114,7 +114,7 @@ fn a_dead_copy_of_a_completed_operation_is_held() {
 }
 
 #[test]
-fn a_stated_creation_time_makes_nothing_younger() {
+fn a_stated_creation_time_cannot_make_a_message_younger() {
     assert_eq!(holds(&fixture("created-makes-old-young")), [Some(Why::OlderByItsBody)]);
     let job = |changes| with(json!({"jid": "b4", "class": "C", "args": []}), &changes);
     assert_eq!(holds(&job(json!({"args": [{"created_at": OLD}]}))), [Some(Why::OlderByItsBody)]);
