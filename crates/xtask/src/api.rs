@@ -21,7 +21,7 @@ pub(crate) fn check() -> Outcome {
 pub(crate) fn record(release: &str) -> Outcome {
     modules::all()?;
     let next = "Fix the error above; see CONTRIBUTING.md.";
-    // First, because it refuses a broken baseline and can be repeated.
+    // This runs first, because it rejects a broken baseline and is safe to repeat.
     run(test::native(&["--test", "released"]).env("DLQ_LAB_RECORD_RELEASE", release), next)?;
     run(&mut program("node", &[GUARD, "record", release]), next)
 }

@@ -1,4 +1,4 @@
-//! The benchmarks: results are asserted; speeds are printed as ratios taken in one run.
+//! Runs the benchmarks and the fuzzer. Benchmarks assert their results, and print speeds as ratios measured in the same run.
 
 use crate::failure::Outcome;
 use crate::process::{cargo, output, run};
@@ -7,7 +7,7 @@ use std::process::Command;
 
 const BENCHES: [&str; 4] = ["--bench=speed", "--bench=config", "--bench=triage_csv", "--bench=check_code"];
 
-/// Measures natively, then in wasm and in the page.
+/// Runs the native benchmarks, then the wasm and browser benchmarks.
 pub(crate) fn bench() -> Outcome {
     let native = [
         "bench",
@@ -30,7 +30,7 @@ pub(crate) fn compile_smoke() -> Outcome {
     run(&mut as_tests(&["--no-run"]), test::COMPILE)
 }
 
-/// Stateright is left out: it enables features of serde, and every crate would be compiled again.
+/// Builds the benchmarks as tests. Stateright is left out: it enables serde features, which would recompile every crate.
 fn as_tests(arguments: &[&str]) -> Command {
     test::native(&[&["--features=conformance/databases"], &BENCHES[..], arguments].concat())
 }
@@ -48,7 +48,7 @@ fn run_all(native: &mut Command, size: &str) -> Outcome {
     run(browser.env("DLQ_LAB_BENCH_SIZE", size).env("DLQ_LAB_BENCH_NATIVE", report), next)
 }
 
-/// Breaks samples at random for so many minutes, and reads them: dead letters, or what the reader of that name reads.
+/// Fuzzes a target for the given number of minutes. Without a target, it fuzzes the dead-letter export parsers.
 pub(crate) fn fuzz(minutes: &str, reader: &[String]) -> Outcome {
     let next = "The input that it names is a bug: make it a test of its reader's crate.";
     let fuzz =

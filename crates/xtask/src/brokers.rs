@@ -10,7 +10,7 @@ const RABBITMQ_PACKAGE: &str = "rabbitmq-server=4.2.5";
 const RABBITMQ_PREFIX: &str = "rabbitmq";
 const RABBITMQ_VARIABLE: &str = "DLQ_LAB_RABBITMQ";
 
-/// Installs it into the target directory, unless another is named or micromamba is missing.
+/// Installs `RabbitMQ` into the target directory, unless `DLQ_LAB_RABBITMQ` is set or micromamba is missing.
 pub(crate) fn install_rabbitmq() -> Outcome {
     if std::env::var_os(RABBITMQ_VARIABLE).is_some() {
         return Ok(());
@@ -29,14 +29,14 @@ pub(crate) fn rabbitmq() -> Option<PathBuf> {
     prefix.join("bin/rabbitmq-server").is_file().then_some(prefix)
 }
 
-/// pytest for tests/redrive, which starts the brokers on loopback and runs the CLI's debug build.
+/// Runs pytest on `tests/redrive`. Those tests start the brokers on loopback and run the CLI's debug build.
 pub(crate) fn test() -> Outcome {
     if !python::is_installed() {
         return Ok(());
     }
     python::install()?;
     let mut command = python::module(&["pytest", "--quiet", "tests/redrive"]);
-    // No client may find the developer's own AWS account.
+    // Dummy credentials keep the AWS clients away from the developer's own account.
     command.env_remove("AWS_PROFILE").env_remove("AWS_SESSION_TOKEN").envs([
         ("AWS_ACCESS_KEY_ID", "testing"),
         ("AWS_SECRET_ACCESS_KEY", "testing"),

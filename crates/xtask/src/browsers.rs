@@ -1,4 +1,4 @@
-//! Finds the browsers that tests drive, and gets a Chromium for the journey if there is none.
+//! Finds the browsers that the tests drive, and installs Chromium for the end-to-end test if there is none.
 
 use crate::failure::{Failure, Outcome};
 use crate::process::{find, npm_tool, program, run};
@@ -6,7 +6,7 @@ use crate::system_packages;
 use crate::{say, target};
 use std::path::{Path, PathBuf};
 
-/// Chromium without windows, which opens a page in less than half the time.
+/// The headless Chromium build, which opens a page in less than half the time of the full browser.
 pub(crate) const SHELL: &str = "chromium-headless-shell";
 
 const NAMES: [&str; 6] = [
@@ -26,13 +26,13 @@ pub(crate) enum Chromium {
 }
 
 impl Chromium {
-    /// The one that is on this machine and starts.
+    /// Returns the first browser on this machine that launches.
     pub(crate) fn find() -> Option<Self> {
         let installed = named_or_found("CHROMIUM", &[SHELL]).into_iter().chain(full_browsers());
         installed.map(Chromium::Installed).chain([Chromium::Playwright]).find(Chromium::starts)
     }
 
-    /// Also tries to install one: from apt as root, and otherwise into Playwright's cache.
+    /// Finds a browser, or tries to install one: with apt when running as root, and otherwise into Playwright's cache.
     pub(crate) fn find_or_install() -> Option<Self> {
         Chromium::find()
             .or_else(|| {
@@ -53,14 +53,14 @@ impl Chromium {
         }
     }
 
-    /// A browser can be there and still lack a system library.
+    /// Whether the browser launches. An installed browser can still lack a system library.
     fn starts(&self) -> bool {
         let script = "require('playwright-core').chromium.launch({ executablePath: process.argv[1] }).then((it) => it.close())";
         program("node", &["--eval", script]).args(self.path()).output().is_ok_and(|it| it.status.success())
     }
 }
 
-/// The browsers that chromedriver can drive too.
+/// The installed full browsers (not the headless shell), which chromedriver can also drive.
 pub(crate) fn full_browsers() -> impl Iterator<Item = PathBuf> {
     let variable = |name: &str| std::env::var_os(name).map(PathBuf::from);
     let usual = usual_locations(std::env::consts::OS, variable).into_iter().filter(|path| path.is_file());
@@ -102,7 +102,7 @@ pub(crate) fn firefox() -> Option<PathBuf> {
     named_or_found("FIREFOX", &["firefox-esr", "firefox"])
 }
 
-/// `MiniBrowser`, which is installed beside the libraries of `WebKitGTK`. It also needs its driver and a virtual display.
+/// Finds `MiniBrowser`, which is installed next to the `WebKitGTK` libraries. Its driver and Xvfb must be installed too.
 pub(crate) fn webkit() -> Option<PathBuf> {
     find("WebKitWebDriver").and(find("Xvfb"))?;
     let roots = ["/usr/lib", "/usr/libexec"].map(PathBuf::from);
@@ -114,7 +114,7 @@ pub(crate) fn webkit() -> Option<PathBuf> {
         .find(|browser| browser.is_file())
 }
 
-/// The program that a variable names, else the first of these names on the PATH.
+/// The path in the environment variable, or else the first of `names` on the PATH.
 fn named_or_found(variable: &str, names: &[&str]) -> Option<PathBuf> {
     std::env::var_os(variable).map(PathBuf::from).or_else(|| names.iter().find_map(|name| find(name)))
 }

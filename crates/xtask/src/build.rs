@@ -1,4 +1,4 @@
-//! Building what ships: the modules of the core, and the page around them.
+//! Builds the release artifacts: the static site, the single-file bundles and the npm package.
 
 use crate::failure::{Failure, Outcome};
 use crate::process::{npm, npm_tool, run};
@@ -6,32 +6,32 @@ use crate::stamp::Stamp;
 use crate::{changes, modules, root, say, target, test};
 use std::path::{Path, PathBuf};
 
-/// What the stamp of the whole site is called.
+/// The name of the site's build stamp.
 const PAGE: &str = "page";
 
-/// The name of the stamp of the single-file forms.
+/// The name of the build stamp of the single-file bundles (Vite's `forms` mode).
 const FORMS: &str = "forms";
 
-/// The name of the stamp of the npm package, which alone contains the manual.
+/// The name of the npm package's build stamp. Of the three builds, only the package depends on the manual.
 const PACKAGE: &str = "package";
 
 /// The environment variables that `web/build` reads.
 const VARIABLES: [&str; 2] = ["CARGO_TARGET_DIR", "DLQ_LAB_SITE"];
 
-/// Adds them to a cache key.
+/// Adds [`VARIABLES`] to a cache key.
 fn with_environment(stamp: Stamp) -> Stamp {
     stamp.with_variables(&VARIABLES, |name| std::env::var(name).ok())
 }
 
 const VITE: &str = "Mend what Vite names above, then run the command again.";
 
-/// The static site and the other forms, into dist/; gives that folder.
+/// Builds the static site and the other distribution formats into `dist/`, and returns that folder.
 pub(crate) fn site() -> Outcome<PathBuf> {
     modules::all()?;
     page()
 }
 
-/// The part of [`site`] that follows the modules.
+/// The part of [`site`] that runs after the wasm modules are built.
 fn page() -> Outcome<PathBuf> {
     // Tests import the modules. Outside the checkout, nothing else tells Node.js that they are ES modules.
     let manifest = target().join("bindings/package.json");
@@ -39,37 +39,37 @@ fn page() -> Outcome<PathBuf> {
     let site = root().join("dist");
     forms()?;
     let stamp = stamp_of_sources(PAGE)?;
-    // The build writes its table of sizes last.
+    // The build writes `sizes.md` last, so that file marks a complete build.
     if stamp.is_fresh(&site.join("sizes.md")) {
         return Ok(site);
     }
-    // The last, since it takes the others to itself.
+    // The site is built last, because it includes the output of the other builds.
     run(&mut npm_tool("vite", &["build"]), VITE)?;
     stamp.remember();
     Ok(site)
 }
 
-/// The npm package alone, into dist/package/.
+/// Builds only the npm package, into `dist/package/`.
 pub(crate) fn package() -> Outcome {
     modules::all()?;
     say("package");
     forms()
 }
 
-/// What the page tests read: the site, the npm archive in target/pack/, and the native CLI.
+/// Builds what the browser tests need: the site, the npm archive in `target/pack/`, and the native CLI.
 pub(crate) fn for_page_tests() -> Outcome {
     cli_for_tests()?;
     modules::all()?;
     site_and_archive()
 }
 
-/// The site and the npm archive, from modules that are already built.
+/// Builds the site and the npm archive from wasm modules that are already built.
 pub(crate) fn site_and_archive() -> Outcome {
     page()?;
     npm_archive(&target().join("pack"))
 }
 
-/// The debug build of the CLI. The native tests' command builds it without compiling their dependencies again.
+/// Builds the debug CLI. It uses the same Cargo command as the native tests, so no dependency is compiled twice.
 pub(crate) fn cli_for_tests() -> Outcome {
     run(&mut test::native(&["--no-run"]), test::COMPILE)
 }
@@ -90,12 +90,12 @@ fn stamp_of_sources(name: &str) -> Outcome<Stamp> {
     Stamp::of_checkout(name, reads, &modules::built()?).map(with_environment)
 }
 
-/// Builds the single-file forms, and then the engine, which completes the package.
+/// Builds the single-file bundles, and then the engine, which completes the npm package.
 fn forms() -> Outcome {
     let product = target().join("forms/package/package.json");
     let forms = stamp_of_sources(FORMS)?;
     if !forms.is_fresh(&product) {
-        // Both later builds use its files.
+        // The package and site builds use this build's files, so they become stale too.
         for name in [FORMS, PACKAGE, PAGE] {
             Stamp::forget(name);
         }

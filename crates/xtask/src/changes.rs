@@ -1,4 +1,4 @@
-//! Which stages of CI a change can affect.
+//! Maps changed files to the CI stages that they can affect.
 
 use crate::failure::Outcome;
 use crate::process::{output, program};
@@ -7,11 +7,11 @@ use crate::{specs, stages};
 const PAGE_SOURCE: &str = "lint types site manual";
 const TOOL_CRATE: &str = "lint native api types tools site manual bench";
 
-/// The first matching prefix decides, and each of its lists applies. A path without a rule selects every stage.
+/// Stage lists by path prefix. The first matching prefix decides. An empty list, or a path without a rule, selects every stage.
 const RULES: [(&str, &[&str]); 17] = [
     ("crates/intake/", &[TOOL_CRATE, "brokers"]),
     ("crates/settings/", &[TOOL_CRATE]),
-    // The periodic jobs' lab reads its schedules with it.
+    // The periodic jobs lab parses its schedules with this crate.
     ("crates/crontab/", &[TOOL_CRATE, "judges page wasm"]),
     ("crates/redrive/", &["lint native api brokers tools site manual"]),
     ("tests/redrive/", &["lint brokers"]),
@@ -20,10 +20,10 @@ const RULES: [(&str, &[&str]); 17] = [
     ("tests/wasm/", &["lint journey wasm"]),
     ("web/src/tools/", &[PAGE_SOURCE, "tools"]),
     ("web/src/labs/code/", &[PAGE_SOURCE, "code page browsers"]),
-    // Native tests read files of these two, and most other labs and every host use them.
+    // Native tests read files in these two folders, and most other labs and every host import from them.
     ("web/src/labs/lifecycle/", &[]),
     ("web/src/exercises/dlq/", &[]),
-    // The single files contain these three.
+    // The single-file bundles contain these three folders.
     ("web/src/labs/delivery/", &[PAGE_SOURCE, "page hosts browsers"]),
     ("web/src/labs/model-checker/", &[PAGE_SOURCE, "page hosts browsers bench"]),
     ("web/src/exercises/crash/", &[PAGE_SOURCE, "page hosts browsers"]),
@@ -53,7 +53,7 @@ pub(crate) fn stages(paths: &[String]) -> Vec<&'static str> {
     stages::names().filter(is_selected).collect()
 }
 
-/// Labs and exercises that share code, and the prefixes of the page tests that open nothing else.
+/// Groups of labs and exercises that share code, each with the file prefixes of the browser tests that cover only that group.
 const FAMILIES: [(&str, &str); 6] = [
     ("labs/incident exercises/incidents", "incident"),
     ("labs/flow exercises/flow", "flow"),
@@ -69,7 +69,7 @@ const FAMILIES: [(&str, &str); 6] = [
     ("labs/lifecycle exercises/dlq", "lifecycle diagram one-view"),
 ];
 
-/// The prefixes of the page tests that belong to other labs. None is skipped unless only labs select that stage.
+/// The prefixes of the browser tests of unchanged groups. Empty unless every change that selects `page` is inside a group.
 pub(crate) fn unaffected_specs(paths: &[String]) -> Vec<&'static str> {
     let selects_page = |path: &&String| affected(path).is_none_or(|stages| stages.contains(&"page"));
     let family = |path: &String| {
@@ -84,7 +84,7 @@ pub(crate) fn unaffected_specs(paths: &[String]) -> Vec<&'static str> {
     FAMILIES.iter().filter(is_unaffected).flat_map(|(_, prefixes)| prefixes.split(' ')).collect()
 }
 
-/// `None` stands for every stage.
+/// The stages that a change to `path` affects. `None` means every stage.
 fn affected(path: &str) -> Option<Vec<&'static str>> {
     if is_guide(path) {
         return Some(vec!["manual"]);

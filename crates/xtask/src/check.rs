@@ -3,14 +3,14 @@
 use crate::failure::Outcome;
 use crate::process::{cargo, npm_tool, run};
 use crate::setup::WASM;
-use crate::{in_turn, python, say, tidy, types};
+use crate::{python, run_in_order, say, tidy, types};
 
-/// The quickest come first, and the first failure ends it.
+/// Runs the linters, fastest first, and stops at the first failure.
 pub(crate) fn lint() -> Outcome {
-    in_turn(&[format, biome, tidy::tidy, python::check, clippy])
+    run_in_order(&[format, biome, tidy::tidy, python::check, clippy])
 }
 
-/// Checks the TypeScript against the modules that ship, and its generated types against the Rust types.
+/// Type-checks the TypeScript against the release modules, and checks that its generated types match the Rust types.
 pub(crate) fn types() -> Outcome {
     run(&mut npm_tool("tsc", &["--noEmit"]), "Fix what tsc reports above.")?;
     types::compare()
@@ -32,7 +32,7 @@ fn biome() -> Outcome {
     )
 }
 
-/// Lints everything natively, and as wasm only the crates with wasm-only code: a second target checks each dependency again.
+/// Lints all crates natively, but for wasm only those with wasm-only code, because a second target rechecks every dependency.
 fn clippy() -> Outcome {
     say("Clippy");
     let features = "--features=conformance/speed,bindings/types";

@@ -2,7 +2,7 @@
 
 use crate::failure::{Failure, Outcome};
 use crate::stages::{self, Build, CHECKS, Lane, QUICK, Stage};
-use crate::{changes, concurrently, on_every_core, prerequisites, remarks, say, setup, specs};
+use crate::{changes, concurrently, for_each_parallel, prerequisites, remarks, say, setup, specs};
 use std::fmt::Write as _;
 use std::sync::{Mutex, OnceLock};
 use std::time::{Duration, Instant};
@@ -56,7 +56,7 @@ fn select(names: &[&str]) -> Outcome<Vec<&'static Stage>> {
     Ok(stages::ALL.iter().filter(|stage| names.contains(&stage.name)).collect())
 }
 
-/// A build or a stage that has ended. Its duration leaves out the builds that it waited for.
+/// A finished build or stage. Its duration excludes the time spent waiting for builds.
 struct Finished {
     name: String,
     start: Duration,
@@ -88,26 +88,26 @@ impl Run {
         let is_needed = |build: &Build| needed.iter().any(|it| it == build || it.needs().contains(build));
         let builds = Build::ALL.into_iter().filter(is_needed).map(Job::Build);
         let mut jobs: Vec<Job> = builds.chain(lane(Lane::Compiler).map(Job::Stage)).collect();
-        // The modules take longest, so the other cores do everything else first.
+        // The wasm modules take longest to build. Jobs that wait for them go last, so the other cores stay busy meanwhile.
         jobs.sort_by_key(|job| match job {
             Job::Build(build) => matches!(build, Build::Site | Build::WasmTests),
             Job::Stage(stage) => stage.needs.contains(&Build::Modules),
         });
-        on_every_core(&jobs, |job| {
+        for_each_parallel(&jobs, |job| {
             match job {
                 Job::Build(build) => _ = self.ensure(*build),
                 Job::Stage(stage) => self.stage(stage),
             }
             Ok(())
         })?;
-        let in_turn = |each: Lane| {
+        let run_lane = |each: Lane| {
             lane(each).for_each(|stage| self.stage(stage));
             Ok(())
         };
-        concurrently(&|| in_turn(Lane::Browser), &|| in_turn(Lane::Servers))
+        concurrently(&|| run_lane(Lane::Browser), &|| run_lane(Lane::Servers))
     }
 
-    /// Builds it, or waits for the thread that does. Returns whether it succeeded.
+    /// Runs a build once, or waits for the thread that is running it. Returns whether it succeeded.
     fn ensure(&self, build: Build) -> bool {
         let name = format!("build {build:?}").to_lowercase();
         *self.built[build as usize].get_or_init(|| self.time(name, build.needs(), || (self.build)(build)))

@@ -1,10 +1,10 @@
-//! Runs the commands that the page prints for a dead letter against the real programs, and records what arrived.
+//! Runs the broker commands that the triage page prints against the real client programs, and records what arrived.
 
 use crate::failure::Outcome;
 use crate::process::{cargo, program, run};
 use crate::{say, target};
 
-/// Writes `tests/intake/commands/arrivals.json` anew; its README says what each program needs.
+/// Regenerates `tests/intake/commands/arrivals.json`. The README in that folder lists what each program needs.
 pub(crate) fn commands() -> Outcome {
     let printed = target().join("commands.json");
     say("asking the core for its commands");

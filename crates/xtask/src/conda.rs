@@ -9,7 +9,7 @@ use crate::{say, target};
 pub(crate) fn install(name: &str, package: &str, next: &str) -> Outcome {
     let prefix = target().join(name);
     // A conda environment has its absolute path built in, so a moved one is installed again.
-    let stamp = Stamp::of(name, &[])?.made_with(&[package, &prefix.to_string_lossy()]);
+    let stamp = Stamp::of(name, &[])?.with_options(&[package, &prefix.to_string_lossy()]);
     if stamp.is_fresh(&prefix) || find("micromamba").is_none() {
         return Ok(());
     }

@@ -1,13 +1,13 @@
-//! Compares files of vectors with the core.
+//! `cargo xtask conformance`: checks test vector files against the core.
 
 use crate::failure::{Failure, Outcome};
 use crate::process::run;
 use crate::root;
 use std::process::Command;
 
-/// Checks every file, also after one that fails. A program of its own does it, so that nobody else waits for the core.
+/// Checks every file, even after one fails. A separate binary does the work, so that xtask need not compile the core.
 pub(crate) fn conformance(files: &[String]) -> Outcome {
-    // Where the person is, since that is where the files are.
+    // Keep the caller's working directory, because the file paths are relative to it.
     let mut command = Command::new(std::env::var("CARGO").unwrap_or_else(|_| "cargo".into()));
     command
         .args(["run", "--quiet", "--package", "conformance", "--manifest-path"])

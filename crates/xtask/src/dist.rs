@@ -12,7 +12,7 @@ use std::path::{Path, PathBuf};
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 const CHECKSUMS: &str = "SHA256SUMS";
 
-/// The site, the course file, the npm archive, the SCORM packages and this platform's CLI.
+/// Builds the site, the course file, the npm archive, the SCORM packages and this platform's CLI.
 pub(crate) fn all() -> Outcome {
     let dist = build::site()?;
     let release = empty_folder(dist.join("release"))?;
@@ -28,7 +28,7 @@ pub(crate) fn all() -> Outcome {
     finish_with_cli(&release)
 }
 
-/// Only this platform's CLI, which needs neither Node.js nor the wasm target.
+/// Builds only this platform's CLI, which needs neither Node.js nor the wasm target.
 pub(crate) fn cli() -> Outcome {
     finish_with_cli(&empty_folder(root().join("dist/release"))?)
 }
@@ -65,7 +65,7 @@ fn copy(file: &Path, folder: &Path) -> Outcome {
 }
 
 fn compress(parent: &Path, folder: &str, archive: &Path) -> Outcome {
-    // Through standard output, because GNU tar takes a Windows drive letter for a host name.
+    // Write to standard output, because GNU tar mistakes a Windows drive letter for a host name.
     let file = fs::File::create(archive).map_err(|error| Failure::io(archive, &error))?;
     run(program("tar", &["-czf", "-", folder]).current_dir(parent).stdout(file), "Install tar.")
 }

@@ -1,15 +1,15 @@
-//! What went wrong, and what to do next.
+//! The error type of xtask: what failed, and what to do next.
 
 use std::fmt;
 
-/// A failure as the person at the terminal reads it.
+/// An error message for the terminal, with a suggested next step.
 #[derive(Debug)]
 pub(crate) struct Failure {
     what: String,
     next: String,
 }
 
-/// Done, or not.
+/// The result of an xtask step.
 pub(crate) type Outcome<T = ()> = Result<T, Failure>;
 
 impl Failure {

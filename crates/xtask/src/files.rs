@@ -1,10 +1,10 @@
-//! The files of the checkout, and what each says of itself.
+//! Lists the files in the checkout, and reads each file's header comment.
 
 use crate::failure::Outcome;
 use crate::process::{output, program};
 use crate::root;
 
-/// The files of the checkout, ignored ones left out.
+/// The tracked and untracked files in the checkout, sorted, without those that git ignores.
 pub(crate) fn files() -> Outcome<Vec<String>> {
     let listing = output(
         &mut program("git", &["-c", "core.quotePath=off", "ls-files", "-co", "--exclude-standard"]),
@@ -18,12 +18,12 @@ pub(crate) fn files() -> Outcome<Vec<String>> {
     Ok(files)
 }
 
-/// What the first line says a file is: `None` for a kind that cannot say, empty where it should and does not.
+/// The text of a file's header comment: `None` if its file type needs none, and empty if the comment is missing.
 pub(crate) fn first_line(file: &str, text: &str) -> Option<String> {
     let name = file.rsplit('/').next().unwrap_or(file);
     let (marker, skip) = match name.rsplit('.').next().unwrap_or(name) {
         "rs" => ("//! ", ""),
-        // What people keep in their projects is data here.
+        // These folders hold sample config files, which are test data.
         _ if file.starts_with("tests/settings/") || file.starts_with("tests/crontabs/") => return None,
         "ts" => ("// ", "#!"),
         "css" => ("/* ", ""),
@@ -33,6 +33,6 @@ pub(crate) fn first_line(file: &str, text: &str) -> Option<String> {
         _ => return None,
     };
     let line = text.lines().find(|line| skip.is_empty() || !line.starts_with(skip)).unwrap_or_default();
-    let said = line.strip_prefix(marker).unwrap_or_default();
-    Some(said.trim_end_matches("-->").trim_end_matches("*/").trim().to_owned())
+    let header = line.strip_prefix(marker).unwrap_or_default();
+    Some(header.trim_end_matches("-->").trim_end_matches("*/").trim().to_owned())
 }

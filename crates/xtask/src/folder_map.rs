@@ -1,11 +1,11 @@
-//! The map of the folders, made from the first line of every file.
+//! `cargo xtask map`: lists every file with its header comment, folder by folder.
 
 use crate::failure::Outcome;
 use crate::files::{files, first_line};
 use crate::root;
 use std::fmt::Write as _;
 
-/// Prints it. Files of Rust stand in the order in which one reads them.
+/// Prints the list. Rust files appear in the order of their `mod` declarations, which is the reading order.
 pub(crate) fn print() -> Outcome {
     print!("{}", map(&files()?));
     Ok(())
@@ -34,7 +34,7 @@ fn map(files: &[String]) -> String {
     map
 }
 
-/// Where a file stands in its folder: as its crate, or its folder's `mod.rs`, names the modules.
+/// A file's sort key within its folder: the line of its `mod` declaration in `lib.rs`, `main.rs` or `mod.rs`.
 fn rank(parent: &str, name: &str) -> usize {
     let Some(stem) = name.strip_suffix(".rs") else { return 0 };
     let roots = ["lib.rs", "main.rs", "mod.rs"];

@@ -1,4 +1,4 @@
-//! Every command of the project: `cargo xtask COMMAND`.
+//! The project's task runner: `cargo xtask COMMAND`.
 
 mod failure;
 mod process;
@@ -108,7 +108,7 @@ fn main() -> ExitCode {
     }
 }
 
-/// The folder of the checkout.
+/// The root folder of the checkout.
 fn root() -> PathBuf {
     let mut root = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
     root.pop();
@@ -116,30 +116,30 @@ fn root() -> PathBuf {
     root
 }
 
-/// Cargo's target directory, wherever its settings put it: this program is in its `debug` folder.
+/// Cargo's target directory, wherever it is configured to be. It is found from this executable, which is in its `debug` folder.
 fn target() -> PathBuf {
     let program = std::env::current_exe().unwrap_or_default();
     let profile = program.ancestors().find(|folder| folder.ends_with("debug"));
     profile.and_then(std::path::Path::parent).map_or_else(|| root().join("target"), Into::into)
 }
 
-/// Says what is being done.
+/// Prints a progress heading.
 fn say(what: &str) {
     println!("\x1b[1m== {what}\x1b[0m");
 }
 
-/// Runs each in turn; the first failure ends it.
-fn in_turn(steps: &[fn() -> Outcome]) -> Outcome {
+/// Runs the steps in order, and stops at the first failure.
+fn run_in_order(steps: &[fn() -> Outcome]) -> Outcome {
     steps.iter().try_for_each(|step| step())
 }
 
 /// Runs two different steps concurrently, and waits for both.
 fn concurrently(first: &(dyn Fn() -> Outcome + Sync), second: &(dyn Fn() -> Outcome + Sync)) -> Outcome {
-    together([first, second])
+    run_concurrently([first, second])
 }
 
-/// Works through the items in their order, one on each core at a time. After a failure no further item starts.
-fn on_every_core<Item: Sync>(items: &[Item], work: impl Fn(&Item) -> Outcome + Sync) -> Outcome {
+/// Processes the items in order on one thread per core. After a failure, no further item starts.
+fn for_each_parallel<Item: Sync>(items: &[Item], work: impl Fn(&Item) -> Outcome + Sync) -> Outcome {
     let queue = Mutex::new(items.iter());
     let next = || queue.lock().ok()?.next();
     let worker = || {
@@ -147,15 +147,14 @@ fn on_every_core<Item: Sync>(items: &[Item], work: impl Fn(&Item) -> Outcome + S
         while next().is_some() {}
         outcome
     };
-    together((0..thread::available_parallelism().map_or(1, NonZero::get)).map(|_| worker))
+    run_concurrently((0..thread::available_parallelism().map_or(1, NonZero::get)).map(|_| worker))
 }
 
-/// Does each at the same time; the first failure is told when all have ended.
-fn together<Work: Fn() -> Outcome + Send>(works: impl IntoIterator<Item = Work>) -> Outcome {
+/// Runs each job on its own thread, waits for all of them, and returns the first failure.
+fn run_concurrently<Work: Fn() -> Outcome + Send>(jobs: impl IntoIterator<Item = Work>) -> Outcome {
     thread::scope(|scope| {
-        let works: Vec<_> = works.into_iter().map(|work| scope.spawn(work)).collect();
-        works
-            .into_iter()
+        let jobs: Vec<_> = jobs.into_iter().map(|work| scope.spawn(work)).collect();
+        jobs.into_iter()
             .map(|work| {
                 work.join().unwrap_or_else(|_| {
                     Err(Failure::new("one of several works ended in a panic", "Run the command again."))

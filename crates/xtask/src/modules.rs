@@ -1,10 +1,10 @@
-//! The modules of the core: Rust compiled to wasm, with its glue.
+//! Builds the core's WebAssembly modules and their JavaScript glue.
 
 use crate::failure::{Failure, Outcome};
 use crate::process::{cargo, program, run};
 use crate::setup::{self, WASM};
 use crate::stamp::Stamp;
-use crate::{concurrently, on_every_core, root, say, target, wasm_opt};
+use crate::{concurrently, for_each_parallel, root, say, target, wasm_opt};
 use std::cmp::Reverse;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -23,13 +23,13 @@ struct Group {
 const LABS: Group = Group {
     overrides: &[],
     features: "later-labs,stage",
-    // The compiler has already inlined; this pass takes half of the time and saves a thousandth.
+    // The compiler has already inlined. The skipped pass would take half of wasm-opt's time and save only 0.1% of the size.
     wasm_opt: &["-Oz", "--skip-pass=inlining-optimizing"],
 };
 
 const TOOLS: Group = Group { features: "code,command,readers", ..LABS };
 
-/// The modules that count or simulate millions.
+/// The modules that are optimized for speed, because they process millions of states or events.
 const FAST: Group =
     Group { overrides: &["--config", ".cargo/wasm-fast.toml"], features: "later-labs", wasm_opt: &["-O3"] };
 
@@ -41,19 +41,19 @@ fn group(module: &str) -> &'static Group {
     }
 }
 
-/// The profile of the modules that ship.
+/// The Cargo profile of the release modules.
 const SHIPPED: &str = "wasm-small";
 
 /// The profile of the development server's modules.
 const UNOPTIMIZED: &str = "unoptimized";
 
-/// The module of the first page.
+/// The module of the main (lifecycle) lab.
 const FIRST: &str = "lifecycle";
 
-/// The module with every class, which is never shipped.
+/// The development module that contains every class. It is never released.
 const EVERY: &str = "every";
 
-/// What modules were called in version 0.1, and are still asked for by.
+/// The module names of version 0.1, which are still accepted, with their current names.
 const FORMER_NAMES: [(&str, &str); 6] = [
     ("window", "lifecycle"),
     ("crash-levels", "crash_levels"),
@@ -63,16 +63,16 @@ const FORMER_NAMES: [(&str, &str); 6] = [
     ("all", "forms"),
 ];
 
-/// Every module that ships, into target/bindings/.
+/// Builds every release module into `target/bindings/`.
 pub(crate) fn all() -> Outcome {
     setup::wasm_target()?;
     setup::npm_packages()?;
     say("compiling the WebAssembly modules");
     concurrently(&compile_all, &glue_program)?;
     let mut names = names()?;
-    // The largest first, so that no core works alone at the end.
+    // Start with the largest, so that the cores finish at about the same time.
     names.sort_by_key(|name| Reverse(compiled(SHIPPED, name).metadata().map_or(0, |it| it.len())));
-    on_every_core(&names, |name| finish(name))?;
+    for_each_parallel(&names, |name| finish(name))?;
     names.iter().try_for_each(|name| declare(name, &target().join(format!("bindings/{name}.d.ts"))))
 }
 
@@ -86,12 +86,12 @@ fn declare(name: &str, declarations: &Path) -> Outcome {
 
 fn compile_all() -> Outcome {
     let names = names()?;
-    [&TOOLS, &LABS, &FAST]
-        .into_iter()
-        .try_for_each(|aim| compile(aim, names.iter().map(String::as_str).filter(|name| group(name) == aim)))
+    [&TOOLS, &LABS, &FAST].into_iter().try_for_each(|settings| {
+        compile(settings, names.iter().map(String::as_str).filter(|name| group(name) == settings))
+    })
 }
 
-/// What was written of every module: wasm, glue and types.
+/// The output files of every module: wasm, glue and type declarations.
 pub(crate) fn built() -> Outcome<Vec<PathBuf>> {
     let folder = target().join("bindings");
     let listed =
@@ -102,7 +102,7 @@ pub(crate) fn built() -> Outcome<Vec<PathBuf>> {
     Ok(files)
 }
 
-/// One module alone, for who works on its lab: the others stay as they were built last.
+/// Builds one module, for a developer who is working on its lab. The other modules are not rebuilt.
 pub(crate) fn one(name: &str) -> Outcome {
     let names = names()?;
     let found = FORMER_NAMES.iter().find(|(former, _)| *former == name).map_or(name, |(_, now)| now);
@@ -119,18 +119,18 @@ pub(crate) fn one(name: &str) -> Outcome {
     finish(found)
 }
 
-/// The module of the first page, for the development server: it is there long before `every`.
+/// Builds the main lab's module for the development server. It is ready much sooner than [`every`].
 pub(crate) fn first() -> Outcome {
     unoptimised(FIRST, &["--no-default-features"])
 }
 
-/// The module with every class, for the development server. An editor gets the other modules' types from it too.
+/// Builds the module with every class for the development server. Editors also get the other modules' types from it.
 pub(crate) fn every() -> Outcome {
     unoptimised(EVERY, &[])?;
     names()?.iter().try_for_each(|name| declare(name, &target().join("serve/every.d.ts")))
 }
 
-/// A module without optimisation, into target/serve/.
+/// Builds a module without optimization, into `target/serve/`.
 fn unoptimised(name: &str, features: &[&str]) -> Outcome {
     setup::wasm_target()?;
     run(
@@ -148,14 +148,14 @@ fn unoptimised(name: &str, features: &[&str]) -> Outcome {
     let draft = target().join("drafts/serve");
     glue_program()?;
     glue(&module, name, &draft)?;
-    put_in_place(&draft, &folder)?;
+    move_files(&draft, &folder)?;
     stamp.remember();
     Ok(())
 }
 
 const COMPILER: &str = "Mend what the compiler names above, then run the command again.";
 
-/// The names of the modules that ship, as their files have them.
+/// The names of the release modules, from the file names in `crates/bindings/modules`.
 fn names() -> Outcome<Vec<String>> {
     let folder = root().join("crates/bindings/modules");
     let failed = |error| Failure::new(format!("{}: {error}", folder.display()), "Is the checkout complete?");
@@ -170,41 +170,42 @@ fn names() -> Outcome<Vec<String>> {
     Ok(names)
 }
 
-/// The test programs that `named` chooses, compiled as the labs' modules are: what ships is tested, and most of it is there.
+/// The command for the wasm tests that `named` selects. It uses the labs' release settings, so it tests what ships and reuses
+/// most of that build.
 pub(crate) fn tests(named: &[&str]) -> Command {
     let mut tests = optimised("test", &LABS);
     tests.args(["--package", "wasm-tests"]).args(named);
     tests
 }
 
-/// The course's vectors alone, without optimisation and without the bindings.
+/// The command that tests only the course's vectors in wasm, without optimization and without the bindings.
 pub(crate) fn course_vectors() -> Command {
     let mut tests = cargo(&["test", "--quiet", "--target", WASM, "--profile", UNOPTIMIZED]);
     tests.args(["--package", "wasm-tests", "--no-default-features", "--test", "vectors"]);
     tests
 }
 
-/// A command of cargo for wasm that ships.
-fn optimised(command: &str, aim: &Group) -> Command {
+/// A Cargo command with the settings of the release modules.
+fn optimised(command: &str, settings: &Group) -> Command {
     let mut cargo =
         cargo(&[command, "--quiet", "--target", WASM, "--profile", SHIPPED, "--config", &rustflags()]);
-    cargo.args(aim.overrides);
+    cargo.args(settings.overrides);
     cargo
 }
 
-fn compile<'a>(aim: &Group, names: impl Iterator<Item = &'a str>) -> Outcome {
+fn compile<'a>(settings: &Group, names: impl Iterator<Item = &'a str>) -> Outcome {
     run(
-        optimised("build", aim)
-            .args(["--package", "bindings", "--no-default-features", "--features", aim.features])
+        optimised("build", settings)
+            .args(["--package", "bindings", "--no-default-features", "--features", settings.features])
             .args(names.flat_map(|name| ["--example", name])),
         COMPILER,
     )
 }
 
-/// Writes a module's glue, makes it smaller, and puts both in place; one that did not change stays as it is.
+/// Generates a module's glue, runs wasm-opt, and moves the output to `target/bindings/`. An unchanged module is skipped.
 fn finish(name: &str) -> Outcome {
     let module = compiled(SHIPPED, name);
-    // These say how the glue is made, and the module smaller.
+    // These files determine how the glue is generated and the module is optimized, so they are part of the cache key.
     let made_by =
         ["crates/glue/src/main.rs", "crates/xtask/src/modules.rs", "Cargo.lock", "package-lock.json"]
             .map(|file| root().join(file));
@@ -220,19 +221,19 @@ fn finish(name: &str) -> Outcome {
     let wasm = draft.join(format!("{name}_bg.wasm"));
     let wasm = wasm.to_string_lossy();
     let memory = ["--low-memory-unused", "--zero-filled-memory", &wasm, "-o", &wasm];
-    // The CLI's module is the largest, and no page downloads it.
+    // Skip wasm-opt for the CLI's module: it is the largest, and no page downloads it.
     if name != "command" {
         run(
             &mut wasm_opt::command(&[group(name).wasm_opt, &memory].concat()),
             "Run `npm ci` and the command again.",
         )?;
     }
-    put_in_place(&draft, &folder)?;
+    move_files(&draft, &folder)?;
     stamp.remember();
     Ok(())
 }
 
-/// Where cargo puts a module.
+/// The path where Cargo writes a module.
 fn compiled(profile: &str, name: &str) -> PathBuf {
     target().join(WASM).join(profile).join(format!("examples/{name}.wasm"))
 }
@@ -240,7 +241,7 @@ fn compiled(profile: &str, name: &str) -> PathBuf {
 /// Whether this process has compiled the glue program with the test runner.
 static HAS_TEST_RUNNER: AtomicBool = AtomicBool::new(false);
 
-/// Compiles the program that writes the glue. Both variants have one path, so this never replaces the larger one.
+/// Compiles the glue generator, unless this process built the variant with the test runner, which it would overwrite.
 pub(crate) fn glue_program() -> Outcome {
     if HAS_TEST_RUNNER.load(Ordering::SeqCst) {
         return Ok(());
@@ -248,7 +249,7 @@ pub(crate) fn glue_program() -> Outcome {
     run(&mut cargo(&["build", "--quiet", "--package", "glue"]), COMPILER)
 }
 
-/// Compiles the variant that also runs wasm tests, which takes twice as long.
+/// Compiles the glue generator with the wasm test runner, which takes twice as long.
 pub(crate) fn glue_with_test_runner() -> Outcome {
     run(&mut cargo(&["build", "--quiet", "--package", "glue", "--features=runner"]), COMPILER)?;
     HAS_TEST_RUNNER.store(true, Ordering::SeqCst);
@@ -262,7 +263,7 @@ fn glue(module: &Path, name: &str, folder: &Path) -> Outcome {
     )
 }
 
-/// The flags that keep this machine's folders out of a module, where a panic would name them.
+/// The rustc flags that strip this machine's paths from a module's panic messages.
 fn rustflags() -> String {
     let home = std::env::var_os("CARGO_HOME").map(PathBuf::from);
     let home = home.or_else(|| Some(std::env::home_dir()?.join(".cargo"))).unwrap_or_default();
@@ -271,9 +272,9 @@ fn rustflags() -> String {
     format!("target.{WASM}.rustflags=[{registry:?},{checkout:?}]")
 }
 
-/// Moves every file of `draft` into `folder`, the scripts last: who sees a new one finds its wasm there. What was made aside and
-/// failed leaves the last good files.
-fn put_in_place(draft: &Path, folder: &Path) -> Outcome {
+/// Moves every file from `draft` to `folder`. Scripts go last, so a file watcher that sees a new script also finds its wasm.
+/// Building in `draft` first means that a failed build leaves the last good files in place.
+fn move_files(draft: &Path, folder: &Path) -> Outcome {
     let moved = || {
         std::fs::create_dir_all(folder)?;
         let mut files = std::fs::read_dir(draft)?
@@ -294,7 +295,7 @@ fn put_in_place(draft: &Path, folder: &Path) -> Outcome {
 mod tests {
     use super::{EVERY, names, root};
 
-    /// CI does not link that module, and the development server has no other.
+    /// CI does not link this module, but the development server relies on it.
     #[test]
     fn the_development_module_has_every_class() {
         let source = |name: &str| {

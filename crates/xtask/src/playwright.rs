@@ -18,7 +18,7 @@ pub(crate) fn chromium() -> Outcome<Chromium> {
     Chromium::find().ok_or_else(|| Failure::new("no browser was found", GET_A_BROWSER))
 }
 
-/// One project of `playwright.config.ts`, on a free port.
+/// The command that runs one project of `playwright.config.ts` on a free port.
 pub(crate) fn command(chromium: &Chromium, project: &str) -> Outcome<Command> {
     let mut command = npm_tool(
         "playwright",
@@ -37,7 +37,7 @@ pub(crate) fn command(chromium: &Chromium, project: &str) -> Outcome<Command> {
             None => command.env_remove(name),
         };
     }
-    // The specs only ask whether it is set.
+    // The specs only check whether `CI` is set, so a value such as `false` must be removed.
     if !is_ci() {
         command.env_remove("CI");
     }
@@ -48,7 +48,7 @@ pub(crate) fn command(chromium: &Chromium, project: &str) -> Outcome<Command> {
 pub(crate) fn stage(name: &str) -> Outcome {
     let files = specs::of_stage(name)?;
     Chromium::find().map_or(Ok(()), |chromium| {
-        // Playwright empties its output folder, which has the traces of an earlier stage.
+        // Playwright empties its output folder, so each stage gets its own to keep the traces of earlier stages.
         let folder = format!("--output=test-results/{name}");
         run(command(&chromium, "page")?.arg(&folder).args(&files), READ).or_else(|failure| {
             // Later stages print thousands of lines, so the final report names the tests.
@@ -65,7 +65,7 @@ pub(crate) fn named(name: &str) -> Outcome {
     run(command(&chromium()?, "page")?.args(["--grep", name]), READ)
 }
 
-/// Repeats the page tests with every core busy, which fails a test that depends on timing.
+/// Repeats the page tests with every core busy, to expose tests that depend on timing.
 pub(crate) fn soak(rounds: &str) -> Outcome {
     let rounds: NonZero<u32> = rounds.parse().map_err(|_| {
         Failure::new(

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 /// A program that is optional on a developer's machine and required in CI.
 pub(crate) struct Prerequisite {
     name: &'static str,
-    /// The Debian packages that have it, if it comes from there.
+    /// The Debian packages that provide it. Empty if it is not installed with apt.
     packages: &'static [&'static str],
     is_installed: fn() -> bool,
 }
@@ -38,7 +38,7 @@ fn missing() -> Vec<&'static Prerequisite> {
     ALL.iter().filter(|it| !(it.is_installed)()).collect()
 }
 
-/// Says what it will install, and installs it.
+/// Prints what will be installed, and installs it.
 pub(crate) fn install() -> Outcome {
     let packages: Vec<&str> = missing().iter().flat_map(|it| it.packages).copied().collect();
     let can_install = system_packages::can_install();
@@ -53,7 +53,7 @@ pub(crate) fn install() -> Outcome {
         if !all.is_empty() {
             println!("  system-wide, with apt-get as root: {}", all.join(", "));
         }
-        // Ubuntu lacks the shell, which must not keep the others from being installed.
+        // Ubuntu has no package for the headless shell. Install it separately, so that its failure does not block the others.
         for group in [&packages[..], shell.as_slice()].into_iter().filter(|group| !group.is_empty()) {
             system_packages::install(group);
         }
@@ -110,7 +110,7 @@ pub(crate) fn has_systemd() -> bool {
     find("systemd-analyze").is_some() && Path::new("/usr/share/zoneinfo/Europe/Berlin").is_file()
 }
 
-/// macOS and Windows come with one.
+/// Whether a Thai font is installed. macOS and Windows always have one.
 fn has_thai_font() -> bool {
     !cfg!(target_os = "linux")
         || program("fc-list", &[":lang=th", "family"])

@@ -1,4 +1,4 @@
-//! Other programs: found, run in the checkout, their failure told with what to do.
+//! Finds and runs external programs, and reports their failures with a suggested next step.
 
 use crate::failure::{Failure, Outcome};
 use crate::{root, target};
@@ -15,12 +15,12 @@ fn is_enabled(value: &str) -> bool {
     !["", "0", "false"].contains(&value.to_lowercase().as_str())
 }
 
-/// A program of this name on the PATH.
+/// Finds a program on the PATH.
 pub(crate) fn find(name: &str) -> Option<PathBuf> {
     find_in(std::env::split_paths(&std::env::var_os("PATH")?), name, cfg!(windows))
 }
 
-/// On Windows, npm and its tools are `.cmd` files, beside shell scripts without an extension that cannot be run.
+/// On Windows, npm and its tools are `.cmd` files. The extensionless shell scripts next to them cannot be run there.
 fn find_in(folders: impl IntoIterator<Item = PathBuf>, name: &str, is_windows: bool) -> Option<PathBuf> {
     let endings: &[&str] = if is_windows { &[".exe", ".cmd"] } else { &[""] };
     let candidates =
@@ -28,7 +28,7 @@ fn find_in(folders: impl IntoIterator<Item = PathBuf>, name: &str, is_windows: b
     folders.into_iter().flat_map(candidates).find(|candidate| candidate.is_file())
 }
 
-/// A program to be run in the checkout. The web build and the tests read the target directory from the environment.
+/// A command that runs in the checkout's root. It sets `CARGO_TARGET_DIR`, which the web build and the tests read.
 pub(crate) fn program(name: impl AsRef<OsStr>, arguments: &[&str]) -> Command {
     let mut command = Command::new(name);
     command.args(arguments).current_dir(root()).env("CARGO_TARGET_DIR", target());
@@ -39,25 +39,25 @@ pub(crate) fn npm(arguments: &[&str]) -> Command {
     program(find("npm").unwrap_or_else(|| "npm".into()), arguments)
 }
 
-/// The cargo that runs this.
+/// A command for the same Cargo that started xtask.
 pub(crate) fn cargo(arguments: &[&str]) -> Command {
     program(std::env::var("CARGO").unwrap_or_else(|_| "cargo".into()), arguments)
 }
 
-/// A tool that the locked npm packages bring.
+/// A command for a tool in `node_modules/.bin`.
 pub(crate) fn npm_tool(name: &str, arguments: &[&str]) -> Command {
     let folder = root().join("node_modules/.bin");
     program(find_in([folder.clone()], name, cfg!(windows)).unwrap_or_else(|| folder.join(name)), arguments)
 }
 
-/// Runs to the end, output passed through; `next` is what to do when it fails.
+/// Runs a command to completion with its output passed through. `next` is the advice to show if it fails.
 pub(crate) fn run(command: &mut Command, next: &str) -> Outcome {
     let shown = show(command);
     let status = command.status().map_err(|error| Failure::new(format!("`{shown}`: {error}"), next))?;
     if status.success() { Ok(()) } else { Err(Failure::new(format!("`{shown}` ended with {status}"), next)) }
 }
 
-/// Runs to the end and gives what it printed.
+/// Runs a command to completion and returns its standard output.
 pub(crate) fn output(command: &mut Command, next: &str) -> Outcome<String> {
     let shown = show(command);
     let failed = |why: String| Failure::new(format!("`{shown}` {why}"), next);

@@ -1,4 +1,4 @@
-//! Lines for the very end of a command's output, where they are not overlooked.
+//! Collects notices and prints them at the end of a command's output, where they are not overlooked.
 
 use std::sync::Mutex;
 

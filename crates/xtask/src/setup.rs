@@ -1,4 +1,4 @@
-//! What a bare machine lacks and this project brings: the wasm target and the locked npm packages.
+//! Installs the basic build requirements: the wasm target and the locked npm packages.
 
 use crate::failure::{Failure, Outcome};
 use crate::process::{find, npm, output, program, run};
@@ -6,10 +6,10 @@ use crate::stamp::Stamp;
 use crate::{root, say};
 use std::path::Path;
 
-/// The target of the core in a page.
+/// The Rust target for the browser.
 pub(crate) const WASM: &str = "wasm32-unknown-unknown";
 
-/// Makes sure that Rust can build wasm.
+/// Installs the wasm target if it is missing.
 pub(crate) fn wasm_target() -> Outcome {
     let sysroot = output(&mut program("rustc", &["--print", "sysroot"]), "Install Rust: https://rustup.rs")?;
     let library = Path::new(sysroot.trim()).join("lib/rustlib").join(WASM);
@@ -23,49 +23,49 @@ pub(crate) fn wasm_target() -> Outcome {
     )
 }
 
-/// Makes sure that the npm packages of package-lock.json, and no others, are there.
+/// Installs exactly the npm packages in `package-lock.json`, unless they are up to date.
 pub(crate) fn npm_packages() -> Outcome {
     packages(&[])
 }
 
-/// The same for those that the development server needs: a third of them.
+/// Installs only the npm packages that the development server needs, which is a third of them.
 pub(crate) fn page_packages() -> Outcome {
     packages(&["--no-workspaces"])
 }
 
-/// Makes sure that the packages are there which npm installs with these options; all packages do as well.
+/// Runs `npm ci` with these options, unless that installation or a full one is up to date.
 fn packages(options: &[&str]) -> Outcome {
     node()?;
-    // One stamp whatever the options, because each installation replaces the other.
-    let made_with = |options: &[&str]| {
-        Stamp::of("npm", &[&root().join("package-lock.json")]).map(|stamp| stamp.made_with(options))
+    // All options share one stamp, because each installation replaces the previous one.
+    let with_options = |options: &[&str]| {
+        Stamp::of("npm", &[&root().join("package-lock.json")]).map(|stamp| stamp.with_options(options))
     };
-    let (stamp, all) = (made_with(options)?, made_with(&[])?);
+    let (stamp, all) = (with_options(options)?, with_options(&[])?);
     let installed = root().join("node_modules/.package-lock.json");
     if stamp.is_fresh(&installed) || all.is_fresh(&installed) {
         return Ok(());
     }
-    if !all.is_there() && is_newer(&installed, &root().join("package-lock.json")) {
-        // Who typed `npm ci` has them all, and so has npm itself where it takes the package from a git address.
+    if !all.exists() && is_newer(&installed, &root().join("package-lock.json")) {
+        // Everything is already installed: the developer ran `npm ci`, or npm is installing this package from a git URL.
         all.remember();
         return Ok(());
     }
     say("installing the locked npm packages");
     let mut install = npm(&["ci", "--no-audit", "--no-fund", "--ignore-scripts"]);
-    // Playwright's own browser is asked for later, and only where no Chromium is found.
+    // Playwright's browser is downloaded later, and only if no Chromium is found.
     install.args(options).env("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1");
     run(&mut install, "Is the npm registry reachable? Try `npm ci` by hand.")?;
     stamp.remember();
     Ok(())
 }
 
-/// Whether both files are there, and the first was written later.
+/// Whether both files exist and the first was modified later.
 fn is_newer(file: &Path, other: &Path) -> bool {
     let written = |file: &Path| file.metadata().and_then(|about| about.modified()).ok();
     written(file).zip(written(other)).is_some_and(|(file, other)| file > other)
 }
 
-/// Makes sure that Node.js is there, and recent.
+/// Checks that npm and a recent enough Node.js are installed.
 fn node() -> Outcome {
     let install = "Install Node.js 20.19 or later, with npm.";
     if find("node").is_none() || find("npm").is_none() {
@@ -76,7 +76,7 @@ fn node() -> Outcome {
     if is_recent(version) { Ok(()) } else { Err(Failure::new(format!("Node.js is {version}"), install)) }
 }
 
-/// Whether `v20.19.0` or the like is at least 20.19.
+/// Whether a version such as `v20.19.0` is at least 20.19.
 fn is_recent(version: &str) -> bool {
     let mut parts = version.trim_start_matches('v').split('.').map_while(|part| part.parse::<u32>().ok());
     (parts.next().unwrap_or(0), parts.next().unwrap_or(0)) >= (20, 19)

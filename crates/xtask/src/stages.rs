@@ -3,7 +3,7 @@
 use crate::failure::Outcome;
 use crate::{api, bench, brokers, build, check, modules, playwright, test};
 
-/// Something that stages need. It is built at most once per command.
+/// A build that stages depend on. It runs at most once per command.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) enum Build {
     /// The WebAssembly modules that ship.
@@ -41,14 +41,14 @@ impl Build {
     }
 }
 
-/// When a stage runs. A compiler beside a browser makes page tests slow and flaky, so all compiling comes first.
+/// When a stage runs. Compiling while a browser runs makes page tests slow and flaky, so all compiling comes first.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) enum Lane {
-    /// With the builds, one on each core.
+    /// In parallel with the builds, one job per core.
     Compiler,
-    /// After them, one at a time.
+    /// After the builds and compiler stages, one at a time.
     Browser,
-    /// Beside the browser stages, because it mostly waits for servers.
+    /// In parallel with the browser stages, because such a stage mostly waits for servers.
     Servers,
 }
 

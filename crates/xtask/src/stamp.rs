@@ -1,4 +1,4 @@
-//! Remembers from what something was made, so that an unchanged second run does nothing.
+//! Build stamps: each records a hash of a step's inputs, so that the step is skipped while they are unchanged.
 
 use crate::failure::{Failure, Outcome};
 use crate::files::files;
@@ -6,18 +6,18 @@ use crate::{root, target};
 use std::hash::{DefaultHasher, Hasher};
 use std::path::{Path, PathBuf};
 
-/// A thing that was made, and the fingerprint of what it was made from.
+/// The stamp file of one build step, and the current fingerprint of that step's inputs.
 pub(crate) struct Stamp {
     file: PathBuf,
-    /// `None` where nobody knows from what: it is made anew each time.
+    /// `None` if the inputs are unknown, in which case the step always runs.
     fingerprint: Option<String>,
 }
 
 impl Stamp {
-    /// The stamp of `name`, made from the contents of `sources`.
+    /// The stamp of the step `name`, with a fingerprint of the paths and contents of `sources`.
     pub(crate) fn of(name: &str, sources: &[&Path]) -> Outcome<Self> {
         let mut hasher = DefaultHasher::new();
-        // Checkouts can share a target directory, and some products are in the checkout.
+        // Include the checkout's path: checkouts can share a target directory, and some outputs are inside the checkout.
         hasher.write(root().as_os_str().as_encoded_bytes());
         for source in sources {
             let content = std::fs::read(source).map_err(|error| {
@@ -34,52 +34,48 @@ impl Stamp {
         Ok(Stamp { file, fingerprint: Some(format!("{:016x}", hasher.finish())) })
     }
 
-    /// The stamp of what is made from the checkout, and from these files besides. Without git nobody knows which files those are.
-    pub(crate) fn of_checkout(
-        name: &str,
-        reads: impl Fn(&str) -> bool,
-        besides: &[PathBuf],
-    ) -> Outcome<Self> {
+    /// The stamp of a step whose inputs are the checkout's files that `reads` accepts, plus `extra`. Without git, they are unknown.
+    pub(crate) fn of_checkout(name: &str, reads: impl Fn(&str) -> bool, extra: &[PathBuf]) -> Outcome<Self> {
         if !root().join(".git").exists() {
             return Ok(Stamp { fingerprint: None, ..Stamp::of(name, &[])? });
         }
         let read = files()?.into_iter().filter(|file| reads(file)).map(|file| root().join(file));
-        let sources: Vec<PathBuf> = read.chain(besides.iter().cloned()).collect();
+        let sources: Vec<PathBuf> = read.chain(extra.iter().cloned()).collect();
         Stamp::of(name, &sources.iter().map(PathBuf::as_path).collect::<Vec<_>>())
     }
 
-    /// The same, made with these options.
-    pub(crate) fn made_with(mut self, options: &[&str]) -> Self {
+    /// Adds these options to the fingerprint.
+    pub(crate) fn with_options(mut self, options: &[&str]) -> Self {
         self.fingerprint = self.fingerprint.map(|fingerprint| fingerprint + &options.concat());
         self
     }
 
-    /// The same, made with these environment variables; `value_of` reads one.
+    /// Adds these environment variables to the fingerprint. `value_of` reads a variable.
     pub(crate) fn with_variables(self, names: &[&str], value_of: impl Fn(&str) -> Option<String>) -> Self {
         names.iter().fold(self, |stamp, name| {
-            stamp.made_with(&["\n", name, "=", &value_of(name).unwrap_or_default()])
+            stamp.with_options(&["\n", name, "=", &value_of(name).unwrap_or_default()])
         })
     }
 
-    /// Whether it was made from the same, and `product` is still there.
+    /// Whether the saved fingerprint matches and the output `product` still exists.
     pub(crate) fn is_fresh(&self, product: &Path) -> bool {
         product.exists()
             && self.fingerprint.is_some()
             && std::fs::read_to_string(&self.file).ok() == self.fingerprint
     }
 
-    /// Whether this was ever made here, from whatever.
-    pub(crate) fn is_there(&self) -> bool {
+    /// Whether the stamp file exists, with any fingerprint.
+    pub(crate) fn exists(&self) -> bool {
         self.file.exists()
     }
 
-    /// Forgets that it was made, before something changes a part of it.
+    /// Deletes a stamp. Call it before changing any of the step's outputs.
     pub(crate) fn forget(name: &str) {
-        // Without it there is nothing to forget.
+        // The file may not exist.
         let _ = std::fs::remove_file(target().join("stamps").join(name));
     }
 
-    /// Remembers that it was made. Not remembering costs only time.
+    /// Saves the fingerprint. Errors are ignored, because a missing stamp only causes a rebuild.
     pub(crate) fn remember(&self) {
         let Some(fingerprint) = &self.fingerprint else { return };
         if let Some(folder) = self.file.parent() {

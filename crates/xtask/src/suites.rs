@@ -1,7 +1,7 @@
 //! Runs the native test programs concurrently; `cargo test` runs one after another.
 
 use crate::failure::{Failure, Outcome};
-use crate::on_every_core;
+use crate::for_each_parallel;
 use crate::process::{output, program};
 use crate::test::{COMPILE, READ, native};
 use regex_lite::Regex;
@@ -9,13 +9,13 @@ use std::path::Path;
 use std::process::Command;
 use std::time::Instant;
 
-/// Name filters for the slow comparisons, which [`slow`] runs.
+/// Name filters for the slow tests (comparisons with independent judges, and mutation tests), which [`slow`] runs.
 const SLOW_TESTS: [&str; 2] = ["judges::", "mutants::"];
 
-/// The name filter of [`released_cli`]. [`quick`] skips exactly this and the slow comparisons.
+/// The name filter of [`released_cli`]. [`quick`] skips only this test and [`SLOW_TESTS`].
 const RELEASED_CLI: &str = "the_cli_keeps_the_contract_of_every_release";
 
-/// These start first, so that no core works alone at the end.
+/// These suites start first, so that the cores finish at about the same time.
 const LONGEST_SUITES: [&str; 6] =
     ["cli/check", "cli/released", "flow/flow", "codecheck/handler", "crontab/crontab", "levels/levels"];
 
@@ -27,24 +27,24 @@ enum Suite {
     Program { name: String, folder: String, executable: String },
 }
 
-/// Every native test but the slow comparisons.
+/// Runs every native test except [`SLOW_TESTS`] and [`RELEASED_CLI`].
 pub(crate) fn quick() -> Outcome {
     let suites: Vec<_> = [Suite::Doctests].into_iter().chain(programs()?).collect();
     let skips: Vec<_> = SLOW_TESTS.iter().chain([&RELEASED_CLI]).flat_map(|it| ["--skip", it]).collect();
-    on_every_core(&suites, |suite| suite.run(&skips))
+    for_each_parallel(&suites, |suite| suite.run(&skips))
 }
 
-/// Only the slow comparisons.
+/// Runs only [`SLOW_TESTS`].
 pub(crate) fn slow() -> Outcome {
-    on_every_core(&programs()?, |suite| suite.run(&SLOW_TESTS))
+    for_each_parallel(&programs()?, |suite| suite.run(&SLOW_TESTS))
 }
 
-/// Runs the commands that the releases recorded.
+/// Replays the CLI commands that were recorded for each release.
 pub(crate) fn released_cli() -> Outcome {
     named(&["cli/released"], &[RELEASED_CLI])
 }
 
-/// The native suites that read the manual.
+/// Runs the native suites that read the manual.
 pub(crate) fn manual() -> Outcome {
     named(&["cli/config", "cli/reference"], &[])
 }
@@ -71,7 +71,7 @@ impl Suite {
         }
     }
 
-    /// Prints one line if it passes, and all of its output if it fails.
+    /// Runs the suite. Prints one line if it passes, and all of its output if it fails.
     fn run(&self, filters: &[&str]) -> Outcome {
         let ((name, mut command), start) = (self.command(filters), Instant::now());
         let result = command.output().map_err(|error| Failure::new(format!("{name}: {error}"), COMPILE))?;
@@ -102,8 +102,8 @@ fn programs() -> Outcome<Vec<Suite>> {
     Ok(suites)
 }
 
-/// The test programs in Cargo's JSON messages; `None` if there is none, or one is incomplete. A JSON library would add
-/// its compile time to the first start of every command.
+/// Parses the test programs from Cargo's JSON messages. Returns `None` if there are none, or an entry is incomplete.
+/// It uses no JSON library, because compiling one would slow the first run of every xtask command.
 fn read(messages: &str) -> Option<Vec<Suite>> {
     let is_test = Regex::new(r#""profile":\{[^}]*"test":true"#).ok()?;
     let suite = |line: &str| {

@@ -16,7 +16,7 @@ pub(crate) fn can_install() -> bool {
     find("apt-get").is_some() && (is_root() || find("sudo").is_some())
 }
 
-/// A failure is only printed: the caller checks what is still missing.
+/// Installs packages with apt-get. A failure is only printed; the caller checks what is still missing.
 pub(crate) fn install(packages: &[&str]) {
     say(&format!("installing {} with apt-get", packages.join(", ")));
     let apt = |arguments: &[&str]| {

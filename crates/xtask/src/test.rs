@@ -15,7 +15,7 @@ pub(crate) fn native(arguments: &[&str]) -> Command {
     cargo(&[&["test", "--quiet"], arguments].concat())
 }
 
-/// The quick native tests, and xtask's own.
+/// Runs the quick native tests, and xtask's own tests.
 pub(crate) fn native_suites() -> Outcome {
     suites::quick()?;
     run(&mut cargo(&["test", "--quiet", "--package", "xtask"]), READ)
@@ -27,7 +27,7 @@ pub(crate) fn compile_journey() -> Outcome {
     modules::first()
 }
 
-/// The course's vectors in wasm, and a journey through the main lab on a development build.
+/// Runs the course's vectors in wasm, then an end-to-end browser test of the main lab on a development build.
 pub(crate) fn journey() -> Outcome {
     run(&mut modules::course_vectors(), READ)?;
     let Some(chromium) = Chromium::find_or_install() else {
@@ -37,13 +37,13 @@ pub(crate) fn journey() -> Outcome {
     run(&mut playwright::command(&chromium, "journey")?, READ)
 }
 
-/// The slow comparisons with independent judges, and the one with systemd.
+/// Runs the comparison with systemd, and the slow comparisons with independent reference implementations (judges).
 pub(crate) fn judges() -> Outcome {
     systemd_test(prerequisites::has_systemd()).map_or(Ok(()), |mut test| run(&mut test, READ))?;
     suites::slow()
 }
 
-/// The test is marked as ignored, because enabling its feature would recompile most crates.
+/// The systemd test is selected with `--ignored` instead of a Cargo feature, because a feature would recompile most crates.
 fn systemd_test(has_systemd: bool) -> Option<Command> {
     has_systemd.then(|| native(&["--test=systemd", "--", "--ignored"]))
 }
@@ -60,20 +60,20 @@ fn database_tests(postgres: Option<&Path>) -> Command {
     tests
 }
 
-/// Everything that reads the manual.
+/// Runs every check that reads the manual.
 pub(crate) fn manual() -> Outcome {
     tidy::tidy()?;
     suites::manual()?;
     playwright::stage("manual")
 }
 
-/// Both selections of [`wasm`] use these programs.
+/// Compiles the test programs for both runs of [`wasm`].
 pub(crate) fn compile_wasm() -> Outcome {
     modules::glue_with_test_runner()?;
     run(&mut modules::tests(&["--tests", "--no-run"]), COMPILE)
 }
 
-/// Every wasm test in Node.js, then those of the boundary in Chromium, whose engine is the same.
+/// Runs every wasm test in Node.js, then only the JavaScript boundary tests in Chromium, since both use V8.
 pub(crate) fn wasm() -> Outcome {
     run(&mut modules::tests(&["--tests"]), READ)?;
     let Some((driver, browser)) = browsers::chromedriver().zip(browsers::full_browsers().next()) else {

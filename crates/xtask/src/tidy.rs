@@ -1,64 +1,66 @@
-//! The walls of ARCHITECTURE.md that reading the files can check.
+//! Enforces the rules in `ARCHITECTURE.md` that a text search can check.
 
 use crate::failure::{Failure, Outcome};
 use crate::files::{files, first_line};
 use crate::{root, say};
 use regex_lite::Regex;
 
-/// A pattern that must not stand in some files, and why.
-struct Wall {
-    /// What is refused.
+/// A pattern that is forbidden in some files.
+struct Rule {
+    /// The forbidden regular expression.
     pattern: &'static str,
-    /// Whether a file lies behind the wall.
-    guards: fn(&str) -> bool,
-    /// Why.
+    /// Whether the rule applies to a file.
+    applies_to: fn(&str) -> bool,
+    /// The explanation that is printed with a violation.
     reason: &'static str,
 }
 
-const WALLS: &[Wall] = &[
-    Wall {
+const RULES: &[Rule] = &[
+    Rule {
         pattern: r"wasm[-_]bindgen|js[-_]sys|web[-_]sys",
-        guards: |file| rust(file) && !is_outer(file),
+        applies_to: |file| rust(file) && !is_outer(file),
         reason: "only crates/bindings knows JavaScript",
     },
-    Wall {
+    Rule {
         pattern: r"web[-_]sys",
-        guards: |file| rust(file) && !file.starts_with("crates/stage/") && !file.starts_with("crates/xtask/"),
+        applies_to: |file| {
+            rust(file) && !file.starts_with("crates/stage/") && !file.starts_with("crates/xtask/")
+        },
         reason: "only crates/stage knows the browser's graphics",
     },
-    Wall {
+    Rule {
         pattern: r"\bf(32|64)\b",
-        guards: |file| core(file) && file != "crates/canonical/src/number.rs",
+        applies_to: |file| core(file) && file != "crates/canonical/src/number.rs",
         reason: "floats differ between machines; only the file that prints canonical numbers has one",
     },
-    Wall {
+    Rule {
         pattern: r"\bHash(Map|Set)\b|\bSystemTime\b|\bInstant\b|\bstd::(\{[^}]*\b)?(fs|net|thread|env|process)\b",
-        guards: core,
+        applies_to: core,
         reason: "no hash order, clock, file, network, thread or environment in a core crate",
     },
-    Wall {
+    Rule {
         pattern: "[\u{e00}-\u{e7f}]",
-        guards: |file| page(file),
+        applies_to: |file| page(file),
         reason: "every word on screen stands in web/src/ui/text, or in its lab's words.LANGUAGE.ts",
     },
-    Wall {
+    Rule {
         pattern: r"[^=]>\s*[A-Za-z][a-z]+ [a-z]+|(label|title|alt|placeholder|description)=.[A-Z]?[a-z]+ [a-z]",
-        guards: |file| page(file),
+        applies_to: |file| page(file),
         reason: "every sentence on screen stands in web/src/ui/text, or in its lab's words.LANGUAGE.ts",
     },
-    Wall {
+    Rule {
         pattern: r"[=!]==? '(READY|RETRY|QUARANTINED|HELD|REDRIVEN|SUCCEEDED)'",
-        guards: |file| page(file),
+        applies_to: |file| page(file),
         reason: "the page asks the core and does not decide by a state",
     },
-    Wall {
+    Rule {
         pattern: r"\b(ttl|age|\w*budget|\w*redrives|\w*receives|receives_this_cycle)\b\)? *(<|>|[=!]==)|(<|>|[=!]==)=? *(\w+\.)+(ttl|age|\w*budget|\w*receives)\b",
-        guards: |file| page(file),
+        applies_to: |file| page(file),
         reason: "the page asks the core and does not compare ages, budgets or counters",
     },
-    Wall {
+    Rule {
         pattern: r"innerHTML|unsafeHTML|unsafeSVG|\beval\(|new Function|document\.write|JSON\.parse",
-        guards: |file| page(file),
+        applies_to: |file| page(file),
         reason: "nothing pasted is interpreted as markup or code, and JavaScript never parses a body",
     },
 ];
@@ -67,7 +69,7 @@ fn rust(file: &str) -> bool {
     file.starts_with("crates/") && (file.ends_with(".rs") || file.ends_with(".toml"))
 }
 
-/// The crates that are no core; every other one is, also one that is new.
+/// The crates outside the core. Every other crate, including a new one, is a core crate.
 const OUTER: [&str; 5] = ["bindings", "cli", "glue", "stage", "xtask"];
 
 fn is_outer(file: &str) -> bool {
@@ -85,45 +87,45 @@ fn page(file: &str) -> bool {
         && !file.contains("/words.")
 }
 
-/// Reads every file; tells all that is wrong.
+/// Checks every file, and reports all violations.
 pub(crate) fn tidy() -> Outcome {
     say("tidy rules");
     let files = files()?;
-    let mut wrong = Vec::new();
+    let mut violations = Vec::new();
     for file in &files {
-        names(file, &mut wrong);
+        check_name(file, &mut violations);
         let Ok(text) = std::fs::read_to_string(root().join(file)) else { continue };
         if first_line(file, &text).is_some_and(|line| line.is_empty()) {
-            wrong.push(format!("{file}:1: the first line must say what the file is"));
+            violations.push(format!("{file}:1: the first line must say what the file is"));
         }
-        walls(file, &text, &mut wrong);
+        check_rules(file, &text, &mut violations);
     }
-    if wrong.is_empty() {
+    if violations.is_empty() {
         return Ok(());
     }
     Err(Failure::new(
-        format!("tidy rules\n  {}", wrong.join("\n  ")),
+        format!("tidy rules\n  {}", violations.join("\n  ")),
         "Mend each place, or change the wall in crates/xtask/src/tidy.rs and ARCHITECTURE.md with its reason.",
     ))
 }
 
-fn names(file: &str, wrong: &mut Vec<String>) {
+fn check_name(file: &str, violations: &mut Vec<String>) {
     let stem = file.rsplit('/').next().and_then(|name| name.split('.').next()).unwrap_or_default();
     if ["utils", "util", "helpers", "helper", "common", "misc"].contains(&stem) {
-        wrong.push(format!("{file}: a file is named for the one thing it is"));
+        violations.push(format!("{file}: a file is named for the one thing it is"));
     }
     if ["target/", "dist/", "node_modules/"].iter().any(|folder| file.starts_with(folder)) {
-        wrong.push(format!("{file}: build output is not committed"));
+        violations.push(format!("{file}: build output is not committed"));
     }
 }
 
-fn walls(file: &str, text: &str, wrong: &mut Vec<String>) {
-    for wall in WALLS.iter().filter(|wall| (wall.guards)(file)) {
-        let pattern = Regex::new(wall.pattern).expect("the patterns above are well formed");
+fn check_rules(file: &str, text: &str, violations: &mut Vec<String>) {
+    for rule in RULES.iter().filter(|rule| (rule.applies_to)(file)) {
+        let pattern = Regex::new(rule.pattern).expect("the patterns above are well formed");
         for (index, line) in text.lines().enumerate() {
             let comment = line.trim_start().starts_with("//");
             if !comment && pattern.is_match(line) {
-                wrong.push(format!("{file}:{}: {}: {}", index + 1, wall.reason, line.trim()));
+                violations.push(format!("{file}:{}: {}: {}", index + 1, rule.reason, line.trim()));
             }
         }
     }
@@ -131,16 +133,16 @@ fn walls(file: &str, text: &str, wrong: &mut Vec<String>) {
 
 #[cfg(test)]
 mod tests {
-    use super::walls;
+    use super::check_rules;
 
     fn refused(file: &str, line: &str) -> bool {
-        let mut wrong = Vec::new();
-        walls(file, line, &mut wrong);
-        !wrong.is_empty()
+        let mut violations = Vec::new();
+        check_rules(file, line, &mut violations);
+        !violations.is_empty()
     }
 
     #[test]
-    fn each_wall_stops_what_it_names() {
+    fn each_rule_rejects_its_pattern() {
         for (file, line) in [
             ("crates/lifecycle/src/gates.rs", "use wasm_bindgen::prelude::*;"),
             ("crates/lifecycle/Cargo.toml", "wasm-bindgen = \"0.2\""),
@@ -163,7 +165,7 @@ mod tests {
     }
 
     #[test]
-    fn each_wall_lets_others_through() {
+    fn rules_allow_comments_and_exempt_files() {
         for (file, line) in [
             ("crates/bindings/src/lib.rs", "use wasm_bindgen::prelude::*;"),
             ("crates/canonical/src/number.rs", "let value: f64 = token.parse().ok()?;"),

@@ -1,4 +1,4 @@
-//! The TypeScript types of what the core sends, written from its Rust types.
+//! Generates the TypeScript types of the core's output from its Rust types.
 
 use crate::failure::{Failure, Outcome};
 use crate::process::{cargo, run};
@@ -7,19 +7,19 @@ use std::collections::BTreeMap;
 use std::io::Result;
 use std::path::Path;
 
-/// Where the page has them.
+/// The folder of the generated files.
 const FOLDER: &str = "web/src/core/types";
 
 /// The `types` feature compiles these crates again. Writing types runs none of their logic, so optimizing them would waste time.
 const OPTIMIZED: [&str; 8] =
     ["codecheck", "crontab", "flow", "incident", "levels", "lifecycle", "machine", "schedule"];
 
-/// Writes them anew.
+/// Regenerates the TypeScript types.
 pub(crate) fn write() -> Outcome {
-    let texts = fresh()?;
+    let texts = generate()?;
     let folder = root().join(FOLDER);
     let put = || -> Result<()> {
-        // A file that nothing writes any more must not stay.
+        // Start from an empty folder, so that the files of removed types are deleted.
         if folder.exists() {
             std::fs::remove_dir_all(&folder)?;
         }
@@ -29,19 +29,19 @@ pub(crate) fn write() -> Outcome {
     put().map_err(|error| failed(&error))
 }
 
-/// Makes sure that the page has what would be written now.
+/// Checks that the TypeScript types in the checkout are up to date.
 pub(crate) fn compare() -> Outcome {
     say("types of the core");
-    if fresh()? == read(&root().join(FOLDER)).map_err(|error| failed(&error))? {
+    if generate()? == read(&root().join(FOLDER)).map_err(|error| failed(&error))? {
         return Ok(());
     }
     Err(Failure::new(format!("{FOLDER} differs from the Rust types"), "Run `cargo xtask types`."))
 }
 
-/// The text of each file, as the Rust types are now.
-fn fresh() -> Outcome<BTreeMap<String, String>> {
+/// Generates the types from the current Rust code, and returns each file's contents by name.
+fn generate() -> Outcome<BTreeMap<String, String>> {
     let folder = target().join("types");
-    // Without it there is nothing to remove.
+    // The folder may not exist.
     let _ = std::fs::remove_dir_all(&folder);
     run(
         cargo(&[
@@ -63,7 +63,7 @@ fn fresh() -> Outcome<BTreeMap<String, String>> {
     read(&folder).map_err(|error| failed(&error))
 }
 
-/// The files of a folder with their texts.
+/// Reads a folder's files into a map from name to contents.
 fn read(folder: &Path) -> Result<BTreeMap<String, String>> {
     let text = |entry: Result<std::fs::DirEntry>| {
         let entry = entry?;

@@ -1,4 +1,4 @@
-//! Binaryen's optimizer. The native program is three times as fast as the npm package's, and the same version writes the same bytes.
+//! Runs Binaryen's `wasm-opt`. The native build is three times as fast as the npm one, and equal versions give identical output.
 
 use crate::process::{find, npm_tool, program};
 use crate::{conda, remarks, target};
@@ -10,7 +10,7 @@ use std::sync::LazyLock;
 const PACKAGE: &str = "binaryen=121";
 const PREFIX: &str = "binaryen";
 
-/// It only saves time, so a failure is reported and ignored.
+/// Installs the native `wasm-opt`. It only saves time, so a failure is reported and otherwise ignored.
 pub(crate) fn install() {
     if conda::install(PREFIX, PACKAGE, "").is_err() {
         remarks::add(format!("{PACKAGE} could not be installed, so wasm-opt runs in Node.js."));
@@ -31,7 +31,7 @@ static NATIVE: LazyLock<Option<PathBuf>> = LazyLock::new(|| {
 pub(crate) fn command(arguments: &[&str]) -> Command {
     match &*NATIVE {
         Some(native) => program(native, arguments),
-        // It is wasm itself and runs for seconds: V8's fast compiler alone takes two thirds of the time of both.
+        // The npm build is itself wasm and runs for only seconds. Using just V8's baseline compiler cuts its time by a third.
         None => {
             program("node", &[&["--liftoff-only", "node_modules/binaryen/bin/wasm-opt"], arguments].concat())
         }
