@@ -1,4 +1,4 @@
-//! What a claim visits in a real table, read from the plan that ran, and what it takes back.
+//! Measures on `PostgreSQL` how many rows a claim query visits, from its executed plan, and whether it reclaims expired leases.
 
 use crate::limit::{MAX_STEPS, until};
 use crate::postgres::Postgres;
@@ -9,10 +9,11 @@ const TABLE: &str =
     "CREATE TABLE timers (timer_id bigint PRIMARY KEY, due_at timestamptz, status text DEFAULT 'PENDING',
     lease_expires_at timestamptz, attempts int DEFAULT 0);";
 
-/// So few rows would be read whole; the index is what a large table is read by.
-const BY_INDEX: &str = "SET enable_seqscan = off; SET enable_bitmapscan = off; SET enable_sort = off;";
+/// Forces an index scan, as on a large table. With so few rows, the planner would choose a sequential scan.
+const FORCE_INDEX_SCAN: &str =
+    "SET enable_seqscan = off; SET enable_bitmapscan = off; SET enable_sort = off;";
 
-/// Makes a table of timers that are all due; the query of the claim.
+/// Creates a table of timers that are all due, and returns the claim's `SELECT`.
 fn fill(postgres: &mut Postgres, index: Index, backlog: Backlog) -> String {
     let [create, select] = index.code();
     let rows = format!(
@@ -20,29 +21,30 @@ fn fill(postgres: &mut Postgres, index: Index, backlog: Backlog) -> String {
          FROM generate_series(1, {}) it; ANALYZE timers;",
         backlog.due
     );
-    postgres.begin(&[TABLE.into(), create.into(), rows, BY_INDEX.into()]);
+    postgres.reset(&[TABLE.into(), create.into(), rows, FORCE_INDEX_SCAN.into()]);
     select.replace(":batch", &backlog.batch.to_string())
 }
 
-/// Claims what the query finds; the list of it, none where that is nothing.
+/// Claims the timers that `select` finds. Returns their IDs as an SQL array, or `None` if there are none.
 fn claim(postgres: &mut Postgres, index: Index, select: &str) -> Option<String> {
-    let ids = postgres.look(select);
+    let ids = postgres.query_admin(select);
     let list = format!("'{{{}}}'", ids.join(","));
-    postgres.look(&index.claim().replace(":ids", &list));
+    postgres.query_admin(&index.claim().replace(":ids", &list));
     Some(list).filter(|_| !ids.is_empty())
 }
 
-/// How many rows each claim visits until all are taken: those that it was given, and those that it passed.
+/// The number of rows that each claim visits (returned plus filtered out), until every timer is claimed.
 pub(crate) fn visited(postgres: &mut Postgres, index: Index, backlog: Backlog) -> Vec<u32> {
     let select = fill(postgres, index, backlog);
     let (mut out, mut visited) = (Vec::new(), Vec::new());
     until("every timer is claimed", MAX_STEPS, || {
-        // Who polls has marked its last batch.
+        // A worker marks its previous batch DONE before it polls again.
         if out.len() >= backlog.workers as usize {
             let last: String = out.remove(0);
-            postgres.look(&format!("UPDATE timers SET status = 'DONE' WHERE timer_id = ANY({last});"));
+            postgres.query_admin(&format!("UPDATE timers SET status = 'DONE' WHERE timer_id = ANY({last});"));
         }
-        let plan = postgres.look(&format!("EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF, SUMMARY OFF) {select}"));
+        let plan =
+            postgres.query_admin(&format!("EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF, SUMMARY OFF) {select}"));
         let Some(claimed) = claim(postgres, index, &select) else { return Some(()) };
         visited.push(rows_of_scan(&plan));
         out.push(claimed);
@@ -51,7 +53,7 @@ pub(crate) fn visited(postgres: &mut Postgres, index: Index, backlog: Backlog) -
     visited
 }
 
-/// The rows that an index scan gave, and those that its condition turned away.
+/// The number of rows that the plan's index scan returned, plus those that its filter removed.
 fn rows_of_scan(plan: &[String]) -> u32 {
     let after = |mark: &str| {
         let text = plan.iter().find_map(|line| line.split_once(mark))?.1;
@@ -64,15 +66,15 @@ fn rows_of_scan(plan: &[String]) -> u32 {
     given.unwrap_or_else(|| panic!("{plan:#?}")) + after("Rows Removed by Filter: ").unwrap_or(0)
 }
 
-/// Of ten timers whose worker has died, how many are claimed again: while their lease runs, and after it.
-pub(crate) fn taken_back(postgres: &mut Postgres, index: Index) -> [usize; 2] {
+/// How many of a crashed worker's ten timers can be claimed again: during their lease, and after it expires.
+pub(crate) fn reclaimed(postgres: &mut Postgres, index: Index) -> [usize; 2] {
     let select = fill(postgres, index, Backlog { due: 10, batch: 10, workers: 1 });
     claim(postgres, index, &select).unwrap();
     [0, 3].map(|ticks| {
-        postgres.look(&format!("UPDATE clock SET tick = tick + {ticks};"));
+        postgres.query_admin(&format!("UPDATE clock SET tick = tick + {ticks};"));
         for query in index.reclaim() {
-            postgres.look(query);
+            postgres.query_admin(query);
         }
-        postgres.look(&select).len()
+        postgres.query_admin(&select).len()
     })
 }

@@ -1,5 +1,5 @@
-//! The transaction model beside a real database: each strategy runs as a process of its own on `SQLite`, is killed before each of its
-//! steps, started again, and comes to what the model comes to.
+//! Compares the transaction model with `SQLite`. Each strategy runs in a child process that is killed before each step in turn
+//! and then restarted. The databases must end in the same state as the model.
 
 use crate::limit::{MAX_STEPS, until};
 use delivery::{Action, Bracket, Delivery, Effect, Key, State, Step, Strategy, Verdict, strategies};
@@ -8,11 +8,11 @@ use rusqlite::{Connection, OptionalExtension as _, params};
 use std::path::{Path, PathBuf};
 use std::process::{Command, abort};
 
-/// Fetches that the consumer is given at most: a poison message that nothing gives up is fetched forever.
-const FETCHES: usize = 6;
+/// The maximum number of fetches per process. Without a DLQ, a poison message would be fetched forever.
+const MAX_FETCHES: usize = 6;
 
-/// Tries that a message gets, as in the model.
-const BUDGET: i64 = 2;
+/// The number of attempts per message, as in the model.
+const MAX_ATTEMPTS: i64 = 2;
 
 const CONSUMER: &str = "create table keys (key text primary key);
     create table effects (message integer);
@@ -27,20 +27,20 @@ const BROKER: &str = "create table done (message integer primary key);
 
 const PROVIDER: &str = "create table charges (message integer, key text unique);";
 
-/// A process that consumes; the broker and the provider are other databases, which it does not share a transaction with.
+/// A consumer process. The broker and the provider are separate databases, so they cannot share its transaction.
 struct Process {
     strategy: Strategy,
     consumer: Connection,
     broker: Connection,
     provider: Connection,
-    /// Before which step it dies, once a message is in hand.
+    /// The index of the step before which the process crashes while handling a message.
     dies_before: Option<usize>,
-    /// Tells its keys from those of another process where they are made up at each try.
+    /// The number of this process. It keeps keys that are generated per attempt distinct from those of another process.
     run: u32,
-    tries: u32,
+    attempts: u32,
 }
 
-/// A message as the databases know it.
+/// A message's ID in the databases.
 fn id(message: usize) -> i64 {
     message.try_into().unwrap()
 }
@@ -54,7 +54,7 @@ impl Process {
         self.strategy.bracket == Bracket::Database
     }
 
-    /// The first message that is not done with: the consumer's own offset counts where it keeps one.
+    /// The first message that is neither acknowledged at the broker nor covered by the consumer's stored offset.
     fn fetch(&self) -> Option<usize> {
         let is_in = |db: &Connection, table: &str, message: usize| {
             let query = format!("select 1 from {table} where message = ?");
@@ -72,17 +72,17 @@ impl Process {
     fn key(&self, message: usize) -> String {
         match self.strategy.key {
             Key::Event | Key::Broker => format!("event-{message}"),
-            Key::Random | Key::Timestamp => format!("try-{}-{}", self.run, self.tries),
+            Key::Random | Key::Timestamp => format!("try-{}-{}", self.run, self.attempts),
             Key::Arguments => panic!("the key of an agent's run"),
         }
     }
 
     fn consume(&mut self) {
-        for _ in 0..FETCHES {
+        for _ in 0..MAX_FETCHES {
             let Some(message) = self.fetch() else { return };
-            self.tries += 1;
+            self.attempts += 1;
             let steps = &self.strategy.steps;
-            let gives_up = !self.strategy.give_up.is_empty() && self.failures(message) >= BUDGET;
+            let gives_up = !self.strategy.give_up.is_empty() && self.failures(message) >= MAX_ATTEMPTS;
             let part = if gives_up {
                 steps.len()..steps.len() + self.strategy.give_up.len()
             } else {
@@ -101,14 +101,14 @@ impl Process {
                 continue;
             }
             if self.dies_before == Some(at) {
-                // As a process that the system kills: nothing is closed, nothing is rolled back by hand.
+                // Like a kill by the OS: nothing is closed or explicitly rolled back.
                 abort();
             }
             let (key, n) = (self.key(message), id(message));
             match step {
                 Step::Fetch => {}
-                Step::Begin => self.bracketed().execute_batch("begin").unwrap(),
-                Step::Commit => self.bracketed().execute_batch("commit").unwrap(),
+                Step::Begin => self.transaction_connection().execute_batch("begin").unwrap(),
+                Step::Commit => self.transaction_connection().execute_batch("commit").unwrap(),
                 Step::LookUp => {
                     let known = "select 1 from keys where key = ?";
                     is_duplicate =
@@ -135,7 +135,7 @@ impl Process {
                 }
                 Step::Apply => self.apply(message),
                 Step::Call => {
-                    // A provider that knows no keys takes every call for a new one.
+                    // A provider without idempotency keys treats every call as new.
                     let key = (self.strategy.effect == Effect::Charge { is_keyed: true }).then_some(key);
                     let charge = "insert into charges values (?, ?) on conflict do nothing";
                     self.provider.execute(charge, params![n, key]).unwrap();
@@ -166,7 +166,7 @@ impl Process {
         }
     }
 
-    fn bracketed(&self) -> &Connection {
+    fn transaction_connection(&self) -> &Connection {
         if self.in_database() { &self.consumer } else { &self.broker }
     }
 
@@ -190,7 +190,7 @@ impl Process {
     }
 }
 
-/// What is so in the end: of each message its effects and dead letters; and the account.
+/// The final state: each message's number of side effects and dead letters, and the account balance.
 type Outcome = (Vec<(u8, u8)>, u32);
 
 fn outcome_of_databases(folder: &Path, strategy: &Strategy) -> Outcome {
@@ -222,16 +222,17 @@ fn outcome_of_databases(folder: &Path, strategy: &Strategy) -> Outcome {
 fn outcome_of_model(strategy: &Strategy, dies_before: Option<usize>) -> Outcome {
     let lab = Delivery { strategy: strategy.clone() };
     let mut state = lab.initial();
-    let mut is_dead = false;
+    let mut has_crashed = false;
     let is_over =
         |state: &State| lab.next_step(state).is_none() || lab.ledger(state).verdict == Verdict::Stuck;
     until(&format!("the model of {} ends", strategy.name), MAX_STEPS, || {
         if is_over(&state) {
             return Some(());
         }
-        let dies = !is_dead && state.volatile.hand > 0 && dies_before == Some(usize::from(state.volatile.at));
-        is_dead |= dies;
-        state = lab.apply(&state, if dies { &Action::Crash } else { &Action::Step }).state;
+        let crashes =
+            !has_crashed && state.volatile.hand > 0 && dies_before == Some(usize::from(state.volatile.at));
+        has_crashed |= crashes;
+        state = lab.apply(&state, if crashes { &Action::Crash } else { &Action::Step }).state;
         None
     });
     let kept = &state.durable;
@@ -239,14 +240,14 @@ fn outcome_of_model(strategy: &Strategy, dies_before: Option<usize>) -> Outcome 
     (messages, lab.ledger(&state).balance)
 }
 
-/// The process that is killed: this test's own program, started again by the other test.
+/// The child process that is killed. The test below starts it by running this test binary again.
 #[test]
 #[ignore = "started by the test below"]
 #[expect(clippy::disallowed_methods, reason = "the process is told so by the one that starts it")]
 fn consume() {
-    let told = std::env::var("CONSUME").expect("only the test below starts this, and it sets CONSUME");
-    let mut told = told.split('|');
-    let mut next = || told.next().unwrap();
+    let arguments = std::env::var("CONSUME").expect("only the test below starts this, and it sets CONSUME");
+    let mut arguments = arguments.split('|');
+    let mut next = || arguments.next().unwrap();
     let (name, dies_before, run, folder) = (next(), next(), next(), PathBuf::from(next()));
     let mut process = Process {
         strategy: Delivery::named(name).unwrap().strategy,
@@ -255,13 +256,13 @@ fn consume() {
         provider: open(&folder, "provider"),
         dies_before: dies_before.parse().ok(),
         run: run.parse().unwrap(),
-        tries: 0,
+        attempts: 0,
     };
     process.consume();
 }
 
 #[test]
-fn a_real_database_comes_to_what_the_model_comes_to_wherever_the_process_is_killed() {
+fn sqlite_matches_the_model_at_every_crash_point() {
     let scratch = std::env::temp_dir().join(format!("dlq-lab-database-{}", std::process::id()));
     let mut killed = 0;
     for strategy in strategies() {
@@ -269,14 +270,15 @@ fn a_real_database_comes_to_what_the_model_comes_to_wherever_the_process_is_kill
             let folder = scratch.join(format!("{}-{}", strategy.name, dies_before.unwrap_or(0)));
             std::fs::create_dir_all(&folder).unwrap();
             for (name, schema) in [("consumer", CONSUMER), ("broker", BROKER), ("provider", PROVIDER)] {
-                // What is lost with the machine is no matter here: a process that dies keeps what the system has.
+                // Only the process crashes, not the machine, so writes need not be synced to disk.
                 open(&folder, name).execute_batch(&format!("pragma synchronous = off; {schema}")).unwrap();
             }
             for run in 0..2 {
-                let dies = dies_before.filter(|_| run == 0).map_or("never".to_string(), |at| at.to_string());
+                let crashes =
+                    dies_before.filter(|_| run == 0).map_or("never".to_string(), |at| at.to_string());
                 let status = Command::new(std::env::current_exe().unwrap())
                     .args(["database::consume", "--exact", "--ignored"])
-                    .env("CONSUME", format!("{}|{dies}|{run}|{}", strategy.name, folder.display()))
+                    .env("CONSUME", format!("{}|{crashes}|{run}|{}", strategy.name, folder.display()))
                     .output()
                     .unwrap()
                     .status;

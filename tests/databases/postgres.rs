@@ -1,5 +1,5 @@
-//! A private `PostgreSQL` of the machine's own programs, in a temporary folder on a socket of its own: started, asked by a `psql` for each
-//! worker, stopped and deleted.
+//! A throwaway `PostgreSQL` server, run from the locally installed binaries in a temporary folder with its own Unix socket.
+//! Each worker connects through its own `psql` process. The server is stopped and deleted afterwards.
 
 use crate::limit::{MAX_POLLS, until};
 use crate::timers_database::Database;
@@ -12,34 +12,34 @@ use std::sync::atomic::{AtomicU32, Ordering};
 /// A running server.
 pub(crate) struct Server {
     programs: PathBuf,
-    /// What lets it run as somebody else than root, whom it refuses.
+    /// The command prefix that switches to another user, because the server refuses to run as root. Empty if not root.
     runner: Vec<String>,
-    /// Its data and its socket.
+    /// The folder of the data and the socket.
     folder: PathBuf,
-    /// Waits until this test ends, in whatever way, then stops the server and deletes the folder.
-    keeper: Child,
+    /// A shell that waits until the test ends, even by a crash, then stops the server and deletes the folder.
+    cleanup: Child,
 }
 
-/// One connection: a `psql` that reads queries and writes answers.
+/// One connection: a `psql` process that reads queries and writes results.
 pub(crate) struct Client {
     psql: Child,
     input: ChildStdin,
     output: BufReader<ChildStdout>,
-    /// The server's process that answers it.
+    /// The process ID of the connection's server backend.
     pub(crate) backend: String,
 }
 
 pub(crate) struct Postgres {
     // Closed before the server is stopped.
-    own: Client,
+    admin: Client,
     workers: [Client; WORKERS],
     server: Server,
 }
 
-/// What `psql` writes after each answer.
+/// The marker that `psql` prints after each result.
 const END: &str = "-- end of answer --";
 
-/// The clock that `now()` and `clock_timestamp()` show, in a schema that is looked through first.
+/// A fake clock. It overrides `now()` and `clock_timestamp()` from a schema that comes first in the search path.
 const CLOCK: &str = "
     CREATE SCHEMA lab;
     CREATE TABLE lab.clock (tick int);
@@ -61,11 +61,11 @@ impl Server {
     fn start() -> Result<Server, String> {
         static STARTED: AtomicU32 = AtomicU32::new(0);
         let number = STARTED.fetch_add(1, Ordering::Relaxed);
-        // Short, for a socket's path may have about a hundred characters.
+        // Keep the name short, because a socket path is limited to about 100 characters.
         let folder = std::env::temp_dir().join(format!("timers-pg-{}-{number}", std::process::id()));
         let (programs, runner) = (programs(), runner()?);
         let stop = ["stop", "-w", "-t", "600", "-m", "immediate", "-D"];
-        let keeper = Command::new("sh")
+        let cleanup = Command::new("sh")
             .args(["-c", "trap '' INT TERM HUP; read -r _; \"$@\"; rm -rf \"$0\""])
             .arg(&folder)
             .args(&runner)
@@ -75,17 +75,17 @@ impl Server {
             .current_dir("/")
             .stdin(Stdio::piped())
             .stdout(Stdio::null())
-            // Where it never started, there is nothing to stop.
+            // Hide the error that `pg_ctl stop` prints if the server never started.
             .stderr(Stdio::null())
             .spawn()
             .map_err(|fault| format!("sh: {fault}"))?;
-        let server = Server { programs, runner, folder, keeper };
+        let server = Server { programs, runner, folder, cleanup };
         let path = server.folder.to_str().ok_or("the temporary folder has no name in UTF-8")?;
         server.run(
             "initdb",
             &["-D", path, "-U", "lab", "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync"],
         )?;
-        // Nothing outlives this test, so nothing has to reach the disk; and no query here is worth being compiled.
+        // The data is temporary, so fsync is off. JIT is off because no query here is worth compiling.
         // Without `lock_timeout`, a lock that is never released would block `Client::answer` forever.
         let options = format!(
             "-k '{path}' -p 5432 -c listen_addresses= -c fsync=off -c autovacuum=off -c jit=off -c lock_timeout=60s"
@@ -95,7 +95,7 @@ impl Server {
         Ok(server)
     }
 
-    /// Runs one of the server's programs to its end.
+    /// Runs one of the server's programs to completion.
     fn run(&self, program: &str, arguments: &[&str]) -> Result<(), String> {
         let program = self.programs.join(program);
         let line =
@@ -141,26 +141,26 @@ impl Server {
 
 impl Drop for Server {
     fn drop(&mut self) {
-        // This ends what it reads, and it has the rest to do.
-        let _ = self.keeper.wait();
+        // `wait` closes the shell's stdin, which makes it stop the server and delete the folder.
+        let _ = self.cleanup.wait();
     }
 }
 
-/// Runs a command in a folder that everybody may enter.
+/// Runs a command in `/`, which every user can access.
 fn output(line: &[&str]) -> Result<Output, String> {
     let (program, arguments) = line.split_first().ok_or("no command")?;
     let mut command = Command::new(program);
-    // A server that is started keeps what it inherits: a pipe would then never end.
+    // A started server inherits stdout and keeps it open, so reading from a pipe would never finish.
     command.args(arguments).current_dir("/").stdin(Stdio::null()).stdout(Stdio::null());
     command.output().map_err(|fault| format!("{program}: {fault}"))
 }
 
-/// The folder of the server's programs, which `cargo xtask test` finds. If it is empty, they are on the PATH.
+/// The folder of the server's programs, which `cargo xtask ci databases` sets. If it is empty, they are on the PATH.
 fn programs() -> PathBuf {
     std::env::var_os("POSTGRES_BIN").unwrap_or_default().into()
 }
 
-/// How to run a program as somebody whom the server accepts.
+/// The command prefix that runs a program as a non-root user. Empty if the current user is not root.
 fn runner() -> Result<Vec<String>, String> {
     let id = Command::new("id").arg("-u").output().map_err(|fault| format!("id: {fault}"))?;
     if id.stdout != b"0\n" {
@@ -213,17 +213,17 @@ impl Postgres {
     pub(crate) fn start() -> Self {
         let server = Server::start_or_fail();
         server.connect().ask(CLOCK);
-        // Settings of a role hold for connections that begin after them.
-        Postgres { own: server.connect(), workers: std::array::from_fn(|_| server.connect()), server }
+        // Role settings apply only to connections that are opened afterwards.
+        Postgres { admin: server.connect(), workers: std::array::from_fn(|_| server.connect()), server }
     }
 }
 
 impl Database for Postgres {
     const LOCKS_ROWS: bool = true;
 
-    fn begin(&mut self, schema: &[String]) {
-        self.own.ask("DROP TABLE IF EXISTS timers, effects, dead_letters; UPDATE clock SET tick = 0;");
-        self.own.ask(&schema.join("\n"));
+    fn reset(&mut self, schema: &[String]) {
+        self.admin.ask("DROP TABLE IF EXISTS timers, effects, dead_letters; UPDATE clock SET tick = 0;");
+        self.admin.ask(&schema.join("\n"));
     }
 
     fn tick(tick: u8) -> String {
@@ -234,17 +234,17 @@ impl Database for Postgres {
         format!("(extract(epoch FROM {column}) / 60)::int")
     }
 
-    fn look(&mut self, query: &str) -> Vec<String> {
-        self.own.ask(query)
+    fn query_admin(&mut self, query: &str) -> Vec<String> {
+        self.admin.ask(query)
     }
 
     fn ask(&mut self, worker: usize, query: &str) -> Vec<String> {
         self.workers[worker].ask(query)
     }
 
-    fn ask_and_wait(&mut self, worker: usize, query: &str) -> bool {
+    fn query_blocks(&mut self, worker: usize, query: &str) -> bool {
         self.workers[worker].send(query);
-        // One of the two comes to be, however slow the machine is.
+        // Poll until the query is blocked or finished. One of the two always happens, however slow the machine is.
         let state = format!(
             "SELECT CASE WHEN cardinality(pg_blocking_pids(pid)) > 0 THEN 'waits' \
              WHEN state <> 'active' AND query LIKE 'SELECT timer_id%' THEN 'answered' END \
@@ -252,7 +252,7 @@ impl Database for Postgres {
             self.workers[worker].backend
         );
         until(&format!("`{query}` waits or is answered"), MAX_POLLS, || {
-            match self.own.ask(&state)[0].as_str() {
+            match self.admin.ask(&state)[0].as_str() {
                 "" => None,
                 state => Some(state == "waits"),
             }
@@ -263,12 +263,12 @@ impl Database for Postgres {
         self.workers[worker].answer()
     }
 
-    fn die(&mut self, worker: usize) {
+    fn crash(&mut self, worker: usize) {
         let backend = self.workers[worker].backend.clone();
         self.workers[worker] = self.server.connect();
-        // A server that is waiting for a lock does not look whether anybody still wants it.
-        self.own.ask(&format!("SELECT pg_terminate_backend({backend});"));
+        // A backend that is waiting for a lock does not notice that its client has disconnected.
+        self.admin.ask(&format!("SELECT pg_terminate_backend({backend});"));
         let gone = format!("SELECT count(*) FROM pg_stat_activity WHERE pid = {backend};");
-        until("the terminated backend exits", MAX_POLLS, || (self.own.ask(&gone) == ["0"]).then_some(()));
+        until("the terminated backend exits", MAX_POLLS, || (self.admin.ask(&gone) == ["0"]).then_some(()));
     }
 }

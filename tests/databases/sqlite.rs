@@ -1,4 +1,4 @@
-//! An embedded database that runs the timers' queries: one file, a connection for each worker, and minutes as numbers.
+//! Runs the timer queries on `SQLite`: one database file, one connection per worker, and times as whole minutes.
 
 use crate::timers_database::Database;
 use rusqlite::{Connection, types::ValueRef};
@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 pub(crate) struct Sqlite {
     folder: PathBuf,
-    own: Connection,
+    admin: Connection,
     workers: [Connection; WORKERS],
 }
 
@@ -15,25 +15,25 @@ impl Sqlite {
     pub(crate) fn new(name: &str) -> Self {
         let folder = std::env::temp_dir().join(format!("timers-{}-{name}", std::process::id()));
         std::fs::create_dir_all(&folder).unwrap();
-        Sqlite { own: open(&folder), workers: std::array::from_fn(|_| open(&folder)), folder }
+        Sqlite { admin: open(&folder), workers: std::array::from_fn(|_| open(&folder)), folder }
     }
 }
 
 impl Drop for Sqlite {
     fn drop(&mut self) {
-        // What is left behind is a small file among other temporary ones.
+        // A failure only leaves a small file in the temporary folder.
         let _ = std::fs::remove_dir_all(&self.folder);
     }
 }
 
 fn open(folder: &Path) -> Connection {
     let connection = Connection::open(folder.join("timers")).unwrap();
-    // What is lost with the machine is no matter here.
+    // The tests do not simulate power loss, so writes need not be synced to disk.
     connection.pragma_update(None, "synchronous", "off").unwrap();
     connection
 }
 
-/// The query in this database's words. It has one lock for the whole file, taken as the transaction begins.
+/// Translates a `PostgreSQL` query for `SQLite`, which has one lock for the whole file, taken when the transaction begins.
 fn dialect(query: &str) -> String {
     [
         ("BEGIN;", "BEGIN IMMEDIATE;"),
@@ -70,11 +70,11 @@ fn ask(connection: &Connection, query: &str) -> Vec<String> {
 impl Database for Sqlite {
     const LOCKS_ROWS: bool = false;
 
-    fn begin(&mut self, schema: &[String]) {
+    fn reset(&mut self, schema: &[String]) {
         let tables = ["timers", "effects", "dead_letters", "clock"];
         let dropped = tables.map(|table| format!("DROP TABLE IF EXISTS {table};"));
         let clock = "CREATE TABLE clock (tick integer); INSERT INTO clock VALUES (0);";
-        self.own.execute_batch(&(dropped.concat() + clock + &schema.concat())).unwrap();
+        self.admin.execute_batch(&(dropped.concat() + clock + &schema.concat())).unwrap();
     }
 
     fn tick(tick: u8) -> String {
@@ -85,15 +85,15 @@ impl Database for Sqlite {
         column.into()
     }
 
-    fn look(&mut self, query: &str) -> Vec<String> {
-        ask(&self.own, query)
+    fn query_admin(&mut self, query: &str) -> Vec<String> {
+        ask(&self.admin, query)
     }
 
     fn ask(&mut self, worker: usize, query: &str) -> Vec<String> {
         ask(&self.workers[worker], query)
     }
 
-    fn ask_and_wait(&mut self, _: usize, query: &str) -> bool {
+    fn query_blocks(&mut self, _: usize, query: &str) -> bool {
         unreachable!("nobody waits for a row here: {query}")
     }
 
@@ -101,8 +101,8 @@ impl Database for Sqlite {
         unreachable!("worker {worker} never waited")
     }
 
-    fn die(&mut self, worker: usize) {
-        // The connection is closed in the middle of its transaction.
+    fn crash(&mut self, worker: usize) {
+        // Replacing the connection closes the old one, which rolls back any open transaction.
         self.workers[worker] = open(&self.folder);
     }
 }

@@ -1,5 +1,5 @@
-//! The claim's queries on real databases: every run that the model tells of is played on `SQLite` and, where the machine has it, on
-//! `PostgreSQL`, and after each action their rows say what the model says.
+//! Runs the timer claim queries on real databases. The runs that the model checker reports are replayed on `SQLite` and, if it is
+//! installed, on `PostgreSQL`. After each action, the rows must match the model.
 
 use crate::claim_cost;
 use crate::postgres::Postgres;
@@ -12,37 +12,37 @@ use schedule::timers::{
 };
 use std::collections::BTreeSet;
 
-/// A database with a clock of its own, and a connection for each worker.
+/// A database with a fake clock, and one connection per worker.
 pub(crate) trait Database {
-    /// Whether another can do anything while a transaction that writes is open.
+    /// Whether locks are per row, so that another worker can proceed while a write transaction is open.
     const LOCKS_ROWS: bool;
 
-    /// Forgets all tables, makes these, and sets the clock to 0.
-    fn begin(&mut self, schema: &[String]);
+    /// Drops all tables, creates `schema`, and sets the clock to 0.
+    fn reset(&mut self, schema: &[String]);
 
-    /// A tick as this database writes it: a number of minutes.
+    /// The SQL expression for the time of a tick. A tick is one minute.
     fn tick(tick: u8) -> String;
 
-    /// The tick that a column holds.
+    /// The SQL expression that converts a time column to a tick.
     fn tick_of(column: &str) -> String;
 
-    /// Asks by a connection that no worker has; the rows, their columns divided by `|`.
-    fn look(&mut self, query: &str) -> Vec<String>;
+    /// Runs a query on a connection that belongs to no worker. Returns the rows, with columns separated by `|`.
+    fn query_admin(&mut self, query: &str) -> Vec<String>;
 
-    /// A worker asks.
+    /// Runs a query on a worker's connection.
     fn ask(&mut self, worker: usize, query: &str) -> Vec<String>;
 
-    /// A worker asks, and has to wait for another's transaction; false where it is answered instead.
-    fn ask_and_wait(&mut self, worker: usize, query: &str) -> bool;
+    /// Sends a worker's query, and returns whether it is blocked by another worker's transaction.
+    fn query_blocks(&mut self, worker: usize, query: &str) -> bool;
 
-    /// What a worker that waited is answered.
+    /// Reads the result of a worker's query that was blocked.
     fn answer(&mut self, worker: usize) -> Vec<String>;
 
-    /// A worker's connection is cut, and another is there for when it comes back.
-    fn die(&mut self, worker: usize);
+    /// Simulates a crash: closes a worker's connection, and opens a new one for its restart.
+    fn crash(&mut self, worker: usize);
 }
 
-/// A run on a database, beside the model's.
+/// A run that is executed on a database and on the model in lockstep.
 struct Play<'a, D> {
     database: &'a mut D,
     lab: Timers,
@@ -50,7 +50,7 @@ struct Play<'a, D> {
     waits: u32,
 }
 
-/// The timers of a hand, as the database knows them.
+/// The database IDs of the timers in the bit set `hand`.
 fn ids(hand: u8) -> Vec<String> {
     (0..TIMERS).filter(|timer| hand & 1 << timer != 0).map(|timer| (timer + 1).to_string()).collect()
 }
@@ -58,9 +58,9 @@ fn ids(hand: u8) -> Vec<String> {
 impl<'a, D: Database> Play<'a, D> {
     fn new(database: &'a mut D, variant: Variant) -> Self {
         let lab = Timers { variant };
-        database.begin(&variant.schema());
+        database.reset(&variant.schema());
         for (timer, due_at) in (1..).zip(DUE_AT) {
-            database.look(&format!(
+            database.query_admin(&format!(
                 "INSERT INTO timers (timer_id, due_at) VALUES ({timer}, {});",
                 D::tick(due_at)
             ));
@@ -68,7 +68,7 @@ impl<'a, D: Database> Play<'a, D> {
         Play { database, lab, state: lab.initial(), waits: 0 }
     }
 
-    /// The queries of a worker's move, one after the other; what the last one answers.
+    /// Runs the queries of a worker's step in order, and returns the result of the last one.
     fn run(&mut self, worker: usize, of: Next, hand: u8) -> Vec<String> {
         let mut answer = Vec::new();
         for query in self.queries(of, hand) {
@@ -85,33 +85,33 @@ impl<'a, D: Database> Play<'a, D> {
         self.lab.variant.statements(of).into_iter().map(filled).collect()
     }
 
-    /// Does an action in both, and compares them.
+    /// Applies an action to the model and to the database, and compares them.
     fn act(&mut self, action: Action) {
         let before = self.state;
-        let told = self.lab.apply(&before, &action);
-        self.state = told.state;
+        let expected = self.lab.apply(&before, &action);
+        self.state = expected.state;
         match action {
-            Action::Pass => drop(self.database.look("UPDATE clock SET tick = tick + 1;")),
-            Action::Poll(number) => self.poll(usize::from(number), told.answer),
+            Action::Pass => drop(self.database.query_admin("UPDATE clock SET tick = tick + 1;")),
+            Action::Poll(number) => self.poll(usize::from(number), expected.answer),
             Action::Step(number) => {
                 let worker = before.workers[usize::from(number)];
-                // Work that fails comes to no query.
-                if !matches!(told.answer, Answer::Failed(_)) {
+                // If the timer's work fails, the worker runs no query.
+                if !matches!(expected.answer, Answer::Failed(_)) {
                     self.run(number.into(), worker.next, worker.hand);
                 }
             }
             Action::Die(number) if before.workers[usize::from(number)].next != Next::Poll => {
-                self.database.die(number.into());
+                self.database.crash(number.into());
             }
-            // Whoever has nothing in hand has nothing open either.
+            // An idle worker has no open transaction, so its crash or restart does not affect the database.
             Action::Die(_) | Action::Return(_) => {}
         }
         for (number, was) in before.workers.iter().enumerate() {
             let is = self.state.workers[number];
-            // Who waited is answered when the other's transaction ends.
+            // A blocked worker gets its result when the other worker's transaction ends.
             if was.next == Next::Wait && !matches!(is.next, Next::Wait | Next::Return) {
                 let found = self.database.answer(number);
-                self.took(number, &found);
+                self.check_polled(number, &found);
             }
         }
         self.compare(action);
@@ -122,7 +122,7 @@ impl<'a, D: Database> Play<'a, D> {
             let queries = self.queries(Next::Poll, 0);
             self.database.ask(number, &queries[0]);
             assert!(
-                self.database.ask_and_wait(number, &queries[1]),
+                self.database.query_blocks(number, &queries[1]),
                 "{} does not wait",
                 self.lab.variant.name
             );
@@ -131,11 +131,11 @@ impl<'a, D: Database> Play<'a, D> {
         }
         assert!(matches!(answer, Answer::Locked | Answer::Refused(Refusal::NothingDue)), "{answer:?}");
         let found = self.run(number, Next::Poll, 0);
-        self.took(number, &found);
+        self.check_polled(number, &found);
     }
 
-    /// Compares what a worker was given; who was given nothing ends its transaction.
-    fn took(&mut self, number: usize, found: &[String]) {
+    /// Checks the timers that a worker's poll returned against the model. If there are none, the worker commits.
+    fn check_polled(&mut self, number: usize, found: &[String]) {
         assert_eq!(found, ids(self.state.workers[number].hand), "{}", self.lab.variant.name);
         if found.is_empty() {
             self.database.ask(number, "COMMIT;");
@@ -160,31 +160,31 @@ impl<'a, D: Database> Play<'a, D> {
             format!("{status}|{}|{lease}|{}|{dead_letters}", row.attempts, row.rings)
         });
         let name = self.lab.variant.name;
-        assert_eq!(self.database.look(&query), rows, "{name}, after {action:?}: {:?}", self.state);
+        assert_eq!(self.database.query_admin(&query), rows, "{name}, after {action:?}: {:?}", self.state);
         if has_lease {
             let overdue = self.lab.overdue(&self.state).to_string();
-            assert_eq!(self.database.look(DASHBOARD), [overdue], "{name}, after {action:?}");
+            assert_eq!(self.database.query_admin(DASHBOARD), [overdue], "{name}, after {action:?}");
         }
     }
 
-    /// Cuts the connections that are in the middle of something.
+    /// Closes the connections of busy workers, and returns the model's final state.
     fn end(self) -> State {
         for (number, worker) in self.state.workers.iter().enumerate() {
             if !matches!(worker.next, Next::Poll | Next::Return) {
-                self.database.die(number);
+                self.database.crash(number);
             }
         }
         self.state
     }
 }
 
-/// A link's variant, and its actions.
+/// Parses a link into its variant and its actions.
 fn read(link: &str) -> (Variant, Vec<Action>) {
     let link = Link::read(link).unwrap();
     (link.rules.unwrap_or_default(), link.actions)
 }
 
-/// Plays a link, and then lets an idle worker poll once more when every lease is over: what is silent stays so.
+/// Replays a link, then has an idle worker poll after every lease has expired, to confirm that stuck timers stay stuck.
 fn play(database: &mut impl Database, link: &str) -> (State, u32) {
     let (variant, actions) = read(link);
     let mut play = Play::new(database, variant);
@@ -201,26 +201,26 @@ fn play(database: &mut impl Database, link: &str) -> (State, u32) {
     (play.end(), waits)
 }
 
-/// Whether somebody asks while another's transaction is open.
-fn is_beside_another(state: &State, action: Action) -> bool {
+/// Whether the action runs a query while the other worker's claim transaction is open.
+fn overlaps_claim(state: &State, action: Action) -> bool {
     let (Action::Poll(number) | Action::Step(number)) = action else { return false };
     state.workers[1 - usize::from(number)].next == Next::Claim
 }
 
-/// Whether nobody in a run asks while another's transaction is open.
-fn is_one_after_another(link: &str) -> bool {
+/// Whether no worker in a run queries while the other's claim transaction is open.
+fn is_sequential(link: &str) -> bool {
     let (variant, actions) = read(link);
     let lab = Timers { variant };
     let mut state = lab.initial();
     actions.into_iter().all(|action| {
         let before = state;
         state = lab.apply(&before, &action).state;
-        !is_beside_another(&before, action)
+        !overlaps_claim(&before, action)
     })
 }
 
-/// Plays every run that the model tells of, a death at each place and the shortest run to each verdict of each cell; and of each
-/// variant a few in which anything may happen at any time. How many of the first there were.
+/// Replays the runs that the model checker reports: a crash at each point, and the shortest run to each verdict of each matrix
+/// cell. Also plays two random runs per variant. Returns the number of reported runs that were replayed.
 fn play_all<D: Database>(database: &mut D) -> usize {
     let mut links = BTreeSet::new();
     for variant in variants() {
@@ -233,19 +233,19 @@ fn play_all<D: Database>(database: &mut D) -> usize {
             let mut play = Play::new(database, variant);
             for number in 0..40 {
                 let mut actions = play.lab.actions(&play.state);
-                actions.retain(|&action| D::LOCKS_ROWS || !is_beside_another(&play.state, action));
+                actions.retain(|&action| D::LOCKS_ROWS || !overlaps_claim(&play.state, action));
                 let drawn = chance.draw(number) % actions.len() as u64;
                 play.act(actions[usize::try_from(drawn).unwrap()]);
             }
             play.end();
         }
     }
-    links.retain(|link| D::LOCKS_ROWS || is_one_after_another(link));
+    links.retain(|link| D::LOCKS_ROWS || is_sequential(link));
     links.iter().map(|link| play(database, link)).count()
 }
 
-/// The chapter's query: its worker dies, its lease runs out, and only the condition that is mended takes the timers back.
-fn course_and_mended<D: Database>(database: &mut D) {
+/// After a worker crashes and its lease expires, the course's query does not reclaim its timers, but the fixed query does.
+fn assert_only_fixed_query_reclaims<D: Database>(database: &mut D) {
     let named = |name| Timers::named(name).unwrap().variant;
     let mut play = Play::new(database, named("as-the-course-writes-it"));
     let run = [
@@ -262,37 +262,37 @@ fn course_and_mended<D: Database>(database: &mut D) {
     }
     assert_eq!(play.run(1, Next::Poll, 0), [""; 0], "the query takes back what it has claimed");
     play.database.ask(1, "ROLLBACK;");
-    assert_eq!(play.database.look(DASHBOARD), ["2"]);
-    // The same rows, asked by the other query.
+    assert_eq!(play.database.query_admin(DASHBOARD), ["2"]);
+    // Run the fixed query on the same rows.
     play.lab.variant = named("lease");
     assert_eq!(play.run(1, Next::Poll, 0), ["1", "2"]);
     play.database.ask(1, "ROLLBACK;");
 }
 
 #[test]
-fn sqlite_comes_to_what_the_model_comes_to_wherever_a_worker_dies() {
+fn sqlite_matches_the_timer_model_at_every_crash_point() {
     let played = play_all(&mut Sqlite::new("all"));
     assert!(played > 70, "only {played} runs were played");
 }
 
 #[test]
 #[cfg_attr(not(feature = "postgres"), ignore = "needs PostgreSQL: run `cargo xtask ci databases`")]
-fn postgres_comes_to_what_the_model_comes_to_wherever_a_worker_dies() {
+fn postgres_matches_the_timer_model_at_every_crash_point() {
     let mut postgres = Postgres::start();
     let played = play_all(&mut postgres);
     assert!(played > 80, "only {played} runs were played");
 }
 
 #[test]
-fn the_query_as_the_course_writes_it_takes_no_claimed_timer_back_in_a_real_database_either() {
-    course_and_mended(&mut Sqlite::new("course"));
+fn the_query_of_the_course_reclaims_no_timer_in_sqlite() {
+    assert_only_fixed_query_reclaims(&mut Sqlite::new("course"));
 }
 
 #[test]
 #[cfg_attr(not(feature = "postgres"), ignore = "needs PostgreSQL: run `cargo xtask ci databases`")]
 fn the_query_of_the_course_reclaims_no_timer_in_postgres() {
     let mut postgres = Postgres::start();
-    course_and_mended(&mut postgres);
+    assert_only_fixed_query_reclaims(&mut postgres);
 }
 
 #[test]
@@ -309,21 +309,21 @@ fn for_update_makes_the_second_worker_wait_and_skip_locked_gives_it_the_next_tim
 
 #[test]
 #[cfg_attr(not(feature = "postgres"), ignore = "needs PostgreSQL: run `cargo xtask ci databases`")]
-fn a_real_claim_visits_as_many_rows_as_the_figures_say() {
+fn a_claim_visits_as_many_rows_in_postgres_as_in_the_model() {
     let mut postgres = Postgres::start();
     let backlog = Backlog { due: 70, batch: 10, workers: 3 };
     for index in Index::ALL {
         let found = claim_cost::visited(&mut postgres, index, backlog);
-        let told: Vec<u32> = visits(index, backlog).iter().map(|visit| visit.visited).collect();
-        assert_eq!(found, told, "{index:?}");
+        let expected: Vec<u32> = visits(index, backlog).iter().map(|visit| visit.visited).collect();
+        assert_eq!(found, expected, "{index:?}");
     }
 }
 
 #[test]
 #[cfg_attr(not(feature = "postgres"), ignore = "needs PostgreSQL: run `cargo xtask ci databases`")]
-fn whichever_index_makes_a_claim_cheap_what_a_dead_worker_held_is_taken_back() {
+fn a_crashed_workers_timers_are_reclaimed_with_every_index() {
     let mut postgres = Postgres::start();
     for index in Index::ALL {
-        assert_eq!(claim_cost::taken_back(&mut postgres, index), [0, 10], "{index:?}");
+        assert_eq!(claim_cost::reclaimed(&mut postgres, index), [0, 10], "{index:?}");
     }
 }

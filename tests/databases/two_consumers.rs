@@ -19,7 +19,7 @@ const TABLES: &str = "
     INSERT INTO accounts VALUES (1, 0, 0);
     INSERT INTO consumer_offsets VALUES (0, 0);";
 
-/// Empties the tables, and returns what they held.
+/// Resets the tables, and returns the previous balance and number of dead letters.
 const RESET: &str = "
     WITH ids AS (DELETE FROM processed_messages),
          dead AS (DELETE FROM dead_letters RETURNING 1),
@@ -244,7 +244,7 @@ impl Trial<'_> {
         self.resume(1 - worker);
     }
 
-    /// Whether the worker's next step cannot affect the other, so that one order of the two stands for both.
+    /// Whether the worker's next step cannot affect the other worker, so that only one order of the two needs testing.
     fn is_independent(&self, worker: usize) -> bool {
         let next = self.consumers[worker].todo.last();
         self.can_step(worker) && next.is_some_and(|code| code == "BEGIN;" || code.starts_with("broker.ack"))
@@ -286,8 +286,8 @@ struct Observed {
     waits: Vec<(usize, usize)>,
 }
 
-/// Redelivers after `attempts` undisturbed ones, and follows `choices` wherever both workers can step. It appends worker A
-/// where they run out. Returns none if the queue is empty before the redelivery.
+/// Runs `attempts` attempts on worker A alone, then delivers the next message to both workers. Whenever both can step, it follows
+/// `choices`, and appends worker A once they run out. Returns `None` if no message is left to deliver.
 fn interleave(
     database: &mut Database,
     program: &Program,
@@ -337,7 +337,7 @@ fn interleave(
     Some(Observed { verdict, balance, steps: trial.steps, waits: trial.waits })
 }
 
-/// Every interleaving, with each message as the redelivered one; a poison message at its last attempt.
+/// Runs every interleaving, with each message in turn delivered to both workers. A poison message starts with its attempts used up.
 fn explore(database: &mut Database, program: &Program) -> Vec<Observed> {
     let first = if program.strategy.messages[0].is_poison { MAX_ATTEMPTS } else { 0 };
     let mut all = Vec::new();

@@ -8,13 +8,13 @@ const TABLES: &str = "
     CREATE TABLE customers (id int PRIMARY KEY, city text NOT NULL, version int NOT NULL);
     CREATE TABLE processed_messages (id int PRIMARY KEY);";
 
-/// A consumer that knows only the page's program and what the database answers.
+/// A consumer that uses only the program shown on the page and the database's results, not the model.
 struct Consumer<'a> {
     database: &'a mut Client,
     program: Vec<Operation>,
-    /// The operation, counted from the first delivery, before which it crashes once.
+    /// The index of the operation, counted across deliveries, before which the consumer crashes once.
     crash_before: usize,
-    /// What it has done, in the model's terms.
+    /// The consumer's history, as actions of the model.
     actions: Vec<Action>,
     sms: Vec<u8>,
 }
@@ -93,7 +93,7 @@ fn the_upsert_pattern_agrees_with_postgres_at_every_crash_point() {
             };
             database.ask(&format!("PREPARE {name} AS {} RETURNING 1;", line.code));
         }
-        // Three deliveries; the last value is past their end, and so is the run without a crash.
+        // There are three deliveries. The last value is past their end, which gives the run without a crash.
         for crash_before in 0..=3 * lines.len() {
             database.ask("DELETE FROM customers; DELETE FROM processed_messages;");
             let program = lines.iter().map(|line| line.operation).collect();

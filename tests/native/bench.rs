@@ -1,4 +1,4 @@
-//! Native speeds, each as a ratio to a peer measured in the same run. Results are asserted, times only printed.
+//! Native benchmarks, compared with a baseline from the same run where there is one. Results are asserted; times are only printed.
 #![allow(clippy::disallowed_types, reason = "a benchmark needs a clock")]
 
 mod gradebook_bench;
@@ -14,7 +14,7 @@ use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
 fn main() {
-    // `cargo speed check` measures the check alone, `flow` the flows, `timers` the timers, and so on.
+    // `cargo speed check` runs only the model checker benchmarks; `flow`, `timers` and `gradebook` select theirs likewise.
     let named = |part: &str| std::env::args().any(|argument| argument == part);
     let is_wanted = |part| named(part) || !["check", "flow", "timers", "gradebook"].into_iter().any(named);
     if is_wanted("flow") {
@@ -31,7 +31,7 @@ fn main() {
         bodies();
         steps();
         reading();
-        judging();
+        config_checker();
     }
     if !is_wanted("check") {
         return;
@@ -53,7 +53,7 @@ fn sized<T>(full: T, smoke: T) -> T {
     if std::env::args().any(|argument| argument == "--smoke") { smoke } else { full }
 }
 
-/// Hundreds of thousands of states: a consume that goes back, a redrive that begins the age anew, wide bounds.
+/// Rules with hundreds of thousands of states: large budgets, a failed consume that returns to the DLQ, and a redrive that resets age.
 fn wide() -> Rules {
     let receives = sized(10, 2).try_into().expect("neither is 0");
     let policy = Policy { receive_budget: receives, redrive_budget: sized(5, 2), ttl: sized(60, 8) };
@@ -61,7 +61,7 @@ fn wide() -> Rules {
     Rules { variants: variants.into_iter().collect(), ..Rules::with(policy) }
 }
 
-/// Our exhaustive check beside stateright's breadth-first one, of one model, on one thread. Returns the number of states.
+/// Times our model checker and stateright's BFS on the same model, on one thread. Returns the number of states.
 fn check<M: Model + Copy + Sync + Send + 'static>(name: &str, model: M) -> u32 {
     let bounds = Bounds { states: 20_000_000, ..Bounds::default() };
     let whole = || {
@@ -96,7 +96,7 @@ fn check<M: Model + Copy + Sync + Send + 'static>(name: &str, model: M) -> u32 {
     states
 }
 
-/// The same model as stateright sees it.
+/// Adapts one of our models to stateright.
 #[cfg(feature = "speed")]
 #[derive(Clone)]
 struct Peer<M>(M);
@@ -119,13 +119,13 @@ impl<M: Model + Sync + Send> stateright::Model for Peer<M> {
         self.0.step(&state, action).map(|transition| self.0.pack(&transition.to))
     }
 
-    /// It stops when all its properties are decided; one that holds makes it go on to the end.
+    /// Stateright stops once all properties are decided. A property that always holds forces a full search.
     fn properties(&self) -> Vec<stateright::Property<Self>> {
         vec![stateright::Property::always("true", |_, _| true)]
     }
 }
 
-/// Counters from 0 to 9: ten to the power of their number of states, and hardly any work in a step.
+/// A model of `n` counters from 0 to 9. It has 10^n states, and a step does almost no work.
 #[derive(Clone, Copy)]
 struct Counters(u16);
 
@@ -156,7 +156,7 @@ impl Model for Counters {
     }
 }
 
-/// The same with the decimal number that the counters write as their packed state.
+/// [`Counters`] with the state packed as a decimal number, so that the model checker can use a dense index.
 #[derive(Clone, Copy)]
 struct DenseCounters(Counters);
 
@@ -191,7 +191,7 @@ impl Model for DenseCounters {
     }
 }
 
-/// The peer: what the course's own functions do with the same texts, timed inside Python.
+/// The baseline: the course's Python code for parsing, canonicalizing and hashing, timed inside Python.
 const PYTHON: &str = r#"
 import hashlib, json, sys, time
 texts = json.load(sys.stdin)
@@ -209,7 +209,7 @@ for _ in range(5):
 print(best)
 "#;
 
-/// Parse, canonical form and SHA-256 of a body.
+/// Benchmarks parsing, canonicalizing and hashing (SHA-256) message bodies.
 fn bodies() {
     let vectors: Vec<serde_json::Value> =
         serde_json::from_str(include_str!("../vectors/canonical_json.json")).expect("the vectors are JSON");
@@ -242,7 +242,7 @@ fn bodies() {
     }
 }
 
-/// A body as a shop might send it.
+/// A realistic order message with this many line items.
 fn order(lines: u32) -> String {
     let lines: Vec<String> = (0..lines)
         .map(|line| {
@@ -269,7 +269,7 @@ fn python(texts: &[String]) -> Option<Duration> {
     Some(Duration::from_secs_f64(printed.trim().parse().ok()?))
 }
 
-/// A step with its events and view.
+/// Benchmarks one lifecycle step, including its events and its view.
 fn steps() {
     let lab = Lifecycle::course();
     let path = [
@@ -287,15 +287,15 @@ fn steps() {
     let time = best_of(2000, || {
         let mut world = lab.initial();
         for action in &path {
-            let told = lab.apply(&world, action);
-            black_box(lab.step_view(&told));
-            world = told.state;
+            let step = lab.apply(&world, action);
+            black_box(lab.step_view(&step));
+            world = step.state;
         }
     });
     println!("a step, its events and its view: {} ns", time.as_nanos() / u128::from(count));
 }
 
-/// An M/M/8 with failures and backoff, of ten million events: the world of tests/browser/flow.bench.ts.
+/// Benchmarks ten million events of an M/M/8 queue with failures and backoff, the same setup as `tests/browser/flow.bench.ts`.
 fn flow() {
     let seconds = sized(5631, 20);
     let set = [
@@ -322,7 +322,7 @@ fn flow() {
     println!("flow: {:.2} million events/s, {events} events", count / time.as_secs_f64() / 1e6);
 }
 
-/// Timers from the first that is put in to the last that rings, in each store.
+/// Benchmarks each timer store, from inserting the first timer to firing the last.
 fn timers() {
     for count in sized(vec![1_000_000, 10_000_000], vec![100_000]) {
         for kind in Kind::ALL {
@@ -344,8 +344,8 @@ fn timers() {
     }
 }
 
-/// The same work where it has to outlive the machine: a table, claims of 500 with a lease, and each timer marked DONE when it has rung,
-/// every commit on the disk.
+/// Benchmarks durable timers in `SQLite`: batches of 500 are claimed with a lease, each timer is marked DONE after it fires, and
+/// every commit is synced to disk.
 fn durable_timers() {
     let count: u32 = sized(20_000, 20);
     let file = std::env::temp_dir().join(format!("timers-{}.sqlite", std::process::id()));
@@ -390,12 +390,12 @@ fn durable_timers() {
     );
     drop(database);
     for end in ["", "-wal", "-shm"] {
-        // Closing may have taken the last two away.
+        // Closing the database may already have removed the `-wal` and `-shm` files.
         let _ = std::fs::remove_file(format!("{}{end}", file.display()));
     }
 }
 
-/// A large export, read into evidence, beside the parsing alone of the same bytes.
+/// Benchmarks reading a large SQS export, compared with only parsing the same bytes with `serde_json`.
 fn reading() {
     let body = serde_json::to_string(&order(100)).expect("a text is JSON");
     let count = sized(100_000_000, 100_000) / body.len();
@@ -424,8 +424,8 @@ fn reading() {
     );
 }
 
-/// From a paste to its findings: 2,000 lines of Terraform with 60 queues.
-fn judging() {
+/// Benchmarks the config checker from source text to findings, on 2,000 lines of Terraform with 60 queues.
+fn config_checker() {
     let queue = |at: u32| {
         format!(
             "resource \"aws_sqs_queue\" \"q{at}\" {{\n  name = \"q{at}\"\n  visibility_timeout_seconds = {}\n  redrive_policy = \

@@ -1,4 +1,4 @@
-//! The triage cases: their answer keys equal the analysis, and only a correct first answer earns a code.
+//! Tests that each triage case's answer key matches the analysis, and that only a correct first answer earns a completion code.
 
 use crate::level_files::{all, submission};
 use intake::{Input, Join, Ledger, Options, Terms, analyze};

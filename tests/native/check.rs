@@ -1,6 +1,6 @@
 //! Reads a file of conformance vectors and compares each step or body with the core.
 //!
-//! The files were made by running the course's own Python; `tests/vectors/README.md` describes both forms.
+//! The course's vectors come from running its own Python code. `tests/vectors/README.md` describes the file formats.
 
 mod matrices;
 
@@ -16,34 +16,34 @@ use serde::Deserialize;
 use serde_json::value::RawValue;
 use std::fmt::{self, Write as _};
 
-/// What a file holds; told from its content.
+/// The format of a vector file, detected from its content.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Form {
-    /// Action traces: the unit is a step.
+    /// Action traces. Each step is one comparison.
     Lifecycle,
-    /// JSON texts with their canonical form and hash: the unit is a body.
+    /// JSON texts with their canonical form and hash. Each body is one comparison.
     Canonical,
-    /// Links with the digest of what a screen is shown there: the unit is a moment. They are ours, not the course's.
+    /// Snapshots: links, each with a digest of what the lab shows for it. They come from this project, not the course.
     Moments,
-    /// Rules with what the exhaustive check finds under them: the unit is a check. They are ours, too.
+    /// Rule sets, each with the model checker's result. They also come from this project.
     Checks,
 }
 
-/// How far a file and the core agree.
+/// The result of comparing a vector file with the core.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Report {
-    /// What the file holds.
+    /// The file's format.
     pub form: Form,
-    /// Steps or bodies that agree.
+    /// The number of comparisons that match.
     pub agreed: u32,
-    /// Steps or bodies in the file.
+    /// The number of comparisons in the file.
     pub total: u32,
-    /// The first disagreement in full: where, what was expected, what came.
+    /// The first mismatch, with its location, the expected value and the actual value.
     pub first_disagreement: Option<String>,
 }
 
 impl Report {
-    /// Whether everything agrees, and there was something.
+    /// Whether there was at least one comparison, and all of them match.
     pub fn holds(&self) -> bool {
         self.total > 0 && self.agreed == self.total
     }
@@ -78,9 +78,9 @@ impl fmt::Display for Report {
 /// Why a file cannot be checked.
 #[derive(Debug)]
 pub enum Unreadable {
-    /// It is not JSON, or an entry is not of the form its first entry shows; with the place.
+    /// The file is not JSON, or an entry does not fit the format detected from the first entry. The error has the position.
     Broken(serde_json::Error),
-    /// It is JSON of neither form, or holds nothing.
+    /// The file is JSON in no known format, or an empty list.
     UnknownForm,
 }
 
@@ -112,7 +112,7 @@ impl std::error::Error for Unreadable {}
 /// ```
 ///
 /// # Errors
-/// A file that is broken or of neither form.
+/// The file is malformed or in no known format.
 pub fn check(text: &str) -> Result<Report, Unreadable> {
     match form(text)? {
         Form::Lifecycle => Ok(check_traces(&read::<Vec<Trace>>(text)?)),
@@ -139,7 +139,7 @@ fn form(text: &str) -> Result<Form, Unreadable> {
         found: Option<&'a RawValue>,
     }
     read::<&RawValue>(text)?;
-    // Valid JSON that is no list, or whose first entry is no object, is of neither form.
+    // Valid JSON that is not a list, or whose first entry is not an object, is in no known format.
     let first = serde_json::from_str::<Vec<&RawValue>>(text)
         .ok()
         .and_then(|entries| serde_json::from_str::<Entry>(entries.first()?.get()).ok());
@@ -201,7 +201,7 @@ fn check_moments(moments: &[Moment]) -> Report {
     report
 }
 
-/// What a link shows: of a run the digest of all its figures, else SHA-256 of the view and the timeline at its moment, as JSON.
+/// The digest of a link. For a flow link, it covers all figures of the run; otherwise it is the SHA-256 of the view and timeline JSON.
 fn digest(link: &str) -> Result<String, String> {
     if link.starts_with("1.flow.") {
         return run_digest(link);
@@ -239,12 +239,12 @@ fn check_checks(checks: &[Found]) -> Report {
     report
 }
 
-/// The code that a value has in a view.
+/// A value's serialized name, as it appears in a view.
 fn code(value: &impl serde::Serialize) -> String {
     serde_json::to_string(value).unwrap_or_default().replace('"', "")
 }
 
-/// What the exhaustive check finds under rules as a link writes them, in one line.
+/// Runs the model checker on `rules`, given in link syntax, and summarizes the result in one line.
 fn explored(rules: &str) -> Result<String, String> {
     let link = format!("1.lifecycle....{rules}");
     let rules = Link::read(&link).map_err(|fault| format!("refused: {}", fault.code()))?.rules;
@@ -411,7 +411,7 @@ fn check_steps(index: usize, trace: &Trace, lab: &Lifecycle, mut world: World, r
     }
 }
 
-/// Does a vector's action; the course's answer text.
+/// Applies a vector's action, and returns the string that the course's Python code would return.
 fn act(lab: &Lifecycle, world: &mut World, action: &TraceAction) -> Result<Option<String>, String> {
     let actions = match action.r#do.as_str() {
         "receive_cycle" => vec![Action::ReceiveCycle],
@@ -457,7 +457,7 @@ fn act(lab: &Lifecycle, world: &mut World, action: &TraceAction) -> Result<Optio
     for action in actions {
         returned = match lab.act(world, &action, &mut |_| ()) {
             Answer::Moved(state) | Answer::Unchanged(state) => Some(state.code().to_owned()),
-            // The course's receive_cycle gives no reason; ours does, and still answers HELD here.
+            // The course's `receive_cycle` returns HELD without a reason, so ours is dropped here.
             Answer::Held { .. } if action == Action::ReceiveCycle => Some("HELD".to_owned()),
             Answer::Held { reason, .. } => Some(format!("HELD:{}", reason.code())),
             Answer::Turned => None,
@@ -479,7 +479,7 @@ fn operation_id(text: &str) -> Result<OperationId, String> {
     OperationId::new(text).map_err(|error| error.code().to_owned())
 }
 
-/// What the course's harness writes down after a step: body hash and operation id only when they changed.
+/// The fields that the course's harness records after a step. The body hash and operation ID are included only if they changed.
 fn observe(world: &World, returned: Option<String>) -> Expect {
     let record = &world.record;
     Expect {

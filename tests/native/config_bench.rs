@@ -1,6 +1,6 @@
 //! Benchmarks how the queue config checker and the cron analyzer scale. Results and memory are asserted; times are only printed.
 //!
-//! It is a program of its own, because peak memory is measured per process.
+//! This is a separate binary, because peak memory is measured per process.
 #![allow(
     clippy::disallowed_types,
     clippy::disallowed_methods,
@@ -138,7 +138,7 @@ fn main() -> io::Result<()> {
     paths.retain(|path| path.extension().is_some_and(|it| it == "yaml"));
     paths.truncate(templates);
     let ours = best_time(runs, templates, || check(&paths))?;
-    // cfn-lint takes seconds to start, which would flatter the ratio.
+    // Subtract cfn-lint's startup time of several seconds, which would inflate the ratio.
     let startup = if is_smoke { None } else { cfn_lint(&paths[..1])? };
     match cfn_lint(&paths)?.map(|it| it.saturating_sub(startup.unwrap_or_default())) {
         Some(theirs) => println!(

@@ -1,10 +1,10 @@
-//! Compares files of vectors with the core, and tells the first disagreement of each in full: `cargo xtask conformance FILE...`.
+//! `cargo xtask conformance FILE...`: checks test vector files against the core, and prints each file's first mismatch in full.
 
 #![expect(clippy::disallowed_methods, reason = "the files are named by who asks")]
 
 use std::process::ExitCode;
 
-/// Checks every file, also after one that fails.
+/// Checks every file, even after one fails.
 fn main() -> ExitCode {
     let files: Vec<String> = std::env::args().skip(1).collect();
     if files.is_empty() {
@@ -12,12 +12,12 @@ fn main() -> ExitCode {
     }
     let mut disagree = 0;
     for file in &files {
-        let told = match std::fs::read_to_string(file) {
+        let result = match std::fs::read_to_string(file) {
             Err(error) => Err(format!("cannot be read: {error}")),
             Ok(text) => conformance::check(&text).map_err(|error| error.to_string()),
         };
-        disagree += usize::from(!told.as_ref().is_ok_and(conformance::Report::holds));
-        match told {
+        disagree += usize::from(!result.as_ref().is_ok_and(conformance::Report::holds));
+        match result {
             Ok(report) => println!("{file}: {report}"),
             Err(why) => println!("{file}: {why}"),
         }
@@ -31,7 +31,7 @@ fn main() -> ExitCode {
     )
 }
 
-/// Says what is wrong and what to do, as `cargo xtask` does.
+/// Prints an error and the next step, in the same format as `cargo xtask`.
 fn failed(what: &str, next: &str) -> ExitCode {
     eprintln!("\x1b[31mfailed:\x1b[0m {what}\n\x1b[1mnext:\x1b[0m {next}");
     ExitCode::FAILURE

@@ -7,7 +7,7 @@ use incident::{
 use intake::{Analysis, Input, Join, Ledger, MessageGroup, Options, Reason, Terms, analyze};
 use std::collections::BTreeSet;
 
-/// What can change a decision: the complications, the kind of report, and whether the lookup is down.
+/// The features of a variant that can change a decision: the drill, its complications, the kind of report, and a lookup outage.
 fn features(variant: Variant) -> BTreeSet<String> {
     let run = Strategy::Reference.play(variant);
     let (complications, provider) = (run.debrief().unwrap().complications, run.console().provider());
@@ -20,7 +20,7 @@ fn features(variant: Variant) -> BTreeSet<String> {
     features
 }
 
-/// A few variants that have every feature between them. Unoptimized triage is too slow for many.
+/// A few variants that together cover every feature. Unoptimized triage is too slow to run on many.
 fn variants() -> Vec<Variant> {
     let all = Drill::ALL.iter().flat_map(|&drill| (0..12).map(move |seed| Variant::new(drill, seed)));
     let candidates: Vec<_> = all.map(|variant| (variant, features(variant))).collect();
@@ -70,7 +70,7 @@ fn eligible(console: Console) -> Vec<String> {
     operations.into_iter().collect()
 }
 
-/// The answer about a group's side effect, from its row on the triage page.
+/// The answer to the side-effect question for a group, derived from its row on the triage page.
 fn effect(group: &MessageGroup) -> &'static str {
     let value = |path| group.values.iter().find(|it| it.path == path).and_then(|it| it.value.as_deref());
     match (value("lookups.status").or(value("provider.status")), value("log.provider_call")) {
@@ -122,7 +122,7 @@ fn triage(export: &TriageExport, is_fixed: bool) -> Analysis<'_> {
     analysis
 }
 
-/// One entry per message that may be redriven, so that two copies of an operation would show.
+/// The operation ID of each message that can be redriven. An operation with two such messages appears twice.
 fn allowed<'a>(analysis: &'a Analysis) -> Vec<&'a str> {
     let rows = analysis.rows().iter().filter(|row| row.stopped().is_none());
     let mut operations: Vec<&str> = rows.map(|row| row.operation().unwrap()).collect();
@@ -130,7 +130,7 @@ fn allowed<'a>(analysis: &'a Analysis) -> Vec<&'a str> {
     operations
 }
 
-/// Checks every variant, on a thread each.
+/// Runs `check` on every variant, each on its own thread.
 fn for_each_variant<T: Send>(check: fn(Variant) -> T) -> Vec<T> {
     static VARIANTS: std::sync::LazyLock<Vec<Variant>> = std::sync::LazyLock::new(variants);
     std::thread::scope(|scope| {
@@ -191,7 +191,7 @@ fn the_debriefs_export_has_the_evidence_that_the_learner_skipped() {
     });
 }
 
-/// A few variants of version 2 that have every drill and complication between them.
+/// A few variants of version 2 that together cover every drill and complication.
 fn version_2_variants() -> Vec<v2::Variant> {
     let (mut chosen, mut seen) = (Vec::new(), BTreeSet::new());
     for variant in v2::DRILLS.iter().flat_map(|&drill| (0..12).map(move |seed| v2::Variant::new(drill, seed)))
@@ -215,9 +215,9 @@ fn triage_of_version_2_allows_no_operation_that_a_brokers_redrive_would_harm() {
         if run.console().can_deploy_fix() {
             run.act(v2::Action::DeployFix).unwrap();
         }
-        // The first lacks the lookups.
+        // The first export lacks the provider lookups.
         let exports = [run.export(), run.export_for_review()];
-        // As a broker would, this restarts agent runs.
+        // Redrive everything without checks, as a broker would. This restarts agent runs instead of resuming them.
         let (groups, rate) = (vec![incident::GroupKey::ALL], run.console().brief().default_rate);
         let (claim, order) = (v2::Claim::None, incident::Order::Oldest);
         run.act(v2::Action::Redrive { groups, claim, is_resumed: false, count: u32::MAX, rate, order })
@@ -225,7 +225,7 @@ fn triage_of_version_2_allows_no_operation_that_a_brokers_redrive_would_harm() {
         while run.console().progress().unwrap().is_running {
             run.act(v2::Action::Tick).unwrap();
         }
-        // The last decision may have closed it.
+        // The last decision may already have closed the incident.
         let _ = run.act(v2::Action::Close);
         let findings = run.debrief().unwrap().findings;
         let operations = |least_serious: v2::FindingKind| -> BTreeSet<&str> {

@@ -1,5 +1,5 @@
-//! The matrices of agents' runs and of the schedules as texts: what every run of each variant comes to, beside what it has
-//! always come to.
+//! Snapshots of the model checker's results for agent runs, clocks, timers and workflows, and of incident drill runs. Each is
+//! rendered as text and paired with its pinned file.
 
 use delivery::{FaultModel, agent_strategies};
 use schedule::{clocks, timers, workflow};
@@ -8,17 +8,17 @@ use std::fmt::Write as _;
 const INCIDENTS: &str = include_str!("../vectors/incident.txt");
 const INCIDENTS_V2: &str = include_str!("../vectors/incident-v2.txt");
 
-/// A matrix, and the file that it is held against.
+/// A result matrix as text, with the pinned snapshot that it must equal.
 pub struct Matrix {
     /// The file in `tests/vectors/`.
     pub file: &'static str,
-    /// What every run comes to now.
+    /// The current results.
     pub found: String,
-    /// What the file says.
+    /// The contents of the pinned file.
     pub pinned: &'static str,
 }
 
-/// Tries every run of the agents, the clocks, the timers and the workflows, and replays the incident drill's links.
+/// Model-checks the agent, clock, timer and workflow labs, and replays the incident drill's links.
 pub fn matrices() -> [Matrix; 6] {
     [
         Matrix { file: "agents.txt", found: agents(), pinned: include_str!("../vectors/agents.txt") },
@@ -30,7 +30,7 @@ pub fn matrices() -> [Matrix; 6] {
     ]
 }
 
-/// Of every strategy of an agent's run what a death before each step comes to, and what other words of the model do.
+/// For each agent strategy: the outcomes of a crash before each step, of the LLM changing its arguments, and of overlapping workers.
 fn agents() -> String {
     let mut text = String::new();
     for strategy in agent_strategies() {
@@ -42,11 +42,11 @@ fn agents() -> String {
                 FaultModel::RewordAndCrashBefore(at) => format!("x{at}, other words"),
                 _ => "other words".to_owned(),
             };
-            let told: Vec<String> = runs
+            let summary: Vec<String> = runs
                 .iter()
                 .map(|run| format!("{}{}", format!("{:?}", run.verdict).to_lowercase(), run.length))
                 .collect();
-            writeln!(text, "  {faults:<16}{:<40}{states} states", told.join(" ")).unwrap();
+            writeln!(text, "  {faults:<16}{:<40}{states} states", summary.join(" ")).unwrap();
         }
         text.push_str("  overlap        ");
         for run in delivery::overlap_runs(&strategy) {
@@ -57,10 +57,10 @@ fn agents() -> String {
     text
 }
 
-/// A cell in a line: who may do what, each worst fate with the length of the shortest run to it, and how many states were
-/// tried.
+/// Formats a cell as one line: its bounds, each worst outcome with the length of the shortest run to it, and the number of
+/// states explored.
 fn line(clocks::Cell { within, runs, states }: &clocks::Cell) -> String {
-    let told: Vec<String> = runs
+    let summary: Vec<String> = runs
         .iter()
         .map(|run| format!("{}{}", serde_json::to_string(&run.fate).unwrap().trim_matches('"'), run.length))
         .collect();
@@ -68,10 +68,10 @@ fn line(clocks::Cell { within, runs, states }: &clocks::Cell) -> String {
         serde_json::to_string(&clock).unwrap().trim_matches('"').to_string()
     });
     let writers = if within.in_turns { "in turns" } else { "at will" };
-    format!("{writers}, {} writes  {clock:<13}{:<52}{states} states", within.writes, told.join(" "))
+    format!("{writers}, {} writes  {clock:<13}{:<52}{states} states", within.writes, summary.join(" "))
 }
 
-/// Of every policy what two writers and each clock come to, with three writes and with four.
+/// For each policy: the outcomes of two writers under each clock event, with three writes and with four.
 fn clocks() -> String {
     let mut text = String::new();
     for policy in clocks::POLICIES {
@@ -86,23 +86,30 @@ fn clocks() -> String {
     text
 }
 
-/// Of every variant what a death at each place and what each fault model comes to.
+/// For each timer variant: the outcome of a crash at each point, and of each fault model.
 fn timers() -> String {
     let all = timers::Within { deaths: 2, is_slow: true };
     let mut text = String::new();
-    let told = |run: &timers::Run| format!("{}{}", format!("{:?}", run.verdict).to_lowercase(), run.length);
+    let summary =
+        |run: &timers::Run| format!("{}{}", format!("{:?}", run.verdict).to_lowercase(), run.length);
     for variant in timers::variants() {
         writeln!(text, "{}", variant.name).unwrap();
         for point in timers::points(&variant) {
-            writeln!(text, "  dies before {:?} of timer {}: {}", point.before, point.timer, told(&point.run))
-                .unwrap();
+            writeln!(
+                text,
+                "  dies before {:?} of timer {}: {}",
+                point.before,
+                point.timer,
+                summary(&point.run)
+            )
+            .unwrap();
         }
         let cells = timers::cells(&variant)
             .into_iter()
             .map(|timers::Cell { turn: faults, found }| (format!("{faults:?}"), found));
         for (faults, found) in cells.chain([("all at once, twice".into(), timers::every_run(&variant, all))])
         {
-            let runs: Vec<String> = found.runs.iter().map(told).collect();
+            let runs: Vec<String> = found.runs.iter().map(summary).collect();
             let waits = found.waits.map(|run| format!(" waits{}", run.length)).unwrap_or_default();
             writeln!(text, "  {faults}: {}{waits}; {} states", runs.join(" "), found.states).unwrap();
         }
@@ -110,20 +117,21 @@ fn timers() -> String {
     text
 }
 
-/// Of every variant what it takes, what a death at each place and what each fault model comes to, and how many runs there are.
+/// For each workflow variant: its requirements, the outcome of a crash at each point and of each fault model, and the run counts.
 fn workflow() -> String {
     let most = workflow::Within { crashes: 2, overlaps: 2, refusals: true, rings: true };
     let mut text = String::new();
-    let told = |run: &workflow::Run| format!("{}{}", format!("{:?}", run.verdict).to_lowercase(), run.length);
+    let summary =
+        |run: &workflow::Run| format!("{}{}", format!("{:?}", run.verdict).to_lowercase(), run.length);
     for variant in workflow::variants() {
         writeln!(text, "{}\n  needs {:?}", variant.name, variant.needs()).unwrap();
         for point in workflow::points(&variant) {
-            writeln!(text, "  dies before {:?} of {:?}: {}", point.before, point.task, told(&point.run))
+            writeln!(text, "  dies before {:?} of {:?}: {}", point.before, point.task, summary(&point.run))
                 .unwrap();
         }
         for workflow::Cell { turn: faults, found, tally } in workflow::cells(&variant) {
             let workflow::Tally { done_once, compensated, stuck, half_done, doubled } = tally;
-            let runs: Vec<String> = found.runs.iter().map(told).collect();
+            let runs: Vec<String> = found.runs.iter().map(summary).collect();
             let twice = found.paid_twice.map(|run| format!(" paid twice {}", run.length)).unwrap_or_default();
             writeln!(
                 text,
@@ -135,7 +143,7 @@ fn workflow() -> String {
             .unwrap();
         }
         let all = workflow::every_run(&variant, most);
-        let runs: Vec<String> = all.runs.iter().map(told).collect();
+        let runs: Vec<String> = all.runs.iter().map(summary).collect();
         writeln!(text, "  all at once, twice: {}; {} states", runs.join(" "), all.states).unwrap();
     }
     text

@@ -1,6 +1,6 @@
-//! What people have kept opens as it did: every link, completion code and stored progress of `tests/released`.
+//! Backward compatibility: every link, completion code and saved progress in `tests/released` still gives the same result.
 //!
-//! A moment is told here in facts and in a notation of this file's own, so that a name may change in the core and no line must.
+//! Each state is summarized in this file's own notation, so that renaming something in the core changes no recorded line.
 
 use crate::level_files;
 use delivery::{Account, Delivery, Strategy};
@@ -19,57 +19,61 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
 
-/// Opens each link of a file, and tells every line that leads elsewhere. A line is a link, a tab, and its moment; the first one
-/// names the columns.
-fn opens_as_it_did(file: &str, lines: &str, moment: impl Fn(&str) -> Result<String, LinkFault>) {
-    let mut elsewhere = Vec::new();
+/// Opens each link in a TSV file, and fails with every link whose state differs from the recorded one. After the header, each
+/// line is a link, a tab, and a summary of the state.
+fn assert_links_unchanged(file: &str, lines: &str, summarize: impl Fn(&str) -> Result<String, LinkFault>) {
+    let mut changed = Vec::new();
     let lines: Vec<&str> = lines.lines().skip(1).collect();
     for line in &lines {
         let (link, released) = line.split_once('\t').unwrap_or((line, ""));
-        let now = moment(link).unwrap_or_else(|fault| fault.code().to_owned());
+        let now = summarize(link).unwrap_or_else(|fault| fault.code().to_owned());
         if now != released {
-            elsewhere.push(format!("{link}\n  released: {released}\n  now:      {now}"));
+            changed.push(format!("{link}\n  released: {released}\n  now:      {now}"));
         }
     }
     assert!(!lines.is_empty(), "tests/released/{file} has no link");
     assert!(
-        elsewhere.is_empty(),
+        changed.is_empty(),
         "tests/released/{file}: {} of {} links lead elsewhere than when they were released. \
          Rules that change need a new version: see `machine::Linked::VERSION`.\n{}",
-        elsewhere.len(),
+        changed.len(),
         lines.len(),
-        elsewhere.join("\n"),
+        changed.join("\n"),
     );
 }
 
-/// A lab at the moment of a link, and the options that the link carries.
+/// Opens a link, and returns the session and the link's options.
 fn opened<M: Linked>(lab: M, link: &str) -> Result<(Session<M>, String), LinkFault> {
     let mut session = Session::new(lab);
     let options = session.open(link)?;
     Ok((session, options))
 }
 
-/// The stable code of a value that has no data.
+/// The serialized name of a unit enum variant.
 fn code(value: impl Serialize) -> String {
     serde_json::to_value(value).unwrap().as_str().unwrap().to_owned()
 }
 
-/// A code in the notation of the first files: `not_quarantined` is `NotQuarantined` there.
-fn joined(code: &str) -> String {
+/// Converts a code to the notation of the oldest recorded files: `not_quarantined` becomes `NotQuarantined`.
+fn pascal_case(code: &str) -> String {
     let capital = |word: &str| word[..1].to_uppercase() + &word[1..].to_lowercase();
     code.split('_').map(capital).collect()
 }
 
-fn lifecycle_moment(link: &str) -> Result<String, LinkFault> {
+fn lifecycle_summary(link: &str) -> Result<String, LinkFault> {
     let (session, options) = opened(Lifecycle::course(), link)?;
     let world = session.state();
     let life = &world.record.life;
     let state = match life.state {
         State::Held(Hold::Stopped { at, reason }) => {
-            format!("Held(Stopped {{ at: {}, reason: {} }})", joined(&code(at)), joined(reason.code()))
+            format!(
+                "Held(Stopped {{ at: {}, reason: {} }})",
+                pascal_case(&code(at)),
+                pascal_case(reason.code())
+            )
         }
         State::Held(Hold::Placed) => "Held(Placed)".to_owned(),
-        state => joined(state.name().code()),
+        state => pascal_case(state.name().code()),
     };
     let (cycle, total, redrives) = (life.receives_this_cycle, life.total_receives, life.redrives);
     Ok(format!("{state} cyc{cycle} tot{total} red{redrives} now{} opt={options:?}", world.now))
@@ -77,15 +81,19 @@ fn lifecycle_moment(link: &str) -> Result<String, LinkFault> {
 
 #[test]
 fn links_of_the_lifecycle() {
-    opens_as_it_did("lifecycle-links.tsv", include_str!("../released/lifecycle-links.tsv"), lifecycle_moment);
+    assert_links_unchanged(
+        "lifecycle-links.tsv",
+        include_str!("../released/lifecycle-links.tsv"),
+        lifecycle_summary,
+    );
 }
 
 #[test]
-fn links_of_runs_that_the_check_found() {
-    opens_as_it_did("check-links.tsv", include_str!("../released/check-links.tsv"), lifecycle_moment);
+fn links_of_model_checker_counterexamples() {
+    assert_links_unchanged("check-links.tsv", include_str!("../released/check-links.tsv"), lifecycle_summary);
 }
 
-fn delivery_moment(link: &str) -> Result<String, LinkFault> {
+fn delivery_summary(link: &str) -> Result<String, LinkFault> {
     let (session, _) = opened(Delivery { strategy: Strategy::default() }, link)?;
     let ledger = session.lab().ledger(session.state());
     let account = |it: &Account| {
@@ -97,18 +105,22 @@ fn delivery_moment(link: &str) -> Result<String, LinkFault> {
         )
     };
     let accounts = ledger.accounts.iter().map(account).collect::<Vec<_>>().join(";");
-    let verdict = joined(&code(ledger.verdict));
+    let verdict = pascal_case(&code(ledger.verdict));
     Ok(format!("{verdict}\t{}/{}\t{accounts}", ledger.balance, ledger.expected_balance))
 }
 
 #[test]
 fn links_of_the_crash_points() {
-    opens_as_it_did("delivery-links.tsv", include_str!("../released/delivery-links.tsv"), delivery_moment);
+    assert_links_unchanged(
+        "delivery-links.tsv",
+        include_str!("../released/delivery-links.tsv"),
+        delivery_summary,
+    );
 }
 
-fn flow_moment(link: &str) -> Result<String, LinkFault> {
+fn flow_summary(link: &str) -> Result<String, LinkFault> {
     let mut session = Session::new(Flow::default());
-    // As the page opens it: a link that names a scene alone begins it.
+    // Open the link as the page does: a link that names only a scene starts that scene.
     session.arrive(link)?;
     let turns = session.state();
     let mut run = session.lab().run(turns).unwrap();
@@ -128,10 +140,10 @@ fn flow_moment(link: &str) -> Result<String, LinkFault> {
 
 #[test]
 fn links_of_the_flows() {
-    opens_as_it_did("flow-links.tsv", include_str!("../released/flow-links.tsv"), flow_moment);
+    assert_links_unchanged("flow-links.tsv", include_str!("../released/flow-links.tsv"), flow_summary);
 }
 
-fn periodic_moment(link: &str) -> Result<String, LinkFault> {
+fn periodic_summary(link: &str) -> Result<String, LinkFault> {
     let (session, options) = opened(Periodic::default(), link)?;
     let faults = session.state();
     let day = session.lab().run(faults).unwrap();
@@ -148,10 +160,14 @@ fn periodic_moment(link: &str) -> Result<String, LinkFault> {
 
 #[test]
 fn links_of_periodic_jobs() {
-    opens_as_it_did("periodic-links.tsv", include_str!("../released/periodic-links.tsv"), periodic_moment);
+    assert_links_unchanged(
+        "periodic-links.tsv",
+        include_str!("../released/periodic-links.tsv"),
+        periodic_summary,
+    );
 }
 
-fn timers_moment(link: &str) -> Result<String, LinkFault> {
+fn timers_summary(link: &str) -> Result<String, LinkFault> {
     let (session, _) = opened(Timers { variant: timers::Variant::default() }, link)?;
     let (lab, state) = (session.lab(), session.state());
     let timer = |row: &timers::Row| {
@@ -166,10 +182,10 @@ fn timers_moment(link: &str) -> Result<String, LinkFault> {
 
 #[test]
 fn links_of_timers() {
-    opens_as_it_did("timers-links.tsv", include_str!("../released/timers-links.tsv"), timers_moment);
+    assert_links_unchanged("timers-links.tsv", include_str!("../released/timers-links.tsv"), timers_summary);
 }
 
-fn clocks_moment(link: &str) -> Result<String, LinkFault> {
+fn clocks_summary(link: &str) -> Result<String, LinkFault> {
     let (session, _) = opened(Clocks::default(), link)?;
     let view = session.lab().view(session.state());
     let clock = |writer: &WriterView| {
@@ -183,10 +199,10 @@ fn clocks_moment(link: &str) -> Result<String, LinkFault> {
 
 #[test]
 fn links_of_clocks() {
-    opens_as_it_did("clocks-links.tsv", include_str!("../released/clocks-links.tsv"), clocks_moment);
+    assert_links_unchanged("clocks-links.tsv", include_str!("../released/clocks-links.tsv"), clocks_summary);
 }
 
-fn workflow_moment(link: &str) -> Result<String, LinkFault> {
+fn workflow_summary(link: &str) -> Result<String, LinkFault> {
     let (session, _) = opened(Workflow { variant: workflow::Variant::default() }, link)?;
     let (lab, state) = (session.lab(), session.state());
     let effect = |(task, times)| format!("{} {times}", code(task));
@@ -197,11 +213,15 @@ fn workflow_moment(link: &str) -> Result<String, LinkFault> {
 
 #[test]
 fn links_of_workflows() {
-    opens_as_it_did("workflow-links.tsv", include_str!("../released/workflow-links.tsv"), workflow_moment);
+    assert_links_unchanged(
+        "workflow-links.tsv",
+        include_str!("../released/workflow-links.tsv"),
+        workflow_summary,
+    );
 }
 
-/// Replays a list of codes as a lab of levels does; how many of them there are. `folder` is that of `web/levels`.
-fn are_right<L: Graded + DeserializeOwned>(folder: &str, codes: &str) -> usize {
+/// Asserts that all completion codes verify, and returns their number. `folder` is the exercises' folder under `web/levels`.
+fn assert_codes_verify<L: Graded + DeserializeOwned>(folder: &str, codes: &str) -> usize {
     let levels: BTreeMap<String, L> = level_files::all(folder).into_iter().collect();
     let rows = roster(codes, &|name| levels.get(name));
     for row in &rows {
@@ -210,35 +230,35 @@ fn are_right<L: Graded + DeserializeOwned>(folder: &str, codes: &str) -> usize {
     rows.len()
 }
 
-/// The same for the lab of this name.
-fn are_right_in(lab: &str, codes: &str) -> usize {
+/// Calls [`assert_codes_verify`] with the exercise type and folder of the named lab.
+fn assert_lab_codes_verify(lab: &str, codes: &str) -> usize {
     match lab {
-        "levels" => are_right::<levels::Level>("", codes),
-        "crash-levels" => are_right::<levels::crash::Level>("crash", codes),
-        "flow-levels" => are_right::<levels::flow::Level>("flow", codes),
-        "schedule-levels" => are_right::<levels::schedule::Level>("schedule", codes),
-        "walls-levels" => are_right::<levels::walls::Level>("walls", codes),
+        "levels" => assert_codes_verify::<levels::Level>("", codes),
+        "crash-levels" => assert_codes_verify::<levels::crash::Level>("crash", codes),
+        "flow-levels" => assert_codes_verify::<levels::flow::Level>("flow", codes),
+        "schedule-levels" => assert_codes_verify::<levels::schedule::Level>("schedule", codes),
+        "walls-levels" => assert_codes_verify::<levels::walls::Level>("walls", codes),
         _ => panic!("{lab}: no lab of levels has this name"),
     }
 }
 
 #[test]
-fn completion_codes_are_right() {
+fn released_completion_codes_still_verify() {
     let codes: BTreeMap<String, Vec<String>> =
         serde_json::from_str(include_str!("../released/level-codes.json")).unwrap();
     for (lab, codes) in &codes {
-        assert_eq!(are_right_in(lab, &codes.join("\n")), codes.len(), "{lab}");
+        assert_eq!(assert_lab_codes_verify(lab, &codes.join("\n")), codes.len(), "{lab}");
     }
     assert_eq!(codes.len(), 5);
 }
 
 #[test]
-fn progress_that_a_browser_keeps_counts() {
+fn saved_browser_progress_still_verifies() {
     let kept: BTreeMap<String, String> =
         serde_json::from_str(include_str!("../released/progress.json")).unwrap();
     for (place, codes) in &kept {
         let lab = place.strip_prefix("dlq-lab-").unwrap();
-        assert_eq!(are_right_in(lab, codes), codes.lines().count(), "{place}");
+        assert_eq!(assert_lab_codes_verify(lab, codes), codes.lines().count(), "{place}");
     }
     assert_eq!(kept.len(), 4);
 }
@@ -252,7 +272,7 @@ fn progress_in_the_storage_snapshot_counts() {
     assert_eq!(progress.len(), 5);
     for (key, codes) in progress {
         let lab = key.strip_prefix("dlq-lab-").unwrap();
-        assert_eq!(are_right_in(lab, codes), codes.lines().count(), "{key}");
+        assert_eq!(assert_lab_codes_verify(lab, codes), codes.lines().count(), "{key}");
     }
 }
 
@@ -311,19 +331,18 @@ fn flow_census(link: &str) -> Result<String, LinkFault> {
 
 #[test]
 fn links_with_a_custom_message_or_a_newer_action() {
-    opens_as_it_did("other-links.tsv", include_str!("../released/other-links.tsv"), |link| {
-        match link.split('.').nth(1) {
-            Some("lifecycle") => message_facts(link),
-            Some("workflow") if link.starts_with("2.") => timeout_verdict(link),
-            Some("workflow") => workflow_verdict(link),
-            Some("delivery") => {
-                delivery::overlap(link).map(|view| format!("balance {}", view.shared.balance))
-            }
-            Some("patterns") => broken_guarantees(link),
-            Some("flow") => flow_census(link),
-            Some("incident") => drill_result(link),
-            _ => panic!("{link}: no test opens links of this lab"),
-        }
+    assert_links_unchanged("other-links.tsv", include_str!("../released/other-links.tsv"), |link| match link
+        .split('.')
+        .nth(1)
+    {
+        Some("lifecycle") => message_facts(link),
+        Some("workflow") if link.starts_with("2.") => timeout_verdict(link),
+        Some("workflow") => workflow_verdict(link),
+        Some("delivery") => delivery::overlap(link).map(|view| format!("balance {}", view.shared.balance)),
+        Some("patterns") => broken_guarantees(link),
+        Some("flow") => flow_census(link),
+        Some("incident") => drill_result(link),
+        _ => panic!("{link}: no test opens links of this lab"),
     });
 }
 
@@ -337,7 +356,7 @@ fn page_links(page: &str) -> String {
 
 #[test]
 fn links_of_the_3d_view() {
-    opens_as_it_did("page-links.tsv", &page_links("walls.html"), |link| {
+    assert_links_unchanged("page-links.tsv", &page_links("walls.html"), |link| {
         let (session, _) = opened(Lifecycle::course(), link)?;
         let WallsScreen { ending, state, hold, .. } = WallsSession::screen(&session, None);
         let reason = hold.map(|hold| format!(" {}", hold.reason.code())).unwrap_or_default();
@@ -349,7 +368,7 @@ fn links_of_the_3d_view() {
 fn links_of_the_config_checker() {
     // References between resources, and the wrapper of the redrive policy, carry no value from the link.
     let is_setting = |line: &&str| line.contains(" = ") && !line.contains("= aws_") && !line.ends_with('{');
-    opens_as_it_did("page-links.tsv", &page_links("settings.html"), |link| {
+    assert_links_unchanged("page-links.tsv", &page_links("settings.html"), |link| {
         let terraform = settings::text_of(link).unwrap_or_else(|| panic!("{link} does not open"));
         Ok(terraform.lines().map(str::trim).filter(is_setting).collect::<Vec<_>>().join("; "))
     });
@@ -373,13 +392,16 @@ fn class_codes_count_for_the_same_prediction() {
 fn codes_and_scorm_data_of_cd438bb8_count() {
     let codes: BTreeMap<String, Vec<String>> =
         serde_json::from_str(include_str!("../released/cd438bb8/codes.json")).unwrap();
-    assert_eq!(codes.iter().map(|(lab, codes)| are_right_in(lab, &codes.join("\n"))).sum::<usize>(), 6);
+    assert_eq!(
+        codes.iter().map(|(lab, codes)| assert_lab_codes_verify(lab, &codes.join("\n"))).sum::<usize>(),
+        6
+    );
     let sessions: Vec<BTreeMap<String, String>> =
         serde_json::from_str(include_str!("../released/cd438bb8/scorm.json")).unwrap();
     assert_eq!(sessions.len(), 7);
     for session in &sessions {
         let codes = &session["suspend_data"];
-        assert_eq!(are_right_in(&session["lab"], codes), codes.lines().count(), "{codes}");
+        assert_eq!(assert_lab_codes_verify(&session["lab"], codes), codes.lines().count(), "{codes}");
     }
 }
 

@@ -1,4 +1,4 @@
-//! The drill runs, codes, polls and exercise file of release 171afe9c open with the same facts.
+//! The drill runs, codes, polls and exercise file of release 171afe9c still give the same results.
 
 use crate::level_files::all;
 use incident::{Run, Tally};
@@ -40,7 +40,7 @@ impl DrillRun {
     }
 }
 
-/// Each recorded field has the same value. `current` may have more fields.
+/// Asserts that each recorded field has the same value in `current`, which may have more fields.
 pub(crate) fn assert_fields(current: impl Serialize, recorded: &Map<String, Value>, link: &str) {
     let current = serde_json::to_value(current).unwrap();
     for (name, value) in recorded {
@@ -71,7 +71,7 @@ fn verify<L: Graded>(codes: &str, exercises: impl IntoIterator<Item = (String, L
     roster(codes, &|name| exercises.get(name))
 }
 
-/// The exercises that the codes in a text solve, sorted and without the digest of the author's exercise.
+/// The sorted names of the exercises that the codes in a text solve. The custom exercise is listed as `custom`, without its digest.
 fn solved(codes: &str) -> Vec<String> {
     let custom = CustomExercise::load(sample!("exercise.json").as_bytes()).unwrap();
     let id = custom.id().to_owned();

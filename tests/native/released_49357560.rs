@@ -1,4 +1,4 @@
-//! The drill runs and hand-ins of release 49357560 open with the same facts.
+//! The drill runs and hand-ins of release 49357560 still give the same results.
 
 use crate::released_171afe9c::{DrillRun, assert_fields};
 use incident::v2::Run;

@@ -1,4 +1,4 @@
-//! Every step and body of the course's vectors agrees, and the check notices what does not.
+//! Tests that the core matches every test vector, and that the conformance check detects mismatches.
 
 use conformance::{Form, Matrix, Unreadable, check, matrices};
 
@@ -20,28 +20,28 @@ fn every_canonical_body_agrees() {
 }
 
 #[test]
-fn every_link_shows_what_it_always_showed() {
+fn every_link_matches_its_pinned_digest() {
     let report = check(include_str!("../vectors/moments.json")).unwrap();
     assert!(report.holds(), "{report}");
     assert_eq!((report.form, report.total), (Form::Moments, 22));
 }
 
 #[test]
-fn every_run_has_the_figures_that_it_always_had() {
+fn every_flow_run_matches_its_pinned_metrics() {
     let report = check(include_str!("../vectors/runs.json")).unwrap();
     assert!(report.holds(), "{report}");
     assert_eq!((report.form, report.total), (Form::Moments, 133));
 }
 
 #[test]
-fn every_check_finds_what_it_always_found() {
+fn every_model_check_matches_its_pinned_result() {
     let report = check(include_str!("../vectors/checks.json")).unwrap();
     assert!(report.holds(), "{report}");
     assert_eq!((report.form, report.total), (Form::Checks, 28));
 }
 
 #[test]
-fn one_altered_answer_is_found_and_shown_with_the_way_to_it() {
+fn an_altered_answer_is_reported_with_the_preceding_steps() {
     let altered = LIFECYCLE.replacen("\"returned\":\"REDRIVEN\"", "\"returned\":\"HELD:expired\"", 1);
     let report = check(&altered).unwrap();
     assert_eq!((report.agreed, report.total), (3645, 3646));
@@ -97,7 +97,7 @@ fn a_vector_outside_the_bounds_is_a_disagreement_and_not_a_crash() {
 }
 
 #[test]
-fn a_file_without_a_step_proves_nothing() {
+fn a_file_without_steps_does_not_pass() {
     let hash = "44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a";
     let empty = format!(
         r#"[{{"policy":{{"max_receives":3,"max_redrives":1,"ttl_ticks":12}},"steps":[],"supported_schemas":[],
@@ -107,24 +107,24 @@ fn a_file_without_a_step_proves_nothing() {
 }
 
 #[test]
-fn a_broken_file_is_named_with_its_place() {
+fn a_malformed_file_is_reported_with_line_and_column() {
     let error = check(&LIFECYCLE[..5000]).unwrap_err();
     assert!(matches!(error, Unreadable::Broken(_)));
     assert!(error.to_string().contains("line 4 column"), "{error}");
 }
 
 #[test]
-fn a_file_of_another_form_is_named_so() {
+fn an_unknown_format_is_rejected() {
     for text in ["[]", "{}", "[1]", "[{}]", r#"[{"steps":[],"canonical":""}]"#] {
         assert!(matches!(check(text), Err(Unreadable::UnknownForm)), "{text}");
     }
-    // Told by its first entry, refused at the entry that is not like it.
+    // The format is detected from the first entry, so the second entry fails to parse.
     let mixed = r#"[{"json":"{}","canonical":"{}","sha256":""},{"steps":[]}]"#;
     assert!(matches!(check(mixed), Err(Unreadable::Broken(_))));
 }
 
 #[test]
-fn every_run_of_the_schedules_comes_to_what_it_always_came_to() {
+fn every_matrix_matches_its_pinned_snapshot() {
     for Matrix { file, found, pinned } in matrices() {
         if std::env::var_os("PIN").is_some() {
             std::fs::write(format!("{}/vectors/{file}", env!("CARGO_MANIFEST_DIR")), &found).unwrap();

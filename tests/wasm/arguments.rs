@@ -1,4 +1,4 @@
-//! The classes from JavaScript's side: good arguments act, bad ones throw a coded error and change nothing.
+//! Tests the exported classes with JavaScript values: valid arguments work, and invalid ones throw a coded error and change nothing.
 
 #[path = "../../crates/bindings/classes/crash_levels.rs"]
 mod crash_levels;
@@ -15,7 +15,7 @@ fn course() -> LifecycleLab {
     LifecycleLab::new(JsValue::UNDEFINED).unwrap()
 }
 
-/// `{ name: value }`
+/// Builds the JavaScript object `{ name: value }`.
 fn object(name: &str, value: impl Into<JsValue>) -> JsValue {
     let object = Object::new();
     Reflect::set(&object, &name.into(), &value.into()).unwrap();
@@ -39,7 +39,7 @@ fn json(value: &JsValue) -> String {
 }
 
 #[wasm_bindgen_test]
-fn the_courses_way_ends_in_success() {
+fn the_courses_example_ends_in_succeeded() {
     let mut lab = course();
     for (action, expected) in [
         (JsValue::from("receive_cycle"), "QUARANTINED"),
@@ -58,7 +58,7 @@ fn the_courses_way_ends_in_success() {
 }
 
 #[wasm_bindgen_test]
-fn every_action_is_understood() {
+fn every_action_is_accepted() {
     for action in [
         JsValue::from("receive_once"),
         "receive_cycle".into(),
@@ -87,7 +87,7 @@ fn every_action_is_understood() {
 }
 
 #[wasm_bindgen_test]
-fn a_number_crosses_as_it_is_up_to_the_largest() {
+fn numbers_round_trip_up_to_u32_max() {
     for clock in [0_u32, 0x7fff_ffff, 0x8000_0000, u32::MAX] {
         let step = course().act(object("clock", clock)).unwrap();
         assert_eq!(get(&step, "view.now").as_f64(), Some(f64::from(clock)));
@@ -95,7 +95,7 @@ fn a_number_crosses_as_it_is_up_to_the_largest() {
 }
 
 #[wasm_bindgen_test]
-fn one_answer_has_all_that_the_screen_shows_next() {
+fn act_and_show_matches_the_separate_calls() {
     let (mut whole, mut parts) = (course(), course());
     for action in ["receive_cycle", "redrive"] {
         let answer = whole.act_and_show(action.into(), "h", true).unwrap();
@@ -179,13 +179,13 @@ fn a_bad_action_throws_a_coded_error_and_changes_nothing() {
 }
 
 #[wasm_bindgen_test]
-fn a_body_error_says_where() {
+fn a_body_error_has_line_and_column() {
     let error: JsValue = course().act(object("body", bytes("{\n\"ก\" 1}"))).unwrap_err().into();
     assert_eq!(json(&get(&error, "detail")), r#"{"line":2,"column":5}"#);
 }
 
 #[wasm_bindgen_test]
-fn a_start_can_be_named_within_bounds() {
+fn the_constructor_accepts_only_a_valid_initial_state() {
     let policy = object("receive_budget", 5);
     Reflect::set(&policy, &"redrive_budget".into(), &2.into()).unwrap();
     Reflect::set(&policy, &"ttl".into(), &40.into()).unwrap();
@@ -230,7 +230,7 @@ fn a_start_can_be_named_within_bounds() {
 }
 
 #[wasm_bindgen_test]
-fn time_goes_back_and_forward_and_a_what_if_changes_nothing() {
+fn history_can_be_navigated_and_what_if_changes_nothing() {
     let mut lab = course();
     lab.act("receive_once".into()).unwrap();
     let before = json(&lab.view().unwrap());
@@ -254,7 +254,7 @@ fn time_goes_back_and_forward_and_a_what_if_changes_nothing() {
 }
 
 #[wasm_bindgen_test]
-fn a_link_opens_its_moment_and_a_bad_one_leaves_the_session() {
+fn a_link_restores_its_state_and_a_bad_link_changes_nothing() {
     let mut lab = course();
     assert_eq!(lab.open("1.lifecycle.c~s1-2~a~f~d.4.ph").unwrap(), "ph");
     assert_eq!(state(&lab), "QUARANTINED");
@@ -276,7 +276,7 @@ fn a_link_opens_its_moment_and_a_bad_one_leaves_the_session() {
 }
 
 #[wasm_bindgen_test]
-fn branches_prospects_and_the_note_cross_as_plain_values() {
+fn branches_prospects_and_the_note_are_returned_as_plain_values() {
     let mut lab = course();
     assert!(lab.note().unwrap().is_null());
     lab.act("receive_cycle".into()).unwrap();
@@ -297,7 +297,7 @@ fn branches_prospects_and_the_note_cross_as_plain_values() {
 }
 
 #[wasm_bindgen_test]
-fn a_level_is_read_whole_and_one_of_another_shape_throws() {
+fn a_valid_exercise_loads_and_a_malformed_one_throws() {
     let level = r#"[{ "name": "one", "level": { "version": 1, "kind": "run", "strategies": ["at-least-once"],
         "moves": "sx", "goal": [{ "ends": "doubled" }], "par": 5, "hints": 0, "distractors": [],
         "solution": { "steps": "s2~x~s2", "said": "at-least-once" } } }]"#;

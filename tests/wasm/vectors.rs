@@ -1,4 +1,4 @@
-//! The course's vectors, all of them, in wasm: run in Node.
+//! Runs all test vectors against the wasm build, in Node.js.
 
 use wasm_bindgen_test::wasm_bindgen_test;
 
@@ -18,7 +18,7 @@ fn every_canonical_body_agrees() {
 
 #[cfg(feature = "all")]
 #[wasm_bindgen_test]
-fn every_link_shows_what_it_shows_natively() {
+fn every_link_matches_its_native_digest() {
     let report = conformance::check(include_str!("../vectors/moments.json")).unwrap();
     assert!(report.holds(), "{report}");
     assert_eq!(report.total, 22);
@@ -26,7 +26,7 @@ fn every_link_shows_what_it_shows_natively() {
 
 #[cfg(feature = "all")]
 #[wasm_bindgen_test]
-fn every_run_has_the_figures_that_it_has_natively() {
+fn every_flow_run_matches_its_native_metrics() {
     let report = conformance::check(include_str!("../vectors/runs.json")).unwrap();
     assert!(report.holds(), "{report}");
     assert_eq!(report.total, 133);
@@ -34,7 +34,7 @@ fn every_run_has_the_figures_that_it_has_natively() {
 
 #[cfg(feature = "all")]
 #[wasm_bindgen_test]
-fn every_check_finds_what_it_finds_natively() {
+fn every_model_check_matches_its_native_result() {
     let report = conformance::check(include_str!("../vectors/checks.json")).unwrap();
     assert!(report.holds(), "{report}");
     assert_eq!(report.total, 28);
@@ -42,7 +42,7 @@ fn every_check_finds_what_it_finds_natively() {
 
 #[cfg(feature = "all")]
 #[wasm_bindgen_test]
-fn every_run_of_the_schedules_comes_to_what_it_comes_to_natively() {
+fn every_matrix_matches_its_native_snapshot() {
     for matrix in conformance::matrices() {
         assert_eq!(matrix.found, matrix.pinned, "{}", matrix.file);
     }

@@ -1,8 +1,8 @@
-//! Samples that are broken at random; chance is a seed.
+//! Mutates samples at random, using a seeded generator.
 
 use crate::corpus::Sample;
 
-/// Texts that readers look for, and that break texts.
+/// The fuzzing dictionary: tokens that the parsers look for, and tokens that break syntax.
 const WORDS: &[&str] = &[
     "\u{1b}[2J",
     "\\u001b",
@@ -70,11 +70,11 @@ const WORDS: &[&str] = &[
     "%",
 ];
 
-/// Xorshift: chance that is a seed.
-pub(crate) struct Chance(pub(crate) u64);
+/// A seeded xorshift random number generator.
+pub(crate) struct Rng(pub(crate) u64);
 
-impl Chance {
-    /// The chance of something else, which goes on by itself.
+impl Rng {
+    /// Returns a seed for another generator.
     pub(crate) fn seed(&mut self) -> u64 {
         self.below(usize::MAX);
         self.0
@@ -89,7 +89,7 @@ impl Chance {
 }
 
 /// Replaces one word or number with a boundary value.
-fn replace_token(chance: &mut Chance, bytes: &mut Vec<u8>) {
+fn replace_token(rng: &mut Rng, bytes: &mut Vec<u8>) {
     const VALUES: &[&str] = &[
         "",
         "0",
@@ -104,58 +104,58 @@ fn replace_token(chance: &mut Chance, bytes: &mut Vec<u8>) {
         "\\u001b",
         "\\ud800",
     ];
-    let at = chance.below(bytes.len());
+    let at = rng.below(bytes.len());
     let Some(start) = (at..bytes.len()).find(|at| bytes[*at].is_ascii_alphanumeric()) else { return };
     let before = bytes[..start].iter().rev().take_while(|byte| byte.is_ascii_alphanumeric()).count();
     let after = bytes[start..].iter().take_while(|byte| byte.is_ascii_alphanumeric()).count();
-    bytes.splice(start - before..start + after, VALUES[chance.below(VALUES.len())].bytes());
+    bytes.splice(start - before..start + after, VALUES[rng.below(VALUES.len())].bytes());
 }
 
-/// A sample that was cut, joined, nested and overwritten in a few places.
-pub(crate) fn changed(chance: &mut Chance, samples: &[Sample]) -> Sample {
-    let Sample { name, mut bytes } = samples[chance.below(samples.len())].clone();
+/// Picks a random sample and mutates it in a few places, such as by truncating, splicing, nesting or overwriting.
+pub(crate) fn mutate(rng: &mut Rng, samples: &[Sample]) -> Sample {
+    let Sample { name, mut bytes } = samples[rng.below(samples.len())].clone();
     // Half of the inputs keep their syntax, so that they get past the parser.
-    if chance.below(2) == 0 {
-        for _ in 0..=chance.below(3) {
-            replace_token(chance, &mut bytes);
+    if rng.below(2) == 0 {
+        for _ in 0..=rng.below(3) {
+            replace_token(rng, &mut bytes);
         }
         return Sample { name, bytes };
     }
-    for _ in 0..=chance.below(6) {
-        let at = chance.below(bytes.len() + 1);
-        match chance.below(11) {
+    for _ in 0..=rng.below(6) {
+        let at = rng.below(bytes.len() + 1);
+        match rng.below(11) {
             0 => bytes.truncate(at),
             1 => drop(bytes.drain(..at)),
             2 if !bytes.is_empty() => {
                 let at = at.min(bytes.len() - 1);
-                bytes[at] ^= 1 << chance.below(8);
+                bytes[at] ^= 1 << rng.below(8);
             }
-            3 => bytes.insert(at, u8::try_from(chance.below(256)).unwrap_or(0)),
+            3 => bytes.insert(at, u8::try_from(rng.below(256)).unwrap_or(0)),
             4 | 5 => {
-                let word = WORDS[chance.below(WORDS.len())].as_bytes();
+                let word = WORDS[rng.below(WORDS.len())].as_bytes();
                 bytes.splice(at..at, word.iter().copied());
             }
             6 => {
-                let other = &samples[chance.below(samples.len())].bytes;
-                let from = chance.below(other.len());
-                let to = from + chance.below(other.len() - from);
+                let other = &samples[rng.below(samples.len())].bytes;
+                let from = rng.below(other.len());
+                let to = from + rng.below(other.len() - from);
                 bytes.splice(at..at, other[from..to].iter().copied());
             }
             7 => {
-                let to = at + chance.below(bytes.len() + 1 - at);
+                let to = at + rng.below(bytes.len() + 1 - at);
                 let copy = bytes[at..to].to_vec();
                 bytes.splice(at..at, copy);
             }
             8 => {
-                let depth = chance.below(3_000);
-                bytes.splice(at..at, std::iter::repeat_n(b"[{"[chance.below(2)], depth));
+                let depth = rng.below(3_000);
+                bytes.splice(at..at, std::iter::repeat_n(b"[{"[rng.below(2)], depth));
             }
             9 => {
-                let to = at + chance.below(bytes.len() + 1 - at);
+                let to = at + rng.below(bytes.len() + 1 - at);
                 drop(bytes.drain(at..to));
             }
             _ => {
-                let other = &samples[chance.below(samples.len())].bytes;
+                let other = &samples[rng.below(samples.len())].bytes;
                 bytes.push(b'\n');
                 bytes.extend_from_slice(other);
             }

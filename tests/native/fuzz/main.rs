@@ -1,8 +1,8 @@
-//! Fuzzing of what reads people's files: samples are broken at random, for as many minutes as are given.
+//! Fuzzes the parsers of user files with randomly mutated samples, for a given number of minutes.
 //!
-//! `cargo xtask fuzz 60 letters`. A panic, an input that takes longer than ten seconds, or one that needs more than a multiple of
-//! its size ends the run with a failure; the input is written to `target/tmp/fuzz/` and becomes a test. The same number of inputs is
-//! the same run: chance is a seed.
+//! Run it as `cargo xtask fuzz 60 letters`. The run fails on a panic, or on an input that takes more than ten seconds or exceeds
+//! the memory limit for its size. That input is saved in `target/tmp/fuzz/`; turn it into a regression test. The seed is fixed, so
+//! every run generates the same sequence of inputs.
 
 #![expect(
     clippy::disallowed_methods,
@@ -16,7 +16,7 @@ mod target;
 mod triage;
 
 use corpus::Sample;
-use damage::{Chance, changed};
+use damage::{Rng, mutate};
 use peak_alloc::PeakAlloc;
 use std::path::Path;
 use std::sync::mpsc;
@@ -26,14 +26,14 @@ use target::{TARGETS, Target};
 #[global_allocator]
 static MEMORY: PeakAlloc = PeakAlloc;
 
-const LONGEST: Duration = Duration::from_secs(10);
+const TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The peak memory of the analysis, and whether the sample was accepted.
-fn measure(target: Target, sample: &Sample, chance: &mut Chance) -> (usize, bool) {
+fn measure(target: Target, sample: &Sample, rng: &mut Rng) -> (usize, bool) {
     let before = MEMORY.current_usage();
     MEMORY.reset_peak_usage();
     let mut peak = 0;
-    let is_accepted = target.run(sample, chance, || peak = MEMORY.peak_usage().saturating_sub(before));
+    let is_accepted = target.run(sample, rng, || peak = MEMORY.peak_usage().saturating_sub(before));
     (peak, is_accepted)
 }
 
@@ -60,23 +60,23 @@ fn main() {
     let found = Path::new(env!("CARGO_TARGET_TMPDIR")).join("fuzz").join(name);
     let samples = target.samples();
     assert!(!samples.is_empty(), "every target has a sample");
-    let mut chance = Chance(0x9e37_79b9_7f4a_7c15);
+    let mut rng = Rng(0x9e37_79b9_7f4a_7c15);
     let began = Instant::now();
     let (send_job, jobs) = mpsc::channel::<(Sample, u64)>();
     let (send_result, results) = mpsc::channel();
     let worker = std::thread::spawn(move || {
         for (sample, seed) in jobs {
-            if send_result.send(measure(target, &sample, &mut Chance(seed))).is_err() {
+            if send_result.send(measure(target, &sample, &mut Rng(seed))).is_err() {
                 return;
             }
         }
     });
     let (mut inputs, mut accepted, mut max_peak) = (0_u64, 0_u64, 0);
     while began.elapsed() < Duration::from_secs(60 * minutes) {
-        let sample = changed(&mut chance, &samples);
+        let sample = mutate(&mut rng, &samples);
         let length = sample.bytes.len();
-        send_job.send((sample.clone(), chance.seed())).expect("the worker is waiting");
-        match results.recv_timeout(LONGEST) {
+        send_job.send((sample.clone(), rng.seed())).expect("the worker is waiting");
+        match results.recv_timeout(TIMEOUT) {
             Ok((peak, _)) if peak > target.max_memory(length) => {
                 fail(&found, &sample, &format!("{peak} bytes of memory for {length} bytes of input"))
             }

@@ -1,7 +1,7 @@
 //! The fuzz targets: each tool's `analyze`, followed by its report writers.
 
 use crate::corpus::{self, Sample};
-use crate::damage::Chance;
+use crate::damage::Rng;
 use crate::triage::{self, Role};
 use report::{Format, Language};
 use std::io::{self, Write};
@@ -90,13 +90,13 @@ impl Target {
     }
 
     /// Analyzes a sample, calls `analyzed`, and writes every report. Returns whether the tool accepted the sample.
-    pub(crate) fn run(self, sample: &Sample, chance: &mut Chance, analyzed: impl FnOnce()) -> bool {
+    pub(crate) fn run(self, sample: &Sample, rng: &mut Rng, analyzed: impl FnOnce()) -> bool {
         let mut style = report::Options::default();
-        style.language = [Language::En, Language::Th][chance.below(2)];
-        style.redact = chance.below(2) == 0;
+        style.language = [Language::En, Language::Th][rng.below(2)];
+        style.redact = rng.below(2) == 0;
         match self {
             Target::Triage | Target::TriageNew => {
-                let result = triage::analyze(sample, chance);
+                let result = triage::analyze(sample, rng);
                 analyzed();
                 let Ok(analysis) = result.map_err(|it| report::triage::error(&it, style.language)) else {
                     return false;
@@ -109,9 +109,9 @@ impl Target {
             Target::Cron => {
                 let mut options = crontab::Options::default();
                 options.now = NOW;
-                options.has_user = chance.below(4) == 0;
-                options.debian = chance.below(2) == 0;
-                options.spread = chance.below(16) == 0;
+                options.has_user = rng.below(4) == 0;
+                options.debian = rng.below(2) == 0;
+                options.spread = rng.below(16) == 0;
                 // Every named zone changes its clocks in the analyzed week.
                 let zones = |_: &str, from: i64, to: i64| {
                     let transition = (from < NOW && NOW < to).then_some((NOW, 7200));

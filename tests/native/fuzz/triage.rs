@@ -1,20 +1,20 @@
 //! Runs triage on a mutated export, evidence file, ledger or terms file.
 
 use crate::corpus::Sample;
-use crate::damage::Chance;
+use crate::damage::Rng;
 use intake::{Analysis, Error, Join, Ledger, Options, System, Terms};
 use scanner::Input;
 
-/// Statements that favor a redrive, so that messages reach the later gates and the plan.
+/// A terms file that favors a redrive, so that messages reach the later gates and the plan.
 const TERMS: &[u8] = include_bytes!("../../intake/regressions/terms.json");
 const RULES: &[u8] = include_bytes!("../../intake/fuzz/rules.terms.json");
 const PROVIDER: &[u8] = include_bytes!("../../intake/incident/provider.csv");
 const INCIDENT: &[u8] = include_bytes!("../../intake/incident/export.json");
 
-/// How much of the incident accompanies a file that is not an export, in bytes.
+/// The number of bytes of the incident's export to analyze when the sample itself is not an export.
 const INCIDENT_HEAD: usize = 12_000;
 
-/// What a sample is passed as.
+/// The kind of triage input that a sample is used as.
 #[derive(PartialEq)]
 pub(crate) enum Role {
     Export,
@@ -34,13 +34,13 @@ impl Role {
     }
 }
 
-pub(crate) fn analyze<'a>(sample: &'a Sample, chance: &mut Chance) -> Result<Analysis<'a>, Error> {
+pub(crate) fn analyze<'a>(sample: &'a Sample, rng: &mut Rng) -> Result<Analysis<'a>, Error> {
     let terms = |bytes| Terms::parse(Input::new("terms.json", bytes)).expect("the fixed terms are valid");
     let mut options = Options::default();
     let role = Role::of(sample);
     if role == Role::Export {
-        options.system = System::all().nth(chance.below(4 * System::ALL.len())).map(|it| it.to_string());
-        if chance.below(4) > 0 {
+        options.system = System::all().nth(rng.below(4 * System::ALL.len())).map(|it| it.to_string());
+        if rng.below(4) > 0 {
             options.terms = terms(TERMS);
             options.policy.operation = Some("body.operation_id".to_owned());
         }
