@@ -112,7 +112,7 @@ pub enum Action {
 /// A step as a link records it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Step {
-    /// One that every version has. The others are refused in version 1.
+    /// An action that every version supports. Version 1 refuses the other steps.
     Basic(Action),
     UndoRollback(u32),
     FixSegment(u32),

@@ -54,7 +54,7 @@ pub enum Topic {
 pub struct Post {
     /// The time of day.
     pub time: String,
-    /// What it says, and thereby who posts it.
+    /// The post's topic, which also determines its author.
     pub topic: Topic,
 }
 

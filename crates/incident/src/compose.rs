@@ -84,7 +84,7 @@ impl Composer {
         self.complications.contains(&complication)
     }
 
-    /// One per role, and then the healthy type's.
+    /// One cohort per role, followed by the cohort of the healthy message type.
     fn cohorts(&mut self, roles: &[Role], exception: ErrorId) -> Vec<Cohort> {
         let [healthy, kinds @ ..] = self.dice.shuffled([0, 1, 2, 3]);
         let timeout_kinds = self.dice.shuffled(kinds);
@@ -123,7 +123,7 @@ impl Composer {
         let oldest_key = ALERT - 60 * self.key_hours;
         let around = |time: Minute| time..=time + 12;
         match role {
-            // The report would tell these from other exceptions without a look at the log.
+            // Fail after the report's cutoff. Otherwise the report alone would distinguish these from other exceptions.
             Role::DualWrite if self.report_cutoff < ALERT => self.report_cutoff + 1..=ALERT - 1,
             Role::Exception | Role::DualWrite | Role::Interrupted => self.first_exception_at..=ALERT - 1,
             Role::Reported => *OUTAGE.start()..=self.report_cutoff.min(*OUTAGE.end()),

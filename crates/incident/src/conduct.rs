@@ -38,7 +38,7 @@ pub enum Remark {
 /// What the learner has done about one cause of failed redrives.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Warning {
-    /// It has not shown, or a canary has followed the latest change.
+    /// No redrive has failed for this cause, or a canary has tested the latest fix or rollback.
     None,
     Unanswered,
     /// A fix or a rollback has followed, but no canary yet.

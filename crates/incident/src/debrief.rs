@@ -26,7 +26,7 @@ pub struct Score {
     /// The minutes from the alert until nothing was broken any more; none if something still is.
     pub minutes_to_stop: Option<u32>,
     /// The mean minutes from the alert to recovery, for the recoverable operations of the backlog; none if none was recovered.
-    /// One that was missed counts as 12 hours, unless its failure was excused.
+    /// An operation that was not recovered counts as 12 hours, unless its failure was excused.
     pub minutes_waited: Option<u32>,
     /// The operations that were duplicated, lost or run when no longer wanted.
     pub harmed: u32,
@@ -58,7 +58,7 @@ pub struct Comparison {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct HarmExample {
-    /// One of the first four kinds.
+    /// The kind of harm: one of the first four variants of [`FindingKind`].
     pub harm: FindingKind,
     /// The message type, or the agent's tool.
     pub effect: &'static str,

@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 pub enum Claim {
     /// The call that the redrive makes has not taken effect.
     None,
-    /// It may have, but the provider will recognize its idempotency key.
+    /// The call may have taken effect, but the provider will recognize its idempotency key.
     SafeToRepeat,
 }
 

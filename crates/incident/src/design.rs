@@ -65,7 +65,7 @@ pub(crate) enum Role {
     LastWrite,
 }
 
-/// What the learner is told about a drill, and is offered in it.
+/// The limits and options of a drill that the learner can see.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Rules {
     /// The minutes allowed for stopping new failures, if there are any.

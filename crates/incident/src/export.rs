@@ -47,9 +47,9 @@ pub struct TriageFile {
 pub struct TriageExport {
     /// The variant's name.
     pub variant: String,
-    /// The link to the run at that time; none if it would be too long.
+    /// The link to the run at the time of the export; none if it would be too long.
     pub link: Option<String>,
-    /// That time, in RFC 3339. The terms file has it as `now`.
+    /// The time of the export, in RFC 3339. The terms file has it as `now`.
     pub now: String,
     /// The export first, and the terms file last.
     pub files: Vec<TriageFile>,

@@ -9,7 +9,7 @@ use crate::scenario::{Minute, Status, clock};
 use crate::world::World;
 use serde::Serialize;
 
-/// What went wrong, most serious first. From `CanaryFailure` on they are remarks, and cost nothing.
+/// What went wrong, most serious first. `CanaryFailure` and later kinds are only remarks, with no penalty.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -103,7 +103,7 @@ pub struct FindingCase {
     pub archive_reason: Option<ArchiveReason>,
     /// The evidence that the learner had.
     pub basis: Basis,
-    /// They came to no harm, but that evidence could not show it: a lucky guess.
+    /// Whether this was a lucky guess: no operation was harmed, but the learner's evidence did not rule out harm.
     pub is_guess: bool,
     /// What to do instead from the replay's start, in order.
     pub advice: Vec<Advice>,

@@ -136,7 +136,7 @@ impl World {
             return Err(Refusal::AlreadyDone);
         }
         self.pass(DURATIONS.approval);
-        // It covers the messages that joined the groups in the meantime.
+        // The approval also covers messages that joined the groups in the meantime.
         let messages = self.quarantined(groups);
         for message in &messages {
             self.records[*message].is_approved = true;

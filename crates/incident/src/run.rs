@@ -30,7 +30,7 @@ impl Run {
     /// Opens a variant's name, such as `payments-v2-7`, or replays a link.
     ///
     /// # Errors
-    /// It is neither, or one of the link's actions is refused.
+    /// The text is neither a variant's name nor a link, or one of the link's actions is refused.
     pub fn open(text: &str) -> Result<Self, LinkFault> {
         if let Some(variant) = Variant::parse(text) {
             return Ok(Run::new(variant));
@@ -51,7 +51,7 @@ impl Run {
     /// Does an action.
     ///
     /// # Errors
-    /// It cannot be done now, and nothing changes.
+    /// The action is not allowed in the current state. The run is unchanged.
     pub fn act(&mut self, action: Action) -> Result<(), Refusal> {
         let steps = self.world.steps_of(action)?;
         // A later step can be refused after an earlier one has taken time.

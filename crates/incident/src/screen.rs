@@ -35,7 +35,7 @@ pub struct Dots {
     pub is_harmed: bool,
 }
 
-/// What the learner is told at the start.
+/// The briefing that the learner sees at the start of a drill.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -57,7 +57,7 @@ pub struct Brief {
 }
 
 impl Console<'_> {
-    /// What the learner is told at the start.
+    /// The briefing that the learner sees at the start of a drill.
     pub fn brief(self) -> Brief {
         let scenario = &self.0.scenario;
         Brief {

@@ -42,7 +42,7 @@ pub struct Remainder {
     pub operation_ids: Vec<String>,
 }
 
-/// One per type and error that reached the DLQ.
+/// One [`Truth`] per combination of message type and error that reached the DLQ.
 pub(crate) fn truths(world: &World) -> Vec<Truth> {
     let all = (0..world.scenario.cohorts.len()).map(|cohort| truth(world, cohort));
     all.filter(|truth| truth.executed + truth.unwanted + truth.outstanding > 0).collect()

@@ -17,7 +17,7 @@ impl Lab {
     /// Opens a link, such as `1.patterns.s~x...outbox`.
     ///
     /// # Errors
-    /// It is not a link of this lab, or one of its actions cannot be done.
+    /// The text is not a link of this lab, or one of its actions is refused.
     pub fn open(link: &str) -> Result<Self, LinkFault> {
         let mut session = Session::new(Design::default());
         session.open(link)?;

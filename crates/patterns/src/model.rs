@@ -110,7 +110,7 @@ pub enum Operation {
     Process,
 }
 
-/// What an operation or a fault did. Those that name a number say what [`Event::number`] is.
+/// What an operation or a fault did. A variant that uses [`Event::number`] documents its meaning.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -285,7 +285,7 @@ impl Mark {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Store {
-    /// Which part.
+    /// The part of the system that this store represents.
     pub kind: StoreKind,
     /// Its contents, oldest first.
     pub items: Vec<Item>,

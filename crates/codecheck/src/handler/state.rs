@@ -96,7 +96,7 @@ impl Action {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Uncounted {
     Copied,
-    /// It can have cost a delivery.
+    /// The fault may have used up one of the message's deliveries.
     Interrupted,
 }
 

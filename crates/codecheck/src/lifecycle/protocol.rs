@@ -40,7 +40,7 @@ impl Reply {
     }
 }
 
-/// What only a reply to `create` says.
+/// The fields that only the reply to `create` has.
 #[derive(Clone, Debug)]
 pub(super) struct Setup {
     /// Whether the adapter can edit the body in place.

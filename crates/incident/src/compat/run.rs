@@ -48,7 +48,7 @@ impl Run {
     /// Opens a variant's name, such as `payments-7`, or replays a link.
     ///
     /// # Errors
-    /// It is neither, it is of a later version, or one of the link's actions is refused.
+    /// The text is neither a variant's name nor a link, is of a later version, or one of the link's actions is refused.
     pub fn open(text: &str) -> Result<Self, LinkFault> {
         if text.starts_with("2.incident.") {
             return Err(LinkFault::Newer);
@@ -67,7 +67,7 @@ impl Run {
     /// Does an action.
     ///
     /// # Errors
-    /// It cannot be done now, and nothing changes.
+    /// The action is not allowed in the current state. The run is unchanged.
     pub fn act(&mut self, action: Action) -> Result<(), Refusal> {
         self.inner.step(Step::Basic(action.clone()))?;
         self.actions.push(action);

@@ -24,13 +24,13 @@ pub struct Dot {
     pub is_on_hold: bool,
 }
 
-/// One moment of a run.
+/// The state of a run, as the page shows it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct Screen {
-    /// The link to this moment; none if the run is too long for a link.
+    /// The link to this state; none if the run is too long for a link.
     pub link: Option<String>,
     /// The drill.
     pub drill: Drill,

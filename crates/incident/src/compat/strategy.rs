@@ -18,7 +18,7 @@ impl OnCall {
     pub fn play(variant: Variant, strategy: impl FnOnce(&mut OnCall)) -> Run {
         let mut on_call = OnCall(Run::new(variant));
         strategy(&mut on_call);
-        // It is refused if the incident closed by itself.
+        // `Close` is refused if the incident has already closed automatically.
         let _ = on_call.act(Action::Close);
         on_call.0
     }

@@ -5,7 +5,8 @@ use crate::scenario::{ALERT, Failure, Scenario, Status};
 use crate::world::World;
 use crate::{Action, GroupKey, Query, Run, Screen};
 
-/// Plays the same actions in a variant and in its changed twin. Only `reveal` may tell them apart, and it must.
+/// Plays the same actions in a variant and in a changed copy. The screens must match until the evidence is requested, and
+/// `reveal` must show the difference.
 fn assert_hidden(
     change: impl Fn(&mut Scenario, &mut Random) -> usize,
     is_evidence: impl Fn(&Action) -> bool,

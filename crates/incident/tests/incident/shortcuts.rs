@@ -42,7 +42,7 @@ fn redrive_only(on_call: &mut OnCall, groups: &[GroupKey]) {
             on_call.act(Action::DeployFix).unwrap();
         }
     }
-    // It is refused if nothing is left.
+    // `Hold` is refused if no message is left.
     let _ = on_call.act(Action::Hold { groups: vec![GroupKey::ALL], reason: HoldCause::NeedsOwner });
 }
 
