@@ -98,7 +98,21 @@ impl Node {
     pub fn name(&self) -> Option<&str> {
         match &self.value {
             Value::Text(text) => {
-                Some(text.strip_prefix("${").and_then(|it| it.strip_suffix('}')).unwrap_or(text))
+                // In `${a}-${b}`, the first brace does not close at the end.
+                let is_enclosed = |inner: &&str| {
+                    let depth = |open: u32, it| match it {
+                        '{' => Some(open + 1),
+                        '}' => open.checked_sub(1),
+                        _ => Some(open),
+                    };
+                    inner.chars().try_fold(0, depth).is_some()
+                };
+                Some(
+                    text.strip_prefix("${")
+                        .and_then(|it| it.strip_suffix('}'))
+                        .filter(is_enclosed)
+                        .unwrap_or(text),
+                )
             }
             Value::Unknown(name) => Some(name),
             _ => None,

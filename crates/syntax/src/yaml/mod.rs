@@ -1,11 +1,13 @@
 //! Parses YAML as it is written, with bounded depth and alias expansion. [`read`] interprets the result as values.
 
+mod continuations;
 mod values;
 
 pub use values::read;
 
 use crate::error::{Error, ErrorKind};
 use crate::tree::DEEPEST;
+use continuations::Padding;
 use saphyr_parser::{Event, Parser, ScalarStyle, Tag};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -13,6 +15,9 @@ use std::rc::Rc;
 
 /// How many values aliases may repeat, so that a few lines cannot grow without end.
 const MAX_EXPANSION: usize = 100_000;
+
+/// The most spaces that are inserted to indent continuation lines.
+const MAX_PADDING: usize = 4 << 20;
 
 /// The documents of a text, up to its first error.
 #[derive(Debug, Default)]
@@ -70,15 +75,34 @@ pub enum Style {
     Block,
 }
 
-/// Parses the documents that precede the first error.
+/// Parses the documents that precede the first error. As in YAML 1.1 parsers, the lines that continue a flow collection or a
+/// quoted string may have any indentation.
 pub fn parse(text: &str) -> Stream {
     parse_masked(text, text)
 }
 
 /// Parses `masked`, which replaces characters of `text` one for one. Spans are those of `text`.
 fn parse_masked(text: &str, masked: &str) -> Stream {
-    let (offsets, mut builder) = (Offsets::of(text), Builder::default());
-    let error = Parser::new_from_str(masked).find_map(|event| match event {
+    let strict = parse_at(text, masked, &Offsets::of(text, &[]));
+    let Some((Error { kind: ErrorKind::Syntax, at }, _)) = strict.error else { return strict };
+    let paddings = continuations::paddings(text);
+    if paddings.is_empty() || paddings.iter().map(|it| it.width).sum::<usize>() > MAX_PADDING {
+        return strict;
+    }
+    let (mut padded, mut pending) = (String::new(), paddings.iter().peekable());
+    for ((offset, _), character) in text.char_indices().zip(masked.chars()) {
+        padded
+            .extend(std::iter::repeat_n(' ', pending.next_if(|it| it.at == offset).map_or(0, |it| it.width)));
+        padded.push(character);
+    }
+    let lenient = parse_at(text, &padded, &Offsets::of(text, &paddings));
+    if lenient.error.as_ref().is_none_or(|it| it.0.at > at) { lenient } else { strict }
+}
+
+/// Parses `source`, whose positions `offsets` converts to those of `text`.
+fn parse_at(text: &str, source: &str, offsets: &Offsets) -> Stream {
+    let mut builder = Builder::default();
+    let error = Parser::new_from_str(source).find_map(|event| match event {
         Ok((event, span)) => {
             let span = offsets.byte(span.start.index())..offsets.byte(span.end.index());
             let error = Error { kind: ErrorKind::TooDeep, at: span.start };
@@ -175,15 +199,23 @@ impl Builder {
 
 /// Converts the character indices of the parser to byte offsets.
 struct Offsets {
-    /// Where each character begins; empty where all are single bytes.
+    /// Where each character begins; empty if all are single bytes and none was inserted.
     starts: Vec<usize>,
     length: usize,
 }
 
 impl Offsets {
-    fn of(text: &str) -> Self {
-        let starts =
-            if text.is_ascii() { Vec::new() } else { text.char_indices().map(|(at, _)| at).collect() };
+    /// An inserted space has the offset of its line.
+    fn of(text: &str, paddings: &[Padding]) -> Self {
+        let (mut starts, mut pending) = (Vec::new(), paddings.iter().peekable());
+        if !text.is_ascii() || !paddings.is_empty() {
+            for (at, _) in text.char_indices() {
+                starts.extend(std::iter::repeat_n(
+                    at,
+                    1 + pending.next_if(|it| it.at == at).map_or(0, |it| it.width),
+                ));
+            }
+        }
         Offsets { starts, length: text.len() }
     }
 
