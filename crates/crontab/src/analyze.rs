@@ -10,8 +10,8 @@ use crate::upcoming::{DAY_SECONDS, Upcoming};
 use crate::week::FIRST_DAYS;
 use crate::zone::is_capitalized;
 use crate::{
-    Analysis, ClockChange, Clocks, Crontab, Diagnostic, Error, File, Job, MendCode, Options, Peak, Proposal,
-    Recurrence, Refusal, SYSTEMS, Week, Zone, ZoneLookup,
+    Analysis, ClockChange, Clocks, Crontab, Diagnostic, Error, FaultCode, File, Job, MendCode, Options, Peak,
+    Proposal, Recurrence, Refusal, SYSTEMS, Week, Zone, ZoneLookup,
 };
 use scanner::Input;
 use std::collections::{BTreeMap, BTreeSet};
@@ -55,6 +55,10 @@ pub fn analyze(inputs: &[Input<'_>], options: &Options, zones: ZoneLookup<'_>) -
     let mut files: Vec<_> =
         inputs.iter().zip(&crontabs).map(|(input, crontab)| file(input.name, crontab, options)).collect();
     let mut jobs = jobs(&slots, Upcoming::new(zones, zone, from));
+    // A glob such as `workflows/*.yml` also matches the workflows that have other triggers.
+    for file in files.iter_mut().filter(|it| !jobs.is_empty() && matches!(it.system, "unknown" | "github")) {
+        file.diagnostics.retain(|it| it.code != "no_schedule");
+    }
     let mut plan = Plan::new(options, &files, &jobs, &slots);
     let week = Week::new(&crontabs, first_day, &clocks, &plan.demands)?;
     let unmet_dependencies = plan.check_dependencies(&week, &files, &jobs);
@@ -100,7 +104,7 @@ fn parse(inputs: &[Input<'_>], options: &Options) -> Result<Vec<Crontab>, (usize
     let crontabs = inputs.iter().enumerate().map(|(index, input)| {
         let options = ReadOptions {
             system: options.system.as_deref(),
-            has_user: options.has_user,
+            has_user: options.has_user || is_system_crontab(input.name),
             is_snippet: options.typed,
             cron: options.cron(),
             unit: units.iter().find(|unit| unit.contains(index)).map(|unit| (unit, index)),
@@ -108,6 +112,12 @@ fn parse(inputs: &[Input<'_>], options: &Options) -> Result<Vec<Crontab>, (usize
         Crontab::parse(input.bytes, &options).map_err(|refusal| (index, refusal))
     });
     crontabs.collect()
+}
+
+/// Whether a path is one at which cron expects a user column.
+fn is_system_crontab(path: &str) -> bool {
+    let mut parts = path.rsplit(['/', '\\']);
+    matches!((parts.next(), parts.next()), (_, Some("cron.d")) | (Some("crontab"), Some("etc")))
 }
 
 fn read(inputs: &[Input<'_>], options: &Options) -> Result<Vec<Crontab>, Error> {
@@ -239,7 +249,8 @@ fn lane_keys(week: &Week, peak: &Peak) -> Vec<u32> {
     if let [crontab] = week.crontabs
         && crontab.system_id == "cron"
     {
-        let lines = crontab.faults.iter().map(|fault| fault.line);
+        let lines =
+            crontab.faults.iter().filter(|fault| fault.code != FaultCode::EmptyValue).map(|fault| fault.line);
         keys.extend(
             lines.filter(|line| week.slot(*line).is_none() && seen.insert(*line)).take(MAX_INVALID_LANES),
         );

@@ -3,7 +3,7 @@
 //! Both descend from one program, and each reads a list in its own way: where one refuses a sign, the other skips it and
 //! starts the job at another time. What a line means is read elsewhere; this file only says who takes it.
 
-use super::entry::{NICKNAMES, variable};
+use super::entry::{NICKNAMES, empty_variable, variable};
 use super::fault::Field;
 use super::times::FIELDS;
 use serde::Serialize;
@@ -28,7 +28,8 @@ impl Cron {
 
     /// The field at which a line is refused that is neither blank nor a remark; none where it is taken.
     pub(crate) fn refuses(self, line: &[u8], has_user: bool) -> Option<Field> {
-        if variable(line, 0..line.len()).is_some() {
+        if variable(line, 0..line.len()).is_some() || (self == Cron::Cronie && empty_variable(line).is_some())
+        {
             return None;
         }
         Reader { cron: self, line, at: 0 }.entry(has_user).err()

@@ -97,9 +97,11 @@ impl Diagnostic {
         self.with_fault(Field::Minute, FaultCode::Unreadable)
     }
 
-    /// Whether it fails a check. A valid setting that the analysis leaves out does not, nor does an uneven step.
+    /// Whether it fails a check. A valid setting that the analysis leaves out does not, nor does an uneven step, or an empty
+    /// variable that only Debian's cron rejects.
     pub(crate) fn is_problem(&self) -> bool {
         self.severity > Severity::Note
+            && (self.code, self.severity) != ("empty_value", Severity::Warning)
             && !matches!(self.code, "not_applied" | "template" | "annotation" | "conditional" | "uneven_step")
     }
 

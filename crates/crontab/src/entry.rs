@@ -108,6 +108,13 @@ fn names_variable(bytes: &[u8], line: &Range<usize>) -> bool {
     text.first().is_some_and(|first| !first.is_ascii_digit()) && length > 0 && rest.starts_with(b"=")
 }
 
+/// The name in a line such as `MAILTO=`. cronie accepts the empty value, and Debian's cron does not.
+pub(crate) fn empty_variable(line: &[u8]) -> Option<&[u8]> {
+    let name = line.trim_ascii().strip_suffix(b"=")?.trim_ascii_end();
+    let is_name = name.iter().all(|byte| byte.is_ascii_alphanumeric() || *byte == b'_');
+    (is_name && names_variable(line, &(0..line.len()))).then_some(name)
+}
+
 /// From the first byte that is not blank to the last.
 pub(crate) fn trimmed(bytes: &[u8], from: usize, end: usize) -> Range<usize> {
     let start = word(bytes, from, end).map_or(end, |first| first.start);

@@ -2,7 +2,7 @@
 
 use super::cron::Cron;
 use super::diagnostic::{Diagnostic, Severity};
-use super::entry::{Entry, text, word};
+use super::entry::{Entry, empty_variable, text, word};
 use super::fault::Field;
 use super::look_alike;
 use super::table::Crontab;
@@ -207,7 +207,7 @@ impl Crontab {
             is_lost |= is_cut && cron == Cron::Debian;
             if is_marked || is_cut || cron.refuses(line, self.has_user).is_some() {
                 refused.push(number);
-            } else if self.faults.iter().any(|fault| fault.line == number) {
+            } else if self.faults.iter().any(|fault| fault.line == number) && empty_variable(line).is_none() {
                 mistaken.push(number);
             }
         }
@@ -267,9 +267,8 @@ impl Crontab {
         let mut diagnostics = Vec::new();
         for Finding { code, mut lines } in self.findings() {
             let severity = match code {
-                FindingCode::CronZone | FindingCode::Dash | FindingCode::LongCommand
-                    if self.cron == Some(Cron::Cronie) =>
-                {
+                FindingCode::CronZone if self.cron != Some(Cron::Debian) => Severity::Note,
+                FindingCode::Dash | FindingCode::LongCommand if self.cron == Some(Cron::Cronie) => {
                     Severity::Note
                 }
                 FindingCode::WideText
@@ -295,8 +294,15 @@ impl Crontab {
         }
         for acceptance in self.acceptances().iter().filter(|it| self.cron.is_none_or(|cron| cron == it.cron))
         {
+            let is_empty_variable = |line: &u32| empty_variable(self.text(*line).as_bytes()).is_some();
+            // Each empty variable has its own warning about Debian.
+            let is_portability = self.cron.is_none()
+                && !self.lacks_newline()
+                && !acceptance.refused.is_empty()
+                && acceptance.refused.iter().all(is_empty_variable);
             let diagnostic = match acceptance.extent {
                 Extent::All => continue,
+                Extent::Nothing if is_portability && !self.saved.is_unreadable() => continue,
                 Extent::Rest => Diagnostic::error("lines_ignored"),
                 Extent::Nothing => Diagnostic::error("file_ignored"),
             };

@@ -23,7 +23,7 @@ pub struct Options {
     pub day: Option<u32>,
     /// The ID of the scheduler, to override detection.
     pub system: Option<String>,
-    /// Whether a user column precedes each command, as in `/etc/crontab`.
+    /// Whether a user column precedes each command, as in `/etc/crontab`. An input named `etc/crontab` or `cron.d/NAME` always has one.
     pub has_user: bool,
     /// Whether Debian's cron runs the file. Unlike cronie, it ignores `CRON_TZ`.
     pub debian: bool,

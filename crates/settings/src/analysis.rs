@@ -24,7 +24,7 @@ pub struct Analysis {
     pub baselined: usize,
     /// How many rules were selected.
     pub rule_count: usize,
-    /// The files that were seen but left out, such as tests. Each queue has its own caveats too.
+    /// What the whole run left out, such as tests. Each queue has its own caveats too.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "types", ts(as = "Option<Vec<Caveat>>", optional))]
     pub caveats: Vec<Caveat>,
@@ -71,6 +71,13 @@ impl Analysis {
 pub struct QueueReport {
     /// The queue, policy, task or connector, as the config names it.
     pub name: String,
+    /// Whether it is a function that is invoked asynchronously, and has no queue of its own.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "types", ts(as = "Option<bool>", optional))]
+    pub is_function: bool,
+    /// Its name in the baselines of earlier releases, if that was another.
+    #[serde(skip)]
+    pub(crate) former_name: Option<String>,
     /// The ID of the config format, such as `terraform`. The set is open.
     pub system: &'static str,
     /// Where it is defined.
@@ -276,6 +283,14 @@ pub struct Adjustable {
 pub struct OpenQuestion {
     /// The key in [`Options::answers`](crate::Options::answers); `value:NAME` for an unresolved value.
     pub id: String,
+    /// The key that answers it for this queue, such as `orders/longest_run`; `id` answers it for every queue. `None` if no
+    /// answer would help, because the missing value is neither a number nor yes or no.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub answer_id: Option<String>,
+    /// Whether the value is sampled, to see if it matters.
+    #[serde(skip)]
+    pub(crate) is_sampled: bool,
     /// The type of the answer.
     pub kind: AnswerKind,
     /// The name of the missing config value; `None` for a question about run-time behavior.

@@ -4,16 +4,20 @@ use crate::autofix::check_and_verify;
 use crate::aws::HandlerIndex;
 use crate::checker::Checker;
 use crate::error::SyntaxError;
+use crate::filter::Samples;
+use crate::layout::{Layout, Role};
 use crate::order::Searches;
 use crate::pattern::{RegexEngine, builtin_engine};
 use crate::program;
-use crate::readers::{Context, Reader, Scope, detect, missing_includes, unused_variable_files};
-use crate::relevance::{is_test, mentions_job_options, names_queue_system};
+use crate::readers::{
+    Context, Reader, Scope, detect, is_application, missing_includes, unused_variable_files,
+};
+use crate::relevance::{FileType, mentions_job_options, names_queue_system};
 use crate::snapshot::Snapshot;
 use crate::source::{SourceFile, Sources};
 use crate::{
     Analysis, Answers, Baseline, Bounds, Error, ErrorKind, Input, Rule, Severity, answers, caveat, filter,
-    is_candidate, units, unknowns,
+    is_candidate, scoped_answers, units, unknowns,
 };
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -24,7 +28,8 @@ use std::collections::{BTreeMap, BTreeSet};
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 pub struct Options {
-    /// Answers by question ID: seconds, a number in the setting's unit, or 1 and 0 for yes and no.
+    /// Answers by question ID: seconds, a number in the setting's unit, or 1 and 0 for yes and no. With a queue's name in front,
+    /// as in [`OpenQuestion::answer_id`](crate::OpenQuestion::answer_id), an answer applies to that queue only.
     pub answers: BTreeMap<String, i64>,
     /// The longest consumer outage to survive. The default is four days.
     pub outage_seconds: Option<u32>,
@@ -41,6 +46,10 @@ pub struct Options {
     pub baseline: Option<Baseline>,
     /// The inputs that were found in a directory, rather than named by the user. Unrelated ones are skipped silently.
     pub discovered: BTreeSet<String>,
+    /// The files and directories that the user named. Tests are recognized by their paths below these. The default is the
+    /// closest directory that contains all inputs.
+    #[cfg_attr(feature = "types", ts(as = "Option<Vec<String>>", optional))]
+    pub roots: Vec<String>,
     /// Whether applying all fixes includes the unsafe ones.
     pub unsafe_fixes: bool,
     /// Whether the changes in [`Fixed::applied`](crate::Fixed::applied) have an empty `before` and `after`. Each can be as long
@@ -94,6 +103,10 @@ pub(crate) struct Engine<'a> {
     searches: Searches,
     /// A handler is in another unit than the template that deploys it.
     handlers: HandlerIndex,
+    layout: Layout,
+    samples: Samples<'a>,
+    /// Whether a queue was found outside the tests, whose units come last.
+    has_queues: bool,
     /// Whether checks build fixes without their `before` and `after` lines.
     pub(crate) omits_previews: bool,
 }
@@ -121,6 +134,9 @@ impl<'a> Engine<'a> {
             regex,
             searches: Searches::default(),
             handlers: HandlerIndex::default(),
+            layout: Layout::default(),
+            samples: Samples::default(),
+            has_queues: false,
             omits_previews: false,
         })
     }
@@ -131,15 +147,22 @@ impl<'a> Engine<'a> {
     }
 
     pub(crate) fn units<'i>(&mut self, inputs: &[Input<'i>]) -> Vec<Vec<Input<'i>>> {
-        self.handlers = HandlerIndex::find(inputs);
+        self.layout = Layout::new(&self.options.roots, inputs.iter().map(|it| it.name));
+        self.samples = Samples::new(&self.options.discovered, &self.layout);
         let is_wanted = |it: &Input| !self.options.discovered.contains(it.name) || is_candidate(it.name);
-        units::partition(inputs.iter().copied().filter(is_wanted))
+        let groups = [Role::Production, Role::NamedTest, Role::Test].map(|role| {
+            let inputs = inputs.iter().copied().filter(is_wanted);
+            inputs.filter(|it| self.layout.role(it.name) == role).collect::<Vec<_>>()
+        });
+        self.handlers = HandlerIndex::find(&groups[..2].concat());
+        groups.into_iter().flat_map(|it| units::partition(it.into_iter())).collect()
     }
 
     /// Checks one unit. The result may have no queues.
     pub(crate) fn check(&mut self, unit: &[Input]) -> Analysis {
         let (mut sources, mut analysis) = (Sources::default(), Analysis::empty());
         sources.omits_previews = self.omits_previews;
+        let is_test = unit.first().is_some_and(|it| self.layout.role(it.name) == Role::Test);
         analysis.errors.extend(unit.iter().filter_map(|it| sources.add(it).err()));
         let context = Context {
             sources: &sources,
@@ -156,7 +179,9 @@ impl<'a> Engine<'a> {
             });
             analysis.errors.extend(missing_includes(file, context));
             for reader in readers {
-                if let Scope::File(_) = reader.scope {
+                if is_test && self.has_queues && is_application(reader.system) {
+                    analysis.caveats.push(caveat::TEST_FILE.about(&file.name));
+                } else if let Scope::File(_) = reader.scope {
                     check_project(reader, &[file], context, &mut self.searches, &mut analysis);
                 } else {
                     deferred.entry(reader.system).or_insert((reader, Vec::new())).1.push(file);
@@ -164,14 +189,9 @@ impl<'a> Engine<'a> {
             }
         }
         for (reader, files) in deferred.into_values() {
-            let mut tests: BTreeSet<_> = files.iter().map(|it| &it.name).filter(|it| is_test(it)).collect();
             for project in reader.group(files, &sources) {
-                for file in &project {
-                    tests.remove(&file.name);
-                }
                 check_project(reader, &project, context, &mut self.searches, &mut analysis);
             }
-            analysis.caveats.extend(tests.into_iter().map(|it| caveat::TEST_FILE.about(it)));
         }
         if analysis.queues.iter().any(|it| it.system == "terraform") {
             let files = unused_variable_files(&sources);
@@ -179,8 +199,10 @@ impl<'a> Engine<'a> {
         }
         report_syntax_errors(&mut analysis, unit, &sources, self.options);
         filter::duplicates(&mut analysis);
-        filter::samples(&mut analysis, &self.options.discovered);
+        self.samples.lower_findings(&mut analysis, is_test);
         filter::errors(&mut analysis, unit, &sources, self.options);
+        self.samples.rate_errors(&mut analysis, unit, is_test);
+        self.has_queues |= !is_test && !analysis.queues.is_empty();
         filter::findings(&mut analysis, &sources, self.options);
         analysis.queues.shrink_to_fit();
         analysis
@@ -200,7 +222,8 @@ impl<'a> Engine<'a> {
             all.ignored += part.ignored;
             all.baselined += part.baselined;
         }
-        all.caveats = caveat::normalize(all.caveats);
+        let has_code = inputs.iter().any(|it| FileType::of(it.name).is_none_or(FileType::is_code));
+        caveat::add_limits(&mut all, has_code);
         // Source code found in a directory is listed as not checked, even if it may hold the only queue.
         let is_unread_code = |it: &Error| {
             matches!(it.kind, ErrorKind::InvalidCode | ErrorKind::CodeTooDeep)
@@ -217,6 +240,10 @@ impl<'a> Engine<'a> {
         if all.queues.iter().any(|it| it.location.file.ends_with(".template.json")) {
             all.warnings.retain(|it| it.kind != ErrorKind::CdkSource);
         }
+        if all.queues.iter().any(|it| it.system == "rabbitmq") {
+            all.warnings.retain(|it| it.kind != ErrorKind::AmqpSource);
+        }
+        scoped_answers::add_scopes(&mut all.queues);
         all.queues.sort_by_cached_key(|queue| {
             let findings = queue.diagnostics.iter().map(|it| (it.severity == Severity::Note, it.rule.rank()));
             findings.min().unwrap_or((true, usize::MAX))
@@ -269,6 +296,7 @@ fn check_project(
             // The instances of one `for_each` block are often identical.
             queues.dedup();
             unknowns::sample(&mut queues, reader, files, &mut checker);
+            scoped_answers::mark_unanswerable(&mut queues, reader, files, &context);
             analysis.queues.append(&mut queues);
         }
     }

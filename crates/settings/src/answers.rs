@@ -27,13 +27,19 @@ const QUESTIONS: &[&str] = &[
 /// What may precede `:NAME`, where the name is that of a value, a policy or a queue.
 const PREFIXES: &[&str] = &["value", "policy", "lease", "retention", "tries", "letters"];
 
+/// Whether an ID, without a queue's name in front, can be that of a question.
+pub(crate) fn is_question(id: &str) -> bool {
+    QUESTIONS.contains(&id) || id.split_once(':').is_some_and(|it| PREFIXES.contains(&it.0))
+}
+
 /// Call it after all inputs were read. An unused name is only a warning, because it may be in a file that was not checked.
 pub(crate) fn validate(answers: &Answers) -> Result<Vec<Error>, Error> {
-    let check = |id: &str| match id.split_once(':') {
-        Some((prefix, _)) if PREFIXES.contains(&prefix) => {
+    let check = |id: &str| {
+        if is_question(id) || id.match_indices('/').any(|(at, _)| is_question(&id[at + 1..])) {
             Ok(Error::new(ErrorKind::UnusedAnswer, "").about(id))
+        } else {
+            Err(Error::new(ErrorKind::UnknownAnswer, "").about(id))
         }
-        _ => Err(Error::new(ErrorKind::UnknownAnswer, "").about(id)),
     };
     answers.unused().filter(|id| !QUESTIONS.contains(id)).map(check).collect()
 }

@@ -1,8 +1,7 @@
 //! The baseline: known findings that a project has accepted, so that only new ones fail a run.
 
-use crate::model::QueueModel;
 use crate::source::normalize;
-use crate::{Analysis, QueueReport, Rule, Severity};
+use crate::{Analysis, Diagnostic, QueueReport, Rule, Severity};
 use serde::{Deserialize, Deserializer, Serialize, de};
 use std::collections::BTreeSet;
 
@@ -81,25 +80,28 @@ impl Baseline {
         let mut used = BTreeSet::new();
         for queue in queues {
             let file = normalize(&queue.location.file);
-            let key = (&file, &queue.name);
-            let start = self.findings.partition_point(|it| (&it.file, &it.queue) < key);
-            queue.diagnostics.retain(|finding| {
-                let entries = self.findings[start..].iter().take_while(|it| (&it.file, &it.queue) == key);
-                !entries.zip(start..).any(|(it, index)| {
-                    finding.parts().iter().any(|part| part.fingerprint == it.fingerprint)
-                        && it.severity >= finding.severity
-                        && used.insert(index)
-                })
-            });
+            for name in [&queue.name].into_iter().chain(&queue.former_name) {
+                let key = (&file, name);
+                let start = self.findings.partition_point(|it| (&it.file, &it.queue) < key);
+                let hash = |it: &Diagnostic| fingerprint(it.rule, it.reason, name, queue.consumer.as_deref());
+                queue.diagnostics.retain(|finding| {
+                    let entries = self.findings[start..].iter().take_while(|it| (&it.file, &it.queue) == key);
+                    let hashes: Vec<_> = finding.parts().iter().map(hash).collect();
+                    !entries.zip(start..).any(|(it, index)| {
+                        hashes.contains(&it.fingerprint)
+                            && it.severity >= finding.severity
+                            && used.insert(index)
+                    })
+                });
+            }
         }
         used.len()
     }
 }
 
 /// The 64-bit FNV-1a hash of what identifies a finding. Stored baselines depend on it: a change needs a new version.
-pub(crate) fn fingerprint(rule: &Rule, reason: Option<&str>, model: &QueueModel) -> String {
-    let parts =
-        [rule.id, reason.unwrap_or_default(), &model.queue, model.consumer.as_deref().unwrap_or_default()];
+pub(crate) fn fingerprint(rule: &Rule, reason: Option<&str>, queue: &str, consumer: Option<&str>) -> String {
+    let parts = [rule.id, reason.unwrap_or_default(), queue, consumer.unwrap_or_default()];
     let bytes = parts.iter().flat_map(|it| it.bytes().chain([0]));
     let hash = bytes.fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {
         (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)

@@ -1,6 +1,7 @@
 //! What a result assumed or left out. A reader attaches a caveat with `QueueModel::caveat`.
 
-use crate::Text;
+use crate::readers::is_application;
+use crate::{Analysis, Text};
 use serde::Serialize;
 
 /// Something that a result assumed or did not check. It does not change the status.
@@ -33,6 +34,44 @@ pub(crate) fn normalize(mut caveats: Vec<Caveat>) -> Vec<Caveat> {
     caveats.dedup();
     caveats
 }
+
+/// States once, for the whole result, what the readers of application code leave out.
+pub(crate) fn add_limits(analysis: &mut Analysis, has_code: bool) {
+    for queue in &mut analysis.queues {
+        analysis.caveats.extend(queue.caveats.extract_if(.., |it| *it == REDIS_EVICTION));
+    }
+    if analysis.queues.iter().any(|it| matches!(it.system, "sidekiq" | "bullmq")) {
+        analysis.caveats.push(REDIS_EVICTION);
+    }
+    if has_code && analysis.queues.iter().any(|it| is_application(it.system)) {
+        analysis.caveats.push(INDIRECT_CHANGES);
+    }
+    analysis.caveats = normalize(std::mem::take(&mut analysis.caveats));
+}
+
+const INDIRECT_CHANGES: Caveat = Caveat::new(
+    "indirect_changes",
+    "Not followed: indirect changes in source code, through getters, setters, constructors or metaprogramming.",
+    "ไม่ได้ติดตามการเปลี่ยนค่าทางอ้อมใน source code ผ่าน getter, setter, constructor หรือ metaprogramming",
+);
+
+pub(crate) const REDIS_EVICTION: Caveat = Caveat::new(
+    "redis_eviction",
+    "Not checked: Redis's eviction policy. Unless maxmemory-policy is noeviction, Redis can delete jobs when it is full.",
+    "ไม่ได้ตรวจ eviction policy ของ Redis หาก maxmemory-policy ไม่ใช่ noeviction Redis อาจลบงานทิ้งเมื่อหน่วยความจำเต็ม",
+);
+
+pub(crate) const UNREAD_MODULE: Caveat = Caveat::new(
+    "unread_module",
+    "Not read: {subjects}. The settings import * from there, which can change any of them, but the file is absent, ignored or unreadable.",
+    "ไม่ได้อ่าน {subjects} ซึ่ง settings ใช้ import * จึงอาจเปลี่ยนค่าใดก็ได้ แต่ไฟล์นี้ไม่มีอยู่ ถูก ignore หรืออ่านไม่ได้",
+);
+
+pub(crate) const CONDITIONAL_SOURCE: Caveat = Caveat::new(
+    "conditional_source",
+    "Not checked: the queue of an event source that depends on the condition {subjects}.",
+    "ไม่ได้ตรวจคิวของ event source ที่ขึ้นกับเงื่อนไข {subjects}",
+);
 
 pub(crate) const ENV_FALLBACK: Caveat = Caveat::new(
     "env_fallback",

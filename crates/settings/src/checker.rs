@@ -9,8 +9,17 @@ use crate::rules::{Queue, Violation};
 use crate::source::{SourceFile, Span};
 use crate::{
     AnswerKind, Applicability, ConfigValue, Consequence, Diagnostic, Fix, Location, OpenQuestion, Origin,
-    QueueReport, QueueStatus, Rule, link,
+    QueueReport, QueueStatus, Rule, SettingId, link,
 };
+
+const BOOLEAN_SETTINGS: [SettingId; 6] = [
+    SettingId::ACKS_LATE,
+    SettingId::REJECT_ON_WORKER_LOST,
+    SettingId::FIFO,
+    SettingId::PARTIAL_BATCH_RESPONSE,
+    SettingId::DURABLE,
+    SettingId::AUTO_DELETE,
+];
 
 /// Checks the queues of one project.
 pub(crate) struct Checker<'a> {
@@ -22,7 +31,10 @@ pub(crate) struct Checker<'a> {
 }
 
 impl Checker<'_> {
-    pub(crate) fn report(&mut self, model: QueueModel) -> QueueReport {
+    pub(crate) fn report(&mut self, mut model: QueueModel) -> QueueReport {
+        for id in BOOLEAN_SETTINGS {
+            model.mark_boolean(&model.fact(id).clone());
+        }
         let diagnostics = self.diagnostics(&model);
         let questions =
             model.asks.iter().filter_map(|ask| self.question(&model, ask, &diagnostics)).collect();
@@ -43,6 +55,8 @@ impl Checker<'_> {
             settings,
             diagnostics,
             questions,
+            is_function: model.behavior.is_pushed,
+            former_name: model.former_name,
             name: model.queue,
             dlq: model.dlq,
             consumer: model.consumer,
@@ -82,7 +96,7 @@ impl Checker<'_> {
         Diagnostic {
             rule,
             reason: violation.reason,
-            fingerprint: fingerprint(rule, violation.reason, model),
+            fingerprint: fingerprint(rule, violation.reason, &model.queue, model.consumer.as_deref()),
             severity: violation.severity.unwrap_or(rule.severity),
             location: file.locate(span),
             source_line: file.quote(span.from),
@@ -124,7 +138,9 @@ impl Checker<'_> {
             || ask.kind == AnswerKind::Number;
         is_relevant.then(|| OpenQuestion {
             id: ask.id.clone(),
-            kind: ask.kind,
+            answer_id: Some(ask.id.clone()),
+            kind: if ask.is_boolean { AnswerKind::Truth } else { ask.kind },
+            is_sampled: ask.kind == AnswerKind::Number && ask.id.starts_with("value:"),
             missing: ask.missing.clone(),
             location: ask.span.map(|it| self.locate(model, Some(it))),
             consequences,

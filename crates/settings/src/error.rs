@@ -25,6 +25,9 @@ pub struct Error {
     /// The start of that line. It is not serialized, because it may contain secrets.
     #[serde(skip)]
     pub source_line: String,
+    /// Whether a discovered file declares a queue but could not be parsed, which fails a check. Tests and examples never do.
+    #[serde(skip)]
+    pub hides_queue: bool,
 }
 
 /// The cause of an [`Error`].
@@ -71,6 +74,8 @@ pub enum ErrorKind {
     InvalidCode,
     /// Source code is nested more deeply than the parser's limit.
     CodeTooDeep,
+    /// The input is code that declares RabbitMQ queues. The broker's exported definitions can be checked.
+    AmqpSource,
 }
 
 impl ErrorKind {
@@ -96,6 +101,7 @@ impl ErrorKind {
         Self::MissingInclude,
         Self::InvalidCode,
         Self::CodeTooDeep,
+        Self::AmqpSource,
     ];
 
     /// The stable code.
@@ -121,6 +127,7 @@ impl ErrorKind {
             Self::MissingInclude => "missing_include",
             Self::InvalidCode => "invalid_code",
             Self::CodeTooDeep => "code_too_deep",
+            Self::AmqpSource => "amqp_source",
         }
     }
 
@@ -154,7 +161,15 @@ impl Serialize for ErrorKind {
 
 impl Error {
     pub(crate) fn new(kind: ErrorKind, file: &str) -> Self {
-        Error { kind, file: file.to_owned(), line: 1, column: 1, subject: None, source_line: String::new() }
+        Error {
+            kind,
+            file: file.to_owned(),
+            line: 1,
+            column: 1,
+            subject: None,
+            source_line: String::new(),
+            hides_queue: false,
+        }
     }
 
     pub(crate) fn about(self, subject: &str) -> Self {
@@ -206,6 +221,7 @@ impl SyntaxError {
             column,
             subject: None,
             source_line: text.chars().take(1000).collect(),
+            hides_queue: false,
         }
     }
 }

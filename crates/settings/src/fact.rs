@@ -3,6 +3,7 @@
 use crate::expression::MISSING;
 use crate::source::Span;
 use crate::tree::{Node, Value};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -41,6 +42,27 @@ impl Answers {
     pub fn give(&mut self, id: &str, answer: i64) {
         self.0.retain(|(it, ..)| it != id);
         self.0.push((id.to_owned(), answer.clamp(-MAX_ANSWER, MAX_ANSWER), Usage::default()));
+    }
+
+    /// Gives the same answer to questions that have none yet.
+    pub(crate) fn give_all<'a>(&mut self, ids: impl Iterator<Item = &'a str>, answer: i64) {
+        let ids: BTreeSet<_> = ids.collect();
+        self.0.extend(ids.into_iter().map(|id| (id.to_owned(), answer, Usage::default())));
+    }
+
+    /// Whether an answer may be for one queue only.
+    pub(crate) fn has_scopes(&self) -> bool {
+        self.0.iter().any(|(id, ..)| id.contains('/'))
+    }
+
+    /// The answers whose ID is `scope` followed by a question's ID, without the scope. They then count as used.
+    pub(crate) fn take_scoped(&self, scope: &str, is_question: fn(&str) -> bool) -> Vec<(&str, i64)> {
+        let scoped = self.0.iter().filter_map(|(id, answer, usage)| {
+            let id = id.strip_prefix(scope).filter(|it| is_question(it))?;
+            usage.0.store(true, Ordering::Relaxed);
+            Some((id, *answer))
+        });
+        scoped.collect()
     }
 
     /// The setting as a person tries it, and the number where they do; [`Adjustable`](crate::Adjustable) has the id.

@@ -1,8 +1,10 @@
 //! Decides which findings and errors are reported.
 
 use crate::directives::Directives;
-use crate::relevance::{FileType, mentions_queue, names_queue_system};
-use crate::source::{SourceFile, Sources};
+use crate::layout::{Layout, Role, common_path};
+use crate::readers::is_application;
+use crate::relevance::{FileType, declares_queue, mentions_queue, names_queue_system};
+use crate::source::{SourceFile, Sources, normalize};
 use crate::{
     Analysis, Assumption, Diagnostic, ErrorKind, Harm, Input, Location, Options, Severity, Text, rules,
 };
@@ -20,18 +22,59 @@ const SAMPLE_CODE: Assumption = Assumption::new(
     },
 );
 
-/// Lowers the findings in a project's tests and examples to notes, unless those are what is being checked.
-pub(crate) fn samples(analysis: &mut Analysis, discovered: &BTreeSet<String>) {
-    let (Some(first), Some(last)) = (discovered.first(), discovered.last()) else { return };
-    let separators = ['/', '\\'];
-    let root_depth = first.split(separators).zip(last.split(separators)).take_while(|(a, b)| a == b).count();
-    for finding in analysis.queues.iter_mut().flat_map(|it| &mut it.diagnostics) {
-        let file = &finding.location.file;
-        if discovered.contains(file)
-            && file.split(separators).skip(root_depth).any(|it| SAMPLE_DIRECTORIES.contains(&it))
+/// Recognizes the discovered files that are examples or tests, and so should not fail a check.
+#[derive(Default)]
+pub(crate) struct Samples<'a> {
+    discovered: Option<&'a BTreeSet<String>>,
+    /// The path that the project's files share. If it is `examples`, the examples are what is being checked.
+    root: String,
+}
+
+impl<'a> Samples<'a> {
+    pub(crate) fn new(discovered: &'a BTreeSet<String>, layout: &Layout) -> Self {
+        let (tests, others): (Vec<_>, Vec<_>) =
+            discovered.iter().partition(|it| layout.role(it) == Role::Test);
+        let files = if others.is_empty() { tests } else { others };
+        Samples { discovered: Some(discovered), root: common_path(files.into_iter().map(|it| normalize(it))) }
+    }
+
+    fn is_discovered(&self, file: &str) -> bool {
+        self.discovered.is_some_and(|it| it.contains(file))
+    }
+
+    fn is_in_sample_directory(&self, file: &str) -> bool {
+        let path = normalize(file);
+        let shared = path.split('/').zip(self.root.split('/')).take_while(|(a, b)| a == b).count();
+        path.split('/').skip(shared).any(|it| SAMPLE_DIRECTORIES.contains(&it))
+    }
+
+    /// Lowers the findings in examples and test code to notes. A template in a directory named `test` may be deployed.
+    pub(crate) fn lower_findings(&self, analysis: &mut Analysis, is_test: bool) {
+        for queue in &mut analysis.queues {
+            let is_test_code = is_test && is_application(queue.system);
+            for finding in &mut queue.diagnostics {
+                let file = &finding.location.file;
+                if self.is_discovered(file) && (is_test_code || self.is_in_sample_directory(file)) {
+                    finding.severity = Severity::Note;
+                    finding.assumptions.push(SAMPLE_CODE);
+                }
+            }
+        }
+    }
+
+    /// Turns the errors in discovered tests into warnings, and marks the errors that hide a production queue.
+    pub(crate) fn rate_errors(&self, analysis: &mut Analysis, inputs: &[Input], is_test: bool) {
+        if is_test {
+            return analysis
+                .warnings
+                .extend(analysis.errors.extract_if(.., |it| self.is_discovered(&it.file)));
+        }
+        for error in
+            analysis.errors.iter_mut().filter(|it| it.kind.is_syntax() || it.kind == ErrorKind::TooLarge)
         {
-            finding.severity = Severity::Note;
-            finding.assumptions.push(SAMPLE_CODE);
+            error.hides_queue = self.is_discovered(&error.file)
+                && !self.is_in_sample_directory(&error.file)
+                && inputs.iter().any(|it| it.name == error.file && declares_queue(it));
         }
     }
 }
@@ -101,7 +144,7 @@ pub(crate) fn errors(analysis: &mut Analysis, inputs: &[Input], sources: &Source
         let list = match (error.kind, sources.named(&error.file)) {
             _ if !seen.insert((error.file.clone(), error.code(), error.subject.clone())) => continue,
             (ErrorKind::MissingInclude, _) => &mut analysis.errors,
-            (ErrorKind::CdkSource, _) => &mut analysis.warnings,
+            (ErrorKind::CdkSource | ErrorKind::AmqpSource, _) => &mut analysis.warnings,
             _ if !options.discovered.contains(&error.file) => &mut analysis.errors,
             (ErrorKind::Empty | ErrorKind::NotRecognized, _) => continue,
             (ErrorKind::TooLarge, _) if is_queue_config(&error.file) => &mut analysis.errors,

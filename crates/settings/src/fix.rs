@@ -3,6 +3,7 @@
 use crate::edit::{Edit, Patch};
 use crate::risk::{self, Risk};
 use crate::source::{Location, SourceFile, Sources};
+use crate::stale_comments;
 use serde::Serialize;
 
 /// A change that resolves a diagnostic. Apply all of its edits or none.
@@ -92,7 +93,7 @@ impl Fix {
     ) -> Option<Self> {
         let mut is_editable = patch.command.is_none() && patch.applicability != Applicability::Manual;
         let mut changes = Vec::new();
-        for edits in patch.edits.chunk_by(|a, b| a.at.file == b.at.file) {
+        for edits in stale_comments::with_updates(patch, sources).chunk_by(|a, b| a.at.file == b.at.file) {
             let file = sources.get(edits[0].at.file)?;
             is_editable &= file.is_editable;
             changes.push(FileChange::new(file, edits, sources.omits_previews)?);

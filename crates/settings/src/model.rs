@@ -15,6 +15,8 @@ use crate::{
 #[derive(Clone, Debug)]
 pub(crate) struct QueueModel {
     pub(crate) queue: String,
+    /// Its name in the baselines of earlier releases, if that was another.
+    pub(crate) former_name: Option<String>,
     /// The definition, where a finding about an absent setting is reported.
     pub(crate) span: Span,
     pub(crate) dlq: Option<String>,
@@ -55,6 +57,8 @@ pub(crate) enum Qualifier {
 impl QueueModel {
     pub(crate) fn new(queue: String, span: Span, behavior: Behavior) -> Self {
         QueueModel {
+            // `${a}-${b}` used to lose its outer braces.
+            former_name: queue.strip_prefix("${").and_then(|it| it.strip_suffix('}')).map(str::to_owned),
             queue,
             span,
             dlq: None,
@@ -114,6 +118,14 @@ impl QueueModel {
         }
     }
 
+    /// Marks the question about an unknown fact as one to answer with yes or no.
+    pub(crate) fn mark_boolean(&mut self, fact: &Fact) {
+        let Fact::Unknown(name) = fact else { return };
+        for ask in self.asks.iter_mut().filter(|it| it.id.strip_prefix("value:") == Some(name)) {
+            ask.is_boolean = true;
+        }
+    }
+
     /// Sets where a rule's finding is reported.
     pub(crate) fn point(&mut self, rule: &'static Rule, span: Span) {
         self.qualifiers.push((rule, Qualifier::Span(span)));
@@ -130,6 +142,8 @@ pub(crate) struct Ask {
     pub(crate) id: String,
     pub(crate) kind: AnswerKind,
     pub(crate) missing: Option<String>,
+    /// Whether a value that is read as a number stands for on or off.
+    pub(crate) is_boolean: bool,
     /// The code that makes the value unknown.
     pub(crate) span: Option<Span>,
     /// Each class of answers, with the resulting behavior and its threshold.
@@ -138,7 +152,7 @@ pub(crate) struct Ask {
 
 impl Ask {
     pub(crate) fn new(id: &str, kind: AnswerKind, replies: Vec<(Answer, Behavior, Option<i64>)>) -> Self {
-        Ask { id: id.to_owned(), kind, missing: None, span: None, replies }
+        Ask { id: id.to_owned(), kind, missing: None, is_boolean: false, span: None, replies }
     }
 
     /// Asks for a value that the reader could not resolve.

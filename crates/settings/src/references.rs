@@ -1,6 +1,7 @@
 //! Finds the files that queue config imports or includes, although they do not mention a queue themselves.
 
 use crate::Input;
+use crate::layout::{Layout, Role};
 use crate::program::Language;
 use crate::readers::imported_files;
 use crate::relevance::{FileType, base_name};
@@ -13,6 +14,15 @@ use std::collections::BTreeSet;
 ///
 /// Move them from `rejected` to `inputs` and repeat until none is returned, because they may refer to further files.
 pub fn referenced_files<'a>(inputs: &[Input], rejected: &[&'a str]) -> Vec<&'a str> {
+    let layout = Layout::new(&[], inputs.iter().map(|it| it.name).chain(rejected.iter().copied()));
+    let is_test = |name: &str| layout.role(name) == Role::Test;
+    // What only a test imports must not change the result for production code.
+    let (test_inputs, inputs): (Vec<_>, Vec<_>) = inputs.iter().partition(|it| is_test(it.name));
+    let (test_candidates, candidates): (Vec<_>, Vec<_>) = rejected.iter().partition(|it| is_test(it));
+    [find(&inputs, &candidates), find(&test_inputs, &test_candidates)].concat()
+}
+
+fn find<'a>(inputs: &[Input], rejected: &[&'a str]) -> Vec<&'a str> {
     let mut found = Vec::new();
     for kind in [FileType::Document, FileType::Python, FileType::JavaScript, FileType::Ruby] {
         let mut candidates = rejected.iter().copied().filter(|it| FileType::of(it) == Some(kind)).peekable();

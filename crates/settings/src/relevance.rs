@@ -163,6 +163,7 @@ pub fn is_relevant(input: &Input) -> bool {
                 || mentions_process(input.name, &text)
                 || limits_celery(input.name, &text)
                 || is_cdk(&text)
+                || declares_amqp_queue(input.name, &text)
                 || is_handler(input.name, &text)
         })
 }
@@ -226,22 +227,55 @@ pub(crate) fn is_cdk(text: &str) -> bool {
         && ["aws-sqs", "aws_sqs", "awssqs", "services.sqs", "AWS.SQS"].iter().any(|it| text.contains(it))
 }
 
-/// Whether a path is that of a test, by the conventions of the supported languages.
-pub(crate) fn is_test(path: &str) -> bool {
-    let name = base_name(path);
-    let stem = name.rsplit_once('.').map_or(name, |(stem, _)| stem);
-    let ends_with = |suffixes: &[&str]| suffixes.iter().any(|it| stem.ends_with(it));
-    let is_in = |names: &[&str]| path.rsplit(['/', '\\']).skip(1).any(|it| names.contains(&it));
-    is_in(&["test", "tests", "spec", "__tests__"])
-        || match FileType::of(name) {
-            Some(FileType::Python) => {
-                matches!(stem, "test" | "tests" | "conftest")
-                    || stem.starts_with("test_")
-                    || ends_with(&["_test"])
-            }
-            Some(FileType::JavaScript) => stem == "test" || ends_with(&[".test", ".spec", ".e2e-spec"]),
-            // Rails loads everything in `app`.
-            Some(FileType::Ruby) => ends_with(&["_test", "_spec"]) && !is_in(&["app"]),
-            _ => false,
+/// Whether source code declares a queue through a RabbitMQ client library.
+pub(crate) fn declares_amqp_queue(name: &str, text: &str) -> bool {
+    let has = |words: &[&str]| words.iter().any(|it| text.contains(it));
+    FileType::of(name).is_some_and(FileType::is_code)
+        && (has(&["queueDeclare(", "QueueDeclare(", "queue_declare(", "declare_queue(", "assertQueue("])
+            || (has(&["springframework.amqp"]) && has(&["QueueBuilder", " Queue(", "@Queue"])))
+}
+
+/// Whether a file that could not be parsed declares a queue, a consumer or a job. Merely mentioning one is not enough.
+pub(crate) fn declares_queue(input: &Input) -> bool {
+    let decoded = decode(input.bytes).text;
+    let code =
+        decoded.lines().map(str::trim_start).filter(|it| !it.starts_with('#') && !it.starts_with("//"));
+    let text = code.collect::<Vec<_>>().join("\n").to_ascii_lowercase();
+    let has = |words: &[&str]| words.iter().any(|it| text.contains(it));
+    let has_all = |words: &[&str]| words.iter().all(|it| text.contains(it));
+    let in_terraform =
+        ["aws_sqs_queue\"", "aws_sqs_queue ", "aws_lambda_event_source_mapping", "modules/sqs"];
+    match FileType::of(input.name) {
+        Some(FileType::Terraform) => has(&in_terraform),
+        Some(FileType::Document | FileType::Properties) => {
+            // `AWS::SQS::QueuePolicy` is no queue.
+            text.split("aws::sqs::queue").skip(1).any(|rest| !rest.starts_with(char::is_alphabetic))
+                || has(&in_terraform)
+                || has(&[
+                    "aws::lambda::eventsourcemapping",
+                    "- sqs:",
+                    "connector.class",
+                    "spring.kafka.consumer",
+                ])
+                || has(&["\"rabbit_version\"", "\"rabbitmq_version\"", ":queues:"])
+                || has_all(&["\"queues\"", "\"vhost\""])
+                || has_all(&["\"queuearn\"", "\"visibilitytimeout\""])
+                || has_all(&["aws::serverless::function", "type: sqs"])
+                || has_all(&["serverless-lift", "type: queue"])
+                || has_all(&["rabbitmq.com/v", "kind: queue"])
+                || has_all(&["kind: kafkaconnector", "class:"])
+                || has_all(&["spring:", "kafka:", "consumer:"])
         }
+        Some(FileType::Python) => {
+            has(&["celery(", "shared_task", "celery_broker_url", "acks_late"])
+                || has_all(&["celery", ".task"])
+        }
+        Some(FileType::JavaScript) => {
+            names_queue_system(input)
+                && has(&["queue(", "queue<", "worker(", "worker<", "bull(", "@processor("])
+        }
+        Some(FileType::Ruby) => has(&["sidekiq::job", "sidekiq::worker", "sidekiq_options"]),
+        Some(FileType::Jvm) => has(&["@kafkalistener", "@retryabletopic", "defaulterrorhandler("]),
+        Some(FileType::OtherCode) | None => false,
+    }
 }

@@ -195,6 +195,8 @@ pub(crate) struct Sources {
     pub(crate) sidekiq: OnceCell<crate::readers::SidekiqProcesses>,
     /// The files that start a Celery worker with a time limit.
     pub(crate) celery_launchers: OnceCell<Vec<FileId>>,
+    /// For each Python file, the files that combine it with others through star imports.
+    pub(crate) star_importers: OnceCell<BTreeMap<FileId, Vec<FileId>>>,
 }
 
 impl Sources {

@@ -88,11 +88,7 @@ pub(crate) fn sample(
 }
 
 fn unknowns(queue: &QueueReport) -> impl Iterator<Item = &String> {
-    queue
-        .questions
-        .iter()
-        .filter(|it| it.kind == AnswerKind::Number && it.id.starts_with("value:"))
-        .map(|it| &it.id)
+    queue.questions.iter().filter(|it| it.is_sampled).map(|it| &it.id)
 }
 
 /// Unknowns that share no queue can share a slot and vary together, so the number of samples does not grow with the project.
@@ -162,5 +158,8 @@ fn refine(question: &mut OpenQuestion, samples: &[Sample]) -> bool {
         (!rules.is_empty()).then_some(Consequence { answer, rules, threshold: None })
     };
     question.consequences = [Answer::More, Answer::Less].into_iter().filter_map(consequence).collect();
+    for it in question.consequences.iter_mut().filter(|_| question.kind == AnswerKind::Truth) {
+        it.answer = if it.answer == Answer::More { Answer::Yes } else { Answer::No };
+    }
     !question.consequences.is_empty()
 }

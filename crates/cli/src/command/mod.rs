@@ -5,9 +5,12 @@
 mod arguments;
 mod compat;
 mod context;
+mod directory;
 mod error;
+mod excludes;
 mod flag;
 mod parser;
+mod paths;
 mod plan_directory;
 mod time;
 

@@ -1,9 +1,9 @@
 //! Reads a crontab, or five-field expressions without commands.
 
-use super::{Output, content_lines, fixed_offset, lines, pitfalls};
+use super::{Output, ReadOptions, content_lines, fixed_offset, lines, pitfalls};
 use crate::cron::Cron;
-use crate::diagnostic::Diagnostic;
-use crate::entry::{Entry, Layout, NICKNAMES, variable};
+use crate::diagnostic::{Diagnostic, Severity};
+use crate::entry::{Entry, Layout, NICKNAMES, empty_variable, variable};
 use crate::fault::{FaultCode, Field};
 use crate::finding::is_data;
 use crate::table::Variable;
@@ -19,7 +19,8 @@ pub(crate) fn is_bare(text: &str) -> bool {
     content_lines(text).next().is_some() && content_lines(text).all(|(_, line)| is_expression(line))
 }
 
-pub(super) fn read(text: &str, has_user: bool, out: &mut Output) {
+pub(super) fn read(text: &str, options: &ReadOptions, out: &mut Output) {
+    let has_user = options.has_user;
     let layout = match (is_bare(text), has_user) {
         (true, _) => Layout::Expression,
         (false, true) => Layout::UserAndCommand,
@@ -40,6 +41,13 @@ pub(super) fn read(text: &str, has_user: bool, out: &mut Output) {
             } else {
                 out.variables.push(Variable { line: number, name: name.to_owned(), value: value.to_owned() });
             }
+            continue;
+        }
+        if let Some(name) = empty_variable(line.as_bytes()).filter(|_| options.cron != Some(Cron::Debian)) {
+            zone = zone.filter(|_| name != b"CRON_TZ");
+            let mut warning = Diagnostic::invalid(Field::Variable, FaultCode::EmptyValue, line.trim());
+            warning.severity = Severity::Warning;
+            out.report(offset + line.len() - line.trim_start().len(), warning);
             continue;
         }
         match Entry::read(text.as_bytes(), span, number, layout) {

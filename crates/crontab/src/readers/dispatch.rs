@@ -65,7 +65,7 @@ fn read_lines(text: &str, options: &ReadOptions, out: &mut Output) {
         out.assume(0, system);
     }
     if system == System::Cron {
-        cron::read(text, options.has_user, out);
+        cron::read(text, options, out);
     } else {
         list::read(text, system, out);
     }
@@ -106,6 +106,15 @@ fn read_code(text: &str, out: &mut Output) {
     read_remaining(&tokens.iter().filter_map(from_tokens::string).collect::<Vec<_>>(), out);
 }
 
+/// Whether text that has the shape of a cron expression is only a list of numbers, such as IDs or ports.
+fn is_number_list(text: &str) -> bool {
+    let fields = || text.split_whitespace().take(5);
+    let mut numbers =
+        fields().flat_map(|it| it.split(|it: char| !it.is_ascii_digit())).filter(|it| !it.is_empty());
+    !text.contains(['*', '?', '@'])
+        && (fields().any(|it| it.ends_with(',')) || numbers.any(|it| !it.parse().is_ok_and(|it: u8| it < 60)))
+}
+
 /// Handles values that look like a schedule in a place that no reader knows.
 fn read_remaining(values: &[Node], out: &mut Output) {
     if out.is_full() {
@@ -117,7 +126,7 @@ fn read_remaining(values: &[Node], out: &mut Output) {
         values.iter().filter(|node| !claimed.contains(&node.offset) && !referenced.contains(&node.text))
     {
         let is_schedule = |line: &&str| {
-            detect::is_expression(line)
+            (detect::is_expression(line) && !is_number_list(line))
                 || eventbridge::call(line).is_some()
                 || line.starts_with("OnCalendar=")
                 || (line.contains(" * ") && detect::starts_with_schedule(line))

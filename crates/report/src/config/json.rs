@@ -16,6 +16,8 @@ enum Document<'a> {
     File {
         format: &'a str,
         hearings: Queues<'a>,
+        #[serde(skip_serializing_if = "<[_]>::is_empty")]
+        caveats: &'a [Caveat],
     },
     Project {
         version: u32,
@@ -47,7 +49,7 @@ pub(super) fn write(analysis: &Analysis, language: Language, output: &mut dyn Wr
         return write_project_json(analysis, language, output);
     };
     let hearings = Queues { reports: &analysis.queues, language, convert: released_queue };
-    write_json(&Document::File { format: first.system, hearings }, true, output)
+    write_json(&Document::File { format: first.system, hearings, caveats: &analysis.caveats }, true, output)
 }
 
 /// Writes the versioned shape, so that a directory's report does not depend on how many files it has.
@@ -124,7 +126,7 @@ fn released_question(question: &OpenQuestion) -> Value {
         .consequences
         .iter()
         .map(|it| json!({ "answer": it.answer, "codes": it.rules, "from": it.threshold }));
-    json!({ "id": question.id, "kind": question.kind, "adds": adds.collect::<Value>() })
+    json!({ "id": question.id, "answer_id": question.answer_id, "kind": question.kind, "adds": adds.collect::<Value>() })
 }
 
 fn released_fix(fix: &Fix) -> Value {

@@ -1,7 +1,7 @@
 //! The report for a pull request: a table of findings, then their fixes and what is still open.
 
 use super::diff;
-use super::messages::{self, DiagnosticText, MESSAGES, position, question_message};
+use super::messages::{self, DiagnosticText, MESSAGES, position};
 use crate::Options;
 use crate::markdown::{code, code_block, table, text};
 use settings::Analysis;
@@ -32,18 +32,21 @@ pub(super) fn write(analysis: &Analysis, options: Options, output: &mut dyn Writ
     }
     let undecidable = messages::undecidable(analysis, options, code).map(|(_, sentence)| sentence);
     let caveats = messages::caveats(analysis, options, code);
-    for gap in undecidable.chain(messages::skipped(analysis, language, code)).chain(caveats) {
+    let (questions, reasons): (Vec<_>, Vec<_>) =
+        messages::questions(analysis, options, code).into_iter().partition(|it| it.0.answer_id.is_some());
+    let reasons = reasons.into_iter().map(|(_, sentence)| sentence);
+    for gap in undecidable.chain(reasons).chain(messages::skipped(analysis, language, code)).chain(caveats) {
         writeln!(output, "\n{gap}")?;
     }
-    let questions = messages::questions(analysis);
     if !questions.is_empty() {
         writeln!(output, "\n{}\n", label("questions"))?;
     }
-    for mut question in questions.into_iter().cloned() {
-        if let Some((kind, name)) = question.id.split_once(':') {
-            question.id = format!("{kind}:{}", code(&options.display(name)));
-        }
-        writeln!(output, "- {}", question_message(&question, language))?;
+    for (question, sentence) in questions {
+        writeln!(
+            output,
+            "- {sentence} {}",
+            code(&messages::answer_flag(question, options).unwrap_or_default())
+        )?;
     }
     Ok(())
 }

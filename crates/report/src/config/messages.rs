@@ -11,6 +11,9 @@ use std::collections::{BTreeMap, BTreeSet};
 /// How many subjects the sentence of a caveat names.
 const MAX_SUBJECTS: usize = 10;
 
+/// How many queues a question that they share names.
+const MAX_QUEUES: usize = 3;
+
 pub(super) static MESSAGES: Catalog = Catalog::new(
     include_str!("../../messages/config.en.json"),
     include_str!("../../messages/config.th.json"),
@@ -65,20 +68,81 @@ pub fn error_message(kind: ErrorKind, language: Language) -> String {
     MESSAGES.format(language, &format!("errors.{}", kind.code()), &[])
 }
 
-/// The question as a sentence. It may contain a name from the input.
+/// The question as a sentence, or why no answer would help. It may contain a name from the input.
 pub fn question_message(question: &OpenQuestion, language: Language) -> String {
+    question_sentence(question, language, str::to_owned)
+}
+
+/// `quote` formats text from the input.
+fn question_sentence(question: &OpenQuestion, language: Language, quote: impl Fn(&str) -> String) -> String {
     let (key, name) = match question.id.split_once(':') {
-        Some(("value", name)) if question.kind == AnswerKind::Truth => ("backoff", name),
+        Some((_, name)) if question.answer_id.is_none() => ("unanswerable", name),
+        Some(("value", name)) if question.kind == AnswerKind::Truth => match name.rsplit_once('.') {
+            _ if question.missing.is_none() => ("backoff", name),
+            Some((_, "dead_letter_config")) => ("function_dlq", name),
+            // What precedes a Celery setting is the code that may have changed it.
+            Some((_, setting)) if setting.starts_with("task_") => ("boolean", setting),
+            _ => ("boolean", name),
+        },
         Some(parts) => parts,
         None => (question.id.as_str(), ""),
     };
-    MESSAGES.format(language, &format!("questions.{key}"), &[("name", &name)])
+    MESSAGES.format(language, &format!("questions.{key}"), &[("name", &quote(name))])
 }
 
-/// Each question once, although several queues may raise it.
-pub(super) fn questions(analysis: &Analysis) -> Vec<&OpenQuestion> {
-    let mut seen = BTreeSet::new();
-    analysis.queues.iter().flat_map(|it| &it.questions).filter(|it| seen.insert(&it.id)).collect()
+/// Each open question with its sentence, which names its queues. `quote` formats text from the input.
+///
+/// The first question of each kind comes before the repetitions for other queues, so that a shortened list shows every kind.
+pub(super) fn questions(
+    analysis: &Analysis,
+    options: Options,
+    quote: fn(&str) -> String,
+) -> Vec<(&OpenQuestion, String)> {
+    let (mut entries, mut indexes, mut repetitions) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
+    for queue in &analysis.queues {
+        for question in &queue.questions {
+            let index = *indexes.entry((&question.id, &question.answer_id)).or_insert_with(|| {
+                let rank = *repetitions.entry(&question.id).and_modify(|it| *it += 1).or_insert(0_usize);
+                entries.push((rank, question, BTreeSet::new()));
+                entries.len() - 1
+            });
+            entries[index].2.insert(queue.name.as_str());
+        }
+    }
+    entries.sort_by_key(|it| it.0);
+    let quote = |text: &str| quote(&options.display(text));
+    let entries = entries.into_iter().map(|(_, question, queues)| {
+        let names = name_list(&queues, MAX_QUEUES, options.language, quote);
+        (question, format!("{names}: {}", question_sentence(question, options.language, quote)))
+    });
+    entries.collect()
+}
+
+/// The flag that answers a question, quoted for a shell; `None` if no answer would help.
+pub(super) fn answer_flag(question: &OpenQuestion, options: Options) -> Option<String> {
+    let value = match question.kind {
+        AnswerKind::Truth => "yes",
+        AnswerKind::Seconds => "SECONDS",
+        AnswerKind::Number => "NUMBER",
+    };
+    let id = options.display(question.answer_id.as_ref()?);
+    let quote =
+        if id.chars().all(|it| it.is_ascii_alphanumeric() || "_:.-/".contains(it)) { "" } else { "'" };
+    Some(format!("--answer {quote}{}={value}{quote}", id.replace('\'', r"'\''")))
+}
+
+/// The first `limit` names, and how many more there are.
+fn name_list(
+    names: &BTreeSet<&str>,
+    limit: usize,
+    language: Language,
+    quote: impl Fn(&str) -> String,
+) -> String {
+    let listed = names.iter().take(limit).map(|it| quote(it)).collect::<Vec<_>>().join(", ");
+    match names.len().saturating_sub(limit) {
+        0 => listed,
+        hidden => MESSAGES.format(language, "report.more_queues", &[("names", &listed), ("count", &hidden)]),
+    }
 }
 
 /// A sentence for each undecidable queue. `quote` formats text from the input.
@@ -111,10 +175,7 @@ pub fn caveat_messages<'a>(
         kinds.entry(caveat.id).or_insert((caveat.text, BTreeSet::new())).1.insert(caveat.subject.as_str());
     }
     let sentence = |(text, subjects): (Text, BTreeSet<&str>)| {
-        let mut names = subjects.iter().take(MAX_SUBJECTS).map(|it| quote(it)).collect::<Vec<_>>().join(", ");
-        if let hidden @ 1.. = subjects.len().saturating_sub(MAX_SUBJECTS) {
-            names = MESSAGES.format(language, "report.more_queues", &[("names", &names), ("count", &hidden)]);
-        }
+        let names = name_list(&subjects, MAX_SUBJECTS, language, &quote);
         interpolate(localize(text, language), &[("subjects", &names), ("count", &subjects.len())])
     };
     kinds.into_values().map(sentence).collect()

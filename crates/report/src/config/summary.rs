@@ -4,7 +4,7 @@ use super::messages::{MESSAGES, count};
 use crate::Language;
 use serde::Serialize;
 use settings::{Analysis, QueueStatus, Severity};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Each queue is counted once, under the worst result among its consumers.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -19,6 +19,10 @@ enum Outcome {
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "ConfigTotals"))]
 pub struct Totals {
     queues: usize,
+    /// How many of `queues` are functions that are invoked asynchronously, and have no queue of their own.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    functions: Option<usize>,
     /// The queues with a finding above note level.
     with_findings: usize,
     clean: usize,
@@ -33,21 +37,23 @@ pub struct Totals {
 impl Totals {
     /// Counts the queues and findings.
     pub fn of(analysis: &Analysis) -> Self {
-        let mut outcomes = BTreeMap::new();
+        let (mut outcomes, mut functions) = (BTreeMap::new(), BTreeSet::new());
         for queue in &analysis.queues {
             let outcome = match queue.status {
                 QueueStatus::Undecidable { .. } => Outcome::Undecidable,
                 QueueStatus::Findings => Outcome::Findings,
                 _ => Outcome::Clean,
             };
-            let worst =
-                outcomes.entry((&queue.location.file, queue.location.line, &queue.name)).or_insert(outcome);
+            let key = (&queue.location.file, queue.location.line, &queue.name);
+            functions.extend(queue.is_function.then_some(key));
+            let worst = outcomes.entry(key).or_insert(outcome);
             *worst = outcome.max(*worst);
         }
         let queues = |outcome| outcomes.values().filter(|it| **it == outcome).count();
         let findings = |severity| analysis.diagnostics().filter(|(_, it)| it.severity == severity).count();
         Totals {
             queues: outcomes.len(),
+            functions: Some(functions.len()).filter(|it| *it > 0),
             with_findings: queues(Outcome::Findings),
             clean: queues(Outcome::Clean),
             undecidable: queues(Outcome::Undecidable),
@@ -79,11 +85,19 @@ pub(super) fn summary(analysis: &Analysis, language: Language) -> String {
         0 => "report.clean",
         _ => "report.found",
     };
+    let mut queues = count("queue", &(totals.queues - totals.functions.unwrap_or(0)).to_string(), language);
+    if let Some(functions) = totals.functions.map(|it| count("function", &it.to_string(), language)) {
+        queues = MESSAGES.format(
+            language,
+            "report.queues_and_functions",
+            &[("queues", &queues), ("functions", &functions)],
+        );
+    }
     let checked = MESSAGES.format(
         language,
         "report.checked",
         &[
-            ("queues", &count("queue", &totals.queues.to_string(), language)),
+            ("queues", &queues),
             ("rules", &count("rule", &analysis.rule_count.to_string(), language)),
             ("findings", &totals.with_findings),
             ("clean", &totals.clean),

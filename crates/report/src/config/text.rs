@@ -2,10 +2,10 @@
 
 use super::diff::{self, source_text};
 use super::finding::Finding;
-use super::messages::{self, DiagnosticText, MESSAGES, file_name, question_message};
+use super::messages::{self, DiagnosticText, MESSAGES, file_name};
 use crate::{Color, Options};
 use annotate_snippets::{AnnotationKind, Group, Level, Origin, Renderer, Snippet};
-use settings::{Analysis, AnswerKind, Diagnostic, Fix, OpenQuestion, Rule, Severity};
+use settings::{Analysis, Diagnostic, Fix, Rule, Severity};
 use std::io::{self, Write};
 use std::ops::Range;
 
@@ -52,16 +52,26 @@ pub fn write_text(
         lines
     };
     let undecidable = messages::undecidable(analysis, options, str::to_owned).map(|(_, sentence)| sentence);
-    let questions = messages::questions(analysis).into_iter().map(|it| {
-        format!("  {}\n    {}", options.display(&question_message(it, language)), answer_flag(it, options))
-    });
-    let mut questions = shorten(questions.collect());
+    let (mut questions, mut reasons) = (Vec::new(), Vec::new());
+    for (question, sentence) in messages::questions(analysis, options, str::to_owned) {
+        match messages::answer_flag(question, options) {
+            Some(flag) => questions.push(format!("  {sentence}\n    {flag}")),
+            None => reasons.push(sentence),
+        }
+    }
+    let mut questions = shorten(questions);
     if !questions.is_empty() {
         questions.insert(0, options.paint(Color::Bold, MESSAGES.get(language, "report.questions")));
     }
     let skipped = messages::skipped(analysis, language, str::to_owned).collect();
     let caveats = messages::caveats(analysis, options, str::to_owned);
-    for lines in [note_lines(&notes, options), shorten(undecidable.collect()), skipped, questions, caveats] {
+    for lines in [
+        note_lines(&notes, options),
+        [shorten(undecidable.collect()), shorten(reasons)].concat(),
+        skipped,
+        questions,
+        caveats,
+    ] {
         if !lines.is_empty() {
             writeln!(output, "{}\n", lines.join("\n"))?;
         }
@@ -148,17 +158,4 @@ fn excerpt(diagnostic: &Diagnostic, options: Options) -> Option<(String, Range<u
     let offset = |column: u32| line.char_indices().nth(column as usize - 1).map_or(line.len(), |(at, _)| at);
     let end = if location.end_line == location.line { offset(location.end_column) } else { line.len() };
     Some((line.clone(), offset(location.column)..end))
-}
-
-/// The flag that answers a question, quoted for a shell.
-fn answer_flag(question: &OpenQuestion, options: Options) -> String {
-    let value = match question.kind {
-        AnswerKind::Truth => "yes",
-        AnswerKind::Seconds => "SECONDS",
-        AnswerKind::Number => "NUMBER",
-    };
-    let id = options.display(&question.id);
-    let quote =
-        if id.chars().all(|it| it.is_ascii_alphanumeric() || "_:.-/".contains(it)) { "" } else { "'" };
-    format!("--answer {quote}{}={value}{quote}", id.replace('\'', r"'\''"))
 }

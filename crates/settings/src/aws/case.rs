@@ -56,11 +56,13 @@ impl Known<'_> {
         if self.tries.is_set() && tries.is_none() {
             return None;
         }
+        // A batch of one is full at its first message, so it does not wait for the window.
+        let window = if self.batch.known() == Some(1) { Some(0) } else { self.window.known() };
         Some(Timing {
             lease: self.lease.known()?,
             tries,
             retention: self.retention.known()?,
-            run: if is_lambda { self.window.known().zip(self.run.known()) } else { None },
+            run: if is_lambda { window.zip(self.run.known()) } else { None },
             letters: letters.map(|it| (it, self.fifo.known() != Some(0))),
         })
     }

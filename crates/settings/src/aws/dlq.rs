@@ -12,15 +12,16 @@ use crate::rules::deploy_refused::Constraint;
 use crate::rules::letters_expire;
 use crate::setting::SettingId;
 
-/// Whether a name denotes a DLQ, as `orders-dlq.fifo` and `DeadLetterTargetArn` do and `QueueWithDlq` does not.
+/// Whether a name denotes a DLQ, as `orders-dlq.fifo`, `AlertsDeadQueue` and `DeadLetterTargetArn` do and `QueueWithDlq` does not.
 pub(crate) fn is_dlq_name(name: &str) -> bool {
     const FILLERS: [&str; 9] = ["this", "fifo", "arn", "url", "name", "config", "target", "queue", "sqs"];
     let letters: String =
         name.chars().filter(char::is_ascii_alphabetic).map(|it| it.to_ascii_lowercase()).collect();
     let stem = FILLERS.iter().fold(letters.as_str(), |rest, it| rest.strip_suffix(it).unwrap_or(rest));
-    let owner = ["dlq", "deadletter", "deadletters"].iter().find_map(|it| stem.strip_suffix(it));
+    let owner = ["dlq", "deadletter", "deadletters", "dead"].iter().find_map(|it| stem.strip_suffix(it));
     owner.is_some_and(|owner| {
         !["with", "without", "no", "and", "missing"].iter().any(|it| owner.ends_with(it))
+            && !stem.ends_with("undead")
     })
 }
 

@@ -157,8 +157,7 @@ impl<'a> Evaluator<'a> {
 
     fn in_region(&mut self, file: usize, evaluate: impl FnOnce(&mut Self)) {
         self.frame = Frame { file, ..Frame::default() };
-        let test = crate::relevance::is_test(&self.file().name).then_some(self.file().id);
-        self.heap.region = Region { test, ..Region::new(self.heap.tick()) };
+        self.heap.region = Region::new(self.heap.tick());
         self.heap.fuel = self.namespaces[file].fuel;
         evaluate(self);
         self.record_changes();

@@ -36,7 +36,7 @@ impl<'a> Evaluator<'a> {
             ExprKind::Function(_) | ExprKind::Class(_) => self.evaluate_named(expression, ""),
             ExprKind::Other(body) => {
                 let outer = self.mentioned.replace(Vec::new());
-                self.repeated([body]);
+                self.repeated([body.as_slice()]);
                 // Such as a loop's variable, which is an element of what the loop names.
                 let values = std::mem::replace(&mut self.mentioned, outer).unwrap_or_default();
                 let elements = values.iter().map(|it| unknown("").inside(self.heap.container(it)));

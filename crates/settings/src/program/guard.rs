@@ -25,6 +25,11 @@ impl Guard {
         self.0.is_empty()
     }
 
+    /// Whether the statement is in a `try` or a loop.
+    pub(crate) fn may_be_interrupted(&self) -> bool {
+        self.0.contains(&Condition::Interrupted)
+    }
+
     pub(super) fn and(&self, condition: Condition) -> Guard {
         // A later `return` replaces an earlier one, so the length depends only on the nesting.
         let kept = match (&self.0[..], condition) {

@@ -5,7 +5,7 @@
 
 use super::SPREAD;
 use super::value::{Entry, Item, ObjectId, Val, unknown};
-use crate::source::{FileId, Span};
+use crate::source::Span;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use syntax::ast::Function;
@@ -80,22 +80,13 @@ pub(super) struct Region {
     /// The start of each open loop, `try` or `switch`.
     pub(super) loops: Vec<Tick>,
     pub(super) is_constructor: bool,
-    /// The file, if it is a test. What a test changes in other modules does not happen in production.
-    pub(super) test: Option<FileId>,
     /// A call may already have returned, so a write to an object older than this may not happen.
     pub(super) returned: Tick,
 }
 
 impl Region {
     pub(super) fn new(start: Tick) -> Self {
-        Region {
-            start,
-            defined: Tick::MAX,
-            loops: Vec::new(),
-            is_constructor: false,
-            test: None,
-            returned: 0,
-        }
+        Region { start, defined: Tick::MAX, loops: Vec::new(), is_constructor: false, returned: 0 }
     }
 }
 
@@ -276,9 +267,6 @@ impl<'a> Heap<'a> {
     pub(super) fn write(&mut self, id: ObjectId, Entry { key, at, mut item }: Entry) {
         let (object, region) = (&self.objects[id], &self.region);
         let is_outer = object.created < region.start;
-        if is_outer && region.test.is_some_and(|it| it != object.site.file) {
-            return;
-        }
         let old = object.cells.get(&key).cloned();
         let read = old.as_ref().map_or(0, |it| it.read);
         let is_scope = matches!(object.kind, Kind::Scope(_));

@@ -4,7 +4,7 @@ use super::batch::{MAX_CLASSES, submodule};
 use super::evaluator::Evaluator;
 use super::heap::Tick;
 use super::value::{ObjectId, Unknown, Val, clip, referring, unknown};
-use super::{DefinitionKind, Language, Origin, Reference, is_module, nearest};
+use super::{DefinitionKind, Language, Origin, Reference, StarImport, is_module, nearest};
 use std::collections::BTreeSet;
 use syntax::ast::{self, Expr, ExprKind, Import};
 
@@ -25,7 +25,7 @@ impl<'a> Evaluator<'a> {
         Origin { importer: self.file().id, module: module.into(), name: "".into() }
     }
 
-    fn resolve(&self, module: &str) -> Option<usize> {
+    pub(super) fn resolve(&self, module: &str) -> Option<usize> {
         let is_imported = matches!(self.language, Language::Python | Language::JavaScript);
         is_imported.then(|| self.modules.resolve(&self.file().name, module))?
     }
@@ -37,7 +37,17 @@ impl<'a> Evaluator<'a> {
 
     pub(super) fn import(&mut self, Import { module, name, local }: &Import, span: ast::Span) {
         let (value, local) = match (name.as_deref(), local.as_deref()) {
-            (Some("*"), None) if self.language == Language::Python => return self.add_star(module),
+            (Some("*"), None) if self.language == Language::Python => {
+                let file = self.resolve(module).map(|it| self.units[it].file.id);
+                let star = StarImport {
+                    module: module.clone(),
+                    file,
+                    span: self.span(span),
+                    guard: self.frame.guard.clone(),
+                };
+                self.outputs[self.frame.file].stars.push(star);
+                return self.add_star(module);
+            }
             (None, None) if self.language == Language::Python => {
                 let package = module.split('.').next().unwrap_or_default();
                 (self.module(package, package).into(), package)

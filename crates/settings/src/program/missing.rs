@@ -36,12 +36,16 @@ pub(crate) fn needed_files<'a>(
             program.imports.iter().filter(|it| it.file.is_some()).map(|it| (file.id, it.module.clone())),
         );
     }
-    // A name may come from any star import of the file that it was traced to.
-    let importers: BTreeSet<_> = imports.iter().map(|it| it.0).collect();
-    for file in importers.into_iter().filter_map(|it| sources.get(it)) {
+    // A name may come from any star import of the file that it was traced to, and a star import may change any setting.
+    let mut pending: Vec<_> = imports.iter().map(|it| it.0).collect();
+    pending.extend(files.iter().map(|it| it.id).filter(|_| language == Language::Python));
+    let mut seen = BTreeSet::new();
+    while let Some(id) = pending.pop() {
+        let Some(file) = sources.get(id).filter(|_| seen.insert(id)) else { continue };
         let program = read(file, language, sources);
         let stars = program.imports.iter().filter(|it| it.name.as_deref() == Some("*") && it.local.is_none());
         imports.extend(stars.map(|it| (file.id, it.module.clone())));
+        pending.extend(program.stars.iter().filter_map(|it| it.file));
     }
     let names = others.iter().copied().chain(sources.files().iter().map(|it| &*it.name));
     let modules = Modules::new(language, names);

@@ -24,6 +24,7 @@ mod heap;
 mod branches;
 mod aliases;
 mod statements;
+mod optional_imports;
 mod expressions;
 mod variables;
 mod members;
@@ -40,6 +41,7 @@ pub(crate) use definition::{Definition, DefinitionKind};
 pub(crate) use fallbacks::fallbacks;
 pub(crate) use guard::{Guard, survivors};
 pub(crate) use missing::needed_files;
+pub(crate) use modules::is_library;
 pub(crate) use paths::{is_module, nearest};
 pub(crate) use statement::{Given, Origin, Reference, Role, SPREAD, Statement, option, spread};
 pub(crate) use walk::{Visit, path_of, walk};
@@ -86,6 +88,8 @@ pub(crate) struct Program {
     pub(crate) definitions: Vec<Rc<Definition>>,
     /// Every import and `require`, in source order.
     pub(crate) imports: Vec<Import>,
+    /// Python's `from module import *`, in the order in which they run.
+    pub(crate) stars: Vec<StarImport>,
     pub(crate) error: Option<SyntaxError>,
     /// The environment variables that count as their fallback, by the position of that fallback.
     fallbacks: BTreeMap<usize, Rc<str>>,
@@ -103,6 +107,17 @@ pub(crate) struct Import {
     pub(crate) local: Option<String>,
     /// The input that `module` resolves to.
     pub(crate) file: Option<FileId>,
+}
+
+/// One `from module import *`.
+#[derive(Clone, Debug)]
+pub(crate) struct StarImport {
+    /// As it is written, such as `.local`.
+    pub(crate) module: String,
+    /// The input that `module` resolves to.
+    pub(crate) file: Option<FileId>,
+    pub(crate) span: Span,
+    pub(crate) guard: Guard,
 }
 
 impl Program {

@@ -22,6 +22,11 @@ pub(super) struct Modules {
     by_suffix: BTreeMap<String, Vec<String>>,
 }
 
+/// Whether a Python module is part of a well-known library.
+pub(crate) fn is_library(module: &str) -> bool {
+    PYTHON_LIBRARIES.contains(&module.split('.').next().unwrap_or_default())
+}
+
 fn directory(path: &str) -> &str {
     path.rsplit_once('/').map_or("", |it| it.0)
 }
@@ -116,8 +121,7 @@ impl Modules {
             }
             return Vec::from_iter(self.file(importer, &relative));
         }
-        let package = path.split('/').next().unwrap_or_default();
-        if PYTHON_LIBRARIES.contains(&package) || !self.by_suffix.contains_key(suffix(&path, 1)) {
+        if is_library(module) || !self.by_suffix.contains_key(suffix(&path, 1)) {
             return Vec::new();
         }
         // `sys.path` is not known. It usually has a directory above the importer, and never that of a package.

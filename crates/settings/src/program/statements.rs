@@ -1,11 +1,12 @@
 //! Evaluates statements and control flow.
 
+use super::Language;
 use super::branches::Changes;
 use super::evaluator::Evaluator;
 use super::guard::Condition;
 use super::heap::{Kind, ScopeKind};
+use super::optional_imports::suppresses;
 use super::value::Val;
-use super::{Language, path_of};
 use syntax::ast::{Expr, ExprKind, Stmt, StmtKind};
 
 /// Whether a block never runs to its end.
@@ -18,16 +19,6 @@ pub(super) fn exits(body: &[Stmt]) -> bool {
         StmtKind::Other(blocks) => blocks.len() > 1 && blocks.iter().all(|it| exits(it)),
         _ => false,
     })
-}
-
-/// Whether a block is Python's `with suppress(…):`, which is a `try`.
-fn suppresses(body: &[Stmt]) -> bool {
-    let Some(StmtKind::Expr(Expr { kind: ExprKind::Call { callee, .. }, .. })) =
-        body.first().map(|it| &it.kind)
-    else {
-        return false;
-    };
-    path_of(callee).is_some_and(|it| matches!(&*it, "suppress" | "contextlib.suppress"))
 }
 
 impl<'a> Evaluator<'a> {
@@ -97,9 +88,9 @@ impl<'a> Evaluator<'a> {
             }
             StmtKind::Throw(value) => _ = value.as_ref().map(|it| self.evaluate(it)),
             StmtKind::If { test, then, otherwise } => self.condition(test, then, otherwise),
-            StmtKind::Block(body) if suppresses(body) => self.repeated([body]),
+            StmtKind::Block(body) if suppresses(body) => self.suppressing_block(body),
             StmtKind::Block(body) => self.nested_block(body),
-            StmtKind::Other(blocks) => self.repeated(blocks),
+            StmtKind::Other(blocks) => self.other_blocks(blocks),
             StmtKind::Outer(names) => {
                 self.frame.outer_names.extend(names.iter().map(|it| it.as_str().into()));
             }
@@ -133,7 +124,7 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Evaluates blocks that may each run any number of times, or in part.
-    pub(super) fn repeated(&mut self, blocks: impl IntoIterator<Item = &'a Vec<Stmt>>) {
+    pub(super) fn repeated(&mut self, blocks: impl IntoIterator<Item = &'a [Stmt]>) {
         let start = self.heap.tick();
         self.heap.region.loops.push(start);
         for body in blocks {

@@ -1,15 +1,12 @@
 //! Divides a repository's source files among its applications.
 
-use crate::relevance::is_test;
 use crate::source::SourceFile;
 use std::collections::BTreeMap;
 
 /// Groups each file with the nearest directory that has a root file, such as the one that creates a Celery app.
 ///
-/// Files that are equally near to several roots belong to none. An application's tests are omitted.
+/// Files that are equally near to several roots belong to none.
 pub(super) fn group(files: Vec<&SourceFile>, is_root: impl Fn(&SourceFile) -> bool) -> Vec<Vec<&SourceFile>> {
-    let has_code = files.iter().any(|it| !is_test(&it.name));
-    let files: Vec<_> = files.into_iter().filter(|it| !has_code || !is_test(&it.name)).collect();
     // For each directory, the distance to the nearest root below it, and that root unless there is a tie.
     let mut owners: BTreeMap<&str, (usize, Option<&str>)> = BTreeMap::new();
     for root in files.iter().copied().filter(|it| is_root(it)).map(SourceFile::directory) {

@@ -141,6 +141,9 @@ fn model(queue: &Queue, job: Option<&Node>, context: &Context) -> QueueModel {
     {
         model.ask(fact, span);
     }
+    if !removal.as_ref().is_some_and(Node::is_map) {
+        model.mark_boolean(&removed);
+    }
     let change = |remedy, name, node: Option<Node>, value: &str| {
         let at = node?.span;
         let text = if is_shorthand(name, at, context.sources) {

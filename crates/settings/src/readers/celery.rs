@@ -4,13 +4,14 @@ use super::celery_config::{Found, NAMES, Site, TRANSPORT_OPTIONS};
 use super::celery_fixes::Editor;
 use super::celery_module::Module;
 use super::celery_project::{Config, annotations, configs, task_options};
+use super::celery_stars::combining_files;
 use super::celery_usage::creates_app;
 use super::celery_values::{command_line_limits, get, possible, value};
 use super::rabbitmq::CONSUMER_TIMEOUT;
 use super::{Context, Reader, Scope, applications, job_severity};
 use crate::Applicability;
 use crate::analysis::{Answer, AnswerKind, Measure};
-use crate::caveat::CELERY_ROUTING;
+use crate::caveat::{CELERY_ROUTING, REDIS_EVICTION, UNREAD_MODULE};
 use crate::edit::{Edit, Patch, Remedy};
 use crate::fact::{Answers, Fact};
 use crate::model::{Ask, QueueModel};
@@ -28,6 +29,10 @@ const REDIS_TIMEOUT: i64 = 3_600_000;
 const SQS_TIMEOUT: i64 = 1_800_000;
 /// The limit of SQS. On Redis, a longer timeout would delay recovery from a crash too much to suggest it.
 const MAX_TIMEOUT: i64 = 43_200_000;
+/// The URL schemes of a Redis broker.
+const REDIS: [&str; 3] = ["redis", "sentinel", "valkey"];
+/// The name of the timeout's unknown value if the broker, and so its default, is not known.
+const UNKNOWN_BROKER: &str = "broker_url";
 /// The most task names that an app's report lists.
 const MAX_LISTED_TASKS: usize = 3;
 
@@ -64,7 +69,9 @@ fn sets_broker(statement: &Statement) -> bool {
 }
 
 fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
-    let mut modules: Vec<_> = files.iter().map(|it| Module::read(it, context.sources)).collect();
+    let combining = combining_files(files, context.sources);
+    let mut modules: Vec<_> =
+        files.iter().chain(&combining).map(|it| Module::read(it, context.sources)).collect();
     // A wrapper's call stands for its tasks only if none of them is among the inputs.
     let wrapped: BTreeSet<_> =
         modules.iter().flat_map(|it| &it.tasks).flat_map(|it| it.calls.clone()).collect();
@@ -221,11 +228,12 @@ impl Timeout {
                 asked("VisibilityTimeout")
             }
             Some(node) => Fact::seconds(Some(&node), "visibility_timeout", None, answers),
-            None if is(&["redis", "sentinel", "valkey"]) => Fact::default(REDIS_TIMEOUT),
+            None if is(&REDIS) => Fact::default(REDIS_TIMEOUT),
             None if is(&["sqs"]) => Fact::default(SQS_TIMEOUT),
             None => {
                 range = (SQS_TIMEOUT, REDIS_TIMEOUT);
-                Fact::Unknown("broker_url".to_owned())
+                let answer = answers.value("visibility_timeout");
+                answer.map_or(Fact::Unknown(UNKNOWN_BROKER.to_owned()), |it| Fact::default(it * 1000))
             }
         };
         Timeout { range: fact.known().map_or(range, |it| (it, it)), fact, span, is_rabbitmq }
@@ -234,9 +242,26 @@ impl Timeout {
     /// Whether a duration exceeds the timeout. If that depends on a missing value, the model asks for it.
     fn is_exceeded(&self, duration: i64, model: &mut QueueModel) -> bool {
         if duration > self.range.0 && duration <= self.range.1 {
-            model.ask(&self.fact, self.span);
+            self.ask(model);
         }
         duration > self.range.1
+    }
+
+    fn has_unknown_broker(&self) -> bool {
+        matches!(&self.fact, Fact::Unknown(name) if name == UNKNOWN_BROKER)
+    }
+
+    /// An answer cannot be a URL, so for an unknown broker this asks for the timeout itself.
+    fn ask(&self, model: &mut QueueModel) {
+        const ID: &str = "value:visibility_timeout";
+        if !self.has_unknown_broker() {
+            model.ask(&self.fact, self.span);
+        } else if model.asks.iter().all(|it| it.id != ID) {
+            model.asks.push(Ask {
+                span: self.span,
+                ..Ask::new(ID, AnswerKind::Seconds, Vec::new()).missing(UNKNOWN_BROKER)
+            });
+        }
     }
 
     fn is_editable(&self) -> bool {
@@ -297,6 +322,14 @@ fn model(name: &str, span: Span, found: &[Found], context: &Context) -> QueueMod
     ];
     job_severity::rate_redelivery(&mut model, SQS_TIMEOUT);
     model.caveat(CELERY_ROUTING);
+    model.caveats.extend(found.iter().filter_map(|it| Some(UNREAD_MODULE.about(it.unread_module.as_ref()?))));
+    if get(found, "broker_url")
+        .as_ref()
+        .and_then(Node::text)
+        .is_some_and(|url| REDIS.iter().any(|it| url.starts_with(it)))
+    {
+        model.caveat(REDIS_EVICTION);
+    }
     model.state_fallbacks(place("broker_url"), Language::Python, context.sources);
     model
 }
@@ -312,8 +345,9 @@ fn add_countdown(
     let timeout = Timeout::of(found, context.answers);
     let written = Fact::seconds(longest, "countdown", None, context.answers);
     let answer = context.answers.number("countdowns").map(|it| it * 1000);
+    // A countdown that equals the timeout leaves no time to acknowledge the task.
     if let Some(delay) = answer.max(written.known())
-        && timeout.is_exceeded(delay, app)
+        && timeout.is_exceeded(delay.saturating_add(1), app)
     {
         app.behavior.wait_may_outlive = true;
         let editor = Editor { sources: context.sources, found };
@@ -323,16 +357,19 @@ fn add_countdown(
         if let Some(countdown) = longest.filter(|_| written.known() == Some(delay)) {
             app.point(&wait_outlives_lease::RULE, countdown.span);
         }
-    } else if answer.is_none() && timeout.fact.known().is_some() && !app.behavior.run_may_outlive {
+    } else if answer.is_none()
+        && (timeout.fact.known().is_some() || (timeout.has_unknown_broker() && unknown.is_some()))
+        && !app.behavior.run_may_outlive
+    {
         let waits = Behavior { wait_may_outlive: true, ..app.behavior };
         let ask =
-            Ask::new("countdowns", AnswerKind::Seconds, vec![(Answer::More, waits, timeout.fact.known())]);
+            Ask::new("countdowns", AnswerKind::Seconds, vec![(Answer::More, waits, Some(timeout.range.0))]);
         app.asks.push(match unknown {
             Some(delay) => Ask { span: Some(delay.span), ..ask.missing("countdown") },
             None => ask,
         });
     } else if answer.is_none() && unknown.is_some() && !app.behavior.run_may_outlive {
-        app.ask(&timeout.fact, timeout.span);
+        timeout.ask(app);
     }
     if written.is_set() {
         app.facts.push((SettingId::DELIVERY_DELAY, written));

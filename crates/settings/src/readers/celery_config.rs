@@ -91,6 +91,10 @@ pub(super) struct Found {
     /// The text before and after the name in an assignment's target; `None` for an argument or dictionary entry.
     pub(super) target: Option<(String, String)>,
     pub(super) at: usize,
+    /// The offset in its module at which it takes effect, which for a function is that of the call.
+    pub(super) position: usize,
+    /// The star import that it stands for, if that module was not read.
+    pub(super) unread_module: Option<String>,
     pub(super) node: Node,
 }
 
@@ -119,6 +123,8 @@ impl Found {
             site,
             target: None,
             at,
+            position: 0,
+            unread_module: None,
             node: node.clone(),
         })
     }

@@ -85,6 +85,7 @@ impl<'a> Module<'a> {
             }
             for setting in &mut module.settings[known..] {
                 setting.guard = guard.clone();
+                setting.position = schedule.position(statement);
                 if setting.site != Site::Constructor {
                     setting.is_conditional = statement.is_conditional;
                     setting.is_global = statement.scope.is_none();

@@ -2,12 +2,14 @@
 
 use super::celery_config::{Found, NAMES, Naming, Site, entries, unresolved};
 use super::celery_module::Module;
+use super::celery_stars::{Expansion, base_classes, is_combining};
 use super::celery_tasks::Task;
 use crate::program::{self, Language, Reference, SPREAD, is_module, nearest};
 use crate::source::{SourceFile, Sources, Span};
+use crate::tree::Node;
 use std::collections::BTreeSet;
 
-/// The most base classes or star imports that are followed.
+/// The most base classes of a task that are followed.
 const MAX_ANCESTORS: usize = 16;
 
 /// The settings of an app, and the tasks that run with them.
@@ -56,6 +58,14 @@ fn has_settings(module: &Module, namespace: Option<&str>) -> bool {
     settings.any(|it| NAMES[..7].iter().any(|name| name.0 == it.key))
 }
 
+/// Whether a module has settings of its own, or combines modules of which one has.
+fn is_settings_module(module: &Module, namespace: Option<&str>, all: &[&Module]) -> bool {
+    let is_imported = |it: &Module| module.program.stars.iter().any(|star| star.file == Some(it.file.id));
+    has_settings(module, namespace)
+        || (is_combining(&module.program)
+            && all.iter().any(|it| is_imported(it) && has_settings(it, namespace)))
+}
+
 pub(super) fn configs<'a>(modules: &'a [Module<'a>], sources: &Sources) -> Vec<Config<'a>> {
     let (apps, others): (Vec<_>, Vec<_>) =
         modules.iter().partition(|it| it.app.is_some() || it.source.is_some());
@@ -65,6 +75,11 @@ pub(super) fn configs<'a>(modules: &'a [Module<'a>], sources: &Sources) -> Vec<C
     let changes: Vec<_> = changes.filter(|it| it.1.site == Site::Conf).collect();
     for app in &apps {
         let mut own = app.settings.clone();
+        if app.source.as_ref().and_then(Node::name) == Some("__name__") {
+            let mut expansion = Expansion::new(&others, sources);
+            own = expansion.settings(app.file, &own);
+            loaded.extend(expansion.parts);
+        }
         own.retain(|it| it.site != Site::Module || app.source.is_some());
         for (file, setting) in changes.iter().filter(|it| it.0 != app.file.id) {
             let Reference { created_by, passed, parameter, .. } = setting.owner;
@@ -80,7 +95,7 @@ pub(super) fn configs<'a>(modules: &'a [Module<'a>], sources: &Sources) -> Vec<C
             let base = reexported_module(app, &others, sources);
             let candidates = others.iter().filter(|it| {
                 (loads(app, name, it) || base.is_some_and(|base| base.id == it.file.id))
-                    && has_settings(it, app.namespace.as_deref())
+                    && is_settings_module(it, app.namespace.as_deref(), &others)
             });
             let candidates = nearest(app.file, candidates.map(|it| (it.file, *it)));
             variants = environments(&candidates, &others, sources);
@@ -98,6 +113,7 @@ pub(super) fn configs<'a>(modules: &'a [Module<'a>], sources: &Sources) -> Vec<C
                 variants.splice(..0, environments(&[default], &others, sources));
             }
             loaded.extend(variants.iter().flat_map(|it| &it.1).map(|it| it.node.span.file));
+            loaded.extend(variants.iter().map(|it| it.0.file.id));
             let is_local = name == "__name__"
                 || app.defines_class(name)
                 || own.iter().any(|it| it.site == Site::Module && it.key == "broker_url");
@@ -128,8 +144,11 @@ pub(super) fn configs<'a>(modules: &'a [Module<'a>], sources: &Sources) -> Vec<C
             variants.into_iter().map(|(_, settings)| Config::new(app, &[settings, own.clone()].concat())),
         );
     }
-    let rest: Vec<_> =
-        others.iter().copied().filter(|it| !loaded.contains(&it.file.id) && has_settings(it, None)).collect();
+    let rest: Vec<_> = others
+        .iter()
+        .copied()
+        .filter(|it| !loaded.contains(&it.file.id) && is_settings_module(it, None, &others))
+        .collect();
     configs.extend(
         environments(&rest, &others, sources).iter().map(|(module, settings)| Config::new(module, settings)),
     );
@@ -167,8 +186,11 @@ fn reexported_module<'a>(app: &Module, modules: &[&Module], sources: &'a Sources
     let file = sources.get(app.source_file?)?;
     let has_own =
         modules.iter().any(|it| it.file.id == file.id && has_settings(it, app.namespace.as_deref()));
-    match extended_modules(file, sources)[..] {
-        [Ok(base)] if !has_own => Some(base),
+    let program = program::read(file, Language::Python, sources);
+    match (&program.stars[..], &base_classes(file, &program, sources)[..]) {
+        _ if has_own => None,
+        ([star], []) => sources.get(star.file?),
+        ([], [base]) => Some(base),
         _ => None,
     }
 }
@@ -188,17 +210,6 @@ fn loads(app: &Module, source: &str, module: &Module) -> bool {
         || (module.defines_class(source) && !app.defines_class(source))
 }
 
-/// The modules that a settings module builds on, by `import *` or a base class. An error names a star import that is no input.
-fn extended_modules<'a>(file: &SourceFile, sources: &'a Sources) -> Vec<Result<&'a SourceFile, String>> {
-    let program = program::read(file, Language::Python, sources);
-    let stars = program.imports.iter().filter(|it| it.name.as_deref() == Some("*")).map(|it| {
-        it.file.and_then(|id| sources.get(id)).ok_or_else(|| it.module.trim_start_matches('.').to_owned())
-    });
-    let bases = program.definitions.iter().filter(|it| it.parent.is_none()).flat_map(|it| &it.bases);
-    let bases = bases.filter_map(|it| sources.get(it.1.definition?.file)).filter(|it| it.id != file.id);
-    stars.chain(bases.map(Ok)).take(MAX_ANCESTORS).collect()
-}
-
 /// The settings of each candidate that no other one extends.
 fn environments<'a>(
     candidates: &[&'a Module<'a>],
@@ -208,22 +219,10 @@ fn environments<'a>(
     let mut bases = BTreeSet::new();
     let mut result = Vec::new();
     for &candidate in candidates {
-        let (mut settings, mut seen, mut pending) = (Vec::new(), BTreeSet::new(), vec![candidate.file]);
-        while let Some(file) = pending.pop().filter(|_| seen.len() < MAX_ANCESTORS) {
-            if !seen.insert(file.id) {
-                continue;
-            }
-            let module = [&candidate].into_iter().chain(all).find(|it| it.file.id == file.id);
-            settings.splice(..0, module.into_iter().flat_map(|it| it.settings.clone()));
-            for base in extended_modules(file, sources) {
-                match base {
-                    Ok(base) => pending.push(base),
-                    Err(name) => _ = settings.splice(..0, unresolved(&name, file.start(), Site::Module)),
-                }
-            }
-        }
+        let mut expansion = Expansion::new(all, sources);
+        let settings = expansion.settings(candidate.file, &candidate.settings);
         if !bases.contains(&candidate.file.id) {
-            bases.extend(seen.into_iter().filter(|it| *it != candidate.file.id));
+            bases.extend(expansion.parts.into_iter().filter(|it| *it != candidate.file.id));
         }
         result.push((candidate, settings));
     }

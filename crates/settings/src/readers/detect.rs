@@ -5,7 +5,7 @@ use super::{
     spring, terraform,
 };
 use crate::error::{ErrorKind, SyntaxError};
-use crate::relevance::{FileType, is_cdk, limits_celery, mentions_process};
+use crate::relevance::{FileType, declares_amqp_queue, is_cdk, limits_celery, mentions_process};
 use crate::source::{SourceFile, Sources};
 use crate::tree::Node;
 use crate::{hcl, properties};
@@ -34,6 +34,9 @@ pub(crate) fn detect(file: &SourceFile, sources: &Sources) -> Result<Vec<&'stati
         }
         file_type => return by_structure(file, sources, file_type == Some(FileType::Document)),
     };
+    if reader.is_none() && declares_amqp_queue(&file.name, text) {
+        return Err(SyntaxError { kind: ErrorKind::AmqpSource, at: 0 });
+    }
     reader.map(|it| vec![it]).ok_or_else(|| unrecognized(text))
 }
 

@@ -15,6 +15,7 @@ mod celery_delays;
 mod celery_fixes;
 mod celery_module;
 mod celery_project;
+mod celery_stars;
 mod celery_tasks;
 mod celery_usage;
 mod celery_values;
@@ -78,10 +79,13 @@ pub(crate) struct Context<'a> {
 impl Reader {
     /// Reads one project. It is called again with sample answers if values are unresolved.
     pub(crate) fn read(&self, files: &[&SourceFile], context: &Context) -> Result<Vec<QueueModel>, Error> {
-        match self.scope {
+        let read = |context: &Context| match self.scope {
             Scope::File(read) => Ok(files.iter().flat_map(|file| read(file, context)).collect()),
             Scope::Project { read, .. } => read(files, context),
-        }
+        };
+        let mut models: Vec<_> = read(context)?;
+        crate::scoped_answers::apply(&mut models, files, context, read)?;
+        Ok(models)
     }
 
     /// Divides the files of this system into what is read at once.
@@ -102,6 +106,11 @@ pub(crate) fn is_aws(system: &str) -> bool {
     matches!(system, "terraform" | "cloudformation" | "serverless" | "attributes")
 }
 
+/// Whether a system is configured in an application's code and files, rather than in a template or an export.
+pub(crate) fn is_application(system: &str) -> bool {
+    matches!(system, "celery" | "bullmq" | "sidekiq" | "spring-kafka")
+}
+
 /// Which of the `others` define settings that the inputs of this language import.
 pub(crate) fn imported_files<'a>(language: Language, sources: &Sources, others: &[&'a str]) -> Vec<&'a str> {
     let is_wanted = match language {
@@ -111,6 +120,7 @@ pub(crate) fn imported_files<'a>(language: Language, sources: &Sources, others: 
         Language::Jvm => return Vec::new(),
     };
     let has_reader = |file: &&SourceFile| detect(file, sources).is_ok_and(|it| !it.is_empty());
-    let files: Vec<_> = sources.files().iter().filter(has_reader).collect();
+    let mut files: Vec<_> = sources.files().iter().filter(has_reader).collect();
+    files.extend(celery_stars::combining_files(&files, sources));
     program::needed_files(&files, language, sources, &is_wanted, others)
 }

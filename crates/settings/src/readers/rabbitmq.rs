@@ -34,8 +34,8 @@ const TEMPORARY_WORDS: &[&str] =
 const COMPLETE_TOPOLOGY: Assumption = Assumption::new(
     "complete_topology",
     Text {
-        en: "No application declares the missing exchange, queue or binding at runtime.",
-        th: "ไม่มี application ใดประกาศ exchange คิว หรือ binding ที่ขาดไปตอน runtime",
+        en: "Assumes that no application declares the missing exchange, queue or binding at runtime.",
+        th: "สมมติว่าไม่มี application ใดประกาศ exchange คิว หรือ binding ที่ขาดไปตอน runtime",
     },
 );
 

@@ -190,6 +190,7 @@ fn model(lineage: &[&Job], span: Span, application: &Application, context: &Cont
             model.asks.push(Ask::value(name).missing(&missing));
         }
     }
+    model.mark_boolean(&keeps);
     let change = |remedy: Remedy, node: Option<&Node>, value: &str| {
         Patch::of(remedy, vec![Edit { at: node?.span, text: value.to_owned() }], None)
     };

@@ -6,7 +6,7 @@ use super::sidekiq::{is_config, setting};
 use super::sidekiq_code::{Schedule, appends_to_queues};
 use super::sidekiq_options::Timing;
 use crate::program::{self, Given, Language, Visit, walk};
-use crate::relevance::{FileType, base_name, is_launcher, is_test, mentions_sidekiq};
+use crate::relevance::{FileType, base_name, is_launcher, mentions_sidekiq};
 use crate::source::{SourceFile, Sources};
 use crate::tree::{Node, Value};
 use std::collections::{BTreeMap, BTreeSet};
@@ -48,7 +48,7 @@ impl Processes {
         for file in sources.files() {
             let is_mentioned = mentions_sidekiq(&file.name, file.text());
             match FileType::of(&file.name) {
-                Some(FileType::Ruby) if is_mentioned && !is_test(&file.name) => all.add_code(file, sources),
+                Some(FileType::Ruby) if is_mentioned => all.add_code(file, sources),
                 Some(FileType::Document) | None if is_config_file(file, sources) => configs.push(file),
                 Some(FileType::Document) | None if is_mentioned => all.add_deployment(file),
                 _ => {}
@@ -166,8 +166,8 @@ impl Processes {
             }
             // A variable that is no flag's value may hold more flags.
             let words: Vec<_> = std::iter::once("").chain(words(arguments)).collect();
-            self.is_incomplete |=
-                words.windows(2).any(|it| it[1].starts_with(['$', '{']) && !it[0].starts_with('-'));
+            let is_variable = |word: &str| ["$", "{{", "{%"].iter().any(|it| word.starts_with(it));
+            self.is_incomplete |= words.windows(2).any(|it| is_variable(it[1]) && !it[0].starts_with('-'));
         }
     }
 

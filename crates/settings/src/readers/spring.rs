@@ -20,7 +20,7 @@ use crate::relevance::base_name;
 use crate::rules::{no_letters, one_try, poison_blocks, poison_loops};
 use crate::source::{SourceFile, Sources, Span};
 use crate::tree::{Node, Value};
-use crate::{Answer, AnswerKind, Assumption, Measure, SettingId, Severity, Text};
+use crate::{Answer, AnswerKind, Assumption, Measure, SettingId, Severity, Text, layout};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 
@@ -33,14 +33,11 @@ pub(super) static READER: Reader = Reader {
 const POLL_INTERVAL: i64 = 300_000;
 const POLL_RECORDS: i64 = 500;
 
-const TEST_SOURCE_SETS: [&str; 5] =
-    ["/src/test/", "/src/it/", "/src/integrationTest/", "/src/integration-test/", "/src/testFixtures/"];
-
 const NO_OTHER_HANDLER: Assumption = Assumption::new(
     "no_other_handler",
     Text {
-        en: "No error handler is defined outside this module's checked files.",
-        th: "ไม่มี error handler อยู่นอกไฟล์ที่ตรวจของ module นี้",
+        en: "Assumes that no error handler is defined outside this module's checked files.",
+        th: "สมมติว่าไม่มี error handler อยู่นอกไฟล์ที่ตรวจของ module นี้",
     },
 );
 
@@ -52,27 +49,19 @@ const FATAL_EXCEPTION: Assumption = Assumption::new(
     },
 );
 
-const TEST_CODE: Assumption = Assumption::new(
-    "test_code",
-    Text {
-        en: "Code under src/test does not run in production.",
-        th: "โค้ดใน src/test ไม่ได้ทำงานบน production",
-    },
-);
-
 const DESERIALIZER_THROWS: Assumption = Assumption::new(
     "deserializer_throws",
     Text {
-        en: "The deserializer throws on malformed input, and no custom code skips the record.",
-        th: "deserializer จะ throw exception เมื่อข้อมูลผิดรูปแบบ และไม่มีโค้ดที่เขียนเองคอยข้าม record นั้น",
+        en: "Assumes that the deserializer throws on malformed input, and that no custom code skips the record.",
+        th: "สมมติว่า deserializer จะ throw exception เมื่อข้อมูลผิดรูปแบบ และไม่มีโค้ดที่เขียนเองคอยข้าม record นั้น",
     },
 );
 
 const LISTENER_ELSEWHERE: Assumption = Assumption::new(
     "listener_elsewhere",
     Text {
-        en: "A listener outside the checked files uses these settings.",
-        th: "มี listener นอกไฟล์ที่ตรวจใช้ค่าเหล่านี้อยู่",
+        en: "Assumes that a listener outside the checked files uses these settings.",
+        th: "สมมติว่ามี listener นอกไฟล์ที่ตรวจใช้ค่าเหล่านี้อยู่",
     },
 );
 
@@ -94,12 +83,8 @@ pub(crate) fn is_program(text: &str) -> bool {
 /// The path up to a Maven or Gradle source set, or else the file's directory.
 fn source_set(file: &SourceFile) -> String {
     let path = format!("/{}/", file.directory().replace('\\', "/"));
-    let end = ["/src/main/"]
-        .iter()
-        .chain(&TEST_SOURCE_SETS)
-        .filter_map(|it| Some(path.rfind(it)? + it.len()))
-        .max();
-    path[..end.unwrap_or(path.len())].to_owned()
+    let parts: Vec<_> = path.split('/').collect();
+    layout::source_set(&parts).map_or_else(|| path.clone(), |at| parts[..=at].join("/") + "/")
 }
 
 fn group(files: Vec<&SourceFile>) -> Vec<Vec<&SourceFile>> {
@@ -208,7 +193,7 @@ impl<'a> Application<'a> {
         if let Some(model) = models.first_mut().filter(|_| has_handler && listener.is_some()) {
             model.caveat(HANDLER_SCOPE);
         }
-        if !has_handler && !self.is_test() && (listener.is_some() || models.is_empty()) {
+        if !has_handler && (listener.is_some() || models.is_empty()) {
             // A listener alone does not show how its application is configured.
             let is_default = listener.is_some()
                 && !self.has_unread_code
@@ -236,10 +221,6 @@ impl<'a> Application<'a> {
         models
     }
 
-    fn is_test(&self) -> bool {
-        TEST_SOURCE_SETS.iter().any(|it| self.source_set.ends_with(it))
-    }
-
     /// A module without listeners may only produce records, or use Kafka Streams.
     fn has_consumer(&self, config: &Node) -> bool {
         if self.source_set.ends_with("/src/main/") {
@@ -247,7 +228,7 @@ impl<'a> Application<'a> {
                 .iter()
                 .any(|it| has_section(config, &format!("spring.kafka.{it}")))
         } else {
-            !self.is_test() && is_properties(config)
+            is_properties(config)
         }
     }
 
@@ -408,7 +389,7 @@ impl<'a> Application<'a> {
         if let Some((part, span)) = open.filter(|_| worst.is_none_or(|it| it.0 != OnMalformed::Throws)) {
             match self.answers.truth(QUESTION) {
                 Some(true) => worst = Some((OnMalformed::Throws, span)),
-                None if !self.is_test() => {
+                None => {
                     let stops = Behavior { failure_stops: true, ..model.behavior };
                     let ask = Ask::new(QUESTION, AnswerKind::Truth, vec![(Answer::Yes, stops, None)]);
                     model.asks.push(ask.missing(&located(
@@ -419,7 +400,7 @@ impl<'a> Application<'a> {
                     // A finding of the same rule would hide the question.
                     worst = None;
                 }
-                _ => {}
+                Some(false) => {}
             }
         }
         let Some((worst, span)) = worst else { return };
@@ -427,9 +408,6 @@ impl<'a> Application<'a> {
         model.point(&poison_blocks::RULE, span);
         if worst == OnMalformed::MayThrow || self.mentions(&["handleOtherException"]) {
             model.note(&poison_blocks::RULE, DESERIALIZER_THROWS);
-        }
-        if self.is_test() {
-            model.note(&poison_blocks::RULE, TEST_CODE);
         }
     }
 
@@ -527,10 +505,6 @@ impl<'a> Application<'a> {
             if is_explicit {
                 model.note(&poison_loops::RULE, Assumption::EXPLICIT_CHOICE);
             }
-        }
-        if self.is_test() {
-            model.note(&no_letters::RULE, TEST_CODE);
-            model.note(&poison_loops::RULE, TEST_CODE);
         }
         let measure = Measure { attempts: attempts.known().filter(|it| *it > 1), ..Measure::default() };
         model.measures.push((Hazard::FailureDiscarded, measure));

@@ -64,7 +64,10 @@ fn causes_wait(queue: &Queue) -> bool {
     });
     // The batching window leaves the handler less than half of its timeout.
     let is_window_long = value(SettingId::VISIBILITY_TIMEOUT)
-        .zip(value(SettingId::BATCH_WINDOW))
+        .zip(
+            value(SettingId::BATCH_WINDOW)
+                .map(|it| if value(SettingId::BATCH_SIZE) == Some(1) { 0 } else { it }),
+        )
         .zip(value(SettingId::HANDLER_TIMEOUT))
         .is_some_and(|((visibility, window), timeout)| visibility.saturating_sub(window) < timeout / 2);
     // A stated throttling time is a requirement.

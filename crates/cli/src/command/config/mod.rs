@@ -2,14 +2,12 @@
 
 mod baseline;
 mod config_file;
-mod excludes;
 mod fixes;
 mod options;
 mod patch;
-mod paths;
 mod project;
 
-use super::{Arguments, Context, Error, Status, Subcommand};
+use super::{Arguments, Context, Error, Status, Subcommand, excludes, paths};
 use config_file::ConfigFile;
 use project::Project;
 use report::Format;
@@ -39,6 +37,7 @@ fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error
     let mut options = options::parse(arguments, &file)?;
     let project = Project::read(arguments, &file, context)?;
     options.discovered.clone_from(&project.discovered);
+    options.roots = arguments.files().map(str::to_owned).collect();
     options.omit_applied_previews = true;
     if let Some(path) = arguments.get("baseline").filter(|_| !arguments.has("write-baseline")) {
         options.baseline = Some(baseline::read(path, &project, context)?);
@@ -80,6 +79,9 @@ impl Check<'_> {
             (self.fails(&analysis), matches!(arguments.format(), Format::Text | Format::Github))
         };
         let has_fatal_error = self.report_problems(&analysis, is_listed);
+        if arguments.format() != Format::Text || !is_listed {
+            context.eprint(&self.exclude_hints(&analysis));
+        }
         Ok(if has_fatal_error { Status::Error } else { Status::findings_if(fails) })
     }
 
@@ -89,7 +91,23 @@ impl Check<'_> {
             || analysis.queues.iter().flat_map(|it| &it.questions).any(|it| it.missing.is_some());
         let threshold = options::fail_on(self.arguments);
         analysis.diagnostics().any(|(_, it)| it.severity >= threshold)
+            || analysis.errors.iter().any(|it| it.hides_queue)
             || (self.arguments.has("strict") && is_incomplete)
+    }
+
+    /// For each file that fails the run because it cannot be parsed, how to skip it.
+    fn exclude_hints(&self, analysis: &Analysis) -> String {
+        let files = analysis
+            .errors
+            .iter()
+            .filter(|it| it.hides_queue)
+            .filter_map(|it| self.project.files.get(&it.file));
+        let hint = |file: &project::File| {
+            let pattern = excludes::pattern_for(&file.absolute, &self.project.working_directory);
+            let [path, pattern] = [&file.source.name, &pattern].map(|it| report::printable(it));
+            self.context.message("unparsed", &[("path", &path), ("pattern", &pattern)]) + "\n"
+        };
+        files.map(hint).collect()
     }
 
     fn print(&self, analysis: &Analysis) -> Result<(), Error> {
@@ -101,7 +119,8 @@ impl Check<'_> {
         context.print(|output| match arguments.format() {
             Format::Text => {
                 write_text(analysis, detail, context.options, output)?;
-                output.write_all(fixes::hints(analysis, arguments, context).as_bytes())
+                output.write_all(fixes::hints(analysis, arguments, context).as_bytes())?;
+                output.write_all(self.exclude_hints(analysis).as_bytes())
             }
             Format::Json if self.project.has_directory => {
                 write_project_json(analysis, context.options.language, output)
@@ -117,7 +136,8 @@ impl Check<'_> {
             |id: &str| self.arguments.all("answer").filter_map(options::answer).any(|it| it.0 == id);
         let is_misspelt = |id: &str| {
             let mut questions = analysis.queues.iter().flat_map(|it| &it.questions);
-            is_flag(id) && questions.any(|it| strsim::levenshtein(&it.id, id) <= options::MAX_TYPOS)
+            let is_close = |other: &String| strsim::levenshtein(other, id) <= options::MAX_TYPOS;
+            is_flag(id) && questions.any(|it| is_close(&it.id) || it.answer_id.as_ref().is_some_and(is_close))
         };
         let mut unused = analysis.warnings.iter().filter(|it| it.kind == ErrorKind::UnusedAnswer);
         unused

@@ -1,11 +1,12 @@
 //! Reads the files to check: those that the user names, and the relevant ones in directories.
 
 use super::config_file::ConfigFile;
-use super::excludes::Excludes;
-use super::{options, paths};
+use super::options;
 use crate::command::context::{MIB, Source};
-use crate::command::{Arguments, Context, Error};
-use crate::host::{FileKind, walk_excluding};
+use crate::command::directory::{self, DirectoryEntry, display_name};
+use crate::command::excludes::Excludes;
+use crate::command::{Arguments, Context, Error, paths};
+use crate::host::FileKind;
 use report::printable;
 use settings::{
     Input, MAX_FILE_SIZE, MAX_PLAN_SIZE, is_candidate, is_relevant, names_queue_system, referenced_files,
@@ -61,7 +62,7 @@ impl Project {
     ) -> Result<Self, Error> {
         let host = context.host;
         let working_directory = host.canonicalize(".").unwrap_or_default();
-        let excludes = Excludes::new(arguments, file, &working_directory)?;
+        let excludes = Excludes::new(arguments, &working_directory, (&file.directory, &file.exclude))?;
         let (directories, files): (Vec<_>, Vec<_>) =
             arguments.files().filter(|it| *it != "-").partition(|it| host.read_dir(it).is_ok());
         let mut project =
@@ -117,17 +118,13 @@ impl Project {
     }
 
     fn add_directory(&mut self, root: &str, excludes: &Excludes, context: &Context<'_>) -> Result<(), Error> {
-        let unreadable = |cause| Error::io("cannot_read", root, &cause);
-        let absolute_root = context.host.canonicalize(root).map_err(unreadable)?;
-        let is_excluded = |path: &str, is_directory| excludes.contains(path, is_directory);
-        for entry in walk_excluding(context.host, root, &is_excluded).map_err(unreadable)? {
-            let rest = entry.path.strip_prefix(root.trim_end_matches('/')).unwrap_or(&entry.path);
-            let absolute = [absolute_root.trim_end_matches('/'), rest].concat();
+        for DirectoryEntry { name, absolute, kind, is_test, .. } in directory::list(root, excludes, context)?
+        {
             if self.seen.contains(&absolute) {
                 continue;
             }
-            let name = display_name(&entry.path);
-            match entry.kind.and_then(|kind| load(name, kind, context)) {
+            let name = name.as_str();
+            match kind.and_then(|kind| load(name, kind, context)) {
                 Ok(Entry::Unrelated) => continue,
                 Ok(Entry::Rejected) => {
                     self.rejected.insert(name.to_owned(), absolute.clone());
@@ -140,7 +137,7 @@ impl Project {
                     context.notify(key, &[("path", &printable(name)), ("limit", &(MAX_FILE_SIZE / MIB))]);
                 }
                 Err(cause) => {
-                    self.has_unreadable = true;
+                    self.has_unreadable |= !is_test;
                     context.report(&Error::io("cannot_read", name, &cause));
                 }
             }
@@ -172,8 +169,4 @@ fn load(path: &str, kind: FileKind, context: &Context<'_>) -> io::Result<Entry> 
         },
         _ => Entry::Skipped("skipped.special"),
     })
-}
-
-fn display_name(path: &str) -> &str {
-    path.strip_prefix("./").map_or(path, |rest| rest.trim_start_matches('/'))
 }

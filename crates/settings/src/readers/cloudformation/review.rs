@@ -2,13 +2,14 @@
 
 use super::Template;
 use super::resources::type_of;
+use crate::caveat::CONDITIONAL_SOURCE;
 use crate::edit::Patch;
 use crate::fact::Fact;
-use crate::model::QueueModel;
+use crate::model::{Ask, QueueModel};
 use crate::rules::{no_letters, poison_blocks, push_drops};
 use crate::source::Span;
 use crate::tree::{Member, Node};
-use crate::{Applicability, Assumption, Rule, Text};
+use crate::{AnswerKind, Applicability, Assumption, Rule, Text};
 use std::collections::BTreeMap;
 
 const PARAMETER_DEFAULTS: Assumption = Assumption::new(
@@ -49,6 +50,7 @@ impl Template<'_> {
         });
         let resources: BTreeMap<_, _> = resources.iter().map(|it| (it.name.as_str(), &it.node)).collect();
         for model in models {
+            self.name_conditions(model);
             let resource = resources.get(model.queue.as_str()).copied();
             self.add_assumptions(model, resource, is_synthesized);
             let owners = [Some(model.span), model.dlq_span, model.consumer_span];
@@ -65,6 +67,30 @@ impl Template<'_> {
                 patch.take_if(|it| !keep(it));
             }
         }
+    }
+
+    /// An `Fn::If` that cannot be evaluated is an unknown value that has the name of its condition.
+    fn name_conditions(&self, model: &mut QueueModel) {
+        let is_condition = |name: &str| self.root.at(&["Conditions", name]).is_some();
+        for ask in &mut model.asks {
+            ask.is_boolean |= ask.id.strip_prefix("value:").is_some_and(is_condition);
+        }
+        let is_resource = self.root.at(&["Resources", &model.queue]).is_some();
+        let Some(mapping) = model.consumer.clone().filter(|_| is_condition(&model.queue) && !is_resource)
+        else {
+            return;
+        };
+        let condition = std::mem::replace(&mut model.queue, mapping);
+        let is_of_queue = |name: &str| name.split('.').next() == Some(&condition);
+        model.asks.retain(|it| !it.missing.as_deref().is_some_and(is_of_queue));
+        model.asks.push(Ask { kind: AnswerKind::Truth, ..Ask::value(&condition) });
+        for (_, fact) in &mut model.facts {
+            if matches!(fact, Fact::Unknown(name) if is_of_queue(name)) {
+                *fact = Fact::Unknown(condition.clone());
+            }
+        }
+        model.caveat(CONDITIONAL_SOURCE.about(&condition));
+        model.former_name = Some(condition);
     }
 
     fn add_assumptions(&self, model: &mut QueueModel, resource: Option<&Node>, is_synthesized: bool) {

@@ -1,17 +1,20 @@
 //! `dlq-lab cron`: converts the flags for [`crontab::analyze`] and prints its report.
 
+mod inputs;
+
 use super::context::Source;
 use super::{Arguments, Context, Error, Status, Subcommand, flag, time};
 use crate::host::Stream;
 use crontab::{Analysis, Input, JobOptions, Options};
+use inputs::Inputs;
 use report::{Catalog, Format, printable};
 
 pub(super) static COMMAND: Subcommand = Subcommand {
     name: "cron",
     aliases: &["crontab"],
     messages: Catalog::new(
-        include_str!("../../messages/cron.en.json"),
-        include_str!("../../messages/cron.th.json"),
+        include_str!("../../../messages/cron.en.json"),
+        include_str!("../../../messages/cron.th.json"),
     ),
     formats: &[Format::Text, Format::Json, Format::Csv, Format::Markdown, Format::Sarif],
     flags,
@@ -24,6 +27,7 @@ const LOCAL_ZONE: &str = "";
 fn flags() -> Vec<clap::Arg> {
     vec![
         flag::value("system", "NAME").value_parser(crontab::SYSTEMS.to_vec()).help_heading("schedule"),
+        flag::value("exclude", "PATTERN").help_heading("schedule"),
         flag::switch("user").help_heading("schedule"),
         flag::switch("debian").help_heading("schedule"),
         flag::switch("typed").help_heading("schedule"),
@@ -43,7 +47,7 @@ fn flags() -> Vec<clap::Arg> {
 
 fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error> {
     let options = options(arguments, context)?;
-    let sources = context.read_inputs(arguments)?;
+    let Inputs { sources, is_incomplete } = Inputs::read(arguments, context)?;
     let inputs: Vec<_> = sources.iter().map(Source::input).collect();
     // A host that has no local zone runs on UTC.
     let zones = |name: &str, from, to| {
@@ -52,7 +56,7 @@ fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error
     let analysis =
         crontab::analyze(&inputs, &options, &zones).map_err(|error| convert(&error, &inputs, context))?;
     print(&analysis, arguments.format(), context)?;
-    Ok(Status::findings_if(analysis.has_problems()))
+    Ok(Status::findings_if(analysis.has_problems() || is_incomplete))
 }
 
 fn options(arguments: &Arguments, context: &Context<'_>) -> Result<Options, Error> {

@@ -1,8 +1,6 @@
 //! The paths that a directory walk leaves out, in addition to those in `.gitignore`.
 
-use super::config_file::ConfigFile;
-use super::paths;
-use crate::command::{Arguments, Error};
+use super::{Arguments, Error, paths};
 use ignore::gitignore::{Gitignore, GitignoreBuilder};
 
 /// Installed dependencies and generated copies of a project's own config.
@@ -24,14 +22,15 @@ const DEFAULTS: &[&str] = &[
 pub(super) struct Excludes([(String, Gitignore); 3]);
 
 impl Excludes {
+    /// `configured` is the directory of a config file, and its patterns.
     pub(super) fn new(
         arguments: &Arguments,
-        file: &ConfigFile,
         working_directory: &str,
+        configured: (&str, &[String]),
     ) -> Result<Self, Error> {
         Ok(Excludes([
             (working_directory.to_owned(), compile(arguments.all("exclude"))?),
-            (file.directory.clone(), compile(file.exclude.iter().map(String::as_str))?),
+            (configured.0.to_owned(), compile(configured.1.iter().map(String::as_str))?),
             (String::new(), compile(DEFAULTS.iter().copied())?),
         ]))
     }
@@ -42,6 +41,17 @@ impl Excludes {
         });
         matches.find(|it| !it.is_none()).is_some_and(|it| it.is_ignore())
     }
+}
+
+/// The value of `--exclude` that skips one file, quoted for a shell.
+pub(super) fn pattern_for(absolute: &str, working_directory: &str) -> String {
+    let below = paths::below(working_directory, absolute);
+    let mut pattern = if below.is_some() { "./" } else { "**/" }.to_owned();
+    for character in below.unwrap_or(absolute.trim_start_matches('/')).chars() {
+        pattern.extend("*?[]{}\\".contains(character).then_some('\\'));
+        pattern.push(character);
+    }
+    report::shell_word(&pattern).into()
 }
 
 fn compile<'a>(patterns: impl Iterator<Item = &'a str>) -> Result<Gitignore, Error> {

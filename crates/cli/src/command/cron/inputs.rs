@@ -1,0 +1,188 @@
+//! Reads the files to analyze: those that the user names, and the schedules that are recognized in directories.
+
+use crate::command::context::{MIB, Source};
+use crate::command::directory::{self, DirectoryEntry};
+use crate::command::excludes::{self, Excludes};
+use crate::command::{Arguments, Context, Error, paths};
+use crate::host::FileKind;
+use crontab::{Input, Options, Severity};
+use report::printable;
+use std::collections::BTreeSet;
+use std::io::{self, ErrorKind};
+
+/// The limit for one file in a directory. It is above the analyzer's own, so that a schedule in a larger file is noticed.
+const MAX_FILE_BYTES: usize = 32 * MIB;
+
+/// The limit for all schedule files together.
+const MAX_TOTAL_BYTES: usize = 128 * MIB;
+
+/// Text that shows that a file defines a schedule, even if the file cannot be parsed.
+const DECLARATIONS: [&str; 6] =
+    ["kind: CronJob", "- cron:", "cron(", "ScheduleExpression", "schedule_expression", "@Scheduled"];
+
+pub(super) struct Inputs {
+    pub(super) sources: Vec<Source>,
+    /// Whether a file in a directory may define a schedule but could not be read.
+    pub(super) is_incomplete: bool,
+}
+
+/// What a file in a directory is.
+enum Content {
+    Schedule(Vec<u8>),
+    /// It has text that resembles a schedule, in a place that no reader knows.
+    Unsupported,
+    /// It declares a schedule, but exceeds a limit of the analyzer.
+    TooLarge,
+    Link,
+    Unrelated,
+}
+
+impl Inputs {
+    pub(super) fn read(arguments: &Arguments, context: &Context<'_>) -> Result<Self, Error> {
+        let host = context.host;
+        let (directories, files): (Vec<_>, Vec<_>) =
+            arguments.files().partition(|it| *it != "-" && host.read_dir(it).is_ok());
+        if directories.is_empty() {
+            return Ok(Inputs { sources: context.read_inputs(arguments)?, is_incomplete: false });
+        }
+        let (mut inputs, mut seen) = (Inputs { sources: Vec::new(), is_incomplete: false }, BTreeSet::new());
+        for path in files.into_iter().filter(|it| seen.insert(paths::absolute(it, host))) {
+            inputs.sources.push(context.read((path != "-").then_some(path), MAX_TOTAL_BYTES, 0)?);
+        }
+        let working_directory = host.canonicalize(".").unwrap_or_default();
+        let excludes = Excludes::new(arguments, &working_directory, ("", &[]))?;
+        let mut entries = Vec::new();
+        for root in &directories {
+            entries.extend(directory::list(root, &excludes, context)?);
+        }
+        // A test is read if its own directory is named too.
+        entries.sort_by_key(is_sample);
+        for entry in entries.into_iter().filter(|it| seen.insert(it.absolute.clone())) {
+            inputs.add(entry, &working_directory, context)?;
+        }
+        if inputs.sources.is_empty() {
+            return Err(Error::new("refused", directories.join(", ")).explained_by("no_schedules"));
+        }
+        Ok(inputs)
+    }
+
+    fn add(
+        &mut self,
+        entry: DirectoryEntry,
+        working_directory: &str,
+        context: &Context<'_>,
+    ) -> Result<(), Error> {
+        let is_sample = is_sample(&entry);
+        let DirectoryEntry { name, absolute, kind, .. } = entry;
+        let notify = |key| {
+            let pattern = excludes::pattern_for(&absolute, working_directory);
+            context.notify(key, &[("path", &printable(&name)), ("pattern", &printable(&pattern))]);
+        };
+        match kind.and_then(|kind| load(&name, &absolute, kind, context)) {
+            Ok(Content::Schedule(_)) if is_sample => notify("skipped.test"),
+            Ok(Content::Unrelated) => {}
+            _ if is_sample => {}
+            Ok(Content::Schedule(bytes)) => {
+                if self.sources.iter().map(|it| it.bytes.len()).sum::<usize>() > MAX_TOTAL_BYTES {
+                    return Err(Error::new("too_large", name).with("limit", MAX_TOTAL_BYTES / MIB));
+                }
+                self.sources.push(Source { name, bytes });
+            }
+            Ok(Content::Unsupported) => notify("skipped.unsupported"),
+            Ok(Content::Link) => notify("skipped.link"),
+            Ok(Content::TooLarge) => {
+                self.is_incomplete = true;
+                notify("skipped.large");
+            }
+            Err(cause) => {
+                self.is_incomplete = true;
+                context.report(&Error::io("cannot_read", &name, &cause));
+            }
+        }
+        Ok(())
+    }
+}
+
+/// The jobs of tests and examples do not run, so they must not add to the load.
+fn is_sample(entry: &DirectoryEntry) -> bool {
+    entry.is_test || entry.relative.split('/').any(|it| matches!(it, "examples" | "samples"))
+}
+
+/// What a file's path says about its format.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    /// A crontab, a systemd timer or a timer's drop-in.
+    Schedule,
+    /// A template, a workflow or source code, which may define a schedule.
+    Structured,
+    /// Text, which may be a crontab.
+    Text,
+}
+
+fn kind_of(path: &str) -> Option<Kind> {
+    let mut parts = path.rsplit('/');
+    let (name, directory) = (parts.next()?, parts.next().unwrap_or_default());
+    let extension = name.rsplit_once('.').map_or("", |it| it.1);
+    let is_crontab =
+        name == "crontab" || (matches!(directory, "cron.d" | "crontabs") && !name.starts_with("README"));
+    match extension {
+        "cron" | "crontab" | "timer" => Some(Kind::Schedule),
+        "conf" if directory.ends_with(".timer.d") => Some(Kind::Schedule),
+        "" if is_crontab => Some(Kind::Schedule),
+        "yml" | "yaml" | "json" | "template" | "tf" | "tofu" | "java" | "kt" | "groovy" => {
+            Some(Kind::Structured)
+        }
+        _ if name.starts_with("Jenkinsfile") => Some(Kind::Structured),
+        "" | "txt" | "conf" | "tab" => Some(Kind::Text),
+        _ => name.starts_with("crontab.").then_some(Kind::Text),
+    }
+}
+
+fn load(name: &str, absolute: &str, file_kind: FileKind, context: &Context<'_>) -> io::Result<Content> {
+    let Some(kind) = kind_of(absolute) else { return Ok(Content::Unrelated) };
+    match file_kind {
+        FileKind::File => {}
+        FileKind::Symlink if kind == Kind::Schedule => return Ok(Content::Link),
+        _ => return Ok(Content::Unrelated),
+    }
+    match context.host.read(Some(name), MAX_FILE_BYTES) {
+        Ok(bytes) => Ok(classify(name, kind, bytes)),
+        Err(cause) if cause.kind() == ErrorKind::FileTooLarge => Ok(Content::Unrelated),
+        Err(cause) => Err(cause),
+    }
+}
+
+fn classify(name: &str, kind: Kind, bytes: Vec<u8>) -> Content {
+    let text = scanner::decode(&bytes).text;
+    let code =
+        || text.lines().map(str::trim_start).filter(|it| !it.starts_with('#') && !it.starts_with("//"));
+    let has = |words: &[&str]| code().any(|line| words.iter().any(|it| line.contains(it)));
+    let is_candidate = match kind {
+        Kind::Schedule => !text.trim().is_empty(),
+        Kind::Structured => has(&["cron", "Cron", "schedul", "Schedul", "pollSCM"]),
+        Kind::Text => name.contains("cron") || has(&[" * ", "\t*\t"]),
+    };
+    if !is_candidate || text.contains('\0') {
+        return Content::Unrelated;
+    }
+    let is_declared = kind == Kind::Schedule || (kind == Kind::Structured && has(&DECLARATIONS));
+    let Ok(analysis) = crontab::analyze(&[Input::new(name, &bytes)], &Options::default(), &|_, _, _| None)
+    else {
+        return if is_declared { Content::TooLarge } else { Content::Unrelated };
+    };
+    let file = &analysis.files[0];
+    let has_code = |code: &str| file.diagnostics.iter().any(|it| it.code == code);
+    let is_broken =
+        file.diagnostics.iter().any(|it| it.severity == Severity::Error && it.code != "unrecognized_format");
+    let is_schedule = match kind {
+        Kind::Schedule => true,
+        Kind::Structured if file.system == "unknown" => is_declared && is_broken,
+        Kind::Structured => !has_code("no_schedule"),
+        Kind::Text => file.system == "cron" && !analysis.jobs.is_empty() && !has_code("no_command"),
+    };
+    match is_schedule {
+        true => Content::Schedule(bytes),
+        false if kind == Kind::Structured && has_code("unread_schedule") => Content::Unsupported,
+        false => Content::Unrelated,
+    }
+}
