@@ -88,20 +88,20 @@ pub fn analyze_with_regex(
     engine.validate(analysis)
 }
 
-/// The released entry point accepts any answer ID.
+/// Runs the analysis for the released [`judge`](crate::judge), which accepts any answer ID.
 pub(crate) fn run(inputs: &[Input], answers: &Answers, bounds: Bounds) -> Result<Analysis, Error> {
     Engine { answers: answers.clone(), bounds, ..Engine::new(&Options::default(), builtin_engine)? }
         .run(inputs)
 }
 
-/// What the units of one run share.
+/// The state that all units (independent groups of inputs) of one run share.
 pub(crate) struct Engine<'a> {
     options: &'a Options,
     answers: Answers,
     bounds: Bounds,
     regex: RegexEngine,
     searches: Searches,
-    /// A handler is in another unit than the template that deploys it.
+    /// The Lambda handlers of all inputs. A handler's code is in a different unit from the template that deploys it.
     handlers: HandlerIndex,
     layout: Layout,
     samples: Samples<'a>,

@@ -35,7 +35,7 @@ fn supported_version<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u32, 
     }
 }
 
-/// A merge or an edit may have reordered the file.
+/// Deserializes the findings and sorts them, because a merge or an edit may have reordered the file.
 fn sorted<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Entry>, D::Error> {
     let mut findings = Vec::<Entry>::deserialize(deserializer)?;
     findings.sort_unstable();

@@ -1,21 +1,21 @@
-//! How bad it is assumed to get: what lies beyond is no finding.
+//! The worst-case operating conditions that are assumed. Harm that needs worse conditions is not reported.
 
-/// The bounds within which harm is reported, in milliseconds.
+/// The assumed worst-case durations, in milliseconds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Bounds {
-    /// Nobody reads the queue for up to this long.
+    /// The longest consumer outage.
     pub unread: i64,
-    /// Somebody looks at the dead letters within this.
+    /// The longest time until someone inspects the DLQ.
     pub look: i64,
-    /// All slots of a function are taken for up to this long.
+    /// The longest time that a function is throttled.
     pub busy: i64,
 }
 
-/// A message and its letter live 14 days each; a longer bound says nothing more.
+/// SQS keeps a message for at most 14 days in its queue and 14 in the DLQ, so a longer bound changes nothing.
 const MOST_HOURS: i64 = 28 * 24;
 
 impl Bounds {
-    /// Bounds in hours; what is out of range is the nearest that is in it.
+    /// Creates bounds from hours. Each is clamped to between 0 and 28 days.
     pub fn of_hours(unread: i64, look: i64, busy: i64) -> Self {
         let time = |hours: i64| hours.clamp(0, MOST_HOURS) * 3_600_000;
         Bounds { unread: time(unread), look: time(look), busy: time(busy) }
@@ -23,7 +23,7 @@ impl Bounds {
 }
 
 impl Default for Bounds {
-    /// Four days without a reader, three until somebody looks, an hour without a free slot.
+    /// A four-day outage, three days until the DLQ is inspected, and one hour of throttling.
     fn default() -> Self {
         Bounds::of_hours(96, 72, 1)
     }

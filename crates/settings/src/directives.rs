@@ -151,7 +151,7 @@ impl Outline {
                     break;
                 }
                 if previous.is_decorator && previous.indent == indent {
-                    // What it decorates continues its block.
+                    // A decorator and the statement that it decorates count as one block.
                     previous.is_decorator = content.starts_with('@');
                     first_line = previous.first_line;
                     break;

@@ -38,39 +38,39 @@ pub(crate) struct Patch {
     pub(crate) command: Option<String>,
     /// The new value in milliseconds, if it is a duration.
     pub(crate) duration: Option<i64>,
-    /// It takes precedence if the rule considers the remedy safe.
+    /// The reader's own rating, which applies if the rule considers the remedy safe.
     pub(crate) applicability: Applicability,
-    /// What only the reader knows against applying it without review.
+    /// A reason for review that only the reader knows.
     pub(crate) risk: Option<Risk>,
 }
 
-/// How a file writes a member.
+/// The syntax in which a file writes a setting.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Syntax {
-    /// `name = value`, a line each.
+    /// `name = value`, one per line.
     Terraform,
     /// `"name": value`.
     Json,
-    /// `name: value`, in lines or in braces.
+    /// `name: value`, in block or flow style.
     Yaml,
     /// `name = value` in a script.
     Assignment,
 }
 
-/// A text in place of another.
+/// Replaces a span of a file with new text.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Edit {
     pub(crate) at: Span,
     pub(crate) text: String,
 }
 
-/// The settings that stand together, so that one of them can be changed or added.
+/// A block or object of settings, in which a fix can change or add one.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Group {
     pub(crate) syntax: Syntax,
-    /// Name, where it begins, and the place of the value.
+    /// Each setting's name, the offset of that name, and the span of its value.
     pub(crate) members: Vec<(String, usize, Span)>,
-    /// All of the group, with its name and braces.
+    /// The span of the whole group, including its name and braces.
     pub(crate) whole: Span,
 }
 
@@ -85,7 +85,7 @@ impl Group {
         self.members.first().map_or(self.whole.file, |(_, _, value)| value.file)
     }
 
-    /// The edit that gives a setting this value; none where there is nothing to put it beside.
+    /// The edit that changes or adds a setting; `None` if there is no existing member to add it after.
     pub(crate) fn set(&self, text: &str, name: &str, value: &str) -> Option<Edit> {
         if let Some((_, _, at)) = self.members.iter().rev().find(|(it, ..)| it == name) {
             return Some(Edit { at: *at, text: value.to_owned() });
@@ -119,7 +119,7 @@ impl Group {
     }
 }
 
-/// A new line for a setting, written as the line of another one is: `name` and `value` are the places of its parts.
+/// Inserts a setting on a new line, in the style of the existing one whose spans are `name` and `value`.
 pub(crate) fn beside(text: &str, name: Span, value: Span, new: &str, new_value: &str) -> Option<Edit> {
     let space = indent_of_line(text, name.from);
     let start = text[..name.from].rfind('\n').map_or(0, |it| it + 1);
@@ -142,12 +142,12 @@ pub(crate) fn indent_of_line(text: &str, at: usize) -> &str {
     &line[..line.len() - line.trim_start().len()]
 }
 
-/// The end of the line in which a place is, behind a comment that may stand there.
+/// The offset of the end of the line that contains `at`, after any trailing comment.
 pub(crate) fn line_end(text: &str, at: usize) -> usize {
     at + text[at..].find('\n').unwrap_or(text.len() - at)
 }
 
-/// What stands before a member in its line, if that is white space alone.
+/// The indentation before `at`; `None` if anything else precedes it on its line.
 pub(crate) fn indent(text: &str, at: usize) -> Option<&str> {
     // Searching for the start of the line would read all of a minified file.
     let before = text[..at].trim_end_matches(|it: char| it != '\n' && it.is_whitespace());

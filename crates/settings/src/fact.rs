@@ -1,4 +1,4 @@
-//! A setting: its value, and whether the file says it, a default does, or nobody here.
+//! A setting's value and its origin, and the user's answers to open questions.
 
 use crate::expression::MISSING;
 use crate::source::Span;
@@ -7,21 +7,21 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-/// Beyond every valid setting, and small enough for arithmetic in milliseconds.
+/// The limit for an answer: larger than any valid setting, but small enough for arithmetic in milliseconds.
 const MAX_ANSWER: i64 = 1_000_000_000_000;
 
-/// One setting. Durations are in milliseconds, truths are 0 or 1.
+/// The value of one setting. Durations are in milliseconds, and booleans are 0 or 1.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Fact {
-    /// It has this value; without a place it is the system's default.
+    /// The value is known. `place` is its span, or `None` for the system's default.
     Known { value: i64, place: Option<Span> },
-    /// It has a value, and that stands elsewhere: the name by which the file calls it.
+    /// The value is defined outside the inputs, under this name.
     Unknown(String),
     /// It is not set, and has no default.
     Absent,
 }
 
-/// What a person answered, by the id of the question: a number in the unit of the setting, or 1 for yes and 0 for no.
+/// The user's answers, by question ID: a number in the unit of the setting, or 1 for yes and 0 for no.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Answers(Vec<(String, i64, Usage)>);
 
@@ -38,7 +38,7 @@ impl PartialEq for Usage {
 impl Eq for Usage {}
 
 impl Answers {
-    /// Keeps an answer; a later one to the same question counts.
+    /// Stores an answer, replacing any earlier one to the same question.
     pub fn give(&mut self, id: &str, answer: i64) {
         self.0.retain(|(it, ..)| it != id);
         self.0.push((id.to_owned(), answer.clamp(-MAX_ANSWER, MAX_ANSWER), Usage::default()));
@@ -65,7 +65,7 @@ impl Answers {
         scoped.collect()
     }
 
-    /// The setting as a person tries it, and the number where they do; [`Adjustable`](crate::Adjustable) has the id.
+    /// Applies the user's override of an [`Adjustable`](crate::Adjustable) setting. Returns the result and the override, if any.
     pub(crate) fn turned(&self, id: &str, unit: i64, fact: Fact) -> (Fact, Option<i64>) {
         let Some(number) = self.number(id) else { return (fact, None) };
         let place = fact.place();
@@ -87,7 +87,7 @@ impl Answers {
         self.number(id).map(|it| it != 0)
     }
 
-    /// A value that stands elsewhere.
+    /// The user's answer for an unresolved value.
     pub(crate) fn value(&self, name: &str) -> Option<i64> {
         if self.0.is_empty() { None } else { self.number(&format!("value:{name}")) }
     }
@@ -116,7 +116,7 @@ impl Fact {
         matches!(self, Fact::Known { place: None, .. })
     }
 
-    /// A value of a file: absent is the default, and what cannot be read is unknown, never the default.
+    /// Reads a setting from its node. An absent one gets the default; an unreadable one is unknown, never the default.
     fn of(
         node: Option<&Node>,
         name: &str,

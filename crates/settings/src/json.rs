@@ -1,10 +1,10 @@
-//! JSON as a tree with places.
+//! Parses JSON into a value tree with spans.
 
 use crate::error::{ErrorKind, SyntaxError};
 use crate::tree::{DEEPEST, Member, Node, Value, number};
 use scanner::{Scanner, unescape};
 
-/// The values of a text: several may follow each other, as when the answers to several commands are pasted.
+/// Parses every top-level value. There may be several, as when the output of several commands is pasted.
 pub(crate) fn read(text: &str) -> Result<Vec<Node>, SyntaxError> {
     let mut scanner = Scanner::of(text);
     let mut values = Vec::new();
@@ -14,13 +14,13 @@ pub(crate) fn read(text: &str) -> Result<Vec<Node>, SyntaxError> {
     Ok(values)
 }
 
-/// One value that is a whole text.
+/// Parses a text that is exactly one JSON value.
 pub(crate) fn one(text: &str) -> Option<Node> {
     let mut values = read(text).ok()?;
     (values.len() == 1).then(|| values.remove(0))
 }
 
-/// A mistake at the end of the text is a text that was cut.
+/// Reports a syntax error at the end of the text as truncated input.
 fn sharpen(error: SyntaxError, text: &str) -> SyntaxError {
     let is_cut = error.kind == ErrorKind::InvalidJson && text[..].trim_end().len() <= error.at;
     if is_cut { SyntaxError { kind: ErrorKind::UnexpectedEnd, ..error } } else { error }
@@ -74,7 +74,7 @@ fn value(scanner: &mut Scanner, depth: u32) -> Result<Node, SyntaxError> {
                 "false" => Value::Bool(false),
                 _ => match raw.strip_prefix('"').and_then(|it| it.strip_suffix('"')) {
                     Some(inside) => Value::Text(unescape(inside).value.into_owned()),
-                    // A number that is too large or in powers of ten is no setting of time or count.
+                    // A huge number, or one with an exponent, is not a plausible duration or count, so it stays text.
                     None => number(raw).map_or_else(|| Value::Text(raw.to_owned()), Value::Number),
                 },
             }

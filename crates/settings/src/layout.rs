@@ -38,7 +38,7 @@ pub(crate) enum Role {
 pub(crate) struct Layout {
     /// Normalized and sorted.
     roots: Vec<String>,
-    /// The length of the path that all roots share, without its last part. The names in it say nothing about the project.
+    /// The length of the roots' common path without its last part. Directory names in this prefix do not mark a file as a test.
     outside: usize,
 }
 

@@ -1,15 +1,15 @@
-//! Settings of a queue and its function as a link: numbers alone, without a name of whoever made it.
+//! Encodes the settings of an SQS queue and its function as a share link, which has only numbers and no names.
 //!
-//! `1.settings.l60~t300~n5` is a lease of 60 seconds, a timeout of 300 and 5 tries. What is not said is the default.
+//! `1.settings.l60~t300~n5` is a 60 s visibility timeout, a 300 s function timeout and 5 attempts. Omitted settings are defaults.
 
 use crate::analysis::{ConfigValue, Origin};
 use crate::setting::SettingId;
 use std::fmt::Write as _;
 
-/// What every such link begins with.
+/// The prefix of every link.
 const HEAD: &str = "1.settings.";
 
-/// Each setting's letter, and what one of its unit is; a letter, once given, means the same forever.
+/// Each setting's one-character key, and the divisor that gives its unit in a link. A released key must never change meaning.
 const LETTERS: [(char, SettingId, i64); 11] = [
     ('l', SettingId::VISIBILITY_TIMEOUT, 1000),
     ('t', SettingId::HANDLER_TIMEOUT, 1000),
@@ -24,7 +24,7 @@ const LETTERS: [(char, SettingId, i64); 11] = [
     ('m', SettingId::MAX_CONCURRENCY, 1),
 ];
 
-/// The link to settings of AWS; none where one of them stands elsewhere, as no number is known then.
+/// Encodes AWS settings as a link; `None` if one of the values is unknown.
 pub(crate) fn write(settings: &[ConfigValue]) -> Option<String> {
     let mut parts = Vec::new();
     for setting in settings.iter().filter(|it| it.origin != Origin::Unset) {
@@ -34,7 +34,7 @@ pub(crate) fn write(settings: &[ConfigValue]) -> Option<String> {
     Some(format!("{HEAD}{}", parts.join("~")))
 }
 
-/// The settings of a link as Terraform, with names that say nothing; none where it is no such link.
+/// Decodes a link into Terraform with generic resource names; `None` if the link is invalid.
 ///
 /// ```
 /// let text = settings::text_of("1.settings.l60~t300~n5").unwrap();

@@ -28,7 +28,7 @@ pub(crate) struct QueueModel {
     pub(crate) behavior: Behavior,
     pub(crate) margins: Margins,
     pub(crate) aws: crate::aws::Details,
-    /// The threshold of each hazard, should it be reachable.
+    /// The threshold to report for each hazard, if it turns out to be reachable.
     pub(crate) measures: Vec<(Hazard, Measure)>,
     /// The provider's constraints that the config violates.
     pub(crate) violated: Vec<(Constraint, Option<Patch>)>,
@@ -45,7 +45,7 @@ pub(crate) struct QueueModel {
     pub(crate) caveats: Vec<Caveat>,
 }
 
-/// What a reader knows about a rule's finding, should there be one.
+/// An adjustment that a reader makes to a rule's finding, if the rule reports one.
 #[derive(Clone, Debug)]
 pub(crate) enum Qualifier {
     Note(Assumption),
@@ -57,7 +57,7 @@ pub(crate) enum Qualifier {
 impl QueueModel {
     pub(crate) fn new(queue: String, span: Span, behavior: Behavior) -> Self {
         QueueModel {
-            // `${a}-${b}` used to lose its outer braces.
+            // Earlier releases stripped the outer `${` and `}` from a name such as `${a}-${b}`.
             former_name: queue.strip_prefix("${").and_then(|it| it.strip_suffix('}')).map(str::to_owned),
             queue,
             span,
@@ -142,7 +142,7 @@ pub(crate) struct Ask {
     pub(crate) id: String,
     pub(crate) kind: AnswerKind,
     pub(crate) missing: Option<String>,
-    /// Whether a value that is read as a number stands for on or off.
+    /// Whether the value is a boolean, although it is read as a number.
     pub(crate) is_boolean: bool,
     /// The code that makes the value unknown.
     pub(crate) span: Option<Span>,

@@ -1,6 +1,7 @@
-//! Which order of events breaks a promise: every run of one message under the rules that settings make, the shortest first.
+//! Model-checks every order of events for one message under a queue's settings, and finds the shortest trace to each hazard.
 //!
-//! No second enters here. Whether a lease can end during a run is a rule; [`crate::replay`] finds from which number on it holds.
+//! The model has no durations. Whether a lease (a visibility timeout or its equivalent) can expire during processing is a flag;
+//! [`crate::replay`] computes the threshold.
 
 use machine::{Bounds, Check, Model, Transition};
 use serde::Serialize;
@@ -9,81 +10,81 @@ use serde::Serialize;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "each is one thing that can happen or cannot")]
 pub(crate) struct Behavior {
-    /// The queue forgets the message as soon as it is received, so that a reader that is killed loses it.
+    /// The broker deletes the message on delivery, so a consumer crash loses it.
     pub(crate) kill_loses: bool,
-    /// A reader that is killed has its message acknowledged.
+    /// The message is acknowledged when its consumer is killed.
     pub(crate) kill_settles: bool,
-    /// The lease can end while the message is being worked on.
+    /// The lease can expire while the handler is running.
     pub(crate) run_may_outlive: bool,
-    /// A delivery whose lease ended uses up no try.
+    /// A delivery whose lease expired does not count as an attempt.
     pub(crate) lease_end_is_free: bool,
-    /// The lease can end while the message waits in the reader's hands.
+    /// The lease can expire while the received message waits for the handler to start.
     pub(crate) wait_may_outlive: bool,
-    /// There may be no free slot until all tries are used up.
+    /// The consumer may be throttled until all attempts are used up.
     pub(crate) slots_may_lack: bool,
     pub(crate) batch: Batch,
-    /// Deliveries before the message is given up: 1, 2 for any larger number, 0 for no limit.
+    /// The attempt limit: 1 for one attempt, 2 for any larger number, 0 for no limit.
     pub(crate) tries: u8,
-    /// What is given up is kept as a letter.
+    /// A message that uses up its attempts moves to a DLQ.
     pub(crate) has_letters: bool,
     /// The consumer can dead-letter a failed message before any delivery limit is reached.
     pub(crate) may_reject: bool,
-    /// The queue's age ends before the tries do.
+    /// The retention period ends before the attempts are used up.
     pub(crate) ages_first: bool,
-    /// The age of a message that nobody read can end.
+    /// A message can expire before it is ever received.
     pub(crate) unread_may_age: bool,
-    /// A letter can be deleted before somebody looks.
+    /// A message can expire in the DLQ before anyone inspects it.
     pub(crate) letters_may_age: bool,
-    /// No queue takes the letters.
+    /// Dead letters are routed to no queue.
     pub(crate) letters_nowhere: bool,
-    /// A letter can be lost on its way.
+    /// A dead letter can be lost on its way to the DLQ.
     pub(crate) letters_may_drop: bool,
-    /// To read a letter can delete it.
+    /// Inspecting a dead letter can delete it.
     pub(crate) looking_deletes: bool,
     /// The messages behind one that fails have to wait for it.
     pub(crate) is_ordered: bool,
-    /// The order of the messages matters to the work.
+    /// The application depends on message order.
     pub(crate) order_matters: bool,
-    /// The reader stops at the first failure.
+    /// The consumer stops at the first failure.
     pub(crate) failure_stops: bool,
-    /// What fails is skipped or rejected, and nothing keeps it.
+    /// A failed message is skipped or rejected, and is not kept.
     pub(crate) failure_drops: bool,
-    /// The handler tells its failures in a way that nobody reads.
+    /// The handler and the event source mapping disagree on partial batch responses, so failures are acknowledged.
     pub(crate) answer_ignored: bool,
-    /// A reader's filter deletes what another one wants.
+    /// One consumer's filter deletes messages that are meant for another.
     pub(crate) filter_deletes: bool,
     /// A DLQ is set where it is never used.
     pub(crate) dlq_misplaced: bool,
-    /// The message is pushed to the reader, and lies in no queue.
+    /// The message is an asynchronous invocation, with no queue of its own.
     pub(crate) is_pushed: bool,
-    /// The queue deletes what is too much or too old.
+    /// The queue deletes messages beyond its length limit or TTL.
     pub(crate) overflow_deletes: bool,
 }
 
-/// What a failure does to the messages that were received together.
+/// How one failure affects the other messages of its batch.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(crate) enum Batch {
-    /// Nothing: each is alone, or told apart.
+    /// They are unaffected: messages are delivered singly, or failures are reported individually.
     #[default]
     Apart,
-    /// All of them come again, those that succeeded too.
+    /// The whole batch is redelivered, including the messages that succeeded.
     Whole,
-    /// Those behind it in the group are returned without a try, and the receive counts.
+    /// Later messages of the FIFO group are returned unprocessed, and their receive count still rises.
     Behind,
 }
 
-/// One step of a run, as a person would tell it.
+/// An event in the trace of one message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Event {
-    /// A reader receives the message.
+    /// A consumer receives the message.
     Received,
-    /// There is no free slot for it.
+    /// The function is throttled, so the handler does not start.
     TurnedAway,
-    /// The handler begins.
+    /// The handler starts.
     Started,
-    /// The work has its effect.
+    /// The handler performs its side effect.
     Worked,
     /// The message is acknowledged and deleted.
     Settled,
@@ -93,29 +94,29 @@ pub enum Event {
     NeighbourFailed,
     /// The process is killed.
     Killed,
-    /// The lease ends: the message is visible again.
+    /// The visibility timeout or its equivalent expires, so the message can be redelivered.
     LeaseEnded,
-    /// The tries are used up.
+    /// The attempts are used up, or the consumer rejects the message.
     GivenUp,
-    /// The message is older than the queue keeps it.
+    /// The queue's retention period expires.
     AgeEnded,
-    /// The letter is older than the DLQ keeps it.
+    /// The DLQ's retention period expires.
     LetterAgeEnded,
-    /// Somebody looks at the letter.
+    /// Someone inspects the message in the DLQ.
     LookedAt,
-    /// A filter does not want it.
+    /// An event filter discards the message.
     FilteredOut,
-    /// The queue is full, or the message too old for it.
+    /// The message exceeds the queue's length limit or TTL.
     Overflowed,
 }
 
-/// A step, and which delivery of the message it is about, counted from 1; 0 where it is about the message itself.
+/// One step of a trace.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Step {
-    /// What happens.
+    /// The event.
     pub event: Event,
-    /// To which delivery.
+    /// The delivery that the event belongs to, counted from 1; 0 if it concerns the message as a whole.
     pub delivery: u32,
 }
 
@@ -229,7 +230,7 @@ enum Place {
 
 const PLACES: [Place; 5] = [Place::Ready, Place::Leased, Place::Settled, Place::Letter, Place::Gone];
 
-/// How far one delivery of the message is.
+/// The progress of one delivery of the message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Copy {
     None,
@@ -240,7 +241,7 @@ enum Copy {
 
 const COPIES: [Copy; 4] = [Copy::None, Copy::Waiting, Copy::Running, Copy::Worked];
 
-/// Why the message came again.
+/// Why the message was redelivered.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Cause {
     Failure,
@@ -251,11 +252,11 @@ enum Cause {
 
 const CAUSES: [Cause; 4] = [Cause::Failure, Cause::Run, Cause::Wait, Cause::Batch];
 
-/// One message, and at most two deliveries of it at the same time.
+/// The model's state: one message, with at most two concurrent deliveries.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Message {
     place: Place,
-    /// Up to 3: more make no new order.
+    /// The receive count, capped at 3 because higher counts add no new behavior.
     receives: u8,
     copies: [Copy; 2],
     effects: u8,
@@ -329,7 +330,7 @@ impl Model for Behavior {
 }
 
 impl Behavior {
-    /// A run again, to tell which delivery each event is about.
+    /// Replays a trace to label each event with its delivery.
     fn steps(self, events: impl Iterator<Item = Event>) -> Vec<Step> {
         let mut message = self.initial();
         let mut deliveries = [0; 2];
@@ -347,7 +348,7 @@ impl Behavior {
         events.map(step).collect()
     }
 
-    /// Lets something happen; none where it cannot. The answer is what harm it shows.
+    /// Applies an event. Returns the hazards that it causes as a bit mask, or `None` if it cannot occur in this state.
     fn happen(self, it: &mut Message, event: Event) -> Option<u64> {
         let is_given_up = self.tries > 0 && it.receives >= self.tries;
         let find = |it: &Message, wanted: Copy| it.copies.iter().position(|copy| *copy == wanted);
@@ -374,7 +375,7 @@ impl Behavior {
                 let copy = find(it, Copy::Running)?;
                 it.copies[copy] = Copy::Worked;
                 it.effects = 2.min(it.effects + 1);
-                // What works while its letter lies in the DLQ is done twice by a redrive.
+                // If the message is already in the DLQ, a redrive will repeat this side effect.
                 let is_doubled = it.effects == 2 || it.place == Place::Letter;
                 Some(if is_doubled { Self::doubled(*it) } else { 0 })
             }
@@ -423,14 +424,14 @@ impl Behavior {
                         Hazard::CrashAcknowledged
                     }));
                 }
-                // Three times is for ever: nothing counts, so the fourth is as the third.
+                // Without an attempt limit, a third crash counts as an endless loop: every later delivery is the same.
                 let is_endless = self.tries == 0 && !self.ages_first && it.receives == 3;
                 Some(if is_endless { mark(Hazard::RedeliveredForever) } else { 0 })
             }
             Event::LeaseEnded => {
                 let is_running = find(it, Copy::Running).is_some();
                 let is_waiting = find(it, Copy::Waiting).is_some();
-                // What has worked is acknowledged at once: a crash in between is the matter of another lab.
+                // The acknowledgement follows the side effect at once. The `delivery` crate models a crash between them.
                 let is_settling = find(it, Copy::Worked).is_some();
                 let may = (!is_running || self.run_may_outlive)
                     && (!is_waiting || self.wait_may_outlive)
@@ -449,7 +450,7 @@ impl Behavior {
         }
     }
 
-    /// Why an effect came twice.
+    /// The hazard bit for a duplicate side effect, by the cause of the redelivery.
     fn doubled(it: Message) -> u64 {
         match it.cause {
             Cause::Run => mark(Hazard::RedeliveredWhileRunning),
@@ -459,7 +460,7 @@ impl Behavior {
         }
     }
 
-    /// The ways in which a message leaves its queue without being done.
+    /// Applies an event that removes an unacknowledged message from its queue or DLQ.
     fn end(self, it: &mut Message, event: Event, is_given_up: bool) -> Option<u64> {
         let is_idle = it.place == Place::Ready;
         let mut marks = 0;
@@ -533,7 +534,7 @@ mod tests {
         search(behavior).into_iter().map(|(hazard, _)| hazard).collect()
     }
 
-    /// Several tries and a DLQ that keeps its letters.
+    /// A safe behavior: several attempts, and a DLQ that keeps its messages.
     const GOOD: Behavior = Behavior {
         kill_loses: false,
         kill_settles: false,
@@ -563,12 +564,12 @@ mod tests {
     };
 
     #[test]
-    fn good_rules_show_no_harm() {
+    fn a_safe_behavior_has_no_hazards() {
         assert_eq!(codes(GOOD), []);
     }
 
     #[test]
-    fn one_rule_shows_its_own_harm() {
+    fn each_unsafe_setting_causes_only_its_own_hazard() {
         for (behavior, wanted) in [
             (Behavior { run_may_outlive: true, ..GOOD }, Hazard::RedeliveredWhileRunning),
             (Behavior { wait_may_outlive: true, ..GOOD }, Hazard::RedeliveredWhileWaiting),
@@ -588,7 +589,7 @@ mod tests {
     }
 
     #[test]
-    fn the_run_is_the_shortest() {
+    fn finds_the_shortest_trace() {
         let found = search(Behavior { run_may_outlive: true, ..GOOD });
         let run: Vec<_> = found[0].1.iter().map(|it| (it.event, it.delivery)).collect();
         let twice = |delivery| [(Event::Received, delivery), (Event::Started, delivery)];

@@ -37,7 +37,7 @@ impl<'a> Pattern<'a> {
             return Pattern::Linear(regex);
         }
         let (source, flags) = source.strip_prefix("(?i)").map_or((source, ""), |rest| (rest, "i"));
-        // ECMAScript reads an escape that it lacks (`\Q`, `\Z`) as a letter, and a POSIX class as its characters.
+        // ECMAScript reads an unsupported escape (`\Q`, `\Z`) as a literal character, and a POSIX class as a set of characters.
         let is_foreign = |it: char| it.is_ascii_alphabetic() && !"bBdDsSwW".contains(it);
         if source.split('\\').skip(1).any(|it| it.starts_with(is_foreign))
             || [":]", "[]", "[^]"].iter().any(|it| source.contains(it))
@@ -63,7 +63,7 @@ impl<'a> Pattern<'a> {
     }
 }
 
-/// A text that starts every name that this [linear](Pattern::Linear) pattern matches. It may be empty.
+/// The prefix of every name that this [linear](Pattern::Linear) pattern matches. It may be empty.
 pub(crate) fn literal_prefix(source: &str) -> String {
     let mut rest = source.strip_prefix('^').filter(|it| !it.contains('|')).unwrap_or_default().chars();
     let mut prefix = String::new();
@@ -84,7 +84,7 @@ pub(crate) fn literal_prefix(source: &str) -> String {
     prefix
 }
 
-/// Estimates from above the paths through a valid pattern, up to the end of the current group.
+/// An upper bound on the backtracking paths through a valid pattern, up to the end of the current group.
 fn paths(pattern: &mut std::str::Chars, positions: usize) -> usize {
     let (mut alternatives, mut sequence, mut last) = (0_usize, 1_usize, 1_usize);
     while let Some(next) = pattern.next() {
@@ -126,11 +126,11 @@ fn paths(pattern: &mut std::str::Chars, positions: usize) -> usize {
     alternatives.saturating_add(sequence.saturating_mul(last))
 }
 
-/// Whether a routing key fits a binding of a topic exchange: `*` is one word, `#` any number of them.
+/// Whether a routing key matches a binding of a topic exchange: `*` is one word, `#` any number of them.
 pub(crate) fn routes(binding: &str, key: &str) -> bool {
     let binding: Vec<&str> = binding.split('.').collect();
     let key: Vec<&str> = if key.is_empty() { Vec::new() } else { key.split('.').collect() };
-    // Which ends of the key are reached by the binding so far.
+    // `reached[n]` is whether the binding's words so far match the first `n` words of the key.
     let mut reached = vec![false; key.len() + 1];
     reached[0] = true;
     for word in binding {
@@ -152,7 +152,7 @@ mod tests {
     use super::{Pattern, builtin_engine, literal_prefix, routes};
 
     #[test]
-    fn a_policy_fits_as_the_broker_would_say() {
+    fn policy_patterns_match_as_in_the_broker() {
         for (pattern, name, wanted) in [
             (".*", "billing", Some(true)),
             ("^amq\\.", "billing", Some(false)),
@@ -186,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn a_topic_routes_words() {
+    fn topic_wildcards_match_whole_words() {
         for (binding, key, wanted) in [
             ("order.#", "order.paid.eu", true),
             ("order.#", "order", true),

@@ -1,9 +1,9 @@
-//! Java's properties: a name and a value in each line.
+//! Parses Java `.properties` files.
 
 use crate::source::SourceFile;
 use crate::tree::{Member, Node, Value, number};
 
-/// The lines as one flat map; a name may have dots. A text of other lines has no members.
+/// Parses the file into one flat map, whose keys may contain dots. Lines without `=` or `:` are skipped.
 pub(crate) fn read(file: &SourceFile) -> Node {
     let text = file.text();
     let mut members = Vec::new();
@@ -21,7 +21,7 @@ pub(crate) fn read(file: &SourceFile) -> Node {
         let mut value = trimmed[sign + 1..].trim().to_owned();
         let value_at = start + trimmed.len() - trimmed[sign + 1..].trim_start().len();
         let mut end = start + trimmed.len();
-        // A backslash at the end takes the next line along.
+        // A trailing backslash continues the value on the next line.
         while value.ends_with('\\') && !value.ends_with("\\\\") {
             value.pop();
             let Some(next) = lines.next() else { break };
@@ -29,7 +29,7 @@ pub(crate) fn read(file: &SourceFile) -> Node {
             end = at - (next.len() - next.trim_end().len());
             value.push_str(next.trim());
         }
-        // People quote values as in a shell; no setting here has quotes of its own.
+        // Strip shell-style quotes: no setting that is checked has quotes as part of its value.
         let quoted = ['"', '\''].into_iter().find_map(|it| value.strip_prefix(it)?.strip_suffix(it));
         let value = match quoted.unwrap_or(&value) {
             "true" => Value::Bool(true),

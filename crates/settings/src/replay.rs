@@ -1,67 +1,67 @@
-//! From which number on a run does harm: one message is replayed with a duration, and the duration is bisected.
+//! Finds the durations at which harm begins, by simulating one message and bisecting on the duration.
 
 use serde::Serialize;
 
-/// The longest duration that is tried: a message lives 14 days at most, and its letter as long again.
+/// The upper limit of the search. A message lives at most 14 days in its queue and 14 in the DLQ.
 const HORIZON: i64 = 30 * 86_400_000;
 
-/// A queue with a lease, its reader and its DLQ. Durations are in milliseconds.
+/// The timing settings of a queue, its consumer and its DLQ. Durations are in milliseconds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Timing {
-    /// How long a received message is hidden.
+    /// The visibility timeout.
     pub(crate) lease: i64,
-    /// Deliveries before it is moved; none without a DLQ.
+    /// The receive count after which a message moves to the DLQ; `None` without a DLQ.
     pub(crate) tries: Option<i64>,
     /// How long the queue keeps a message.
     pub(crate) retention: i64,
-    /// What the reader takes at most: a full batch is waited for, and then the handler runs.
+    /// The batching window and the handler's timeout.
     pub(crate) run: Option<(i64, i64)>,
-    /// How long the DLQ keeps a letter, and whether its age begins anew there.
+    /// The DLQ's retention period, and whether a message's age resets when it moves there.
     pub(crate) letters: Option<(i64, bool)>,
 }
 
-/// The one thing that takes long.
+/// The simulated delay or outage, with its duration.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Trouble {
-    /// The handler works.
+    /// The handler runs this long.
     Running(i64),
-    /// The batch waits in the reader's hands before a full run.
+    /// The received batch waits this long, and then the handler runs for its full timeout.
     Waiting(i64),
-    /// Every run fails.
+    /// Every attempt fails for this long.
     Failing(i64),
-    /// There is no free slot.
+    /// The function is throttled for this long.
     Busy(i64),
-    /// Nobody reads the queue.
+    /// The consumer is down for this long.
     Unread(i64),
-    /// Nobody reads the queue, and then every run fails.
+    /// The consumer is down for this long, and then every attempt fails.
     UnreadThenFailing(i64),
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum End {
     Done,
-    /// It is delivered again while the first delivery still works.
+    /// The message is redelivered while the first delivery is still being processed.
     Doubled,
-    /// It becomes a letter at this age.
+    /// The message moves to the DLQ at this age.
     Letter(i64),
     Expired,
 }
 
-/// The numbers from which on harm is done, in milliseconds; none where it cannot be done, or a setting is not known.
+/// The thresholds of harm, in milliseconds. Each is `None` if that harm cannot occur or a setting is unknown.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Margins {
-    /// A run that takes longer is done twice.
+    /// If the handler runs longer than this, the message is processed twice.
     pub run_doubled_after: Option<i64>,
-    /// A batch that waits longer, and then runs its full time, is done twice.
+    /// If a batch waits longer than this and then runs for the full timeout, it is processed twice.
     pub wait_doubled_after: Option<i64>,
-    /// If nobody reads for longer, messages are deleted.
+    /// If the consumer is down for longer than this, messages expire.
     pub backlog_lost_after: Option<i64>,
-    /// A dependency that is away for longer dead-letters what came at its beginning.
+    /// If a dependency is down for longer than this, messages from the start of the outage move to the DLQ.
     pub failing_dead_after: Option<i64>,
-    /// If all slots are taken for longer, messages are dead-lettered without a try.
+    /// If the function is throttled for longer than this, messages move to the DLQ unprocessed.
     pub busy_dead_after: Option<i64>,
-    /// The least that a letter is kept.
+    /// How long the DLQ keeps a message in the worst case.
     pub letter_kept: Option<i64>,
 }
 
@@ -91,14 +91,14 @@ impl Timing {
             match takes {
                 Some(time) if time > self.lease => return End::Doubled,
                 Some(_) => return End::Done,
-                // Without a limit nothing but its age ends it.
+                // Without an attempt limit, the message is retried until it expires.
                 None if self.tries.is_none() => age = self.retention,
                 None => age += self.lease.max(1000),
             }
         }
     }
 
-    /// The longest trouble that does not end in this way. Each end is monotone: a longer trouble does not undo it.
+    /// The longest duration of `trouble` that causes no harm. Bisection works because a longer duration never undoes the harm.
     fn longest(&self, trouble: fn(i64) -> Trouble, is_harm: fn(End) -> bool) -> Option<i64> {
         let harms = |time| is_harm(self.replay(trouble(time)));
         if !harms(HORIZON) {
@@ -109,16 +109,16 @@ impl Timing {
             let middle = least + (most - least) / 2;
             if harms(middle) { most = middle } else { least = middle }
         }
-        // The first harmful millisecond, as the setting behind it is written.
+        // Round down to 100 ms, so that the threshold matches the configured value instead of being 1 ms off.
         Some(most / 100 * 100)
     }
 
-    /// Whether what always fails is deleted by its age before it is moved.
+    /// Whether a message that always fails expires before it reaches the DLQ.
     pub(crate) fn dies_first(&self) -> bool {
         self.replay(Trouble::Failing(HORIZON)) == End::Expired
     }
 
-    /// The oldest that a message can be when it becomes a letter, after nobody read for up to `unread`.
+    /// The greatest age at which a message can move to the DLQ, after a consumer outage of up to `unread`.
     pub(crate) fn oldest_letter(&self, unread: i64) -> Option<i64> {
         let age = |time| {
             if let End::Letter(age) = self.replay(Trouble::UnreadThenFailing(time)) {
@@ -136,13 +136,13 @@ impl Timing {
         age(least)
     }
 
-    /// The least that a letter is kept after nobody read for up to `unread`.
+    /// The shortest time that the DLQ keeps a message, after a consumer outage of up to `unread`.
     pub(crate) fn kept(&self, unread: i64) -> Option<i64> {
         let (letters, is_anew) = self.letters?;
         if is_anew {
             return Some(letters);
         }
-        // Tenths of a second are enough, and hide the last millisecond before the age ends.
+        // Round down to 100 ms, because the oldest age can be 1 ms short of the retention period.
         Some((letters - self.oldest_letter(unread)?).max(0) / 100 * 100)
     }
 
@@ -168,7 +168,7 @@ mod tests {
     const HOUR: i64 = 3_600_000;
     const DAY: i64 = 24 * HOUR;
 
-    /// The closed forms, which the replay does not know.
+    /// Compares the simulation with closed-form formulas, which it does not use itself.
     #[test]
     fn the_replay_agrees_with_the_closed_forms() {
         for lease in [1_000, 30_000, 180_000, HOUR] {

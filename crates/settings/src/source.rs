@@ -46,7 +46,7 @@ pub struct Location {
     pub end_column: u32,
 }
 
-/// One input, with `\n` line ends and without what a chat or a diff adds.
+/// One input, with `\n` line ends and without the markup of a pasted chat message or diff.
 #[derive(Debug)]
 pub(crate) struct SourceFile {
     pub(crate) id: FileId,
@@ -324,7 +324,7 @@ mod tests {
     use super::SourceFile;
 
     #[test]
-    fn every_encoding_and_line_end_is_the_same_text() {
+    fn every_encoding_and_line_end_decodes_to_the_same_text() {
         let wide: Vec<u8> = "\u{feff}a = 1\r\nb = 2".encode_utf16().flat_map(u16::to_le_bytes).collect();
         for bytes in [&b"a = 1\nb = 2"[..], b"\xef\xbb\xbfa = 1\r\nb = 2", b"a = 1\rb = 2", &wide, &wide[2..]]
         {

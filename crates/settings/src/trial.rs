@@ -13,7 +13,7 @@ const MAX_CHECKS: usize = 4;
 /// The changed files, by name.
 pub(crate) type Contents = BTreeMap<String, Vec<u8>>;
 
-/// The files of a queue and of its finding, which differ in a shared module, and the fingerprint.
+/// Identifies a finding: its queue's file, its own file (they differ in a shared module), and its fingerprint.
 pub(crate) type Key = [String; 3];
 
 /// A queue's file and name, which an edit does not change.
@@ -46,7 +46,7 @@ pub(crate) struct Candidate<'a> {
 }
 
 impl<'a> Candidate<'a> {
-    /// The longest duration comes first, because it also covers the findings that ask for less.
+    /// The wanted fixes. The longest duration comes first, because it also resolves the findings that need a shorter one.
     pub(crate) fn all(
         analysis: &'a Analysis,
         is_wanted: impl Fn(&QueueReport, &Diagnostic) -> bool,

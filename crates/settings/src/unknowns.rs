@@ -10,10 +10,10 @@ use crate::source::SourceFile;
 use crate::{Answer, AnswerKind, Consequence, Diagnostic, Measure, OpenQuestion, QueueReport, Rule};
 use std::collections::BTreeMap;
 
-/// Booleans, counts and seconds, in ascending order.
+/// The sample values, in ascending order. They cover booleans, counts and seconds.
 const VALUES: [i64; 10] = [0, 1, 2, 5, 10, 60, 600, 3600, 86_400, 1_209_600];
 
-/// What the other unknowns are while one varies.
+/// The values that the other unknowns are held at while one varies.
 const BASELINES: [i64; 2] = [10, 600];
 
 /// Each sample reads the project again, so beyond these limits every value is asked for. The first is per queue.

@@ -1,4 +1,4 @@
-//! Settings: each case is read, found and asked as it says, and each changed line ends its finding.
+//! Runs the cases in `tests/settings` through `judge`: their settings, findings, questions and fixes.
 
 #![expect(clippy::disallowed_methods, reason = "the cases are files")]
 
@@ -37,7 +37,7 @@ fn seconds(time: Option<i64>) -> Value {
     time.map_or(Value::Null, |it| json!(it / 1000))
 }
 
-/// What was found, in the form of the cases.
+/// The findings, formatted for comparison with a case's expected ones.
 fn told(report: &Report) -> BTreeSet<String> {
     let told = |it: &Finding| {
         let code = json!(it.code);
@@ -66,7 +66,7 @@ fn each_case_has_exactly_its_findings() {
 }
 
 #[test]
-fn each_question_is_asked_with_what_its_answers_add() {
+fn each_question_lists_the_findings_that_its_answers_add() {
     let mut wrong = Vec::new();
     for (name, case, text) in cases() {
         let report = judged(&text);
@@ -96,7 +96,7 @@ fn each_question_is_asked_with_what_its_answers_add() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// The name of a setting in the cases, and what one of its unit is.
+/// A setting's key in the case files, and the divisor that converts its value to their unit.
 fn name(name: Name) -> Option<(&'static str, i64)> {
     Some(match name {
         Name::Lease => ("visibility_s", 1000),
@@ -141,7 +141,7 @@ fn each_setting_is_read_and_its_source_known() {
 }
 
 #[test]
-fn the_margins_are_those_of_the_closed_forms() {
+fn margins_match_the_closed_form_values() {
     let mut wrong = Vec::new();
     for (name, case, text) in cases().into_iter().filter(|it| it.1["margins"].is_object()) {
         let margins = judged(&text).hearings[0].margins;
@@ -162,7 +162,7 @@ fn the_margins_are_those_of_the_closed_forms() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// The text with the changed lines in it.
+/// The text with the finding's fix applied.
 fn mended(text: &str, finding: &Finding) -> Option<String> {
     let mend = finding.mend.as_ref().filter(|it| it.line.is_some())?;
     let start: usize = text.split_inclusive('\n').take(mend.line.unwrap() as usize - 1).map(str::len).sum();
@@ -171,7 +171,7 @@ fn mended(text: &str, finding: &Finding) -> Option<String> {
 }
 
 #[test]
-fn each_changed_line_ends_its_finding() {
+fn each_fix_resolves_its_finding() {
     let mut count = 0;
     for (name, _, text) in cases() {
         let text = String::from_utf8(text).unwrap();
@@ -193,7 +193,7 @@ fn each_changed_line_ends_its_finding() {
 }
 
 #[test]
-fn a_comment_is_no_evidence() {
+fn a_commented_out_setting_is_ignored() {
     for (name, _, text) in cases() {
         let text = String::from_utf8(text).unwrap();
         let sign = if name.contains("47") { "//" } else { "#" };
@@ -205,7 +205,7 @@ fn a_comment_is_no_evidence() {
 }
 
 #[test]
-fn an_answer_adds_what_its_question_said() {
+fn an_answer_adds_the_predicted_finding() {
     let (_, _, text) = cases().into_iter().find(|it| it.0.starts_with("13")).unwrap();
     let mut answers = Answers::default();
     answers.give("handler_answers", 1);

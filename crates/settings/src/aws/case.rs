@@ -1,4 +1,4 @@
-//! One queue with one reader: which rules their settings make, what AWS refuses of them, and what must be asked.
+//! Models one SQS queue with one consumer: its behavior, the AWS constraints that it violates, and the open questions.
 
 use super::index::Index;
 use super::{Function, LONGEST_LEASE, LONGEST_RETENTION, Mapping, Queue, Redrive};
@@ -12,7 +12,7 @@ use crate::rules::deploy_refused::Constraint;
 use crate::setting::SettingId;
 use crate::source::{Sources, Span};
 
-/// A queue and its reader, either of which may stand elsewhere.
+/// A queue and its consumer. Either may be defined outside the inputs.
 pub(super) struct Case<'a> {
     pub(super) index: &'a Index<'a>,
     pub(super) editor: Option<&'a dyn super::Editor>,
@@ -24,7 +24,7 @@ pub(super) struct Case<'a> {
     pub(super) mapping: Option<&'a Mapping>,
 }
 
-/// What is known of them: durations in milliseconds.
+/// The resolved settings of a [`Case`]. Durations are in milliseconds.
 pub(super) struct Known<'a> {
     pub(super) name: String,
     pub(super) lease: Fact,
@@ -37,11 +37,11 @@ pub(super) struct Known<'a> {
     pub(super) partial: Fact,
     pub(super) fifo: Fact,
     pub(super) redrive: Redrive,
-    /// The DLQ, where it is in the text.
+    /// The DLQ, if it is defined in the inputs.
     pub(super) dlq: Option<&'a Queue>,
-    /// It is a DLQ itself: what fails in it stays there.
+    /// Whether the queue is itself a DLQ, in which failed messages stay.
     pub(super) is_letterbox: bool,
-    /// Numbers that a person tries: lease, retention, tries, and the DLQ's retention.
+    /// The user's overrides of the visibility timeout, retention period, `maxReceiveCount` and DLQ retention period.
     pub(super) tried: [Option<i64>; 4],
 }
 
@@ -50,7 +50,7 @@ impl Known<'_> {
         self.fifo.known() == Some(1)
     }
 
-    /// None with a value that is not known: no number is worked out then.
+    /// The input for computing thresholds; `None` if a required value is unknown. `letters` is the DLQ's retention period.
     fn timing(&self, letters: Option<i64>, is_lambda: bool) -> Option<Timing> {
         let tries = self.tries.known().filter(|it| *it > 0);
         if self.tries.is_set() && tries.is_none() {
@@ -73,7 +73,7 @@ impl<'a> Case<'a> {
         let known = self.known();
         let timing = known.timing(known.letters.known(), self.mapping.is_some());
         let mut margins = timing.map(|it| it.margins(self.bounds.unread)).unwrap_or_default();
-        // A run that is too long needs the lease alone, whatever else is not known.
+        // This threshold depends only on the visibility timeout, so it is known even if other settings are not.
         margins.run_doubled_after = margins.run_doubled_after.or(known.lease.known());
         if timing.is_none() {
             // A retention period this short is too short whatever the source queue's settings are.
@@ -175,7 +175,7 @@ impl<'a> Case<'a> {
         }
     }
 
-    /// A setting of a queue that is not in the text.
+    /// A duration setting of a queue that is not in the inputs. It is unknown unless the user answered it.
     fn stated(&self, name: &str) -> Fact {
         let answer = self.answers.value(name);
         answer.map_or_else(|| Fact::Unknown(name.to_owned()), |it| Fact::default(it.saturating_mul(1000)))
@@ -186,13 +186,13 @@ impl<'a> Case<'a> {
         let is_lambda = mapping.is_some();
         let run = known.run.known();
         let run_may_outlive = run.zip(margins.run_doubled_after).is_some_and(|(run, after)| run > after);
-        // The bound of a wait is one full run.
+        // Assume that a batch waits for at most one function timeout.
         let wait = run.filter(|_| is_lambda).zip(margins.wait_doubled_after);
         let answer = self.reports_failures().filter(|_| is_lambda);
         let partial = known.partial.known();
         let has_dlq = match &known.redrive {
             Redrive::None => false,
-            // Of what stands elsewhere nothing is said.
+            // An unresolved redrive policy is assumed to have a DLQ, unless the user says otherwise.
             Redrive::Unknown(_) => answers.truth("has_dlq") != Some(false),
             Redrive::To { .. } => true,
         };
@@ -204,7 +204,7 @@ impl<'a> Case<'a> {
             slots_may_lack: is_lambda && self.lacks_slots(margins),
             batch: match (known.batch.known(), partial) {
                 (Some(2..), Some(0)) if answer != Some(true) => Batch::Whole,
-                // What is behind a failure in a group has to be returned with it.
+                // In a FIFO message group, the messages after a failed one must be returned with it.
                 (Some(2..), Some(1)) if known.is_fifo() => Batch::Behind,
                 _ => Batch::Apart,
             },
@@ -233,13 +233,13 @@ impl<'a> Case<'a> {
         self.answers.truth("handler_answers").or(is_in_code.then_some(true))
     }
 
-    /// Whether the pollers can take more messages than the function has slots, for as long as the bound says.
+    /// Whether the pollers can exceed the reserved concurrency for long enough to dead-letter messages, within [`Bounds::busy`].
     fn lacks_slots(&self, margins: Margins) -> bool {
         let Some(function) = self.function else { return false };
         let Some(reserved) = function.reserved.known().filter(|it| *it >= 0) else { return false };
         let caps = self.index.feeds(function).map(|it| match it.max_concurrency {
             Fact::Known { value, .. } => Some(value),
-            // What stands elsewhere may be a cap.
+            // An unresolved maximum concurrency may be low enough, so it causes no finding.
             Fact::Unknown(_) => Some(0),
             Fact::Absent => None,
         });
@@ -248,7 +248,7 @@ impl<'a> Case<'a> {
         !is_capped && after.is_some_and(|it| it < self.bounds.busy || reserved == 0)
     }
 
-    /// What AWS does not take.
+    /// The AWS deployment constraints that the settings violate.
     fn violated(&self, known: &Known) -> Vec<Constraint> {
         let Case { index, queue, function, mapping, .. } = *self;
         let run = known.run.known().filter(|_| function.is_some() && mapping.is_some());
@@ -282,7 +282,7 @@ impl<'a> Case<'a> {
         let Case { answers, bounds, function, mapping, .. } = *self;
         let mut asks = Vec::new();
         let is_open = |id: &str| answers.number(id).is_none();
-        // What a rule adds to a message that reaches the DLQ.
+        // Assume that the message reaches the DLQ and stays there, so that expiry does not hide what an answer adds.
         let reaching = Behavior {
             ages_first: behavior.ages_first && !behavior.has_letters,
             letters_may_age: false,
@@ -303,7 +303,7 @@ impl<'a> Case<'a> {
             let missing = if known.dlq.is_some() { name } else { "MessageRetentionPeriod (DLQ)" };
             let oldest = known.timing(Some(0), false).and_then(|it| it.oldest_letter(bounds.unread));
             let oldest = if known.is_fifo() { Some(0) } else { oldest };
-            // Up to the tenth of a second: the last millisecond before the age ends is its end.
+            // Round up to 100 ms, because the oldest age can be 1 ms short of the retention period.
             let below = oldest.map(|it| bounds.look + (it + 99) / 100 * 100);
             let shorter = Behavior { letters_may_age: true, ..behavior };
             asks.push(
@@ -344,7 +344,7 @@ impl<'a> Case<'a> {
         asks
     }
 
-    /// The settings that can be tried with other numbers.
+    /// The settings that the user can override to see the effect of another value.
     fn adjustable(&self, known: &Known) -> Vec<Adjustable> {
         let Some(queue) = self.queue else { return Vec::new() };
         let is_placed = matches!(queue.redrive, Redrive::To { place: Some(_), .. });
@@ -366,7 +366,7 @@ impl<'a> Case<'a> {
         adjustable.into_iter().filter_map(turn).collect()
     }
 
-    /// What was read, in the order in which a message meets it.
+    /// The settings to report, in display order.
     fn facts(&self, known: Known) -> Vec<(SettingId, Fact)> {
         let Case { queue, function, mapping, .. } = *self;
         let count = self.index.readers(self.queue).count();
@@ -387,7 +387,7 @@ impl<'a> Case<'a> {
             (SettingId::MAX_CONCURRENCY, mapping.map_or(Fact::Absent, |it| it.max_concurrency.clone())),
             (SettingId::CONSUMERS, if count > 1 { readers } else { Fact::Absent }),
         ];
-        // What a queue does not have is not told, except that it has no DLQ.
+        // Omit unset or disabled settings, except the attempt limit: its absence shows that there is no DLQ.
         let is_told = |(name, fact): &(SettingId, Fact)| match *name {
             SettingId::MAX_ATTEMPTS => true,
             SettingId::DELIVERY_DELAY | SettingId::FIFO => fact.known() != Some(0),

@@ -1,26 +1,26 @@
-//! What the references of a stack mean, looked up once: a large file has thousands of them.
+//! Resolves the references between a stack's resources once, because a large file has thousands of them.
 
 use super::handlers::OnFailure;
 use super::spare::SpareDlqs;
 use super::{Function, HandlerIndex, Mapping, Queue, Redrive, Stack, Trigger, is_dlq_name};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Places by name.
+/// Indexes into the stack's queues or functions, by name.
 type Names<'a> = BTreeMap<&'a str, usize>;
 
 pub(super) struct Index<'a> {
     pub(super) stack: &'a Stack,
     queues: Names<'a>,
     functions: Names<'a>,
-    /// By what they call themselves, as ARNs end with it.
+    /// Indexes by physical name, which is the last part of an ARN.
     own_queues: Names<'a>,
     own_functions: Names<'a>,
-    /// Of each mapping its queue and its function.
+    /// For each event source mapping, the indexes of its queue and its function.
     links: Vec<(Option<usize>, Option<usize>)>,
-    /// Of each queue and of each function, its mappings.
+    /// For each queue, the indexes of its event source mappings. `of_functions` is the same for functions.
     of_queues: Vec<Vec<usize>>,
     of_functions: Vec<Vec<usize>>,
-    /// Queues that hold the dead letters of something else.
+    /// For each queue, whether it is a DLQ.
     letterboxes: Vec<bool>,
     /// The DLQs that a redrive policy names.
     redrive_targets: BTreeSet<usize>,
@@ -31,7 +31,7 @@ pub(super) struct Index<'a> {
     pub(super) spare: SpareDlqs<'a>,
 }
 
-/// A reference is a name, or has one with a member: `${a.b.arn}` means `a.b`.
+/// The index of the resource that a reference names. A trailing attribute is ignored: `${a.b.arn}` means `a.b`.
 fn place(reference: &str, names: &Names, own: &Names) -> Option<usize> {
     // The name at the end of an ARN may contain colons of its own, as `${AWS::StackName}` does.
     let mut tails = reference.match_indices(':').map(|(at, _)| &reference[at + 1..]);
@@ -126,7 +126,7 @@ impl<'a> Index<'a> {
         place(reference, &self.queues, &self.own_queues).map(|it| &self.stack.queues[it])
     }
 
-    /// The queue and the function of a mapping, by its place.
+    /// The queue and the function of the event source mapping at this index.
     pub(super) fn link(&self, mapping: usize) -> (Option<&'a Queue>, Option<&'a Function>) {
         let (queue, function) = self.links[mapping];
         (queue.map(|it| &self.stack.queues[it]), function.map(|it| &self.stack.functions[it]))
@@ -136,13 +136,13 @@ impl<'a> Index<'a> {
         self.queues.get(queue.name.as_str()).copied().unwrap_or_default()
     }
 
-    /// All readers of a queue.
+    /// The event source mappings that consume a queue.
     pub(super) fn readers(&self, queue: Option<&Queue>) -> impl Iterator<Item = &'a Mapping> {
         let places = queue.map_or(&[][..], |it| &self.of_queues[self.place_of(it)]);
         places.iter().map(|it| &self.stack.mappings[*it])
     }
 
-    /// All mappings that feed a function.
+    /// The event source mappings that invoke a function.
     pub(super) fn feeds(&self, function: &Function) -> impl Iterator<Item = &'a Mapping> {
         let places = self.functions.get(function.name.as_str()).map_or(&[][..], |it| &self.of_functions[*it]);
         places.iter().map(|it| &self.stack.mappings[*it])

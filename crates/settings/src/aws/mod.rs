@@ -1,4 +1,4 @@
-//! Queues of SQS, functions of Lambda and what connects them, from whatever format, and the rules that their settings make.
+//! The format-independent AWS model: SQS queues, Lambda functions and the event source mappings that connect them.
 
 mod case;
 mod dlq;
@@ -31,29 +31,29 @@ use case::Case;
 use index::Index;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What a queue has when nobody sets it, in seconds.
+/// The default visibility timeout and retention period of an SQS queue, in seconds.
 pub(crate) const VISIBILITY: i64 = 30;
 pub(crate) const RETENTION: i64 = 345_600;
-/// What a function has when nobody sets it, in seconds.
+/// The default timeout of a Lambda function, in seconds.
 pub(crate) const TIMEOUT: i64 = 3;
-/// Messages of one batch when nobody says so.
+/// The default batch size of an event source mapping.
 pub(crate) const BATCH: i64 = 10;
 
-/// The longest time that SQS hides a message, and the longest that it keeps one, in seconds.
+/// The maximum visibility timeout and retention period of an SQS queue, in seconds.
 const LONGEST_LEASE: i64 = 43_200;
 pub(crate) const LONGEST_RETENTION: i64 = 1_209_600;
 
-/// Everything of a text that has to do with queues.
+/// The queue-related resources of one template or configuration.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Stack {
     pub(crate) queues: Vec<Queue>,
     pub(crate) functions: Vec<Function>,
     pub(crate) mappings: Vec<Mapping>,
-    /// What dead letters of functions, topics and rules are sent to.
+    /// References to the DLQs of functions, topics and rules.
     pub(crate) letterboxes: Vec<String>,
-    /// Functions that are called by something that waits for no answer.
+    /// References to functions that are invoked asynchronously.
     pub(crate) calls: Vec<String>,
-    /// Other names of functions: an alias or a version, and the function.
+    /// Pairs of a function alias or version, and the function that it refers to.
     pub(crate) aliases: Vec<(String, String)>,
     /// References to functions that a schedule invokes. Those that are also in `calls` have other triggers.
     pub(crate) schedules: Vec<String>,
@@ -92,39 +92,39 @@ pub(crate) struct Details {
     pub(crate) managed_key: Option<Span>,
     /// Another deployment may give the queue or its DLQ other settings or instances.
     pub(crate) queue_varies: bool,
-    /// Likewise for any of its consumers.
+    /// Another deployment may give any of its consumers other settings or instances.
     pub(crate) consumer_varies: bool,
 }
 
 #[derive(Clone, Debug)]
 pub(crate) struct Queue {
     pub(crate) span: Span,
-    /// What the file calls it, and what references to it contain.
+    /// The logical ID or resource address, which references use.
     pub(crate) name: String,
-    /// The queue's own name, by which an ARN ends.
+    /// The physical queue name, which is the last part of its ARN.
     pub(crate) own_name: Option<String>,
     pub(crate) visibility: Fact,
     pub(crate) retention: Fact,
     pub(crate) delay: Fact,
     pub(crate) fifo: Fact,
     pub(crate) redrive: Redrive,
-    /// The queues that may send it their dead letters; none: all may.
+    /// The source queues that its redrive allow policy permits; `None` permits all.
     pub(crate) sources: Option<Vec<String>>,
     pub(crate) group: Option<Group>,
-    /// Where to change it is a command, not a line.
+    /// The URL of a live queue. Its fixes are AWS CLI commands instead of edits.
     pub(crate) url: Option<String>,
 }
 
-/// Where a queue sends what fails.
+/// A queue's redrive policy: where it sends failed messages.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Redrive {
     None,
-    /// It is set, and stands elsewhere.
+    /// The policy is set, but defined outside the inputs under this name.
     Unknown(String),
     To {
         dlq: String,
         tries: Fact,
-        /// Where the number can be changed.
+        /// The span of the `maxReceiveCount` value, if it can be edited.
         place: Option<Span>,
     },
 }
@@ -149,11 +149,11 @@ pub(crate) struct Function {
     pub(crate) own_name: Option<String>,
     pub(crate) timeout: Fact,
     pub(crate) reserved: Fact,
-    /// It has a DLQ or a destination for failures of asynchronous calls.
+    /// Whether it has a DLQ or an on-failure destination for asynchronous invocations.
     pub(crate) keeps_failures: bool,
-    /// Something calls it without waiting for an answer.
+    /// Whether it is invoked asynchronously.
     pub(crate) is_pushed: bool,
-    /// How often an asynchronous call is tried again.
+    /// How many times Lambda retries a failed asynchronous invocation.
     pub(crate) retries: Fact,
     pub(crate) group: Option<Group>,
 }
@@ -181,7 +181,7 @@ impl Stack {
         self.managed_keys.extend(key.filter(is_managed).map(|key| (queue.to_owned(), key.span)));
     }
 
-    /// Each queue with each of its readers, then what is pushed; empty where there is none of them.
+    /// One model per event source mapping, then the queues without a consumer, then the asynchronously invoked functions.
     pub(crate) fn models(&self, context: &Context) -> Vec<QueueModel> {
         self.models_with(context, None)
     }

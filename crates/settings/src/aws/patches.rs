@@ -9,7 +9,7 @@ use crate::risk;
 use crate::rules::deploy_refused::Constraint;
 use crate::rules::{Rule, backlog_expires, dead_untried, letters_expire, run_outlives_lease};
 
-/// What a setting is called in Terraform, and in everything else.
+/// A setting's name in Terraform, then in CloudFormation and the AWS API.
 type Names = [&'static str; 2];
 
 const LEASE: Names = ["visibility_timeout_seconds", "VisibilityTimeout"];
@@ -46,7 +46,7 @@ impl Case<'_> {
         Patch::of(remedy, vec![edit], None)
     }
 
-    /// A queue's attribute: a changed line, or a command where the queue was asked for its attributes.
+    /// Sets a queue attribute: with an edit, or with an AWS CLI command if the input describes a live queue.
     pub(super) fn attribute(
         &self,
         remedy: Remedy,
@@ -69,7 +69,7 @@ impl Case<'_> {
         Patch::of(remedy, vec![edit], value)
     }
 
-    /// How often a message is received before it is moved.
+    /// Sets the redrive policy's `maxReceiveCount`.
     fn tries(&self, remedy: Remedy, tries: i64) -> Option<Patch> {
         let queue = self.queue?;
         let Redrive::To { place, dlq, .. } = &queue.redrive else { return None };
@@ -86,7 +86,7 @@ impl Case<'_> {
         Self::change(remedy, Edit { at: (*place)?, text: tries.to_string() })
     }
 
-    /// Six full runs and the window, as AWS advises.
+    /// Raises the visibility timeout to six times the function timeout plus the batching window, as AWS recommends.
     fn longer_lease(&self, remedy: Remedy, known: &Known) -> Option<Patch> {
         let window = known.window.known().unwrap_or_default();
         let advised = |run: i64, window: i64| run.saturating_mul(6).saturating_add(window);
@@ -130,19 +130,19 @@ impl Case<'_> {
 
     pub(super) fn patches(&self, known: &Known, margins: Margins) -> Vec<Patch> {
         let unread = self.bounds.unread / 1000;
-        // What is tried for days needs the longest time that there is.
+        // If a failing message does not reach the DLQ before it expires, use the maximum retention period.
         let tried = if margins.failing_dead_after.is_some() { unread } else { LONGEST_RETENTION };
         let retention = |remedy, seconds: i64| {
             self.attribute(remedy, self.queue?, RETENTION, seconds.clamp(60, LONGEST_RETENTION))
         };
-        // As many tries as fill the time without a free slot.
+        // The receive count that lasts through the assumed throttling period.
         let lease = known.lease.known().filter(|it| *it > 0);
         let slots = || Some(((self.bounds.busy + lease? - 1) / lease?).clamp(1, 1000));
         let group = self.mapping.and_then(|it| it.group.as_ref());
         let is_yaml = group.is_some_and(|it| it.syntax == Syntax::Yaml);
         let value = if is_yaml { "[ReportBatchItemFailures]" } else { "[\"ReportBatchItemFailures\"]" };
         let partial = self.setting(group, ["function_response_types", "FunctionResponseTypes"], value);
-        // In a group, what is behind a failure is returned with it: only one at a time helps.
+        // In a FIFO message group, the messages after a failed one are returned with it, so only a batch size of 1 helps.
         let batch = if known.is_fifo() {
             self.setting(group, ["batch_size", "BatchSize"], "1")
         } else {
@@ -164,7 +164,7 @@ impl Case<'_> {
         patches.into_iter().flatten().collect()
     }
 
-    /// The lines with the numbers that a person tries.
+    /// The patches that write the user's overrides of adjustable settings.
     pub(super) fn adjustments(&self, known: &Known) -> Vec<(&'static Rule, Patch)> {
         let [lease, retention, tries, letters] = known.tried;
         let changes = [
@@ -178,7 +178,7 @@ impl Case<'_> {
         rules.into_iter().zip(changes).filter_map(|(rule, patch)| Some((rule, patch?))).collect()
     }
 
-    /// The reader may take no more slots than the function has; fewer than two cannot be said.
+    /// Limits the mapping's maximum concurrency to the function's reserved concurrency. AWS accepts no value below 2.
     fn cap(&self) -> Option<Patch> {
         let reserved = self.function?.reserved.known().filter(|it| *it >= 2)?.min(1000);
         let mapping = self.mapping?;
@@ -221,7 +221,7 @@ impl Case<'_> {
     }
 }
 
-/// A word of a shell's command: what is not plain stands in quotes, so that nothing in it is run.
+/// Quotes a shell argument if it has special characters, so that the shell does not interpret them.
 fn quoted(word: &str) -> String {
     let is_plain = |it: char| it.is_ascii_alphanumeric() || "-_./:".contains(it);
     if !word.is_empty() && word.chars().all(is_plain) {

@@ -1,4 +1,4 @@
-//! Functions that are called and not waited for: their messages lie in no queue.
+//! Models Lambda functions that are invoked asynchronously, and so have no SQS queue of their own.
 
 use super::template::{self, Literal};
 use super::{Declaration, Editor, Function, Queue};
@@ -10,7 +10,7 @@ use crate::order::{Behavior, Hazard};
 use crate::setting::SettingId;
 use crate::source::{Sources, Span};
 
-/// What fails is tried again a few times, and is then thrown away, unless the function has a place for it.
+/// Models one function. Lambda retries a failed event, then discards it unless there is a DLQ or an on-failure destination.
 pub(super) fn model(
     function: &Function,
     spare_dlq: Option<&Queue>,
@@ -46,7 +46,7 @@ pub(super) fn model(
 /// Lambda rejects a DLQ that the function may not send to.
 pub(crate) const PERMISSION: &str = "The function's execution role needs sqs:SendMessage on this queue.";
 
-/// A DLQ for the function, and the queue that it is.
+/// The edits that give the function a DLQ, and that declare the queue unless there is an `existing` one.
 fn add_dlq(function: &Function, existing: Option<&Queue>, group: &Group, text: &str) -> Option<Vec<Edit>> {
     match group.syntax {
         Syntax::Yaml | Syntax::Json => template_dlq(function, existing, group, text),

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 const DLQ_WORDS: [&str; 3] = ["deadletters", "deadletter", "dlq"];
 
-/// Words that do not say whose DLQ it is.
+/// Generic words in resource names, which are ignored when matching a DLQ to its source by name.
 const FILLERS: [&str; 9] =
     ["awssqsqueue", "awslambdafunction", "module", "this", "queue", "sqs", "fifo", "function", "lambda"];
 
@@ -15,7 +15,7 @@ const FILLERS: [&str; 9] =
 #[derive(Default)]
 pub(super) struct SpareDlqs<'a> {
     by_stem: BTreeMap<String, &'a Queue>,
-    /// By scope, the DLQ for a queue that no DLQ is named after.
+    /// For each scope, the DLQ to use for a queue that has no DLQ named after it.
     fallbacks: BTreeMap<&'a str, &'a Queue>,
     /// The DLQs of the queues that keep messages for less than the default.
     short_lived: BTreeSet<&'a str>,
@@ -72,7 +72,7 @@ impl<'a> SpareDlqs<'a> {
             }
         }
         for (scope, (dlqs, sources)) in scopes {
-            // One that is just called `DeadLetterQueue` serves any number of queues.
+            // A DLQ with a generic name, such as `DeadLetterQueue`, can serve any number of queues.
             if let [dlq] = dlqs[..]
                 && (sources == 1 || stem(split_scope(&dlq.name).1).is_empty())
             {

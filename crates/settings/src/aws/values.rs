@@ -24,7 +24,7 @@ pub(crate) fn redrive(node: Option<&Node>, answers: &Answers) -> Redrive {
     }
     let count = policy.get("maxReceiveCount");
     let mut tries = Fact::count(count, "maxReceiveCount", Some(MAX_RECEIVE_COUNT), answers);
-    // Within a string no place of its own can be told.
+    // A value parsed from a string has no span in the file, so use that of the whole string.
     if let (Fact::Known { place, .. }, true) = (&mut tries, parsed.is_some()) {
         *place = Some(node.span);
     }
@@ -38,7 +38,7 @@ pub(crate) fn redrive(node: Option<&Node>, answers: &Answers) -> Redrive {
     }
 }
 
-/// JSON in which a value that stands elsewhere has no quotes: `"maxReceiveCount": ${var.tries}`.
+/// Quotes bare interpolations, as in `"maxReceiveCount": ${var.tries}`, so that the text parses as JSON.
 fn quoted(text: &str) -> String {
     let mut result = String::new();
     let mut in_string = false;
@@ -66,7 +66,7 @@ fn quoted(text: &str) -> String {
     result
 }
 
-/// The queues that a DLQ accepts; none where all may send.
+/// The source queues that a redrive allow policy permits; `None` if it permits all or is unknown.
 pub(crate) fn sources(node: Option<&Node>) -> Option<Vec<String>> {
     let node = node?;
     let parsed = node.text().and_then(|it| json::one(&quoted(it)));
@@ -81,7 +81,7 @@ pub(crate) fn sources(node: Option<&Node>) -> Option<Vec<String>> {
     }
 }
 
-/// Whether a source is read from a position on, and is no queue.
+/// Whether an event source is a stream, such as Kinesis or Kafka, or Amazon MQ, rather than SQS.
 pub(crate) fn is_stream(source: &str) -> bool {
     [
         "aws_kinesis",
@@ -98,7 +98,7 @@ pub(crate) fn is_stream(source: &str) -> bool {
     .any(|it| source.contains(it))
 }
 
-/// Whether the answer may name the messages that failed.
+/// Whether partial batch responses (`ReportBatchItemFailures`) are enabled.
 pub(crate) fn partial(node: Option<&Node>, answers: &Answers) -> Fact {
     let Some(node) = node else { return Fact::default(0) };
     let is_it = |it: &Node| it.text() == Some("ReportBatchItemFailures");

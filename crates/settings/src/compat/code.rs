@@ -4,61 +4,61 @@ use super::released;
 use crate::{Harm, Rule};
 use serde::{Deserialize, Serialize};
 
-/// A way in which settings do harm.
+/// The ID of a rule that [`judge`](super::judge) checks.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Code {
-    /// What fails for good vanishes: nothing is kept of it.
+    /// A message that keeps failing is deleted, and no DLQ keeps it.
     NoLetters,
-    /// The handler says what failed, and nobody listens: it is deleted.
+    /// The handler and the event source mapping disagree on partial batch responses, so failed messages are deleted.
     FailuresIgnored,
-    /// A message is older than the queue keeps it before its tries are used up.
+    /// A failing message expires before it uses up its attempts and reaches the DLQ.
     DiesBeforeDlq,
-    /// A dead letter is deleted before somebody looks.
+    /// A message can expire in the DLQ before anyone inspects it.
     LettersExpire,
-    /// If nobody reads for a while, messages are deleted.
+    /// Messages expire unread during a consumer outage.
     BacklogExpires,
-    /// What a filter does not want is deleted, also for the other reader.
+    /// One consumer's event filter deletes messages that are meant for another consumer.
     FilterDeletes,
-    /// The DLQ hangs on the function, which uses none for a queue.
+    /// The DLQ is set on the Lambda function, where it does not receive failed messages from the queue.
     WrongLetterbox,
-    /// What is pushed is tried a few times and thrown away.
+    /// An asynchronous event that fails is discarded after its retries.
     PushDrops,
-    /// Dead letters are sent where no queue takes them.
+    /// The dead-letter exchange routes to no queue, so the broker drops dead letters.
     LettersNowhere,
-    /// Dead-lettering was to be safe, and a condition for it is missing.
+    /// At-least-once dead-lettering is configured but not in effect, so a dead letter can be lost.
     LettersAtMostOnce,
-    /// Looking at a dead letter can delete it.
+    /// Inspecting a dead letter can exceed the DLQ's delivery limit and delete it.
     LookingDeletes,
-    /// A worker that dies loses what it was doing.
+    /// If a worker crashes, the task that it was running is lost.
     CrashLoses,
-    /// A worker that is killed has its task counted as done.
+    /// If a worker process is killed, its task is acknowledged and not retried.
     WorkerLostAcked,
-    /// What is beyond the queue's length or age is deleted, not dead-lettered.
+    /// Messages beyond the queue's length limit or TTL are deleted, not dead-lettered.
     OverflowDeletes,
-    /// The system will refuse these settings.
+    /// AWS rejects the configuration at deployment.
     DeployRefused,
-    /// One message that always fails stops all behind it.
+    /// One poison message blocks all messages behind it (head-of-line blocking).
     PoisonBlocks,
-    /// A message that kills its reader comes again for ever.
+    /// A message that crashes its consumer is redelivered indefinitely.
     PoisonLoops,
-    /// A run that outlives the lease is started a second time.
+    /// The handler can outlast the visibility timeout or its equivalent, so the message is processed twice.
     RunOutlivesLease,
-    /// A batch that waits too long for its turn is done twice.
+    /// A received message can wait so long for the handler that it is redelivered and processed twice.
     WaitOutlivesLease,
-    /// One failure repeats the whole batch.
+    /// One failure also redelivers messages of the same batch that did not fail.
     BatchRepeats,
-    /// The first failure of any kind is the last.
+    /// A message gets only one attempt, so a transient failure is final.
     OneTry,
-    /// Messages are dead-lettered that never ran.
+    /// While the function is throttled, messages move to the DLQ unprocessed.
     DeadUntried,
-    /// After a letter, the later ones of its group go on.
+    /// When a message moves to the DLQ, later messages of its group overtake it.
     OrderBreaks,
 }
 
 impl Code {
-    /// All of them, the worst first.
+    /// Every code, the most harmful first.
     pub const ALL: [Code; 23] = [
         Code::NoLetters,
         Code::FailuresIgnored,

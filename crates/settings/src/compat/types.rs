@@ -4,37 +4,37 @@ use super::{Code, Kind};
 use crate::{Answer, Harm, Margins, Step};
 use serde::{Deserialize, Serialize};
 
-/// What a text of settings comes to.
+/// The result of checking one config file.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Report {
-    /// What the text is.
+    /// The detected config format.
     pub format: Format,
-    /// Each queue with its reader, the worst first.
+    /// One report per queue and consumer, the most harmful first.
     pub hearings: Vec<Hearing>,
 }
 
-/// A queue with its reader, and every way in which their settings do harm.
+/// The report for one queue and its consumer.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Hearing {
     /// The queue, policy or connector, as the file names it.
     pub queue: String,
-    /// Where its dead letters go.
+    /// The name of its dead-letter queue.
     pub dlq: Option<String>,
-    /// What connects the queue with its reader.
+    /// The resource that connects the queue to its consumer.
     pub reader: Option<String>,
-    /// What was read.
+    /// The settings that were read.
     pub settings: Vec<Setting>,
-    /// The worst first.
+    /// The findings, the most harmful first.
     pub findings: Vec<Finding>,
-    /// The one that decides most first.
+    /// Questions that the file leaves open and that could change the result.
     pub questions: Vec<Question>,
-    /// From which numbers on harm is done.
+    /// The thresholds beyond which messages are lost, duplicated or dead-lettered.
     pub margins: Margins,
-    /// The lines that change with the numbers that are tried.
+    /// The edits that write the values given for adjustable settings ([`Turn`]).
     pub changes: Vec<Mend>,
-    /// A link to the settings alone, without a name; none where they are not all known.
+    /// A share link with the numbers only, and no names; `None` unless they are all known.
     pub link: Option<String>,
 }
 
@@ -42,11 +42,11 @@ pub struct Hearing {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Setting {
-    /// What it sets.
+    /// What the setting controls.
     pub name: Name,
     /// Its value: durations in milliseconds, yes and no as 1 and 0.
     pub value: Option<i64>,
-    /// Where it comes from.
+    /// Where the value comes from.
     pub source: Source,
 }
 
@@ -55,172 +55,172 @@ pub struct Setting {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Source {
-    /// From this line, counted from 1.
+    /// The value is set on this line, counted from 1.
     Line(u32),
-    /// The file does not say it, and this is what the system does then.
+    /// The file does not set it, so the system's default applies.
     Default,
-    /// It stands elsewhere, under this name.
+    /// The value is defined outside the file, under this name.
     Elsewhere(String),
-    /// It is not set.
+    /// The value is not set and has no default.
     Nowhere,
 }
 
-/// What a setting sets.
+/// What a setting controls.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Name {
-    /// How long a received message is hidden.
+    /// The visibility timeout: how long a received message is hidden from other consumers.
     Lease,
-    /// How long the reader may run.
+    /// How long the handler may run.
     Timeout,
-    /// Messages that are received together, at most.
+    /// The maximum number of messages in a batch.
     Batch,
-    /// How long is waited for a full batch.
+    /// The batching window: how long the consumer waits for a full batch.
     Window,
-    /// Whether the reader tells which messages failed.
+    /// Whether partial batch responses are enabled, so that the handler can report individual failures.
     Partial,
-    /// Deliveries before a message is dead.
+    /// The maximum number of delivery attempts, such as `maxReceiveCount`.
     Tries,
     /// How long the queue keeps a message.
     Retention,
-    /// How long the DLQ keeps a letter.
+    /// How long the DLQ keeps a message.
     DlqRetention,
     /// How long a message waits before it can be received.
     Delay,
-    /// Whether the queue keeps an order.
+    /// Whether the queue preserves message order.
     Fifo,
-    /// Slots that are kept for the function.
+    /// The function's reserved concurrency.
     Reserved,
-    /// Slots that one queue may take.
+    /// The maximum concurrency that one queue may use.
     MaxConcurrency,
-    /// Readers of the same queue.
+    /// The number of consumers of the queue.
     Readers,
     /// The version of the broker, without its dots.
     Version,
     /// Whether a task is acknowledged after it ran.
     AcksLate,
-    /// Whether a task whose worker was killed comes again.
+    /// Whether a task is requeued when its worker process crashes.
     RejectsLost,
-    /// Whether a connector goes on after an error.
+    /// Whether a connector skips failed records.
     Tolerance,
-    /// Records of one poll, at most.
+    /// The maximum number of records in one poll.
     PollRecords,
     /// Whether failed jobs are removed.
     RemovesFailed,
 }
 
-/// A way in which the settings do harm.
+/// A violation of a rule.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Finding {
-    /// Which.
+    /// The rule that is violated.
     pub code: Code,
-    /// What it costs.
+    /// The impact on messages.
     pub harm: Harm,
-    /// It happens when something lasts longer than this, in milliseconds.
+    /// The duration after which the harm occurs, in milliseconds.
     pub after: Option<i64>,
-    /// It happens after so many deliveries.
+    /// The number of attempts after which the harm occurs.
     pub tries: Option<i64>,
-    /// What is left of a letter's time, in milliseconds.
+    /// How long the DLQ keeps a message in the worst case, in milliseconds.
     pub kept: Option<i64>,
-    /// Why the system refuses the settings.
+    /// Why AWS rejects the configuration.
     pub refused: Option<Refused>,
-    /// The shortest run to it.
+    /// The shortest sequence of events that causes the harm.
     pub run: Vec<Step>,
-    /// The changed line.
+    /// The fix.
     pub mend: Option<Mend>,
-    /// The setting on which it depends, where that can be tried with other numbers.
+    /// The setting that decides the finding, if other values can be evaluated.
     pub turn: Option<Turn>,
 }
 
-/// A setting that can be tried with other numbers: an answer with its id is the number.
+/// An adjustable setting: an answer with its ID overrides the value.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Turn {
-    /// By which [`Answers::give`](crate::Answers::give) takes the number.
+    /// The ID to pass to [`Answers::give`](crate::Answers::give).
     pub id: String,
     /// The setting.
     pub name: Name,
-    /// Its present number: seconds, or a count.
+    /// The current value: seconds, or a count.
     pub value: i64,
-    /// The largest number that the system takes.
+    /// The largest valid value.
     pub most: i64,
 }
 
-/// Why settings are refused.
+/// Why AWS rejects a configuration.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Refused {
-    /// The function may run longer than the message is hidden.
+    /// The function timeout exceeds the visibility timeout.
     TimeoutOverLease,
-    /// A maximum concurrency is from 2 to 1,000.
+    /// The maximum concurrency is not between 2 and 1,000.
     Concurrency,
-    /// More than 10 messages need a window of at least a second.
+    /// The batch size is above 10, but the batching window is less than a second.
     BatchWithoutWindow,
-    /// A batch is larger than the kind of queue allows.
+    /// The batch size exceeds the limit for the queue type.
     BatchTooLarge,
-    /// A FIFO queue has no window.
+    /// A batching window is set for a FIFO queue.
     WindowOnFifo,
-    /// The DLQ of a FIFO queue is FIFO, that of a standard queue standard.
+    /// One of the queue and its DLQ is FIFO, and the other is standard.
     DlqOfOtherType,
     /// A value is out of its range.
     OutOfRange,
-    /// The DLQ does not allow this queue.
+    /// The DLQ's redrive allow policy does not permit this queue.
     NotAllowed,
 }
 
-/// What would decide, and is not in the file.
+/// Something that the file does not say and that could change the result.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Question {
-    /// What is asked; a value that stands elsewhere is `value:NAME`.
+    /// The question's ID; `value:NAME` for a value that is defined outside the file.
     pub id: String,
-    /// Whether yes and no answer it, or a number.
+    /// The type of the answer: yes or no, or a number.
     pub kind: Kind,
-    /// What the answer adds.
+    /// The answers that would add findings.
     pub adds: Vec<Addition>,
 }
 
-/// What an answer adds to the findings.
+/// The findings that an answer would add.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Addition {
-    /// Which answer.
+    /// The answer.
     pub answer: Answer,
-    /// What it adds.
+    /// The rules that would be violated.
     pub codes: Vec<Code>,
-    /// From which duration on, in milliseconds.
+    /// The duration that the answer is compared with, in milliseconds.
     pub from: Option<i64>,
 }
 
-/// What ends a finding: lines of the text, and the lines to have in their place.
+/// A fix for a finding: lines of the file and their replacement, or a command.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Mend {
-    /// The finding that it ends.
+    /// The rule whose finding it fixes.
     pub finding: Code,
-    /// The first line that changes, counted from 1; none of a command.
+    /// The first line that changes, counted from 1; `None` for a command.
     pub line: Option<u32>,
-    /// The lines as they stand.
+    /// The current lines.
     pub old: String,
-    /// The lines to have instead, or the command to run.
+    /// The replacement lines, or the command to run.
     pub new: String,
-    /// The new value where it is a duration, in milliseconds: what the mend costs depends on it.
+    /// The new value in milliseconds, if it is a duration. The fix's trade-off depends on it.
     pub value: Option<i64>,
 }
 
-/// A format of settings.
+/// A config format.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
 pub enum Format {
-    /// Terraform's language.
+    /// Terraform configuration.
     Terraform,
     /// A CloudFormation or SAM template.
     Cloudformation,
-    /// The answer to `aws sqs get-queue-attributes`.
+    /// The output of `aws sqs get-queue-attributes`.
     Attributes,
     /// Exported definitions, policies or queues of RabbitMQ.
     Rabbitmq,
@@ -230,49 +230,49 @@ pub enum Format {
     KafkaConnect,
     /// Settings of Spring for Apache Kafka.
     SpringKafka,
-    /// A program with BullMQ.
+    /// Source code that uses BullMQ.
     Bullmq,
     /// Options of Sidekiq.
     Sidekiq,
 }
 
-/// Why a text is not read as settings.
+/// The error for an input that could not be checked.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Refusal {
-    /// Why.
+    /// The cause.
     pub code: RefusalCode,
-    /// In which line, counted from 1.
+    /// The line of the error, counted from 1.
     pub line: u32,
     /// That line, at most 80 characters of it.
     pub excerpt: String,
 }
 
-/// Why a text is not read as settings.
+/// Why an input could not be checked.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum RefusalCode {
-    /// There is nothing in it.
+    /// The input is blank.
     Empty,
-    /// It is longer than a megabyte.
+    /// The input exceeds its [`size_limit`](crate::size_limit), which is 1 MiB for most files.
     TooLong,
-    /// It is no text: a picture, an archive, or an encoding without a mark.
+    /// The input is binary, or in an encoding that was not recognized.
     NotText,
-    /// It is nested deeper than 64 levels.
+    /// The input is nested too deeply: more than 64 levels, for a config file.
     TooDeep,
-    /// JSON with a mistake here: a comma too many, a quote that is missing.
+    /// A JSON syntax error, such as a trailing comma or a missing quote.
     BrokenJson,
-    /// YAML with a mistake here.
+    /// A YAML syntax error.
     BrokenYaml,
-    /// YAML may not be indented with tabs.
+    /// YAML is indented with a tab.
     Tab,
-    /// Terraform with a mistake here.
+    /// A Terraform syntax error.
     BrokenTerraform,
-    /// A curly quote, as word processors and chats make them, where a straight one must stand.
+    /// A typographic quote, as inserted by word processors and chat apps, is used as a delimiter.
     CurlyQuote,
-    /// The text ends before what was begun is closed.
+    /// The input is truncated.
     EndsTooEarly,
-    /// It is well formed, and no setting of a known system is in it.
+    /// The input defines no queue of a supported system.
     NotRecognized,
 }

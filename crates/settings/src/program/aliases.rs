@@ -42,7 +42,7 @@ impl Heap<'_> {
             let Some(id) = self.container(&value).filter(|id| seen.insert((*id, is_map))) else { continue };
             let elements: Vec<_> = self.elements(id).take(visits).collect();
             visits -= elements.len();
-            // The queues' names often come from a table of strings.
+            // Queue names often come from a map of strings, so its entries stay readable by key.
             let others = elements.iter().filter(|it| !matches!(it, Val::Text(_))).count();
             let is_names = others < elements.len()
                 && others == usize::from(self.objects[id].cells.contains_key(EXPOSED));

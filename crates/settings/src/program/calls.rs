@@ -20,7 +20,7 @@ pub(super) struct Arguments {
 /// A call whose arguments are evaluated.
 #[derive(Clone)]
 pub(super) struct Call {
-    /// As it is written.
+    /// The callee's name as it is written.
     pub(super) name: String,
     pub(super) span: Span,
     pub(super) whole: Span,
@@ -43,7 +43,7 @@ impl Call {
         let method = self.method();
         let is_class = |it: &&str| method.ends_with(it) && method.starts_with(char::is_uppercase);
         let is_method = if language == Language::JavaScript {
-            // A set's `add` has one argument.
+            // `Set.add` has one argument, and BullMQ's `Queue.add` has more.
             BULLMQ_METHODS.contains(&method) || (method == "add" && self.arguments.listed.len() > 1)
         } else {
             CELERY_METHODS.contains(&method)

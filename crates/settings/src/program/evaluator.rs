@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 use syntax::ast::{self, Function, Stmt, StmtKind};
 
-/// How much copying and calling a file may cause: this much for each of its bytes, and [`BASE_FUEL`].
+/// A file's fuel, which limits copying and calls, is this much per byte plus [`BASE_FUEL`].
 const FUEL_PER_BYTE: usize = 8;
 const BASE_FUEL: usize = 1 << 15;
 
@@ -41,7 +41,7 @@ pub(super) struct Namespace {
     fuel: usize,
 }
 
-/// Where the evaluator is.
+/// The evaluator's current file, scope and conditions.
 #[derive(Clone, Default)]
 pub(super) struct Frame {
     pub(super) file: usize,

@@ -37,7 +37,7 @@ impl<'a> Evaluator<'a> {
             ExprKind::Other(body) => {
                 let outer = self.mentioned.replace(Vec::new());
                 self.repeated([body.as_slice()]);
-                // Such as a loop's variable, which is an element of what the loop names.
+                // The result may be an element of any value in the expression, as a loop's variable is.
                 let values = std::mem::replace(&mut self.mentioned, outer).unwrap_or_default();
                 let elements = values.iter().map(|it| unknown("").inside(self.heap.container(it)));
                 let elements: Vec<_> = elements.collect();

@@ -57,7 +57,7 @@ impl Guard {
     }
 }
 
-/// Of assignments from the last to the first, those that may hold in the end. `None` stands for a run without any.
+/// Given assignments from the last to the first, returns those that may be the final one, plus `None` if all may be skipped.
 pub(crate) fn survivors<'a, T>(assignments: impl Iterator<Item = (&'a Guard, T)>) -> Vec<Option<T>> {
     // The conditions under which a later assignment certainly runs.
     let mut covered: BTreeSet<Vec<Condition>> = BTreeSet::new();

@@ -24,7 +24,7 @@ pub(super) type Volatile = BTreeMap<Span, BTreeSet<Rc<str>>>;
 
 pub(super) enum Kind<'a> {
     Map,
-    /// The items, and whether one of them stands for an unknown number of items.
+    /// The items, and whether one of them is a placeholder for an unknown number of items.
     List(Vec<Item>, bool),
     Scope(ScopeKind),
     /// A class, which is also the scope of its body, or an instance whose only base is its class.
@@ -57,7 +57,7 @@ pub(super) struct Object<'a> {
     pub(super) modified: Tick,
     /// Whether a finished call may have given it to the framework. That call's statements do not see later changes.
     pub(super) is_handed_over: bool,
-    /// If this map stands for one of several: their container.
+    /// If this map may be any of several maps, the container that reaches them all.
     pub(super) originals: Option<ObjectId>,
     pub(super) cells: BTreeMap<Rc<str>, Cell>,
 }
@@ -98,7 +98,7 @@ pub(super) struct Heap<'a> {
     /// The previous content of each entry that was written in an open branch.
     pub(super) journal: Vec<(ObjectId, Rc<str>, Option<Cell>)>,
     pub(super) open_branches: usize,
-    /// What this pass has found.
+    /// The volatile entries that this pass has found.
     pub(super) found: Volatile,
     volatile: Volatile,
     now: Tick,

@@ -100,7 +100,7 @@ pub(crate) struct Program {
 /// One imported name.
 #[derive(Clone, Debug)]
 pub(crate) struct Import {
-    /// As it is written: `../defaults`, `..limits`, `a.b`.
+    /// The module as it is written: `../defaults`, `..limits`, `a.b`.
     pub(crate) module: String,
     /// The name in that module, `*`, or `None` for the module itself and for `require`.
     pub(crate) name: Option<String>,
@@ -112,7 +112,7 @@ pub(crate) struct Import {
 /// One `from module import *`.
 #[derive(Clone, Debug)]
 pub(crate) struct StarImport {
-    /// As it is written, such as `.local`.
+    /// The module as it is written, such as `.local`.
     pub(crate) module: String,
     /// The input that `module` resolves to.
     pub(crate) file: Option<FileId>,

@@ -4,7 +4,7 @@ use super::evaluator::Evaluator;
 use super::{Language, Visit, path_of, walk};
 use syntax::ast::{Expr, ExprKind, Stmt, StmtKind};
 
-/// Whether the first statement of a block, which stands for its `except` or `with` clause, names `ImportError`.
+/// Whether the first statement of a block, which represents its `except` or `with` clause, names `ImportError`.
 fn catches_import_error(block: &[Stmt]) -> bool {
     let header = block.get(..1).filter(|it| matches!(it[0].kind, StmtKind::Expr(_))).unwrap_or_default();
     walk(header).any(|node| {

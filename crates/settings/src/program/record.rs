@@ -19,7 +19,7 @@ const MAX_NODE_DEPTH: u32 = 24;
 #[derive(Default)]
 struct Conversion {
     references: Vec<(Span, Option<Rc<str>>, Reference)>,
-    /// How many nodes the value's own source pays for.
+    /// How many nodes the value may have for free, because they are written in its own source.
     literal: usize,
     /// How many more nodes it may take from variables.
     borrowed: usize,

@@ -11,7 +11,7 @@ use std::rc::Rc;
 /// another file. A function as a value is unknown, except NestJS's `useFactory`, which is the object that it returns.
 #[derive(Clone, Debug)]
 pub(crate) struct Statement {
-    /// As it is written, with `::`, `?.` and literal subscripts as dots: `app.conf.timezone`, `this.queue.add`, `Q`.
+    /// The name as it is written, with `::`, `?.` and literal subscripts as dots: `app.conf.timezone`, `this.queue.add`, `Q`.
     /// In a chain it is the part after the previous call: `on` in `new Worker().on()`.
     pub(crate) name: String,
     /// The span of `name`.
@@ -81,7 +81,7 @@ pub(crate) struct Reference {
 pub(crate) struct Origin {
     /// The file that has the import.
     pub(crate) importer: FileId,
-    /// As the import writes it: `bullmq`, `celery`, `./missing`.
+    /// The module as the import writes it: `bullmq`, `celery`, `./missing`.
     pub(crate) module: Rc<str>,
     /// The path in the module: `Queue` for `Q`, `bull.Queue` and `require('bullmq').Queue`; `Celery().task` for `app.task`.
     /// It is empty for the module itself, which a default import also counts as.
@@ -142,7 +142,7 @@ impl Statement {
     }
 }
 
-/// The name of a map member that stands for unresolved entries: `...rest`, `**rest` or a computed key.
+/// The name of the placeholder member for a map's unresolved entries: `...rest`, `**rest` or a computed key.
 pub(crate) const SPREAD: &str = "...";
 
 /// An entry of an options object. It is unknown if the object is, or if an unresolved spread can override it.

@@ -15,7 +15,7 @@ pub(super) fn exits(body: &[Stmt]) -> bool {
         StmtKind::Return(_) | StmtKind::Throw(_) => true,
         StmtKind::If { then, otherwise, .. } => exits(then) && exits(otherwise),
         StmtKind::Block(body) => exits(body),
-        // Such as a `try` and its handlers.
+        // For example, a `try` exits if its body and all of its handlers do.
         StmtKind::Other(blocks) => blocks.len() > 1 && blocks.iter().all(|it| exits(it)),
         _ => false,
     })

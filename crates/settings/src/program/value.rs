@@ -14,7 +14,7 @@ pub(super) type ObjectId = usize;
 pub(super) enum Val {
     Null,
     Bool(bool),
-    /// In thousandths.
+    /// A number in thousandths.
     Number(i64),
     /// An unknown part of an interpolated string is `${name}`.
     Text(Rc<str>),

@@ -1,4 +1,4 @@
-//! BullMQ: the options of queues, jobs and workers, as they stand in a program.
+//! BullMQ: models a queue from the options of the queue, its jobs and its workers in source code.
 
 use super::bullmq_project::{Queue, queues};
 use super::bullmq_usage::is_root;
@@ -17,7 +17,7 @@ use crate::source::{SourceFile, Sources, Span};
 use crate::tree::{Node, Value};
 use syntax::ast::{Expr, ExprKind};
 
-/// How long a worker holds a job before it has to renew its lock, in milliseconds.
+/// The default `lockDuration`: how long a worker's lock on a job lasts unless renewed, in milliseconds.
 const LOCK: i64 = 30_000;
 
 pub(super) static READER: Reader = Reader {
@@ -115,7 +115,7 @@ fn model(queue: &Queue, job: Option<&Node>, context: &Context) -> QueueModel {
         tries: if tries.is_some_and(|it| it <= 1) { 1 } else { 2 },
         has_letters: removed.known() != Some(1),
         letters_may_age: retention.known().is_some_and(|it| it < context.bounds.look),
-        // A job that stalled comes again, however often it may be tried.
+        // A stalled job is redelivered regardless of its `attempts`.
         lease_end_is_free: true,
         run_may_outlive: run.zip(lock.known()).is_some_and(|(run, lock)| run > lock),
         ..Behavior::default()
@@ -130,7 +130,7 @@ fn model(queue: &Queue, job: Option<&Node>, context: &Context) -> QueueModel {
         (Hazard::FailureDiscarded, Measure { attempts: tries.filter(|it| *it > 1), ..Measure::default() }),
     ];
     if run.is_none() {
-        // The lock is renewed while the event loop turns.
+        // The worker renews the lock as long as the event loop is not blocked.
         let id = if is_renewed { "blocks_the_loop" } else { "longest_run" };
         let longer = Behavior { run_may_outlive: true, ..behavior };
         model.asks.push(Ask::new(id, AnswerKind::Seconds, vec![(Answer::More, longer, lock.known())]));

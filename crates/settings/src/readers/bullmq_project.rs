@@ -104,7 +104,7 @@ pub(super) fn queues(files: &[&SourceFile], sources: &Sources) -> Vec<Queue> {
     project.queues
 }
 
-/// A queue's name. If a call computes it, the whole call tells it from the other queues of that function.
+/// A queue's name. If a call computes it, the whole call is used, to distinguish queues that the same function names.
 fn queue_name<'a>(file: &'a SourceFile, name: &'a Node) -> &'a str {
     let written = file.text().get(name.span.from..name.span.to).filter(|_| name.span.file == file.id);
     let is_call = |it: &&str| it.len() < 80 && it.ends_with(')') && !it.ends_with("()") && !it.contains('\n');

@@ -72,7 +72,7 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
     let combining = combining_files(files, context.sources);
     let mut modules: Vec<_> =
         files.iter().chain(&combining).map(|it| Module::read(it, context.sources)).collect();
-    // A wrapper's call stands for its tasks only if none of them is among the inputs.
+    // A wrapper's own call counts as a task only if no task that uses the wrapper is among the inputs.
     let wrapped: BTreeSet<_> =
         modules.iter().flat_map(|it| &it.tasks).flat_map(|it| it.calls.clone()).collect();
     for module in &mut modules {
@@ -119,7 +119,7 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
             if is_configured {
                 omit_inherited(&mut model, &app);
             }
-            // Its task reports everything that does not depend on the time limit.
+            // For one call's message, report only what depends on its time limit. The task's own model reports the rest.
             if task.is_message {
                 (model.behavior.kill_loses, model.behavior.kill_settles) = (false, false);
                 model.ignored.clear();

@@ -93,7 +93,7 @@ pub(super) struct Found {
     pub(super) at: usize,
     /// The offset in its module at which it takes effect, which for a function is that of the call.
     pub(super) position: usize,
-    /// The star import that it stands for, if that module was not read.
+    /// The module of the star import that this entry is a placeholder for, if that module was not read.
     pub(super) unread_module: Option<String>,
     pub(super) node: Node,
 }
@@ -166,7 +166,7 @@ pub(super) fn entries(map: &Node, site: Site) -> Vec<Found> {
     map.members().iter().filter_map(|it| Found::new(&it.name, site, it.at, &it.node)).collect()
 }
 
-/// Stands for settings that are defined outside the inputs.
+/// A placeholder for settings that are defined outside the inputs.
 pub(super) fn unresolved(name: &str, span: Span, site: Site) -> Vec<Found> {
     entries(&Node { value: Value::Unknown(name.to_owned()), span }, site)
 }

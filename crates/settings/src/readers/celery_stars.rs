@@ -66,7 +66,7 @@ impl<'a> Expansion<'a> {
         program::parse(file, Language::Python, self.sources).ok()?;
         let own = match self.modules.iter().find(|it| it.file.id == file.id) {
             Some(module) => module.settings.clone(),
-            // It was grouped with another application.
+            // The file is grouped with another application, so it has not been read for this one.
             None if is_celery(file.text()) => Module::read(file, self.sources).settings,
             None => Vec::new(),
         };
@@ -94,7 +94,7 @@ impl<'a> Expansion<'a> {
     }
 }
 
-/// Stands for whatever a module that was not read may set.
+/// A placeholder for the settings of a module that was not read.
 fn not_read(star: &StarImport) -> impl Iterator<Item = Found> {
     let settings = unresolved(star.module.trim_start_matches('.'), star.span, Site::Module);
     let module = (!program::is_library(&star.module)).then(|| star.module.clone());

@@ -21,9 +21,9 @@ pub(super) struct Schedule {
     factories: BTreeSet<usize>,
     /// Where the top level last calls a function that nothing else refers to.
     called_at: BTreeMap<usize, usize>,
-    /// What holds whenever the file's only app exists.
+    /// The conditions under which the file's only app is created.
     creation: Guard,
-    /// Whether the file has several apps at once, whose settings are not told apart.
+    /// Whether the file has several apps at once, whose settings cannot be distinguished.
     is_ambiguous: bool,
 }
 

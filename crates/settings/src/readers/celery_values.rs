@@ -7,7 +7,7 @@ use crate::relevance::limits_celery;
 use crate::source::{SourceFile, Sources, Span};
 use crate::tree::{Node, Value};
 
-/// Each assignment that can decide a setting, from the last to the first. `None` stands for Celery's default.
+/// Each assignment that can decide a setting, from the last to the first. `None` means Celery's default.
 pub(super) fn possible<'a>(found: &'a [Found], key: &str) -> Vec<Option<&'a Found>> {
     let candidates = found.iter().rev().filter(|it| {
         !it.is_ignored

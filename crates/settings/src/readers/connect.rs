@@ -164,7 +164,7 @@ pub(crate) fn read(config: &Node, name: &str, text: &str, syntax: Syntax, answer
     let own = model.queue.replace(|it: char| !it.is_ascii_alphanumeric() && !"._-".contains(it), "-");
     let group = Group::of(config, syntax, config.span);
     let line = |key: &str, value: &str| match syntax {
-        // Properties have no style but that of their lines.
+        // In a properties file, a new setting copies the style of an existing line.
         Syntax::Assignment if get(key).is_none() => config.members().iter().rev().find_map(|like| {
             beside(
                 text,
@@ -181,7 +181,7 @@ pub(crate) fn read(config: &Node, name: &str, text: &str, syntax: Syntax, answer
         None => line("errors.tolerance", "all"),
     };
     let letters = line("errors.deadletterqueue.topic.name", &format!("{own}-dlq"));
-    // To go on without a topic for what failed would lose it.
+    // Skipping failed records without a DLQ topic would lose them, so the fix adds the topic too.
     let both = if topic.is_some() { vec![all] } else { vec![all, letters.clone()] };
     let patches = [
         (Remedy::DeadLetterPoison, both.into_iter().collect::<Option<Vec<_>>>()),

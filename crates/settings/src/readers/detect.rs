@@ -122,7 +122,7 @@ fn resembles_yaml(text: &str) -> bool {
         > text.lines().count()
 }
 
-/// Whether blocks of Terraform stand in a text.
+/// Whether a text contains Terraform blocks.
 fn is_terraform(text: &str) -> bool {
     const BLOCKS: [&str; 8] =
         ["resource", "module", "variable", "data", "provider", "output", "locals", "terraform"];
@@ -139,7 +139,7 @@ fn is_terraform(text: &str) -> bool {
 mod tests {
     use crate::{Answers, Bounds, judge};
 
-    /// One text for each reader.
+    /// One sample input for each reader.
     const TEXTS: [&str; 8] = [
         "locals { t = 5 }\nresource \"aws_sqs_queue\" \"a\" {\n  visibility_timeout_seconds = max(local.t, \"${local.t * 6}\")\n}\n",
         "Resources:\n  A:\n    Type: AWS::SQS::Queue\n    Properties: { VisibilityTimeout: !Ref B }\n",
@@ -151,7 +151,7 @@ mod tests {
         "class A\n  sidekiq_options retry: false, queue: 'low'\nend\n",
     ];
 
-    /// What closes, opens or repeats.
+    /// Syntax fragments that the fuzz test inserts to corrupt an input.
     const SIGNS: [&str; 16] = [
         "{",
         "}",
@@ -201,8 +201,8 @@ resource "aws_sqs_queue" "dead" { message_retention_seconds = 1209600 }
     }
 
     #[test]
-    fn damaged_texts_are_judged_or_refused_at_a_line_that_is_there() {
-        // Chance is a seed.
+    fn corrupted_inputs_are_checked_or_rejected_at_an_existing_line() {
+        // A seeded random number generator keeps the test deterministic.
         let mut chance = 7_u32;
         let mut below = |most: usize| {
             chance = chance.wrapping_mul(1_664_525).wrapping_add(1_013_904_223);

@@ -18,12 +18,12 @@ use std::collections::BTreeSet;
 
 pub(super) static READER: Reader = Reader { system: "rabbitmq", scope: Scope::File(read_file) };
 
-/// How long a broker waits for an acknowledgement, in milliseconds.
+/// The default `consumer_timeout`: how long the broker waits for an acknowledgement, in milliseconds.
 pub(crate) const CONSUMER_TIMEOUT: i64 = 1_800_000;
 
 const DAY: i64 = 86_400_000;
 
-// Definitions do not say what a queue is for, so these words in its name do.
+// Definitions do not say what a queue is for, so its purpose is inferred from these words in its name.
 const DLQ_WORDS: &[&str] =
     &["dlq", "dlx", "dead", "deadletter", "deadletters", "parking", "parkinglot", "poison"];
 const DELAY_WORDS: &[&str] =
@@ -58,7 +58,7 @@ fn read_file(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
 pub(crate) fn is_definitions(node: &Node) -> bool {
     let is_one = |node: &Node| is_policy(node) || is_queue(node);
     let first = node.items().first().unwrap_or(node);
-    // Somebody may have cut one list out of an export.
+    // The input may be a single list copied from an export.
     let listed = ["queues", "policies"].iter().filter_map(|it| node.get(it)?.items().first()).any(is_one);
     let is_exported =
         ["queues", "policies", "bindings"].iter().filter(|it| node.get(it).is_some()).count() > 1;

@@ -1,4 +1,4 @@
-//! What RabbitMQ makes of its definitions: each queue's policy and effective settings, and where dead letters are routed.
+//! Interprets RabbitMQ definitions as the broker does: each queue's policy and effective settings, and its dead-letter route.
 
 use super::rabbitmq_index::{Bindings, Policies};
 use crate::fact::{Answers, Fact};
@@ -15,7 +15,7 @@ type Key<'a> = (&'a str, &'a str);
 pub(super) struct Broker<'a> {
     pub(super) root: &'a Node,
     pub(super) answers: &'a Answers,
-    /// 4.1.4 is 401.
+    /// The broker version as `major * 100 + minor`: 4.1.4 is 401.
     pub(super) version: Option<i64>,
     pub(super) queues: Vec<Queue<'a>>,
     pub(super) policies: Policies<'a>,
@@ -115,7 +115,7 @@ pub(super) fn is_placeholder(text: &str) -> bool {
 /// The version as a number: 4.1.4 is 401.
 fn version(node: &Node, answers: &Answers) -> Option<i64> {
     if let Some(answer) = answers.number("broker_version") {
-        // A version is typed without its dot or with two digits behind: 41 or 401.
+        // An answer may give version 4.1 as either 41 or 401.
         return Some(if answer < 100 { answer / 10 * 100 + answer % 10 } else { answer });
     }
     let text = ["rabbitmq_version", "rabbit_version"].iter().find_map(|it| node.get(it)?.text())?;

@@ -27,7 +27,7 @@ pub(super) static READER: Reader = Reader {
     },
 };
 
-/// How often a job is tried again when nobody says so.
+/// Sidekiq's default number of retries.
 const RETRIES: i64 = 25;
 
 /// Whether a text is worth parsing.
@@ -137,7 +137,7 @@ fn model(lineage: &[&Job], span: Span, application: &Application, context: &Cont
     }
     let is_certain = retry.uncertain.is_empty() && dead.uncertain.is_empty();
     let doubts = [retry.uncertain.first(), dead.uncertain.first()].map(|it| it.map(|it| it.span));
-    // An answer does not tell 0 from `false`, which deletes the job.
+    // An answer cannot distinguish 0 from `false`, which deletes the job.
     let disabled = retry.all().find(|it| it.value == Value::Bool(false));
     let disabled = disabled.filter(|_| doubts[0].is_some() && answers.value(retry_name) == Some(0));
     let (retry, dead) = (disabled.cloned().or_else(|| retry.node(retry_name)), dead.node("dead"));
@@ -164,7 +164,7 @@ fn model(lineage: &[&Job], span: Span, application: &Application, context: &Cont
     let behavior = Behavior {
         tries: if attempts.known() == Some(1) { 1 } else { 2 },
         has_letters: is_kept,
-        // Redis forgets a job as soon as it is fetched.
+        // Without a reliable fetch strategy, a job is removed from Redis as soon as it is fetched.
         kill_loses: fetches == Some(false),
         ..Behavior::default()
     };

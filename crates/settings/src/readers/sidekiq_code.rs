@@ -52,9 +52,9 @@ pub(super) struct Server {
 #[derive(Default)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent of each other")]
 pub(super) struct Job {
-    /// As its definition writes it.
+    /// The name as its definition writes it.
     pub(super) name: String,
-    /// With the enclosing modules.
+    /// The name qualified with the enclosing modules.
     path: String,
     pub(super) parent: Option<String>,
     /// Its first `sidekiq_options`.
@@ -63,7 +63,7 @@ pub(super) struct Job {
     pub(super) mixin: Option<Span>,
     /// Where it is first defined.
     pub(super) definition: Option<Span>,
-    /// With the queue of `queue_as`.
+    /// Its options, including the queue that `queue_as` sets.
     pub(super) options: Options,
     /// The queue of `queue_as` alone.
     pub(super) queue_as: Setting,
@@ -78,7 +78,7 @@ pub(super) struct Job {
 }
 
 impl Job {
-    /// Stands for the jobs that have only the global settings.
+    /// A placeholder for the jobs that have only the global settings.
     pub(super) fn unnamed() -> Self {
         Job { name: "sidekiq".to_owned(), ..Job::default() }
     }

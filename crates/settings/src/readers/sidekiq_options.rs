@@ -23,7 +23,7 @@ pub(super) enum Timing {
 #[derive(Default)]
 pub(super) struct Setting {
     certain: Option<Node>,
-    /// Those that the certain one does not replace.
+    /// The assignments that may not run, except those that the certain one replaces.
     uncertain: Vec<(Timing, Node)>,
 }
 

@@ -18,7 +18,7 @@ const OTHER_ENVIRONMENTS: [&str; 6] = ["dev", "development", "test", "staging", 
 /// Whether a process fetches from a queue.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Service {
-    /// It does, or the inputs say nothing about the application's processes.
+    /// A process fetches from it, or the inputs say nothing about the application's processes.
     Served,
     Uncertain,
     Unserved,

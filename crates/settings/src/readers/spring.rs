@@ -29,7 +29,7 @@ pub(super) static READER: Reader = Reader {
     scope: Scope::Project { group: |files, _| group(files), read: |files, context| Ok(read(files, context)) },
 };
 
-/// How long a consumer may take for one poll, and how many records that brings.
+/// Kafka's defaults for `max.poll.interval.ms` and `max.poll.records`.
 const POLL_INTERVAL: i64 = 300_000;
 const POLL_RECORDS: i64 = 500;
 
@@ -255,7 +255,7 @@ impl<'a> Application<'a> {
         for (name, pause) in
             own_pauses(config).into_iter().filter(|(name, _)| self.answers.value(name).is_none())
         {
-            // Only the code shows whether this key is a backoff.
+            // Only the code shows whether this key is a backoff, so ask the user.
             let left = model.margins.run_doubled_after.map(|it| (it - pause).max(0));
             model.asks.push(Ask::new(
                 &format!("value:{name}"),
@@ -346,7 +346,7 @@ impl<'a> Application<'a> {
                 break;
             }
         }
-        // One of each kind decides the result.
+        // Deserializers with the same rating give the same result, so keep one of each.
         configured.sort_by_key(|it| it.0);
         configured.dedup_by_key(|it| it.0);
         let mut choices: Vec<_> = self.programs.iter().flat_map(|it| it.deserializers(part)).collect();

@@ -61,7 +61,7 @@ pub(super) struct ErrorHandling {
 pub(super) enum Attempts {
     Default(i64),
     Total(Node),
-    /// The first attempt is not included.
+    /// A number of retries, which excludes the first attempt.
     Retries(Node),
     Unlimited {
         span: Span,

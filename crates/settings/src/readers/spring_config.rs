@@ -5,7 +5,7 @@ use crate::relevance::base_name;
 use crate::source::{SourceFile, Sources, Span};
 use crate::tree::{Node, Value};
 
-/// Words by which people call the time between two tries in settings of their own.
+/// Common names for the delay between attempts in an application's custom properties.
 const PAUSES: [&str; 8] =
     ["interval", "backoff", "back-off", "delay", "wait", "initial-interval", "backoff-ms", "interval-ms"];
 
@@ -51,7 +51,7 @@ fn properties_documents(file: &SourceFile) -> Vec<Node> {
         .collect()
 }
 
-/// A value at a path that may be written in levels or with dots, and in any of Spring's spellings.
+/// The value at a path, whether its keys are nested or dotted, and in any spelling that Spring's relaxed binding accepts.
 pub(super) fn at<'a>(node: &'a Node, path: &str) -> Option<&'a Node> {
     let plain =
         |it: &str| it.chars().filter(|it| *it != '-' && *it != '_').collect::<String>().to_ascii_lowercase();
@@ -83,7 +83,7 @@ pub(super) fn has_section(node: &Node, path: &str) -> bool {
         })
 }
 
-/// Maps outside Spring's own that hold a pause between tries, in milliseconds.
+/// The custom property groups that set a delay between attempts, each with that delay in milliseconds.
 pub(super) fn own_pauses(node: &Node) -> Vec<(String, i64)> {
     let mut found = Vec::new();
     let own = node.members().iter().filter(|it| {
@@ -100,7 +100,7 @@ pub(super) fn own_pauses(node: &Node) -> Vec<(String, i64)> {
                 None => open.push((format!("{path}.{}", member.name), &member.node)),
             }
         }
-        // With dots, the name itself ends with the word.
+        // In a flat, dotted key, the delay's name is the last part of the key itself.
         if let (Some((before, last)), Some(pause)) = (path.rsplit_once('.'), node.thousandths())
             && PAUSES.contains(&last.to_ascii_lowercase().as_str())
             && found.iter().all(|(it, _)| it != before)

@@ -64,7 +64,7 @@ const KOTLIN_COPIES: &[&str] = &["toMap", "toMutableMap"];
 
 /// The deserializers that one consumer may have.
 pub(super) struct Choice {
-    /// The class names. An unknown value stands for any class.
+    /// The class names. An unknown value may be any class.
     pub(super) classes: Vec<Node>,
     /// Whether the code may set none.
     pub(super) may_be_unset: bool,

@@ -28,7 +28,7 @@ pub(super) enum Usage<'a> {
     Member(&'a str),
     /// It is the only result of a method.
     Returned,
-    /// It gets somewhere where it is not followed.
+    /// It escapes to code that the analysis does not follow.
     Other,
 }
 

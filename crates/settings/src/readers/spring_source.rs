@@ -89,7 +89,7 @@ struct Scope<'a> {
 pub(super) struct Source<'a> {
     pub(super) file: &'a SourceFile,
     sources: &'a Sources,
-    /// In the order in which their names end.
+    /// Every call, ordered by where its name ends.
     pub(super) calls: Vec<Call<'a>>,
     /// The target and the value of each assignment.
     pub(super) assignments: Vec<(&'a Expr, &'a Expr)>,

@@ -55,7 +55,7 @@ impl Diagnostic {
         self.merged.push(effect);
     }
 
-    /// The findings that this one stands for, as their rules reported them.
+    /// The findings that this one combines, as their rules reported them.
     pub(crate) fn parts(&self) -> &[Diagnostic] {
         if self.merged.is_empty() { std::slice::from_ref(self) } else { &self.merged }
     }

@@ -113,7 +113,7 @@ fn a_result_names_its_fallbacks_and_that_routing_is_not_checked() {
 }
 
 #[test]
-fn queues_whose_names_one_function_computes_are_told_apart() {
+fn queues_whose_names_one_function_computes_stay_separate() {
     let names: Vec<_> =
         check(&case!("bullmq-helper-name", "q.ts")).queues.into_iter().map(|it| it.name).collect();
     assert_eq!(names, [r#"name("cache")"#, r#"name("payments")"#]);

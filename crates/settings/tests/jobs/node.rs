@@ -86,7 +86,7 @@ fn definition(random: &mut Random, names: &[&str]) -> String {
     form.replace("$1", &expression(random, names, 2)).replace("$2", &expression(random, names, 1))
 }
 
-/// The entry point comes first. Three modules have the same name and exports, so only the path tells them apart.
+/// The entry point comes first. Three modules have the same name and exports, so only the path distinguishes them.
 fn project(random: &mut Random) -> Vec<(String, String)> {
     let is_module = random.below(3) > 0;
     let extension = if is_module { "mjs" } else { "cjs" };

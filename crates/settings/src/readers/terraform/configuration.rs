@@ -66,13 +66,13 @@ impl Assumed {
 struct Configuration<'a> {
     context: Context<'a>,
     modules: &'a BTreeMap<String, Module>,
-    /// By address. A value is unknown while it is being evaluated, which ends cycles.
+    /// Evaluated values, by address. A value is unknown while it is being evaluated, which ends cycles.
     values: BTreeMap<String, (Rc<Node>, Assumed)>,
     instances: BTreeMap<String, Instance<'a>>,
     trace: Trace,
-    /// What the current evaluation has used.
+    /// The variables that the current evaluation has used.
     assumed: Assumed,
-    /// What turns off an event source mapping.
+    /// The variables that turn off an event source mapping.
     absent_consumers: Assumed,
 }
 

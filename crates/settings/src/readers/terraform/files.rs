@@ -6,7 +6,7 @@ use crate::hcl::{self, Block, Body};
 use crate::source::{FileId, SourceFile, Sources, Span, rootless};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What a file is to its directory, in the order in which Terraform loads them.
+/// A file's role in its directory, in the order in which Terraform loads files.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Role {
     Configuration,

@@ -37,7 +37,7 @@ fn without_key(segment: &str) -> &str {
 
 struct Plan<'a> {
     root: &'a Node,
-    /// By address.
+    /// The resource instances, by address.
     instances: BTreeMap<&'a str, &'a Node>,
 }
 

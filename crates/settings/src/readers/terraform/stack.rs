@@ -24,7 +24,7 @@ const RETRIES: i64 = 2;
 pub(super) struct Origins<'a> {
     pub(super) queues: BTreeMap<&'a str, &'a Resource<'a>>,
     pub(super) functions: BTreeMap<&'a str, &'a Resource<'a>>,
-    /// By the names of the mapping, its queue and its function.
+    /// The event source mappings, by the names of the mapping, its queue and its function.
     pub(super) mappings: BTreeMap<[String; 3], &'a Resource<'a>>,
     /// Resources that configure a queue or function, by their type and its address.
     attachments: BTreeMap<(&'a str, String), &'a Resource<'a>>,
