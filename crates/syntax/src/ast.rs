@@ -22,9 +22,9 @@ pub struct Module {
 /// A statement.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Stmt {
-    /// What it is.
+    /// The kind of statement.
     pub kind: StmtKind,
-    /// Where it is.
+    /// The statement's source range.
     pub span: Span,
 }
 
@@ -99,7 +99,7 @@ pub struct Import {
 /// A function, method, lambda or Ruby block.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Function {
-    /// Empty if it has none.
+    /// The name; empty for an anonymous function.
     pub name: String,
     /// Its parameters. A value is the default, and a rest parameter's target is a `Spread`.
     pub parameters: Vec<Declaration>,
@@ -137,7 +137,7 @@ const LAZY: Expr = Expr { kind: ExprKind::Null, span: Span { start: 0, end: 0 } 
 /// A class, an enum, or a Ruby module.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Class {
-    /// Empty if it has none.
+    /// The name; empty for an anonymous class.
     pub name: String,
     /// What it extends or implements.
     pub bases: Vec<Expr>,
@@ -150,9 +150,9 @@ pub struct Class {
 /// An expression.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Expr {
-    /// What it is.
+    /// The kind of expression.
     pub kind: ExprKind,
-    /// Where it is, without enclosing parentheses.
+    /// The expression's source range, without enclosing parentheses.
     pub span: Span,
 }
 

@@ -3,7 +3,7 @@
 /// The deepest nesting of a syntax tree, so that no walk over it can overflow the stack.
 pub const MAX_DEPTH: u32 = 128;
 
-/// A refusal of a whole file.
+/// A parse error, which rejects the whole file.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Error {
     /// What is wrong.

@@ -5,7 +5,7 @@
 pub struct FileId(pub usize);
 
 impl FileId {
-    /// For a value that is computed, or parsed from a string.
+    /// The ID for a value that is in no file, because it is computed or parsed from a string.
     pub const DETACHED: Self = FileId(usize::MAX);
 }
 

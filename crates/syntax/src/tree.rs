@@ -2,10 +2,10 @@
 
 use crate::span::{FileId, Span};
 
-/// The deepest nesting that is read: settings that people write stay far below.
+/// The maximum nesting depth, far above that of real config files.
 pub const DEEPEST: u32 = 64;
 
-/// A value and its place.
+/// A value and its span.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Node {
     /// The value.
@@ -14,22 +14,22 @@ pub struct Node {
     pub span: Span,
 }
 
-/// What a value is.
+/// A value of any config format.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Value {
-    /// Nothing, said with a word.
+    /// An explicit null.
     Null,
-    /// Yes or no.
+    /// A boolean.
     Bool(bool),
-    /// In thousandths, so that half an hour can be `0.5 * 3600`.
+    /// A number in thousandths, so that half an hour can be `0.5 * 3600`.
     Number(i64),
-    /// A text; what could not be worked out in it stands as `${name}`.
+    /// A string. An unresolved part appears as `${name}`.
     Text(String),
     /// A list.
     List(Vec<Node>),
-    /// Members in the order of the text, equal names included.
+    /// Members in source order, including duplicate keys.
     Map(Vec<Member>),
-    /// Its value stands elsewhere: the name by which the file calls it.
+    /// A value that is defined outside the inputs, under this name.
     Unknown(String),
 }
 
@@ -78,13 +78,13 @@ impl Node {
         matches!(self.value, Value::Map(_))
     }
 
-    /// A member that is not null; of equal names the last, which is the one that parsers keep.
+    /// The member with this key, unless it is null. Of duplicate keys the last counts, as in most parsers.
     pub fn get(&self, name: &str) -> Option<&Node> {
         let found = self.members().iter().rev().find(|it| it.name == name)?;
         (found.node.value != Value::Null).then_some(&found.node)
     }
 
-    /// A member behind several names.
+    /// The nested member at a path of keys.
     pub fn at(&self, path: &[&str]) -> Option<&Node> {
         path.iter().try_fold(self, |node, name| node.get(name))
     }
@@ -94,7 +94,7 @@ impl Node {
         if let Value::Text(text) = &self.value { Some(text) } else { None }
     }
 
-    /// The text, or what an unknown value is called.
+    /// The string, or the name of an unknown value.
     pub fn name(&self) -> Option<&str> {
         match &self.value {
             Value::Text(text) => {
@@ -119,7 +119,7 @@ impl Node {
         }
     }
 
-    /// A number in thousandths; a text that holds one counts, as many tools write numbers in quotes.
+    /// The number in thousandths. A numeric string counts too, because many tools quote numbers.
     pub fn thousandths(&self) -> Option<i64> {
         match &self.value {
             Value::Number(number) => Some(*number),
@@ -165,7 +165,7 @@ impl Node {
         }
     }
 
-    /// How many values are in it.
+    /// The size for expansion limits: one per value, plus one per 64 bytes of a string.
     pub fn weight(&self) -> usize {
         match &self.value {
             Value::List(items) => 1 + items.iter().map(Node::weight).sum::<usize>(),
@@ -176,7 +176,7 @@ impl Node {
     }
 }
 
-/// A decimal number in thousandths; none for what is written otherwise, as a leading zero is read in two ways.
+/// Parses a decimal number into thousandths. Returns `None` for any other notation, and for a leading zero, which may mean octal.
 pub fn number(text: &str) -> Option<i64> {
     let (sign, digits) = text.strip_prefix('-').map_or((1, text), |rest| (-1, rest));
     let (whole, part) = digits.split_once('.').unwrap_or((digits, ""));

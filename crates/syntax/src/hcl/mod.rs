@@ -1,4 +1,4 @@
-//! The blocks and attributes of Terraform's language. An expression is kept as its place, and worked out when it is asked for.
+//! Parses the blocks and attributes of Terraform's HCL. An expression is kept as a span, and parsed on demand.
 
 pub mod expression;
 
@@ -6,7 +6,7 @@ use crate::error::{Error, ErrorKind};
 use crate::span::{FileId, Span};
 use crate::tree::{DEEPEST, Node};
 
-/// What stands between two braces, or in the whole file.
+/// The contents of a block or of a whole file.
 #[derive(Clone, Debug, Default)]
 pub struct Body {
     /// The attributes, in source order.
@@ -37,7 +37,7 @@ pub struct Block {
     pub labels: Vec<String>,
     /// The contents.
     pub body: Body,
-    /// Where its kind stands, and where it ends.
+    /// The span from the block type to the end of the block.
     pub span: Span,
 }
 
@@ -90,7 +90,7 @@ impl Reader<'_> {
         }
         loop {
             self.space(true);
-            // A comma parts what stands in one line.
+            // Commas may separate items on one line.
             while self.peek() == b',' {
                 self.at += 1;
                 self.space(true);
@@ -138,7 +138,7 @@ impl Reader<'_> {
         }
     }
 
-    /// A name, with or without quotes.
+    /// Reads a block label, with or without quotes.
     fn label(&mut self) -> Result<String, Error> {
         let from = self.at;
         if self.peek() == b'"' {
@@ -152,16 +152,16 @@ impl Reader<'_> {
     }
 }
 
-/// The name that a text begins with.
+/// The identifier at the start of a text.
 pub fn word(text: &str) -> &str {
     let end = text.find(|it: char| !(it.is_alphanumeric() || it == '_' || it == '-')).unwrap_or(text.len());
     &text[..end]
 }
 
-/// Behind white space and comments.
+/// The offset after any white space and comments at `at`. Line breaks are skipped only if `with_lines` is set.
 pub fn space(text: &str, mut at: usize, with_lines: bool) -> usize {
     loop {
-        // Most often there is none.
+        // Fast path: usually there is nothing to skip.
         if matches!(text.as_bytes().get(at), Some(b'!'..=b'~')) && !text[at..].starts_with(['#', '/']) {
             return at;
         }
@@ -182,7 +182,7 @@ pub fn space(text: &str, mut at: usize, with_lines: bool) -> usize {
     }
 }
 
-/// Where a heredoc ends that begins here, behind its last line; `None` when none begins.
+/// The content span and end offset of the heredoc that starts at `at`; `None` if none starts there.
 pub fn heredoc_end(text: &str, at: usize) -> Option<(Span, usize)> {
     let rest = text[at..].strip_prefix("<<")?;
     let mark = word(rest.strip_prefix('-').unwrap_or(rest));
@@ -206,7 +206,7 @@ pub fn heredoc_end(text: &str, at: usize) -> Option<(Span, usize)> {
 /// The offset at which the text ends too early.
 pub fn expression_end(text: &str, mut at: usize) -> Result<usize, usize> {
     let bytes = text.as_bytes();
-    // What is open: a bracket, a quote, or `$` for `${` within a string.
+    // The stack of open delimiters: a bracket, a quote, or `$` for `${` within a string.
     let mut open: Vec<u8> = Vec::new();
     while let Some(&byte) = bytes.get(at) {
         if open.last() == Some(&b'"') {
@@ -254,7 +254,7 @@ mod tests {
     use super::{FileId, read};
 
     #[test]
-    fn blocks_and_expressions_have_their_places() {
+    fn parses_blocks_and_expression_spans() {
         let text = "a = { b = \"x${f(\"}\")}\" } # c\nblock \"l\" {\n  d = <<-E\n    }\n  E\n  e = 1 }\n";
         let body = read(text, FileId::DETACHED).unwrap();
         assert_eq!(
@@ -266,7 +266,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_terraform_is_refused_where_it_stops() {
+    fn invalid_hcl_is_rejected_at_the_offset_of_the_error() {
         for (text, at) in [("a = [1", 6), ("a {", 3), ("a = 1 }", 6), ("? = 1", 0)] {
             assert_eq!(read(text, FileId::DETACHED).unwrap_err().at, at, "{text}");
         }

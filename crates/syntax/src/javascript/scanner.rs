@@ -30,7 +30,7 @@ enum Previous {
 }
 
 enum Bracket {
-    /// The closing byte, and what it leaves behind.
+    /// The closing byte, and the scanner's state after it.
     Plain(u8, Previous),
     Template,
     Jsx(Element),

@@ -7,7 +7,7 @@ use crate::ast::{Entry, Expr, ExprKind};
 const ASSIGNMENTS: [&str; 12] = ["=", "+=", "-=", "*=", "/=", "%=", "&=", "|=", "^=", "<<=", ">>=", ">>>="];
 const PREFIXES: [&str; 4] = ["-", "+", "!", "~"];
 
-/// Stands for the name of an infix function.
+/// A placeholder for the name of any infix function.
 const INFIX: &str = "infix";
 
 /// The binary operators, from the lowest precedence to the highest.

@@ -38,7 +38,7 @@ impl Parser<'_> {
         Ok(())
     }
 
-    /// Tells the soft keyword `match` from a variable of that name.
+    /// Distinguishes the soft keyword `match` from a variable of that name.
     fn line_opens_block(&self) -> bool {
         let length = self.tokens[self.next..].iter().take_while(|it| it.kind != Kind::Newline).count();
         self.word(length - 1) == ":"

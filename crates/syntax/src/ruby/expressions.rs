@@ -6,10 +6,10 @@ use crate::ast::{Entry, Expr, ExprKind};
 
 /// The precedence that admits every operator except `and` and `or`.
 pub(super) const ANY: u8 = 0;
-/// For the default of a block parameter, which `|` ends.
+/// The precedence for the default of a block parameter, which `|` ends.
 pub(super) const BLOCK_DEFAULT: u8 = 8;
 pub(super) const UNARY: u8 = 12;
-/// For the target of a multiple assignment: only calls and indexes.
+/// The precedence for the target of a multiple assignment: only calls and indexes.
 pub(super) const TARGET: u8 = 14;
 
 /// The longest chain of operators and calls that is nested. A longer one is a list of such chains.

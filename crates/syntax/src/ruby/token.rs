@@ -66,7 +66,7 @@ pub(super) const KEYWORDS: [&str; 33] = [
     "self", "then", "true", "undef", "unless", "until", "when", "while",
 ];
 
-/// Each precedes its prefixes.
+/// Operators and brackets. A token comes before its own prefixes, so that the longest one matches.
 pub(super) const PUNCTUATION: [&str; 56] = [
     "(", ")", ",", "[", "]", "{", "}", ";", "...", "..", ".", "===", "==", "=~", "=>", "=", "::", ":", "**=",
     "**", "*=", "*", "<=>", "<<=", "<<", "<=", "<", ">>=", ">>", ">=", ">", "&&=", "&&", "&.", "&=", "&",

@@ -46,7 +46,7 @@ fn node(element: &Element, is_masked: bool) -> Node {
     tagged(element.tag.as_deref(), Node::new(value, element.span.start, element.span.end))
 }
 
-/// Names with their values; what `<<` brings in comes first, so that a name of the map itself wins.
+/// Builds a map's members. Those merged in by `<<` come first, so that the map's own keys override them.
 fn members(pairs: impl Iterator<Item = (Node, Node)>) -> Vec<Member> {
     let mut merged = Vec::new();
     let mut own = Vec::new();
