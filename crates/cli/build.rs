@@ -12,7 +12,7 @@ fn main() {
     println!("cargo::rerun-if-changed=build.rs");
     // A vendored copy is inside another project's repository.
     let is_own = git(&["rev-parse", "--show-prefix"]).is_some_and(|prefix| prefix == "crates/cli/");
-    // In wasm, each commit would rebuild every module.
+    // The wasm build omits the commit, because each commit would otherwise rebuild every module.
     let is_own = is_own && cfg!(feature = "terminal");
     let commit = git(&["rev-parse", "--short=8", "HEAD"]).filter(|_| is_own);
     // The reflog changes with every commit and checkout.

@@ -1,4 +1,4 @@
-//! DLQ Lab in a program: every machine of the lab, and the command for a terminal.
+//! DLQ Lab as a library: the lab's simulations and tools, and the `dlq-lab` command.
 //!
 //! ```
 //! use dlq_lab::lifecycle::{Action, Lifecycle};
@@ -10,7 +10,7 @@
 //! let analysis = analyze(&[Input::new("dlq.json", export)], &Options::default()).unwrap();
 //! assert!(analysis.has_holds());
 //!
-//! // The lab's own message.
+//! // The lab's simulated message.
 //! let mut session = Session::new(Lifecycle::course());
 //! session.act(&Action::ReceiveCycle).unwrap();
 //! assert_eq!(session.link("").unwrap(), "1.lifecycle.c");
@@ -20,7 +20,7 @@
 //! |---|---|
 //! | [`triage`], or [`intake`] | dead-letter triage |
 //! | [`lifecycle`] | one message: states, gates, budgets, the exhaustive check |
-//! | [`delivery`] | crash points: what is lost or doubled |
+//! | [`delivery`] | crash points: which messages are lost or duplicated |
 //! | [`incident`] | the incident drill |
 //! | [`patterns`] | outbox, upsert, exactly-once and rebalance |
 //! | [`flow`] | seeded simulation of queues and logs |
@@ -28,7 +28,7 @@
 //! | [`config`], or [`settings`] | the queue config checker |
 //! | [`exercises`], or [`levels`] | exercises, graded by replay; completion codes |
 //! | [`machine`] | steps, history and links |
-//! | [`canonical`], [`scanner`] | canonical JSON and its hash; the parts of a JSON text as they stand |
+//! | [`canonical`], [`scanner`] | canonical JSON and its hash; a JSON scanner that keeps the source text |
 //! | [`cron`], or [`crontab`] | the cron analyzer |
 //! | [`codecheck`] | model checking of a learner's code |
 //! | [`report`] | the tools' output formats and messages |

@@ -1,4 +1,4 @@
-//! The program as its user runs it: on exports of five systems, in scripts, and with what is wrong.
+//! End-to-end tests of the executable: exports of five systems, use in scripts, and invalid input.
 
 #![expect(clippy::disallowed_methods, reason = "it runs the program on files")]
 
@@ -22,7 +22,7 @@ fn dlq_lab(words: &[&str], input: &[u8]) -> (Output, String) {
         .stderr(Stdio::piped())
         .spawn()
         .unwrap();
-    // A program that reads a file may have ended before.
+    // If the program reads a file instead, it may already have exited.
     let _ = program.stdin.take().unwrap().write_all(input);
     let output = program.wait_with_output().unwrap();
     let text = String::from_utf8_lossy(&output.stdout).into_owned();
@@ -65,7 +65,7 @@ fn the_exact_bytes_and_the_command_come_out_of_a_pipe() {
     );
     let (_, command) = dlq_lab(&["letters", "-", "--command", "--terms", &terms], &export);
     assert!(command.contains("aws sqs send-message") && command.contains("'body.bin'"), "{command}");
-    // An option behind the command goes before the file of terms.
+    // A flag on the command line takes precedence over the terms file.
     let (held, json) = dlq_lab(&["letters", "--json", "--approved=no", "--terms", &terms], &export);
     let known: serde_json::Value = serde_json::from_str(&json).unwrap();
     assert_eq!(known["letters"][0]["decided"], "HOLD:approval_required");
@@ -80,7 +80,7 @@ fn the_exact_bytes_and_the_command_come_out_of_a_pipe() {
 }
 
 #[test]
-fn what_is_wrong_is_told_with_its_code_and_what_to_do() {
+fn errors_report_their_code_and_next_step() {
     for (words, input, code) in [
         (&["letters", "--aproved"][..], "", "no_such_option"),
         (&["letters", "--approved"], "", "needs_who"),
@@ -104,7 +104,7 @@ fn what_is_wrong_is_told_with_its_code_and_what_to_do() {
 }
 
 #[test]
-fn a_crontab_says_who_meets_whom_and_comes_out_spread() {
+fn overlapping_cron_jobs_are_reported_and_spread() {
     let jobs = "0 2 * * * /usr/bin/backup\n0 2 * * * /usr/bin/report\n61 * * * * broken\n";
     let week = ["--zone", "Asia/Bangkok", "--week", "2026-03-14"];
     let (output, text) = dlq_lab(&[&["crontab"], &week[..]].concat(), jobs.as_bytes());
@@ -115,7 +115,7 @@ fn a_crontab_says_who_meets_whom_and_comes_out_spread() {
     assert_eq!((output.status.code(), spread.lines().count()), (Some(0), 2));
     let (_, after) = dlq_lab(&[&["crontab", "--bound", "1"], &week[..]].concat(), spread.as_bytes());
     assert!(after.contains("1 at once"), "{after}");
-    // Europe's clocks jump over this hour.
+    // The change to daylight saving time skips this hour in Europe.
     let berlin = ["crontab", "--zone", "Europe/Berlin", "--week", "2026-03-29"];
     assert!(dlq_lab(&berlin, b"30 2 * * * night\n").1.contains("right after the jump"));
 }
@@ -139,7 +139,7 @@ fn a_crontab_that_cron_ignores_is_never_called_healthy() {
     }
 }
 
-/// A message is hidden for a minute, and its reader may run for five.
+/// A queue with a one-minute visibility timeout, whose consumer may run for five minutes.
 const SETTINGS: &str = "\
 resource \"aws_sqs_queue\" \"mail\" {
   visibility_timeout_seconds = 60
@@ -159,7 +159,7 @@ resource \"aws_lambda_event_source_mapping\" \"mail\" {
 ";
 
 #[test]
-fn settings_say_from_when_on_they_double_and_which_line_ends_it() {
+fn settings_reports_the_duplicate_threshold_and_its_fix() {
     let (output, text) = dlq_lab(&["settings"], SETTINGS.as_bytes());
     assert_eq!(output.status.code(), Some(1), "{text}");
     assert!(text.contains("note: If the handler runs longer than 60 seconds"), "{text}");
@@ -169,7 +169,7 @@ fn settings_say_from_when_on_they_double_and_which_line_ends_it() {
     let findings = report["hearings"][0]["findings"].as_array().unwrap();
     let new =
         |code: &str| findings.iter().find(|it| it["code"] == code).unwrap()["mend"]["new"].as_str().unwrap();
-    // With the changed line it is gone.
+    // Applying the fix removes the finding.
     let mended = SETTINGS.replace("  visibility_timeout_seconds = 60", new("deploy_refused"));
     let (_, text) = dlq_lab(&["settings"], mended.as_bytes());
     assert!(!text.contains("If the handler runs longer"), "{text}");

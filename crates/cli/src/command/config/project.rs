@@ -44,7 +44,7 @@ pub(super) struct Project {
     total_bytes: usize,
 }
 
-/// What became of a directory entry.
+/// How a directory entry was classified.
 enum Entry {
     Relevant(Vec<u8>),
     /// It mentions no queue, but a relevant file may import it.
@@ -155,7 +155,7 @@ fn load(path: &str, kind: FileKind, context: &Context<'_>) -> io::Result<Entry> 
         FileKind::File => match context.host.read(Some(path), MAX_PLAN_SIZE) {
             Err(cause) if cause.kind() == ErrorKind::FileTooLarge => Entry::Skipped("skipped.large"),
             Err(cause) => return Err(cause),
-            // The analysis lists it as not checked.
+            // Keep an oversized queue config, so that the analysis lists it as not checked.
             Ok(bytes)
                 if bytes.len() > size_limit(&bytes) && names_queue_system(&Input::new(path, &bytes)) =>
             {

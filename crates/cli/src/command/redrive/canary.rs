@@ -34,7 +34,7 @@ impl Incident<'_> {
                 let result = match comparison.states.get(&canary.number).map(String::as_str) {
                     Some("sent" | "failed_again") => self.ask_canary(canary, &mut comparison, seconds)?,
                     Some("unresolved") => Answer::Unknown.id(),
-                    // A refusal or an interruption came before its send.
+                    // The canary was never sent, because of a refusal or an interruption.
                     _ => {
                         self.folder.progress.unverified.remove(key);
                         continue;

@@ -29,7 +29,7 @@ pub(super) struct Doubt {
 /// The messages that share their answers, and so one canary for each destination.
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) struct Group {
-    /// The same for the same kind of message in every round.
+    /// Identifies the group. The same kind of message has the same key in every round.
     pub(super) key: String,
     pub(super) numbers: Vec<u32>,
 }
@@ -184,7 +184,7 @@ impl<'a> Folder<'a> {
                 Err(error) if error.kind() != ErrorKind::NotFound => {
                     return Err(Error::io("cannot_read", &file, &error));
                 }
-                // Somebody else's folder.
+                // The folder has unrelated files, so it is not an incident of this command.
                 Err(_)
                     if context
                         .host

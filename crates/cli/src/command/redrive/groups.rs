@@ -11,7 +11,7 @@ use intake::{Cause, Differences, Question, Reason, Row, Selector};
 use lifecycle::Gate;
 use serde_json::json;
 
-/// A term, and how to tell that a message waits for it.
+/// A question for a group: the triage term that it sets, and a test for the messages that need it.
 struct GroupQuestion {
     term: &'static str,
     applies: fn(&Row) -> bool,
@@ -79,7 +79,7 @@ fn narrowed(selector: &Selector, rows: &[&Row]) -> Option<Selector> {
 }
 
 impl Incident<'_> {
-    /// Asks about a part, which is at `place` among them all, after showing what is in it.
+    /// Shows a part's contents and asks its questions. `place` is its position among all parts.
     pub(super) fn ask_part(
         &mut self,
         triage: &mut Triage<'_>,

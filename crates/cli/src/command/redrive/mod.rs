@@ -84,7 +84,7 @@ struct Incident<'a> {
 
 fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error> {
     let queue = arguments.get("queue").ok_or_else(|| Error::new("no_queue", ""))?;
-    // It would end up in a folder's name.
+    // Reject a URL with credentials, because they would end up in the folder's name.
     if queue.contains("://") && queue.contains('@') {
         return Err(Error::new("no_queue", ""));
     }

@@ -40,7 +40,7 @@ fn has_conflict(row: &Row) -> bool {
     matches!(row.reason(Gate::Body), Some(Reason::TwoBodies | Reason::LedgerOtherBody))
 }
 
-/// A producer that names a field so says that it identifies the operation. Two bodies for one value are then a real conflict.
+/// Whether a field's name declares it an idempotency key or operation ID. Two bodies for one value are then a real conflict.
 fn is_named_as_key(path: &str) -> bool {
     let name = path.to_ascii_lowercase().replace(['_', '-'], "");
     ["operationid", "idempotencykey", "idempotencytoken"].iter().any(|it| name.ends_with(it))

@@ -69,7 +69,7 @@ pub(super) struct Connection {
     /// Identifies the queue and its cluster.
     pub(super) dlq: Value,
     pub(super) ledger: String,
-    /// The broker for people.
+    /// The broker's display name.
     pub(super) broker: String,
     /// The queue's options as shell words, without a password.
     pub(super) options: String,
@@ -114,7 +114,7 @@ impl Output {
     }
 }
 
-/// The script has already said why.
+/// The error for a failure that the script has already explained.
 fn stopped() -> Error {
     Error::new(STOPPED, "")
 }

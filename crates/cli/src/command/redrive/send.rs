@@ -40,12 +40,12 @@ pub(super) enum Resumed {
     ExportAgain,
 }
 
-/// The sent messages that are watched for a return.
+/// The sent messages that are watched in case they return to the DLQ.
 #[derive(Default)]
 struct Watched {
     steps: Vec<Step>,
     returned: usize,
-    /// Whether the previous look found a return.
+    /// Whether the previous check found a returned message.
     is_failing: bool,
 }
 
@@ -109,7 +109,7 @@ impl Incident<'_> {
         Ok(sent)
     }
 
-    /// Looks for returns after a batch, and asks if they keep coming: in two looks running, or as a tenth of the batch.
+    /// Checks for returned messages after a batch, and prompts when two checks in a row find some or a tenth of it returns.
     fn check_returns(
         &mut self,
         watched: &mut Watched,
@@ -140,7 +140,7 @@ impl Incident<'_> {
         Ok(())
     }
 
-    /// `run` on a round's plan.
+    /// The script's arguments for running a round's plan.
     pub(super) fn plan_command(&self, round: u32, more: &[String]) -> Vec<String> {
         let plan = self.folder.file(Folder::in_round(round, "").trim_end_matches('/'));
         [&["run".to_owned(), plan], &*self.send_flags(), more].concat()

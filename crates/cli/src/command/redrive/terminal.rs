@@ -10,7 +10,7 @@ const WIDTH: usize = 79;
 
 pub(super) type Values<'a> = [(&'a str, &'a dyn Display)];
 
-/// A choice at a prompt. None is ever a default.
+/// A choice at a prompt. No choice is ever the default.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Answer {
     Yes,

@@ -13,7 +13,7 @@ use std::time::{Duration, Instant};
 pub(super) struct NativeProcess {
     child: Child,
     stdin: Option<Sender<Vec<u8>>>,
-    /// Bounded, so a process that prints without end has to wait.
+    /// A bounded channel, so a process that prints without end has to wait.
     events: Receiver<ProcessEvent>,
 }
 
