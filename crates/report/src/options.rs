@@ -50,7 +50,7 @@ impl Default for Options {
 /// How many characters of a value a report shows.
 const MAX_SHOWN: usize = 300;
 
-/// How many are redacted first, so that truncation does not leave half a secret undetected.
+/// How many characters are redacted before truncating, so that truncation does not leave half a secret undetected.
 pub(crate) const MAX_SCANNED: usize = 4000;
 
 impl Options {
