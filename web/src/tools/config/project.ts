@@ -38,6 +38,7 @@ export const toOptions = ({ files, answers, hours }: Project): Partial<ConfigOpt
   dlq_review_seconds: hours.review * 3600,
   throttling_seconds: hours.throttling * 3600,
   discovered: files.filter((file) => file.isDiscovered).map((file) => file.name),
+  roots: ['', ...files.filter((file) => !file.isDiscovered).map((file) => file.name)],
 });
 
 /** Whether at most half of the text was kept, as when another config is pasted over it. */

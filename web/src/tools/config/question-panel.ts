@@ -12,9 +12,12 @@ function consequence(view: View, { answer, rules, threshold }: Consequence): Tem
   return html`<p class="note">${condition} ${rules.map((id) => ruleTitle(view, id)).join(', ')}</p>`;
 }
 
-function question(view: View, { id, kind, consequences }: OpenQuestion, index: number): TemplateResult {
+function question(view: View, { answer_id: id, kind, consequences }: OpenQuestion, index: number): TemplateResult {
   const { session, messages } = view;
   const words = view.words.questions;
+  const text = `${session.queue?.name}: ${messages?.questions[session.queueIndex]?.[index]}`;
+  // No answer would help, and the text says why.
+  if (id === undefined) return html`<p class="caution">${text}</p>`;
   const answer = (value: number) => session.update({ answers: { ...session.project.answers, [id]: value } });
   const submit = (event: Event) => {
     event.preventDefault();
@@ -35,7 +38,7 @@ function question(view: View, { id, kind, consequences }: OpenQuestion, index: n
     <p class="problem" role="alert" hidden>${words.invalid}</p>
   </form>`;
   return html`<fieldset>
-    <legend id="question-${index}">${messages?.questions[session.queueIndex]?.[index]}</legend>
+    <legend id="question-${index}">${text}</legend>
     ${kind === 'truth' ? yesOrNo : number}${consequences.map((it) => consequence(view, it))}
   </fieldset>`;
 }
@@ -48,7 +51,7 @@ export function questionPanel(view: View): TemplateResult | undefined {
   if (questions.length + answers.length === 0) return undefined;
   const open = repeat(
     questions,
-    ({ id }) => id,
+    ({ id, answer_id }) => answer_id ?? id,
     (it, index) => question(view, it, index),
   );
   const given = html`<header>

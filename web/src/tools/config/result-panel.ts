@@ -1,4 +1,4 @@
-// The result: each queue with its status, the selected queue's findings, and the files that were not checked.
+// The result: every finding, each queue's status, and the files that were not checked.
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { ConfigError, ConfigResult, QueueReport } from '../../core/types/settings.ts';
@@ -8,9 +8,15 @@ import { settingsTable } from './queue-panel.ts';
 import { headline } from './summary.ts';
 import { locationButton, ruleTitle, type View } from './view.ts';
 
-function queueList({ session, words }: View, queues: QueueReport[]): TemplateResult {
-  const label = ({ name, consumer, location, status, diagnostics }: QueueReport) => {
-    const details = queues.length > 1 ? [consumer, session.project.files.length > 1 && location.file] : [];
+/** What distinguishes a queue from others of the same name. */
+const queueDetails = ({ session }: View, { consumer, location }: QueueReport): string[] =>
+  [consumer ?? '', session.project.files.length > 1 ? location.file : ''].filter(Boolean);
+
+function queueList(view: View, queues: QueueReport[]): TemplateResult {
+  const { session, words } = view;
+  const label = (queue: QueueReport) => {
+    const { name, status, diagnostics } = queue;
+    const details = queues.length > 1 ? queueDetails(view, queue) : [];
     const count = diagnostics.every(({ severity }) => severity === 'note') ? words.result.notes : words.result.findings;
     const decided = diagnostics.length > 0 ? count(diagnostics.length) : words.result.status.clean;
     const state = status.kind === 'undecidable' ? words.result.status.undecidable : decided;
@@ -23,20 +29,26 @@ function queueList({ session, words }: View, queues: QueueReport[]): TemplateRes
   </select>`;
 }
 
-function findingList(view: View, { diagnostics }: QueueReport, step: number | undefined): TemplateResult {
+/** The findings of every queue, with notes last. Opening one selects its queue. */
+function findingList(view: View, queues: QueueReport[], step: number | undefined): unknown {
   const { session, words } = view;
-  const items = diagnostics.map((diagnostic, index) => {
-    const isOpen = index === session.diagnosticIndex;
+  const findings = queues.flatMap((queue, queueIndex) =>
+    queue.diagnostics.map((diagnostic, index) => ({ queue, queueIndex, diagnostic, index })),
+  );
+  findings.sort((a, b) => Number(a.diagnostic.severity === 'note') - Number(b.diagnostic.severity === 'note'));
+  const items = findings.map(({ queue, queueIndex, diagnostic, index }) => {
+    const isOpen = diagnostic === session.diagnostic;
     return html`<li>
-      <button aria-expanded=${isOpen} @click=${() => session.select(session.queueIndex, isOpen ? -1 : index)}>
+      <button aria-expanded=${isOpen} @click=${() => session.select(queueIndex, isOpen ? -1 : index)}>
         <span class="severity" data-severity=${diagnostic.severity}>${words.finding.severity[diagnostic.severity]}</span>
         <strong>${ruleTitle(view, diagnostic.rule)}</strong>
         <code>${diagnostic.rule}</code>
+        ${queues.length > 1 ? html`<span class="note queue">${[queue.name, ...queueDetails(view, queue)].join(' · ')}</span>` : nothing}
       </button>
       ${isOpen ? findingPanel(view, diagnostic, step) : nothing}
     </li>`;
   });
-  return html`<ul class="findings">${items}</ul>`;
+  return items.length > 0 ? html`<ul class="findings">${items}</ul>` : nothing;
 }
 
 function problems(view: View, { errors, warnings }: ConfigResult): unknown {
@@ -51,7 +63,7 @@ function problems(view: View, { errors, warnings }: ConfigResult): unknown {
 
 function failure(view: View, error: ConfigError): TemplateResult {
   const { words, format } = view;
-  const needsExport = ['empty', 'not_recognized', 'cdk_source'].includes(error.code);
+  const needsExport = ['empty', 'not_recognized', 'cdk_source', 'amqp_source'].includes(error.code);
   return html`<p class=${error.code === 'empty' ? '' : 'problem'} role="alert">${format.error(error)}</p>
     ${needsExport ? html`<h2>${words.input.exportTitle}</h2>${exportCommands()}` : html`<div>${locationButton(view, error)}</div>`}`;
 }
@@ -68,10 +80,13 @@ function analysisOf(view: View, analysis: ConfigResult, queue: QueueReport, step
   const { words } = view;
   const { status } = queue;
   const checked = () => html`<p class="note">${words.result.scope}</p>${view.compact ? nothing : settingsTable(view, queue)}`;
-  return html`<header><h2>${headline(view, analysis).words}</h2>${queueList(view, analysis.queues)}</header>
+  const list = queueList(view, analysis.queues);
+  const findings = findingList(view, analysis.queues, step);
+  const gap = status.kind === 'undecidable' ? undecidable(view, status.missing, queue) : nothing;
+  const isSingle = analysis.queues.length === 1;
+  return html`<header><h2>${headline(view, analysis).words}</h2>${isSingle ? list : nothing}</header>
     ${problems(view, analysis)}
-    ${status.kind === 'undecidable' ? undecidable(view, status.missing, queue) : nothing}
-    ${queue.diagnostics.length > 0 ? findingList(view, queue, step) : nothing}
+    ${isSingle ? gap : nothing}${findings}${isSingle ? nothing : [list, gap]}
     ${view.messages?.caveats?.map((caveat) => html`<p class="note">${caveat}</p>`)}
     ${status.kind === 'clean' ? checked() : nothing}`;
 }

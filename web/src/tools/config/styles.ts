@@ -97,6 +97,10 @@ const own = css`
   .findings button strong:lang(en)::first-letter {
     text-transform: uppercase;
   }
+  .findings .queue {
+    flex-basis: 100%;
+    overflow-wrap: anywhere;
+  }
   .severity {
     padding-inline: 0.5rem;
     font-size: 0.8rem;

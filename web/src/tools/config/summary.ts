@@ -11,8 +11,9 @@ export function headline({ words, session }: View, { errors }: ConfigResult): Pi
   return hasGaps ? { words: words.result.incomplete, tone: '' } : { words: words.result.clean, tone: 'good' };
 }
 
-function counts({ words }: View, { queues, with_findings, clean, undecidable, ignored }: ConfigTotals, rules: number): string {
-  const checked = words.result.checked(queues, rules, with_findings, clean, undecidable);
+function counts({ words }: View, totals: ConfigTotals, rules: number): string {
+  const { queues, functions = 0, with_findings, clean, undecidable, ignored } = totals;
+  const checked = words.result.checked(queues - functions, functions, rules, with_findings, clean, undecidable);
   return ignored > 0 ? `${checked} ${words.result.ignored(ignored)}` : checked;
 }
 

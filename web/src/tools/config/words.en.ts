@@ -33,8 +33,8 @@ export const words = {
     incomplete: 'The check is incomplete',
     nothingChecked: 'No queue was checked.',
     summary: (headline: string, totals: string) => `${headline}. ${totals}`,
-    checked: (queues: number, rules: number, findings: number, clean: number, undecidable: number) =>
-      `Checked ${plural(queues, 'queue')} against ${plural(rules, 'rule')}: ${findings} with findings, ${clean} clean, ${undecidable} undecidable.`,
+    checked: (queues: number, functions: number, rules: number, findings: number, clean: number, undecidable: number) =>
+      `Checked ${plural(queues, 'queue')}${functions ? ` and ${plural(functions, 'function')}` : ''} against ${plural(rules, 'rule')}: ${findings} with findings, ${clean} clean, ${undecidable} undecidable.`,
     ignored: (count: number) => `Comments suppress ${plural(count, 'finding')}.`,
     queue: 'Queue',
     findings: (count: number) => plural(count, 'finding'),

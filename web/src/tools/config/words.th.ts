@@ -30,8 +30,8 @@ export const words: SettingsText = {
     incomplete: 'ยังตรวจได้ไม่ครบ',
     nothingChecked: 'ยังไม่ได้ตรวจคิวใด',
     summary: (headline, totals) => `${headline} ${totals}`,
-    checked: (queues, rules, findings, clean, undecidable) =>
-      `ตรวจ ${queues} คิวด้วยกฎ ${rules} ข้อ: มีปัญหา ${findings} · ผ่าน ${clean} · ยังสรุปไม่ได้ ${undecidable}`,
+    checked: (queues, functions, rules, findings, clean, undecidable) =>
+      `ตรวจ ${queues} คิว${functions ? ` และ ${functions} function ` : ''}ด้วยกฎ ${rules} ข้อ: มีปัญหา ${findings} · ผ่าน ${clean} · ยังสรุปไม่ได้ ${undecidable}`,
     ignored: (count) => `ข้ามตาม comment ${count} รายการ`,
     queue: 'Queue',
     findings: (count) => `พบ ${count} รายการ`,

@@ -13,13 +13,15 @@ export const chartStyles = css`
     margin: 0;
     padding: 0;
     display: grid;
-    gap: 0.1rem;
   }
   .lanes > li {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: 0 0.75rem;
     align-items: center;
+  }
+  .lanes > li:has(.run) {
+    border-block-start: 1px solid var(--line);
   }
   .lanes .label {
     min-width: 0;
@@ -127,10 +129,7 @@ export const chartStyles = css`
   }
   @container (width < 600px) {
     .lanes .label:has(+ .run) {
-      margin-block: -4px -10px;
-    }
-    .lanes .load {
-      margin-block-end: 0.4rem;
+      margin-block-end: -10px;
     }
   }
   @container (width >= 600px) {
@@ -143,6 +142,7 @@ export const chartStyles = css`
     .lanes .label {
       display: grid;
       line-height: 1.35;
+      padding-block: 0.15rem;
     }
   }
   @container (min-width: 960px) {
@@ -224,13 +224,13 @@ export function chart(view: View, preview: Preview | undefined, drag: Drag): unk
           ${strip(loads(analysis, preview), axis.from, axis.to)}
         </div>
       </li>
-      ${rows}
       <li aria-hidden="true">
         <span></span>
         <div class="scale">
           ${ticks(axis).map((minute) => html`<span .style=${`left: ${percent(minute - axis.from, axis)}`}>${clockTime(minute)}</span>`)}
         </div>
       </li>
+      ${rows}
     </ul>
     ${notes.length > 0 ? html`<p class="note">${notes.join(' ')}</p>` : nothing}`;
 }
