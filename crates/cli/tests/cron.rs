@@ -202,7 +202,7 @@ fn each_outcome_has_its_status_and_explanation() {
         ("", "@Async @Scheduled(cron = \"@daily\") void a() {}", 0, "warning[annotation]"),
         ("", "61 * * * * a\n", 1, "1 | 61 * * * * a"),
         ("--csv", "61 * * * * a\n", 1, "out_of_range"),
-        ("", "MAILTO=\n@daily a\n", 1, "The variable has no value"),
+        ("--debian", "MAILTO=\n@daily a\n", 1, "The variable has no value"),
         ("", "0 2 * * * root backup\n", 1, "--user"),
         ("", &cron_job("schedule: 0 2 * * *, timeZone: Asia/Bankok"), 1, "unknown_zone"),
         ("", "on: push\njobs:\n  test:\n    runs-on: ubuntu-latest\n", 1, "GitHub"),

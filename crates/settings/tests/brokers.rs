@@ -34,6 +34,13 @@ fn summary(analysis: &Analysis) -> String {
     parts.join(" ")
 }
 
+/// Checks a file that was found in the project's directory, rather than named.
+fn discovered(name: &str, text: &str) -> Analysis {
+    let mut options = Options::default();
+    (options.roots, options.discovered) = (vec![".".to_owned()], [name.to_owned()].into());
+    analyze(&[Input::new(name, text.as_bytes())], &options).unwrap()
+}
+
 /// Applies the fix of each finding above note level, until none is left.
 fn fixed(text: &str) -> String {
     let mut text = text.to_owned();
@@ -293,7 +300,7 @@ fn discarding_is_a_note_in_a_logging_recoverer_and_in_tests() {
     for (set, expected) in
         [("main", "no_letters:2"), ("it", "(no_letters:2)"), ("integrationTest", "(no_letters:2)")]
     {
-        assert_eq!(summary(&project(&[(&format!("src/{set}/java/A.java"), code)])), expected);
+        assert_eq!(summary(&discovered(&format!("src/{set}/java/A.java"), code)), expected);
     }
 }
 

@@ -99,13 +99,13 @@ fn sns_cannot_deliver_to_a_queue_under_the_aws_managed_key() {
 }
 
 #[test]
-fn an_oversized_file_with_queues_is_listed_in_every_format_and_fails_strict() {
+fn an_oversized_file_with_queues_is_listed_in_every_format_and_fails() {
     let comments = "// padding\n".repeat(settings::MAX_FILE_SIZE / 10);
     let large = [include_str!("../../../../tests/settings/cases/oversized/q.ts"), &comments].concat();
     let repository = Repository::new(&[("main.tf", CLEAN), ("large.ts", &large)]);
-    repository.run(".").assert_prints(0, &["The check is incomplete"]);
+    repository.run(".").assert_prints(1, &["The check is incomplete", "--exclude ./large.ts"]);
     for format in ["text", "json", "csv", "markdown", "sarif", "github"] {
-        let run = repository.run(&format!(". --strict --format {format}"));
+        let run = repository.run(&format!(". --format {format}"));
         assert_eq!(run.status, 1, "{format}");
         assert!(String::from_utf8_lossy(&run.stdout).contains("large.ts"), "{}", run.text);
     }

@@ -2,11 +2,14 @@
 
 #![expect(clippy::disallowed_methods, reason = "it runs the program on files")]
 
+mod answers;
 mod ci;
 mod findings;
 mod fixes;
 mod losses;
+mod projects;
 mod reports;
+mod test_files;
 mod walk;
 
 use serde_json::Value;
@@ -80,9 +83,12 @@ struct Run {
 
 impl Run {
     fn new(directory: &Path, line: &str) -> Self {
+        Run::with_arguments(directory, &line.split_whitespace().collect::<Vec<_>>())
+    }
+
+    fn with_arguments(directory: &Path, arguments: &[&str]) -> Self {
         let mut command = Command::new(env!("CARGO_BIN_EXE_dlq-lab"));
-        let output =
-            command.current_dir(directory).arg("config").args(line.split_whitespace()).output().unwrap();
+        let output = command.current_dir(directory).arg("config").args(arguments).output().unwrap();
         let text = [&output.stdout, &output.stderr].map(|it| String::from_utf8_lossy(it)).concat();
         Run { status: output.status.code().unwrap(), stdout: output.stdout, text }
     }
@@ -105,10 +111,25 @@ fn checkout(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)
 }
 
+/// Every file and project in `tests/settings`.
+fn test_inputs() -> Vec<PathBuf> {
+    let list = |directory: String| fs::read_dir(checkout(&directory)).unwrap().map(|it| it.unwrap().path());
+    let is_case = |path: &PathBuf| {
+        let name = path.file_name().unwrap().to_str().unwrap();
+        name.starts_with(|it: char| it.is_ascii_digit()) && !name.ends_with(".case.json")
+    };
+    let groups = ["advice", "aws", "brokers", "cases", "certainty", "findings", "terraform"];
+    let grouped = groups.into_iter().flat_map(|it| list(format!("tests/settings/{it}")));
+    let mut inputs: Vec<_> = list("tests/settings".to_owned()).filter(is_case).chain(grouped).collect();
+    inputs.sort();
+    inputs
+}
+
 #[test]
-fn the_readme_shows_real_output() {
-    let readme = fs::read_to_string(checkout("docs/config.md")).unwrap();
-    let sample = readme.split_once("$ dlq-lab config ").unwrap().1.split_once("```").unwrap().0;
-    let (line, output) = sample.split_once('\n').unwrap();
-    assert_eq!(Run::new(&checkout(""), line).text, output);
+fn the_guide_shows_real_output() {
+    let guide = fs::read_to_string(checkout("docs/config.md")).unwrap();
+    let block =
+        |start| guide.split_once(start).unwrap().1.split_once("```").unwrap().0.split_once('\n').unwrap();
+    let (line, output) = block("$ dlq-lab config ");
+    assert_eq!(Repository::new(&[block("```hcl file=")]).run(line).text, output);
 }

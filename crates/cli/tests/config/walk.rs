@@ -38,8 +38,8 @@ fn links_binary_and_oversized_files_are_skipped_with_a_message() {
 #[test]
 fn a_broken_file_is_never_called_clean() {
     let repository = Repository::new(&[("a/main.tf", CLEAN), ("b/main.tf", &NO_DLQ.replace('}', ""))]);
-    repository.run(".").assert_prints(0, &["b/main.tf:", "The check is incomplete"]);
-    repository.run(". --csv --strict").assert_prints(1, &["b/main.tf:"]);
+    repository.run(".").assert_prints(1, &["b/main.tf:", "The check is incomplete"]);
+    repository.run(". --csv").assert_prints(1, &["b/main.tf:"]);
     repository.run("a b/main.tf").assert_prints(2, &["ends_too_early"]);
 }
 

@@ -86,7 +86,7 @@ fn a_variable_without_a_value_loses_every_job_on_debian() {
     let view = crontab.view();
     assert_eq!(
         (faults(&view), extents(&view)),
-        (vec![(1, Field::Variable, FaultCode::EmptyValue)], [Extent::Nothing, Extent::Rest])
+        (vec![(1, Field::Variable, FaultCode::EmptyValue)], [Extent::Nothing, Extent::All])
     );
     assert_eq!(mended(&crontab), "MAILTO=\"\"\n0 1 * * * /opt/a/dump\n");
     // So does a remark behind a quoted value; behind a plain one it becomes a part of it.

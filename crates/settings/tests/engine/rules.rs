@@ -110,7 +110,7 @@ fn missing_headroom_is_a_note_unless_the_config_causes_the_wait() {
     let severity = |function: &str, mapping: &str, options: &Options| {
         let text = HEADROOM
             .replace("  timeout = 60", &format!("  timeout = 60\n{function}"))
-            .replace("batch_size = 1", &format!("batch_size = 1\n{mapping}"));
+            .replace("batch_size = 1", &format!("batch_size = 2\n{mapping}"));
         let analysis = check("main.tf", &text, options);
         analysis.diagnostics().find(|(_, it)| it.rule.id == "wait_outlives_lease").unwrap().1.severity
     };

@@ -2,7 +2,7 @@
 
 mod certainty;
 
-use super::{project, summary};
+use super::{discovered, project, summary};
 use settings::Analysis;
 
 const RAW: &str =
@@ -19,7 +19,7 @@ fn a_raw_deserializer_blocks_the_partition_despite_a_dlt() {
     let analysis = project(&[("src/main/java/K.java", RAW)]);
     assert_eq!(summary(&analysis), "poison_blocks");
     assert_eq!(analysis.queues[0].diagnostics[0].location.line, 6);
-    assert_eq!(summary(&project(&[("src/test/java/K.java", RAW)])), "(poison_blocks)");
+    assert_eq!(summary(&discovered("src/test/java/K.java", RAW)), "(poison_blocks)");
 }
 
 #[test]

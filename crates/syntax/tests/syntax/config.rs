@@ -1,7 +1,7 @@
 //! The YAML parser, and the tokenizer for code without a parser.
 
 use syntax::tokens::tokenize;
-use syntax::tree::Value;
+use syntax::tree::{Node, Value};
 use syntax::{ErrorKind, yaml};
 
 #[test]
@@ -37,4 +37,35 @@ fn a_heredoc_is_one_token_only_if_it_ends() {
     let texts = |text| tokenize(text).iter().map(|token| token.text).collect::<Vec<_>>();
     assert_eq!(texts("E\na = <<-E\n it's\n E\nb // c"), ["E", "a", "=", "<<-E\n it's\n E", "b"]);
     assert_eq!(texts("item\nlist <<item\n'x'"), ["item", "list", "<", "<", "item", "'x'"]);
+}
+
+/// `PyYAML` and cfn-lint read each text as its indented equivalent.
+#[test]
+fn yaml_continuation_lines_may_be_indented_like_their_key() {
+    fn values(node: &Node) -> String {
+        match &node.value {
+            Value::List(items) => format!("{:?}", items.iter().map(values).collect::<Vec<_>>()),
+            Value::Map(members) => {
+                format!("{:?}", members.iter().map(|it| (&it.name, values(&it.node))).collect::<Vec<_>>())
+            }
+            scalar => format!("{scalar:?}"),
+        }
+    }
+    for (value, equivalent) in [
+        ("{\n    \"kind\": \"json\"\n  }", "{kind: json}"),
+        ("!Join [\n    \"-\", [a, 'b']\n  ]", "!Join ['-', [a, b]]"),
+        ("!Join [\"-\", [\n    \"a\",\n    \"b\"\n  ]]", "!Join ['-', [a, b]]"),
+        ("\"one\n  two\"", "one two"),
+        ("['it''s # ]', # it's\n2\n]", "[\"it's # ]\", 2]"),
+        ("|\n    [ \"text", "\"[ \\\"text\\n\""),
+    ] {
+        for newline in ["\n", "\r\n"] {
+            let [text, expected] =
+                [value, equivalent].map(|it| format!("งาน:\n  a: {it}\n  b: 30\n").replace('\n', newline));
+            let root = &yaml::read(&text).expect(&text)[0];
+            assert_eq!(values(root), values(&yaml::read(&expected).unwrap()[0]), "{text}");
+            let span = root.at(&["งาน", "b"]).unwrap().span;
+            assert_eq!(&text[span.from..span.to], "30");
+        }
+    }
 }

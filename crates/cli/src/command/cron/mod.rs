@@ -46,8 +46,11 @@ fn flags() -> Vec<clap::Arg> {
 }
 
 fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error> {
-    let options = options(arguments, context)?;
+    let mut options = options(arguments, context)?;
     let Inputs { sources, is_incomplete } = Inputs::read(arguments, context)?;
+    // The analyzer sees only the names, which lack `cron.d` when that is the working directory.
+    options.has_user |= context.host.canonicalize(".").is_ok_and(|it| it.ends_with("/cron.d"))
+        && sources.iter().all(|it| !it.name.is_empty() && !it.name.trim_start_matches("./").contains('/'));
     let inputs: Vec<_> = sources.iter().map(Source::input).collect();
     // A host that has no local zone runs on UTC.
     let zones = |name: &str, from, to| {
