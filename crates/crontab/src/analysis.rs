@@ -27,7 +27,7 @@ pub struct Analysis {
     pub jobs: Vec<Job>,
     /// The load per minute, and its peaks.
     pub week: WeekView,
-    /// Chart rows: the jobs at the selected day's peak, then others while there is room.
+    /// The chart rows: first the jobs at the selected day's peak, then other jobs up to the row limit.
     pub lanes: Vec<Lane>,
     /// The first clock change within 400 days after the week.
     pub clock_change: Option<ClockChange>,
@@ -56,7 +56,7 @@ pub struct File {
     pub system: &'static str,
     /// Errors, warnings and notes, in line order.
     pub diagnostics: Vec<Diagnostic>,
-    /// How much of a crontab each cron implementation runs.
+    /// For each cron implementation, how much of the crontab it runs.
     pub crons: Vec<Acceptance>,
     /// The changes that make cron accept the file.
     pub fixes: Vec<Mend>,
@@ -75,8 +75,8 @@ pub struct File {
 pub struct Job {
     /// An ID that survives edits to other lines: `2 backup` is the second job with the command `backup`.
     pub id: String,
-    /// A number that is unique in this analysis: the line, counted through all files. Further jobs on one line are numbered
-    /// after their file's last line.
+    /// A number that is unique in this analysis: the line number, counted across all files. Additional jobs on the same line
+    /// are numbered after their file's last line.
     pub key: u32,
     /// The index in [`Analysis::files`].
     pub file: usize,
@@ -86,22 +86,22 @@ pub struct Job {
     pub schedule: String,
     /// The command, or the job's name.
     pub command: String,
-    /// The user that it runs as.
+    /// The user that the job runs as.
     pub user: Option<String>,
-    /// Its own time zone.
+    /// The job's own time zone, if it has one.
     pub zone: Option<String>,
-    /// Whether it is suspended or disabled.
+    /// Whether the job is suspended or disabled.
     pub suspended: bool,
     /// Whether no date matches, as with 30 February.
     pub impossible: bool,
-    /// What happens when its runs would overlap.
+    /// What happens when the job's runs would overlap.
     pub concurrency: ConcurrencyPolicy,
     /// Each start may be up to this many seconds later than shown.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub max_delay_seconds: u64,
-    /// The duration of a run.
+    /// The duration of a run, in minutes.
     pub minutes: u32,
-    /// Starts in the week; unknown for `@reboot` and for an unknown zone.
+    /// The number of starts in the week; `None` for `@reboot` and for an unknown zone.
     pub starts: Option<u32>,
     /// Starts in the week that are skipped because the job is still running.
     pub skipped: u32,
@@ -119,12 +119,12 @@ pub struct Job {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct ClockChange {
-    /// Unix time.
+    /// The time of the change, in Unix seconds.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub second: i64,
     /// The zone that changes.
     pub zone: String,
-    /// The Monday of that week, as `YYYY-MM-DD`.
+    /// The Monday of the week of the change, as `YYYY-MM-DD`.
     pub week: String,
 }
 
@@ -133,7 +133,7 @@ pub struct ClockChange {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Proposal {
-    /// The moves. Its `bytes` are empty: use `files`.
+    /// The moves. [`Spread::bytes`] is empty here: use `files`.
     pub spread: Spread,
     /// The load of the rewritten files.
     pub week: WeekView,
@@ -182,7 +182,7 @@ impl Analysis {
         Ok(week.take(&shifts, key, &self.plan.order)?)
     }
 
-    /// The week with the dragged job moved by some minutes. Fast enough to call on every pointer event.
+    /// Previews the week with the dragged job moved by `by` minutes. Fast enough to call on every pointer event.
     pub fn held(&self, grip: &Grip, by: i32) -> Held {
         grip.preview(&self.crontabs, by, self.day, self.plan.terms.bound)
     }

@@ -16,14 +16,14 @@ use crate::{
 use scanner::Input;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Chart rows for jobs, and for invalid lines.
+/// The maximum number of chart rows for jobs, and for invalid lines.
 const MAX_LANES: usize = 8;
 const MAX_INVALID_LANES: usize = 2;
 
-/// 1970-01-05, which begins the week of the default options.
+/// 1970-01-05, the first day of the week that the default options select.
 const FIRST_MONDAY: i32 = 4;
 
-/// How far after the week a clock change is looked for.
+/// How far past the week to search for a clock change.
 const LOOKAHEAD_SECONDS: i64 = 400 * DAY_SECONDS;
 
 /// Analyzes the schedules of all inputs as one workload.
@@ -98,7 +98,7 @@ pub fn analyze(inputs: &[Input<'_>], options: &Options, zones: ZoneLookup<'_>) -
     })
 }
 
-/// Parses each input. An error has the index of the input that was refused.
+/// Parses each input. An error includes the index of the rejected input.
 fn parse(inputs: &[Input<'_>], options: &Options) -> Result<Vec<Crontab>, (usize, Refusal)> {
     let units = UnitFiles::find(inputs);
     let crontabs = inputs.iter().enumerate().map(|(index, input)| {
@@ -114,7 +114,7 @@ fn parse(inputs: &[Input<'_>], options: &Options) -> Result<Vec<Crontab>, (usize
     crontabs.collect()
 }
 
-/// Whether a path is one at which cron expects a user column.
+/// Whether `path` is a system crontab, in which cron expects a user column.
 fn is_system_crontab(path: &str) -> bool {
     let mut parts = path.rsplit(['/', '\\']);
     matches!((parts.next(), parts.next()), (_, Some("cron.d")) | (Some("crontab"), Some("etc")))
@@ -126,7 +126,7 @@ fn read(inputs: &[Input<'_>], options: &Options) -> Result<Vec<Crontab>, Error> 
     }
     let crontabs = parse(inputs, options)
         .map_err(|(index, refusal)| Error::from(refusal).at(inputs[index].name, None))?;
-    // A failed `crontab -l |` must not pass a check.
+    // Blank input is an error, so that a failed `crontab -l` piped into the check does not pass.
     if crontabs.iter().all(|crontab| crontab.bytes.trim_ascii().is_empty()) {
         return Err(Error::new("empty").at(inputs.first().map_or("", |input| input.name), None));
     }
@@ -277,7 +277,7 @@ fn propose(
     } else {
         week.shift_files(&plan.shifts, plan.terms.bound, &plan.order)
     };
-    // Measure the files that the user gets: their fixes can add or remove jobs.
+    // Recompute the load from the rewritten files, because their fixes can add or remove jobs.
     let rewritten: Vec<_> =
         inputs.iter().zip(&files).map(|(input, bytes)| Input::new(input.name, bytes)).collect();
     let crontabs = parse(&rewritten, options).map_err(|(_, refusal)| refusal)?;

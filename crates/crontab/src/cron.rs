@@ -1,32 +1,32 @@
-//! What Debian's cron and cronie take of a line, and at which field they refuse it.
+//! Decides whether Debian's cron and cronie accept a line, and if not, at which field they reject it.
 //!
-//! Both descend from one program, and each reads a list in its own way: where one refuses a sign, the other skips it and
-//! starts the job at another time. What a line means is read elsewhere; this file only says who takes it.
+//! The two share an ancestor but parse lists differently: a character that one rejects, the other may skip, and then start the
+//! job at an unintended time. This file only checks acceptance; `entry.rs` parses what a line means.
 
 use super::entry::{NICKNAMES, empty_variable, variable};
 use super::fault::Field;
 use super::times::FIELDS;
 use serde::Serialize;
 
-/// The crons of most Linux machines.
+/// The cron implementations on most Linux machines.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Cron {
-    /// Debian, Ubuntu, and images that are made of them.
+    /// Debian, Ubuntu, and images based on them.
     Debian,
     /// Red Hat, Fedora, SUSE, Arch and Amazon Linux.
     Cronie,
 }
 
-/// Debian's cron refuses a command of this many bytes.
+/// Debian's cron rejects a command of this many bytes or more.
 const LONG_COMMAND: usize = 999;
 
 impl Cron {
-    /// Both of them.
+    /// Both implementations.
     pub const ALL: [Cron; 2] = [Cron::Debian, Cron::Cronie];
 
-    /// The field at which a line is refused that is neither blank nor a remark; none where it is taken.
+    /// The field at which this cron rejects `line`, or `None` if it accepts it. The line must not be blank or a comment.
     pub(crate) fn refuses(self, line: &[u8], has_user: bool) -> Option<Field> {
         if variable(line, 0..line.len()).is_some() || (self == Cron::Cronie && empty_variable(line).is_some())
         {
@@ -36,7 +36,7 @@ impl Cron {
     }
 }
 
-/// A line, read sign by sign.
+/// A byte-by-byte parser of one line.
 struct Reader<'a> {
     cron: Cron,
     line: &'a [u8],
@@ -48,7 +48,7 @@ const fn is_blank(byte: u8) -> bool {
 }
 
 impl<'a> Reader<'a> {
-    /// The next sign; a newline at the end.
+    /// Peeks at the next byte. Returns a newline at the end of the line.
     fn next(&self) -> u8 {
         self.line.get(self.at).copied().unwrap_or(b'\n')
     }
@@ -68,7 +68,7 @@ impl<'a> Reader<'a> {
 
     fn entry(mut self, has_user: bool) -> Result<(), Field> {
         self.skip(is_blank);
-        // A dash keeps the job out of the log; Debian's cron does not know it.
+        // In cronie, a leading dash turns off logging for the job. Debian's cron does not support it.
         if has_user && self.cron == Cron::Cronie {
             self.is_next(b'-');
         }
@@ -89,7 +89,7 @@ impl<'a> Reader<'a> {
         if has_user {
             self.skip(|byte| !is_blank(byte));
             if self.at == self.line.len() {
-                // Debian's cron goes on into the next line for the end of the name.
+                // Debian's cron continues into the next line to find the end of the user name.
                 return Err(if is_debian { Field::User } else { Field::Command });
             }
             self.at += 1;
@@ -102,7 +102,7 @@ impl<'a> Reader<'a> {
         while self.is_next(b',') {
             self.range(field)?;
         }
-        // What stands behind the last number that was understood is skipped.
+        // Cron skips any remaining characters of the field.
         self.skip(|byte| !is_blank(byte));
         self.skip(is_blank);
         Some(())
@@ -132,14 +132,14 @@ impl<'a> Reader<'a> {
             return None;
         }
         if is_debian {
-            // A range that ends before it begins is taken, and never starts.
+            // Debian's cron accepts a reversed range, which never matches.
             return ((low..=high).contains(&from) && (low..=high).contains(&to)).then_some(());
         }
         let last = to.checked_sub(from)? / step * step + from;
         (from >= low && last <= high).then_some(())
     }
 
-    /// The optional end of a random range such as `0~30`, which cronie has since 1.6.
+    /// Parses the optional end of a random range such as `0~30`, which cronie supports since 1.6.
     fn random_end(&mut self, field: Field, from: u32) -> Option<()> {
         let (low, high, _) = field.bounds();
         let is_open = b", \t\n".contains(&self.next());
@@ -147,7 +147,7 @@ impl<'a> Reader<'a> {
         [low.into(), from, to, high.into()].is_sorted().then_some(())
     }
 
-    /// A number or a name. Cronie also looks at what follows it.
+    /// Parses a number or a name. cronie also requires a blank, the end of the line or one of `ends` after it.
     fn number(&mut self, field: Field, ends: &[u8]) -> Option<u32> {
         let is_debian = self.cron == Cron::Debian;
         let mut word = self.skip(|byte| byte.is_ascii_digit() || (is_debian && byte.is_ascii_alphabetic()));

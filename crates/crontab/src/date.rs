@@ -1,9 +1,9 @@
-//! A day of the calendar, from its number.
+//! Converts between day numbers and calendar dates.
 
 use jiff::{SignedDuration, civil};
 use serde::Serialize;
 
-/// Minutes of a day on the clock.
+/// The number of minutes in a wall-clock day.
 pub(crate) const DAY: i64 = 1440;
 
 /// A day of the Gregorian calendar.
@@ -21,7 +21,7 @@ pub struct Date {
     pub month: u8,
     /// 1 to 31.
     pub day: u8,
-    /// 0 to 6, from Sunday.
+    /// 0 (Sunday) to 6.
     pub weekday: u8,
 }
 
@@ -43,7 +43,7 @@ pub(crate) fn monday(date: civil::Date) -> i32 {
 }
 
 impl Date {
-    /// The day of this number, counted from 1970-01-01, which is 0.
+    /// The date of a day number, where 0 is 1970-01-01.
     pub fn of(number: i32) -> Self {
         // Whole cycles are added separately, because jiff ends at the year 9999.
         let date = civil_date(number % CYCLE_DAYS);
@@ -55,7 +55,7 @@ impl Date {
         }
     }
 
-    /// How many days its month has.
+    /// The number of days in this date's month.
     pub(crate) fn month_length(self) -> u8 {
         let year = i16::try_from(self.year % CYCLE_YEARS).unwrap_or_default();
         civil::Date::new(year, self.month.cast_signed(), 1).map_or(0, |it| it.days_in_month().unsigned_abs())

@@ -26,15 +26,15 @@ pub enum Severity {
 pub struct Diagnostic {
     /// A stable code, such as `out_of_range`. Later versions add codes.
     pub code: &'static str,
-    /// How much it matters.
+    /// The severity.
     pub severity: Severity,
     /// The line, from 1.
     pub line: u32,
     /// The column in bytes, from 1.
     pub column: u32,
-    /// Values for the sentence. `field` is a field's ID, and `fix` is a suggested replacement.
+    /// Values for the message's placeholders. `field` is a field's ID, and `fix` is a suggested replacement.
     pub arguments: BTreeMap<&'static str, String>,
-    /// Its equivalent among the released fault codes.
+    /// The equivalent field and code in the released [`Fault`] API.
     #[serde(skip)]
     fault: Option<(Field, FaultCode)>,
 }
@@ -56,7 +56,7 @@ impl Diagnostic {
         Diagnostic::new(Severity::Note, code)
     }
 
-    /// An error in one field of an expression, with the field's range in cron.
+    /// An error in one field of an expression. An out-of-range error includes cron's range for that field.
     pub(crate) fn invalid(field: Field, code: FaultCode, value: &str) -> Self {
         let error = Diagnostic::error(code.id()).with_fault(field, code);
         let error = error.with("field", field.id()).with("value", value);
@@ -64,17 +64,17 @@ impl Diagnostic {
         if code == FaultCode::OutOfRange { error.with("min", min).with("max", max) } else { error }
     }
 
-    /// A valid schedule that has no time of day.
+    /// A note for a valid schedule that fires at an interval instead of at a time of day.
     pub(crate) fn interval(value: &str) -> Self {
         Diagnostic::note("interval").with("value", value).with_fault(Field::Minute, FaultCode::Interval)
     }
 
-    /// A setting that affects starts and that the analysis leaves out.
+    /// A warning for a setting that affects starts but that the analysis does not apply.
     pub(crate) fn not_applied(setting: &str, value: &str) -> Self {
         Diagnostic::warning("not_applied").with("setting", setting).with("value", value)
     }
 
-    /// A setting whose value the scheduler rejects.
+    /// An error for a setting whose value the scheduler rejects.
     pub(crate) fn invalid_setting(setting: &str, value: &str) -> Self {
         Diagnostic::error("invalid_setting").with("setting", setting).with("value", value)
     }
@@ -97,15 +97,15 @@ impl Diagnostic {
         self.with_fault(Field::Minute, FaultCode::Unreadable)
     }
 
-    /// Whether it fails a check. A valid setting that the analysis leaves out does not, nor does an uneven step, or an empty
-    /// variable that only Debian's cron rejects.
+    /// Whether this diagnostic fails a check. Notes do not, nor do warnings about a valid setting that is not applied, an
+    /// uneven step, or an empty variable that only Debian's cron rejects.
     pub(crate) fn is_problem(&self) -> bool {
         self.severity > Severity::Note
             && (self.code, self.severity) != ("empty_value", Severity::Warning)
             && !matches!(self.code, "not_applied" | "template" | "annotation" | "conditional" | "uneven_step")
     }
 
-    /// The released form. An error without an equivalent becomes an unreadable line.
+    /// Converts to the released [`Fault`] type. An error without an equivalent becomes [`FaultCode::Unreadable`].
     pub(crate) fn to_fault(&self) -> Option<Fault> {
         let fallback = (self.severity == Severity::Error).then_some((Field::Minute, FaultCode::Unreadable));
         let (field, code) = self.fault.or(fallback)?;

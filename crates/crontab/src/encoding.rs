@@ -1,28 +1,28 @@
-//! The text of a file from its bytes, however Windows or an old editor saved it.
+//! Decodes a file's bytes, handling UTF-16, byte order marks and CR-only line endings.
 
-/// A file as text, and what stood in the way.
+/// A decoded file, and the encoding problems that it had.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Decoded {
     pub(crate) bytes: Vec<u8>,
-    /// A byte order mark stood before the first line.
-    pub(crate) has_mark: bool,
-    /// Every character took two bytes.
-    pub(crate) is_wide: bool,
-    /// Lines ended with a carriage return alone.
+    /// The file began with a byte order mark.
+    pub(crate) has_bom: bool,
+    /// The file was UTF-16.
+    pub(crate) is_utf16: bool,
+    /// Lines ended with only a carriage return, so cron sees a single line.
     pub(crate) is_one_line: bool,
 }
 
 impl Decoded {
     pub(crate) fn of(bytes: &[u8]) -> Self {
         let input = scanner::decode(bytes);
-        let is_wide = input.encoding != scanner::Encoding::Utf8;
+        let is_utf16 = input.encoding != scanner::Encoding::Utf8;
         // Commands in a legacy encoding must be written back unchanged.
-        let bytes = if !is_wide && input.invalid_at.is_some() {
+        let bytes = if !is_utf16 && input.invalid_at.is_some() {
             bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(bytes).to_vec()
         } else {
             scanner::blank_fences(input.text).into_owned().into_bytes()
         };
-        let mut decoded = Decoded { bytes, has_mark: input.has_bom, is_wide, is_one_line: false };
+        let mut decoded = Decoded { bytes, has_bom: input.has_bom, is_utf16, is_one_line: false };
         if !decoded.bytes.contains(&b'\n') && decoded.bytes.trim_ascii_end().contains(&b'\r') {
             decoded.is_one_line = true;
             decoded.bytes.iter_mut().filter(|byte| **byte == b'\r').for_each(|byte| *byte = b'\n');
@@ -38,8 +38,8 @@ impl Decoded {
             .collect()
     }
 
-    /// Nothing of the file is text for a cron.
+    /// Whether the encoding prevents cron from reading any of the file.
     pub(crate) fn is_unreadable(&self) -> bool {
-        self.is_wide || self.is_one_line
+        self.is_utf16 || self.is_one_line
     }
 }

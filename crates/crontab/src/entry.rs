@@ -1,4 +1,4 @@
-//! One line of a crontab: a variable, or an entry with its command.
+//! Parses one line of a crontab: a variable assignment, or a job entry.
 
 use super::fault::{Fault, FaultCode, Field};
 use super::job::Policy;
@@ -6,7 +6,7 @@ use super::look_alike;
 use super::times::{FIELDS, Times};
 use std::ops::Range;
 
-/// Nicknames, and the fields that they stand for; `@reboot` has none.
+/// Each nickname with its equivalent five fields; `@reboot` has none.
 pub(crate) const NICKNAMES: [(&str, Option<[&str; 5]>); 8] = [
     ("@hourly", Some(["0", "*", "*", "*", "*"])),
     ("@daily", Some(["0", "0", "*", "*", "*"])),
@@ -18,21 +18,21 @@ pub(crate) const NICKNAMES: [(&str, Option<[&str; 5]>); 8] = [
     ("@reboot", None),
 ];
 
-/// A job as its line has it. Places are bytes of the whole crontab.
+/// A parsed job entry. Ranges are byte offsets into the whole file.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Entry {
     pub(crate) line: u32,
-    /// None at `@reboot`.
+    /// `None` for `@reboot`.
     pub(crate) times: Option<Times>,
-    /// Which of the crontab's named zones it is in, from 1; 0 is cron's own.
+    /// The job's position in the crontab's named zones, from 1; 0 is the machine's zone.
     pub(crate) clock: usize,
-    /// The words of its schedule: one nickname, or the fields.
+    /// The words of the schedule: one nickname, or the fields.
     pub(crate) words: Vec<Range<usize>>,
-    /// Where its minute and its hour stand; none where a nickname does.
+    /// The ranges of the minute and hour fields; `None` for a nickname, or if they cannot be edited in place.
     pub(crate) time: Option<[Range<usize>; 2]>,
-    /// Its first field is one of seconds.
+    /// Whether the first field is seconds.
     pub(crate) has_seconds: bool,
-    /// What a nickname stands for.
+    /// The five fields that a nickname expands to.
     pub(crate) meaning: Option<[&'static str; 5]>,
     pub(crate) user: Option<Range<usize>>,
     pub(crate) command: Range<usize>,
@@ -43,7 +43,7 @@ pub(crate) struct Entry {
     pub(crate) policy: Policy,
 }
 
-/// What a line has besides its schedule.
+/// What follows the schedule on a line.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Layout {
     Expression,
@@ -51,7 +51,7 @@ pub(crate) enum Layout {
     UserAndCommand,
 }
 
-/// The next word from a place on; blanks are spaces and tabs alone.
+/// The range of the first word in `from..end`. Only spaces and tabs separate words.
 pub(crate) fn word(bytes: &[u8], from: usize, end: usize) -> Option<Range<usize>> {
     let is_blank = |byte: &u8| matches!(byte, b' ' | b'\t');
     let rest = bytes.get(from..end)?;
@@ -60,13 +60,13 @@ pub(crate) fn word(bytes: &[u8], from: usize, end: usize) -> Option<Range<usize>
     Some(start..length.map_or(end, |length| start + length))
 }
 
-/// A field as text; what is not UTF-8 is no field either.
+/// The text at `at`. Invalid UTF-8 becomes U+FFFD, which is not a valid field either.
 pub(crate) fn text<'a>(bytes: &'a [u8], at: &Range<usize>) -> &'a str {
     bytes.get(at.clone()).and_then(|bytes| std::str::from_utf8(bytes).ok()).unwrap_or("\u{fffd}")
 }
 
-/// Name and value of a line that sets a variable: a word, quoted or not, an equals sign, and a value, quoted or not. A
-/// value that is empty, or behind whose quotes something stands, makes the line no variable: cron then takes it for a job.
+/// The ranges of the name and value in a `NAME=value` line; either may be quoted. Returns `None` if the value is missing or
+/// text follows its closing quote, because cron then parses the line as a job.
 pub(crate) fn variable(bytes: &[u8], line: Range<usize>) -> Option<(Range<usize>, Range<usize>)> {
     let from = |at: usize| bytes.get(at..line.end).unwrap_or_default();
     let skip = |at: usize| at + from(at).iter().take_while(|byte| is_space(**byte)).count();
@@ -94,12 +94,12 @@ pub(crate) fn variable(bytes: &[u8], line: Range<usize>) -> Option<(Range<usize>
     Some((name, value))
 }
 
-/// What C takes for a space.
+/// The equivalent of C's `isspace`.
 const fn is_space(byte: u8) -> bool {
     matches!(byte, b' ' | 9..=13)
 }
 
-/// Whether a line was meant to set a variable: a name, and an equals sign behind it.
+/// Whether a line looks like a variable assignment: a name followed by `=`.
 fn names_variable(bytes: &[u8], line: &Range<usize>) -> bool {
     let text = bytes.get(line.clone()).unwrap_or_default().trim_ascii_start();
     let is_name = |byte: &u8| byte.is_ascii_alphanumeric() || *byte == b'_';
@@ -115,7 +115,7 @@ pub(crate) fn empty_variable(line: &[u8]) -> Option<&[u8]> {
     (is_name && names_variable(line, &(0..line.len()))).then_some(name)
 }
 
-/// From the first byte that is not blank to the last.
+/// The range `from..end` without leading and trailing blanks.
 pub(crate) fn trimmed(bytes: &[u8], from: usize, end: usize) -> Range<usize> {
     let start = word(bytes, from, end).map_or(end, |first| first.start);
     let length = bytes.get(start..end).map_or(0, |rest| rest.trim_ascii_end().len());
@@ -123,7 +123,7 @@ pub(crate) fn trimmed(bytes: &[u8], from: usize, end: usize) -> Range<usize> {
 }
 
 impl Entry {
-    /// Reads a line that is neither blank nor a remark nor a variable.
+    /// Parses a line that is not blank, a comment or a valid variable assignment.
     pub(crate) fn read(bytes: &[u8], line: Range<usize>, number: u32, layout: Layout) -> Result<Self, Fault> {
         let has_user = layout == Layout::UserAndCommand;
         let fault = |at: usize, field, code| Fault {
@@ -151,7 +151,7 @@ impl Entry {
         let Some(first) = words.first_mut() else {
             return Err(fault(line.end, Field::Minute, FaultCode::Missing));
         };
-        // In the system's crontab a dash before an entry keeps it out of the log.
+        // In a system crontab, a leading dash turns off logging for the job.
         if has_user && first.len() > 1 && bytes.get(first.start) == Some(&b'-') {
             first.start += 1;
         }
@@ -168,7 +168,7 @@ impl Entry {
         } else {
             let sixth = words.get(5).cloned();
             words.truncate(5);
-            // What is missing is told after what is wrong.
+            // Pad with `*`, so that an invalid field is reported in preference to a missing one.
             let read = words.iter().map(|word| text(bytes, word)).chain(["*"; 5]);
             let mut all = [""; 5];
             all.iter_mut().zip(read).for_each(|(place, text)| *place = text);
@@ -206,7 +206,7 @@ impl Entry {
         Ok(Entry { line: number, times, words, time, meaning, user, command, ..Entry::default() })
     }
 
-    /// Its minute as it is written; none at `@reboot`.
+    /// The text of the minute field; `None` for `@reboot` and for a schedule that cannot be edited in place.
     pub(crate) fn minute<'a>(&self, bytes: &'a [u8]) -> Option<&'a str> {
         match &self.time {
             Some([minute, _]) => Some(text(bytes, minute)),
@@ -214,7 +214,7 @@ impl Entry {
         }
     }
 
-    /// Its hour, likewise.
+    /// Like [`Self::minute`], for the hour field.
     pub(crate) fn hour<'a>(&self, bytes: &'a [u8]) -> Option<&'a str> {
         match &self.time {
             Some([_, hour]) => Some(text(bytes, hour)),

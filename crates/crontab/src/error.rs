@@ -11,7 +11,7 @@ pub struct Error {
     code: &'static str,
     file: Option<String>,
     line: Option<u32>,
-    /// The option value that was rejected; for a job's settings, its `job`.
+    /// The option value that was rejected. For an error in a job's settings, the value of their `job` field.
     value: Option<String>,
 }
 
@@ -53,12 +53,12 @@ impl Error {
         self.code
     }
 
-    /// The name of the input concerned.
+    /// The name of the input that caused the error.
     pub fn file(&self) -> Option<&str> {
         self.file.as_deref()
     }
 
-    /// The line concerned, from 1.
+    /// The line that caused the error, from 1.
     pub fn line(&self) -> Option<u32> {
         self.line
     }

@@ -1,13 +1,13 @@
-//! Faults: of a line, of a whole crontab, or of a question about it.
+//! Error types: a `Fault` in one line, and a `Refusal` of a whole crontab or request.
 
 use serde::Serialize;
 
-/// The parts of an entry, in the order in which they stand.
+/// The part of a line that a fault refers to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Field {
-    /// 0 to 59; only in entries of six fields.
+    /// 0 to 59; only in schedulers that have a seconds field.
     Second,
     /// 0 to 59.
     Minute,
@@ -15,13 +15,13 @@ pub enum Field {
     Hour,
     /// 1 to 31.
     DayOfMonth,
-    /// 1 to 12, or the first three letters of a name.
+    /// 1 to 12, or a three-letter month name.
     Month,
-    /// 0 to 7, Sunday being both, or the first three letters of a name.
+    /// 0 to 7, where both 0 and 7 are Sunday, or a three-letter day name.
     DayOfWeek,
-    /// `@daily` and its like, in place of all the fields above.
+    /// A nickname such as `@daily`, which replaces all the fields above.
     Nickname,
-    /// Whom the command runs as; only in the system's crontab.
+    /// The user that the command runs as; only in a system crontab.
     User,
     /// The rest of the line.
     Command,
@@ -55,39 +55,39 @@ impl Field {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum FaultCode {
-    /// The line ends before it.
+    /// The line ends before the field.
     Missing,
-    /// It is none.
+    /// The field cannot be parsed.
     Unreadable,
-    /// A number is below or above what the field has.
+    /// A number is outside the field's range.
     OutOfRange,
-    /// A range ends before it begins (`22-2`, `SAT-SUN`). Some crons refuse it, others never start the job.
+    /// A range ends before it begins (`22-2`, `SAT-SUN`). Some crons reject it; others never start the job.
     Reversed,
-    /// A step has no range (`5/15`). Cron refuses it; `5-59/15` is what was meant.
+    /// A step has no range (`5/15`). Cron rejects it; write `5-59/15` instead.
     StepAlone,
-    /// `L`, `W`, `H`, `#`, `?` or `~`: other schedulers read it, most crons refuse it or skip it silently.
+    /// `L`, `W`, `H`, `#`, `?` or `~`: other schedulers support these, but most crons reject or silently skip them.
     Extension,
-    /// It has more than 400 characters.
+    /// The field has more than 400 characters.
     TooLong,
-    /// A sixth star. Cron has five fields and refuses the line.
+    /// A sixth field that begins with `*`. Cron has five fields and rejects the line.
     SixFields,
-    /// A dash, a star or a blank that is none: a word processor or a web page put another sign in its place.
+    /// A Unicode look-alike of a character such as `-`, `*` or a space, typically from a word processor or a web page.
     LookAlike,
-    /// The whole line stands in quotation marks, as a spreadsheet writes it.
+    /// The whole line is in quotation marks, as in a spreadsheet export.
     Quoted,
-    /// Commas or semicolons stand between the fields, as a spreadsheet writes them.
+    /// Commas, semicolons or `|` separate the fields, as in a spreadsheet export.
     Separated,
-    /// A variable without a value. `NAME=""` is what cron reads.
+    /// A variable has no value. Write `NAME=""` instead.
     EmptyValue,
-    /// A quotation mark of the value is not closed, or something stands behind the closing one.
+    /// A variable's value has no closing quote, or text follows the closing quote.
     BadQuotes,
-    /// A schedule and a command stand in the value: cron sets a variable and starts nothing.
+    /// A variable's value contains a schedule and a command, so cron sets the variable and starts nothing.
     JobInValue,
-    /// Both fields for days name some, or none does, where the scheduler wants a `?` in one of them.
+    /// The scheduler requires `?` in exactly one of the two day fields.
     BothDays,
-    /// A star begins the schedule, which stands without quotes: YAML reads a reference.
+    /// An unquoted YAML schedule begins with `*`, which YAML parses as an alias, or with `@`.
     NeedsQuotes,
-    /// It starts at intervals, and at no time of the clock.
+    /// The job runs at an interval instead of at a time of day.
     Interval,
 }
 
@@ -116,21 +116,21 @@ impl FaultCode {
     }
 }
 
-/// A line that cron would not start as it was meant.
+/// An error in one line: cron would not run the line as intended.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Fault {
     /// The line, from 1.
     pub line: u32,
-    /// Where the field begins, in bytes from 1; one past the line where it is missing.
+    /// The column at which the field begins, in bytes from 1; one past the end of the line for a missing field.
     pub column: u32,
-    /// Which field it is.
+    /// The field that has the error.
     pub field: Field,
-    /// What is wrong with it.
+    /// What is wrong with the field.
     pub code: FaultCode,
 }
 
-/// Why nothing is answered.
+/// The error that rejects a whole crontab or request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -139,19 +139,19 @@ pub enum Refusal {
     TooLong,
     /// The crontab has more than 2,000 lines.
     TooManyLines,
-    /// The first day lies before 1970 or after 2500.
+    /// The week's first day is before 1970 or after January 2500.
     DayOutOfRange,
-    /// A zone has no offset, more than 1,000, one beyond a day, or they are not in the order of time.
+    /// A zone has no offsets, more than 1,000, an offset of more than a day, or offsets that are not in time order.
     BadZone,
-    /// A job takes less than a minute, more than a day, or a weight that is not 1 to 1,000.
+    /// A job's duration is not 1 to 1,440 minutes, or its weight is not 1 to 1,000.
     DemandOutOfRange,
-    /// No entry stands in the line that a demand names.
+    /// The given line has no job.
     NoSuchEntry,
-    /// The bound is 0, or jobs may be moved by more than 720 minutes.
+    /// The load limit is 0, or the maximum shift is more than 720 minutes.
     TermsOutOfRange,
-    /// One of the jobs that are to follow each other starts several times an hour, or is the other one.
+    /// A dependency names jobs that cannot be ordered: for example, one starts several times an hour, or both are the same job.
     NoOrder,
-    /// The jobs cannot follow each other as they are to, within so many minutes.
+    /// The dependencies cannot be satisfied within the maximum shift.
     OrderOutOfReach,
 }
 

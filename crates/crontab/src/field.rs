@@ -1,17 +1,17 @@
-//! A field of an entry as a set of numbers: read by `croner`, and written again after a job was moved.
+//! Parses a cron field into a bit set with `croner`, and formats it again after a job is moved.
 
 use super::fault::{FaultCode, Field};
 use croner::CronComponent;
 use std::fmt::Write as _;
 
-/// A list of every minute has 169 characters.
-const LONGEST: usize = 400;
+/// The maximum length of a field. For comparison, a list of all 60 minutes has 169 characters.
+const MAX_LENGTH: usize = 400;
 
 const MONTHS: &str = "janfebmaraprmayjunjulaugsepoctnovdec";
 const WEEKDAYS: &str = "sunmontuewedthufrisat";
 
 impl Field {
-    /// The lowest and the highest number, and the names that begin at the lowest.
+    /// The field's minimum and maximum, and its concatenated three-letter names, starting with the name of the minimum.
     pub(crate) const fn bounds(self) -> (u16, u16, &'static str) {
         match self {
             Field::Hour => (0, 23, ""),
@@ -22,9 +22,9 @@ impl Field {
         }
     }
 
-    /// The numbers that a field names, as bits; Sunday is 0.
+    /// Parses a field into a bit set of its values; Sunday is bit 0.
     pub(crate) fn read(self, text: &str) -> Result<u64, FaultCode> {
-        if text.len() > LONGEST {
+        if text.len() > MAX_LENGTH {
             return Err(FaultCode::TooLong);
         }
         let (low, high, names) = self.bounds();
@@ -35,8 +35,8 @@ impl Field {
         Ok(if self == Field::DayOfWeek { set & 0x7f | set >> 7 } else { set })
     }
 
-    /// A set in the style of what stood there: listed where it was a list, else as a range or a step where it is one; and
-    /// with two digits where `05` stood.
+    /// Formats `set` in the style of the original field `like`. A list stays a list; otherwise a range or step is used if one
+    /// fits. Zero padding, as in `05`, is kept.
     pub(crate) fn write(self, set: u64, like: &str) -> String {
         let is_list = !like.contains(['*', '-']);
         let mut numbers = like.split([',', '-', '/']);
@@ -52,7 +52,7 @@ impl Field {
             && values.windows(2).all(|pair| pair[1] - pair[0] == step)
         {
             let is_to_the_end = last + step > high;
-            // Writing to a text does not fail.
+            // Writing to a `String` cannot fail.
             _ = match (step, is_to_the_end) {
                 (1, true) if first == low => write!(text, "*"),
                 (1, _) => write!(text, "{first:0width$}-{last:0width$}"),
@@ -69,7 +69,7 @@ impl Field {
     }
 }
 
-/// The field with numbers for its names. Cron has no names after a slash, and none that touch a number.
+/// Replaces month and weekday names with numbers. Cron allows no name after a slash or joined to a number.
 fn numbered(text: &str, low: u16, names: &str) -> Result<String, FaultCode> {
     const MARKS: [char; 3] = [',', '-', '/'];
     let mut plain = String::new();
@@ -94,13 +94,13 @@ fn numbered(text: &str, low: u16, names: &str) -> Result<String, FaultCode> {
     Ok(plain)
 }
 
-/// Why croner refused a field that has nothing but numbers and marks.
+/// Works out why `croner` rejected a field that has only numbers and punctuation.
 fn reason(plain: &str, low: u16, high: u16) -> FaultCode {
     let number = |text: &str| text.parse::<u16>().ok();
     for part in plain.split(',') {
         let (range, step) = part.split_once('/').map_or((part, None), |(range, step)| (range, Some(step)));
         let (from, to) = range.split_once('-').unwrap_or((range, range));
-        // A number of many digits is one that is too high.
+        // A number that overflows `u16` is also out of range.
         let is_beyond = |text: &str| {
             !text.is_empty()
                 && text.bytes().all(|byte| byte.is_ascii_digit())

@@ -1,4 +1,4 @@
-//! What each cron does with a whole crontab, and what a line does that nobody meant.
+//! Reports how much of a crontab each cron implementation runs, and finds likely mistakes in the file.
 
 use super::cron::Cron;
 use super::diagnostic::{Diagnostic, Severity};
@@ -8,73 +8,73 @@ use super::look_alike;
 use super::table::Crontab;
 use serde::Serialize;
 
-/// How much of a crontab is started.
+/// How much of a crontab a cron implementation runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Extent {
     /// Every job.
     All,
-    /// Every job but those of the lines that are refused.
+    /// Every job except those on rejected lines.
     Rest,
     /// None: the whole file is ignored.
     Nothing,
 }
 
-/// What a cron does with a crontab as it was pasted. The command `crontab` installs it only where the extent is all.
+/// How one cron implementation treats the unmodified file. The `crontab` command installs it only if the extent is `all`.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Acceptance {
-    /// Which cron.
+    /// The cron implementation.
     pub cron: Cron,
-    /// How much of it is started.
+    /// How much of the file it runs.
     pub extent: Extent,
-    /// The lines that it refuses.
+    /// The lines that this cron rejects.
     pub refused: Vec<u32>,
-    /// Lines with a fault that it takes all the same: their jobs start at other times than were meant, or never.
+    /// Faulty lines that this cron accepts anyway: their jobs start at unintended times, or never.
     pub mistaken: Vec<u32>,
 }
 
-/// What a crontab does that nobody meant. Cron says nothing of it.
+/// A likely mistake in a crontab that is easy to overlook.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum FindingCode {
-    /// The file was saved as UTF-16: no cron reads a line of it.
+    /// The file is UTF-16, which no cron can read.
     WideText,
-    /// Its lines end with a carriage return alone: for cron it is one line.
+    /// Lines end with only a carriage return, so cron sees a single line.
     OneLine,
-    /// A byte order mark stands before the first line, which is refused for it, a remark as well.
+    /// The file begins with a byte order mark, so cron rejects the first line, even if it is a comment.
     ByteOrderMark,
-    /// No newline ends the last line.
+    /// The last line does not end with a newline.
     NoNewline,
-    /// Lines end with a carriage return, which belongs to the command: the shell looks for a program of that name.
+    /// A job's line ends with CRLF. The carriage return becomes part of the command's last word.
     CarriageReturn,
-    /// A blank line holds a carriage return, and is refused for it.
+    /// An otherwise blank line has a carriage return, so cron rejects it.
     ReturnAlone,
-    /// The first word of the command is a user, as in the system's crontab.
+    /// The command begins with a user name, which only a system crontab allows.
     UserColumn,
-    /// The word where a user is to stand can be none.
+    /// The word in the user column is not a valid user name.
     NoUser,
-    /// The first word of the command is a field: the line has six.
+    /// The first word of the command looks like a sixth schedule field.
     FieldAsCommand,
-    /// A `%` ends the command, and what follows is its input.
+    /// An unescaped `%` ends the command, and the rest becomes its standard input.
     Percent,
     /// The command has 999 bytes or more: Debian's cron ignores the whole file.
     LongCommand,
-    /// A dash before the entry: Debian's cron ignores the whole file.
+    /// The entry begins with a dash: Debian's cron ignores the whole file.
     Dash,
-    /// Cronie starts the jobs after it by this zone's clock, Debian's cron by the machine's.
+    /// `CRON_TZ` is set: cronie schedules the following jobs in that zone, but Debian's cron uses the machine's zone.
     CronZone,
-    /// `TZ` is for the commands alone: no cron starts a job by it.
+    /// `TZ` is set: it affects the commands' environment, but not when they start.
     CommandZone,
-    /// The value holds `$`, and cron puts nothing in its place.
+    /// A variable's value contains `$`, which cron does not expand.
     NotExpanded,
-    /// A remark behind a value is a part of it.
+    /// A comment after a variable's value becomes part of the value.
     RemarkInValue,
-    /// Both fields for days name some: one of them is enough.
+    /// Both day fields are restricted, so the job starts when either one matches.
     EitherDay,
-    /// A blank of the command is none for the shell.
+    /// The command contains a Unicode space or an invisible character, which the shell does not treat as a separator.
     BlankInCommand,
 }
 
@@ -104,17 +104,17 @@ impl FindingCode {
     }
 }
 
-/// A finding, and the lines that it is about.
+/// A likely mistake, and the lines that have it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Finding {
-    /// What it is.
+    /// The kind of mistake.
     pub code: FindingCode,
-    /// Its lines in order, from 1.
+    /// The line numbers, from 1, in ascending order.
     pub lines: Vec<u32>,
 }
 
-/// Users of common systems that are no programs as well.
+/// Common user names that are unlikely to be the name of a program.
 const USERS: [&str; 44] = [
     "root",
     "daemon",
@@ -162,13 +162,13 @@ const USERS: [&str; 44] = [
     "operator",
 ];
 
-/// Whether a word can name a user.
+/// Whether `word` is a valid user name.
 fn is_user(word: &str) -> bool {
     let is_sign = |byte: u8| byte.is_ascii_alphanumeric() || b"_-.$@\\".contains(&byte);
     !word.is_empty() && word.bytes().all(is_sign) && !word.starts_with('-')
 }
 
-/// Whether the first word of a command was written as a field.
+/// Whether the first word of a command looks like a day-of-week field.
 fn is_field(word: &str) -> bool {
     let is_number = word.bytes().any(|byte| byte.is_ascii_digit() || byte == b'*');
     let is_name = word.len() >= 3 && !word.bytes().any(|byte| byte.is_ascii_lowercase());
@@ -176,7 +176,7 @@ fn is_field(word: &str) -> bool {
 }
 
 impl Crontab {
-    /// Its lines without their newline, each with its number.
+    /// Each line number with its line, without the newline.
     pub(crate) fn raw_lines(&self) -> impl Iterator<Item = (u32, &[u8])> {
         let lines = self.bytes.split_inclusive(|byte| *byte == b'\n');
         (1..).zip(lines.map(|line| line.strip_suffix(b"\n").unwrap_or(line)))
@@ -186,7 +186,7 @@ impl Crontab {
         !self.is_snippet && !self.bytes.is_empty() && !self.bytes.ends_with(b"\n")
     }
 
-    /// What each cron does with the crontab as it was pasted; nothing where it is another scheduler's.
+    /// How each cron implementation treats the unmodified file. Empty for another scheduler's file.
     pub fn acceptances(&self) -> Vec<Acceptance> {
         if !self.is_cron_file {
             return Vec::new();
@@ -198,8 +198,8 @@ impl Crontab {
         let (mut refused, mut mistaken) = (Vec::new(), Vec::new());
         let mut is_lost = self.saved.is_unreadable() && !self.bytes.is_empty();
         for (number, line) in self.raw_lines() {
-            // A mark makes a line of the remark or the blank that it stands before.
-            let is_marked = number == 1 && self.saved.has_mark;
+            // With a byte order mark, cron parses even a comment or a blank first line as an entry.
+            let is_marked = number == 1 && self.saved.has_bom;
             if !is_marked && !is_data(line) {
                 continue;
             }
@@ -220,16 +220,16 @@ impl Crontab {
         Acceptance { cron, extent, refused, mistaken }
     }
 
-    /// What it does that nobody meant, in the order of the codes.
+    /// The likely mistakes in the file, sorted by code.
     pub fn findings(&self) -> Vec<Finding> {
         if !self.is_cron_file {
             return Vec::new();
         }
         let mut found: Vec<(FindingCode, u32)> = Vec::new();
         let mut file = |is_found: bool, code, line| found.extend(is_found.then_some((code, line)));
-        file(self.saved.is_wide, FindingCode::WideText, 1);
+        file(self.saved.is_utf16, FindingCode::WideText, 1);
         file(self.saved.is_one_line, FindingCode::OneLine, 1);
-        file(self.saved.has_mark && !self.saved.is_wide, FindingCode::ByteOrderMark, 1);
+        file(self.saved.has_bom && !self.saved.is_utf16, FindingCode::ByteOrderMark, 1);
         let is_cut = self.lacks_newline() && self.raw_lines().last().is_some_and(|(_, line)| is_data(line));
         file(is_cut, FindingCode::NoNewline, self.lines);
         for (number, line) in self.raw_lines().filter(|(_, line)| line.ends_with(b"\r")) {
@@ -241,15 +241,15 @@ impl Crontab {
         }
         let has_users = !self.has_user && self.entries.iter().any(|entry| self.is_for_user(entry));
         for entry in &self.entries {
-            self.look(entry, has_users, |code| found.push((code, entry.line)));
+            self.check_entry(entry, has_users, |code| found.push((code, entry.line)));
         }
         for variable in &self.variables {
             let value = &variable.value;
-            let mut told = |is_found: bool, code| found.extend(is_found.then_some((code, variable.line)));
-            told(variable.name == "CRON_TZ", FindingCode::CronZone);
-            told(variable.name == "TZ", FindingCode::CommandZone);
-            told(value.contains('$'), FindingCode::NotExpanded);
-            told(value.contains(" #"), FindingCode::RemarkInValue);
+            let mut report = |is_found: bool, code| found.extend(is_found.then_some((code, variable.line)));
+            report(variable.name == "CRON_TZ", FindingCode::CronZone);
+            report(variable.name == "TZ", FindingCode::CommandZone);
+            report(value.contains('$'), FindingCode::NotExpanded);
+            report(value.contains(" #"), FindingCode::RemarkInValue);
         }
         found.sort_unstable();
         let mut findings: Vec<Finding> = Vec::new();
@@ -314,8 +314,8 @@ impl Crontab {
         diagnostics
     }
 
-    /// What one job does.
-    fn look(&self, entry: &Entry, has_users: bool, mut found: impl FnMut(FindingCode)) {
+    /// Calls `found` for each likely mistake in one entry.
+    fn check_entry(&self, entry: &Entry, has_users: bool, mut found: impl FnMut(FindingCode)) {
         let command = self.bytes.get(entry.command.clone()).unwrap_or_default();
         let first = text(command, &word(command, 0, command.len()).unwrap_or(0..0));
         let is_name =
@@ -344,13 +344,13 @@ impl Crontab {
         if entry.times.is_some_and(|times| times.is_either_day) {
             found(FindingCode::EitherDay);
         }
-        let is_odd = |sign: char| look_alike::is_unseen(sign) || (look_alike::plain(sign) == Some(' '));
+        let is_odd = |sign: char| look_alike::is_invisible(sign) || (look_alike::plain(sign) == Some(' '));
         if String::from_utf8_lossy(command).contains(is_odd) {
             found(FindingCode::BlankInCommand);
         }
     }
 
-    /// Whether a command begins with a user: one that many systems have, or whose home follows.
+    /// Whether a command seems to begin with a user name: a common one, or one whose home directory appears later.
     fn is_for_user(&self, entry: &Entry) -> bool {
         let command = text(&self.bytes, &entry.command);
         let Some((first, rest)) = command.split_once([' ', '\t']) else { return false };
@@ -359,12 +359,12 @@ impl Crontab {
     }
 }
 
-/// Whether a cron takes a line for more than a blank one or a remark. A carriage return is no blank for it.
+/// Whether cron treats a line as neither blank nor a comment. Cron does not count a carriage return as blank.
 pub(crate) fn is_data(line: &[u8]) -> bool {
     word(line, 0, line.len()).is_some_and(|first| line.get(first.start) != Some(&b'#'))
 }
 
-/// Where the command ends for the shell: at the first `%` without a backslash before it.
+/// The position of the first unescaped `%`, at which cron ends the command.
 pub(crate) fn percent(command: &[u8]) -> Option<usize> {
     let mut is_escaped = false;
     command.iter().position(|byte| {

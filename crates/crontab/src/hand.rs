@@ -1,11 +1,10 @@
-//! Jobs that a person moves: where each comes to stand, why some do not get there, what the week is then, and whose order
-//! changes.
+//! Manual moves: where a dragged job ends up, what limits its move, the resulting load, and which jobs change order.
 
 use super::fault::Refusal;
-use super::order::{Order, Pair, Spot, parted};
+use super::order::{Order, Pair, StartTime, broken_pairs};
 use super::runs::Groups;
 use super::slot::{Slot, slots};
-use super::spread::{Mover, Reason, Rewrite, Spread, Way};
+use super::spread::{Mover, Placement, Reason, Rewrite, Spread};
 use super::table::Crontab;
 use super::times::Times;
 use super::week::{Job, Week, add, remove};
@@ -13,98 +12,98 @@ use super::zone::Stretch;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-/// A job, and by how many minutes a person moves it.
+/// A manual move of one job.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Shift {
-    /// The line of its entry.
+    /// The job's line.
     pub line: u32,
-    /// Below 0 is earlier; beyond a day it is a day.
+    /// The shift in minutes; negative is earlier. It is clamped to 1,439 in either direction.
     pub by: i32,
 }
 
-/// Why a job does not come to where a person moves it.
+/// Why a job cannot be moved to the requested time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Obstacle {
-    /// Somebody wants it to stay.
+    /// The job is pinned.
     Pinned,
-    /// It starts in so many minutes that there is no one place to move it from.
+    /// The minute field cannot be shifted: it is `*` or a range, for example, or cannot be edited in place.
     Minute,
-    /// It starts when the machine does.
+    /// The job starts at boot (`@reboot`).
     Reboot,
-    /// It never starts.
+    /// The job never starts: no date matches, or it is suspended.
     Never,
-    /// The offsets of its zone are not known.
+    /// The job's time zone is unknown.
     Unplaced,
-    /// Its line is wrong: cron starts nothing.
+    /// The line is invalid, so cron does not start it.
     Ignored,
-    /// It starts again and again: it moves only until it stands where another of its starts was.
+    /// The job starts in every hour, and can move only by less than its period.
     Rhythm,
-    /// Some of its starts would lie in another hour than the others, which one line cannot say.
+    /// The move would push only some of the job's starts into another hour, which one expression cannot represent.
     Hour,
-    /// It has its days, and would leave them.
+    /// The move would take the job outside its scheduled days, or is a whole day or more.
     Day,
 }
 
-/// Minutes of the clock in which a job runs.
+/// A span of wall-clock minutes in which a job is running.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Run {
-    /// The first, as a minute of the week.
+    /// The first minute, counted from the start of the week.
     pub from: u32,
-    /// The first after it.
+    /// The end minute, exclusive.
     pub to: u32,
-    /// How often it runs at once.
+    /// The number of concurrent runs of the job.
     pub runs: u32,
 }
 
-/// A job in a person's hand, and the week as it is then.
+/// A drag preview: the job at its new time, and the resulting load.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Held {
-    /// By how many minutes it is moved: as far towards the hand as it can.
+    /// The actual shift in minutes: the closest possible to the requested one.
     pub by: i32,
-    /// Its schedule there, as its line then has it.
+    /// The job's schedule after the move.
     pub schedule: String,
-    /// Why it is not where the hand is.
+    /// Why the actual shift differs from the requested one.
     pub obstacle: Option<Obstacle>,
-    /// When it runs.
+    /// When the job runs after the move.
     pub runs: Vec<Run>,
-    /// Jobs whose order with it is another now.
+    /// The pairs that include this job and whose order the move breaks.
     pub parted: Vec<Pair>,
-    /// The worst minute of the day that is looked at, as one of the week on the clock.
+    /// The peak minute of the selected day, as a wall-clock minute of the week.
     pub minute: u32,
-    /// Its load.
+    /// The load in that minute.
     pub load: u32,
-    /// How many minutes of the week have a load above the bound.
+    /// The number of minutes in the week whose load exceeds the limit.
     pub above: u32,
-    /// The load of each minute on the clock, as [`Week::minutes`] has it.
+    /// The load of each wall-clock minute, as [`Week::minutes`] returns it.
     #[serde(skip)]
     pub minutes: Vec<u32>,
 }
 
-/// A line of the crontab, as it is drawn.
+/// A chart row for one line of the crontab.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Lane {
     /// The line, from 1.
     pub line: u32,
-    /// All of it, as it stands.
+    /// The full text of the line.
     pub text: String,
-    /// When its job runs; nothing where it does not.
+    /// When the line's job runs; empty if it does not run.
     pub bars: Vec<Run>,
-    /// Why nobody can move it.
+    /// Why the job cannot be moved, if it cannot.
     pub obstacle: Option<Obstacle>,
 }
 
-/// A job that a person has taken, and the week without it.
+/// The state of a drag: the dragged job, and the week's load without it.
 #[derive(Clone, Debug)]
 pub struct Grip {
     line: u32,
-    /// None where its line has none that starts.
+    /// `None` if the line has no job with known start times.
     job: Option<Job>,
-    /// Why it stays wherever it is moved to.
+    /// Why the job cannot be moved at all.
     obstacle: Option<Obstacle>,
     first_day: i32,
     bounds: (i64, i64),
@@ -112,13 +111,13 @@ pub struct Grip {
     groups: Groups,
     /// The load of all other jobs.
     rest: Vec<u64>,
-    spots: Vec<(u32, Spot, i32)>,
+    spots: Vec<(u32, StartTime, i32)>,
     order: Order,
 }
 
 impl Crontab {
-    /// The week while a person moves a job of this crontab by so many minutes; `day` is the one that is looked at, from 0.
-    /// It costs about as much as that job alone, and can be asked many times a second.
+    /// Previews the week with the dragged job moved by `by` minutes. `day` is the selected day, from 0, and `bound` is the load
+    /// limit. Only that job's runs are recomputed, so this can be called many times a second.
     ///
     /// ```
     /// use crontab::{Clocks, Crontab, Order};
@@ -134,7 +133,7 @@ impl Crontab {
 }
 
 impl Grip {
-    /// The week of these files with the job moved by some minutes.
+    /// Previews the combined week of `crontabs` with the job moved by `by` minutes.
     pub(crate) fn preview(&self, crontabs: &[Crontab], by: i32, day: u32, bound: u32) -> Held {
         let mut week = Week {
             crontabs,
@@ -148,19 +147,19 @@ impl Grip {
             load: self.rest.clone(),
         };
         if let Some(job) = &self.job {
-            add(&mut week.load, &job.taken, job.demand.weight);
+            add(&mut week.load, &job.busy_spans, job.demand.weight);
         }
         let wanted = if self.obstacle.is_none() { by } else { 0 };
-        let Moved { week, ways } = week.moved(&[Shift { line: self.line, by: wanted }]);
-        let way = ways.first();
-        let schedule = match (way, week.slot(self.line)) {
-            (Some((mover, way)), Some(slot)) if way.by != 0 => {
-                slot.crontab.schedule_with(slot.entry, &Week::places(mover, way))
+        let Moved { week, placements } = week.moved(&[Shift { line: self.line, by: wanted }]);
+        let placement = placements.first();
+        let schedule = match (placement, week.slot(self.line)) {
+            (Some((mover, placement)), Some(slot)) if placement.by != 0 => {
+                slot.crontab.schedule_with(slot.entry, &Week::edits(mover, placement))
             }
             (_, Some(slot)) => slot.crontab.schedule(slot.entry),
             _ => String::new(),
         };
-        let by = way.map_or(0, |(_, way)| way.by);
+        let by = placement.map_or(0, |(_, placement)| placement.by);
         let mut spots = self.spots.clone();
         spots.iter_mut().filter(|(line, ..)| *line == self.line).for_each(|spot| spot.2 = by);
         let stopped = || self.job.as_ref().and_then(|job| job.times.nearest(wanted).2);
@@ -170,7 +169,7 @@ impl Grip {
             schedule,
             obstacle: self.obstacle.or_else(stopped),
             runs: week.runs(self.line),
-            parted: parted(&spots, &self.order, Some(self.line)).0,
+            parted: broken_pairs(&spots, &self.order, Some(self.line)).0,
             minute: peak.minute,
             load: peak.load,
             above: week.above(bound),
@@ -179,18 +178,19 @@ impl Grip {
     }
 }
 
-/// A day has so many minutes, and one less is as far as a job can go.
-const FARTHEST: i32 = 1_439;
+/// The largest manual shift: one minute less than a day.
+const MAX_MANUAL_SHIFT: i32 = 1_439;
 
 impl Times {
-    /// The nearest place to the one that a person wants, and what stands in between.
+    /// The possible shift closest to `wanted`, the resulting minute and hour sets, and the obstacle if the shifts differ.
     fn nearest(&self, wanted: i32) -> (i32, (u64, u64), Option<Obstacle>) {
         let here = (self.minutes, self.hours);
         let is_back = |by: &i32| self.moved(*by) == Some(here);
-        let rhythm = if self.is_hourly() { (1..=60).find(is_back).unwrap_or(60) } else { FARTHEST + 1 };
+        let rhythm =
+            if self.is_hourly() { (1..=60).find(is_back).unwrap_or(60) } else { MAX_MANUAL_SHIFT + 1 };
         let within = wanted.clamp(1 - rhythm, rhythm - 1);
         let place = |by: i32| Some((by, self.moved(by).filter(|_| by.abs() < rhythm)?));
-        let found = (0..=FARTHEST).find_map(|far| {
+        let found = (0..=MAX_MANUAL_SHIFT).find_map(|far| {
             let inward = if within > 0 { -far } else { far };
             place(within + inward).or_else(|| place(within - inward))
         });
@@ -208,11 +208,11 @@ impl Times {
     }
 }
 
-/// Jobs at the places that a person gave them.
+/// A week with manual moves applied.
 struct Moved<'a> {
     week: Week<'a>,
-    /// Those that can be moved, with their places, in the order of the lines.
-    ways: Vec<(Mover<'a>, Way)>,
+    /// The jobs that were moved, each with its placement, in line order.
+    placements: Vec<(Mover<'a>, Placement)>,
 }
 
 impl<'a> Week<'a> {
@@ -222,25 +222,25 @@ impl<'a> Week<'a> {
 
     fn moved(&self, shifts: &[Shift]) -> Moved<'a> {
         let shifts: BTreeMap<u32, i32> = shifts.iter().map(|shift| (shift.line, shift.by)).collect();
-        let mut after = Moved { week: self.clone(), ways: Vec::new() };
+        let mut after = Moved { week: self.clone(), placements: Vec::new() };
         for (job, new) in self.jobs.iter().zip(&mut after.week.jobs) {
             let shift = shifts.get(&job.demand.line).filter(|by| **by != 0);
             let Some((by, mover)) = shift.and_then(|by| Some((*by, self.mover(job).ok()?))) else {
                 continue;
             };
             let (by, sets, _) = job.times.nearest(by);
-            let (way, times) = mover.way(by, sets);
-            let taken = self.taken(mover.slot, &times, job.demand);
-            remove(&mut after.week.load, &job.taken, job.demand.weight);
-            add(&mut after.week.load, &taken, job.demand.weight);
-            *new = Job { times, taken, ..*new };
-            after.ways.push((mover, way));
+            let (placement, times) = mover.placement(by, sets);
+            let busy_spans = self.busy_spans(mover.slot, &times, job.demand);
+            remove(&mut after.week.load, &job.busy_spans, job.demand.weight);
+            add(&mut after.week.load, &busy_spans, job.demand.weight);
+            *new = Job { times, busy_spans, ..*new };
+            after.placements.push((mover, placement));
         }
         after
     }
 
-    /// Why the job of a line stays, whoever moves it.
-    fn rooted(&self, line: u32) -> Result<Option<Obstacle>, Refusal> {
+    /// Why the job on `line` cannot be moved at all, or `None` if it can.
+    fn immovable_reason(&self, line: u32) -> Result<Option<Obstacle>, Refusal> {
         let Some(Slot { entry, .. }) = self.slot(line) else {
             let is_fault =
                 self.crontabs.iter().take(1).flat_map(|it| &it.faults).any(|fault| fault.line == line);
@@ -259,28 +259,29 @@ impl<'a> Week<'a> {
         }))
     }
 
-    pub(crate) fn spots(&self, ways: &[(Mover, Way)]) -> Vec<(u32, Spot, i32)> {
-        let moves: BTreeMap<u32, i32> = ways.iter().map(|(mover, way)| (mover.demand.line, way.by)).collect();
+    pub(crate) fn spots(&self, placements: &[(Mover, Placement)]) -> Vec<(u32, StartTime, i32)> {
+        let moves: BTreeMap<u32, i32> =
+            placements.iter().map(|(mover, placement)| (mover.demand.line, placement.by)).collect();
         let spot = |job: &Job| {
             let line = job.demand.line;
-            Some((line, Spot::of(self, job)?, moves.get(&line).copied().unwrap_or_default()))
+            Some((line, StartTime::of(self, job)?, moves.get(&line).copied().unwrap_or_default()))
         };
         self.jobs.iter().filter_map(spot).collect()
     }
 
-    /// Takes the job of a line into a person's hand, after other jobs were moved: [`Crontab::held`] then answers for each
-    /// place.
+    /// Starts dragging the job on `line`, with the other jobs' `shifts` applied. Pass the result to [`Crontab::held`] to preview
+    /// each position.
     ///
     /// # Errors
     ///
-    /// [`Refusal::NoSuchEntry`].
+    /// [`Refusal::NoSuchEntry`] if the line has neither a job nor a fault.
     pub fn take(&self, shifts: &[Shift], line: u32, order: &Order) -> Result<Grip, Refusal> {
-        let obstacle = self.rooted(line)?;
+        let obstacle = self.immovable_reason(line)?;
         let others: Vec<Shift> = shifts.iter().filter(|shift| shift.line != line).copied().collect();
-        let Moved { mut week, ways } = self.moved(&others);
+        let Moved { mut week, placements } = self.moved(&others);
         let job = self.jobs.iter().find(|job| job.demand.line == line).cloned();
         if let Some(job) = &job {
-            remove(&mut week.load, &job.taken, job.demand.weight);
+            remove(&mut week.load, &job.busy_spans, job.demand.weight);
         }
         Ok(Grip {
             line,
@@ -291,15 +292,15 @@ impl<'a> Week<'a> {
             clocks: week.clocks,
             groups: week.groups,
             rest: week.load,
-            spots: self.spots(&ways),
+            spots: self.spots(&placements),
             order: order.clone(),
         })
     }
 
-    /// Some lines of the crontab, as they are drawn. A line without a job and without a fault is left out.
+    /// The chart rows for `lines`. A line that has neither a job nor a fault is omitted.
     pub fn lanes(&self, lines: &[u32]) -> Vec<Lane> {
         let lane = |line: &u32| {
-            let obstacle = self.rooted(*line).ok()?;
+            let obstacle = self.immovable_reason(*line).ok()?;
             let text = match self.slot(*line) {
                 Some(slot) => slot.crontab.text(slot.entry.line),
                 None => self.crontabs.first()?.text(*line),
@@ -309,8 +310,8 @@ impl<'a> Week<'a> {
         lines.iter().filter_map(lane).collect()
     }
 
-    /// The crontab after a person has moved some jobs, as [`Week::spread`] gives it. What cannot be moved stays, and what
-    /// cannot go so far goes as far as it can. Nothing is said to be the least: [`Spread::is_proven`] is false.
+    /// Applies manual moves, and returns the result in the same form as [`Week::spread`]. Each job moves as close to its
+    /// requested time as it can. Nothing is optimized, so [`Spread::is_proven`] is false.
     ///
     /// ```
     /// use crontab::{Clocks, Crontab, Order, Shift};
@@ -325,10 +326,11 @@ impl<'a> Week<'a> {
 
     /// Applies manual moves to all files.
     pub(crate) fn shift_files(&self, shifts: &[Shift], bound: u32, order: &Order) -> Rewrite {
-        let Moved { week, ways } = self.moved(shifts);
-        let (swapped, swaps) = parted(&self.spots(&ways), order, None);
+        let Moved { week, placements } = self.moved(shifts);
+        let (swapped, swaps) = broken_pairs(&self.spots(&placements), order, None);
         let after = week.peak().load;
-        let Rewrite { spread, files } = self.written(ways.iter().map(|(mover, way)| (mover, way)));
+        let Rewrite { spread, files } =
+            self.rewrite(placements.iter().map(|(mover, placement)| (mover, placement)));
         let before = self.peak().load;
         Rewrite {
             spread: Spread { before, after, is_reached: after <= bound, swapped, swaps, ..spread },
@@ -336,11 +338,11 @@ impl<'a> Week<'a> {
         }
     }
 
-    /// When the job of a line runs, by the clock; nothing where it does not.
+    /// The wall-clock spans in which the job on `line` runs; empty if it does not run.
     pub fn runs(&self, line: u32) -> Vec<Run> {
-        // A minute that the clock shows twice has the more of the two.
+        // A minute that occurs twice at a clock change gets the higher of its two counts.
         let mut minutes = vec![0; 7 * 1_440];
-        for it in self.jobs.iter().filter(|job| job.demand.line == line).flat_map(|job| &job.taken) {
+        for it in self.jobs.iter().filter(|job| job.demand.line == line).flat_map(|job| &job.busy_spans) {
             for at in it.from..it.to {
                 if let Some(minute) = minutes.get_mut(self.minute(at.into()) as usize) {
                     *minute = it.runs.max(*minute);

@@ -1,4 +1,4 @@
-//! The settings beside a schedule that change when or whether its job starts.
+//! Job settings, other than the schedule, that change when or whether a job starts.
 
 use serde::Serialize;
 

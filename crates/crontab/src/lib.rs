@@ -1,17 +1,17 @@
-//! The load of a crontab by minute: what cron does with the file, which jobs overlap, and the shifts that separate them.
+//! The cron analyzer: computes the load of a crontab per minute, finds overlapping jobs, and proposes shifts that separate them.
 //!
-//! What is read is what cron reads, with its rule for days (one of both fields is enough, unless one begins with `*`) and its
-//! rule for clock changes: a job at a fixed time that the clock jumps over starts right after the jump, and once where the
-//! clock shows its time twice; a job whose minute or hour begins with `*` follows the clock. `CRON_TZ` is honoured as cronie
-//! does it, which makes up for no change of such a zone; Debian's cron ignores it ([`Crontab::on`]). (That cronie
-//! also leaves some of those jobs out while its own clock is changed is not shown.)
+//! Schedules follow cron's rules. A day matches if either day field matches, unless one of them begins with `*`. At a clock
+//! change (DST), a fixed-time job starts right after a skipped time, and only once in a repeated time; a job whose minute or
+//! hour begins with `*` follows the wall clock. `CRON_TZ` is applied as in cronie, which does not compensate for clock changes
+//! in that zone; Debian's cron ignores it ([`Crontab::on`]). Not modeled: cronie also skips some `CRON_TZ` jobs during a clock
+//! change in the machine's own zone.
 //!
-//! One wrong line may cost the whole file: [`Acceptance`] tells it for Debian's cron and for cronie. Files of other schedulers
-//! are read by their own rules ([`System`]).
+//! One invalid line can disable the whole file: [`Acceptance`] reports the effect for Debian's cron and for cronie. Files of
+//! other schedulers are parsed by their own rules ([`System`]).
 //!
-//! It does not know how long a job runs, whether two jobs share anything, or how it goes in other weeks than the one asked for.
-//! Until somebody says otherwise, a job that follows another one needs it: a spread keeps their order ([`Order`]), and a
-//! person who moves a job by hand is told when it changes ([`Held`]).
+//! The analyzer cannot infer how long a job runs or whether two jobs share a resource, and its results cover only the
+//! requested week. By default, a job is assumed to depend on the jobs that start before it: spreading keeps their order
+//! ([`Order`]), and a manual move that changes the order is reported ([`Held`]).
 
 #![forbid(unsafe_code)]
 

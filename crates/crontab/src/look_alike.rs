@@ -1,9 +1,9 @@
-//! Signs that stand in for cron's: word processors, web pages and spreadsheets write them, and nobody sees the difference.
+//! Detects and fixes Unicode look-alikes of cron's characters, which word processors, web pages and spreadsheets introduce.
 
 use super::fault::FaultCode;
 use std::ops::Range;
 
-/// What a sign was before a program made it look better; none for every other.
+/// The ASCII equivalent of a look-alike character, or `None` for any other character.
 pub(crate) const fn plain(sign: char) -> Option<char> {
     Some(match sign {
         '\u{a0}' | '\u{1680}' | '\u{2000}'..='\u{200a}' | '\u{202f}' | '\u{205f}' | '\u{3000}' => ' ',
@@ -17,24 +17,24 @@ pub(crate) const fn plain(sign: char) -> Option<char> {
     })
 }
 
-/// A sign that takes no room at all.
-pub(crate) const fn is_unseen(sign: char) -> bool {
+/// Whether a character has zero width.
+pub(crate) const fn is_invisible(sign: char) -> bool {
     matches!(sign, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}')
 }
 
-/// Why a field is none, where the reason is how the line was saved.
+/// The cause of an unparsable field, if it is a copy-and-paste artifact: look-alikes, quotes or separators.
 pub(crate) fn cause(bytes: &[u8], line: &Range<usize>, field: &Range<usize>) -> Option<FaultCode> {
     let text = |at: &Range<usize>| {
         std::str::from_utf8(bytes.get(at.clone()).unwrap_or_default()).unwrap_or_default()
     };
     let (line, field) = (text(line).trim(), text(field));
-    if field.contains(|sign| plain(sign).is_some() || is_unseen(sign)) {
+    if field.contains(|sign| plain(sign).is_some() || is_invisible(sign)) {
         return Some(FaultCode::LookAlike);
     }
     if line.starts_with('"') && (line.ends_with('"') || line.split('"').count() > 2) {
         return Some(FaultCode::Quoted);
     }
-    // Five fields and a command in what cron takes for one word or a few.
+    // Five fields joined by a separator other than a blank, as in CSV.
     let is_field = |part: &str| !part.is_empty() && part.bytes().all(|byte| b"0123456789*/-".contains(&byte));
     let is_separated =
         |sign: char| line.split(sign).take(5).filter(|part| is_field(part.trim())).count() == 5;
@@ -42,14 +42,14 @@ pub(crate) fn cause(bytes: &[u8], line: &Range<usize>, field: &Range<usize>) -> 
         .then_some(FaultCode::Separated)
 }
 
-/// The schedule of a line with cron's own signs; its command as it stands.
-pub(crate) fn mended(line: &str) -> String {
+/// Replaces look-alikes and removes invisible characters in a line's schedule. The command is left unchanged.
+pub(crate) fn fix_schedule(line: &str) -> String {
     let (mut text, mut words, mut is_word) = (String::new(), 0, false);
     for sign in line.chars() {
         let sign = match plain(sign) {
             _ if words > 5 || (words == 5 && !is_word) => Some(sign),
             Some(plain) => Some(plain),
-            None => (!is_unseen(sign)).then_some(sign),
+            None => (!is_invisible(sign)).then_some(sign),
         };
         let Some(sign) = sign else { continue };
         let is_blank = matches!(sign, ' ' | '\t');

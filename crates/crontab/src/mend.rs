@@ -1,4 +1,4 @@
-//! The crontab as every cron takes it: what is taken away from here can be installed.
+//! Fixes a crontab automatically, so that cron accepts it and the exported file can be installed.
 
 use super::cron::Cron;
 use super::fault::{Fault, FaultCode};
@@ -7,24 +7,24 @@ use super::look_alike;
 use super::table::Crontab;
 use serde::Serialize;
 
-/// What was written anew so that cron takes the file.
+/// A kind of automatic fix that makes cron accept the file.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum MendCode {
-    /// The text is UTF-8 without a mark.
+    /// The file was converted to UTF-8 without a byte order mark.
     Encoding,
-    /// Lines end with a newline alone.
+    /// Line endings were converted to LF.
     LineEnds,
-    /// A newline ends the last line.
+    /// A final newline was added.
     Newline,
-    /// An empty value stands in quotation marks.
+    /// An empty variable value was replaced with `""`.
     EmptyValue,
-    /// Blanks, dashes and stars are cron's own.
+    /// Unicode look-alikes in the schedule were replaced with ASCII.
     LookAlike,
-    /// The dash before the entry is gone: its starts are logged.
+    /// The dash before the entry was removed, so the job's starts are now logged.
     Dash,
-    /// No cron takes the line: it stands behind a `#`, and its job does not start until somebody mends it.
+    /// The line could not be fixed and was commented out. Its job does not start until the user corrects it.
     Remark,
 }
 
@@ -43,30 +43,30 @@ impl MendCode {
     }
 }
 
-/// What was mended, and in which lines.
+/// An automatic fix, and the lines that it changed.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Mend {
-    /// What was done.
+    /// The kind of fix.
     pub code: MendCode,
-    /// The lines in order, from 1.
+    /// The line numbers, from 1, in ascending order.
     pub lines: Vec<u32>,
 }
 
 impl Crontab {
-    /// The crontab with as few changes as make the cron take it that was named by [`Crontab::on`], or else both. Other
-    /// schedulers' files stay as they are.
+    /// Returns the fixed file and the list of fixes: the fewest changes that make the cron selected by [`Crontab::on`] accept it,
+    /// or both crons if none is selected. Other schedulers' files are returned unchanged.
     pub fn mended(&self) -> (Vec<u8>, Vec<Mend>) {
-        self.mended_text(&self.bytes)
+        self.fix_text(&self.bytes)
     }
 
-    /// The same of its text after some places were written anew.
-    pub(crate) fn mended_text(&self, text: &[u8]) -> (Vec<u8>, Vec<Mend>) {
+    /// Like [`Self::mended`], for `text`, which is this crontab with some schedules rewritten.
+    pub(crate) fn fix_text(&self, text: &[u8]) -> (Vec<u8>, Vec<Mend>) {
         if !self.is_cron_file {
             return (text.to_vec(), Vec::new());
         }
         let mut mends: Vec<(MendCode, u32)> = Vec::new();
-        if self.saved.has_mark || self.saved.is_wide {
+        if self.saved.has_bom || self.saved.is_utf16 {
             mends.push((MendCode::Encoding, 1));
         }
         if self.saved.is_one_line {
@@ -80,7 +80,7 @@ impl Crontab {
             if length < raw.len() {
                 mends.push((MendCode::LineEnds, number));
             }
-            match self.mended_line(line, number) {
+            match self.fix_line(line, number) {
                 Some((code, line)) => {
                     mends.push((code, number));
                     bytes.extend(line);
@@ -103,8 +103,8 @@ impl Crontab {
         (bytes, all)
     }
 
-    /// A line that some cron refuses, in another form; none where it is taken.
-    fn mended_line(&self, line: &[u8], number: u32) -> Option<(MendCode, Vec<u8>)> {
+    /// The fixed form of a line that a cron rejects or misreads, or `None` if it needs no fix.
+    fn fix_line(&self, line: &[u8], number: u32) -> Option<(MendCode, Vec<u8>)> {
         let crons = self.cron.as_ref().map_or(&Cron::ALL[..], std::slice::from_ref);
         let is_taken = |line: &[u8]| {
             !is_data(line) || crons.iter().all(|cron| cron.refuses(line, self.has_user).is_none())
@@ -117,7 +117,7 @@ impl Crontab {
         let empty = || {
             Some([line.trim_ascii_end(), b"\"\""].concat()).filter(|_| line.trim_ascii_end().ends_with(b"="))
         };
-        let plain = || std::str::from_utf8(line).ok().map(|line| look_alike::mended(line).into_bytes());
+        let plain = || std::str::from_utf8(line).ok().map(|line| look_alike::fix_schedule(line).into_bytes());
         let logged = || Some(line.trim_ascii_start().strip_prefix(b"-")?.to_vec());
         let taken = |line: Option<Vec<u8>>| line.filter(|line| is_taken(line));
         let by = |code: MendCode| move |line: Vec<u8>| (code, line);

@@ -1,25 +1,25 @@
-//! The minutes that a job takes, as stretches of equal load.
+//! Converts a job's runs to spans of minutes with a constant number of concurrent runs.
 
 use std::ops::Range;
 
-/// Minutes that follow each other and carry the same load of one job; counted from the first of the week.
+/// The minutes `from..to`, counted from the start of the week, in which one job's load is constant.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct Taken {
+pub(crate) struct BusySpan {
     pub(crate) from: u16,
     pub(crate) to: u16,
-    /// How often the job runs at once.
+    /// The number of concurrent runs of the job.
     pub(crate) runs: u32,
 }
 
-impl Taken {
+impl BusySpan {
     pub(crate) fn has(self, minute: usize) -> bool {
         (usize::from(self.from)..usize::from(self.to)).contains(&minute)
     }
 }
 
-/// What a job takes whose runs start and end in order; cut to the week's first minute and its end.
-pub(crate) fn taken(started: &[Range<i64>], each: u32, week: (i64, i64)) -> Vec<Taken> {
-    let mut all: Vec<Taken> = Vec::new();
+/// Merges runs into spans, clipped to `week`. `started` must be sorted by start and by end; each range counts as `each` runs.
+pub(crate) fn busy_spans(started: &[Range<i64>], each: u32, week: (i64, i64)) -> Vec<BusySpan> {
+    let mut all: Vec<BusySpan> = Vec::new();
     let (mut begun, mut ended, mut at) = (0, 0, week.0);
     while at < week.1 {
         while started.get(begun).is_some_and(|run| run.start <= at) {
@@ -34,7 +34,7 @@ pub(crate) fn taken(started: &[Range<i64>], each: u32, week: (i64, i64)) -> Vec<
         let runs = u32::try_from(begun - ended).unwrap_or(u32::MAX).saturating_mul(each);
         match all.last_mut() {
             Some(last) if last.runs == runs && last.to == place(at) => last.to = place(next),
-            _ if runs > 0 => all.push(Taken { from: place(at), to: place(next), runs }),
+            _ if runs > 0 => all.push(BusySpan { from: place(at), to: place(next), runs }),
             _ => {}
         }
         at = next;

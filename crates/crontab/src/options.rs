@@ -3,17 +3,17 @@
 use crate::cron::Cron;
 use serde::Deserialize;
 
-/// What to analyze, and what the files do not say.
+/// The analysis settings, including facts that the files do not contain.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CronOptions"))]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
 #[expect(clippy::struct_excessive_bools, reason = "independent switches")]
 pub struct Options {
-    /// The current time in Unix seconds. Next runs begin here, or with the week if one is set.
+    /// The current time in Unix seconds. Next runs are listed from this time, or from the start of the week if one is set.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub now: i64,
-    /// The IANA time zone of the machine that runs the jobs. Default: UTC. A lookup may take "" for its local zone.
+    /// The IANA time zone of the machine that runs the jobs. Default: UTC. A zone lookup may treat "" as its local zone.
     pub zone: Option<String>,
     /// Any date of the week to analyze, as `YYYY-MM-DD`. Default: the week of `now`.
     pub week: Option<String>,
@@ -23,7 +23,8 @@ pub struct Options {
     pub day: Option<u32>,
     /// The ID of the scheduler, to override detection.
     pub system: Option<String>,
-    /// Whether a user column precedes each command, as in `/etc/crontab`. An input named `etc/crontab` or `cron.d/NAME` always has one.
+    /// Whether a user column precedes each command, as in `/etc/crontab`. An input named `etc/crontab` or `cron.d/NAME`
+    /// always has one.
     pub has_user: bool,
     /// Whether Debian's cron runs the file. Unlike cronie, it ignores `CRON_TZ`.
     pub debian: bool,

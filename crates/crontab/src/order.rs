@@ -1,57 +1,57 @@
-//! The order of jobs: which of them follow each other, and how far each may move before that changes.
+//! Job order: which jobs follow each other, and how far each may move without changing that order.
 
 use super::fault::Refusal;
 use super::times::Times;
 use super::week::{Job, Week};
 use serde::Serialize;
 
-/// What a spread has to know of the order of jobs. By default a job that starts after another one needs it, and stays
-/// behind it; jobs that start several times an hour, or at the same minute, have no order.
+/// The order constraints for spreading. By default, a job that starts after another is assumed to depend on it, and stays
+/// after it. Jobs that start several times an hour, or in the same minute, have no order.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Order {
-    /// No job needs another one but those that are named here: their order may change, and is told.
+    /// Whether jobs may change order, except for the dependencies in `after`. Spreading reports the pairs that do.
     pub is_free: bool,
-    /// Jobs that start when another one has ended, however they stand in the crontab.
+    /// Declared dependencies, which apply whatever the jobs' current times are.
     pub after: Vec<After>,
 }
 
-/// A job that starts when another one has ended.
+/// A dependency: one job must start after another has finished.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct After {
-    /// The line of its entry.
+    /// The line of the dependent job.
     pub line: u32,
-    /// The line of the other.
+    /// The line of the job that must finish first.
     pub after: u32,
 }
 
-/// Two jobs that followed each other, and do no more.
+/// Two jobs whose original or declared order is broken.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Pair {
-    /// The line of the job that started first.
+    /// The line of the job that should come first.
     pub first: u32,
-    /// The line of the one that followed it.
+    /// The line of the job that should follow it.
     pub second: u32,
 }
 
-/// When a job starts by the clock of the machine: at one minute of some hours.
+/// A job's start time in the machine's zone: one minute value, in a set of hours.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Spot {
+pub(crate) struct StartTime {
     minute: i32,
     hours: u32,
-    /// How long it runs.
+    /// The duration of a run, in minutes.
     length: i32,
     times: Times,
 }
 
-/// Hours of a day as bits.
+/// The bit set of all 24 hours.
 const HOURS: u32 = 0xff_ffff;
 
-/// Hours between two starts from which on they belong to different nights.
-const FAR: u32 = 12;
+/// Starts that are more hours apart than this are unrelated, and have no order.
+const MAX_GAP_HOURS: u32 = 12;
 
-impl Spot {
-    /// None where it is suspended or starts several times an hour.
+impl StartTime {
+    /// Returns `None` if the job is suspended or starts several times an hour.
     pub(crate) fn of(week: &Week, job: &Job) -> Option<Self> {
         let times = job.times;
         if times.minutes.count_ones() != 1 || week.slots[job.slot].entry.policy.is_suspended {
@@ -60,9 +60,9 @@ impl Spot {
         let minute = i64::from(times.minutes.trailing_zeros()) + week.ahead(week.slots[job.slot]);
         let hours = u32::try_from(times.hours).ok()?;
         let turn = u32::try_from(minute.div_euclid(60).rem_euclid(24)).ok()?;
-        Some(Spot {
+        Some(StartTime {
             minute: i32::try_from(minute.rem_euclid(60)).ok()?,
-            hours: turned(hours, turn),
+            hours: rotated(hours, turn),
             length: i32::try_from(job.demand.minutes).ok()?,
             times,
         })
@@ -72,8 +72,8 @@ impl Spot {
         self.hours == HOURS
     }
 
-    /// The fewest minutes from a start of this job to one of another that follows it.
-    pub(crate) fn until(&self, other: &Spot) -> Option<i32> {
+    /// The shortest gap in minutes from a start of this job to a later start of `other`; `None` if `other` does not follow it.
+    pub(crate) fn until(&self, other: &StartTime) -> Option<i32> {
         let minutes = other.minute - self.minute;
         if self.is_hourly() != other.is_hourly() {
             return None;
@@ -83,17 +83,17 @@ impl Spot {
             return (gap > 0 && (gap < 30 || (gap == 30 && minutes > 0))).then_some(gap);
         }
         let is_same_day = self.times.shares_day(&other.times);
-        (0..=FAR).find_map(|hours| {
+        (0..=MAX_GAP_HOURS).find_map(|hours| {
             let same_day = self.hours << hours & HOURS;
-            let next_day = turned(self.hours, hours) & !same_day;
+            let next_day = rotated(self.hours, hours) & !same_day;
             let meets = (same_day & other.hours != 0 && is_same_day) || next_day & other.hours != 0;
             let gap = i32::try_from(hours).ok()? * 60 + minutes;
             (meets && gap > 0).then_some(gap)
         })
     }
 
-    /// The minutes from the nearest start of this job to one of another, before or after it.
-    pub(crate) fn nearest(&self, other: &Spot) -> Option<i32> {
+    /// The minutes from a start of this job to the nearest start of `other`; negative if `other` is earlier.
+    pub(crate) fn nearest(&self, other: &StartTime) -> Option<i32> {
         if self.is_hourly() && other.is_hourly() {
             return Some((other.minute - self.minute + 29).rem_euclid(60) - 29);
         }
@@ -104,28 +104,32 @@ impl Spot {
         self.until(other).into_iter().chain(before).min_by_key(|gap| gap.abs())
     }
 
-    /// By how many minutes more than its follower it may move, when that follows so many minutes later.
-    pub(crate) fn room(&self, gap: i32) -> i32 {
-        // What runs on when the next one starts still starts before it.
+    /// The slack: how many minutes this job may move toward a follower that starts `gap` minutes after it.
+    pub(crate) fn slack(&self, gap: i32) -> i32 {
+        // If the two already overlap, this job only has to keep starting first.
         if gap >= self.length { gap - self.length } else { gap - 1 }
     }
 }
 
-/// The most pairs that are named.
-const MOST_PAIRS: usize = 500;
+/// The maximum number of pairs that are listed.
+const MAX_PAIRS: usize = 500;
 
-/// Whose order changed: each job with its spot and its move.
-pub(crate) fn changed(all: &[(u32, Spot, i32)]) -> (Vec<Pair>, u32) {
-    parted(all, &Order::default(), None)
+/// The pairs whose original order the shifts break, and their count. `all` has each job's line, start time and shift.
+pub(crate) fn swapped_pairs(all: &[(u32, StartTime, i32)]) -> (Vec<Pair>, u32) {
+    broken_pairs(all, &Order::default(), None)
 }
 
-/// The jobs that are to follow each other and do no more, each with its spot and its move: at most 500 pairs, and how many
-/// there are. Only those of one job, where it is named.
-pub(crate) fn parted(all: &[(u32, Spot, i32)], order: &Order, of: Option<u32>) -> (Vec<Pair>, u32) {
+/// The pairs that violate `order`: at most 500, and the total count. `all` has each job's line, start time and shift.
+/// If `of` is set, only the pairs that include that line are returned.
+pub(crate) fn broken_pairs(
+    all: &[(u32, StartTime, i32)],
+    order: &Order,
+    of: Option<u32>,
+) -> (Vec<Pair>, u32) {
     let (mut pairs, mut count) = (Vec::new(), 0);
     let mut add = |first: u32, second: u32| {
         count += 1;
-        if pairs.len() < MOST_PAIRS {
+        if pairs.len() < MAX_PAIRS {
             pairs.push(Pair { first, second });
         }
     };
@@ -134,14 +138,14 @@ pub(crate) fn parted(all: &[(u32, Spot, i32)], order: &Order, of: Option<u32>) -
     let leaders = if order.is_free { &[] } else { all };
     let place = of.map(|line| all.iter().position(|(other, ..)| *other == line));
     for (first, spot, by) in leaders.iter().filter(|(line, ..)| !is_named(*line)) {
-        // Of one job only the pairs that it is in: all others may follow it, and it may follow each of them.
+        // For a single job, check only its own pairs: all its followers, and it as a follower of each other job.
         let followers = match place {
             Some(Some(at)) if !is_asked(*first) => &all[at..=at],
             Some(None) => &[],
             _ => all,
         };
         for (second, follower, other) in followers {
-            if spot.until(follower).is_some_and(|gap| by - other > spot.room(gap)) {
+            if spot.until(follower).is_some_and(|gap| by - other > spot.slack(gap)) {
                 add(*first, *second);
             }
         }
@@ -158,13 +162,13 @@ pub(crate) fn parted(all: &[(u32, Spot, i32)], order: &Order, of: Option<u32>) -
     (pairs, count)
 }
 
-fn turned(hours: u32, by: u32) -> u32 {
+fn rotated(hours: u32, by: u32) -> u32 {
     (hours << by | hours >> (24 - by)) & HOURS
 }
 
-/// The jobs in the order of a day, and how many of them have a place in it.
-fn sequence(spots: &[(u32, Option<Spot>)]) -> (Vec<usize>, usize) {
-    let start = |spot: &Option<Spot>| {
+/// The job indices in order of their first start in the day, and the number of non-hourly jobs, which come first.
+fn sequence(spots: &[(u32, Option<StartTime>)]) -> (Vec<usize>, usize) {
+    let start = |spot: &Option<StartTime>| {
         let spot = (*spot).filter(|spot| !spot.is_hourly() && spot.hours != 0)?;
         Some((spot.hours.trailing_zeros(), spot.minute))
     };
@@ -179,50 +183,50 @@ fn sequence(spots: &[(u32, Option<Spot>)]) -> (Vec<usize>, usize) {
     (all, starts().count())
 }
 
-/// How far jobs may move beyond each other.
+/// The limits on each job's shift that keep the jobs in order.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Ties {
-    /// Of each job the others that follow it, with its room: it moves later by at most so many minutes more.
+pub(crate) struct OrderConstraints {
+    /// For each job, its followers with the slack: the job's shift may exceed the follower's by at most that many minutes.
     followers: Vec<Vec<(u32, i32)>>,
-    /// The same from the other side.
+    /// The inverse of `followers`: for each job, the jobs that it follows.
     leaders: Vec<Vec<(u32, i32)>>,
-    /// How far it may move at all, because of jobs that stay.
+    /// Each job's minimum and maximum shift, given the shift limit and the jobs that cannot move.
     ranges: Vec<(i32, i32)>,
-    /// The jobs as they follow each other through a day that begins in its quietest hour; those that start in every hour,
-    /// or several times in one, come last.
+    /// The jobs in start order, over a day that begins at the hour with the fewest starts. Jobs that start in every hour, or
+    /// several times an hour, come last.
     pub(crate) sequence: Vec<usize>,
-    /// How many of them do not.
+    /// The number of jobs at the front of `sequence` that do not start that often.
     pub(crate) daily: usize,
 }
 
-impl Ties {
-    /// `spots` are those of the jobs that may move, and of those that stay.
+impl OrderConstraints {
+    /// `spots` has the start times of the movable jobs, and `still` those of the jobs that cannot move.
     pub(crate) fn new(
-        spots: &[(u32, Option<Spot>)],
-        still: &[(u32, Option<Spot>)],
+        spots: &[(u32, Option<StartTime>)],
+        still: &[(u32, Option<StartTime>)],
         order: &Order,
-        most: i32,
+        max_shift: i32,
     ) -> Result<Self, Refusal> {
         let count = spots.len();
         let (sequence, daily) = sequence(spots);
-        let mut ties = Ties {
+        let mut constraints = OrderConstraints {
             followers: vec![Vec::new(); count],
             leaders: vec![Vec::new(); count],
-            ranges: vec![(-most, most); count],
+            ranges: vec![(-max_shift, max_shift); count],
             sequence,
             daily,
         };
-        let all: Vec<(u32, Option<Spot>)> = spots.iter().chain(still).copied().collect();
+        let all: Vec<(u32, Option<StartTime>)> = spots.iter().chain(still).copied().collect();
         let is_named = |line: u32| order.after.iter().any(|after| after.line == line);
         for (first, (line, spot)) in all.iter().enumerate() {
-            // A job that somebody put behind another one holds up none that came after it.
+            // A job with a declared dependency may move past the jobs that originally followed it.
             let Some(spot) = spot.filter(|_| !order.is_free && !is_named(*line)) else { continue };
             for (second, (_, follower)) in all.iter().enumerate() {
                 let Some(gap) = follower.and_then(|follower| spot.until(&follower)) else { continue };
-                ties.tie(first, second, spot.room(gap), most);
+                constraints.add_constraint(first, second, spot.slack(gap), max_shift);
                 if spot.is_hourly() {
-                    // It does not reach the next start either.
-                    ties.tie(second, first, 59 - gap, most);
+                    // The follower must not reach this job's start in the next hour either.
+                    constraints.add_constraint(second, first, 59 - gap, max_shift);
                 }
             }
         }
@@ -234,68 +238,68 @@ impl Ties {
             let (second, follower) = place(after.line).ok_or(Refusal::NoOrder)?;
             let (first, leader) =
                 place(after.after).filter(|(at, _)| *at != second).ok_or(Refusal::NoOrder)?;
-            let room = leader.nearest(&follower).ok_or(Refusal::NoOrder)? - leader.length;
-            if first >= count && second >= count && room < 0 {
+            let slack = leader.nearest(&follower).ok_or(Refusal::NoOrder)? - leader.length;
+            if first >= count && second >= count && slack < 0 {
                 return Err(Refusal::OrderOutOfReach);
             }
-            ties.tie(first, second, room, i32::MAX / 2);
+            constraints.add_constraint(first, second, slack, i32::MAX / 2);
         }
-        Ok(ties)
+        Ok(constraints)
     }
 
-    /// The first moves later by at most so many minutes more than the second.
-    fn tie(&mut self, first: usize, second: usize, room: i32, most: i32) {
+    /// Adds the constraint that the shift of `first` exceeds the shift of `second` by at most `slack` minutes.
+    fn add_constraint(&mut self, first: usize, second: usize, slack: i32, max_shift: i32) {
         let count = self.ranges.len();
         let number = |job: usize| u32::try_from(job).unwrap_or(u32::MAX);
-        if room >= 2 * most {
+        if slack >= 2 * max_shift {
             return;
         }
         match (first < count, second < count) {
             (true, true) => {
-                self.followers[first].push((number(second), room));
-                self.leaders[second].push((number(first), room));
+                self.followers[first].push((number(second), slack));
+                self.leaders[second].push((number(first), slack));
             }
-            (true, false) => self.ranges[first].1 = self.ranges[first].1.min(room),
-            (false, true) => self.ranges[second].0 = self.ranges[second].0.max(-room),
+            (true, false) => self.ranges[first].1 = self.ranges[first].1.min(slack),
+            (false, true) => self.ranges[second].0 = self.ranges[second].0.max(-slack),
             (false, false) => {}
         }
     }
 
-    /// Between which moves a job keeps its order with others that are moved so.
+    /// The minimum and maximum shift that keep `job` in order. `by` returns another job's shift, or `None` to ignore that job.
     pub(crate) fn window(&self, job: usize, by: impl Fn(usize) -> Option<i32>) -> (i32, i32) {
         let (mut from, mut to) = self.ranges[job];
-        for (other, room) in &self.followers[job] {
-            to = by(*other as usize).map_or(to, |by| to.min(by + room));
+        for (other, slack) in &self.followers[job] {
+            to = by(*other as usize).map_or(to, |by| to.min(by + slack));
         }
-        for (other, room) in &self.leaders[job] {
-            from = by(*other as usize).map_or(from, |by| from.max(by - room));
+        for (other, slack) in &self.leaders[job] {
+            from = by(*other as usize).map_or(from, |by| from.max(by - slack));
         }
         (from, to)
     }
 
-    /// How many others it is tied to.
+    /// The number of constraints between `job` and other movable jobs.
     pub(crate) fn degree(&self, job: usize) -> usize {
         self.followers[job].len() + self.leaders[job].len()
     }
 
-    /// Whether somebody named a place for it that no job like it has.
+    /// Whether the job on `line` is part of a declared dependency.
     pub(crate) fn is_named(order: &Order, line: u32) -> bool {
         order.after.iter().any(|after| after.line == line || after.after == line)
     }
 
-    /// The least moves that keep the order; all are 0 unless somebody named jobs that do not follow each other yet.
+    /// Initial shifts that satisfy every constraint. All are 0 unless a declared dependency is not yet met.
     pub(crate) fn start(&self) -> Result<Vec<i32>, Refusal> {
-        // The latest moves of all; then later moves alone, as few as needed, and none beyond the latest.
+        // Compute each job's latest possible shift. Then delay jobs only as much as needed, capped at that latest shift.
         let mut latest: Vec<i32> = self.ranges.iter().map(|(_, to)| *to).collect();
         self.settle(
             &mut latest,
-            |ties, moves, job| ties.window(job, |other| moves.get(other).copied()).1,
+            |constraints, moves, job| constraints.window(job, |other| moves.get(other).copied()).1,
             i32::min,
         )?;
         let mut moves = vec![0; latest.len()];
         self.settle(
             &mut moves,
-            |ties, moves, job| ties.window(job, |other| moves.get(other).copied()).0,
+            |constraints, moves, job| constraints.window(job, |other| moves.get(other).copied()).0,
             i32::max,
         )?;
         for ((by, latest), (from, _)) in moves.iter_mut().zip(latest).zip(&self.ranges) {
@@ -307,11 +311,11 @@ impl Ties {
         Ok(moves)
     }
 
-    /// Moves each job to its limit until all keep to theirs; a circle never ends.
+    /// Applies `limit` to each shift until none changes. Fails if that does not converge, as with a dependency cycle.
     fn settle(
         &self,
         moves: &mut [i32],
-        limit: impl Fn(&Ties, &[i32], usize) -> i32,
+        limit: impl Fn(&OrderConstraints, &[i32], usize) -> i32,
         nearer: impl Fn(i32, i32) -> i32,
     ) -> Result<(), Refusal> {
         for _ in 0..=moves.len() {

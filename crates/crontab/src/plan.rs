@@ -1,6 +1,6 @@
 //! Validates the limits and job settings, and resolves the jobs that they name.
 
-use crate::order::parted;
+use crate::order::broken_pairs;
 use crate::slot::Slot;
 use crate::{After, Demand, Error, File, Job, JobOptions, Options, Order, Pair, Refusal, Shift, Terms, Week};
 
@@ -9,7 +9,7 @@ use crate::{After, Demand, Error, File, Job, JobOptions, Options, Order, Pair, R
 pub(crate) struct Plan {
     pub(crate) terms: Terms,
     pub(crate) max_load: Option<u32>,
-    /// One per job, in the same order.
+    /// One per job, in input order.
     pub(crate) demands: Vec<Demand>,
     pub(crate) shifts: Vec<Shift>,
     pub(crate) order: Order,
@@ -100,7 +100,7 @@ impl Plan {
             }
             is_valid
         });
-        parted(&spots, &Order { is_free: true, after: self.order.after.clone() }, None).0
+        broken_pairs(&spots, &Order { is_free: true, after: self.order.after.clone() }, None).0
     }
 }
 

@@ -22,7 +22,7 @@ pub struct Recurrence {
     pub either_day: bool,
     /// 1 to 12.
     pub months: Vec<u16>,
-    /// Years.
+    /// The matching years.
     pub years: Vec<u16>,
 }
 
@@ -43,7 +43,7 @@ pub(crate) fn values(set: u64) -> impl Iterator<Item = u16> {
     (0..64).filter(move |bit| set >> bit & 1 == 1)
 }
 
-/// The members from 1 to `max`, or nothing if it has them all.
+/// The members of `set` from 1 to `max`, or an empty list if all of them are present.
 fn restriction(set: u64, max: u16) -> Vec<u16> {
     let members: Vec<_> = values(set).filter(|value| (1..=max).contains(value)).collect();
     if members.len() == usize::from(max) { Vec::new() } else { members }

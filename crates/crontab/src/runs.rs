@@ -16,7 +16,7 @@ impl Policy {
     }
 }
 
-/// The minutes of UTC in which a start is due, in order.
+/// The UTC minutes in which a start is due, in order.
 pub(crate) fn due(times: &Times, policy: Policy, clock: &[Stretch]) -> Vec<i64> {
     let mut minutes = Vec::new();
     for stretch in clock {
@@ -31,7 +31,7 @@ pub(crate) fn due(times: &Times, policy: Policy, clock: &[Stretch]) -> Vec<i64> 
     minutes
 }
 
-/// For each job with several schedules: the minutes in which it is due, with the key of the first schedule that says so.
+/// For each job with several schedules: the minutes in which it is due, each with the key of the first matching schedule.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Groups(BTreeMap<(usize, usize), BTreeMap<i64, u32>>);
 
@@ -66,7 +66,7 @@ impl Groups {
 /// The runs of one schedule.
 #[derive(Debug, Default)]
 pub(crate) struct Runs {
-    /// Minutes of UTC, in order.
+    /// The start and end of each run in UTC minutes, in order.
     pub(crate) started: Vec<Range<i64>>,
     /// How many simultaneous runs each range represents.
     pub(crate) load: u32,

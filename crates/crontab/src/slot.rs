@@ -4,10 +4,10 @@ use crate::entry::Entry;
 use crate::table::Crontab;
 use std::collections::BTreeSet;
 
-/// A job's place among all inputs.
+/// A job, with its position among all inputs.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Slot<'a> {
-    /// The line, counted through all files. Further jobs on one line are numbered after their file's last line.
+    /// The line number, counted across all files. Additional jobs on the same line are numbered after their file's last line.
     pub(crate) key: u32,
     pub(crate) file: usize,
     pub(crate) crontab: &'a Crontab,

@@ -1,22 +1,22 @@
-//! Spreading: shifts jobs as little as possible until no minute is above a bound, and writes the crontab again.
+//! Spreading: shifts jobs as little as possible until no minute exceeds the load limit, and rewrites the crontab.
 
 use super::fault::{Field, Refusal};
 use super::mend::Mend;
-use super::occupancy::Taken;
-use super::order::{Order, Pair, Spot, Ties, changed};
+use super::occupancy::BusySpan;
+use super::order::{Order, OrderConstraints, Pair, StartTime, swapped_pairs};
 use super::search::Search;
 use super::slot::Slot;
 use super::times::Times;
-use super::week::{Demand, Job, Week, remove, small};
+use super::week::{Demand, Job, Week, remove, saturate_u32};
 use serde::Serialize;
 use std::ops::Range;
 
-/// How far a spread may go.
+/// The limits for spreading.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Terms {
-    /// The load that no minute of the week may be above; from 1.
+    /// The load limit for every minute of the week; at least 1.
     pub bound: u32,
-    /// By how many minutes a job may be moved at most, earlier or later: 0 to 720.
+    /// The maximum shift of a job in minutes, earlier or later: 0 to 720.
     pub max_shift: u32,
 }
 
@@ -39,104 +39,104 @@ pub(crate) struct Rewrite {
 }
 
 impl Rewrite {
-    /// The result for a week of one file.
+    /// Converts to a [`Spread`] that includes the rewritten text, when there is only one file.
     pub(crate) fn single(mut self) -> Spread {
         Spread { bytes: self.files.pop().unwrap_or_default(), ..self.spread }
     }
 }
 
-/// Why a job is not moved, whatever it would help.
+/// Why spreading cannot move a job.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Reason {
-    /// Somebody wants it to stay.
+    /// The job is pinned.
     Pinned,
-    /// Its minute is neither a list of numbers nor one step: there is no one place to move it from.
+    /// The minute field is neither a list of numbers nor a single step, or cannot be edited in place.
     Minute,
 }
 
-/// A job that was not asked to move.
+/// A job that spreading cannot move.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Stay {
-    /// The line of its entry.
+    /// The job's line.
     pub line: u32,
-    /// Why.
+    /// Why the job cannot be moved.
     pub reason: Reason,
 }
 
-/// A job that moves.
+/// A change to one job's schedule.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Move {
-    /// The line of its entry.
+    /// The job's line.
     pub line: u32,
-    /// Its schedule as it stands.
+    /// The original schedule.
     pub from: String,
-    /// Its schedule after it.
+    /// The new schedule.
     pub to: String,
-    /// By how many minutes; below 0 is earlier.
+    /// The shift in minutes; negative is earlier.
     pub by: i32,
 }
 
-/// A crontab whose jobs do not meet as they did. It answers for the week that was asked about, not for every other.
+/// The result of moving jobs to reduce their overlap. The loads apply only to the analyzed week.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Spread {
-    /// The worst load before.
+    /// The peak load before the moves.
     pub before: u32,
-    /// The worst load after: the bound or less, or else the least that was found within reach.
+    /// The peak load after the moves. If spreading cannot meet the limit, this is the lowest peak that it found.
     pub after: u32,
-    /// No minute is above the bound.
+    /// Whether every minute is within the load limit.
     pub is_reached: bool,
-    /// Every other way was ruled out: no lower peak can be reached where the bound is not, and none with less moving.
+    /// Whether the result is proven optimal: no smaller total shift is as good and, if the limit is missed, no peak is lower.
     pub is_proven: bool,
-    /// By how many minutes jobs move, in all.
+    /// The total shift of all jobs, in minutes.
     pub minutes: u32,
-    /// What moves, in the order of the lines.
+    /// The moves, in line order.
     pub moves: Vec<Move>,
-    /// What was not asked to.
+    /// The jobs that spreading could not move.
     pub stays: Vec<Stay>,
-    /// Jobs that followed each other and do no more, at most 500 pairs; none unless somebody said that they may.
+    /// The pairs of jobs whose order changed, at most 500. By default, spreading changes none.
     pub swapped: Vec<Pair>,
-    /// How many such pairs there are.
+    /// The total number of pairs whose order changed.
     pub swaps: u32,
-    /// What else was written anew, so that cron takes the file.
+    /// The automatic fixes that were also applied, so that cron accepts the file.
     pub mends: Vec<Mend>,
-    /// The whole crontab again, as cron takes it; minutes and hours of moved jobs differ, and a nickname is spelled out.
+    /// The rewritten and fixed crontab. Moved jobs have new minute and hour fields, and their nicknames are expanded.
     #[serde(skip)]
     pub bytes: Vec<u8>,
 }
 
-/// A place that a job can be moved to.
+/// A candidate position for a job.
 #[derive(Clone, Debug)]
-pub(crate) struct Way {
+pub(crate) struct Placement {
     pub(crate) by: i32,
-    /// Its minutes and hours.
+    /// The bit sets of minutes and hours.
     sets: (u64, u64),
-    /// Both, written.
+    /// The text of the minute and hour fields.
     fields: [String; 2],
-    pub(crate) taken: Vec<Taken>,
+    pub(crate) busy_spans: Vec<BusySpan>,
 }
 
-/// A job that may be moved, with as many of its ways as were asked for, the nearest first.
+/// A movable job, with the placements generated so far, smallest shift first.
 #[derive(Clone, Debug)]
 pub(crate) struct Mover<'a> {
     pub(crate) slot: Slot<'a>,
-    /// Its minute and hour as they are written.
+    /// The original text of the minute and hour fields.
     fields: [&'a str; 2],
     pub(crate) times: Times,
-    /// Somebody named a job that it follows, or that follows it.
+    /// Whether the job is part of a declared dependency.
     is_named: bool,
     pub(crate) demand: Demand,
-    pub(crate) ways: Vec<Way>,
-    /// The next distance to try.
+    pub(crate) placements: Vec<Placement>,
+    /// The next shift to try, in minutes.
     next: i32,
 }
 
 impl<'a> Mover<'a> {
-    /// Another job that takes the same at the same times: which of the two moves makes no difference.
+    /// Whether `other` has the same schedule and load, so that the two jobs are interchangeable.
     pub(crate) fn is_twin(&self, other: &Mover) -> bool {
         let demand = Demand { line: self.demand.line, ..other.demand };
         let is_free = !self.is_named && !other.is_named;
@@ -146,31 +146,31 @@ impl<'a> Mover<'a> {
                 == (other.fields, other.times, demand, other.slot.clock)
     }
 
-    /// What finding a way costs, in minutes that are looked at: every start of the week is counted anew.
+    /// The work of generating one placement, in minutes of load examined. Every start in the week is recomputed.
     pub(crate) fn cost(&self) -> u64 {
         5_000 + 1_000 * u64::from(self.times.minutes.count_ones() * self.times.hours.count_ones())
     }
 
-    /// Finds its next way, later before earlier; whether there is one.
-    pub(crate) fn look(&mut self, week: &Week<'a>, most: i32) -> bool {
-        while self.next.abs() <= most {
+    /// Generates the next placement, trying shifts in the order 0, 1, -1, 2 and so on. Returns false if none is left.
+    pub(crate) fn add_next_placement(&mut self, week: &Week<'a>, max_shift: i32) -> bool {
+        while self.next.abs() <= max_shift {
             let by = self.next;
             self.next = if by > 0 { -by } else { 1 - by };
             let Some(sets) = self.times.moved(by) else { continue };
-            // A job that starts in every hour comes back to where it was.
-            if self.times.is_hourly() && self.ways.iter().any(|way| way.sets == sets) {
+            // An hourly job's shifts wrap around, so skip duplicates.
+            if self.times.is_hourly() && self.placements.iter().any(|placement| placement.sets == sets) {
                 continue;
             }
-            let (way, times) = self.way(by, sets);
-            let taken = week.taken(self.slot, &times, self.demand);
-            self.ways.push(Way { taken, ..way });
+            let (placement, times) = self.placement(by, sets);
+            let busy_spans = week.busy_spans(self.slot, &times, self.demand);
+            self.placements.push(Placement { busy_spans, ..placement });
             return true;
         }
         false
     }
 
-    /// A place so many minutes away, with its times; what it takes there is still to be counted.
-    pub(crate) fn way(&self, by: i32, sets: (u64, u64)) -> (Way, Times) {
+    /// The placement and start times for a shift of `by` minutes. The caller fills in the placement's busy spans.
+    pub(crate) fn placement(&self, by: i32, sets: (u64, u64)) -> (Placement, Times) {
         let (minutes, hours) = sets;
         let [minute, hour] = self.fields;
         let written = |field: Field, text: &str, old: u64, new: u64| {
@@ -180,24 +180,24 @@ impl<'a> Mover<'a> {
         let hour = written(Field::Hour, hour, self.times.hours, hours);
         let has_star = minute.starts_with('*') || hour.starts_with('*');
         let times = self.times.at(minutes, hours, has_star);
-        (Way { by, sets, fields: [minute, hour], taken: Vec::new() }, times)
+        (Placement { by, sets, fields: [minute, hour], busy_spans: Vec::new() }, times)
     }
 }
 
-/// Whether a minute is a list of numbers, or one step through the hour or a part of it.
+/// Whether a minute field can be shifted: it is a list of numbers, or a single step such as `*/15` or `10-40/10`.
 fn is_movable(minute: &str) -> bool {
     !minute.contains(['*', '-']) || (minute.contains('/') && !minute.contains(','))
 }
 
-/// Minutes that may be looked at to find places.
-const LOOKS: u64 = 800_000_000;
+/// The work budget for generating the initial placements, in minutes of load examined.
+const PLACEMENT_BUDGET: u64 = 800_000_000;
 
 impl<'a> Week<'a> {
-    /// Moves each job by the least that brings every minute of this week to the bound. All that is moved stays within
-    /// `max_shift` minutes, and within its days where its entry names some; a job that follows another one still does.
+    /// Finds the smallest shifts that keep every minute of this week within the load limit. Each job moves by at most
+    /// `max_shift` minutes, stays on its scheduled days, and keeps its order with the other jobs.
     ///
-    /// The least is proven where [`Spread::is_proven`] says so, which is usual for a dozen jobs that meet. Hundreds of jobs
-    /// take a second or more: ask for it where nobody waits.
+    /// [`Spread::is_proven`] reports whether the result is proven optimal, which is usual for a dozen overlapping jobs. Hundreds
+    /// of jobs take a second or more, so do not call this on a UI thread.
     ///
     /// # Errors
     ///
@@ -206,7 +206,7 @@ impl<'a> Week<'a> {
         self.spread_in_order(terms, &Order::default())
     }
 
-    /// The same where somebody knows more of the order of the jobs.
+    /// Like [`Self::spread`], with explicit order constraints.
     ///
     /// ```
     /// use crontab::{After, Clocks, Crontab, Order, Terms};
@@ -227,16 +227,16 @@ impl<'a> Week<'a> {
     /// Spreads the jobs of all files.
     pub(crate) fn spread_files(&self, terms: Terms, order: &Order) -> Result<Rewrite, Refusal> {
         terms.check()?;
-        let most = terms.max_shift.cast_signed();
+        let max_shift = terms.max_shift.cast_signed();
         let (mut movers, mut stays, mut still) = (Vec::new(), Vec::new(), self.load.clone());
         let (mut spots, mut still_spots) = (Vec::new(), Vec::new());
         for job in &self.jobs {
             let line = job.demand.line;
-            let spot = (line, Spot::of(self, job));
+            let spot = (line, StartTime::of(self, job));
             match self.mover(job) {
                 Ok(mover) => {
-                    remove(&mut still, &job.taken, job.demand.weight);
-                    movers.push(Mover { is_named: Ties::is_named(order, line), ..mover });
+                    remove(&mut still, &job.busy_spans, job.demand.weight);
+                    movers.push(Mover { is_named: OrderConstraints::is_named(order, line), ..mover });
                     spots.push(spot);
                 }
                 Err(reason) => {
@@ -245,44 +245,54 @@ impl<'a> Week<'a> {
                 }
             }
         }
-        let ties = Ties::new(&spots, &still_spots, order, most)?;
-        // As many places as can be looked at in half a second; every job has some.
+        let constraints = OrderConstraints::new(&spots, &still_spots, order, max_shift)?;
+        // Generate as many placements as the budget allows (about half a second), and at least a few for every job.
         let cost: u64 = movers.iter().map(Mover::cost).sum();
-        let reach = LOOKS / (2 * cost).max(1);
-        let reach = i32::try_from(reach).unwrap_or(most).clamp(1, most.max(1));
-        let begins = ties.start()?;
-        let mut ways = Vec::new();
+        let reach = PLACEMENT_BUDGET / (2 * cost).max(1);
+        let reach = i32::try_from(reach).unwrap_or(max_shift).clamp(1, max_shift.max(1));
+        let begins = constraints.start()?;
+        let mut placements = Vec::new();
         for (mover, by) in movers.iter_mut().zip(&begins) {
-            while mover.next.abs() <= reach.max(by.abs()) && mover.look(self, most.min(reach.max(by.abs()))) {
-            }
-            ways.push(mover.ways.iter().position(|way| way.by == *by).ok_or(Refusal::OrderOutOfReach)?);
+            while mover.next.abs() <= reach.max(by.abs())
+                && mover.add_next_placement(self, max_shift.min(reach.max(by.abs())))
+            {}
+            placements.push(
+                mover
+                    .placements
+                    .iter()
+                    .position(|placement| placement.by == *by)
+                    .ok_or(Refusal::OrderOutOfReach)?,
+            );
         }
-        let before = small(self.load.iter().copied().max().unwrap_or_default());
+        let before = saturate_u32(self.load.iter().copied().max().unwrap_or_default());
         let floor = still.iter().copied().max().unwrap_or_default();
-        let mut search = Search::new(self, most, movers, ties, still);
-        let found = search.least(u64::from(terms.bound), floor, ways);
-        let ways =
-            search.movers.iter().zip(&found.ways).filter_map(|(it, way)| Some((it, it.ways.get(*way)?)));
-        let written = self.written(ways);
+        let mut search = Search::new(self, max_shift, movers, constraints, still);
+        let found = search.least(u64::from(terms.bound), floor, placements);
+        let placements = search
+            .movers
+            .iter()
+            .zip(&found.placements)
+            .filter_map(|(it, placement)| Some((it, it.placements.get(*placement)?)));
+        let written = self.rewrite(placements);
         let mut spread = Spread {
             before,
-            after: small(found.peak),
+            after: saturate_u32(found.peak),
             is_reached: found.peak <= u64::from(terms.bound),
             is_proven: found.is_proven,
             stays,
             ..written.spread
         };
         let by = |line: u32| spread.moves.iter().find(|it| it.line == line).map_or(0, |it| it.by);
-        let all: Vec<(u32, Spot, i32)> = spots
+        let all: Vec<(u32, StartTime, i32)> = spots
             .into_iter()
             .chain(still_spots)
             .filter_map(|(line, spot)| Some((line, spot?, by(line))))
             .collect();
-        (spread.swapped, spread.swaps) = changed(&all);
+        (spread.swapped, spread.swaps) = swapped_pairs(&all);
         Ok(Rewrite { spread, files: written.files })
     }
 
-    /// A job that may be moved; the reason where none of its places is another.
+    /// Prepares a job for moving, or returns why it cannot be moved.
     pub(crate) fn mover(&self, job: &Job) -> Result<Mover<'a>, Reason> {
         if job.demand.is_pinned {
             return Err(Reason::Pinned);
@@ -291,12 +301,20 @@ impl<'a> Week<'a> {
         let fields = entry.minute(&crontab.bytes).zip(entry.hour(&crontab.bytes));
         let (minute, hour) = fields.filter(|(minute, _)| is_movable(minute)).ok_or(Reason::Minute)?;
         let (times, demand) = (job.times, job.demand);
-        Ok(Mover { slot, fields: [minute, hour], times, is_named: false, demand, ways: Vec::new(), next: 0 })
+        Ok(Mover {
+            slot,
+            fields: [minute, hour],
+            times,
+            is_named: false,
+            demand,
+            placements: Vec::new(),
+            next: 0,
+        })
     }
 
-    /// The places of a text that change where jobs go these ways, in order of the jobs, and how far they go.
-    pub(crate) fn places(mover: &Mover, way: &Way) -> Vec<(Range<usize>, String)> {
-        let [minute, hour] = &way.fields;
+    /// The text edits that move a job to a placement: byte ranges with their replacements, in file order.
+    pub(crate) fn edits(mover: &Mover, placement: &Placement) -> Vec<(Range<usize>, String)> {
+        let [minute, hour] = &placement.fields;
         let Slot { crontab, entry, .. } = mover.slot;
         let mut written = match (&entry.time, entry.meaning, entry.words.first()) {
             (Some(places), ..) => {
@@ -314,23 +332,26 @@ impl<'a> Week<'a> {
         written
     }
 
-    /// The crontab again, with jobs at other places, in the order of its lines.
-    pub(crate) fn written<'b>(&self, ways: impl Iterator<Item = (&'b Mover<'a>, &'b Way)>) -> Rewrite
+    /// Rewrites the files with the jobs at their new placements. The caller fills in the loads and the order changes.
+    pub(crate) fn rewrite<'b>(
+        &self,
+        placements: impl Iterator<Item = (&'b Mover<'a>, &'b Placement)>,
+    ) -> Rewrite
     where
         'a: 'b,
     {
         let (mut moves, mut places) = (Vec::new(), vec![Vec::new(); self.crontabs.len()]);
-        for (mover, way) in ways.filter(|(_, way)| way.by != 0) {
-            let written = Week::places(mover, way);
+        for (mover, placement) in placements.filter(|(_, placement)| placement.by != 0) {
+            let written = Week::edits(mover, placement);
             let Slot { crontab, entry, .. } = mover.slot;
             let (from, to) = (crontab.schedule(entry), crontab.schedule_with(entry, &written));
-            moves.push(Move { line: mover.slot.key, from, to, by: way.by });
+            moves.push(Move { line: mover.slot.key, from, to, by: placement.by });
             places[mover.slot.file].extend(written);
         }
         let (mut files, mut mends) = (Vec::new(), Vec::new());
         for (crontab, mut places) in self.crontabs.iter().zip(places) {
             places.sort_by_key(|(place, _)| place.start);
-            let (bytes, applied) = crontab.mended_text(&crontab.replaced(&places));
+            let (bytes, applied) = crontab.fix_text(&crontab.replaced(&places));
             files.push(bytes);
             mends.extend(applied);
         }

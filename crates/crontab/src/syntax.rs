@@ -1,4 +1,4 @@
-//! Schedules as other schedulers write them: which fields there are, what their signs mean, and what a clock change does.
+//! The cron dialects of other schedulers: their fields, special characters and behavior at clock changes.
 
 use super::diagnostic::Diagnostic;
 use super::fault::{FaultCode, Field};
@@ -6,7 +6,7 @@ use super::system::System;
 use super::times::{Change, Dates, EVERY_YEAR, FIELDS, Special, Times};
 use std::collections::BTreeSet;
 
-/// How a scheduler reads the fields of a line.
+/// The rules of one scheduler's cron dialect.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[expect(
     clippy::struct_excessive_bools,
@@ -15,16 +15,16 @@ use std::collections::BTreeSet;
 pub(crate) struct Syntax {
     system: System,
     pub(crate) has_seconds: bool,
-    /// Whether a year follows the weekday: never, where it is written, or always.
+    /// Whether a year field follows the day of the week.
     pub(crate) year: Year,
-    /// The number of Sunday.
+    /// The number that means Sunday: 0 or 1.
     sunday: u16,
-    /// A range may end before it begins.
+    /// Whether a range may wrap around, as in `22-2`.
     wraps: bool,
-    /// Either of both fields for days is enough where both name some.
+    /// Whether a match of either day field is enough when both are restricted.
     is_either_day: bool,
-    /// One of both fields for days must be `?`.
-    needs_mark: bool,
+    /// Whether exactly one of the two day fields must be `?`.
+    needs_question_mark: bool,
     change: Change,
 }
 
@@ -37,7 +37,7 @@ pub(crate) enum Year {
 }
 
 impl Syntax {
-    /// None for cron, whose own rules are in [`Times::read`], and for systemd, which has no fields.
+    /// Returns `None` for cron, whose rules are in [`Times::read`], and for systemd, which does not use cron fields.
     pub(crate) fn of(system: System) -> Option<Self> {
         let java = Syntax {
             system,
@@ -46,7 +46,7 @@ impl Syntax {
             sunday: 0,
             wraps: false,
             is_either_day: false,
-            needs_mark: false,
+            needs_question_mark: false,
             change: Change::Followed,
         };
         Some(match system {
@@ -55,7 +55,7 @@ impl Syntax {
                 year: Year::Optional,
                 sunday: 1,
                 wraps: true,
-                needs_mark: true,
+                needs_question_mark: true,
                 change: Change::Once,
                 ..java
             },
@@ -64,7 +64,7 @@ impl Syntax {
                 year: Year::Always,
                 wraps: true,
                 sunday: 1,
-                needs_mark: true,
+                needs_question_mark: true,
                 change: Change::Once,
                 ..java
             },
@@ -72,13 +72,13 @@ impl Syntax {
             System::Github => {
                 Syntax { has_seconds: false, is_either_day: true, change: Change::Deferred, ..java }
             }
-            // Jenkins looks at its clock every minute; both fields for days must fit.
+            // Jenkins checks the wall clock every minute, and both day fields must match.
             System::Jenkins => Syntax { has_seconds: false, ..java },
             System::Cron | System::Systemd => return None,
         })
     }
 
-    /// How many words the schedule has at least.
+    /// The minimum number of fields in an expression.
     pub(crate) fn words(self) -> usize {
         5 + usize::from(self.has_seconds) + usize::from(self.year == Year::Always)
     }
@@ -136,7 +136,7 @@ impl Syntax {
         let special = by_day.or(by_weekday);
         let months = set(first + 3, Field::Month)?;
         let days = if by_day.is_some() { u64::MAX } else { set(first + 2, Field::DayOfMonth)? };
-        let weekdays = if weekday == "L" && self.needs_mark {
+        let weekdays = if weekday == "L" && self.needs_question_mark {
             // Alone, `L` is Saturday.
             1 << 6
         } else if by_weekday.is_some() {
@@ -144,7 +144,7 @@ impl Syntax {
         } else {
             set(first + 4, Field::DayOfWeek)?
         };
-        if self.needs_mark && words.len() >= self.words() && (day == "?") == (weekday == "?") {
+        if self.needs_question_mark && words.len() >= self.words() && (day == "?") == (weekday == "?") {
             return Err((first + 4, Field::DayOfWeek, FaultCode::BothDays));
         }
         let is_star = |text: &str| text.split(',').any(|part| matches!(part, "*" | "?" | "*/1"));
@@ -158,7 +158,7 @@ impl Syntax {
         }
     }
 
-    /// The numbers of a field as bits; Sunday is 0.
+    /// Parses a field into a bit set of its values; Sunday is bit 0.
     fn set(self, field: Field, text: &str) -> Result<u64, FaultCode> {
         let (mut low, mut high, names) = field.bounds();
         if field == Field::DayOfWeek {
@@ -217,7 +217,7 @@ impl Syntax {
         Ok(set)
     }
 
-    /// `6L` and `6#3`, by number or name.
+    /// Parses `6L` (the last such weekday) or `6#3` (the third). The weekday is a number or a name.
     fn special_weekday(self, text: &str) -> Option<Special> {
         let weekday = |text: &str| {
             let set = self.set(Field::DayOfWeek, text).ok()?;
@@ -230,7 +230,7 @@ impl Syntax {
     }
 }
 
-/// `L`, `L-3`, `LW` and `15W`.
+/// Parses the day-of-month forms `L`, `L-3`, `LW` and `15W`.
 fn special_day(text: &str) -> Option<Special> {
     let number = |text: &str| text.parse::<u8>().ok().filter(|day| (1..=31).contains(day));
     match text {
@@ -243,7 +243,7 @@ fn special_day(text: &str) -> Option<Special> {
     }
 }
 
-/// The years of a list of numbers, ranges and steps.
+/// Parses a year field: a list of numbers, ranges and steps.
 fn years(text: &str) -> Option<BTreeSet<i32>> {
     const FIRST: i32 = 1970;
     const LAST: i32 = 2199;

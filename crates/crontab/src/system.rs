@@ -1,8 +1,8 @@
-//! The released, closed list of schedulers. The analysis identifies them by the IDs in [`crate::SYSTEMS`].
+//! The `System` enum of schedulers, which is released and cannot grow. The analysis uses the IDs in [`crate::SYSTEMS`] instead.
 
 use serde::Serialize;
 
-/// A scheduler whose files are read here.
+/// A scheduler whose files this crate can parse.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
@@ -11,17 +11,17 @@ pub enum System {
     Cron,
     /// `CronJob` objects, in YAML or JSON.
     Kubernetes,
-    /// Workflows of GitHub Actions.
+    /// GitHub Actions workflows.
     Github,
-    /// `OnCalendar=` of timer units.
+    /// `OnCalendar=` in systemd timer units.
     Systemd,
-    /// `cron(…)` of Amazon EventBridge.
+    /// Amazon EventBridge `cron(…)` expressions.
     Eventbridge,
-    /// Quartz: seconds first, and a `?`.
+    /// Quartz expressions: seconds come first, and one day field is `?`.
     Quartz,
-    /// `@Scheduled` of Spring: seconds first.
+    /// Spring's `@Scheduled` annotation: seconds come first.
     Spring,
-    /// Jenkins, which chooses a time for each `H`.
+    /// Jenkins triggers, in which `H` is a value hashed from the job's name.
     Jenkins,
 }
 

@@ -1,4 +1,4 @@
-//! A whole crontab, or another scheduler's file: every line in order, what would be started, and the faults.
+//! A parsed crontab, or another scheduler's file: its text, jobs, variables and faults.
 
 use super::cron::Cron;
 use super::diagnostic::Diagnostic;
@@ -10,26 +10,26 @@ use super::system::System;
 use serde::Serialize;
 use std::ops::Range;
 
-const MOST_BYTES: usize = 200_000;
-const MOST_LINES: u32 = 2_000;
+const MAX_BYTES: usize = 200_000;
+const MAX_LINES: u32 = 2_000;
 
-/// A variable that a line sets for the jobs after it.
+/// An environment variable that a line sets for the jobs after it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Variable {
     /// The line, from 1.
     pub line: u32,
-    /// Its name. `CRON_TZ` moves the jobs after it to another zone; `TZ` is for their commands alone and moves none.
+    /// The name. `CRON_TZ` sets the time zone of the following schedules; `TZ` affects only their commands.
     pub name: String,
-    /// Its value, without quotes.
+    /// The value, without quotes.
     pub value: String,
 }
 
-/// A crontab as it was pasted. Nothing in it is run, and commands are never read.
+/// A parsed crontab. Its commands are never executed.
 ///
-/// A line is blank, a remark, a variable, or an entry: five fields from the minute to the day of the week, or a nickname.
-/// A line that is none of these is told as a fault; what it costs is told for each [`Cron`], because Debian's ignores the
-/// whole file for it. Files of other schedulers are known by their signs and read by their rules ([`System`]).
+/// A line is blank, a comment, a variable, or an entry with five fields or a nickname. Any other line is reported as a fault.
+/// Its effect is reported for each [`Cron`], because Debian's cron then ignores the whole file. Files of other schedulers
+/// are detected automatically and parsed by their own rules ([`System`]).
 ///
 /// ```
 /// use crontab::{Clocks, Crontab, Terms};
@@ -42,9 +42,9 @@ pub struct Variable {
 /// ```
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Crontab {
-    /// The text, in UTF-8.
+    /// The decoded text: UTF-8, except that invalid bytes are kept.
     pub(crate) bytes: Vec<u8>,
-    /// How it was saved; its bytes are above.
+    /// The file's original encoding. Its `bytes` were moved to the field above.
     pub(crate) saved: Decoded,
     pub(crate) has_user: bool,
     /// The text was typed or pasted, so it needs no final newline.
@@ -53,7 +53,7 @@ pub struct Crontab {
     pub(crate) is_cron_file: bool,
     /// For a part of a systemd unit, the index of the input that has the timer.
     pub(crate) unit_file: Option<usize>,
-    /// The cron that runs it, where somebody said so.
+    /// The cron implementation that runs the file, if the caller selected one.
     pub(crate) cron: Option<Cron>,
     pub(crate) system: System,
     /// One of [`crate::SYSTEMS`], or `unknown`.
@@ -63,24 +63,24 @@ pub struct Crontab {
     pub(crate) entries: Vec<Entry>,
     pub(crate) faults: Vec<Fault>,
     pub(crate) variables: Vec<Variable>,
-    /// Zones that are named by `CRON_TZ`, each once.
+    /// The distinct time zones that the file names, as with `CRON_TZ`.
     pub(crate) zones: Vec<String>,
 }
 
 impl Crontab {
-    /// Reads a crontab of at most 200,000 bytes and 2,000 lines; `has_user` is for the system's (`/etc/crontab`), where a
-    /// user stands before the command.
+    /// Parses a crontab of at most 200,000 bytes and 2,000 lines. Set `has_user` for a system crontab (`/etc/crontab`), which has
+    /// a user column before the command.
     ///
     /// # Errors
     ///
-    /// [`Refusal::TooLong`] and [`Refusal::TooManyLines`]; a line that is wrong is a fault of its own.
+    /// [`Refusal::TooLong`] and [`Refusal::TooManyLines`]. An invalid line is not an error: it is recorded as a [`Fault`].
     pub fn read(bytes: &[u8], has_user: bool) -> Result<Self, Refusal> {
         let options = ReadOptions { has_user, ..ReadOptions::default() };
         let crontab = Crontab::parse(bytes, &options)?;
-        if crontab.lines > MOST_LINES {
+        if crontab.lines > MAX_LINES {
             return Err(Refusal::TooManyLines);
         }
-        // `System` has no variant for unrecognized text, so that is a crontab with invalid lines.
+        // `System` has no variant for unrecognized text, so parse such text as a crontab with invalid lines.
         if System::from_id(crontab.system_id).is_none() {
             return Crontab::parse(bytes, &ReadOptions { system: Some("cron"), ..options });
         }
@@ -89,7 +89,7 @@ impl Crontab {
 
     /// Decodes a file, detects its format and reads its jobs.
     pub(crate) fn parse(bytes: &[u8], options: &ReadOptions) -> Result<Self, Refusal> {
-        if bytes.len() > MOST_BYTES {
+        if bytes.len() > MAX_BYTES {
             return Err(Refusal::TooLong);
         }
         let mut saved = Decoded::of(bytes);
@@ -128,7 +128,7 @@ impl Crontab {
         Ok(crontab)
     }
 
-    /// The same crontab as one cron runs it. Debian's does not know `CRON_TZ`: every job is started by the machine's clock.
+    /// Selects the cron implementation. Debian's cron ignores `CRON_TZ`, so all of its jobs use the machine's zone.
     #[must_use]
     pub fn on(mut self, cron: Cron) -> Self {
         self.cron = Some(cron);
@@ -139,14 +139,14 @@ impl Crontab {
         self
     }
 
-    /// A line as it stands, from 1; what is not UTF-8 shows as such.
+    /// The text of a line, counted from 1. Invalid UTF-8 becomes U+FFFD.
     pub(crate) fn text(&self, line: u32) -> String {
         let at = usize::try_from(line).ok().and_then(|line| line.checked_sub(1));
         let text = at.and_then(|at| self.bytes.split(|byte| *byte == b'\n').nth(at));
         String::from_utf8_lossy(text.unwrap_or_default()).into_owned()
     }
 
-    /// The number of a named zone, from 1; an empty name is the host's.
+    /// The position of `name` in `zones`, from 1, after adding it if it is new. An empty name is 0, the machine's zone.
     pub(crate) fn clock_of(zones: &mut Vec<String>, name: &str) -> usize {
         if name.is_empty() {
             return 0;
@@ -158,7 +158,7 @@ impl Crontab {
         })
     }
 
-    /// A part of the text for a screen: what is not UTF-8 shows as such.
+    /// The text in a byte range, for display. Invalid UTF-8 becomes U+FFFD.
     pub(crate) fn lossy(&self, at: Range<usize>) -> String {
         String::from_utf8_lossy(self.bytes.get(at).unwrap_or_default()).into_owned()
     }
@@ -168,7 +168,7 @@ impl Crontab {
         entry.name.clone().unwrap_or_else(|| self.lossy(entry.command.clone()))
     }
 
-    /// The schedule of an entry as it stands.
+    /// An entry's schedule as written.
     pub(crate) fn schedule(&self, entry: &Entry) -> String {
         if let Some(expression) = &entry.expression {
             return expression.clone();
@@ -176,7 +176,7 @@ impl Crontab {
         entry.words.iter().map(|word| text(&self.bytes, word)).collect::<Vec<_>>().join(" ")
     }
 
-    /// The schedule of an entry when some places of the text are written anew.
+    /// An entry's schedule after the text edits in `places`.
     pub(crate) fn schedule_with(&self, entry: &Entry, places: &[(Range<usize>, String)]) -> String {
         let word = |word: &Range<usize>| {
             let (mut written, mut at) = (String::new(), word.start);
@@ -192,7 +192,7 @@ impl Crontab {
         entry.words.iter().map(word).collect::<Vec<_>>().join(" ")
     }
 
-    /// A field that is written anew, and the blanks behind it: where a file has its fields in columns, they stay there.
+    /// The edits that replace a field with `text`. If the file aligns its fields in columns, they also adjust the padding.
     pub(crate) fn in_column(
         &self,
         places: &[Range<usize>; 2],
@@ -212,7 +212,7 @@ impl Crontab {
         written
     }
 
-    /// The text again, byte for byte but for the places that are replaced, which follow each other.
+    /// The file with the edits in `places` applied. The edits must be sorted and must not overlap.
     pub(crate) fn replaced(&self, places: &[(Range<usize>, String)]) -> Vec<u8> {
         let mut bytes = Vec::with_capacity(self.bytes.len() + 16 * places.len());
         let mut at = 0;

@@ -1,56 +1,55 @@
-//! The start times of an entry: its fields as sets, with cron's own rule for days, shifted by minutes.
+//! A schedule's fields as bit sets: matches dates, lists start times and shifts them by minutes.
 
 use super::date::{DAY, Date};
 use super::fault::{FaultCode, Field};
 use super::zone::{Kind, Stretch};
 use std::collections::BTreeSet;
 
-/// What becomes of starts when a clock is changed.
+/// How a scheduler handles start times that a clock change (DST) skips or repeats.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Change {
-    /// Cron, for a job at a fixed time: started right after the clock has jumped over it, and once when it shows its time
-    /// twice.
-    Mended,
-    /// Cron, where the minute or the hour begins with a star: left out, and started twice.
+    /// Cron, for a fixed-time job: a skipped start runs right after the change, and a repeated one runs once.
+    Compensated,
+    /// Cron, if the minute or hour begins with `*`: a skipped start is lost, and a repeated one runs twice.
     Starred,
-    /// The same whatever the fields are: Kubernetes and Spring.
+    /// Kubernetes, Spring and Jenkins: like `Starred`, for every schedule.
     Followed,
-    /// Left out, and started once: EventBridge, Quartz and systemd.
+    /// EventBridge, Quartz and systemd: a skipped start is lost, and a repeated one runs once.
     Once,
-    /// Started right after the jump, and once, whatever its fields: GitHub.
+    /// GitHub: like `Compensated`, for every schedule.
     Deferred,
 }
 
-/// What becomes of the starts in one stretch of the clock.
+/// What happens to the starts that are scheduled within one [`Stretch`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Outcome {
     Started,
-    /// All of them at the first minute after the jump.
+    /// They all run in the first minute after the clock change.
     Together,
     LeftOut,
 }
 
-/// A day that no set of numbers names.
+/// A day rule that depends on the month, such as `L` or `6#3`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Special {
-    /// So many days before the last of the month.
+    /// This many days before the last day of the month.
     Last(u8),
-    /// The last day of the month from Monday to Friday.
+    /// The last Monday-to-Friday day of the month.
     LastWorkday,
-    /// The day from Monday to Friday that is nearest to this one, in the same month.
+    /// The Monday-to-Friday day nearest to this day, within the same month.
     Workday(u8),
-    /// The last such weekday of the month.
+    /// The last occurrence of this weekday in the month.
     LastWeekday(u8),
-    /// The weekday, and which of the month.
+    /// A weekday, and its occurrence in the month, from 1.
     Nth(u8, u8),
     /// A set of days counted from the end of the month: bit 1 is the last day.
     FromEnd(u64),
 }
 
-/// The sets of an entry's fields; bit *n* is the number *n*.
+/// A schedule's fields as bit sets, in which bit *n* is the value *n*.
 ///
-/// croner takes only `*` itself for an unrestricted day, cron any field that begins with it (`*/2`); and cron tells jobs
-/// that follow the clock by the same star. Both differences matter here, so that the matching is this file's own.
+/// Matching is implemented here because `croner` differs from cron in two ways. Cron treats any day field that begins with `*`
+/// (such as `*/2`) as unrestricted, not only `*` itself. It also uses a leading `*` to decide how to handle clock changes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Times {
     pub(crate) seconds: u64,
@@ -59,10 +58,10 @@ pub(crate) struct Times {
     pub(crate) days: u64,
     pub(crate) months: u64,
     pub(crate) weekdays: u64,
-    /// Neither field for days begins with a star: one of them is enough.
+    /// Whether a match of either day field is enough. In cron, that is when neither begins with `*`.
     pub(crate) is_either_day: bool,
     pub(crate) change: Change,
-    /// Dates that other schedulers know, in place of a set.
+    /// A month-dependent day rule, which only other schedulers support.
     pub(crate) special: Option<Special>,
     /// The first and the last year.
     pub(crate) years: (i32, i32),
@@ -70,7 +69,7 @@ pub(crate) struct Times {
     skipped_years: [u64; 4],
 }
 
-/// The days of an entry as another scheduler reads them.
+/// The date fields of a schedule in another scheduler's syntax.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Dates {
     pub(crate) days: u64,
@@ -93,7 +92,7 @@ impl Special {
         let is_workday = (1..=5).contains(&date.weekday);
         match self {
             Special::Last(before) => date.day + before == last,
-            // On a Friday the last workday may have a weekend behind it.
+            // A Friday is the last workday if only a weekend remains in the month.
             Special::LastWorkday => {
                 is_workday && (date.day == last || (date.weekday == 5 && date.day + 2 >= last))
             }
@@ -102,7 +101,7 @@ impl Special {
                     date.weekday == 1 && (date.day == day + 1 || (day == 1 && date.day == 3));
                 let is_friday_before =
                     date.weekday == 5 && (date.day + 1 == day || (day == last && date.day + 2 == day));
-                // Of a Saturday on the first the Monday is taken, of a Sunday on the last the Friday.
+                // Stay within the month: a Saturday on the 1st moves to Monday, and a Sunday on the last day to Friday.
                 is_workday
                     && (date.day == day || (is_monday_after && day != last) || (is_friday_before && day != 1))
             }
@@ -114,7 +113,7 @@ impl Special {
 }
 
 impl Times {
-    /// Reads the five fields as cron does; a fault comes with the place of its field.
+    /// Parses five fields by cron's rules. An error includes the index of its field.
     pub(crate) fn read(fields: [&str; 5]) -> Result<Self, (usize, FaultCode)> {
         let mut sets = [0; 5];
         for (at, ((set, field), text)) in sets.iter_mut().zip(FIELDS).zip(fields).enumerate() {
@@ -131,14 +130,14 @@ impl Times {
             months,
             weekdays,
             is_either_day: !is_star_day && !is_star_weekday,
-            change: if is_star_minute || is_star_hour { Change::Starred } else { Change::Mended },
+            change: if is_star_minute || is_star_hour { Change::Starred } else { Change::Compensated },
             special: None,
             years: EVERY_YEAR,
             skipped_years: [0; 4],
         })
     }
 
-    /// What another scheduler reads.
+    /// Builds a schedule from fields that were parsed by another scheduler's rules.
     pub(crate) fn of(seconds: u64, minutes: u64, hours: u64, days: Dates, change: Change) -> Self {
         let Dates { days, months, weekdays, is_either_day, special, years } = days;
         Times {
@@ -175,28 +174,28 @@ impl Times {
             && !usize::try_from(year - self.years.0).is_ok_and(is_skipped)
     }
 
-    /// The same days at another time. Cron tells by a star in one of both fields whether a job follows the clock.
+    /// Replaces the minutes and hours. `has_star` is whether either new field begins with `*`, which affects cron's DST rule.
     pub(crate) fn at(self, minutes: u64, hours: u64, has_star: bool) -> Self {
         let change = match self.change {
-            Change::Mended | Change::Starred if has_star => Change::Starred,
-            Change::Mended | Change::Starred => Change::Mended,
+            Change::Compensated | Change::Starred if has_star => Change::Starred,
+            Change::Compensated | Change::Starred => Change::Compensated,
             other => other,
         };
         Times { minutes, hours, change, ..self }
     }
 
-    /// What becomes of its starts in a stretch of the clock.
+    /// What happens to this schedule's starts within `stretch`.
     pub(crate) fn outcome(&self, stretch: &Stretch) -> Outcome {
         match (stretch.kind, self.change) {
             (Kind::Skipped, Change::Deferred) => Outcome::Together,
-            (Kind::Skipped, Change::Mended) if stretch.is_mended => Outcome::Together,
-            (Kind::Repeated, Change::Mended) if stretch.is_mended => Outcome::LeftOut,
+            (Kind::Skipped, Change::Compensated) if stretch.is_compensated => Outcome::Together,
+            (Kind::Repeated, Change::Compensated) if stretch.is_compensated => Outcome::LeftOut,
             (Kind::Skipped, _) | (Kind::Repeated, Change::Once | Change::Deferred) => Outcome::LeftOut,
             (Kind::Plain | Kind::Repeated, _) => Outcome::Started,
         }
     }
 
-    /// Whether it starts on this day at all.
+    /// Whether the schedule matches `date`.
     pub(crate) fn is_on(&self, date: Date) -> bool {
         let has = |set: u64, number: u8| set >> number & 1 == 1;
         if !has(self.months, date.month) || !self.has_year(date.year) {
@@ -210,14 +209,14 @@ impl Times {
         }
     }
 
-    /// Whether both may start on the same day.
+    /// Whether the two schedules might match the same day.
     pub(crate) fn shares_day(&self, other: &Times) -> bool {
         let is_either_day = self.is_either_day || other.is_either_day;
         let shares = self.days & other.days != 0 && self.weekdays & other.weekdays != 0;
         self.months & other.months != 0 && (is_either_day || shares)
     }
 
-    /// Whether it starts on every day.
+    /// Whether the schedule matches every day.
     pub(crate) fn is_daily(&self) -> bool {
         let (days, weekdays) = (self.days == 0xffff_fffe, self.weekdays == 0x7f);
         let is_plain = self.special.is_none() && self.years == EVERY_YEAR;
@@ -226,7 +225,7 @@ impl Times {
             && if self.is_either_day { days || weekdays } else { days && weekdays }
     }
 
-    /// Whether no day is one of its days. Each date falls on each weekday in some year.
+    /// Whether no date can match, as with 30 February. Weekdays are ignored, because every date falls on each of them in some year.
     pub(crate) fn is_never(self) -> bool {
         const LONGEST: [u32; 12] = [31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
         let first = self.days.trailing_zeros();
@@ -234,12 +233,12 @@ impl Times {
         !self.is_either_day && !(0..12).any(|month| self.months >> (month + 1) & 1 == 1 && has_day(month))
     }
 
-    /// Whether it starts in every hour of the clock.
+    /// Whether the hour field matches all 24 hours.
     pub(crate) fn is_hourly(&self) -> bool {
         self.hours == 0xff_ffff
     }
 
-    /// The minutes of the clock, counted from 1970, in which it starts: from `from` on, before `to`.
+    /// The start times in `from..to`, as wall-clock minutes since 1970.
     pub(crate) fn between(&self, from: i64, to: i64) -> Vec<i64> {
         let mut starts = Vec::new();
         for day in from.div_euclid(DAY)..=(to - 1).div_euclid(DAY) {
@@ -260,8 +259,8 @@ impl Times {
         starts
     }
 
-    /// The minutes and hours when it starts so many minutes later; none where one entry cannot say it: its minutes would
-    /// lie in different hours, or some starts on another day.
+    /// The minute and hour sets after a shift of `by` minutes. Returns `None` if one expression cannot represent the result: only
+    /// some minutes would cross into another hour, or a job that is not daily would cross midnight.
     pub(crate) fn moved(&self, by: i32) -> Option<(u64, u64)> {
         let mut minutes = 0;
         let mut carry = None;
@@ -270,8 +269,8 @@ impl Times {
             minutes |= 1 << moved.rem_euclid(60);
             let hours = moved.div_euclid(60);
             if *carry.get_or_insert(hours) != hours {
-                // Every hour of every day is the same whichever hour a start comes from.
-                return (self.is_hourly() && self.is_daily()).then(|| self.turned(by));
+                // If the job runs in every hour of every day, its minutes can simply wrap around.
+                return (self.is_hourly() && self.is_daily()).then(|| self.rotated(by));
             }
         }
         let mut hours = 0;
@@ -285,7 +284,7 @@ impl Times {
         Some((minutes, hours))
     }
 
-    fn turned(&self, by: i32) -> (u64, u64) {
+    fn rotated(&self, by: i32) -> (u64, u64) {
         let minutes = (0..60).filter(|minute| self.minutes >> minute & 1 == 1);
         (minutes.fold(0, |set, minute| set | 1 << (minute + by).rem_euclid(60)), self.hours)
     }

@@ -1,4 +1,4 @@
-//! A job's next start times, however far away.
+//! Finds a job's next start times, even if they are years away.
 
 use crate::date::{DAY, Date};
 use crate::recurrence::values;
@@ -24,14 +24,14 @@ const BLOCK_SECONDS: i64 = 64 * DAY_SECONDS;
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct RunTime {
-    /// Unix time.
+    /// The start time, in Unix seconds.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub second: i64,
     /// The machine's offset from UTC at that time, in seconds.
     pub offset: i32,
 }
 
-/// Finds next runs. It asks the host only about periods with a start, because a lookup is slow in a browser.
+/// Finds next runs. It looks up zone offsets only for periods that have a start, because a lookup is slow in a browser.
 pub(crate) struct Upcoming<'a> {
     lookup: ZoneLookup<'a>,
     home: &'a str,
@@ -83,7 +83,7 @@ impl<'a> Upcoming<'a> {
     }
 }
 
-/// The local days with a start, beginning with the earliest that any zone has at the Unix time `from`.
+/// The local days that match, from the day before the Unix time `from`, so that every time zone is covered.
 fn matching_days(times: &Times, from: i64) -> impl Iterator<Item = i64> {
     let first = i32::try_from(from / DAY_SECONDS - 1).unwrap_or(i32::MAX);
     let last_year = if times.years.1 == EVERY_YEAR.1 {

@@ -1,4 +1,4 @@
-//! The values that a screen shows of a crontab and its week.
+//! Serializable views of a crontab and its week, for display.
 
 use super::date::Date;
 use super::fault::Fault;
@@ -10,59 +10,59 @@ use super::times::Times;
 use super::week::{Peak, Starts, Touched, Week};
 use serde::Serialize;
 
-/// An entry as its line has it.
+/// One job entry, for display.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct EntryView {
     /// The line, from 1.
     pub line: u32,
-    /// Its fields, or its nickname.
+    /// The schedule's fields, or its nickname.
     pub schedule: String,
-    /// It starts when the machine does, and at no minute that could be counted.
+    /// Whether the job starts at boot (`@reboot`), so that it is not counted in the load.
     pub is_at_reboot: bool,
-    /// Its first field is one of seconds, which some schedulers have and cron has not.
+    /// Whether the first field is seconds, which some schedulers support but cron does not.
     pub has_seconds: bool,
-    /// It never starts: none of its months has such a day.
+    /// Whether no date matches, as with 30 February.
     pub is_never: bool,
-    /// The zone that `CRON_TZ` gives it; null for cron's own.
+    /// The job's own time zone, as set by `CRON_TZ`; null for the machine's zone.
     pub zone: Option<String>,
-    /// Whom it runs as, in the system's crontab.
+    /// The user that the job runs as, in a system crontab.
     pub user: Option<String>,
-    /// The command: plain text, never run.
+    /// The command, as plain text. It is never executed.
     pub command: String,
 }
 
-/// A crontab, read.
+/// A parsed crontab, for display.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct CrontabView {
-    /// How many lines it has.
+    /// The number of lines.
     pub lines: u32,
-    /// What cron starts, in the order of the lines.
+    /// The jobs, in line order.
     pub entries: Vec<EntryView>,
-    /// Variables that are set.
+    /// The variables that the file sets.
     pub variables: Vec<Variable>,
-    /// Zones whose offsets a week needs, each once.
+    /// The distinct time zones whose offsets are needed to compute a week.
     pub zones: Vec<String>,
-    /// Lines that are wrong.
+    /// The errors in individual lines.
     pub faults: Vec<Fault>,
     /// The scheduler that the file is for.
     pub system: System,
-    /// What each cron does with the whole file; nothing where it is another scheduler's.
+    /// How each cron implementation treats the file. Empty for another scheduler's file.
     pub crons: Vec<Acceptance>,
-    /// What it does that nobody meant.
+    /// The likely mistakes in the file.
     pub findings: Vec<Finding>,
-    /// What is written anew in the file that is taken away, so that cron takes it.
+    /// The automatic fixes that make cron accept the exported file.
     pub mends: Vec<Mend>,
 }
 
-/// A day of a week.
+/// One day of the analyzed week.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct DayView {
-    /// Which it is.
+    /// The date.
     pub date: Date,
-    /// Its worst minute.
+    /// The day's peak minute.
     pub peak: Peak,
 }
 
@@ -70,24 +70,24 @@ pub struct DayView {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct WeekView {
-    /// The load of each minute on the clock: seven days of 1,440, from midnight of the first.
+    /// The load of each wall-clock minute: seven days of 1,440 minutes, from midnight of the first day.
     pub minutes: Vec<u32>,
-    /// The worst minute.
+    /// The week's peak minute.
     pub peak: Peak,
-    /// Each day.
+    /// The seven days, in order.
     pub days: Vec<DayView>,
     /// How often each job starts.
     pub starts: Vec<Starts>,
-    /// How many minutes have a load above the bound.
+    /// The number of minutes whose load exceeds the limit.
     pub above: u32,
-    /// Jobs that a clock change touches.
+    /// The jobs that a clock change affects.
     pub touched: Vec<Touched>,
-    /// Lines of jobs that are not counted: the offsets of their zone are not known.
+    /// The lines of jobs that are not counted because their time zone is unknown.
     pub unplaced: Vec<u32>,
 }
 
 impl Crontab {
-    /// The crontab for a screen.
+    /// Returns the crontab's data for display.
     pub fn view(&self) -> CrontabView {
         let entry = |entry: &super::entry::Entry| EntryView {
             line: entry.line,
@@ -114,7 +114,7 @@ impl Crontab {
 }
 
 impl Week<'_> {
-    /// The week for a screen, with a bound on its load.
+    /// Returns the week's data for display. `bound` is the load limit.
     pub fn view(&self, bound: u32) -> WeekView {
         let day = |(number, day): (u32, i32)| DayView {
             date: Date::of(self.first_day + day),

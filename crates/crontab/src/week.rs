@@ -1,8 +1,8 @@
-//! The load of a week by minute: each job's part, the overlaps, and the jobs that a clock change affects.
+//! Computes a week's load per minute: each job's share, the peaks, and the jobs that a clock change affects.
 
 use super::date::DAY;
 use super::fault::Refusal;
-use super::occupancy::{Taken, taken};
+use super::occupancy::{BusySpan, busy_spans};
 use super::runs::{Groups, Runs, due};
 use super::slot::{Slot, slots, zone_names};
 use super::table::Crontab;
@@ -10,60 +10,60 @@ use super::times::{Outcome, Times};
 use super::zone::{Clocks, Kind, Stretch};
 use serde::Serialize;
 
-/// What a job takes while it runs, as far as somebody knows it.
+/// A job's duration, weight and pinning, as supplied by the caller.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Demand {
-    /// The line of its entry, from 1.
+    /// The job's line, from 1.
     pub line: u32,
-    /// How long it runs, in minutes: 1 to 1,440. Cron starts it again whether it has ended or not.
+    /// The duration of a run in minutes: 1 to 1,440. Cron starts the next run even if this one has not finished.
     pub minutes: u32,
-    /// What it adds to each of them: 1 to 1,000.
+    /// The load that a run adds to each of its minutes: 1 to 1,000.
     pub weight: u32,
-    /// It is never moved.
+    /// Whether the job must not be moved.
     pub is_pinned: bool,
 }
 
 impl Default for Demand {
-    /// A minute, of weight 1: the load is then the number of starts.
+    /// One minute with a weight of 1, so that the load equals the number of starts.
     fn default() -> Self {
         Demand { line: 0, minutes: 1, weight: 1, is_pinned: false }
     }
 }
 
-/// A job at a minute.
+/// A job that is running in a peak minute.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Meeting {
-    /// The line of its entry.
+    /// The job's line.
     pub line: u32,
-    /// How often it runs at once.
+    /// The number of concurrent runs of the job.
     pub runs: u32,
 }
 
-/// A worst minute, the first of equals.
+/// The minute with the highest load; the earliest one if several are equal.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Peak {
-    /// The minute of the week on the clock: 0 to 10,079.
+    /// The wall-clock minute of the week: 0 to 10,079.
     pub minute: u32,
-    /// The weights of all that runs in it.
+    /// The total weight of all runs in that minute.
     pub load: u32,
-    /// Which jobs meet in it.
+    /// The jobs that are running in that minute.
     pub jobs: Vec<Meeting>,
 }
 
-/// A job that is not started as it says, because a clock is changed in this week. Jobs that start in every hour by the
-/// clock keep their rhythm through whole hours and are not among them.
+/// A job whose starts are affected by a clock change (DST) in this week. An hourly job is not reported if its real interval
+/// stays the same.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Touched {
-    /// The line of its entry.
+    /// The job's line.
     pub line: u32,
-    /// Starts that the clock jumps over and that do not happen.
+    /// The number of starts that are lost because the clock skips their time.
     pub skipped: u32,
-    /// Starts that the clock jumps over and that happen together, right after the jump.
+    /// The number of starts whose time is skipped and that run right after the change instead.
     pub moved: u32,
-    /// Starts that happen twice.
+    /// The number of starts that run twice because their time repeats.
     pub twice: u32,
 }
 
@@ -71,47 +71,47 @@ pub struct Touched {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Starts {
-    /// The line of its entry.
+    /// The job's line.
     pub line: u32,
-    /// How many starts the week has.
+    /// The number of starts in the week.
     pub count: u32,
-    /// The first of them, as a minute of the week on the clock; null where there is none.
+    /// The first start, as a wall-clock minute of the week; null if there is none.
     pub first: Option<u32>,
 }
 
-/// A job with what it takes in the week.
+/// A job, with the minutes of the week in which it runs.
 #[derive(Clone, Debug)]
 pub(crate) struct Job {
-    /// Its index in [`Week::slots`].
+    /// The job's index in [`Week::slots`].
     pub(crate) slot: usize,
     pub(crate) times: Times,
     pub(crate) demand: Demand,
-    pub(crate) taken: Vec<Taken>,
+    pub(crate) busy_spans: Vec<BusySpan>,
 }
 
-/// Seven days of a crontab.
+/// The load of a crontab over seven days.
 ///
-/// The load is counted in real minutes. A day on which the clock is changed has an hour more or less of them; by the
-/// clock, a minute that it shows twice has the higher load of the two.
+/// The load is computed in elapsed minutes, so a day with a clock change is shorter or longer. In results by wall-clock
+/// minute, a minute that occurs twice has the higher of its two loads.
 #[derive(Clone, Debug)]
 pub struct Week<'a> {
     pub(crate) crontabs: &'a [Crontab],
     pub(crate) slots: Vec<Slot<'a>>,
     pub(crate) groups: Groups,
     pub(crate) first_day: i32,
-    /// The first minute of UTC, and the first after it.
+    /// The week's start and exclusive end, in UTC minutes since 1970.
     pub(crate) bounds: (i64, i64),
-    /// The clock at home, and each named one; empty where it is not known.
+    /// The wall clock of the machine's zone, then of each named zone; empty for an unknown zone.
     pub(crate) clocks: Vec<Vec<Stretch>>,
     pub(crate) jobs: Vec<Job>,
-    /// Entries whose zone is not known.
+    /// The keys of the jobs whose zone is unknown.
     pub(crate) unplaced: Vec<u32>,
     pub(crate) load: Vec<u64>,
 }
 
 impl Crontab {
-    /// The week that begins on a day, counted from 1970-01-01 and up to the year 2500, on the clock of `clocks.home`. A job
-    /// without a demand takes one minute of weight 1.
+    /// Computes the week that begins on `first_day` in the zone `clocks.home`. Days are counted from 1970-01-01, up to the year
+    /// 2500. A job without a [`Demand`] runs for one minute with a weight of 1.
     ///
     /// # Errors
     ///
@@ -155,7 +155,7 @@ impl<'a> Week<'a> {
         }
         let wall = i64::from(first_day) * DAY;
         let bounds = (clocks.home.first_at(wall), clocks.home.first_at(wall + 7 * DAY));
-        // What was started on the day before may still run; another day, so that no clock change lies at the edge.
+        // Start two days early: one for runs that continue into the week, and one so that no clock change is at the edge.
         let from = bounds.0 - 2 * DAY;
         let named = zone_names(crontabs).into_iter().map(|name| {
             let zone = clocks.others.iter().find(|(other, _)| other == name);
@@ -182,32 +182,32 @@ impl<'a> Week<'a> {
             }
             let demand = demands.iter().rfind(|demand| demand.line == slot.key);
             let demand = demand.copied().unwrap_or(Demand { line: slot.key, ..Demand::default() });
-            let taken = week.taken(slot, &times, demand);
-            add(&mut week.load, &taken, demand.weight);
-            week.jobs.push(Job { slot: at, times, demand, taken });
+            let busy_spans = week.busy_spans(slot, &times, demand);
+            add(&mut week.load, &busy_spans, demand.weight);
+            week.jobs.push(Job { slot: at, times, demand, busy_spans });
         }
         Ok(week)
     }
 }
 
-/// Adds what a job takes.
-pub(crate) fn add(load: &mut [u64], taken: &[Taken], weight: u32) {
-    change(load, taken, |minute, runs| *minute += runs * u64::from(weight));
+/// Adds a job's load to `load`.
+pub(crate) fn add(load: &mut [u64], busy_spans: &[BusySpan], weight: u32) {
+    change(load, busy_spans, |minute, runs| *minute += runs * u64::from(weight));
 }
 
-/// Takes it away again.
-pub(crate) fn remove(load: &mut [u64], taken: &[Taken], weight: u32) {
-    change(load, taken, |minute, runs| *minute -= runs * u64::from(weight));
+/// Subtracts a job's load from `load`.
+pub(crate) fn remove(load: &mut [u64], busy_spans: &[BusySpan], weight: u32) {
+    change(load, busy_spans, |minute, runs| *minute -= runs * u64::from(weight));
 }
 
-fn change(load: &mut [u64], taken: &[Taken], how: impl Fn(&mut u64, u64)) {
-    for it in taken {
+fn change(load: &mut [u64], busy_spans: &[BusySpan], how: impl Fn(&mut u64, u64)) {
+    for it in busy_spans {
         let minutes = load.iter_mut().take(it.to.into()).skip(it.from.into());
         minutes.for_each(|minute| how(minute, it.runs.into()));
     }
 }
 
-pub(crate) fn small(load: u64) -> u32 {
+pub(crate) fn saturate_u32(load: u64) -> u32 {
     u32::try_from(load).unwrap_or(u32::MAX)
 }
 
@@ -216,7 +216,7 @@ impl Week<'_> {
         self.clocks.get(slot.clock).map_or(&[], Vec::as_slice)
     }
 
-    /// By how many minutes the machine's clock is ahead of the one that an entry is started by, as the week begins.
+    /// How many minutes the machine's zone is ahead of the job's zone at the start of the week.
     pub(crate) fn ahead(&self, slot: Slot) -> i64 {
         let clock = |clock: &[Stretch]| {
             let now = clock.iter().rfind(|it| it.kind != Kind::Skipped && it.at <= self.bounds.0);
@@ -225,19 +225,19 @@ impl Week<'_> {
         clock(self.clocks.first().map_or(&[], Vec::as_slice)) - clock(self.clock(slot))
     }
 
-    /// What an entry takes when it starts at these times.
-    pub(crate) fn taken(&self, slot: Slot, times: &Times, demand: Demand) -> Vec<Taken> {
+    /// The spans of the week in which a job runs if it starts at `times`.
+    pub(crate) fn busy_spans(&self, slot: Slot, times: &Times, demand: Demand) -> Vec<BusySpan> {
         let runs = self.executed(slot, times, demand);
-        taken(&runs.started, runs.load, self.bounds)
+        busy_spans(&runs.started, runs.load, self.bounds)
     }
 
-    /// A job's runs under its policy, from two days before the week on.
+    /// A job's runs under its policy, beginning two days before the week.
     pub(crate) fn executed(&self, slot: Slot, times: &Times, demand: Demand) -> Runs {
         let due = due(times, slot.entry.policy, self.clock(slot));
         Runs::new(slot, &due, times.seconds.count_ones(), demand.minutes, &self.groups, self.bounds.0)
     }
 
-    /// How often each job starts, in the order of the lines.
+    /// How often each job starts, in line order.
     pub fn starts(&self) -> Vec<Starts> {
         let starts = |job: &Job| {
             let runs = self.executed(self.slots[job.slot], &job.times, job.demand);
@@ -247,18 +247,18 @@ impl Week<'_> {
         self.jobs.iter().map(starts).collect()
     }
 
-    /// The load of each minute on the clock: 10,080, from midnight of the first day; 0 where the clock jumps over it.
+    /// The load of each of the 10,080 wall-clock minutes, from midnight of the first day. A minute that DST skips has 0.
     pub fn minutes(&self) -> Vec<u32> {
         let mut minutes = vec![0; 7 * 1_440];
         for (at, load) in self.load.iter().enumerate() {
             if let Some(minute) = minutes.get_mut(self.minute(at) as usize) {
-                *minute = small(*load).max(*minute);
+                *minute = saturate_u32(*load).max(*minute);
             }
         }
         minutes
     }
 
-    /// The minute of the week on the clock.
+    /// Converts an index into `load` to a wall-clock minute of the week.
     pub(crate) fn minute(&self, at: usize) -> u32 {
         let at = self.bounds.0 + i64::try_from(at).unwrap_or_default();
         let is_shown = |it: &&Stretch| it.kind != Kind::Skipped && (it.at..it.at + it.minutes).contains(&at);
@@ -267,12 +267,12 @@ impl Week<'_> {
         u32::try_from(wall - i64::from(self.first_day) * DAY).unwrap_or_default()
     }
 
-    /// The worst minute of the week.
+    /// The minute of the week with the highest load.
     pub fn peak(&self) -> Peak {
         self.peak_in(0..=6)
     }
 
-    /// The worst minute among some of its days, counted from 0.
+    /// The minute with the highest load within `days`, which are counted from 0.
     pub(crate) fn peak_in(&self, days: std::ops::RangeInclusive<u32>) -> Peak {
         let mut worst = (0, 0);
         for (at, load) in self.load.iter().enumerate() {
@@ -281,20 +281,20 @@ impl Week<'_> {
             }
         }
         let meets = |job: &Job| {
-            let taken = job.taken.iter().find(|it| it.has(worst.0))?;
-            Some(Meeting { line: job.demand.line, runs: taken.runs })
+            let busy_spans = job.busy_spans.iter().find(|it| it.has(worst.0))?;
+            Some(Meeting { line: job.demand.line, runs: busy_spans.runs })
         };
         let jobs = if worst.1 > 0 { self.jobs.iter().filter_map(meets).collect() } else { Vec::new() };
         let minute = if worst.1 > 0 { self.minute(worst.0) } else { days.start() * 1_440 };
-        Peak { minute, load: small(worst.1), jobs }
+        Peak { minute, load: saturate_u32(worst.1), jobs }
     }
 
-    /// How many minutes have a load above a bound; a minute that the clock shows twice is two.
+    /// The number of minutes whose load exceeds `bound`. A minute that a clock change repeats can count twice.
     pub fn above(&self, bound: u32) -> u32 {
         self.load.iter().map(|load| u32::from(*load > u64::from(bound))).sum()
     }
 
-    /// Whom a clock change touches.
+    /// The jobs that a clock change in this week affects.
     pub fn touched(&self) -> Vec<Touched> {
         let touched = |job: &Job| {
             let slot = self.slots[job.slot];
@@ -321,7 +321,7 @@ impl Week<'_> {
                     (Kind::Skipped, Outcome::Together) => touched.moved += starts,
                     (Kind::Skipped, _) => touched.skipped += starts,
                     (_, Outcome::Started) => touched.twice += starts,
-                    // An hourly job misses an hour of the machine's time.
+                    // A repeated time that starts the job only once is not reported.
                     _ => {}
                 }
             }

@@ -1,14 +1,14 @@
-//! A time zone as its offsets, and what cron does on the days of a clock change.
+//! Time zones as lists of UTC offsets, and the wall-clock minutes that a clock change skips or repeats.
 
 use super::fault::Refusal;
 use jiff::{Timestamp, civil, tz::Offset};
 use std::ops::Range;
 
-/// A zone's offsets from UTC, which the page takes from the browser: there is no database of zones in here.
+/// A time zone's UTC offsets. The caller supplies them, because this crate has no time zone database.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Zone {
-    /// From which second since 1970-01-01T00:00:00Z on the clock is ahead of UTC by how many seconds, in the order of
-    /// time; the first holds before it, too. 1 to 1,000 of them. Counted is in whole minutes.
+    /// 1 to 1,000 pairs, in time order, of a Unix time and the UTC offset from then on, both in seconds. The first offset also
+    /// applies before its time. The load calculation rounds both down to whole minutes.
     pub offsets: Vec<(i64, i32)>,
 }
 
@@ -19,44 +19,44 @@ impl Default for Zone {
     }
 }
 
-/// The zone that cron runs in, and those that a crontab names by `CRON_TZ`.
+/// The machine's time zone, and the zones that a crontab names with `CRON_TZ`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Clocks {
-    /// The machine's zone; days and weeks are counted on its clock.
+    /// The machine's zone, which defines the days and weeks.
     pub home: Zone,
-    /// Others by name. Jobs whose zone is missing here are told and not counted.
+    /// The other zones, by name. A job whose zone is missing here is reported and not counted.
     pub others: Vec<(String, Zone)>,
 }
 
-/// What a stretch of minutes on the clock is.
+/// How a clock change affects a span of wall-clock minutes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Kind {
-    /// The clock shows them once.
+    /// The minutes occur normally.
     Plain,
-    /// The clock jumps over them.
+    /// The clock jumps forward over these minutes.
     Skipped,
-    /// The clock has shown them before.
+    /// The minutes occur for the second time, after the clock was set back.
     Repeated,
 }
 
-/// Minutes of the clock that follow each other.
+/// A span of consecutive wall-clock minutes of one [`Kind`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Stretch {
     pub(crate) kind: Kind,
-    /// The first as minutes of UTC since 1970.
+    /// The start, in UTC minutes since 1970.
     pub(crate) at: i64,
-    /// The first on the clock, counted likewise.
+    /// The start, in wall-clock minutes since 1970.
     pub(crate) wall: i64,
     pub(crate) minutes: i64,
-    /// Cron makes up for the change: a job at a fixed time is started once, whatever the clock does.
-    pub(crate) is_mended: bool,
+    /// Whether cron compensates for this clock change, so that a fixed-time job starts exactly once.
+    pub(crate) is_compensated: bool,
 }
 
-/// Where there is no earlier or later offset. Far enough, and still safe to add to.
-const EVER: i64 = i64::MAX / 4;
+/// The open end of the first or last offset's period. Small enough that adding to it cannot overflow.
+const UNBOUNDED: i64 = i64::MAX / 4;
 
-/// Cron makes up for changes of less than three hours; longer ones are a clock that was set.
-const MENDED: i64 = 180;
+/// Cron compensates for clock changes of less than three hours, and treats larger ones as a clock correction.
+const COMPENSATION_LIMIT_MINUTES: i64 = 180;
 
 /// The host's time zone database.
 ///
@@ -104,23 +104,23 @@ impl Zone {
         if is_usable { Ok(()) } else { Err(Refusal::BadZone) }
     }
 
-    /// From which minute of UTC to which the clock is ahead by how many minutes.
+    /// Each offset's period as `(from, to, offset)`, in minutes. `from` and `to` are UTC.
     fn pieces(&self) -> impl Iterator<Item = (i64, i64, i64)> {
-        let starts = self.offsets.iter().map(|(at, _)| at.div_euclid(60).clamp(-EVER, EVER));
-        let ends = starts.clone().skip(1).chain([EVER]);
-        let starts = std::iter::once(-EVER).chain(starts.skip(1));
+        let starts = self.offsets.iter().map(|(at, _)| at.div_euclid(60).clamp(-UNBOUNDED, UNBOUNDED));
+        let ends = starts.clone().skip(1).chain([UNBOUNDED]);
+        let starts = std::iter::once(-UNBOUNDED).chain(starts.skip(1));
         let offsets = self.offsets.iter().map(|(_, offset)| i64::from(offset.div_euclid(60)));
         starts.zip(ends).zip(offsets).map(|((from, to), offset)| (from, to, offset))
     }
 
-    /// The first minute of UTC at which the clock shows this minute or a later one.
+    /// The first UTC minute at which the wall clock shows `wall` or later.
     pub(crate) fn first_at(&self, wall: i64) -> i64 {
         let mut pieces = self.pieces().map(|(from, to, offset)| (from.max(wall - offset), to));
         pieces.find(|(at, to)| at < to).map_or(wall, |(at, _)| at)
     }
 
-    /// The clock between two minutes of UTC. Cron mends changes of its own zone alone: a job of another zone is missed
-    /// where that zone's clock jumps, and started again where it goes back.
+    /// Splits the UTC minutes `from..to` into wall-clock spans. Cron compensates only for changes in the machine's zone
+    /// (`is_home`): in another zone, a skipped start is lost and a repeated one runs twice.
     pub(crate) fn stretches(&self, from: i64, to: i64, is_home: bool) -> Vec<Stretch> {
         let mut stretches = Vec::new();
         let mut lived = None;
@@ -131,7 +131,7 @@ impl Zone {
             }
             let wall = at + offset;
             let next = lived.unwrap_or(wall);
-            let is_mended = is_home && (wall - next).abs() < MENDED;
+            let is_compensated = is_home && (wall - next).abs() < COMPENSATION_LIMIT_MINUTES;
             let repeated = (next - wall).clamp(0, end - at);
             for (kind, at, wall, minutes) in [
                 (Kind::Skipped, at, next, wall - next),
@@ -139,7 +139,7 @@ impl Zone {
                 (Kind::Plain, at + repeated, wall + repeated, end - at - repeated),
             ] {
                 if minutes > 0 {
-                    stretches.push(Stretch { kind, at, wall, minutes, is_mended });
+                    stretches.push(Stretch { kind, at, wall, minutes, is_compensated });
                 }
             }
             lived = Some(next.max(end + offset));

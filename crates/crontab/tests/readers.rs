@@ -1,4 +1,4 @@
-//! Each reader applies what changes a job's starts, or reports it.
+//! Tests that each reader applies every setting that affects a job's starts, or reports it.
 
 use crontab::{Analysis, ConcurrencyPolicy, Input, Options, Severity};
 

@@ -9,7 +9,7 @@ use crate::finding::is_data;
 use crate::table::Variable;
 use crate::times::Times;
 
-/// Whether there are expressions, and none has a command.
+/// Whether the text is one or more cron expressions without commands.
 pub(crate) fn is_bare(text: &str) -> bool {
     let is_expression = |line: &str| {
         !line.contains('=')
@@ -82,7 +82,7 @@ pub(super) fn read(text: &str, options: &ReadOptions, out: &mut Output) {
     }
 }
 
-/// Whether a value has a schedule and a command behind its first word: `TZ=Asia/Tokyo 30 4 * * * job`.
+/// Whether a variable's value has a schedule and a command after its first word, as in `TZ=Asia/Tokyo 30 4 * * * job`.
 fn holds_job(value: &str) -> bool {
     let words: Vec<&str> = value.split_whitespace().skip(1).take(6).collect();
     match words[..] {
@@ -92,7 +92,7 @@ fn holds_job(value: &str) -> bool {
     }
 }
 
-/// The zone that the C library takes a `CRON_TZ` value for. An invalid one is UTC.
+/// The zone that the C library resolves a `CRON_TZ` value to. A value that contains blanks resolves to UTC.
 fn cron_zone(value: &str, offset: usize, out: &mut Output) -> String {
     if let Some(zone) = fixed_offset::posix(value) {
         out.report(offset, Diagnostic::warning("posix_offset").with("value", value).with("zone", &zone));

@@ -53,7 +53,7 @@ pub(super) fn resembles_lines(text: &str) -> bool {
     4 * statements(text).filter(is_attempt).count() >= statements(text).count()
 }
 
-/// The scheduler whose syntax at least half of the lines use. One odd line in a crontab is an error in that line.
+/// The scheduler whose syntax at least half of the lines use. A single such line in a crontab is only an error in that line.
 pub(super) fn dialect(text: &str) -> System {
     let votes: Vec<_> = statements(text).map(line_dialect).collect();
     let count = |system: &System| votes.iter().filter(|vote| *vote == system).count();
@@ -104,7 +104,7 @@ fn is_yaml(line: &str) -> bool {
     has_key || is_array || ["---", "- ", "{", "%YAML"].iter().any(|start| line.starts_with(start))
 }
 
-/// A period, a delay, a job ID and a command.
+/// Whether a line is an anacrontab entry: a period, a delay, a job ID and a command.
 fn is_anacron(line: &str) -> bool {
     let is_number = |word: &str| word.parse::<u32>().is_ok();
     matches!(line.split_whitespace().take(4).collect::<Vec<_>>()[..], [period, delay, id, command]

@@ -69,7 +69,7 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     }
 }
 
-/// Rules have no one-time schedules, and the unit of their rate must agree in number with its value.
+/// Whether only EventBridge Scheduler accepts the call. Rules reject `at(…)` and mismatched plurals such as `rate(1 hours)`.
 fn needs_scheduler((function, argument): (&str, &str)) -> bool {
     function == "at"
         || (function == "rate" && is_rate(argument) && argument.starts_with("1 ") == argument.ends_with('s'))

@@ -66,7 +66,7 @@ pub(super) fn read_as(
     times
 }
 
-/// An error comes with the index of its field.
+/// Parses a nickname or a list of fields. An error includes the index of its field.
 fn parse(fields: &[&str], system: System, syntax: Syntax) -> Result<Entry, (usize, Diagnostic)> {
     let (times, meaning) = match fields {
         ["@every", _] if system == System::Kubernetes => {

@@ -1,4 +1,4 @@
-//! Converts whole-hour offsets such as `GMT+7` to IANA names, whose sign is that of POSIX.
+//! Converts whole-hour offsets such as `GMT+7` to IANA `Etc/GMT` names, which use the POSIX sign convention.
 
 /// In Java, `GMT+7` is seven hours ahead of UTC.
 pub(super) fn java(name: &str) -> Option<String> {

@@ -10,7 +10,7 @@ use syntax::tree::{DEEPEST, Value};
 
 /// Returns `None` if the text is not Terraform.
 pub(super) fn document(text: &str) -> Option<Node> {
-    // A pasted fragment may mark what it leaves out.
+    // A pasted fragment may use a `...` line for omitted code.
     let blank = |line: &str| if line.trim() == "..." { line.replace('.', " ") } else { line.to_owned() };
     let text: String = text.split_inclusive('\n').map(blank).collect();
     body(&text, &hcl::read(&text, FileId::DETACHED).ok()?, 0, 0)

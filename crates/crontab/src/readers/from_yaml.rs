@@ -15,7 +15,7 @@ enum Usage {
     Once,
     /// Inside an anchor, so an edit would change its aliases too.
     Anchored,
-    /// Through an alias. Its mistakes were reported at the anchor.
+    /// Through an alias. Errors in the value were already reported at the anchor.
     Aliased,
 }
 
@@ -98,7 +98,7 @@ fn mapping(offset: usize, pairs: &[[Node; 2]], usage: Usage, out: &mut Output) -
         if keys.insert(&key.text) {
             members.push((key.text.clone(), value.clone()));
         } else if usage != Usage::Aliased {
-            // Each branch of a condition may set the same key.
+            // In a template, each branch of a condition may set the same key.
             let is_template = out.diagnostics.first().is_some_and(|it| it.code == "template");
             let diagnostic = if is_template {
                 Diagnostic::note("template_branch")

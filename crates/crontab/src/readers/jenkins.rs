@@ -8,7 +8,7 @@ use crate::job::ConcurrencyPolicy;
 use crate::system::System;
 use syntax::tokens::{self, Token};
 
-/// For each field, the range of a bare `H` and the most minutes in one unit.
+/// For each field: the minimum and maximum of a bare `H`, and the maximum length of one unit in minutes.
 const HASHED: [(u8, u8, u64); 5] = [(0, 59, 1), (0, 23, 60), (1, 28, 1440), (1, 12, 31 * 1440), (0, 6, 1440)];
 
 pub(super) fn read(file: &[Token], out: &mut Output) {
@@ -141,7 +141,7 @@ pub(super) fn read_schedule(node: &Node, mut settings: Settings, out: &mut Outpu
     out.report(node.offset, diagnostic);
 }
 
-/// Rewrites a valid `H` term for the lowest hash, and returns how many units later the highest is.
+/// Rewrites a valid `H` term with the lowest possible hash. Also returns how many units later the highest hash would start.
 fn earliest(term: &str, min: u8, max: u8) -> Option<(String, u8)> {
     let rest = term.strip_prefix('H')?;
     let (min, max, rest) = match rest.strip_prefix('(') {

@@ -77,7 +77,7 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     read_schedule(&scope.resolve(schedule, out), settings, out);
 }
 
-/// Only a chart's templates say whether a job inherits the values around it.
+/// Reports ancestors' settings as not applied, because only a chart's templates show whether the job inherits them.
 fn report_inherited(ancestors: &Path, job: Scope, out: &mut Output) {
     let mut keys = vec!["timezone", "suspend", "concurrencypolicy"];
     keys.retain(|key| job.map.get(key).is_none());

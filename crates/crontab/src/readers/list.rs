@@ -44,7 +44,7 @@ fn expression_length(line: &str, system: System) -> usize {
         Some(name) => 1 + usize::from(name.starts_with("every")),
         None => Syntax::of(system).map_or(5, Syntax::words),
     };
-    // A surplus field belongs to the expression, where it is reported, and not to the name.
+    // An extra field counts as part of the expression, not of the name, so that it is reported as an error.
     let fields = expression::words(line)
         .enumerate()
         .take_while(|(index, word)| *index < required || detect::is_field(&line[word.clone()]));

@@ -35,7 +35,7 @@ use crate::table::{Crontab, Variable};
 use std::collections::BTreeSet;
 use tree::{Kind, Node};
 
-/// The most jobs that are read from one file.
+/// The maximum number of jobs in one file.
 const MAX_JOBS: usize = 2_000;
 
 /// The IDs of the supported schedulers. Later versions add more.
@@ -90,7 +90,7 @@ impl Output {
         self.entries.push(Entry { line: self.locate(offset).0, clock, ..entry });
     }
 
-    /// Whether a line-based file has more statements than a file may have jobs. Other formats are limited by their jobs.
+    /// Whether a line-based file has more than [`MAX_JOBS`] statements. In other formats, only the jobs are limited.
     pub(crate) fn has_too_many_lines(&self, text: &str) -> bool {
         (self.is_line_based || self.system == Some(System::Systemd)) && content_lines(text).count() > MAX_JOBS
     }
@@ -100,7 +100,7 @@ impl Output {
         self.diagnostics.push(diagnostic);
     }
 
-    /// Reports something that holds for the whole file, where it first applies.
+    /// Reports a diagnostic that applies to the whole file, unless it was already reported.
     fn report_once(&mut self, offset: usize, diagnostic: Diagnostic) {
         if !self
             .diagnostics
@@ -127,7 +127,7 @@ impl Output {
         }
     }
 
-    /// Whether a reader must stop, which it then has reported. Each value can cost it a pass over the file.
+    /// Whether too many values were claimed, which it reports as `too_complex`. Each value can cost a pass over the file.
     fn is_full(&mut self) -> bool {
         let is_full = self.claimed.len() > MAX_JOBS;
         if is_full {

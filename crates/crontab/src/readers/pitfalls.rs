@@ -38,7 +38,7 @@ fn has_adjacent(set: u64, period: u32) -> bool {
     set & (set >> 1 | set << (period - 1)) != 0
 }
 
-/// A step restarts in each period, so one that does not divide the period leaves another gap there.
+/// Warns about a step that does not divide its period: the step restarts in each period, so the last gap is different.
 fn uneven(step: u32, set: u64, period: u32, runs_in_next_period: bool) -> Option<Diagnostic> {
     let gap = (period + set.trailing_zeros()).checked_sub(set.checked_ilog2()?)?;
     let is_uneven = !period.is_multiple_of(step) && (runs_in_next_period || step > period);

@@ -1,4 +1,4 @@
-//! Reads the settings beside a schedule. A value that cannot be applied is reported.
+//! Reads a job's settings other than its schedule. A value that cannot be applied is reported.
 
 use super::Output;
 use super::tree::{Kind, Node};

@@ -40,7 +40,7 @@ pub(super) fn read(text: &str, out: &mut Output) {
     }
 }
 
-/// What the schedules of a source file depend on.
+/// The annotations, methods and constants of a source file that its schedules depend on.
 #[derive(Default)]
 struct File<'a> {
     text: &'a str,
@@ -50,13 +50,13 @@ struct File<'a> {
     annotations: BTreeMap<usize, &'a str>,
     /// The name of each method, by the offset at which its annotations end.
     methods: BTreeMap<usize, &'a str>,
-    /// Every value that a variable is given.
+    /// Every value that is assigned to each variable.
     assignments: BTreeMap<&'a str, Vec<&'a Expr>>,
     /// Quarkus and Micronaut have an annotation of the same name. Quarkus uses Quartz syntax.
     framework: Option<(usize, System)>,
 }
 
-/// The unqualified name of a variable, or of what is called.
+/// The unqualified name of a variable, or of a called function.
 fn simple_name(expr: &Expr) -> &str {
     match &expr.kind {
         ExprKind::Name(name) | ExprKind::Member(_, name) => name,

@@ -7,7 +7,7 @@ use crate::diagnostic::Diagnostic;
 pub(super) fn mask(text: &str, out: &mut Output) -> String {
     let mut bytes = text.as_bytes().to_vec();
     let (mut masked_until, mut first_directive) = (0, None);
-    // Searching past the last closing mark for every line would take quadratic time.
+    // Searching for a closing delimiter past the last one, on every line, would take quadratic time.
     let (last_action, last_statement) = (text.rfind("}}"), text.rfind("%}"));
     for (offset, line) in lines(text).filter(|(_, line)| !line.trim_start().starts_with('#')) {
         if let Some((key, value)) = line.split_once(": ")

@@ -1,4 +1,4 @@
-//! Cron's own loop, lived minute by minute with another crate's reading of schedules: what a crontab's starts are held against.
+//! A test oracle for start times: simulates cron's main loop minute by minute, with schedules parsed by `cronexpr`.
 
 use cronexpr::MakeTimestamp;
 use crontab::Zone;
@@ -6,23 +6,23 @@ use jiff::Timestamp;
 use jiff::civil::{Date, date};
 use jiff::tz::{TimeZone, TimeZoneDatabase};
 
-/// The number of a day, from 1970-01-01.
+/// Converts a `YYYY-MM-DD` date to days since 1970-01-01.
 pub(crate) fn day(named: &str) -> i32 {
     let day: Date = named.parse().unwrap();
     day.since(date(1970, 1, 1)).unwrap().get_days()
 }
 
-/// A zone of the world by its name, from the data that these tests bring along.
+/// Looks up a zone in the bundled time zone database.
 fn find(name: &str) -> TimeZone {
     TimeZoneDatabase::bundled().get(name).unwrap()
 }
 
-/// Seconds that a zone's clock is ahead of UTC.
+/// A zone's UTC offset at a Unix time, in seconds.
 fn offset(zone: &TimeZone, at: i64) -> i32 {
     zone.to_offset(Timestamp::from_second(at).unwrap()).seconds()
 }
 
-/// A zone's offsets around a week, found as a page finds them: by asking again and again.
+/// A zone's offsets for 30 days before and after `first_day`, found by repeated sampling, as in the browser.
 pub(crate) fn zone(name: &str, first_day: i32) -> Zone {
     let zone = &find(name);
     let start = i64::from(first_day - 30) * 86_400;
@@ -36,9 +36,9 @@ pub(crate) fn zone(name: &str, first_day: i32) -> Zone {
     Zone { offsets }
 }
 
-/// The minutes of the week, on the clock, at which cron starts a schedule of five fields; none where the other crate does
-/// not read it. Cron keeps a clock of its own, which follows the wall's: what that jumps over by less than three hours it
-/// lives through at once, for jobs at fixed times; and while the wall is behind it, only jobs with a star are started.
+/// The wall-clock minutes of the week at which cron starts a five-field schedule, or `None` if `cronexpr` rejects it.
+/// Cron keeps a virtual clock. After a forward jump of less than three hours, it catches up on fixed-time jobs at once. While
+/// the wall clock is behind the virtual clock, it starts only jobs whose minute or hour begins with `*`.
 pub(crate) fn starts(schedule: &str, zone: &str, first_day: i32) -> Option<Vec<i64>> {
     let zone = &find(zone);
     let other = cronexpr::parse_crontab(&format!("{schedule} UTC")).ok()?;

@@ -1,4 +1,4 @@
-//! A pasted crontab is read as cron reads it: nothing is lost, nothing is run, and a bad line costs only itself.
+//! Tests of crontab parsing: no text is lost, and an invalid line does not affect how other lines are parsed.
 
 use crontab::{Clocks, Crontab, Demand, Extent, FaultCode, Field, Refusal, System, Terms, Zone};
 use proptest::prelude::*;
@@ -29,7 +29,7 @@ fn read(text: &str) -> Crontab {
 }
 
 #[test]
-fn a_bad_line_is_told_with_its_place_and_costs_only_itself() {
+fn an_invalid_line_is_located_and_other_lines_still_parse() {
     for row in table().faults {
         let crontab = read(&format!("0 1 * * * before\n{}\n0 3 * * * after\n", row.text)).view();
         assert_eq!(crontab.entries.iter().map(|it| it.line).collect::<Vec<_>>(), [1, 3], "{}", row.text);
@@ -54,7 +54,7 @@ CRON_TZ=\"\"
 ";
 
 #[test]
-fn what_is_not_moved_comes_back_byte_for_byte() {
+fn a_file_without_moves_is_returned_unchanged() {
     let mut real = REAL.as_bytes().to_vec();
     real.extend_from_slice(b"# \xff\xfe\n");
     for (text, has_user) in
@@ -99,7 +99,7 @@ fn a_real_crontab_is_read_with_its_variables_zones_and_commands() {
 }
 
 #[test]
-fn what_is_too_much_or_makes_no_sense_is_refused_with_its_code() {
+fn oversized_or_invalid_input_is_rejected_with_its_code() {
     let text = vec![b'#'; 200_001];
     assert_eq!(Crontab::read(&text, false).unwrap_err(), Refusal::TooLong);
     assert!(Crontab::read(&text[1..], false).is_ok());
@@ -133,7 +133,7 @@ fn what_is_too_much_or_makes_no_sense_is_refused_with_its_code() {
     }
 }
 
-/// Pieces that schedules are made of, and pieces that break them.
+/// Generates fragments of valid schedules, and fragments that break them.
 fn piece() -> impl Strategy<Value = String> {
     let pieces = [
         "*",
@@ -186,9 +186,9 @@ fn piece() -> impl Strategy<Value = String> {
 }
 
 proptest! {
-    /// No line breaks another, nothing is lost, and what is pasted stays text.
+    /// Each line is parsed independently and accounted for, and commands are kept verbatim.
     #[test]
-    fn hostile_lines_stay_text(pieces in prop::collection::vec(piece(), 0..40), has_user: bool) {
+    fn every_line_of_arbitrary_input_is_accounted_for(pieces in prop::collection::vec(piece(), 0..40), has_user: bool) {
         let text = pieces.concat();
         let text = text.trim_start_matches('\u{feff}');
         let crontab = Crontab::read(text.as_bytes(), has_user).unwrap();
@@ -199,17 +199,17 @@ proptest! {
         for entry in &view.entries {
             prop_assert!(lines[entry.line as usize - 1].contains(&entry.command), "{:?}", entry);
         }
-        let mut told: Vec<u32> = view.entries.iter().map(|it| it.line).collect();
-        told.extend(view.faults.iter().map(|it| it.line));
-        told.extend(view.variables.iter().map(|it| it.line));
+        let mut reported: Vec<u32> = view.entries.iter().map(|it| it.line).collect();
+        reported.extend(view.faults.iter().map(|it| it.line));
+        reported.extend(view.variables.iter().map(|it| it.line));
         let blank = |line: &str| line.trim_matches([' ', '\t', '\n', '\r']).is_empty() || line.trim_start_matches([' ', '\t']).starts_with('#');
-        told.sort_unstable();
+        reported.sort_unstable();
         let expected: Vec<u32> = (1..).zip(&lines).filter(|(_, line)| !blank(line)).map(|(at, _)| at).collect();
-        prop_assert_eq!(told, expected);
+        prop_assert_eq!(reported, expected);
         let week = crontab.week(MONDAY, &Clocks::default(), &[]).unwrap();
         let before = week.peak().load;
         let spread = week.spread(&Terms { bound: before.max(1), max_shift: 59 }).unwrap();
-        // What is taken away is taken by every cron, and holds every command.
+        // Both crons accept the exported file, and it still has every command.
         let again = Crontab::read(&spread.bytes, has_user).unwrap();
         prop_assert!(again.acceptances().iter().all(|it| it.extent == Extent::All), "{:?}", again.acceptances());
         let bytes = String::from_utf8_lossy(&spread.bytes);
@@ -218,7 +218,7 @@ proptest! {
 }
 
 #[test]
-fn a_line_of_a_hundred_kilobytes_is_a_line() {
+fn a_100_kb_line_does_not_break_parsing() {
     for line in [
         "1,".repeat(50_000),
         "*".repeat(100_000),
@@ -235,14 +235,14 @@ fn a_line_of_a_hundred_kilobytes_is_a_line() {
 }
 
 #[test]
-fn what_never_starts_is_told() {
+fn a_schedule_that_never_matches_is_reported() {
     for (line, is_never) in [
         ("0 0 31 4 * x", true),
         ("0 0 31 2,4,6 * x", true),
         ("0 0 30 2 */2 x", true),
         ("0 0 29 2 * x", false),
         ("0 0 31 4,5 * x", false),
-        // One of the two fields for days is enough.
+        // A match of either day field is enough.
         ("0 0 31 4 1 x", false),
         ("@reboot x", false),
     ] {

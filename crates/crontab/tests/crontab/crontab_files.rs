@@ -1,4 +1,4 @@
-//! Crontabs as people keep them: each test is named after what its operator would lose if the page called the file healthy.
+//! Tests on realistic files in `tests/crontabs`. Most cover a mistake that would silently lose or mistime a job.
 #![expect(clippy::disallowed_methods, reason = "the files are read where they stand")]
 
 use crate::cron_loop::zone;
@@ -18,7 +18,7 @@ fn read(name: &str) -> Crontab {
     Crontab::read(&file(name), false).unwrap()
 }
 
-/// What Debian's cron and cronie start of it.
+/// How much of the file Debian's cron and cronie run.
 fn extents(view: &CrontabView) -> [Extent; 2] {
     [view.crons[0].extent, view.crons[1].extent]
 }
@@ -31,8 +31,8 @@ fn faults(view: &CrontabView) -> Vec<(u32, Field, FaultCode)> {
     view.faults.iter().map(|it| (it.line, it.field, it.code)).collect()
 }
 
-/// What is taken away, and that every cron takes it.
-fn mended(crontab: &Crontab) -> String {
+/// Returns the fixed file, after asserting that both crons accept it and that it needs no more fixes.
+fn fixed_text(crontab: &Crontab) -> String {
     let (bytes, _) = crontab.mended();
     let again = Crontab::read(&bytes, false).unwrap();
     assert!(again.acceptances().iter().all(|it| it.extent == Extent::All), "{:?}", again.acceptances());
@@ -46,8 +46,8 @@ fn a_missing_newline_loses_every_job_on_debian_and_the_last_one_elsewhere() {
     let view = crontab.view();
     assert_eq!(extents(&view), [Extent::Nothing, Extent::Rest]);
     assert_eq!((view.crons[1].refused.clone(), lines(&view, FindingCode::NoNewline)), (vec![2], vec![2]));
-    assert_eq!(mended(&crontab), "17 * * * * root /opt/a/rotate\n5 4 * * * root /opt/a/backup\n");
-    // A remark or a blank at the end is no line of its own, and costs nothing.
+    assert_eq!(fixed_text(&crontab), "17 * * * * root /opt/a/rotate\n5 4 * * * root /opt/a/backup\n");
+    // A final comment or blank line needs no newline.
     for end in ["# the end", "  "] {
         let view = Crontab::read(format!("0 4 * * * x\n{end}").as_bytes(), false).unwrap().view();
         assert_eq!((extents(&view), view.findings), ([Extent::All; 2], vec![]));
@@ -55,14 +55,14 @@ fn a_missing_newline_loses_every_job_on_debian_and_the_last_one_elsewhere() {
 }
 
 #[test]
-fn line_ends_of_windows_lose_every_job_or_its_last_argument() {
+fn crlf_line_endings_are_reported_and_fixed() {
     let crontab = read("02-crlf.cron");
     let view = crontab.view();
     assert_eq!((view.entries.len(), extents(&view)), (2, [Extent::Nothing, Extent::Rest]));
     assert_eq!(lines(&view, FindingCode::ReturnAlone), [2]);
     assert_eq!(lines(&view, FindingCode::CarriageReturn), [3, 4]);
-    assert!(!mended(&crontab).contains('\r'));
-    // Without a blank line cron takes the file, and the shell finds no program whose name ends with a return.
+    assert!(!fixed_text(&crontab).contains('\r'));
+    // Without a blank line, cron accepts the file, but the carriage return becomes part of the program's name.
     let view = Crontab::read(b"0 3 * * * /opt/a/backup\r\n", false).unwrap().view();
     assert_eq!((extents(&view), lines(&view, FindingCode::CarriageReturn)), ([Extent::All; 2], vec![1]));
 }
@@ -74,7 +74,7 @@ fn one_wrong_line_loses_every_job_on_debian() {
     assert_eq!(faults(&view), [(2, Field::Hour, FaultCode::OutOfRange)]);
     assert_eq!(extents(&view), [Extent::Nothing, Extent::Rest]);
     assert_eq!(
-        mended(&crontab),
+        fixed_text(&crontab),
         "0 1 * * * /opt/a/dump\n# 0 24 * * * /opt/a/report\n0 2 * * * /opt/a/clean\n"
     );
     assert_eq!(crontab.mended().1[0].code, MendCode::Remark);
@@ -88,8 +88,8 @@ fn a_variable_without_a_value_loses_every_job_on_debian() {
         (faults(&view), extents(&view)),
         (vec![(1, Field::Variable, FaultCode::EmptyValue)], [Extent::Nothing, Extent::All])
     );
-    assert_eq!(mended(&crontab), "MAILTO=\"\"\n0 1 * * * /opt/a/dump\n");
-    // So does a remark behind a quoted value; behind a plain one it becomes a part of it.
+    assert_eq!(fixed_text(&crontab), "MAILTO=\"\"\n0 1 * * * /opt/a/dump\n");
+    // A comment after a quoted value is also a fault. After an unquoted value, it becomes part of the value.
     let view = Crontab::read(b"SHELL=\"/bin/sh\" # dash\nPATH=$PATH:/opt # ours\n", false).unwrap().view();
     assert_eq!(faults(&view), [(1, Field::Variable, FaultCode::BadQuotes)]);
     assert_eq!(
@@ -99,7 +99,7 @@ fn a_variable_without_a_value_loses_every_job_on_debian() {
 }
 
 #[test]
-fn a_zone_that_debian_ignores_starts_the_job_hours_early() {
+fn debian_ignores_cron_tz_and_starts_the_job_hours_early() {
     let (first_day, home) = (MONDAY, zone("UTC", MONDAY));
     let others = vec![("America/New_York".to_owned(), zone("America/New_York", first_day))];
     let clocks = Clocks { home, others };
@@ -128,12 +128,12 @@ fn a_percent_sign_cuts_the_backup_command_in_two() {
 }
 
 #[test]
-fn a_user_is_started_as_if_it_were_a_program() {
+fn a_misplaced_user_column_is_reported() {
     let view = read("12-user-column.cron").view();
     assert_eq!(lines(&view, FindingCode::UserColumn), [1, 2]);
     let crontab = Crontab::read(&file("12-user-column.cron"), true).unwrap();
     assert_eq!((crontab.view().findings, crontab.view().entries[1].user.as_deref()), (vec![], Some("root")));
-    // The other way round, a path is no user.
+    // The opposite mistake: a path in the user column.
     let view = Crontab::read(b"0 3 * * * /opt/backup --all\n", true).unwrap().view();
     assert_eq!(lines(&view, FindingCode::NoUser), [1]);
     for program in ["php /opt/x.php", "nice /usr/bin/x", "python3 /home/ubuntu/m.py", "mysql -e x"] {
@@ -143,7 +143,7 @@ fn a_user_is_started_as_if_it_were_a_program() {
 }
 
 #[test]
-fn kubernetes_leaves_the_night_job_out_in_spring_and_starts_it_twice_in_autumn() {
+fn kubernetes_skips_a_run_in_spring_and_repeats_it_in_autumn() {
     let crontab = read("13-kubernetes.yaml");
     let view = crontab.view();
     assert_eq!((view.system, view.faults.len(), view.crons.len()), (System::Kubernetes, 0, 0));
@@ -158,14 +158,14 @@ fn kubernetes_leaves_the_night_job_out_in_spring_and_starts_it_twice_in_autumn()
             others: vec![("Europe/Berlin".to_owned(), zone("Europe/Berlin", first_day))],
         };
         assert_eq!(crontab.week(first_day, &clocks, &[]).unwrap().starts()[0].count, starts);
-        // Cron starts it every night.
+        // By contrast, cron starts the job once every night.
         let cron = Crontab::read(format!("{minute} settle\n").as_bytes(), false).unwrap();
         assert_eq!(cron.week(first_day, &clocks, &[]).unwrap().starts()[0].count, 7);
     }
 }
 
 #[test]
-fn workflows_timers_and_jenkins_are_known_by_their_signs() {
+fn detects_github_systemd_and_jenkins_files() {
     let github = "name: nightly\non:\n  schedule:\n    - cron: '30 5 * * 1,3' # early\n    - cron: \"20/15 * * * *\"\njobs: {}\n";
     let view = Crontab::read(github.as_bytes(), false).unwrap().view();
     let entries: Vec<_> =
@@ -207,7 +207,7 @@ fn each_job_of_a_list_keeps_its_own_name_and_zone() {
 }
 
 #[test]
-fn a_schedule_within_code_is_found_and_the_lines_around_it_are_no_jobs() {
+fn finds_a_schedule_in_code_and_ignores_the_other_lines() {
     for (text, system, schedule) in [
         ("rule {\n  name = \"a\"\n  at = \"cron(0 2 * * ? *)\"\n}\n", System::Eventbridge, "0 2 * * ? *"),
         (
@@ -249,14 +249,14 @@ fn a_question_mark_is_never_a_command() {
         view.entries.iter().map(|it| &*it.command).collect::<Vec<_>>(),
         ["noon", "fifteen", "first", "half", "third-friday"]
     );
-    // Quartz wants a mark in one of both days.
+    // Quartz requires `?` in one of the two day fields.
     assert_eq!(faults(&view), [(6, Field::DayOfWeek, FaultCode::BothDays)]);
     let week = crontab.week(MONDAY + 7, &Clocks::default(), &[]).unwrap();
     assert_eq!(week.starts().iter().map(|it| it.count).collect::<Vec<_>>(), [7, 5, 0, 84, 1]);
 }
 
 #[test]
-fn a_sixth_star_is_a_slip_and_no_load() {
+fn a_sixth_star_is_a_fault_and_adds_no_load() {
     let crontab = read("19-six-fields.cron");
     let view = crontab.view();
     assert_eq!(faults(&view), [1, 2, 3].map(|line| (line, Field::Command, FaultCode::SixFields)));
@@ -269,7 +269,7 @@ fn a_sixth_star_is_a_slip_and_no_load() {
 }
 
 #[test]
-fn signs_that_only_look_right_lose_the_job_or_all_but_one_day_of_it() {
+fn unicode_look_alikes_are_reported_and_fixed() {
     let crontab = read("26-nbsp-bom.cron");
     let view = crontab.view();
     assert_eq!(lines(&view, FindingCode::ByteOrderMark), [1]);
@@ -278,22 +278,22 @@ fn signs_that_only_look_right_lose_the_job_or_all_but_one_day_of_it() {
     // Debian's cron reads 1–5 as 1.
     assert_eq!(view.crons[0].mistaken, [4]);
     let text = "0 4 * * * /opt/a/run\n0 5 * * * /opt/a/nbsp\n0 6 * * * /opt/a/asterisk-operator\n0 7 * * 1-5 /opt/a/en-dash\n";
-    assert_eq!(mended(&crontab), text);
+    assert_eq!(fixed_text(&crontab), text);
 }
 
 #[test]
-fn a_zone_before_the_schedule_loses_the_job_without_a_word() {
+fn a_zone_prefix_turns_the_job_into_a_variable() {
     let crontab = read("29-k8s-tz.cron");
     let view = crontab.view();
     assert_eq!(faults(&view), [1, 2].map(|line| (line, Field::Variable, FaultCode::JobInValue)));
     assert_eq!((view.entries.len(), extents(&view)), (1, [Extent::All; 2]));
-    // Cronie takes the whole value for a zone, and what names none is UTC.
+    // cronie uses the whole value as the zone's name, and an invalid name means UTC.
     assert_eq!(view.entries[0].zone.as_deref(), Some("UTC"));
     assert_eq!(crontab.on(Cron::Debian).view().entries[0].zone, None);
 }
 
 #[test]
-fn a_mark_before_a_remark_loses_every_job_on_debian() {
+fn a_bom_before_a_comment_loses_every_job_on_debian() {
     let crontab = read("35-bom-comment.cron");
     let view = crontab.view();
     assert_eq!((view.entries.len(), view.faults.len()), (4, 0));
@@ -301,7 +301,7 @@ fn a_mark_before_a_remark_loses_every_job_on_debian() {
         (extents(&view), lines(&view, FindingCode::ByteOrderMark)),
         ([Extent::Nothing, Extent::Rest], vec![1])
     );
-    assert_eq!(mended(&crontab).as_bytes(), &file("35-bom-comment.cron")[3..]);
+    assert_eq!(fixed_text(&crontab).as_bytes(), &file("35-bom-comment.cron")[3..]);
     // Notepad's "Unicode" and "Unicode big endian".
     let text = String::from_utf8(file("35-bom-comment.cron")).unwrap();
     for bytes in [u16::to_le_bytes, u16::to_be_bytes] {
@@ -315,7 +315,7 @@ fn a_mark_before_a_remark_loses_every_job_on_debian() {
 }
 
 #[test]
-fn a_clock_change_is_told_as_before() {
+fn a_spring_clock_change_reports_skipped_and_delayed_starts() {
     let crontab = read("37-clock-change.cron");
     let clocks = Clocks { home: zone("Europe/Berlin", 20_535), ..Clocks::default() };
     let week = crontab.week(20_535, &clocks, &[]).unwrap();
@@ -323,7 +323,7 @@ fn a_clock_change_is_told_as_before() {
     assert_eq!(touched, [(1, 0, 1, 0), (4, 2, 0, 0), (6, 0, 1, 0)]);
 }
 
-/// The crontab after a spread.
+/// Spreads a file with the given job durations. Returns the result, and the peak recomputed from the rewritten file.
 fn spread(name: &str, minutes: &[u32], max_shift: u32) -> (crontab::Spread, u32) {
     let crontab = read(name);
     let view = crontab.view();

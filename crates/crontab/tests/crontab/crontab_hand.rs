@@ -1,11 +1,11 @@
-//! Jobs of a crontab that a person moves: where they come to stand, what is said when they do not, and the crontab again.
+//! Tests of manual moves: where a job ends up, which obstacle is reported, and how the crontab is rewritten.
 
 use crontab::{After, Clocks, Crontab, Demand, Held, Obstacle, Order, Refusal, Shift, Spread, Terms};
 
 /// Monday, 2026-01-05.
 const MONDAY: i32 = 20_458;
 
-/// Moves the job of a line in a crontab whose jobs take so many minutes each.
+/// Previews moving the job on `line` by `by` minutes. `minutes` has each job's duration.
 fn held(text: &str, minutes: &[u32], line: u32, by: i32) -> Held {
     let demands: Vec<_> = (1..)
         .zip(minutes)
@@ -24,7 +24,7 @@ fn by_hand(text: &str, shifts: &[(u32, i32)], order: &Order) -> Spread {
 }
 
 #[test]
-fn the_load_sinks_as_a_job_leaves_the_others() {
+fn the_peak_drops_when_a_job_is_moved_clear_of_the_others() {
     let course = "0 2 * * * settle\n0 2 * * * backup\n0 2 * * * reindex\n";
     let at = |by: i32| {
         let held = held(course, &[40, 40, 40], 2, by);
@@ -38,7 +38,7 @@ fn the_load_sinks_as_a_job_leaves_the_others() {
 }
 
 #[test]
-fn what_stays_says_why_and_what_goes_only_so_far_says_what_is_in_the_way() {
+fn a_blocked_or_limited_move_reports_its_obstacle() {
     let cases = [
         ("* * * * * a", 5, 0, Some(Obstacle::Minute)),
         ("10-20 2 * * * a", 5, 0, Some(Obstacle::Minute)),
@@ -46,16 +46,16 @@ fn what_stays_says_why_and_what_goes_only_so_far_says_what_is_in_the_way() {
         ("0 2 30 2 * a", 5, 0, Some(Obstacle::Never)),
         ("99 2 * * * a", 5, 0, Some(Obstacle::Ignored)),
         ("CRON_TZ=Mars/Base\n0 2 * * * a", 5, 0, Some(Obstacle::Unplaced)),
-        // Every fifth minute: the fifth place is the first one again.
+        // The period is five minutes, so the largest shift is four.
         ("*/5 * * * * a", 3, 3, None),
         ("*/5 * * * * a", 5, 4, Some(Obstacle::Rhythm)),
         ("*/5 * * * * a", -90, -4, Some(Obstacle::Rhythm)),
         ("17 * * * * a", 80, 59, Some(Obstacle::Rhythm)),
         ("*/15 * * * 1-5 a", 40, 14, Some(Obstacle::Rhythm)),
-        // From 02:00 and 02:30 to 02:40 and 03:10 is more than one line can say; to 03:00 and 03:30 it is not.
+        // One line cannot express 02:40 and 03:10, but it can express 03:00 and 03:30.
         ("0,30 2 * * * a", 40, 29, Some(Obstacle::Hour)),
         ("0,30 2 * * * a", 50, 60, Some(Obstacle::Hour)),
-        // On Mondays alone.
+        // A Monday-only job must stay on Monday.
         ("0 2 * * 1 a", -121, -120, Some(Obstacle::Day)),
         ("0 2 * * 1 a", 2_000, 1_319, Some(Obstacle::Day)),
         ("0 2 * * * a", -600, -600, None),
@@ -79,26 +79,26 @@ fn a_pinned_job_stays_and_a_line_without_a_job_is_refused() {
 }
 
 #[test]
-fn a_backup_that_is_dragged_behind_its_deletion_is_told_until_somebody_says_that_they_are_independent() {
+fn an_order_change_is_reported_unless_the_jobs_are_independent() {
     let text = "0 2 * * * backup\n40 2 * * * delete\n0 9 * * * report\n";
     let parted = |by| {
         held(text, &[30, 15, 1], 1, by).parted.iter().map(|it| (it.first, it.second)).collect::<Vec<_>>()
     };
-    // It ends at 02:40, as the deletion starts.
+    // The backup ends at 02:40, exactly when the deletion starts.
     assert_eq!(parted(10), []);
     assert_eq!(parted(11), [(1, 2)]);
     assert_eq!(parted(500), [(1, 2), (1, 3)]);
     let free = Order { is_free: true, after: vec![] };
     assert_eq!(by_hand(text, &[(1, 60)], &Order::default()).swaps, 1);
     assert_eq!(by_hand(text, &[(1, 60)], &free).swaps, 0);
-    // Both moved together are as they were.
+    // Moving both jobs by the same amount keeps their order.
     assert_eq!(by_hand(text, &[(1, 60), (2, 60)], &Order::default()).swaps, 0);
     let named = Order { is_free: true, after: vec![After { line: 2, after: 1 }] };
     assert_eq!(by_hand(text, &[(1, 60)], &named).swaps, 1);
 }
 
 #[test]
-fn each_line_is_written_in_its_own_style_and_every_other_byte_stays() {
+fn a_move_keeps_the_field_style_and_every_other_byte() {
     let cases = [
         ("00 02 * * *", 65, "05 03 * * *"),
         ("0 2 * * *", 65, "5 3 * * *"),
@@ -123,12 +123,12 @@ fn a_file_in_columns_stays_in_columns() {
     let moved = by_hand(text, &[(1, 40), (2, 485), (3, 3)], &Order::default());
     let columns = "40   2    *  *  *  a\n15   11   *  *  *  b\n8,38 4    *  *  *  c\n";
     assert_eq!(String::from_utf8(moved.bytes).unwrap(), columns);
-    // Where one blank stands between all fields, one stays there.
+    // Fields that are separated by single spaces get no padding.
     assert_eq!(by_hand("10 2 * * * a\n", &[(1, -5)], &Order::default()).bytes, b"5 2 * * * a\n");
 }
 
 #[test]
-fn a_spread_made_by_hand_is_the_same_crontab() {
+fn applying_a_spread_manually_gives_the_same_crontab() {
     let text = include_str!("../../../../tests/crontabs/33-pollers-and-nightly.cron");
     let crontab = Crontab::read(text.as_bytes(), false).unwrap();
     let week = crontab.week(MONDAY, &Clocks::default(), &[]).unwrap();

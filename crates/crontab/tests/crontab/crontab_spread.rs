@@ -1,4 +1,4 @@
-//! A crontab that is spread: the least moves under a bound, told with what stays, and a crontab again.
+//! Tests of spreading: minimal shifts under a load limit, jobs that cannot move, and the rewritten crontab.
 
 use crontab::{After, Clocks, Crontab, Demand, Order, Reason, Refusal, Spread, Terms};
 use proptest::prelude::*;
@@ -14,7 +14,7 @@ fn spread(text: &str, demands: &[Demand], bound: u32, max_shift: u32) -> Spread 
 
 const COURSE: &str = "0 2 * * * settlement\n0 2 * * * backup\n0 2 * * * reindex\n0 2 * * * clean-logs\n";
 
-/// The four jobs of the course, each of them so long.
+/// Gives each of the four jobs in `COURSE` a duration of `minutes`.
 fn course(minutes: u32) -> Vec<Demand> {
     (1..=4).map(|line| Demand { line, minutes, ..Demand::default() }).collect()
 }
@@ -39,8 +39,8 @@ fn the_four_jobs_are_moved_apart_and_a_pinned_one_stays() {
 }
 
 #[test]
-fn a_bound_that_cannot_be_reached_is_told_with_the_least_peak_that_can() {
-    // Four times forty minutes take two hours from the first start to the last; an hour less a minute each way is too short.
+fn an_unreachable_limit_reports_the_lowest_possible_peak() {
+    // Four 40-minute jobs need 120 minutes from the first start to the last, but shifts of up to 59 allow only 118.
     let near = spread(COURSE, &course(40), 1, 59);
     assert_eq!((near.after, near.is_reached, near.is_proven), (2, false, true));
     let far = spread(COURSE, &course(40), 1, 80);
@@ -50,8 +50,8 @@ fn a_bound_that_cannot_be_reached_is_told_with_the_least_peak_that_can() {
     assert_eq!((pinned.after, pinned.is_reached, pinned.is_proven, pinned.moves.len()), (4, false, true, 0));
 }
 
-/// What a line becomes when a pinned one stands in its way, and by how much it moves.
-fn away(line: &str, max_shift: u32) -> Option<(String, i32)> {
+/// The new schedule and shift of a job that collides with a pinned copy of itself, or `None` if it does not move.
+fn move_off_pinned_copy(line: &str, max_shift: u32) -> Option<(String, i32)> {
     let pinned = Demand { line: 1, is_pinned: true, ..Demand::default() };
     let text = format!("{line} first\n{line}\tsecond  # as it stood\n");
     let spread = spread(&text, &[pinned], 1, max_shift);
@@ -61,13 +61,13 @@ fn away(line: &str, max_shift: u32) -> Option<(String, i32)> {
 }
 
 #[test]
-fn only_minute_and_hour_of_what_moves_are_written_anew() {
+fn only_the_minute_and_hour_of_a_moved_job_are_rewritten() {
     for (line, moved) in [
         ("0 2 * * *", Some(("1 2 * * *", 1))),
         ("0  2  *  JAN,feb   MON-FRI", Some(("1  2  *  JAN,feb   MON-FRI", 1))),
         ("59 2 * * *", Some(("0 3 * * *", 1))),
         ("59 23 * * *", Some(("0 0 * * *", 1))),
-        // The next minute is another day's; the one before is not.
+        // One minute later would be Tuesday, so the job moves earlier.
         ("59 23 * * 1", Some(("58 23 * * 1", -1))),
         ("59 */2 * * *", Some(("0 1-23/2 * * *", 1))),
         ("59 9-17 * * 1-5", Some(("0 10-18 * * 1-5", 1))),
@@ -76,7 +76,7 @@ fn only_minute_and_hour_of_what_moves_are_written_anew() {
         ("14-59/15 * * * *", Some(("*/15 * * * *", 1))),
         ("10-40/10 3 * * *", Some(("11-41/10 3 * * *", 1))),
         ("0,30 * * * *", Some(("1,31 * * * *", 1))),
-        // In every hour of every day the last minute and the first are neighbours.
+        // For a job that runs in every hour of every day, minute 59 wraps around to 0.
         ("0,59 * * * *", Some(("1,2 * * * *", 2))),
         ("0,59 3 * * *", None),
         ("@daily", Some(("1 0 * * *", 1))),
@@ -87,17 +87,17 @@ fn only_minute_and_hour_of_what_moves_are_written_anew() {
         ("*/5,7 2 * * *", None),
     ] {
         let moved = moved.map(|(text, by)| (text.to_owned(), by));
-        assert_eq!(away(line, 59), moved, "{line}");
+        assert_eq!(move_off_pinned_copy(line, 59), moved, "{line}");
     }
-    assert_eq!(away("0 2 * * *", 0), None);
+    assert_eq!(move_off_pinned_copy("0 2 * * *", 0), None);
     let stays = spread("* * * * * a\n0-10 2 * * * b\n", &[], 1, 59).stays;
     assert!(stays.len() == 2 && stays.iter().all(|it| it.reason == Reason::Minute));
 }
 
-/// Jobs around two in the night: minute, length and weight of each.
+/// Jobs that start shortly after 02:00, as `(minute, duration, weight)`.
 type Jobs = Vec<(u32, u32, u32)>;
 
-/// Whether each job that started after another one still does, and when that had ended, still after its end.
+/// Whether `moves` keep the order: a later job still starts later, and still after the other's end if it did before.
 fn is_in_order(jobs: &Jobs, moves: &[i32]) -> bool {
     let start = |(minute, ..): &(u32, u32, u32)| i32::try_from(*minute).unwrap();
     jobs.iter().zip(moves).all(|(first, by)| {
@@ -109,14 +109,14 @@ fn is_in_order(jobs: &Jobs, moves: &[i32]) -> bool {
     })
 }
 
-/// The least peak within reach of a bound, and the least moving to it, by trying everything.
-fn tried(jobs: &Jobs, bound: u32, most: i32) -> (u32, u32) {
+/// Finds by brute force the lowest reachable peak (at least `bound`), and the smallest total shift that reaches it.
+fn brute_force(jobs: &Jobs, bound: u32, max_shift: i32) -> (u32, u32) {
     let mut best = (u32::MAX, u32::MAX);
-    let ways = usize::try_from(2 * most + 1).unwrap();
+    let ways = usize::try_from(2 * max_shift + 1).unwrap();
     for mut number in 0..ways.pow(u32::try_from(jobs.len()).unwrap()) {
         let (mut load, mut moves) = ([0; 120], Vec::new());
         for (minute, length, weight) in jobs {
-            let by = i32::try_from(number % ways).unwrap() - most;
+            let by = i32::try_from(number % ways).unwrap() - max_shift;
             number /= ways;
             moves.push(by);
             let start = usize::try_from(i32::try_from(*minute).unwrap() + 30 + by).unwrap();
@@ -135,24 +135,24 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(200))]
 
     #[test]
-    fn no_other_way_is_shorter(
+    fn spreading_matches_the_brute_force_optimum(
         jobs in prop::collection::vec((0..6_u32, 1..8_u32, 1..3_u32), 1..5),
         bound in 1..4_u32,
-        most in 0..6_i32,
+        max_shift in 0..6_i32,
     ) {
         let text = jobs.iter().map(|(minute, ..)| format!("{minute} 2 * * * job")).collect::<Vec<_>>().join("\n");
         let demand = |(line, (_, minutes, weight)): (u32, &(u32, u32, u32))| {
             Demand { line, minutes: *minutes, weight: *weight, is_pinned: false }
         };
         let demands: Vec<_> = (1..).zip(&jobs).map(demand).collect();
-        let spread = spread(&text, &demands, bound, most.unsigned_abs());
+        let spread = spread(&text, &demands, bound, max_shift.unsigned_abs());
         prop_assert!(spread.is_proven);
-        prop_assert_eq!((spread.after.max(bound), spread.minutes), tried(&jobs, bound, most));
+        prop_assert_eq!((spread.after.max(bound), spread.minutes), brute_force(&jobs, bound, max_shift));
     }
 
-    /// The text that comes back has the load that was told, whatever it is made of.
+    /// For any mix of schedules, the rewritten crontab has the reported peak.
     #[test]
-    fn the_crontab_that_comes_back_has_the_peak_that_was_told(
+    fn the_rewritten_crontab_has_the_reported_peak(
         lines in prop::collection::vec((0..8_usize, 0..7_usize, 0..4_usize), 1..10),
         bound in 1..6_u32,
         is_spring: bool,
@@ -179,7 +179,7 @@ proptest! {
 }
 
 #[test]
-fn a_job_waits_for_another_one_where_somebody_says_so() {
+fn a_declared_dependency_is_enforced_or_rejected() {
     let crontab = Crontab::read(b"0 2 * * * delete\n0 2 * * * backup\n*/5 * * * * poll\n", false).unwrap();
     let demands = [Demand { line: 2, minutes: 30, ..Demand::default() }];
     let week = crontab.week(MONDAY, &Clocks::default(), &demands).unwrap();
@@ -197,7 +197,7 @@ fn a_job_waits_for_another_one_where_somebody_says_so() {
 }
 
 #[test]
-fn pairs_that_change_their_order_are_told() {
+fn pairs_that_change_order_are_reported() {
     let crontab = Crontab::read(b"20 2 * * * dump\n21 2 * * * mail\n0 2 * * * report\n", false).unwrap();
     let pinned = Demand { line: 3, minutes: 30, is_pinned: true, ..Demand::default() };
     let [dump, mail] = [(1, 20), (2, 5)].map(|(line, minutes)| Demand { line, minutes, ..Demand::default() });
@@ -206,7 +206,7 @@ fn pairs_that_change_their_order_are_told() {
     let kept = week.spread(&terms).unwrap();
     let free = week.spread_in_order(&terms, &Order { is_free: true, after: vec![] }).unwrap();
     assert_eq!((kept.after, kept.swaps, free.after), (1, 0, 1));
-    // The short one first is 15 minutes less.
+    // Running the short job first saves 15 minutes of total shift.
     assert_eq!((kept.minutes, free.minutes), (39, 24));
     assert_eq!(free.swapped.iter().map(|it| (it.first, it.second)).collect::<Vec<_>>(), [(1, 2)]);
 }

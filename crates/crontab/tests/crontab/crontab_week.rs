@@ -1,4 +1,4 @@
-//! The week of a crontab: it starts what cron starts, clock changes included, and shows where jobs meet.
+//! Tests of a week's load: start times match cron's, including at clock changes, and overlaps are reported.
 
 use crate::cron_loop::{day, starts, zone};
 use crontab::{Clocks, Crontab, Demand, Meeting, Starts, Touched, Zone};
@@ -18,7 +18,7 @@ struct Row {
     starts: u32,
     first: Vec<String>,
     last: Option<String>,
-    /// How the other crate is known to differ.
+    /// The known difference in `cronexpr`, if it rejects this schedule.
     peer: Option<String>,
 }
 
@@ -37,7 +37,7 @@ fn home(name: &str, first_day: i32) -> Clocks {
     Clocks { home: zone(name, first_day), ..Clocks::default() }
 }
 
-fn told(first_day: i32, minute: usize) -> String {
+fn format_minute(first_day: i32, minute: usize) -> String {
     let days = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"];
     let day = (usize::try_from(first_day).unwrap() + minute / 1_440) % 7;
     format!("{} {:02}:{:02}", days[day], minute % 1_440 / 60, minute % 60)
@@ -52,17 +52,20 @@ fn every_schedule_starts_when_cron_starts_it() {
         let crontab = read(&format!("{} job\n", row.schedule));
         let week = crontab.week(first_day, &home(&row.zone, first_day), &[]).unwrap();
         let minutes = week.minutes().into_iter().enumerate();
-        let found = minutes.flat_map(|(minute, load)| vec![told(first_day, minute); load as usize]);
+        let found = minutes.flat_map(|(minute, load)| vec![format_minute(first_day, minute); load as usize]);
         let found: Vec<String> = found.collect();
         assert_eq!(week.starts()[0].count, row.starts, "{name}");
         assert_eq!(found.iter().take(3).collect::<Vec<_>>(), row.first.iter().collect::<Vec<_>>(), "{name}");
         assert_eq!(found.last(), row.last.as_ref(), "{name}");
-        assert_eq!(week.starts()[0].first.map(|it| told(first_day, it as usize)).as_ref(), row.first.first());
+        assert_eq!(
+            week.starts()[0].first.map(|it| format_minute(first_day, it as usize)).as_ref(),
+            row.first.first()
+        );
     }
 }
 
 #[test]
-fn another_reading_of_the_same_schedules_starts_them_at_the_same_minutes() {
+fn the_simulated_cron_loop_agrees_with_the_test_vectors() {
     let mut same = 0;
     for row in table().starts.iter().filter(|row| !row.schedule.starts_with('@')) {
         let first_day = day(&row.day);
@@ -70,14 +73,14 @@ fn another_reading_of_the_same_schedules_starts_them_at_the_same_minutes() {
         assert_eq!(other.is_none(), row.peer.is_some(), "{}: {:?}", row.schedule, row.peer);
         let Some(other) = other else { continue };
         assert_eq!(other.len(), row.starts as usize, "{} in {}", row.schedule, row.zone);
-        let first = other.iter().take(3).map(|it| told(first_day, usize::try_from(*it).unwrap()));
+        let first = other.iter().take(3).map(|it| format_minute(first_day, usize::try_from(*it).unwrap()));
         assert_eq!(first.collect::<Vec<_>>(), row.first, "{} in {}", row.schedule, row.zone);
         same += 1;
     }
     assert!(same >= 60, "{same}");
 }
 
-/// The four jobs of the course, each of them so long.
+/// The course's four 02:00 jobs, each with a duration of `minutes`.
 fn course(minutes: u32) -> (Crontab, Vec<Demand>) {
     let crontab = read("0 2 * * * settlement\n0 2 * * * backup\n0 2 * * * reindex\n0 2 * * * clean-logs\n");
     let demand = |line| Demand { line, minutes, ..Demand::default() };
@@ -85,7 +88,7 @@ fn course(minutes: u32) -> (Crontab, Vec<Demand>) {
 }
 
 #[test]
-fn four_jobs_at_two_in_the_night_are_seen_for_forty_minutes() {
+fn four_jobs_at_2_am_overlap_for_forty_minutes() {
     let (crontab, demands) = course(40);
     let week = crontab.week(MONDAY, &Clocks::default(), &demands).unwrap();
     let peak = week.peak();
@@ -94,7 +97,7 @@ fn four_jobs_at_two_in_the_night_are_seen_for_forty_minutes() {
     assert_eq!(week.above(3), 7 * 40);
     let view = week.view(3);
     assert!(view.days.iter().enumerate().all(|(day, it)| it.peak.minute as usize == day * 1_440 + 120));
-    // The counter-test: at the course's own times the same four jobs meet no more than two at once.
+    // Control: with staggered starts, the peak is 3 for 40-minute jobs and 1 for 16-minute jobs.
     let apart = read("0 2 * * * a\n17 2 * * * b\n33 2 * * * c\n5 3 * * * d\n");
     let (week, short) = (
         |demands: &[Demand]| apart.week(MONDAY, &Clocks::default(), demands).unwrap().peak().load,
@@ -104,19 +107,19 @@ fn four_jobs_at_two_in_the_night_are_seen_for_forty_minutes() {
 }
 
 #[test]
-fn a_job_of_the_evening_before_still_runs_when_the_week_begins() {
+fn a_run_from_the_previous_day_carries_into_the_week() {
     let crontab = read("50 23 * * * long\n");
     let demand = Demand { line: 1, minutes: 40, weight: 3, is_pinned: false };
     let minutes = crontab.week(MONDAY, &Clocks::default(), &[demand]).unwrap().minutes();
     assert_eq!((minutes[0], minutes[29], minutes[30], minutes[1_430]), (3, 3, 0, 3));
-    // A job that is started anew before it has ended runs beside itself.
+    // A job that starts again before it has finished overlaps itself.
     let often = read("*/10 * * * * slow\n");
     let peak = often.week(MONDAY, &Clocks::default(), &[demand]).unwrap().peak();
     assert_eq!((peak.load, peak.jobs), (12, vec![Meeting { line: 1, runs: 4 }]));
 }
 
 #[test]
-fn whom_a_clock_change_touches_is_told() {
+fn jobs_affected_by_a_clock_change_are_reported() {
     let crontab = read(
         "30 2 * * * fixed\n*/30 2 * * * star\n*/30 * * * * steady\n0 4 * * * later\nCRON_TZ=Europe/Paris\n30 2 * * * there\n",
     );
@@ -128,26 +131,26 @@ fn whom_a_clock_change_touches_is_told() {
     let touched = |line, skipped, moved, twice| Touched { line, skipped, moved, twice };
     let spring = [touched(1, 0, 1, 0), touched(2, 2, 0, 0), touched(6, 1, 0, 0)];
     assert_eq!(week("Europe/Berlin", "2026-03-23"), spring);
-    // What is started at a fixed time is started once, and told of no more. Nothing is made up for in another zone.
+    // A fixed-time job starts once and is not reported, unless it is in another zone, for which cron does not compensate.
     assert_eq!(week("Europe/Berlin", "2026-10-19"), [touched(2, 0, 0, 2), touched(6, 0, 0, 1)]);
     assert_eq!(week("Europe/Berlin", "2026-05-04"), []);
     assert_eq!(week("Asia/Bangkok", "2026-10-19"), [touched(6, 0, 0, 1)]);
 }
 
 #[test]
-fn a_job_in_another_zone_starts_by_its_own_clock_or_is_told_as_unknown() {
+fn a_job_uses_its_own_zone_or_is_reported_if_the_zone_is_unknown() {
     let crontab = read("TZ=Asia/Tokyo\n0 2 * * * here\nCRON_TZ=Asia/Bangkok\n0 2 * * * there\n");
     let bangkok = Zone { offsets: vec![(0, 7 * 3_600)] };
     let clocks = Clocks { others: vec![("Asia/Bangkok".into(), bangkok)], ..Clocks::default() };
     let starts = |line, first| Starts { line, count: 7, first: Some(first) };
     let week = crontab.week(MONDAY, &clocks, &[]).unwrap();
-    // 02:00 in Bangkok is 19:00 of the day before. TZ is the command's and moves nothing.
+    // 02:00 in Bangkok is 19:00 UTC on the previous day. `TZ` affects only the command, not its start time.
     assert_eq!(week.starts(), [starts(2, 120), starts(4, 1_140)]);
     let view = crontab.week(MONDAY, &Clocks::default(), &[]).unwrap().view(1);
     assert_eq!((view.unplaced, view.starts), (vec![4], vec![starts(2, 120)]));
 }
 
-/// A field of random numbers, lists, ranges and steps, all of which are ones.
+/// Generates a valid field: `*`, a number, a list, a range or a step.
 fn field(low: u32, high: u32) -> impl Strategy<Value = String> {
     let number = move || low..=high;
     prop_oneof![
@@ -163,7 +166,7 @@ fn field(low: u32, high: u32) -> impl Strategy<Value = String> {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(48))]
 
-    /// Another crate's reading in cron's own loop, in weeks with a clock change and without.
+    /// Compares with the simulated cron loop, in weeks with and without a clock change.
     #[test]
     fn random_schedules_start_when_cron_starts_them(
         fields in (field(0, 59), field(0, 23), field(1, 31), field(0, 7)),
@@ -188,9 +191,9 @@ proptest! {
         prop_assert_eq!(found, expected, "{} {:?}", schedule, place);
     }
 
-    /// Offsets come from a page: whatever they are, they are refused or lived through.
+    /// Offsets are untrusted input: any list is either rejected or gives a consistent week.
     #[test]
-    fn a_clock_that_no_country_has_breaks_nothing(
+    fn arbitrary_zone_offsets_are_rejected_or_handled(
         changes in prop::collection::btree_map(
             prop_oneof![9 => 1_767_000_000..1_769_000_000_i64, 1 => any::<i64>()],
             prop_oneof![30 => -86_400..=86_400_i32, 1 => any::<i32>()],

@@ -30,7 +30,7 @@ enum Answer {
     Failed,
 }
 
-/// Asks about all expressions in one process.
+/// Evaluates all expressions with one run of `systemd-analyze`.
 fn systemd(expressions: &[String], base: &str) -> Vec<Answer> {
     let output = Command::new("systemd-analyze")
         .args(["calendar", &format!("--iterations={RUNS}"), &format!("--base-time={base}.999999"), "--"])

@@ -25,7 +25,7 @@ pub(super) const WEEKDAYS: [&str; 7] =
 pub(super) struct Calendar<'a> {
     /// `None` if it fires more than once within a second, which [`Times`] cannot represent.
     pub(super) times: Option<Times>,
-    /// Whether a zone of this name exists is for the caller to find out.
+    /// The zone's name. The caller checks that the zone exists.
     pub(super) zone: Option<&'a str>,
     /// A zone after a timestamp. It has no effect, but systemd rejects the line if it does not exist.
     pub(super) ignored_zone: Option<&'a str>,
@@ -60,7 +60,7 @@ impl<'a> Calendar<'a> {
         }
     }
 
-    /// Seconds since the epoch name one instant, whatever zone follows.
+    /// Parses `@SECONDS`, a Unix time. It is one instant, whatever zone follows.
     fn of_timestamp(weekdays: u64, seconds: &str) -> Option<Self> {
         let instant = jiff::Timestamp::from_second(seconds.parse().ok()?).ok()?;
         let utc = jiff::tz::Offset::UTC.to_datetime(instant);
@@ -115,7 +115,7 @@ impl<'a> Calendar<'a> {
     }
 }
 
-/// A part of the expression, after its byte offset.
+/// A byte offset, and the part of the expression that starts there.
 pub(super) type Word<'a> = (usize, &'a str);
 
 /// Splits at ASCII separators.

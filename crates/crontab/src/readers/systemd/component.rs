@@ -9,7 +9,7 @@ pub(super) const MICROS: i32 = 1_000_000;
 /// The longest list that systemd parses.
 const MAX_ITEMS: usize = 241;
 
-/// Why systemd refuses an expression.
+/// Why systemd rejects an expression.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Error {
     /// The byte offset in the expression.

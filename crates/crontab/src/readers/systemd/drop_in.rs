@@ -21,7 +21,7 @@ pub(crate) struct UnitFiles<'a> {
 struct UnitFile<'a> {
     input: usize,
     name: &'a str,
-    /// The unit that its directory is named after.
+    /// The unit that the file's `.d` directory is named after.
     owner: Option<&'a str>,
     text: String,
 }

@@ -14,7 +14,7 @@ const UNITS: [(&[&str], u64); 9] = [
     (&["years", "year", "y"], 31_557_600 * SECOND),
 ];
 
-/// The span in microseconds, or `None` if systemd refuses it.
+/// The span in microseconds, or `None` if systemd rejects it.
 pub(super) fn parse(mut text: &str) -> Option<u64> {
     if text == "infinity" {
         return Some(u64::MAX);

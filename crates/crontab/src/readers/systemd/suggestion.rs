@@ -1,11 +1,11 @@
-//! Rewrites an expression that systemd refuses, where the intended schedule is unambiguous.
+//! Suggests a fix for an expression that systemd rejects, if the intended schedule is unambiguous.
 
 use super::calendar::{Calendar, WEEKDAYS, weekday};
 use super::component::bounds;
 use crate::fault::Field;
 use crate::times::Times;
 
-/// A valid expression for what `text` was meant to say.
+/// A valid expression for the schedule that `text` was meant to describe.
 pub(super) fn suggest(text: &str) -> Option<String> {
     // A unit file has no trailing comments, and no quotes around this value.
     let text = text.split(" #").next()?.trim_end();
@@ -70,7 +70,7 @@ fn weekday_list(days: impl Iterator<Item = usize>) -> String {
     days.map(|day| &WEEKDAYS[day][..3]).collect::<Vec<_>>().join(",")
 }
 
-/// Translates five cron fields. One expression cannot say cron's "day of month or day of week".
+/// Translates five cron fields. Returns `None` for cron's "day of month or day of week", which one expression cannot represent.
 fn from_cron(fields: [&str; 5]) -> Option<String> {
     let times = Times::read(fields).ok().filter(|times| !times.is_either_day)?;
     let list = |field, set: u64| {

@@ -82,7 +82,7 @@ pub(super) fn parse<'a>(text: &'a str, out: &mut Output) -> Vec<Unit<'a>> {
     units
 }
 
-/// Each line without surrounding white space, after its offset.
+/// The offset and text of each line, without surrounding white space.
 pub(super) fn trimmed_lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
     lines(text).map(|(offset, line)| (offset + line.len() - line.trim_ascii_start().len(), line.trim_ascii()))
 }
