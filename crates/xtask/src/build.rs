@@ -23,7 +23,7 @@ fn with_environment(stamp: Stamp) -> Stamp {
     stamp.with_variables(&VARIABLES, |name| std::env::var(name).ok())
 }
 
-const VITE: &str = "Mend what Vite names above, then run the command again.";
+const VITE: &str = "Fix the errors that Vite reported above, then run the command again.";
 
 /// Builds the static site and the other distribution formats into `dist/`, and returns that folder.
 pub(crate) fn site() -> Outcome<PathBuf> {

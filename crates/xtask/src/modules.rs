@@ -153,7 +153,7 @@ fn unoptimised(name: &str, features: &[&str]) -> Outcome {
     Ok(())
 }
 
-const COMPILER: &str = "Mend what the compiler names above, then run the command again.";
+const COMPILER: &str = "Fix the compiler errors above, then run the command again.";
 
 /// The names of the release modules, from the file names in `crates/bindings/modules`.
 fn names() -> Outcome<Vec<String>> {

@@ -105,7 +105,7 @@ pub(crate) fn tidy() -> Outcome {
     }
     Err(Failure::new(
         format!("tidy rules\n  {}", violations.join("\n  ")),
-        "Mend each place, or change the wall in crates/xtask/src/tidy.rs and ARCHITECTURE.md with its reason.",
+        "Fix each violation, or change the rule and its reason in crates/xtask/src/tidy.rs and ARCHITECTURE.md.",
     ))
 }
 

@@ -58,7 +58,7 @@ fn generate() -> Outcome<BTreeMap<String, String>> {
         .args(OPTIMIZED.map(|name| format!("--config=profile.dev.package.{name}.opt-level=0")))
         .arg("--")
         .arg(&folder),
-        "Mend what the compiler names above.",
+        "Fix the compiler errors above.",
     )?;
     read(&folder).map_err(|error| failed(&error))
 }
