@@ -32,7 +32,7 @@ formats! {
     Celery CELERY "celery" "Celery" "A Celery task, in Redis or RabbitMQ.";
     Sqs SQS "sqs" "Amazon SQS" "Amazon SQS, as `receive-message` answers.";
     RabbitMq RABBITMQ "rabbitmq" "RabbitMQ" "RabbitMQ's management interface.";
-    Kafka KAFKA "kafka" "Apache Kafka" "A Kafka record: put aside by Connect, Spring, Streams, a share group or a program, as any of its tools shows it.";
+    Kafka KAFKA "kafka" "Apache Kafka" "A Kafka record that Connect, Spring, Streams, a share group or an application dead-lettered, as printed by a Kafka tool.";
     PubSub PUBSUB "pubsub" "Google Cloud Pub/Sub" "Google Cloud Pub/Sub.";
     Sidekiq SIDEKIQ "sidekiq" "Sidekiq" "A Sidekiq job.";
     BullMq BULLMQ "bullmq" "BullMQ" "A BullMQ job.";
