@@ -151,3 +151,21 @@ test('a folder is checked as a project, and a fixed file keeps its encoding', as
     await expectProject();
   });
 });
+
+test('every queue’s findings are listed, and an answer applies to one queue', async ({ page, opened }) => {
+  const { field, result, status, marks } = parts(page);
+  const findings = result.locator('.findings > li > button');
+  await opened();
+  await replace(field, 'resource "aws_sqs_queue" "mail" {}\nresource "aws_sqs_queue" "orders" {}\n');
+  await expect(status).toContainText('2 issues found');
+  await expect(findings).toHaveText([/no_letters\s+aws_sqs_queue\.mail/, /no_letters\s+aws_sqs_queue\.orders/]);
+  await findings.last().click();
+  await expect(result.getByRole('button', { expanded: true })).toHaveText(/aws_sqs_queue\.orders/);
+  await expect(marks('finding')).toHaveText('2');
+  await page.getByRole('textbox', { name: /^aws_sqs_queue\.orders: .*longest run/ }).fill('900');
+  await page.keyboard.press('Enter');
+  await expect(findings.filter({ hasText: 'run_outlives_lease' })).toHaveText([/aws_sqs_queue\.orders/]);
+
+  await replace(field, fixture('cases/functions-counted-as-queues/main.tf'));
+  await expect(status).toContainText('Checked 0 queues and 1 function');
+});

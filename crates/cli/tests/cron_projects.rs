@@ -84,3 +84,9 @@ fn a_directory_without_schedules_is_refused() {
     let directory = project(&[("README.md", "0 2 * * * backup\n")]);
     assert_prints(&directory, ".", 2, "No schedule was found");
 }
+
+#[test]
+fn a_named_file_in_an_unknown_format_fails_beside_a_workflow() {
+    let directory = project(&[("nightly.yml", NIGHTLY), ("beat.yml", "cleanup:\n  every: day\n")]);
+    assert_prints(&directory, "nightly.yml beat.yml", 1, "[no_schedule]");
+}

@@ -56,7 +56,7 @@ pub fn analyze(inputs: &[Input<'_>], options: &Options, zones: ZoneLookup<'_>) -
         inputs.iter().zip(&crontabs).map(|(input, crontab)| file(input.name, crontab, options)).collect();
     let mut jobs = jobs(&slots, Upcoming::new(zones, zone, from));
     // A glob such as `workflows/*.yml` also matches the workflows that have other triggers.
-    for file in files.iter_mut().filter(|it| !jobs.is_empty() && matches!(it.system, "unknown" | "github")) {
+    for file in files.iter_mut().filter(|it| !jobs.is_empty() && it.system == "github") {
         file.diagnostics.retain(|it| it.code != "no_schedule");
     }
     let mut plan = Plan::new(options, &files, &jobs, &slots);
