@@ -82,11 +82,24 @@ fn a_schedule_that_cannot_be_parsed_fails_until_it_is_excluded() {
 #[test]
 fn a_directory_without_schedules_is_refused() {
     let directory = project(&[("README.md", "0 2 * * * backup\n")]);
-    assert_prints(&directory, ".", 2, "No schedule was found");
+    assert_prints(&directory, ".", 2, "No schedule that can be checked");
 }
 
 #[test]
 fn a_named_file_in_an_unknown_format_fails_beside_a_workflow() {
     let directory = project(&[("nightly.yml", NIGHTLY), ("beat.yml", "cleanup:\n  every: day\n")]);
     assert_prints(&directory, "nightly.yml beat.yml", 1, "[no_schedule]");
+}
+
+#[test]
+fn files_that_only_resemble_a_schedule_do_not_fail_a_directory() {
+    let directory = project(&[
+        ("nightly.yml", NIGHTLY),
+        ("sink.properties.template", "rotate.schedule.interval.ms=900000\nbucket=\n"),
+        (
+            "sidekiq.yml",
+            "---\n<% if verbose %>\n:verbose: true\n<% end %>\n:schedule:\n  Job:\n    cron: '0 2 * * *'\n",
+        ),
+    ]);
+    assert!(!assert_prints(&directory, ".", 0, "sidekiq.yml: Not checked").contains("sink"));
 }

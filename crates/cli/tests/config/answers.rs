@@ -54,6 +54,15 @@ fn an_answer_applies_to_the_queue_that_it_names() {
 }
 
 #[test]
+fn a_question_about_an_external_queue_states_its_unit() {
+    let text = r#"resource "aws_lambda_event_source_mapping" "mail" {
+      event_source_arn = "arn:aws:sqs:eu-west-1:000000000000:mail"
+      function_name = "send"
+    }"#;
+    Repository::new(&[("main.tf", text)]).run(". --verbose").assert_prints(0, &[".retention, in seconds?"]);
+}
+
+#[test]
 fn queues_of_one_name_are_answered_by_file() {
     let repository = Repository::new(&[("a/main.tf", CLEAN), ("b/main.tf", CLEAN)]);
     let answer = "--answer b/main.tf:aws_sqs_queue.invoices/longest_run";

@@ -84,6 +84,9 @@ fn question_sentence(question: &OpenQuestion, language: Language, quote: impl Fn
             Some((_, setting)) if setting.starts_with("task_") => ("boolean", setting),
             _ => ("boolean", name),
         },
+        Some(("value", name)) if name.ends_with(".retention") || name.ends_with(".visibility_timeout") => {
+            ("seconds", name)
+        }
         Some(parts) => parts,
         None => (question.id.as_str(), ""),
     };

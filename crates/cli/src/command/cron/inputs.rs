@@ -177,12 +177,14 @@ fn classify(name: &str, kind: Kind, bytes: Vec<u8>) -> Content {
     let is_schedule = match kind {
         Kind::Schedule => true,
         Kind::Structured if file.system == "unknown" => is_declared && is_broken,
-        Kind::Structured => !has_code("no_schedule"),
-        Kind::Text => file.system == "cron" && !analysis.jobs.is_empty() && !has_code("no_command"),
+        // Any lines, such as those of a properties file, are read as a crontab.
+        Kind::Structured if file.system != "cron" => !has_code("no_schedule"),
+        _ => file.system == "cron" && !analysis.jobs.is_empty() && !has_code("no_command"),
     };
+    let may_have_schedule = has_code("unread_schedule") || (is_broken && has(&["cron: "]));
     match is_schedule {
         true => Content::Schedule(bytes),
-        false if kind == Kind::Structured && has_code("unread_schedule") => Content::Unsupported,
+        false if kind == Kind::Structured && may_have_schedule => Content::Unsupported,
         false => Content::Unrelated,
     }
 }
