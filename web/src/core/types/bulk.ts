@@ -1,24 +1,24 @@
 // What the core sends of `bulk`. `cargo xtask types` writes this file from the Rust types.
 
-/** How timers are kept. */
+/** The data structure that stores the timers. */
 export type Kind = 'bucket_calendar' | 'binary_heap' | 'timing_wheel';
 
-/** What was done so far. */
+/** The workload's progress so far. */
 export type Tally = {
-  /** How many timers were put in. */
+  /** The number of timers inserted. */
   inserted: number;
-  /** How many have rung: each once, at the end all of them. */
+  /** The number of timers that have fired. Each fires once, so this ends equal to `inserted`. */
   rung: number;
-  /** How often one was claimed that had rung already; it was not rung again. */
+  /** The number of duplicates suppressed: timers that were processed again after they had fired. */
   repeated: number;
-  /** How often one was claimed, all in all. */
+  /** The total number of timers claimed, including retries. */
   claimed: number;
   /** How many batches were claimed. */
   batches: number;
-  /** How many of them came again because their worker died half-way. */
+  /** The number of batches that were retried because their worker crashed halfway. */
   deaths: number;
-  /** Seconds from the start. */
+  /** Simulated seconds since the start. */
   now: number;
-  /** Differs when any claim does: who, when, or in what order. The stores agree in it. */
+  /** A hash of every claim's timer, time and order. All stores produce the same hash. */
   digest: string;
 };

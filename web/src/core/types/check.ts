@@ -1,46 +1,46 @@
 // What the core sends of `check`. `cargo xtask types` writes this file from the Rust types.
 import type { ActionView, Answer, Checkpoint, Gate, Move, StateName } from './lifecycle.ts';
 
-/** A gate that stands in for one that is off. */
+/** A gate that catches a message that a gate that is off would have refused. */
 export type CaughtView = {
-  /** Where it stands. */
+  /** The checkpoint of the catching gate. */
   at: Checkpoint;
-  /** Which. */
+  /** The gate that catches the message. */
   gate: Gate;
-  /** The shortest run in which it does. */
+  /** The shortest run in which that happens. */
   run: RunView;
 };
 
-/** A kind of step that some run takes. */
+/** A reachable kind of transition: a source state, a move and its outcome. */
 export type EdgeView = {
-  /** The state it is taken in. */
+  /** The message's state before the move. */
   from: StateName;
   /** The move. */
   by: Move;
-  /** Its answer. */
+  /** The move's outcome. */
   answer: Answer;
-  /** How many steps of reachable states are of this kind. */
+  /** The number of explored transitions of this kind. */
   count: number;
-  /** The shortest run that ends with one. */
+  /** The shortest run that ends with such a transition. */
   run: RunView;
 };
 
-/** Why a check stopped. */
+/** The reason that the model checker stopped. */
 export type EndedView = 'paused' | 'done' | 'full' | 'deep';
 
-/** A gate, and whether it decides in some run. */
+/** A gate, and whether it refuses a message in any run. */
 export type GateView = {
-  /** Where it stands. */
+  /** The gate's checkpoint. */
   at: Checkpoint;
-  /** Which. */
+  /** The gate. */
   gate: Gate;
-  /** Whether it is switched off. */
+  /** Whether the gate is switched off. */
   off: boolean;
-  /** The shortest run in which it stops the message; none when none does. */
+  /** The shortest run in which the gate refuses the message; `None` if none was found. */
   run: RunView | null;
 };
 
-/** A sentence that is true of every state and step, whatever the learner and the world do. */
+/** A safety property that must hold at every step, whatever the learner and the environment do. */
 export type Invariant =
   | 'receive_budget'
   | 'receive_after_quarantine'
@@ -55,60 +55,60 @@ export type Invariant =
   | 'success_is_alive'
   | 'success_is_supported';
 
-/** An invariant, and the shortest run that breaks it. */
+/** An invariant and its shortest counterexample. */
 export type InvariantView = {
-  /** Which. */
+  /** The invariant. */
   name: Invariant;
-  /** None when it holds as far as the check went. */
+  /** The shortest run that violates it; `None` if it holds in all states explored. */
   run: RunView | null;
 };
 
-/** How far a check is. */
+/** The model checker's progress. */
 export type ProgressView = {
-  /** States that were found. */
+  /** The number of distinct states found. */
   states: number;
-  /** States that were found and not expanded. */
+  /** The number of states found but not yet expanded. */
   frontier: number;
-  /** Steps that were tried. */
+  /** The number of transitions explored. */
   steps: number;
-  /** Steps from the start to the farthest states. */
+  /** The search depth reached, in steps from the initial state. */
   depth: number;
 };
 
-/** A check as far as it went. */
+/** The model checker's results so far. */
 export type ReportView = {
-  /** Why it stopped. */
+  /** The reason that the checker stopped. */
   ended: EndedView;
-  /** States that were found. */
+  /** The number of distinct states found. */
   states: number;
-  /** States that were found and not expanded. */
+  /** The number of states found but not yet expanded. */
   frontier: number;
-  /** Steps that were tried. */
+  /** The number of transitions explored. */
   steps: number;
-  /** Steps from the start to the farthest states. */
+  /** The search depth reached, in steps from the initial state. */
   depth: number;
-  /** Bytes that the check held. */
+  /** The checker's memory use, in bytes. */
   bytes: number;
-  /** The invariants, each with the shortest run that breaks it. */
+  /** Each invariant, with its shortest counterexample if one was found. */
   invariants: Array<InvariantView>;
-  /** The kinds of step that some run takes. */
+  /** The kinds of transition that are reachable. */
   edges: Array<EdgeView>;
-  /** The gates, and whether each ever decides. */
+  /** Each gate, and whether it ever refuses a message. */
   gates: Array<GateView>;
-  /** Whether a handler ever rejects what the final gates let through. */
+  /** Whether the handler ever rejects a message that passed the final gates. */
   rejected_at_consume: boolean;
-  /** Whether a gate that is off would ever have stopped a message. */
+  /** Whether a gate that is off would ever have refused a message. */
   missed: boolean;
-  /** The gate that still stops a message that a gate that is off would have stopped. */
+  /** A gate that catches a message that a gate that is off would have refused. */
   caught: CaughtView | null;
 };
 
-/** A run of the model. */
+/** A run that the model checker found. */
 export type RunView = {
-  /** Its steps in the model. */
+  /** The number of steps in the model. */
   length: number;
-  /** Its steps in the lab, which sets controls one by one. */
+  /** The equivalent lab actions. There may be more of them, because the lab sets each redrive input in a separate step. */
   actions: Array<ActionView>;
-  /** The link that plays it, rules included. */
+  /** The link that replays the run under the same rules. */
   link: string;
 };

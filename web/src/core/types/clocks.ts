@@ -1,47 +1,47 @@
 // What the core sends of `clocks`. `cargo xtask types` writes this file from the Rust types.
 import type { MomentView } from './schedule.ts';
 
-/** What whoever did something hears of it. */
+/** The result of an action, as the writer sees it. */
 export type Answer = 'done' | 'sent' | 'ok' | 'stale' | 'conflict' | { refused: Refusal };
 
-/** The same writes under another policy. */
+/** The result of the same actions under one policy, for a side-by-side comparison. */
 export type BesideView = {
   /** The policy's name. */
   policy: Policy;
-  /** What became of each write. */
+  /** The outcome of each write. */
   fates: Array<Fate>;
   /** The writes that the record holds. */
   record: Array<number>;
 };
 
-/** What every run comes to. */
+/** One cell of the matrix: the result of model-checking a policy. */
 export type Cell = {
-  /** Every run of what. */
+  /** The bounds of the check. */
   within: Within;
-  /** The shortest run to each worst fate that some run comes to, the worst first; what is not here never happens. */
+  /** For each outcome that is the worst of some run, the shortest such run; worst first. Other outcomes are never a run's worst. */
   runs: Array<Run>;
-  /** States that were tried. */
+  /** The number of states explored. */
   states: number;
 };
 
-/** What became of a write during a step. */
+/** A change in a write's outcome during a step. */
 export type Change = {
-  /** Which, counted from 0. */
+  /** The write's index, from 0. */
   write: number;
-  /** Its fate now. */
+  /** The write's new outcome. */
   fate: Fate;
 };
 
-/** What happens to a wall clock. A tick is half a second, so that a leap second can be spread. */
+/** An event that disturbs a wall clock. A tick is half a second, so that a leap second can be smeared. */
 export type ClockEvent = 'drift' | 'step_back' | 'leap_stepped' | 'leap_smeared' | 'suspend';
 
-/** The lab at a moment. Writers and writes are counted from 0. */
+/** One state of the lab, for display. Writers and writes are numbered from 0. */
 export type ClocksView = {
   /** The policy's name. */
   policy: Policy;
-  /** What the store runs for a write. */
+  /** The SQL or pseudocode that the store runs for a write. */
   code: string;
-  /** The rules as a link writes them. */
+  /** The policy and the writer count, in link notation. */
   rules: string;
   /** Ticks of true time since the start. */
   now: number;
@@ -51,43 +51,43 @@ export type ClocksView = {
   record: Array<number>;
   /** Each write, in the order in which they were made. */
   writes: Array<WriteView>;
-  /** The worst that became of a write; null while one is on its way, or where there is none. */
+  /** The worst outcome of any write; null if there are no writes or one is still in flight. */
   worst: Fate | null;
-  /** What can be done here, as a link writes it. */
+  /** The available actions, in link notation. */
   actions: Array<string>;
 };
 
-/** How a wall clock runs. */
+/** The mode in which a wall clock is currently running. */
 export type Course = 'steady' | { smeared: number } | { asleep: number } | 'behind';
 
-/** A measured time. */
+/** One measurement of a duration. */
 export type Duration = {
-  /** What happened to the clock meanwhile; null: nothing. */
+  /** The clock event during the measurement; null if there was none. */
   clock: ClockEvent | null;
-  /** What was measured. */
+  /** The readings of the clocks. */
   stopwatch: Stopwatch;
-  /** The link that plays it. */
+  /** The link that replays the measurement. */
   link: string;
 };
 
-/** What became of a write; the later in this list, the worse. */
+/** The outcome of a write, ordered from best to worst. */
 export type Fate = 'sent' | 'current' | 'superseded' | 'refused' | 'conflict' | 'concurrent_lost' | 'newest_lost';
 
-/** A step on the path to the present moment. The start is the first, without an action. */
+/** A step on the path to the current state. The first step is the initial state and has no action. */
 export type PathStepView = {
-  /** The action as a link writes it; empty for the start. */
+  /** The action in link notation; empty for the initial state. */
   action: string;
-  /** What whoever did it heard. */
+  /** The result as the writer saw it. */
   answer: Answer;
-  /** What became of which write. */
+  /** The writes whose outcome changed. */
   changes: Array<Change>;
-  /** The lab after it. */
+  /** The lab after the action. */
   view: ClocksView;
 };
 
 export type Policy = 'newest-timestamp-wins' | 'version-compare-and-set' | 'database-sequence' | 'logical-clock' | 'vector-clock';
 
-/** Why nothing changed. */
+/** Why an action was rejected. */
 export type Refusal =
   | 'no_such_writer'
   | 'waiting'
@@ -102,35 +102,35 @@ export type Refusal =
 /** A policy's name, and its row of the matrix. */
 export type Row = [Policy, Array<Cell>];
 
-/** A shortest run. */
+/** The shortest run that reaches an outcome. */
 export type Run = {
-  /** The worst that becomes of a write in it. */
+  /** The worst outcome of any write in the run. */
   fate: Fate;
-  /** How many actions it has. */
+  /** The number of actions in the run. */
   length: number;
-  /** The link that plays it. */
+  /** The link that replays the run. */
   link: string;
 };
 
-/** All that a screen shows of the present moment. */
+/** Everything that the screen shows for the current state. */
 export type ScreenView = {
-  /** What the last action came to; null when somebody went to this moment. */
+  /** The result of the last action; null after a jump in the history. */
   answer: Answer | null;
-  /** The lab. */
+  /** The current state. */
   view: ClocksView;
-  /** Every moment, in the order in which they were made. */
+  /** Every state in the history, in creation order. */
   moments: Array<MomentView<Answer>>;
-  /** The link to this moment; null when it would be too long. */
+  /** The link to the current state; null if it would be too long. */
   link: string | null;
-  /** The steps from the start to this moment. */
+  /** The steps from the initial state to the current one. */
   path: Array<PathStepView>;
-  /** The same steps under every policy. */
+  /** The result of the same steps under each policy. */
   beside: Array<BesideView>;
-  /** For each writer what would become of its next write, by how its clock is set; empty where it cannot write now. */
+  /** For each writer, the outcome of its next write at each clock offset; empty for a writer that cannot write now. */
   trials: Array<Array<TrialView>>;
 };
 
-/** By what the store puts a write in order. */
+/** The value by which the store orders a write. */
 export type Stamp =
   | { wall_clock: number }
   | { version: number }
@@ -138,69 +138,69 @@ export type Stamp =
   | { counter: number }
   | { vector: Array<number> };
 
-/** What a writer measures, in ticks. */
+/** A writer's measurement of an interval, in ticks. */
 export type Stopwatch = {
-  /** It was started and not stopped. */
+  /** Whether the stopwatch is running. */
   is_running: boolean;
-  /** How long it truly took. */
+  /** The true elapsed time. */
   took: number;
-  /** What the wall clock shows now less what it showed at the start. */
+  /** The wall clock's current reading minus its reading at the start. */
   wall: number;
-  /** By a monotonic clock that does not count the time in which the machine is suspended. */
+  /** The time elapsed on `CLOCK_MONOTONIC`, which excludes time spent suspended. */
   monotonic: number;
-  /** By a monotonic clock that does. */
+  /** The time elapsed on `CLOCK_BOOTTIME`, which includes time spent suspended. */
   boottime: number;
 };
 
-/** What would become of a writer's next write, if its clock were set so and the write arrived at once. */
+/** A what-if result: the outcome of a writer's next write if its clock had this offset and the write arrived immediately. */
 export type TrialView = {
-  /** What the clock would show less the true time, in ticks. */
+  /** The clock's offset from true time, in ticks. */
   offset: number;
-  /** What became of it. */
+  /** The write's outcome. */
   fate: Fate;
-  /** The same under each policy; where the write would cost another one, what becomes of that. */
+  /** The outcome under each policy. If the write would cause another write to be lost, this is the outcome of that write. */
   beside: Array<Fate>;
 };
 
-/** What two writers and one clock may do within 3 ticks. */
+/** The bounds of a model check, which always has two writers and at most 3 ticks. */
 export type Within = {
-  /** What may happen, once and at any moment, to the clock of the first writer; null: the clocks agree. */
+  /** The event that may occur once, at any point, on the first writer's clock; null if the clocks agree. */
   clock: ClockEvent | null;
   /**
-   * Whether writers take turns: each has read what there is before it writes, and nobody writes while a write is on its
-   * way.
+   * Whether writes are sequential: each writer has seen the current value before it writes, and no write starts while another is
+   * in flight.
    */
   in_turns: boolean;
-  /** How many writes there are: 1 to 4. */
+  /** The maximum number of writes: 1 to 4. */
   writes: number;
 };
 
-/** A write. */
+/** A write, for display. */
 export type WriteView = {
-  /** Who wrote it. */
+  /** The writer's index. */
   writer: number;
-  /** When, in true time. */
+  /** When the write was made, in ticks of true time. */
   at: number;
-  /** By what the store puts it in order. */
+  /** The value by which the store orders the write. */
   stamp: Stamp;
-  /** The writes that its value was made from. */
+  /** The writes that this value is based on. */
   saw: Array<number>;
-  /** What became of it. */
+  /** The write's outcome. */
   fate: Fate;
 };
 
-/** A writer. */
+/** A writer, for display. */
 export type WriterView = {
-  /** What its wall clock shows, in ticks. */
+  /** The wall clock's reading, in ticks. */
   wall: number;
-  /** That less the true time. */
+  /** The wall clock's reading minus true time. */
   offset: number;
-  /** How the clock runs. */
+  /** The mode in which the clock is running. */
   course: Course;
-  /** The writes that its next value will be made from. */
+  /** The writes that the writer's next value will be based on. */
   saw: Array<number>;
-  /** The write that it waits for; null: it waits for none. */
+  /** The writer's in-flight write; null if there is none. */
   waits_for: number | null;
-  /** What it measures. */
+  /** The writer's stopwatch. */
   stopwatch: Stopwatch;
 };

@@ -3,7 +3,7 @@ import type { Run, Verdict, Within } from './delivery.ts';
 import type { Distractor, Submission } from './levels.ts';
 import type { Outside } from './outside.ts';
 
-/** Something that must be true of a submission. */
+/** A condition that a submission must meet. */
 export type Goal =
   | { ends: Verdict }
   | { takes: string }
@@ -15,49 +15,49 @@ export type Goal =
   | { chosen: Array<string> }
   | { because: Array<[string, string]> };
 
-/** How a submission stands to a level. */
+/** The result of grading a submission. */
 export type Grade = {
-  /** Whether it solves the level. */
+  /** Whether the submission solves the exercise. */
   passed: boolean;
-  /** Of each goal whether it is met. */
+  /** For each goal, whether it is met. */
   goals: Array<boolean>;
-  /** Actions of the run, or steps of the order; 1 where another strategy was chosen. */
+  /** The number of actions in the run, or of steps in the consumer. When choosing a strategy: 0 for the first, 1 for any other. */
   used: number;
-  /** Why it counts for nothing, if it does. */
+  /** Why the submission was rejected without grading, if it was. */
   outside: Outside | null;
-  /** The explanation that a wrong way deserves. */
+  /** The key of the explanation for a wrong answer. */
   distractor: string | null;
-  /** The shortest run to each end of which there should be none. */
+  /** The counterexamples: the shortest run to each unwanted verdict. */
   broken: Array<Run>;
 };
 
-/** What a learner does in a level. */
+/** The learner's task in an exercise. */
 export type Kind = 'run' | 'mend';
 
-/** A level as its file in `web/levels/crash/` says it; `web/levels/README.md` documents each member. */
+/** An exercise as its file in `web/levels/crash/` defines it; `web/levels/README.md` documents each field. */
 export type Level = {
-  /** Counts up whenever a code of before may no longer be right. */
+  /** Incremented when existing completion codes may no longer be correct. */
   version: number;
-  /** What is done. */
+  /** The learner's task. */
   kind: Kind;
-  /** The strategies that may be chosen, by name; the level begins with the first. */
+  /** The names of the strategies to choose from. The exercise starts with the first. */
   strategies: Array<string>;
-  /** The letters of what may be done in a run. */
+  /** The one-character codes of the actions allowed in a run. */
   moves: string;
-  /** The letters of the steps that an order of one's own may have; where there are none the steps stay as they are. */
+  /** The one-character codes of the steps from which the learner can build a consumer. If empty, the steps are fixed. */
   order?: string;
-  /** The world in which every run is tried. */
+  /** The faults that the model checker explores. */
   world?: Within;
-  /** The reasons among which one is given; none: no reason is asked for. */
+  /** The reasons from which the learner picks one. If empty, no reason is asked for. */
   reasons?: Array<string>;
-  /** What must be true; all of it. */
+  /** The goals, all of which must be met. */
   goal: Array<Goal>;
-  /** The fewest actions of a run, or steps of an order, that reach it; 1 where a strategy is chosen. */
+  /** The fewest actions in a run, or steps in a consumer, that solve the exercise; 1 if the task is to choose a strategy. */
   par: number;
-  /** How many hints there are. */
+  /** The number of hints. */
   hints: number;
-  /** Wrong ways, each with an explanation of its own. */
+  /** Wrong answers, each with its own explanation. */
   distractors: Array<Distractor<Goal>>;
-  /** One right way: the steps of a run, and in `said` the strategy as a link writes it, then `~` and the reason. */
+  /** A reference solution. `steps` is the run; `said` is the strategy in link syntax, optionally followed by `~` and the reason. */
   solution: Submission;
 };

@@ -1,31 +1,31 @@
 // What the core sends of `crontab`. `cargo xtask types` writes this file from the Rust types.
 
-/** What a cron does with a crontab as it was pasted. The command `crontab` installs it only where the extent is all. */
+/** How one cron implementation treats the unmodified file. The `crontab` command installs it only if the extent is `all`. */
 export type Acceptance = {
-  /** Which cron. */
+  /** The cron implementation. */
   cron: Cron;
-  /** How much of it is started. */
+  /** How much of the file it runs. */
   extent: Extent;
-  /** The lines that it refuses. */
+  /** The lines that this cron rejects. */
   refused: Array<number>;
-  /** Lines with a fault that it takes all the same: their jobs start at other times than were meant, or never. */
+  /** Faulty lines that this cron accepts anyway: their jobs start at unintended times, or never. */
   mistaken: Array<number>;
 };
 
 /** A change of a zone's UTC offset. */
 export type ClockChange = {
-  /** Unix time. */
+  /** The time of the change, in Unix seconds. */
   second: number;
   /** The zone that changes. */
   zone: string;
-  /** The Monday of that week, as `YYYY-MM-DD`. */
+  /** The Monday of the week of the change, as `YYYY-MM-DD`. */
   week: string;
 };
 
 /** What happens when a start is due while the previous run is still active. */
 export type ConcurrencyPolicy = 'allow' | 'forbid' | 'replace';
 
-/** The crons of most Linux machines. */
+/** The cron implementations on most Linux machines. */
 export type Cron = 'debian' | 'cronie';
 
 /** The jobs of all inputs, and their combined load in one week. */
@@ -44,7 +44,7 @@ export type CronAnalysis = {
   jobs: Array<CronJob>;
   /** The load per minute, and its peaks. */
   week: WeekView;
-  /** Chart rows: the jobs at the selected day's peak, then others while there is room. */
+  /** The chart rows: first the jobs at the selected day's peak, then other jobs up to the row limit. */
   lanes: Array<Lane>;
   /** The first clock change within 400 days after the week. */
   clock_change: ClockChange | null;
@@ -60,13 +60,13 @@ export type CronAnalysis = {
 export type CronDiagnostic = {
   /** A stable code, such as `out_of_range`. Later versions add codes. */
   code: string;
-  /** How much it matters. */
+  /** The severity. */
   severity: CronSeverity;
   /** The line, from 1. */
   line: number;
   /** The column in bytes, from 1. */
   column: number;
-  /** Values for the sentence. `field` is a field's ID, and `fix` is a suggested replacement. */
+  /** Values for the message's placeholders. `field` is a field's ID, and `fix` is a suggested replacement. */
   arguments: { [key in string]: string };
 };
 
@@ -75,7 +75,7 @@ export type CronError = {
   code: string;
   file: string | null;
   line: number | null;
-  /** The option value that was rejected; for a job's settings, its `job`. */
+  /** The option value that was rejected. For an error in a job's settings, the value of their `job` field. */
   value: string | null;
 };
 
@@ -87,7 +87,7 @@ export type CronFile = {
   system: string;
   /** Errors, warnings and notes, in line order. */
   diagnostics: Array<CronDiagnostic>;
-  /** How much of a crontab each cron implementation runs. */
+  /** For each cron implementation, how much of the crontab it runs. */
   crons: Array<Acceptance>;
   /** The changes that make cron accept the file. */
   fixes: Array<Mend>;
@@ -98,8 +98,8 @@ export type CronJob = {
   /** An ID that survives edits to other lines: `2 backup` is the second job with the command `backup`. */
   id: string;
   /**
-   * A number that is unique in this analysis: the line, counted through all files. Further jobs on one line are numbered
-   * after their file's last line.
+   * A number that is unique in this analysis: the line number, counted across all files. Additional jobs on the same line
+   * are numbered after their file's last line.
    */
   key: number;
   /** The index in [`Analysis::files`]. */
@@ -110,21 +110,21 @@ export type CronJob = {
   schedule: string;
   /** The command, or the job's name. */
   command: string;
-  /** The user that it runs as. */
+  /** The user that the job runs as. */
   user: string | null;
-  /** Its own time zone. */
+  /** The job's own time zone, if it has one. */
   zone: string | null;
-  /** Whether it is suspended or disabled. */
+  /** Whether the job is suspended or disabled. */
   suspended: boolean;
   /** Whether no date matches, as with 30 February. */
   impossible: boolean;
-  /** What happens when its runs would overlap. */
+  /** What happens when the job's runs would overlap. */
   concurrency: ConcurrencyPolicy;
   /** Each start may be up to this many seconds later than shown. */
   max_delay_seconds: number;
-  /** The duration of a run. */
+  /** The duration of a run, in minutes. */
   minutes: number;
-  /** Starts in the week; unknown for `@reboot` and for an unknown zone. */
+  /** The number of starts in the week; `None` for `@reboot` and for an unknown zone. */
   starts: number | null;
   /** Starts in the week that are skipped because the job is still running. */
   skipped: number;
@@ -150,14 +150,14 @@ export type CronJobOptions = {
   shift: number | null;
 };
 
-/** The sentences for an analysis. Each list is parallel to the list of the same name there. */
+/** The translated text of an analysis. Each list is parallel to the list of the same name in the analysis. */
 export type CronMessages = { files: Array<FileMessages>; jobs: Array<JobMessages>; option_errors: Array<string> };
 
-/** What to analyze, and what the files do not say. */
+/** The analysis settings, including facts that the files do not contain. */
 export type CronOptions = {
-  /** The current time in Unix seconds. Next runs begin here, or with the week if one is set. */
+  /** The current time in Unix seconds. Next runs are listed from this time, or from the start of the week if one is set. */
   now: number;
-  /** The IANA time zone of the machine that runs the jobs. Default: UTC. A lookup may take "" for its local zone. */
+  /** The IANA time zone of the machine that runs the jobs. Default: UTC. A zone lookup may treat "" as its local zone. */
   zone: string | null;
   /** Any date of the week to analyze, as `YYYY-MM-DD`. Default: the week of `now`. */
   week: string | null;
@@ -167,7 +167,10 @@ export type CronOptions = {
   day: number | null;
   /** The ID of the scheduler, to override detection. */
   system: string | null;
-  /** Whether a user column precedes each command, as in `/etc/crontab`. */
+  /**
+   * Whether a user column precedes each command, as in `/etc/crontab`. An input named `etc/crontab` or `cron.d/NAME`
+   * always has one.
+   */
   has_user: boolean;
   /** Whether Debian's cron runs the file. Unlike cronie, it ignores `CRON_TZ`. */
   debian: boolean;
@@ -190,25 +193,25 @@ export type CronOptions = {
 /** How much a diagnostic matters, from least to most. */
 export type CronSeverity = 'note' | 'warning' | 'error';
 
-/** A crontab, read. */
+/** A parsed crontab, for display. */
 export type CrontabView = {
-  /** How many lines it has. */
+  /** The number of lines. */
   lines: number;
-  /** What cron starts, in the order of the lines. */
+  /** The jobs, in line order. */
   entries: Array<EntryView>;
-  /** Variables that are set. */
+  /** The variables that the file sets. */
   variables: Array<Variable>;
-  /** Zones whose offsets a week needs, each once. */
+  /** The distinct time zones whose offsets are needed to compute a week. */
   zones: Array<string>;
-  /** Lines that are wrong. */
+  /** The errors in individual lines. */
   faults: Array<Fault>;
   /** The scheduler that the file is for. */
   system: System;
-  /** What each cron does with the whole file; nothing where it is another scheduler's. */
+  /** How each cron implementation treats the file. Empty for another scheduler's file. */
   crons: Array<Acceptance>;
-  /** What it does that nobody meant. */
+  /** The likely mistakes in the file. */
   findings: Array<Finding>;
-  /** What is written anew in the file that is taken away, so that cron takes it. */
+  /** The automatic fixes that make cron accept the exported file. */
   mends: Array<Mend>;
 };
 
@@ -220,53 +223,53 @@ export type Date = {
   month: number;
   /** 1 to 31. */
   day: number;
-  /** 0 to 6, from Sunday. */
+  /** 0 (Sunday) to 6. */
   weekday: number;
 };
 
-/** A day of a week. */
+/** One day of the analyzed week. */
 export type DayView = {
-  /** Which it is. */
+  /** The date. */
   date: Date;
-  /** Its worst minute. */
+  /** The day's peak minute. */
   peak: Peak;
 };
 
-/** An entry as its line has it. */
+/** One job entry, for display. */
 export type EntryView = {
   /** The line, from 1. */
   line: number;
-  /** Its fields, or its nickname. */
+  /** The schedule's fields, or its nickname. */
   schedule: string;
-  /** It starts when the machine does, and at no minute that could be counted. */
+  /** Whether the job starts at boot (`@reboot`), so that it is not counted in the load. */
   is_at_reboot: boolean;
-  /** Its first field is one of seconds, which some schedulers have and cron has not. */
+  /** Whether the first field is seconds, which some schedulers support but cron does not. */
   has_seconds: boolean;
-  /** It never starts: none of its months has such a day. */
+  /** Whether no date matches, as with 30 February. */
   is_never: boolean;
-  /** The zone that `CRON_TZ` gives it; null for cron's own. */
+  /** The job's own time zone, as set by `CRON_TZ`; null for the machine's zone. */
   zone: string | null;
-  /** Whom it runs as, in the system's crontab. */
+  /** The user that the job runs as, in a system crontab. */
   user: string | null;
-  /** The command: plain text, never run. */
+  /** The command, as plain text. It is never executed. */
   command: string;
 };
 
-/** How much of a crontab is started. */
+/** How much of a crontab a cron implementation runs. */
 export type Extent = 'all' | 'rest' | 'nothing';
 
 /** The `detail` of the error that a failed analysis throws. */
 export type Failure = { code: string; file: string | null; line: number | null; messages: Translations };
 
-/** A line that cron would not start as it was meant. */
+/** An error in one line: cron would not run the line as intended. */
 export type Fault = {
   /** The line, from 1. */
   line: number;
-  /** Where the field begins, in bytes from 1; one past the line where it is missing. */
+  /** The column at which the field begins, in bytes from 1; one past the end of the line for a missing field. */
   column: number;
-  /** Which field it is. */
+  /** The field that has the error. */
   field: Field;
-  /** What is wrong with it. */
+  /** What is wrong with the field. */
   code: FaultCode;
 };
 
@@ -290,7 +293,7 @@ export type FaultCode =
   | 'needs_quotes'
   | 'interval';
 
-/** The parts of an entry, in the order in which they stand. */
+/** The part of a line that a fault refers to. */
 export type Field =
   | 'second'
   | 'minute'
@@ -304,18 +307,18 @@ export type Field =
   | 'variable'
   | 'year';
 
-/** The sentences for one input. */
+/** The translated text for one input file. */
 export type FileMessages = { system: string; diagnostics: Array<string>; fixes: Array<string> };
 
-/** A finding, and the lines that it is about. */
+/** A likely mistake, and the lines that have it. */
 export type Finding = {
-  /** What it is. */
+  /** The kind of mistake. */
   code: FindingCode;
-  /** Its lines in order, from 1. */
+  /** The line numbers, from 1, in ascending order. */
   lines: Array<number>;
 };
 
-/** What a crontab does that nobody meant. Cron says nothing of it. */
+/** A likely mistake in a crontab that is easy to overlook. */
 export type FindingCode =
   | 'wide_text'
   | 'one_line'
@@ -336,94 +339,94 @@ export type FindingCode =
   | 'either_day'
   | 'blank_in_command';
 
-/** A job in a person's hand, and the week as it is then. */
+/** A drag preview: the job at its new time, and the resulting load. */
 export type Held = {
-  /** By how many minutes it is moved: as far towards the hand as it can. */
+  /** The actual shift in minutes: the closest possible to the requested one. */
   by: number;
-  /** Its schedule there, as its line then has it. */
+  /** The job's schedule after the move. */
   schedule: string;
-  /** Why it is not where the hand is. */
+  /** Why the actual shift differs from the requested one. */
   obstacle: Obstacle | null;
-  /** When it runs. */
+  /** When the job runs after the move. */
   runs: Array<Run>;
-  /** Jobs whose order with it is another now. */
+  /** The pairs that include this job and whose order the move breaks. */
   parted: Array<Pair>;
-  /** The worst minute of the day that is looked at, as one of the week on the clock. */
+  /** The peak minute of the selected day, as a wall-clock minute of the week. */
   minute: number;
-  /** Its load. */
+  /** The load in that minute. */
   load: number;
-  /** How many minutes of the week have a load above the bound. */
+  /** The number of minutes in the week whose load exceeds the limit. */
   above: number;
 };
 
 /** A job's schedule in plain language, and notes on skipped or replaced runs. */
 export type JobMessages = { description: string; notes: Array<string> };
 
-/** A line of the crontab, as it is drawn. */
+/** A chart row for one line of the crontab. */
 export type Lane = {
   /** The line, from 1. */
   line: number;
-  /** All of it, as it stands. */
+  /** The full text of the line. */
   text: string;
-  /** When its job runs; nothing where it does not. */
+  /** When the line's job runs; empty if it does not run. */
   bars: Array<Run>;
-  /** Why nobody can move it. */
+  /** Why the job cannot be moved, if it cannot. */
   obstacle: Obstacle | null;
 };
 
-/** A job at a minute. */
+/** A job that is running in a peak minute. */
 export type Meeting = {
-  /** The line of its entry. */
+  /** The job's line. */
   line: number;
-  /** How often it runs at once. */
+  /** The number of concurrent runs of the job. */
   runs: number;
 };
 
-/** What was mended, and in which lines. */
+/** An automatic fix, and the lines that it changed. */
 export type Mend = {
-  /** What was done. */
+  /** The kind of fix. */
   code: MendCode;
-  /** The lines in order, from 1. */
+  /** The line numbers, from 1, in ascending order. */
   lines: Array<number>;
 };
 
-/** What was written anew so that cron takes the file. */
+/** A kind of automatic fix that makes cron accept the file. */
 export type MendCode = 'encoding' | 'line_ends' | 'newline' | 'empty_value' | 'look_alike' | 'dash' | 'remark';
 
-/** A job that moves. */
+/** A change to one job's schedule. */
 export type Move = {
-  /** The line of its entry. */
+  /** The job's line. */
   line: number;
-  /** Its schedule as it stands. */
+  /** The original schedule. */
   from: string;
-  /** Its schedule after it. */
+  /** The new schedule. */
   to: string;
-  /** By how many minutes; below 0 is earlier. */
+  /** The shift in minutes; negative is earlier. */
   by: number;
 };
 
-/** Why a job does not come to where a person moves it. */
+/** Why a job cannot be moved to the requested time. */
 export type Obstacle = 'pinned' | 'minute' | 'reboot' | 'never' | 'unplaced' | 'ignored' | 'rhythm' | 'hour' | 'day';
 
-/** Two jobs that followed each other, and do no more. */
+/** Two jobs whose original or declared order is broken. */
 export type Pair = {
-  /** The line of the job that started first. */
+  /** The line of the job that should come first. */
   first: number;
-  /** The line of the one that followed it. */
+  /** The line of the job that should follow it. */
   second: number;
 };
 
-/** A worst minute, the first of equals. */
+/** The minute with the highest load; the earliest one if several are equal. */
 export type Peak = {
-  /** The minute of the week on the clock: 0 to 10,079. */
+  /** The wall-clock minute of the week: 0 to 10,079. */
   minute: number;
-  /** The weights of all that runs in it. */
+  /** The total weight of all runs in that minute. */
   load: number;
-  /** Which jobs meet in it. */
+  /** The jobs that are running in that minute. */
   jobs: Array<Meeting>;
 };
 
-/** The week while a job is being dragged. */
+/** A preview of the week's load while a job is being dragged. */
 export type Preview = {
   key: number;
   held: Held;
@@ -433,7 +436,7 @@ export type Preview = {
 
 /** New start times, and their effect. */
 export type Proposal = {
-  /** The moves. Its `bytes` are empty: use `files`. */
+  /** The moves. [`Spread::bytes`] is empty here: use `files`. */
   spread: Spread;
   /** The load of the rewritten files. */
   week: WeekView;
@@ -441,10 +444,10 @@ export type Proposal = {
   lanes: Array<Lane>;
 };
 
-/** Why a job is not moved, whatever it would help. */
+/** Why spreading cannot move a job. */
 export type Reason = 'pinned' | 'minute';
 
-/** Why nothing is answered. */
+/** The error that rejects a whole crontab or request. */
 export type Refusal =
   | 'too_long'
   | 'too_many_lines'
@@ -456,111 +459,111 @@ export type Refusal =
   | 'no_order'
   | 'order_out_of_reach';
 
-/** Minutes of the clock in which a job runs. */
+/** A span of wall-clock minutes in which a job is running. */
 export type Run = {
-  /** The first, as a minute of the week. */
+  /** The first minute, counted from the start of the week. */
   from: number;
-  /** The first after it. */
+  /** The end minute, exclusive. */
   to: number;
-  /** How often it runs at once. */
+  /** The number of concurrent runs of the job. */
   runs: number;
 };
 
 /** A scheduled start. */
 export type RunTime = {
-  /** Unix time. */
+  /** The start time, in Unix seconds. */
   second: number;
   /** The machine's offset from UTC at that time, in seconds. */
   offset: number;
 };
 
-/** A crontab whose jobs do not meet as they did. It answers for the week that was asked about, not for every other. */
+/** The result of moving jobs to reduce their overlap. The loads apply only to the analyzed week. */
 export type Spread = {
-  /** The worst load before. */
+  /** The peak load before the moves. */
   before: number;
-  /** The worst load after: the bound or less, or else the least that was found within reach. */
+  /** The peak load after the moves. If spreading cannot meet the limit, this is the lowest peak that it found. */
   after: number;
-  /** No minute is above the bound. */
+  /** Whether every minute is within the load limit. */
   is_reached: boolean;
-  /** Every other way was ruled out: no lower peak can be reached where the bound is not, and none with less moving. */
+  /** Whether the result is proven optimal: no smaller total shift is as good and, if the limit is missed, no peak is lower. */
   is_proven: boolean;
-  /** By how many minutes jobs move, in all. */
+  /** The total shift of all jobs, in minutes. */
   minutes: number;
-  /** What moves, in the order of the lines. */
+  /** The moves, in line order. */
   moves: Array<Move>;
-  /** What was not asked to. */
+  /** The jobs that spreading could not move. */
   stays: Array<Stay>;
-  /** Jobs that followed each other and do no more, at most 500 pairs; none unless somebody said that they may. */
+  /** The pairs of jobs whose order changed, at most 500. By default, spreading changes none. */
   swapped: Array<Pair>;
-  /** How many such pairs there are. */
+  /** The total number of pairs whose order changed. */
   swaps: number;
-  /** What else was written anew, so that cron takes the file. */
+  /** The automatic fixes that were also applied, so that cron accepts the file. */
   mends: Array<Mend>;
 };
 
 /** How often a job starts in a week. */
 export type Starts = {
-  /** The line of its entry. */
+  /** The job's line. */
   line: number;
-  /** How many starts the week has. */
+  /** The number of starts in the week. */
   count: number;
-  /** The first of them, as a minute of the week on the clock; null where there is none. */
+  /** The first start, as a wall-clock minute of the week; null if there is none. */
   first: number | null;
 };
 
-/** A job that was not asked to move. */
+/** A job that spreading cannot move. */
 export type Stay = {
-  /** The line of its entry. */
+  /** The job's line. */
   line: number;
-  /** Why. */
+  /** Why the job cannot be moved. */
   reason: Reason;
 };
 
-/** A scheduler whose files are read here. */
+/** A scheduler whose files this crate can parse. */
 export type System = 'cron' | 'kubernetes' | 'github' | 'systemd' | 'eventbridge' | 'quartz' | 'spring' | 'jenkins';
 
 /**
- * A job that is not started as it says, because a clock is changed in this week. Jobs that start in every hour by the
- * clock keep their rhythm through whole hours and are not among them.
+ * A job whose starts are affected by a clock change (DST) in this week. An hourly job is not reported if its real interval
+ * stays the same.
  */
 export type Touched = {
-  /** The line of its entry. */
+  /** The job's line. */
   line: number;
-  /** Starts that the clock jumps over and that do not happen. */
+  /** The number of starts that are lost because the clock skips their time. */
   skipped: number;
-  /** Starts that the clock jumps over and that happen together, right after the jump. */
+  /** The number of starts whose time is skipped and that run right after the change instead. */
   moved: number;
-  /** Starts that happen twice. */
+  /** The number of starts that run twice because their time repeats. */
   twice: number;
 };
 
 /** One sentence in each language. */
 export type Translations = { en: string; th: string };
 
-/** A variable that a line sets for the jobs after it. */
+/** An environment variable that a line sets for the jobs after it. */
 export type Variable = {
   /** The line, from 1. */
   line: number;
-  /** Its name. `CRON_TZ` moves the jobs after it to another zone; `TZ` is for their commands alone and moves none. */
+  /** The name. `CRON_TZ` sets the time zone of the following schedules; `TZ` affects only their commands. */
   name: string;
-  /** Its value, without quotes. */
+  /** The value, without quotes. */
   value: string;
 };
 
 /** A week's load. */
 export type WeekView = {
-  /** The load of each minute on the clock: seven days of 1,440, from midnight of the first. */
+  /** The load of each wall-clock minute: seven days of 1,440 minutes, from midnight of the first day. */
   minutes: Array<number>;
-  /** The worst minute. */
+  /** The week's peak minute. */
   peak: Peak;
-  /** Each day. */
+  /** The seven days, in order. */
   days: Array<DayView>;
   /** How often each job starts. */
   starts: Array<Starts>;
-  /** How many minutes have a load above the bound. */
+  /** The number of minutes whose load exceeds the limit. */
   above: number;
-  /** Jobs that a clock change touches. */
+  /** The jobs that a clock change affects. */
   touched: Array<Touched>;
-  /** Lines of jobs that are not counted: the offsets of their zone are not known. */
+  /** The lines of jobs that are not counted because their time zone is unknown. */
   unplaced: Array<number>;
 };

@@ -1,21 +1,21 @@
 // What the core sends of `delivery`. `cargo xtask types` writes this file from the Rust types.
 import type { MomentPlace } from './machine.ts';
 
-/** What one message was meant to do, and what it did. */
+/** The ledger entry of one message: its expected and actual side effects. */
 export type Account = {
-  /** Effects that are meant: none for a message that cannot be read. */
+  /** The expected number of side effects: 0 for a poison message, otherwise 1. */
   expected: number;
-  /** Effects that count: setting twice is one. */
+  /** The actual number of side effects. Setting the same balance twice counts once. */
   effects: number;
-  /** Dead letters that are meant. */
+  /** The expected number of DLQ entries: 1 for a poison message, otherwise 0. */
   expected_dead_letters: number;
-  /** Dead letters. */
+  /** The actual number of DLQ entries. */
   dead_letters: number;
-  /** Deliveries that were known and swallowed. */
+  /** The number of duplicates that were detected and skipped. */
   swallowed: number;
-  /** Keys that are stored. */
+  /** The number of stored idempotency keys. */
   keys: number;
-  /** It waits, and is not done with. */
+  /** The message is not acknowledged yet. */
   is_waiting: boolean;
 };
 
@@ -39,7 +39,7 @@ export const agents = [
 
 export type AgentName = (typeof agents)[number];
 
-/** What an action came to. */
+/** The result of an action. */
 export type Answer =
   | { did: Step }
   | 'swallowed'
@@ -53,75 +53,72 @@ export type Answer =
   | 'reworded'
   | { refused: Refusal };
 
-/** What a bracket holds together. */
+/** The scope of a transaction. */
 export type Bracket = 'database' | 'broker';
 
-/** What every run comes to under one fault model. */
+/** A matrix cell: the possible verdicts of one strategy under one fault model. */
 export type Cell = {
-  /** What the world may do. */
+  /** The fault model. */
   turn: FaultModel;
-  /**
-   * The shortest run to each verdict that some run with the fault comes to, the worst first; what is not here never
-   * happens. None where the fault itself cannot happen.
-   */
+  /** The shortest run to each verdict that is reachable with the fault, the worst first. Empty if the fault cannot happen. */
   runs: Array<Run>;
-  /** States that were tried. */
+  /** The number of states that the model checker visited. */
   states: number;
 };
 
-/** One place in a picture of a consumer's steps. */
+/** One column in the diagram of a consumer's steps. */
 export type Column = {
-  /** Its first step, counted over those with a message and those of giving it up. */
+  /** The index of the column's first step in `Strategy::all_steps`. */
   first: number;
-  /** Its steps: one, or a whole transaction. */
+  /** The column's steps: a single step, or a whole transaction. */
   steps: Array<Step>;
 };
 
-/** The lab at a moment. */
+/** A strategy and its current state. */
 export type DeliveryView = {
   /** The strategy's name. */
   name: StrategyName;
-  /** The strategy as a link writes it. */
+  /** The strategy in link encoding. */
   strategy: string;
-  /** Its steps. */
+  /** The steps that process a message. */
   steps: Array<StepCode>;
-  /** Its steps when the receive budget is used up. */
+  /** The steps that run once retries are exhausted. */
   give_up: Array<StepCode>;
-  /** What its brackets hold together. */
+  /** The scope of the strategy's transactions. */
   bracket: Bracket;
-  /** What a message does. */
+  /** The side effect of each message. */
   effect: Effect;
-  /** What tells messages apart. */
+  /** The source of the idempotency key. */
   key: Key;
-  /** How long keys are kept. */
+  /** How long idempotency keys are stored. */
   retention: Retention;
-  /** Which step is next, counted over both lists; null where nothing is left to do. */
+  /** The index of the next step in `steps` followed by `give_up`; null if nothing is left to do. */
   next: number | null;
-  /** What a crash wipes. */
+  /** The in-memory state, which a crash erases. */
   volatile: Volatile;
-  /** Each message. */
+  /** The messages, in the order in which they were sent. */
   messages: Array<MessageView>;
   /** The second message overtook the first. */
   is_swapped: boolean;
-  /** What was meant and what is so. */
+  /** The expected and actual side effects. */
   ledger: Ledger;
-  /** What can be done here, as a link writes it. */
+  /** The available actions, in link encoding. */
   actions: Array<string>;
 };
 
-/** What a message does. */
+/** The side effect of a message. */
 export type Effect =
   | 'increment'
   | 'set'
   | 'guarded_set'
   | {
     charge: {
-      /** Whether the provider swallows what comes with a key that it knows. */
+      /** Whether the call carries an idempotency key, which the provider uses to ignore duplicates. */
       is_keyed: boolean;
     };
   };
 
-/** How a run ends, and of what that is said. */
+/** A run's verdict, refined by the kind of side effect that went wrong. */
 export type Ending =
   | 'open'
   | 'once'
@@ -136,7 +133,7 @@ export type Ending =
   | 'held'
   | 'unapproved';
 
-/** Which fault the world may cause, once. */
+/** The fault that the model checker injects, once per run. */
 export type FaultModel =
   | 'none'
   | { crash_before: number }
@@ -147,88 +144,88 @@ export type FaultModel =
   | 'reword'
   | { reword_and_crash_before: number };
 
-/** What an open bracket holds back. */
+/** The uncommitted writes of an open transaction. */
 export type Held = {
-  /** The key. */
+  /** The idempotency key. */
   key: boolean;
-  /** The effect. */
+  /** The side effect. */
   effect: boolean;
-  /** An entry among the dead letters. */
+  /** A DLQ entry. */
   dead_letter: boolean;
-  /** That the message is done with. */
+  /** The acknowledgement or stored offset. */
   done: boolean;
 };
 
-/** Something that happens outside the consumer's memory: money, a dead letter, or a notice to an agent's customer. */
+/** A side effect: a payment, a dead letter, or an agent's notification to the customer. */
 export type Item = {
-  /** Money in the smallest unit; null for what is no money. */
+  /** The amount in minor currency units; null if the side effect is not a payment. */
   amount: number | null;
-  /** What became of it. */
+  /** Whether the side effect is missing, done or a duplicate. */
   outcome: Outcome;
 };
 
-/** What a death leaves of an agent's run, besides what happened outside. */
+/** A record of an agent run that survives a crash, other than its side effects. */
 export type Kept = 'refund' | 'notice' | 'note' | 'yes' | 'spent_yes' | 'key';
 
-/** What tells one message from another. */
+/** The source of the idempotency key. */
 export type Key = 'event' | 'broker' | 'random' | 'timestamp' | 'arguments';
 
-/** All of it, in money too. */
+/** The expected and actual results of a run, per message and as a balance. */
 export type Ledger = {
-  /** Of each message; of an agent's run the refund's, then that of telling the customer, where that is meant. */
+  /** One entry per message. An agent run has one for the refund, then one for the notification if it is expected. */
   accounts: Array<Account>;
-  /** What the account should hold when all is done, in the smallest unit. */
+  /** The expected final balance, in minor currency units. */
   expected_balance: number;
-  /** What it holds. */
+  /** The actual balance. */
   balance: number;
-  /** How the run stands. */
+  /** The outcome so far. */
   verdict: Verdict;
 };
 
-/** A message, as the broker has it. */
+/** A message, as the broker sees it. */
 export type Letter = {
-  /** Where it is. */
+  /** The message's status. */
   place: Place;
-  /** No try of it succeeds. */
+  /** Whether this is a poison message, which fails on every attempt. */
   is_poison: boolean;
 };
 
-/** A message: what it is, and what became of it. */
+/** A message and its failure count. */
 export type MessageView = {
-  /** Money in the smallest unit. */
+  /** The amount in minor currency units. */
   amount: number;
-  /** No try of it succeeds. */
+  /** Whether this is a poison message, which fails on every attempt. */
   is_poison: boolean;
-  /** Tries that failed. */
+  /** The number of failed attempts. */
   failures: number;
 };
 
-/** One moment of a session, for a timeline. */
+/** One state in a session's history, for the timeline. */
 export type MomentView = {
-  /** Its number; 0 is the start. */
+  /** The state's number; 0 is the initial state. */
   number: number;
-  /** The moment before; null for the start. */
+  /** The previous state's number; null for the initial state. */
   from: number | null;
-  /** What led here, as a link writes it; null for the start. */
+  /** The action that led here, in link encoding; null for the initial state. */
   action: string | null;
-  /** What that came to; null for the start. */
+  /** That action's result; null for the initial state. */
   answer: Answer | null;
-  /** Where it lies as seen from the present moment. */
+  /** The state's position in the history, relative to the current state. */
   place: MomentPlace;
 };
 
-/** What became of one thing that was meant to happen, or that happened besides. */
+/** The status of one expected or duplicate side effect. */
 export type Outcome = 'missing' | 'there' | 'extra';
 
 /** Two workers, and the state that they share. */
 export type OverlapView = {
   /** The name of the strategy that the steps are based on. */
   name: StrategyName;
-  /** The strategy as a link writes it. */
+  /** The strategy in link encoding. */
   strategy: string;
   /** The steps of both workers, followed by those that run when retries are exhausted. */
   steps: Array<StepCode>;
-  /** The index of the first of the latter. */
+  /** The index in `steps` of the first step that runs when retries are exhausted. */
   give_up_at: number;
   /** The table of processed IDs, with the unique key that the results depend on; null if no step uses it. */
   schema: string | null;
@@ -248,21 +245,21 @@ export type OverlapView = {
   previous: string | null;
 };
 
-/** Where a message is for the broker. */
+/** A message's status at the broker. */
 export type Place = 'waiting' | 'taken' | 'done' | 'held';
 
-/** How a run could end, for a prediction. */
+/** One option in a prediction of how the run will end. */
 export type ProspectView = {
   /** The verdict. */
   verdict: Verdict;
-  /** Whether it will. */
+  /** Whether the run will end with this verdict. */
   right: boolean;
 };
 
-/** Why nothing changed. */
+/** Why an action was refused. */
 export type Refusal = 'nothing_left' | 'idle' | 'not_done' | 'expired' | 'enough' | 'not_here' | 'unworded';
 
-/** How long stored keys are kept. */
+/** How long idempotency keys are stored. */
 export type Retention = 'covers' | 'too_short';
 
 export type RowName =
@@ -305,77 +302,77 @@ export type RowName =
   | 'note-then-skip'
   | 'call-written-first';
 
-/** A shortest run. */
+/** The shortest run to a verdict. */
 export type Run = {
-  /** What it comes to. */
+  /** The verdict that the run reaches. */
   verdict: Verdict;
-  /** How many actions it has. */
+  /** The number of actions in the run. */
   length: number;
-  /** The link that plays it. */
+  /** The link that replays the run. */
   link: string;
 };
 
-/** A run: its steps side by side, and its moments. */
+/** The diagram of a run: the steps as columns, and the frames in order. */
 export type RunView = {
   /** The strategy's name. */
   name: StrategyName;
-  /** The steps are another order than the strategy's. */
+  /** The steps are a custom order, not the named strategy's. */
   is_own: boolean;
-  /** The link to its last moment; null when it would be too long. */
+  /** The link to the last state; null if it would be too long. */
   link: string | null;
-  /** Its steps. */
+  /** The steps, grouped into columns. */
   columns: Array<Column>;
-  /** Its moments, from the start. */
+  /** The frames, from the initial state on. */
   scenes: Array<Scene>;
-  /** The moment before the first thing that was no step of the consumer; the last one where there was none. */
+  /** The index of the frame before the first fault, or of the last frame if there was no fault. */
   calm: number;
 };
 
-/** What a picture shows of one moment. */
+/** One frame of the diagram: the state after an action. */
 export type Scene = {
-  /** What led here; null at the start. */
+  /** The result of the action that led here; null at the start. */
   answer: Answer | null;
-  /** Each message. */
+  /** The messages at the broker. */
   letters: Array<Letter>;
-  /** How often the broker has sent a message. */
+  /** The number of deliveries so far. */
   sent: number;
   /** The message in the consumer's memory, counted from 1; 0 is none. */
   hand: number;
-  /** The column that is next for it. */
+  /** The index of the consumer's next column. */
   next: number;
-  /** The words that an agent's model has for the refund: 0 none, 1 its first, 2 others. */
+  /** The refund arguments that an agent's model returned: 0 none, 1 the original ones, 2 changed ones. */
   wording: number;
-  /** The column before which the process died last; null where it has not. */
+  /** The column before which the process last crashed; null if it has not crashed. */
   died_before: number | null;
-  /** Ids on the disk. */
+  /** The number of stored message IDs. */
   ids: number;
-  /** What is kept of an agent's run; empty for a consumer of messages. */
+  /** The durable records of an agent run; empty for a consumer. */
   kept: Array<Kept>;
-  /** A message was known by its id, and therefore took effect no second time. */
+  /** A duplicate was detected and skipped, so its side effect did not happen twice. */
   has_skipped: boolean;
-  /** What happened, and what is still missing. */
+  /** The side effects that happened, and those that are still missing. */
   items: Array<Item>;
-  /** What the account holds, in the smallest unit. */
+  /** The account balance, in minor currency units. */
   balance: number;
-  /** What it should hold in the end. */
+  /** The expected final balance. */
   expected_balance: number;
-  /** How the run stands. */
+  /** The outcome so far. */
   verdict: Verdict;
-  /** The same, and what it is said of. */
+  /** The verdict, refined by the kind of side effect that went wrong. */
   ending: Ending;
 };
 
-/** All that a screen shows of the present moment. */
+/** Everything that the page shows for the current state. */
 export type ScreenView = {
-  /** What the last action came to; null when somebody went to this moment. */
+  /** The last action's result; null if the state was reached by navigation. */
   answer: Answer | null;
-  /** The lab. */
+  /** The strategy and its current state. */
   view: DeliveryView;
-  /** The way from the start to here, as a picture shows it. */
+  /** The diagram of the run from the start to this state. */
   run: RunView;
-  /** Every moment, in the order in which they were made. */
+  /** Every state in the history, in creation order. */
   moments: Array<MomentView>;
-  /** The link to this moment; null when it would be too long. */
+  /** The link to this state; null if it would be too long. */
   link: string | null;
 };
 
@@ -400,14 +397,14 @@ export const steps = [
   'spend',
 ] as const;
 
-/** A micro-step of a consumer; the process may die before and after each. */
+/** One atomic step of a consumer. The process can crash before or after any step. */
 export type Step = (typeof steps)[number];
 
-/** A step of a consumer, and the code that it stands for. */
+/** A consumer's step, with the code shown for it. */
 export type StepCode = {
-  /** Which it is. */
+  /** The step. */
   step: Step;
-  /** In code. */
+  /** The step as SQL or pseudocode. */
   code: string;
 };
 
@@ -425,7 +422,7 @@ export type StepResult =
   | 'asked'
   | 'held';
 
-/** Why a run was stopped: the code that the gate of a redrive has for the same. */
+/** Why a run was stopped. The codes are those that the redrive gates use for the same reasons. */
 export type Stop = 'unknown_effect' | 'body_changed' | 'approval_required';
 
 export type StrategyName =
@@ -475,51 +472,51 @@ export type TracedStep = {
   at: number;
   /** The message that the worker was processing, counted from 1. */
   message: number;
-  /** Its result. */
+  /** The step's result. */
   result: StepResult;
 };
 
-/** How a run stands. */
+/** The outcome of a run so far. */
 export type Verdict = 'running' | 'exact' | 'lost' | 'doubled' | 'stuck' | 'held' | 'unapproved';
 
-/** What a crash wipes. */
+/** The consumer's in-memory state, which a crash erases. */
 export type Volatile = {
-  /** The next step. */
+  /** The index of the next step. */
   at: number;
-  /** The message in hand, counted from 1; 0 is none. */
+  /** The message being processed, counted from 1; 0 is none. */
   hand: number;
-  /** A bracket is open. */
+  /** A transaction is open. */
   is_open: boolean;
-  /** What the open bracket holds back. */
+  /** The uncommitted writes of the open transaction. */
   held: Held;
-  /** Results of an agent's calls that are in hand: bit 0 the refund's, bit 1 that of telling the customer. */
+  /** The agent's tool results in memory: bit 0 is the refund's, bit 1 the notification's. */
   results: number;
-  /** The model's words for the refund: 0 none, 1 the first, 2 others. */
+  /** The refund arguments that the model returned: 0 none, 1 the original ones, 2 changed ones. */
   words: number;
 };
 
-/** How often a world may do each thing, whenever it likes. */
+/** A fault budget: which faults may happen and how often, at any point in a run. */
 export type Within = {
-  /** Deaths of the process: 0 to 3. */
+  /** The maximum number of crashes: 0 to 3. */
   crashes?: number;
-  /** Deliveries of what was done with, by the broker or redriven: 0 to 3. */
+  /** The maximum number of redeliveries and redrives of acknowledged messages: 0 to 3. */
   repeats?: number;
-  /** Whether a message may be sent back with another broker id; it counts among the repeats. */
+  /** Whether a message may be redriven with a new broker ID. A redrive counts against `repeats`. */
   redrives?: boolean;
-  /** Whether the stored keys may be forgotten. */
+  /** Whether the stored idempotency keys may expire. */
   forgets?: boolean;
   /** Whether the second message may overtake the first. */
   swaps?: boolean;
-  /** Whether the model may word the same call otherwise. */
+  /** Whether the model may return different arguments for the same call. */
   rewords?: boolean;
 };
 
 /** Whether a worker can take a step, or why not. */
 export type WorkerStatus = 'ready' | 'waits_for_id' | 'waits_for_row' | 'waits_for_offset' | 'no_message' | 'finished';
 
-/** One worker. */
+/** The status of one worker. */
 export type WorkerView = {
-  /** Whether it can take a step. */
+  /** Whether the worker can take a step. */
   status: WorkerStatus;
   /** The message that it is processing, counted from 1; 0 is none. */
   message: number;

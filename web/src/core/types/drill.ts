@@ -66,7 +66,7 @@ export type Basis =
   | 'checkpoint_had_writes'
   | 'run_unfinished';
 
-/** What the learner is told at the start. */
+/** The briefing that the learner sees at the start of a drill. */
 export type Brief = {
   /** The version of the drill's rules. */
   version: number;
@@ -191,9 +191,9 @@ export type DrillId =
 
 /** A screen, with the result of the action that led to it. */
 export type DrillView = {
-  /** The run as it is now. */
+  /** The run's current screen. */
   screen: Screen;
-  /** Why the action changed nothing. */
+  /** Why the action was refused, if it was. */
   refusal: Refusal | null;
   /** The completion code of a run that passed and is not practice. */
   code: string | null;
@@ -235,7 +235,7 @@ export type FindingCase = {
   archive_reason: ArchiveReason | null;
   /** The evidence that the learner had. */
   basis: Basis;
-  /** They came to no harm, but that evidence could not show it: a lucky guess. */
+  /** Whether this was a lucky guess: no operation was harmed, but the learner's evidence did not rule out harm. */
   is_guess: boolean;
   /** What to do instead from the replay's start, in order. */
   advice: Array<Advice>;
@@ -245,7 +245,7 @@ export type FindingCase = {
   replay_time: string;
 };
 
-/** What went wrong, most serious first. From `CanaryFailure` on they are remarks, and cost nothing. */
+/** What went wrong, most serious first. `CanaryFailure` and later kinds are only remarks, with no penalty. */
 export type FindingKind =
   | 'duplicated'
   | 'ran_superseded'
@@ -268,7 +268,7 @@ export type FindingKind =
 
 /** One harmed operation, with the records that show the harm. */
 export type HarmExample = {
-  /** One of the first four kinds. */
+  /** The kind of harm: one of the first four variants of [`FindingKind`]. */
   harm: FindingKind;
   /** The message type, or the agent's tool. */
   effect: string;
@@ -290,7 +290,7 @@ export type HarmExample = {
 export type Post = {
   /** The time of day. */
   time: string;
-  /** What it says, and thereby who posts it. */
+  /** The post's topic, which also determines its author. */
   topic: Topic;
 };
 
@@ -302,7 +302,7 @@ export type Score = {
   minutes_to_stop: number | null;
   /**
    * The mean minutes from the alert to recovery, for the recoverable operations of the backlog; none if none was recovered.
-   * One that was missed counts as 12 hours, unless its failure was excused.
+   * An operation that was not recovered counts as 12 hours, unless its failure was excused.
    */
   minutes_waited: number | null;
   /** The operations that were duplicated, lost or run when no longer wanted. */

@@ -3,7 +3,7 @@ import type { InterventionName, Parameter, Scene } from './flow.ts';
 import type { Distractor, Submission } from './levels.ts';
 import type { Outside } from './outside.ts';
 
-/** A figure of a run. Times are milliseconds. */
+/** A metric of a simulation run. Times are in milliseconds. */
 export type Figure =
   | 'done'
   | 'lost'
@@ -22,56 +22,59 @@ export type Figure =
   | 'unseen'
   | 'unseen_max';
 
-/** Something that must be true of a submission. */
+/** A condition that a submission must meet. */
 export type Goal = { at_most: [Figure, number] } | { at_least: [Figure, number] } | { says: [string, string] };
 
-/** How a submission stands to a level. */
+/** The result of grading a submission. */
 export type Grade = {
-  /** Whether it solves the level. */
+  /** Whether the submission solves the exercise. */
   passed: boolean;
-  /** Of each goal whether it is met. */
+  /** For each goal, whether it is met. */
   goals: Array<boolean>;
-  /** Of each goal its figure in each run; absent where it did not come to be. */
+  /** For each goal, the value of its metric in each run; `None` where the metric has no value. */
   measured: Array<Array<number | null>>;
-  /** Settings that were changed, and interventions; of a choice, the jobs. */
+  /** The number of changed settings plus interventions; in a [`Kind::Choose`] exercise, the number of jobs. */
   used: number;
-  /** Why it counts for nothing, if it does. */
+  /** Why the submission was rejected without grading, if it was. */
   outside: Outside | null;
-  /** The explanation that a wrong way deserves. */
+  /** The key of the explanation for a wrong answer. */
   distractor: string | null;
 };
 
-/** What a learner does in a level. */
+/** The learner's task in an exercise. */
 export type Kind = 'run' | 'choose';
 
-/** A level as its file in `web/levels/flow/` says it; `web/levels/README.md` documents each member. */
+/** An exercise as its file in `web/levels/flow/` defines it; `web/levels/README.md` documents each field. */
 export type Level = {
-  /** Counts up whenever a code of before may no longer be right. */
+  /** Incremented when existing completion codes may no longer be correct. */
   version: number;
-  /** What is done. */
+  /** The learner's task. */
   kind: Kind;
-  /** The scene whose world it begins in, without its interventions. */
+  /** The name of the starting scenario. Its interventions are not applied. */
   scene?: Scene;
-  /** What is set otherwise than in that scene. */
+  /** Overrides of the scenario's settings, as parameter codes and values. */
   set?: Array<[Parameter, number]>;
-  /** The seeds whose runs are judged. */
+  /** The random seeds of the graded runs. */
   seeds?: Array<number>;
-  /** The settings that may be changed, each with the largest number that it may have. */
+  /** The settings that the learner may change, each with its maximum value. */
   settings?: Array<[Parameter, number]>;
-  /** What may be done in the run, each with the largest first number that it may have. */
+  /** The allowed interventions, each with the maximum value of its first argument. */
   deeds?: Array<[InterventionName, number]>;
-  /** The time from which something may be done, in milliseconds. */
+  /** The earliest time for an intervention, in milliseconds. */
   from?: number;
-  /** The jobs of a choice, by name. */
+  /** The names of the jobs in a [`Kind::Choose`] exercise. */
   jobs?: Array<string>;
-  /** What must be true; all of it. */
+  /** The goals, all of which must be met. */
   goal: Array<Goal>;
-  /** The fewest changed settings and interventions that reach it; of a choice, the jobs. */
+  /** The fewest changed settings plus interventions that solve the exercise; for [`Kind::Choose`], the number of jobs. */
   par: number;
-  /** How many hints there are. */
+  /** The number of hints. */
   hints: number;
-  /** Wrong ways, each with an explanation of its own. */
+  /** Wrong answers, each with its own explanation. */
   distractors: Array<Distractor<Goal>>;
-  /** One right way, as a link writes it: the interventions in `steps`, the changed settings in `said`. Of a choice, a letter a job. */
+  /**
+   * A reference solution in link syntax: the interventions in `steps`, and the changed settings in `said`.
+   * For [`Kind::Choose`], `said` has one character per job.
+   */
   solution: Submission;
 };

@@ -1,17 +1,17 @@
 // What the core sends of `flow`. `cargo xtask types` writes this file from the Rust types.
 import type { HoldReason } from './lifecycle.ts';
 
-/** What an alert is worth, told by a run in which it would have rung. */
+/** How well an alert would have worked in a run. */
 export type Alarms = {
-  /** From when until when it rang, in milliseconds of the run. */
+  /** The time ranges in which the alert fired, in milliseconds from the start. */
   rang: Array<[number, number]>;
-  /** From when until when the promise was broken. */
+  /** The time ranges in which the SLO was breached, in milliseconds from the start. */
   broken: Array<[number, number]>;
-  /** Alarms that nobody needed. */
+  /** Alarms that overlap no breach. */
   false_alarms: number;
-  /** Broken promises that were told after they had begun. */
+  /** Breaches that began before their alarm fired. */
   late: number;
-  /** Broken promises that were never told. */
+  /** Breaches for which no alarm fired. */
   missed: number;
 };
 
@@ -25,33 +25,33 @@ export type AlertFrame = {
   reviewed: number;
 };
 
-/** What there is: the names of all scenes, all settings, and all series in their order. */
+/** The names of all scenes, all parameters, and all time series in index order. */
 export type Catalogue = [Array<Scene>, Array<ParameterView>, Array<Series>];
 
-/** Why the last try of a message came to nothing. */
+/** Why a message's last attempt failed. */
 export type Cause = 'none' | 'poison' | 'outage' | 'overload' | 'failure' | 'unacknowledged';
 
-/** How many messages are in each state; together they are those that were produced. */
+/** The number of messages in each state. The states add up to `produced`. */
 export type Census = {
-  /** Produced so far, with the dead letters of the start. */
+  /** Produced so far, including the initial dead letters. */
   produced: number;
   /** Waiting to be received. */
   waiting: number;
-  /** Waiting for their next try. */
+  /** In the delay queue, waiting for their next attempt. */
   delayed: number;
-  /** Being handled. */
+  /** Received and not yet finished. */
   in_flight: number;
-  /** Handled. */
+  /** Processed successfully. */
   done: number;
   /** In the dead-letter queue. */
   dead: number;
-  /** Acknowledged without being handled, since they were of no use any more. */
+  /** Acknowledged without processing, because they outlived their TTL. */
   expired: number;
-  /** Gone without being handled. */
+  /** Deleted or acknowledged before they were processed successfully. */
   lost: number;
 };
 
-/** Something that stays as it is for a while: the frames from which on it is otherwise. */
+/** A value that rarely changes, stored as the frame and the new value of each change. */
 export type Changes<T> = Array<[number, T]>;
 
 export type Choice =
@@ -74,82 +74,82 @@ export type Choice =
   | 'in_place'
   | 'delay_queue';
 
-/** The letters of one redrive. */
+/** The outcome of one bulk redrive. */
 export type CrossingView = {
-  /** Letters that were to be sent. */
+  /** Dead letters that were evaluated: held or redriven. */
   letters: number;
-  /** Those that a gate held. */
+  /** Dead letters that were held back, by gate. */
   held: Array<HeldView>;
-  /** Those that were sent. */
+  /** Dead letters that were redriven. */
   redriven: number;
-  /** Those of them that died again. */
+  /** Redriven messages that returned to the DLQ. */
   failed: number;
-  /** Those of them that were done. */
+  /** Redriven messages that did not return to the DLQ. */
   done: number;
 };
 
-/** What a run shows, but for its series. */
+/** A run's metrics, without its time series. */
 export type FiguresView = {
   /** Microseconds from the start. */
   now: number;
   /** The length of the run, in microseconds. */
   length: number;
-  /** Events that happened. */
+  /** The number of events processed. */
   events: number;
-  /** In all. */
+  /** Totals since the start of the run. */
   totals: Totals;
-  /** Where the messages are. */
+  /** The number of messages in each state. */
   census: Census;
-  /** How long a column of a series is, in microseconds. */
+  /** The width of a time bucket, in microseconds. */
   column: number;
-  /** Waits until a message was first received. */
+  /** The time from producing a message to its first delivery. */
   waits: SpreadView;
-  /** Ages of what was done. */
+  /** End-to-end latency: the time from producing a message to finishing it. */
   ages: SpreadView;
-  /** Ages of what was produced after dead letters began to be sent. */
+  /** End-to-end latency of the messages produced after the first redrive started. */
   ages_beside_redrive: SpreadView;
-  /** How long dead letters lay unseen. */
+  /** How long dead letters waited for review. */
   unseen: SpreadView;
-  /** Differs when any figure does. */
+  /** A hash of all the metrics, for comparing runs. */
   digest: string;
 };
 
-/** The scene as it stands. */
+/** The current state of the lab. */
 export type FlowView = {
-  /** Its name. */
+  /** The scene's name. */
   scene: Scene;
-  /** Whether its settings are those with which it is shipped, so that its texts say what is seen. */
+  /** Whether the scene has its original settings, so that its text still describes the run. */
   is_shipped: boolean;
   /** The seed. */
   seed: number;
   /** Every setting. */
   settings: Array<SetView>;
-  /** The same as a text that can be kept and read again. */
+  /** The settings as text that can be saved and parsed again. */
   scenario: string;
-  /** The worlds. */
+  /** The baseline and its variants. */
   worlds: Array<WorldView>;
-  /** Those that are seen first, by their places: where something goes wrong, then where it does not, each with what tells them apart. */
+  /** The worlds shown first, as an index into `worlds` and the metric to compare. The failing ones come before the healthy one. */
   compared: Array<[number, Gauge]>;
-  /** What mends it when it is done in the run, with its numbers; null where nothing does but another world. */
+  /** The intervention that fixes the problem during the run, with its values. Null if the scene has no such fix. */
   mend: [InterventionName, Array<number>] | null;
-  /** Which interventions start from here, as codes. */
+  /** The interventions that are available now. */
   deeds: Array<InterventionName>;
-  /** Whether there is a moment before this one, and one after it. */
+  /** Whether the history has a previous step, and a next step. */
   can_go: [boolean, boolean];
 };
 
-/** A number that can be read from a run at any moment. */
+/** A metric that can be read from a run at any time. */
 export type Gauge = 'waiting' | 'past_read' | 'doubled' | 'lost' | 'calls' | 'lag' | 'out_of_order' | 'unseen' | 'late' | 'caught_up';
 
-/** Letters that a gate held. */
+/** The dead letters that one gate held back. */
 export type HeldView = {
-  /** Why. */
+  /** The gate's hold reason. */
   reason: HoldReason;
-  /** How many. */
+  /** The number of dead letters held. */
   count: number;
 };
 
-/** Names what a person can do. */
+/** The name of an intervention, without its values. */
 export type InterventionName =
   | 'workers'
   | 'kill'
@@ -166,13 +166,13 @@ export type InterventionName =
   | 'redrive_canary'
   | 'pause';
 
-/** An intervention, as a screen shows it. */
+/** An intervention, as the UI shows it. */
 export type InterventionView = {
   /** Milliseconds from the start. */
   at: number;
-  /** What is done. */
+  /** The action. */
   deed: InterventionName;
-  /** Its numbers, in the order in which a link writes them. */
+  /** The action's values, in the order in which a link encodes them. */
   numbers: Array<number>;
 };
 
@@ -182,7 +182,7 @@ export type KeyFrame = {
   partitions: Array<KeyPartition>;
   /** The latest processed messages, in processing order: sequence number, whether it overtook, and partition. */
   processed: Array<[number, boolean, number]>;
-  /** The latest message that overtook, and the oldest one that it passed. */
+  /** The latest message that was processed out of order, and the oldest message that it overtook. */
   overtaking: [number, number] | null;
 };
 
@@ -190,9 +190,9 @@ export type KeyFrame = {
 export type KeyPartition = {
   /** The partition's number. */
   number: number;
-  /** It was added during the run. */
+  /** The partition was added during the run. */
   is_new: boolean;
-  /** Its consumer has nothing to process. */
+  /** The partition has no unprocessed messages. */
   is_idle: boolean;
   /** The key's oldest unprocessed messages: the sequence number, and how many messages of any key are ahead. */
   pending: Array<[number, number]>;
@@ -210,17 +210,17 @@ export type KindCounts = {
   poison: number;
 };
 
-/** A dead letter with what was written down about it. */
+/** A dead letter, with its failure metadata. */
 export type LetterView = {
-  /** The message's number; of one that was dead at the start, its number among those. */
+  /** The message's number. Initial dead letters are numbered separately. */
   number: number;
-  /** Tries in its whole life. */
+  /** All attempts so far, across redrives. */
   attempts: number;
-  /** Why the last one came to nothing. */
+  /** Why the last attempt failed. */
   cause: Cause;
-  /** Its partition and offset; absent in a queue, and when the log has deleted it. */
+  /** The partition and offset. Absent in a queue, or if the log does not hold the message. */
   place: [number, number] | null;
-  /** When it died, in microseconds from the start. */
+  /** When the message moved to the DLQ, in microseconds from the start. */
   died: number;
 };
 
@@ -232,7 +232,7 @@ export type MechanismView = {
   keys: Array<KeyFrame>;
   /** For DLQ monitoring. */
   alerts: Array<AlertFrame>;
-  /** When the failure is best seen, in milliseconds, if that is before its count peaks. */
+  /** The best time to show the failure, in milliseconds, if that is before its metric peaks. */
   failure_at: number | null;
 };
 
@@ -306,17 +306,17 @@ export type Parameter =
   | 'hours_from'
   | 'hours_until';
 
-/** A parameter, as a screen shows it. */
+/** A parameter's unit, bounds and default, for the UI. */
 export type ParameterView = {
-  /** Its code. */
+  /** The parameter's code. */
   code: Parameter;
-  /** What its number means. */
+  /** The unit of its value. */
   unit: Unit;
-  /** The least. */
+  /** The minimum value. */
   min: number;
-  /** The largest. */
+  /** The maximum value. */
   max: number;
-  /** What it is unless it is set. */
+  /** The default value. */
   usual: number;
 };
 
@@ -328,51 +328,51 @@ export type PartitionBacklog = {
   waiting: number;
   /** Evenly spaced unread messages, beginning with the oldest. */
   sample: Array<SampledMessage>;
-  /** The attempts of the poison message that its consumer retries without a limit. */
+  /** If unlimited retries of a poison message block the partition, that message's attempt count. */
   blocked_attempts: number | null;
 };
 
-/** A partition at a moment: offsets from its first message on. */
+/** A partition's offsets at one time. */
 export type PartitionView = {
-  /** The oldest that is kept. */
+  /** The offset of the oldest retained message. */
   base: number;
-  /** The group commits up to here. */
+  /** The group's committed offset. */
   committed: number;
-  /** The group reads next. */
+  /** The offset that the group reads next. */
   position: number;
-  /** The next message to come. */
+  /** The offset that the next appended message will get. */
   end: number;
-  /** The second reader reads next. */
+  /** The offset that the second consumer reads next. */
   second: number;
-  /** Its consumer. */
+  /** The consumer that the partition is assigned to. */
   owner: number | null;
 };
 
-/** Where everything is at a moment. */
+/** The state of the broker, the workers and the DLQ at one time. */
 export type PictureView = {
   /** Microseconds from the start. */
   now: number;
-  /** Messages that can be received beside those of the partitions. */
+  /** Receivable messages outside the partitions: a queue's backlog, or a log's retries that are due. */
   ready: number;
-  /** Messages that wait for their next try. */
+  /** Messages in the delay queue. */
   delayed: number;
   /** Dead letters. */
   dead: number;
   /** The partitions of a log. */
   partitions: Array<PartitionView>;
-  /** The workers that are there. */
+  /** The workers, except those that were removed. */
   workers: Array<WorkerView>;
-  /** Whether what the consumer calls is broken. */
+  /** Whether the downstream service is down. */
   is_broken: boolean;
-  /** Whether nobody reads since a consumer came or went. */
+  /** Whether a rebalance has paused the consumer group. */
   is_rebalancing: boolean;
-  /** Whether a message that always fails is tried without end, and holds up what is behind it. */
+  /** Whether a worker is retrying a poison message in place without a limit (head-of-line blocking). */
   is_blocked: boolean;
-  /** When nothing will be unread any more, by calculation, in microseconds from the start; absent when it never will. */
+  /** The estimated time at which the backlog is drained, in microseconds from the start. Absent if it never drains. */
   drains: number | null;
-  /** The last dead letters, the newest first. */
+  /** The latest dead letters, newest first. */
   letters: Array<LetterView>;
-  /** The first keys that another number of partitions has moved: key, from, to. */
+  /** The first keys that repartitioning has moved, as (key, from, to). */
   moved: Array<[number, number, number]>;
 };
 
@@ -391,7 +391,7 @@ export type Refusal =
 export type SampledMessage = {
   /** A field name of [`KindCounts`], or `other`. */
   kind: 'code' | 'notification' | 'ledger' | 'other';
-  /** In milliseconds. */
+  /** The message's age, in milliseconds. */
   age: number;
   /** Whether it is too old to use, by the TTLs of the scene `useful-age`, even if this run applies none. */
   is_stale: boolean;
@@ -436,28 +436,28 @@ export const series = [
   'late',
 ] as const;
 
-/** What is told of each column of time. */
+/** A time series: a metric with one value per time bucket. */
 export type Series = (typeof series)[number];
 
-/** What a setting is. */
+/** The current value of one setting. */
 export type SetView = {
-  /** Which. */
+  /** The parameter's code. */
   code: Parameter;
-  /** The number. */
+  /** The parameter's value. */
   value: number;
 };
 
-/** Why a setting cannot be. */
+/** A settings error, as the UI shows it. */
 export type SettingFaultView = {
-  /** What is wrong. */
+  /** The kind of error. */
   code: SettingProblem;
-  /** Of which setting. */
+  /** The parameter, if the error concerns one. */
   knob: Parameter | null;
-  /** The line of a scenario's text. */
+  /** The 1-based line number in the scenario's text. */
   line: number | null;
 };
 
-/** What can be wrong. */
+/** The kind of a settings error. */
 export type SettingProblem =
   | 'scenario_too_long'
   | 'scenario_not_a_setting'
@@ -472,9 +472,9 @@ export type SettingProblem =
 
 /** A run at one time. Times are in milliseconds, and counts are totals since the start. */
 export type Snapshot = {
-  /** From the start of the run. */
+  /** The time since the start of the run. */
   at: number;
-  /** Where the messages are. */
+  /** The number of messages in each state. */
   census: Census;
   /** Attempts that the API's rate limit refused. */
   throttled: number;
@@ -488,7 +488,7 @@ export type Snapshot = {
   reviewed: number;
   /** Consumers in the group. */
   consumers: number;
-  /** Empty for a queue. */
+  /** Each partition's backlog. Empty for a queue. */
   partitions: Array<PartitionBacklog>;
   /** Messages that were deleted or acknowledged before they were processed. */
   lost: KindCounts;
@@ -498,104 +498,104 @@ export type Snapshot = {
   first_reordering: [number, number, number] | null;
 };
 
-/** How long something took, in microseconds. */
+/** A summary of a latency distribution, in microseconds. */
 export type SpreadView = {
-  /** How many were counted. */
+  /** The number of samples. */
   count: number;
   /** The mean. */
   mean: number;
-  /** Half took at most this. */
+  /** The median. */
   p50: number;
-  /** Nineteen of twenty. */
+  /** The 95th percentile. */
   p95: number;
-  /** Ninety-nine of a hundred. */
+  /** The 99th percentile. */
   p99: number;
-  /** The longest. */
+  /** The maximum. */
   max: number;
 };
 
-/** What a worker is at, as it is seen from afar. */
+/** A worker's status in the animation. */
 export type Stand = 'up' | 'stuck' | 'down' | 'gone';
 
-/** What happened in all. */
+/** Totals since the start of a run. */
 export type Totals = {
-  /** Tries of the handler. */
+  /** Processing attempts. */
   tries: number;
-  /** Tries that failed. */
+  /** Attempts that failed. */
   failures: number;
-  /** Tries that failed because more was called than can be. */
+  /** Attempts that failed while the downstream rate limit was exceeded. */
   overloaded: number;
-  /** The most tries that began in one second. */
+  /** The highest number of attempts that started in one second. */
   busiest_second: number;
-  /** Effects that were there already and came a second time. */
+  /** Duplicate side effects. */
   doubled: number;
-  /** Deliveries of a message that was handled already, which changed nothing since the consumer is idempotent. */
+  /** Duplicate side effects that the idempotent consumer prevented. */
   absorbed: number;
   /** Messages that were read again from a log. */
   read_again: number;
-  /** Workers that died. */
+  /** Worker crashes. */
   crashes: number;
-  /** Messages that were put aside, each time they were. */
+  /** Moves to the DLQ. A message that returns after a redrive counts again. */
   died: number;
-  /** Letters that were sent again. */
+  /** Dead letters that were redriven. */
   redriven: number;
-  /** Letters that a gate held. */
+  /** Dead letters that a gate held back. */
   held: number;
-  /** Letters that died again. */
+  /** Redriven messages that returned to the DLQ. */
   died_again: number;
-  /** Messages, letters apart, that were done later than promised, or are still not done and older than that. */
+  /** Messages that missed the latency objective, whether finished or still pending. Excludes dead letters and redriven messages. */
   late: number;
-  /** Messages that were handled after a later one of their key. */
+  /** Messages that were processed after a later one of their key. */
   overtaken: number;
-  /** Pairs of messages of one key that were handled the wrong way round. */
+  /** Pairs of messages with the same key that were processed out of order. */
   pairs: number;
   /** Keys that changed their partition. */
   keys_moved: number;
-  /** The time that workers had something in hand, in milliseconds. */
+  /** The workers' total busy time, in milliseconds. */
   busy: number;
-  /** Workers that never had anything in hand, of those there at the end. */
+  /** Workers that are up and have never received a message. */
   idle_workers: number;
-  /** Messages that a second reader, who came later, could still read of those before it. */
+  /** Messages that the second consumer read, out of those produced before it joined. */
   past_read: number;
-  /** Messages that were produced before it came. */
+  /** Messages produced before the second consumer joined. */
   past: number;
-  /** Messages that it read of those after it came. */
+  /** Messages that the second consumer read, out of those produced after it joined. */
   second_read: number;
-  /** The most that waited. */
+  /** The largest backlog at the end of any time bucket. */
   deepest: number;
   /** The greatest age of an unread message, in milliseconds. */
   greatest_lag: number;
-  /** Dead letters that nobody has looked at. */
+  /** Dead letters that have not been reviewed. */
   unseen: number;
-  /** How long the first redrive took until its last letter was done or dead, in milliseconds; absent while it is not over. */
+  /** How long the first completed redrive took until every message had an outcome, in milliseconds. Absent until then. */
   redrive_took: number | null;
-  /** When it stopped by itself, in milliseconds. */
+  /** When a canary redrive paused itself, in milliseconds from the start. */
   redrive_paused: number | null;
-  /** When nothing was unread for the first time after something was, at the end of a column, in milliseconds. */
+  /** The end of the first time bucket in which an earlier backlog was fully drained, in milliseconds from the start. */
   drained: number | null;
 };
 
-/** What stands in a track beside its columns. */
+/** A track's data other than its numeric columns. A *lane* is one row of the animation: a partition, or a whole queue. */
 export type TrackView = {
-  /** The first frame, in microseconds from the start of the run. */
+  /** The time of the first frame, in microseconds from the start of the run. */
   from: number;
-  /** From frame to frame, in microseconds. */
+  /** The time between two frames, in microseconds. */
   step: number;
-  /** Frames, the first and the last with them. */
+  /** The number of frames, including the first and the last. */
   frames: number;
-  /** What the first column counts. */
+  /** The metric in the first column. */
   gauge: Gauge;
-  /** Up to which reading of it nothing is wrong; none: it does not say so. */
+  /** The highest healthy value of that metric, if it has one. */
   calm: number | null;
-  /** Of each worker what it is at. */
+  /** Each worker's status over time. */
   workers: Array<Changes<Stand>>;
-  /** Of each lane its worker; none where several take from it, or nobody. */
+  /** Each lane's consumer over time. Absent if the lane has several consumers or none. */
   owners: Array<Changes<number | null>>;
-  /** Partitions that are one lane together; 0: each has its own, or there are none. */
+  /** The number of partitions merged into a single lane. 0 if they are not merged, or for a queue. */
   merged: number;
-  /** Messages that fail in every try: lane, place in it, and when they came, in microseconds. */
+  /** Poison messages: the lane, the offset, and when each was appended, in microseconds. */
   poison: Array<[number, number, number]>;
-  /** Whether what the workers call is broken. */
+  /** Whether the downstream service is down, over time. */
   broken: Changes<boolean>;
 };
 
@@ -619,30 +619,30 @@ export type TwinName =
   | 'at-a-rate'
   | 'canary';
 
-/** What a setting's number means. */
+/** The unit of a setting's value. */
 export type Unit = 'count' | 'micros' | 'millis' | 'per_minute' | 'per_second' | 'share' | 'percent' | 'hour' | { choice: Array<Choice> };
 
-/** What a worker does at a moment. */
+/** A worker's state at one time. */
 export type WorkerView = 'idle' | { busy: number } | 'down';
 
-/** A world of a scene. */
+/** A scene's baseline, or one of its variants. */
 export type WorldView = {
-  /** Its name in texts; absent of the scene's own. */
+  /** The variant's name, which keys its UI text. Absent for the baseline. */
   name: TwinName | null;
-  /** What is set otherwise than in the scene's own world. */
+  /** The settings that differ from the baseline. */
   changed: Array<SetView>;
-  /** What is done. */
+  /** The interventions. */
   turns: Array<InterventionView>;
-  /** Messages that may be produced: what a run's length is estimated by. */
+  /** An upper estimate of the message count, used to estimate how long the run takes to compute. */
   messages: number;
 };
 
-/** A year of a plan; the first is today. */
+/** One year of a plan. The first entry is today. */
 export type Year = {
-  /** Messages a minute at its highest hour. */
+  /** Messages per minute in the peak hour. */
   rate: number;
-  /** The partitions, each with a consumer of its own, that it needs. */
+  /** The number of partitions needed, with one consumer each. */
   partitions: number;
-  /** Whether the most frequent key alone is more than one consumer should carry: no number of partitions helps then. */
+  /** Whether the hottest key alone exceeds one consumer's target utilization. More partitions do not help then. */
   is_too_hot: boolean;
 };

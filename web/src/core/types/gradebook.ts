@@ -5,7 +5,7 @@ import type { Verdict } from './levels.ts';
 export type BrokenHandIn = {
   /** The line of the input, from 1. */
   line: number;
-  /** The name in it. That of a damaged line may be wrong or empty. */
+  /** The student's name in the hand-in. It may be wrong or empty if the line is damaged. */
   name: string;
   /** How many of its lines are missing; 0 if this line is damaged. */
   missing_lines: number;
@@ -40,11 +40,11 @@ export type ColumnGroup = {
 
 /** Two rows that may or may not be one student. */
 export type Doubt = {
-  /** Why. */
+  /** Why the rows may be the same student. */
   kind: DoubtKind;
   /** The ID and name of each row, and the first line of the input that has it; 0 for the class list. */
   rows: Array<[string, number]>;
-  /** Identifies it in [`Options::answers`], also after rows are added to the input. */
+  /** Identifies this doubt in [`Options::answers`]. It stays the same when rows are added to the input. */
   key: string;
 };
 
@@ -80,9 +80,9 @@ export type Options = {
   roles: Array<Role>;
   /** For a chat, the students' names as it shows them, one per line. May be empty. */
   class_list: string;
-  /** The indexes of the [doubts](Table::doubts) whose rows are one student. */
+  /** The indexes of the [doubts](Table::doubts) whose two rows the teacher confirmed to be the same student. */
   merged?: Array<number>;
-  /** The [key](Doubt::key) of each doubt that the teacher has settled, and whether its rows are one student. */
+  /** The [key](Doubt::key) of each doubt that the teacher has answered, and whether its rows are the same student. */
   answers?: Array<[string, boolean]>;
 };
 
@@ -134,9 +134,9 @@ export type SharedCode = {
 export type SheetColumn = {
   /** Empty without a header row. */
   heading: string;
-  /** Its first value. */
+  /** The column's first non-empty value. */
   example: string;
-  /** What it was read as. */
+  /** The column's detected or chosen role. */
   role: Role;
 };
 
@@ -164,7 +164,7 @@ export type StudentRow = {
   problems: number;
   /** The lines whose owner was guessed, and without which the student would have fewer passes. */
   guessed_lines: Array<number>;
-  /** Whether it has a doubt that is not settled, or an incomplete hand-in. */
+  /** Whether the student is in an unresolved [`Doubt`], or has an incomplete hand-in. */
   is_in_doubt: boolean;
 };
 
@@ -196,7 +196,7 @@ export type Table = {
   broken_hand_ins: Array<BrokenHandIn>;
 };
 
-/** A line or a row whose codes count for nobody. */
+/** A line or a row whose codes are not credited to any student. */
 export type Unattributed = {
   /** The line of the input, from 1. */
   line: number;
@@ -204,6 +204,6 @@ export type Unattributed = {
   text: string;
   /** How many codes it has. */
   codes: number;
-  /** Whether it names an owner, who matches more than one student. */
+  /** Whether the line names an owner, but the name matches more than one student. */
   is_ambiguous: boolean;
 };

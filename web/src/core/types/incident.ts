@@ -174,9 +174,9 @@ export type Drill = (typeof drills)[number];
 
 /** A screen, with the result of the action that led to it. */
 export type DrillView = {
-  /** The run as it is now. */
+  /** The run's current screen. */
   screen: Screen;
-  /** Why the action changed nothing. */
+  /** Why the action was refused, if it was. */
   refusal: Refusal | null;
   /** The completion code of a run that passed and is not practice. */
   code: string | null;
@@ -496,9 +496,9 @@ export type Row = {
   amount: string;
 };
 
-/** One moment of a run. */
+/** The state of a run, as the page shows it. */
 export type Screen = {
-  /** The link to this moment; none if the run is too long for a link. */
+  /** The link to this state; none if the run is too long for a link. */
   link: string | null;
   /** The drill. */
   drill: Drill;
@@ -654,9 +654,9 @@ export type Task =
 export type TriageExport = {
   /** The variant's name. */
   variant: string;
-  /** The link to the run at that time; none if it would be too long. */
+  /** The link to the run at the time of the export; none if it would be too long. */
   link: string | null;
-  /** That time, in RFC 3339. The terms file has it as `now`. */
+  /** The time of the export, in RFC 3339. The terms file has it as `now`. */
   now: string;
   /** The export first, and the terms file last. */
   files: Array<TriageFile>;

@@ -46,45 +46,45 @@ export const systems: { [name in Format]: string } = {
 /** Why a record has no body. */
 export type Absence = 'tombstone' | 'pointer_only' | 'not_in_the_export' | 'not_base64';
 
-/** Which digest an export declares. */
+/** The hash algorithm of a declared digest. */
 export type Algorithm = 'md5';
 
-/** A line that says nothing. */
+/** A ledger line that could not be parsed. */
 export type BadLine = {
-  /** Its number, from 1. */
+  /** The line number, from 1. */
   line: number;
 };
 
-/** What a fact stands on. */
+/** Where a gate's evidence comes from. */
 export type Basis = 'shown' | 'given' | 'unknown';
 
-/** All records of a paste by what stops them. */
+/** All records of an export, grouped by the gate and reason that hold them. */
 export type Batch = {
-  /** Those that may go first, then those that wait for an answer, then those that stay; the largest of each first. */
+  /** Redrivable groups first, then those that await an answer, then held ones. Within each kind, the largest is first. */
   groups: Array<Group>;
-  /** By record: the place of its group. */
+  /** For each record, the index of its group. */
   group_of: Array<number>;
-  /** The question that the most records wait for, of those that one answer can settle for many. */
+  /** The next question for the most records, among the questions whose answer can apply to many. */
   next: Question | null;
-  /** The gate that it is about. */
+  /** The gate that `next` is about. */
   gate: Gate | null;
-  /** How many records wait for it. */
+  /** How many records have `next` as their next question. */
   waiting: number;
-  /** How many different questions can still change a decision. */
+  /** How many distinct questions can still change a decision. */
   left: number;
-  /** Redrive when a record may go and no answer frees another one. */
+  /** `Open` if any record awaits an answer; otherwise `Redrive` if any record can be redriven; otherwise `Hold`. */
   standing: Standing;
-  /** How many records may go. */
+  /** How many records can be redriven. */
   may_go: number;
-  /** The eight gates, in order. */
+  /** The combined status of each of the eight gates, in order. */
   lights: Array<Light>;
-  /** The schemas of the records, with how many have each; the commonest first. */
+  /** The declared schemas with their record counts, the most common first. */
   schemas: Array<[string, number]>;
 };
 
-/** By what a system was told. */
+/** The detection reason: the feature of a record that identified its system. */
 export type Because = {
-  /** Which kind of mark. */
+  /** The kind of feature. */
   mark: Mark;
   /** The path of the field, or the name or the start of a line. */
   path: string;
@@ -100,57 +100,57 @@ export type BlockedGroup = {
   blocked: Array<number>;
 };
 
-/** A body's bytes, and how far they are those that were sent. */
+/** A message body, and whether its bytes match what the producer sent. */
 export type Body = {
-  /** The path of the field that holds them. */
+  /** The path of the field that holds the body. */
   path: string;
-  /** How many bytes there are. */
+  /** The length in bytes. */
   length: number;
-  /** What was taken off, outermost first. */
+  /** The encodings and envelopes that were removed, outermost first. */
   layers: Array<Layer>;
   /** The media type that the record declares. */
   content_type: string | null;
-  /** Whether they are the bytes that were sent, byte for byte. */
+  /** Whether the bytes are unaltered from what the producer sent. */
   is_exact: boolean;
-  /** Whether none are missing. */
+  /** Whether the body is whole, not truncated. */
   is_complete: boolean;
-  /** Why they are not exact or not complete. */
+  /** Why the body is inexact or incomplete. */
   loss: Loss | null;
-  /** How the tool printed it, as a person says; absent where nobody was asked, or has answered. */
+  /** The encoding that the user chose for an ambiguous body; absent if the user has not chosen one. */
   encoding: BodyEncoding | null;
-  /** SHA-256 of the bytes in 64 hexadecimal digits; only when they are exact and complete. */
+  /** The SHA-256 of the bytes as 64 hexadecimal digits; present only if the body is exact and complete. */
   sha256: string | null;
-  /** SHA-256 of the characters in the paste, where those are all there is; it is *not* the hash of what was sent. */
+  /** The SHA-256 of the export's own JSON text, if that is all there is. It is *not* the hash of what was sent. */
   span_sha256: string | null;
 };
 
-/** How a tool printed a body that it prints as text or as base64, without a word about which. */
+/** The user's choice of encoding for a body that the export tool may have printed as either text or base64. */
 export type BodyEncoding = 'text' | 'base64';
 
-/** Something in a paste that is no readable record. */
+/** A part of an export that could not be read as a message. */
 export type Broken = {
-  /** Where it stands. */
+  /** Its location in the export. */
   place: Place;
-  /** What is wrong. */
+  /** Why it could not be read. */
   flaw: Flaw;
 };
 
 /** An agent's tool call. */
 export type CallView = { number: number; tool: string; arguments: string; outcome: string; error: string; flags: Array<string> };
 
-/** A name that the business operation may have. */
+/** A field that may hold the business operation's ID. */
 export type Candidate = {
-  /** The name. */
+  /** The ID. */
   value: string;
   /** The path of the field. */
   path: string;
-  /** Where the field stands. */
+  /** The part of the message that contains the field. */
   found_in: FoundIn;
-  /** Why it may be the wrong one. */
+  /** Why the field may be unsuitable as an operation ID. */
   warning: Doubt | null;
 };
 
-/** What a person must know. */
+/** The kind of a [`Warning`]. */
 export type Caution =
   | 'duplicate_member'
   | 'not_a_time'
@@ -189,7 +189,7 @@ export type Caution =
   | 'has_result'
   | 'approved_by_name';
 
-/** What a command does not do, or does besides. */
+/** A limitation or side effect of a redrive command. */
 export type Caveat =
   | 'new_broker_id'
   | 'headers_not_kept'
@@ -205,13 +205,13 @@ export type Caveat =
   | 'count_of_tries'
   | 'arguments_from_the_store';
 
-/** Four different times. */
+/** The lifecycle timestamps of a message. */
 export type Clocks = {
   /** When the message was first created or enqueued; the age counts from here. */
   created: Time | null;
   /** When it entered the dead-letter queue. */
   dead_lettered: Time | null;
-  /** When it was last tried. */
+  /** When the last attempt was made. */
   last_attempt: Time | null;
   /** When the broker will delete it. */
   broker_deletes: Time | null;
@@ -223,68 +223,68 @@ export type Console = 'shell' | 'ruby' | 'elixir' | 'javascript';
 /** The body, or why there is none. */
 export type Content = { body: Body } | { absent: Absence };
 
-/** Something the export counts. */
+/** A counter that the export reports for a message. */
 export type Count = {
   /** The path of the field. */
   path: string;
-  /** The number; below 2^53. */
+  /** The counter's value, below 2^53. */
   value: number;
-  /** What is counted. */
+  /** What the counter measures. */
   meaning: Meaning;
-  /** Of what, where the record counts several: a queue and a reason. */
+  /** The counter's scope if the message has several, such as a RabbitMQ queue and dead-letter reason. */
   of: string | null;
 };
 
-/** The decision on a record. */
+/** Whether a record can be redriven, and the result at each gate. */
 export type Decision = {
   /** The eight gates, in order. */
   gates: Array<Judged>;
-  /** The first that does not pass; absent when all do. */
+  /** The first gate that does not pass; absent if the record can be redriven. */
   stopped: Gate | null;
-  /** The code that the record is held with. */
+  /** That gate's hold code, such as `approval_required`. */
   reason: HoldReason | null;
-  /** The operation, where its path is chosen. */
+  /** The operation ID, if its path is set and has a value. */
   operation: string | null;
-  /** Age in seconds, where the creation is known; negative when it lies ahead. */
+  /** The age in seconds, if the creation time is known; negative if that is in the future. */
   age_seconds: number | null;
-  /** Redrives so far, where they are known. */
+  /** The number of earlier redrives, if known. */
   redrives: number | null;
-  /** Redrives after this one; only when every gate passes. */
+  /** The redrive count including this redrive; present only if every gate passes. */
   redrives_after: number | null;
-  /** Redrives allowed, where that is said. */
+  /** The number of redrives allowed, if set. */
   redrive_budget: number | null;
-  /** When the broker deletes it, where that is known. */
+  /** When the broker deletes the message, if known. */
   deletion: Deletion | null;
-  /** How many records of the paste have its ordering key and come after it: they wait while it is held. */
+  /** How many later records in the export have the same ordering key, and so are blocked while this one is held. */
   waiting: number;
 };
 
 /** When the broker deletes a dead letter. */
 export type Deletion = {
-  /** Microseconds since 1970-01-01T00:00:00Z. */
+  /** The deletion time, in microseconds since the Unix epoch. */
   at: number;
-  /** Whether that moment has come. */
+  /** Whether that time has been reached. */
   is_past: boolean;
-  /** The field that it is counted from. */
+  /** The path of the field that the time is derived from. */
   path: string;
 };
 
-/** A digest that the export declares. */
+/** A checksum of the body that the export declares, such as SQS's `MD5OfBody`. */
 export type Digest = {
-  /** Which digest. */
+  /** The hash algorithm. */
   algorithm: Algorithm;
-  /** Its text. */
+  /** The digest as written in the export. */
   value: string;
   /** The path of the field. */
   path: string;
-  /** Whether the bytes have it. */
+  /** Whether the body matches the digest. */
   verdict: DigestVerdict;
 };
 
-/** Whether bytes have a declared digest. */
+/** The result of checking a body against its declared digest. */
 export type DigestVerdict = 'matches' | 'does_not_match' | 'not_computed';
 
-/** Why a candidate may be the wrong name of an operation. */
+/** Why a candidate may be unsuitable as an operation ID. */
 export type Doubt =
   | 'changes_on_redrive'
   | 'changes_on_edit'
@@ -297,7 +297,7 @@ export type Doubt =
 /** What the evidence says, the strongest objection first. */
 export type DoubtKind = 'completed' | 'unresolved' | 'missing_row';
 
-/** How a text is encoded. */
+/** The character encoding of an export. */
 export type Encoding = 'utf8' | 'utf8_with_mark' | 'utf16_little_endian' | 'utf16_big_endian';
 
 /** A reason to check a group's answer again. */
@@ -311,21 +311,21 @@ export type EvidenceDoubt = {
   evidence: string;
 };
 
-/** Why the message failed, as the export says. */
+/** Why the message failed, according to the export. */
 export type Failure = {
-  /** A class, a code or a reason. */
+  /** The exception class, error code or reason. */
   class: Found | null;
-  /** Why no further try was made, or why the broker put it aside. */
+  /** Why retries stopped, or why the broker dead-lettered the message. */
   condition: Found | null;
-  /** Words of the failing program. */
+  /** The error message. */
   message: Found | null;
-  /** Its stack. */
+  /** The stack trace. */
   stack: Found | null;
-  /** Who says it. */
+  /** The component that reported the failure. */
   told_by: Teller | null;
 };
 
-/** The first deletion of a held message by the broker. */
+/** The earliest time at which the broker deletes a held message. */
 export type FirstDeletion = {
   /** The message's number. */
   number: number;
@@ -335,13 +335,13 @@ export type FirstDeletion = {
   seconds_left: number;
 };
 
-/** What is wrong with a piece of a paste. */
+/** Why a record could not be read. */
 export type Flaw = 'not_json' | 'ends_too_early' | 'not_an_object' | 'not_recognized' | 'not_of_the_wanted_format';
 
-/** How records stand in a paste. */
+/** How the records of an export are laid out. */
 export type Form = 'json_object' | 'json_array' | 'json_wrapped' | 'json_lines' | 'json_concatenated' | 'text_lines' | 'text_headers';
 
-/** A system that wrote the record; where one lies inside another, the inner one. */
+/** The broker or framework that wrote a record. For a format nested in a transport, it is the inner one. */
 export type Format =
   | 'event_grid'
   | 'nservicebus'
@@ -383,36 +383,36 @@ export type Format =
   | 'ibm_mq'
   | 'river';
 
-/** A text and the path of the field that holds it. */
+/** A field's value and its path. */
 export type Found = {
   /** The field's text. */
   value: string;
-  /** The path of the field in the record; `body` begins a path inside the body. */
+  /** The path of the field in the record. Paths inside the message body start with `body`. */
   path: string;
 };
 
-/** Where a field stands. */
+/** The part of a message that contains a field. */
 export type FoundIn = 'body' | 'header' | 'broker';
 
 /** One gate's result for a message. */
 export type GateView = {
   gate: Gate;
-  /** Null if unknown. */
+  /** Whether the gate passes; null if unknown. */
   passes: boolean | null;
   reason: string;
   /** The field or the author that the result is based on. */
   source: string | null;
 };
 
-/** Records that the same thing stops. */
+/** Records with the same status, gate and reason. */
 export type Group = {
-  /** How their decisions stand. */
+  /** The status of their decisions. */
   standing: Standing;
-  /** The gate that stops them; absent where all pass. */
+  /** The gate that stops them; absent if all gates pass. */
   gate: Gate | null;
-  /** Why it does. */
+  /** Why that gate stops them. */
   why: Why | null;
-  /** How many they are. */
+  /** The number of records. */
   count: number;
 };
 
@@ -421,7 +421,7 @@ export type GroupFilter = {
   group: number;
   /** The ID of a cause; null for all. */
   cause: string | null;
-  /** From 0. */
+  /** The page number, from 0. */
   page: number;
   /** The number of the selected message; null for the first on the page. */
   message: number | null;
@@ -436,7 +436,7 @@ export type GroupPage = {
   selected: MessageView | null;
 };
 
-/** What a group's messages have at one path. */
+/** The value that a group's messages share at one path. */
 export type GroupValue = {
   /** The path. */
   path: string;
@@ -448,69 +448,69 @@ export type GroupValue = {
   is_conflict: boolean;
 };
 
-/** What an earlier try may have done outside, so that a redrive would do harm. */
+/** A side effect that may already have happened, and would make a redrive harmful. */
 export type Hazard = 'partly_done' | 'later_one_done' | 'may_have_run';
 
-/** What is still asked about a record. */
+/** The open questions about a message, and the status of each gate. */
 export type Inquiry = {
-  /** How the decision stands. */
+  /** The status of the decision. */
   standing: Standing;
-  /** The next question; absent when no answer changes the decision. */
+  /** The next question; absent if no answer can change the decision. */
   next: Question | null;
-  /** How many questions can still change the decision, the next one included. An answer can open another one. */
+  /** How many questions can still change the decision, including the next one. An answer can raise a new question. */
   left: number;
-  /** How many are unanswered and no longer matter. */
+  /** How many questions are unanswered but no longer matter. */
   moot: number;
-  /** The gate that the next question is about, or that decides the hold. */
+  /** The gate that the next question is about, or that holds the message. */
   gate: Gate | null;
-  /** Why that gate stands as it does. */
+  /** Why that gate does not pass. */
   why: Why | null;
-  /** The eight gates, in order. */
+  /** The status of each of the eight gates, in order. */
   lights: Array<Light>;
 };
 
 /** How well an evidence file matches the export. */
 export type JoinSummary = {
-  /** The first segment of its paths. */
+  /** The first segment of the file's paths: its name without the extension. */
   name: string;
   /** The file name. */
   file: string;
   /** The path of each column other than the ID column. */
   paths: Array<string>;
-  /** The rows below the header. */
+  /** The number of rows below the header. */
   rows: number;
-  /** The rows that name an exported message. */
+  /** How many rows name an exported message. */
   matched_rows: number;
-  /** The messages that have a row. */
+  /** How many messages have a row. */
   matched_messages: number;
-  /** The messages that have none. */
+  /** How many messages have no row. */
   unmatched_messages: number;
-  /** The messages that are held because their rows disagree. */
+  /** How many messages are held because their rows disagree. */
   conflicts: number;
 };
 
-/** A gate, what became of it, and what it stands on. */
+/** One gate's result and its evidence. */
 export type Judged = {
-  /** Which. */
+  /** The gate that was evaluated. */
   gate: Gate;
-  /** What became of it. */
+  /** Whether the gate passed, stopped the message or was not reached. */
   verdict: Verdict;
-  /** Whether its condition is known to hold, or not to; absent when unknown. */
+  /** Whether the gate's condition is met; absent if unknown. */
   holds: boolean | null;
-  /** What its fact stands on. */
+  /** Where the evidence comes from. */
   basis: Basis;
-  /** Why. */
+  /** Why the condition is met, not met or unknown. */
   why: Why;
-  /** The field that shows it, where one does. */
+  /** The path of the field that has the evidence, if any. */
   path: string | null;
-  /** Who states it and from what, where a person does. */
+  /** The author and source of the statement, if the evidence is a user's statement. */
   said: Word | null;
 };
 
-/** Which text of Kafka's tools a paste is. */
+/** An unsupported kind of output from a Kafka tool. */
 export type KafkaText = 'kafka_fields_not_apart' | 'kafka_fields_labelled' | 'kafka_record_in_a_log' | 'kafka_values_only';
 
-/** One layer of transport. */
+/** An encoding or envelope that was removed to get the body. */
 export type Layer =
   | 'json_string'
   | 'base64'
@@ -523,16 +523,16 @@ export type Layer =
 
 /** How many entries of a ledger name an operation in an export. */
 export type LedgerMatches = {
-  /** The entries that were read, one per CSV line or per operation in the script's ledger. */
+  /** The number of entries: one per CSV line, or one per operation in the script's ledger. */
   entries: number;
-  /** Those whose operation ID is in the export. */
+  /** How many entries have an operation ID that is in the export. */
   matched: number;
 };
 
-/** How a gate stands among the questions. */
+/** The status of one gate while questions are being answered. */
 export type Light = 'passed' | 'stopped' | 'asked' | 'open' | 'moot';
 
-/** Which tool or language printed a text; each has its own way to print JSON. */
+/** A text format that is recognized but not supported. Each has its own way to export JSON instead. */
 export type Look =
   | 'sqs_text'
   | 'gcloud_text'
@@ -553,7 +553,7 @@ export type Look =
   | 'yaml'
   | 'csv';
 
-/** Why a body is not what was sent. */
+/** Why a body may differ from what the producer sent. */
 export type Loss =
   | 'parsed_by_the_tool'
   | 'kept_as_data'
@@ -565,10 +565,10 @@ export type Loss =
   | 'text_or_base64'
   | 'shown_as_text';
 
-/** Which kind of mark told a system. */
+/** The kind of evidence that identified a system. */
 export type Mark = 'fields' | 'header' | 'value' | 'line_start' | 'wanted';
 
-/** What a count counts. */
+/** What a [`Count`] measures. */
 export type Meaning =
   | 'receives_across_queues'
   | 'views_of_the_dead_letter_queue'
@@ -593,17 +593,17 @@ export type MessageGroup = {
   values: Array<GroupValue>;
   /** The `where` that selects exactly these messages, if there is one. */
   selector: Selector | null;
-  /** The messages in the group. */
+  /** The number of messages in the group. */
   count: number;
-  /** Those that can be redriven. */
+  /** How many of them can be redriven. */
   redrive: number;
-  /** Those that lack only the approval. */
+  /** How many of them lack only the approval. */
   ready: number;
   /** The lowest known age. */
   min_age_seconds: number | null;
   /** The highest known age. */
   max_age_seconds: number | null;
-  /** The index of its first row. */
+  /** The row index of the group's first message. */
   sample: number;
   /** The results: redrives first, and then the most common holds. */
   outcomes: Array<TriageOutcome>;
@@ -618,14 +618,14 @@ export type MessageView = {
   number: number;
   file: string;
   line: number;
-  /** Selects it in a rule; null if it has no ID. */
+  /** The selector that matches this message in a rule; null if the message has no ID. */
   selector: { [key in string]: string } | null;
   gates: Array<GateView>;
   operation_id: string | null;
   sha256: string | null;
   age_seconds: number | null;
   error: string;
-  /** Its origin and attempt counts, each with a label. */
+  /** The message's origin and attempt counts, each with a label. */
   facts: Array<[string, string]>;
   warnings: Array<string>;
   body: string | null;
@@ -638,10 +638,10 @@ export type MessageView = {
   no_command: string | null;
 };
 
-/** What kind of thing a record is. */
+/** The kind of record: a message, a pointer to one, or other failure data. */
 export type Nature = 'message' | 'pointer' | 'related';
 
-/** Why there is no command. */
+/** Why there is no redrive command. */
 export type NoCommand =
   | 'held'
   | 'no_tool'
@@ -661,7 +661,7 @@ export type Obstacle = 'lock_held' | 'cycle_dropped' | 'count_not_reset' | 'rout
 
 /** A question whose answer can change a result. */
 export type OpenQuestion = {
-  /** What is asked. */
+  /** The question. */
   question: Question;
   /** The term that answers it. */
   term: string;
@@ -669,17 +669,17 @@ export type OpenQuestion = {
   count: number;
 };
 
-/** One part of where a record came from. */
+/** One component of a message's origin, such as its queue or partition. */
 export type Origin = {
-  /** Which part. */
+  /** The kind of component. */
   part: Part;
-  /** Its text. */
+  /** The component's name or number. */
   value: string;
   /** The path of the field. */
   path: string;
 };
 
-/** Which part of a record's origin it is. */
+/** The kind of an [`Origin`]. */
 export type Part =
   | 'queue'
   | 'topic'
@@ -708,11 +708,11 @@ export type Part =
   | 'dead_letter_partition'
   | 'dead_letter_offset';
 
-/** Where a record stands in the paste. */
+/** The location of a record in the export. */
 export type Place = {
-  /** Its number in the paste, from 1, broken ones counted. */
+  /** The record's number, from 1. Unreadable records are counted too. */
   number: number;
-  /** Where it begins: UTF-8 bytes from the start of the paste, after a byte order mark. */
+  /** The start offset in UTF-8 bytes, not counting a byte order mark. */
   offset: number;
   /** Its length in UTF-8 bytes. */
   length: number;
@@ -720,25 +720,25 @@ export type Place = {
   line: number;
 };
 
-/** The bounds of a decision, the same for every record of a source. What nobody has set is unknown, and unknown holds. */
+/** The limits that apply to every record from one source. An unset limit is unknown, and a gate that needs it does not pass. */
 export type Policy = {
-  /** The moment of the decision: microseconds since 1970-01-01T00:00:00Z. */
+  /** The time of the decision, in microseconds since the Unix epoch. */
   now: number;
-  /** How long a message lives from its creation, in seconds. */
+  /** A message's time to live from its creation, in seconds. */
   ttl_seconds?: number;
-  /** Redrives allowed in a record's whole life. */
+  /** The total number of redrives allowed per message. */
   redrive_budget?: number;
   /** The schemas that the consumer supports: `payment.v2`, or a version alone. */
   supported: Array<string>;
-  /** How long the destination drops a message with an id that it has seen, in seconds. */
+  /** The destination's deduplication window, in seconds: how long it drops messages with an ID that it has already seen. */
   dedupe_seconds?: number;
   /** How long the dead-letter queue keeps a message, in seconds. */
   retention_seconds?: number;
-  /** The path of the operation id: one of the candidates', or a path inside the body. */
+  /** The path of the operation ID: a candidate's path, or a path inside the body. */
   operation?: string;
 };
 
-/** A fact that only a person can state. */
+/** A fact that the user must supply. */
 export type Question =
   | 'dead'
   | 'approval'
@@ -753,61 +753,61 @@ export type Question =
   | 'redrives'
   | 'redrive_budget';
 
-/** Which system a record is of, and by what it was told. */
+/** The detected system, and how it was detected. */
 export type Recognition = {
   /** The system. */
   format: Format;
-  /** By what it was told. */
+  /** The feature that identified the system. */
   because: Because;
 };
 
-/** One dead letter as evidence. */
+/** A dead letter, parsed from an export. */
 export type Record = {
-  /** Where it stands in the paste. */
+  /** The record's location in the export. */
   place: Place;
   /** The system that wrote it. */
   format: Format;
-  /** Which of the system's forms it has. */
+  /** The queue type, transport or export tool within that system. */
   variant: Variant;
-  /** What kind of thing it is. */
+  /** Whether the record is a message, a pointer to one, or other failure data. */
   nature: Nature;
-  /** What the business operation may be called; the person chooses a path once for each source. */
+  /** Candidates for the business operation's ID (its idempotency key). The user selects one path per source. */
   operations: Array<Candidate>;
-  /** The broker's own id of the message. */
+  /** The broker's message ID. */
   broker_id: Found | null;
-  /** The kind of message, with its version where one is told. */
+  /** The message types that the message declares, with their versions if present. */
   schemas: Array<Schema>;
   /** The body, or why there is none. */
   body: Content;
-  /** What a redrive must send, where that is more than the body. */
+  /** The envelope around the body, if a redrive must send that instead. */
   envelope: Body | null;
-  /** A digest of the envelope's or else the body's bytes that the export declares. */
+  /** The export's checksum of the envelope, or of the body if there is no envelope. */
   declared_digest: Digest | null;
-  /** The path of the field that shows that it was put aside; absent where a message that is still live looks the same. */
+  /** The path of the field that proves that the message was dead-lettered; absent if a live message would look the same. */
   put_aside: string | null;
-  /** Four different times, never one. */
+  /** The message's four lifecycle timestamps, which are never substituted for each other. */
   clocks: Clocks;
-  /** What the export counts, each with its meaning; none of it is a number of redrives. */
+  /** Attempt and delivery counters, each with its meaning. None of them counts redrives. */
   attempts: Array<Count>;
-  /** What is known of earlier redrives. */
+  /** Evidence of earlier redrives. */
   redrives: Redrives;
-  /** Why it failed, as the export says. */
+  /** Why the message failed, according to the export. */
   failure: Failure;
-  /** Where it came from. */
+  /** Where the message came from, such as its queue, topic or partition. */
   source: Array<Origin>;
-  /** What keeps it in order with others: a group, a session, a key. */
+  /** The key that orders it with other messages: a message group, session or partition key. */
   ordering_key: Found | null;
-  /** A trace that it belongs to. */
+  /** The distributed tracing ID or context. */
   trace_id: Found | null;
-  /** When its producer said that it would be of no more use. */
+  /** The expiry time that the producer set. */
   expires_at: Time | null;
-  /** What a person must know before trusting a field. */
+  /** Warnings to review before relying on a field. */
   warnings: Array<Warning>;
 };
 
 /** A sign of an earlier redrive. */
 export type RedriveSign = {
-  /** Which sign. */
+  /** The kind of sign. */
   sign: Sign;
   /** The path of the field. */
   path: string;
@@ -815,23 +815,23 @@ export type RedriveSign = {
   value: string;
 };
 
-/** What is known of earlier redrives; an attempt is none. */
+/** What is known about a message's earlier redrives. Ordinary retries are not redrives. */
 export type Redrives = {
-  /** How many there were; absent when unknown, and unknown is not zero. */
+  /** The number of earlier redrives; absent if unknown, which is different from zero. */
   known: number | null;
-  /** What speaks for one. */
+  /** Signs that the message was redriven before. */
   evidence: Array<RedriveSign>;
 };
 
-/** Why a paste is not read. */
+/** A read error: why no record could be parsed from an export. */
 export type Refusal = {
-  /** Why. */
+  /** The cause. */
   code: RefusalCode;
-  /** Where, in bytes from the start of the paste as it was given. */
+  /** The byte offset: in the input for an encoding error, otherwise in the decoded text. */
   offset: number;
 };
 
-/** Why a paste is not read. */
+/** The cause of a read error. */
 export type RefusalCode =
   | 'empty'
   | 'blank'
@@ -848,54 +848,54 @@ export type RefusalCode =
   | Look
   | KafkaText;
 
-/** A command for a shell or a console, and what it does not do. */
+/** A redrive command for a shell or console, with its caveats. */
 export type Resend = {
-  /** Where it is run. */
+  /** Where to run the command. */
   console: Console;
-  /** The text. What is written in capitals behind `$` is for the person to fill in; every value of the paste is quoted. */
+  /** The command text. The user supplies its uppercase variables, such as `$BROKERS`. Every value from the export is quoted. */
   command: string;
-  /** What deletes the dead letter, once somebody saw that the copy has arrived; absent where the command moves it, or nothing can. */
+  /** The command that deletes the original after the copy has arrived; absent if `command` moves it, or it cannot be deleted. */
   deletion: string | null;
-  /** What a person must know of it. */
+  /** What to know before running the command. */
   caveats: Array<Caveat>;
 };
 
 /** A rule of the terms file. */
 export type RuleView = { selector: Selector; label: string; statements: Array<[string, string]> };
 
-/** A fact that a person states: a yes or no, a whole number, a text or a code. */
+/** A value that a user states, with its author, source and time. The value is a boolean, integer, string or code. */
 export type Said<T> = {
-  /** What is stated. */
+  /** The stated value. */
   value: T;
-  /** Who states it. */
+  /** The author. */
   who: string;
-  /** From what: a ticket, a deploy id, a query. */
+  /** The author's source, such as a ticket, a deploy ID or a query. */
   source: string;
-  /** When: microseconds since 1970-01-01T00:00:00Z. */
+  /** When the statement was made, in microseconds since the Unix epoch. */
   when: number;
 };
 
-/** The kind of a message. */
+/** A message's type or schema name. */
 export type Schema = {
   /** The field's text. */
   value: string;
   /** The name without the version. */
   name: string;
-  /** The version, where the text tells one. */
+  /** The version, if the value includes one. */
   version: string | null;
   /** The path of the field. */
   path: string;
-  /** Where the field stands. */
+  /** The part of the message that contains the field. */
   found_in: FoundIn;
 };
 
 /** A rule's `where`. Every path must match: a list matches any of its values, and `null` a missing or empty field. */
 export type Selector = { [path: string]: string | null | (string | null)[] };
 
-/** The command that sends a record again, or why there is none. */
+/** The command that redrives a record, or the reason why there is none. */
 export type Sending = { command: Resend } | { no_command: NoCommand };
 
-/** Which sign of an earlier redrive it is. */
+/** The kind of a [`RedriveSign`]. */
 export type Sign =
   | 'retried_from_service_control'
   | 'edited_copy'
@@ -907,58 +907,58 @@ export type Sign =
   | 'moved_by_a_shovel'
   | 'replay';
 
-/** What was decided on all records. */
+/** The redrive decisions on all records. */
 export type Sorted = {
   bad_lines: Array<BadLine>;
-  /** By record: the place of the gate that stops it, from 0; 8 where none does. */
+  /** For each record, the index (from 0) of the gate that holds it, or 8 if it passes all gates. */
   stops: Array<number>;
-  /** The paths of the summary anew, where a person's answer gave a record another body. */
+  /** The updated operation ID paths, if an answer changed a record's body and they now differ from the summary's. */
   operations: Array<[string, number]> | null;
-  /** The records by what stops each. */
+  /** The records, grouped by what holds them. */
   batch: Batch;
   /** How many ledger entries matched; absent without a ledger. */
   ledger?: LedgerMatches;
 };
 
-/** How a decision stands. */
+/** The status of a decision. */
 export type Standing = 'redrive' | 'open' | 'hold';
 
 /** Whether an earlier attempt had its side effect. */
 export type StatedEffect = 'none' | 'happened' | 'unknown';
 
-/** What a person states of a record. */
+/** The facts that a user states about a message. */
 export type Statement = {
-  /** It lies in a dead-letter queue and nowhere else. */
+  /** Whether the message is in a dead-letter queue and nowhere else. */
   dead?: Said<boolean>;
-  /** Its redrive is approved. */
+  /** Whether the redrive is approved. */
   approved?: Said<boolean>;
-  /** The cause is fixed. */
+  /** Whether the cause of the failure is fixed. */
   fixed?: Said<boolean>;
-  /** The consumer supports its schema; asked only where the record names none, or no list of schemas is given. */
+  /** Whether the consumer supports the schema. Needed only if the message declares no schema, or the policy lists none. */
   schema_supported?: Said<boolean>;
-  /** When it was created: microseconds since 1970-01-01T00:00:00Z. Of this and what the export shows the earlier holds. */
+  /** The creation time, in microseconds since the Unix epoch. If the export shows an earlier time, that one is used. */
   created?: Said<number>;
-  /** What the earlier tries did outside is known, and a redrive does not do it again. */
+  /** Whether the side effects of earlier attempts are known, and a redrive will not repeat them. */
   effect_known?: Said<boolean>;
-  /** What is known of the effect that speaks against a redrive, whatever else is said of it. */
+  /** A side-effect hazard. It holds the message regardless of `effect_known`. */
   hazard?: Said<Hazard>;
-  /** What the destination would do with a redrive that would then not be one. */
+  /** An obstacle at the destination that would make the redrive fail or misbehave. */
   obstacle?: Said<Obstacle>;
-  /** The operation id at creation. */
+  /** The operation ID that the message was created with. */
   original_id?: Said<string>;
   /** SHA-256 of the original body's bytes. */
   original_sha256?: Said<string>;
-  /** SHA-256 of a JSON body's canonical text, where that is what was agreed on: weaker, for other bytes may have it too. */
+  /** SHA-256 of the original body's canonical JSON. This check is weaker, because different bytes can have the same hash. */
   original_canonical?: Said<string>;
-  /** How body and key were printed; asked only where the tool prints text and base64 alike. */
+  /** The encoding of the exported body and key. Needed only if the export does not distinguish text from base64. */
   body_encoding?: Said<BodyEncoding>;
-  /** Redrives so far. */
+  /** The number of earlier redrives. */
   redrives?: Said<number>;
-  /** When it was last sent with its present id: microseconds since 1970-01-01T00:00:00Z. */
+  /** When the message was last sent with its current ID, in microseconds since the Unix epoch. */
   last_sent?: Said<number>;
 };
 
-/** A paste without its records. */
+/** A summary of the parsed export, without its records. */
 export type Summary = {
   encoding: Encoding | null;
   form: Form | null;
@@ -966,11 +966,11 @@ export type Summary = {
   records: number;
   broken: Array<Broken>;
   refusal: Refusal | null;
-  /** Paths of which each record may have its operation id, with how many have one there. */
+  /** The candidate paths of the operation ID, each with the number of records that have a value there. */
   operations: Array<[string, number]>;
 };
 
-/** Who says why a message failed. */
+/** The component that reported a failure. */
 export type Teller = 'consumer' | 'broker' | 'transport';
 
 /** A change to one term. */
@@ -982,29 +982,29 @@ export type TermEdit = {
   selector: Selector | null;
 };
 
-/** What a decision rests on beside the export. */
+/** The inputs to the redrive decisions, other than the export itself. */
 export type Terms = {
   policy: Policy;
-  /** Of every record. */
+  /** The facts stated for every record. */
   common: Statement;
-  /** Of one record, by its number in the list, from 0. */
+  /** The facts stated for individual records, by index from 0. */
   own: Array<[number, Statement]>;
   ledger: string;
 };
 
-/** A point in time that an export states. */
+/** A timestamp from an export. */
 export type Time = {
   /** Microseconds since 1970-01-01T00:00:00Z, rounded down; at least 0 and below 2^53. */
   micros_since_epoch: number;
   /** The path of the field in the record. */
   source: string;
-  /** How the field was read. */
+  /** The format that the field was parsed as. */
   unit: Unit;
   /** Why the field may not mean what its name says. */
   trap: Trap | null;
 };
 
-/** Why a time may not mean what the field's name says. */
+/** A caveat on a timestamp: why it may not mean what its field name suggests. */
 export type Trap =
   | 'unit_is_not_the_declared_one'
   | 'no_zone'
@@ -1017,7 +1017,7 @@ export type Trap =
   | 'accepted_by_the_broker'
   | 'not_observed_in_the_dead_letter_queue';
 
-/** A message's result in a few words. Of several holds that no answer can lift, the first in this order is reported. */
+/** The category of a message's result. If several holds are final, the first in this order is reported. */
 export type TriageCause =
   | 'redrive'
   | 'awaiting_approval'
@@ -1035,11 +1035,11 @@ export type TriageCause =
 /** One gate's result for one message. */
 export type TriageGate = {
   gate: Gate;
-  /** Whether its condition is met, even if an earlier gate holds the message; null if unknown. */
+  /** Whether the gate's condition is met, even if an earlier gate holds the message; null if unknown. */
   passes: boolean | null;
-  /** Why, as a code. Later versions add reasons. */
+  /** The reason for the result, as a code. Later versions add reasons. */
   reason: string;
-  /** Why, as a sentence. */
+  /** The reason for the result, as a sentence. */
   explanation: string;
 };
 
@@ -1055,9 +1055,9 @@ export type TriageMessage = {
   hold: string | null;
   /** The specific reason for the hold. Later versions add reasons. */
   reason: string | null;
-  /** Its outcome in the overview, such as `duplicate`. Later versions add causes. */
+  /** The message's outcome in the overview, such as `duplicate`. Later versions add causes. */
   cause: string;
-  /** The index of its group in the overview. */
+  /** The index of the message's group in the overview. */
   group: number;
   warnings: Array<string>;
 };
@@ -1070,29 +1070,29 @@ export type TriageNotice = {
   subject: string;
 };
 
-/** How many messages have one result. */
+/** A result, and how many messages have it. */
 export type TriageOutcome = {
   /** The category. */
   cause: TriageCause;
-  /** The gate that holds them. */
+  /** The gate that holds the messages. */
   gate: Gate | null;
-  /** Why it does. */
+  /** Why that gate holds them. */
   reason: string | null;
   /** The number of messages. */
   count: number;
 };
 
-/** The summary of all messages, whatever is selected. */
+/** The summary of all messages, regardless of the selection. */
 export type TriageOverview = {
-  /** The readable messages. */
+  /** The number of readable messages. */
   total: number;
-  /** Those that can be redriven. */
+  /** How many messages can be redriven. */
   redrive: number;
-  /** Those that lack only the approval. */
+  /** How many messages lack only the approval. */
   ready: number;
   /** The paths that define the groups. */
   by: Array<string>;
-  /** The largest first. If there are too many, the last has all remaining messages. */
+  /** The groups, the largest first. If there are too many, the last has all remaining messages. */
   groups: Array<MessageGroup>;
   /** The results: redrives first, and then the most common holds. */
   outcomes: Array<TriageOutcome>;
@@ -1100,7 +1100,7 @@ export type TriageOverview = {
   questions: Array<OpenQuestion>;
   /** The chosen path of the operation ID. */
   operation_path: string | null;
-  /** The likeliest path among those that survive a redrive. */
+  /** The most likely operation ID path, among those whose value survives a redrive. */
   likely_operation_path: string | null;
   /** The candidate paths with their message counts, the most common first. */
   operation_paths: Array<[string, number]>;
@@ -1108,9 +1108,9 @@ export type TriageOverview = {
   schemas: Array<[string, number]>;
   /** The source queues with their message counts, the most common first. */
   queues: Array<[string, number]>;
-  /** Suggestions for `by`. */
+  /** Suggested paths for `by`. */
   paths: Array<string>;
-  /** How each evidence file matches. */
+  /** How well each evidence file matches the export. */
   joins: Array<JoinSummary>;
   /** How many messages each rule selects. */
   rule_matches: Array<number>;
@@ -1146,9 +1146,9 @@ export type TriageScreen = {
   /** The hold code of the selected or first message, or `redrive`. */
   answer: string;
   ledger: string | null;
-  /** The sentence for each notice of the overview, then those on held messages. */
+  /** The sentence for each notice in the overview, followed by the alerts about held messages. */
   notices: Array<string>;
-  /** What differs within each group; null until it is expanded, if the export is large. */
+  /** How the messages within each group differ. In a large export, null for a group that is not expanded. */
   differences: Array<Array<string> | null>;
   /** The groups whose answer about the side effect is at odds with the evidence. */
   doubts: Array<EvidenceDoubt>;
@@ -1162,7 +1162,7 @@ export type TriageScreen = {
   expanded: GroupPage | null;
 };
 
-/** How a field's text was read as a time. */
+/** The format of a timestamp. The unit of a Unix timestamp is inferred from its magnitude. */
 export type Unit =
   | 'epoch_seconds'
   | 'epoch_milliseconds'
@@ -1175,7 +1175,7 @@ export type Unit =
 /** A record that is not a readable message. */
 export type UnreadableRecord = { file: string; place: Place; flaw: Flaw };
 
-/** Which of a system's forms a record has. */
+/** The queue type, transport or export tool within a system. */
 export type Variant =
   | 'plain'
   | 'standard'
@@ -1209,15 +1209,15 @@ export type Variant =
   | 'server_task'
   | 'artemis';
 
-/** What a person must know before trusting a field. */
+/** A warning to review before relying on a field. */
 export type Warning = {
-  /** What. */
+  /** The kind of warning. */
   code: Caution;
-  /** The path of the field it is about. */
+  /** The path of the field. */
   path: string;
 };
 
-/** Why a gate's fact is what it is. */
+/** Why a gate passes or holds a message: the frozen subset of [`Reason`] that earlier releases had. */
 export type Why =
   | 'dead_lettered'
   | 'not_said_to_be_dead'
@@ -1288,12 +1288,12 @@ export type Why =
   | 'ledger_below_the_evidence'
   | 'budget_unknown';
 
-/** Who states a fact, and from what. */
+/** The attribution of a statement: its author, source and time. */
 export type Word = {
-  /** Who. */
+  /** The author. */
   who: string;
-  /** From what. */
+  /** The author's source, such as a ticket or a query. */
   source: string;
-  /** When: microseconds since 1970-01-01T00:00:00Z. */
+  /** When the statement was made, in microseconds since the Unix epoch. */
   when: number;
 };

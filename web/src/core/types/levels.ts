@@ -2,17 +2,17 @@
 import type { Invariant } from './check.ts';
 import type { Answer, Gate, Variant } from './lifecycle.ts';
 
-/** An invariant that the chosen rules break, with the shortest run. */
+/** An invariant that the chosen rules violate, with its shortest counterexample. */
 export type BrokenView = {
-  /** Which. */
+  /** The violated invariant. */
   name: Invariant;
-  /** Steps of that run. */
+  /** The number of steps in the counterexample. */
   length: number;
-  /** The link that plays it. */
+  /** The link that replays the counterexample. */
   link: string;
 };
 
-/** A control of the lab. */
+/** A control in the lab's UI. */
 export type Control =
   | 'receive_once'
   | 'receive_cycle'
@@ -28,20 +28,20 @@ export type Control =
   | 'candidate'
   | 'state';
 
-/** What a counter must show at the end. */
+/** The required final value of a counter. */
 export type Count = { total_receives: number } | { redrives: number };
 
-/** A wrong way, told by goals of a kind of level. */
+/** An anticipated wrong answer, recognized by conditions of the exercise's `Goal` type. */
 export type Distractor<Goal> = {
-  /** Names its explanation. */
+  /** The key of the explanation to show. */
   key: string;
-  /** What is true of it; the first distractor that fits is told. */
+  /** The conditions that must all hold. Grading reports the first distractor that matches. */
   when: Array<Goal>;
-  /** One that a person could go; a test proves that it fails and is told this explanation. */
+  /** A realistic example. A test checks that it fails and gets this explanation. */
   example: Submission;
 };
 
-/** Something that must be true of a submission. */
+/** A condition that a submission must meet. */
 export type Goal =
   | { ends: string }
   | { some: Pattern }
@@ -52,129 +52,129 @@ export type Goal =
   | 'keeps'
   | { breaks: Invariant };
 
-/** How a submission stands to a level. */
+/** The result of grading a submission. */
 export type Grade = {
-  /** Whether it solves the level. */
+  /** Whether the submission solves the exercise. */
   passed: boolean;
-  /** Of each goal whether it is met. */
+  /** For each goal, whether it is met. */
   goals: Array<boolean>;
-  /** Actions, predictions or switched rules after the start. */
+  /** The number of actions, predictions or toggled rules, depending on the exercise's kind. */
   used: number;
-  /** Why it counts for nothing, if it does. */
+  /** Why the submission was rejected without grading, if it was. */
   outside: Outside | null;
-  /** The explanation that a wrong way deserves. */
+  /** The key of the explanation for a wrong answer. */
   distractor: string | null;
-  /** The points of a decision note. */
+  /** The checklist results for a decision note. */
   rubric: Array<RubricPoint>;
-  /** The invariants that the chosen rules break. */
+  /** The invariants that the chosen rules violate. */
   broken: Array<BrokenView>;
 };
 
-/** A grade, and the code when the level is solved. */
+/** A grade, with the completion code if the exercise is solved. */
 export type GradeView<Grade> = { code: string | null } & Grade;
 
-/** What a learner does in a level. */
+/** The learner's task in an exercise. */
 export type Kind = 'play' | 'trace' | 'note' | 'rules';
 
-/** A level as its file in `web/levels/` says it; `web/levels/README.md` documents each member. */
+/** A lifecycle exercise as its file in `web/levels/` defines it; `EMBEDDING.md` documents the fields. */
 export type Level = {
-  /** Counts up whenever a code of before may no longer be right. */
+  /** Incremented when existing completion codes may no longer be correct. */
   version: number;
-  /** What is done. */
+  /** The learner's task. */
   kind: Kind;
-  /** What differs from the course's start. */
+  /** Overrides of the course's default starting state. */
   start?: Start;
-  /** The controls that may be used. */
+  /** The controls that the learner may use. */
   allowed?: Array<Control>;
-  /** Whether each move is predicted before it is done. */
+  /** Whether the learner must predict each outcome before the action runs. */
   predict?: boolean;
-  /** The moves and controls of a trace, as a link writes them. */
+  /** The actions of a [`Kind::Trace`] exercise, in link syntax. */
   trace?: string;
-  /** What must be true; all of it. */
+  /** The goals, all of which must be met. */
   goal: Array<Goal>;
-  /** Whether a page tells the goals only once they are met, since finding them is the task. */
+  /** Whether the page hides the goals until they are met, because discovering them is the task. */
   untold?: boolean;
-  /** The fewest actions (predictions, switched rules) that reach it; a test finds that there is no smaller number. */
+  /** The fewest actions, predictions or toggled rules that solve the exercise. A test searches for a shorter solution. */
   par: number;
-  /** How many hints there are. */
+  /** The number of hints. */
   hints: number;
-  /** Wrong ways, each with an explanation of its own. */
+  /** Wrong answers, each with its own explanation. */
   distractors: Array<Distractor<Goal>>;
-  /** One right way. */
+  /** A reference solution. */
   solution: Submission;
 };
 
-/** What a learner writes into a note, field by field, as typed. */
+/** The fields of a decision note, as the learner typed them. */
 export type NoteForm = {
-  /** Which operation. */
+  /** The message's operation ID. */
   operation_id: string;
-  /** Which body: its SHA-256, or at least the first eight digits. */
+  /** The body's SHA-256, or at least its first eight hexadecimal digits. */
   body_hash: string;
-  /** Why it is held: a code. */
+  /** The code of the hold reason. */
   reason: string;
-  /** How many receives. */
+  /** The number of receives. */
   receives: string;
-  /** Which schema versions the consumer supported that failed: `1`, `1, 2`. */
+  /** The schema versions that the failing consumer supported, such as `1` or `1, 2`. */
   consumer: string;
-  /** Which remediation. */
+  /** A description of the remediation. */
   remediation: string;
-  /** Who decides. */
+  /** The person who made the decision. */
   decided_by: string;
-  /** How many redrives are left. */
+  /** The number of redrives left. */
   redrives_left: string;
-  /** Anything else. */
+  /** Free-text remarks. */
   remarks: string;
 };
 
 /** Another poll on the same question. */
 export type OtherPoll = {
-  /** Its ID. */
+  /** The poll's ID. */
   id: string;
   /** How many of its codes are in the chat. */
   codes: number;
 };
 
-/** Why a submission counts for nothing. */
+/** Why a submission is rejected without grading. */
 export type Outside = 'not_replayed' | { not_allowed: Control };
 
-/** An action that is looked for; what is left out may be anything. */
+/** A pattern that matches actions. An omitted field matches anything. */
 export type Pattern = {
-  /** Of this control. */
+  /** The action must belong to this control. */
   control?: Control;
-  /** With this answer: `REDRIVEN`, `HELD:expired`, `HELD`. */
+  /** The action must have this outcome, such as `REDRIVEN`, `HELD:expired` or `HELD`. */
   answer?: string;
-  /** At this tick. */
+  /** The action must be taken at this tick. */
   tick?: number;
-  /** Where each of these gates would have stopped it, whichever decided. */
+  /** The message must be held with all of these gates failing, regardless of which gate failed first. */
   stopping?: Array<Gate>;
 };
 
-/** One answer, and who gave it. */
+/** One possible answer, and the students who gave it. */
 export type Pile = {
-  /** The answer. */
+  /** The predicted outcome. */
   answer: Answer;
-  /** Whether the move answers this. */
+  /** Whether this is the action's actual outcome. */
   right: boolean;
-  /** The names, in the order of the chat; empty where a code had none. */
+  /** The senders, in chat order. A code with an unknown sender adds an empty string. */
   names: Array<string>;
 };
 
-/** An answer on offer. */
+/** A possible answer. */
 export type PollChoice = {
   /** The predicted outcome. */
   answer: Answer;
-  /** What a student posts for it. */
+  /** The code that a student posts to give this answer. */
   code: string;
 };
 
 /** The page that a poll's link opens. */
 export type PollPage = 'ask' | 'count' | 'reveal';
 
-/** The answers in a chat. */
+/** The answers counted in a chat. */
 export type PollResult = {
   /** Each sender's first answer, and every answer whose sender is unknown. */
   tally: Tally;
-  /** The answers that were not counted because their sender had already answered. */
+  /** The number of answers that were not counted because their sender had already answered. */
   ignored: number;
   /** The other polls on this question whose codes are in the chat, latest first. Those codes are not counted. */
   other_polls: Array<OtherPoll>;
@@ -194,7 +194,7 @@ export type PollView = {
   note: string;
   /** The rules that differ from the course's, apart from gates that are off. */
   variants: Array<Variant>;
-  /** The answers on offer. */
+  /** The possible answers. */
   choices: Array<PollChoice>;
   /** The link to the page that was opened. */
   link: string;
@@ -204,23 +204,23 @@ export type PollView = {
   reveal_link: string | null;
 };
 
-/** One line of the list. */
+/** The result for one line of the roster. */
 export type Row = {
-  /** Its number in the text, from 1. */
+  /** The line number, from 1. */
   line: number;
-  /** What stands beside the code. */
+  /** The student's name: the rest of the line, or the ID and name in a hand-in. */
   name: string;
-  /** The level that the code names; empty when there is no code. */
+  /** The exercise that the code names; empty when there is no code. */
   level: string;
-  /** What the code says once replayed. */
+  /** The result of verifying the code. */
   verdict: Verdict;
-  /** Actions that were used, when it is right. */
+  /** The solution's cost, such as the number of actions, if the code is correct. */
   used: number | null;
-  /** The code. */
+  /** The completion code. */
   code: string;
 };
 
-/** What a point of the checklist asks for. */
+/** The requirement that a checklist item checks. */
 export type RubricName =
   | 'operation_id'
   | 'body_hash'
@@ -233,46 +233,46 @@ export type RubricName =
   | 'no_body_value'
   | 'evidence';
 
-/** One point of the checklist. */
+/** The result for one checklist item. */
 export type RubricPoint = {
-  /** Which. */
+  /** The requirement that was checked. */
   name: RubricName;
-  /** Whether the note has it. */
+  /** Whether the note meets the requirement. */
   met: boolean;
 };
 
-/** What differs from the course's start. */
+/** Overrides of the course's default starting state. */
 export type Start = {
-  /** What the message is, where it is not that of the course. */
+  /** The message to use instead of the course's default. */
   subject?: Subject;
   /** The message's body. */
   body?: string;
-  /** What has happened already, as a link writes it. */
+  /** The actions that have run before the learner starts, in link syntax. */
   steps?: string;
-  /** The rules, as a link writes them. */
+  /** The rules, in link syntax. */
   rules?: string;
 };
 
-/** What the message of a level is. */
+/** An alternative to the course's default message. */
 export type Subject = 'agent';
 
-/** What a learner did. */
+/** A learner's answer to an exercise. */
 export type Submission = {
-  /** The actions after the start, as a link writes them. */
+  /** The actions after the start, in link syntax. */
   steps?: string;
-  /** What was said, by kind: predictions (`RETRY~HELD:expired`), evidence still missing (`unknown_effect`), rules. */
+  /** The rest of the answer, by exercise kind: predictions (`RETRY~HELD:expired`), missing evidence (`unknown_effect`) or rules. */
   said?: string;
 };
 
-/** What a class answered. */
+/** The counted answers of a class. */
 export type Tally = {
-  /** What may be answered, in the order of the question, with who did. */
+  /** Each possible answer with the students who gave it, in the order of the question's choices. */
   piles: Array<Pile>;
-  /** Lines with a code that belongs to another question, or was mistyped. */
+  /** The numbers of the lines with an unrecognized code: one that is mistyped or belongs to another question. */
   strange: Array<number>;
-  /** Lines past the limit, which were not read. */
+  /** The number of lines past the limit, which were not read. */
   left_out: number;
 };
 
-/** What a code says once it was replayed. */
+/** The result of verifying a completion code. */
 export type Verdict = 'right' | 'wrong' | 'altered' | 'other_version' | 'unknown_level' | 'no_code';

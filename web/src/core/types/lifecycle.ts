@@ -1,17 +1,17 @@
 // What the core sends of `lifecycle`. `cargo xtask types` writes this file from the Rust types.
 import type { MomentPlace } from './machine.ts';
 
-/** An action's answer, and all that the screen shows next. */
+/** An action's outcome, with everything that the UI shows next. */
 export type ActedView = {
-  /** What it answered. */
+  /** The action's outcome. */
   answer: Answer;
-  /** What happened, in order. */
+  /** The events emitted, in order. */
   events: Array<Event>;
-  /** The screen after it. */
+  /** The screen after the action. */
   screen: ScreenView;
 };
 
-/** What was done, in the values that name it. */
+/** An action and its arguments, for display. */
 export type ActionView =
   | 'receive_once'
   | 'receive_cycle'
@@ -32,7 +32,7 @@ export type ActionView =
   | 'no_candidate'
   | { state: StateName };
 
-/** What to do next. */
+/** The next step that the guide recommends. */
 export type Advice =
   | 'receive'
   | 'deploy'
@@ -48,15 +48,15 @@ export type Advice =
   | 'stop'
   | 'done';
 
-/** What a step answered. */
+/** The outcome of an action. */
 export type Answer =
   | { moved: StateName }
   | { unchanged: StateName }
   | {
     held: {
-      /** Where. */
+      /** The checkpoint of the gate that refused. */
       at: Checkpoint;
-      /** Why. */
+      /** The gate's reason code. */
       reason: HoldReason;
     };
   }
@@ -66,71 +66,71 @@ export type Answer =
 /** SHA-256 of a canonical body. */
 export type BodyHash = string;
 
-/** What a body's `schema_version` says. */
+/** The value of a body's `schema_version` field. */
 export type BodySchema = string | null;
 
-/** A body. */
+/** A message body, for display. */
 export type BodyView = {
-  /** The canonical text. */
+  /** The canonical JSON text. */
   canonical: string;
-  /** Its SHA-256 in hexadecimal. */
+  /** The SHA-256 hash of that text, in hexadecimal. */
   hash: BodyHash;
-  /** What `schema_version` says. */
+  /** The body's `schema_version`. */
   schema: BodySchema;
-  /** Whether the hash is the original's. */
+  /** Whether the hash matches the original body's. */
   same_as_original: boolean;
 };
 
-/** One of two branches. */
+/** One of two compared branches. */
 export type BranchView = {
-  /** The numbers of its moments after the common one; the first is where the two begin to differ. */
+  /** The numbers of the branch's steps after the last shared one, in order. */
   moments: Array<number>;
-  /** The lab at its end. */
+  /** The view of the lab at the end of the branch. */
   view: View;
 };
 
-/** An outcome to reach after the example. */
+/** An outcome that the learner is challenged to reach after the example. */
 export type Challenge = 'refused' | 'expires_in_flight' | 'avoids_duplicate' | 'transient';
 
-/** A place on the track where gates stand. */
+/** A point in the lifecycle at which gates are evaluated. */
 export type Checkpoint = 'receive' | 'redrive' | 'consume';
 
-/** Two branches side by side. */
+/** A side-by-side comparison of two branches of the history. */
 export type CompareView = {
-  /** The number of the last moment on both. */
+  /** The number of the last step that both branches share. */
   common: number;
-  /** The present moment's. */
+  /** The branch that leads to the current step. */
   here: BranchView;
-  /** The other moment's. */
+  /** The branch that leads to the other step. */
   other: BranchView;
 };
 
-/** One thing that happened, and the record's counters right after it. */
+/** An event, with the message's state and counters immediately after it. */
 export type Event = {
-  /** What happened. */
+  /** The kind of event and its details. */
   what: EventKind;
-  /** State and counters after it. */
+  /** The state and counters after the event. */
   after: Mark;
 };
 
-/** A thing that can happen in a step. */
+/** The kinds of event that a step can emit. */
 export type EventKind =
   | 'cycle_started'
   | {
     judged: {
-      /** Where it stands. */
+      /** The gate's checkpoint. */
       at: Checkpoint;
-      /** Which gate. */
+      /** The gate. */
       gate: Gate;
-      /** What it was shown. */
+      /** The gate's input. */
       fact: GateFact;
-      /** What became of it. */
+      /** The gate's result. */
       verdict: Verdict;
     };
   }
   | {
     received: {
-      /** What the handler did. */
+      /** Whether the handler accepted or rejected it. */
       handler: Handler;
     };
   }
@@ -144,34 +144,34 @@ export type EventKind =
   }
   | 'turned';
 
-/** What a move would do. */
+/** The predicted result of a move. */
 export type Forecast = {
   /** The move. */
   name: Move;
-  /** Its answer. */
+  /** The outcome that the move would have. */
   answer: Answer;
-  /** Its last transition. */
+  /** The last transition that the move would take. */
   transition: Transition;
 };
 
-/** One question that must be answered with yes before a message may go on. */
+/** A safety check that a message must pass before it is received, redriven or consumed. */
 export type Gate = 'quarantined' | 'approval' | 'remediation' | 'known_effect' | 'age' | 'identity' | 'body' | 'redrive_budget' | 'schema';
 
-/** What a gate was shown, for people; the gate itself judged [`crate::Evidence`]. */
+/** A gate's input, for display. The gate itself evaluates [`crate::Evidence`]. */
 export type GateFact =
   | { state: StateName }
   | { approved: boolean }
   | {
     remediation: {
-      /** Said to be fixed. */
+      /** Whether the cause of the failure is marked as fixed. */
       fixed: boolean;
-      /** The schema that would run. */
+      /** The schema version to check: the candidate body's if there is one, otherwise the stored body's. */
       schema: BodySchema;
-      /** What the consumer supports. */
+      /** The schema versions that the consumer supports. */
       supported: SchemaSet;
-      /** It supports that schema. */
+      /** Whether the consumer supports `schema`. */
       covered: boolean;
-      /** The schema is the candidate's. */
+      /** Whether `schema` comes from the candidate body. */
       of_candidate: boolean;
     };
   }
@@ -180,66 +180,66 @@ export type GateFact =
     age: {
       /** Ticks since creation. */
       age: number;
-      /** Ticks a message lives. */
+      /** The age at which the message expires. */
       ttl: number;
-      /** The age is below the time to live. */
+      /** Whether the age is below the time to live. */
       alive: boolean;
     };
   }
   | { identity: boolean }
   | {
     body: {
-      /** The stored body. */
+      /** Whether the stored body matches. */
       stored: boolean;
-      /** The candidate, if there is one. */
+      /** Whether the candidate body matches, if there is one. */
       candidate: boolean | null;
     };
   }
   | {
     redrives: {
-      /** Redrives so far. */
+      /** The number of redrives so far. */
       redrives: number;
-      /** Redrives allowed in all. */
+      /** The maximum number of redrives. */
       budget: number;
     };
   }
   | {
     schema: {
-      /** The body's. */
+      /** The stored body's schema version. */
       schema: BodySchema;
-      /** What the consumer supports. */
+      /** The schema versions that the consumer supports. */
       supported: SchemaSet;
-      /** It supports that schema. */
+      /** Whether the consumer supports `schema`. */
       covered: boolean;
     };
   };
 
-/** One gate with what it was, or would be, shown. */
+/** One row of the gate table: a gate, its input and its verdict. */
 export type GateRow = {
-  /** Which gate. */
+  /** The gate. */
   gate: Gate;
-  /** The code it holds with. */
+  /** The reason code that the gate uses when it refuses. */
   reason: HoldReason;
-  /** The fact. */
+  /** The gate's input when the checkpoint was last evaluated, or the current input if it has not been. */
   fact: GateFact;
-  /** What became of it; `not_reached` before it was judged. */
+  /** The gate's result; `not_reached` if it is on but has not been evaluated. */
   verdict: Verdict;
-  /** Whether it would pass as things are now. */
+  /** Whether the gate would pass with the current inputs. */
   passes_now: boolean;
 };
 
-/** The guide's decision. It follows from the state, so it is also right after an undo or a detour. */
+/** The guide's recommendation. It is derived from the current state, so it stays correct after an undo or a detour. */
 export type Guide = {
-  /** What to do next; [`Command::FollowGuide`] does it. */
+  /** The recommended next step. [`Command::FollowGuide`] performs it. */
   advice: Advice;
-  /** The gate that no work can make pass, if the advice is due to one. */
+  /** The gate behind the advice, if it is one that no operator work can satisfy. */
   blocked_by: Gate | null;
 };
 
-/** What the handler did with a message. */
+/** The handler's result for one delivery. */
 export type Handler = 'accepted' | 'rejected';
 
-/** Why a gate stopped a message: the course's stable codes. */
+/** The reason that a gate refused a message. The codes are stable and match the course's. */
 export type HoldReason =
   | 'not_quarantined'
   | 'approval_required'
@@ -250,11 +250,11 @@ export type HoldReason =
   | 'body_changed'
   | 'replay_limit';
 
-/** Why a record is HELD. */
+/** Where and why a gate refused a message. */
 export type HoldView = {
-  /** Where the gate stands. */
+  /** The gate's checkpoint. */
   at: Checkpoint;
-  /** Its code. */
+  /** The gate's reason code. */
   reason: HoldReason;
 };
 
@@ -265,29 +265,29 @@ export type InputKind = 'state' | 'work' | 'finding' | 'fact';
 export type LabScreen = {
   /** The message, with the gates as they were last evaluated. */
   view: View;
-  /** The machine's answer, if the command ran an action. */
+  /** The action's outcome, if the command ran an action. */
   answer: Answer | null;
   /** The transitions of that action, in order. */
   moved: Array<Transition>;
-  /** Each transition taken since the start, once. */
+  /** The distinct transitions taken since the start. */
   path: Array<Transition>;
   /** The checkpoint that `gates` belongs to. */
   checkpoint: Checkpoint;
-  /** Its gates with the current inputs. After a refusal, as they would be evaluated after a rewind. */
+  /** That checkpoint's gates with the current inputs. After a refusal, they are evaluated as if the run had been rewound. */
   gates: Array<LiveGate>;
   /** What each available move would do; the usual next move comes first. */
   forecasts: Array<Forecast>;
-  /** What is known about the earlier attempts. */
+  /** What is known about the side effect of earlier attempts. */
   effect: SideEffect;
-  /** How often the side effect has run; null when unknown. */
+  /** How many times the side effect has happened; null if unknown. */
   charged: number | null;
-  /** The author's name for the side effect, such as "Email sent"; null if there is none. Optional like [`LabScreen::guide`]. */
+  /** The author's name for the side effect, such as "Email sent"; null if there is none. Optional in TypeScript. */
   side_effect?: string | null;
-  /** Whether the message can be held. */
+  /** Whether the operator can hold the message, which requires it to be QUARANTINED. */
   can_hold: boolean;
-  /** Whether the operator holds it at this step. */
+  /** Whether the operator is holding the message at this step. */
   is_holding: boolean;
-  /** Whether there is a refusal to return from. */
+  /** Whether there is a refusal to rewind. */
   can_rewind: boolean;
   /** Whether there is anything to undo. */
   can_undo: boolean;
@@ -297,11 +297,11 @@ export type LabScreen = {
   holds: Array<number>;
   /** The numbers of the steps that set the side effect to "already happened". */
   happened: Array<number>;
-  /** The note of the last decision. That of a hold has the decision QUARANTINED. */
+  /** The note for the last decision. For an operator's hold, its `decision` is QUARANTINED. */
   note: NoteView | null;
-  /** What was known about the earlier attempts at that decision. */
+  /** What was known about the side effect at the time of that decision. */
   note_effect: SideEffect;
-  /** What to do next. Always present; optional in TypeScript, where released programs may construct a screen. */
+  /** What to do next. Always present, but optional in TypeScript so that older code that constructs a screen still compiles. */
   guide?: Guide;
   /** The phase of the course's example. */
   task: Task;
@@ -311,28 +311,28 @@ export type LabScreen = {
   link: string | null;
 };
 
-/** What is left of the bounds. */
+/** The remaining budgets and time to live. */
 export type LeftView = {
-  /** Receives in this cycle; none once it is over. */
+  /** The receives left in this cycle; 0 once the cycle has ended. */
   receives: number;
-  /** Redrives. */
+  /** The redrives left. */
   redrives: number;
-  /** Ticks until the message has expired. */
+  /** The ticks left until the message expires. */
   ticks: number;
 };
 
-/** Where a letter is. */
+/** The location of a message in an example. */
 export type LetterPlace = 'tray' | 'consumer' | 'held';
 
-/** A letter at a moment of the story. */
+/** The message at one stage of an example. */
 export type LetterView = {
-  /** Where it is. */
+  /** Where the message is. */
   place: LetterPlace;
-  /** The lab as it is then. */
+  /** The view of the lab at this stage. */
   view: View;
-  /** Each try, in order, with those that the queue still has. */
+  /** Each attempt in order, including retries that are still pending. */
   tries: Array<Try>;
-  /** How often the customer was charged; none when nobody knows. */
+  /** How many times the customer was charged; `None` if that is unknown. */
   charged: number | null;
 };
 
@@ -346,196 +346,196 @@ export type LiveGate = {
   passes: boolean;
   /** Whether the rules skip this gate. */
   is_off: boolean;
-  /** What an operator can do about the input. Always present, like [`LabScreen::guide`]. */
+  /** What an operator can do about the input. Always present, but optional in TypeScript, like [`LabScreen::guide`]. */
   kind?: InputKind;
 };
 
-/** A record's state and counters at one moment. */
+/** A snapshot of a message's state and counters. */
 export type Mark = {
-  /** The state. */
+  /** The message's state. */
   state: StateName;
-  /** Receives in this cycle. */
+  /** The receive count in the current cycle. */
   receives_this_cycle: number;
-  /** Receives in the whole life. */
+  /** The receive count across all cycles. */
   total_receives: number;
-  /** Redrives in the whole life. */
+  /** The number of redrives so far. */
   redrives: number;
-  /** Records in quarantine: 0 or 1. */
+  /** The number of messages in the dead-letter queue: 0 or 1. */
   quarantine_depth: number;
 };
 
-/** One moment of a session, for a timeline. */
+/** One step of a session's history, for the timeline. */
 export type MomentView = {
-  /** Its number; 0 is the start. */
+  /** The step's number; 0 is the start. */
   number: number;
-  /** The moment before; null for the start. */
+  /** The number of the previous step; null for the start. */
   from: number | null;
-  /** What led here; null for the start. */
+  /** The action that led to this step; null for the start. */
   action: ActionView | null;
-  /** The state then. */
+  /** The message's state at this step. */
   state: StateName;
-  /** Why it is HELD, when a gate stopped it. */
+  /** The checkpoint and reason, if a gate refused the message. */
   hold: HoldView | null;
-  /** Where it lies as seen from the present moment: its code. */
+  /** This step's position relative to the current one, serialized as its string code. */
   place: MomentPlace;
 };
 
-/** One of the four moves of a message's life. */
+/** One of the four actions that run a lifecycle rule. */
 export type Move = 'receive_once' | 'receive_cycle' | 'redrive' | 'consume';
 
-/** A move, and whether it starts from the present state. */
+/** A move, and whether it is available in the current state. */
 export type MoveView = {
-  /** Which move. */
+  /** The move. */
   name: Move;
-  /** Whether the machine lists it now; else it changes nothing. */
+  /** Whether the move applies in the current state. If not, it changes nothing. */
   starts_here: boolean;
-  /** Whether it is a way on from here. A redrive of a message that was not put aside only holds it. */
+  /** Whether the UI offers the move. A redrive is offered only in RETRY and QUARANTINED. */
   is_offered: boolean;
 };
 
-/** A decision note's facts. The body itself is not among them: it may be sensitive. */
+/** The contents of a decision note. The body is omitted because it may be sensitive. */
 export type NoteView = {
-  /** HELD or REDRIVEN; QUARANTINED when the operator holds the message. */
+  /** The state that the decision led to: HELD, REDRIVEN, or QUARANTINED if the operator holds the message. */
   decision: StateName;
-  /** The number of the moment at which it was decided. */
+  /** The number of the history step at which the decision was made. */
   moment: number;
-  /** Where the message is now. */
+  /** The message's current state. */
   state: StateName;
-  /** The gate's checkpoint and code, when a gate stopped it. */
+  /** The checkpoint and reason, if a gate refused the message. */
   hold: HoldView | null;
-  /** The tick of the decision; all that follows is as it was then. */
+  /** The tick of the decision. */
   decided_at: number;
-  /** The operation id now. */
+  /** The operation ID at the time of the decision. */
   operation_id: string;
-  /** The operation id at creation. */
+  /** The operation ID at creation. */
   original_operation_id: string;
-  /** Joins log lines. */
+  /** The ID that correlates log lines. */
   trace_id: string;
-  /** SHA-256 of the canonical body. */
+  /** The SHA-256 hash of the canonical body at the time of the decision. */
   body_hash: BodyHash;
-  /** The same at creation. */
+  /** The body's hash at creation. */
   original_body_hash: BodyHash;
-  /** What `schema_version` says. */
+  /** The body's `schema_version`. */
   schema: BodySchema;
-  /** The tick of creation. */
+  /** The tick at which the message was created. */
   created_at: number;
-  /** Ticks since then. */
+  /** The message's age at the time of the decision, in ticks. */
   age: number;
-  /** Every receive on the way here, in order. */
+  /** Every receive up to the current step, in order. */
   receives: Array<ReceiveView>;
-  /** Whether the receive budget was used up on it: trying again as before can only fail again. */
+  /** Whether this is a poison message: it exhausted its receive budget, so retrying without a fix would fail again. */
   poison: boolean;
-  /** Whether what the earlier tries did outside is known. */
+  /** Whether the side effects of earlier attempts were known. */
   effect_known: boolean;
   /** Whether the redrive was marked as approved. */
   approved: boolean;
-  /** Whether the cause is said to be fixed. */
+  /** Whether the cause of the failure was marked as fixed. */
   remediation_fixed: boolean;
-  /** What the consumer supports now. */
+  /** The schema versions that the consumer supported at the time of the decision. */
   supported: SchemaSet;
-  /** Whether that covers the body's schema. */
+  /** Whether those include the body's schema version. */
   covered: boolean;
-  /** Redrives so far. */
+  /** The redrive count after the decision. */
   redrives: number;
-  /** The bounds. */
+  /** The budgets and the time to live. */
   policy: PolicyView;
-  /** What is left of them. */
+  /** The budgets and time that remained after the decision. */
   remaining: LeftView;
-  /** The codes for which evidence must be found, the one that decided first. */
+  /** The reason codes that still need evidence, starting with that of the gate that refused. */
   evidence_needed: Array<HoldReason>;
-  /** Whether the link to this moment holds a body that was typed. */
+  /** Whether the link to the current step contains a custom body, which sharing the link would reveal. */
   link_tells_body: boolean;
 };
 
-/** A run of characters, and whose it is. */
+/** One segment of a diff. */
 export type Piece = { same: string } | { removed: string } | { added: string } | { cut: number };
 
-/** The bounds. */
+/** The budgets and the time to live. */
 export type PolicyView = {
-  /** Receives in one cycle. */
+  /** The maximum number of receives in one cycle. */
   receive_budget: number;
-  /** Redrives in a life. */
+  /** The maximum number of redrives per message. */
   redrive_budget: number;
-  /** Ticks a message lives. */
+  /** The time to live, in ticks. */
   ttl: number;
 };
 
-/** A move, and what it would do. */
+/** A preview of what a move would do. */
 export type PreviewView = {
   /** The move. */
   move: Move;
-  /** What it would do. */
+  /** The result that the move would have. */
   step: StepView;
 };
 
-/** An answer that a learner may predict. */
+/** One answer choice when the learner predicts a move's outcome. */
 export type ProspectView = {
-  /** The answer. */
+  /** The predicted outcome. */
   answer: Answer;
-  /** Whether it is the one the move gives as things are. */
+  /** Whether this is the actual outcome with the current inputs. */
   right: boolean;
-  /** What must be set for it; null when no setting leads there. */
+  /** The input changes that would produce this outcome; null if none can. */
   turns: Array<ActionView> | null;
 };
 
-/** One receive. */
+/** One delivery of the message to the handler. */
 export type ReceiveView = {
-  /** The tick. */
+  /** The tick of the receive. */
   at: number;
-  /** What the consumer supported then. */
+  /** The schema versions that the consumer supported at that time. */
   supported: SchemaSet;
-  /** What the body's `schema_version` said then. */
+  /** The body's `schema_version` at that time. */
   schema: BodySchema;
-  /** What its handler did. */
+  /** Whether the handler accepted or rejected the message. */
   handler: Handler;
 };
 
-/** The message. */
+/** The message, for display. */
 export type RecordView = {
-  /** The operation id now. */
+  /** The current operation ID. */
   operation_id: string;
-  /** The operation id at creation. */
+  /** The operation ID at creation. */
   original_operation_id: string;
-  /** Whether the two are one. */
+  /** Whether the operation ID is unchanged. */
   operation_id_same: boolean;
-  /** Joins log lines. */
+  /** The ID that correlates log lines. */
   trace_id: string;
-  /** The tick of creation. */
+  /** The tick at which the message was created. */
   created_at: number;
-  /** Ticks since then. */
+  /** The message's age, in ticks. */
   age: number;
-  /** Whether the age gate would pass now. */
+  /** Whether the message is unexpired, so that the Age gate would pass now. */
   alive: boolean;
-  /** Where it is. */
+  /** The message's state. */
   state: StateName;
-  /** Why it is HELD, when a gate stopped it. */
+  /** The checkpoint and reason, if a gate refused the message. */
   hold: HoldView | null;
-  /** Receives in this cycle. */
+  /** The receive count in the current cycle. */
   receives_this_cycle: number;
-  /** Receives in the whole life. */
+  /** The receive count across all cycles. */
   total_receives: number;
-  /** Redrives in the whole life. */
+  /** The number of redrives so far. */
   redrives: number;
-  /** Whether an outside effect is unknown. */
+  /** Whether the side effect of an earlier attempt is unknown. */
   effect_unknown: boolean;
   /** The stored body. */
   body: BodyView;
-  /** The hash at creation. */
+  /** The body's hash at creation. */
   original_hash: BodyHash;
-  /** How the stored body differs from the original, in runs of characters; none when it is the original. */
+  /** A diff of the stored body against the original, in runs of characters; null if they are equal. */
   difference: Array<Piece> | null;
-  /** What is left of the bounds. */
+  /** The remaining budgets and time to live. */
   left: LeftView;
 };
 
-/** Why a fixture could not be set. */
+/** The reason that an input could not be set. */
 export type Refusal = 'no_byte_to_change' | 'last_tick';
 
-/** What the next redrive will be asked with. */
+/** The operator's inputs for the next redrive. */
 export type RequestView = {
-  /** Approved. */
+  /** Whether the redrive is approved. */
   approved: boolean;
-  /** Remediation said to be fixed. */
+  /** Whether the cause of the failure is marked as fixed. */
   remediation_fixed: boolean;
   /** The candidate body, if there is one. */
   candidate: BodyView | null;
@@ -544,51 +544,51 @@ export type RequestView = {
 /** The schema versions a consumer supports, in ascending order. */
 export type SchemaSet = Array<number>;
 
-/** All that a screen shows of the present moment. */
+/** Everything that the UI shows at the current step. */
 export type ScreenView = {
-  /** The lab. */
+  /** The view of the lab's state. */
   view: View;
-  /** How each try went, in order. */
+  /** The result of each attempt, in order. */
   tries: Array<Try>;
-  /** How often a try took effect; none when nobody knows. */
+  /** The number of attempts that took effect; null if unknown. */
   charged: number | null;
-  /** Every moment, as [`SessionViews::timeline`]. */
+  /** Every step of the history; see [`SessionViews::timeline`]. */
   moments: Array<MomentView>;
-  /** The decision note, as [`SessionViews::note`]. */
+  /** The decision note; see [`SessionViews::note`]. */
   note: NoteView | null;
-  /** What each move would do; empty when nobody asked. */
+  /** What each move would do. Empty unless previews were requested. */
   previews: Array<PreviewView>;
-  /** The link to this moment; null when it would be too long. */
+  /** The link to this step; null if it would be too long. */
   link: string | null;
 };
 
-/** What the downstream system says about the earlier attempts. Only `None` passes gate 4. */
+/** The side effect of earlier attempts, according to the downstream system. Only `None` passes gate 4 (Known effect). */
 export type SideEffect = 'none' | 'unknown' | 'happened';
 
-/** A state's name as the course writes it. */
+/** A message's state without the hold reason, named as in the course. */
 export type StateName = 'READY' | 'RETRY' | 'QUARANTINED' | 'HELD' | 'REDRIVEN' | 'SUCCEEDED';
 
-/** One action's answer, what happened in order, and the lab after it. */
+/** An action's outcome and events, with the view of the lab afterward. */
 export type StepView = {
-  /** What it answered. */
+  /** The action's outcome. */
   answer: Answer;
-  /** What happened, in order. */
+  /** The events emitted, in order. */
   events: Array<Event>;
-  /** The lab after it. */
+  /** The view of the lab after the action. */
   view: View;
 };
 
-/** A letter before a redrive, and where that leads. */
+/** One example failure: a message before and after a redrive. */
 export type StoryView = {
-  /** The letter as it lies in the dead-letter queue. */
+  /** The message before the redrive. */
   rest: LetterView;
-  /** The letter after a redrive. */
+  /** The message after the redrive. */
   end: LetterView;
-  /** The gate that stopped it, counted from 0; the final gates count as one. */
+  /** The zero-based index of the gate that refused the message. The final gates share index 8. */
   stopped_at: number | null;
-  /** Whether the queue still tries a copy of it. */
+  /** Whether the main queue is still retrying a copy of the message. */
   has_copy: boolean;
-  /** Whether the consumer can be mended, so that the redrive is right. */
+  /** Whether fixing the consumer makes the redrive safe. */
   can_mend: boolean;
 };
 
@@ -607,39 +607,39 @@ export type Transition = {
   refused_by: Gate | null;
 };
 
-/** How a try of a letter went. */
+/** The result of one delivery attempt. */
 export type Try = 'failed' | 'worked' | 'unanswered' | 'to_come';
 
-/** A rule that the course rules out, to see what goes wrong with it. */
+/** A rule change that the course forbids. The lab offers it to show what goes wrong. */
 export type Variant = 'resets_age' | 'resets_total' | 'edits_body' | 'consume_returns';
 
-/** What became of a gate in one walk. */
+/** The result of one gate when its checkpoint is evaluated. */
 export type Verdict = 'passed' | 'stopped' | 'not_reached' | 'off';
 
-/** The whole lab at one moment. */
+/** The view of the lab's state at one step. */
 export type View = {
-  /** The bounds. */
+  /** The budgets and the time to live. */
   policy: PolicyView;
-  /** Whether a gate is off or a variant on: not the course's rules. */
+  /** Whether the rules differ from the course's because a gate is off or a variant is on. */
   altered: boolean;
   /** The clock, in ticks. */
   now: number;
-  /** What the consumer supports. */
+  /** The schema versions that the consumer supports. */
   supported: SchemaSet;
-  /** What the next redrive will be asked with. */
+  /** The operator's inputs for the next redrive. */
   request: RequestView;
   /** The message. */
   record: RecordView;
-  /** The gates before a redrive, in order. */
+  /** The redrive gates, in evaluation order. */
   redrive_gates: Array<GateRow>;
-  /** Whether those rows are a redrive's, or facts of now. */
+  /** True if `redrive_gates` shows the results of the last redrive; false if it shows the current inputs. */
   redrive_judged: boolean;
-  /** The final gates, in order. */
+  /** The final gates, in evaluation order. */
   final_gates: Array<GateRow>;
-  /** Whether those rows are a consume's, or facts of now. */
+  /** True if `final_gates` shows the results of the last consume; false if it shows the current inputs. */
   final_judged: boolean;
-  /** The moves, in the order of a life. */
+  /** All moves, in lifecycle order. */
   moves: Array<MoveView>;
-  /** Records in quarantine: 0 or 1. */
+  /** The number of messages in the dead-letter queue: 0 or 1. */
   quarantine_depth: number;
 };

@@ -1,4 +1,4 @@
 // What the core sends of `machine`. `cargo xtask types` writes this file from the Rust types.
 
-/** Where a moment lies from where one stands. */
+/** The position of a history entry relative to the current one. */
 export type MomentPlace = 'behind' | 'here' | 'ahead' | 'aside';

@@ -3,7 +3,7 @@ import type { Distractor, Submission } from './levels.ts';
 import type { Outside } from './outside.ts';
 import type { Guarantee } from './patterns.ts';
 
-/** Something that must be true of a submission. All but the first are about the chosen design. */
+/** A condition that a submission must meet. All variants but the first are about the chosen design. */
 export type Goal =
   | { reproduces: Guarantee }
   | { keeps: Array<Guarantee> }
@@ -19,9 +19,9 @@ export type Grade = {
   goals: Array<boolean>;
   /** Whether its steps reproduce the failure, so that the fix is next. */
   is_reproduced: boolean;
-  /** Actions until the failure appeared. */
+  /** The number of actions until the failure appeared, or of all actions if it did not. */
   used: number;
-  /** Why it does not count, if it does not. */
+  /** Why the submission was rejected without grading, if it was. */
   outside: Outside | null;
   /** The key of the explanation for a wrong answer. */
   distractor: string | null;
@@ -33,7 +33,7 @@ export type PatternExercise = {
   version: number;
   /** The faulty design that the learner starts with. */
   design: string;
-  /** What must be true; all of it. */
+  /** The goals, all of which must be met. */
   goal: Array<Goal>;
   /** The fewest actions that reproduce the failure. */
   par: number;

@@ -56,7 +56,7 @@ export type Event = {
   number: number;
 };
 
-/** What an operation or a fault did. Those that name a number say what [`Event::number`] is. */
+/** What an operation or a fault did. A variant that uses [`Event::number`] documents its meaning. */
 export type EventKind =
   | 'order_committed'
   | 'order_and_event_committed'
@@ -265,7 +265,7 @@ export type SettingView = {
 
 /** A part of the system with its contents. */
 export type Store = {
-  /** Which part. */
+  /** The part of the system that this store represents. */
   kind: StoreKind;
   /** Its contents, oldest first. */
   items: Array<Item>;

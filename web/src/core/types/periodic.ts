@@ -1,47 +1,47 @@
 // What the core sends of `periodic`. `cargo xtask types` writes this file from the Rust types.
 
-/** What there is: the names of all scenes, and all settings. */
+/** The names of all scenes, and the definitions of all settings. */
 export type Catalogue = [Array<Scene>, Array<ParameterView>];
 
 export type Choice = 'none' | 'leader' | 'no' | 'yes' | 'fixed' | 'random' | 'skip' | 'queue' | 'overlap';
 
-/** What a day comes to. Each slot is in one of the first three. */
+/** The totals of a day. Each slot is counted in exactly one of `once`, `doubled` and `missed`. */
 export type Counts = {
-  /** Slots that were begun once. */
+  /** Slots that were started exactly once. */
   once: number;
-  /** Slots that were begun more than once. */
+  /** Slots that were started more than once. */
   doubled: number;
   /** Slots that were not run. */
   missed: number;
-  /** Slots of all jobs. */
+  /** The total number of slots across all jobs. */
   slots: number;
-  /** Runs that began while another slot's still ran. */
+  /** Slots whose first run started while a run of another slot of the same job was still active. */
   overlapping: number;
-  /** Effects that came again. */
+  /** Duplicate side effects. */
   effects_again: number;
-  /** Slots that were begun, and whose effect never came. */
+  /** Slots that were started, but whose side effect never happened. */
   without_effect: number;
-  /** Seconds in which more than one replica believed that it leads. */
+  /** Seconds in which more than one replica believed it was the leader (split brain). */
   two_leaders: number;
-  /** The most runs at one time, of all jobs and replicas. */
+  /** The peak number of concurrent runs, across all jobs and replicas. */
   most_at_once: number;
-  /** The longest that a slot waited until it was begun, in seconds. */
+  /** The longest delay between a slot's due time and its first start, in seconds. */
   latest: number;
 };
 
-/** What a day came to. */
+/** The result of a simulated day. */
 export type Day = {
-  /** Every run, in the order in which they began: at most 5 of each slot, and those that were begun again. */
+  /** Every run, in start order: at most 5 per slot (one per replica), plus retries. */
   runs: Array<Run>;
   /** Every slot that was not run. */
   missed: Array<Missed>;
-  /** Who believed to lead, and when. */
+  /** Every leadership term, in start order. */
   leads: Array<Lead>;
-  /** The counts. */
+  /** The day's totals. */
   counts: Counts;
 };
 
-/** What became of a run's effect. */
+/** The outcome of a run's side effect. */
 export type Effect = 'none' | 'first' | 'again' | 'known' | 'fenced';
 
 export const faults = [
@@ -52,47 +52,47 @@ export const faults = [
   'store_down',
 ] as const;
 
-/** What can go wrong. */
+/** The kind of a fault, without its arguments. */
 export type FaultName = (typeof faults)[number];
 
-/** Something that goes wrong. */
+/** An injected fault, for display. */
 export type InterventionView = {
   /** Seconds from midnight. */
   at: number;
-  /** What happens. */
+  /** The kind of fault. */
   fault: FaultName;
-  /** To which replica; null: to none. */
+  /** The affected replica; null for a lease store outage. */
   replica: number | null;
-  /** For how many seconds; null: it stays so. */
+  /** The duration in seconds; null for a crash or a restart. */
   seconds: number | null;
-  /** The same as a link writes it. */
+  /** The intervention in link notation. */
   letters: string;
 };
 
-/** What a run is beside the others of its job. */
+/** How a run relates to the other runs of its job. */
 export type Kind = 'ran' | 'doubled' | 'overlapping';
 
-/** A time in which a replica believed that it leads. */
+/** A leadership term: a period in which a replica believed it was the leader. */
 export type Lead = {
-  /** Which replica. */
+  /** The replica's index, from 0. */
   replica: number;
-  /** The how manieth lead it is, from 1; a later one has the higher term. */
+  /** The term number, from 1. Each new leader gets a higher one. */
   term: number;
-  /** Since when, in seconds from midnight. */
+  /** The start of the period, in seconds from midnight. */
   from: number;
-  /** Until when. */
+  /** The end of the period, in seconds from midnight. */
   until: number;
 };
 
 /** A slot that was not run. */
 export type Missed = {
-  /** Which job. */
+  /** The job's index, from 0. */
   job: number;
-  /** Which of its slots. */
+  /** The slot's index within the job, from 0. */
   slot: number;
-  /** When it was due, in seconds from midnight. */
+  /** When the slot was due, in seconds from midnight. */
   due: number;
-  /** Why. */
+  /** Why the slot was not run. */
   why: Why;
 };
 
@@ -112,40 +112,40 @@ export type Parameter =
   | 'idempotent'
   | 'retry';
 
-/** A parameter, as a screen shows it. */
+/** A parameter's unit, bounds and default, for the UI. */
 export type ParameterView = {
-  /** Its code. */
+  /** The parameter's code. */
   code: Parameter;
-  /** What its number means. */
+  /** The unit of its value. */
   unit: Unit;
-  /** The least. */
+  /** The minimum value. */
   min: number;
-  /** The largest. */
+  /** The maximum value. */
   max: number;
-  /** What it is unless it is set. */
+  /** The default value. */
   usual: number;
 };
 
-/** The scene as it stands. */
+/** The current scene with its results. */
 export type PeriodicView = {
-  /** Its name. */
+  /** The scene's name. */
   scene: Scene;
   /** The seed. */
   seed: number;
   /** Every setting. */
   settings: Array<SetView>;
-  /** The scene's own day, and those beside it. */
+  /** The scene's main day, followed by the days to compare it with. */
   worlds: Array<WorldView>;
-  /** What can go wrong from here. */
+  /** The faults that can be injected next. */
   turns: Array<InterventionView>;
-  /** Whether there is a moment before this one, and one after it. */
+  /** Whether the session can step back, and whether it can step forward. */
   can_go: [boolean, boolean];
 };
 
 /** What can be wrong with a setting. */
 export type Problem = 'too_small' | 'too_large' | 'renewed_too_late' | 'jitter_beyond_period';
 
-/** Why something does not happen. */
+/** Why an intervention was rejected. */
 export type Refusal =
   | 'in_the_past'
   | 'after_the_end'
@@ -157,23 +157,23 @@ export type Refusal =
   | 'no_lease_store'
   | 'too_many';
 
-/** A run. Times are in seconds from midnight. */
+/** One execution of a job. Times are in seconds from midnight. */
 export type Run = {
-  /** Which job, counted from 0. */
+  /** The job's index, from 0. */
   job: number;
-  /** On which replica, counted from 0. */
+  /** The replica's index, from 0. */
   replica: number;
-  /** Which slot of the job, counted from 0. */
+  /** The slot's index within the job, from 0. */
   slot: number;
-  /** When the slot was due, with its jitter. */
+  /** When the slot was due, including jitter. */
   due: number;
-  /** When the run began. */
+  /** When the run started. */
   from: number;
-  /** When it was over, its replica died, or the day ended. */
+  /** When the run finished, its replica crashed, or the day ended. */
   until: number;
-  /** What it is beside the others. */
+  /** How the run relates to the job's other runs. */
   kind: Kind;
-  /** What became of its effect. */
+  /** The outcome of the run's side effect. */
   effect: Effect;
 };
 
@@ -188,40 +188,40 @@ export const scenes = [
 
 export type Scene = (typeof scenes)[number];
 
-/** What a setting is. */
+/** The current value of one setting. */
 export type SetView = {
-  /** Which. */
+  /** The parameter's code. */
   code: Parameter;
-  /** The number. */
+  /** The parameter's value. */
   value: number;
 };
 
-/** Why settings are none of a day. */
+/** Why the settings are invalid. */
 export type SettingFault = {
   /** What is wrong. */
   what: Problem;
-  /** The code of the setting. */
+  /** The code of the invalid setting. */
   knob: Parameter;
 };
 
 export type TwinName = 'leader' | 'idempotent' | 'fenced' | 'awake' | 'doubts-in-time' | 'died-sooner' | 'queue' | 'overlap' | 'jitter';
 
-/** What a setting's number means. */
+/** The unit of a setting's value. */
 export type Unit = 'count' | 'seconds' | { choice: Array<Choice> };
 
 /** Why a slot was not run. */
 export type Why = 'nobody' | 'overrun' | 'waited';
 
-/** A day of a scene. */
+/** One simulated day of a scene. */
 export type WorldView = {
-  /** Its name in texts; null: the scene's own. */
+  /** The name of the comparison day (twin), used to look up display text; null for the scene's main day. */
   name: TwinName | null;
-  /** What is set otherwise than in the scene's own. */
+  /** The settings that differ from the main day's. */
   changed: Array<SetView>;
-  /** What goes wrong. */
+  /** The injected faults. */
   turns: Array<InterventionView>;
-  /** What it came to. */
+  /** The result of the simulation. */
   day: Day;
-  /** Differs when anything of that does. */
+  /** A hash of `day`. */
   digest: string;
 };

@@ -2,13 +2,13 @@
 import type { Distractor, Submission } from './levels.ts';
 import type { Outside } from './outside.ts';
 
-/** The shortest run to an end. */
+/** The shortest run to one outcome. */
 export type End = {
-  /** How it ends, as a code. */
+  /** The outcome's code. */
   end: EndName;
-  /** How many actions it has. */
+  /** The number of actions in the run. */
   length: number;
-  /** The link that plays it; empty for a [`ClaimDesign`], which has no links. */
+  /** The link that replays the run; empty for a [`ClaimDesign`], which has no links. */
   link: string;
 };
 
@@ -30,52 +30,52 @@ export type EndName =
   | 'stuck'
   | 'half_done';
 
-/** Something that must be true of a submission. */
+/** A condition that a submission must meet. */
 export type Goal = { ends: EndName } | { never: string } | { avoids: Array<EndName> } | { chosen: Array<string> };
 
-/** How a submission stands to a level. */
+/** The result of grading a submission. */
 export type Grade = {
-  /** Whether it solves the level. */
+  /** Whether the submission solves the exercise. */
   passed: boolean;
-  /** Of each goal whether it is met. */
+  /** For each goal, whether it is met. */
   goals: Array<boolean>;
-  /** Actions of the run; 1 where another variant was chosen. */
+  /** The number of actions in the run. When choosing a variant: 0 for the first, 1 for any other. */
   used: number;
-  /** Why it counts for nothing, if it does. */
+  /** Why the submission was rejected without grading, if it was. */
   outside: Outside | null;
-  /** The explanation that a wrong way deserves. */
+  /** The key of the explanation for a wrong answer. */
   distractor: string | null;
-  /** The shortest run to each end of which there should be none. */
+  /** The counterexamples: the shortest run to each outcome that a [`Goal::Avoids`] forbids. */
   broken: Array<End>;
 };
 
-/** What a learner does in a level. */
+/** The learner's task in an exercise. */
 export type Kind = 'run' | 'choose';
 
-/** The lab that it is played in. */
+/** The lab in which an exercise runs. */
 export type Lab = 'timers' | 'clocks' | 'workflow';
 
-/** A level as its file in `web/levels/schedule/` says it; `web/levels/README.md` documents each member. */
+/** An exercise as its file in `web/levels/schedule/` defines it; `web/levels/README.md` documents each field. */
 export type Level = {
-  /** Counts up whenever a code of before may no longer be right. */
+  /** Incremented when existing completion codes may no longer be correct. */
   version: number;
-  /** Where it is played. */
+  /** The lab in which the exercise runs. */
   lab: Lab;
-  /** What is done. */
+  /** The learner's task. */
   kind: Kind;
   /**
-   * The variants that may be chosen, by name; it begins with the first. If that is an assembled workflow design
-   * (`CLAIM~UPDATE~KEYS~RECOVERY`), any other combination of parts may be chosen.
+   * The names of the variants to choose from. The exercise starts with the first. If that is an assembled design, such as
+   * `CLAIM~UPDATE~KEYS~RECOVERY`, any other combination of parts may be chosen.
    */
   variants: Array<string>;
-  /** What must be true; all of it. */
+  /** The goals, all of which must be met. */
   goal: Array<Goal>;
-  /** The fewest actions that reach it; 1 where a variant is chosen. */
+  /** The fewest actions that solve the exercise; 1 if the task is to choose a variant. */
   par: number;
-  /** How many hints there are. */
+  /** The number of hints. */
   hints: number;
-  /** Wrong ways, each with an explanation of its own. */
+  /** Wrong answers, each with its own explanation. */
   distractors: Array<Distractor<Goal>>;
-  /** One right way: the steps of a run, and in `said` the variant. */
+  /** A reference solution: the run in `steps`, and the variant in `said`. */
   solution: Submission;
 };

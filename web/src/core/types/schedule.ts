@@ -1,26 +1,26 @@
 // What the core sends of `schedule`. `cargo xtask types` writes this file from the Rust types.
 import type { MomentPlace } from './machine.ts';
 
-/** One moment of a session. */
+/** One state in a session's history. */
 export type MomentView<Answer> = {
-  /** Its number; 0 is the start. */
+  /** The state's number; 0 is the initial state. */
   number: number;
-  /** The moment before; null for the start. */
+  /** The number of the previous state; null for the initial state. */
   from: number | null;
-  /** What led here, as a link writes it; null for the start. */
+  /** The action that led to this state, in link notation; null for the initial state. */
   action: string | null;
-  /** What that came to; null for the start. */
+  /** The result of that action; null for the initial state. */
   answer: Answer | null;
-  /** Where it lies as seen from the present moment. */
+  /** The position of this state relative to the current one. */
   place: MomentPlace;
 };
 
-/** A shortest run. */
+/** A run that reaches a verdict. Runs found by the model checker are the shortest possible. */
 export type Run<Verdict> = {
-  /** What it comes to. */
+  /** The verdict at the end of the run. */
   verdict: Verdict;
-  /** How many actions it has. */
+  /** The number of actions in the run. */
   length: number;
-  /** The link that plays it. */
+  /** The link that replays the run. */
   link: string;
 };

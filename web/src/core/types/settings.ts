@@ -1,12 +1,12 @@
 // What the core sends of `settings`. `cargo xtask types` writes this file from the Rust types.
 
-/** What an answer adds to the findings. */
+/** The findings that an answer would add. */
 export type Addition = {
-  /** Which answer. */
+  /** The answer. */
   answer: Answer;
-  /** What it adds. */
+  /** The rules that would be violated. */
   codes: Array<Code>;
-  /** From which duration on, in milliseconds. */
+  /** The duration that the answer is compared with, in milliseconds. */
   from: number | null;
 };
 
@@ -44,7 +44,7 @@ export type Caveat = {
   subject: string;
 };
 
-/** A way in which settings do harm. */
+/** The ID of a rule that [`judge`](super::judge) checks. */
 export type Code =
   | 'no_letters'
   | 'failures_ignored'
@@ -84,18 +84,21 @@ export type ConfigError = {
   subject: string | null;
 };
 
-/** The sentences of an analysis. `diagnostics` and `questions` have one list per queue. */
+/** The translated text of an analysis. `diagnostics` and `questions` have one list per queue. */
 export type ConfigMessages = {
   rules: Array<ConfigRule>;
   diagnostics: Array<Array<DiagnosticText>>;
   questions: Array<Array<string>>;
-  /** What the whole result assumed or did not check. */
+  /** Assumptions and skipped checks that apply to the whole result. */
   caveats?: Array<string>;
 };
 
 /** What to report, and what the config does not say. */
 export type ConfigOptions = {
-  /** Answers by question ID: seconds, a number in the setting's unit, or 1 and 0 for yes and no. */
+  /**
+   * Answers by question ID: seconds, a number in the setting's unit, or 1 and 0 for yes and no. With a queue's name in front,
+   * as in [`OpenQuestion::answer_id`](crate::OpenQuestion::answer_id), an answer applies to that queue only.
+   */
   answers: { [key in string]: number };
   /** The longest consumer outage to survive. The default is four days. */
   outage_seconds: number | null;
@@ -109,6 +112,11 @@ export type ConfigOptions = {
   ignore: Array<string>;
   /** The inputs that were found in a directory, rather than named by the user. Unrelated ones are skipped silently. */
   discovered: Array<string>;
+  /**
+   * The files and directories that the user named. Tests are recognized by their paths below these. The default is the
+   * closest directory that contains all inputs.
+   */
+  roots?: Array<string>;
   /** Whether applying all fixes includes the unsafe ones. */
   unsafe_fixes: boolean;
 };
@@ -129,7 +137,7 @@ export type ConfigResult = {
   baselined: number;
   /** How many rules were selected. */
   rule_count: number;
-  /** The files that were seen but left out, such as tests. Each queue has its own caveats too. */
+  /** What the whole run left out, such as tests. Each queue has its own caveats too. */
   caveats?: Array<Caveat>;
 };
 
@@ -142,7 +150,7 @@ export type ConfigScreen = {
   totals: ConfigTotals | null;
   /** Why no queue was read. */
   error: ConfigError | null;
-  /** The result in the released shape, which the element's step event carries. */
+  /** The result in the released format, for the custom element's step event. */
   answer: { Ok : Report } | { Err : Refusal };
   en: ConfigMessages;
   th: ConfigMessages;
@@ -151,6 +159,8 @@ export type ConfigScreen = {
 /** The numbers of queues and findings, as in the `summary` of a JSON report. */
 export type ConfigTotals = {
   queues: number;
+  /** How many of `queues` are functions that are invoked asynchronously, and have no queue of their own. */
+  functions?: number;
   /** The queues with a finding above note level. */
   with_findings: number;
   clean: number;
@@ -218,7 +228,7 @@ export type DiagnosticText = {
   notes: Array<string>;
 };
 
-/** One step of a run, as a person would tell it. */
+/** An event in the trace of one message. */
 export type Event =
   | 'received'
   | 'turned_away'
@@ -250,25 +260,25 @@ export type FileChange = {
   after: string;
 };
 
-/** A way in which the settings do harm. */
+/** A violation of a rule. */
 export type Finding = {
-  /** Which. */
+  /** The rule that is violated. */
   code: Code;
-  /** What it costs. */
+  /** The impact on messages. */
   harm: Harm;
-  /** It happens when something lasts longer than this, in milliseconds. */
+  /** The duration after which the harm occurs, in milliseconds. */
   after: number | null;
-  /** It happens after so many deliveries. */
+  /** The number of attempts after which the harm occurs. */
   tries: number | null;
-  /** What is left of a letter's time, in milliseconds. */
+  /** How long the DLQ keeps a message in the worst case, in milliseconds. */
   kept: number | null;
-  /** Why the system refuses the settings. */
+  /** Why AWS rejects the configuration. */
   refused: Refused | null;
-  /** The shortest run to it. */
+  /** The shortest sequence of events that causes the harm. */
   run: Array<Step>;
-  /** The changed line. */
+  /** The fix. */
   mend: Mend | null;
-  /** The setting on which it depends, where that can be tried with other numbers. */
+  /** The setting that decides the finding, if other values can be evaluated. */
   turn: Turn | null;
 };
 
@@ -288,7 +298,7 @@ export type Fix = {
   duration: number | null;
 };
 
-/** A format of settings. */
+/** A config format. */
 export type Format =
   | 'terraform'
   | 'cloudformation'
@@ -303,25 +313,25 @@ export type Format =
 /** The impact of a finding. */
 export type Harm = 'lost' | 'refused' | 'blocked' | 'doubled' | 'wrongly_dead';
 
-/** A queue with its reader, and every way in which their settings do harm. */
+/** The report for one queue and its consumer. */
 export type Hearing = {
   /** The queue, policy or connector, as the file names it. */
   queue: string;
-  /** Where its dead letters go. */
+  /** The name of its dead-letter queue. */
   dlq: string | null;
-  /** What connects the queue with its reader. */
+  /** The resource that connects the queue to its consumer. */
   reader: string | null;
-  /** What was read. */
+  /** The settings that were read. */
   settings: Array<Setting>;
-  /** The worst first. */
+  /** The findings, the most harmful first. */
   findings: Array<Finding>;
-  /** The one that decides most first. */
+  /** Questions that the file leaves open and that could change the result. */
   questions: Array<Question>;
-  /** From which numbers on harm is done. */
+  /** The thresholds beyond which messages are lost, duplicated or dead-lettered. */
   margins: Margins;
-  /** The lines that change with the numbers that are tried. */
+  /** The edits that write the values given for adjustable settings ([`Turn`]). */
   changes: Array<Mend>;
-  /** A link to the settings alone, without a name; none where they are not all known. */
+  /** A share link with the numbers only, and no names; `None` unless they are all known. */
   link: string | null;
 };
 
@@ -342,19 +352,19 @@ export type Location = {
   end_column: number;
 };
 
-/** The numbers from which on harm is done, in milliseconds; none where it cannot be done, or a setting is not known. */
+/** The thresholds of harm, in milliseconds. Each is `None` if that harm cannot occur or a setting is unknown. */
 export type Margins = {
-  /** A run that takes longer is done twice. */
+  /** If the handler runs longer than this, the message is processed twice. */
   run_doubled_after: number | null;
-  /** A batch that waits longer, and then runs its full time, is done twice. */
+  /** If a batch waits longer than this and then runs for the full timeout, it is processed twice. */
   wait_doubled_after: number | null;
-  /** If nobody reads for longer, messages are deleted. */
+  /** If the consumer is down for longer than this, messages expire. */
   backlog_lost_after: number | null;
-  /** A dependency that is away for longer dead-letters what came at its beginning. */
+  /** If a dependency is down for longer than this, messages from the start of the outage move to the DLQ. */
   failing_dead_after: number | null;
-  /** If all slots are taken for longer, messages are dead-lettered without a try. */
+  /** If the function is throttled for longer than this, messages move to the DLQ unprocessed. */
   busy_dead_after: number | null;
-  /** The least that a letter is kept. */
+  /** How long the DLQ keeps a message in the worst case. */
   letter_kept: number | null;
 };
 
@@ -368,21 +378,21 @@ export type Measure = {
   kept: number | null;
 };
 
-/** What ends a finding: lines of the text, and the lines to have in their place. */
+/** A fix for a finding: lines of the file and their replacement, or a command. */
 export type Mend = {
-  /** The finding that it ends. */
+  /** The rule whose finding it fixes. */
   finding: Code;
-  /** The first line that changes, counted from 1; none of a command. */
+  /** The first line that changes, counted from 1; `None` for a command. */
   line: number | null;
-  /** The lines as they stand. */
+  /** The current lines. */
   old: string;
-  /** The lines to have instead, or the command to run. */
+  /** The replacement lines, or the command to run. */
   new: string;
-  /** The new value where it is a duration, in milliseconds: what the mend costs depends on it. */
+  /** The new value in milliseconds, if it is a duration. The fix's trade-off depends on it. */
   value: number | null;
 };
 
-/** What a setting sets. */
+/** What a setting controls. */
 export type Name =
   | 'lease'
   | 'timeout'
@@ -408,6 +418,11 @@ export type Name =
 export type OpenQuestion = {
   /** The key in [`Options::answers`](crate::Options::answers); `value:NAME` for an unresolved value. */
   id: string;
+  /**
+   * The key that answers it for this queue, such as `orders/longest_run`; `id` answers it for every queue. `None` if no
+   * answer would help, because the missing value is neither a number nor yes or no.
+   */
+  answer_id?: string;
   /** The type of the answer. */
   kind: Kind;
   /** The name of the missing config value; `None` for a question about run-time behavior. */
@@ -421,13 +436,13 @@ export type OpenQuestion = {
 /** Where a value comes from. */
 export type Origin = { file: Location } | 'default' | { unknown: string } | 'unset';
 
-/** What would decide, and is not in the file. */
+/** Something that the file does not say and that could change the result. */
 export type Question = {
-  /** What is asked; a value that stands elsewhere is `value:NAME`. */
+  /** The question's ID; `value:NAME` for a value that is defined outside the file. */
   id: string;
-  /** Whether yes and no answer it, or a number. */
+  /** The type of the answer: yes or no, or a number. */
   kind: Kind;
-  /** What the answer adds. */
+  /** The answers that would add findings. */
   adds: Array<Addition>;
 };
 
@@ -435,6 +450,8 @@ export type Question = {
 export type QueueReport = {
   /** The queue, policy, task or connector, as the config names it. */
   name: string;
+  /** Whether it is a function that is invoked asynchronously, and has no queue of its own. */
+  is_function?: boolean;
   /** The ID of the config format, such as `terraform`. The set is open. */
   system: string;
   /** Where it is defined. */
@@ -471,17 +488,17 @@ export type QueueStatus =
     missing: Array<string>;
   };
 
-/** Why a text is not read as settings. */
+/** The error for an input that could not be checked. */
 export type Refusal = {
-  /** Why. */
+  /** The cause. */
   code: RefusalCode;
-  /** In which line, counted from 1. */
+  /** The line of the error, counted from 1. */
   line: number;
   /** That line, at most 80 characters of it. */
   excerpt: string;
 };
 
-/** Why a text is not read as settings. */
+/** Why an input could not be checked. */
 export type RefusalCode =
   | 'empty'
   | 'too_long'
@@ -495,7 +512,7 @@ export type RefusalCode =
   | 'ends_too_early'
   | 'not_recognized';
 
-/** Why settings are refused. */
+/** Why AWS rejects a configuration. */
 export type Refused =
   | 'timeout_over_lease'
   | 'concurrency'
@@ -506,21 +523,21 @@ export type Refused =
   | 'out_of_range'
   | 'not_allowed';
 
-/** What a text of settings comes to. */
+/** The result of checking one config file. */
 export type Report = {
-  /** What the text is. */
+  /** The detected config format. */
   format: Format;
-  /** Each queue with its reader, the worst first. */
+  /** One report per queue and consumer, the most harmful first. */
   hearings: Array<Hearing>;
 };
 
 /** A setting as it was read. */
 export type Setting = {
-  /** What it sets. */
+  /** What the setting controls. */
   name: Name;
   /** Its value: durations in milliseconds, yes and no as 1 and 0. */
   value: number | null;
-  /** Where it comes from. */
+  /** Where the value comes from. */
   source: Source;
 };
 
@@ -533,11 +550,11 @@ export type Severity = 'note' | 'warning' | 'error';
 /** Where a value comes from. */
 export type Source = { line: number } | 'default' | { elsewhere: string } | 'nowhere';
 
-/** A step, and which delivery of the message it is about, counted from 1; 0 where it is about the message itself. */
+/** One step of a trace. */
 export type Step = {
-  /** What happens. */
+  /** The event. */
   event: Event;
-  /** To which delivery. */
+  /** The delivery that the event belongs to, counted from 1; 0 if it concerns the message as a whole. */
   delivery: number;
 };
 
@@ -549,14 +566,14 @@ export type TextEdit = {
   replacement: string;
 };
 
-/** A setting that can be tried with other numbers: an answer with its id is the number. */
+/** An adjustable setting: an answer with its ID overrides the value. */
 export type Turn = {
-  /** By which [`Answers::give`](crate::Answers::give) takes the number. */
+  /** The ID to pass to [`Answers::give`](crate::Answers::give). */
   id: string;
   /** The setting. */
   name: Name;
-  /** Its present number: seconds, or a count. */
+  /** The current value: seconds, or a count. */
   value: number;
-  /** The largest number that the system takes. */
+  /** The largest valid value. */
   most: number;
 };

@@ -1,16 +1,16 @@
 // What the core sends of `timers`. `cargo xtask types` writes this file from the Rust types.
 import type { MomentView, Run } from './schedule.ts';
 
-/** What an action came to. Timers are counted from 0. */
+/** The result of an action. Timers are numbered from 0. */
 export type Answer =
   | 'passed'
   | 'locked'
   | 'waits'
   | {
     claimed: {
-      /** How many of them were claimed too often, and went to the dead letters instead. */
+      /** How many of the rows had reached the attempt limit and were dead-lettered instead. */
       dead_letters: number;
-      /** Of each timer the last tick of the lease that it got; null: it got none. */
+      /** For each timer, the last tick of the lease that this claim set; null if it set none. */
       leases: [number | null, number | null];
     };
   }
@@ -22,57 +22,57 @@ export type Answer =
   | 'returned'
   | { refused: Refusal };
 
-/** What every run comes to under one fault model. */
+/** One cell of the matrix: a variant's results under one fault model. */
 export type Cell = {
-  /** What the world may do. */
+  /** The fault model. */
   turn: FaultModel;
-  /** What was found. */
+  /** The model checker's result. */
   found: Found;
 };
 
-/** Which faults the world may cause. */
+/** The faults that the model checker may inject. */
 export type FaultModel = 'none' | 'crash' | 'crash_twice' | 'slow_work';
 
-/** What every run comes to in a world. */
+/** The result of model-checking a variant within a fault budget. */
 export type Found = {
-  /** The shortest run to each verdict that some run comes to, the worst first; what is not here never happens. */
+  /** The shortest run to each reachable verdict, worst first. Final verdicts that are not listed are unreachable. */
   runs: Array<Run<Verdict>>;
-  /** The shortest run in which a worker waits for another's transaction; null where none does. Its verdict is open. */
+  /** The shortest run in which a worker blocks on another's transaction; null if there is none. Its verdict is `Open`. */
   waits: Run<Verdict> | null;
-  /** States that were tried. */
+  /** The number of states explored. */
   states: number;
 };
 
-/** What the claim's query walks along, in the order of `due_at`, and what the claim writes. */
+/** An indexing strategy: which rows the claim query scans in `due_at` order, and what the claim writes. */
 export type Index = 'due' | 'open' | 'pending' | 'moved';
 
-/** An index: how it is made and asked, what a claim writes, what else brings rows back, and what successive claims visit. */
+/** An indexing strategy, its index and `SELECT`, its claim `UPDATE`, its reclaim statements, and the cost of successive claims. */
 export type IndexVisits = [Index, [string, string], string, Array<string>, Array<Visit>];
 
-/** A query, and the workers that run it next. */
+/** A SQL statement, and which workers run it next. */
 export type Line = {
-  /** What it says. `:ids` are the timers that were locked, `:id` is one of them. */
+  /** The SQL text. `:ids` is the list of locked timers, and `:id` is one of them. */
   code: string;
-  /** The move that it belongs to. */
+  /** The worker operation that the statement belongs to. */
   of: Next;
-  /** Whether the first worker, and the second, run it next. */
+  /** For each worker, whether it runs this statement next. */
   is_next: [boolean, boolean];
 };
 
-/** What a worker does next; it may die before each. */
+/** A worker's next operation. The worker can crash before each one. */
 export type Next = 'poll' | 'wait' | 'claim' | 'work' | 'mark' | 'return';
 
-/** A place where a worker can die, and what comes of it when it does so once and the world is fair. */
+/** A crash point, and the outcome of a single crash there with no further faults. */
 export type Point = {
-  /** The move that it did not take any more. */
+  /** The operation that the worker was about to perform. */
   before: Next;
-  /** The timer that it was at; 0 is the first. */
+  /** The index of the timer that the worker was processing. */
   timer: number;
-  /** The run, up to where no timer can ring any more. */
+  /** The run, up to the point where no timer can fire any more. */
   run: Run<Verdict>;
 };
 
-/** Why nothing changed. */
+/** Why an action was rejected. */
 export type Refusal =
   | 'no_such_worker'
   | 'nothing_due'
@@ -85,70 +85,70 @@ export type Refusal =
   | 'in_transaction'
   | 'enough';
 
-/** A timer: its row, and what other tables say of it. */
+/** A timer's row, plus its entries in the `effects` and `dead_letters` tables. */
 export type RowView = {
-  /** When it is due, in ticks since the start. */
+  /** When the timer is due, in ticks since the start. */
   due_at: number;
   /** The status column. */
   status: Status;
-  /** The last tick of its lease; null: it never had one. */
+  /** The last tick of the lease; null if the timer never had one. */
   lease_expires_at: number | null;
-  /** How often it was claimed. */
+  /** How often the timer was claimed. */
   attempts: number;
-  /** The worker whose open transaction has locked it; null: none has. */
+  /** The worker whose open transaction has locked the row; null if the row is not locked. */
   locked_by: number | null;
-  /** How often it rang. */
+  /** How often the timer fired. */
   rings: number;
-  /** How often the constraint forbade that it ring once more. */
+  /** How many duplicate firings the unique constraint rejected. */
   absorbed: number;
-  /** Whether it lies among the dead letters. */
+  /** Whether the timer was dead-lettered. */
   is_dead_letter: boolean;
-  /** How it stands. */
+  /** The timer's verdict. */
   verdict: Verdict;
 };
 
-/** One moment of a run. */
+/** One frame of the diagram: a state, and the action that led to it. */
 export type Scene = {
   /** Ticks since the start. */
   now: number;
-  /** The worker whose action led here; null at the start, and where time passed. */
+  /** The worker whose action led to this state; null at the start and after a tick. */
   worker: number | null;
-  /** What that action came to; null at the start. */
+  /** The result of that action; null at the start. */
   answer: Answer | null;
   /** Each timer's status column. */
   status: [Status, Status];
-  /** The last tick of each timer's lease; null: it never had one. */
+  /** The last tick of each timer's lease; null if it never had one. */
   leases: [number | null, number | null];
-  /** A worker that has each timer in hand; null: none has. */
+  /** For each timer, a worker that holds it; null if none does. */
   holders: [number | null, number | null];
   /** What each worker does next. */
   next: [Next, Next];
-  /** Whether each worker has nothing in hand, and its query finds nothing that it may take. */
+  /** For each worker, whether it is idle and a poll would find nothing to claim. */
   finds_nothing: [boolean, boolean];
 };
 
-/** All that a screen shows of the present moment. */
+/** Everything that the screen shows for the current state. */
 export type ScreenView = {
-  /** What the last action came to; null when somebody went to this moment. */
+  /** The result of the last action; null after a jump in the history. */
   answer: Answer | null;
-  /** The lab. */
+  /** The current state. */
   view: TimersView;
-  /** Every moment, in the order in which they were made. */
+  /** Every state in the history, in creation order. */
   moments: Array<MomentView<Answer>>;
-  /** Each moment of the run that led here; the last is the present one. */
+  /** The diagram's frames, from the start of the run to the current state. */
   scenes: Array<Scene>;
-  /** The link to this moment; null when it would be too long. */
+  /** The link to the current state; null if it would be too long. */
   link: string | null;
 };
 
 /** The status column. */
 export type Status = 'PENDING' | 'CLAIMED' | 'DONE' | 'DEAD';
 
-/** The lab at a moment. */
+/** One state of the lab, for display. */
 export type TimersView = {
   /** The variant's name. */
   name: VariantName;
-  /** The variant that has what this one lacks; null where it lacks nothing. */
+  /** The name of the variant that fixes this one's flaw; null if it has no flaw. */
   mended_by: VariantName | null;
   /** Ticks since the start. */
   now: number;
@@ -156,19 +156,19 @@ export type TimersView = {
   rows: [RowView, RowView];
   /** Each worker. */
   workers: [WorkerView, WorkerView];
-  /** The tables. */
+  /** The statements that create the tables and the index. */
   schema: Array<string>;
-  /** The queries. */
+  /** The statements that a worker runs, in order. */
   lines: Array<Line>;
   /** The query for the dashboard. */
   dashboard: string;
-  /** Its figure: rows that are claimed and whose lease is over. */
+  /** The result of the dashboard query: the number of claimed rows whose lease has expired. */
   overdue: number;
-  /** How the run stands. */
+  /** The run's verdict. */
   verdict: Verdict;
-  /** What happens next where nobody dies and nobody is slow, as a link writes it; null when no timer can ring any more. */
+  /** The next action without crashes or stalls, in link notation; null when the run is over. */
   fair: string | null;
-  /** What can be done here, as a link writes it. */
+  /** The available actions, in link notation. */
   actions: Array<string>;
 };
 
@@ -184,36 +184,36 @@ export type VariantName =
   | 'skip-locked'
   | 'done-before-work';
 
-/** A variant's name, its row of the matrix, and each place where its worker can die. */
+/** A variant's name, its row of the matrix, and its crash points. */
 export type VariantRow = [VariantName, Array<Cell>, Array<Point>];
 
 /**
- * How a timer, or a run, stands; the worse, the greater. A run is as its worst timer is, and [`Verdict::Open`] as long as one
- * of them can still ring and none is silent or doubled.
+ * The outcome of a timer or a run, ordered from best to worst. A run has the verdict of its worst timer, so it is
+ * [`Verdict::Open`] while a timer can still fire and none is lost or duplicated.
  */
 export type Verdict = 'once' | 'absorbed' | 'dead_letter' | 'open' | 'silent' | 'doubled';
 
-/** What one claim found, in rows. */
+/** The row counts of one claim query. */
 export type Visit = {
   /** Rows that were claimed and are not done. */
   leased: number;
   /** Rows that are done. */
   done: number;
-  /** Rows that it took. */
+  /** Rows that this query claimed. */
   taken: number;
   /**
-   * Rows that it visited, those that it took among them. Old versions of rows, which a database walks past too until it is
+   * Rows that this query scanned, including those it claimed. Dead row versions, which a database also scans until they are
    * vacuumed, are not counted.
    */
   visited: number;
 };
 
-/** A worker. */
+/** A worker, for display. */
 export type WorkerView = {
-  /** What it does next. */
+  /** The worker's next operation. */
   next: Next;
-  /** The timers that it has in hand, the one that it is at first; 0 is the first timer. */
+  /** The indexes of the timers that the worker holds, starting with the current one. */
   hand: Array<number>;
-  /** Ticks until the work on its timer is done. */
+  /** Ticks until the work on the current timer finishes. */
   left: number;
 };

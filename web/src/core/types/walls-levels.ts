@@ -3,7 +3,7 @@ import type { Distractor, Submission } from './levels.ts';
 import type { Checkpoint } from './lifecycle.ts';
 import type { Outside } from './outside.ts';
 
-/** Something that must be true of a submission. */
+/** A condition that a submission must meet. */
 export type Goal =
   | { passes: Checkpoint }
   | { held: Checkpoint }
@@ -14,39 +14,39 @@ export type Goal =
   | 'misses'
   | 'beyond';
 
-/** How a submission stands to a level. */
+/** The result of grading a submission. */
 export type Grade = {
-  /** Whether it solves the level. */
+  /** Whether the submission solves the exercise. */
   passed: boolean;
-  /** Of each goal whether it is met. */
+  /** For each goal, whether it is met. */
   goals: Array<boolean>;
-  /** Actions of the run, gates that are off, or rows with a mark. */
+  /** The number of actions, disabled gates or marked rows, depending on the exercise's kind. */
   used: number;
-  /** Why it counts for nothing, if it does. */
+  /** Why the submission was rejected without grading, if it was. */
   outside: Outside | null;
-  /** The explanation that a wrong way deserves. */
+  /** The key of the explanation for a wrong answer. */
   distractor: string | null;
 };
 
-/** What a learner does in a level. */
+/** The learner's task in an exercise. */
 export type Kind = 'lead' | 'switch' | 'paint';
 
-/** A level as its file in `web/levels/walls/` says it; `web/levels/README.md` documents each member. */
+/** An exercise as its file in `web/levels/walls/` defines it; `web/levels/README.md` documents each field. */
 export type Level = {
-  /** Counts up whenever a code of before may no longer be right. */
+  /** Incremented when existing completion codes may no longer be correct. */
   version: number;
-  /** What is done. */
+  /** The learner's task. */
   kind: Kind;
-  /** What has happened already, as a link writes it. */
+  /** The actions that have run before the learner starts, in link syntax. */
   start: string;
-  /** What must be true; all of it. */
+  /** The goals, all of which must be met. */
   goal: Array<Goal>;
-  /** The fewest actions, gates or rows that reach it. */
+  /** The fewest actions, disabled gates or marked rows that solve the exercise. */
   par: number;
-  /** How many hints there are. */
+  /** The number of hints. */
   hints: number;
-  /** Wrong ways, each with an explanation of its own. */
+  /** Wrong answers, each with its own explanation. */
   distractors: Array<Distractor<Goal>>;
-  /** One right way: the steps after the start; or in `said` the rules, or the marked places. */
+  /** A reference solution: the actions after the start in `steps`, or the rules or marked cells in `said`. */
   solution: Submission;
 };

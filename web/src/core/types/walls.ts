@@ -1,34 +1,34 @@
 // What the core sends of `walls`. `cargo xtask types` writes this file from the Rust types.
 import type { Answer, Checkpoint, Gate, HoldReason, HoldView, MomentView, StateName } from './lifecycle.ts';
 
-/** How a cell stands. */
+/** Whether messages pass through a cell. */
 export type CellKind = 'closed' | 'part' | 'open' | 'wrong';
 
-/** A cell of a wall. */
+/** A cell of a wall: one column of faults at one range of ages. */
 export type CellView = {
-  /** How it stands. */
+  /** Whether messages pass through the cell. */
   kind: CellKind;
-  /** In how many of its worlds a letter gets through. */
+  /** The number of the cell's fault combinations with which a message passes. */
   open: number;
-  /** How many worlds it has. */
+  /** The total number of fault combinations in the cell. */
   of: number;
-  /** Why a letter is held there; none where it is not, or where that differs among its worlds. */
+  /** The reason that messages are held here; `None` if they are not, or if the reason differs between fault combinations. */
   reason: HoldReason | null;
 };
 
-/** Something that a person, or the world, does to the letter. */
+/** A command in the 3D view: send the message on, or change its environment. */
 export type Deed = 'send' | 'tick' | 'schema' | 'effect' | 'body' | 'id';
 
-/** What a life has come to. */
+/** How a run has ended, if it has. */
 export type Ending = 'open' | 'held' | 'caught' | 'slipped' | 'done';
 
-/** A gate of a wall that can be switched. */
+/** A gate that the user can toggle at a wall. */
 export type GateSwitch = {
-  /** Which. */
+  /** The gate. */
   gate: Gate;
-  /** The lane that it closes; none of the age, which closes the oldest rows. */
+  /** The column that the gate blocks; `None` for the Age gate, which blocks the expired rows. */
   lane: Lane | null;
-  /** Whether it is off. */
+  /** Whether the gate is switched off. */
   is_off: boolean;
 };
 
@@ -41,85 +41,85 @@ export const lanes = [
   'several',
 ] as const;
 
-/** A lane of the road, from the far side to the near one. */
+/** A column of the 3D view, selected by the message's faults. Ordered from the far side to the near side. */
 export type Lane = (typeof lanes)[number];
 
-/** Where success can still be reached from. */
+/** The cells from which the message can still succeed. */
 export type LivesView = {
-  /** Of each wall its cells, as [`WallView::cells`]: whether a letter that stands before it there can still succeed. */
+  /** For each wall, in the order of [`WallView::cells`]: whether the message can reach that cell and still succeed. */
   walls: Array<Array<boolean>>;
-  /** In how many worlds and ages that is so in the letter's present state. */
+  /** The number of reachable model states that have the message's current lifecycle state and can still lead to success. */
   count: number;
 };
 
-/** A row of every wall: the ages that belong together. */
+/** A row of a wall: a range of message ages. */
 export type RowView = {
-  /** The youngest age, in ticks. */
+  /** The lowest age in the row, in ticks. */
   from: number;
-  /** The oldest; none: whatever is older belongs here too. */
+  /** The highest age in the row; `None` if there is no upper limit. */
   to: number | null;
-  /** Whether a letter of this age is too old. */
+  /** Whether a message of this age has expired. */
   is_old: boolean;
 };
 
-/** Where a letter is or was. */
+/** A position of the message in the 3D view. */
 export type SpotView = {
-  /** How many walls lie behind it, 0 to 3. */
+  /** The number of walls that the message has passed, from 0 to 3. */
   passed: number;
-  /** Whether the next wall stopped it. */
+  /** Whether the next wall refused the message. */
   is_held: boolean;
-  /** Its lane. */
+  /** The column for the message's faults. */
   lane: Lane;
-  /** The row of its age. */
+  /** The row for the message's age. */
   row: number;
-  /** Whether no road leads here from the spot before it. */
+  /** Whether the trail has a gap before this position, for example because the state was forced. */
   is_apart: boolean;
 };
 
-/** A wall, seen from the front. */
+/** One checkpoint, drawn as a wall: a grid of faults by age. */
 export type WallView = {
-  /** Where it stands. */
+  /** The wall's checkpoint. */
   at: Checkpoint;
-  /** The gates that can be switched. */
+  /** The gates that the user can toggle. */
   gates: Array<GateSwitch>;
-  /** In how many worlds and ages a letter gets through. */
+  /** The number of (fault combination, age) pairs with which a message passes. */
   open: number;
-  /** In how many of them only because a gate is off. */
+  /** How many of those pass only because a gate is off. */
   wrong: number;
-  /** Of how many. */
+  /** The total number of (fault combination, age) pairs. */
   of: number;
-  /** Row by row, in each the six lanes. */
+  /** The cells in row-major order, six per row. */
   cells: Array<CellView>;
 };
 
-/** All that a screen shows of the present moment. */
+/** Everything that the 3D view shows at the current step. */
 export type WallsScreen = {
-  /** What the last action came to; none when somebody went to this moment. */
+  /** The outcome of the last action; `None` if the user navigated to this step. */
   answer: Answer | null;
-  /** The state that the letter is in. */
+  /** The message's state. */
   state: StateName;
-  /** Why it is HELD, when a gate stopped it. */
+  /** The checkpoint and reason, if a gate refused the message. */
   hold: HoldView | null;
-  /** What its life has come to. */
+  /** How the run has ended, if it has. */
   ending: Ending;
-  /** Its age, in ticks. */
+  /** The message's age, in ticks. */
   age: number;
-  /** Ticks until it is too old. */
+  /** The number of ticks until the message expires. */
   left: number;
-  /** What is wrong in the world now, as the gates would find it. */
+  /** The current faults, as the gates that would detect them. */
   wrong: Array<Gate>;
-  /** The wall that it comes to next. */
+  /** The next wall that the message will reach. */
   next: Checkpoint | null;
-  /** Where it was, and where it is. */
+  /** The message's trail, ending at its current position. */
   way: Array<SpotView>;
   /** The rows of every wall. */
   rows: Array<RowView>;
-  /** The walls, in the order of a life. */
+  /** The walls, in lifecycle order. */
   walls: Array<WallView>;
-  /** Whether a gate is off or a variant on. */
+  /** Whether any gate is off or any rule variant is on. */
   altered: boolean;
-  /** Every moment, for a timeline. */
+  /** Every step of the history, for the timeline. */
   moments: Array<MomentView>;
-  /** The link to this moment; none when it would be too long. */
+  /** The link to this step; `None` if it would be too long. */
   link: string | null;
 };

@@ -1,17 +1,17 @@
 // What the core sends of `workflow`. `cargo xtask types` writes this file from the Rust types.
 import type { MomentView, Run } from './schedule.ts';
 
-/** What happened outside. */
+/** One side effect, as the external system recorded it. */
 export type AccountView = {
-  /** The step that did it. */
+  /** The task that causes the side effect. */
   task: Task;
-  /** How often; 2 is twice or more. */
+  /** How often the side effect happened; 2 means two or more. */
   times: number;
-  /** Its key was answered with a refusal. */
+  /** Whether the response stored for its idempotency key is a rejection. */
   is_refused: boolean;
 };
 
-/** What an action came to. */
+/** The result of an action. */
 export type Answer =
   | { began: Task }
   | { marked: Task }
@@ -29,23 +29,23 @@ export type Answer =
   | 'mended'
   | { refused: Refusal };
 
-/** The branch that code took which reads the clock. */
+/** The branch taken by workflow code that reads the clock. */
 export type Branch = 'today' | 'overnight';
 
 /** What happens to the payout call. */
 export type CallFault = 'response_lost' | 'request_lost' | 'rejected';
 
-/** What every run comes to under one fault model. */
+/** One cell of the matrix: a variant's results under one fault model. */
 export type Cell = {
-  /** What the world may do. */
+  /** The fault model. */
   turn: FaultModel;
-  /** What was found. */
+  /** The model checker's result. */
   found: Found;
-  /** How many runs come to each verdict. */
+  /** The number of runs that reach each verdict. */
   tally: Tally;
 };
 
-/** An entry of the history. */
+/** An entry in the workflow's event history. */
 export type Event =
   | { completed: Task }
   | { failed: Task }
@@ -55,36 +55,36 @@ export type Event =
   | 'timer_rang'
   | 'non_deterministic';
 
-/** Which faults the world may cause. */
+/** The faults that the model checker may inject. */
 export type FaultModel = 'none' | 'refusal' | 'ring' | 'crash' | 'crash_twice' | 'overlap' | 'crash_and_refusal';
 
-/** What every run comes to in a world. */
+/** The result of model-checking a variant within a fault budget. */
 export type Found = {
-  /** The shortest run to each verdict that some run comes to, the worst first; what is not here never happens. */
+  /** The shortest run to each reachable verdict, worst first. Verdicts that are not listed are unreachable. */
   runs: Array<Run<Verdict>>;
-  /** The shortest run that pays the loan out twice; null where none does. */
+  /** The shortest run that pays out the loan twice; null if there is none. */
   paid_twice: Run<Verdict> | null;
-  /** States that were tried. */
+  /** The number of states explored. */
   states: number;
 };
 
 /** A line of code. */
 export type Line = {
-  /** What it says. */
+  /** The text of the line. */
   code: string;
-  /** The step that it does; null for the lines around the steps. */
+  /** The step that the line performs; null for lines that read or update the status. */
   task: Task | null;
-  /** Whether the first worker, and the second, take this line next. */
+  /** For each of the two workers, whether it runs this line next. */
   is_next: [boolean, boolean];
 };
 
-/** A variant's name, its row of the matrix, and each place where its worker can die. */
+/** A variant's name, its row of the matrix, and its crash points. */
 export type MatrixRow = [VariantName, Array<Cell>, Array<Point>];
 
-/** What a worker does next; it may die before and after each. */
+/** A worker's next operation. The worker can crash before or after each one. */
 export type Move = 'mark' | 'act' | 'write';
 
-/** What must be written, run or kept in mind for a variant. */
+/** Something that a variant requires you to build, operate or guarantee. */
 export type Need =
   | 'poll'
   | 'status_column'
@@ -99,39 +99,39 @@ export type Need =
   | 'engine'
   | 'determinism';
 
-/** How far the process is. */
+/** The progress of the process. */
 export type Place = { next: Task } | 'done' | 'undone';
 
-/** A place where the worker can die, and what comes of it when it does so once and the world is fair. */
+/** A crash point, and the outcome of a single crash there with no further faults. */
 export type Point = {
-  /** The step that it was at. */
+  /** The step that the worker was on. */
   task: Task;
-  /** The move that it did not take any more. */
+  /** The operation that the worker was about to perform. */
   before: Move;
-  /** The run, up to where its verdict is certain. */
+  /** The run, up to the point where its verdict is known. */
   run: Run<Verdict>;
 };
 
-/** The process: what is done, and what is done when it cannot be. */
+/** A process: its forward steps, and the compensation steps that run if one of them fails. */
 export type Process = {
-  /** What is done, in order. */
+  /** The forward steps, in order. */
   steps: [Step, Step, Step, Step, Step, Step];
-  /** What is done after a step that failed for good: those that undo a step are left out where it was not done yet. */
+  /** The steps that run after a permanent failure. Compensation is skipped for steps that had not completed. */
   undo: [Step, Step];
 };
 
-/** How a run could end, for a prediction. */
+/** One option that the learner can choose when predicting how a run ends. */
 export type ProspectView = {
-  /** The verdict. */
+  /** The predicted verdict. */
   verdict: Verdict;
-  /** Whether it will. */
+  /** Whether the run ends with this verdict if there are no more faults. */
   right: boolean;
 };
 
 /** How the workflow handles a timeout of the payout. */
 export type Recovery = 'compensate' | 'retry' | 'reconcile';
 
-/** Why nothing changed. */
+/** Why an action was rejected. */
 export type Refusal =
   | 'ended'
   | 'claimed'
@@ -145,97 +145,97 @@ export type Refusal =
   | 'nothing_to_mend'
   | 'enough';
 
-/** What the customer's wait came to. */
+/** The result of waiting for the customer's signature. */
 export type Reply = 'none' | 'signed' | 'expired';
 
-/** A moment of the line that the session is on, as a picture shows it that plays. */
+/** One frame of the lab's animation: a state on the session's current branch. */
 export type SceneView = {
-  /** Its number in the timeline. */
+  /** The state's number in the timeline. */
   number: number;
-  /** What the action that led here came to; null for the start. */
+  /** The result of the action that led to this state; null for the initial state. */
   answer: Answer | null;
-  /** How far the process is. */
+  /** The progress of the process. */
   place: Place;
-  /** What a crash keeps. */
+  /** The durable state, which survives a crash. */
   stored: Stored;
-  /** What a crash wipes. */
+  /** The workers' in-memory state, which a crash erases. */
   workers: [WorkerView | null, WorkerView | null];
-  /** What happened outside. */
+  /** The side effects in external systems. */
   outside: Array<AccountView>;
-  /** The office has closed; only code that reads the clock cares. */
+  /** Whether the office has closed. This affects only code that reads the clock. */
   is_closed: boolean;
-  /** How the run stands. */
+  /** The run's verdict. */
   verdict: Verdict;
 };
 
-/** All that a screen shows of the present moment. */
+/** Everything that the screen shows for the current state. */
 export type ScreenView = {
-  /** What the last action came to; null when somebody went to this moment. */
+  /** The result of the last action; null after a jump in the history. */
   answer: Answer | null;
-  /** The lab. */
+  /** The current state. */
   view: WorkflowView;
-  /** Every moment, in the order in which they were made. */
+  /** Every state in the session's history, in creation order. */
   moments: Array<MomentView<Answer>>;
-  /** The link to this moment; null when it would be too long. */
+  /** The link to the current state; null if it would be too long. */
   link: string | null;
-  /** How the run could end, and how it will when only fair things happen. */
+  /** The possible verdicts, marking the one that the run reaches if there are no more faults. */
   prospects: Array<ProspectView>;
-  /** The moments from the start to this one, and those ahead of it. */
+  /** The animation frames of the current branch, both before and after the current state. */
   scenes: Array<SceneView>;
 };
 
 /** A step of the process. */
 export type Step = {
-  /** What it does. */
+  /** The task that the step performs. */
   task: Task;
-  /** How often it is asked before the process turns back, at most [`MAX_TRIES`]; with 0 it is never refused. */
+  /** The number of attempts before compensation starts, at most [`MAX_TRIES`]. A step with 0 is never rejected. */
   tries: number;
-  /** Whether a timer ends its wait. */
+  /** Whether the step's wait can time out. */
   has_timer: boolean;
-  /** What undoes it when a later step fails: one of [`Process::undo`]. */
+  /** The task in [`Process::undo`] that compensates for this step if a later step fails. */
   compensation: Task | null;
-  /** Whether an idempotency key goes with it: the outside then gives its first answer again, and does nothing twice. */
+  /** Whether the call has an idempotency key. If so, the external system returns its first response to a retry and does no more. */
   is_keyed: boolean;
 };
 
-/** What a crash keeps. */
+/** The durable state, which survives a crash. */
 export type Stored =
   | {
     row: {
       /** The status column. */
       status: Place;
-      /** "Doing it" stands before the status, or a lease beside it: who wrote that. */
+      /** The worker that wrote the in-progress marker or holds the lease. */
       claimed_by: Which | null;
-      /** The column that counts the refusals of this step. */
+      /** The number of rejected attempts at the current step. */
       tries: number;
-      /** The columns of the signature and its time. */
+      /** Whether the customer has signed or the deadline has passed. */
       reply: Reply;
     };
   }
   | {
     history: {
-      /** Its entries, the oldest first. */
+      /** The events, oldest first. */
       events: Array<Event>;
-      /** The worker that the engine waits for. */
+      /** The worker that holds the engine's lease. */
       claimed_by: Which | null;
     };
   };
 
-/** How many runs come to each verdict, each followed to where its verdict is certain. */
+/** The number of runs that reach each verdict. A run is followed until its verdict is known. */
 export type Tally = {
-  /** All was done, once. */
+  /** Runs that completed with each side effect happening once. */
   done_once: number;
-  /** All was undone, once. */
+  /** Runs that were fully compensated. */
   compensated: number;
-  /** It never ends. */
+  /** Runs that cannot finish without a manual fix. */
   stuck: number;
-  /** It ended between the two. */
+  /** Runs that ended neither complete nor fully compensated. */
   half_done: number;
-  /** Something happened twice. */
+  /** Runs with a duplicate side effect. */
   doubled: number;
 };
 
-/** What a step does, and its name. */
+/** The task that a step performs, which also serves as the step's name. */
 export type Task =
   | 'check_identity'
   | 'ask_bureau'
@@ -280,7 +280,7 @@ export type TimeoutRow = {
   cells: Array<TimeoutCell>;
 };
 
-/** All that a screen shows of the current step. */
+/** Everything that the screen shows for the current step. */
 export type TimeoutScreen = {
   /** The verdict after the last action; null after a jump. */
   answer: Verdict | null;
@@ -294,7 +294,7 @@ export type TimeoutScreen = {
 
 /** The scenario at one step. */
 export type TimeoutView = {
-  /** The design, as a link writes it. */
+  /** The design, in link notation. */
   design: string;
   /** Whether the payout has an idempotency key. */
   is_keyed: boolean;
@@ -306,7 +306,7 @@ export type TimeoutView = {
   is_unknown: boolean;
   /** The events since the call, oldest first. */
   events: Array<TimeoutEvent>;
-  /** How far the loan is, according to the workflow's records. */
+  /** The loan's progress, according to the workflow's records. */
   place: Place;
   /** How often the bank has paid. */
   payouts: number;
@@ -326,48 +326,48 @@ export const variants = [
 
 export type VariantName = (typeof variants)[number];
 
-/** How a run stands; the worse, the greater. */
+/** The outcome of a run, ordered from best to worst. */
 export type Verdict = 'running' | 'done_once' | 'compensated' | 'stuck' | 'half_done' | 'doubled';
 
 /** One of the two workers. */
 export type Which = 'first' | 'second';
 
-/** A worker, which a crash wipes. */
+/** A worker's in-memory state, which a crash erases. */
 export type WorkerView = {
-  /** The step that it is at. */
+  /** The step that the worker is on. */
   task: Task;
-  /** What it does next. */
+  /** The worker's next operation. */
   next: Move;
-  /** The step was refused, which is not written yet. */
+  /** Whether the step was rejected and the rejection is not recorded yet. */
   is_refused: boolean;
-  /** Its next move is answered from the history. */
+  /** Whether the next operation is replayed from the history. */
   is_replaying: boolean;
 };
 
-/** The lab at a moment. */
+/** One state of the lab, for display. */
 export type WorkflowView = {
   /** The variant's name. */
   name: VariantName;
-  /** What it takes. */
+  /** What the variant requires. */
   needs: Array<Need>;
   /** The process. */
   process: Process;
-  /** How far it is. */
+  /** The progress of the process. */
   place: Place;
-  /** What a crash keeps. */
+  /** The durable state, which survives a crash. */
   stored: Stored;
-  /** What a crash wipes: the first worker and the second; null where none is at work. */
+  /** The in-memory state of the two workers; null for a worker that is not active. */
   workers: [WorkerView | null, WorkerView | null];
-  /** What happened outside. */
+  /** The side effects in external systems. */
   outside: Array<AccountView>;
-  /** The office has closed; only code that reads the clock cares. */
+  /** Whether the office has closed. This affects only code that reads the clock. */
   is_closed: boolean;
-  /** The code. */
+  /** The code listing. */
   lines: Array<Line>;
-  /** How the run stands. */
+  /** The run's verdict. */
   verdict: Verdict;
-  /** What happens next where the world is fair, as a link writes it; null when all is over. */
+  /** The next action of a fault-free run, in link notation; null when the run is over. */
   fair: string | null;
-  /** What can be done here, as a link writes it. */
+  /** The available actions, in link notation. */
   actions: Array<string>;
 };
