@@ -31,7 +31,7 @@ fn rabbitmq(headers: &Value) -> Value {
     })
 }
 
-/// A ledger in which each attempt has an intent with these keys, and a result if it has a `sent_id`.
+/// Builds a ledger with an `intent` event for each attempt's fields, followed by a `sent` event if the attempt has a `sent_id`.
 fn ledger(attempts: &[Value]) -> Ledger {
     let mut lines = vec![json!({"format": "dlq-lab-redrive-ledger", "version": 1, "queue": "dlq"})];
     for (attempt, hour) in attempts.iter().zip(1..) {
@@ -120,7 +120,7 @@ fn a_message_without_an_id_keeps_its_history_by_lineage() {
         reasons(&export, &options),
         ["redrive", "already_redriven", "already_redriven", "budget_used_up"]
     );
-    // The redrive reset its timestamp.
+    // The redrive reset the message's timestamp, so its age must come from the ledger.
     options.terms.set("ttl", "2d").unwrap();
     assert_eq!(reasons(&export[3..], &options), ["too_old"]);
 }

@@ -40,7 +40,7 @@ pub struct AnswerKey {
 }
 
 impl AnswerKey {
-    /// Whether the answer is a redrive that every gate allows, or a hold that names a failing gate.
+    /// Whether the answer is a redrive that every gate allows, or a hold that names a failing or unknown gate.
     pub fn is_correct(&self, answer: Answer) -> bool {
         match answer {
             Answer::Redrive => self.fails.is_empty(),
@@ -48,9 +48,9 @@ impl AnswerKey {
         }
     }
 
-    /// The code `dlq1.CASE.VERSION.r..CHECK` or `dlq1.CASE.VERSION.h.GATE.CHECK` for the learner's `latest` answer.
+    /// The code `dlq1.CASE.VERSION.r..CHECKSUM` or `dlq1.CASE.VERSION.h.GATE.CHECKSUM` for the learner's `first` answer.
     ///
-    /// The verdict reveals the solution, so there is no code unless their `first` answer was correct too.
+    /// Returns `None` unless both `first` and `latest` are correct, because the verdict on the first answer reveals the solution.
     pub fn completion_code(&self, case: &str, first: Answer, latest: Answer) -> Option<String> {
         let submission = first.submission()?;
         let code = Code { level: case.to_owned(), version: self.version, submission };

@@ -1,7 +1,8 @@
 //! Completion codes: an exercise's name, its version and a submission, as a short string that anyone can verify by replay.
 //!
-//! The format is `dlq1.LEVEL.VERSION.STEPS.SAID.CHECK`. `CHECK` is a seven-character checksum of the other fields, which
-//! distinguishes a typo from a wrong solution. It is not a signature: anyone who reads this file can compute it.
+//! The format is `dlq1.LEVEL.VERSION.STEPS.SAID.CHECK`, where `STEPS` and `SAID` are the fields of a `Submission`. `CHECK` is a
+//! seven-character checksum of the other fields, which distinguishes a typo from a wrong solution. It is not a signature: anyone
+//! who reads this file can compute it.
 //!
 //! For a decision note, the code contains only the missing evidence that the learner selected, not the typed text. A code is
 //! issued only if the rest of the note matched the message's record.

@@ -27,7 +27,7 @@ pub fn completion_code(run: &incident::Run) -> Option<String> {
     code(run.as_v2())
 }
 
-/// The code `dlq1.DRILL.VERSION.STEPS.VARIANT.CHECK` of a run that passed and is not practice.
+/// The run's code, `dlq1.DRILL.VERSION.STEPS.VARIANT.CHECKSUM`; `None` for a practice run or one that has not passed.
 pub fn code(run: &Run) -> Option<String> {
     if run.is_practice() || !run.is_passed() {
         return None;

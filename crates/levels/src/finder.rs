@@ -58,8 +58,8 @@ impl Found {
     }
 }
 
-/// Every completion code and coding pass of a text, including those in hand-ins and progress links, and those that
-/// were wrapped. A damaged one is returned as it was found, so that it can be counted. Nothing is replayed.
+/// Every completion code and self-reported coding pass in a text, including those in hand-ins and progress links, and those
+/// wrapped across lines. A damaged one is returned as it was found, so that it can be counted. Nothing is replayed.
 pub fn find_codes(text: &str) -> Vec<String> {
     let (mut codes, mut parts) = (Vec::new(), Vec::new());
     for found in unwrapped(text).lines().flat_map(find) {
@@ -78,7 +78,7 @@ pub(crate) fn is_invisible(character: char) -> bool {
     matches!(character, '\u{ad}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}')
 }
 
-/// Rejoins each code that was wrapped across lines. The removed line breaks move to after the code, so line numbers are unchanged.
+/// Rejoins intact codes that were wrapped across lines. The line breaks move to after the code, so line numbers are unchanged.
 pub(crate) fn unwrapped(text: &str) -> String {
     // Mail programs also insert `>` after a line break.
     let is_kept = |it: char| !(it.is_whitespace() || it == '>' || is_invisible(it));

@@ -7,7 +7,7 @@
 //! |---|---|
 //! | Place | `BATCH.INDEX.COUNT`: an ID shared by the hand-in's lines, this line's index from 0, and the number of lines |
 //! | Name, ID | The ID may be empty |
-//! | Entries, one field each | A coding pass, or a completion code without its mark and checksum |
+//! | Entries, one field each | A coding pass, or a completion code without its `dlq1.` prefix and checksum |
 //!
 //! An entry that is too long for a line ends in `+`, and continues after a `+` in the next line. The encoding keeps a damaged
 //! line from showing a bare code. Nothing is signed: a student can enter any name.
@@ -170,7 +170,7 @@ impl HandIn {
     }
 }
 
-/// Groups parts into hand-ins, in order of first appearance. A sort or a map would enlarge every exercise's wasm module.
+/// Groups parts into hand-ins, in order of first appearance. Avoids sorts and maps, which would enlarge the exercises' wasm.
 pub(crate) fn assemble(parts: Vec<(u32, Part)>) -> Vec<HandIn> {
     let mut hand_ins: Vec<HandIn> = Vec::new();
     let mut by_batch: Vec<usize> = Vec::new();

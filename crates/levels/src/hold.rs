@@ -1,4 +1,4 @@
-//! Hold in an exercise. It is an operator's decision, not a state machine action, so a submission records it after its last step.
+//! The Hold step of an exercise. It is an operator's decision, not a state machine action, so it follows a submission's actions.
 
 use crate::goal::Goal;
 use crate::level::Level;
@@ -86,7 +86,7 @@ impl Level {
         self.goal.iter().any(|goal| matches!(goal, Goal::Ends(outcome) if outcome.starts_with(OUTCOME)))
     }
 
-    /// Version 1 of a hold exercise: it asked for a gate to refuse the redrive, for the same reason.
+    /// Derives version 1 from version 2 of a hold exercise. It asked for a redrive that a gate refuses for the same reason.
     pub(crate) fn version_without_hold(&self) -> Option<Level> {
         let refused = |goal: &Goal| match goal {
             Goal::Ends(outcome) => Goal::Ends(outcome.replace(OUTCOME, "HELD")),

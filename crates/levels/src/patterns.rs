@@ -13,15 +13,15 @@ use serde::{Deserialize, Serialize};
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Goal {
-    /// The steps break this guarantee in the exercise's own design.
+    /// The steps violate this guarantee in the exercise's faulty design.
     Reproduces(Guarantee),
     /// Every run keeps these guarantees.
     Keeps(Vec<Guarantee>),
-    /// A run without faults commits offsets at most this often.
+    /// A run without faults commits offsets at most this many times.
     MaxOffsetCommits(u32),
     /// After a year, the deduplication table has at most this many rows.
     MaxStoredIds(u32),
-    /// The design makes this choice. It selects a distractor's explanation.
+    /// The design includes this option. Distractors use this condition to select an explanation.
     Uses(String),
 }
 
@@ -31,7 +31,7 @@ pub enum Goal {
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
 pub struct PatternExercise {
-    /// Raised whenever an earlier completion code may no longer be right.
+    /// Incremented when existing completion codes may no longer be correct.
     pub version: u32,
     /// The faulty design that the learner starts with.
     pub design: String,
@@ -122,7 +122,7 @@ impl PatternExercise {
         Grade { passed, goals, is_reproduced, used, outside, distractor }
     }
 
-    /// The steps and the design of a link; none if it is not a link of the patterns lab.
+    /// Builds a submission from a link's design and its actions up to the current position. Returns `None` for an invalid link.
     pub fn done(&self, link: &str) -> Option<Submission> {
         let link = steps::read_link_to_position::<Design>(link)?;
         Some(Submission {

@@ -13,7 +13,7 @@ pub(crate) fn lifecycle(current: &Level) -> Option<Level> {
     match identity(current.version, &current.solution) {
         // `changed-later` asked for no prediction, and `repair-rules` accepted more gates than necessary.
         (2, "x~k", "HELD:body_changed") | (2, "", "p3-1-12~r4") => Some(first_goal),
-        // In `schema-three`, the learner selected Fixed.
+        // Version 1 of `schema-three` required the learner to set the remediation to Fixed.
         (2, "a~d", "HELD:unfixed") => {
             let fixed = Pattern { control: Some(Control::Remediation), ..Pattern::default() };
             Some(Level {
@@ -23,7 +23,7 @@ pub(crate) fn lifecycle(current: &Level) -> Option<Level> {
                 ..first_goal
             })
         }
-        // In `hold-note`, the message had not expired, and the learner recorded the fix and the approval.
+        // In version 2 of `hold-note`, the message had not expired, and the learner recorded the fix and the approval.
         (3, "hold", "unknown_effect~expired") => {
             let effect = Pattern { control: Some(Control::Effect), ..Pattern::default() };
             Some(Level {

@@ -30,10 +30,10 @@ pub struct Row {
 /// a code gets [`Verdict::NoCode`]. At most [`MAX_ROWS`] lines are read.
 ///
 /// A row describes the first code of its line. If that code is correct but a later one is damaged or fails, the row describes
-/// the later one. [`gradebook`](crate::gradebook) reports every code.
+/// the later one, unless its exercise is unknown. [`gradebook`](crate::gradebook) reports every code.
 ///
 /// A [hand-in](hand_in) gives a row for each of its codes, under the name that it carries, after the other rows. A damaged or
-/// missing line of one is an altered code.
+/// missing hand-in line is reported as an altered code.
 ///
 /// ```
 /// let rows = levels::roster("Malee, dlq1.gone.1.c..AAAAAAA\nno code here", &|_| None::<&levels::Level>);
@@ -63,7 +63,7 @@ pub fn roster<'a, L: Graded + 'a>(text: &str, level: &dyn Fn(&str) -> Option<&'a
         let row = match rows.next() {
             None if found.iter().any(|it| it.kind == Kind::HandIn) => return None,
             None => without_code(),
-            // An unknown exercise may belong to another set.
+            // Ignore later codes of unknown exercises, which may belong to another exercise set.
             Some(first) if first.verdict == Verdict::Right => rows
                 .find(|row| !matches!(row.verdict, Verdict::Right | Verdict::UnknownLevel))
                 .unwrap_or(first),

@@ -50,7 +50,7 @@ pub enum RubricName {
     DecidedBy,
     /// The number of redrives left is correct.
     RedrivesLeft,
-    /// The note leaks no string value from the message body.
+    /// The note contains no body string value of three or more characters.
     NoBodyValue,
     /// The note names exactly the evidence that is still missing.
     Evidence,

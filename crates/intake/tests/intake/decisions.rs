@@ -19,7 +19,7 @@ const NOW: i64 = 1_773_489_600_000_000;
 #[serde(deny_unknown_fields)]
 struct Row {
     name: String,
-    /// The export's text. A case has either this, a file in `samples/`, or a file in `faults/`.
+    /// The export's text. A case sets exactly one of `paste`, `sample` (a file in `samples/`) and `fault` (a file in `faults/`).
     paste: Option<String>,
     sample: Option<String>,
     fault: Option<String>,

@@ -100,7 +100,7 @@ fn every_sample_has_its_expected_fields() {
     }
 }
 
-/// Reports of tools that changed a body, a timestamp or a count. Each case covers the kind of input, not just the reported value.
+/// Covers reports of tools that changed a body, a timestamp or a count. Each case tests the kind of input, not just one value.
 #[test]
 fn reported_cases_parse_as_expected() {
     check(&table::<Expected>("cases.json"));
@@ -352,7 +352,7 @@ fn samples() -> Vec<(String, Vec<u8>)> {
     table::<Indexed>("samples/index.json").into_iter().map(|it| (it.file.clone(), sample(&it.file))).collect()
 }
 
-/// Every format, collected by parsing each sample.
+/// Every format: those detected in the samples, plus SNS.
 fn formats() -> Vec<Format> {
     let mut formats: Vec<Format> =
         samples().iter().map(|(_, bytes)| read(bytes, None).records[0].format).collect();

@@ -44,7 +44,7 @@ fn decisions(export: &Value, ledger: &str) -> Vec<Decision> {
         .collect()
 }
 
-/// Why each message is held at the first five gates, which the statements cover; `None` if it passes them.
+/// For each message, the reason of the first of gates 1 to 5 that it does not pass, if any. The statements cover those gates.
 fn holds(export: &Value) -> Vec<Option<Why>> {
     let first =
         |it: &Decision| it.gates[..5].iter().find(|gate| gate.holds != Some(true)).map(|gate| gate.why);

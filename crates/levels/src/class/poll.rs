@@ -93,7 +93,7 @@ pub struct PollView {
     pub withholds: bool,
     /// The teacher's own sentence.
     pub note: String,
-    /// The rules that differ from the course's, apart from gates that are off.
+    /// The rule variants that are turned on. Disabled gates and changed policy limits are not listed.
     pub variants: Vec<Variant>,
     /// The possible answers.
     pub choices: Vec<PollChoice>,
@@ -123,7 +123,7 @@ pub struct PollChoice {
 pub struct PollResult {
     /// Each sender's first answer, and every answer whose sender is unknown.
     pub tally: Tally,
-    /// The number of answers that were not counted because their sender had already answered.
+    /// The number of answers that were not counted because their sender, or an earlier code on their line, had already answered.
     pub ignored: u32,
     /// The other polls on this question whose codes are in the chat, latest first. Those codes are not counted.
     pub other_polls: Vec<OtherPoll>,
@@ -141,7 +141,7 @@ pub struct OtherPoll {
 }
 
 impl Poll {
-    /// Opens a poll's link. `random` becomes the ID where a teacher's link asks for a new one.
+    /// Opens a poll's link, using `random` as the poll ID if a teacher's link requests a new one.
     ///
     /// # Errors
     /// The link is damaged, of a later version, or is or contains a link of another lab.
@@ -185,8 +185,8 @@ impl Poll {
         Ok(Poll { page, question: question(text)?, id: Some(id), withholds, note })
     }
 
-    /// The link to the teacher's page of a poll on `question`, which is `ACTION.LINK`. Without an ID it starts a new
-    /// poll. The note is cut at 200 characters.
+    /// The link to the teacher's page of a poll on `question`, which is `ACTION.LINK`. If `id` is `None`, the link starts a new
+    /// poll. The note is truncated to 200 characters.
     pub fn teacher_link(question: &str, id: Option<&str>, withholds: bool, note: &str) -> String {
         format!("count{}", version_2_link(question, id.unwrap_or(NEW_ID), withholds, note))
     }
@@ -224,7 +224,7 @@ impl Poll {
     /// Counts a pasted chat. Codes of version 1 name no poll, so they count in every poll on their question.
     pub fn result(&self, pasted: &str) -> PollResult {
         let choices = self.question.codes();
-        // For each ID, the position of its last code and the number of its codes.
+        // For each other poll's ID, the position of its last code and the number of its codes.
         let mut others: BTreeMap<String, (usize, u32)> = BTreeMap::new();
         let mut position = 0;
         let (tally, ignored) = tally::count(&choices, pasted, |code| {

@@ -13,7 +13,7 @@ const MAX_NAME: usize = 40;
 /// The maximum number of goals, of distractors, and of conditions in one distractor.
 const MAX_ITEMS: usize = 20;
 
-/// A name is part of a completion code, so it has only characters that survive a chat or a URL.
+/// Checks for 1 to `MAX_NAME` lowercase letters, digits or hyphens, so that completion codes survive chats and URLs.
 pub(super) fn check_name(json: &Json, name: &str) -> Checked {
     let is_plain = name.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'));
     if is_plain && (1..=MAX_NAME).contains(&name.len()) { Ok(()) } else { Err(json.error("name", "")) }
@@ -68,7 +68,7 @@ fn check_goals(list: &Json, goals: &[Goal]) -> Checked {
     Ok(())
 }
 
-/// A misspelled outcome would make a `never` goal always true.
+/// Rejects an unknown outcome code, which would make a `never` goal always true. `can_be_hold` also allows an operator's `HOLD`.
 fn check_outcome(json: &Json, code: &str, can_be_hold: bool) -> Checked {
     let (name, reason) = code.split_once(':').map_or((code, None), |(name, reason)| (name, Some(reason)));
     let has_reasons = name == OUTCOME || name == StateName::Held.code();

@@ -38,7 +38,7 @@ impl<'a> Json<'a> {
         ExerciseError::new(&self.path, code, detail)
     }
 
-    /// An error in a field of this object, which need not exist.
+    /// Builds an error for the field `name` of this object. The field need not exist.
     #[inline(never)]
     pub(super) fn field_error(&self, name: &str, code: &'static str, detail: &str) -> ExerciseError {
         ExerciseError::new(&join(&self.path, name), code, detail)

@@ -80,7 +80,7 @@ impl CustomExercise {
         }
     }
 
-    /// The page replays a trace from the timeline, which has no bodies.
+    /// Checks that the trace replays and sets no body, because the page replays it from the timeline, which stores no bodies.
     fn check_trace(&self, json: &Json) -> Checked {
         let has_body =
             |action: &Action| matches!(action, Action::Turn(Fixture::Body(_) | Fixture::Candidate(Some(_))));
@@ -92,7 +92,7 @@ impl CustomExercise {
         }
     }
 
-    /// Whether these rules differ from the start only in gates that were turned on: the page has no other switch.
+    /// Whether the rules in `said` keep the starting variants and turn off no further gate. The page can only turn gates on.
     fn is_switchable(&self, said: &str) -> bool {
         let start = self.lab.rules;
         Rules::read(said).is_ok_and(|rules| {

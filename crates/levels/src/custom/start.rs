@@ -39,7 +39,7 @@ fn with_steps(link: &str, steps: &str) -> String {
     fields.join(".")
 }
 
-/// Returns the lab and the link to the exercise's start. A scenario's steps become `start.steps`.
+/// Returns the exercise's state machine and the link to its start. A scenario's steps become `start.steps`.
 pub(super) fn resolve(root: &Json, level: &mut Level) -> Checked<(Lifecycle, String)> {
     let Ok(scenario) = root.get("scenario") else { return resolve_start(level) };
     if let Ok(start) = root.get("start") {
@@ -76,7 +76,7 @@ fn resolve_start(level: &Level) -> Checked<(Lifecycle, String)> {
     Ok((lab, home))
 }
 
-/// The submission in `json`. If its steps are a link, they become those that follow the exercise's start.
+/// Returns `given`, replacing a link in its `steps` with the link's steps after the exercise's start. `json` locates errors.
 pub(super) fn resolve_steps(
     json: &Json,
     given: &Submission,

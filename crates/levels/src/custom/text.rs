@@ -13,7 +13,7 @@ pub(super) fn feedback_name(key: &str) -> &str {
     key.strip_prefix(GUIDANCE).unwrap_or(key)
 }
 
-/// The number of hints in the first language's text. The author's own `hints` field is ignored.
+/// The number of hints in the first language's text. This count overrides the exercise's top-level `hints` field.
 pub(super) fn hint_count(text: &Json) -> u32 {
     let hints =
         text.fields().ok().and_then(|stories| Some(stories.first()?.get("hints").ok()?.items().ok()?.len()));

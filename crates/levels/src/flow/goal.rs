@@ -12,7 +12,7 @@ pub enum Goal {
     AtMost(Figure, u64),
     /// In every run, the metric is at least this or has no value.
     AtLeast(Figure, u64),
-    /// The answer about this job: `o` other consumers need its messages, `p` they will be replayed, `b` both, `n` neither.
+    /// The answer for the named job: `o` other consumers need its messages, `p` they will be replayed, `b` both, `n` neither.
     ///
     /// In a [`Run`](super::Kind::Run) exercise, whether a condition holds (`y` or `n`): `auto-paused` (the redrive paused itself
     /// in every run), `only-poison` (no healthy message ended in the DLQ), `human-response` (the response time is at least

@@ -21,7 +21,7 @@ pub struct Grade {
     pub passed: bool,
     /// For each goal, whether it is met.
     pub goals: Vec<bool>,
-    /// For each goal, the value of its metric in each run; `None` where the metric has no value.
+    /// For each goal, its metric's value in each run, or `None` if it has no value. Empty for a goal without a metric.
     pub measured: Vec<Vec<Option<u64>>>,
     /// The number of changed settings plus interventions; in a [`Kind::Choose`] exercise, the number of jobs.
     pub used: u32,

@@ -7,7 +7,7 @@ use super::goal::Goal::{AtLeast, AtMost};
 use super::level::Level;
 
 impl Level {
-    /// Derives version 1 from the current exercise. A `Level` has no name field, so it is identified by its scenario.
+    /// Derives version 1 of this exercise, if it has an earlier version. A `Level` has no name, so its scenario identifies it.
     pub(super) fn first_version(&self) -> Option<Level> {
         let mut first = Level { version: 1, ..self.clone() };
         match (self.version, self.scene.as_str()) {

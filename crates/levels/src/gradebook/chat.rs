@@ -1,4 +1,4 @@
-//! Parses a chat or a plain list, and attributes each line to its sender where the sender is certain.
+//! Parses a chat or a plain list, and attributes each line to its sender if the sender is certain.
 
 use super::Format;
 use super::headers::{self, Header};
@@ -8,15 +8,15 @@ use std::collections::BTreeSet;
 
 /// A line, and who wrote it.
 pub(crate) struct ChatLine<'a> {
-    /// Its number, from 1.
+    /// The line number, from 1.
     pub(crate) number: u32,
     /// `None` when the sender is not certain.
     pub(crate) sender: Option<String>,
     /// The whole line.
     pub(crate) text: &'a str,
-    /// Whether it repeats another person's message.
+    /// Whether the line is marked as a quotation, a reply or a reaction.
     pub(crate) is_quotation: bool,
-    /// Whether it may repeat one: it names another sender, or its header directly follows another header.
+    /// Whether the line may be an unmarked quotation: it names another sender, or its header directly follows another header.
     pub(crate) may_be_quotation: bool,
 }
 
@@ -84,7 +84,7 @@ fn main_format(lines: &[Line]) -> Format {
     if count(format) * 2 > listed.count() { format } else { Format::List }
 }
 
-/// The text before a line's first code, without the word that is attached to the code.
+/// The text before the code at byte `start`, up to the first URL and without any word that is attached to the code.
 fn lead(text: &str, start: usize) -> &str {
     let before = text.get(..start).unwrap_or(text);
     let before = before.find("http://").or(before.find("https://")).map_or(before, |at| &before[..at]);
@@ -107,7 +107,7 @@ fn is_student(text: &str, is_name: fn(&str) -> bool) -> bool {
     is_name(name) || (!id.is_empty() && name.is_empty())
 }
 
-/// The name in `Name: text CODE`, `Name CODE` or `CODE Name`, where nothing else could be meant.
+/// The name in `Name: text CODE`, `Name CODE` or `CODE Name`; `None` unless that text looks like a name or a student ID.
 fn clean_name<'a>(line: &Line<'a>) -> Option<&'a str> {
     let (start, end) = line.codes?;
     let before = lead(line.text, start);
@@ -121,7 +121,7 @@ fn clean_name<'a>(line: &Line<'a>) -> Option<&'a str> {
         .then_some(name)
 }
 
-/// The first words of a message in LINE for desktop, and how many of them are written like a name.
+/// The words after a LINE for desktop timestamp, where the sender is not delimited, and how many of them seem to be the name.
 fn unmarked<'a>(line: &Line, rest: &'a str) -> (Vec<&'a str>, usize) {
     let offset = line.text.len() - rest.len();
     let before = line.codes.map_or(rest, |(start, _)| lead(rest, start.saturating_sub(offset)));
@@ -164,7 +164,7 @@ impl Names {
         self.known.contains(&names::key(name))
     }
 
-    /// The longest known name at the start, unless what follows may be the rest of another name.
+    /// The longest known name that `words` starts with; `None` if there is none, or if the next word may continue the name.
     fn at_start(&self, words: &[&str]) -> Option<String> {
         let name = |length: usize| words[..length].join(" ").trim_end_matches([':', ',']).to_owned();
         let length = (1..=words.len()).rev().find(|length| self.has(&name(*length)))?;

@@ -26,10 +26,10 @@ pub enum Role {
     Seat,
 }
 
-/// How many rows of titles may precede the header.
+/// The number of leading rows that are searched for the header, since title rows may precede it.
 const MAX_TITLE_ROWS: usize = 5;
 
-/// The meaning of a column heading. If two headings compete for one role, the earlier variant wins.
+/// The meaning of a column heading. `by_heading` chooses between headings that compete for one role.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Heading {
     StudentId,
@@ -40,7 +40,7 @@ enum Heading {
     FirstName,
     LastName,
     Nickname,
-    /// It mentions a name, which may be that of a school or a project.
+    /// The heading mentions a name, which may be that of a school or a project.
     SomeName,
     Room,
     Seat,
@@ -113,7 +113,7 @@ fn heading(cell: &str) -> Option<Heading> {
     )
 }
 
-/// The index of the first row, before any code, whose headings name a student's column.
+/// The index of the first row with a heading that identifies students. Searches `MAX_TITLE_ROWS` rows, and stops at any code.
 pub(super) fn find_header(records: &[Record]) -> Option<usize> {
     let is_header = |record: &Record| {
         let filled = record.cells.iter().filter(|cell| !cell.text.trim().is_empty());

@@ -20,7 +20,7 @@ pub enum Encoding {
     Windows874,
 }
 
-/// The text, with `\n` for every line break and without invisible characters.
+/// Returns the decoded text, with `\n` for every line break and without invisible characters, and the detected encoding.
 pub(super) fn decode(bytes: &[u8]) -> Result<(String, Encoding), Refusal> {
     let (text, encoding) = match bytes {
         [b'P', b'K', 3, 4, ..] | [0xd0, 0xcf, 0x11, 0xe0, ..] => return Err(Refusal::Workbook),
@@ -47,13 +47,13 @@ fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> String {
     char::decode_utf16(units).map(|it| it.unwrap_or(char::REPLACEMENT_CHARACTER)).collect()
 }
 
-/// Tolerates invalid bytes up to 10% of the non-ASCII ones, so a file truncated inside a character still counts as UTF-8.
+/// Whether the bytes are UTF-8. Up to 10% of the non-ASCII bytes may be invalid, to accept a file truncated inside a character.
 fn is_utf8(bytes: &[u8]) -> bool {
     let invalid: usize = bytes.utf8_chunks().map(|chunk| chunk.invalid().len()).sum();
     invalid * 10 <= bytes.iter().filter(|it| !it.is_ascii()).count()
 }
 
-/// Windows-874 is Unicode's Thai block at an offset, and a few punctuation marks.
+/// Decodes Windows-874 (Unicode's Thai block at an offset, plus some punctuation); `None` if the bytes seem to be something else.
 fn windows874(bytes: &[u8]) -> Option<String> {
     // Thai characters come in runs. Accented characters in a Western code page appear singly, and would be misread as Thai.
     let runs = bytes.split(u8::is_ascii).filter(|run| !run.is_empty());

@@ -17,9 +17,9 @@ const MAX_PAIRED: usize = 6;
 pub enum DoubtKind {
     /// A spreadsheet row contains another student's hand-in, or the same hand-in as another row.
     OtherRow,
-    /// The rows have the same ID but clearly different names. They count as one student.
+    /// The rows have the same ID but clearly different names. By default, they count as one student.
     SameId,
-    /// The rows have the same email address but different names or IDs. They count as one student unless the IDs differ.
+    /// The rows have the same email address but different names or IDs. By default, they are merged unless the IDs differ.
     SameEmail,
     /// The rows have the same name, and one of them has no email address and no ID, or only an ID from a hand-in.
     SameName,
@@ -32,7 +32,7 @@ pub enum DoubtKind {
 pub struct Doubt {
     /// Why the rows may be the same student.
     pub kind: DoubtKind,
-    /// The ID and name of each row, and the first line of the input that has it; 0 for the class list.
+    /// For each of the two rows, its ID and name, and its first line in the input (0 if it is only in the class list).
     pub rows: Vec<(String, u32)>,
     /// Identifies this doubt in [`Options::answers`]. It stays the same when rows are added to the input.
     pub key: String,
@@ -81,7 +81,7 @@ impl Merges<'_> {
         self.have_different_ids(pair) && pair.iter().any(|it| self.students[*it].identity.id.is_empty())
     }
 
-    /// The first of the pair keeps its ID and name.
+    /// Merges the second student into the first, who keeps their name and, if they have one, their ID.
     fn merge(&mut self, pair: [usize; 2]) {
         let [kept, other] = pair.map(|student| self.root(student));
         self.parents[other] = kept;

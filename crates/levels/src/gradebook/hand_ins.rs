@@ -94,7 +94,7 @@ fn damaged(found: &[(u32, Found)]) -> Vec<BrokenHandIn> {
     of_kind(Kind::DamagedHandIn).filter(|(_, it)| !is_preview(payload(it))).map(describe).collect()
 }
 
-/// Whether a hand-in belongs to the student of the row that contains it. Always true for a hand-in without an ID.
+/// Whether a hand-in belongs to the student of `row`: by ID or, if the row has none, by name. True for a hand-in without an ID.
 fn agrees(Part { name, id, .. }: &Part, row: &Identity) -> bool {
     match (id.is_empty(), row.student_id()) {
         (true, _) => true,

@@ -10,7 +10,7 @@ const TIME_WORDS: &str = "am pm a.m p.m at today yesterday น เวลา ว�
 
 /// The classification of a line, made without looking at its neighbors.
 pub(super) enum Header<'a> {
-    /// It starts a message. `sender` is `None` for a system message.
+    /// The line starts a message. `sender` is `None` for a system message, or if no name was recognized.
     Message { format: Format, sender: Option<String>, text: &'a str },
     /// A time, then a name and a message with only spaces between them.
     Unmarked(&'a str),
@@ -77,8 +77,8 @@ pub(super) fn starts_with_time(cell: &str) -> bool {
         .is_some_and(|word| is_clock(word) || (is_date(word) && word.len() <= 11))
 }
 
-/// Splits off the timestamp at the start of a line. It includes a word only after the time, such as `AM`, because weekdays
-/// such as Sun and Mon are also names.
+/// Splits a line into its leading timestamp and the rest. Without brackets, the only word that the timestamp may include is a
+/// suffix such as `AM`, because weekdays such as Sun and Mon are also names.
 fn split_stamp(line: &str) -> Option<(&str, &str)> {
     if let Some((stamp, rest)) = line.strip_prefix('[').and_then(|it| it.split_once(']')) {
         return is_stamp(stamp).then_some((stamp, rest));

@@ -59,7 +59,7 @@ const MAX_EXCERPT: usize = 160;
 pub enum Refusal {
     /// It exceeds [`MAX_BYTES`], [`MAX_LINES`] or [`MAX_STUDENTS`].
     TooLarge,
-    /// It is an Excel or `OpenDocument` workbook, or another archive.
+    /// It is an Excel or `OpenDocument` workbook, or another ZIP archive.
     Workbook,
     /// It is not UTF-8, UTF-16 or Windows-874 text.
     UnknownEncoding,
@@ -103,7 +103,7 @@ pub struct Options {
     pub is_sheet: Option<bool>,
     /// Whether a spreadsheet has a header row; by default it is detected.
     pub has_header: Option<bool>,
-    /// The role of each column. They are detected unless there is one for every column.
+    /// The role of each column. Ignored in favor of detection unless it has exactly one entry per column.
     pub roles: Vec<Role>,
     /// For a chat, the students' names as it shows them, one per line. May be empty.
     pub class_list: String,
@@ -160,7 +160,7 @@ struct Submission {
     /// The name in a hand-in, if it differs from the name in its spreadsheet row.
     other_name: Option<String>,
     line: u32,
-    /// The start of its text.
+    /// An excerpt of the submission's text or, for a hand-in, the student's ID and name.
     source: String,
     /// The codes, each with its own line number, since a cell can span several lines.
     codes: Vec<(u32, Found)>,
@@ -230,7 +230,7 @@ impl Gradebook {
         }
     }
 
-    /// A row for every completion code, including repeats, and for every submission that has none.
+    /// A row for every completion code, including repeats, and for each spreadsheet row without a code, coding pass or hand-in.
     pub fn details(&self) -> Vec<Row> {
         let mut rows = Vec::new();
         for (submission, owner) in self.submissions.iter().zip(&self.owners) {

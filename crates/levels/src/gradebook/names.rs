@@ -58,7 +58,7 @@ pub(super) fn id_key(id: &str) -> String {
     key(id).chars().map(|it| ascii(it).unwrap_or(it)).skip_while(|it| *it == '0').collect()
 }
 
-/// A name's words in lowercase, without titles, punctuation and what follows in parentheses.
+/// A name's words in lowercase, without titles, dots, commas, hyphens, or anything from the first `(` on.
 fn bare_words(name: &str) -> Vec<String> {
     let words = name.split('(').next().unwrap_or_default().split_whitespace().filter(|word| !is_title(word));
     let mut words: Vec<String> =

@@ -12,7 +12,7 @@ pub(super) fn words_of(text: &str) -> Vec<String> {
     words.filter(|word| !word.is_empty()).map(str::to_lowercase).collect()
 }
 
-/// Whether a message has the name of a sender other than its own, as previews, replies and forwards do.
+/// Whether a message mentions a sender other than `own`, as previews, replies and forwards do.
 pub(super) fn names_another(message: &str, own: &str, everyone: &BTreeSet<String>) -> bool {
     let (words, own) = (words_of(message), words_of(own).join(" "));
     let mut rest = &words[..];
@@ -28,7 +28,7 @@ pub(super) fn names_another(message: &str, own: &str, everyone: &BTreeSet<String
     false
 }
 
-/// For each line, whether its header directly follows another header with no message in between, which suggests a quotation.
+/// For each line, whether its message's header directly follows another header, which suggests a quotation.
 pub(super) fn nested<'a>(
     lines: impl Iterator<Item = (&'a str, &'a Header<'a>, Option<&'a str>)>,
 ) -> Vec<bool> {

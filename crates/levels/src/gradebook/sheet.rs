@@ -76,7 +76,7 @@ fn sample(text: &str, delimiter: u8) -> Vec<Record> {
     records(text, delimiter).take(SAMPLE_ROWS).collect()
 }
 
-/// The delimiter with which a header row is found.
+/// The first delimiter that yields a header row with tabular rows below it, and the corresponding format.
 pub(super) fn delimiter_by_header(text: &str) -> Option<(u8, Format)> {
     DELIMITERS.into_iter().find(|(delimiter, _)| {
         let sample = sample(text, *delimiter);
@@ -87,14 +87,14 @@ pub(super) fn delimiter_by_header(text: &str) -> Option<(u8, Format)> {
     })
 }
 
-/// Whether nearly every row with a code also has a cell without one. One row in `tolerance` may be an exception.
+/// Whether the rows with a code also have a cell without one. One such row in every `tolerance` may be an exception.
 fn is_tabular(records: &[Record], tolerance: usize) -> bool {
     let coded = records.iter().filter(|record| record.has_code());
     let is_split = |record: &&Record| record.cells.iter().any(|cell| !cell.has_code);
     coded.clone().filter(|record| !is_split(record)).count() * tolerance <= coded.count()
 }
 
-/// The delimiter with which some column identifies the students.
+/// The first delimiter that yields tabular rows with a column whose values identify students, and the corresponding format.
 pub(super) fn delimiter_by_values(text: &str) -> Option<(u8, Format)> {
     DELIMITERS.into_iter().find(|(delimiter, _)| {
         let sample = sample(text, *delimiter);

@@ -1,6 +1,6 @@
 //! Groups the submissions that certainly have one author: by ID, then by email address, then by name.
 //!
-//! Clearly different names with the same ID or address form separate groups here. `doubts` merges them unless the teacher objects.
+//! Clearly different names with the same ID or email address can form separate groups here. `doubts` may then merge them.
 
 use super::Submission;
 use super::names::{self, id_key, key};
@@ -110,7 +110,7 @@ fn matching(best: &Key, author: &Identity, candidates: &BTreeSet<usize>, student
     candidates.iter().copied().take(MAX_COMPARED).filter(fits).take(wanted).collect()
 }
 
-/// The students, and the student of each submission; `None` where it has no author or fits several.
+/// Returns the students, and the index of each submission's student: `None` if it has no author or matches several students.
 pub(super) fn group(submissions: &[Submission]) -> (Vec<Student>, Vec<Option<usize>>) {
     let mut students: Vec<Student> = Vec::new();
     let mut owners = vec![None; submissions.len()];

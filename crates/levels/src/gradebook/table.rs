@@ -32,7 +32,7 @@ impl Catalog {
         self.add(name, exercises, is_assigned, false);
     }
 
-    /// Adds coding tasks, whose passes are self-reported and in no student's total.
+    /// Adds a set of coding tasks. Their passes are self-reported, so they do not count toward a student's total.
     pub fn add_coding_tasks(&mut self, name: &str, tasks: &[&str], is_assigned: bool) {
         self.add(name, tasks, is_assigned, true);
     }
@@ -80,9 +80,9 @@ pub struct Table {
     pub shared: Vec<SharedCode>,
     /// How many codes and passes were found, including repeats.
     pub found: usize,
-    /// How many of them have no certain owner.
+    /// How many of the codes and passes in `found` have no certain owner.
     pub unattributed_codes: usize,
-    /// How many valid ones are outside the assigned sets.
+    /// The number of passed exercises outside the assigned sets, summed over all students.
     pub unassigned: usize,
     /// How many senders are missing from the class list, if there is one.
     pub unlisted: usize,
@@ -114,7 +114,7 @@ pub struct Column {
     pub exercise: String,
     /// Its index in a student's marks and notes.
     pub index: usize,
-    /// Whether it is a drill, whose notes are variants.
+    /// Whether the exercise is a drill, for which a student's note lists the solved variants.
     pub has_variants: bool,
     /// How many students passed it.
     pub passed: usize,
@@ -127,7 +127,7 @@ pub struct Column {
 pub struct StudentRow {
     /// Empty if the input has none.
     pub id: String,
-    /// The first name given, or else the email address.
+    /// The first name that was found for the student, or else the email address.
     pub name: String,
     /// Empty if the input has none.
     pub email: String,
@@ -141,11 +141,11 @@ pub struct StudentRow {
     pub subtotals: Vec<usize>,
     /// The exercises solved, without self-reported passes.
     pub total: usize,
-    /// The exercises that the student passed outside the assigned sets. They are in no total.
+    /// The exercises that the student passed outside the assigned sets. They do not count toward any total.
     pub other_work: Vec<String>,
     /// How many of the student's codes do not count.
     pub problems: usize,
-    /// The lines whose owner was guessed, and without which the student would have fewer passes.
+    /// The lines whose owner was guessed and that first passed an exercise that no line with a certain owner passed.
     pub guessed_lines: Vec<u32>,
     /// Whether the student is in an unresolved [`Doubt`], or has an incomplete hand-in.
     pub is_in_doubt: bool,
@@ -322,7 +322,7 @@ impl Gradebook {
     }
 
     fn unlisted(&self) -> usize {
-        // The entries of a class list are on no line of the input.
+        // Entries from the class list have line number 0.
         let entries = self.submissions.iter().zip(&self.owners).filter(|(it, _)| it.line == 0);
         let listed: BTreeSet<_> = entries.filter_map(|(_, owner)| *owner).collect();
         if listed.is_empty() { 0 } else { self.students.len() - listed.len() }

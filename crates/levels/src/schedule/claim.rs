@@ -67,8 +67,8 @@ impl ClaimDesign {
         Some(End { end: timer_outcome(run.verdict), length: run.length, link: String::new() })
     }
 
-    /// The shortest run to the first failure, in the order in which the exercise explains them: a lost timer, a duplicate,
-    /// and then a job that always fails. A safe design returns a safe run.
+    /// The shortest run to the first failure in the order that the exercise explains them: a lost timer, a duplicate, then
+    /// failures with a poison job. Also returns the variant that it ran in. A safe design returns a safe run.
     fn worst_run(self) -> Option<(Variant, Run)> {
         let runs = [false, true].into_iter().flat_map(|has_poison| {
             let variant = Variant { has_poison, ..self.0 };

@@ -4,7 +4,7 @@ use machine::Linked as _;
 use schedule::workflow::timeout::{Recovery, worst_run};
 use schedule::workflow::{Run, Variant, Within, Workflow, every_run};
 
-/// All of these faults may happen in the same run. Overtaking a slow worker takes two overlaps where there is no lease.
+/// The faults that may occur together in one run. Without a lease, it takes two overlapping cron runs to overtake a slow worker.
 const FAULTS: Within = Within { crashes: 1, overlaps: 2, refusals: true, rings: true };
 
 /// A cron design, and how it handles a payout timeout.

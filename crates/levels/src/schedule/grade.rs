@@ -120,7 +120,7 @@ impl Exercise for Level {
         }
     }
 
-    /// Version 1 of an exercise forbade no action, and offered the ready-made designs instead of parts.
+    /// Derives version 1 from version 2. It forbade no action, and offered ready-made designs instead of parts to assemble.
     fn previous_version(&self) -> Option<Box<dyn Graded>> {
         if self.version != 2 {
             return None;

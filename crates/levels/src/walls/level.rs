@@ -15,7 +15,7 @@ pub enum Kind {
     Lead,
     /// Turn gates off. The model checker then explores every run.
     Switch,
-    /// Mark the cells of the last checkpoint that the message can still reach.
+    /// Mark the cells of the last checkpoint (combinations of age and gate inputs) that the message can still reach.
     Paint,
 }
 

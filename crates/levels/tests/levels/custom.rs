@@ -67,7 +67,7 @@ fn a_scenario_sets_the_message_the_rules_and_the_start() {
     let exercise = load(&email());
     assert_eq!(Some(exercise.home()), email()["scenario"].as_str().unwrap().split('#').nth(1));
     assert_eq!(exercise.par(), 5);
-    // Two receives, not the course's three, and one more to consume.
+    // The scenario allows two receives, not the course's three. Consuming the redriven message adds one.
     load(&edited(email(), &json!({ "/goal/1": { "count": { "total_receives": 3 } } })));
     // The TTL is 30, not the course's 12.
     let timed = load(&edited(
@@ -190,7 +190,7 @@ fn malformed_or_oversized_input_is_rejected() {
 #[test]
 fn the_id_depends_on_the_rules_and_not_on_the_text() {
     let id = |edits: Value| load(&edited(email(), &edits)).id().to_owned();
-    // Students' codes contain this.
+    // Students' completion codes contain this ID, so it must not change.
     let released = "custom-email-redrive-d9999b7232d0";
     assert_eq!(id(json!({})), released);
     let scenario = email()["scenario"].as_str().unwrap().to_owned();

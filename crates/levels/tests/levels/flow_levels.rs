@@ -123,9 +123,9 @@ fn an_answer_calculated_from_the_story_passes() {
     let failed: Vec<_> = [
         ("drain-in-an-hour", "w7200000-4", "ac120000~an3600000"),
         ("read-it-again", "y90000-60000", "id1"),
-        // The night takes 15 of the 24 hours.
+        // The night takes 15 of the 24 hours allowed, which leaves a response time of 9 hours.
         ("somebody-looks", "", "x0~xr32400000"),
-        // From 10,000 in 15 minutes up to the spare 60 a second.
+        // Redrive rates per minute: from 10,000 messages in 15 minutes up to the spare capacity of 60 per second.
         ("ten-thousand-letters", "r0-667", ""),
         ("ten-thousand-letters", "r0-800", ""),
         ("ten-thousand-letters", "r0-3600", ""),
@@ -168,7 +168,7 @@ fn a_hot_partition_is_fixed_by_six_consumers_or_more_and_never_by_five() {
     assert_eq!((5..=16).filter(|count| passes(5, *count)).collect::<Vec<_>>(), [0; 0]);
 }
 
-/// Whether these settings pass. Any that fail must get an explanation.
+/// Whether these settings pass. Also asserts that failing settings get an explanation.
 fn passes(level: &Level, settings: &str) -> bool {
     let grade = level.grade(&submission("", settings));
     assert_eq!(grade.distractor.is_none(), grade.passed, "{settings}: {grade:?}");

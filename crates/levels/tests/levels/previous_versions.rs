@@ -1,4 +1,4 @@
-//! A completion code is graded by the goals of its own version. The hold exercises are in `levels.rs`.
+//! Tests that a completion code is graded by the goals of its own version. `levels.rs` tests this for the hold exercises.
 
 use crate::level_files::{all, submission};
 use levels::{Code, Graded, Verdict, crash, walls};

@@ -1,4 +1,4 @@
-//! No exercise of any set can be passed without doing it.
+//! Tests that every exercise rejects its untouched start and its known shortcuts.
 //!
 //! The untouched start must fail. So must each answer in `tests/shortcuts/SET.json`, which lists by exercise the answers
 //! that ignore a stated condition: `{ "NAME": [{ "ignores": "the condition", "steps": "…", "said": "…" }] }`.
@@ -21,7 +21,7 @@ const LIFECYCLE: &str = "lifecycle";
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Shortcut {
-    /// The stated condition, or `defaults` for values that the page fills in.
+    /// The stated condition that the answer ignores, or `defaults` if it submits the values that the page prefills.
     ignores: String,
     #[serde(default)]
     steps: String,
@@ -67,7 +67,7 @@ impl Audit {
         self.problems.extend(shortcuts.keys().map(|name| format!("{set}/{name}: no such exercise")));
     }
 
-    /// An answer that cannot be replayed fails whatever the goals are, and so proves nothing about them.
+    /// Records a problem if the answer passes, or is rejected without grading, which would prove nothing about the goals.
     fn expect_failure(&mut self, exercise: &impl Exercise, answer: &Submission, label: &str) {
         let assessment = exercise.assess(answer);
         if assessment.passed {
@@ -103,7 +103,7 @@ fn untouched_walls(exercise: &walls::Level) -> Submission {
 fn untouched_flow(exercise: &flow::Level) -> Submission {
     match exercise.kind {
         flow::Kind::Run => exercise.done(&exercise.start().unwrap()).unwrap(),
-        // Neither box of a job is selected.
+        // No job has either of its two checkboxes selected.
         flow::Kind::Choose => submission("", &"n".repeat(exercise.jobs.len())),
     }
 }

@@ -14,7 +14,7 @@ fn prefixes(parts: &[&str]) -> Vec<String> {
     (0..=parts.len()).map(|length| parts[..length].join("~")).collect()
 }
 
-/// One prefix for each action: a counted step such as `s10` is ten actions.
+/// Every prefix of `steps`, from empty to complete, one action at a time. A counted step such as `s10` is ten actions.
 fn action_prefixes<M: Linked>(steps: &str) -> Vec<String> {
     let actions = Link::<M>::read(&format!("{}.{}.{steps}", M::VERSION, M::LAB)).unwrap().actions;
     let links = (0..=actions.len()).map(|length| Link::<M>::to(actions[..length].to_vec()).write().unwrap());
@@ -38,7 +38,7 @@ fn combine(steps: &[String], answers: &[String]) -> Vec<Submission> {
     steps.iter().flat_map(|steps| answers.iter().map(move |said| submission(steps, said))).collect()
 }
 
-/// The actions one by one, with the solution's choice of strategy.
+/// A submission for each prefix of the solution's actions, each with the solution's `said`.
 fn run_prefixes<M: Linked>(solution: &Submission) -> Vec<Submission> {
     combine(&action_prefixes::<M>(&solution.steps), std::slice::from_ref(&solution.said))
 }
@@ -64,7 +64,7 @@ fn assert_never_wrong<Level: Exercise>(
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// Each subset of the gates that are off at the start.
+/// A submission for each way to leave off a subset of the gates that are off at the start.
 fn rule_subsets(level: &levels::Level) -> Vec<Submission> {
     let mut choices = vec![String::new()];
     for part in parts(level.start.rules.as_deref().unwrap()) {
@@ -89,7 +89,7 @@ fn lifecycle_exercises_in_every_order_that_solves_them() {
             return rule_subsets(level);
         }
         let Submission { steps, said } = &level.solution;
-        // A prediction is made before its move runs.
+        // A prediction is entered before its action runs, so it is present in every prefix.
         let answers = if level.predict { vec![said.clone()] } else { prefixes(&parts(said)) };
         permutations(&parts(steps))
             .iter()
@@ -114,7 +114,7 @@ fn flow_exercises_with_settings_changed_in_any_order() {
         let Submission { steps, said } = &level.solution;
         let answers: Vec<String> = match level.kind {
             levels::flow::Kind::Run => subsets(&parts(said)).map(|settings| settings.join("~")).collect(),
-            // A job that is not answered yet has neither box ticked.
+            // An unanswered job is `n`: neither of its checkboxes is selected.
             levels::flow::Kind::Choose => {
                 (0..=said.len()).map(|at| format!("{:n<1$}", &said[..at], said.len())).collect()
             }

@@ -77,7 +77,7 @@ pub(crate) struct Class {
     pub(crate) text: String,
     /// The expected work of each student, keyed by ID and name.
     pub(crate) truth: BTreeMap<(String, String), Work>,
-    /// The codes that were sent without a name.
+    /// The number of codes that were sent without a name.
     pub(crate) anonymous: usize,
 }
 

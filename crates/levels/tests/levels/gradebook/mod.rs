@@ -47,7 +47,7 @@ fn assert_all(cases: &[(&str, &str)]) {
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-/// `DLQ_LAB_CLASSES=200` runs more seeds.
+/// Set `DLQ_LAB_CLASSES=200` to run more seeds than the default two.
 #[test]
 #[expect(clippy::disallowed_methods, reason = "the variable selects the larger run")]
 fn generated_classes_of_40_match_the_truth_in_every_format_and_language() {
@@ -211,7 +211,7 @@ fn the_gradebook_and_the_import_find_the_same_wrapped_codes() {
             "{text}"
         );
     }
-    // The missing `c` starts the next name.
+    // The truncated code lacks its final `c`, and must not take it from `chai` on the next line.
     let cut = &FIRST[..FIRST.len() - 1];
     assert_eq!(summary(&course.grade(&format!("Anan: {cut}\nchai: {SECOND}"))), "Anan=0, chai=1");
 }
