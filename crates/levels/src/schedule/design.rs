@@ -4,7 +4,8 @@ use machine::Linked as _;
 use schedule::workflow::timeout::{Recovery, worst_run};
 use schedule::workflow::{Run, Variant, Within, Workflow, every_run};
 
-/// The faults that may occur together in one run. Without a lease, it takes two overlapping cron runs to overtake a slow worker.
+/// The faults that may occur together in one run. Without a lease, overtaking a slow worker takes two overlaps
+/// (a second worker starting, or a claim expiring, while a worker is active).
 const FAULTS: Within = Within { crashes: 1, overlaps: 2, refusals: true, rings: true };
 
 /// A cron design, and how it handles a payout timeout.
