@@ -15,7 +15,7 @@
 //!
 //! # Decisions
 //!
-//! - **One pass produces the canonical text and extracts one named member**, the schema version. No other is interpreted.
+//! - **One pass produces the canonical text and extracts one named member**, the schema version. No other member is interpreted.
 //! - **Bodies are bounded**: 1 MiB ([`MAX_BODY_BYTES`]) and 128 levels of nesting ([`MAX_DEPTH`]).
 //! - **Some input that Python accepts is rejected with an error code**: deeper nesting, lone surrogates, NaN and
 //!   Infinity.
@@ -37,7 +37,7 @@ pub use hash::BodyHash;
 pub use text::{canonical_json, object};
 
 /// Slices `text` by a byte range that the caller knows to be on character boundaries. Unlike `text[range]` it cannot panic,
-/// which keeps out the panic's formatting code: about 5% of each wasm module.
+/// so the panic's formatting code, about 5% of each wasm module, is not linked. An invalid range gives an empty string.
 fn part(text: &str, range: impl SliceIndex<str, Output = str>) -> &str {
     text.get(range).unwrap_or_default()
 }

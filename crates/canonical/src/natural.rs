@@ -48,7 +48,8 @@ impl Natural {
         }
     }
 
-    /// Divides by `below`; both must be nonzero. Returns a 63- or 64-bit quotient, its power of two, and whether it is exact.
+    /// Divides by `below`; both must be nonzero. Returns `(q, e, is_exact)`: the quotient is `q × 2^e`, rounded down unless
+    /// `is_exact`, and `q` has 63 or 64 bits.
     pub(crate) fn divide(mut self, mut below: Self) -> (u64, i32, bool) {
         // Normalize so that the divisor's top limb has its high bit set and the quotient fits in one limb. One step of
         // Knuth's algorithm D then overestimates the quotient by at most two.

@@ -95,7 +95,7 @@ fn nearest(digits: &[u8], exponent: i32) -> f64 {
     few_digits(digits, exponent).unwrap_or_else(|| any_digits(digits, exponent))
 }
 
-/// The fast path of [`nearest`], if 128-bit arithmetic is enough. That covers most handwritten numbers.
+/// The fast path of [`nearest`], which covers most handwritten numbers. Returns `None` if 128-bit arithmetic is not enough.
 fn few_digits(digits: &[u8], exponent: i32) -> Option<f64> {
     const TWO_TO_64: f64 = 18_446_744_073_709_551_616.0;
     if digits.len() > 19 {
@@ -162,7 +162,8 @@ impl Decimal {
     /// 17 significant digits identify any double.
     const MAX_DIGITS: usize = 17;
 
-    /// Parses a number with so few digits that they are already its shortest form, without float arithmetic.
+    /// Parses a number whose digits are already its shortest form, without float arithmetic. Returns `None` if it has more than
+    /// 15 significant digits or is near the limits of a double's range.
     ///
     /// No two decimals of up to 15 digits map to the same double, so no shorter decimal can round-trip to it.
     fn short(token: &str) -> Option<Self> {

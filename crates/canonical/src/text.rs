@@ -429,7 +429,7 @@ impl Eq for Keyed<'_> {}
 
 /// Compares two keys by their unescaped code points.
 fn compare_keys(out: &str, a: Member, b: Member) -> Ordering {
-    // Without the closing quote, which sorts after "!"; the opening one is the same in both.
+    // Drop the closing quote, or the key `a` would sort after `a!`. The opening quote is the same in both keys.
     let key = |member: Member| part(out, member.start..member.key_end - 1);
     if a.escaped || b.escaped {
         unescaped(key(a)).cmp(unescaped(key(b)))

@@ -6,17 +6,18 @@ use crate::run::{Columns, RunView, run_view};
 use crate::strategy::Strategy;
 use crate::view::{crash_before, finish};
 
-/// Pays, then acknowledges.
+/// The strategy that pays, then acknowledges.
 const AT_LEAST_ONCE: &str = "at-least-once";
-/// Acknowledges, then pays.
+/// The strategy that acknowledges, then pays.
 const AT_MOST_ONCE: &str = "at-most-once";
-/// Pays and records the message ID in one transaction, then acknowledges.
+/// The strategy that pays and records the message ID in one transaction, then acknowledges.
 const FIXED: &str = "one-transaction";
 
 /// Crashes two consumers before the column `before`, then runs each to its end. The first is at-least-once. The second is
 /// at-most-once or, with `is_mended`, the fix: it records the message ID in the payment's transaction.
 ///
-/// Columns are counted from 0. `before` is clamped between 1 and the last column, because a crash before column 0 loses nothing.
+/// A column of the diagram is one step or one whole transaction, counted from 0. `before` is clamped between 1 and the last
+/// column, because a crash before column 0 loses nothing.
 ///
 /// ```
 /// use delivery::accident;

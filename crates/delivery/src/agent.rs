@@ -92,8 +92,8 @@ impl Strategy {
 }
 
 impl Strategy {
-    /// Whether a custom step order is valid for this strategy. A consumer cannot use agent steps. An agent cannot use consumer-only
-    /// steps, has no `give_up` steps, and uses each step except `Save` at most once.
+    /// Whether a custom step order is valid for this strategy. A consumer cannot use agent steps. An agent cannot use
+    /// consumer-only steps, has no `give_up` steps, and uses each step except `Save` at most once.
     pub(crate) fn allows_steps(&self, steps: &[Step], give_up: &[Step]) -> bool {
         let own = [AskModel, AskPerson, AskProvider, Note, Notify, Save, Spend];
         let is_own = |step: &Step| own.contains(step);
@@ -235,7 +235,8 @@ impl Delivery {
         Answer::Held(why)
     }
 
-    /// Makes the model return different arguments for the same call from its next response on.
+    /// Makes the model return different arguments for the same call from its next response on. This is allowed once, after the
+    /// model's first response and before the run ends.
     pub(crate) fn reword(&self, state: &mut State) -> Answer {
         let is_over = self.next_step(state).is_none();
         let model = &mut state.durable.run.model;

@@ -4,11 +4,12 @@ use crate::agent::{Approval, Unanswered};
 use crate::strategy::{Bracket, Effect, Key, Step, Strategy};
 use crate::view::StepCode;
 
-/// The unique key is what makes a second INSERT of an ID wait, and then insert nothing.
+/// The SQL that creates the table of processed IDs. Its primary key makes a concurrent INSERT of the same ID wait for the first
+/// to commit, and then insert nothing.
 pub(crate) const ID_TABLE: &str = "CREATE TABLE processed_messages (id text PRIMARY KEY);";
 
 impl Strategy {
-    /// Returns the code of a step, as shown at its first occurrence in the strategy.
+    /// Returns the code of a step at its first occurrence in the strategy or, if the strategy lacks it, outside a transaction.
     pub fn code(&self, step: Step) -> &'static str {
         let listed = self.listing().into_iter().find(|listed| listed.step == step);
         listed.map_or_else(|| self.code_at(step, false), |listed| listed.code)
@@ -29,7 +30,7 @@ impl Strategy {
 
     /// The code of [`Step::LookUp`] or [`Step::Record`].
     fn deduplication_code(&self, step: Step, in_database: bool) -> &'static str {
-        // A transaction that is left open would be committed with the next message on the connection.
+        // Roll back before skipping, because a transaction left open would be committed with the connection's next message.
         macro_rules! skip_if {
             ($sql:literal, $rows:literal) => {
                 if in_database {

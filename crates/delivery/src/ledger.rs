@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 pub enum Verdict {
     /// The run is not finished, and nothing has gone wrong so far.
     Running,
-    /// Each message took effect exactly once, or is in the DLQ exactly once.
+    /// The run is finished, and no side effect or dead letter was lost or duplicated.
     Exact,
     /// The run is finished, but a side effect or a dead letter is missing, or a stale value overwrote a newer one.
     Lost,
@@ -136,7 +136,7 @@ impl Delivery {
         let is_missing =
             |it: &Account| it.effects < it.expected || it.dead_letters < it.expected_dead_letters;
         let (expected, holds) = self.balances(state);
-        // The version check rightly drops a late write, so a missing side effect is not a loss here.
+        // The version check is meant to drop a stale write, so a missing side effect is not a loss with `GuardedSet`.
         let is_lost = if self.strategy.effect == Effect::GuardedSet {
             accounts.iter().any(|it| it.dead_letters < it.expected_dead_letters)
         } else {

@@ -1,8 +1,8 @@
 //! Encodes and parses the actions and the strategy in a delivery link.
 //!
 //! The actions are `s` step, `x` crash, `r0` redeliver the first message, `d0` redrive it, `f` expire the idempotency keys,
-//! `o` swap the two messages, and `w` change the model's arguments. The rules are the strategy's name. A custom order appends `_`,
-//! the normal steps, `_` and the `give_up` steps, with one character per step.
+//! `o` swap the two messages, and `w` change the model's arguments. The link's rules field holds the strategy's name. A custom
+//! order appends `_`, the normal steps, `_` and the `give_up` steps, with one character per step.
 //!
 //! That is version 1, which the refund page also uses. Version 2 is written only for two workers, whose steps are `a` and
 //! `b`: `2.delivery.a~b~a2...apply-then-record`.
@@ -102,7 +102,7 @@ impl Linked for Delivery {
         let Some(own) = parts.next() else { return Ok(named) };
         let give_up = steps(parts.next().ok_or(LinkFault::Broken)?)?;
         let own = steps(own)?;
-        // A valid order starts with a fetch and has no other.
+        // A valid order starts with a fetch and contains no other fetch.
         let is_order = own.first() == Some(&Step::Fetch)
             && own.iter().chain(&give_up).filter(|step| **step == Step::Fetch).count() == 1;
         if parts.next().is_some() || !is_order || !named.allows_steps(&own, &give_up) {

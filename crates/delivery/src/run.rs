@@ -74,7 +74,7 @@ pub struct Item {
 pub enum Ending {
     /// The run has not ended.
     Open,
-    /// Every side effect happened exactly once.
+    /// The run ended with no side effect lost or duplicated.
     Once,
     /// A payment was duplicated.
     PaidTwice,

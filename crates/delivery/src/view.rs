@@ -179,8 +179,8 @@ pub fn finish(session: &mut Session) -> Result<Option<Answer>, HistoryFull> {
     session.act_while(MAX_RUN_STEPS, |lab, state| (!lab.is_over(state)).then_some(Action::Step))
 }
 
-/// Runs the session until `step` is next for a fetched message, then crashes the process. `step` is an index into
-/// [`Strategy::all_steps`].
+/// Runs the session until `step` is next for a fetched message, then attempts a crash and returns its result. `step` is an index
+/// into [`Strategy::all_steps`]. If the run ends or hits the step limit first, the crash is attempted there.
 ///
 /// # Errors
 /// The history is full. The steps already taken remain.

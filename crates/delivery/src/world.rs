@@ -6,7 +6,7 @@ use serde::Serialize;
 /// The maximum number of messages in a scenario.
 pub const MAX_MESSAGES: usize = 2;
 
-/// The value at which every counter stops: higher counts are reported as this one.
+/// The value at which counters saturate: higher counts are reported as this one.
 pub(crate) const MAX_COUNT: u8 = 3;
 
 /// The state that survives a crash. Each array has one entry per message.
@@ -52,7 +52,7 @@ pub struct AgentRun {
     pub is_unapproved: bool,
     /// The model's state: 0 not called yet, 1 returned its original arguments, 2 will change them, 3 returned changed arguments.
     pub model: u8,
-    /// Why the run was stopped.
+    /// Why the run is held for review; `None` if it is not.
     pub stop: Option<Stop>,
 }
 

@@ -30,7 +30,7 @@ pub enum Gauge {
     Unseen,
     /// Processed messages that missed the latency objective.
     Late,
-    /// The time from the last intervention until the backlog was drained, in milliseconds.
+    /// The time from the last intervention until the backlog was drained (or until now, if it was not), in milliseconds.
     CaughtUp,
 }
 

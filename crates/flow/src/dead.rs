@@ -14,7 +14,7 @@ use std::collections::VecDeque;
 struct Redrive {
     way: Way,
     since: u64,
-    /// Dead letters from the start of the redrive that have not been sent or held yet.
+    /// How many of the dead letters present at the redrive's start have not been sent or held yet.
     left: u64,
     /// Redriven messages that have no final outcome yet.
     out: u64,
@@ -144,7 +144,7 @@ impl Simulation {
         self.alert();
     }
 
-    /// Pages the owner, which schedules a review, if the DLQ's depth exceeds the alert threshold.
+    /// Schedules the owner's review if the DLQ has an owner, its depth exceeds the alert threshold, and no review is pending.
     fn alert(&mut self) {
         let Some(response) = self.world.response else { return };
         if self.dead.len() > u64::from(self.world.alert) && !self.dead.is_review_scheduled {
@@ -154,7 +154,8 @@ impl Simulation {
         }
     }
 
-    /// The earliest time at or after `time` within the owner's working hours. A run starts at midnight.
+    /// The earliest time at or after `time` within the owner's working hours. A run starts at midnight. An empty range of hours
+    /// means that the owner is always working.
     fn next_working_time(&self, time: u64) -> u64 {
         const HOUR: u64 = 3600 * SECOND;
         let (from, until) = (u64::from(self.world.hours.0) * HOUR, u64::from(self.world.hours.1) * HOUR);
@@ -207,7 +208,7 @@ impl Simulation {
         }
     }
 
-    /// Redrives the next dead letter, or pauses the redrive if its failure rate is too high.
+    /// Redrives the next dead letter unless the redrive is finished or paused. Pauses it instead if its failure rate is too high.
     fn redrive_next(&mut self) {
         let Some(redrive) = self.dead.redrive else { return };
         let (rate, most_failed) = match redrive.way {

@@ -36,7 +36,7 @@ pub struct Totals {
     pub held: u64,
     /// Redriven messages that returned to the DLQ.
     pub died_again: u64,
-    /// Messages that missed the latency objective, whether finished or still pending. Excludes dead letters and redriven messages.
+    /// Finished or pending messages that missed the latency objective. Excludes dead letters and redriven messages.
     pub late: u64,
     /// Messages that were processed after a later one of their key.
     pub overtaken: u64,
@@ -56,7 +56,7 @@ pub struct Totals {
     pub second_read: u64,
     /// The largest backlog at the end of any time bucket.
     pub deepest: u64,
-    /// The greatest age of an unread message, in milliseconds.
+    /// The greatest age of an unread message at the end of any time bucket, in milliseconds.
     pub greatest_lag: u64,
     /// Dead letters that have not been reviewed.
     pub unseen: u64,

@@ -62,7 +62,7 @@ impl Simulation {
         self.poll_all();
     }
 
-    /// Adds a second consumer, which starts at the oldest retained message.
+    /// Adds a second consumer. It starts at a log's oldest retained messages; with a queue, it gets only those published later.
     fn join(&mut self) {
         if self.second.is_some() {
             return;

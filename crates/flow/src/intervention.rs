@@ -39,7 +39,7 @@ pub enum InterventionKind {
     Retention(u32),
     /// Rewinds the group's offsets to this many milliseconds ago.
     Replay(u32),
-    /// Adds a second, independent consumer that reads from the oldest retained message.
+    /// Adds a second, independent consumer. It reads a log from the oldest retained message, but gets no history from a queue.
     Join,
     /// Switches retries to a delay queue, and moves a message to the DLQ after this many attempts. 0 means unlimited.
     Aside(u32),

@@ -2,13 +2,13 @@
 
 use std::collections::VecDeque;
 
-/// The outcomes of one key's messages, by sequence number within the key. Before the oldest open message, only the unprocessed
-/// ones are kept, because a redrive may bring them back.
+/// The outcomes of one key's messages, by sequence number within the key. A message is open until it is processed or abandoned.
+/// Before the oldest open message, only the abandoned ones are kept, because a redrive may bring them back.
 #[derive(Clone, Debug, Default)]
 struct KeyHistory {
     /// Sequence numbers assigned so far.
     given: u32,
-    /// Every message below this sequence number is closed.
+    /// Every message below this sequence number has been processed or abandoned.
     low: u32,
     /// The status of each message from `low` onward.
     ahead: VecDeque<Closed>,
@@ -31,7 +31,7 @@ pub struct KeyOrder {
     pub overtaken: u64,
     /// Pairs of messages with the same key that were processed out of order.
     pub pairs: u64,
-    /// The first out-of-order pair among open messages: its key, the earlier sequence number and the later one.
+    /// The first out-of-order pair whose later message was still in `ahead`, as (key, earlier number, later number).
     pub(crate) first_reordering: Option<(u32, u32, u32)>,
 }
 

@@ -70,7 +70,8 @@ impl KeyTrace {
         KeyTrace { key, sequence, remaining, ..KeyTrace::default() }
     }
 
-    /// Follows the key that best shows the move at `moved_at`: older messages still wait while newer ones are done.
+    /// Follows the key that best shows the repartitioning at `moved_at`: its older messages still wait while newer ones are done.
+    /// Returns `None` if the run has no keys.
     pub(crate) fn of_moved_key(run: &Simulation, moved_at: u64) -> Option<Self> {
         let mut counts = vec![(0_u32, 0_u32, 0_u32); run.world.keys as usize];
         for message in retained(run) {

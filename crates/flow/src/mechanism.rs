@@ -22,7 +22,7 @@ pub struct OffsetFrame {
     pub end: u64,
     /// The first consumer group's position.
     pub offset: u64,
-    /// Once a second service has joined: how many messages preceded it, and its position.
+    /// Once the second consumer has joined: the number of messages produced before it joined, and its position.
     pub joined: Option<(u64, u64)>,
     /// The offset that a replay went back to.
     pub rewound: Option<u64>,
@@ -71,16 +71,17 @@ impl AlertFrame {
     }
 }
 
-/// A scenario's mechanism. One of the lists has an entry for each frame of the track; the others are empty.
+/// The per-frame data that explains a scenario: offsets, a key trace or the DLQ alert's state. One list has an entry for each
+/// frame of the track; the others are empty.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct MechanismView {
-    /// For queue vs. log, and replay.
+    /// The consumer offsets, in the scenes `second-reader` and `replay`.
     pub offsets: Vec<OffsetFrame>,
-    /// For the hot key, and repartitioning.
+    /// The followed key's messages, in the scenes `hot-key` and `more-partitions`.
     pub keys: Vec<KeyFrame>,
-    /// For DLQ monitoring.
+    /// The DLQ alert's state, in the scene `run-book`.
     pub alerts: Vec<AlertFrame>,
     /// The best time to show the failure, in milliseconds, if that is before its metric peaks.
     pub failure_at: Option<u64>,
@@ -127,10 +128,10 @@ impl Recorder {
         Some(Recorder { subject, view })
     }
 
-    /// Runs up to `events` events towards `time`, and records a frame on reaching it. Returns whether it did.
+    /// Processes up to `events` events towards `time`. Returns whether the run reached `time`, in which case a frame is recorded.
     pub(crate) fn advance(&mut self, run: &mut Simulation, time: u64, events: u64) -> bool {
         let has_arrived = match &mut self.subject {
-            // Several messages finish between two frames, and their order matters.
+            // Observe after each event, because several messages can finish between two frames and their order matters.
             Subject::Key(trace) => (0..events).any(|_| {
                 let has_arrived = run.go_towards(time, 1);
                 trace.observe(run);

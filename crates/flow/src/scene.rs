@@ -21,7 +21,7 @@ pub(crate) const NOTIFICATION_TTL: u32 = HOUR;
 const QUEUE: u32 = 0;
 const LOG: u32 = 1;
 
-/// When the backlog of `lag-in-time` reaches 40,000 messages.
+/// When the backlog of `lag-in-time` reaches about 40,000 messages, in milliseconds.
 const LAG_FROM: u32 = 4_000 * SECOND;
 
 const fn at(at: u32, deed: InterventionKind) -> Intervention {
@@ -138,7 +138,7 @@ pub static SCENES: &[Scene] = &[
             turns: Some(&[at(LAG_FROM, InterventionKind::Workers(2))]),
         }],
     },
-    // Peak traffic has a large backlog with short waits, and a quiet period the opposite. An alert on backlog size gets both wrong.
+    // Peak traffic has a large backlog with short waits, and a quiet period the opposite. A backlog size alert gets both wrong.
     Scene {
         name: "lag-alert",
         set: &[
@@ -242,7 +242,7 @@ pub static SCENES: &[Scene] = &[
         turns: &[at(10 * MINUTE, InterventionKind::Workers(16))],
         twins: &[Twin { name: "sixteen-partitions", set: &[(Parameter::Partitions, 16)], turns: None }],
     },
-    // An alert threshold of 100 leaves the first 100 dead letters unreviewed.
+    // With an alert threshold of 100, nobody reviews the DLQ until it holds 101 messages.
     Scene {
         name: "run-book",
         set: &[

@@ -90,7 +90,7 @@ machine::settings! {
     CommitEvery "commit_every" "ce" Unit::Count, 1..=10_000, 1;
     /// Whether the consumer is idempotent: it applies a message's side effect only once, however often it is delivered.
     Idempotent "idempotent" "id" NO_YES, 0..=1, 0;
-    /// A queue's visibility timeout. With 0, a received message is redelivered only if its worker crashes.
+    /// A queue's visibility timeout. With 0 there is none: a worker keeps its message until it finishes or crashes.
     Visibility "visibility" "v" Unit::Millis, 0..=43_200_000, 0;
     /// The number of attempts before a message moves to the DLQ. 0 means unlimited retries.
     Budget "budget" "n" Unit::Count, 0..=200, 5;
@@ -140,7 +140,7 @@ machine::settings! {
     LetterAge "letter_age" "da" Unit::Millis, 0..=3_000_000_000, 0;
     /// The latency objective (SLO): the time allowed from producing a message to finishing it.
     Promise "promise" "m" Unit::Millis, 1..=3_000_000_000, 2_000;
-    /// The alert threshold: the DLQ's owner is paged when it holds more messages than this.
+    /// The alert threshold: the owner is paged when the DLQ holds more messages than this.
     Alert "alert" "x" Unit::Count, 0..=1_000_000, 0;
     /// How long the owner takes to review the DLQ after an alert. With 0, the DLQ has no owner.
     Response "response" "xr" Unit::Millis, 0..=3_000_000_000, 0;
@@ -197,7 +197,7 @@ pub enum SettingProblem {
     MoneyNeverExpires,
     /// The shares of the message kinds add up to more than 100%.
     TooManyKinds,
-    /// The run could produce more than [`MAX_MESSAGES`].
+    /// The run's estimated message count exceeds [`MAX_MESSAGES`].
     TooManyMessages,
 }
 
@@ -226,7 +226,7 @@ impl SettingFault {
     }
 }
 
-/// The maximum number of messages in one run.
+/// The limit on a run's estimated message count.
 pub const MAX_MESSAGES: u64 = 200_000_000;
 
 /// The maximum length of a scenario's text, in bytes.
@@ -257,7 +257,8 @@ impl Settings {
         self.differences(other).collect()
     }
 
-    /// An upper estimate of the run's message count: the daily or burst peak rate for the whole run, plus the initial dead letters.
+    /// A generous estimate of the run's message count: the higher of the daily and burst peak rates for the whole run, plus the
+    /// initial dead letters. It is not a strict bound, because a burst multiplies the daily rate.
     pub fn most_messages(&self) -> u64 {
         let percent =
             100.max(self.get(Parameter::Burst)).max(if self.get(Parameter::Day) > 0 { DAY_PEAK } else { 0 });

@@ -141,7 +141,7 @@ pub struct Simulation {
     /// The number of events processed.
     events: u64,
     calendar: Calendar,
-    /// The next arrival. Arrivals are half of all events, so they bypass the calendar's heap.
+    /// The next arrival. Arrivals are about half of a typical run's events, so they bypass the calendar's heap.
     next_arrival: Option<Planned>,
     pub(crate) draws: Draws,
     pub(crate) keys: Keys,

@@ -44,7 +44,7 @@ pub struct SampledMessage {
     pub kind: &'static str,
     /// The message's age, in milliseconds.
     pub age: u64,
-    /// Whether it is too old to use, by the TTLs of the scene `useful-age`, even if this run applies none.
+    /// Whether the message is too old to use, by the TTLs of the scene `useful-age`, even if this run applies none.
     pub is_stale: bool,
 }
 
@@ -98,13 +98,13 @@ pub struct Snapshot {
     pub at: u64,
     /// The number of messages in each state.
     pub census: Census,
-    /// Attempts that the API's rate limit refused.
+    /// Attempts that failed while the downstream rate limit was exceeded.
     pub throttled: u64,
     /// The age of the oldest unread message.
     pub lag: u64,
     /// How long the oldest unreviewed dead letter has been in the DLQ.
     pub oldest_unseen: u64,
-    /// The longest that any dead letter has gone unreviewed, including those that still are.
+    /// The longest time that a dead letter has waited for review, including those that are still waiting.
     pub longest_unseen: u64,
     /// Dead letters that somebody has reviewed.
     pub reviewed: u64,
@@ -116,7 +116,7 @@ pub struct Snapshot {
     pub lost: KindCounts,
     /// Messages that were skipped because they had outlived their TTL.
     pub expired: KindCounts,
-    /// The first pair processed out of order: the key, then the earlier and the later message's position in it, from 0.
+    /// The first pair processed out of order: the key, then the earlier and later sequence numbers within that key, from 0.
     pub first_reordering: Option<(u32, u32, u32)>,
 }
 

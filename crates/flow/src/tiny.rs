@@ -53,7 +53,7 @@ pub enum TinyAction {
 }
 
 impl TinyLog {
-    /// The mark for an ordering violation: a message is processed before an earlier one of its key.
+    /// The model checker's mark (flag index) for a message that is processed before an earlier one of its key.
     pub const ORDER_BROKEN: usize = 0;
 
     /// Decodes an action number.

@@ -11,7 +11,7 @@ use crate::workers::{Activity, Worker};
 use crate::world::{Broker, SECOND};
 use serde::Serialize;
 
-/// A log with more partitions than this is drawn as a single lane.
+/// A log with more partitions than this is drawn as a single row (lane) of the animation.
 const MAX_LANES: usize = 24;
 
 /// The maximum number of poison messages that a track lists.
@@ -45,7 +45,7 @@ impl Stand {
     }
 }
 
-/// A value that rarely changes, stored as the frame and the new value of each change.
+/// A value that rarely changes, stored as (frame, value) pairs: the first value, then each change.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(transparent)]
@@ -149,13 +149,15 @@ impl Track {
         Track { run, last: frames, view, columns, tries: Vec::new(), searched: Vec::new(), recorder: None }
     }
 
-    /// Also records the mechanism of the scenario whose first world is `baseline`. Call it before [`Track::go_on`].
+    /// Also records the per-frame offsets, key trace or DLQ alert state of the scenario whose first world is `baseline`. Call it
+    /// before [`Track::go_on`].
     #[must_use]
     pub fn with_mechanism(self, baseline: &World) -> Self {
         Track { recorder: Recorder::new(baseline), ..self }
     }
 
-    /// The recorded mechanism. `None` if the scenario has none, or its settings or actions were changed.
+    /// The per-frame offsets, key trace or DLQ alert state. `None` without `with_mechanism`, if the scenario has no such data, or
+    /// if its settings or interventions were changed.
     pub fn mechanism(&self) -> Option<&MechanismView> {
         self.recorder.as_ref().map(|recorder| &recorder.view)
     }
@@ -198,7 +200,7 @@ impl Track {
         let mut columns = self.columns.concat();
         if self.view.gauge == Gauge::Calls {
             let frames = usize::try_from(SECOND.div_ceil(self.view.step)).unwrap_or(usize::MAX);
-            // Whole seconds, as the rate limit counts them: a sliding window can exceed it when no call is throttled.
+            // Count in whole seconds, as the rate limit does. A sliding window could exceed the limit with no call throttled.
             let TrackView { from, step, .. } = self.view;
             let last = self.tries.len().saturating_sub(1);
             for (place, calls) in columns.iter_mut().take(self.tries.len()).enumerate() {

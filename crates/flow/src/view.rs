@@ -137,7 +137,7 @@ pub struct WorldView {
     pub changed: Vec<SetView>,
     /// The interventions.
     pub turns: Vec<InterventionView>,
-    /// An upper estimate of the message count, used to estimate how long the run takes to compute.
+    /// A generous estimate of the message count, used to estimate how long the run takes to compute.
     pub messages: u64,
 }
 

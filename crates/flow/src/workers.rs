@@ -154,7 +154,7 @@ impl Simulation {
         }
     }
 
-    /// Starts a rebalance: the group reads no partition until the partitions are reassigned.
+    /// Starts a rebalance if the broker is a log: the group reads no partition until the partitions are reassigned.
     pub(crate) fn membership_changed(&mut self) {
         if self.world.broker == Broker::Log {
             self.log.paused_until = self.now + self.world.rebalance;
@@ -504,7 +504,7 @@ impl Simulation {
         }
     }
 
-    /// Switches to a delay queue and a DLQ after `tries` attempts (0: unlimited). Workers waiting to retry release their messages.
+    /// Switches to a delay queue, and a DLQ after `tries` attempts (0: never). Workers waiting to retry release their messages.
     pub(crate) fn enable_delay_queue(&mut self, tries: u32) {
         self.world.retry.place = Place::DelayQueue;
         self.world.retry.budget = Some(tries).filter(|tries| *tries > 0);

@@ -42,7 +42,7 @@ pub struct Decoded<'a> {
     pub encoding: Encoding,
     /// Whether the input began with a byte order mark.
     pub has_bom: bool,
-    /// The input offset of the first invalid sequence. Each one is U+FFFD in `text`.
+    /// The byte offset in the input of the first invalid sequence, if any. Every invalid sequence becomes U+FFFD in `text`.
     pub invalid_at: Option<usize>,
 }
 
@@ -67,7 +67,7 @@ pub fn decode(bytes: &[u8]) -> Decoded<'_> {
 }
 
 /// Detects UTF-16 without a byte order mark. Every supported format starts with ASCII, whose high byte is zero in UTF-16.
-/// Fewer than six zeros, the number in `@daily`, count as stray bytes.
+/// It takes at least six zero bytes, as many as `@daily` has in UTF-16; fewer are treated as stray bytes in UTF-8.
 fn sniff(bytes: &[u8]) -> Encoding {
     let (pairs, _) = bytes[..bytes.len().min(4096)].as_chunks::<2>();
     let zeros = |side: usize| pairs.iter().filter(|pair| pair[side] == 0).count();
@@ -162,7 +162,8 @@ fn is_sentence(line: &str) -> bool {
         && line.strip_suffix(['.', '?', '!']).is_some_and(|rest| !rest.ends_with(' '))
 }
 
-/// The code in a line that opens a block or is inside one. Chat clients allow code on the same line as a fence.
+/// Returns the byte range of the code in a line that opens a block or is inside one, and updates `is_inside`. Chat clients allow
+/// code on the same line as a fence.
 fn code_in(line: &str, fence: &str, is_inside: &mut bool) -> Range<usize> {
     let is_fence = |character| fence.starts_with(character);
     let mut rest = line;

@@ -10,8 +10,8 @@ use web_sys::{HtmlCanvasElement, WebGl2RenderingContext as Gl, WebGlBuffer, WebG
 /// The vertex shader. It derives a box's corners from `gl_VertexID`, so no vertex buffer is needed.
 const VERTEX_SOURCE: &str = include_str!("vertices.glsl");
 
-/// The fragment shader. It repeats the dimensions in `plan`, where a test compares them, because formatting floats into the source
-/// would take a third of the wasm module.
+/// The fragment shader. It hard-codes the dimensions from `plan`, because the code to format floats into the source would take a
+/// third of the wasm module. A test in `plan` checks that they match.
 const FRAGMENT_SOURCE: &str = include_str!("surfaces.glsl");
 
 /// The number of floats per box in the instance buffer.

@@ -16,7 +16,8 @@ fn smoothstep(low: f32, high: f32, at: f32) -> f32 {
     part * part * (3.0 - 2.0 * part)
 }
 
-/// Returns the light map, in rows that run along the road. A texel has two bytes: the light, and its part from wrongly open cells.
+/// Returns the light map, in rows that run along the road. A texel has two bytes: the total light, and the part of it that comes
+/// through cells that should be closed.
 pub(crate) fn light(picture: &Picture) -> Vec<u8> {
     let [along, across] = LIGHT_MAP_SIZE;
     let mut light = Vec::with_capacity(along * across * 2);

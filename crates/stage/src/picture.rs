@@ -114,15 +114,16 @@ fn split_by_wall(cells: &[u8]) -> [Vec<u8>; 3] {
 }
 
 impl Picture {
-    /// Sets the cells of all three walls, one wall after another. Each is the percentage that is open, plus 128 if the cell should
-    /// be closed. From row `old` on, a message has expired.
+    /// Sets the cells of all three walls, one wall after another. Each is the percentage that is open, plus 128 if the cell
+    /// should be closed. From row `old` on, a message has expired.
     pub fn set_walls(&mut self, cells: &[u8], old: usize) {
         self.cells = split_by_wall(cells);
         self.rows = (cells.len() / WALLS.len() / LANES).max(1);
         self.old = old;
     }
 
-    /// Highlights the cells from which the message can still succeed: 1 or 0 for each, in the same order. Empty clears them.
+    /// Highlights the cells from which the message can still succeed: 1 or 0 per cell, ordered as in `set_walls`. An empty slice
+    /// clears the highlight.
     pub fn set_lives(&mut self, cells: &[u8]) {
         self.lives = (!cells.is_empty()).then(|| split_by_wall(cells));
     }
@@ -149,14 +150,14 @@ impl Picture {
         self.marks = marks.chunks_exact(4).map(mark).collect();
     }
 
-    /// Shows a bulk redrive instead of one message. The numbers are the total, the count that fails at the third wall, and the count
-    /// that the second wall holds in each lane. An empty slice shows the single message again.
+    /// Shows a bulk redrive instead of one message. The numbers are the total, the count that fails at the third wall, and the
+    /// count that the second wall holds in each lane. An empty slice shows the single message again.
     pub fn set_band(&mut self, numbers: &[f32]) {
         let held = std::array::from_fn(|lane| numbers.get(lane + 2).copied().unwrap_or_default());
         self.band = numbers.get(1).map(|failed| Band { all: numbers[0], failed: *failed, held });
     }
 
-    /// Sets the animation's progress along the last leg, 0 to 1. The message eases to a stop, or hits a wall at full speed if held.
+    /// Sets the animation's progress along the last leg, 0 to 1. The message eases to a stop or, if held, hits a wall at speed.
     pub fn fly(&mut self, part: f32) {
         let is_held = self.way.last().is_some_and(|spot| spot.is_held);
         self.flown = if is_held { part * part } else { part * part * (3.0 - 2.0 * part) };
@@ -172,7 +173,7 @@ impl Picture {
         (260.0 + long * 75.0).min(1_500.0)
     }
 
-    /// The message's current position.
+    /// The message's current position, or `None` if it has no path.
     pub(crate) fn message(&self) -> Option<Point> {
         let last = self.way.last()?;
         let before = self.way.iter().rev().nth(1).filter(|_| !last.is_jump);
@@ -215,7 +216,7 @@ impl Picture {
             View::Way => (57.0, 23.0, 0.5, corners([-5.4, 0.0, -HALF], [32.0, TOP, 7.6])),
             View::Behind => {
                 let from = if next == 0 { ROAD[0] + 2.0 } else { WALLS[next - 1] - 1.0 };
-                // On a phone the far lanes may be cropped.
+                // In a portrait viewport, the far lanes may be cropped.
                 let far = if is_narrow { -HALF / 2.0 } else { -HALF };
                 let (around, up) = if is_narrow { (29.0, 33.0) } else { (38.0, 27.0) };
                 (around, up, 0.5, corners([from, 0.0, far], [WALLS[next] + 1.0, TOP, HALF]))
@@ -253,8 +254,8 @@ impl Picture {
         })
     }
 
-    /// Returns a 2D affine transform (six numbers) for each label: the lanes before the first wall, the lanes before the last wall,
-    /// the four states, the wall names, and the sign above the message, if any. A label that the view hides gets six zeros.
+    /// Returns a 2D affine transform (six numbers) for each label: the lanes before the first wall and before the last wall, the
+    /// four states, the wall names, and the sign above the message, if any. A label that the view hides gets six zeros.
     pub fn words(&self, aim: &Aim) -> Vec<f32> {
         let camera = self.camera(aim);
         let first = self.first(aim.view);

@@ -221,7 +221,7 @@ impl Pieces {
         }
     }
 
-    /// Adds the frame of an opening: green, or striped if the opening should be closed.
+    /// Adds the frame of an opening, in the `pass` colour, or striped in the `held` colour if the opening should be closed.
     fn frame(
         &mut self,
         at: f32,

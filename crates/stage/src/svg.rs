@@ -51,7 +51,7 @@ impl Picture {
         to_svg(&shapes, [aim.frame.width, aim.frame.height])
     }
 
-    /// Adds the patch of light that each open cell casts on the road behind it.
+    /// Adds the patch of light that each fully open cell casts on the road behind it.
     fn light(&self, camera: &Camera, themes: &[Colours; 2], shapes: &mut Vec<Shape>) {
         for (wall, at) in WALLS.into_iter().enumerate() {
             for row in 0..self.rows {

@@ -121,7 +121,7 @@ impl Overlap {
         self.0.next_step(&own).map_or(WorkerStatus::Finished, |step| self.lock_status(step, &own, other))
     }
 
-    /// Whether a step needs a lock that the other worker's open transaction holds.
+    /// Returns the lock that `step` must wait for because the other worker's open transaction holds it, or else `Ready`.
     fn lock_status(&self, step: Step, own: &State, other: Volatile) -> WorkerStatus {
         let strategy = &self.0.strategy;
         let hand = own.volatile.hand;
@@ -222,7 +222,8 @@ impl Overlap {
         }
     }
 
-    /// A duplicate or an unapproved refund is final at once. Any other verdict waits until both workers have finished.
+    /// Returns the verdict so far. `Doubled` and `Unapproved` are reported at once; any other result is `Running` until neither
+    /// worker has anything left to do.
     fn verdict(&self, race: &Race) -> Verdict {
         let verdict = self.0.ledger(&State { durable: race.durable, ..State::default() }).verdict;
         let is_idle =
@@ -236,7 +237,7 @@ impl Overlap {
 impl Machine for Overlap {
     type State = Race;
     type Action = Worker;
-    /// None if the worker cannot take a step.
+    /// The step's result, or `None` if the worker cannot take a step.
     type Answer = Option<StepResult>;
     type Event = ();
 

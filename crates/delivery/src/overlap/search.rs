@@ -17,7 +17,7 @@ use machine::{Machine as _, Played};
 pub fn overlap_runs(strategy: &Strategy) -> Vec<Run> {
     let lab = Overlap(Delivery { strategy: strategy.clone() });
     let mut shortest: [Option<Vec<Worker>>; VERDICTS.len()] = Default::default();
-    // Two workers do not fit into the 64 bits of a state in `machine::Check`.
+    // This search does not use `machine::Check`, because two workers do not fit into its 64-bit states.
     let mut seen = Vec::new();
     let mut frontier = vec![(lab.initial(), Vec::new())];
     while !frontier.is_empty() {

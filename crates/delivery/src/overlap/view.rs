@@ -33,11 +33,11 @@ pub struct TracedStep {
 pub struct WorkerView {
     /// Whether the worker can take a step.
     pub status: WorkerStatus,
-    /// The message that it is processing, counted from 1; 0 is none.
+    /// The message that the worker is processing, counted from 1; 0 is none.
     pub message: u8,
-    /// The index of its next step.
+    /// The index of the worker's next step.
     pub at: u8,
-    /// The link to the state after that step; null if it cannot take one.
+    /// The link to the state after the worker's next step; null if it cannot take one, or the link would be too long.
     pub next: Option<String>,
 }
 

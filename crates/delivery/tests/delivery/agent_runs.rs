@@ -18,7 +18,8 @@ fn effects(link: &str) -> (u8, u8) {
     (accounts[0].effects, accounts.get(1).map_or(0, |account| account.effects))
 }
 
-/// Formats a cell as in the tables: `never`, `ok`, or the worst verdict with the numbers of refunds (`a`) and notifications (`b`).
+/// Formats a cell as in the tables: `never` if the fault cannot happen, `ok` if every run is exact, or else the worst verdict
+/// with the numbers of refunds (`a`) and notifications (`b`).
 fn cell_text(strategy: &Strategy, faults: FaultModel) -> String {
     let cell = runs(strategy, faults);
     let Some(worst) = cell.runs.first() else { return "never".to_owned() };

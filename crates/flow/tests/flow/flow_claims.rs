@@ -494,7 +494,8 @@ fn redriving_ledger_events_needs_an_approval() {
 fn a_message_is_redriven_only_once() {
     let twice = [60_000, 900_000].map(|at| Intervention { at, deed: InterventionKind::Redrive(Way::All) });
     let world = World { turns: twice.to_vec(), ..scene("redrive") }.with(Parameter::Mended, 0);
-    // In the second redrive, Redrive budget holds the messages that failed again, and Known effect holds the same ones as before.
+    // In the second redrive, the Redrive budget gate holds the messages that failed again, and the Known effect gate holds the
+    // same ones as before.
     world.assert_for_all_seeds(|it| {
         it.totals.redriven + it.totals.held - 10_000 == it.census.dead && it.totals.redriven < 10_000
     });

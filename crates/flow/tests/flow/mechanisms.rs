@@ -1,4 +1,4 @@
-//! The mechanism views agree with the simulation's own counts, and recording them changes no result.
+//! The per-frame offsets, key traces and alert states agree with the simulation's counts, and recording them changes no result.
 
 use flow::{Flow, Gauge, MechanismView, Parameter, Scene, Session, Simulation, Totals, Track, World};
 
@@ -16,7 +16,7 @@ fn simulation(world: &World) -> Simulation {
     Simulation::new(&world.setting.settings, world.setting.seed, &world.turns).unwrap()
 }
 
-/// Records the baseline and its first variant for `seconds`. Each comes with the totals of a separate run.
+/// Records the baseline and its first variant for `seconds`. Returns each one's recording, and the totals of a separate run.
 fn record(scene: &str, seed: u32, seconds: u64) -> [(MechanismView, Totals); 2] {
     let worlds = worlds(scene, seed);
     [&worlds[0], &worlds[1]].map(|world| {
@@ -45,7 +45,7 @@ fn a_replay_repeats_or_skips_the_rewound_range() {
     let [(plain, totals), (idempotent, _)] = record("replay", 1, 120);
     let (before, after) = (&plain.offsets[299], &plain.offsets[300]);
     assert_eq!(before.rewound, None);
-    // A few messages arrive between the two frames.
+    // The tolerance allows for the few messages that arrive between the two frames.
     assert!((before.offset - after.rewound.unwrap()).abs_diff(totals.doubled) < 20);
     assert_eq!((plain.offsets[400].skipped, idempotent.offsets[400].skipped), (0, totals.doubled));
 }
