@@ -13,9 +13,10 @@
 //!
 //! # Decisions
 //!
-//! - **Each model has its own state machine, link format, results matrix and views.** They share the timeline view.
-//!   [`periodic`] is a [`machine::Scenario`], like the models of the `flow` crate.
-//! - **A variant is data.** Its SQL or pseudocode is generated from that data, and the model checker explores all of its runs.
+//! - **The timers, clocks and workflow labs each have a state machine, link format, results matrix and views.** They share the
+//!   timeline view. [`periodic`] is a [`machine::Scenario`], like the models of the `flow` crate.
+//! - **A variant (a design to compare) is data.** Its SQL or pseudocode is generated from that data, and the model checker
+//!   explores all of its runs within a fault budget.
 //! - **The timers' claim queries are tested on `SQLite` and `PostgreSQL`.** The test stops workers at every point and compares
 //!   each row with the model's. It starts its own `PostgreSQL` server, and reports when `PostgreSQL` is not installed.
 //! - **The course's own claim query never checks the lease of a claimed row.** It is kept as a variant, next to the corrected

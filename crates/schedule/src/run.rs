@@ -20,7 +20,8 @@ impl<Verdict> Run<Verdict> {
         Run::played(verdict, Played::of::<M>(rules, actions))
     }
 
-    /// The shortest run that reaches `mark` in `check`, or `None` if no run does. `actions` maps action numbers to actions.
+    /// The shortest run that sets bit `mark` of a transition's marks in `check`, or `None` if no run does. `actions` maps action
+    /// numbers to actions.
     pub(crate) fn to<M: Linked, W: Model>(
         check: &Check<W>,
         mark: usize,

@@ -1,7 +1,7 @@
 //! Checks that each timer store allocates the amount of memory that `bytes_for` predicts.
 //!
-//! The allocator counts the whole process, so this test has its own binary. Making other tests wait on a lock is not enough, because
-//! proptest still allocates its next cases.
+//! The allocator counts the whole process, so this test has its own binary. Making other tests wait on a lock is not enough,
+//! because proptest still allocates its next cases.
 
 use peak_alloc::PeakAlloc;
 use schedule::bulk::{Bulk, Kind, bytes_for};

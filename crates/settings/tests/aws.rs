@@ -117,7 +117,7 @@ fn a_service_is_read_with_its_variables_included_files_and_constructs() {
             "sweep push_drops:Note"
         ]
     );
-    // The batch size depends on the stage.
+    // The batch size depends on the stage, so the fix is unsafe and is not applied by default.
     let mut options = Options::default();
     assert_eq!(apply_fixes(&inputs, &options).unwrap().files, []);
     (options.unsafe_fixes, options.select) = (true, vec!["deploy_refused".to_owned()]);

@@ -1,4 +1,5 @@
-//! A safe fix changes one queue in every deployment, and a result names what it assumed and left out.
+//! Tests that a safe fix changes only one queue and holds in every deployment, and that a result lists its assumptions and
+//! omissions.
 
 use settings::{Analysis, Input, Options, QueueStatus, analyze, apply_fixes};
 
@@ -19,7 +20,7 @@ fn check(files: &[(&str, &str)]) -> Analysis {
     analyze(&inputs(files), &Options::default()).unwrap()
 }
 
-/// The risk of the first fix for a rule. `--fix` must apply it exactly if there is none.
+/// Returns the risk of the first fix for a rule. Asserts that `--fix` applies the fix if and only if it has no risk.
 fn risk(files: &[(&str, &str)], rule: &str) -> Option<&'static str> {
     let analysis = check(files);
     let fix = analysis.diagnostics().find_map(|(_, it)| it.fix.as_ref().filter(|it| it.rule == rule));
@@ -36,7 +37,7 @@ fn caveats(files: &[(&str, &str)]) -> Vec<String> {
     all
 }
 
-/// The sibling case with one queue, which has these arguments.
+/// The `SIBLINGS` Terraform file with its queue's `for_each` replaced by these arguments.
 fn single(arguments: &str) -> String {
     SIBLINGS.1.replace(r#"for_each = toset(["slow", "chat"])"#, arguments).replace(r#"["slow"]"#, "")
 }

@@ -29,7 +29,7 @@ fn check(files: &[(&str, &str)]) -> Analysis {
     analyze(&inputs, &Options::default()).unwrap()
 }
 
-/// Compares the sorted findings. Notes are in parentheses, and `?` precedes a missing value.
+/// Asserts that the sorted, distinct findings equal `expected`. Notes are in parentheses, and `?` precedes a missing value.
 #[track_caller]
 fn expect(files: &[(&str, &str)], expected: &str) {
     let mut found = std::collections::BTreeSet::new();
@@ -107,7 +107,7 @@ fn celery_durations_are_compared_with_the_visibility_timeout() {
 #[test]
 fn a_celery_fix_edits_the_settings_file_once() {
     let tasks = Input::new("tasks.py", b"@shared_task(time_limit=5000)\ndef work(): pass\n");
-    // The visibility timeout also applies to the app's other tasks.
+    // The fix is unsafe, because the visibility timeout also applies to the app's other tasks.
     let mut options = Options::default();
     options.unsafe_fixes = true;
     let fix =

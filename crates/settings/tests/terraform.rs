@@ -53,7 +53,7 @@ fn visibility(files: &[(&str, &str)]) -> Option<i64> {
         .map(|it| it / 1000)
 }
 
-/// Applies a rule's fix, which must remove the finding and leave valid HCL.
+/// Applies a rule's fix, which must remove the finding and leave valid HCL. Returns the fixed text and the fix's applicability.
 fn fix(text: &str, rule: &str) -> (String, Applicability) {
     let files = [("main.tf", text)];
     let fix = check(&files)

@@ -6,8 +6,8 @@
 //! hierarchical timing wheel. Its memory use is known before allocation ([`bytes_for`]), and the workload ([`Bulk`]) runs in
 //! slices.
 //!
-//! Simplifications: a timer is only an ID and a due time, with no payload. Nothing is written to disk, so a crash of the store would
-//! lose every timer. Measuring the elapsed time is up to the caller.
+//! Simplifications: a timer is only an ID and a due time, with no payload. Nothing is written to disk, so a crash of the store
+//! would lose every timer. Measuring the elapsed time is up to the caller.
 //!
 //! Source of the rules: the course's chapter on queues, streams and schedulers.
 

@@ -69,7 +69,7 @@ impl Wheel {
         }
     }
 
-    /// Cascades the coarser slots that start at the next second, then moves that second's timers into `near`.
+    /// Cascades the coarser slots that start at second `next`, then moves that second's timers into `near` and advances `next`.
     fn open(&mut self) {
         for wheel in (1..WHEELS).rev() {
             if self.next.is_multiple_of(1 << (8 * wheel)) {

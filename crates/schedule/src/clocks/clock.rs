@@ -16,7 +16,8 @@ pub enum ClockEvent {
     /// A smeared leap second: the clock runs at half speed for 4 ticks and never goes back. It then disagrees with clocks that
     /// do not smear.
     LeapSmeared,
-    /// The machine is suspended for 2 ticks. Its wall clock is correct on resume, because Linux restores it from the hardware clock.
+    /// The machine is suspended for 2 ticks. Its wall clock is correct on resume, because Linux restores it from the hardware
+    /// clock.
     ///
     /// In version 1 of the rules, the clock resumes where it stopped, and the time service corrects it one tick later.
     Suspend,

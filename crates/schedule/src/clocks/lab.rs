@@ -20,8 +20,8 @@ pub enum Action {
     Arrive(u8),
     /// A clock event occurs on a writer's wall clock.
     Clock(u8, ClockEvent),
-    /// Sets a writer's wall clock to this offset from true time, in ticks. [`Machine::actions`] omits these actions, because there
-    /// is one for every offset up to ±([`MAX_OFFSET`] − 2).
+    /// Sets a writer's wall clock to this offset from true time, in ticks. [`Machine::actions`] omits these actions, because
+    /// there is one for every offset up to ±([`MAX_OFFSET`] − 2).
     Set(u8, i8),
     /// A writer starts its stopwatch.
     Start(u8),
@@ -83,7 +83,7 @@ pub struct Change {
     pub fate: Fate,
 }
 
-/// The state machine of writers with separate clocks and one shared record. It also serves as the rules field of a link.
+/// The state machine of writers with separate clocks and one shared record. A link stores this value as its rules.
 ///
 /// Version 1 links use an older rule for suspended machines: see [`ClockEvent::Suspend`].
 ///

@@ -1,9 +1,9 @@
 //! The link encoding of the clocks lab's actions and rules.
 //!
 //! `t` is a tick. The other codes are followed by a writer number: `r0` read, `w0` write, `a0` write arrives, `d0` clock drift,
-//! `b0` step back, `l0` stepped leap second, `s0` smeared leap second, `z0` suspend, `o0-3` set the clock 3 ticks behind true time,
-//! `g0` start the stopwatch, `h0` stop it.
-//! The link's rules field is the policy's name, followed by `_3` if there are three writers.
+//! `b0` step back, `l0` stepped leap second, `s0` smeared leap second, `z0` suspend, `o0-3` set the clock 3 ticks behind true
+//! time, `g0` start the stopwatch, `h0` stop it. The link's rules field is the policy's name, followed by `_3` if there are three
+//! writers.
 
 use super::clock::ClockEvent;
 use super::lab::{Action, Clocks};
@@ -27,7 +27,7 @@ pub type Session = machine::Session<Clocks>;
 impl Linked for Clocks {
     const LAB: &'static str = "clocks";
 
-    /// In version 1, the wall clock of a suspended machine is behind when the machine resumes.
+    /// The current version of the rules. In version 1, a suspended machine's wall clock is behind when the machine resumes.
     const VERSION: u32 = 2;
 
     fn version(&self) -> u32 {

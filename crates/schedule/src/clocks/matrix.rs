@@ -26,8 +26,8 @@ pub struct Run {
 pub struct Within {
     /// The event that may occur once, at any point, on the first writer's clock; null if the clocks agree.
     pub clock: Option<ClockEvent>,
-    /// Whether writes are sequential: each writer has seen the current value before it writes, and no write starts while another is
-    /// in flight.
+    /// Whether writes are sequential: each writer has seen the current value before it writes, and no write starts while another
+    /// is in flight.
     pub in_turns: bool,
     /// The maximum number of writes: 1 to 4.
     pub writes: u8,
@@ -46,7 +46,7 @@ impl Default for Within {
 pub struct Cell {
     /// The bounds of the check.
     pub within: Within,
-    /// For each outcome that is the worst of some run, the shortest such run; worst first. Other outcomes are never a run's worst.
+    /// For each outcome that is the worst of some run, the shortest such run. Sorted worst first.
     pub runs: Vec<Run>,
     /// The number of states explored.
     pub states: u32,
@@ -64,7 +64,7 @@ impl Cell {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Row(#[cfg_attr(feature = "types", ts(type = "Policy"))] pub &'static str, pub Vec<Cell>);
 
-/// The outcomes of a write that has arrived, worst first. An outcome's index is its mark in the model checker.
+/// The outcomes of a write that has arrived, worst first. An outcome's index is its bit in `Transition::marks`.
 const FATES: [Fate; 6] =
     [Fate::NewestLost, Fate::ConcurrentLost, Fate::Conflict, Fate::Refused, Fate::Superseded, Fate::Current];
 

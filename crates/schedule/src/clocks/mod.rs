@@ -5,17 +5,17 @@
 //! version, a database sequence, a logical clock, and a vector clock. The lab reports each write's outcome ([`Fate`]), and the
 //! model checker finds the worst outcome for each policy and clock fault ([`cells`]).
 //!
-//! **What counts as lost.** A write is lost if the store acknowledged it, but the record holds neither the write nor anything based
-//! on it, so later readers never see it. (Its writer still remembers it, and may restore it with the next write.) There are two
-//! causes:
+//! **What counts as lost.** A write is lost if the store acknowledged it, but the record holds neither the write nor anything
+//! based on it, so later readers never see it. (Its writer still remembers it, and may restore it with the next write.) There are
+//! two causes:
 //! - [`Fate::NewestLost`]: an *older* write beat a newer one, because the timestamps were in the wrong order;
 //! - [`Fate::ConcurrentLost`]: neither write had seen the other, and one was dropped without an error.
 //!
 //! The writes that a lost write was based on are lost with it, unless the record still includes them.
 //! A rejected write is not lost, because its writer gets an error. Neither is a write replaced by one that had seen it.
 //!
-//! Simplifications: there is one store, so replication is not modeled. No message is lost or duplicated. A value is only the set of
-//! writes that it is based on.
+//! Simplifications: there is one store, so replication is not modeled. No message is lost or duplicated. A value is only the set
+//! of writes that it is based on.
 
 mod policy;
 mod clock;

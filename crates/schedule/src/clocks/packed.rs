@@ -21,7 +21,7 @@ pub(super) struct Bounded {
     pub(super) writes: u8,
 }
 
-/// One clock event can produce offsets from −3 to 1.
+/// The lowest clock offset in a model check, in ticks. One clock event can produce offsets from −3 to 1.
 const MIN_OFFSET: i8 = -3;
 const OFFSETS: u64 = 5;
 

@@ -34,8 +34,8 @@ pub enum Fate {
     Conflict,
     /// Acknowledged, but lost to a concurrent write: neither had seen the other.
     ConcurrentLost,
-    /// Acknowledged, but lost to an older write. This write had either seen the winner or, under wall-clock ordering, was made later
-    /// in true time.
+    /// Acknowledged, but lost to an older write. This write had either seen the winner or, under wall-clock ordering, was made
+    /// later in true time.
     NewestLost,
 }
 

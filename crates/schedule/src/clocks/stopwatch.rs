@@ -5,10 +5,10 @@ use serde::Serialize;
 
 /// A writer's measurement of an interval, in ticks.
 ///
-/// Only the wall clock can be set, so only its reading can be negative. The two monotonic clocks run at the machine's rate, so drift
-/// and leap smearing affect them too. They differ in one way: on Linux, `CLOCK_MONOTONIC` stops while the machine is suspended, and
-/// `CLOCK_BOOTTIME` does not. The model assumes that the machine knows it was suspended; for a paused virtual machine, that
-/// depends on the host.
+/// Only the wall clock can be set, so only its reading can be negative. The two monotonic clocks run at the machine's rate, so
+/// drift and leap smearing affect them too. They differ in one way: on Linux, `CLOCK_MONOTONIC` stops while the machine is
+/// suspended, and `CLOCK_BOOTTIME` does not. The model assumes that the machine knows it was suspended; for a paused virtual
+/// machine, that depends on the host.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Stopwatch {
@@ -25,7 +25,8 @@ pub struct Stopwatch {
 }
 
 impl Stopwatch {
-    /// Updates the readings after a tick or a clock change. `gained` is how far the machine's clocks ran ahead of true time.
+    /// Updates a running stopwatch after `ticks` ticks or a clock change. `gained` is how many ticks the machine's clocks gained
+    /// on true time, or lost if it is negative.
     pub(super) fn follow(&mut self, before: WallClock, after: WallClock, ticks: u8, gained: i8) {
         if self.is_running {
             // The limits on time and offsets keep these values below 128.

@@ -53,7 +53,7 @@ impl Clocks {
         }
     }
 
-    /// Classifies how `loser` was lost. `bit` is the winner's bit in a set of writes.
+    /// Whether `loser` was lost to an older write or to a concurrent one. `bit` is the winner's bit in a set of writes.
     fn lost(&self, loser: Write, winner: Write, bit: u8) -> Fate {
         let is_later = self.policy().order == Order::WallClock && loser.at > winner.at;
         if loser.saw & bit != 0 || is_later { Fate::NewestLost } else { Fate::ConcurrentLost }
@@ -61,14 +61,14 @@ impl Clocks {
 }
 
 impl Write {
-    /// The number of writes that this write is based on. With one value in the record, that equals the version that it read, and its
-    /// Lamport counter minus one.
+    /// The number of writes that this write is based on. With one value in the record, that equals the version that it read, and
+    /// its Lamport counter minus one.
     pub(super) fn version(self) -> u8 {
         version(self.saw)
     }
 }
 
-/// The version of a value: the number of writes that it is based on.
+/// The version of a value: the number of writes in the bit set `contents`.
 fn version(contents: u8) -> u8 {
     u8::try_from(contents.count_ones()).unwrap_or(u8::MAX)
 }

@@ -82,7 +82,7 @@ pub struct ClocksView {
     pub writes: Vec<WriteView>,
     /// The worst outcome of any write; null if there are no writes or one is still in flight.
     pub worst: Option<Fate>,
-    /// The available actions, in link notation.
+    /// The available actions, in link notation, except those that set a clock to an offset.
     pub actions: Vec<String>,
 }
 
@@ -119,11 +119,11 @@ pub struct TrialView {
     pub offset: i8,
     /// The write's outcome.
     pub fate: Fate,
-    /// The outcome under each policy. If the write would cause another write to be lost, this is the outcome of that write.
+    /// For each policy, the worst loss that the write causes to any write or, if none is lost, the write's own outcome.
     pub beside: Vec<Fate>,
 }
 
-/// What-if results cover clock offsets of at least this many ticks in each direction.
+/// What-if results cover offsets of at least this many ticks in each direction, unless a clock event is in progress.
 const TRIAL_RANGE: i8 = 6;
 
 fn list(bits: u8) -> Vec<u8> {
@@ -195,7 +195,8 @@ impl Clocks {
         self.step(state, &action, &mut |_| ()).0
     }
 
-    /// The outcome of a writer's next write, and the worst loss it causes (or its own outcome again). `None` if it cannot write.
+    /// Simulates a write with the writer's clock at `offset`. Returns the write's outcome, and the worst loss that it causes to
+    /// any write (its own outcome again if none is lost). Returns `None` if the writer cannot write.
     fn trial(&self, state: &State, writer: u8, offset: i8) -> Option<(Fate, Fate)> {
         let turned = self.what_if(state, Action::Set(writer, offset));
         let sent = self.what_if(&turned, Action::Write(writer));
@@ -323,7 +324,7 @@ pub fn send(session: &mut Session, set: &Action) -> Result<Answer, HistoryFull> 
 /// Replays the actions so far under other rules, dropping those that the new rules reject.
 ///
 /// # Errors
-/// [`LinkFault::TooLong`].
+/// [`LinkFault::TooLong`] if the actions do not fit in a link.
 pub fn open_under(session: &mut Session, rules: Clocks) -> Result<(), LinkFault> {
     let rules = session.lab().under(rules);
     let mut state = rules.initial();

@@ -6,7 +6,7 @@ use machine::HistoryFull;
 /// The scenario methods of [`Session`], for use as a trait bound.
 ///
 /// Every method has a default, because release `bc1bad5` allowed an empty `impl`. The defaults describe a type without a
-/// scenario: it validates settings, stores nothing and has no worlds.
+/// scenario: it validates settings, stores nothing and has no days to simulate.
 #[deprecated(note = "the methods are those of `Session`")]
 pub trait Playing {
     /// See [`machine::Session::begin`].

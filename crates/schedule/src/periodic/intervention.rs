@@ -38,7 +38,7 @@ pub struct Intervention {
 pub enum Refusal {
     /// Its time is earlier than the previous intervention's.
     InThePast,
-    /// Its time is after the end of the day.
+    /// Its time is at or after the end of the day.
     AfterTheEnd,
     /// Its duration is zero, or longer than a day.
     OutOfBounds,

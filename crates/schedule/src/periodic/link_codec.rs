@@ -1,7 +1,8 @@
 //! The link encoding of the periodic lab's faults.
 //!
 //! A fault is a one-character code, a time in seconds, and its arguments: `d43200-0` crashes replica 0, `r` restarts a replica,
-//! `p43200-0-60` pauses one for a minute, `c` cuts one off from the lease store, and `s43200-60` takes the store down for a minute.
+//! `p43200-0-60` pauses one for a minute, `c` cuts one off from the lease store, and `s43200-60` takes the store down for a
+//! minute.
 
 use super::intervention::{Fault, Intervention};
 use super::lab::Periodic;

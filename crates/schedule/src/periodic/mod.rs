@@ -1,16 +1,16 @@
 //! A periodic job on several replicas, simulated for one day in whole seconds, with injected faults.
 //!
 //! Each safeguard that the course recommends is configurable: leader election, so that only one replica runs the job;
-//! jitter, so that jobs do not all start at :00; an overrun policy, for when the previous run has not finished; and idempotent side
-//! effects. An [`Intervention`] crashes a replica, pauses it, or cuts it off from the lease store. The result ([`Day`]) depends
-//! only on the settings, the seed and the interventions.
+//! jitter, so that jobs do not all start at :00; an overrun policy, for when the previous run has not finished; and idempotent
+//! side effects. An [`Intervention`] crashes a replica, pauses it, or cuts it off from the lease store. The result ([`Day`])
+//! depends only on the settings, the seed and the interventions.
 //!
 //! - A **slot** is a scheduled time at which a job should run once.
 //! - Every live replica runs the slot or, with leader election, every replica that *believes* it is the leader. A replica knows
 //!   only its own runs.
-//! - A run's **side effect** happens halfway through. Its completion is recorded at the end.
-//! - A new leader, or a restarted replica, retries the latest slot if no completion is recorded: other replicas cannot distinguish
-//!   a crashed run from a paused one.
+//! - A run's **side effect** happens halfway through. Its completion is recorded at the end, unless fencing rejected the effect.
+//! - With the `retry` setting on, a new leader or a restarted replica retries the latest slot if no completion is recorded: other
+//!   replicas cannot distinguish a crashed run from a paused one.
 //!
 //! Simplifications: runs do not slow each other down, all clocks agree, the lease store never loses data, and a started run
 //! continues after its replica loses leadership.

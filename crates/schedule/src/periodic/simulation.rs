@@ -190,7 +190,7 @@ impl<'a> Simulation<'a> {
         }
     }
 
-    /// Resumes a paused replica. For each job, it takes the latest slot that came due during the pause.
+    /// Resumes a paused replica. If it may run slots, it handles each job's latest slot that came due during the pause.
     fn resume(&mut self, number: u32) {
         let it = &mut self.replicas[number as usize];
         if it.is_crashed || it.resumes_at != self.now {

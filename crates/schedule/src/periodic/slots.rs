@@ -71,7 +71,8 @@ impl Simulation<'_> {
         }
     }
 
-    /// Makes a new leader, or a restarted replica, retry each job's latest slot if no completion is recorded.
+    /// If retries are on, makes a new leader or a restarted replica retry each job's latest slot, unless that slot is recorded as
+    /// complete or the replica is already running it.
     pub(super) fn catch_up(&mut self, number: u32) {
         if !self.settings.is(Parameter::Retry) {
             return;
@@ -192,7 +193,7 @@ impl Simulation<'_> {
         };
     }
 
-    /// Finishes a run and starts the next queued slot.
+    /// Finishes a run, records its completion unless it was fenced, and starts the next queued slot, if any.
     pub(super) fn end(&mut self, run: u32) {
         let Some((number, place)) = self.active(run) else { return };
         let Run { job, slot, until, effect, .. } = self.day.runs[run as usize];

@@ -91,11 +91,11 @@ pub struct VariantRow(
     pub Vec<Point>,
 );
 
-/// The final verdicts, worst first. A verdict's index is its mark in the model checker.
+/// The final verdicts, worst first. A verdict's index is its bit in `Transition::marks`.
 const VERDICTS: [Verdict; 5] =
     [Verdict::Doubled, Verdict::Silent, Verdict::DeadLetter, Verdict::Absorbed, Verdict::Once];
 
-/// The model checker's mark for a worker that blocks on another's lock.
+/// The bit in `Transition::marks` that is set when a worker blocks on another's lock.
 const WAITS: usize = VERDICTS.len();
 
 /// Computes a variant's row of the matrix: one cell per fault model.

@@ -5,16 +5,16 @@
 //! ([`Variant::statements`]); the tests run the same SQL on real databases. [`cells`] model-checks a variant, [`points()`] tries
 //! each crash point, [`aftermath`] plays out one crash, and [`visits()`] computes how many rows a claim query scans.
 //!
-//! **The course's own query** is the variant `as-the-course-writes-it`. Its `SELECT` finds `PENDING` rows with no active lease, and
-//! its `UPDATE` makes them `CLAIMED`. A claimed row never returns to `PENDING`, so its lease is never checked. If a worker crashes,
-//! its timers never fire, although the course says that the query reclaims them. The course's dashboard metric
+//! **The course's own query** is the variant `as-the-course-writes-it`. Its `SELECT` finds `PENDING` rows with no active lease,
+//! and its `UPDATE` makes them `CLAIMED`. A claimed row never returns to `PENDING`, so its lease is never checked. If a worker
+//! crashes, its timers never fire, although the course says that the query reclaims them. The course's dashboard metric
 //! ([`Timers::overdue`]) does reveal them. The variant `lease` has the condition that reclaims them:
 //! `status = 'PENDING' OR status = 'CLAIMED' AND lease_expires_at < now()`.
 //!
 //! Simplifications: a transaction takes less than a tick, and the database detects a crashed worker immediately. (In a real
-//! database, an open transaction keeps its rows locked and `now()` returns the transaction's start time, so leases are computed from
-//! `clock_timestamp()`.) Only the database's clock is used, never a worker's. The side effect is a row in the same database; an
-//! external system would have to deduplicate by idempotency key.
+//! database, an open transaction keeps its rows locked and `now()` returns the transaction's start time, so leases are computed
+//! from `clock_timestamp()`.) Only the database's clock is used, never a worker's. The side effect is a row in the same database;
+//! an external system would have to deduplicate by idempotency key.
 //!
 //! Source of the rules: the course's chapter on queues, streams and schedulers.
 

@@ -64,7 +64,7 @@ impl Timers {
         state.deaths = take(2);
         state.now = take(1);
         for row in &mut state.rows {
-            // Saturating is safe here: no lease has expired at tick 0.
+            // Convert the remaining ticks back to an expiry tick. Saturating is safe, because no lease has expired at tick 0.
             row.lease_expires_at = row.lease_expires_at.map(|left| (state.now + left).saturating_sub(1));
         }
         state

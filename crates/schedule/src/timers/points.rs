@@ -21,8 +21,8 @@ pub struct Point {
     pub run: Run,
 }
 
-/// Every crash point of a variant, in the order in which a fault-free run reaches them. The run starts with a tick, so both timers
-/// are due at the first poll.
+/// Every crash point of a variant, in the order in which a fault-free run reaches them. The run starts with a tick, so both
+/// timers are due at the first poll.
 ///
 /// ```
 /// use schedule::timers::{Timers, Verdict, points};

@@ -22,8 +22,8 @@ pub enum Verdict {
     DeadLetter,
     /// The timer can still fire.
     Open,
-    /// Silently lost: the timer never fired, can no longer fire, and was not dead-lettered. A poison timer without an attempt limit
-    /// counts as lost after its third attempt.
+    /// Silently lost: the timer never fired, can no longer fire, and was not dead-lettered. A poison timer without an attempt
+    /// limit counts as lost after its third attempt.
     Silent,
     /// Duplicated: the timer fired more than once.
     Doubled,
@@ -75,9 +75,9 @@ impl Timers {
         (0..TIMERS).all(|timer| self.verdict_of(state, timer) != Verdict::Open)
     }
 
-    /// The next action of a fair schedule, one without crashes or stalls. In priority order: a busy worker continues, an idle worker
-    /// polls, a crashed worker restarts, and time passes. Once no timer can fire any more, workers only finish the timers that they
-    /// hold, and then this returns `None`.
+    /// The next action of a fair schedule, one without crashes or stalls. In priority order: a busy worker continues, an idle
+    /// worker polls, a crashed worker restarts, and time passes. Once no timer can fire any more, workers only finish the timers
+    /// that they hold, and then this returns `None`.
     pub fn fair(&self, state: &State) -> Option<Action> {
         self.next_fair_action(state)
             .filter(|action| matches!(action, Action::Step(_)) || !self.is_over(state))
@@ -99,7 +99,7 @@ impl Timers {
         fair.into_iter().find(can)
     }
 
-    /// The final state that the fair schedule ([`Timers::fair`]) reaches from `state`.
+    /// The final state that the schedule without crashes or stalls ([`Timers::fair`]) reaches from `state`.
     pub fn end(&self, state: &State) -> State {
         let mut end = *state;
         for _ in 0..MAX_ACTIONS {

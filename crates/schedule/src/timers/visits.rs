@@ -28,8 +28,8 @@ pub struct Backlog {
     pub due: u32,
     /// The maximum number of timers per claim.
     pub batch: u32,
-    /// The number of batches under lease at a time: one per worker, including crashed workers. A worker marks its previous batch as
-    /// done before it polls.
+    /// The number of batches under lease at a time: one per worker, including crashed workers. A worker marks its previous batch
+    /// as done before it polls.
     pub workers: u32,
 }
 

@@ -11,10 +11,10 @@ const CLAIMS: [(&str, Claim); 3] = [
 const UPDATES: [(&str, bool); 2] = [("plain", false), ("conditional", true)];
 const KEYS: [(&str, bool); 2] = [("no-keys", false), ("keys", true)];
 
-/// The design that the parts modify. Views report its name, because the set of names is released.
+/// The name of every assembled design. They reuse an existing variant's name, because the set of names is part of the public API.
 const BASE: &str = "status-before";
 
-/// Every combination of parts, with its text.
+/// Every combination of claim, update and idempotency key parts, as its link text and its variant.
 pub(super) fn assembled() -> Vec<(String, Variant)> {
     let mut designs = Vec::new();
     for (claim_text, claim) in CLAIMS {

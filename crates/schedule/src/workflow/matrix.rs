@@ -78,7 +78,7 @@ impl FaultModel {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Found {
-    /// The shortest run to each reachable verdict, worst first. Verdicts that are not listed are unreachable.
+    /// The shortest run to each reachable verdict, worst first. Final verdicts that are not listed are unreachable.
     pub runs: Vec<Run>,
     /// The shortest run that pays out the loan twice; null if there is none.
     pub paid_twice: Option<Run>,
@@ -114,11 +114,11 @@ pub struct MatrixRow(
     pub Vec<Point>,
 );
 
-/// The final verdicts, worst first. A verdict's index is its mark in the model checker.
+/// The final verdicts, worst first. A verdict's index is its bit in `Transition::marks`.
 const VERDICTS: [Verdict; 5] =
     [Verdict::Doubled, Verdict::HalfDone, Verdict::Stuck, Verdict::Compensated, Verdict::DoneOnce];
 
-/// The model checker's mark for a loan that is paid twice.
+/// The bit in `Transition::marks` that is set when the loan is paid twice.
 const PAID_TWICE: usize = VERDICTS.len();
 
 /// Computes a variant's row of the matrix: one cell per fault model.
@@ -140,8 +140,8 @@ pub fn cells(variant: &Variant) -> Vec<Cell> {
     FaultModel::ALL.into_iter().map(cell).collect()
 }
 
-/// Model-checks every run of a variant within a fault budget. With rejections and the timer enabled, one crash and one overlap give
-/// a few thousand states; three of each give on the order of a hundred thousand.
+/// Model-checks every run of a variant within a fault budget. With rejections and the timer enabled, one crash and one overlap
+/// give a few thousand states; three of each give on the order of a hundred thousand.
 pub fn every_run(variant: &Variant, within: Within) -> Found {
     let mut check = Check::new(World::new(variant, within), Bounds::default());
     check.run(u64::MAX);

@@ -1,14 +1,14 @@
 //! Durable execution versus a cron job over a status column: how each runs one business process when a worker crashes.
 //!
-//! The process, a loan approval, is defined once as data ([`Process`]). A [`Variant`] defines how it runs: as a job that polls a row
-//! and performs each side effect and status update separately, or as code that is replayed from an event history. The environment
-//! can crash workers between any two operations, start a second worker before the first has finished, reject calls, and fire the
-//! signature timer. [`cells`] model-checks a variant, and [`points()`] tries each crash point. A refusal is a definite rejection;
-//! [`timeout`] models a call whose outcome is unknown.
+//! The process, a loan approval, is defined once as data ([`Process`]). A [`Variant`] defines how it runs: as a job that polls a
+//! row and performs each side effect and status update separately, or as code that is replayed from an event history. The
+//! environment can crash workers between any two operations, start a second worker before the first has finished, reject calls,
+//! and fire the signature timer. [`cells`] model-checks a variant, and [`points()`] tries each crash point. A refusal is a
+//! definite rejection; [`timeout`] models a call whose outcome is unknown.
 //!
-//! This models the idea, not a particular engine. It has one loan and at most two workers. The history records completed steps, not
-//! scheduled ones; a timer starts with the event before it; and there are no task queues, versioning or pagination. Durations,
-//! and how long external systems retain idempotency keys, are not modeled.
+//! This models the idea, not a particular engine. It has one loan and at most two workers. The history records completed steps,
+//! not scheduled ones; a timer starts with the event before it; and there are no task queues, versioning or pagination.
+//! Durations, and how long external systems retain idempotency keys, are not modeled.
 //!
 //! Source of the rules: the course's chapter on queues, streams and schedulers.
 

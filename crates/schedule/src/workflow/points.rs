@@ -21,8 +21,8 @@ pub struct Point {
     pub run: Run,
 }
 
-/// Every crash point of a variant, in the order in which a fault-free run reaches them: first those of a signed loan, then those of
-/// the compensation after the signature times out.
+/// Every crash point of a variant, in the order in which a fault-free run reaches them: first those of a signed loan, then those
+/// of the compensation after the signature times out.
 ///
 /// ```
 /// use schedule::workflow::{Verdict, Workflow, points};

@@ -37,7 +37,8 @@ pub struct Step {
     pub has_timer: bool,
     /// The task in [`Process::undo`] that compensates for this step if a later step fails.
     pub compensation: Option<Task>,
-    /// Whether the call has an idempotency key. If so, the external system returns its first response to a retry and does no more.
+    /// Whether the call has an idempotency key. If so, the external system returns its first response to a retry and does no
+    /// more.
     pub is_keyed: bool,
 }
 

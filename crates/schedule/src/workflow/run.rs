@@ -17,7 +17,8 @@ pub enum Action {
     Refuse(Which),
     /// All workers crash.
     Crash,
-    /// Enough time passes for a lease to expire, a reaper to reset a stale marker, and the office to close.
+    /// Enough time passes for a lease to expire, a reaper to reset a stale in-progress marker, and the bank's closing time to
+    /// pass.
     Lapse,
     /// The customer signs.
     Sign,
@@ -58,7 +59,7 @@ pub enum Answer {
     Signed,
     /// The timer fired.
     Rang,
-    /// The code was fixed, or the marker was reset.
+    /// The code was fixed, or the in-progress marker was reset.
     Mended,
     /// The action was rejected, and the state is unchanged.
     Refused(Refusal),
@@ -113,7 +114,7 @@ pub struct Workflow {
     pub variant: Variant,
 }
 
-/// Every action, in the order used by `actions` and by the model checker.
+/// Every action, in the order used by `actions` and by the model checker. The model checker omits the last one, `Mend`.
 pub(crate) const ACTIONS: [Action; 10] = [
     Action::Poll,
     Action::Step(Which::First),

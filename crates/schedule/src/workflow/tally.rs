@@ -7,8 +7,8 @@ use serde::Serialize;
 
 /// The number of runs that reach each verdict. A run is followed until its verdict is known.
 ///
-/// Each interleaving is a separate run, so two active workers inflate the counts. Compare proportions, or zero with nonzero, rather
-/// than the absolute counts of two variants.
+/// Each interleaving is a separate run, so two active workers inflate the counts. Compare proportions, or zero with nonzero,
+/// rather than the absolute counts of two variants.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Tally {

@@ -12,8 +12,8 @@ pub enum Store {
     Status,
     /// In an event history. The code is replayed from the start, and recorded steps are not executed again.
     History {
-        /// Whether the code branches on the current time, which is nondeterministic: after the office closes, it reserves the funds
-        /// with a different call and the same idempotency key.
+        /// Whether the code branches on the current time, which is nondeterministic: after the bank's closing time, it reserves
+        /// the funds with a different call and the same idempotency key.
         reads_clock: bool,
     },
 }

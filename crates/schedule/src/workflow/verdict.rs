@@ -66,8 +66,9 @@ impl Workflow {
         has_ended || self.is_stuck(state)
     }
 
-    /// The next action of a fair, fault-free schedule, and the state after it. In priority order: an active worker continues,
-    /// `reply` happens (the signature or the timer), a worker starts, and time passes.
+    /// The next action of a fault-free schedule and the state after it, or `None` if the run is over or no such action is
+    /// possible. In priority order: an active worker continues, `reply` happens (the signature or the timer), a worker starts,
+    /// and time passes.
     pub(super) fn fair(&self, state: &State, reply: Action) -> Option<(Action, State)> {
         if self.is_over(state) {
             return None;
@@ -102,7 +103,8 @@ pub fn finish(session: &mut Session) -> Result<Answer, HistoryFull> {
     }
 }
 
-/// Opens a link and jumps to just after its first crash, so that the consequences can be stepped through.
+/// Opens a link and jumps to just after its first crash, so that the consequences can be stepped through. If there is no crash,
+/// jumps to the initial state.
 ///
 /// # Errors
 /// The link is invalid. The session is unchanged.

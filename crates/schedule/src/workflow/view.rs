@@ -29,9 +29,9 @@ pub enum Place {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
 pub enum Branch {
-    /// The office was open.
+    /// The code ran before the bank's closing time.
     Today,
-    /// The office had closed.
+    /// The code ran after the bank's closing time.
     Overnight,
 }
 
@@ -126,7 +126,7 @@ pub struct WorkflowView {
     pub workers: [Option<WorkerView>; 2],
     /// The side effects in external systems.
     pub outside: Vec<AccountView>,
-    /// Whether the office has closed. This affects only code that reads the clock.
+    /// Whether the bank's closing time has passed. This affects only code that reads the clock.
     pub is_closed: bool,
     /// The code listing.
     pub lines: Vec<Line>,
@@ -154,7 +154,7 @@ pub struct SceneView {
     pub workers: [Option<WorkerView>; 2],
     /// The side effects in external systems.
     pub outside: Vec<AccountView>,
-    /// Whether the office has closed. This affects only code that reads the clock.
+    /// Whether the bank's closing time has passed. This affects only code that reads the clock.
     pub is_closed: bool,
     /// The run's verdict.
     pub verdict: Verdict,

@@ -6,13 +6,13 @@ use super::variant::Claim;
 use super::world::{Durable, EFFECTS, MAX_FAULTS, Move, Reply, State, Which, Worker};
 
 impl Workflow {
-    /// Starts a worker, if the process can take one.
+    /// Starts a worker, or returns the reason why none can start.
     pub(super) fn poll(&self, state: &mut State) -> Answer {
         let Some(step) = self.variant.process.step(state.durable.place) else {
             return Answer::Refused(Refusal::Ended);
         };
         let is_replayed = self.variant.is_replayed();
-        // With a lease, a second worker can start only after it expires, and the expiry was already counted as the overlap.
+        // With a lease, a second worker can start only after the lease expires, and that expiry already counted as the overlap.
         let is_overlap = !state.volatile.is_idle() && self.variant.claim != Claim::Lease;
         let waits = step.task == Task::AwaitSignature && state.durable.reply == Reply::None;
         let free = Which::BOTH.into_iter().find(|&which| state.volatile.workers[which as usize].is_none());

@@ -3,7 +3,7 @@
 use super::process::{MAX_TRIES, STEPS, Task};
 use serde::Serialize;
 
-/// The limit on crashes, and separately on overlaps, in one run.
+/// The limit on crashes, and separately on overlaps (see `State::overlaps`), in one run.
 pub(crate) const MAX_FAULTS: u8 = 3;
 
 /// The tasks that have a side effect, in the order of the arrays in [`Outside`].
@@ -35,7 +35,7 @@ pub struct Durable {
     pub failures: [u8; STEPS],
     /// The result of waiting for the signature.
     pub reply: Reply,
-    /// Whether the office was open when the funds were reserved. Set only for code that reads the clock.
+    /// Whether the funds were reserved before the bank's closing time. Set only for code that reads the clock.
     pub was_open: bool,
     /// Whether a replay found that the code does not match the history.
     pub is_unfit: bool,
@@ -105,7 +105,7 @@ pub struct State {
     pub outside: Outside,
     /// The in-memory state, which a crash erases.
     pub volatile: Volatile,
-    /// Whether the office has closed. This affects only code that reads the clock.
+    /// Whether the bank's closing time has passed. This affects only code that reads the clock.
     pub is_closed: bool,
     /// The number of crashes so far.
     pub crashes: u8,

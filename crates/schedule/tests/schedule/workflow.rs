@@ -230,7 +230,7 @@ fn removing_retries_the_timer_or_compensation_changes_the_verdict() {
     assert_eq!(worst(&kept.variant, rings), Verdict::HalfDone);
 }
 
-/// A model of every run with at most one crash and one overlap. Each mark is an invariant violation.
+/// A model of every run with at most one crash and one overlap. Each bit of a transition's marks is a violated invariant.
 struct Invariants(Workflow);
 
 const ACTIONS: [Action; 9] = [
@@ -339,7 +339,7 @@ fn prospects_mark_the_verdict_that_the_run_reaches() {
 #[test]
 fn a_nondeterministic_workflow_resumes_once_the_code_is_fixed() {
     let mut session = Session::new(Workflow { variant: named("workflow-that-reads-the-clock") });
-    // The funds are reserved while the office is open. The worker crashes, and the next one replays after closing time.
+    // The funds are reserved before closing time. The worker crashes, and the next one replays after closing time.
     session.open("1.workflow.p~s6~x~l~p~s3...workflow-that-reads-the-clock").unwrap();
     assert_eq!(session.lab().verdict(session.state()), Verdict::Stuck);
     assert_eq!(session.act(&Action::Poll).unwrap().answer, Answer::Refused(Refusal::Unfit));

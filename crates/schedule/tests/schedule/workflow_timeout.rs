@@ -1,4 +1,4 @@
-//! A payout that times out: the outcome of each recovery in each design, and the links to those runs.
+//! Tests of a payout that times out: the outcome of each recovery in each design, and the links to those runs.
 
 use machine::{LinkFault, Linked as _};
 use schedule::workflow::timeout::{

@@ -10,10 +10,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use syntax::ast::{Expr, ExprKind, Module, StmtKind};
 
-/// The most files that are searched for the constants of a class. More make its name ambiguous.
+/// The most classes of one name that are searched for a constant. If there are more, the name is treated as ambiguous.
 pub(super) const MAX_CLASSES: usize = 32;
 
-/// The program of each file, in the same order. A file without a tree could not be parsed, so its names are unknown.
+/// Evaluates the files and returns their programs in the same order. A `None` tree is a parse failure, whose names are unknown.
 pub(super) fn evaluate(
     files: &[(&SourceFile, Option<Rc<Module>>)],
     modules: &Modules,
@@ -75,13 +75,13 @@ pub(super) fn is_loader(name: &str, language: Language) -> bool {
     language == Language::JavaScript && matches!(name, "require" | "import")
 }
 
-/// The name of a Python module's submodule.
+/// Joins a Python package name and a submodule name into a dotted module name.
 pub(super) fn submodule(package: &str, name: &str) -> String {
     let dot = if package.ends_with('.') || package.is_empty() || name.is_empty() { "" } else { "." };
     [package, dot, name].concat()
 }
 
-/// For each file, the files whose values it may use.
+/// For each file, the indexes of the files whose values it may use.
 fn dependencies(
     units: &[Unit],
     imports: &[Vec<Import>],
@@ -105,7 +105,8 @@ fn dependencies(
     units.iter().zip(imports).map(of_file).collect()
 }
 
-/// Ruby and JVM code refers to a class by its name alone.
+/// For each Ruby or JVM file, the indexes of the files that define a class that it names. These languages need no import for
+/// that.
 fn class_dependencies(units: &[Unit], imports: &[Vec<Import>]) -> Vec<Vec<usize>> {
     let mut files: BTreeMap<&str, BTreeSet<usize>> = BTreeMap::new();
     for (index, unit) in units.iter().enumerate() {
@@ -130,7 +131,7 @@ fn class_dependencies(units: &[Unit], imports: &[Vec<Import>]) -> Vec<Vec<usize>
     units.iter().zip(imports).map(of_file).collect()
 }
 
-/// Orders the files after their dependencies. In a cycle, one file comes before a dependency, whose values it does not know.
+/// Orders the file indexes so that dependencies come first. In a cycle, one file precedes a dependency and cannot see its values.
 fn postorder(dependencies: &[Vec<usize>]) -> Vec<usize> {
     let (mut order, mut seen) = (Vec::new(), vec![false; dependencies.len()]);
     let mut pending: Vec<_> = (0..dependencies.len()).rev().map(|it| (it, false)).collect();
@@ -145,7 +146,8 @@ fn postorder(dependencies: &[Vec<usize>]) -> Vec<usize> {
     order
 }
 
-/// Readers take the last assignment of an attribute. If both the module and a function assign it, that may not be the last to run.
+/// Makes an attribute's assigned value unknown if the top level and a function assign different values and either may run last.
+/// Readers would otherwise take the last assignment in source order.
 fn doubt_overrides(statements: &mut [Statement]) {
     let attribute = |it: &Statement| match &it.given {
         Given::Value(node) if it.name.contains('.') => {

@@ -6,13 +6,13 @@ use super::value::{Entry, ObjectId, Val, unknown};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// How many levels of two maps are joined entry by entry.
+/// How many nesting levels of two maps are joined entry by entry. Deeper maps that differ become unknown.
 const MAX_JOIN_DEPTH: u32 = 8;
 
-/// What a branch wrote to objects that are older than it.
+/// What a branch wrote to objects that existed before the branch, by object and key.
 pub(super) type Changes = BTreeMap<(ObjectId, Rc<str>), Entry>;
 
-/// An open branch.
+/// A branch that is being evaluated: when it started, and the length of the heap's journal at that time.
 #[derive(Clone, Copy)]
 pub(super) struct Branch {
     start: Tick,
@@ -25,7 +25,8 @@ impl Heap<'_> {
         Branch { start: self.tick(), journal: self.journal.len() }
     }
 
-    /// Undoes a branch. If it `may_stop` halfway, every value that it wrote may be the last.
+    /// Undoes a branch's writes to older objects and returns them. With `may_stop`, the branch can end partway, so all values
+    /// that it wrote to an entry are joined.
     pub(super) fn close_branch(&mut self, branch: Branch, may_stop: bool) -> Changes {
         self.open_branches -= 1;
         let mut changes = Changes::new();
@@ -48,11 +49,12 @@ impl Heap<'_> {
         changes
     }
 
-    /// Applies one of two branches. `must_be_bound`: reading a variable that only the other branch assigns is an error.
+    /// Writes the join of two alternative branches' changes. With `must_be_bound`, reading an unassigned variable is an error in
+    /// the evaluated code, so a new variable that only one branch assigns takes that branch's value.
     pub(super) fn merge(&mut self, first: &Changes, second: &Changes, must_be_bound: bool) {
         let mut changes: Vec<_> =
             second.iter().chain(first.iter().filter(|it| !second.contains_key(it.0))).collect();
-        // Joining two maps reads their entries, so those come first. An unresolved spread may override any entry.
+        // Joining two maps reads their entries, so write those first. Spreads are rewritten last, as they may override any entry.
         let is_map = |entry: &Entry| self.as_map(&entry.item.value).is_some();
         changes.sort_by_key(|(_, entry)| (is_map(entry), &*entry.key == SPREAD, entry.at));
         changes.extend(changes.clone().into_iter().filter(|it| &*it.1.key == SPREAD));
@@ -71,7 +73,7 @@ impl Heap<'_> {
         }
     }
 
-    /// What is known about a value that is one of two.
+    /// Returns what is known about a value that is either `first` or `second`. `name` labels a result that becomes unknown.
     pub(super) fn join(&mut self, name: &str, first: &Val, second: &Val) -> Val {
         self.join_nested(name, first, second, 0)
     }

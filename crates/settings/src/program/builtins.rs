@@ -11,7 +11,7 @@ use crate::tree::Node;
 
 pub(super) const PYTHON_BUILTINS: [&str; 7] = ["dict", "int", "float", "str", "bool", "min", "max"];
 
-/// Seconds by the name of a unit, as Python's `timedelta` and Rails spell it.
+/// Each time unit's singular name, as in Python's `timedelta` and in Rails, and its length in seconds.
 const UNITS: [(&str, i64); 5] =
     [("second", 1), ("minute", 60), ("hour", 3600), ("day", 86_400), ("week", 604_800)];
 
@@ -72,13 +72,13 @@ fn duration<'a>(listed: &[i64], mut named: impl Iterator<Item = (&'a str, Option
     named.try_fold(days, |sum, (unit, number)| sum.checked_add(number?.checked_mul(seconds(unit)?)?))
 }
 
-/// The milliseconds of a statement that calls Python's `timedelta`.
+/// The duration in milliseconds of a Python `timedelta` call with these positional and keyword arguments; `None` if unknown.
 pub(crate) fn timedelta(listed: &[Node], named: &Node) -> Option<i64> {
     let listed: Option<Vec<_>> = listed.iter().map(Node::thousandths).collect();
     duration(&listed?, named.members().iter().map(|it| (&*it.name, it.node.thousandths())))
 }
 
-/// The result of a numeric function of known arguments.
+/// The result of a numeric function, in thousandths; `None` if the function is unsupported or an argument is unknown.
 fn numeric(method: &str, arguments: &Arguments) -> Option<i64> {
     let numbers: Option<Vec<_>> = arguments.listed.iter().map(|it| it.value.number()).collect();
     match (method, &numbers?[..]) {
@@ -99,7 +99,7 @@ fn numeric(method: &str, arguments: &Arguments) -> Option<i64> {
 }
 
 impl Evaluator<'_> {
-    /// A function that no input defines.
+    /// Evaluates a call of a library function that no input file defines. Returns `None` if its result is not modeled.
     pub(super) fn builtin(&mut self, call: &Call) -> Option<Val> {
         let (Arguments { listed, named, .. }, method) = (&call.arguments, call.method());
         let callee = call.callee.as_unknown()?;
@@ -161,7 +161,8 @@ impl Evaluator<'_> {
         Some(result.unwrap_or_else(|| derived(&operands, &call.name, is_conversion)))
     }
 
-    /// `os.getenv`, `ENV.fetch`, django-environ's `env` and python-decouple's `config` count as their fallback.
+    /// Evaluates a read of an environment variable: `os.getenv`, `ENV.fetch`, django-environ's `env` or python-decouple's
+    /// `config`. Returns the call's fallback value, an unknown value if it has no fallback, or `None` for any other call.
     pub(super) fn environment_variable(&mut self, call: &Call) -> Option<Val> {
         let (Arguments { listed, named, .. }, method) = (&call.arguments, call.method());
         let is_helper =
@@ -182,7 +183,7 @@ impl Evaluator<'_> {
         Some(self.invoke(default, None, &Arguments::default(), &call.name).unwrap_or_else(|| default.clone()))
     }
 
-    /// Adds the entries of all arguments but the first `skipped` to a map, or to a new one.
+    /// Adds the entries of all arguments but the first `skipped` to `target`, or to a new map if it is `None`. Returns that map.
     fn merged(&mut self, target: Option<ObjectId>, call: &Call, skipped: usize) -> Val {
         let listed = call.arguments.listed.iter().skip(skipped);
         let mut entries: Vec<_> = listed.flat_map(|it| self.heap.spread(it)).collect();
@@ -204,7 +205,7 @@ impl Evaluator<'_> {
         Some(self.heap.map(entries, call.whole))
     }
 
-    /// A method of a scalar, a map or a list.
+    /// Evaluates a method call on a scalar, a map or a list. Returns `None` if its result is not modeled.
     pub(super) fn method(&mut self, call: &Call) -> Option<Val> {
         let (receiver, method) = (call.receiver.as_ref()?, call.name.rsplit('.').next()?);
         let (is_ruby, first) =
@@ -280,7 +281,7 @@ impl Evaluator<'_> {
         let default = listed.get(1).filter(|_| is_absent);
         let value =
             default.map_or_else(|| self.index(&Val::Object(map), &key, &call.name), |it| it.value.clone());
-        // A removed entry is stored as null, so it is not known whether the default applies.
+        // Null may be a stored value or a removed entry, so it is unknown whether the default applies.
         if listed.len() > 1 && !is_absent && matches!(value, Val::Null) {
             if method == "setdefault" {
                 self.heap.set(map, &key, unknown(&key).at(call.span));

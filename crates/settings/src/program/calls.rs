@@ -13,7 +13,7 @@ use syntax::ast::{self, Expr, ExprKind};
 pub(super) struct Arguments {
     pub(super) listed: Vec<Item>,
     pub(super) named: Vec<Entry>,
-    /// Whether the positions are unknown, because of a spread.
+    /// Whether the positions of the arguments are unknown, because one is a spread of unknown length.
     pub(super) is_open: bool,
 }
 
@@ -30,14 +30,14 @@ pub(super) struct Call {
 }
 
 impl Call {
-    /// The last part of the name, without an import's alias.
+    /// The last part of the callee's name, with an import alias resolved to the original name.
     pub(super) fn method(&self) -> &str {
         let origin = self.callee.as_unknown().and_then(|it| it.reference.origin.as_ref());
         let name = origin.map(|it| &*it.name).filter(|it| !it.is_empty() && !it.ends_with(')'));
         name.unwrap_or(&self.name).rsplit('.').next().unwrap_or_default()
     }
 
-    /// Whether it is one of the framework's calls, which change no options that they are given.
+    /// Whether this looks like a Celery or BullMQ call, which is assumed not to modify the options passed to it.
     fn keeps_options(&self, language: Language) -> bool {
         let origin = self.callee.as_unknown().and_then(|it| it.reference.origin.as_ref());
         let method = self.method();
@@ -49,7 +49,7 @@ impl Call {
             CELERY_METHODS.contains(&method)
         };
         origin.is_some_and(|it| is_framework(&it.module))
-            // Another module's function is not a method, but an object that it returns may be a queue or Flask's config.
+            // Match by name unless the callee is imported directly: an imported call may still return a queue or Flask's config.
             || (is_method && origin.is_none_or(|it| it.name.contains('(')))
             || ["Queue", "Worker", "Celery"].iter().any(is_class)
     }
@@ -73,7 +73,7 @@ pub(crate) fn is_framework(module: &str) -> bool {
     module.split(['.', '/']).next() == Some("celery") || module.contains("bullmq")
 }
 
-/// Whether a function of the standard library, or a logger, only reads its arguments.
+/// Whether `name` is a standard library function or logger method that is known not to modify its arguments.
 pub(crate) fn is_read_only(name: &str) -> bool {
     let owner = name.rsplit('.').nth(1).unwrap_or_default();
     matches!(owner, "console" | "JSON" | "json" | "logger" | "logging" | "log")
@@ -81,7 +81,7 @@ pub(crate) fn is_read_only(name: &str) -> bool {
 }
 
 impl<'a> Evaluator<'a> {
-    /// An expression that is not a call is called without arguments.
+    /// Evaluates a call and returns its result. Any other expression, such as a bare decorator, is called without arguments.
     pub(super) fn call(&mut self, expression: &'a Expr, role: Role) -> Val {
         let (callee, entries) = match &expression.kind {
             ExprKind::Call { callee, arguments } => (&**callee, &arguments[..]),
@@ -142,7 +142,7 @@ impl<'a> Evaluator<'a> {
         result
     }
 
-    /// Ruby calls a method without parentheses.
+    /// Evaluates a Ruby name or member. If it is a method, it is called, because Ruby needs no parentheses for a call.
     pub(super) fn ruby_call(&mut self, expression: &Expr, receiver: Option<Val>, value: Val) -> Val {
         let is_method = matches!(self.heap.kind(&value), Some(Kind::Function { function, .. }) if !function.name.is_empty());
         let call = self.describe_call(expression, receiver, value, Arguments::default());
@@ -251,7 +251,7 @@ impl<'a> Evaluator<'a> {
         }
     }
 
-    /// A callback, as in `forEach`, may change the elements of the receiver.
+    /// If the call passes a callback, as `forEach` does, marks the maps in the receiver as possibly changed.
     fn expose_to_callback(&mut self, call: &Call) {
         let is_function = |it: &Item| matches!(self.heap.kind(&it.value), Some(Kind::Function { .. }));
         if let Some(receiver) =

@@ -9,21 +9,21 @@ use std::rc::Rc;
 #[derive(Debug)]
 pub(crate) struct Definition {
     pub(crate) kind: DefinitionKind,
-    /// A function without a name has that of the variable or key that it is assigned to, or else none.
+    /// The declared name. An anonymous function takes the name of the variable or key that it is assigned to, or an empty one.
     pub(crate) name: String,
-    /// The whole definition. It also identifies it.
+    /// The span of the whole definition, which also serves as its identifier.
     pub(crate) whole: Span,
-    /// The definition that directly encloses it.
+    /// The definition that directly encloses this one.
     pub(crate) parent: Option<Rc<Definition>>,
-    /// The names of a function's parameters. That of a destructured one is empty.
+    /// The names of a function's parameters. A destructured parameter has an empty name.
     pub(crate) parameters: Vec<String>,
-    /// What a class extends. Each node is unknown, and named as it is written: `celery.Task`, `Jobs.Base`.
+    /// A class's base classes. Each node is a `Value::Unknown` that holds the name as written: `celery.Task`, `Jobs.Base`.
     pub(crate) bases: Vec<(Node, Reference)>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum DefinitionKind {
-    /// Also an enum or a Ruby module.
+    /// A class, an enum or a Ruby module.
     Class,
     /// A function or method that is declared with a name.
     Function,

@@ -12,14 +12,14 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 use syntax::ast::{self, Function, Stmt, StmtKind};
 
-/// A file's fuel, which limits copying and calls, is this much per byte plus [`BASE_FUEL`].
+/// A file's fuel (its budget for copying values and following calls) is this much per source byte, plus [`BASE_FUEL`].
 const FUEL_PER_BYTE: usize = 8;
 const BASE_FUEL: usize = 1 << 15;
 
-/// A parsed file.
+/// A source file and its syntax tree.
 pub(super) struct Unit<'a> {
     pub(super) file: &'a SourceFile,
-    /// `None` if it could not be parsed.
+    /// The top-level statements; `None` if the file could not be parsed.
     pub(super) body: Option<&'a [Stmt]>,
 }
 
@@ -32,7 +32,7 @@ impl Unit<'_> {
 /// What a file's top level has defined.
 pub(super) struct Namespace {
     pub(super) scope: ObjectId,
-    /// JavaScript's `module`.
+    /// JavaScript's `module` object, which holds `exports`.
     pub(super) module: ObjectId,
     /// What was assigned to the attributes of unknown objects.
     pub(super) attributes: ObjectId,
@@ -73,25 +73,25 @@ pub(super) struct Evaluator<'a> {
     pub(super) namespaces: Vec<Namespace>,
     pub(super) outputs: Vec<Program>,
     pub(super) deferred: VecDeque<Deferred<'a>>,
-    /// The functions that are being evaluated for a call. Their statements are recorded elsewhere.
+    /// The stack of functions that are being evaluated for a call. Their statements are recorded later, from `deferred`.
     pub(super) active: Vec<Span>,
-    /// The calls that those functions made, by the span of their name.
+    /// The calls that the `active` functions made to unknown callees, by the span of the callee's name.
     pub(super) inner_calls: BTreeMap<Span, Call>,
     /// Each parameter's [`Reference::passed`](super::Reference::passed), by the span of its name.
     pub(super) passed: BTreeMap<Span, Option<Span>>,
-    /// The statements of the current region that received an object.
+    /// The statements of the current top level or function body that hold a map or list, which later code may change.
     pub(super) shared: Vec<Shared>,
-    /// How many times the framework was given something that it may keep.
+    /// How often options were passed to Celery or BullMQ, or a map was stored in an unknown object. The recipient may keep them.
     pub(super) handovers: usize,
-    /// The values of the parts of the innermost expression that is not evaluated as a whole.
+    /// The values of the subexpressions of the innermost unsupported expression (`ExprKind::Other`); `None` outside of one.
     pub(super) mentioned: Option<Vec<Val>>,
-    /// The nesting of the syntax that is being evaluated.
+    /// The current nesting depth of expressions, blocks and calls.
     pub(super) depth: u32,
-    /// Each Ruby and JVM class by its simple name, with its file and qualified name.
+    /// The Ruby and JVM classes by simple name. Each has its file's index, its qualified name and its heap object.
     pub(super) classes: BTreeMap<&'a str, Vec<(usize, String, ObjectId)>>,
-    /// The functions that each function, or any top level, calls unconditionally.
+    /// The functions that each function calls unconditionally. The key `None` stands for all top levels.
     pub(super) callees: BTreeMap<Option<Span>, BTreeSet<Span>>,
-    /// The functions that certainly run. The first pass does not know them, and records no statements.
+    /// The functions that certainly run; `None` in the first pass, which finds them and records no statements.
     pub(super) called: Option<BTreeSet<Span>>,
 }
 
@@ -167,7 +167,7 @@ impl<'a> Evaluator<'a> {
     fn top_level(&mut self) {
         let file = self.frame.file;
         let Some(body) = self.units[file].body else { return };
-        // These objects have no place in the source, so each gets an empty span of its own.
+        // These objects have no source location, but spans identify objects, so each gets a distinct empty span.
         let [scope, module, attributes, exports] = [0, 1, 2, 3].map(|it| Span::new(self.file().id, it, it));
         let scope = self.heap.create(Kind::Scope(ScopeKind::Module), None, scope);
         let attributes = self.heap.create(Kind::Map, None, attributes);

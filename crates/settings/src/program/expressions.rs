@@ -53,7 +53,7 @@ impl<'a> Evaluator<'a> {
         self.evaluate(expression).at(self.span(expression.span))
     }
 
-    /// Evaluates an expression, which takes this name if it is an anonymous function or class.
+    /// Evaluates an expression. If it is an anonymous function or class, it is named `name`.
     pub(super) fn evaluate_named(&mut self, expression: &'a Expr, name: &str) -> Val {
         match &expression.kind {
             ExprKind::Function(function) => self.lambda(function, name, expression.span),
@@ -88,7 +88,7 @@ impl<'a> Evaluator<'a> {
         }
     }
 
-    /// In Ruby, a statement that is only a name calls a method.
+    /// Evaluates an expression used as a statement or return value. In Ruby, a bare method name is recorded as a call.
     pub(super) fn evaluate_statement_value(&mut self, expression: &'a Expr) -> Val {
         let is_method = match &expression.kind {
             _ if self.language != Language::Ruby => false,
@@ -108,7 +108,7 @@ impl<'a> Evaluator<'a> {
         source.chars().take(40).take_while(|it| *it != '\n').collect()
     }
 
-    /// Evaluates a name or a member, and returns the object too.
+    /// Evaluates an expression. Returns the object that it is a member of, if any, and the expression's value.
     pub(super) fn member_of(&mut self, expression: &'a Expr) -> (Option<Val>, Val) {
         match &expression.kind {
             ExprKind::Name(name) => (None, self.variable(name)),
@@ -137,7 +137,7 @@ impl<'a> Evaluator<'a> {
         if self.language == Language::Ruby { self.ruby_call(expression, object, value) } else { value }
     }
 
-    /// The object, and its element.
+    /// Evaluates `object[index]`. Returns the object and the element.
     fn subscript(&mut self, object: &'a Expr, index: &'a Expr) -> (Val, Val) {
         let (value, key) = (self.evaluate(object), self.evaluate(index));
         let written = path_of(object).unwrap_or_else(|| self.excerpt(object.span));
@@ -174,7 +174,7 @@ impl<'a> Evaluator<'a> {
         Val::Text(text.into())
     }
 
-    /// Appends an item, or those of a spread list. Returns whether their number is known.
+    /// Appends an expression's value, or the items of a spread list. Returns `false` if the number of items is unknown.
     pub(super) fn push_item(&mut self, items: &mut Vec<Item>, expression: &'a Expr) -> bool {
         let ExprKind::Spread(inner) = &expression.kind else {
             items.push(self.item(expression));
@@ -260,7 +260,7 @@ impl<'a> Evaluator<'a> {
         let is_collection = matches!(self.heap.kind(a), Some(Kind::Map | Kind::List(..)));
         let is_true = truth(a, self.language).or(size.map(|it| it > 0 || !is_collection));
         match (sign, is_true) {
-            // An environment variable counts as its fallback.
+            // An environment variable is assumed to be unset, so its fallback applies.
             ("||" | "or" | "??" | "?:", _) if a.is_env() || matches!(a, Val::Null) => {
                 self.assume_fallback(a, right.span);
                 b.clone()

@@ -5,11 +5,11 @@ use crate::source::{Sources, Span};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// The most expressions that are searched for one value, and the most bytes of each.
+/// The most expressions that are searched for one value. Names are followed only in expressions of up to `MAX_LENGTH` bytes.
 const MAX_EXPRESSIONS: usize = 64;
 const MAX_LENGTH: usize = 2048;
 
-/// The environment variables in an expression, and in the definitions of the names that it uses.
+/// The environment variables whose fallback is assumed in an expression, or in the definitions of the names that it uses.
 ///
 /// Names are matched by their text, in the expression's file and in those that it imports.
 pub(crate) fn fallbacks(span: Span, language: Language, sources: &Sources) -> BTreeSet<Rc<str>> {
@@ -34,7 +34,7 @@ pub(crate) fn fallbacks(span: Span, language: Language, sources: &Sources) -> BT
     variables
 }
 
-/// The expressions that give each variable, attribute, key and function its value.
+/// Maps the name of each variable, attribute, key and function to the spans of the code that gives it its value.
 fn named(program: &Program) -> BTreeMap<String, Vec<Span>> {
     let mut named: BTreeMap<String, Vec<Span>> = BTreeMap::new();
     for statement in &program.statements {

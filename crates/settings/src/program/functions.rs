@@ -13,10 +13,10 @@ use crate::tree::{Node, Value};
 use std::rc::Rc;
 use syntax::ast::{self, Class, Declaration, Expr, ExprKind, Function, Stmt, StmtKind};
 
-/// The deepest nesting at which a called function is still evaluated. Its own nesting adds to the stack.
+/// The deepest nesting at which a call is still followed. It bounds stack use, to which the callee's own nesting adds.
 const MAX_CALL_DEPTH: u32 = 48;
 
-/// The fuel for each object that a call leaves in the heap.
+/// The fuel (evaluation budget) that is charged for each object that a call creates in the heap.
 const OBJECT_COST: usize = 32;
 
 /// Python decorators that do not change what a function returns.
@@ -82,7 +82,7 @@ impl<'a> Evaluator<'a> {
             .is_some_and(|it| it.name == name || matches!(name, "constructor" | "__init__" | "initialize"));
         let (file, scope, defined) = (self.frame.file, self.frame.scope, self.heap.tick());
         let deferred = Deferred { function, file, scope, definition, defined, is_constructor };
-        // The other methods read what a constructor assigns.
+        // Evaluate constructors first, because the other methods read what they assign.
         if is_constructor { self.deferred.push_front(deferred) } else { self.deferred.push_back(deferred) }
     }
 
@@ -124,7 +124,8 @@ impl<'a> Evaluator<'a> {
         Val::Object(id)
     }
 
-    /// Evaluates a function's body in a new scope. Without arguments, its parameters are unknown.
+    /// Evaluates a function's body in a new scope. `arguments` holds a call's arguments and receiver. If it is `None`, or the
+    /// arguments' positions are unknown, the parameters are unknown.
     pub(super) fn function_body(
         &mut self,
         function: &'a Function,
@@ -166,7 +167,7 @@ impl<'a> Evaluator<'a> {
             }
         }
         match function.body.split_last() {
-            // A Ruby block returns its last expression.
+            // A Ruby method or block returns its last expression.
             Some((Stmt { kind: StmtKind::Expr(last), .. }, rest)) if self.language == Language::Ruby => {
                 self.block(rest);
                 let value = self.evaluate_statement_value(last);
@@ -210,7 +211,7 @@ impl<'a> Evaluator<'a> {
             };
             let creator = self.reference(&item.value).created_by;
             self.passed.entry(span).and_modify(|it| *it = it.filter(|_| *it == creator)).or_insert(creator);
-            // An imported name or an environment variable says more than the parameter's name.
+            // Keep the name of an import or environment variable, which is more informative than the parameter's.
             let is_named =
                 item.value.as_unknown().is_some_and(|it| it.is_env || it.reference.origin.is_some());
             let value = if is_named { item.value } else { item.value.renamed(&name) };
@@ -225,7 +226,8 @@ impl<'a> Evaluator<'a> {
         before.trim_end_matches([' ', '(', '\n']).ends_with("**")
     }
 
-    /// The result of calling a function among the inputs, unless that is too deep, too costly or recursive.
+    /// Evaluates a call of a function that an input file defines. Returns `None` if `callee` is no such function, if a Python
+    /// decorator may change its result, or if the call is too deep, too costly or recursive.
     pub(super) fn invoke(
         &mut self,
         callee: &Val,
@@ -271,7 +273,8 @@ impl<'a> Evaluator<'a> {
         Some(result)
     }
 
-    /// The map that a callback returns whatever its arguments are. Entries that differ between its returns are unknown.
+    /// The map that a callback returns for any arguments, or an unknown value. Entries that differ between its returns are
+    /// unknown.
     pub(super) fn returned_map(&mut self, callback: &Val, name: &str) -> Val {
         let arguments = Arguments { is_open: true, ..Arguments::default() };
         let result =
@@ -279,7 +282,8 @@ impl<'a> Evaluator<'a> {
         result.unwrap_or_else(|| callback.forgotten(name))
     }
 
-    /// An instance, whose attributes are its class's defaults unless arguments may override them.
+    /// Creates an instance whose attributes are its class's defaults, or an unknown value if arguments may override them. Returns
+    /// `None` if `class` is not a known class.
     pub(super) fn instantiate(&mut self, class: &Val, arguments: &Arguments, site: Span) -> Option<Val> {
         let Kind::Class { name, definition, .. } = self.heap.kind(class)? else { return None };
         // Pydantic's own options start with an underscore.

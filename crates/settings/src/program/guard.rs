@@ -3,20 +3,21 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// One condition. The number identifies it among all files of a language.
+/// One condition on whether a statement runs. The `usize` is an ID that is unique across all files of a language.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Condition {
-    /// A side of an `if` or of a conditional expression. One of the two sides runs.
+    /// The true or false branch of an `if` or of a conditional expression. Exactly one of the two runs.
     Side(usize, bool),
-    /// The right side of `and`, or a function that may not be called.
+    /// Code that may be skipped: the right side of a short-circuit operator, a default value, or a function that may not be
+    /// called.
     Maybe(usize),
-    /// What follows a `return` that may have been taken.
+    /// Code after a `return` that may have been taken.
     NotReturned(usize),
-    /// A loop or a `try`, where one statement can run without the next.
+    /// Code in which one statement can run without the next, such as a loop, a `switch` or a `try`.
     Interrupted,
 }
 
-/// The conditions under which a statement runs, outermost first. Without any, it certainly runs.
+/// The conditions under which a statement runs, outermost first. If there are none, the statement certainly runs.
 #[derive(Clone, PartialEq, Eq, Default, Debug)]
 pub(crate) struct Guard(Rc<[Condition]>);
 
@@ -25,7 +26,7 @@ impl Guard {
         self.0.is_empty()
     }
 
-    /// Whether the statement is in a `try` or a loop.
+    /// Whether the statement is in code that can stop partway, such as a loop or a `try`, or the guard comes from `doubted`.
     pub(crate) fn may_be_interrupted(&self) -> bool {
         self.0.contains(&Condition::Interrupted)
     }
@@ -39,17 +40,17 @@ impl Guard {
         Guard(kept.iter().copied().chain([condition]).collect())
     }
 
-    /// The guard of a statement that takes effect only if another one runs.
+    /// This guard nested in `outer`: the guard of a statement that takes effect only if a statement guarded by `outer` runs.
     pub(crate) fn within(&self, outer: &Guard) -> Guard {
         Guard(outer.0.iter().chain(&*self.0).copied().collect())
     }
 
-    /// The guard of a statement that may have no effect even if it runs.
+    /// This guard plus `Interrupted`, for a statement that may have no effect even if it runs.
     pub(crate) fn doubted(&self) -> Guard {
         self.and(Condition::Interrupted)
     }
 
-    /// The conditions that are left once another statement is known to have run, such as the one that creates an app.
+    /// The conditions that remain if a statement guarded by `known`, such as the one that creates an app, is known to have run.
     pub(crate) fn given(&self, known: &Guard) -> Guard {
         let is_shared = |(a, b): &(&Condition, &Condition)| a == b && **a != Condition::Interrupted;
         let shared = self.0.iter().zip(&*known.0).take_while(is_shared).count();

@@ -1,7 +1,8 @@
-//! Stores variables and objects, and decides when what was written to one is certain.
+//! Stores variables and objects, and decides whether a stored value is still certain when it is read.
 //!
-//! An entry is *volatile* if a function or module writes to an object that it did not create, or if a loop writes what it
-//! reads. The first pass over the sources finds these entries, and the second reads them as unknown.
+//! An entry is *volatile* if its value depends on an unknown order of execution: for example, a function or module writes to an
+//! object that it did not create, or a loop writes what it reads. The first pass over the sources finds these entries. The second
+//! reads them as unknown, unless the current function or loop iteration has just written them.
 
 use super::SPREAD;
 use super::value::{Entry, Item, ObjectId, Val, unknown};
@@ -13,13 +14,14 @@ use syntax::ast::Function;
 /// The most entries that are copied from one object. Variables that refer to each other can grow exponentially.
 pub(super) const MAX_ENTRIES: usize = 512;
 
-/// The key that marks a map of strings that may have changed. It acts like [`SPREAD`], except on a name that is read by its key.
+/// The key that marks a map of strings that may have changed. It acts like [`SPREAD`], except that a string read by its key stays
+/// known if it is neither a URL nor a number.
 pub(super) const EXPOSED: &str = "...?";
 
 /// A counter that orders the events of an evaluation.
 pub(super) type Tick = usize;
 
-/// The keys of volatile entries, by the place that creates their object.
+/// The keys of volatile entries, by the span of the code that creates their object.
 pub(super) type Volatile = BTreeMap<Span, BTreeSet<Rc<str>>>;
 
 pub(super) enum Kind<'a> {
@@ -51,11 +53,11 @@ pub(super) struct Object<'a> {
     pub(super) kind: Kind<'a>,
     /// The enclosing scope of a scope, class or function.
     pub(super) parent: Option<ObjectId>,
-    /// The code that created it.
+    /// The span of the code that created the object.
     pub(super) site: Span,
     pub(super) created: Tick,
     pub(super) modified: Tick,
-    /// Whether a finished call may have given it to the framework. That call's statements do not see later changes.
+    /// Whether a finished call may have passed this map to Celery or BullMQ. That call's statements do not see later changes.
     pub(super) is_handed_over: bool,
     /// If this map may be any of several maps, the container that reaches them all.
     pub(super) originals: Option<ObjectId>,
@@ -67,7 +69,7 @@ pub(super) struct Cell {
     pub(super) item: Item,
     pub(super) at: usize,
     pub(super) written: Tick,
-    /// When it last replaced what a reader could have seen.
+    /// When the entry was last overwritten; 0 if it holds its initial value.
     changed: Tick,
     read: Tick,
 }
@@ -75,12 +77,12 @@ pub(super) struct Cell {
 /// The module or function that is being evaluated.
 pub(super) struct Region {
     pub(super) start: Tick,
-    /// When the function was defined. It may be called at any later time.
+    /// When the function was defined (`Tick::MAX` for a module). It may be called at any later time.
     pub(super) defined: Tick,
     /// The start of each open loop, `try` or `switch`.
     pub(super) loops: Vec<Tick>,
     pub(super) is_constructor: bool,
-    /// A call may already have returned, so a write to an object older than this may not happen.
+    /// When the current call last passed a `return`, or 0. After that, a write to an older object may not happen.
     pub(super) returned: Tick,
 }
 
@@ -93,9 +95,9 @@ impl Region {
 pub(super) struct Heap<'a> {
     pub(super) objects: Vec<Object<'a>>,
     pub(super) region: Region,
-    /// How much copying and calling the current file may still cause. It keeps the time linear in the input.
+    /// The current file's remaining budget for copying values and following calls. It keeps the time linear in the input size.
     pub(super) fuel: usize,
-    /// The previous content of each entry that was written in an open branch.
+    /// The undo log of open branches: each written entry's object, key and previous content (`None` if it was absent).
     pub(super) journal: Vec<(ObjectId, Rc<str>, Option<Cell>)>,
     pub(super) open_branches: usize,
     /// The volatile entries that this pass has found.
@@ -179,7 +181,7 @@ impl<'a> Heap<'a> {
         self.objects[id].cells.contains_key(key) || self.is_volatile(id, key)
     }
 
-    /// An object's own entry.
+    /// Reads an object's own entry; `None` if it is absent. The value is unknown if other code may have changed it.
     pub(super) fn read(&mut self, id: ObjectId, key: &str) -> Option<Cell> {
         let (now, is_volatile) = (self.tick(), self.is_volatile(id, key));
         let (object, region) = (&mut self.objects[id], &self.region);
@@ -200,7 +202,7 @@ impl<'a> Heap<'a> {
         Some(cell)
     }
 
-    /// A map's entry, or else the unknown value that may override it.
+    /// Reads a map's entry; `Ok(None)` if it is absent. `Err` holds the unresolved spread or unknown change that may override it.
     pub(super) fn get(&mut self, id: ObjectId, key: &str) -> Result<Option<Item>, Item> {
         let cell = self.read(id, key);
         let value = cell.as_ref().map(|it| &it.item.value);
@@ -227,7 +229,7 @@ impl<'a> Heap<'a> {
         cells.into_iter().map(|(cell, key)| Entry { key: shown(key), at: cell.at, item: cell.item }).collect()
     }
 
-    /// At least the number of an object's entries.
+    /// An upper bound on the number of an object's entries and items.
     pub(super) fn size(&self, id: ObjectId) -> usize {
         let object = &self.objects[id];
         let items = if let Kind::List(items, _) = &object.kind { items.len() } else { 0 };
@@ -250,7 +252,8 @@ impl<'a> Heap<'a> {
         vec![Entry { key: SPREAD.into(), at: item.span.from, item: value.at(item.span) }]
     }
 
-    /// An unknown value that refers to a class, an instance or a function.
+    /// Converts a value to an unknown one. For a class, an instance or a function, the result refers to its definition.
+    /// `fallback` names a value that has no name.
     pub(super) fn describe(&self, value: &Val, fallback: &str) -> Val {
         let Val::Object(id) = value else { return value.forgotten(label(fallback)) };
         let object = &self.objects[*id];
@@ -303,7 +306,7 @@ impl<'a> Heap<'a> {
         self.write(id, Entry { key: key.into(), at: item.span.from, item });
     }
 
-    /// Makes the whole content of a map, list or instance unknown.
+    /// Makes the whole content of a map, list, class or instance unknown. For an unknown value, marks the maps that it may alias.
     pub(super) fn invalidate(&mut self, value: &Val, cause: Item) {
         if let (Val::Object(id), Some(Kind::Map | Kind::List(..) | Kind::Class { .. })) =
             (value, self.kind(value))
@@ -315,7 +318,7 @@ impl<'a> Heap<'a> {
     }
 }
 
-/// The name of an unknown entry.
+/// The name to give an entry's unknown value: its key, or `options` for the `SPREAD` and `EXPOSED` placeholders.
 pub(super) fn label(key: &str) -> &str {
     if key.starts_with(SPREAD) { "options" } else { key }
 }

@@ -86,13 +86,13 @@ impl<'a> Evaluator<'a> {
         self.namespaces[self.frame.file].stars.push(star);
     }
 
-    /// JavaScript's `module.exports`.
+    /// The value of a JavaScript file's `module.exports`; `None` if its top level has not been evaluated.
     fn exports(&mut self, file: usize) -> Option<Val> {
         let namespace = Some(&self.namespaces[file]).filter(|it| it.is_done)?;
         Some(self.heap.read(namespace.module, "exports")?.item.value)
     }
 
-    /// The object that holds a module's attributes.
+    /// The object that holds a module's attributes; `None` if the module has not been evaluated or its exports are not a map.
     pub(super) fn module_scope(&mut self, file: usize) -> Option<ObjectId> {
         if self.language == Language::JavaScript {
             return self.exports(file).and_then(|it| self.heap.as_map(&it));
@@ -105,11 +105,11 @@ impl<'a> Evaluator<'a> {
         Some(self.heap.get(exports, name).ok()??.value)
     }
 
-    /// A name at the top level of a Python module, or an export of a JavaScript module.
+    /// Looks up a top-level name of a Python module, or an export of a JavaScript module, following star imports.
     pub(super) fn global(&mut self, file: usize, name: &str) -> Option<Val> {
         let mut missing = None;
         self.search(file, name, &mut BTreeSet::new(), &mut missing, 0).or_else(|| {
-            // A builtin is not taken for a name of a missing module.
+            // Attribute the name to a star-imported module that could not be read, unless it is a Python builtin.
             let origin =
                 missing.filter(|_| !super::builtins::PYTHON_BUILTINS.contains(&name))?.extended(name);
             Some(referring(name, Reference { origin, ..Reference::default() }))
@@ -125,7 +125,7 @@ impl<'a> Evaluator<'a> {
         depth: u32,
     ) -> Option<Val> {
         let is_python = self.language == Language::Python;
-        // In Python the last binding wins. In JavaScript an own export does.
+        // In Python the last binding wins. In JavaScript the module's own export wins over `export *`.
         let (own, written) = if is_python {
             let scope = self.namespaces[file].scope;
             let written = self.heap.objects[scope].cells.get(name).map_or(0, |it| it.written);
@@ -165,7 +165,7 @@ impl<'a> Evaluator<'a> {
         names.is_some_and(|all| all.iter().all(|it| it.value.text().is_some_and(|it| it != name)))
     }
 
-    /// An attribute of a module, or a constant of a class in another file.
+    /// Looks up `key` as an attribute or submodule of an imported module, or as a constant of a Ruby or JVM class.
     pub(super) fn imported_member(&mut self, object: &Unknown, key: &str) -> Option<Val> {
         let origin = object.reference.origin.as_ref();
         match self.language {
@@ -194,7 +194,8 @@ impl<'a> Evaluator<'a> {
         attribute
     }
 
-    /// The constant of a Ruby or JVM class. `path` is that of the class's file, if it was imported.
+    /// Looks up a constant of a Ruby or JVM class; `None` if the class is unknown or ambiguous. `path` is the class's import
+    /// path, if it was imported.
     pub(super) fn constant(&mut self, class: &str, path: Option<&str>, key: &str) -> Option<Val> {
         let classes = self.classes.get(class.rsplit('.').next()?).filter(|it| it.len() <= MAX_CLASSES)?;
         let namespace = format!("{}.", self.qualified_name());
@@ -220,7 +221,8 @@ impl<'a> Evaluator<'a> {
         names.join(".").replace("::", ".")
     }
 
-    /// The file from which Ruby's autoloader would take `Owner::CONSTANT`.
+    /// The module from which Ruby's autoloader would load `Owner::CONSTANT`; `None` unless this is such a constant of an unbound
+    /// name.
     pub(super) fn autoloaded(&self, owner: &Unknown, key: &str) -> Option<Origin> {
         let owner =
             owner.name.rsplit('.').next().filter(|_| self.language == Language::Ruby && owner.is_unbound)?;

@@ -15,14 +15,14 @@ pub(super) fn is_environment(path: &str) -> bool {
 }
 
 impl Origin {
-    /// Appends `.name` or `()`.
+    /// Appends `.name` or `()` to the path in the module. Returns `None` if the path would be too long.
     pub(super) fn extended(&self, suffix: &str) -> Option<Origin> {
         let name = [&self.name, suffix].concat();
         (name.len() < MAX_NAME).then(|| Origin { name: name.trim_start_matches('.').into(), ..self.clone() })
     }
 }
 
-/// Identifies an attribute of an unknown object.
+/// The key under which an unknown object's attribute is stored in `Namespace::attributes`; `None` if the name is too long.
 fn attribute_key(object: &Unknown, key: &str) -> Option<String> {
     let Reference { created_by, parameter, .. } = object.reference;
     let place = created_by.or(parameter.map(|it| it.0)).map_or(0, |it| it.from);
@@ -30,7 +30,7 @@ fn attribute_key(object: &Unknown, key: &str) -> Option<String> {
 }
 
 impl Evaluator<'_> {
-    /// `object.key`. `written` names the result if it is unknown and the object is not.
+    /// Evaluates `object.key`. `written` is the name for an unknown result of a known object.
     pub(super) fn member(&mut self, object: &Val, key: &str, written: &str) -> Val {
         if self.language != Language::JavaScript && self.heap.as_map(object).is_some() {
             return unknown(written);
@@ -38,7 +38,7 @@ impl Evaluator<'_> {
         self.index(object, key, written)
     }
 
-    /// `object[key]`.
+    /// Evaluates `object[key]`. `written` is the name for an unknown result of a known object.
     pub(super) fn index(&mut self, object: &Val, key: &str, written: &str) -> Val {
         let id = match object {
             Val::Unknown(it) => return self.unknown_member(it, key),
@@ -70,11 +70,11 @@ impl Evaluator<'_> {
         found.unwrap_or_else(|| self.heap.describe(object, written).renamed(written).inside(container))
     }
 
-    /// The attribute of a class or instance, which may be inherited.
+    /// Looks up an own or inherited attribute of a class or instance. Returns `None` if no known class is found to define it.
     pub(super) fn attribute(&mut self, class: ObjectId, key: &str) -> Option<Val> {
         let mut pending = vec![Val::Object(class)];
         for _ in 0..MAX_ANCESTORS {
-            // An unknown base may define it before a later base does.
+            // Stop at an unknown base class, whose definition of the attribute would win over a later base's.
             let Val::Object(id) = pending.pop()? else { return None };
             match self.heap.get(id, key) {
                 Ok(Some(item)) => return Some(item.value),
@@ -91,7 +91,7 @@ impl Evaluator<'_> {
     pub(super) fn unknown_member(&mut self, object: &Unknown, key: &str) -> Val {
         let name = format!("{}.{key}", object.name);
         let attributes = self.namespaces[self.frame.file].attributes;
-        // What an earlier call of this function assigned belongs to the object that it created then.
+        // If this function creates the object, ignore earlier assignments: they were made to the object of an earlier call.
         let scope = self.frame.definition.as_ref().map(|it| it.whole).zip(object.reference.created_by);
         let is_own = scope
             .is_some_and(|(whole, it)| it.file == whole.file && (whole.from..whole.to).contains(&it.from));
@@ -121,7 +121,7 @@ impl Evaluator<'_> {
         .into()
     }
 
-    /// Assigns `object[key]`. Without a key, any entry may have changed.
+    /// Assigns `object[key]`. If the key is unknown (`None`) or the object is a list, the object's whole content becomes unknown.
     pub(super) fn set_member(&mut self, object: &Val, key: Option<&str>, item: Item, target: &Expr) {
         let at = target.span.start;
         if let Val::Unknown(it) = object {

@@ -9,7 +9,8 @@ use std::collections::BTreeSet;
 /// The most parts of `package.module.NAME` that are tried as a module.
 const MAX_SUBMODULES: usize = 8;
 
-/// Which of the `others` these files import a wanted value from. `is_wanted` selects calls, variables and options by name.
+/// Returns the paths in `others` from which `files` may import a needed value. `is_wanted` selects the needed calls, variables
+/// and options by name.
 pub(crate) fn needed_files<'a>(
     files: &[&SourceFile],
     language: Language,
@@ -36,7 +37,7 @@ pub(crate) fn needed_files<'a>(
             program.imports.iter().filter(|it| it.file.is_some()).map(|it| (file.id, it.module.clone())),
         );
     }
-    // A name may come from any star import of the file that it was traced to, and a star import may change any setting.
+    // Also follow star imports: a needed name may come from any of them, and in Python one may override any setting.
     let mut pending: Vec<_> = imports.iter().map(|it| it.0).collect();
     pending.extend(files.iter().map(|it| it.id).filter(|_| language == Language::Python));
     let mut seen = BTreeSet::new();

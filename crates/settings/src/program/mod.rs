@@ -91,7 +91,7 @@ pub(crate) struct Program {
     /// Python's `from module import *`, in the order in which they run.
     pub(crate) stars: Vec<StarImport>,
     pub(crate) error: Option<SyntaxError>,
-    /// The environment variables that count as their fallback, by the position of that fallback.
+    /// The environment variables that are assumed to have their fallback value, by the byte offset of that fallback.
     fallbacks: BTreeMap<usize, Rc<str>>,
     /// The index that [`fallbacks()`] searches.
     named: OnceCell<BTreeMap<String, Vec<Span>>>,
@@ -102,10 +102,10 @@ pub(crate) struct Program {
 pub(crate) struct Import {
     /// The module as it is written: `../defaults`, `..limits`, `a.b`.
     pub(crate) module: String,
-    /// The name in that module, `*`, or `None` for the module itself and for `require`.
+    /// The imported name, `*` for all names, or `None` for the module itself and for `require`.
     pub(crate) name: Option<String>,
     pub(crate) local: Option<String>,
-    /// The input that `module` resolves to.
+    /// The input file that `module` resolves to; `None` if there is none or it is ambiguous.
     pub(crate) file: Option<FileId>,
 }
 
@@ -114,7 +114,7 @@ pub(crate) struct Import {
 pub(crate) struct StarImport {
     /// The module as it is written, such as `.local`.
     pub(crate) module: String,
-    /// The input that `module` resolves to.
+    /// The input file that `module` resolves to; `None` if there is none or it is ambiguous.
     pub(crate) file: Option<FileId>,
     pub(crate) span: Span,
     pub(crate) guard: Guard,
@@ -140,7 +140,7 @@ type Parsed = Result<Rc<Module>, SyntaxError>;
 pub(crate) struct Programs {
     parsed: RefCell<BTreeMap<(FileId, Language), Parsed>>,
     evaluated: RefCell<BTreeMap<(FileId, Language), Rc<Program>>>,
-    /// The files that a reader asked for.
+    /// The files that a reader passed to `parse`. Only their syntax errors are reported.
     requested: RefCell<BTreeSet<(FileId, Language)>>,
     modules: RefCell<BTreeMap<Language, Rc<Index>>>,
 }
@@ -160,13 +160,13 @@ fn index(language: Language, sources: &Sources) -> Rc<Index> {
     }))
 }
 
-/// A file's syntax tree. The result is cached, and the analysis reports a syntax error.
+/// Parses a file and caches the result. Also registers the file, so that the analysis reports its syntax error, if any.
 pub(crate) fn parse(file: &SourceFile, language: Language, sources: &Sources) -> Parsed {
     sources.programs.requested.borrow_mut().insert((file.id, language));
     peek(file, language, sources)
 }
 
-/// [`parse`] for a reader that is still deciding whether the file concerns it. An error is not reported.
+/// Like [`parse`], but the analysis does not report a syntax error. For a reader that is still deciding if the file is relevant.
 pub(crate) fn peek(file: &SourceFile, language: Language, sources: &Sources) -> Parsed {
     let mut parsed = sources.programs.parsed.borrow_mut();
     let result = parsed.entry((file.id, language)).or_insert_with(|| {
@@ -194,7 +194,7 @@ fn parse_text(file: &SourceFile, language: Language) -> Result<Module, syntax::E
     }
 }
 
-/// A file's statements, with imported values resolved. The result is cached, and the analysis reports a syntax error.
+/// Evaluates a file, with imported values resolved, and caches the result. The analysis reports its syntax error, if any.
 pub(crate) fn read(file: &SourceFile, language: Language, sources: &Sources) -> Rc<Program> {
     if let Err(error) = parse(file, language, sources) {
         return Rc::new(Program { error: Some(error), ..Program::default() });
@@ -224,7 +224,8 @@ pub(crate) fn syntax_error(file: &SourceFile, sources: &Sources) -> Option<Synta
     errors?.into_iter().max_by_key(|it| it.at)
 }
 
-/// The input that a module name denotes in a file, as in an import or in Celery's `config_from_object("shop.settings")`.
+/// The input file that `module` names when `importer` uses it in an import or in Celery's `config_from_object("shop.settings")`.
+/// Returns `None` if there is none or it is ambiguous.
 pub(crate) fn resolve<'a>(
     importer: &SourceFile,
     module: &str,

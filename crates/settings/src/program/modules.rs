@@ -1,20 +1,20 @@
-//! Resolves the module that an import names to files, by each language's rules. More than one file means that it is ambiguous.
+//! Resolves an import's module name to files, by each language's rules. An import that matches several files is ambiguous.
 
 use super::Language;
 use crate::source::normalize;
 use std::collections::BTreeMap;
 
-/// Python packages that are never a project's own, although a project often has a `celery.py` of its own.
+/// Python packages that always resolve to the library, even if the project has a file of that name, such as `celery.py`.
 const PYTHON_LIBRARIES: [&str; 8] =
     ["celery", "kombu", "django", "flask", "os", "datetime", "typing", "pydantic"];
 
 /// Prefixes of JavaScript modules that are never a path alias.
 const JAVASCRIPT_LIBRARIES: [&str; 4] = ["@nestjs/", "@taskforcesh/", "@bull-board/", "node:"];
 
-/// The most files of one name that are compared with an import. More make it ambiguous.
+/// The most files of one name that are compared with an import. If there are more, the search by suffix finds none.
 const MAX_NAMESAKES: usize = 64;
 
-/// The files of one language. A result is an index into the names that this was built from.
+/// An index of one language's files. Lookups return positions in the list of file names that it was built from.
 pub(super) struct Modules {
     language: Language,
     by_path: BTreeMap<String, usize>,
@@ -39,7 +39,7 @@ fn joined(root: &str, path: &str) -> String {
     normalize(&if root.is_empty() { path.to_owned() } else { format!("{root}/{path}") })
 }
 
-/// The last parts of a path.
+/// The last `parts` components of a path, or the whole path if it has fewer.
 fn suffix(path: &str, parts: usize) -> &str {
     path.rmatch_indices('/').nth(parts - 1).map_or(path, |(at, _)| &path[at + 1..])
 }
@@ -59,7 +59,7 @@ impl Modules {
         Modules { language, by_path, by_suffix }
     }
 
-    /// The file of a module, unless there is none or several.
+    /// The file that an import of `module` refers to; `None` if no file or several files match.
     pub(super) fn resolve(&self, importer: &str, module: &str) -> Option<usize> {
         if let [only] = self.candidates(importer, module)[..] { Some(only) } else { None }
     }
@@ -103,7 +103,7 @@ impl Modules {
         }
     }
 
-    /// The files at a path below any directory.
+    /// The files whose module path ends with `path`, in any directory.
     fn anywhere(&self, importer: &str, path: &str) -> Vec<usize> {
         let modules = self.by_suffix.get(suffix(path, 2)).filter(|it| it.len() <= MAX_NAMESAKES);
         let is_match =
@@ -124,7 +124,7 @@ impl Modules {
         if is_library(module) || !self.by_suffix.contains_key(suffix(&path, 1)) {
             return Vec::new();
         }
-        // `sys.path` is not known. It usually has a directory above the importer, and never that of a package.
+        // `sys.path` is unknown. Try the importer's ancestor directories that are not packages first.
         let roots = ancestors(importer).filter(|it| !self.by_path.contains_key(&joined(it, "__init__.py")));
         let own = self.by_path.get(importer).copied();
         let above = |roots: &mut dyn Iterator<Item = &str>| -> Vec<_> {

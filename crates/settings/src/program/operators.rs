@@ -6,7 +6,7 @@ use super::value::{Unknown, Val, unknown};
 /// The longest text that is computed, in bytes.
 pub(super) const MAX_TEXT: usize = 1024;
 
-/// A number such as `1.5` or `2e3`, in thousandths.
+/// Parses a number such as `1.5` or `2e3` into thousandths. Returns `None` if it is invalid, inexact or too large.
 pub(super) fn decimal(text: &str) -> Option<i64> {
     let (mantissa, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
     let (whole, fraction) = mantissa.split_once('.').unwrap_or((mantissa, ""));
@@ -17,7 +17,7 @@ pub(super) fn decimal(text: &str) -> Option<i64> {
     if shift < 0 { (digits % scale == 0).then_some(digits / scale) } else { digits.checked_mul(scale) }
 }
 
-/// Whether a scalar counts as true in a condition.
+/// Whether a value counts as true in a condition; `None` if that is not known.
 pub(super) fn truth(value: &Val, language: Language) -> Option<bool> {
     match value {
         Val::Null => Some(false),
@@ -64,7 +64,8 @@ pub(super) fn binary(sign: &str, left: &Val, right: &Val, language: Language) ->
     result.unwrap_or_else(|| derived(&[left, right], sign, matches!(sign, "*" | "/")))
 }
 
-/// A result that is named after its first unknown operand. It keeps that operand's import, which may yet be read.
+/// The unknown result of an operation. It takes the name and import of the first unknown operand, so that the imported file can
+/// still be requested; without such an operand it is named `name`. With `keeps_env`, an environment variable stays marked as one.
 pub(super) fn derived(operands: &[&Val], name: &str, keeps_env: bool) -> Val {
     let Some(first) = operands.iter().find_map(|it| it.as_unknown()) else { return unknown(name) };
     let reference = super::Reference { origin: first.reference.origin.clone(), ..Default::default() };
@@ -96,7 +97,8 @@ fn arithmetic(sign: &str, a: i64, b: i64, language: Language) -> Option<i64> {
         "+" => a + b,
         "-" => a - b,
         "*" => exact(a * b, 1000)?,
-        // The tree does not distinguish 2 from 2.0, and these languages divide them differently.
+        // The syntax tree does not distinguish 2 from 2.0, which these languages divide differently, so accept only whole
+        // quotients.
         "/" if matches!(language, Language::Ruby | Language::Jvm) => exact(a, b)? * 1000,
         "/" => exact(a * 1000, b)?,
         "//" => floor()? * 1000,

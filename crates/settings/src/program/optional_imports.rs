@@ -13,7 +13,7 @@ fn catches_import_error(block: &[Stmt]) -> bool {
     })
 }
 
-/// Whether a block is `with suppress(…):`, which is a `try`.
+/// Whether a block is `with suppress(…):`, which is evaluated like a `try`.
 pub(super) fn suppresses(body: &[Stmt]) -> bool {
     let Some(StmtKind::Expr(Expr { kind: ExprKind::Call { callee, .. }, .. })) =
         body.first().map(|it| &it.kind)
@@ -30,7 +30,7 @@ impl<'a> Evaluator<'a> {
         let is_optional =
             self.language == Language::Python && others.iter().any(|it| catches_import_error(it));
         let rest = if is_optional { self.run_star_imports(body) } else { body };
-        // No `ImportError` is left to handle.
+        // If the body had only imports that succeed, the `ImportError` handler cannot run, so skip it.
         let others = others.iter().filter(|it| !(is_optional && rest.is_empty() && catches_import_error(it)));
         self.repeated(std::iter::once(rest).chain(others.map(Vec::as_slice)));
     }

@@ -9,7 +9,7 @@ pub(crate) fn is_module(file: &SourceFile, path: &str) -> bool {
     path.rsplit('/').all(|it| parts.next() == Some(it))
 }
 
-/// The candidates that share the most leading directories with a file. Its own directory beats a subdirectory.
+/// The candidates that share the most leading directories with `to`. Ties prefer its own directory, and then `to` itself.
 pub(crate) fn nearest<'a, T>(
     to: &SourceFile,
     candidates: impl Iterator<Item = (&'a SourceFile, T)>,

@@ -12,16 +12,16 @@ use crate::tree::{Member, Node, Value};
 use std::rc::Rc;
 use syntax::ast::Expr;
 
-/// The deepest nesting of a node. An object can contain itself.
+/// The deepest nesting of a converted node. A limit is needed because an object can contain itself.
 const MAX_NODE_DEPTH: u32 = 24;
 
 /// The state of converting the values of one statement.
 #[derive(Default)]
 struct Conversion {
     references: Vec<(Span, Option<Rc<str>>, Reference)>,
-    /// How many nodes the value may have for free, because they are written in its own source.
+    /// The remaining node budget that costs no fuel. It starts at the length of the value's own source text, up to a cap.
     literal: usize,
-    /// How many more nodes it may take from variables.
+    /// How many more nodes may be copied from variables once `literal` is used up. These cost fuel.
     borrowed: usize,
     /// The maps and lists that were converted.
     objects: Vec<ObjectId>,
@@ -31,12 +31,12 @@ struct Conversion {
 pub(super) struct Shared {
     index: usize,
     recorded: Tick,
-    /// The assigned value, or all arguments.
+    /// The assigned value, or all arguments of the call.
     items: Vec<Item>,
     objects: Vec<ObjectId>,
 }
 
-/// Makes unknown what differs between a call's argument and its later state. The callee may have kept it or copied it.
+/// Makes the parts of an argument unknown that differ from its `later` state, since the callee may have kept or copied it.
 fn doubt_changes(node: &mut Node, later: Node, name: &str) {
     match (&mut node.value, later.value) {
         (Value::Map(members), Value::Map(later)) => {
@@ -106,7 +106,8 @@ impl Evaluator<'_> {
         });
     }
 
-    /// Notes the objects of the statement that is recorded next.
+    /// Remembers the maps and lists of the statement that is recorded next, so that `record_changes` can detect later changes.
+    /// Applies only to Python and JavaScript.
     fn share(&mut self, objects: Vec<ObjectId>, items: impl FnOnce() -> Vec<Item>) {
         if !objects.is_empty() && matches!(self.language, Language::Python | Language::JavaScript) {
             let index = self.outputs[self.frame.file].statements.len();
@@ -114,7 +115,7 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Updates the statements of the finished region whose objects have changed since.
+    /// Updates the statements of the finished top level or function body whose objects changed after they were recorded.
     pub(super) fn record_changes(&mut self) {
         for Shared { index, recorded, items, objects } in std::mem::take(&mut self.shared) {
             if objects.iter().all(|id| self.heap.objects[*id].modified < recorded) {
@@ -137,7 +138,7 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Records that a value, if it is an environment variable, counts as the fallback at this place.
+    /// If `variable` is an environment variable, records that it is assumed to have the fallback value at this span.
     pub(super) fn assume_fallback(&mut self, variable: &Val, fallback: Span) {
         if let Some(variable) =
             variable.as_unknown().filter(|it| it.is_env && fallback.file == self.file().id)
@@ -147,7 +148,7 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Returns the statement's index.
+    /// Records a call as a statement and returns its index. Returns `None` if statements are not being recorded.
     pub(super) fn record_call(&mut self, call: &Call, role: Role) -> Option<usize> {
         let (statement, objects) = self.is_recording().then(|| self.call_statement(call))?;
         let named = call.arguments.named.iter().map(|it| &it.item);
@@ -158,7 +159,7 @@ impl Evaluator<'_> {
     }
 
     pub(super) fn record_forwarding(&mut self, index: usize, result: &Val) {
-        // What a call does to its own arguments does not change what it was given.
+        // Ignore changes that the call itself made to its arguments: the statement keeps the values that were passed.
         if let Some(shared) = self.shared.last_mut().filter(|it| it.index == index) {
             shared.recorded = self.heap.tick();
         }

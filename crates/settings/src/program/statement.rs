@@ -20,22 +20,23 @@ pub(crate) struct Statement {
     pub(crate) whole: Span,
     pub(crate) given: Given,
     pub(crate) role: Role,
-    /// What is called, or the attribute that is assigned.
+    /// What the callee refers to or, for an assignment, the object whose attribute is assigned.
     pub(crate) target: Reference,
-    /// The innermost class or function around it. A decorator is outside of what it decorates.
+    /// The innermost class or function around the statement. A decorator is outside of what it decorates.
     pub(crate) scope: Option<Rc<Definition>>,
-    /// When it runs. Pass the guards of competing assignments to [`survivors`](super::survivors).
+    /// The conditions under which the statement runs. Pass the guards of competing assignments to
+    /// [`survivors`](super::survivors).
     pub(crate) guard: Guard,
-    /// Whether it is in a branch, a loop or a `try` of its own function or module, or follows a `return`.
+    /// Whether the statement is in a branch, a loop or a `try` of its own function or module, or follows a `return`.
     pub(crate) is_conditional: bool,
-    /// Whether it changes a map that the evaluator follows, so that the map's own statement already has the result.
+    /// Whether the target or receiver is a map that the evaluator tracks, so that the map's own statement already has any change.
     pub(crate) is_applied: bool,
-    /// Whether it is in a function that the top level of no module is seen to call unconditionally.
+    /// Whether the statement is in a function for which no unconditional call from a module's top level was found.
     pub(crate) may_not_run: bool,
     /// If this calls a function among the inputs that returns the result of another call: that call, evaluated with these
     /// arguments. `shop_task(time_limit=9)` forwards to `app.task(time_limit=9)`.
     pub(crate) forwards_to: Option<Box<Statement>>,
-    /// What each unknown node refers to, by its span, with the key that it has in a map.
+    /// For each unknown node: its span, its key if it is in a map, and what it refers to.
     pub(super) references: Vec<(Span, Option<Rc<str>>, Reference)>,
 }
 
@@ -63,16 +64,16 @@ pub(crate) enum Role {
 /// What is known about a value that is not a constant. It follows variables, aliases, imports and re-exports.
 #[derive(Clone, Default, Debug)]
 pub(crate) struct Reference {
-    /// The import that it comes from, unless its definition is among the inputs.
+    /// The import that the value comes from, unless its definition is among the inputs.
     pub(crate) origin: Option<Origin>,
-    /// The `span` of the call that returned it or the object that it is an attribute of, possibly in another file. For
-    /// `queue.add` that is the `Queue` of `new Queue()`; in a chain it is the previous call.
+    /// The `span` of the call that created the value, or the object that the value is an attribute of, possibly in another file.
+    /// For `queue.add` that is the `Queue` of `new Queue()`; in a chain it is the previous call.
     pub(crate) created_by: Option<Span>,
-    /// The `whole` of the function or class that it is or is an instance of, possibly in another file.
+    /// If the value is a function, a class or an instance: the `whole` span of its definition, possibly in another file.
     pub(crate) definition: Option<Span>,
-    /// The `whole` of a function and an index, if it is that parameter.
+    /// If the value is a parameter: the `whole` span of its function, and the parameter's index.
     pub(crate) parameter: Option<(Span, usize)>,
-    /// The `created_by` of that parameter's argument, if it is the same in every call that was followed.
+    /// If the value is a parameter: the `created_by` of its argument, if that is the same in every call that was followed.
     pub(crate) passed: Option<Span>,
 }
 
@@ -94,7 +95,7 @@ impl Statement {
         self.name.rsplit('.').next().unwrap_or_default()
     }
 
-    /// [`method`](Self::method) without an import's alias: `Queue` for `Q`.
+    /// Like [`method`](Self::method), with an import alias resolved: `Queue` for `Q` after `import { Queue as Q }`.
     pub(crate) fn original_method(&self) -> &str {
         let imported = self.target.origin.as_ref().and_then(|it| it.name.rsplit('.').next());
         imported.filter(|it| !it.is_empty() && !it.ends_with(')')).unwrap_or(self.method())
@@ -111,7 +112,7 @@ impl Statement {
         methods.contains(&self.original_method()).then_some((listed, named))
     }
 
-    /// The assigned value, or all arguments.
+    /// The assigned value, or a call's positional arguments followed by the map of its keyword arguments.
     pub(crate) fn nodes(&self) -> impl Iterator<Item = &Node> {
         let (listed, last) = match &self.given {
             Given::Value(node) => (&[][..], node),
@@ -145,7 +146,8 @@ impl Statement {
 /// The name of the placeholder member for a map's unresolved entries: `...rest`, `**rest` or a computed key.
 pub(crate) const SPREAD: &str = "...";
 
-/// An entry of an options object. It is unknown if the object is, or if an unresolved spread can override it.
+/// Looks up an entry of an options object; `None` if it is absent or null. The entry is unknown if the object is unknown, or if
+/// an unresolved spread can override it.
 pub(crate) fn option(options: &Node, name: &str) -> Option<Node> {
     if let Value::Unknown(object) = &options.value {
         return Some(Node { value: Value::Unknown(format!("{object}.{name}")), span: options.span });

@@ -9,7 +9,7 @@ use super::optional_imports::suppresses;
 use super::value::Val;
 use syntax::ast::{Expr, ExprKind, Stmt, StmtKind};
 
-/// Whether a block never runs to its end.
+/// Whether every path through a block is known to end in a `return` or a `throw`.
 pub(super) fn exits(body: &[Stmt]) -> bool {
     body.last().is_some_and(|last| match &last.kind {
         StmtKind::Return(_) | StmtKind::Throw(_) => true,
@@ -166,7 +166,7 @@ impl<'a> Evaluator<'a> {
     }
 
     pub(super) fn merge(&mut self, first: &Changes, second: &Changes) {
-        // A star import may have bound a name that looks unbound.
+        // In Python, reading an unassigned name is an error, unless a star import may have bound it.
         let must_be_bound =
             self.language == Language::Python && self.namespaces[self.frame.file].stars.is_empty();
         self.heap.merge(first, second, must_be_bound);

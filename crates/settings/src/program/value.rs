@@ -16,7 +16,7 @@ pub(super) enum Val {
     Bool(bool),
     /// A number in thousandths.
     Number(i64),
-    /// An unknown part of an interpolated string is `${name}`.
+    /// A string. An unknown part of an interpolated string appears as `${name}`.
     Text(Rc<str>),
     Object(ObjectId),
     Unknown(Rc<Unknown>),
@@ -26,17 +26,17 @@ pub(super) enum Val {
 pub(super) struct Unknown {
     pub(super) name: Rc<str>,
     pub(super) reference: Reference,
-    /// Whether it is an environment variable, which counts as its fallback value.
+    /// Whether the value is an environment variable. If the code gives it a fallback, the fallback is assumed to apply.
     pub(super) is_env: bool,
-    /// Whether it is a name that nothing in its file binds, or an attribute of one.
+    /// Whether the value is a name that nothing in its file binds, or an attribute of such a name.
     pub(super) is_unbound: bool,
-    /// The index of a file, if this is that module.
+    /// If the value is an imported module among the inputs, the index of its file.
     pub(super) module: Option<usize>,
-    /// An object that reaches every map that this may be; see `aliases.rs`.
+    /// An object from which every map that this value may alias is reachable; see `aliases.rs`.
     pub(super) container: Option<ObjectId>,
 }
 
-/// A value and the expression that gave it.
+/// A value and the span of the expression that produced it.
 #[derive(Clone, Debug)]
 pub(super) struct Item {
     pub(super) value: Val,
@@ -47,7 +47,7 @@ pub(super) struct Item {
 #[derive(Clone, Debug)]
 pub(super) struct Entry {
     pub(super) key: Rc<str>,
-    /// Where the key starts.
+    /// The byte offset at which the key starts.
     pub(super) at: usize,
     pub(super) item: Item,
 }
@@ -88,7 +88,7 @@ impl Val {
         if let Val::Text(text) = self { Some(&**text).filter(|it| !it.contains("${")) } else { None }
     }
 
-    /// A number, or a text that holds one.
+    /// The value of a number or of a numeric string, in thousandths.
     pub(super) fn number(&self) -> Option<i64> {
         match self {
             Val::Number(number) => Some(*number),
@@ -96,7 +96,7 @@ impl Val {
         }
     }
 
-    /// The text that a scalar has as a key or inside a string.
+    /// The text of a fully known string or a whole number, for use as a key or inside a string; `None` for other values.
     pub(super) fn key(&self) -> Option<Rc<str>> {
         match self {
             Val::Text(text) if self.text().is_some() => Some(Rc::clone(text)),
@@ -105,7 +105,7 @@ impl Val {
         }
     }
 
-    /// Whether both are certainly the same.
+    /// Whether the two values are certainly the same.
     pub(super) fn is_same(&self, other: &Val) -> bool {
         match (self, other) {
             (Val::Null, Val::Null) => true,
@@ -126,7 +126,8 @@ impl Val {
         }
     }
 
-    /// An unknown value in place of this one. It still refers to the same thing, so that calls on it can be traced.
+    /// Replaces this value with an unknown one named `name`. A value that is already unknown keeps its name, reference and
+    /// container, so that calls on it can still be traced.
     pub(super) fn forgotten(&self, name: &str) -> Val {
         let forget = |it: &Unknown| referring(&it.name, it.reference.clone()).inside(it.container);
         self.as_unknown().map_or_else(|| unknown(name), forget)

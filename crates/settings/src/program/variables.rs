@@ -9,15 +9,15 @@ use syntax::ast::{self, Declaration, Expr, ExprKind};
 /// How a target gets its value.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Binding {
-    /// An assignment, in this statement.
+    /// An assignment, with the span of its statement.
     Assign(ast::Span),
-    /// A declaration in this scope and statement.
+    /// A declaration, with the scope that it declares in and the span of its statement.
     Declare(ObjectId, ast::Span),
     Parameter,
 }
 
 impl<'a> Evaluator<'a> {
-    /// The current scope and those around it, innermost first.
+    /// The current scope and those around it, innermost first. The kind is `None` for a class body.
     fn scopes(&self) -> impl Iterator<Item = (ObjectId, Option<ScopeKind>)> {
         let ids = std::iter::successors(Some(self.frame.scope), |it| self.heap.objects[*it].parent);
         ids.map(|id| (id, if let Kind::Scope(kind) = self.heap.objects[id].kind { Some(kind) } else { None }))
@@ -142,7 +142,8 @@ impl<'a> Evaluator<'a> {
                     self.heap.invalidate(&current, unknown(label).at(item.span));
                 }
                 item.value = self.operate(operator, &current.at(item.span), &item, item.span);
-                // A fix would mistake the operand for the attribute's value.
+                // Make an attribute's result unknown: its span is the right operand, which an autofix would mistake for the
+                // value.
                 if !matches!(target.kind, ExprKind::Name(_)) && !matches!(operator, "||" | "??" | "|") {
                     item.value = item.value.forgotten(&name);
                 }
@@ -230,7 +231,7 @@ impl<'a> Evaluator<'a> {
     }
 }
 
-/// The name that a pattern binds, or a placeholder.
+/// The name that a pattern binds, or the placeholder `options` for a destructuring pattern.
 pub(super) fn pattern_name(target: &Expr) -> String {
     match &target.kind {
         ExprKind::Assign(_, inner, _) | ExprKind::Spread(inner) => pattern_name(inner),

@@ -3,13 +3,13 @@
 use syntax::ast::{Expr, ExprKind};
 pub(crate) use syntax::walk::{Visit, walk};
 
-/// A dotted name: `a.b.c` for `a?.b["c"]`.
+/// An expression's dotted name, such as `a.b.c` for `a?.b["c"]`; `None` if the expression is not just a dotted name.
 pub(crate) fn path_of(expression: &Expr) -> Option<String> {
     let (path, rest) = trailing_path(expression);
     rest.is_none().then_some(path)
 }
 
-/// The dotted name that an expression ends with, and what precedes it.
+/// The dotted name that an expression ends with, and the expression before that name, if any.
 pub(super) fn trailing_path(mut expression: &Expr) -> (String, Option<&Expr>) {
     let mut parts: Vec<&str> = Vec::new();
     let rest = loop {

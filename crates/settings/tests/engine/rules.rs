@@ -6,7 +6,7 @@ use settings::{Analysis, Answers, Baseline, Bounds, Example, Options, Rule, Seve
 const ONE_CAUSE: &str = include_str!("../../../../tests/settings/cases/one-cause/main.tf");
 const HEADROOM: &str = include_str!("../../../../tests/settings/cases/headroom/main.tf");
 
-/// Written by a release that reported both rules.
+/// A baseline from a release that reported `no_letters` and `wrong_letterbox` as separate findings for `ONE_CAUSE`.
 const OLD_BASELINE: &str = include_str!("../../../../tests/settings/cases/one-cause/baseline.json");
 
 const FIFO: &str = "resource \"aws_sqs_queue\" \"a\" {\n  fifo_queue = true\n}\n";

@@ -80,7 +80,7 @@ fn a_rejected_value_is_raised_unless_that_adds_a_finding() {
     assert_eq!(finding.fix.as_ref().unwrap().risk, Some("adds_finding"));
     assert_eq!(fixed(("a.tf", &tight), &Options::default()), tight);
 
-    // It does not hold back the fixes of other queues.
+    // The withheld fix does not block the fixes of other queues.
     let other = ample.replace("\"q\"", "\"r\"").replace(".q.", ".r.").replace("dlq", "r_dlq");
     let other = other.replace("\"f\"", "\"g\"").replace(".f.", ".g.").replace("\"m\"", "\"n\"");
     let both = tight + &other;
@@ -102,7 +102,7 @@ fn an_unused_dlq_is_preferred_to_a_new_one() {
         (queue("q", "count = 2") + &queue("q_dlq", "count = 2"), "aws_sqs_queue.q_dlq[count.index].arn"),
         (queue("q", "name = \"a\"") + &queue("b", "name = \"a-dlq\""), "aws_sqs_queue.b.arn"),
         (module("q") + &module("q_dlq"), "module.q_dlq.queue_arn"),
-        // In use, of the other type, and named after another queue.
+        // A new DLQ is created if the existing one is in use, has the other queue type (FIFO), or is named after another queue.
         (queue("q", "") + &with_dlq("r", "") + &queue("dlq", ""), "aws_sqs_queue.q_dlq.arn"),
         (queue("q", "") + &queue("q_dlq", "fifo_queue = true"), "aws_sqs_queue.q_dlq2.arn"),
         (queue("q", "") + &queue("r", "") + &queue("r_dlq", ""), "aws_sqs_queue.q_dlq.arn"),

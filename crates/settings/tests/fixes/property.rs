@@ -1,4 +1,4 @@
-//! Safe fixes add no resource and no finding, in the project's config inputs with their numbers varied.
+//! Tests that safe fixes add no resource and no finding, using the files in `tests/settings` with their numbers varied.
 
 #![expect(clippy::disallowed_methods, reason = "it reads the inputs and the number of variants")]
 
@@ -22,7 +22,7 @@ fn read_all(directory: &Path, files: &mut Vec<(String, String)>) {
     }
 }
 
-/// Replaces about half of the numbers that are values.
+/// Replaces about half of the standalone numbers in `text` with entries of `NUMBERS`, chosen by `seed`.
 fn vary(text: &str, mut seed: u64) -> String {
     let mut varied = String::new();
     for word in text.split_inclusive([' ', '\n', ',', '=', ')']) {
@@ -46,7 +46,7 @@ fn assert_no_new_finding(before: &Analysis, after: &Analysis, text: &str) {
     }
 }
 
-/// Set `FIX_VARIANTS` for a longer run.
+/// Checks each file and two variants of it. Set `FIX_VARIANTS` to change the number of variants.
 #[test]
 fn safe_fixes_add_no_resource_and_no_finding_and_a_second_run_changes_nothing() {
     let mut files = Vec::new();

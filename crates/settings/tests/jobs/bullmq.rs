@@ -170,7 +170,7 @@ fn disguise(text: &str, random: &mut Random) -> String {
 
 fn summary(files: &[(&str, String)]) -> Vec<String> {
     let analysis = check(&files.iter().map(|(name, text)| (*name, text.as_str())).collect::<Vec<_>>());
-    // A file of constants has no reader of its own.
+    // A file that has only constants may be reported as not recognized.
     assert!(analysis.errors.iter().all(|it| it.kind == ErrorKind::NotRecognized), "{:?}", analysis.errors);
     let queues = analysis.queues.iter().map(|queue| {
         let values: Vec<_> = queue.settings.iter().map(|it| (it.id, it.value)).collect();

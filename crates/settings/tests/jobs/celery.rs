@@ -18,7 +18,7 @@ fn setting(files: &[(&str, &str)], id: SettingId) -> Option<i64> {
     check(files).queues[0].settings.iter().find(|it| it.id == id)?.value
 }
 
-/// The number of cases of a property test. `CELERY_CASES` asks for more.
+/// The number of cases in a property test: the `CELERY_CASES` environment variable, or `default` if it is unset.
 #[expect(clippy::disallowed_methods, reason = "only the test reads the environment")]
 fn cases(default: u64) -> u64 {
     std::env::var("CELERY_CASES").map_or(default, |it| it.parse().unwrap())
@@ -136,7 +136,8 @@ fn settings_and_tasks_are_found_without_their_usual_syntax() {
     }
 }
 
-/// `·` is optional space, `~` an optional line break in brackets, `¶` a place for other statements, and `«name»` an import.
+/// File templates. `·` is optional space, `~` an optional line break in brackets, `¶` a slot for unrelated statements, and
+/// `«name»` an imported name that may get an alias.
 const PROJECT: [(&str, &str); 4] = [
     ("shop/limits.py", "¶HOUR·=·60·*·60\n¶"),
     (
@@ -170,7 +171,7 @@ const UNRELATED: [&str; 10] = [
     "if verbose:\n    print('class Slow(Task):', \\\n  1)\n",
 ];
 
-/// Writes a file of [`PROJECT`]. `pick` chooses among a number of alternatives, of which the first is the plainest.
+/// Renders a template of [`PROJECT`]. `pick(n)` chooses one of `n` alternatives, of which 0 is the plainest.
 fn render(template: &str, pick: &mut impl FnMut(usize) -> usize) -> String {
     let mut text = template.to_owned();
     for name in ["Celery", "HOUR", "shared_task", "Task", "timedelta"] {

@@ -57,7 +57,7 @@ fn expression(random: &mut Random, names: &[&str], depth: usize) -> String {
     form.replace("$1", &operand()).replace("$2", &operand())
 }
 
-/// Statements that leave a number in `value`.
+/// Generates JavaScript statements that leave a number in `value`.
 fn definition(random: &mut Random, names: &[&str]) -> String {
     let form = random.pick(&[
         "const value = $1;",
@@ -86,7 +86,7 @@ fn definition(random: &mut Random, names: &[&str]) -> String {
     form.replace("$1", &expression(random, names, 2)).replace("$2", &expression(random, names, 1))
 }
 
-/// The entry point comes first. Three modules have the same name and exports, so only the path distinguishes them.
+/// Generates a project as (path, source) pairs, entry point first. Three modules differ only in their directory and their values.
 fn project(random: &mut Random) -> Vec<(String, String)> {
     let is_module = random.below(3) > 0;
     let extension = if is_module { "mjs" } else { "cjs" };

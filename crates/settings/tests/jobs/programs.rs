@@ -1,4 +1,5 @@
-//! Generated programs run in every combination of their environment variables. If the result is clean, each run is safe.
+//! Runs generated programs with every combination of their environment variables. If the checker finds no problem in a program,
+//! every run of it must be safe.
 
 use super::bullmq::Random;
 use super::check;
@@ -6,15 +7,16 @@ use settings::{QueueStatus, Severity};
 use std::io::Write;
 use std::process::{Command, Stdio};
 
-/// In a template, `$` is one of the `values`, `#` a fresh number, `?` a condition, and `@` a block.
+/// A language's program templates. In a template, `$` is one of the `values`, `#` a fresh number, `?` a condition, and `@` a
+/// block.
 struct Language {
     file: &'static str,
-    /// Runs the programs on standard input, and prints whether every run of each was safe.
+    /// A command that runs the programs on standard input, and prints for each whether all of its runs were safe.
     runner: [&'static str; 3],
     programs: &'static [&'static str],
     values: &'static [&'static str],
     conditions: &'static [&'static str],
-    /// Statements, and blocks around them, whose effect is certain.
+    /// Statements whose effect the checker must be able to determine.
     plain: &'static [&'static str],
     other: &'static [&'static str],
 }
@@ -143,7 +145,7 @@ for (const program of JSON.parse(require('node:fs').readFileSync(0, 'utf8'))) {
 };
 
 impl Language {
-    /// Fills in a template. Blocks nest up to `depth` levels, and are plain at level 0.
+    /// Fills in a template. Blocks nest up to `depth` levels, and use only `plain` statements when `depth` is 0.
     fn render(&self, template: &str, random: &mut Random, depth: usize) -> String {
         let number = random.below(1 << 30).to_string();
         let line = |line: &str| {
@@ -179,7 +181,7 @@ impl Language {
             let is_decided =
                 analysis.queues.iter().all(|it| !matches!(it.status, QueueStatus::Undecidable { .. }));
             let is_clean = is_decided && analysis.diagnostics().all(|it| it.1.severity == Severity::Note);
-            // BullMQ's last template changes the options of a queue that exists.
+            // A template with two blocks (BullMQ's last) changes options after the queue exists, so it may be undecidable.
             let is_plain = index % 3 == 0 && template(index).matches('@').count() == 1;
             if (is_clean && verdict != "True")
                 || (is_plain && (!is_decided || is_clean != (verdict == "True")))

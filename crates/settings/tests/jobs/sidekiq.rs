@@ -121,7 +121,7 @@ fn a_job_is_reported_only_if_its_queue_is_known() {
     }
 }
 
-/// `~` is a space or a continued line, `·` is optional space or a line end, and `«»` are optional parentheses.
+/// A Ruby template. `~` is a space or a continued line, `·` is optional space or a line end, and `«»` are optional parentheses.
 const PROGRAM: &str = "Sidekiq.configure_server do |config|
 config.average_scheduled_poll_interval~=~5
 end

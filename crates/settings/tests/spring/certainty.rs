@@ -13,7 +13,7 @@ fn expand(code: &str) -> String {
         .replace("SAFE", "ErrorHandlingDeserializer")
 }
 
-/// Compares all rows, so that one run lists every difference.
+/// Asserts that `check` maps each row's input to its expected result. A failure lists every row that differs.
 fn expect(rows: &[(&str, &str)], check: impl Fn(&str) -> String) {
     let wrong: Vec<_> =
         rows.iter().map(|it| (it, check(it.0))).filter(|(row, found)| row.1 != found).collect();

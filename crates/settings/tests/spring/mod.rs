@@ -78,7 +78,8 @@ fn deserializers_are_read_from_properties_and_yaml() {
     }
 }
 
-/// Tokens are separated by spaces. A line break in Kotlin is allowed only where `¶` is.
+/// Each program's file name, space-separated tokens and expected findings. `§` is a slot for an unrelated member. In Kotlin, `¶`
+/// marks where a line break may be inserted.
 const PROGRAMS: [(&str, &str, &str); 2] = [
     (
         "A.java",

@@ -1,4 +1,4 @@
-//! The worst outcome of each recovery in each design, whichever message was lost.
+//! The worst outcome of each timeout recovery in each design, whether the request or the response was lost.
 
 use super::model::{CallFault, PayoutTimeout, Recovery, TimeoutAction, TimeoutState};
 use crate::workflow::{Run, Variant, variants};

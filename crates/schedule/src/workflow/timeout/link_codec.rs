@@ -1,4 +1,4 @@
-//! Version 2 of the workflow lab's links, which holds a payout timeout: `2.workflow.o~c...durable-workflow`.
+//! The link encoding of a payout timeout, which is version 2 of the workflow lab's links: `2.workflow.o~c...durable-workflow`.
 //!
 //! The call is `o` (response lost), `q` (request lost) or `f` (rejected). A timeout may be followed by `c` (compensate),
 //! `r` (retry) or `a` (reconcile). The rules name the design, as in version 1, which [`Workflow`] reads.

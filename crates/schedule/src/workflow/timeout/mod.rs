@@ -1,6 +1,6 @@
 //! A payout whose call times out: the bank may or may not have paid, and the workflow must decide what to do.
 //!
-//! A run has two actions: what happens to the call ([`CallFault`]), and how the workflow handles the timeout
+//! A run has up to two actions: what happens to the call ([`CallFault`]), and how the workflow handles a timeout
 //! ([`Recovery`]). Everything before and after them follows the rules of [`Workflow`](super::Workflow), with no other
 //! fault. A lost request never arrives late, so the bank's answer to a reconciliation is final.
 //!

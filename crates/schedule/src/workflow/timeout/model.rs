@@ -92,7 +92,7 @@ pub struct TimeoutState {
     pub(super) recovery: Option<Recovery>,
 }
 
-/// A signed loan whose worker is about to pay it out.
+/// The state machine of a payout timeout. It starts with a signed loan whose worker is about to pay it out.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PayoutTimeout {
     pub(super) workflow: Workflow,

@@ -28,7 +28,7 @@ pub struct TimeoutView {
     pub place: Place,
     /// How often the bank has paid.
     pub payouts: u8,
-    /// The state of the loan.
+    /// The loan's verdict so far.
     pub verdict: Verdict,
 }
 
@@ -37,19 +37,19 @@ pub struct TimeoutView {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct TimeoutScreen {
-    /// The verdict after the last action; null after a jump.
+    /// The verdict after the last action; null after a jump in the history.
     pub answer: Option<Verdict>,
     /// The scenario.
     pub view: TimeoutView,
     /// Every step of the history.
     pub moments: Vec<MomentView<Verdict>>,
-    /// The link to this step.
+    /// The link to this step; null if it would be too long.
     pub link: Option<String>,
 }
 
 /// The views of a session.
 pub trait TimeoutViews {
-    /// The screen, with the result of the last action.
+    /// Builds the whole screen. `answer` is the result of the last action.
     fn screen(&self, answer: Option<Verdict>) -> TimeoutScreen;
 }
 
