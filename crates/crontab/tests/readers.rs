@@ -2,7 +2,7 @@
 
 use crontab::{Analysis, ConcurrencyPolicy, Input, Options, Severity};
 
-/// The week of Monday, 1 June 2026.
+/// Options that analyze the week of Monday, 1 June 2026, and treat the input as typed text rather than a file.
 fn options() -> Options {
     let mut options = Options::default();
     (options.week, options.now, options.typed) = (Some("2026-06-03".into()), 1_780_272_000, true);
@@ -14,7 +14,7 @@ fn analyze(text: &str, options: &Options) -> Analysis {
     crontab::analyze(&[Input::new("input", text.as_bytes())], options, &zones).unwrap()
 }
 
-/// The system, each job with its starts and policy, and each diagnostic with its line.
+/// One line with the system, each job with its starts and policy, and each diagnostic (except two generic ones) with its line.
 fn summary(text: &str) -> String {
     let analysis = analyze(text, &options());
     let jobs = analysis.jobs.iter().map(|job| {

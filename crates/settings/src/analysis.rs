@@ -12,7 +12,7 @@ use serde::Serialize;
 pub struct Analysis {
     /// The names of the inputs, in the order given.
     pub files: Vec<String>,
-    /// One report per queue and consumer, the most harmful first. Never empty.
+    /// One report per queue and consumer, the most harmful first. Empty only if discovered source code could not be parsed.
     pub queues: Vec<QueueReport>,
     /// The inputs that were not checked.
     pub errors: Vec<Error>,
@@ -28,7 +28,7 @@ pub struct Analysis {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "types", ts(as = "Option<Vec<Caveat>>", optional))]
     pub caveats: Vec<Caveat>,
-    /// The settings of a unit's queues, while its fixes are tried.
+    /// The settings of each queue before filtering. Fix verification compares them to find the queues that a fix changed.
     #[serde(skip)]
     pub(crate) snapshots: Vec<Snapshot>,
 }
@@ -75,7 +75,7 @@ pub struct QueueReport {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "types", ts(as = "Option<bool>", optional))]
     pub is_function: bool,
-    /// Its name in the baselines of earlier releases, if that was another.
+    /// The name that earlier releases gave it in baseline files, if different.
     #[serde(skip)]
     pub(crate) former_name: Option<String>,
     /// The ID of the config format, such as `terraform`. The set is open.
@@ -92,13 +92,13 @@ pub struct QueueReport {
     pub settings: Vec<ConfigValue>,
     /// The findings, in the order of [`Rule::all`].
     pub diagnostics: Vec<Diagnostic>,
-    /// What the inputs do not say and could change the result.
+    /// Questions about facts that the inputs omit and that could change the result.
     pub questions: Vec<OpenQuestion>,
-    /// The thresholds of harm, including those beyond the assumptions.
+    /// The durations at which messages are lost, duplicated or dead-lettered, even if longer than the assumed worst case.
     pub margins: Margins,
-    /// The changes that write the values given for [`Adjustable`] settings.
+    /// The edits that would save the user's overrides of [`Adjustable`] settings.
     pub adjustments: Vec<Fix>,
-    /// A share link with the numbers only, if they are all known.
+    /// A share link with the numeric settings only. `None` if the queue is not on AWS or one of the settings is unknown.
     pub link: Option<String>,
     /// What its result assumed or did not check.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -171,14 +171,14 @@ pub struct Diagnostic {
     pub trace: Vec<Step>,
     /// A change that resolves it.
     pub fix: Option<Fix>,
-    /// The setting that decides it, if other values can be evaluated.
+    /// The setting that causes the finding, if the user can override it to try other values.
     pub adjustable: Option<Adjustable>,
-    /// The findings of one cause that this one combines; empty if it combines none.
+    /// The original findings that were merged into this one because they share a cause; empty if there was no merge.
     #[serde(skip)]
     pub(crate) merged: Vec<Diagnostic>,
 }
 
-/// The threshold of a diagnostic.
+/// The quantities that a diagnostic's message reports, such as the time until the harm occurs.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Copy, Default)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
@@ -283,12 +283,12 @@ pub struct Adjustable {
 pub struct OpenQuestion {
     /// The key in [`Options::answers`](crate::Options::answers); `value:NAME` for an unresolved value.
     pub id: String,
-    /// The key that answers it for this queue, such as `orders/longest_run`; `id` answers it for every queue. `None` if no
+    /// The key that answers it, such as `orders/longest_run` for one queue; `id` answers it for every queue. `None` if no
     /// answer would help, because the missing value is neither a number nor yes or no.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub answer_id: Option<String>,
-    /// Whether the value is sampled, to see if it matters.
+    /// Whether the checker may try sample values for it, to see if the answer affects the findings.
     #[serde(skip)]
     pub(crate) is_sampled: bool,
     /// The type of the answer.

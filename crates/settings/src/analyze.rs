@@ -22,7 +22,7 @@ use crate::{
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What to report, and what the config does not say.
+/// Which findings to report, and answers and assumptions about what the config omits.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "ConfigOptions"))]
 #[serde(default, deny_unknown_fields)]
@@ -68,8 +68,8 @@ impl Options {
 /// Checks every queue that the inputs define. Inputs that cannot be read are listed in [`Analysis::errors`].
 ///
 /// # Errors
-/// When no queue was read, which is never a clean result; a syntax error takes precedence over an unrelated file. Also when the
-/// options name a rule or question that does not exist.
+/// When no queue was read, unless discovered source code could not be parsed; a syntax error takes precedence over an unrelated
+/// file. Also when the options name a rule or question that does not exist.
 pub fn analyze(inputs: &[Input], options: &Options) -> Result<Analysis, Error> {
     analyze_with_regex(inputs, options, builtin_engine)
 }
@@ -105,7 +105,7 @@ pub(crate) struct Engine<'a> {
     handlers: HandlerIndex,
     layout: Layout,
     samples: Samples<'a>,
-    /// Whether a queue was found outside the tests, whose units come last.
+    /// Whether a queue was found outside the tests so far. Test units are checked last.
     has_queues: bool,
     /// Whether checks build fixes without their `before` and `after` lines.
     pub(crate) omits_previews: bool,
@@ -251,14 +251,15 @@ impl<'a> Engine<'a> {
         Ok(all)
     }
 
-    /// Reports the answers that no reader asked for.
+    /// Adds a warning for each unused answer, or fails if an answer's ID matches no question.
     pub(crate) fn validate(&self, mut analysis: Analysis) -> Result<Analysis, Error> {
         analysis.warnings.extend(answers::validate(&self.answers)?);
         Ok(analysis)
     }
 }
 
-/// Reports the source files that a reader could not parse. A discovered one counts only if it names a queue library.
+/// Reports the source files that a reader could not parse. A discovered one counts only if it mentions a queue library or
+/// one of its options.
 fn report_syntax_errors(analysis: &mut Analysis, unit: &[Input], sources: &Sources, options: &Options) {
     let mut errors = BTreeMap::new();
     for input in unit {

@@ -27,12 +27,13 @@ const QUESTIONS: &[&str] = &[
 /// What may precede `:NAME`, where the name is that of a value, a policy or a queue.
 const PREFIXES: &[&str] = &["value", "policy", "lease", "retention", "tries", "letters"];
 
-/// Whether an ID, without a queue's name in front, can be that of a question.
+/// Whether `id`, which has no queue prefix, has the form of a question's ID.
 pub(crate) fn is_question(id: &str) -> bool {
     QUESTIONS.contains(&id) || id.split_once(':').is_some_and(|it| PREFIXES.contains(&it.0))
 }
 
-/// Call it after all inputs were read. An unused name is only a warning, because it may be in a file that was not checked.
+/// Returns a warning for each unused answer about a named value or queue, which may be in a file that was not checked. Fails if
+/// an ID matches no question. Call it after all inputs were read.
 pub(crate) fn validate(answers: &Answers) -> Result<Vec<Error>, Error> {
     let check = |id: &str| {
         if is_question(id) || id.match_indices('/').any(|(at, _)| is_question(&id[at + 1..])) {

@@ -1,4 +1,4 @@
-//! Applies fixes in rounds until none is left, and withdraws the safe label from those that fail their trial.
+//! Applies fixes in rounds until none is left, and downgrades safe fixes that fail verification on a copy of the files.
 
 use crate::analyze::Engine;
 use crate::pattern::{RegexEngine, builtin_engine};
@@ -8,10 +8,10 @@ use crate::{
 };
 use std::collections::BTreeMap;
 
-/// A fix can bring back another's finding. The limit ends the loop if two fixes undo each other.
+/// How often one finding may be fixed. A fix can bring back another's finding, so this ends the loop if two undo each other.
 const MAX_APPLICATIONS: u8 = 4;
 
-/// How many trials start from the same files. Each takes one fix per queue, and a queue has few.
+/// The most trials that start from the same files. Each trial takes one fix per queue, and a queue has few fixes.
 const MAX_TRIALS: usize = 4;
 
 /// The result of [`apply_fixes`].
@@ -29,8 +29,8 @@ pub struct Fixed {
 /// Applies the [safe](Applicability::Safe) fixes of all reported findings above note level, and with
 /// [`Options::unsafe_fixes`] the [unsafe](Fix::is_unsafe) ones too.
 ///
-/// A fix is kept only if the result parses, the finding is gone, and no finding appears or becomes more severe. With unsafe
-/// fixes, only a new deployment error counts.
+/// A fix is kept only if the result parses, the finding is gone, no finding appears or becomes more severe, and no other queue
+/// changes. With unsafe fixes, other queues may change, and the only new findings that count are deployment errors.
 ///
 /// # Errors
 /// As for [`analyze`](crate::analyze()).
@@ -59,7 +59,7 @@ pub fn apply_fixes_with_regex(
     Ok(Fixed { files, applied, analysis: engine.validate(engine.merge(inputs, parts)?)? })
 }
 
-/// Checks a unit, and tries its safe fixes, so that a report calls none safe that `apply_fixes` would refuse.
+/// Checks a unit and verifies its safe fixes, so that the report does not label a fix safe that `apply_fixes` would reject.
 pub(crate) fn check_and_verify(engine: &mut Engine, unit: &[Input]) -> Analysis {
     let mut analysis = engine.check(unit);
     verify(engine, unit, &mut analysis);
@@ -79,7 +79,7 @@ fn verify(engine: &mut Engine, unit: &[Input], analysis: &mut Analysis) {
             failures.extend(candidate.keys().map(|key| (key, failure)));
         }
     }
-    // What is left competes with other fixes for the same lines, and was not tried.
+    // The fixes still pending conflicted with others or ran out of checks, so they are unverified.
     failures.extend(pending.iter().flat_map(Candidate::keys).map(|key| (key, Failure::Shared)));
     analysis.snapshots = Vec::new();
     for queue in &mut analysis.queues {
@@ -95,7 +95,7 @@ fn verify(engine: &mut Engine, unit: &[Input], analysis: &mut Analysis) {
     }
 }
 
-/// It stops only when no trial of the current files succeeds, so a second run finds nothing more to fix.
+/// Applies fixes to a unit until no trial succeeds, appending them to `applied`. Returns the changed files and their analysis.
 fn fix_unit(
     engine: &mut Engine,
     unit: &[Input],

@@ -75,7 +75,7 @@ impl Baseline {
         self
     }
 
-    /// Removes the known findings and returns their number. An entry covers one finding, unless that became more severe.
+    /// Removes the known findings and returns their number. Each entry suppresses one finding of at most the entry's severity.
     pub(crate) fn suppress(&self, queues: &mut [QueueReport]) -> usize {
         let mut used = BTreeSet::new();
         for queue in queues {

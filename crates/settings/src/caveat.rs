@@ -35,7 +35,7 @@ pub(crate) fn normalize(mut caveats: Vec<Caveat>) -> Vec<Caveat> {
     caveats
 }
 
-/// States once, for the whole result, what the readers of application code leave out.
+/// Adds the caveats about application code that apply to the whole result, once each, and sorts the result's caveats.
 pub(crate) fn add_limits(analysis: &mut Analysis, has_code: bool) {
     for queue in &mut analysis.queues {
         analysis.caveats.extend(queue.caveats.extract_if(.., |it| *it == REDIS_EVICTION));

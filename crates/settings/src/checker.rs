@@ -25,7 +25,7 @@ const BOOLEAN_SETTINGS: [SettingId; 6] = [
 pub(crate) struct Checker<'a> {
     pub(crate) system: &'static str,
     pub(crate) context: Context<'a>,
-    /// Where a queue without a position is reported.
+    /// The file in which to report a queue that has no source position.
     pub(crate) first_file: &'a SourceFile,
     pub(crate) searches: &'a mut Searches,
 }
@@ -161,7 +161,7 @@ impl Checker<'_> {
         file.locate(span)
     }
 
-    /// Falls back to the queue's definition if the span is absent or detached.
+    /// The file and span to report. If `span` is absent or in no input, uses the queue's definition, or else the first file.
     fn resolve(&self, model: &QueueModel, span: Option<Span>) -> (&SourceFile, Span) {
         let attached = |span: Span| Some((self.context.sources.get(span.file)?, span));
         span.and_then(attached)

@@ -14,7 +14,7 @@ const MARKER: &str = "dlq-lab:";
 /// The ignore comments of all files.
 pub(crate) struct Directives<'a>(BTreeMap<&'a str, Vec<Directive>>);
 
-/// Lines count from 0.
+/// One ignore comment and the lines that it covers, counted from 0.
 struct Directive {
     /// `None` for all rules.
     rules: Option<Vec<&'static str>>,

@@ -5,7 +5,7 @@ use crate::risk::Risk;
 use crate::source::{FileId, Span};
 use crate::tree::Node;
 
-/// The purpose of a change. A rule chooses the remedy, and each reader spells it in its own syntax.
+/// The purpose of a change. A rule chooses the remedy, and each reader implements it in its own syntax.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Remedy {
     AcknowledgeLate,
@@ -38,7 +38,7 @@ pub(crate) struct Patch {
     pub(crate) command: Option<String>,
     /// The new value in milliseconds, if it is a duration.
     pub(crate) duration: Option<i64>,
-    /// The reader's own rating, which applies if the rule considers the remedy safe.
+    /// Whether the reader considers the patch safe to apply. It is used if the rule considers the remedy safe.
     pub(crate) applicability: Applicability,
     /// A reason for review that only the reader knows.
     pub(crate) risk: Option<Risk>,
@@ -119,7 +119,8 @@ impl Group {
     }
 }
 
-/// Inserts a setting on a new line, in the style of the existing one whose spans are `name` and `value`.
+/// Inserts a setting on a new line, in the style of the existing one whose spans are `name` and `value`. Returns `None` unless
+/// the existing one starts its line and fits on it.
 pub(crate) fn beside(text: &str, name: Span, value: Span, new: &str, new_value: &str) -> Option<Edit> {
     let space = indent_of_line(text, name.from);
     let start = text[..name.from].rfind('\n').map_or(0, |it| it + 1);

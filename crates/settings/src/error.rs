@@ -22,10 +22,11 @@ pub struct Error {
     pub column: u32,
     /// The rule ID, answer ID or included path that the error is about.
     pub subject: Option<String>,
-    /// The start of that line. It is not serialized, because it may contain secrets.
+    /// The first 1,000 characters of the line with the error. It is not serialized, because it may contain secrets.
     #[serde(skip)]
     pub source_line: String,
-    /// Whether a discovered file declares a queue but could not be parsed, which fails a check. Tests and examples never do.
+    /// Whether a discovered file declares a queue but is too large or unparsable, which fails a check. Always false for tests
+    /// and examples.
     #[serde(skip)]
     pub hides_queue: bool,
 }
@@ -62,7 +63,7 @@ pub enum ErrorKind {
     UnrenderedTemplate,
     /// An option or an ignore comment names a rule that does not exist.
     UnknownRule,
-    /// An answer has the ID of no question.
+    /// An answer's ID matches no question.
     UnknownAnswer,
     /// An answer names a value or queue that no input has.
     UnusedAnswer,
@@ -147,7 +148,7 @@ impl ErrorKind {
         )
     }
 
-    /// Whether the input simply is no queue config, so that skipping it hides nothing.
+    /// Whether the input is not queue config, so that skipping it cannot hide a finding.
     pub fn is_unrelated(self) -> bool {
         matches!(self, Self::Empty | Self::NotText | Self::NotRecognized)
     }
@@ -208,7 +209,7 @@ impl SyntaxError {
     pub(crate) fn in_file(self, file: &SourceFile) -> Error {
         let text = &file.text()[file.line_at(self.at).1];
         let [line, column] = file.position(self.at);
-        // In prose, curly quotes are no error.
+        // Curly quotes in prose are not an error.
         let is_code = self.kind.is_syntax() || text.contains(['=', '{']);
         let is_curly = is_code
             && !matches!(self.kind, ErrorKind::TooDeep | ErrorKind::CodeTooDeep)

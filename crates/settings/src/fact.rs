@@ -13,7 +13,7 @@ const MAX_ANSWER: i64 = 1_000_000_000_000;
 /// The value of one setting. Durations are in milliseconds, and booleans are 0 or 1.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Fact {
-    /// The value is known. `place` is its span, or `None` for the system's default.
+    /// The value is known. `place` is its span, or `None` if it is in no file, like the system's default.
     Known { value: i64, place: Option<Span> },
     /// The value is defined outside the inputs, under this name.
     Unknown(String),
@@ -44,13 +44,13 @@ impl Answers {
         self.0.push((id.to_owned(), answer.clamp(-MAX_ANSWER, MAX_ANSWER), Usage::default()));
     }
 
-    /// Gives the same answer to questions that have none yet.
+    /// Gives the same answer to each of these questions. An existing answer takes precedence.
     pub(crate) fn give_all<'a>(&mut self, ids: impl Iterator<Item = &'a str>, answer: i64) {
         let ids: BTreeSet<_> = ids.collect();
         self.0.extend(ids.into_iter().map(|id| (id.to_owned(), answer, Usage::default())));
     }
 
-    /// Whether an answer may be for one queue only.
+    /// Whether any answer's ID contains `/`, and so may be scoped to one queue.
     pub(crate) fn has_scopes(&self) -> bool {
         self.0.iter().any(|(id, ..)| id.contains('/'))
     }

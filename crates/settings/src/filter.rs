@@ -11,7 +11,7 @@ use crate::{
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// `test` and `demo` often name a deployed environment, and `example` a Java package.
+/// Directories of examples and tests. `test` and `demo` are omitted as common environment names, `example` as a Java package.
 const SAMPLE_DIRECTORIES: [&str; 6] = ["examples", "samples", "tests", "e2e", "fixtures", "testdata"];
 
 const SAMPLE_CODE: Assumption = Assumption::new(
@@ -48,7 +48,7 @@ impl<'a> Samples<'a> {
         path.split('/').skip(shared).any(|it| SAMPLE_DIRECTORIES.contains(&it))
     }
 
-    /// Lowers the findings in examples and test code to notes. A template in a directory named `test` may be deployed.
+    /// Lowers the findings in discovered examples and test code to notes. Templates in `test` are exempt: they may be deployed.
     pub(crate) fn lower_findings(&self, analysis: &mut Analysis, is_test: bool) {
         for queue in &mut analysis.queues {
             let is_test_code = is_test && is_application(queue.system);
@@ -62,7 +62,7 @@ impl<'a> Samples<'a> {
         }
     }
 
-    /// Turns the errors in discovered tests into warnings, and marks the errors that hide a production queue.
+    /// Turns the errors in discovered tests into warnings, and sets `hides_queue` for files that declare a production queue.
     pub(crate) fn rate_errors(&self, analysis: &mut Analysis, inputs: &[Input], is_test: bool) {
         if is_test {
             return analysis
@@ -79,7 +79,7 @@ impl<'a> Samples<'a> {
     }
 }
 
-/// Reports a finding once, although several projects include its module.
+/// Removes the duplicate queues and findings that arise when several projects include the same module.
 pub(crate) fn duplicates(analysis: &mut Analysis) {
     let (mut queues, mut findings) = (BTreeMap::new(), BTreeSet::new());
     analysis.queues.retain_mut(|queue| {
@@ -125,7 +125,8 @@ pub(crate) fn findings(analysis: &mut Analysis, sources: &Sources, options: &Opt
     }
 }
 
-/// A file that the user named is always reported. One that was discovered is an error only if it may hide a queue.
+/// Keeps each error, lowers it to a warning, or drops it. A problem in a file that the user named is always reported. One in a
+/// discovered file stays an error only if the file may define a queue.
 pub(crate) fn errors(analysis: &mut Analysis, inputs: &[Input], sources: &Sources, options: &Options) {
     let is_queue_config = |name: &str| inputs.iter().any(|it| it.name == name && names_queue_system(it));
     let is_terraform = |file: &SourceFile| FileType::of(&file.name) == Some(FileType::Terraform);

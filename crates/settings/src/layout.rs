@@ -1,4 +1,4 @@
-//! Decides which files of a project are tests or fixtures. No other module does.
+//! Decides which files of a project are tests or fixtures.
 
 use crate::relevance::FileType;
 use crate::source::normalize;
@@ -20,11 +20,11 @@ const TEST_DIRECTORIES: [&str; 14] = [
     "__snapshots__",
 ];
 
-/// Their subdirectories are deployed environments, whatever their names.
+/// Directories whose direct subdirectories are deployed environments, even if named like a test directory.
 const ENVIRONMENT_DIRECTORIES: [&str; 6] =
     ["env", "envs", "environment", "environments", "overlays", "stages"];
 
-/// Files of different roles are checked apart, so a test never affects the findings in production code.
+/// Whether a file is production code or a test. Each role is checked separately, so tests do not affect production findings.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Role {
     Production,

@@ -11,10 +11,10 @@
 //!
 //! # Decisions
 //!
-//! - **Readers describe, rules decide.** A reader (`readers/`) turns files into one model per queue and consumer, and spells
-//!   remedies in its own syntax. A rule (`rules/`) has the check, severity, choice of fix and text.
+//! - **Readers describe, rules decide.** A reader (`readers/`) turns files into one model per queue and consumer, and writes
+//!   fixes in its own syntax. A rule (`rules/`) has the check, severity, choice of fix and text.
 //! - **Two layers of search.** `order.rs` explores the orders of events without durations. `replay.rs` finds thresholds by
-//!   bisection. Closed formulas are only their tests.
+//!   bisection. Closed-form formulas are used only to test it.
 //! - **Unknown is not the default.** A value that is defined elsewhere raises a question, unless all sampled values agree.
 //! - **Fixes are verified.** A fix is safe only if `risk.rs` finds no reason against it, and checking its result shows no new finding
 //!   and no change to another queue.

@@ -1,4 +1,4 @@
-//! What a reader knows about one queue and its consumer. Rules see only this.
+//! The model of one queue and its consumer, which a reader builds and the rules check.
 
 use crate::caveat::ENV_FALLBACK;
 use crate::edit::Patch;
@@ -15,7 +15,7 @@ use crate::{
 #[derive(Clone, Debug)]
 pub(crate) struct QueueModel {
     pub(crate) queue: String,
-    /// Its name in the baselines of earlier releases, if that was another.
+    /// The name that earlier releases gave the queue in baseline files, if different.
     pub(crate) former_name: Option<String>,
     /// The definition, where a finding about an absent setting is reported.
     pub(crate) span: Span,
@@ -36,7 +36,7 @@ pub(crate) struct QueueModel {
     pub(crate) patches: Vec<Patch>,
     /// The settings that have no effect.
     pub(crate) ignored: Vec<IgnoredSetting>,
-    /// Why no process receives its jobs.
+    /// Set if no Sidekiq process serves the job's queue.
     pub(crate) unserved: Option<crate::rules::unserved_queue::Unserved>,
     pub(crate) asks: Vec<Ask>,
     pub(crate) adjustable: Vec<Adjustable>,
@@ -92,24 +92,24 @@ impl QueueModel {
         self.qualifiers.push((rule, Qualifier::Severity(severity)));
     }
 
-    /// States what a rule's finding depends on.
+    /// Adds an assumption to a rule's finding.
     pub(crate) fn assume(&mut self, rule: &'static Rule, assumption: Assumption) {
         self.qualifiers.push((rule, Qualifier::Assumption(assumption)));
     }
 
-    /// States what the queue's result assumes or leaves out.
+    /// Records something that the queue's result assumes or leaves out.
     pub(crate) fn caveat(&mut self, caveat: Caveat) {
         self.caveats.push(caveat);
     }
 
-    /// States the environment variables whose fallbacks give the facts, or the value at `other`.
+    /// Adds a caveat for each environment variable whose fallback value supplies a setting, or the value at `other`.
     pub(crate) fn state_fallbacks(&mut self, other: Option<Span>, language: Language, sources: &Sources) {
         let places = self.facts.iter().filter_map(|it| it.1.place());
         let variables = places.chain(other).flat_map(|it| program::fallbacks(it, language, sources));
         self.caveats.extend(variables.map(|it| ENV_FALLBACK.about(&*it)));
     }
 
-    /// Asks once for a fact that is unknown because of the code at `span`.
+    /// Adds a question for `fact` if it is unknown and has none yet. `span` is the code that makes it unknown.
     pub(crate) fn ask(&mut self, fact: &Fact, span: Option<Span>) {
         if let Fact::Unknown(name) = fact
             && self.asks.iter().all(|it| it.missing.as_ref() != Some(name))
@@ -136,7 +136,7 @@ impl QueueModel {
     }
 }
 
-/// A candidate question. It is dropped if no answer would add a finding.
+/// A candidate question. The checker may drop it if no answer would add a finding.
 #[derive(Clone, Debug)]
 pub(crate) struct Ask {
     pub(crate) id: String,

@@ -241,7 +241,7 @@ enum Copy {
 
 const COPIES: [Copy; 4] = [Copy::None, Copy::Waiting, Copy::Running, Copy::Worked];
 
-/// Why the message was redelivered.
+/// The cause of the latest redelivery: a failure, a lease that expired while running or waiting, or another batch item.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Cause {
     Failure,

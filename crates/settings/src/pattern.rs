@@ -12,7 +12,7 @@ const MISREAD: [&str; 7] = ["*+", "++", "?+", "}+", r"\<", r"\>", "{,"];
 /// Compiles an ECMAScript regular expression from its source and flags; `None` if it is invalid.
 pub type RegexEngine = fn(source: &str, flags: &str) -> Option<RegexMatcher>;
 
-/// Whether a compiled regular expression occurs in a text.
+/// A compiled regular expression: returns whether it matches anywhere in a text.
 pub type RegexMatcher = Box<dyn Fn(&str) -> bool>;
 
 pub(crate) fn builtin_engine(source: &str, flags: &str) -> Option<RegexMatcher> {
@@ -24,7 +24,7 @@ pub(crate) fn builtin_engine(source: &str, flags: &str) -> Option<RegexMatcher> 
 pub(crate) enum Pattern<'a> {
     Linear(regex_lite::Regex),
     Backtracking(RegexMatcher, &'a str),
-    /// Invalid, or with syntax that only PCRE has.
+    /// Invalid, too long or complex, or with syntax that only PCRE reads correctly.
     Unsupported,
 }
 

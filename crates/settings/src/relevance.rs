@@ -14,7 +14,7 @@ pub(crate) enum FileType {
     JavaScript,
     Ruby,
     Jvm,
-    /// A language that has a CDK but no reader.
+    /// C# or Go, which the AWS CDK supports but this crate has no reader for.
     OtherCode,
 }
 
@@ -47,7 +47,7 @@ impl FileType {
         matches!(stem.rsplit_once('.'), Some((_, "tf" | "tfvars")))
     }
 
-    /// A file of this type that configures a queue has one of these, in any case, in its name or text.
+    /// Lowercase strings whose presence in a file's name or text suggests that a file of this type configures a queue.
     fn keywords(self) -> &'static [&'static str] {
         match self {
             Self::Terraform => &["sqs", "redrive", "visibility_timeout", "aws_lambda", "aws_sns"],
@@ -184,7 +184,7 @@ pub fn names_queue_system(input: &Input) -> bool {
     libraries.iter().any(|it| text.contains(it))
 }
 
-/// Whether source code has a setting that only a supported library has, although it may not import that library.
+/// Whether source code mentions a setting that is specific to Celery or BullMQ, even without importing that library.
 pub(crate) fn mentions_job_options(text: &str) -> bool {
     ["CELERY_", "acks_late", "shared_task", "removeOnFail", "defaultJobOptions"]
         .iter()
@@ -235,7 +235,7 @@ pub(crate) fn declares_amqp_queue(name: &str, text: &str) -> bool {
             || (has(&["springframework.amqp"]) && has(&["QueueBuilder", " Queue(", "@Queue"])))
 }
 
-/// Whether a file that could not be parsed declares a queue, a consumer or a job. Merely mentioning one is not enough.
+/// Whether keywords show that an unparsed file declares a queue, a consumer or a job. Merely mentioning one is not enough.
 pub(crate) fn declares_queue(input: &Input) -> bool {
     let decoded = decode(input.bytes).text;
     let code =

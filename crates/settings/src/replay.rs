@@ -53,7 +53,8 @@ enum End {
 pub struct Margins {
     /// If the handler runs longer than this, the message is processed twice.
     pub run_doubled_after: Option<i64>,
-    /// If a batch waits longer than this and then runs for the full timeout, it is processed twice.
+    /// If a batch waits longer than this and then runs for the full timeout, it is processed twice. Also `None` if the handler's
+    /// timeout alone exceeds the visibility timeout.
     pub wait_doubled_after: Option<i64>,
     /// If the consumer is down for longer than this, messages expire.
     pub backlog_lost_after: Option<i64>,
@@ -98,7 +99,8 @@ impl Timing {
         }
     }
 
-    /// The longest duration of `trouble` that causes no harm. Bisection works because a longer duration never undoes the harm.
+    /// The longest duration of `trouble` that causes no harm; `None` if even `HORIZON` causes none. Bisection works because a
+    /// longer duration never undoes the harm.
     fn longest(&self, trouble: fn(i64) -> Trouble, is_harm: fn(End) -> bool) -> Option<i64> {
         let harms = |time| is_harm(self.replay(trouble(time)));
         if !harms(HORIZON) {

@@ -31,7 +31,7 @@ impl Fix {
     }
 }
 
-/// Returns `None` unless the edits are sorted, disjoint and inside the file.
+/// Applies the edits to `bytes`. Returns `None` unless they are sorted, disjoint and inside the file, and the result encodes.
 pub(crate) fn rewrite<'a>(bytes: &[u8], edits: impl IntoIterator<Item = &'a TextEdit>) -> Option<Vec<u8>> {
     let decoded = decode(bytes);
     let lines = lines(&decoded.text);

@@ -26,7 +26,7 @@ const ONE_STAGE: Risk = "one_stage";
 const PERMISSION: Risk = "permission";
 const TRADE_OFF: Risk = "trade_off";
 
-/// The risk of a patch in its queue, whatever the system. A remedy that is not listed here is unsafe.
+/// Why a patch is unsafe for its queue, or `None` if it is safe. A remedy that is not listed here is unsafe.
 pub(crate) fn of(patch: &Patch, model: &QueueModel, system: &str) -> Option<Risk> {
     let is_rejected = model.violated.iter().any(|(it, _)| *it == Constraint::TimeoutOverLease);
     let is_written = |id| matches!(model.fact(id), Fact::Known { place: Some(_), .. });
@@ -76,7 +76,7 @@ fn may_not_run(edit: &Edit, system: &str, sources: &Sources) -> bool {
     earlier.last().is_none_or(|it| it.is_conditional || it.scope.is_some())
 }
 
-/// Combines what a rule says about its fix with the risk of the patch. Work that remains to be done is named first.
+/// Combines a rule's applicability with the patch's risk. A required handler change or permission overrides any other risk.
 pub(crate) fn combine(applicability: Applicability, risk: Option<Risk>) -> (Applicability, Option<Risk>) {
     match applicability {
         Applicability::Safe if risk.is_some() => (Applicability::NeedsDecision, risk),

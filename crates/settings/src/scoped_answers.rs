@@ -63,7 +63,7 @@ fn identities(models: &[QueueModel]) -> Vec<(String, Option<String>, usize)> {
     models.iter().map(identity).collect()
 }
 
-/// Finds the questions that remain open although they are answered, such as one for a queue's name.
+/// Clears `answer_id` on the questions that a numeric answer does not resolve, such as one about a queue's name.
 pub(crate) fn mark_unanswerable(
     queues: &mut [QueueReport],
     reader: &Reader,
@@ -87,7 +87,7 @@ pub(crate) fn mark_unanswerable(
     }
 }
 
-/// Prefixes each answer ID with the shortest scope that selects no other queue.
+/// Prefixes each answer ID with the first scope that selects the fewest queues, unless all queues share the answer.
 pub(crate) fn add_scopes(queues: &mut [QueueReport]) {
     let scopes_of = |it: &QueueReport| scopes(&it.location.file, &it.name, it.consumer.as_deref());
     let mut counts = BTreeMap::<_, usize>::new();

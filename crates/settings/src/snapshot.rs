@@ -20,9 +20,9 @@ pub(crate) struct Snapshot {
 
 /// A setting whose value differs between two checks.
 pub(crate) struct Change<'a> {
-    /// The report that has the setting.
+    /// The snapshot that has the setting, from before the change.
     pub(crate) report: &'a Snapshot,
-    /// The project and name of the queue that it belongs to, which may be the report's DLQ.
+    /// The project and name of the queue that the setting belongs to, which may be the DLQ of `report`.
     pub(crate) owner: (FileId, &'a str),
     /// The new value, if it is known.
     pub(crate) value: Option<i64>,

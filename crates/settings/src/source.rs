@@ -217,7 +217,7 @@ impl Sources {
         self.get(*self.by_path.get(&normalize(path))?)
     }
 
-    /// The files whose stem or directory has this name. Of many, only those next to `near` in path order are returned.
+    /// The files whose stem or directory has this name: at most 64, those closest to `near` in path order.
     pub(crate) fn modules<'a>(
         &'a self,
         near: &SourceFile,

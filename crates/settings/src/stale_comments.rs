@@ -9,7 +9,7 @@ const THAI_UNITS: [&str; 4] = ["นาที", "ชั่วโมง", "วั�
 const NUMBERS: &str =
     "a an half one two three four five six seven eight nine ten twelve fourteen fifteen twenty thirty sixty";
 
-/// Precedes the new duration in a comment that says more than the old one.
+/// Introduces the new duration when it is appended to a comment that has other text besides the old duration.
 const CORRECTION: &str = " (outdated: now ";
 
 /// The edits of a patch, with one more for each comment that they make false.
@@ -29,7 +29,7 @@ pub(crate) fn with_updates(patch: &Patch, sources: &Sources) -> Vec<Edit> {
     edits
 }
 
-/// Looks at the comment after a value, and at a comment on the line above it.
+/// The edits that update the duration in the comment after a value, and in a comment above it that is only a duration.
 fn updates(file: &SourceFile, value: Span, millis: i64) -> impl Iterator<Item = Edit> {
     let comment = |from: usize, to: usize| {
         let line = file.text().get(from..to)?.trim_end();

@@ -7,7 +7,7 @@ use crate::{Analysis, Diagnostic, Fix, Harm, Input, Location, Origin, QueueRepor
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How often a trial drops the fixes that failed and checks the others again.
+/// The most checks in one trial. After each, the fixes that failed are dropped and the others are checked again.
 const MAX_CHECKS: usize = 4;
 
 /// The changed files, by name.
@@ -101,8 +101,8 @@ pub(crate) struct Trial<'a> {
 }
 
 impl<'a> Trial<'a> {
-    /// Takes the candidates that can be applied together out of `pending`. If `is_lenient`, they may change several queues,
-    /// and add findings other than deployment errors.
+    /// Takes the candidates that can be applied together out of `pending`, and verifies them. If `is_lenient`, they may change
+    /// several queues, and add findings other than deployment errors.
     pub(crate) fn run(
         engine: &mut Engine,
         inputs: &[Input],
@@ -134,7 +134,7 @@ impl<'a> Trial<'a> {
     }
 }
 
-/// A queue's settings depend on each other, so a batch has one fix per queue.
+/// Takes non-conflicting candidates out of `pending`: at most one per queue, because a queue's settings depend on each other.
 fn take_batch<'a>(pending: &mut Vec<Candidate<'a>>) -> Vec<Candidate<'a>> {
     let (mut queues, mut planned) = (BTreeSet::new(), BTreeMap::new());
     let fits = |candidate: &mut Candidate<'a>| {
@@ -152,7 +152,7 @@ fn take_batch<'a>(pending: &mut Vec<Candidate<'a>>) -> Vec<Candidate<'a>> {
     pending.extract_if(.., fits).collect()
 }
 
-/// Adjacent edits conflict too, since two insertions at one position may add the same key. Items of a JSON list do not.
+/// Whether two edits overlap or touch (insertions at one position may add the same key), unless both add an item to a JSON list.
 fn conflict(previous: &TextEdit, edit: &TextEdit) -> bool {
     let adds_item = |it: &TextEdit| {
         range(it).0 == range(it).1
@@ -161,7 +161,7 @@ fn conflict(previous: &TextEdit, edit: &TextEdit) -> bool {
     range(previous).1 >= range(edit).0 && !(adds_item(previous) && adds_item(edit))
 }
 
-/// Edits refer to files by name, so inputs that share a name are left alone.
+/// Applies the batch's edits and returns the changed files. Edits refer to files by name, so inputs that share one are skipped.
 fn apply(batch: &[Candidate], inputs: &[Input]) -> Contents {
     let (mut originals, mut by_file) = (BTreeMap::new(), BTreeMap::<_, Vec<_>>::new());
     for input in inputs {
@@ -229,8 +229,8 @@ fn failures(
     batch.iter().zip(suspects).zip(shared).map(failure).collect()
 }
 
-/// Which candidates changed more than one queue. A change belongs to the fix that asked for that value in that queue, or
-/// else to the fix that wrote the same place.
+/// Flags the candidates that changed several queues or, if none did, those suspected of changes that no fix explains. A change
+/// belongs to the fix that asked for that value in that queue, or else to the fix that edited the same span.
 fn shared(batch: &[Candidate], before: &Analysis, after: &Analysis) -> Vec<bool> {
     let changes = snapshot::changes(&before.snapshots, &after.snapshots);
     let by_queue: BTreeMap<_, _> =
@@ -251,8 +251,8 @@ fn shared(batch: &[Candidate], before: &Analysis, after: &Analysis) -> Vec<bool>
     if shared.contains(&true) { shared } else { suspects(batch, before, &unexplained) }
 }
 
-/// Which candidates may have affected these queues: the queues' own fixes, or else the fixes of queues that share a
-/// definition with them, or else a file, or else all. The next check shows whether that was enough.
+/// Flags the candidates that may have affected the queues in `worse`: their own fixes, or else the fixes of queues that share a
+/// definition with them, or else a file, or else all. The next check shows whether dropping those was enough.
 fn suspects(batch: &[Candidate], before: &Analysis, worse: &BTreeSet<QueueId>) -> Vec<bool> {
     fn definitions(queue: &QueueReport) -> impl Iterator<Item = (&str, u32)> {
         let settings = queue.settings.iter().filter_map(|it| match &it.origin {

@@ -14,7 +14,8 @@ pub(crate) fn included_names(text: &str) -> impl Iterator<Item = &str> {
     paths.map(|it| base_name(it.trim_matches([' ', '"', '\''])))
 }
 
-/// Each CloudFormation template is a unit, and so is all Terraform. The readers divide a unit further into projects.
+/// Forms one unit per standalone CloudFormation template, one of all Terraform, and one of the rest. The readers divide a unit
+/// further into projects.
 pub(crate) fn partition<'a>(inputs: impl Iterator<Item = Input<'a>>) -> Vec<Vec<Input<'a>>> {
     let (mut templates, mut terraform, mut rest) = (Vec::new(), Vec::new(), Vec::new());
     let mut included = BTreeSet::new();

@@ -1,4 +1,4 @@
-//! Samples unresolved values. What holds for every sample is a finding, and a value that changes nothing is not asked for.
+//! Tries sample values for unknowns: reports the rules that every sample violates, and drops questions that have no effect.
 //!
 //! For example, `visibility = 6 * var.timeout` with `timeout = var.timeout` is fine for any value of the variable.
 
@@ -16,7 +16,7 @@ const VALUES: [i64; 10] = [0, 1, 2, 5, 10, 60, 600, 3600, 86_400, 1_209_600];
 /// The values that the other unknowns are held at while one varies.
 const BASELINES: [i64; 2] = [10, 600];
 
-/// Each sample reads the project again, so beyond these limits every value is asked for. The first is per queue.
+/// The most unknowns per queue. Each sample reads the project again, so beyond this or the size limits below, none is sampled.
 const MAX_UNKNOWNS: usize = 4;
 const MAX_PROJECT_SIZE: usize = 250_000;
 const MAX_SOURCE_FILE_SIZE: usize = 20_000;
@@ -26,7 +26,7 @@ struct Sample<'a> {
     id: &'a str,
     baseline: i64,
     rules: Vec<&'static str>,
-    /// Whether the reader used the value.
+    /// Whether the value answered the question without raising a new one about missing config.
     is_resolved: bool,
 }
 
@@ -91,7 +91,8 @@ fn unknowns(queue: &QueueReport) -> impl Iterator<Item = &String> {
     queue.questions.iter().filter(|it| it.is_sampled).map(|it| &it.id)
 }
 
-/// Unknowns that share no queue can share a slot and vary together, so the number of samples does not grow with the project.
+/// Assigns each unknown a slot, a group that varies together. Unknowns that share no queue can share a slot, so the number of
+/// samples does not grow with the project.
 fn assign_slots(queues: &[QueueReport]) -> BTreeMap<String, usize> {
     let mut neighbors: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for queue in queues.iter().filter(|it| unknowns(it).count() <= MAX_UNKNOWNS) {

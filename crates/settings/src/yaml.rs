@@ -3,7 +3,7 @@
 use crate::error::{ErrorKind, SyntaxError};
 use crate::tree::Node;
 
-/// The documents of a text.
+/// Parses every YAML document in a text.
 pub(crate) fn read(text: &str) -> Result<Vec<Node>, SyntaxError> {
     syntax::yaml::read(text).map_err(|syntax::Error { kind, at }| {
         let start = text[..at].rfind('\n').map_or(0, |it| it + 1);

@@ -186,7 +186,7 @@ fn piece() -> impl Strategy<Value = String> {
 }
 
 proptest! {
-    /// Each line is parsed independently and accounted for, and commands are kept verbatim.
+    /// Each line that is not blank or a comment is reported once, and commands are kept verbatim.
     #[test]
     fn every_line_of_arbitrary_input_is_accounted_for(pieces in prop::collection::vec(piece(), 0..40), has_user: bool) {
         let text = pieces.concat();

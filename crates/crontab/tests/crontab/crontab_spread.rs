@@ -109,7 +109,7 @@ fn is_in_order(jobs: &Jobs, moves: &[i32]) -> bool {
     })
 }
 
-/// Finds by brute force the lowest reachable peak (at least `bound`), and the smallest total shift that reaches it.
+/// Finds by brute force the lowest peak (at least `bound`) that keeps the jobs' order, and the smallest total shift for it.
 fn brute_force(jobs: &Jobs, bound: u32, max_shift: i32) -> (u32, u32) {
     let mut best = (u32::MAX, u32::MAX);
     let ways = usize::try_from(2 * max_shift + 1).unwrap();

@@ -18,7 +18,7 @@ struct Row {
     starts: u32,
     first: Vec<String>,
     last: Option<String>,
-    /// The known difference in `cronexpr`, if it rejects this schedule.
+    /// Why `cronexpr` rejects this schedule, if it does.
     peer: Option<String>,
 }
 
@@ -80,7 +80,7 @@ fn the_simulated_cron_loop_agrees_with_the_test_vectors() {
     assert!(same >= 60, "{same}");
 }
 
-/// The course's four 02:00 jobs, each with a duration of `minutes`.
+/// A crontab with four 02:00 jobs, and demands that give each a duration of `minutes`.
 fn course(minutes: u32) -> (Crontab, Vec<Demand>) {
     let crontab = read("0 2 * * * settlement\n0 2 * * * backup\n0 2 * * * reindex\n0 2 * * * clean-logs\n");
     let demand = |line| Demand { line, minutes, ..Demand::default() };

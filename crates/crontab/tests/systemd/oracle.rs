@@ -9,7 +9,8 @@ const SEED: u64 = 1;
 const EXPRESSIONS: usize = 1_000;
 const RUNS: usize = 5;
 
-/// An ordinary day, the end of a year, a leap day, and for expressions in a zone, just before its clock changes.
+/// Pairs of a UTC time and the suffix of the expressions that are evaluated from it. All are evaluated from an ordinary day,
+/// the end of a year and the eve of a leap day; those in a zone also from shortly before its clock changes.
 const BASE_TIMES: [(&str, &str); 9] = [
     ("2026-06-03 11:17:43", ""),
     ("2026-12-31 23:41:10", ""),
@@ -59,7 +60,7 @@ fn systemd(expressions: &[String], base: &str) -> Vec<Answer> {
     answers
 }
 
-/// From best to worst. An expression counts by its worst outcome over all base times.
+/// The result of comparing with systemd, from best to worst. An expression counts by its worst outcome over all base times.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 enum Outcome {
     BothReject,

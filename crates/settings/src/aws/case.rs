@@ -175,7 +175,7 @@ impl<'a> Case<'a> {
         }
     }
 
-    /// A duration setting of a queue that is not in the inputs. It is unknown unless the user answered it.
+    /// Returns the user's answer for a duration setting of a queue that is not in the inputs, or else `Fact::Unknown`.
     fn stated(&self, name: &str) -> Fact {
         let answer = self.answers.value(name);
         answer.map_or_else(|| Fact::Unknown(name.to_owned()), |it| Fact::default(it.saturating_mul(1000)))
@@ -233,7 +233,8 @@ impl<'a> Case<'a> {
         self.answers.truth("handler_answers").or(is_in_code.then_some(true))
     }
 
-    /// Whether the pollers can exceed the reserved concurrency for long enough to dead-letter messages, within [`Bounds::busy`].
+    /// Whether pollers can exceed the reserved concurrency and dead-letter messages before [`Bounds::busy`] elapses (at any
+    /// time, if the reserved concurrency is 0).
     fn lacks_slots(&self, margins: Margins) -> bool {
         let Some(function) = self.function else { return false };
         let Some(reserved) = function.reserved.known().filter(|it| *it >= 0) else { return false };

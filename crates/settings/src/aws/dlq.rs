@@ -26,7 +26,8 @@ pub(crate) fn is_dlq_name(name: &str) -> bool {
 }
 
 impl Case<'_> {
-    /// Rules, schedules, topics and functions send a new message, so it is kept for the full retention period.
+    /// Models a DLQ that has no source queue. Rules, schedules, topics and functions send it a new message, so that message is
+    /// kept for the full retention period.
     pub(super) fn dlq_model(&self, dlq: &Queue) -> QueueModel {
         let id = format!("letters:{}", dlq.name);
         let (retention, adjusted) = self.answers.turned(&id, 1000, dlq.retention.clone());

@@ -28,12 +28,12 @@ pub(crate) struct Handler {
     name: String,
     /// The directory of the config file.
     directory: String,
-    /// The directory of the code, relative to that. `None` if the config does not say.
+    /// The directory of the code, relative to `directory`. `None` if the config does not say.
     code: Option<String>,
 }
 
 impl Handler {
-    /// `None` unless the setting is known.
+    /// Returns `None` if the setting is absent or unresolved, or there is no config file.
     pub(crate) fn new(
         function: &str,
         setting: Option<&Node>,
@@ -52,7 +52,7 @@ pub(super) enum OnFailure {
     Throws,
 }
 
-/// The paths of the modules with such a handler, without their extension, by the module's name and the handler's.
+/// The paths of the modules that define a handler, without extensions, by failure behavior, module name and handler name.
 #[derive(Debug, Default)]
 pub(crate) struct HandlerIndex(BTreeMap<(OnFailure, String, String), BTreeSet<String>>);
 
@@ -63,7 +63,7 @@ pub(crate) fn may_be_handler(text: &str) -> bool {
 }
 
 impl HandlerIndex {
-    /// A file that cannot be parsed has none, so that the question about its handler stays open.
+    /// Indexes the Python and JavaScript handlers. An unparsable file is skipped, so its handler's behavior stays unknown.
     pub(crate) fn find(inputs: &[Input]) -> Self {
         let mut found = Self::default();
         for input in inputs.iter().filter(|it| it.bytes.len() <= MAX_FILE_SIZE) {
@@ -97,7 +97,7 @@ impl HandlerIndex {
         found
     }
 
-    /// The names of the functions whose handler is one of these.
+    /// The names of the functions whose handler is in the index with the failure behavior `kind`.
     pub(super) fn functions<'a>(&self, handlers: &'a [Handler], kind: OnFailure) -> BTreeSet<&'a str> {
         let mut uses = BTreeMap::new();
         for handler in handlers {
@@ -110,7 +110,8 @@ impl HandlerIndex {
             .collect()
     }
 
-    /// `is_shared` says that another function has the same `Handler`.
+    /// Whether the handler's code is indexed with the behavior `kind`. `is_shared` means that another function has the same
+    /// `Handler`, which is ambiguous without a code directory.
     fn contains(&self, handler: &Handler, kind: OnFailure, is_shared: bool) -> bool {
         let Some((module, name)) = handler.name.rsplit_once('.') else { return false };
         // Python's handlers have dots between packages.
@@ -183,7 +184,7 @@ fn flatten<'a>(body: &'a [Stmt], all: &mut Vec<&'a Stmt>) {
     }
 }
 
-/// The list of failures in a response.
+/// The value of `batchItemFailures`, if `response` is a map literal with that key.
 fn failures(response: &Expr) -> Option<&Expr> {
     let ExprKind::Map(entries) = &response.kind else { return None };
     let is_failures = |key: &Expr| matches!(&key.kind, ExprKind::String(it) if it == FAILURES);
@@ -194,7 +195,7 @@ fn is_powertools(value: &Expr) -> bool {
     matches!(&value.kind, ExprKind::Call { callee, .. } if name_of(callee).is_some_and(|it| POWERTOOLS.contains(&it)))
 }
 
-/// A handler that only ever returns the literal `[]` reports no failure, so it must throw instead.
+/// Whether the function returns a partial batch response. Directly returning a literal empty list of failures does not count.
 fn returns_failures(function: &Function) -> bool {
     let mut statements = Vec::new();
     flatten(&function.body, &mut statements);
@@ -223,7 +224,7 @@ fn throws_in_batch(function: &Function) -> bool {
     loops.map(std::slice::from_ref).any(|it| walk(it).any(is_records) && walk(it).any(is_throw))
 }
 
-/// A message that the handler deletes itself is not redelivered with its batch.
+/// Whether the code mentions a `deleteMessage` API. A message that the handler deletes is not redelivered with its batch.
 fn deletes_messages(body: &[Stmt]) -> bool {
     let is_delete = |name: &str| name.to_ascii_lowercase().replace('_', "").starts_with("deletemessage");
     walk(body).any(|node| matches!(node, Visit::Expr(it) if name_of(it).is_some_and(is_delete)))

@@ -1,11 +1,11 @@
-//! Which queues depend on a parameter, variable or stage, so that another deployment may give them other settings.
+//! Tracks the resources that depend on a deployment input (a parameter, variable or stage), so that their settings can vary.
 
 use super::Stack;
 use crate::Caveat;
 use crate::model::QueueModel;
 use std::collections::BTreeMap;
 
-/// How many inputs are named per resource. The limit keeps the work linear.
+/// The most deployment inputs that are reported per resource. The limit keeps the work linear.
 pub(crate) const MAX_INPUTS: usize = 16;
 
 /// Whether a resource's property, in any format's spelling, is one that the rules depend on.
@@ -38,10 +38,10 @@ pub(crate) fn is_setting(name: &str) -> bool {
 pub(crate) struct Inputs(BTreeMap<String, Vec<Caveat>>);
 
 impl Inputs {
-    /// The name for a consumer that other inputs would create, and whose queue is therefore unknown.
+    /// The placeholder name of a consumer that exists only with other deployment inputs, so that its queue is unknown.
     pub(crate) const ANY_CONSUMER: &'static str = "";
 
-    /// Marks a resource as varying. Nothing was assumed if the input is unknown.
+    /// Marks a resource as varying between deployments. `assumed` has the input values that were assumed, and may be empty.
     pub(crate) fn add(&mut self, resource: &str, assumed: impl IntoIterator<Item = Caveat>) {
         let all = self.0.entry(resource.to_owned()).or_default();
         for caveat in assumed {
@@ -57,7 +57,7 @@ impl Inputs {
 }
 
 impl Stack {
-    /// States what was assumed for a model's queue, DLQ and consumer.
+    /// Adds the caveats of the model's queue, DLQ, consumer and function, and records whether the queue or DLQ can vary.
     pub(super) fn state_inputs(&self, model: &mut QueueModel, function: Option<&str>) {
         let queues = [Some(model.queue.as_str()), model.dlq.as_deref()];
         let names =

@@ -55,7 +55,7 @@ pub(crate) struct Stack {
     pub(crate) calls: Vec<String>,
     /// Pairs of a function alias or version, and the function that it refers to.
     pub(crate) aliases: Vec<(String, String)>,
-    /// References to functions that a schedule invokes. Those that are also in `calls` have other triggers.
+    /// References to functions that a schedule invokes. A function with other triggers is also in `calls` or `uploads`.
     pub(crate) schedules: Vec<String>,
     /// References to functions that S3 notifications invoke.
     pub(crate) uploads: Vec<String>,
@@ -181,7 +181,8 @@ impl Stack {
         self.managed_keys.extend(key.filter(is_managed).map(|key| (queue.to_owned(), key.span)));
     }
 
-    /// One model per event source mapping, then the queues without a consumer, then the asynchronously invoked functions.
+    /// One model per event source mapping, then per queue without a consumer, then per asynchronously invoked function. A DLQ
+    /// with no consumer or redrive policy is covered by its source queue's model, if there is one.
     pub(crate) fn models(&self, context: &Context) -> Vec<QueueModel> {
         self.models_with(context, None)
     }

@@ -101,7 +101,7 @@ impl Case<'_> {
         Some(Self::within_retention(patch, known, seconds * 1000))
     }
 
-    /// A patch needs review if a failing message could then expire before its last attempt.
+    /// Marks the patch as unsafe if, with this visibility timeout, a failing message could expire before its last attempt.
     fn within_retention(patch: Patch, known: &Known, visibility: i64) -> Patch {
         let attempts = visibility.saturating_mul(known.tries.known().unwrap_or(5));
         let fits = known.retention.known().is_some_and(|it| it > attempts);

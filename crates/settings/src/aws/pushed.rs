@@ -43,7 +43,7 @@ pub(super) fn model(
     model
 }
 
-/// Lambda rejects a DLQ that the function may not send to.
+/// The comment for a function's new DLQ. Lambda rejects a DLQ that the function lacks permission to send to.
 pub(crate) const PERMISSION: &str = "The function's execution role needs sqs:SendMessage on this queue.";
 
 /// The edits that give the function a DLQ, and that declare the queue unless there is an `existing` one.

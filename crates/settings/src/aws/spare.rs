@@ -15,7 +15,7 @@ const FILLERS: [&str; 9] =
 #[derive(Default)]
 pub(super) struct SpareDlqs<'a> {
     by_stem: BTreeMap<String, &'a Queue>,
-    /// For each scope, the DLQ to use for a queue that has no DLQ named after it.
+    /// For each scope (a Terraform module or a template), the DLQ to use for a queue that has no DLQ named after it.
     fallbacks: BTreeMap<&'a str, &'a Queue>,
     /// The DLQs of the queues that keep messages for less than the default.
     short_lived: BTreeSet<&'a str>,
@@ -25,7 +25,7 @@ fn normalized(name: &str) -> String {
     name.chars().filter(|it| it.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
 
-/// `OrdersQueue`, `OrdersDeadLetterQueue` and `dlq-orders.fifo` all have the stem `orders`.
+/// A name without DLQ words and generic words: `OrdersQueue`, `OrdersDeadLetterQueue` and `dlq-orders.fifo` all give `orders`.
 fn stem(name: &str) -> String {
     DLQ_WORDS.iter().chain(&FILLERS).fold(normalized(name), |rest, word| rest.replace(word, ""))
 }
@@ -34,7 +34,7 @@ fn names(queue: &Queue) -> impl Iterator<Item = &str> {
     [queue.name.as_str()].into_iter().chain(queue.own_name.as_deref())
 }
 
-/// The Terraform module, and the rest of the address. A template is one scope.
+/// Splits a queue's address into its Terraform module prefix and the rest. The prefix is empty for a template's queue.
 fn split_scope(name: &str) -> (&str, &str) {
     name.split_once("aws_sqs_queue.").unwrap_or(("", name))
 }

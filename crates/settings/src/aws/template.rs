@@ -12,7 +12,7 @@ pub(super) enum Literal<'a> {
     /// The ARN of the resource with this logical ID.
     Arn(&'a str),
     Map(Vec<(&'a str, Literal<'a>)>),
-    /// What follows the colon of another property. Its later lines are relative to that property's indentation.
+    /// Text copied from after the colon of another property. Its later lines are relative to that property's indentation.
     Copied(String),
 }
 
@@ -100,7 +100,8 @@ fn append(text: &str, syntax: Syntax, member: Span, key: &str, value: &Literal) 
     Edit::insert(member.file, member.to, format!(",{gap}{}", value.inline(key, syntax)))
 }
 
-/// Sets a property. For a resource without properties, the group holds the resource's own keys.
+/// The edit that sets a property, or `None` if it cannot be written safely. For a resource without `Properties`, `group`
+/// holds the resource's own keys.
 pub(super) fn set(group: &Group, text: &str, key: &str, value: Literal) -> Option<Edit> {
     let find = |key: &str| group.members.iter().rev().find(|(it, ..)| it == key);
     if let Some((_, _, at)) = find(key) {

@@ -5,7 +5,7 @@ use crate::fact::{Answers, Fact};
 use crate::json;
 use crate::tree::{Node, Value};
 
-/// The default of the SQS API.
+/// The default `maxReceiveCount` of the SQS API.
 const MAX_RECEIVE_COUNT: i64 = 10;
 
 /// A redrive policy: an object, or JSON in a string.

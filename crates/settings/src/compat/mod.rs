@@ -80,7 +80,7 @@ fn finding(diagnostic: &Diagnostic) -> Option<Finding> {
     })
 }
 
-/// Omits a question that only later rules depend on.
+/// Converts a question to the released type; `None` if it affects only rules that are not in `Code`.
 fn question(question: &OpenQuestion) -> Option<Question> {
     let adds = question.consequences.iter().map(|it| Addition {
         answer: it.answer,

@@ -32,9 +32,9 @@ pub struct Hearing {
     pub questions: Vec<Question>,
     /// The thresholds beyond which messages are lost, duplicated or dead-lettered.
     pub margins: Margins,
-    /// The edits that write the values given for adjustable settings ([`Turn`]).
+    /// The edits that would save the user's overrides of adjustable settings ([`Turn`]).
     pub changes: Vec<Mend>,
-    /// A share link with the numbers only, and no names; `None` unless they are all known.
+    /// A share link with the numeric settings only. `None` if the queue is not on AWS or one of the settings is unknown.
     pub link: Option<String>,
 }
 
@@ -130,7 +130,7 @@ pub struct Finding {
     pub run: Vec<Step>,
     /// The fix.
     pub mend: Option<Mend>,
-    /// The setting that decides the finding, if other values can be evaluated.
+    /// The setting that causes the finding, if the user can override it to try other values.
     pub turn: Option<Turn>,
 }
 

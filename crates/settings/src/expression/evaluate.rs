@@ -25,7 +25,7 @@ pub(crate) trait Scope {
     fn trace(&mut self) -> &mut Trace;
 }
 
-/// What all evaluations of a configuration share.
+/// The state that all evaluations of one configuration share.
 #[derive(Default)]
 pub(crate) struct Trace {
     /// How many more values may be created. After that, every expression is unknown.
@@ -38,7 +38,7 @@ pub(crate) struct Trace {
 }
 
 impl Trace {
-    /// Charges for a copy of a value, and returns whether it is within the limits.
+    /// Deducts the size of a value from the budget, and returns whether the budget and the depth limit allow copying it.
     pub(crate) fn charge(&mut self, node: &Node, depth: u32) -> bool {
         self.budget = self.budget.saturating_sub(1 + node.name().map_or(0, str::len) / 64);
         self.budget = self.budget.saturating_sub(node.members().iter().map(|it| it.name.len() / 64).sum());
@@ -159,7 +159,7 @@ impl Evaluator<'_> {
         Some(self.with_alternatives(node, arguments))
     }
 
-    /// Whether a value is neither null nor empty, although not all of it is known.
+    /// Whether a value is certainly neither null nor empty: a non-empty string, or an instance's unknown ARN, ID or URL.
     fn is_present(&self, node: &Node) -> bool {
         match &node.value {
             Value::Unknown(name) => name.rsplit_once('.').is_some_and(|(address, attribute)| {
@@ -326,7 +326,7 @@ impl Evaluator<'_> {
     }
 }
 
-/// An answer about a boolean variable is a number.
+/// Reads a value as a boolean. Numbers count too, because the user's answer for a boolean variable is a number.
 fn truth(node: &Node) -> Option<bool> {
     node.truth().or_else(|| node.thousandths().map(|it| it != 0))
 }

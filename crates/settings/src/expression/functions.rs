@@ -6,7 +6,7 @@ use crate::source::Span;
 use crate::tree::{Node, Value};
 use std::collections::BTreeSet;
 
-/// The longest string that `join` and `replace` build, in bytes.
+/// Limits the size of the strings that `join`, `replace` and `split` work on, in bytes.
 const MAX_STRING: usize = 1 << 16;
 
 pub(super) fn elements(node: &Node) -> Option<Vec<Node>> {
@@ -65,7 +65,7 @@ pub(super) fn convert(kind: &str, node: &Node) -> Option<Value> {
     }
 }
 
-/// Functions that return an argument or a part of one, which keeps its definition.
+/// Evaluates the functions that return an argument or a part of one. The result keeps the span of its definition.
 pub(super) fn select(name: &str, arguments: &[Node], span: Span) -> Option<Node> {
     let first = |wanted: fn(&&Node) -> bool| {
         Some(
@@ -103,7 +103,7 @@ pub(super) fn select(name: &str, arguments: &[Node], span: Span) -> Option<Node>
     }
 }
 
-/// Functions that return a new value.
+/// Evaluates the functions that compute a new value.
 pub(super) fn compute(name: &str, arguments: &[Node], span: Span) -> Option<Value> {
     let numbers =
         |all: &[Node]| Some(all.iter().map(Node::thousandths).collect::<Option<Vec<_>>>()?.into_iter());

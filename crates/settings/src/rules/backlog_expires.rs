@@ -42,7 +42,7 @@ const AFTER: Text = Text {
 const AMPLE_RETENTION: i64 = 86_400_000;
 
 fn check(queue: &Queue) -> Vec<Violation> {
-    // A queue with a DLQ is meant to lose nothing, and a stated outage length is a requirement.
+    // Short retention counts as deliberate only if the user kept the default outage, and it is ample or there is no DLQ.
     let is_deliberate = queue.bounds.unread == Bounds::default().unread
         && queue
             .model

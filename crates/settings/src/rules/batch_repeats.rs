@@ -48,7 +48,7 @@ fn check(queue: &Queue) -> Vec<Violation> {
             Applicability::NeedsHandlerChange
         };
         let is_partial = queue.model.fact(SettingId::PARTIAL_BATCH_RESPONSE).known() == Some(1);
-        // Writing the default out changes nothing.
+        // An explicit batch size that equals the default counts as the default.
         let is_default =
             !is_partial && queue.model.fact(SettingId::BATCH_SIZE).known() == Some(crate::aws::BATCH);
         Violation {

@@ -35,7 +35,7 @@ pub(crate) fn merge(queue: &mut QueueReport) {
 }
 
 impl Diagnostic {
-    /// Takes over the effect's threshold, trace and adjustable setting where this finding has none.
+    /// Merges `effect` into this finding as a note. Its threshold, trace and adjustable setting are used if this one has none.
     fn absorb(&mut self, effect: Diagnostic) {
         if self.merged.is_empty() {
             self.merged.push(self.clone());

@@ -71,7 +71,7 @@ fn check(queue: &Queue) -> Vec<Violation> {
     let violation = |setting: &IgnoredSetting| Violation {
         span: Some(setting.span),
         help: Some(help(setting.cause)),
-        // The application has never run with the setting in effect.
+        // The fix needs review, because the application has never run with the setting in effect.
         fix: setting.patch.clone().map(|it| (it, Applicability::NeedsDecision)),
         ..Violation::default()
     };

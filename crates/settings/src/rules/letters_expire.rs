@@ -54,7 +54,7 @@ const DLQ_CONSUMED: Assumption = Assumption::new(
     },
 );
 
-/// In milliseconds. If this much is left even after the longest outage, the retention period is adequate.
+/// If a message stays in the DLQ for this many milliseconds even after the default outage, the finding is only a note.
 const AMPLE_MARGIN: i64 = 2 * 86_400_000;
 
 fn check(queue: &Queue) -> Vec<Violation> {
@@ -63,7 +63,7 @@ fn check(queue: &Queue) -> Vec<Violation> {
         let retention = queue.model.fact(SettingId::DLQ_RETENTION).known();
         let outage = (retention > found.measure.kept).then(|| queue.outage());
         let needs_outage = retention.is_some_and(|it| it >= queue.bounds.look);
-        // Bounds that the user stated are requirements.
+        // If the user changed the assumed durations, they are requirements, so a near miss is not lowered to a note.
         let is_marginal = queue.bounds == Bounds::default() && found.measure.kept >= Some(AMPLE_MARGIN);
         Violation {
             severity: needs_outage.then_some(if is_marginal { Severity::Note } else { Severity::Warning }),

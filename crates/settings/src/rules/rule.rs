@@ -106,7 +106,7 @@ pub struct Text {
 pub enum Severity {
     /// Informational; it does not fail a run.
     Note,
-    /// Messages can be duplicated, blocked or dead-lettered needlessly.
+    /// Messages can be duplicated, blocked or dead-lettered needlessly, or lost under less likely conditions.
     Warning,
     /// Messages can be lost, or the deployment fails.
     Error,

@@ -42,7 +42,7 @@ const IMPLICIT_DEFAULT: Text = Text {
     th: "job นี้ใช้คิว default ซึ่งไม่มี Sidekiq process ใดระบุไว้ job จึงถูก enqueue แต่จะไม่ถูกรันเลย",
 };
 
-/// Where a job gets a queue that no process serves.
+/// How a job selects a queue that no process serves: by name at this span, or by default.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Unserved {
     Named(crate::source::Span),

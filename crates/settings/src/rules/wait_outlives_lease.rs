@@ -55,7 +55,7 @@ const HEADROOM: Assumption = Assumption::new(
     },
 );
 
-/// Whether the config itself makes a batch wait, rather than the account's concurrency limit.
+/// Whether the config or the user's throttling assumption makes a batch wait, rather than the account's concurrency limit.
 fn causes_wait(queue: &Queue) -> bool {
     let value = |id| queue.model.fact(id).known();
     // A negative reserved concurrency means that there is none.
@@ -70,7 +70,7 @@ fn causes_wait(queue: &Queue) -> bool {
         )
         .zip(value(SettingId::HANDLER_TIMEOUT))
         .is_some_and(|((visibility, window), timeout)| visibility.saturating_sub(window) < timeout / 2);
-    // A stated throttling time is a requirement.
+    // A throttling time other than the default comes from the user, who therefore expects throttling.
     is_throttled || is_window_long || queue.bounds.busy != Bounds::default().busy
 }
 
