@@ -185,7 +185,7 @@ impl<'a> Analysis<'a> {
             || self.rows()[self.selection()].iter().any(|row| row.stopped().is_some())
     }
 
-    /// All messages, grouped by the gate and reason that hold them.
+    /// All messages, grouped by their status and by the gate and reason that hold them.
     pub fn batch(&self) -> Batch {
         let inquiries: Vec<Inquiry> = self.rows().iter().map(Row::inquiry).collect();
         Batch::new(&inquiries, self.rows().iter().filter_map(Row::schema))

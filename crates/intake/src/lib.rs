@@ -13,9 +13,9 @@
 //!
 //! - **Missing values stay missing.** Attempts are not redrives, and unknown is not zero. An unknown fact passes no gate.
 //! - **The gate logic is in `lifecycle`.** This crate only supplies the evidence for each gate.
-//! - **An export is parsed as bytes and never re-serialized**, so a body keeps its hash. Lost bytes are reported, not repaired.
+//! - **A body is read as the export's own bytes**, so it keeps its hash. Lost bytes are reported, not repaired.
 //! - **Each system has its own parser**, under `read/families/`. The first parser that recognizes a record reads it.
-//! - **Redrive commands are printed for the user** and never run here. Every value taken from the export is quoted.
+//! - **Redrive commands are printed for the user** and never run here. Values taken from the export are quoted or validated.
 //! - **Input is untrusted.** `cargo xtask fuzz MINUTES` mutates the samples at random. It fails on a panic, a hang, or more
 //!   than 32 bytes of memory per input byte.
 //! - **The parsers are tested against real output.** `tests/intake/exports` has what servers and their tools printed, with hashes

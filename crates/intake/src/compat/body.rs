@@ -31,7 +31,7 @@ pub struct Body {
     pub encoding: Option<BodyEncoding>,
     /// The SHA-256 of the bytes as 64 hexadecimal digits; present only if the body is exact and complete.
     pub sha256: Option<String>,
-    /// The SHA-256 of the export's own JSON text, if that is all there is. It is *not* the hash of what was sent.
+    /// The SHA-256 of the bytes, if they are JSON text copied from the export. It is *not* the hash of what was sent.
     pub span_sha256: Option<String>,
 }
 

@@ -36,7 +36,7 @@ pub struct Decision {
     pub redrive_budget: Option<u32>,
     /// When the broker deletes the message, if known.
     pub deletion: Option<Deletion>,
-    /// How many later records in the export have the same ordering key, and so are blocked while this one is held.
+    /// How many later records have the same ordering key and consumer, and so are blocked while this one is held.
     pub waiting: u32,
 }
 

@@ -20,7 +20,7 @@ pub use warning::{Caution, Warning};
 macro_rules! map_ids {
     ($frozen:ident <=> $open:ident: $($variant:ident = $constant:ident,)+) => {
         impl $frozen {
-            /// `None` for an ID that the enum lacks.
+            /// Converts an open ID to the enum; `None` if the enum has no variant for it.
             pub(super) fn released(id: $open) -> Option<Self> {
                 match id {
                     $($open::$constant => Some(Self::$variant),)+

@@ -39,13 +39,13 @@ pub struct Recognition {
 pub struct Because {
     /// The kind of feature.
     pub mark: Mark,
-    /// The path of the field, or the name or the start of a line.
+    /// A field path, a header name or the start of a line.
     pub path: String,
 }
 
 /// Parses an export into its system, its records and a list of unreadable records.
 ///
-/// `wanted` selects the system instead of detecting it. A record that clearly belongs to another system is then listed as broken.
+/// `wanted` selects the system instead of detecting it. A record that its parser cannot read is then listed as broken.
 /// Time is linear in the input size, and memory use is a small multiple of that size.
 ///
 /// ```
@@ -73,7 +73,7 @@ pub fn read_and_keep(bytes: Vec<u8>, wanted: Option<Format>) -> (Reading, String
     (read(&bytes, wanted), text_of(bytes))
 }
 
-/// The decoded text that a record's `place` refers to; empty for a binary file.
+/// The decoded text that a record's `place` refers to; empty for an image, an archive or invalid UTF-16.
 pub fn text_of(bytes: Vec<u8>) -> String {
     source::Source::from_vec(bytes).map(|source| source.text.into_owned()).unwrap_or_default()
 }

@@ -41,7 +41,7 @@ pub struct Record {
     pub declared_digest: Option<Digest>,
     /// The path of the field that proves that the message was dead-lettered; absent if a live message would look the same.
     pub put_aside: Option<String>,
-    /// The message's four lifecycle timestamps, which are never substituted for each other.
+    /// The message's lifecycle timestamps.
     pub clocks: Clocks,
     /// Attempt and delivery counters, each with its meaning. None of them counts redrives.
     pub attempts: Vec<Count>,

@@ -13,7 +13,7 @@ const ENVELOPES: [&str; 11] = [
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct BodyTime {
     pub(crate) earliest: i64,
-    /// Differs from `earliest` if day and month can be swapped.
+    /// The later interpretation of the date. It equals `earliest` unless day and month can be swapped.
     pub(crate) latest: i64,
     pub(crate) path: String,
 }
@@ -25,10 +25,10 @@ impl BodyTime {
     }
 }
 
-/// The earliest time in the body that contradicts the broker's timestamp or a stated creation time, and its path.
+/// The earliest time in the body, and its path. `None` unless a creation time is stated or the body predates `SentTimestamp`.
 ///
-/// If `created` is a path, the dates of nested entities are ignored. If a creation time is stated, a date with an ambiguous
-/// day and month takes its later interpretation, unless that is in the future.
+/// If the `created` term is a path, the dates of nested entities are ignored. If a creation time is stated, a date with an
+/// ambiguous day and month takes its later interpretation, unless that is in the future.
 pub(crate) fn earliest<'a>(message: &'a Message, scope: &Scope, now: i64) -> Option<(i64, &'a str)> {
     let is_stated = scope.statement.created.is_some();
     if !is_stated && !message.warnings.iter().any(|it| it.code == WarningCode::SENT_AFTER_A_TIME_IN_THE_BODY)

@@ -13,13 +13,13 @@ pub enum Cause {
     Redrive,
     /// Only the approval is missing.
     AwaitingApproval,
-    /// The ledger lists the operation.
+    /// The ledger shows that the message was already redriven.
     AlreadyRedriven,
     /// An earlier attempt had its side effect.
     EffectHappened,
     /// Rules, evidence rows or the bodies of one operation disagree.
     Conflict,
-    /// Another message is the same operation.
+    /// Another message has the same operation.
     Duplicate,
     /// The message's time to live has passed.
     Expired,

@@ -30,7 +30,7 @@ pub(crate) struct History<'a> {
 }
 
 impl<'a> History<'a> {
-    /// `operation` is `None` for a message without a usable operation ID.
+    /// Looks up a message's history in the ledger. `operation` is `None` for a message without a usable operation ID.
     pub(crate) fn new(
         ledger: &'a Ledger,
         message: &Message,
@@ -64,7 +64,7 @@ impl<'a> History<'a> {
         let sqs_id = message.broker_id.as_ref().filter(|_| broker == Some(Broker::Sqs)).map(|it| &*it.value);
         let retried = message.retry_of.as_deref().and_then(|id| attempts.that_produced(id));
         let source = sqs_id.or(message.redrive_id()).and_then(|id| attempts.that_produced(id)).or(retried);
-        // Identical RabbitMQ messages share a fingerprint. Without an operation ID, assume that a completed send was of another one.
+        // Identical RabbitMQ messages share a fingerprint. With no operation ID, assume a completed send was another message's.
         let sent_as =
             match sqs_id {
                 Some(id) => attempts.that_sent(id).next(),
@@ -107,7 +107,7 @@ impl<'a> History<'a> {
         }
     }
 
-    /// Why the ledger's evidence fails `gate`, regardless of the user's statements.
+    /// The reason why the ledger's evidence fails `gate`, regardless of the user's statements; `None` if it does not.
     pub(crate) fn holds(&self, gate: Gate, policy: &Policy) -> Option<Reason> {
         match gate {
             // A redrive resets timestamps, but the message is at least as old as its first send.
@@ -124,7 +124,7 @@ impl<'a> History<'a> {
     }
 }
 
-/// An attempt counts for its origin and its destination, and for every queue if either side is unknown.
+/// Whether an attempt's origin or destination is `queue`. Also true if `queue` or the destination is unknown.
 fn counts_for(attempt: &Attempt, broker: Option<Broker>, queue: Option<&str>) -> bool {
     let (Some(queue), Some(destination)) = (queue, &attempt.destination) else { return true };
     attempt.origin.iter().chain([destination]).any(|address| match broker {
@@ -133,13 +133,15 @@ fn counts_for(attempt: &Attempt, broker: Option<Broker>, queue: Option<&str>) ->
     })
 }
 
-/// Whether `RabbitMQ` dead-lettered the message after a send whose original is gone. A producer's timestamp proves nothing.
+/// Whether `x-death` shows a dead-lettering at or after `send`, and that send's original was deleted from the DLQ.
+/// A producer's timestamp would prove nothing.
 fn was_dead_lettered_after(message: &Message, send: &Attempt) -> bool {
     let time = message.clocks.dead_lettered.as_ref().filter(|it| it.source.contains("x-death"));
     send.is_deleted && time.is_some_and(|it| it.micros_since_epoch >= send.at)
 }
 
-/// Whether every timestamp of the message is before its operation's last redrive.
+/// Whether the message is from before its operation's last redrive, judging by its redrive count and timestamps.
+/// If the ledger has no time for that redrive, this is assumed once the budget is used up.
 fn predates(message: &Message, policy: &Policy, entry: Entry) -> bool {
     if message.redrives.known.unwrap_or(0) >= u64::from(entry.redrives) {
         return false;

@@ -62,8 +62,8 @@ pub(crate) fn operation_of<'a>(message: &'a Message, policy: &Policy) -> Option<
     Some(Cow::Owned(Candidate { value, path: path.to_owned(), found_in: FoundIn::Body, warning: None }))
 }
 
-/// Builds an operation ID candidate for a path outside the body that the parser did not offer. A field that the producer did
-/// not set is assumed to change on redrive.
+/// Builds an operation ID candidate for a path outside the body that the parser did not offer. A metadata field that the
+/// producer did not set is assumed to change on redrive.
 pub(crate) fn candidate_at(message: &Message, path: &Path, value: String) -> Candidate {
     let same = message.operations.iter().find(|it| it.value == value);
     let warning = match path.target {
@@ -76,7 +76,7 @@ pub(crate) fn candidate_at(message: &Message, path: &Path, value: String) -> Can
 }
 
 fn is_set_by_producer(path: &str) -> bool {
-    // The system attributes of SQS. Pub/Sub's `attributes` are the producer's.
+    // These are SQS's system attributes. Pub/Sub's lowercase `attributes` are the producer's.
     if path.starts_with("Attributes.") || path.contains("Timestamp") || path.ends_with("SenderId") {
         return false;
     }
@@ -123,7 +123,7 @@ pub(crate) struct BatchEvidence {
 }
 
 impl BatchEvidence {
-    /// Why the batch holds a gate that would otherwise pass. The gate then fails (`Some(false)`) or needs a statement (`None`).
+    /// The result and reason that override a passing `gate`, if any: `Some(false)` fails the gate, and `None` makes it unknown.
     pub(crate) fn holds(self, gate: Gate, independent: Option<bool>) -> Option<(Option<bool>, Reason)> {
         match (gate, independent) {
             (Gate::KnownEffect, _) if self.has_unmatched_input => Some((None, Reason::UnmatchedInput)),

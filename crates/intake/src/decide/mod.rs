@@ -120,7 +120,7 @@ impl<'a> Grounds<'a> {
 
 /// Evaluates the redrive gates in order. The first that is not known to pass stops the message.
 ///
-/// A stated body encoding must already be applied ([`Message::answer`]). Without `cites`, the verdict omits the paths,
+/// A stated body encoding must already be applied ([`Message::answer`]). If `cites` is false, the verdict omits the paths,
 /// authors and IDs, which a [`Row`](crate::Row) does not keep.
 pub(crate) fn evaluate(
     message: &Message,
@@ -284,7 +284,7 @@ fn fail(evidence: &mut Evidence, gate: Gate) {
     }
 }
 
-/// The first instant at which the Age gate would hold the message.
+/// When the message becomes too old to redrive: the earlier of the end of its TTL and the producer's expiry; `None` if unknown.
 fn deadline(message: &Message, policy: &Policy, scope: &Scope, known: [Option<i64>; 2]) -> Option<i64> {
     let in_body = body_time::earliest(message, scope, policy.now).map(|(at, _)| at);
     let created = known.into_iter().flatten().chain(in_body).min();
@@ -304,7 +304,7 @@ fn deletion(message: &Message, policy: &Policy) -> Option<Deletion> {
     Some(Deletion { at, is_past: at <= policy.now, path: path.clone() })
 }
 
-/// Gate 2: a rejection in the export outweighs a stated approval.
+/// Gate 2: whether the redrive is approved. A rejection in the export outweighs a stated approval.
 fn approval<'a>(message: &'a Message, said: &'a Statement) -> (Fact<bool>, Grounds<'a>) {
     match message.vetoed(Veto::Rejected) {
         Some(path) => (Fact::Known(false), Grounds::shown(Reason::NotApproved, path)),
@@ -411,7 +411,8 @@ pub(crate) fn is_support_known(message: &Message, policy: &Policy, said: &Statem
     support(message, policy, said).is_some()
 }
 
-/// Gate 3: the cause is fixed, the consumer supports the schema, and the destination will not drop or reject the redrive.
+/// Gate 3: whether the cause is fixed and whether the consumer supports the schema, with the evidence to report.
+/// The first fact is also false if the destination would drop or reject the redrive.
 fn remediation<'a>(
     message: &'a Message,
     policy: &Policy,
@@ -470,8 +471,8 @@ impl<'a> Creation<'a> {
     }
 }
 
-/// The creation time: the earlier of the exported and the stated one. The field may have been reset in transit, and a statement
-/// must not make a message younger.
+/// The creation time: the earliest of the exported one, the stated one and their upper bounds; `None` if neither is known.
+/// The exported field may have been reset in transit, and a statement must not make a message younger.
 fn created<'a>(message: &'a Message, said: &'a Statement) -> Option<Creation<'a>> {
     let shown = message.clocks.created.as_ref().map(Creation::Shown);
     let stated = said.created.as_ref().map(Creation::Stated);
@@ -484,7 +485,7 @@ fn created<'a>(message: &'a Message, said: &'a Statement) -> Option<Creation<'a>
     Some(dead_lettered.filter(|it| it.at() < known.at()).unwrap_or(known))
 }
 
-/// Gate 5, allowing for `created` being a path. A message with no time at that path cannot pass on the broker's timestamp.
+/// Like `age`, but if the `created` term is a path, a message with no time there cannot pass on the broker's timestamp.
 fn age_in_scope<'a>(
     message: &'a Message,
     policy: &Policy,
@@ -563,7 +564,7 @@ fn age<'a>(
     (Fact::Known(age), ttl, grounds)
 }
 
-/// Gate 6: the operation ID is the original one, and a redrive will not change it.
+/// Gate 6: whether the operation ID is the original one and will survive a redrive.
 fn identity<'a>(
     operation: Option<&Candidate>,
     policy: &'a Policy,
@@ -592,7 +593,8 @@ fn identity<'a>(
     }
 }
 
-/// Gate 7: a digest or hash decides if there is one. Otherwise a retry by ID passes, and so does a body stated to be unedited.
+/// Gate 7: whether the body is the original. A stated edit fails it; otherwise a digest or hash decides if it can. Failing
+/// that, a job that is retried by ID passes, and so does a body that is stated to be unedited and was exported without loss.
 fn body<'a>(message: &'a Message, scope: &'a Scope, was_redriven: bool) -> (Fact<bool>, Grounds<'a>) {
     if let Some(edited) = scope.unedited.as_ref().filter(|it| !it.value) {
         return (Fact::Known(false), Grounds::given(Reason::Edited, edited));
@@ -629,7 +631,7 @@ fn is_data(message: &Message, body: &Body) -> bool {
     }
 }
 
-/// Whether the body is the original: byte for byte, or as canonical JSON if a canonical hash was stated.
+/// Whether the body is the original, judging by a stated hash (of its bytes or its canonical JSON) or the broker's digest.
 fn body_by_hash<'a>(
     message: &'a Message,
     said: &'a Statement,
@@ -689,7 +691,7 @@ fn loss_reason(body: &Body) -> Reason {
     }
 }
 
-/// SHA-256 of a JSON body's canonical text.
+/// The SHA-256 of the body's canonical JSON; `None` if the body has no canonical form.
 fn canonical_hash(body: &Body) -> Option<String> {
     canonical::canonical_json(&body.bytes).ok().map(|text| BodyHash::of(&text).to_string())
 }

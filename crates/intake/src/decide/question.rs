@@ -40,7 +40,7 @@ pub enum Question {
 }
 
 impl Question {
-    /// Whether one answer can apply to many messages. A hash or a creation time applies to only one.
+    /// Whether one answer can apply to many messages. A hash or a creation time applies to a single message.
     pub fn is_shared(self) -> bool {
         !matches!(self, Question::Original | Question::Creation)
     }
@@ -138,7 +138,7 @@ impl Inquiry {
     }
 }
 
-/// A gate's result without its evidence, which many messages can share.
+/// A gate's result without its evidence, so that many messages can share it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) struct GateState {
     pub(crate) passes: Option<bool>,

@@ -1,7 +1,7 @@
 //! Builds the command that redrives a message with its own system's tools. The user runs it; this crate never does.
 //!
-//! There is a command only if every gate passes and the command preserves the exact bytes and all metadata that the consumer
-//! needs. Otherwise [`NoCommand`] gives the reason. Each value from the export is quoted for the target console, and a value
+//! There is a command only if every gate passes and the command preserves the exact bytes and the operation ID. Otherwise
+//! [`NoCommand`] gives the reason. Each value from the export is validated or quoted for the target console, and a value
 //! with a control character is never put in a command.
 
 use crate::Decision;
@@ -18,9 +18,9 @@ use serde::Serialize;
 pub struct Resend {
     /// Where to run the command.
     pub console: Console,
-    /// The command text. The user supplies its uppercase variables, such as `$BROKERS`. Every value from the export is quoted.
+    /// The command text. The user supplies its uppercase variables, such as `$BROKERS`. Exported values are quoted or validated.
     pub command: String,
-    /// The command that deletes the original after the copy has arrived; absent if `command` moves it, or it cannot be deleted.
+    /// The command that deletes the original after the copy has arrived. Only SQS has one.
     pub deletion: Option<String>,
     /// What to know before running the command.
     pub caveats: Vec<Caveat>,
@@ -58,7 +58,7 @@ pub enum Caveat {
     NextLookMayDelete,
     /// The built-in SQS redrive is not used, because it moves every message in the queue.
     MoveTaskMovesAll,
-    /// The record stays in the dead-character topic. Note its partition and offset so that it is not sent twice.
+    /// The record stays in the dead-letter topic. Note its partition and offset so that it is not sent twice.
     OffsetStays,
     /// Every consumer group of the topic receives the message, not only the one that failed.
     EveryConsumerReceives,
@@ -95,11 +95,11 @@ pub enum NoCommand {
     HeaderLost,
     /// The body is empty, and the tool skips an empty file without an error.
     EmptyBody,
-    /// The message only expired, so no field identifies the queue that a consumer reads.
+    /// The message was dead-lettered only because it expired, so no field identifies the consumer's queue.
     ConsumerUnknown,
     /// The command would drop the field that has the operation ID.
     IdNotCarried,
-    /// The command would drop properties, headers or attributes that the consumer needs.
+    /// The command would drop properties, headers, attributes or a routing key that the message needs.
     HeadersNotCarried,
     /// A name contains characters that are unsafe in a command.
     UnsafeName,

@@ -29,7 +29,7 @@ use std::ops::Range;
 /// How many messages are read between two progress reports.
 const PROGRESS_INTERVAL: usize = 20_000;
 
-/// How many combinations of rules are cached.
+/// The maximum number of rule combinations to cache.
 const MAX_SCOPES: usize = 1_024;
 
 /// The results of one pass over the inputs.
@@ -58,7 +58,7 @@ pub(crate) struct Results {
 #[derive(Debug, Default)]
 pub(crate) struct CandidateStats {
     pub(crate) messages: usize,
-    /// Its worst position among a message's candidates, which are sorted by likelihood.
+    /// The worst rank that it has in any message's candidate list, which is sorted by likelihood.
     rank: usize,
     doubt: Option<Doubt>,
 }
@@ -106,7 +106,7 @@ impl Results {
         pass.finish(results)
     }
 
-    /// The likeliest candidate that survives a redrive, preferring those that most messages have.
+    /// The likeliest operation ID path whose value survives a redrive, preferring paths that most messages have.
     pub(crate) fn likely_operation_path(&self) -> Option<&str> {
         let stable = self.operation_paths.iter().filter(|(path, it)| {
             // Every call of a conversation has the same thread.
@@ -124,7 +124,7 @@ impl Results {
         best.map(|(path, _)| path.as_str()).or(self.id_argument.as_deref())
     }
 
-    /// The row with this message number, or all rows.
+    /// The index range of the row with this message number, or of all rows if `number` is `None`.
     pub(crate) fn find(&self, number: Option<u32>) -> Result<Range<usize>, Error> {
         let Some(number) = number else { return Ok(0..self.rows.len()) };
         match self.rows.binary_search_by_key(&number, |row| row.place.number) {
@@ -143,10 +143,10 @@ struct Pass<'a> {
     scopes: BTreeMap<Vec<usize>, Scope>,
     grouper: Grouper<'a>,
     joins: Vec<JoinTally<'a>>,
-    /// Each evidence file and column that can explain a failure.
+    /// The index of the evidence file and of the column, for each column whose name suggests a failure reason.
     error_columns: Vec<(usize, usize)>,
     unseen_paths: Vec<&'a Path>,
-    /// Whether a message has a value at the operation ID path.
+    /// Whether any message so far has a value at the operation ID path.
     has_operation: bool,
 }
 
@@ -265,7 +265,7 @@ impl<'a> Pass<'a> {
             return Err(Error::new(ErrorKind::Timestamp, format!("created={}", path.text))
                 .at(terms.location("created")));
         }
-        // `null` at a misspelled path would select every message.
+        // A rule that matches `null` at a misspelled path would select every message, so report an error.
         let matched = (0..results.rule_matches.len()).filter(|rule| results.rule_matches[*rule] > 0);
         if let Some(path) = matched.flat_map(|rule| rules.paths_of(rule)).find(|path| {
             matches!(path.target, Target::Body | Target::Record) && self.unseen_paths.contains(path)

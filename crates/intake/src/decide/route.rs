@@ -67,7 +67,7 @@ impl Message {
     pub fn route(&self, text: &str) -> Option<Route> {
         let broker = self.broker()?;
         let source = self.source_queue().map(str::to_owned);
-        // Offer no route: a manual destination could contradict the framework's address, which the script reads only on RabbitMQ.
+        // No route: a manual destination could contradict the framework's address, which `redrive.py` reads only on RabbitMQ.
         let is_framework = broker == Broker::Sqs && !matches!(self.system, System::SQS | System::SNS);
         if source.is_none() && is_framework && self.source.iter().any(|it| it.part == Part::Queue) {
             return None;
@@ -116,7 +116,8 @@ impl Message {
         if self.broker()? == Broker::Sqs { sqs_queue_name(queue) } else { Some(queue) }
     }
 
-    /// The queue that an EventBridge rule could not deliver to. A schedule's DLQ has the API request instead of the message.
+    /// The ARN of the queue that an EventBridge rule could not deliver to. `None` for other targets, and for a schedule, whose
+    /// DLQ has the API request instead of the message.
     fn target_queue(&self) -> Option<&str> {
         let has_rule = self.source.iter().any(|it| it.part == Part::Rule && it.path.contains("RULE_ARN"));
         part(self, Part::Target).filter(|arn| has_rule && arn.split(':').nth(2) == Some("sqs"))

@@ -27,7 +27,7 @@ pub struct Row {
 /// The part of a row that many messages share.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) struct Profile {
-    /// In the order of [`REDRIVE_GATES`].
+    /// Each gate's result, in the order of [`REDRIVE_GATES`].
     pub(crate) gates: [GateState; REDRIVE_GATES.len()],
     pub(crate) input: usize,
     pub(crate) has_exact_body: bool,
@@ -86,7 +86,7 @@ impl Row {
         self.states().find(|(_, state)| state.passes != Some(true)).map(|(gate, state)| (gate, state.reason))
     }
 
-    /// The hold to report: a final hold if there is one, otherwise the first open question, with approval last.
+    /// The gate and reason to report: a final hold, or else the first open question (approval last). `None` if all gates pass.
     pub fn deciding(&self) -> Option<(Gate, Reason)> {
         self.deciding_state().map(|(gate, state)| (gate, state.reason))
     }

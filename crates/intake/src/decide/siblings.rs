@@ -28,7 +28,7 @@ pub enum Sibling {
 }
 
 impl Sibling {
-    /// Why the other copies of an operation fail `gate`, if they do.
+    /// The reason why the operation's other copies make this message fail `gate`; `None` if they do not.
     ///
     /// `own` is the message's own reason at that gate, and `copies` the worst evidence of a side effect among all copies.
     pub(crate) fn fails(self, gate: Gate, own: Reason, copies: Option<Reason>) -> Option<Reason> {
@@ -54,7 +54,7 @@ impl Sibling {
 pub struct BatchContext {
     /// The message's relation to others with the same operation ID.
     pub sibling: Sibling,
-    /// How many later messages have the same ordering key.
+    /// How many later messages have the same ordering key and consumer.
     pub waiting: u32,
 }
 
@@ -71,7 +71,8 @@ pub(crate) struct Fingerprint {
     pub(crate) ordering_key: Option<Box<str>>,
     /// Whether the operation ID identifies only this copy of a job.
     is_job_id: bool,
-    /// Whether the message is its own operation. `operation` is then its SQS message ID, which detects a double export.
+    /// Whether the message stands in for its own operation ID. `operation` is then its SQS message ID, if any, which detects a
+    /// message that was exported twice.
     pub(crate) is_own_operation: bool,
     is_live: bool,
     /// Whether the message failed again after its operation's latest redrive.

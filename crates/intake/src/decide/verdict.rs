@@ -36,7 +36,7 @@ pub struct Verdict {
     pub redrive_budget: Option<u32>,
     /// When the broker deletes the message, if known.
     pub deletion: Option<Deletion>,
-    /// How many later messages have the same ordering key.
+    /// How many later messages have the same ordering key and consumer.
     pub waiting: u32,
     /// A substitute name for a message that has no operation ID, if its consumer is stated to be idempotent.
     #[serde(skip)]

@@ -4,7 +4,7 @@ use crate::evidence::options::Settings;
 use crate::{Error, Notice, Options, Source};
 use std::hash::{DefaultHasher, Hasher as _};
 
-/// Validates the options. If an evidence file's ID column matches no message, switches to a column that does.
+/// Validates the options. If an evidence file's default ID column matches no message and exactly one other does, uses that one.
 pub(crate) fn settings(options: &Options, sources: &[Source<'_>]) -> Result<Settings, Error> {
     let mut settings = options.resolve()?;
     let mut unmatched: Vec<usize> =
@@ -47,7 +47,7 @@ pub(crate) fn settings(options: &Options, sources: &[Source<'_>]) -> Result<Sett
     Ok(Settings { notices, ..settings })
 }
 
-/// Ignores case and leading zeros, so that a column of rewritten IDs is found and then reported.
+/// Hashes an ID, ignoring case and leading zeros, so that a column of rewritten IDs is found and then reported.
 fn hash(id: &str) -> u64 {
     let mut hasher = DefaultHasher::new();
     hasher.write(id.trim().trim_start_matches('0').to_ascii_lowercase().as_bytes());

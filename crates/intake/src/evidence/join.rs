@@ -26,14 +26,14 @@ pub struct Join {
     name: String,
     /// The path of each named column.
     columns: Vec<String>,
-    /// Those paths, without the ID column's.
+    /// The paths in `columns`, without the ID column's.
     paths: Vec<String>,
     id_column: usize,
     is_id_column_chosen: bool,
     header_line: u32,
     /// The cells of each line above the header.
     skipped: Vec<Vec<String>>,
-    /// Sorted by ID.
+    /// The data rows, sorted by ID.
     rows: Arc<[JoinRow]>,
 }
 
@@ -53,7 +53,7 @@ impl Join {
     /// are skipped. The analysis finds and checks the ID column, since that needs the export.
     ///
     /// # Errors
-    /// When it is a workbook or malformed.
+    /// When the file is not CSV, such as a workbook, or its header or a row is malformed.
     pub fn parse(input: Input<'_>) -> Result<Self, Error> {
         let error = |kind, detail: &str, line| Error::new(kind, detail).at(Location::new(input.name, line));
         let file = input.name.rsplit(['/', '\\']).next().unwrap_or_default();
@@ -191,7 +191,7 @@ impl Join {
         self.columns.iter().map(String::as_str).enumerate().filter(|(at, _)| *at != self.id_column)
     }
 
-    /// The column with this path. Case is ignored, unless two columns differ only in case.
+    /// The index of the column with this path, or else of the only column that matches it if case is ignored.
     pub(crate) fn column(&self, path: &str) -> Option<usize> {
         let mut similar = (0..self.columns.len()).filter(|at| self.columns[*at].eq_ignore_ascii_case(path));
         self.columns
@@ -271,7 +271,7 @@ fn clean(cell: &str) -> &str {
     quoted.filter(|it| !it.contains('"')).unwrap_or(cell)
 }
 
-/// Spreadsheets save `true` as `TRUE`.
+/// Lowercases `true` and `false`, which spreadsheets save as `TRUE` and `FALSE`. Other text is unchanged.
 pub(crate) fn fold_boolean(text: &str) -> &str {
     ["true", "false"].into_iter().find(|it| it.eq_ignore_ascii_case(text)).unwrap_or(text)
 }
@@ -371,7 +371,7 @@ impl<'a> JoinTally<'a> {
         }
     }
 
-    /// `ids` are the operation IDs and message IDs of the export.
+    /// Returns the summary, or an error for a missing header or a rewritten ID. `ids` are the export's operation and message IDs.
     pub(crate) fn finish<'i>(mut self, ids: impl Iterator<Item = &'i str>) -> Result<JoinSummary, Error> {
         self.compare_unmatched_rows(ids);
         if self.lacks_header {

@@ -42,7 +42,7 @@ impl Line {
 }
 
 impl Layout {
-    /// The header is the first line, unless a later one is wider or looks more like column names. `None` for a blank file.
+    /// Finds the header: the first line, unless a later one is wider or looks more like column names. `None` for a blank file.
     pub(crate) fn of(text: &str) -> Option<Self> {
         let lines = first_lines(text);
         let first = lines.first()?;

@@ -1,4 +1,4 @@
-//! Lists every scalar of a message's body, headers and attributes, with the path that selects it.
+//! Lists the scalars in a message's body, headers and attributes, each with the path that selects it.
 
 use crate::Message;
 use crate::read::json::{Node, Object};
@@ -21,7 +21,7 @@ const DELIVERY_HEADERS: [&str; 6] =
 
 #[derive(Default)]
 pub(crate) struct Leaves {
-    /// Null and empty containers have an empty value.
+    /// Each scalar by its path. Null and empty containers have an empty value.
     pub(crate) values: BTreeMap<String, String>,
     pub(crate) is_incomplete: bool,
 }

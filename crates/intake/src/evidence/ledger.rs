@@ -32,7 +32,7 @@ pub struct BadLine {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct LedgerMatches {
-    /// The number of entries: one per CSV line, or one per operation in the script's ledger.
+    /// The number of entries: one per CSV entry line, or one per operation in a ledger from `redrive.py`.
     pub entries: u32,
     /// How many entries have an operation ID that is in the export.
     pub matched: u32,
@@ -48,12 +48,12 @@ pub struct LedgerMatches {
 /// ```
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Ledger {
-    /// Sorted by operation ID, without duplicates.
+    /// Each operation's entry, sorted by operation ID, without duplicates.
     operations: Vec<(String, Entry)>,
     lines: Vec<Line>,
-    /// The sends in the script's ledger. A CSV ledger has none.
+    /// The sends in a ledger from `redrive.py`. A CSV ledger has none.
     pub(crate) attempts: Attempts,
-    /// The redriven operation IDs of a CSV ledger, for fuzzy matching. The script writes exact IDs, so its ledger needs none.
+    /// The redriven operation IDs of a CSV ledger, for fuzzy matching. `redrive.py` writes exact IDs, so its ledger needs none.
     redriven: SimilarIds,
     /// The first ID in scientific notation, and its line.
     mangled: Option<(String, u32)>,
@@ -90,8 +90,8 @@ impl Ledger {
         }
     }
 
-    /// Whether a file is a ledger rather than an export or evidence: it is the script's, its header names a redrive count, or it
-    /// starts with an entry.
+    /// Whether a file is a ledger rather than an export or evidence: `redrive.py` wrote it, its header names a redrive count,
+    /// or it starts with an entry.
     pub fn detect(bytes: &[u8]) -> bool {
         const HEAD: usize = 4096;
         let text = scanner::decode(&bytes[..bytes.len().min(HEAD)]).text;

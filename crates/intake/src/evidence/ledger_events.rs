@@ -1,12 +1,12 @@
 //! Parses the ledger that `redrive.py` writes: a version header, then one JSON event per line.
 //!
-//! A spreadsheet may have sorted the lines, so a send or an open intent is found in any event order.
+//! Events may be in any order, since a spreadsheet may have sorted them, but the header must come first.
 //!
 //! Every event has `event`, `operation_id`, `redrive` and `at`. Further keys identify the copy that was sent:
 //!
 //! | Event | Key | Meaning |
 //! |---|---|---|
-//! | `intent` | `message_id`, `fingerprint`, `copies` | The message in the DLQ, and how many there had that fingerprint |
+//! | `intent` | `message_id`, `fingerprint`, `copies` | The message in the DLQ, and how many DLQ messages had that fingerprint |
 //! | | `entry` | The plan's hash and the message's number in it |
 //! | | `sha256` | The hash of the bytes to send |
 //! | | `origin`, `destination` | The source queue, which may be `null`, and the queue sent to. They differ after a reroute. |
@@ -66,7 +66,7 @@ enum Kind {
 /// How an attempt ended.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum State {
-    /// It has no result, so the message may have been sent.
+    /// The attempt has no recorded result, so the message may have been sent.
     Open,
     Sent,
     Failed,
@@ -77,7 +77,7 @@ pub(crate) enum State {
 pub(crate) struct Attempt {
     pub(crate) operation: String,
     pub(crate) redrive: u32,
-    /// The time of the intent: an operator or a resumed run can record the result much later.
+    /// The time of the intent, not of the result, which an operator or a resumed run can record much later.
     pub(crate) at: i64,
     pub(crate) state: State,
     /// Whether the original is recorded to have left the DLQ.
@@ -108,7 +108,7 @@ impl Attempt {
 /// The attempts in a ledger, by operation and by the IDs of their messages.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(crate) struct Attempts {
-    /// Sorted by operation, then in file order.
+    /// Every attempt, sorted by operation, then in file order.
     all: Vec<Attempt>,
     by_original: BTreeMap<String, Vec<usize>>,
     by_copy: BTreeMap<String, usize>,
@@ -170,7 +170,7 @@ fn record(attempts: &mut Vec<Attempt>, event: Event, at: i64, dlq: Option<&str>)
     let is_deleted = matches!(event.kind, Kind::Deleted);
     if state != State::Open {
         let mut open: Vec<_> = attempts.iter_mut().filter(|it| it.state == State::Open).collect();
-        // The events were reordered, so the result could be that of another queue.
+        // Several open intents mean that events were reordered. The result could belong to any, so forget their destinations.
         if open.len() > 1 {
             for attempt in &mut open {
                 attempt.destination = None;
@@ -262,7 +262,7 @@ pub(crate) fn parse(text: &str) -> Result<Attempts, ParseError> {
     Ok(Attempts::new(operations.into_values().flatten().collect()))
 }
 
-/// Drops a partial last line. That is safe, because the script acts only after a line is fully on disk.
+/// Drops a partial last line. That is safe, because `redrive.py` acts only after a line is fully on disk.
 fn without_interrupted_write(text: &str) -> &str {
     let Some((complete, last)) = text.rsplit_once('\n') else { return text };
     let last = last.trim_end_matches(['\0', '\u{fffd}']);
@@ -285,7 +285,7 @@ fn restore_json(line: &str) -> Option<(Cow<'_, str>, bool)> {
     Some((cells.join(",").into(), cells.len() > 1))
 }
 
-/// A CSV reader turns the cell `"redrive":1` into `redrive:1`.
+/// Restores the quotes around a JSON key: a CSV reader turns the cell `"redrive":1` into `redrive:1`.
 fn quote_key(cell: &str) -> Cow<'_, str> {
     match cell.split_once(':') {
         Some((key, value)) if key.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_') => {

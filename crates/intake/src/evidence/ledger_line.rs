@@ -56,7 +56,7 @@ impl Columns {
 
 /// Parses the lines of one ledger in order.
 pub(crate) struct LineParser {
-    /// One per delimiter, reused because building one costs far more than parsing a line.
+    /// One CSV reader per delimiter, reused because building one costs far more than parsing a line.
     readers: [Option<Reader<Cursor<Vec<u8>>>>; DELIMITERS.len()],
     columns: Option<Columns>,
 }
@@ -66,7 +66,7 @@ impl LineParser {
         LineParser { readers: Default::default(), columns: None }
     }
 
-    /// The interpretations of a line: empty for a blank line, a header or a comment; `None` if the line is unreadable.
+    /// Each way to read a line as an ID and an entry. Empty for a blank line, a header or a prose comment; `None` if unreadable.
     pub(crate) fn parse(&mut self, line: &str) -> Option<Vec<(String, Entry)>> {
         // Below a header, a leading tab is an empty first cell.
         let has_empty_cell = self.columns.is_some_and(|it| it.id > 0) && line.starts_with('\t');
@@ -112,7 +112,7 @@ impl LineParser {
         (is_comment || !found.is_empty()).then_some(found)
     }
 
-    /// The line's cells under each delimiter that it contains.
+    /// The line's cells, split once for each delimiter that it contains.
     fn split(&mut self, line: &str) -> Vec<StringRecord> {
         // In `pay-71,about 1` the space is not a delimiter, so the count is unreadable.
         let splits_on_space =
@@ -139,7 +139,7 @@ impl LineParser {
     }
 }
 
-/// Adds an entry for the ID as written, and without padding, non-CSV quotes or a spreadsheet's `="007"`.
+/// Adds an entry for the ID as written, and one for the ID without padding, quotes or a spreadsheet's `="007"` wrapper.
 fn add(found: &mut Vec<(String, Entry)>, id: &str, entry: Entry) {
     let bare = unquote(id.strip_prefix("=\"").unwrap_or(id));
     for id in [id, bare] {

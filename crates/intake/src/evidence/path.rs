@@ -13,10 +13,10 @@ use std::borrow::Cow;
 use std::cell::OnceCell;
 use std::ops::Range;
 
-/// `has_row.provider` is `yes` or `no`.
+/// The path prefix that tests for an evidence row: `has_row.provider` is `yes` if `provider.csv` has a row, else `no`.
 pub(crate) const HAS_ROW: &str = "has_row";
 
-/// The routing key that the producer used, which dead-lettering can replace.
+/// The path of the routing key that the producer used, which dead-lettering can replace.
 pub(crate) const ORIGINAL_ROUTING_KEY: &str = "original_routing_key";
 
 /// The path whose value is the list of a body's field names.
@@ -136,7 +136,7 @@ pub(crate) struct Fields<'a> {
 }
 
 impl<'a> Fields<'a> {
-    /// `export` is the text that the message was read from.
+    /// Looks up the message's evidence rows. `export` is the text that the message was read from.
     pub(crate) fn new(message: &'a Message, export: &'a str, policy: &'a Policy, joins: &'a [Join]) -> Self {
         let text = message.place.range().and_then(|range| export.get(range)).unwrap_or_default();
         let (rows, operation, body, record) = Default::default();
@@ -171,7 +171,7 @@ impl<'a> Fields<'a> {
             Target::DeadLetterTime => match self.in_record(&path.text) {
                 Field::Absent => {
                     let time = message.clocks.dead_lettered.as_ref().or(message.clocks.last_attempt.as_ref());
-                    // A standard SQS queue keeps only the earlier time of sending.
+                    // A standard SQS queue has no dead-letter time, so fall back to the send time, which is earlier.
                     let time = time.or(message.kept_since.as_ref());
                     time.and_then(|it| Timestamp::from_microsecond(it.micros_since_epoch).ok())
                         .map(|it| it.to_string().into())

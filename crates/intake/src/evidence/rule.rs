@@ -93,7 +93,7 @@ impl Rule {
         &self.selector
     }
 
-    /// The value of a statement, or of its own `who` or `source`.
+    /// The value of the statement `name`, or the rule's own `who` or `source`.
     pub fn get(&self, name: &str) -> Option<&str> {
         self.terms.get(name)
     }

@@ -26,7 +26,7 @@ pub(crate) struct Scope {
 }
 
 impl Scope {
-    /// Adds a rule's statements, and records a conflict where an earlier rule disagrees.
+    /// Adds a rule's statements, and records a conflict for each one that an earlier rule contradicts.
     fn merge(&mut self, rule: &Scope) {
         fn conflicts<T: Clone + PartialEq>(own: &mut Option<Said<T>>, other: Option<&Said<T>>) -> bool {
             other.is_some_and(|other| own.get_or_insert_with(|| other.clone()).value != other.value)
@@ -119,7 +119,7 @@ pub(crate) struct RuleSet {
 
 #[derive(Clone, Debug)]
 struct CompiledRule {
-    /// An index into `paths`, and the accepted values.
+    /// For each condition, an index into `RuleSet::paths` and the accepted values.
     conditions: Vec<(usize, BTreeSet<String>)>,
     scope: Scope,
 }
@@ -175,7 +175,7 @@ impl RuleSet {
         })
     }
 
-    /// The columns that rules read. If they read none, any column could matter.
+    /// The columns of an evidence file that rules read. If they read none, returns all data columns, since any could matter.
     fn columns(&self, join: usize, file: &Join) -> Vec<usize> {
         let all = file.data_columns().map(|(column, _)| column);
         let is_read =
@@ -193,8 +193,8 @@ impl RuleSet {
         self.rules[rule].conditions.iter().map(|(path, _)| &self.paths[*path])
     }
 
-    /// The paths at which missing values could let a message pass: those of a holding rule that matched nothing, and `has_row`
-    /// in a rule that accepts `no`.
+    /// The paths at which missing values could let a message pass: those of a rule that can hold messages but matched none, and
+    /// a `has_row` path in a rule that accepts `no`.
     pub(crate) fn paths_relied_on<'a>(&'a self, matches: &'a [usize]) -> impl Iterator<Item = &'a Path> {
         self.rules.iter().zip(matches).flat_map(move |(rule, matches)| {
             let is_idle = *matches == 0 && rule.scope.clone().can_hold();

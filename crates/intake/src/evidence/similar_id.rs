@@ -45,7 +45,7 @@ impl SimilarIds {
     }
 }
 
-/// The ID without padding, and with one `?` for each run of non-ASCII characters.
+/// The ID without padding and with one `?` per run of non-ASCII characters, and its spelling. A long hex ID is lowercased.
 fn skeleton(id: &str) -> (String, Spelling) {
     let (mut key, mut spelling, mut previous) = (String::new(), Spelling::Ascii, ' ');
     for character in id.trim().chars() {
@@ -72,7 +72,7 @@ fn skeleton(id: &str) -> (String, Spelling) {
     (key, spelling)
 }
 
-/// A numeric ID as a spreadsheet saves it: without leading zeros, and cut or rounded to 15 digits.
+/// The two ways a spreadsheet may save a numeric ID: cut or rounded to 15 digits, without leading zeros. `None` for other IDs.
 pub(crate) fn spreadsheet_forms(id: &str) -> Option<[String; 2]> {
     let number: u128 = id.parse().ok()?;
     let lost_digits = number.to_string().len().saturating_sub(SPREADSHEET_DIGITS);
@@ -80,7 +80,7 @@ pub(crate) fn spreadsheet_forms(id: &str) -> Option<[String; 2]> {
     Some([number, number.saturating_add(unit / 2)].map(|it| (it / unit * unit).to_string()))
 }
 
-/// Matches `1.23457E+17`, `1,2E17` and `1E+17`, but not the hexadecimal `12e45`.
+/// Whether an ID is in scientific notation: `1.23457E+17`, `1,2E17` or `1E+17`, but not the hexadecimal `12e45`.
 pub(crate) fn is_scientific(id: &str) -> bool {
     let is_digits = |text: &str| !text.is_empty() && text.bytes().all(|it| it.is_ascii_digit());
     id.split_once(['E', 'e']).is_some_and(|(mantissa, exponent)| {

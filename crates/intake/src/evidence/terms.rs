@@ -18,7 +18,7 @@ const VERSION: u32 = 2;
 const VERSION_2_TERMS: &[&str] =
     &["independent-queues", "idempotent-consumer", EXPECT_UNMATCHED, "id-column"];
 
-/// Names the evidence files and paths that are expected to match no message. It needs `who` and `source`.
+/// The term that names the evidence files and paths that are expected to match no message. It needs `who` and `source`.
 pub(crate) const EXPECT_UNMATCHED: &str = "expect-unmatched";
 
 const SETTINGS: &[&str] = &[
@@ -38,7 +38,7 @@ const SETTINGS: &[&str] = &[
     EXPECT_UNMATCHED,
 ];
 
-/// The terms that are statements. Each needs `who` and `source`.
+/// The terms that are statements. Each needs `who` and `source`, except in a draft or if `created` is a path.
 const STATEMENTS: &[&str] = &[
     "dead",
     "approved",
@@ -79,7 +79,7 @@ impl Terms {
     /// Reads a terms file.
     ///
     /// # Errors
-    /// When it is not a JSON object of known names.
+    /// When it is not a JSON object of known terms, its version is unsupported, or a rule is invalid.
     pub fn parse(input: Input<'_>) -> Result<Self, Error> {
         let text = scanner::blank_fences(scanner::decode(input.bytes).text);
         let object = serde_json::from_str(&text).map_err(|error| {
@@ -132,7 +132,7 @@ impl Terms {
         Ok(terms)
     }
 
-    /// Sets or replaces a term. A statement takes `yes` or `no`, and `supports` a comma-separated list.
+    /// Sets or replaces a term. A boolean statement takes `yes` or `no`, and `supports` a comma-separated list.
     ///
     /// # Errors
     /// When the name is unknown.
@@ -140,12 +140,12 @@ impl Terms {
         self.insert(name, Term { values: vec![value.to_owned()], location: Location::default() })
     }
 
-    /// The last value of a term, by its name with hyphens.
+    /// The last value of a term. `name` is spelled with hyphens, as in `effect-known`.
     pub fn get(&self, name: &str) -> Option<&str> {
         self.entries.get(name)?.values.last().map(String::as_str)
     }
 
-    /// All values of a term, by its name with hyphens.
+    /// All values of a term. `name` is spelled with hyphens.
     pub fn values(&self, name: &str) -> &[String] {
         self.entries.get(name).map_or(&[], |term| &term.values)
     }
@@ -155,7 +155,7 @@ impl Terms {
         self.values(name).iter().flat_map(|list| list.split(',')).map(str::trim).filter(|it| !it.is_empty())
     }
 
-    /// Removes a term, by its name with hyphens. `rules` removes all rules.
+    /// Removes a term. `name` is spelled with hyphens, and `rules` removes all rules.
     pub fn remove(&mut self, name: &str) {
         if name == "rules" {
             self.rules.clear();
@@ -334,7 +334,7 @@ impl Origin<'_> {
         Origin { node: self.node.and_then(|node| node.object("")?.raw(name)), ..self }
     }
 
-    /// The keys that occur twice, of which a JSON parser silently drops the first.
+    /// The keys that occur more than once. A JSON parser would silently keep only the last value.
     fn repeated(self) -> Vec<String> {
         let object = self.node.and_then(|node| node.object(""));
         object.map_or_else(Vec::new, |it| it.repeated().into_iter().map(str::to_owned).collect())

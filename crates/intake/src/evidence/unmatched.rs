@@ -8,7 +8,8 @@ use crate::evidence::options::Settings;
 use crate::evidence::path::{Path, Target};
 use crate::evidence::terms::EXPECT_UNMATCHED;
 
-/// A notice for each such file or path that `expect-unmatched` does not name. `unseen` are the paths without any value.
+/// A notice for each unmatched file or path that a rule depends on, unless `expect-unmatched` names it. `unseen` are the
+/// paths at which no message has a value.
 pub(crate) fn unconfirmed(settings: &Settings, results: &Results, unseen: &[&Path]) -> Vec<Notice> {
     let terms = &settings.terms;
     // A name can itself contain a comma, so search the joined list as well as its items.

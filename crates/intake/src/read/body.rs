@@ -1,7 +1,7 @@
 //! Message bodies: the decoded bytes, the encoding layers that were removed, and whether the bytes are still the original ones.
 //!
-//! The export is read as bytes and never re-serialized. Each transport encoding is removed once. Base64 is decoded only if the
-//! format or a field declares it, never because a text looks like base64.
+//! The export is read as bytes, and each transport encoding is removed once. Base64 is decoded only if the format, a field or the
+//! user declares it, never because a text looks like base64.
 //!
 //! Data loss is reported, not repaired. A body that the export tool parsed has no `sha256`; at most it has `span_sha256`, the hash
 //! of its JSON text in the export. A null value means that there is no body. A truncated body is incomplete.
@@ -269,7 +269,7 @@ impl Body {
         (self.is_exact && self.is_complete).then(|| self.hash())
     }
 
-    /// The SHA-256 of the export's own JSON text, if that is all there is. It is not the hash of what was sent.
+    /// The SHA-256 of the bytes, if they are JSON text copied from the export. It is not the hash of what was sent.
     pub fn span_digest(&self) -> Option<String> {
         self.is_span.then(|| self.hash())
     }

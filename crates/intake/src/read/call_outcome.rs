@@ -28,7 +28,7 @@ const MAX_DEPTH: usize = 4;
 /// Members that hold a result's text, or a wrapper around it.
 const TEXT_FIELDS: [&str; 3] = ["output", "content", "text"];
 
-/// [`TEXT_FIELDS`] plus fields that are read only if the result states its outcome. Otherwise they may be a tool's normal output.
+/// [`TEXT_FIELDS`] plus fields that are read only if the result states its outcome, since they may be a tool's normal output.
 const ERROR_FIELDS: [&str; 7] = ["output", "content", "text", "errorText", "value", "reason", "result"];
 
 /// The outcome that a tool result shows, with its text unless it is a success.
@@ -62,7 +62,7 @@ pub(crate) fn of_result(result: &Object<'_>) -> (CallOutcome, Option<Found>) {
     }
 }
 
-/// Whether only its wording marks a failed result as an error.
+/// Whether a failure was inferred only from the wording of `error`, with no status field or error flag.
 pub(crate) fn is_failure_inferred(result: &Object<'_>, error: &str) -> bool {
     let inner = result.object("result");
     stated_outcome(result).is_none()
@@ -70,7 +70,7 @@ pub(crate) fn is_failure_inferred(result: &Object<'_>, error: &str) -> bool {
         && Object::of(error, "").is_none()
 }
 
-/// The text of an unflagged result whose first sentence reads as an application's own rejection message.
+/// The text of a result that states no outcome, if its first sentence reads as an application's own rejection message.
 pub(crate) fn custom_rejection(result: &Object<'_>) -> Option<Found> {
     const WORDS: [&str; 7] =
         ["rejected", "denied", "declined", "refused", "not approve", "not allowed", "not authorized"];
@@ -205,7 +205,7 @@ pub(crate) fn comparable(arguments: &[u8]) -> Vec<u8> {
         .map_or_else(|_| compact(&String::from_utf8_lossy(arguments)).into_bytes(), Vec::from)
 }
 
-/// The veto, by message number, of every call for which another with the same tool and arguments succeeded.
+/// A veto, by message number, for each call with the same tool and arguments as a successful call. The last success is exempt.
 pub(crate) fn duplicates(messages: impl Iterator<Item = Message>) -> BTreeMap<u32, Veto> {
     let mut groups: BTreeMap<_, (Vec<u32>, Option<u32>)> = BTreeMap::new();
     for message in messages {

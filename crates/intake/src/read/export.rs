@@ -45,10 +45,10 @@ pub struct ExportSummary {
 }
 
 impl<'a> Export<'a> {
-    /// Opens an export. `system` overrides detection; records of other systems are then unreadable.
+    /// Opens an export. `system` overrides detection; records that its parser cannot read are then unreadable.
     ///
     /// # Errors
-    /// The input is blank, an image, an archive or invalid UTF-16. [`Messages::finish`] reports other causes.
+    /// The input is empty, blank, an image, an archive or invalid UTF-16. [`Messages::finish`] reports other causes.
     pub fn open(bytes: &'a [u8], system: Option<System>) -> Result<Self, ReadError> {
         Self::new(Source::decode(bytes)?, system)
     }
@@ -232,7 +232,7 @@ impl Messages<'_> {
         self.export.index.as_ref().map_or_else(|| self.splitter.form(), |index| index.form)
     }
 
-    /// Reports the messages of other systems as not recognized.
+    /// Reports a message as not recognized unless `accepts` returns true for its system.
     pub(crate) fn restricted_to(self, accepts: fn(System) -> bool) -> Self {
         Messages { accepts, ..self }
     }

@@ -12,12 +12,12 @@ use std::ops::Range;
 pub(crate) struct Index {
     pub(crate) form: Form,
     pub(crate) has_tool_calls: bool,
-    /// A piece has either its own text or a range of the export's.
+    /// Each piece, with the range of the export that has its text; `None` if the piece owns its text.
     pieces: Vec<(Piece<'static>, Option<Range<usize>>)>,
 }
 
 impl Index {
-    /// `None` for JSON that can be streamed.
+    /// Splits the export in advance; `None` for JSON that can be streamed.
     pub(crate) fn build(source: &Source<'_>) -> Option<Self> {
         let (start, content) = source.content();
         if let Some((form, mut pieces)) = paste::split_text(content) {

@@ -44,7 +44,7 @@ const TIMES: [&str; 9] = [
     "time",
 ];
 
-/// Longer keys are not matched against the tables.
+/// The maximum length of a key that is matched against the lists above.
 const MAX_KEY_BYTES: usize = 24;
 
 /// The maximum nesting depth of a suggested field. The user can still select a deeper field by its path.
@@ -113,7 +113,7 @@ pub(crate) fn scan_body(record: &mut Message, carried: Option<SqsBody<'_>>) {
     record.body_times.retain(|it| it.earliest >= MIN_PLAUSIBLE_TIME);
 }
 
-/// Whether `text` looks like a bare message body. Export records never have an operation ID or schema key at the top level.
+/// Whether `text` looks like a bare message body: it has a top-level schema key, or an operation ID key other than `id`.
 pub(crate) fn is_body(text: &str) -> bool {
     let names = |name: &str| {
         let name = NormalizedKey::of(name);

@@ -21,7 +21,7 @@ pub(crate) struct Object<'a> {
     path: String,
     text: &'a str,
     ignores_case: bool,
-    /// The [`length_bit`] of every name. Detection mostly asks for absent members, and this rules most of them out.
+    /// The union of every key's [`length_bit`]. Detection mostly asks for absent members, and this rules most of them out.
     name_lengths: u64,
 }
 

@@ -31,7 +31,7 @@ pub(crate) fn pieces(text: &str) -> Option<(Form, Vec<Piece<'_>>)> {
     }
 }
 
-/// Extracts each job, followed by its score, from inspected Sidekiq entries. This is the order that redis-cli prints.
+/// Extracts each job and then its score, the order that redis-cli uses, from Ruby's `inspect` output of Sidekiq entries.
 fn entries(text: &str) -> Option<Vec<Piece<'_>>> {
     const VALUE: &str = "@value=\"";
     let mut pieces = Vec::new();

@@ -30,7 +30,7 @@ const DATES: [&str; 22] = [
     "%A, %d %B %Y",
 ];
 
-/// Each format, and whether it has seconds.
+/// Each time-of-day format, and whether it has seconds.
 const TIMES: [(&str, bool); 5] = [
     ("%I:%M:%S%.f %p", true),
     ("%I:%M %p", false),
@@ -42,11 +42,11 @@ const TIMES: [(&str, bool); 5] = [
 /// The offset in years of the Thai Buddhist calendar from the Gregorian one.
 const BUDDHIST_ERA: i16 = 543;
 
-/// The instants that a date can mean, in microseconds since the Unix epoch. A missing part has its latest value.
+/// The earliest and latest instants that a date can mean, in microseconds since the Unix epoch. A missing time is the day's end.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Readings {
     pub(crate) earliest: i64,
-    /// Differs from `earliest` if day and month can be swapped.
+    /// The later interpretation. It equals `earliest` unless the date is ambiguous, as when day and month can be swapped.
     pub(crate) latest: i64,
     /// The timestamp format; `None` unless the text is unambiguous and precise to the second.
     unit: Option<Unit>,
@@ -76,7 +76,7 @@ impl Readings {
         }))
     }
 
-    /// The instant, if there is exactly one.
+    /// The instant and its format, if the text is unambiguous and precise to the second.
     pub(crate) fn exact(self) -> Option<(i64, Unit)> {
         Some((self.earliest, self.unit?))
     }

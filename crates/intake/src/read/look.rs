@@ -36,7 +36,7 @@ pub(crate) fn detect(text: &str) -> Option<ReadErrorCode> {
     })
 }
 
-/// The first [`HEAD`] bytes of `text` after leading whitespace.
+/// Up to [`HEAD`] bytes of `text` after leading whitespace.
 fn head(text: &str) -> &str {
     let text = text.trim_start();
     let mut end = text.len().min(HEAD);

@@ -1,7 +1,7 @@
 //! The system-independent form of a dead letter. Each value includes the path of the field that it came from.
 //!
 //! Missing values stay missing: unknown is not zero, and no attempt counter is a redrive count. The four timestamps (created,
-//! dead-lettered, last attempt, deleted by the broker) are never substituted for each other.
+//! dead-lettered, last attempt, deleted by the broker) are kept separate: parsers do not fill one from another.
 //!
 //! Each parser sets `put_aside` to the field that proves that the message was dead-lettered. If a live message would look the same,
 //! there is no such field, and the user must state which queue the export came from.
@@ -121,16 +121,16 @@ pub struct Message {
     /// The creation times in the body.
     #[serde(skip)]
     pub(crate) body_times: Vec<BodyTime>,
-    /// The fingerprint in an export of `redrive.py`.
+    /// The message's fingerprint, if `redrive.py` wrote the export.
     #[serde(skip)]
     pub(crate) fingerprint: Option<String>,
-    /// In an export of `redrive.py`, the redrive ID of the send whose job the consumer retried and republished as this message.
+    /// The ID of the redrive that sent this job before the consumer retried and republished it. Only `redrive.py` exports it.
     #[serde(skip)]
     pub(crate) retry_of: Option<String>,
-    /// The origin in an export of `redrive.py`.
+    /// The message's origin, if `redrive.py` wrote the export.
     #[serde(skip)]
     pub(crate) exported_origin: Option<Box<crate::decide::route::ExportedOrigin>>,
-    /// Whether RabbitMQ dead-lettered it for no other reason than expiry.
+    /// Whether expiry is the only reason for which RabbitMQ dead-lettered the message.
     #[serde(skip)]
     pub(crate) has_only_expired: bool,
 }

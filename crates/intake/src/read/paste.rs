@@ -26,7 +26,7 @@ const LISTS: [&str; 10] = [
     "$values",
 ];
 
-/// The [`LISTS`] keys that are never a record's first key, so their list can be streamed without parsing the whole response.
+/// The [`LISTS`] keys that no record starts with, so their list can be streamed without parsing the whole response.
 const RESPONSE_LISTS: [&str; 3] = ["Messages", "receivedMessages", "Records"];
 
 /// The rescan budget for error recovery, as a multiple of the input's length.
@@ -75,7 +75,7 @@ pub(crate) fn split_json(text: &str) -> (Form, Vec<Piece<'_>>) {
     (splitter.form(), pieces)
 }
 
-/// The piece for one JSON value. `redis-cli --json` prints a job as a string.
+/// The piece for one JSON value. A string that holds an object is unquoted, because `redis-cli --json` prints jobs that way.
 pub(crate) fn json_piece(node: Node<'_>, offset: usize) -> Piece<'_> {
     if let Some(text) = node.text().filter(|text| text.value.starts_with('{')) {
         return Piece {
@@ -90,7 +90,7 @@ pub(crate) fn json_piece(node: Node<'_>, offset: usize) -> Piece<'_> {
 /// The maximum number of malformed top-level records to report individually. The rest of the input is reported as one more.
 const MAX_BROKEN: usize = 100_000;
 
-/// A piece, with its members if finding its end has already parsed them.
+/// A piece, with its parsed object if the splitter already had to parse it.
 pub(crate) type Scanned<'a> = (Piece<'a>, Option<Object<'a>>);
 
 /// Yields the records of a JSON text one at a time.
@@ -105,7 +105,7 @@ pub(crate) struct Splitter<'a> {
     /// The number of top-level values so far.
     values: usize,
     has_multiline_piece: bool,
-    /// The last well-formed object. Reading resumes at a record that starts like it.
+    /// The last well-formed object. After a malformed list element, reading resumes at a record with the same first key.
     previous: &'a str,
     rescan_budget: usize,
     /// The number of malformed pieces so far.
@@ -214,7 +214,7 @@ impl<'a> Splitter<'a> {
             .is_none_or(|byte| byte == b'\n')
     }
 
-    /// Reads a top-level value; `None` if it is a container, whose records follow.
+    /// Reads a top-level value; `None` if it yields no record itself, as for a list whose records follow.
     fn top_level(&mut self) -> Option<Scanned<'a>> {
         let (from, rest) = (self.at, self.rest());
         self.values += 1;
@@ -358,7 +358,7 @@ impl<'a> Splitter<'a> {
         }
     }
 
-    /// The length of a malformed element: up to its closing bracket, or else up to the next element that has the usual first key.
+    /// The length of a malformed element: up to its closing bracket, or else up to the next object that starts like a record.
     fn element_end(&mut self, from: usize) -> usize {
         let rest = &self.text[from..];
         let next =

@@ -73,7 +73,7 @@ impl ReadError {
         ReadError { code, offset: offset as u64, line: u32::try_from(line).unwrap_or(u32::MAX) }
     }
 
-    /// An invalid sequence at `offset` of the input, which is U+FFFD in `text`.
+    /// An error for an invalid byte sequence at `offset` of the input. In the decoded `text`, that sequence is U+FFFD.
     pub(crate) fn encoding(code: ReadErrorCode, text: &str, offset: usize) -> Self {
         let replaced = text.find(char::REPLACEMENT_CHARACTER).unwrap_or(0);
         ReadError { offset: offset as u64, ..Self::at(code, text, replaced) }

@@ -37,7 +37,7 @@ pub(crate) struct SqsParts<'a> {
 }
 
 impl<'a> Item<'a> {
-    /// `body` is the unescaped body of an SQS message.
+    /// Builds an item from a JSON record. `body` is the unescaped body, if the record is an SQS message.
     pub(crate) fn from_json(object: Object<'a>, body: Option<&'a Text<'a>>) -> Self {
         let body = body.map(|text| {
             let (inside, object) = BodyScan::with_object(&text.value, "Body").unzip();
@@ -126,7 +126,7 @@ impl DetectionReason {
     }
 }
 
-/// The reader of the selected system, or else the first that recognizes the record.
+/// The detection and parser of the selected system, or else of the first system that recognizes the record.
 pub(crate) fn recognize(item: &Item<'_>, selected: Option<System>) -> Option<(Detection, &'static Family)> {
     let (reason, family) = match selected.map(System::family) {
         Some(family) => {

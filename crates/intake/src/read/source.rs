@@ -8,7 +8,7 @@ use std::borrow::Cow;
 pub(crate) struct Source<'a> {
     pub(crate) text: Cow<'a, str>,
     pub(crate) encoding: Encoding,
-    /// The input offset of the first invalid UTF-8. kcat prints raw bytes, so this only affects the records that have them.
+    /// The input offset of the first invalid UTF-8. kcat prints raw bytes, so only the affected records are marked as lossy.
     pub(crate) invalid_at: Option<usize>,
     is_fenced: bool,
 }
@@ -37,7 +37,7 @@ impl<'a> Source<'a> {
         })
     }
 
-    /// Decodes without copying plain UTF-8.
+    /// Decodes owned bytes, without copying them if they are plain UTF-8.
     pub(crate) fn from_vec(bytes: Vec<u8>) -> Result<Source<'static>, ReadError> {
         /// Enough of the input to detect its encoding.
         const HEAD: usize = 4096;
@@ -56,7 +56,7 @@ impl<'a> Source<'a> {
         Source { text: Cow::Owned(self.text.into_owned()), ..self }
     }
 
-    /// Converts CR-only line ends and blanks Markdown fences. No offset changes.
+    /// Converts CR-only line ends to LF, and blanks out Markdown fences. All offsets stay the same.
     pub(crate) fn normalize(&mut self) {
         if !self.text.contains('\n') && self.text.contains('\r') {
             self.text = self.text.replace('\r', "\n").into();
@@ -68,14 +68,14 @@ impl<'a> Source<'a> {
         }
     }
 
-    /// The text without leading comments and enclosing fences, and its offset.
+    /// The offset and text of the content, without leading comments and enclosing fences.
     pub(crate) fn content(&self) -> (usize, &str) {
         let rest = skip_comments(&self.text);
         let rest = if self.is_fenced { rest.trim_start() } else { rest };
         (self.text.len() - rest.len(), self.trim_fence(rest))
     }
 
-    /// Removes a blanked closing fence, which a text format would take for part of a body.
+    /// Removes a blanked-out closing fence, which a text parser would mistake for part of a body.
     pub(crate) fn trim_fence<'t>(&self, text: &'t str) -> &'t str {
         if !self.is_fenced {
             return text;

@@ -134,7 +134,7 @@ fn nanoseconds(fraction: &str) -> Option<i64> {
 }
 
 fn date(text: &str) -> Option<(i64, Unit)> {
-    // jiff also accepts a date alone or a time without seconds, which are too coarse to be evidence.
+    // Require seconds: jiff also accepts a date alone or a time without seconds, which are too coarse to be evidence.
     let (civil, rest) = text.split_at_checked("2026-03-14T12:00:00".len())?;
     let (_, second) =
         civil.rsplit_once(':').filter(|(minute, _)| minute.len() == "2026-03-14T12:00".len())?;

@@ -15,7 +15,7 @@ pub struct Batch {
     pub groups: Vec<Group>,
     /// For each record, the index of its group.
     pub group_of: Vec<u32>,
-    /// The next question for the most records, among the questions whose answer can apply to many.
+    /// The most common next question, among those whose answer can apply to many records.
     pub next: Option<Question>,
     /// The gate that `next` is about.
     pub gate: Option<Gate>,
@@ -100,7 +100,7 @@ impl Batch {
     }
 }
 
-/// The most common next question among the shared ones, and its count. Ties go to the earliest gate.
+/// The most common next question whose answer can apply to many records, and its count. Ties go to the earliest gate.
 fn most_common_question(inquiries: &[Inquiry]) -> (Option<Question>, u32) {
     let next = inquiries.iter().filter_map(|inquiry| inquiry.next).filter(|next| next.is_shared());
     most_common(next).first().map_or((None, 0), |(question, count)| (Some(*question), *count))

@@ -58,7 +58,7 @@ impl DifferingField {
     }
 }
 
-/// One path's values by their hash; `None` once there are too many.
+/// The counts for one path. `values` has each distinct value with its hash, or is `None` once there are too many.
 struct Tally {
     values: Option<Vec<(u64, CountedValue)>>,
     /// How many messages have a value.
@@ -119,7 +119,7 @@ impl Analysis<'_> {
             }
             let (metadata, body) = (leaves::of_metadata(fields.record_text()), leaves::of_body(&message));
             count(BODY_SHAPE, &body.as_ref().map_or_else(|| leaves::NOT_JSON.to_owned(), Leaves::shape));
-            // These differ between any two messages.
+            // Skip the message ID and creation time, which normally differ between messages.
             let broker_fields = [
                 message.broker_id.as_ref().map(|it| &*it.path),
                 message.clocks.created.as_ref().map(|it| &*it.source),

@@ -11,10 +11,10 @@ use scanner::unescape;
 use serde::Serialize;
 use std::ops::Range;
 
-/// Values are not located in a longer record, because each path needs its own search.
+/// The maximum size of a record in which values are located. Each path needs its own search.
 const MAX_RECORD_BYTES: usize = 1 << 18;
 
-/// An export up to this size is shown whole. For a larger one, only the record is shown.
+/// An export up to this size is shown whole, unless the record is from an agent run. Otherwise only the record is shown.
 const MAX_WHOLE_EXPORT_BYTES: usize = 6_000;
 
 /// Unmarked text that is longer than this has its middle omitted.

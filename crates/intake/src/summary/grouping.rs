@@ -31,7 +31,7 @@ pub struct GroupValue {
     pub value: Option<String>,
     /// The evidence file that has no row for these messages.
     pub no_row_in: Option<String>,
-    /// Whether each message has rows that disagree.
+    /// Whether these messages each have evidence rows that disagree at this path.
     pub is_conflict: bool,
 }
 
@@ -47,7 +47,7 @@ pub(crate) struct Grouping {
     pub(crate) by: Vec<String>,
     /// The paths at which no message has a value.
     pub(crate) unknown_paths: Vec<String>,
-    /// The largest group first.
+    /// Each group's key, the largest group first and the catch-all group last.
     pub(crate) keys: Vec<GroupKey>,
 }
 
@@ -90,7 +90,7 @@ impl Column {
         self.values.len() <= 3 || self.values.len() < self.codes.iter().filter(|code| **code < ABSENT).count()
     }
 
-    /// A message's value, and the condition that selects it if there is one.
+    /// A message's value in this column, and the rule condition (path and value) that selects it, if there is one.
     fn describe(&self, message: usize, joins: &[Join]) -> (GroupValue, Option<(String, String)>) {
         let (path, code) = (self.path.text.clone(), self.codes[message]);
         let value = self.values.iter().find(|(_, it)| **it == code).map(|(text, _)| text.to_string());
@@ -202,7 +202,7 @@ fn default_columns(joins: &[Join]) -> Vec<Column> {
     columns
 }
 
-/// Splits groups by one more column, and counts them. A group is identified by its leader: the index of its first message.
+/// Splits the groups by one more column. Returns each message's new leader (its group's first message) and the group count.
 fn split(leaders: &[usize], codes: &[u16]) -> (Vec<usize>, usize) {
     let mut groups = BTreeMap::new();
     let split =

@@ -14,7 +14,7 @@ use serde::Serialize;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The maximum number of sample messages to search for paths, and of paths to suggest.
+/// The maximum number of sample messages to search for paths.
 const MAX_SAMPLES: usize = 20;
 const MAX_PATHS: usize = 100;
 
@@ -33,7 +33,7 @@ pub struct Overview {
     pub by: Vec<String>,
     /// The groups, the largest first. If there are too many, the last has all remaining messages.
     pub groups: Vec<MessageGroup>,
-    /// The results: redrives first, and then the most common holds.
+    /// The results: redrives, then messages that await approval, then the most common holds.
     pub outcomes: Vec<Outcome>,
     /// Every question that can still change a result, in gate order with approval last.
     pub questions: Vec<OpenQuestion>,
@@ -55,7 +55,7 @@ pub struct Overview {
     pub rule_matches: Vec<usize>,
     /// Likely mistakes in the options.
     pub notices: Vec<Notice>,
-    /// Why the Body gate passed for the messages that can be redriven or await approval.
+    /// Each reason why the Body gate passed, with its count, among the messages that can be redriven or await approval.
     #[cfg_attr(feature = "types", ts(as = "Vec<(String, usize)>"))]
     pub body_bases: Vec<(Reason, usize)>,
     /// When the broker deletes the first held message, if that is known.
@@ -83,13 +83,13 @@ pub struct MessageGroup {
     pub redrive: usize,
     /// How many of them lack only the approval.
     pub ready: usize,
-    /// The lowest known age.
+    /// The lowest known age, in seconds.
     pub min_age_seconds: Option<i64>,
-    /// The highest known age.
+    /// The highest known age, in seconds.
     pub max_age_seconds: Option<i64>,
     /// The row index of the group's first message.
     pub sample: usize,
-    /// The results: redrives first, and then the most common holds.
+    /// The results: redrives, then messages that await approval, then the most common holds.
     pub outcomes: Vec<Outcome>,
     /// Whether the cause is stated to be fixed, if that is the same for every message.
     pub fixed: Option<bool>,

@@ -142,7 +142,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     Some(record)
 }
 
-/// The expiry time. Zero means that the message never expires.
+/// The expiry time; `None` if it is missing, invalid or zero, which means that the message never expires.
 fn expiry(object: &Object<'_>, name: &str, record: &mut Message) -> Option<Time> {
     // Some exports write zero as `0.0`.
     let is_set = object.value(name).is_some_and(|it| !it.trim_end_matches(['0', '.']).is_empty());

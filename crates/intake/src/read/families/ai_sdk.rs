@@ -15,7 +15,7 @@ pub(super) const FAMILY: Family =
 
 const ID: &str = "toolCallId";
 
-/// Version 4 has `args`. Input that failed validation is `rawInput`.
+/// The keys for a call's arguments. Version 4 uses `args`, and input that failed validation is in `rawInput`.
 const ARGUMENTS: [&str; 3] = ["input", "args", "rawInput"];
 
 /// Maps approval IDs to call IDs, because an approval response has only the approval ID.
@@ -74,7 +74,7 @@ fn decision<'a>(response: &Object<'_>) -> Turn<'a> {
     Turn::Note((name, Node::TRUE))
 }
 
-/// A UI part names a static tool only in its type.
+/// The tool's name: `toolName`, or else the `NAME` in a UI part's type `tool-NAME`.
 fn tool(part: &Object<'_>) -> Option<Found> {
     part.found("toolName").or_else(|| {
         let Found { value, path } = part.found("type").filter(|_| part.has("state"))?;

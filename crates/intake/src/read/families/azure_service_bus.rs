@@ -51,7 +51,7 @@ fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
         .then(|| DetectionReason::fields(if is_explorer { "properties" } else { "enqueuedTimeUtc" }))
 }
 
-/// A key that shows a .NET serializer, in its default or camel case.
+/// The first key that identifies a message serialized by a .NET SDK, in Pascal or camel case; `None` for other objects.
 fn dotnet_marker(object: &Object<'_>) -> Option<&'static str> {
     const MARKERS: [&str; 6] = [
         "SystemProperties",
@@ -125,7 +125,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     record.ordering_key = object.found("sessionId").or_else(|| object.found("partitionKey"));
     record.schema(object.found("subject").or_else(|| object.found("label")), FoundIn::Header);
     let enqueued = ["enqueuedTimeUtc", "enqueuedTime"];
-    // The source is set only on a message that was forwarded from its DLQ, and so enqueued again.
+    // `deadLetterSource` is set only on a message that was forwarded from its DLQ, and so enqueued again.
     if system.value("deadLetterSource").is_some() {
         record.clocks.dead_lettered = time(system, enqueued, Trap::PublishedAgain, &mut record);
     } else {
@@ -162,7 +162,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     Some(record)
 }
 
-/// .NET writes its minimum date for "not set" and its maximum for "never".
+/// Parses the first present field of `names`. `None` for .NET's minimum date ("not set") and maximum date ("never").
 fn time(object: &Object<'_>, names: [&str; 2], trap: Trap, record: &mut Message) -> Option<Time> {
     let name = names.into_iter().find(|name| object.has(name))?;
     let text = object.value(name).unwrap_or_default();

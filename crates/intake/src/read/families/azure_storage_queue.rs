@@ -17,7 +17,7 @@ pub(super) const FAMILY: Family = Family {
     pieces: None,
 };
 
-/// Each of these lists has one field's names in the JavaScript, .NET and Python SDKs and the CLI.
+/// Each of these four lists has the names of one field in the JavaScript, .NET and Python SDKs and the CLI.
 const TEXTS: [&str; 2] = ["messageText", "content"];
 const INSERTED: [&str; 4] = ["insertedOn", "inserted_on", "insertionTime", "insertion_time"];
 const EXPIRES: [&str; 4] = ["expiresOn", "expires_on", "expirationTime", "expiration_time"];

@@ -112,7 +112,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     Some(record)
 }
 
-/// Detects a job that may have succeeded on a retry without a return value. The hash lacks the state, which is in a Redis set.
+/// Detects a job that may have succeeded on a retry without a return value. Its hash lacks the state, which a Redis set records.
 fn infer_outcome(job: &Object<'_>, record: &mut Message) {
     let reason = job.value("failedReason").unwrap_or_default();
     // Only completion adds `returnvalue` to the hash. `Job.asJSON` always has it, and quotes the reason.

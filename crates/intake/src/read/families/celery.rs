@@ -44,22 +44,22 @@ fn is_envelope(object: &Object<'_>) -> bool {
     object.has("body") && object.object("headers").is_some_and(|it| is_task(&it))
 }
 
-/// The envelope's JSON. In SQS it is base64, unless configured as plain text. `None` if it is neither.
+/// The envelope's JSON from an SQS body, which is base64 unless configured as plain text; `None` if it is neither.
 fn plain(text: &str) -> Option<Cow<'_, str>> {
     if text.starts_with('{') {
         return Some(Cow::Borrowed(text));
     }
-    // `{"` as base64.
+    // `{"` encodes to base64 that starts with `ey`.
     let bytes = text.starts_with("ey").then(|| standard_base64(text)).flatten()?;
     String::from_utf8(bytes).ok().map(Cow::Owned)
 }
 
-/// Whether `object` is a task from the monitor's API, which has the arguments only as truncated text.
+/// Whether `object` is a task from Flower's API, which has the arguments only as truncated text.
 fn is_monitor_task(object: &Object<'_>) -> bool {
     ["uuid", "name", "state", "args", "kwargs"].iter().all(|name| object.has(name))
 }
 
-/// The tasks in a monitor response, which maps task IDs to tasks.
+/// The tasks in a Flower response, which maps task IDs to tasks; `None` for other objects.
 pub(crate) fn tasks_of<'a>(object: &Object<'a>) -> Option<Vec<Node<'a>>> {
     let (id, first) = object.members().next()?;
     let is_of_tasks = first

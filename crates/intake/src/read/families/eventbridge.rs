@@ -17,7 +17,7 @@ pub(super) const FAMILY: Family = Family {
     pieces: None,
 };
 
-/// Error codes that mean that the target was never invoked.
+/// Error codes meaning that the last attempt did not invoke the target.
 const NOT_REACHED: [&str; 2] = ["NO_PERMISSIONS", "NO_RESOURCE"];
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {

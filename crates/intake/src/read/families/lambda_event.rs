@@ -6,7 +6,7 @@ use crate::{Message, Part};
 /// The start of an event. In a log line, it follows the timestamp and the request ID.
 pub(crate) const START: &str = "{\"Records\":";
 
-/// Ignores the case of names in an SQS message from a Lambda event or the Java SDK.
+/// Makes key lookups case-insensitive if `object` is a camel-case SQS message, as from a Lambda event or the Java SDK.
 pub(crate) fn ignore_case_if_camel(object: Object<'_>) -> Object<'_> {
     let is_camel_case = (object.has("eventSource") || object.has("receiptHandle")) && object.has("body");
     if is_camel_case { object.ignoring_case() } else { object }

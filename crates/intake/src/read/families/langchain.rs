@@ -19,13 +19,13 @@ pub(super) const FAMILY: Family = Family {
     pieces: None,
 };
 
-/// The annotation with the call that a reviewer substituted for the model's.
+/// The member that is added to a call that a reviewer edited. It holds the edited call.
 pub(super) const EDITED: &str = "edited_call";
 
-/// Older action requests have `arguments`.
+/// The keys for a call's arguments. Older action requests use `arguments`.
 const ARGUMENTS: [&str; 2] = ["args", "arguments"];
 
-/// A tool call or action request.
+/// Reads a tool call or action request; `None` if it lacks a name or arguments.
 pub(super) fn call<'a>(object: &Object<'a>) -> Option<Call<'a>> {
     let arguments = ARGUMENTS.iter().find_map(|name| object.get(name))?;
     Some(Call::new(object, Some(object.get("name")?), Some(arguments)))
@@ -71,7 +71,8 @@ pub(super) fn record(call: &Object<'_>, place: Place, system: System, id: Option
     tool_calls::record(call, place, system, id, tool, arguments)
 }
 
-/// Without the graph's state, only a note at the start of the result records an edit.
+/// The tool and arguments of an edited call, from the note that starts its result. Without the graph's state, only that note
+/// records an edit.
 fn edit_in_result(call: &Object<'_>) -> Option<(Option<Found>, Content)> {
     let Found { value, path } = call.object(RESULT)?.found("content")?;
     let note = value.strip_prefix("Note: a human reviewer replaced this tool call")?;

@@ -16,10 +16,10 @@ pub(super) const FAMILY: Family = Family {
     pieces: None,
 };
 
-/// The annotation that names the interrupt at which a call awaits approval.
+/// The member added to a call that awaits approval. It holds the ID of the interrupt.
 pub(super) const INTERRUPT: &str = "interrupt_id";
 
-/// The annotation with the error of the task that ran the call.
+/// The member added to a call whose task failed. It holds the task's error.
 pub(super) const TASK_ERROR: &str = "task_error";
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
@@ -37,7 +37,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     if is_state(object) {
         return Some(state(object, place));
     }
-    // A graph's messages without its state are LangChain's.
+    // Also accept LangChain calls, which is how a graph's messages look when exported without its state.
     recognizes(item).or_else(|| (langchain::FAMILY.recognizes)(item))?;
     let interrupt = object.found(INTERRUPT);
     let id = object.found("id").filter(|_| interrupt.is_none());

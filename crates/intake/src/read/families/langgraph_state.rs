@@ -1,4 +1,4 @@
-//! Finds the tool calls in a LangGraph snapshot, and matches its interrupts and task errors to those without a result.
+//! Finds the tool calls in a LangGraph snapshot, and matches its interrupts and task errors to the calls without a result.
 
 use super::langchain;
 use super::langgraph::{INTERRUPT, TASK_ERROR};
@@ -10,7 +10,7 @@ use crate::read::literal;
 use crate::read::time::read_time;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most bytes spent on copying one task's error into its parallel calls.
+/// Limits the total bytes used to copy one task's error into its parallel calls.
 const MAX_COPIED_ERROR_BYTES: usize = 1 << 16;
 
 /// A `StateSnapshot`, a thread state from the server, or the result of an interrupted `invoke`.
@@ -35,7 +35,7 @@ pub(super) fn is_state(object: &Object<'_>) -> bool {
     object.has("values") && object.has("next") && (object.has("tasks") || object.has("checkpoint"))
 }
 
-/// `json.dumps` writes a `StateSnapshot` as a list, because it is a named tuple.
+/// Whether `items` is a `StateSnapshot`, which `json.dumps` writes as a list because it is a named tuple.
 pub(super) fn is_tuple(items: &[Node<'_>]) -> bool {
     items.len() >= 7
         && items[1].span().starts_with('[')
@@ -169,7 +169,7 @@ impl<'a> State<'a> {
         unmatched
     }
 
-    /// A step runs either one task per call, in order, or one task for all of its calls.
+    /// Adds task errors to the pending calls. A step runs either one task per call, in order, or one task for all of its calls.
     fn match_errors(&self, pending: &mut [&mut Call<'a>]) {
         let unfinished = self.tasks.iter().filter(|task| task.error.is_some() || task.result.is_none());
         let mut errors: Vec<_> = unfinished.map(|task| task.error).collect();
@@ -183,7 +183,7 @@ impl<'a> State<'a> {
     }
 }
 
-/// A task is an object, or a named tuple written as a list.
+/// Parses a snapshot's tasks. Each is an object, or a named tuple written as a list.
 fn tasks(list: Option<Node<'_>>) -> Vec<Task<'_>> {
     let nodes = list.and_then(Node::items).into_iter().flatten();
     nodes
@@ -210,7 +210,7 @@ fn messages(values: Option<Node<'_>>) -> impl Iterator<Item = Object<'_>> {
     objects(list).map(|it| it.object("kwargs").or_else(|| it.object("data")).unwrap_or(it))
 }
 
-/// The calls that no result follows, in order.
+/// The calls that have no later result, in order.
 fn unanswered<'e, 'a>(events: &'e mut [Event<'a>]) -> Vec<&'e mut Call<'a>> {
     let mut answered = BTreeSet::new();
     let mut calls = Vec::new();

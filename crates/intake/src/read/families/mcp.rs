@@ -19,7 +19,8 @@ const CALL: &str = "tools/call";
 /// How many leading bytes are searched for `"jsonrpc"` to detect a log.
 const HEAD: usize = 1 << 16;
 
-/// The event in a JSON-RPC message, with its ID. IDs are unique only per connection, so other requests can reuse them.
+/// The ID and event of a JSON-RPC message. Requests other than tool calls are reported too, because they can reuse a call's ID:
+/// IDs are unique only per connection.
 pub(super) fn turn<'a>(object: &Object<'a>) -> Option<(Cow<'a, str>, Turn<'a>)> {
     if let Some(method) = object.value("method") {
         let params = object.object("params");

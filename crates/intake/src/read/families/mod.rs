@@ -180,7 +180,7 @@ impl<'a> Item<'a> {
     }
 }
 
-/// Warns about duplicate top-level keys. If the body's or envelope's key is one of them, marks that as inexact.
+/// Warns about duplicate top-level keys. If the body or envelope is under such a key, marks it as inexact.
 pub(crate) fn warn_duplicate_keys(object: &Object<'_>, record: &mut Message) {
     for name in object.repeated() {
         let path = object.path_of(name);

@@ -220,7 +220,7 @@ fn read_headers(headers: &Headers<'_>, record: &mut Message) {
     record.failure.told_by = Some(Teller::Consumer);
     let failed = headers.found("NServiceBus.FailedQ");
     record.put_aside = record.failure.class.as_ref().or(failed.as_ref()).map(|found| found.path.clone());
-    // An audit copy of a message that was processed.
+    // `ProcessingEnded` without a failure marks an audit copy of a message that was processed.
     record.not_dead(headers.found("NServiceBus.ProcessingEnded").filter(|_| record.put_aside.is_none()));
     record.origin(Part::Queue, failed);
     record.origin(Part::Endpoint, headers.found("NServiceBus.ProcessingEndpoint"));

@@ -17,13 +17,13 @@ pub(super) const FAMILY: Family = Family {
     pieces: None,
 };
 
-/// Where a run keeps approvals and progress, beside the application's own data.
+/// The member in which a run keeps approvals and progress, beside the application's own data.
 pub(super) const CONTEXT: &str = "context";
 
-/// The annotation that says whether every call of the tool is approved.
+/// The member added to a call to say whether every call of its tool is approved.
 const APPROVED_BY_NAME: &str = "approved_by_name";
 
-/// The annotation with the call's progress.
+/// The member added to a call to record how far it ran.
 pub(super) const PROGRESS: &str = "tool_invocation";
 
 /// How far a call had got when the run was saved.
@@ -56,7 +56,7 @@ pub(super) struct Run<'a> {
     progress: BTreeMap<String, Node<'a>>,
 }
 
-/// The call IDs and whole tools that a decision covers.
+/// The call IDs and tool names that are approved, or those that are rejected.
 #[derive(Default)]
 struct Decided<'a> {
     calls: BTreeSet<Cow<'a, str>>,
@@ -64,7 +64,7 @@ struct Decided<'a> {
 }
 
 impl<'a> Run<'a> {
-    /// Reads both layouts: `approvals` by tool name, and the list `function_tool_approvals`.
+    /// Parses a saved run; `None` for other objects. Decisions are in `approvals`, by tool name, or in `function_tool_approvals`.
     pub(super) fn read(object: &Object<'a>) -> Option<Self> {
         object.raw("$schemaVersion")?;
         let context = object.object(CONTEXT)?;
@@ -97,7 +97,7 @@ impl<'a> Run<'a> {
         }
     }
 
-    /// A decision on the call takes precedence over one on its tool.
+    /// Adds the run's decision and progress to a call. A decision on the call takes precedence over one on its tool.
     pub(super) fn annotate(&self, id: &str, call: &mut Call<'a>) {
         let tool = call.tool.and_then(Node::scalar).unwrap_or_default();
         let (by_id, by_name) = (self.approved.calls.contains(id), self.approved.tools.contains(&*tool));

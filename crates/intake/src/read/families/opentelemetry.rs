@@ -21,7 +21,7 @@ pub(super) const FAMILY: Family = Family {
     pieces: None,
 };
 
-// Each attribute by its name in the semantic conventions, then by older names in the AI SDK and Pydantic AI.
+// Each list has an attribute's name in the semantic conventions, then its older names in the AI SDK and Pydantic AI.
 const TOOL: [&str; 2] = ["gen_ai.tool.name", "ai.toolCall.name"];
 const ID: [&str; 2] = ["gen_ai.tool.call.id", "ai.toolCall.id"];
 const ARGUMENTS: [&str; 3] = ["gen_ai.tool.call.arguments", "ai.toolCall.args", "tool_arguments"];
@@ -136,7 +136,7 @@ impl Chat {
                 self.read_part(&part, at, is_history);
             }
         }
-        // Pydantic AI ends such a run with the calls that await approval.
+        // In Pydantic AI, the `final_result` of a run that paused for approval lists the calls that await it.
         let approvals = span.attribute(&["final_result"]).and_then(|it| Object::of(it, "")?.get("approvals"));
         self.needs_approval
             .extend(objects(approvals).filter_map(|it| it.value("tool_call_id").map(Into::into)));

@@ -4,7 +4,7 @@ use super::tool_calls::{content, objects};
 use crate::read::json::{Node, Object, write_string};
 use std::borrow::Cow;
 
-/// How deep a structured attribute is converted.
+/// The maximum nesting depth of a structured attribute that is converted to JSON.
 const MAX_DEPTH: usize = 16;
 
 pub(super) struct Span<'a> {
@@ -91,7 +91,7 @@ impl<'a> Span<'a> {
             || self.attributes.get("error.type").is_some()
     }
 
-    /// The last recorded exception, or else the description of the status.
+    /// The last recorded exception, or else the status description, or else the `error.type` attribute.
     pub(super) fn error(&self) -> Option<String> {
         let exceptions = objects(self.object.get("events")).filter_map(|event| {
             let attributes = Attributes::of(&event);

@@ -150,7 +150,7 @@ fn along(properties: &Object<'_>) -> Option<String> {
         if DROPPED_HEADERS.iter().any(|it| name == *it || it.ends_with('-') && name.starts_with(it)) {
             continue;
         }
-        // A typed value, such as a timestamp, or a `Buffer` from the Node.js client.
+        // The API cannot accept the Node.js client's typed values, such as timestamps, or its `Buffer`s.
         if value.object("").is_some_and(|it| it.has("!") || it.value("type").as_deref() == Some("Buffer")) {
             return None;
         }
@@ -201,7 +201,7 @@ fn deaths(headers: &Object<'_>, record: &mut Message) {
     }
     record.has_only_expired = has_expired(record.failure.condition.as_ref().map(|it| it.value.as_str()));
     counts(headers, &entries, record);
-    // Each earlier entry shows a minimum age.
+    // Parse the earlier entries' times only for their side effect: each sets a minimum age.
     for earlier in entries.iter().skip(1).filter(|it| it.scalar("time").is_some()) {
         record.time(earlier, "time", Some(Unit::EpochSeconds), Some(Trap::FirstOfItsKind));
     }
@@ -228,7 +228,8 @@ fn deaths(headers: &Object<'_>, record: &mut Message) {
     }
 }
 
-/// The headers of `redrive.py`. It does not publish through the original exchange, so a later `x-death` lacks that route.
+/// Reads the headers that `redrive.py` adds. They keep the original exchange and routing key, which a later `x-death` lacks
+/// because the script publishes through another exchange.
 fn redriven(headers: &Object<'_>, record: &mut Message) {
     let Some(id) = headers.found(REDRIVE_ID_HEADER) else { return };
     // A consumer may copy these headers to another message, so the queue counts only if the failed delivery was the script's.

@@ -149,7 +149,7 @@ fn member(to: &mut String, name: &str, value: &str, is_number: bool) {
 }
 
 /// Reads a payload of the declared size, and returns it with the number of bytes consumed. Browsers normalize line endings when
-/// copying, so a text that does not end at a line end was altered. It is returned too short, which marks it as truncated.
+/// copying, so a text that does not end at a line end was altered. Such a text is shortened, which marks it as truncated.
 fn payload<'t>(text: &'t str, encoding: &str, bytes: usize) -> (Cow<'t, str>, usize) {
     if encoding == "base64" {
         // The UI wraps long base64 lines.

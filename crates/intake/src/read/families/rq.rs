@@ -53,13 +53,13 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     Some(record)
 }
 
-/// The ID is part of the Redis key, so it is present only if the export added it.
+/// The job ID. RQ stores it in the Redis key, so the hash has it only if the export added it.
 fn job_id(job: &Object<'_>) -> Option<Found> {
     let Found { value, path } = ["id", "job_id", "key"].iter().find_map(|name| job.found(name))?;
     Some(Found { value: value.strip_prefix("rq:job:").unwrap_or(&value).to_owned(), path })
 }
 
-/// Redis has the traceback compressed, and `Job.exc_info` has it as text.
+/// Reads the traceback if it is text, as in `Job.exc_info`. Only warns if it is compressed, as in Redis.
 fn failure(stack: Found, record: &mut Message) {
     // A zlib stream starts with 0x78.
     if stack.value.starts_with('x') || stack.value.starts_with("b'x") {

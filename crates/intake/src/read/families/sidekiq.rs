@@ -36,7 +36,7 @@ fn is_log(object: &Object<'_>) -> bool {
     object.has("job_status") || object.has("severity") && object.has("message")
 }
 
-/// Whether the job is not an `ActiveJob` retry, which is enqueued as a new job. Versions without `executions` did not retry.
+/// Whether this is an `ActiveJob` job's first enqueue; each retry is a new job. Versions without `executions` did not retry.
 fn is_first_job(object: &Object<'_>) -> bool {
     let arguments = object.get("args").and_then(Node::items).unwrap_or_default();
     let job = arguments.first().and_then(|it| it.object("args[0]"));

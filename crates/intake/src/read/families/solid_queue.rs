@@ -84,7 +84,7 @@ fn created(row: &Object<'_>, job: &Object<'_>, record: &mut Message) -> Option<T
     (!was_reset).then_some(earlier.unwrap_or(created))
 }
 
-/// Retries the failed execution. A bare `id` column is first checked against the job's Active Job ID.
+/// The command that retries the failed execution. If the ID came from an `id` column, it first checks the job's Active Job ID.
 fn retry_command(record: &Message, id: &str) -> Result<(Console, String), NoCommand> {
     let id = row_id(id)?;
     let retry = format!("SolidQueue::FailedExecution.find_by!(job_id: '{id}').retry");

@@ -172,7 +172,7 @@ pub(super) fn read_common(item: &Item<'_>, wire: &Body, record: &mut Message, re
     }
 }
 
-/// The message group and attributes to resend, as a JSON fragment; `None` if an attribute has no string value.
+/// The message group and attributes to resend, as a JSON fragment; `None` if an attribute lacks a data type or string value.
 fn along(attributes: Option<&Object<'_>>, own: Option<&Object<'_>>) -> Option<String> {
     let mut text = String::new();
     if let Some(group) = attributes.and_then(|it| it.scalar("MessageGroupId")) {

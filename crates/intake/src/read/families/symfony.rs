@@ -80,7 +80,7 @@ fn stamp(name: &str, node: Node<'_>, path: &str, record: &mut Message) {
     }
 }
 
-/// Each retry appends a stamp with its number, and the move to the failure transport appends one with 0.
+/// Reads the redelivery stamps. Each retry appends one with its number, and the move to the failure transport appends one with 0.
 fn redeliveries(json: &str, path: &str, record: &mut Message) {
     let nodes = Node::of(json).and_then(Node::items).unwrap_or_default();
     let stamps = || nodes.iter().filter_map(|node| node.object(path));
@@ -98,7 +98,7 @@ fn redeliveries(json: &str, path: &str, record: &mut Message) {
     }
 }
 
-/// The command that retries the message in its own process. It names the transport, because IDs are unique only within one.
+/// The command that retries the message in the command's own process. It names the transport, since IDs are unique per transport.
 ///
 /// A transport is named after its queue by convention. For an unknown name, the command fails and lists the valid ones.
 fn retry_command(record: &Message, id: &str) -> Result<(Console, String), NoCommand> {

@@ -150,7 +150,7 @@ fn redpanda_key(key: &Object<'_>) -> Key {
     }
 }
 
-/// Whether `text` is base64 of invalid UTF-8. The tool uses base64 only for such bytes, and prints others as text.
+/// Whether `text` is base64 of invalid UTF-8. kafkactl uses base64 only for such bytes, and prints others as text.
 pub(super) fn is_maybe_base64(text: &str) -> bool {
     standard_base64(text).is_some_and(|bytes| std::str::from_utf8(&bytes).is_err())
 }

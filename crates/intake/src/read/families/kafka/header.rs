@@ -71,7 +71,8 @@ impl Header<'_> {
         }
     }
 
-    /// The kcat `-H` option for this header; `None` if the value is binary or inexact, or the name is empty or contains `=`.
+    /// The kcat `-H` option for this header; `None` if the value is binary or inexact, the name is empty or contains `=`, or
+    /// either has a control character.
     pub(super) fn option(&self) -> Option<String> {
         let mut header = self.name.to_string();
         match &self.value {
@@ -227,7 +228,7 @@ pub(super) fn number<'a>(header: &Header<'a>, width: usize, record: &mut Message
     Some(Scalar { value: value.to_string().into(), path: header.path.clone(), is_string: false })
 }
 
-/// Decodes up to eight big-endian bytes. Returns `None` for a negative number, which no header here should have.
+/// Decodes one to eight big-endian bytes. `None` for another length, or a negative number, which no header here should have.
 fn big_endian(bytes: &[u8]) -> Option<u64> {
     let is_negative = bytes.first()? >= &0x80;
     (bytes.len() <= 8 && !is_negative)

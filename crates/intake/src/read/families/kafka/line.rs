@@ -12,7 +12,7 @@ use crate::read::time::Unit;
 use crate::{Found, Message, Part, VariantId, WarningCode};
 use std::borrow::Cow;
 
-/// The metadata labels, in the order that the tool prints them. A number follows each colon.
+/// The metadata labels, in the order that the tool prints them. A value follows each colon.
 const METADATA_LABELS: [&str; 7] =
     ["CreateTime:", "LogAppendTime:", "NO_TIMESTAMP", "Partition:", "Offset:", "Delivery:", "Epoch:"];
 
@@ -24,7 +24,7 @@ const OTHER_HEADERS: [&str; 5] = ["kafka_", "traceparent", "tracestate", "ce_", 
 /// The prefixes of Java stack trace lines, after their leading tab.
 const STACK_LINES: [&str; 6] = ["at ", "... ", "Suppressed: ", "Caused by: ", "[CIRCULAR REFERENCE", "\t"];
 
-/// The marker that identifies `text` as a console consumer record; `None` if it is not one.
+/// The metadata label that starts a console consumer record, or `"headers"` if headers start it; `None` for other text.
 pub(super) fn start(text: &str) -> Option<&'static str> {
     let about = METADATA_LABELS.iter().find(|name| {
         let is_number = |rest: &str| rest.starts_with(|it: char| it.is_ascii_digit() || it == '-');
@@ -207,7 +207,7 @@ fn inner_tabs(text: &str) -> impl Iterator<Item = usize> {
     text.match_indices('\t').map(|(at, _)| at).filter(|at| !text[..*at].ends_with('\n'))
 }
 
-/// Splits off the key, if one was printed, from the value. Clears the flag if the split is ambiguous.
+/// Splits `text` into the key, if one was printed, and the value. Clears `is_unambiguous` if the split is ambiguous.
 fn key_and_value<'a>(text: &'a str, is_unambiguous: &mut bool) -> (Option<&'a str>, &'a str) {
     let is_json = |text: &str| text.starts_with(['{', '[']) && Node::of(text).is_some();
     let mut tabs = inner_tabs(text);

@@ -41,7 +41,7 @@ struct ExportedRecord<'a> {
 /// A record's headers, if the export includes them.
 enum Headers<'a> {
     All(Vec<Header<'a>>),
-    /// Parsed from a text line, where an unknown header cannot be separated from the previous header's value.
+    /// Headers parsed from a text line, in which an unknown header cannot be separated from the previous header's value.
     InText(Vec<Header<'a>>),
     NotShown,
 }
@@ -130,7 +130,7 @@ fn read(item: &Item<'_>, place: Place) -> Option<Message> {
     Some(record)
 }
 
-/// By default a share group copies neither key nor value, so an apparent tombstone is a pointer to the original record.
+/// Marks an apparent tombstone as a pointer to the original record: by default, a share group copies neither key nor value.
 fn detect_pointer(record: &mut Message) {
     let is_null = match &record.body {
         Content::Absent(_) => true,
@@ -143,7 +143,7 @@ fn detect_pointer(record: &mut Message) {
     }
 }
 
-/// Applies the record's timestamp. Connect and Streams keep the original one; other frameworks set the dead-letter time.
+/// Uses the record's timestamp as the creation time if Connect or Streams kept the producer's, else as the dead-letter time.
 fn apply_timestamp(stamp: Option<Stamp>, record: &mut Message) {
     let Some(Stamp { mut time, is_producer_time }) = stamp else { return };
     // Topic retention counts from this timestamp, regardless of its type.

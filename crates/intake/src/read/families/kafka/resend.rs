@@ -4,7 +4,7 @@ use super::part;
 use crate::decide::resend::{Caveat, NoCommand, Resend, quoted};
 use crate::{Message, Part, WarningCode};
 
-/// Why kcat cannot send the record, apart from problems with its key or headers.
+/// Why kcat cannot send the record, apart from problems with its key or headers; `None` if it can.
 pub(super) fn obstacle(record: &Message) -> Option<NoCommand> {
     if part(record, Part::Topic).is_none() {
         return Some(NoCommand::NameMissing);

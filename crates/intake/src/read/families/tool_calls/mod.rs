@@ -1,7 +1,7 @@
 //! Turns an agent's conversation, log, trace or saved run into one record per tool call.
 //!
-//! Calls and results are stored apart, so they are paired before any record is read. Each record is the call's own JSON object,
-//! annotated with the members named below.
+//! Calls and results are stored apart, so they are paired before any record is read. Each record is the call's own JSON object
+//! plus *annotations*: added members, whose names are the constants below.
 //!
 //! - **No result means an unknown effect**, unless the export shows that the call had not run.
 //! - **A call ID is not an operation ID.** The model generates a new one when it repeats a call.
@@ -23,21 +23,21 @@ use search::Search;
 use sha2::{Digest as _, Sha256};
 use std::borrow::Cow;
 
-/// The result; null if the export has none.
+/// The annotation with the call's result; null if the export has none.
 pub(super) const RESULT: &str = "tool_result";
-/// The client's cancellation.
+/// The annotation with the client's cancellation notice.
 pub(super) const CANCELLED: &str = "cancelled";
-/// The time of the enclosing message.
+/// The annotation with the time of the enclosing message.
 pub(super) const TIME: &str = "timestamp";
-/// The thread or conversation.
+/// The annotation with the ID of the thread or conversation.
 pub(crate) const THREAD: &str = "thread_id";
-/// The run stopped before the call to ask for approval.
+/// The annotation for a run that stopped before the call to ask for approval.
 pub(super) const APPROVAL_REQUESTED: &str = "approval_requested";
-/// The approval was given.
+/// The annotation for a call that was approved.
 pub(super) const APPROVAL_GRANTED: &str = "approval_granted";
-/// The approval was refused.
+/// The annotation for a call whose approval was refused.
 pub(super) const REJECTED: &str = "rejected";
-/// The run paused for input, possibly inside the tool.
+/// The annotation for a run that paused for input, possibly inside the tool.
 pub(super) const PAUSED: &str = "paused";
 
 /// The systems whose messages are tool calls.
@@ -53,7 +53,7 @@ pub(crate) const SYSTEMS: [System; 9] = [
     System::PYDANTIC_AI,
 ];
 
-/// The longest value that is copied from a conversation into each of its calls.
+/// The maximum length of a value, such as a thread ID, that is copied from a conversation into each of its calls.
 pub(super) const MAX_SHARED_BYTES: usize = 512;
 
 /// A member that is added to a call.
@@ -155,10 +155,10 @@ pub(crate) fn is_tuple_dump(text: &str) -> bool {
     })
 }
 
-/// One piece per tool call among the other records; `None` if there is no call.
+/// One piece per tool call, plus the malformed and queue records, in export order; `None` if there is no call.
 ///
-/// `json` is the text that the pieces were split from. It is searched instead where possible, because splitting drops the members
-/// beside a list of messages.
+/// `json` is the text that the pieces were split from. If possible, that text is searched instead, because splitting drops the
+/// members beside a list of messages.
 pub(crate) fn paired<'a>(pieces: &[Piece<'a>], json: Option<&'a str>) -> Option<Vec<Piece<'a>>> {
     let (mut others, mut searched): (Vec<_>, Vec<_>) = pieces
         .iter()
@@ -201,7 +201,7 @@ fn is_queue_record(text: &str) -> bool {
 
 /// A record with this text, located at `node` within `piece`.
 fn piece_of<'a>(piece: &Piece<'a>, node: Node<'_>, text: String) -> Piece<'a> {
-    // Text that was converted to JSON has only the location of the whole.
+    // Offsets in text that was converted to JSON do not map back to the export, so use the whole piece's location.
     let (offset, length) = match &piece.text {
         Cow::Borrowed(whole) => (piece.offset + node.offset_in(whole), node.span().len()),
         Cow::Owned(_) => (piece.offset, piece.length),

@@ -1,7 +1,7 @@
-//! Pairs calls with their results, and counts a call once however often a dump copies it.
+//! Pairs calls with their results, and counts a call once even if the export repeats it.
 //!
-//! Some models reuse call IDs. So an identical call after a result is a new call within one transcript, and the nth such call is
-//! the same call in every transcript.
+//! A *transcript* is one copy of the conversation. Some models reuse call IDs, so within a transcript, an identical call after a
+//! result is a new call. The nth such call is the same call in every transcript.
 
 use super::{Annotation, Call, RESULT, THREAD, TIME, Turn};
 use crate::CallOutcome;
@@ -38,7 +38,7 @@ pub(super) fn pair(mentions: Vec<Mention<'_>>) -> Vec<(usize, Call<'_>)> {
     // A framework that retries a call can record a second result for it.
     let mut last_answered = BTreeMap::new();
     let mut identical: BTreeMap<_, Vec<usize>> = BTreeMap::new();
-    // How often each transcript has had a call, by the index of the first identical call.
+    // How often each call has occurred in each transcript, keyed by the transcript and the index of the first identical call.
     let mut occurrences: BTreeMap<_, usize> = BTreeMap::new();
     // Results that precede their call, as in a list sorted newest first.
     let mut early = Vec::new();
@@ -89,7 +89,7 @@ pub(super) fn pair(mentions: Vec<Mention<'_>>) -> Vec<(usize, Call<'_>)> {
             }
         }
     }
-    // A numeric ID is a counter, which restarts with each connection.
+    // Apply the early results, except for numeric IDs: those are counters, which restart with each connection.
     for (id, result) in early.iter().filter(|(id, _)| !id.bytes().all(|it| it.is_ascii_digit())) {
         if let Some(&[Some(at), ..]) = unanswered.get(id).map(Vec::as_slice) {
             calls[at].answer(*result);
@@ -99,7 +99,7 @@ pub(super) fn pair(mentions: Vec<Mention<'_>>) -> Vec<(usize, Call<'_>)> {
 }
 
 impl<'a> Merged<'a> {
-    /// An error never replaces a success or a rejection.
+    /// Records a result for the call. An error never replaces a success or a rejection.
     fn answer(&mut self, result: Node<'a>) {
         let Some((outcome, _)) = result.object("").map(|it| call_outcome::of_result(&it)) else { return };
         if self.outcome.has_unknown_effect() || outcome == CallOutcome::Succeeded {
@@ -108,7 +108,7 @@ impl<'a> Merged<'a> {
         }
     }
 
-    /// A later mention wins, unless it would make the call younger or less advanced.
+    /// Adds or replaces an annotation. The new value wins, unless it is null, a later time or an earlier stage of progress.
     fn annotate(&mut self, (name, new): Annotation<'a>) {
         let Some((_, old)) = self.call.added.iter_mut().find(|(it, _)| *it == name) else {
             return self.call.added.push((name, new));

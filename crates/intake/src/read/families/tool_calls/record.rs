@@ -89,7 +89,7 @@ fn read_cancellation(notification: &Object<'_>, message: &mut Message) -> CallOu
     CallOutcome::Cancelled
 }
 
-/// An approved call may have started, unless the run records that it had not.
+/// The outcome of a call that has no result. An approved call may have started, unless the run records that it had not.
 fn without_result(call: &Object<'_>) -> CallOutcome {
     match (call.get(openai_agents::PROGRESS).and_then(openai_agents::stage), call.has(APPROVAL_GRANTED)) {
         (Some(Stage::NotStarted), true) => CallOutcome::Approved,

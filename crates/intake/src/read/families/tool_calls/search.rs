@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 
 const TIME_FIELDS: [&str; 5] = [TIME, "created_at", "createdAt", "created", "start_time"];
 
-/// Lists of one message's parts. Any other list may be a copy of the conversation.
+/// The members that list one message's parts. Any other list may be a copy of the conversation.
 const PART_LISTS: [&str; 2] = ["content", "parts"];
 
 /// The maximum nesting depth to search. It bounds the cost, because each level rescans its text.
@@ -34,7 +34,7 @@ struct Context<'a, 'r> {
     is_approval_item: bool,
 }
 
-/// What the documents contain. Spans and states have the index of their document.
+/// The mentions, spans and states found so far. Each span and state is paired with the index of its document.
 #[derive(Default)]
 pub(super) struct Search<'a> {
     pub(super) mentions: Vec<Mention<'a>>,
