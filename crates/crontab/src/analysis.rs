@@ -17,7 +17,7 @@ pub struct Analysis {
     pub zone: String,
     /// The week's first day, in days from 1970-01-01.
     pub first_day: i32,
-    /// The selected day, from 0 (Monday) to 6.
+    /// The selected day, from 0 (the week's first day, usually Monday) to 6.
     pub day: u32,
     /// The load limit in effect.
     pub max_load: Option<u32>,
@@ -152,7 +152,8 @@ impl Analysis {
 
     /// Whether there is an error or a warning, or the load limit or a dependency is violated after any proposed moves.
     ///
-    /// A warning that a valid setting is not applied does not count, because the file has nothing to fix.
+    /// Warnings about a valid setting that is not applied, an uneven step, or an empty variable that only Debian's cron rejects
+    /// do not count.
     pub fn has_problems(&self) -> bool {
         let is_violated = match &self.proposal {
             Some(Proposal { spread, .. }) => {

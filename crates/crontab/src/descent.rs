@@ -34,7 +34,7 @@ impl<'a, 'b> Descent<'a, 'b> {
         descent
     }
 
-    /// Lowers the peak as far as it can, down to `low`, then picks the smallest shifts that keep that peak.
+    /// Greedily lowers the peak, but not below `low`, then reduces the shifts without exceeding that peak or `low`.
     pub(crate) fn run(mut self, low: u64) -> Found {
         self.rounds(low);
         let mut best = (self.peak(), self.placements.clone());
@@ -164,7 +164,7 @@ impl<'a, 'b> Descent<'a, 'b> {
         best.1 != present
     }
 
-    /// How much a job increases the sum of squared loads above `limit`. Stops early once the cost exceeds `enough`.
+    /// How much a job increases the sum of the squared excess over `limit`. Stops early once the cost exceeds `enough`.
     fn cost(&self, busy_spans: &[BusySpan], weight: u32, limit: u64, enough: u64) -> u64 {
         let mut cost = 0_u64;
         for it in busy_spans {

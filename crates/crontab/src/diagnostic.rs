@@ -97,8 +97,8 @@ impl Diagnostic {
         self.with_fault(Field::Minute, FaultCode::Unreadable)
     }
 
-    /// Whether this diagnostic fails a check. Notes do not, nor do warnings about a valid setting that is not applied, an
-    /// uneven step, or an empty variable that only Debian's cron rejects.
+    /// Whether this diagnostic fails a check. Notes do not, nor do warnings about something valid that is not applied (a setting,
+    /// template, annotation or condition), an uneven step, or an empty variable that only Debian's cron rejects.
     pub(crate) fn is_problem(&self) -> bool {
         self.severity > Severity::Note
             && (self.code, self.severity) != ("empty_value", Severity::Warning)

@@ -36,9 +36,9 @@ pub(crate) struct Entry {
     pub(crate) meaning: Option<[&'static str; 5]>,
     pub(crate) user: Option<Range<usize>>,
     pub(crate) command: Range<usize>,
-    /// The job's name, where `command` does not locate it in the file.
+    /// The job's name, if it is not the text at `command`.
     pub(crate) name: Option<String>,
-    /// The schedule, where `words` do not locate it in the file. Such a job cannot be moved.
+    /// The schedule, if it is not the text at `words`. Such a job cannot be moved.
     pub(crate) expression: Option<String>,
     pub(crate) policy: Policy,
 }
@@ -60,7 +60,7 @@ pub(crate) fn word(bytes: &[u8], from: usize, end: usize) -> Option<Range<usize>
     Some(start..length.map_or(end, |length| start + length))
 }
 
-/// The text at `at`. Invalid UTF-8 becomes U+FFFD, which is not a valid field either.
+/// The text at `at`, or a single U+FFFD if it is not valid UTF-8. That is not a valid field either.
 pub(crate) fn text<'a>(bytes: &'a [u8], at: &Range<usize>) -> &'a str {
     bytes.get(at.clone()).and_then(|bytes| std::str::from_utf8(bytes).ok()).unwrap_or("\u{fffd}")
 }

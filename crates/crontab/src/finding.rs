@@ -314,7 +314,7 @@ impl Crontab {
         diagnostics
     }
 
-    /// Calls `found` for each likely mistake in one entry.
+    /// Calls `found` for each likely mistake in one entry. `has_users` is whether a user crontab seems to have a user column.
     fn check_entry(&self, entry: &Entry, has_users: bool, mut found: impl FnMut(FindingCode)) {
         let command = self.bytes.get(entry.command.clone()).unwrap_or_default();
         let first = text(command, &word(command, 0, command.len()).unwrap_or(0..0));

@@ -38,7 +38,7 @@ pub enum Obstacle {
     Unplaced,
     /// The line is invalid, so cron does not start it.
     Ignored,
-    /// The job starts in every hour, and can move only by less than its period.
+    /// The job starts in every hour, so its shift must be shorter than the interval at which its start times repeat.
     Rhythm,
     /// The move would push only some of the job's starts into another hour, which one expression cannot represent.
     Hour,
@@ -239,7 +239,7 @@ impl<'a> Week<'a> {
         after
     }
 
-    /// Why the job on `line` cannot be moved at all, or `None` if it can.
+    /// Why the job on `line` cannot be moved at all, or `None` if it can. Fails if the line has neither a job nor a fault.
     fn immovable_reason(&self, line: u32) -> Result<Option<Obstacle>, Refusal> {
         let Some(Slot { entry, .. }) = self.slot(line) else {
             let is_fault =

@@ -54,8 +54,8 @@ pub struct Mend {
 }
 
 impl Crontab {
-    /// Returns the fixed file and the list of fixes: the fewest changes that make the cron selected by [`Crontab::on`] accept it,
-    /// or both crons if none is selected. Other schedulers' files are returned unchanged.
+    /// Returns the file with the fixes that make the cron selected by [`Crontab::on`] accept it, or both crons if none is
+    /// selected, and the list of those fixes. Other schedulers' files are returned unchanged.
     pub fn mended(&self) -> (Vec<u8>, Vec<Mend>) {
         self.fix_text(&self.bytes)
     }
@@ -109,7 +109,7 @@ impl Crontab {
         let is_taken = |line: &[u8]| {
             !is_data(line) || crons.iter().all(|cron| cron.refuses(line, self.has_user).is_none())
         };
-        // Debian's cron reads `1–5` as 1.
+        // Fix a look-alike even if cron accepts the line: Debian's cron reads `1–5` as 1.
         let is_mistaken = |fault: &Fault| fault.line == number && fault.code == FaultCode::LookAlike;
         if !is_data(line) || (is_taken(line) && !self.faults.iter().any(is_mistaken)) {
             return None;

@@ -19,7 +19,7 @@ pub struct Options {
     pub week: Option<String>,
     /// The first day of a week that may begin on any weekday, in days from 1970-01-01. It overrides `week`.
     pub first_day: Option<i32>,
-    /// The day whose jobs are drawn, from 0 (Monday) to 6. Default: the day of the peak.
+    /// The day whose jobs are drawn, from 0 (the week's first day, usually Monday) to 6. Default: the day of the peak.
     pub day: Option<u32>,
     /// The ID of the scheduler, to override detection.
     pub system: Option<String>,

@@ -5,8 +5,9 @@ use super::times::Times;
 use super::week::{Job, Week};
 use serde::Serialize;
 
-/// The order constraints for spreading. By default, a job that starts after another is assumed to depend on it, and stays
-/// after it. Jobs that start several times an hour, or in the same minute, have no order.
+/// The order constraints for spreading. By default, a job that starts soon after another is assumed to depend on it, and stays
+/// after it. Jobs that start several times an hour, in the same minute or over 12 hours apart have no order, nor does an
+/// hourly job with a non-hourly one.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Order {
     /// Whether jobs may change order, except for the dependencies in `after`. Spreading reports the pairs that do.
@@ -92,7 +93,7 @@ impl StartTime {
         })
     }
 
-    /// The minutes from a start of this job to the nearest start of `other`; negative if `other` is earlier.
+    /// The minutes from a start of this job to the nearest start of `other`; negative if earlier, `None` if they have no order.
     pub(crate) fn nearest(&self, other: &StartTime) -> Option<i32> {
         if self.is_hourly() && other.is_hourly() {
             return Some((other.minute - self.minute + 29).rem_euclid(60) - 29);
@@ -166,7 +167,8 @@ fn rotated(hours: u32, by: u32) -> u32 {
     (hours << by | hours >> (24 - by)) & HOURS
 }
 
-/// The job indices in order of their first start in the day, and the number of non-hourly jobs, which come first.
+/// The job indices in order of first start, over a day that begins at the hour with the fewest starts, and the number of jobs
+/// that start less often than hourly, which come first.
 fn sequence(spots: &[(u32, Option<StartTime>)]) -> (Vec<usize>, usize) {
     let start = |spot: &Option<StartTime>| {
         let spot = (*spot).filter(|spot| !spot.is_hourly() && spot.hours != 0)?;
@@ -195,7 +197,7 @@ pub(crate) struct OrderConstraints {
     /// The jobs in start order, over a day that begins at the hour with the fewest starts. Jobs that start in every hour, or
     /// several times an hour, come last.
     pub(crate) sequence: Vec<usize>,
-    /// The number of jobs at the front of `sequence` that do not start that often.
+    /// The number of jobs at the front of `sequence` that start less often than hourly.
     pub(crate) daily: usize,
 }
 

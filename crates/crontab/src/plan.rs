@@ -4,7 +4,7 @@ use crate::order::broken_pairs;
 use crate::slot::Slot;
 use crate::{After, Demand, Error, File, Job, JobOptions, Options, Order, Pair, Refusal, Shift, Terms, Week};
 
-/// The valid options, by job key.
+/// The validated options, in which jobs are identified by their key.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Plan {
     pub(crate) terms: Terms,

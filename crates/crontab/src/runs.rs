@@ -76,7 +76,8 @@ pub(crate) struct Runs {
 }
 
 impl Runs {
-    /// Runs of `minutes` each, due `per_minute` times in each minute of `due`. The counters begin at `count_from`.
+    /// Computes runs that last `minutes` and are due `per_minute` times in each minute of `due`. The counters include only
+    /// starts from the UTC minute `count_from` on.
     pub(crate) fn new(
         slot: Slot,
         due: &[i64],

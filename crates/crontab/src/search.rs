@@ -31,7 +31,7 @@ pub(crate) struct Found {
 
 /// The outcome of a search node, in which each job is at its nearest placement that is not ruled out.
 enum Node {
-    /// A job has no placement left, the total shift is no better than the best so far, or the work budget is spent.
+    /// The branch has no valid solution, its total shift is no better than the best so far, or the work budget is spent.
     Pruned,
     /// All jobs fit, with this total shift in minutes.
     Fits(u32),
@@ -51,7 +51,7 @@ pub(crate) struct Search<'a, 'b> {
     is_settled: Vec<bool>,
     /// The load of the settled jobs and the jobs that cannot move.
     load: Vec<u64>,
-    /// The load of all jobs, with each movable job at its index in `placed`. Updated incrementally, because summing a week is slow.
+    /// The load of all jobs, with each movable job at its index in `placed`. Updated incrementally, as summing is slow.
     together: Vec<u64>,
     placed: Vec<usize>,
     /// The number of minutes in `together` that exceed the limit.
@@ -89,8 +89,8 @@ impl<'a, 'b> Search<'a, 'b> {
         }
     }
 
-    /// Finds the smallest shifts that bring the peak down to `bound`, or else to the lowest peak found. `floor` is the peak of the
-    /// jobs that cannot move, and `placements` is a starting point that satisfies the order constraints.
+    /// Finds the smallest shifts that bring the peak down to `bound`, or else to the lowest peak found. `floor` is the peak of
+    /// the jobs that cannot move, and `placements` is a starting point that satisfies the order constraints.
     pub(crate) fn least(&mut self, bound: u64, floor: u64, placements: Vec<usize>) -> Found {
         let low = bound.max(floor);
         let mut best = Descent::new(&self.movers, &self.constraints, &self.load, placements).run(low);
@@ -127,8 +127,8 @@ impl<'a, 'b> Search<'a, 'b> {
         self.movers.iter().zip(placements).map(by).sum()
     }
 
-    /// Finds the smallest total shift below `least` that keeps the load within `limit`, or the first one if `is_any`. Returns the
-    /// placements with their peak, and whether the search finished within its budget.
+    /// Finds the smallest total shift below `least` that keeps the load within `limit`, or any such shift if `is_any`. Returns
+    /// the placements with their peak, if found, and whether the search finished within its budget.
     fn within(
         &mut self,
         limit: u64,

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 
 const MAX_RUNS: usize = 5;
 
-/// The longest gap of any schedule: 29 February on a given weekday.
+/// The longest gap between starts without a year field: 29 February on a given weekday.
 const MAX_GAP_YEARS: i32 = 40;
 
 pub(crate) const DAY_SECONDS: i64 = DAY * 60;

@@ -24,7 +24,7 @@ pub struct EntryView {
     pub has_seconds: bool,
     /// Whether no date matches, as with 30 February.
     pub is_never: bool,
-    /// The job's own time zone, as set by `CRON_TZ`; null for the machine's zone.
+    /// The job's own time zone, such as one set by `CRON_TZ`; null for the machine's zone.
     pub zone: Option<String>,
     /// The user that the job runs as, in a system crontab.
     pub user: Option<String>,

@@ -1,4 +1,4 @@
-//! Recognizes a file's format from its structure. A crontab's commands never affect the result.
+//! Recognizes a file's format and its cron dialect from its structure.
 
 use super::{content_lines, eventbridge, systemd};
 use crate::entry::NICKNAMES;
@@ -53,7 +53,8 @@ pub(super) fn resembles_lines(text: &str) -> bool {
     4 * statements(text).filter(is_attempt).count() >= statements(text).count()
 }
 
-/// The scheduler whose syntax at least half of the lines use. A single such line in a crontab is only an error in that line.
+/// The scheduler whose syntax at least half of the lines use, or else cron, for which such a line is only an error.
+/// If no line has a command, Jenkins only needs to be the most common of the other schedulers.
 pub(super) fn dialect(text: &str) -> System {
     let votes: Vec<_> = statements(text).map(line_dialect).collect();
     let count = |system: &System| votes.iter().filter(|vote| *vote == system).count();

@@ -115,7 +115,8 @@ fn is_number_list(text: &str) -> bool {
         && (fields().any(|it| it.ends_with(',')) || numbers.any(|it| !it.parse().is_ok_and(|it: u8| it < 60)))
 }
 
-/// Handles values that look like a schedule but that no reader has claimed.
+/// Warns about values that look like a schedule but that no reader has claimed. If no reader claimed anything in the file,
+/// EventBridge expressions are read as jobs instead.
 fn read_remaining(values: &[Node], out: &mut Output) {
     if out.is_full() {
         return;

@@ -1,11 +1,11 @@
 //! Converts whole-hour offsets such as `GMT+7` to IANA `Etc/GMT` names, which use the POSIX sign convention.
 
-/// In Java, `GMT+7` is seven hours ahead of UTC.
+/// The IANA name of a Java offset, in which `GMT+7` is seven hours ahead of UTC.
 pub(super) fn java(name: &str) -> Option<String> {
     iana_name(-hours(name.strip_prefix("GMT")?)?)
 }
 
-/// In POSIX, `GMT+7` and `ICT+7` are seven hours behind UTC.
+/// The IANA name of a nonzero POSIX offset, in which `GMT+7` and `ICT+7` are seven hours behind UTC.
 pub(super) fn posix(name: &str) -> Option<String> {
     let offset = name.trim_start_matches(|it: char| it.is_ascii_alphabetic());
     iana_name(hours(offset).filter(|hours| *hours != 0 && name.len() - offset.len() >= 3)?)

@@ -102,7 +102,7 @@ fn read_spec(spec: &Node, mut settings: Settings, out: &mut Output) {
     }
 }
 
-/// `H` is a hash of the job's name, which the file does not contain. The job is placed at its earliest possible start.
+/// Reads one schedule. `H` hashes the job's name, which the file does not contain, so the earliest possible start is used.
 pub(super) fn read_schedule(node: &Node, mut settings: Settings, out: &mut Output) {
     let text = match node.literal() {
         Some("@hourly") => "H * * * *",

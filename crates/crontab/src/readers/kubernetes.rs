@@ -107,7 +107,7 @@ pub(super) fn read_schedule(schedule: &Node, mut settings: Settings, out: &mut O
     }
 }
 
-/// The API server rejects or drops a key such as `timezone`, so it must not take effect here.
+/// Removes and reports unknown keys. The API server rejects or drops one such as `timezone`, so it must not take effect here.
 fn without_misspelled_keys(spec: &Node, out: &mut Output) -> Node {
     let mut members = spec.children().to_vec();
     members.retain(|(key, value)| {

@@ -63,9 +63,9 @@ pub(crate) struct Output {
     line_starts: Vec<usize>,
     /// The offsets of the values that a reader has handled.
     claimed: BTreeSet<usize>,
-    /// Handled values that may be defined elsewhere, as a constant or an anchor.
+    /// The text of handled values that may be defined elsewhere in the file, as a constant or an anchor.
     referenced: BTreeSet<String>,
-    /// The scheduler of the first schedule.
+    /// The file's scheduler: the one that the caller chose, or else the first one detected.
     pub(crate) system: Option<System>,
     /// Whether the file has one statement per line, unlike a template or source code.
     is_line_based: bool,
@@ -127,7 +127,7 @@ impl Output {
         }
     }
 
-    /// Whether too many values were claimed, which it reports as `too_complex`. Each value can cost a pass over the file.
+    /// Whether too many values were claimed; if so, reports `too_complex`. The limit exists because each can cost a full pass.
     fn is_full(&mut self) -> bool {
         let is_full = self.claimed.len() > MAX_JOBS;
         if is_full {

@@ -39,6 +39,7 @@ fn has_adjacent(set: u64, period: u32) -> bool {
 }
 
 /// Warns about a step that does not divide its period: the step restarts in each period, so the last gap is different.
+/// There is no warning if the job does not run in the next period, unless the step exceeds the period.
 fn uneven(step: u32, set: u64, period: u32, runs_in_next_period: bool) -> Option<Diagnostic> {
     let gap = (period + set.trailing_zeros()).checked_sub(set.checked_ilog2()?)?;
     let is_uneven = !period.is_multiple_of(step) && (runs_in_next_period || step > period);

@@ -52,7 +52,7 @@ struct File<'a> {
     methods: BTreeMap<usize, &'a str>,
     /// Every value that is assigned to each variable.
     assignments: BTreeMap<&'a str, Vec<&'a Expr>>,
-    /// Quarkus and Micronaut have an annotation of the same name. Quarkus uses Quartz syntax.
+    /// The offset and cron syntax of a Quarkus or Micronaut package, which also has `@Scheduled`. Quarkus uses Quartz syntax.
     framework: Option<(usize, System)>,
 }
 

@@ -29,7 +29,7 @@ pub(super) struct Node {
 /// The keys and nodes from a document's root to one of its nodes.
 pub(super) type Path<'a> = [(&'a str, &'a Node)];
 
-/// Compares keys across naming conventions, such as `StartDate`, `startDate` and `start_date`.
+/// Whether `key` equals the lowercase `expected` in any naming convention, such as `StartDate`, `startDate` or `start_date`.
 pub(super) fn is_key(key: &str, expected: &str) -> bool {
     key.bytes()
         .filter(|byte| !b"_-".contains(byte))

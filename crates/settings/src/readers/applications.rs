@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 
 /// Groups each file with the nearest directory that has a root file, such as the one that creates a Celery app.
 ///
-/// Files that are equally near to several roots belong to none.
+/// Files that are equally near to several roots are grouped by their own directory. Without any root, all form one group.
 pub(super) fn group(files: Vec<&SourceFile>, is_root: impl Fn(&SourceFile) -> bool) -> Vec<Vec<&SourceFile>> {
-    // For each directory, the distance to the nearest root below it, and that root unless there is a tie.
+    // For each directory, the distance to the nearest root at or below it, and that root unless there is a tie.
     let mut owners: BTreeMap<&str, (usize, Option<&str>)> = BTreeMap::new();
     for root in files.iter().copied().filter(|it| is_root(it)).map(SourceFile::directory) {
         for (distance, directory) in ancestors(root).enumerate() {

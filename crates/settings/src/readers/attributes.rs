@@ -13,7 +13,7 @@ pub(super) fn is_document(root: &Node) -> bool {
     !results(root).is_empty()
 }
 
-/// Each result, with its key if it has one.
+/// Each `get-queue-attributes` result in a document, with the key that it is listed under, if any.
 fn results(root: &Node) -> Vec<(Option<&str>, &Node)> {
     // Schemas and API requests use some of the same names.
     let is_result = |node: &Node| {
@@ -30,7 +30,7 @@ fn results(root: &Node) -> Vec<(Option<&str>, &Node)> {
     if is_result(root) {
         return vec![(None, root)];
     }
-    // A template's parameters are often named after the attributes that they set, but describe no whole queue.
+    // A template's parameters are often named after queue attributes, so they must not be mistaken for a queue.
     let has_only_queues = root.members().iter().all(|it| is_result(&it.node));
     let keyed = root.members().iter().filter(|it| {
         ["Attributes", "QueueArn", "QueueUrl"].iter().any(|name| it.node.get(name).is_some())

@@ -51,7 +51,7 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
     models
 }
 
-/// The job options that are given only to a queue or a worker. An object that the jobs also get has its effect there.
+/// The job options that have no effect because they are given only to a queue or a worker, and not also to a job.
 fn misplaced(queue: &Queue) -> impl Iterator<Item = IgnoredSetting> {
     let options = || queue.jobs.iter().flatten().chain(&queue.defaults);
     let unused = queue.misplaced.iter().filter(move |member| {
@@ -60,7 +60,7 @@ fn misplaced(queue: &Queue) -> impl Iterator<Item = IgnoredSetting> {
     unused.map(|it| IgnoredSetting { cause: Cause::JobOption, span: it.node.span, patch: None })
 }
 
-/// Whether a value is written as in `{ attempts }`, where it is also the key.
+/// Whether the value at `at` is a shorthand property such as `{ attempts }`, whose text is also the key.
 fn is_shorthand(name: &str, at: Span, sources: &Sources) -> bool {
     let file = sources.get(at.file).filter(|it| it.text().get(at.from..at.to) == Some(name));
     let Some(Ok(module)) = file.map(|it| program::parse(it, Language::JavaScript, sources)) else {
@@ -121,7 +121,7 @@ fn model(queue: &Queue, job: Option<&Node>, context: &Context) -> QueueModel {
         ..Behavior::default()
     };
     let mut model = QueueModel::new(queue.name.clone(), queue.span, behavior);
-    // A failed job that is kept blocks its ID, and a repeating job runs again anyway.
+    // Deletion is often deliberate: a failed job that is kept blocks its ID, and a repeating job runs again anyway.
     let is_discard_intended =
         queue.has_listener || ["jobId", "repeat", "deduplication"].iter().any(|it| written(it).is_some());
     model.measures = vec![
@@ -165,7 +165,7 @@ fn model(queue: &Queue, job: Option<&Node>, context: &Context) -> QueueModel {
     model.patches.extend(change(Remedy::ExtendDlqRetention, "age", age, &seconds));
     let retry = change(Remedy::AllowRetries, "attempts", get("attempts"), "5")
         .or_else(|| add_attempts(job.or(queue.defaults.as_ref())?, context.sources));
-    // A default backoff also serves the jobs that set their own attempts.
+    // A default backoff is still used by the jobs that set their own `attempts`.
     let is_shared =
         queue.may_get_attempts || queue.jobs.iter().flatten().any(|it| option(it, "attempts").is_some());
     let backoff = if is_shared { job.and_then(|it| it.get("backoff")) } else { written("backoff") };

@@ -54,7 +54,7 @@ pub(super) struct Queue {
     pub(super) misplaced: Vec<Member>,
 }
 
-/// Indexes of queues by name, each with the file that defines the name.
+/// For each name, the files that define it, each with an index into `Project::queues`.
 type Index<'a> = BTreeMap<String, Vec<(&'a SourceFile, usize)>>;
 
 #[derive(Default)]
@@ -63,11 +63,11 @@ struct Project<'a> {
     names: Index<'a>,
     /// The queue that each call returns, by the span of the call's name.
     created: BTreeMap<Span, usize>,
-    /// For the variables that the evaluator cannot follow, such as an injected field.
+    /// The queues by variable name, for variables that the evaluator cannot follow, such as an injected field.
     variables: Index<'a>,
-    /// The class or function that creates a queue, as in `Mail.getInstance()`.
+    /// The queues by the name of the class or function that creates them, as in `Mail.getInstance()`.
     factories: Index<'a>,
-    /// The first arguments that each function is called with.
+    /// The string first arguments of the calls of each function or class whose name ends in `Queue` or `Worker`.
     arguments: BTreeMap<&'a str, Vec<&'a str>>,
     /// The application's classes and functions.
     definitions: BTreeMap<Span, &'a Definition>,
@@ -76,7 +76,7 @@ struct Project<'a> {
     /// The names that each file imports.
     imported: BTreeSet<(FileId, &'a str)>,
     has_untraced_attempts: bool,
-    /// The key and options of each `BullModule.forRoot`.
+    /// The file, config key and options of each `BullModule.forRoot` or `forRootAsync` call.
     roots: Vec<(&'a SourceFile, Option<&'a str>, Node)>,
 }
 
@@ -104,7 +104,7 @@ pub(super) fn queues(files: &[&SourceFile], sources: &Sources) -> Vec<Queue> {
     project.queues
 }
 
-/// A queue's name. If a call computes it, the whole call is used, to distinguish queues that the same function names.
+/// A queue's name. If a short call computes it, the call's text is used, to distinguish queues that one function names.
 fn queue_name<'a>(file: &'a SourceFile, name: &'a Node) -> &'a str {
     let written = file.text().get(name.span.from..name.span.to).filter(|_| name.span.file == file.id);
     let is_call = |it: &&str| it.len() < 80 && it.ends_with(')') && !it.ends_with("()") && !it.contains('\n');
@@ -181,7 +181,7 @@ impl<'a> Project<'a> {
         self.definitions.get(&call.target.definition?).copied().filter(|_| call.receiver().is_empty())
     }
 
-    /// Whether a call may be to BullMQ, and not to a class of the same name that the application defines.
+    /// Whether a call may be to BullMQ: its callee is not defined by the application, or is a subclass.
     fn is_library_call(&self, call: &Statement) -> bool {
         self.callee(call).is_none_or(|it| !it.bases.is_empty())
     }

@@ -4,7 +4,7 @@ use crate::program::{self, Language, Visit, walk};
 use crate::source::{SourceFile, Sources};
 use syntax::ast::{Entry, Expr, ExprKind, Module, StmtKind};
 
-/// Whether a file uses BullMQ. One that cannot be parsed counts if its text suggests so, to be reported as not checked.
+/// Whether a file uses BullMQ. An unparsable file counts if its text suggests so, so that it is reported as not checked.
 pub(super) fn is_program(file: &SourceFile, sources: &Sources) -> bool {
     let has = |it: &str| file.text().contains(it);
     let has_options = has("removeOnFail") || has("attempts") || has("defaultJobOptions");

@@ -24,14 +24,14 @@ use crate::source::{SourceFile, Sources, Span};
 use crate::tree::{Node, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Default visibility timeouts, in milliseconds: the longest and the shortest of all brokers.
+/// The default visibility timeouts of Redis (the longest of any broker) and SQS (the shortest), in milliseconds.
 const REDIS_TIMEOUT: i64 = 3_600_000;
 const SQS_TIMEOUT: i64 = 1_800_000;
-/// The limit of SQS. On Redis, a longer timeout would delay recovery from a crash too much to suggest it.
+/// SQS's maximum visibility timeout, in milliseconds. On Redis, a longer one would delay crash recovery too much to suggest.
 const MAX_TIMEOUT: i64 = 43_200_000;
 /// The URL schemes of a Redis broker.
 const REDIS: [&str; 3] = ["redis", "sentinel", "valkey"];
-/// The name of the timeout's unknown value if the broker, and so its default, is not known.
+/// The name given to an unknown timeout when the broker, and therefore its default timeout, is not known.
 const UNKNOWN_BROKER: &str = "broker_url";
 /// The most task names that an app's report lists.
 const MAX_LISTED_TASKS: usize = 3;
@@ -141,7 +141,7 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
     models
 }
 
-/// Hazards that a task merely inherits are reported once, on the app.
+/// Clears the hazards that a task merely inherits, so that they are reported once, on the app.
 fn omit_inherited(task: &mut QueueModel, app: &QueueModel) {
     let [acks, rejects, limit] =
         [SettingId::ACKS_LATE, SettingId::REJECT_ON_WORKER_LOST, SettingId::HANDLER_TIMEOUT]
@@ -239,7 +239,7 @@ impl Timeout {
         Timeout { range: fact.known().map_or(range, |it| (it, it)), fact, span, is_rabbitmq }
     }
 
-    /// Whether a duration exceeds the timeout. If that depends on a missing value, the model asks for it.
+    /// Whether a duration certainly exceeds the timeout. If that depends on a missing value, adds a question to `model`.
     fn is_exceeded(&self, duration: i64, model: &mut QueueModel) -> bool {
         if duration > self.range.0 && duration <= self.range.1 {
             self.ask(model);
@@ -251,7 +251,7 @@ impl Timeout {
         matches!(&self.fact, Fact::Unknown(name) if name == UNKNOWN_BROKER)
     }
 
-    /// An answer cannot be a URL, so for an unknown broker this asks for the timeout itself.
+    /// Asks for the missing value. An answer cannot be a URL, so for an unknown broker this asks for the timeout itself.
     fn ask(&self, model: &mut QueueModel) {
         const ID: &str = "value:visibility_timeout";
         if !self.has_unknown_broker() {
@@ -334,7 +334,7 @@ fn model(name: &str, span: Span, found: &[Found], context: &Context) -> QueueMod
     model
 }
 
-/// A task with a countdown waits in a worker unacknowledged, with or without `acks_late`.
+/// Checks countdowns against the timeout: a delayed task waits in a worker unacknowledged, with or without `acks_late`.
 fn add_countdown(
     app: &mut QueueModel,
     longest: Option<&Node>,

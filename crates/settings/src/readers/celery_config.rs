@@ -6,7 +6,7 @@ use crate::tree::{Node, Value};
 
 pub(super) const TRANSPORT_OPTIONS: &str = "broker_transport_options";
 
-/// Each setting's current name, and its name before Celery 4. The last three only mark a place for a fix.
+/// Each setting's current name, and its name before Celery 4. The last three only show where a fix can add a setting.
 pub(super) const NAMES: [(&str, &str); 10] = [
     ("task_acks_late", "CELERY_ACKS_LATE"),
     ("task_reject_on_worker_lost", "CELERY_REJECT_ON_WORKER_LOST"),
@@ -62,16 +62,16 @@ pub(super) enum Site {
     Task,
 }
 
-/// A setting in the text.
+/// One occurrence of a setting in a source file.
 #[derive(Clone, Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent of each other")]
 pub(super) struct Found {
     /// The current name of the setting that is meant, or [`SPREAD`] for unresolved settings.
     pub(super) key: &'static str,
     pub(super) written: String,
-    /// Whether Celery does not read this name here.
+    /// Whether Celery ignores the setting, because its name is wrong for this site.
     pub(super) is_ignored: bool,
-    /// When it applies, given that the app exists.
+    /// The conditions under which the setting applies, given that the app exists.
     pub(super) guard: Guard,
     /// Whether it is written in a branch, such as `if DEBUG:`.
     pub(super) is_conditional: bool,

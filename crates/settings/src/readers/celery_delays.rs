@@ -10,7 +10,7 @@ use syntax::ast::{Expr, ExprKind};
 const SCHEDULERS: [&str; 7] =
     ["apply_async", "apply_async_on_commit", "send_task", "retry", "set", "signature", "subtask"];
 
-/// Celery's `default_retry_delay`, `retry_backoff_max` and `max_retries`, in thousandths.
+/// Celery's defaults for `default_retry_delay` and `retry_backoff_max` in milliseconds, and for `max_retries` times 1,000.
 const RETRY_DELAY: i64 = 180_000;
 const BACKOFF_MAX: i64 = 600_000;
 const MAX_RETRIES: i64 = 3000;
@@ -46,7 +46,7 @@ pub(super) fn delays(program: &Program) -> Vec<Node> {
     delays
 }
 
-/// The longest delay of the retries that name no countdown of their own, for a task's decorator and its options.
+/// The longest delays of a decorated task's retries: one for `retry` calls without a countdown or ETA, one for `autoretry_for`.
 pub(super) fn retry_delay(decorator: &Statement, options: &Node, program: &Program) -> Vec<Node> {
     let Role::Decorates(function) = &decorator.role else { return Vec::new() };
     let has_no_delay = |it: &Statement| {
@@ -85,7 +85,7 @@ fn backoff(factor: &Node, options: &Node) -> Node {
     last().map_or_else(|| unknown("retry_backoff", span), |it| Node { value: Value::Number(it), span })
 }
 
-/// The range of `offset` in each `now() + offset`, by the range of the sum.
+/// Maps the byte range of each `now() + offset` expression to the range of its `offset`.
 fn offsets_from_now(program: &Program) -> BTreeMap<(usize, usize), (usize, usize)> {
     let is_now = |it: &Expr| {
         let name = if let ExprKind::Call { callee, .. } = &it.kind { callee } else { it };

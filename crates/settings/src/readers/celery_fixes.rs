@@ -30,7 +30,8 @@ impl Editor<'_> {
         )
     }
 
-    /// Raises the visibility timeout above a duration, unless the broker's maximum is too low. Both are in milliseconds.
+    /// Raises the visibility timeout to 20% above `duration`, capped at `maximum`; both are in milliseconds.
+    /// Returns `None` if `duration` exceeds `maximum`, or no edit is possible.
     pub(super) fn cover(&self, remedy: Remedy, duration: i64, maximum: i64) -> Option<Patch> {
         let seconds = (duration <= maximum).then(|| (duration / 1000 * 6 / 5).min(maximum / 1000))?;
         Patch::of(
@@ -48,7 +49,7 @@ impl Editor<'_> {
         self.found.iter().rev().find(|it| it.key == key && !it.is_ignored)
     }
 
-    /// Changes a setting where it is defined, or adds it next to the setting that Celery most surely loads.
+    /// Changes a setting where it is defined, or adds it next to the setting that Celery is most likely to load.
     fn set(&self, key: &str, value: &str) -> Option<Edit> {
         let anchors =
             self.found.iter().filter(|it| it.is_anchor && it.key != SPREAD && it.naming.spell(key).is_some());
@@ -75,7 +76,7 @@ impl Editor<'_> {
         })
     }
 
-    /// Keeps the other transport options.
+    /// Sets `visibility_timeout` in the transport options, keeping their other entries.
     fn set_visibility_timeout(&self, seconds: &str) -> Option<Edit> {
         let dictionary = format!("{{\"visibility_timeout\": {seconds}}}");
         let Some(Found { node, .. }) = self.get(TRANSPORT_OPTIONS) else {

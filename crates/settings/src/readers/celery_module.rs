@@ -26,7 +26,7 @@ pub(super) struct Module<'a> {
     pub(super) source: Option<Node>,
     /// The file that defines that object, if it is certain.
     pub(super) source_file: Option<FileId>,
-    /// When the app loads that object.
+    /// The conditions under which the app loads that object.
     pub(super) source_guard: Guard,
     /// The settings module that `DJANGO_SETTINGS_MODULE` defaults to.
     pub(super) django_settings: Option<FileId>,
@@ -34,7 +34,7 @@ pub(super) struct Module<'a> {
     pub(super) tasks: Vec<Task>,
     /// Countdowns, in seconds.
     pub(super) delays: Vec<Node>,
-    /// The index in `tasks` of each class, by its start.
+    /// The index in `tasks` of each task class, by the class's start offset.
     classes: BTreeMap<usize, usize>,
     names: OnceCell<Names>,
 }
@@ -222,7 +222,8 @@ impl<'a> Module<'a> {
         self.settings.extend(found.map(|it| Found { is_anchor: target.is_some(), target, ..it }));
     }
 
-    /// Any setting may change in a call that receives the app's configuration, or an unread call that receives the app.
+    /// Marks the settings as unknown if a call may change them: it receives the app's configuration, or it receives the app and
+    /// its definition was not read. Framework calls and read-only calls are exempt.
     fn hand_over(&mut self, call: &Statement) {
         let is_own = call.target.origin.as_ref().is_some_and(|it| is_framework(&it.module));
         let is_exposed = |node: &Node| {
@@ -257,7 +258,7 @@ impl<'a> Module<'a> {
     }
 
     fn load_from(&mut self, statement: &Statement, source: Option<&Node>, guard: &Guard) {
-        // Only the last object is read, and an earlier one applies if that is not loaded.
+        // Celery reads only the last object, but an earlier one applies if this call does not run.
         if let Some(earlier) = self.source.as_ref().filter(|_| !guard.is_certain()) {
             self.settings.extend(unresolved(earlier.name().unwrap_or("config"), earlier.span, Site::Module));
         }

@@ -42,7 +42,7 @@ impl<'a> Config<'a> {
     }
 }
 
-/// Without the app, the names are the only evidence of a namespace.
+/// Guesses the namespace from the settings' names, which are the only evidence if the app's definition was not read.
 fn guess_namespace(settings: &[Found]) -> Option<&'static str> {
     let has = |prefix: &str| settings.iter().any(|it| it.written.starts_with(prefix));
     if has("celery_") {
@@ -58,7 +58,7 @@ fn has_settings(module: &Module, namespace: Option<&str>) -> bool {
     settings.any(|it| NAMES[..7].iter().any(|name| name.0 == it.key))
 }
 
-/// Whether a module has settings of its own, or combines modules of which one has.
+/// Whether a module has settings of its own, or combines modules of which at least one has settings.
 fn is_settings_module(module: &Module, namespace: Option<&str>, all: &[&Module]) -> bool {
     let is_imported = |it: &Module| module.program.stars.iter().any(|star| star.file == Some(it.file.id));
     has_settings(module, namespace)
@@ -181,7 +181,7 @@ fn owners(module: &Module, configs: &[Config]) -> Vec<usize> {
         .unwrap_or_default()
 }
 
-/// The module that a config module without settings of its own imports everything from.
+/// If the app's config module has no settings of its own, the one module that it star-imports or takes a base class from.
 fn reexported_module<'a>(app: &Module, modules: &[&Module], sources: &'a Sources) -> Option<&'a SourceFile> {
     let file = sources.get(app.source_file?)?;
     let has_own =
@@ -210,7 +210,7 @@ fn loads(app: &Module, source: &str, module: &Module) -> bool {
         || (module.defines_class(source) && !app.defines_class(source))
 }
 
-/// The settings of each candidate that no other one extends.
+/// Each candidate that no other candidate extends, with its settings, including imported ones.
 fn environments<'a>(
     candidates: &[&'a Module<'a>],
     all: &[&'a Module<'a>],
@@ -260,7 +260,7 @@ pub(super) fn task_options(
     options
 }
 
-/// The options that `task_annotations` gives a task, or `*`.
+/// The options that `task_annotations` gives `task`, which is a task name or `*`.
 pub(super) fn annotations(config: &Config, task: &str) -> Vec<Found> {
     let setting = config.settings.iter().rfind(|it| it.key == "task_annotations" && !it.is_ignored);
     let members = setting

@@ -8,7 +8,7 @@ use crate::source::{FileId, SourceFile, Sources};
 use crate::tree::{Node, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The longest chain of imports, and the most imports in all, that are followed for one module. Others count as not read.
+/// The longest import chain, and the most imports in total, that are followed for one module. Further ones count as not read.
 const MAX_DEPTH: usize = 16;
 const MAX_IMPORTS: usize = 256;
 
@@ -54,7 +54,7 @@ impl<'a> Expansion<'a> {
         settings
     }
 
-    /// `None` if the file cannot be parsed, or a limit is reached.
+    /// The settings of an imported file; empty for a circular import. `None` if the file cannot be parsed, or a limit is reached.
     fn import(&mut self, file: &SourceFile) -> Option<Vec<Found>> {
         if self.importers.contains(&file.id) {
             return Some(Vec::new());
@@ -76,7 +76,7 @@ impl<'a> Expansion<'a> {
     fn star_import(&mut self, file: &SourceFile, star: &StarImport) -> Option<Vec<Found>> {
         let mut settings = self.import(file)?;
         let program = program::read(file, Language::Python, self.sources);
-        // One of several environments, each built on a common module, is also checked by itself.
+        // A conditionally imported module that star-imports another input is an environment, so it is also checked by itself.
         if star.guard.is_certain() || program.stars.iter().all(|it| it.file.is_none()) {
             self.parts.insert(file.id);
         }
@@ -139,7 +139,7 @@ pub(super) fn is_combining(program: &Program) -> bool {
     program.stars.len() > 1 && program.stars.iter().any(|it| it.guard.is_certain())
 }
 
-/// The other files that combine one of these with further modules. They may not mention Celery themselves.
+/// The files that do not mention Celery, but combine one of `files` with other modules through star imports.
 pub(super) fn combining_files<'a>(files: &[&SourceFile], sources: &'a Sources) -> Vec<&'a SourceFile> {
     if files.is_empty() {
         return Vec::new();

@@ -1,4 +1,4 @@
-//! Finds Celery's tasks in a Python file, also behind a wrapper of the task decorator.
+//! Finds Celery's tasks in a Python file, including those that use a wrapper of the task decorator.
 
 use super::celery_config::{DECORATORS, Found, Site, entries, unresolved};
 use super::celery_delays::sent_option;
@@ -29,7 +29,7 @@ pub(super) struct Task {
 
 /// The class that a task inherits its options from.
 pub(super) struct Base {
-    /// Without its module or an import's alias.
+    /// The class's original name, without its module, even if it is imported under an alias.
     pub(super) name: String,
     pub(super) definition: Option<Span>,
 }
@@ -87,7 +87,7 @@ impl Task {
         (!options.is_empty()).then(|| Task { options, is_message: true, ..Task::new(name, call, &[]) })
     }
 
-    /// The task of a call such as `app.task(run, time_limit=9)`, which is no decorator, if the call sets an option.
+    /// The task that a non-decorator call such as `app.task(run, time_limit=9)` defines, if the call sets an option.
     pub(super) fn of_call(call: &Statement) -> Option<Self> {
         call.call_of(&DECORATORS).filter(|_| !matches!(call.role, Role::Decorates(_)))?;
         let name = match &call.role {

@@ -13,13 +13,13 @@ pub(super) fn creates_app(statement: &Statement) -> bool {
         && name.starts_with(char::is_uppercase)
 }
 
-/// When the statements of a file take effect. A function is identified by its start.
+/// When the statements of a file take effect. A function is identified by its start offset.
 pub(super) struct Schedule {
     /// The calls that create an app.
     apps: BTreeSet<Span>,
     /// The functions that create an app. Whenever that app exists, they have run.
     factories: BTreeSet<usize>,
-    /// Where the top level last calls a function that nothing else refers to.
+    /// The offset of the last call of each function that is referred to only by unconditional top-level calls.
     called_at: BTreeMap<usize, usize>,
     /// The conditions under which the file's only app is created.
     creation: Guard,
@@ -55,7 +55,7 @@ impl Schedule {
         Schedule { apps, factories, called_at: called_at.collect(), creation, is_ambiguous }
     }
 
-    /// Where the top level runs the function around a statement.
+    /// The offset of the top-level call that certainly runs a statement inside a function, if there is one.
     fn call(&self, statement: &Statement) -> Option<usize> {
         self.called_at.get(&statement.function()?.whole.from).copied().filter(|_| !statement.may_not_run)
     }
@@ -80,7 +80,7 @@ impl Schedule {
         }
     }
 
-    /// When a statement applies to the file's app.
+    /// The conditions under which a statement applies to the file's app.
     pub(super) fn guard(&self, statement: &Statement) -> Guard {
         let is_on_app = statement.name.split('.').any(|it| matches!(it, "conf" | "config_from_object"));
         if self.is_ambiguous || (is_on_app && self.may_be_foreign(&statement.target)) {
@@ -94,7 +94,7 @@ impl Schedule {
 /// How a file uses names.
 #[derive(Default)]
 pub(super) struct Names {
-    /// What it imports, and the variables, attributes and strings that resemble a setting, except where they are assigned.
+    /// The imported names, and the variables, attributes and strings that resemble a setting. Assigning a variable is not a use.
     pub(super) used: BTreeSet<String>,
     /// What a function declares as `global`.
     pub(super) global: BTreeSet<String>,

@@ -15,7 +15,7 @@ pub(super) fn possible<'a>(found: &'a [Found], key: &str) -> Vec<Option<&'a Foun
     });
     let mut possible = Vec::new();
     let mut rest: Vec<_> = candidates.collect();
-    // A function that runs at an unknown time may precede what seems to come before it.
+    // A function that runs at an unknown time may run before the assignments above it, so those stay possible.
     let mut is_set = false;
     while let Some(function) = rest.first().and_then(|it| it.deferred) {
         let own = rest.drain(..rest.iter().take_while(|it| it.deferred == Some(function)).count());
@@ -55,7 +55,7 @@ pub(super) fn get(found: &[Found], key: &str) -> Option<Node> {
     Some(unknown(&last.written, last.node.span))
 }
 
-/// A time limit on a worker's command line replaces the app's. Which workers get it is not known.
+/// Unknown values for the time limits on a worker's command line. They replace the app's, but only on some unknown workers.
 pub(super) fn command_line_limits(app: &SourceFile, sources: &Sources) -> Vec<Found> {
     let launchers = sources.celery_launchers.get_or_init(|| {
         sources.files().iter().filter(|it| limits_celery(&it.name, it.text())).map(|it| it.id).collect()

@@ -63,7 +63,7 @@ pub(crate) fn config(node: &Node) -> Option<Node> {
     Some(config)
 }
 
-/// Whether the connector is a sink, the only kind that has a DLQ; `None` for an excerpt without class and topics.
+/// Whether the connector is a sink, the only kind that has a DLQ; `None` for an excerpt with neither a class nor topics.
 fn is_sink(config: &Node) -> Option<bool> {
     let class = config.get("connector.class").and_then(Node::name).map(str::to_ascii_lowercase);
     // The class comes first: some sources, such as those of MirrorMaker, have `topics` too.
@@ -82,7 +82,8 @@ fn is_sink(config: &Node) -> Option<bool> {
     (has_topics || class.is_some()).then_some(has_topics)
 }
 
-/// Stopping at a bad record loses nothing, so it is a note unless a DLQ topic shows that it is unintended.
+/// Rates the findings. Stopping at a bad record loses nothing, so it is a note unless a DLQ topic shows that it is unintended.
+/// Skipping a record without a DLQ is a warning if the record is logged.
 fn rate(model: &mut QueueModel, config: &Node, skips: bool) {
     let topic = config.get("errors.deadletterqueue.topic.name");
     match topic.filter(|it| it.name().is_some_and(|it| !it.trim().is_empty())) {
@@ -142,7 +143,7 @@ pub(crate) fn read(config: &Node, name: &str, text: &str, syntax: Syntax, answer
                 .missing("connector.class"),
         );
     }
-    // Neither setting covers what the connector itself throws.
+    // Neither `errors.tolerance` nor the DLQ topic covers exceptions that the connector itself throws.
     if goes_on && reports.is_none() && !is_source {
         let stops = Behavior { failure_stops: true, failure_drops: false, ..behavior };
         model.asks.push(Ask::new("connector_reports", AnswerKind::Truth, vec![(Answer::No, stops, None)]));

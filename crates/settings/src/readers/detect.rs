@@ -44,7 +44,7 @@ fn unrecognized(text: &str) -> SyntaxError {
     SyntaxError { kind: if is_cdk(text) { ErrorKind::CdkSource } else { ErrorKind::NotRecognized }, at: 0 }
 }
 
-/// `is_document`: the name says JSON or YAML, so code in it is only the content of a string.
+/// Detects the readers from a file's content. If `is_document`, the name says JSON or YAML, so the text is not read as code.
 fn by_structure(
     file: &SourceFile,
     sources: &Sources,
@@ -80,7 +80,7 @@ fn by_structure(
     }
 }
 
-/// Whether a text has Helm, Jinja or ERB tags. CloudFormation's `{{resolve:…}}` is none.
+/// Whether a text has Helm, Jinja or ERB tags. CloudFormation's `{{resolve:…}}` does not count.
 fn is_templated(text: &str) -> bool {
     ["{{-", "{{ ", "{{.", "{%", "<%"].iter().any(|tag| text.contains(tag))
 }

@@ -9,7 +9,7 @@ use syntax::ast::{Expr, ExprKind, Module, Span, Stmt, StmtKind};
 
 const FILE: Span = Span { start: 0, end: usize::MAX };
 
-/// Nested ranges, as the innermost one from each offset on.
+/// Nested ranges, stored as each offset at which the innermost range changes, with the range that applies from there.
 struct Nesting(Vec<(usize, Span)>);
 
 impl Nesting {
@@ -39,7 +39,7 @@ pub(super) struct Flow {
     functions: Nesting,
     /// Where each `return`, `break`, `continue` and `next` ends, in order.
     jumps: Vec<usize>,
-    /// Where the first of them starts that is in no function or block.
+    /// The start of the first such jump that is outside every function and block.
     exit: usize,
 }
 
@@ -91,7 +91,7 @@ impl Flow {
         Flow { regions: Nesting::new(regions), functions, jumps, exit }
     }
 
-    /// Whether loading the file runs this code.
+    /// Whether loading the file certainly runs the code at this offset.
     pub(super) fn always_runs(&self, at: usize) -> bool {
         self.regions.at(at) == FILE && at <= self.exit
     }
@@ -107,7 +107,7 @@ impl Flow {
         earlier < later && later < self.regions.at(earlier).end
     }
 
-    /// The function around this code, unless it runs while the file is loaded.
+    /// The innermost function around this offset; `None` outside of any function.
     pub(super) fn function(&self, at: usize) -> Option<Span> {
         Some(self.functions.at(at)).filter(|it| *it != FILE)
     }
@@ -119,7 +119,8 @@ fn extent(body: &[Stmt]) -> Option<Span> {
     Some(Span { start, end: body.iter().map(|it| it.span.end).max()? })
 }
 
-/// The last expression of a method or lambda is a `Return` too, but has no keyword.
+/// Whether a statement is a `return`, `break`, `continue` or `next`. The keyword is checked because the last expression of a
+/// method or lambda is parsed as a `Return` too.
 fn is_jump(statement: &Stmt, text: &str) -> bool {
     let rest = text.get(statement.span.start..).unwrap_or_default();
     let starts_with = |keyword: &&str| {

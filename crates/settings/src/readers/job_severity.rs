@@ -5,7 +5,7 @@ use crate::model::QueueModel;
 use crate::rules::{letters_expire, no_letters, one_try, run_outlives_lease, wait_outlives_lease};
 use crate::{Assumption, SettingId, Severity, Text};
 
-/// In milliseconds. Failed jobs that are kept for less can be gone by the next morning.
+/// One day, in milliseconds. Failed jobs that are kept for less can be gone by the next morning.
 const DAY: i64 = 86_400_000;
 
 const HANDLED: Assumption = Assumption::new(
@@ -60,9 +60,9 @@ pub(super) fn rate_failures(model: &mut QueueModel, is_discard_intended: bool) {
     }
 }
 
-/// Lowers deleted failures to notes where an application has several: that is a convention, not an oversight.
+/// Lowers findings about deleted failures to notes if an application has several: that is a convention, not an oversight.
 ///
-/// Two fire-and-forget jobs show it. A job that is retried matters more, so it takes three of any kind.
+/// Two such jobs without retries are enough to lower theirs. A retried job matters more, so it takes three of any kind.
 pub(super) fn rate_convention(models: &mut [QueueModel]) {
     let discarding = || models.iter().filter(|it| !it.behavior.has_letters);
     let is_general = discarding().count() >= 3;

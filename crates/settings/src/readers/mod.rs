@@ -54,7 +54,7 @@ pub(crate) struct Reader {
     pub(crate) scope: Scope,
 }
 
-/// What a reader reads at once.
+/// Whether a reader reads one file at a time, or a whole project.
 pub(crate) enum Scope {
     /// Each file is self-contained.
     File(fn(&SourceFile, &Context) -> Vec<QueueModel>),
@@ -77,7 +77,7 @@ pub(crate) struct Context<'a> {
 }
 
 impl Reader {
-    /// Reads one project. It is called again with sample answers if values are unresolved.
+    /// Reads one project. If values are unresolved, the reader may run again with sample answers.
     pub(crate) fn read(&self, files: &[&SourceFile], context: &Context) -> Result<Vec<QueueModel>, Error> {
         let read = |context: &Context| match self.scope {
             Scope::File(read) => Ok(files.iter().flat_map(|file| read(file, context)).collect()),
@@ -88,7 +88,7 @@ impl Reader {
         Ok(models)
     }
 
-    /// Divides the files of this system into what is read at once.
+    /// Divides the files of this system into groups that are read together.
     pub(crate) fn group<'a>(
         &self,
         files: Vec<&'a SourceFile>,

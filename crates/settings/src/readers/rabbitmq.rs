@@ -116,7 +116,7 @@ fn read(root: &Node, text: &str, syntax: Syntax, context: &Context) -> Vec<Queue
     models
 }
 
-/// Whether a policy says anything about how queues deliver or drop messages, unlike one for mirroring or federation.
+/// Whether a policy affects how queues deliver or drop messages, unlike one that only sets mirroring or federation.
 fn affects_delivery(policy: &Node) -> bool {
     let keys = [
         "dead-letter-",
@@ -131,14 +131,14 @@ fn affects_delivery(policy: &Node) -> bool {
     definition.iter().any(|it| keys.iter().any(|key| it.name.starts_with(key)))
 }
 
-/// A delay queue has no consumer: its messages expire into a work queue.
+/// Whether a queue seems to be a delay queue, which has no consumer: its messages expire into a work queue.
 fn is_delay_queue(queue: &Queue) -> bool {
     queue.setting("dead-letter-exchange").is_some()
         && queue.setting("message-ttl").is_some()
         && queue.is_named(DELAY_WORDS)
 }
 
-/// The queues that receive dead letters and pass none on.
+/// The indexes of the DLQs: queues that receive dead letters or are named like a DLQ, and pass none on to another queue.
 fn find_dlqs(broker: &Broker, routes: &[Option<Route>]) -> BTreeSet<usize> {
     let mut dlqs = BTreeSet::new();
     for (index, (queue, route)) in broker.queues.iter().zip(routes).enumerate() {
@@ -159,7 +159,8 @@ fn find_dlqs(broker: &Broker, routes: &[Option<Route>]) -> BTreeSet<usize> {
     dlqs
 }
 
-/// Quorum queues do not support `reject-publish-dlx`, so it falls back as well.
+/// Whether `at-least-once` dead-lettering is requested but not in effect: it needs a quorum queue with `reject-publish`.
+/// Quorum queues do not support `reject-publish-dlx`, so that value falls back as well.
 fn falls_back_to_at_most_once(queue: &Queue) -> bool {
     queue.text("dead-letter-strategy") == Some("at-least-once")
         && (queue.kind == QueueType::Classic || queue.text("overflow") != Some("reject-publish"))
@@ -198,7 +199,7 @@ struct Definitions<'a> {
 }
 
 impl Definitions<'_> {
-    /// `inspected` has the DLQs whose delivery limit was already reported.
+    /// Builds the model of a source queue. `inspected` has the DLQs whose delivery limit was already reported.
     fn source(&self, queue: &Queue, route: Option<&Route>, inspected: &mut BTreeSet<usize>) -> QueueModel {
         let broker = self.broker;
         let limit = broker.delivery_limit(queue);
@@ -298,7 +299,7 @@ impl Definitions<'_> {
         model
     }
 
-    /// The settings that delete the queue itself.
+    /// Records and rates the settings that can delete the queue itself: `durable`, `auto_delete` and `expires`.
     fn lifetime(&self, model: &mut QueueModel, queue: &Queue, is_dlq: bool) {
         let flags = [
             ("durable", true, SettingId::DURABLE, Remedy::MakeDurable),
@@ -333,7 +334,7 @@ impl Definitions<'_> {
         }
     }
 
-    /// A policy without its queues, whose arguments are unknown.
+    /// Builds the model of a policy that is given without its queues, so that their arguments are unknown.
     fn policy(&self, node: &Node) -> QueueModel {
         let kind =
             if field(node, "apply-to") == "classic_queues" { QueueType::Classic } else { QueueType::Quorum };
@@ -365,7 +366,7 @@ impl Definitions<'_> {
         queue.setting(key).map(|it| Fact::milliseconds(Some(it), key, None, self.broker.answers))
     }
 
-    /// Applies `change` if the question was answered with no, and asks it if it is open.
+    /// Applies `change` if question `id` was answered with no, or adds the question if it has no answer yet.
     fn unless(&self, model: &mut QueueModel, id: &str, missing: Option<&str>, change: fn(&mut Behavior)) {
         let mut changed = model.behavior;
         change(&mut changed);

@@ -47,7 +47,7 @@ pub(super) enum QueueType {
 }
 
 impl QueueType {
-    /// The value of a key that this type does not support. The broker then ignores the whole policy for the queue.
+    /// The value of a policy key that this queue type does not support, if any. The broker then ignores the whole policy.
     fn unsupported(self, policy: &Node) -> Option<&Node> {
         let keys: &[&str] = match self {
             Self::Classic => &[
@@ -139,7 +139,7 @@ impl<'a> Queue<'a> {
             "overflow" if self.kind == QueueType::Quorum => policy.or(argument),
             "delivery-limit" | "message-ttl" | "expires" | "max-length" | "max-length-bytes"
             | "consumer-timeout" => {
-                // A negative value is no limit. An unreadable one sorts first, so that the result is unknown.
+                // The lower value wins; a negative one means no limit. An unreadable one sorts first, making the result unknown.
                 argument.into_iter().chain(policy).min_by_key(|it| it.thousandths().map(|it| (it < 0, it)))
             }
             _ => argument.or(policy),
@@ -218,7 +218,8 @@ impl<'a> Broker<'a> {
         }
     }
 
-    /// A policy whose pattern cannot be evaluated protects no queue until the user confirms that it matches.
+    /// Returns the highest-priority matching policy, and question IDs for the policies that could override it.
+    /// A policy whose pattern cannot be evaluated applies only after the user confirms that it matches.
     pub(super) fn select_policy(
         &self,
         host: &str,
@@ -253,7 +254,7 @@ impl<'a> Broker<'a> {
         })
     }
 
-    /// The queues behind a dead-letter exchange that a policy names, but that no queue in the file uses.
+    /// The queues bound to a dead-letter exchange that a policy names, if no queue in the file uses that exchange.
     pub(super) fn bound_to_policy_dlx(&self) -> impl Iterator<Item = usize> {
         let named = self
             .policies
@@ -329,7 +330,7 @@ impl<'a> Broker<'a> {
         exchange.and_then(|it| it.at(&["arguments", "alternate-exchange"])).or_else(by_policy)?.text()
     }
 
-    /// Returns `None` for a queue without a dead-letter exchange.
+    /// Where a queue's dead letters go; `None` for a queue without a dead-letter exchange.
     pub(super) fn route(&self, queue: &Queue<'a>) -> Option<Route> {
         let Some(exchange) = queue.setting("dead-letter-exchange")?.text() else {
             return Some(Route { is_incomplete: true, ..Route::default() });
@@ -378,7 +379,7 @@ impl<'a> Broker<'a> {
     }
 }
 
-/// Returns `None` if it depends on the message.
+/// Whether a binding matches one of the routing keys; `None` if that depends on the message or on a placeholder.
 fn matches_binding(exchange_type: &str, pattern: &str, keys: Option<&[&str]>) -> Option<bool> {
     match exchange_type {
         "fanout" => Some(true),

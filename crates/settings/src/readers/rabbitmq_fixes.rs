@@ -63,7 +63,7 @@ impl Fixes<'_> {
         Patch::of(Remedy::RemoveDlqDeliveryLimit, edits, None)
     }
 
-    /// The lower of the argument and the policy applies, so both are raised.
+    /// Raises a DLQ's TTL to `ttl` milliseconds. The lower of the argument and the policy applies, so both may need raising.
     pub(super) fn extend_ttl(&self, dlq: &Queue, ttl: i64) -> Option<Patch> {
         let is_shorter = |node: &&Node| node.thousandths().is_some_and(|it| it / 1000 < ttl);
         let argument = dlq.argument("message-ttl").filter(is_shorter);
@@ -120,7 +120,7 @@ impl Fixes<'_> {
         Some(Patch::of(remedy, edits, None)?.risks(risk::CREATES_DLQ))
     }
 
-    /// Changes only this queue. Policies do not merge, so a shared one is copied into one with a higher priority.
+    /// Applies settings to this queue only. Policies do not merge, so a shared one is copied into one with a higher priority.
     fn set_by_policy(
         &self,
         queue: &Queue,
@@ -187,7 +187,7 @@ impl Fixes<'_> {
         }
     }
 
-    /// The export of a single virtual host does not name it.
+    /// The `"vhost": …, ` member for a new entry. It is empty if the queue has none, as in the export of a single virtual host.
     fn vhost_member(&self, queue: &Queue) -> Option<String> {
         queue
             .node
@@ -216,7 +216,7 @@ fn exact_pattern(name: &str) -> String {
     format!("^{}$", regex_lite::escape(name).replace("\\-", "-"))
 }
 
-/// A JSON string; `None` for a text with control characters or a placeholder.
+/// Quotes a text as a JSON string; `None` if it has a control character, or a `{` that may start a placeholder.
 fn quote(text: &str) -> Option<String> {
     (!text.contains(|it: char| it.is_control() || it == '{'))
         .then(|| format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\"")))

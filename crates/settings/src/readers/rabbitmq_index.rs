@@ -21,7 +21,7 @@ impl<'a> Policies<'a> {
         for (index, node) in nodes.iter().enumerate() {
             let source = node.get("pattern").and_then(Node::text);
             let pattern = source.map_or(Pattern::Unsupported, |it| Pattern::new(it, regex));
-            // Other patterns may raise a question for any name.
+            // Only a `Linear` pattern is indexed by its prefix, because any other may need a question for any name.
             let linear = source.filter(|_| matches!(pattern, Pattern::Linear(_)));
             let prefix = linear.map(literal_prefix).unwrap_or_default();
             policies.prefix_lengths.insert(prefix.len());

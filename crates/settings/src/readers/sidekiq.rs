@@ -38,7 +38,7 @@ pub(crate) fn is_program(text: &str) -> bool {
         || (has(&[".set("]) && has(&[".perform_"]))
 }
 
-/// Whether a file is an application's initializer.
+/// Whether a file calls `configure_server`, and so is an application's initializer.
 fn configures_server(file: &SourceFile, sources: &Sources) -> bool {
     file.text().contains("configure_server")
         && parse(file, Language::Ruby, sources)
@@ -108,7 +108,7 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
             if inherits && !model.behavior.has_letters { &mut inherited } else { &mut own }.push(model);
         }
     }
-    // Jobs that inherit a setting do not make a convention of it, or fixing one of them would raise its severity.
+    // Count inheriting jobs separately. Otherwise, giving one of them its own setting could raise a severity.
     job_severity::rate_convention(&mut own);
     job_severity::rate_convention(&mut inherited);
     let mut models: Vec<_> = defaults.into_iter().chain(own).chain(inherited).collect();
@@ -126,7 +126,7 @@ fn misnamed_retry(job: &Job) -> Option<IgnoredSetting> {
     Some(IgnoredSetting { cause: Cause::Name, span, patch: patch.filter(|_| *timing == Timing::Certain) })
 }
 
-/// `lineage` is a job class followed by its superclasses.
+/// Builds a job's model. `lineage` is the job's class followed by its superclasses.
 fn model(lineage: &[&Job], span: Span, application: &Application, context: &Context) -> QueueModel {
     let (job, server, answers) = (lineage[0], &application.server, context.answers);
     let (mut retry, dead) =

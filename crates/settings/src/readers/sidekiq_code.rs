@@ -8,7 +8,7 @@ use crate::tree::{Member, Node, Value};
 use std::collections::BTreeMap;
 use syntax::ast::{Expr, ExprKind, Module};
 
-/// The most superclasses that are followed.
+/// The most classes in a lineage, including the job's own.
 const MAX_ANCESTORS: usize = 8;
 
 /// The methods of Sidekiq and Rails that run their block whenever the application starts.
@@ -31,7 +31,7 @@ const DEFAULTS: [&str; 2] = ["default_job_options", "default_worker_options"];
 pub(super) struct Server {
     pub(super) span: Option<Span>,
     pub(super) defaults: Options,
-    /// As Ruby code sets it, which takes precedence over the config file.
+    /// The `max_retries` that Ruby code sets. It takes precedence over `configured_retries`, from the config file.
     pub(super) max_retries: Setting,
     pub(super) configured_retries: Setting,
     /// Whether `sidekiq.yml` has a section for production.
@@ -83,7 +83,7 @@ impl Job {
         Job { name: "sidekiq".to_owned(), ..Job::default() }
     }
 
-    /// Where it is reported, unless nothing in it mentions Sidekiq.
+    /// Where the job is reported: at its `sidekiq_options`, or else at its Sidekiq mixin. `None` if it has neither.
     pub(super) fn span(&self) -> Option<Span> {
         self.options_span.or(self.mixin)
     }
@@ -237,7 +237,7 @@ impl Application {
         }
     }
 
-    /// Records a change of `owner.hash`, if that holds the default options or those of a class.
+    /// Records a change to the hash `owner.hash`, if that is the default options or the options of a class.
     fn change(&mut self, statement: &Statement, owner: &str, hash: &str, entries: &Node, timing: Timing) {
         if DEFAULTS.contains(&hash) {
             // Sidekiq's own keys are strings, so a symbol may have no effect.
@@ -283,19 +283,19 @@ impl Application {
         }
     }
 
-    /// What other code may give a job in place of its own options.
+    /// The options that other code may give a job in place of its own.
     pub(super) fn overrides<'a>(&'a self, lineage: &[&'a Job]) -> impl Iterator<Item = &'a Options> {
         let names = lineage.iter().filter_map(|it| it.name.rsplit("::").next()).chain([""]);
         names.filter_map(|it| self.overrides.get(it))
     }
 
-    /// What an option of a job may be. `lineage` is its class followed by its superclasses.
+    /// The possible values of a job's option. `lineage` is the job's class followed by its superclasses.
     pub(super) fn values<'a>(&'a self, lineage: &[&'a Job], get: fn(&Options) -> &Setting) -> Values<'a> {
         let classes = lineage.iter().map(|it| &it.options);
         Values::of(self.overrides(lineage).chain(classes).chain([&self.server.defaults]).map(get))
     }
 
-    /// The job of a class, which Ruby may reopen in several places.
+    /// Finds or creates the job of a class, which Ruby code may reopen in several places.
     fn job(&mut self, class: Option<&Definition>) -> &mut Job {
         let classes = || {
             let ancestors = class.into_iter().flat_map(Definition::ancestors);
@@ -321,7 +321,7 @@ impl Application {
         std::iter::successors(Some(job), |it| self.parent_of(it)).take(MAX_ANCESTORS).collect()
     }
 
-    /// Ruby looks a constant up in the enclosing modules, from the innermost outwards.
+    /// A job's superclass, if it is among the inputs. As in Ruby, the enclosing modules are searched from the innermost outwards.
     pub(super) fn parent_of(&self, job: &Job) -> Option<&Job> {
         let parent = job.parent.as_deref().filter(|it| !it.is_empty())?;
         let prefixes = job.path.rmatch_indices("::").map(|(at, _)| &job.path[..at + 2]).chain([""]);

@@ -68,16 +68,16 @@ impl Options {
     }
 }
 
-/// What an option may be.
+/// The possible values of an option.
 pub(super) struct Values<'a> {
-    /// What it is if no uncertain assignment runs. `None` is Sidekiq's default.
+    /// The value if no uncertain assignment runs. `None` is Sidekiq's default.
     pub(super) certain: Option<&'a Node>,
     /// The other values.
     pub(super) uncertain: Vec<&'a Node>,
 }
 
 impl<'a> Values<'a> {
-    /// `settings` are in descending precedence.
+    /// Collects the possible values from `settings`, which are in descending precedence.
     pub(super) fn of(settings: impl IntoIterator<Item = &'a Setting>) -> Self {
         let mut values = Values { certain: None, uncertain: Vec::new() };
         for setting in settings {
@@ -92,7 +92,7 @@ impl<'a> Values<'a> {
         values
     }
 
-    /// The value, which is unknown under this name if there are several.
+    /// The value; an unknown one called `name` if an uncertain assignment may change it. `None` is Sidekiq's default.
     pub(super) fn node(&self, name: &str) -> Option<Node> {
         let unknown = |it: &&Node| Node { value: Value::Unknown(name.to_owned()), span: it.span };
         self.uncertain.first().map(unknown).or_else(|| self.certain.cloned())

@@ -36,7 +36,7 @@ pub(crate) struct Processes {
     applications: BTreeMap<String, bool>,
     /// The directories whose `Procfile` starts Sidekiq with `-q`.
     overriding: BTreeSet<String>,
-    /// Whether a command has no `-q`.
+    /// Whether a production start command has no `-q`, and so takes its queues from the config file.
     uses_config: bool,
     /// The base names of the files that `-C` names.
     config_names: BTreeSet<String>,
@@ -79,7 +79,7 @@ impl Processes {
         self.served.contains(queue) || self.possible.contains(queue)
     }
 
-    /// Whether a served queue is this one with a prefix.
+    /// Whether the name of a served queue ends with `queue`, as it would with an Active Job prefix.
     pub(super) fn serves_with_prefix(&self, queue: &str) -> bool {
         self.served.iter().any(|it| it.ends_with(queue))
     }
@@ -164,7 +164,7 @@ impl Processes {
             if has_queues && is_launcher(&file.name) {
                 self.add_application(file, is_procfile);
             }
-            // A variable that is no flag's value may hold more flags.
+            // A variable that is not the value of a flag may expand to more flags.
             let words: Vec<_> = std::iter::once("").chain(words(arguments)).collect();
             let is_variable = |word: &str| ["$", "{{", "{%"].iter().any(|it| word.starts_with(it));
             self.is_incomplete |= words.windows(2).any(|it| is_variable(it[1]) && !it[0].starts_with('-'));
@@ -237,7 +237,7 @@ fn is_config_file(file: &SourceFile, sources: &Sources) -> bool {
         || (documents.error.is_some() && file.text().contains(":queues:"))
 }
 
-/// The directory that has a file, or its `config` directory.
+/// A file's application directory: the parent of the nearest enclosing `config` directory, or else the file's own directory.
 fn application(file: &SourceFile) -> &str {
     let directory = file.directory();
     let ends = directory.rmatch_indices(['/', '\\']).map(|(at, _)| at);

@@ -37,12 +37,12 @@ const NAME_UNCERTAIN: Assumption = Assumption::new(
 struct Route<'a> {
     /// The queues that it may use. `None` is a name that is not known.
     queues: Vec<(Option<&'a str>, Unserved)>,
-    /// Whether nothing else is seen to change the name.
+    /// Whether the inputs show nothing else that could change the queue's name.
     is_certain: bool,
     has_prefix: bool,
 }
 
-/// `None` if the job is abstract, or its queue is reported on the superclass that names it.
+/// Where a job is enqueued. `None` if it is abstract, does not use Sidekiq, or may inherit its queue from a superclass.
 fn route<'a>(lineage: &[&'a Job], application: &'a Application) -> Option<Route<'a>> {
     let (job, root, server) = (lineage.first()?, lineage.last()?, &application.server);
     let is_native = lineage.iter().any(|it| it.mixin.is_some());
@@ -91,7 +91,7 @@ pub(super) fn check(model: &mut QueueModel, lineage: &[&Job], application: &Appl
     let processes = sources.sidekiq.get_or_init(|| Processes::read(sources));
     let service = |queue: Option<&str>| match queue {
         Some(queue) if route.has_prefix && processes.serves_with_prefix(queue) => Service::Served,
-        // No process lists a queue without a name.
+        // `"\0"` stands in for an unknown name, because no process lists it.
         queue => processes.service(queue.unwrap_or("\0"), file),
     };
     let services: Vec<_> = route.queues.iter().map(|it| service(it.0)).collect();

@@ -113,7 +113,8 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
     application.models()
 }
 
-/// Where config files set a consumer property, in descending precedence, by its name in Kafka and in Spring Boot.
+/// The config paths that can set a consumer property, in descending precedence. `name` is Kafka's name for the property,
+/// and `boot_name` is Spring Boot's.
 fn consumer_paths(name: &str, boot_name: &str) -> [String; 5] {
     [
         format!("spring.kafka.consumer.properties.{name}"),
@@ -142,7 +143,7 @@ struct Application<'a> {
 }
 
 impl<'a> Application<'a> {
-    /// Reads the properties and YAML files.
+    /// Creates an application from its properties and YAML files, without any code yet.
     fn new(
         files: &[&SourceFile],
         near: Option<&SourceFile>,
@@ -221,7 +222,7 @@ impl<'a> Application<'a> {
         models
     }
 
-    /// A module without listeners may only produce records, or use Kafka Streams.
+    /// Whether a config describes a consumer. A module without listeners may only produce records, or use Kafka Streams.
     fn has_consumer(&self, config: &Node) -> bool {
         if self.source_set.ends_with("/src/main/") {
             ["consumer", "listener", "retry"]
@@ -330,13 +331,13 @@ impl<'a> Application<'a> {
         }
     }
 
-    /// What a class does with malformed input, if it is known.
+    /// What a deserializer class does with malformed input, if that is known, and where the class is set.
     fn rate(&self, class: Node) -> Rated {
         let span = class.span;
         (self.resolve(class).text().map(OnMalformed::of), span)
     }
 
-    /// For each consumer, what its `key` or `value` deserializer may do, and the code that leaves that open.
+    /// For each consumer, the possible behaviors of its `key` or `value` deserializer, and the code that makes them uncertain.
     fn deserializers(&self, part: &str) -> Vec<(Vec<Rated>, Option<Span>)> {
         let mut configured: Vec<Rated> = Vec::new();
         for path in consumer_paths(&format!("{part}.deserializer"), &format!("{part}-deserializer")) {
@@ -370,7 +371,7 @@ impl<'a> Application<'a> {
         choices.into_iter().map(rate).collect()
     }
 
-    /// A deserializer throws inside `poll()`, so the error handler gets no record to skip or to publish.
+    /// Checks for a deserializer that blocks the partition: it throws inside `poll()`, so the error handler gets no record.
     fn check_deserializers(&self, model: &mut QueueModel) {
         const QUESTION: &str = "deserializer_throws";
         let mut worst: Option<(OnMalformed, Span)> = None;
@@ -513,7 +514,7 @@ impl<'a> Application<'a> {
         model
     }
 
-    /// All records of one poll must be processed within the interval, or the group rebalances.
+    /// Checks the time per record: all records of one poll must be processed within the interval, or the group rebalances.
     fn check_polling(&self, model: &mut QueueModel, [interval, records]: &[Fact; 2]) {
         let each = interval.known().zip(records.known()).map(|(interval, records)| interval / records.max(1));
         model.margins.run_doubled_after = each;

@@ -52,7 +52,7 @@ pub(super) struct ErrorHandling {
     pub(super) topic: Option<String>,
     pub(super) attempts: Attempts,
     pub(super) recovery: Recovery,
-    /// Adds a dead-letter topic (DLT).
+    /// The edit that adds a dead-letter topic (DLT), if one is possible.
     pub(super) fix: Option<Edit>,
     /// The code that makes the attempts or the recovery unknown.
     pub(super) doubt: Option<Span>,
@@ -75,7 +75,7 @@ pub(super) enum Attempts {
 pub(super) enum Recovery {
     Publishes,
     Discards,
-    /// A custom recoverer logs the record and skips it.
+    /// A custom recoverer or `CommonLoggingErrorHandler` skips the record, at most logging it.
     Logs,
     /// The DLT is turned off here.
     Disabled(Span),
@@ -192,7 +192,7 @@ impl<'a> Source<'a> {
     }
 
     /// The error handlers and retry topic builders, which may serve any listener of the application.
-    /// `is_overridden`: another file may give them a backoff function.
+    /// If `is_overridden`, another file may give the handlers a backoff function, so their attempts are unknown.
     pub(super) fn handlers(&self, is_overridden: bool) -> Vec<ErrorHandling> {
         let loggers = self
             .calls_of(&["CommonLoggingErrorHandler"])
@@ -210,7 +210,7 @@ impl<'a> Source<'a> {
         handlers.chain(loggers).chain(self.builders()).collect()
     }
 
-    /// Whether the file changes the backoff of a handler that it does not create.
+    /// Whether the file mentions `setBackOffFunction` but creates no handler, and so changes one that is defined elsewhere.
     pub(super) fn overrides_backoff(&self) -> bool {
         self.mentions(&["setBackOffFunction"]) && self.calls_of(HANDLERS).next().is_none()
     }

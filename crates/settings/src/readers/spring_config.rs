@@ -36,7 +36,7 @@ pub(super) fn configs(file: &SourceFile, sources: &Sources) -> Vec<Config> {
     roots.into_iter().map(config).collect()
 }
 
-/// Spring Boot divides a properties file at `#---`.
+/// Splits a properties file into documents at `#---` or `!---`, as Spring Boot does.
 fn properties_documents(file: &SourceFile) -> Vec<Node> {
     let (root, mut end) = (crate::properties::read(file), 0);
     let lines = file.text().split_inclusive('\n').filter_map(|line| {
@@ -111,7 +111,7 @@ pub(super) fn own_pauses(node: &Node) -> Vec<(String, i64)> {
     found
 }
 
-/// The value that all candidates share. If they differ, it depends on the profile or the container.
+/// The value that all candidates share; `None` if there are none. If they differ, as between profiles, the value is unknown.
 pub(super) fn agreed(name: &str, mut candidates: impl Iterator<Item = Node>) -> Option<Node> {
     let first = candidates.next()?;
     let is_shared = candidates.all(|it| {

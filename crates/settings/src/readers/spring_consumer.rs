@@ -38,7 +38,7 @@ const THROWING: [&str; 20] = [
 pub(super) enum OnMalformed {
     /// It accepts any bytes, or it passes the failure to the error handler.
     Continues,
-    /// A class that is not known here.
+    /// The class is not a known one, so it may throw.
     MayThrow,
     Throws,
 }
@@ -70,9 +70,9 @@ pub(super) struct Choice {
     pub(super) may_be_unset: bool,
     /// Whether the consumer's properties start from those of Spring Boot.
     pub(super) inherits: bool,
-    /// Whether a consumer factory is seen to get it.
+    /// Whether the code visibly passes this choice to a consumer factory.
     pub(super) is_applied: bool,
-    /// The code that may or may not change it.
+    /// The code that makes the deserializer uncertain.
     pub(super) doubt: Option<Span>,
 }
 
@@ -89,7 +89,7 @@ impl<'a> Key<'_, 'a> {
         self.source.is_key(key, self.name, self.constant)
     }
 
-    /// Whether a key is not a string or a constant.
+    /// Whether `key` is computed, rather than a string or a constant, and so might be this entry's key.
     fn may_be(&self, key: &'a Expr) -> bool {
         let definition = self.source.definition(key);
         match &definition.kind {
@@ -165,7 +165,7 @@ impl<'a> Property<'a> for Instance {
         constructor.argument(self.index).filter(|it| constructor.is(FACTORY) && it.kind != ExprKind::Null)
     }
 
-    // A factory is meant to be passed around, and the setters in every file of the module are read.
+    // Other uses change nothing: a factory is meant to be passed around, and every file's setters are read.
     fn effect(&self, usage: Usage<'a>) -> Effect<'a> {
         match usage {
             Usage::Receiver(call) if call.is(self.setters) => {
@@ -316,7 +316,7 @@ impl<'a> Source<'a> {
             {
                 return Node { value: Value::Text(declared.to_owned()), span: self.span(expr) };
             }
-            // Past `.class`, `.getName()` and fluent setters.
+            // Continue with the receiver of `.class`, `.getName()` or a fluent setter.
             match receiver(Call::of(class).map_or(class, |it| it.callee)) {
                 Some(object) => class = object,
                 None => return self.value(expr),

@@ -45,9 +45,9 @@ pub(super) struct Uses<'a>(BTreeMap<ObjectId<'a>, (&'a Expr, Vec<Use<'a>>)>);
 struct Indexer<'s, 'a> {
     source: &'s Source<'a>,
     uses: Uses<'a>,
-    /// The expressions that an enclosing node accounts for.
+    /// The ranges of the expressions that an enclosing node has already handled.
     covered: BTreeSet<(usize, usize)>,
-    /// Those of them whose value is discarded.
+    /// The ranges in `covered` whose value is discarded.
     statements: BTreeSet<(usize, usize)>,
 }
 
@@ -178,7 +178,7 @@ pub(super) enum Effect<'a> {
     Unknown,
 }
 
-/// What a property may be.
+/// The possible values of a property.
 #[derive(Clone, Default)]
 pub(super) struct Values<'a> {
     pub(super) possible: Vec<&'a Expr>,
@@ -186,7 +186,7 @@ pub(super) struct Values<'a> {
     pub(super) is_set: bool,
     /// Whether it may have any other value too.
     pub(super) is_unknown: bool,
-    /// The last code that may or may not change it.
+    /// The last code that makes the value uncertain.
     pub(super) doubt: Option<&'a Expr>,
 }
 
@@ -198,7 +198,7 @@ impl<'a> Values<'a> {
 
 /// How the code sets one property.
 pub(super) trait Property<'a> {
-    /// Whether the framework copies it, so that a later change has no effect.
+    /// Whether the framework copies the property when it receives the object, so that a later change has no effect.
     const IS_COPIED: bool = false;
 
     /// The value that a constructor gives it.
@@ -212,7 +212,7 @@ pub(super) trait Property<'a> {
     }
 }
 
-/// Looks one property up in the objects of a file, each of them once.
+/// Looks up one property in the objects of a file, caching the result for each object.
 pub(super) struct Lookup<'s, 'a, P> {
     source: &'s Source<'a>,
     property: P,
@@ -232,7 +232,7 @@ impl<'s, 'a, P: Property<'a>> Lookup<'s, 'a, P> {
         self.nested(object, 0)
     }
 
-    /// The values in the objects that were not looked up, and those of `written` that belong to no object.
+    /// The values in the objects that set the property but were not looked up, and those of `written` that belong to no object.
     pub(super) fn others(mut self, written: impl Iterator<Item = &'a Expr>) -> Vec<Values<'a>> {
         let sets =
             |it: &Use<'a>| matches!(self.property.effect(it.usage), Effect::Sets(_) | Effect::MaySet(_));
@@ -311,7 +311,7 @@ impl<'s, 'a, P: Property<'a>> Lookup<'s, 'a, P> {
 }
 
 impl<'a> Source<'a> {
-    /// The object that an expression refers to. Each call of a method that creates one is an object of its own.
+    /// The ID and defining expression of the object that `expr` refers to. Each call of a method that creates one has its own ID.
     fn object(&self, expr: &'a Expr) -> (ObjectId<'a>, &'a Expr) {
         let step = |expr: &&'a Expr| match Call::of(expr) {
             Some(call) => call.scope_function().map(|it| it.0).or_else(|| self.shared_result(call)),

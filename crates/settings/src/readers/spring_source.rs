@@ -77,7 +77,7 @@ struct Variable<'a> {
     values: Vec<Option<&'a Expr>>,
 }
 
-/// A class or a function. The first is the file.
+/// The scope of a class or a function. The first in `Source::scopes` is the whole file.
 #[derive(Default)]
 struct Scope<'a> {
     end: usize,
@@ -98,7 +98,7 @@ pub(super) struct Source<'a> {
     /// Where each base class's constructor call starts.
     pub(super) bases: BTreeSet<usize>,
     pub(super) has_imports: bool,
-    /// Every identifier, type and imported package. Comments and strings are never evidence.
+    /// The file's identifiers, types and imported packages. Comments and strings are excluded.
     names: BTreeSet<&'a str>,
     methods: BTreeMap<&'a str, Vec<&'a Function>>,
     /// The result of each method that has one `return`.
@@ -164,7 +164,7 @@ impl<'a> Source<'a> {
         for (target, value) in writes {
             let Some(name) = own_name(target) else { continue };
             let scope = source.scope_of(target).unwrap_or(0);
-            // The compiler ensures that a local variable is assigned before it is read.
+            // A field's value counts only if construction always assigns it; locals are always assigned before use.
             let value = value.filter(|_| !source.scopes[scope].is_class || source.initializes(target));
             source.scopes[scope].variables.entry(name).or_default().values.push(value);
         }
@@ -276,7 +276,7 @@ impl<'a> Source<'a> {
         *scopes.find_map(|it| self.scopes[it].variables.get("this"))?.values.first()?
     }
 
-    /// What a call of a method of this file returns, if that has one `return`.
+    /// The returned expression of a called method, if the method is in this file and has one `return`.
     pub(super) fn result(&self, call: Call) -> Option<&'a Expr> {
         self.results.get(self.method(call.whole)?.name.as_str()).copied()
     }
@@ -300,7 +300,8 @@ impl<'a> Source<'a> {
         std::iter::successors(Some(expr), step).take(MAX_STEPS).last().unwrap_or(expr)
     }
 
-    /// Whether an expression chooses between values, or is a variable that is assigned several.
+    /// Whether an expression may have several values: a conditional, a reassigned variable, or a call of this file's method that
+    /// has no single result.
     pub(super) fn varies(&self, expr: &'a Expr) -> bool {
         let definition = self.definition(expr);
         matches!(definition.kind, ExprKind::Conditional(..) | ExprKind::Other(_) | ExprKind::Binary("?:", ..))
@@ -346,7 +347,7 @@ impl<'a> Source<'a> {
         Span { from: if is_chained { span.to - call.name().len() } else { span.from }, ..span }
     }
 
-    /// How a question refers to an expression.
+    /// The text that names an expression in a question: its path, or else the start of its source.
     pub(super) fn label(&self, expr: &Expr) -> String {
         let source = || self.text(expr.span).lines().next().unwrap_or_default().chars().take(60).collect();
         program::path_of(expr).unwrap_or_else(source)

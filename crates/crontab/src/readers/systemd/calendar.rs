@@ -17,7 +17,7 @@ const SHORTHANDS: [(&[&str], &str); 8] = [
     (&["yearly", "annually", "anually"], "01-01"),
 ];
 
-/// In systemd's order: a range cannot run past Sunday.
+/// The weekdays in systemd's order, in which a range cannot run past Sunday.
 pub(super) const WEEKDAYS: [&str; 7] =
     ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"];
 

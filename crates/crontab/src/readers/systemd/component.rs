@@ -37,7 +37,7 @@ pub(super) struct Component {
     items: Vec<Item>,
     min: i32,
     max: i32,
-    /// The days follow `~`: 1 is the last day of the month, and an open step counts down.
+    /// Whether the days follow `~`: 1 is then the last day of the month, and a step without an end counts down.
     is_from_end: bool,
 }
 
@@ -75,7 +75,7 @@ impl Component {
         for item in &items {
             // After `~`, systemd allows up to 28 in the first item, and three fewer in each further one.
             limit -= if is_from_end { 3 } else { 0 };
-            // An open step must repeat at least once.
+            // A step without an end must repeat at least once.
             let repeat = item.start.saturating_add(if is_from_end { -item.step } else { item.step });
             if ![item.start, item.end.unwrap_or(repeat)].iter().all(|value| (min..=limit).contains(value)) {
                 return Err(error(FaultCode::OutOfRange));
@@ -102,7 +102,7 @@ impl Component {
         self.values().fold(0, |set, value| set | 1 << value)
     }
 
-    /// Whether an open step runs past the first value of the next period, as `0/25` reaches minute 75.
+    /// Whether a step without an end runs past the first value of the next period, as `0/25` reaches minute 75.
     ///
     /// systemd 252 resumes its search from there when two larger units roll over together, so `*:0/25` misses 00:00.
     pub(super) fn overshoots(&self) -> bool {

@@ -39,7 +39,7 @@ impl<'a> UnitFile<'a> {
 }
 
 impl<'a> UnitFiles<'a> {
-    /// The timers that have drop-ins. A drop-in whose path names no unit belongs to the only timer.
+    /// The timers that have drop-ins. A drop-in whose path names no unit is used only if there is exactly one timer.
     pub(crate) fn find(inputs: &[Input<'a>]) -> Vec<Self> {
         let [timers, mut drop_ins] = [".timer", ".conf"].map(|extension| {
             inputs

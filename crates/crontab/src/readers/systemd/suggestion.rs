@@ -40,7 +40,7 @@ fn word(text: &str) -> String {
     }
 }
 
-/// Replaces cron's `*/n` and `a-b`, and splits a range that wraps around.
+/// Rewrites cron's `*/n` and `a-b` in systemd's syntax, and splits a range that wraps around.
 fn component(field: Field, text: &str) -> String {
     let (min, max) = bounds(field);
     let item = |item: &str| {

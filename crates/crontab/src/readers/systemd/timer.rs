@@ -8,7 +8,7 @@ use crate::fault::{FaultCode, Field};
 use crate::job::{ConcurrencyPolicy, Policy};
 use crate::readers::Output;
 
-/// These form one list, which an empty assignment to any of them clears.
+/// The keys that trigger a timer. They form one list, which an empty assignment to any of them clears.
 const TRIGGERS: [&str; 6] =
     ["OnCalendar", "OnActiveSec", "OnBootSec", "OnStartupSec", "OnUnitActiveSec", "OnUnitInactiveSec"];
 
@@ -103,7 +103,7 @@ fn conditions<'a>(unit: &'a Unit<'a>) -> impl Iterator<Item = &'a Setting<'a>> {
 struct Timer<'a>(Vec<&'a Setting<'a>>);
 
 impl<'a> Timer<'a> {
-    /// Reports the settings that systemd ignores, because they are misspelled or in the wrong section.
+    /// Collects a unit's timer settings, and reports those that systemd ignores as misspelled or in the wrong section.
     fn of(unit: &'a Unit<'a>, out: &mut Output) -> Self {
         let mut settings = Vec::new();
         for setting in &unit.settings {

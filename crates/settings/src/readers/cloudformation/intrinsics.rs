@@ -128,7 +128,7 @@ impl Template<'_> {
         Some(Value::Text(result))
     }
 
-    /// Whether a condition holds; `None` if it depends on a parameter without a default.
+    /// Whether a condition holds; `None` if it cannot be evaluated, as when it depends on a parameter without a default.
     fn condition(&mut self, name: &str, depth: u32) -> Option<bool> {
         if self.assumed_condition == Some(name) {
             return Some(true);

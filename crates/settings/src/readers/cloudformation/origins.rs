@@ -21,7 +21,8 @@ pub(crate) struct Origins {
 }
 
 impl Origins {
-    /// Puts a value in the place of its reference. `defaults_before` is the count before it was evaluated.
+    /// Moves `value` to the span of its reference, and records where it was defined.
+    /// `defaults_before` is the length of `defaults_used` before the reference was evaluated.
     pub(crate) fn substitute(&mut self, usage: Span, value: Node, defaults_before: usize) -> Node {
         if value.span != usage {
             self.definitions.insert((usage.file, usage.from), value.span);

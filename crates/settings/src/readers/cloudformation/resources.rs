@@ -15,7 +15,7 @@ use crate::tree::{Member, Node, Value};
 pub(crate) struct Template<'a> {
     pub(super) root: &'a Node,
     pub(super) origins: Origins,
-    /// The condition of the current resource, which holds wherever that resource exists.
+    /// The condition of the current resource. It is assumed to hold, because otherwise the resource does not exist.
     pub(super) assumed_condition: Option<&'a str>,
     pub(crate) context: Context<'a>,
     pub(crate) stack: Stack,
@@ -60,7 +60,7 @@ pub(super) fn all(root: &Node) -> Vec<&Member> {
     members(root.get("Resources")).iter().flat_map(expand).collect()
 }
 
-/// A queue from its resolved properties, which are also the names of its SQS attributes.
+/// Builds a queue from its resolved properties, which have the same names as its SQS attributes.
 pub(crate) fn queue(name: String, span: Span, properties: &Node, answers: &Answers) -> Queue {
     let get = |name| property(properties, name);
     let seconds = |name, default| Fact::seconds(get(name).as_ref(), name, Some(default), answers);
@@ -120,7 +120,7 @@ impl<'a> Template<'a> {
         }
     }
 
-    /// The members of `settings` that a fix may add to; none if they are not written inside their owner.
+    /// The group of `settings` that a fix may add to. It has no members if they are not plainly written inside `owner`.
     pub(crate) fn group(&self, owner: &Member, settings: &Node) -> Group {
         let whole = Span { from: owner.at, ..owner.node.span };
         let is_json = self.context.sources.get(whole.file).and_then(SourceFile::json_start).is_some();
@@ -229,7 +229,7 @@ impl<'a> Template<'a> {
         let properties = self.properties(resource);
         if kind == "AWS::Lambda::Permission" {
             let service = properties.get("Principal").and_then(|it| it.text()?.split('.').next());
-            // A rule says more than its permission: whether it is a schedule.
+            // Prefer the template's EventBridge rules to the permission: they show whether the trigger is a schedule.
             if !(matches!(service, Some("s3" | "sns" | "logs")) || (service == Some("events") && !has_rules))
             {
                 return;
@@ -260,7 +260,7 @@ impl<'a> Template<'a> {
         invoked.extend(functions);
     }
 
-    /// Paths are relative to the template, also in a file that it includes.
+    /// Records a function's handler. Its paths are relative to the template, even if an included file sets them.
     pub(crate) fn add_handler(&mut self, function: &str, setting: Option<&Node>, code: Option<&str>) {
         let config = self.context.sources.get(self.root.span.file);
         self.stack.handlers.extend(Handler::new(function, setting, code, config));

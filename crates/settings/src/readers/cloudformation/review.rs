@@ -69,7 +69,8 @@ impl Template<'_> {
         }
     }
 
-    /// An `Fn::If` that cannot be evaluated is an unknown value that has the name of its condition.
+    /// Turns questions about an `Fn::If` that cannot be evaluated into yes/no questions about its condition.
+    /// If such an `Fn::If` selects the source queue, the model is named after its consumer instead.
     fn name_conditions(&self, model: &mut QueueModel) {
         let is_condition = |name: &str| self.root.at(&["Conditions", name]).is_some();
         for ask in &mut model.asks {
@@ -114,7 +115,8 @@ impl Template<'_> {
         }
     }
 
-    /// Points each edit of a reference at the number that defines it. Returns false if there is no such number.
+    /// Points each numeric edit at the digits that define the value. Returns false if there are none, or if a non-numeric edit
+    /// would overwrite a reference.
     fn retarget(&self, patch: &mut Patch, owners: &[Option<Span>]) -> bool {
         let text = |at: Span| self.context.sources.text(at.file).get(at.from..at.to).unwrap_or_default();
         for edit in &mut patch.edits {

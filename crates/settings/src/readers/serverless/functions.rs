@@ -5,7 +5,7 @@ use crate::fact::Fact;
 use crate::readers::cloudformation::{Template, property, reference};
 use crate::tree::{Member, Node};
 
-/// The framework's default, in seconds.
+/// The framework's default function timeout, in seconds.
 pub(super) const TIMEOUT: i64 = 6;
 
 /// The ID of the function in the generated template.
@@ -66,7 +66,7 @@ pub(super) fn add(template: &mut Template, name: &str, function: &Member, provid
     }
 }
 
-/// An `sqs` event, which is an ARN or an object.
+/// The event source mapping of an `sqs` event, which is written as an ARN or an object.
 fn mapping(template: &Template, function: &str, event: &Member) -> Option<Mapping> {
     const WINDOW: &str = "maximumBatchingWindow";
     let (answers, settings) = (template.context.answers, &event.node);

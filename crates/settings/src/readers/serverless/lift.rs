@@ -7,7 +7,7 @@ use crate::fact::Fact;
 use crate::readers::cloudformation::{Template, property, queue};
 use crate::tree::{Member, Node};
 
-/// Fourteen days, in milliseconds.
+/// The retention of a Lift DLQ: 14 days, in milliseconds.
 const DLQ_RETENTION: i64 = 1_209_600_000;
 
 pub(super) fn add(template: &mut Template, construct: &Member, functions: &Node, provider: &Node) {

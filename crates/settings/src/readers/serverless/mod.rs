@@ -14,7 +14,7 @@ use variables::Variables;
 
 pub(super) static READER: Reader = Reader { system: "serverless", scope: Scope::File(read) };
 
-/// How many directories above an included file its service is looked for.
+/// How many directories are searched for an included file's service, from the file's own directory upwards.
 const MAX_INCLUDE_DEPTH: usize = 4;
 
 pub(super) fn is_service(root: &Node) -> bool {
@@ -101,7 +101,7 @@ fn read_service(root: &Node, file: &SourceFile, context: Context) -> Vec<QueueMo
     template.models()
 }
 
-/// A section may be a list of parts, in which later ones take precedence.
+/// Merges a section that is a list of parts, in which later ones take precedence. Any other section is returned unchanged.
 fn merged(section: Node) -> Node {
     let Value::List(parts) = &section.value else { return section };
     let mut result = Node { value: Value::Map(Vec::new()), span: section.span };

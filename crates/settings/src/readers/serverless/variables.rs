@@ -75,7 +75,7 @@ impl<'a> Variables<'a> {
         Node { value, span: node.span }
     }
 
-    /// A text that is one variable takes that variable's type. Unresolved variables stay as they are.
+    /// Substitutes a text's variables. A text that is one variable takes its type. Unresolved variables stay as they are.
     fn interpolate(&mut self, text: &str, span: Span, depth: u32) -> Node {
         let (mut result, mut rest) = (String::new(), text);
         while let Some((before, tail)) = rest.split_once("${")
@@ -151,7 +151,7 @@ impl<'a> Variables<'a> {
         }
     }
 
-    /// The contents of a `file(PATH)` source, unless it is a script.
+    /// The contents of a `file(PATH)` source, if that is a YAML or JSON file among the inputs.
     fn include(&mut self, source: &str) -> Option<Rc<Documents>> {
         let sources = self.context.sources;
         let file = find_file(self.file, source.strip_prefix("file(")?.strip_suffix(')')?, sources)?;

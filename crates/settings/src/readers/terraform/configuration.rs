@@ -18,10 +18,10 @@ use std::rc::Rc;
 /// A larger `count` is treated as unknown.
 const MAX_COUNT: usize = 1024;
 
-/// What one instance costs of the evaluation budget.
+/// The base cost of one instance, charged to the evaluation budget.
 const INSTANCE_COST: usize = 16;
 
-/// Modules below this depth are treated as remote.
+/// Modules that are nested deeper than this are treated as remote.
 const MAX_MODULE_DEPTH: usize = 16;
 
 /// One instance of a module.
@@ -76,7 +76,8 @@ struct Configuration<'a> {
     absent_consumers: Assumed,
 }
 
-/// Every block instance below a root module, other than the calls of local modules, and the variables that turn off a consumer.
+/// Returns every block instance under a root module (except calls of local modules), the evaluation's trace, and caveats
+/// for the variables that turn off an event source mapping.
 pub(super) fn expand<'a>(
     modules: &'a BTreeMap<String, Module>,
     root: &str,
@@ -155,7 +156,7 @@ impl<'a> Configuration<'a> {
         (value, std::mem::replace(&mut self.assumed, outer))
     }
 
-    /// Evaluates an argument or nested block. Its variables count only if the rules depend on it.
+    /// Evaluates an argument or nested block. The variables that it uses are recorded only if the rules read that argument.
     fn argument<T>(&mut self, name: &str, evaluate: impl FnOnce(&mut Self) -> T) -> T {
         let (value, assumed) = self.track(evaluate);
         if !assumed.0.is_empty() && is_setting(name) {
@@ -170,7 +171,7 @@ impl<'a> Configuration<'a> {
         if let Some(other) = self.instances.get(name).filter(|it| !it.guards.is_empty()) {
             return other.guards.clone();
         }
-        // A condition or a filter may differ although it depends on the same value.
+        // Two conditions or filters on the same value may differ, so they are keyed by their whole text.
         let text = files::text(self.context.sources, attribute.expression);
         let is_whole = !text.contains('?') && !text.contains(" if ");
         let key = if is_whole {
@@ -367,7 +368,7 @@ impl<'a> Configuration<'a> {
         Some(node)
     }
 
-    /// A module's output or a resource's argument. `None` if it is known only after apply.
+    /// A module's output or a resource's argument. `None` if it cannot be determined, as when it is known only after apply.
     fn exported(&mut self, instance: &Instance<'a>, name: &str, span: Span) -> Option<Node> {
         if let Some(callee) = self.callee(instance) {
             let value = callee.module.block(&format!("output.{name}"))?.body.attribute("value")?;

@@ -126,7 +126,7 @@ impl Module {
         names.map(|(_, index)| &self.blocks[*index].1)
     }
 
-    /// Makes the variables that default to an empty collection unknown. Returns false if no queue could use them.
+    /// Makes the variables that default to an empty collection unknown. Returns whether the module declares an SQS queue.
     pub(super) fn require_collections(&mut self, sources: &Sources) -> bool {
         for (_, block) in self.blocks.iter_mut().filter(|(_, it)| it.kind == "variable") {
             block.body.attributes.retain(|it| !matches!(text(sources, it.expression), "{}" | "[]"));

@@ -16,7 +16,7 @@ const RECEIVE_COUNT: &str = "maxReceiveCount";
 const INHERITED: [&str; 7] =
     ["count", "for_each", "provider", "region", "fifo_queue", "kms_master_key_id", "sqs_managed_sse_enabled"];
 
-/// Adds the definitions that more than one argument uses.
+/// Returns `shared` extended with the definitions that more than one argument uses.
 pub(super) fn shared_definitions(resources: &[Resource], mut shared: BTreeSet<Span>) -> BTreeSet<Span> {
     let mut first_uses = BTreeMap::new();
     let mut pending: Vec<_> =
@@ -57,7 +57,7 @@ impl Editor for Fixes<'_> {
         let (site, span) = (resource.site?, resource.values.span);
         match resource.nested(&["scaling_config"]) {
             Some(scaling) => self.replace(site, scaling, name, value),
-            // A `dynamic` block that other inputs would enable.
+            // Do not add a second block next to a `dynamic` one that other inputs would enable.
             None if resource.values.get("scaling_config").is_some() => None,
             None if self.is_json(span.file) => {
                 self.set(resource, "scaling_config", &format!("{{ \"{name}\": {value} }}"))
@@ -105,7 +105,7 @@ impl Editor for Fixes<'_> {
             return Patch::of(remedy, vec![self.enable_module_dlq(block)?], None);
         }
         let label = unused_label(site)?;
-        // A queue that has the usual label probably has the usual name too.
+        // If the `_dlq` label is taken, the `-dlq` name probably is too, so let Terraform generate a name.
         let name = self.dlq_name(block, queue).filter(|_| label.ends_with("_dlq"));
         let arn = format!("{QUEUE}.{label}{}.arn", instance_index(block));
         Patch::of(remedy, vec![policy(&arn)?, self.new_dlq(block, "", &label, name.as_deref())], None)
@@ -192,7 +192,7 @@ impl Fixes<'_> {
         self.redefine(site, &member.node, self.written(object, name), value)
     }
 
-    /// The expression of a member, as the object has it.
+    /// The span of a member's expression, as it is written in the object.
     fn written(&self, object: &Node, name: &str) -> Option<Span> {
         let at = object.members().iter().rfind(|it| it.name == name)?.at;
         let text = self.sources.text(object.span.file);
@@ -268,7 +268,8 @@ impl Fixes<'_> {
         })
     }
 
-    /// The expression for a queue's ARN in another block of its module, if their instances correspond.
+    /// An expression by which `user` can refer to a queue's ARN. The queue must be in the same module, and either have no `count`
+    /// or `for_each`, or the same one as `user`.
     fn arn_of(&self, queue: &Queue, user: Site) -> Option<String> {
         let site = self.origins.queues.get(queue.name.as_str())?.site?;
         let (block, label) = (site.block, site.block.labels.last()?);
@@ -296,7 +297,7 @@ impl Fixes<'_> {
             || policies.any(|it| self.argument(it, "queue_url").is_some_and(refers))
     }
 
-    /// `terraform-aws-modules/sqs/aws` has `create_dlq` from version 4.
+    /// Adds `create_dlq` to a call of `terraform-aws-modules/sqs/aws`. Returns `None` before version 4, which introduced it.
     fn enable_module_dlq(&self, call: &Block) -> Option<Edit> {
         const RETENTION: &str = "dlq_message_retention_seconds";
         let version = self
@@ -310,7 +311,7 @@ impl Fixes<'_> {
         self.append(call.span, &aligned(&arguments, "")).filter(|_| major.is_none_or(|it| it >= 4))
     }
 
-    /// The queue's name with `-dlq`, if that is a valid name. Otherwise Terraform generates one.
+    /// The queue's name with `-dlq`, as a Terraform string. `None` if that may be invalid, so that Terraform generates a name.
     fn dlq_name(&self, block: &Block, queue: &Queue) -> Option<String> {
         const MAX_NAME: usize = 80;
         queue.own_name.as_ref().filter(|it| it.len() + "-dlq".len() <= MAX_NAME)?;
@@ -321,7 +322,7 @@ impl Fixes<'_> {
         }
     }
 
-    /// A DLQ after a block, with an instance for each of the block's.
+    /// Inserts a DLQ resource after a block, with the same `count` or `for_each`.
     fn new_dlq(&self, block: &Block, comment: &str, label: &str, name: Option<&str>) -> Edit {
         let retention = LONGEST_RETENTION.to_string();
         let mut arguments: Vec<_> =

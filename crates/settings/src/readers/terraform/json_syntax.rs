@@ -32,12 +32,12 @@ pub(super) fn read(file: &SourceFile, has_variables: bool) -> Result<Body, Synta
     Ok(result)
 }
 
-/// A property named `//` is a comment.
+/// The members of an object or a list of objects, except those named `//`, which are comments.
 fn properties(node: &Node) -> impl Iterator<Item = &Member> {
     objects(node).iter().flat_map(Node::members).filter(|it| it.name != "//")
 }
 
-/// Each label is one level of nesting.
+/// The blocks that a property defines. Each of their `labels` labels is one level of nesting.
 fn blocks(kind: &str, property: &Member, labels: usize) -> Vec<Block> {
     if labels == 0 {
         let block = |it: &Node| Block {
@@ -58,7 +58,8 @@ fn blocks(kind: &str, property: &Member, labels: usize) -> Vec<Block> {
     all
 }
 
-/// Without the provider's schema, a nested block is an attribute whose value is an object.
+/// Converts an object to a body. Without the provider's schema, nested blocks other than `dynamic` and its `content` are read
+/// as attributes.
 fn body(node: &Node) -> Body {
     let mut body = Body::default();
     for it in properties(node) {

@@ -34,7 +34,7 @@ pub(super) fn resources<'a>(call: &Resource<'a>) -> Vec<Resource<'a>> {
     }
 }
 
-/// `None` if the argument is unknown.
+/// A boolean argument of the call, or `default` if it is absent; `None` if its value is unknown.
 fn flag(call: &Resource, name: &str, default: bool) -> Option<bool> {
     call.values.get(name).map_or(Some(default), Node::truth)
 }
@@ -126,7 +126,7 @@ fn mappings<'a>(call: &Resource<'a>) -> Vec<Resource<'a>> {
     all.into_iter().map(|(_, values)| attached(call, MAPPING, values)).collect()
 }
 
-/// Arguments that have the provider's names are read, and the absent ones are unknown.
+/// Guesses the resources of an unrecognized module. Arguments that have the provider's names are read; absent ones are unknown.
 fn other<'a>(call: &Resource<'a>, source: &str) -> Vec<Resource<'a>> {
     let has = |name: &str| call.values.get(name).is_some();
     let mentions =

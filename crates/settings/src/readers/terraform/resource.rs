@@ -66,12 +66,12 @@ pub(super) enum Arguments {
     Prefixed(&'static str),
     /// They are the members of an object within the block.
     Nested,
-    /// The block calls an unknown module, which may accept no others.
+    /// The block calls an unknown module, which may accept only the arguments that the call already has.
     Closed,
 }
 
 impl Resource<'_> {
-    /// The unknown value that decides whether this resource exists where `owner` does.
+    /// The name of the unknown value, if any, that decides whether this resource exists when `owner` does.
     pub(super) fn condition(&self, owner: &Resource) -> Option<&str> {
         let mut guards = self.guards.iter();
         guards.find(|guard| owner.guards.iter().all(|it| it.key != guard.key)).map(|it| it.name.as_str())
@@ -93,7 +93,7 @@ impl Resource<'_> {
     }
 }
 
-/// A nested block is written as an object or as a list of them.
+/// The instances of a nested block, which is written as one object or as a list of them.
 pub(super) fn objects(node: &Node) -> &[Node] {
     if let Value::List(items) = &node.value { items } else { std::slice::from_ref(node) }
 }

@@ -117,7 +117,7 @@ impl<'a> Plan<'a> {
             let Some((module, expression)) = pending.pop() else { break };
             let mut previous = "";
             for reference in items(expression, "references").iter().filter_map(Node::text) {
-                // Each reference is followed by its prefixes.
+                // Terraform lists each reference's prefixes after it; skip those.
                 if std::mem::replace(&mut previous, reference)
                     .strip_prefix(reference)
                     .is_some_and(|it| it.starts_with(['.', '[']))

@@ -77,7 +77,7 @@ pub(super) fn build<'a>(
     (builder.stack, builder.origins)
 }
 
-/// Only the position is used, since [`super::fixes`] writes the edits.
+/// A group with only the resource's position, because [`super::fixes`] writes the edits.
 fn group(resource: &Resource) -> Group {
     Group { syntax: Syntax::Terraform, members: Vec::new(), whole: resource.values.span }
 }
@@ -374,7 +374,7 @@ impl<'a> Builder<'a> {
     }
 }
 
-/// A module's default is reported at the call, which is where it can be changed.
+/// Points a fact that comes from a module's default at the module call, which is where it can be changed.
 fn at_call(mut fact: Fact, resource: &Resource) -> Fact {
     if let Fact::Known { place: Some(place), .. } = &mut fact
         && let Some((call, _)) = resource.site.and_then(|it| it.omitted_input(*place))
