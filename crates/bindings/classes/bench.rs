@@ -17,7 +17,7 @@ use wasm_bindgen::prelude::*;
 /// A DLQ export and the latest redrive decisions on its messages.
 #[wasm_bindgen]
 pub struct BenchLab {
-    /// `None` if the export has no readable message.
+    /// `None` if the export could not be analyzed, or its system is missing from the released types.
     analysis: Option<Analysis<'static>>,
     summary: Summary,
 }
@@ -50,7 +50,7 @@ pub(crate) struct Summary {
 }
 
 impl Summary {
-    /// `None` for a system that the released types cannot name.
+    /// Summarizes an analysis. Returns `None` if the export's system is missing from the released types.
     fn of(analysis: &Analysis<'_>) -> Option<Self> {
         let export = analysis.summary()?;
         Some(Summary {
@@ -89,9 +89,9 @@ pub(crate) struct Sorted {
     bad_lines: Vec<BadLine>,
     /// For each record, the index (from 0) of the gate that holds it, or 8 if it passes all gates.
     stops: Vec<u8>,
-    /// The updated operation ID paths, if an answer changed a record's body and they now differ from the summary's.
+    /// The updated candidate paths of the operation ID, if they now differ from the summary's; otherwise null.
     operations: Option<Vec<(String, usize)>>,
-    /// The records, grouped by what holds them.
+    /// The records, grouped by the reason that they are held.
     batch: Batch,
     /// How many ledger entries matched; absent without a ledger.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -119,7 +119,7 @@ impl BenchLab {
         Ok(BenchLab { analysis: None, summary: Summary::refused(intake::read(bytes, wanted)) })
     }
 
-    /// Returns the detected format and the records that could not be parsed.
+    /// Returns the export's summary: its format, its record count and the records that could not be parsed.
     ///
     /// # Errors
     /// Only if JavaScript cannot allocate the result.
@@ -127,7 +127,7 @@ impl BenchLab {
         to_js(&self.summary)
     }
 
-    /// Evaluates the gates for every record under these terms. The other methods then use the same terms.
+    /// Evaluates the gates for every record under `terms` (the policy, stated facts and ledger). Later calls use the same terms.
     ///
     /// # Errors
     /// Throws when the terms are malformed or invalid.
@@ -167,7 +167,7 @@ impl BenchLab {
         rows.binary_search_by_key(&number, |row| row.place().number).map_err(|_| no_such_record())
     }
 
-    /// A message's open questions; null if there is none at this index.
+    /// Returns the open questions about the message at this index, or null if there is no such message.
     ///
     /// # Errors
     /// As [`BenchLab::summary`].

@@ -35,7 +35,7 @@ impl CaseKeys {
         self.0.find(name)?.completion_code(name, read_answer(first)?, read_answer(latest)?)
     }
 
-    /// Verifies a list of completion codes: one row for each line.
+    /// Verifies the completion codes in a pasted list. Returns the rows of the teacher's results table.
     ///
     /// # Errors
     /// When JavaScript runs out of memory.

@@ -11,7 +11,7 @@ pub struct ClassPoll(Poll);
 
 #[wasm_bindgen]
 impl ClassPoll {
-    /// Opens a poll's link. The four bytes of `random` become the ID of a new poll.
+    /// Opens a poll's link, using the four bytes of `random` as the poll ID if the link requests a new one.
     ///
     /// # Errors
     /// Throws when the link is not a valid poll link, or `random` is not four bytes long.

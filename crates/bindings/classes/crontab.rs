@@ -67,13 +67,13 @@ struct Translations {
 #[wasm_bindgen]
 pub struct CronAnalyzer {
     analysis: Analysis,
-    /// The job that was last dragged, by its key.
+    /// The key of the job that was last dragged, with the data prepared for its previews.
     grip: Option<(u32, Grip)>,
 }
 
 #[wasm_bindgen]
 impl CronAnalyzer {
-    /// Analyzes files. `zones(name, from, to)` returns a zone's UTC offsets, or nothing if it is unknown.
+    /// Analyzes files. `zones(name, from, to)` returns a time zone's UTC offsets in that period, or nothing for an unknown zone.
     ///
     /// # Errors
     /// `bad_argument` for malformed options, or the code of the analysis error.
@@ -160,7 +160,7 @@ impl CronAnalyzer {
         })
     }
 
-    /// The first input as `readCrontab` returns it.
+    /// Returns the view of the first input file, in the format of the JavaScript API `readCrontab`.
     ///
     /// # Errors
     /// Only if JavaScript cannot allocate.
@@ -169,7 +169,7 @@ impl CronAnalyzer {
     }
 }
 
-/// Decodes a file to text. Returns undefined if the file is already UTF-8.
+/// Decodes a file that is not UTF-8, such as a UTF-16 file, to text. Returns undefined if the file is already UTF-8.
 #[wasm_bindgen]
 pub fn decode_utf16(bytes: &[u8]) -> Option<String> {
     let decoded = scanner::decode(bytes);

@@ -33,7 +33,7 @@ impl DeliveryLab {
         to_js(&cells(&Delivery::read_rules(strategy).map_err(error::link)?))
     }
 
-    /// Returns the worst interleaving of two workers under a strategy; null if no interleaving terminates.
+    /// Returns the worst interleaving of two workers under a strategy; null if no run in which they overlap reaches a verdict.
     ///
     /// # Errors
     /// As [`DeliveryLab::cells`].
@@ -49,7 +49,8 @@ impl DeliveryLab {
         to_js(&overlap(link).map_err(error::link)?)
     }
 
-    /// Returns the runs of two consumers that crash before the same column, counted from 0. `is_mended` fixes the second one.
+    /// Returns the runs of an at-least-once and an at-most-once consumer that both crash before timeline column `before`, counted
+    /// from 0. With `is_mended`, the fixed consumer replaces the second one.
     ///
     /// # Errors
     /// As [`DeliveryLab::strategies`].
@@ -66,7 +67,7 @@ impl DeliveryLab {
         to_js(&self.0.screen(None))
     }
 
-    /// Returns the verdicts to predict from, marking the one that the run reaches without further faults.
+    /// Returns the verdicts that the learner can predict, marking the one that the run reaches without further faults.
     ///
     /// # Errors
     /// As [`DeliveryLab::strategies`].

@@ -108,7 +108,7 @@ impl FlowLab {
     /// Returns the link to the current state, without the `#`.
     ///
     /// # Errors
-    /// Throws when the link would be too long.
+    /// Throws when the link would be too long, or the options are invalid.
     pub fn link(&self, options: &str) -> Result<String, Error> {
         self.session.link(options).map_err(error::link)
     }
@@ -173,7 +173,7 @@ impl FlowLab {
     }
 
     /// Returns how an alarm would have behaved in each simulation so far. The threshold is an age in milliseconds with `is_age`,
-    /// otherwise a message count. Returns null if it is not a number.
+    /// otherwise a message count. Returns null if the threshold is not a number.
     ///
     /// # Errors
     /// As [`FlowLab::catalogue`].
@@ -183,7 +183,7 @@ impl FlowLab {
         to_js(&threshold.map(|it| self.runs.iter().map(|run| run.alarms(measure, it)).collect::<Vec<_>>()))
     }
 
-    /// Returns the partitions needed in each coming year, from numbers as typed, or why one of them is invalid.
+    /// Returns the number of partitions needed in each coming year, or why an argument is invalid. Arguments are numbers as text.
     ///
     /// # Errors
     /// As [`FlowLab::catalogue`].
@@ -194,7 +194,7 @@ impl FlowLab {
         }
     }
 
-    /// Returns the start and end of the scenario's incident, in milliseconds. If its timing is random, the simulations determine it.
+    /// Returns the start and end of the scenario's incident, in milliseconds. A random incident is located from the simulations.
     pub fn span(&self) -> Vec<u32> {
         let scene = self.session.lab().setting.scene;
         let places: Vec<u32> = self.session.view().compared.iter().map(|(place, _)| *place).collect();
@@ -210,7 +210,7 @@ impl FlowLab {
         [from, until].map(|time| u32::try_from(time / 1_000).unwrap_or(u32::MAX)).to_vec()
     }
 
-    /// Returns when a world's backlog is first back to normal after the given time, or else the run's end. Both are in milliseconds.
+    /// Returns when a world's backlog is first back to normal after the given time, or else the run's end, in milliseconds.
     ///
     /// # Errors
     /// As [`FlowLab::run`].

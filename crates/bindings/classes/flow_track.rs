@@ -15,7 +15,7 @@ pub struct FlowTrack {
 }
 
 impl FlowTrack {
-    /// Prepares to record a world between two times, in milliseconds.
+    /// Prepares to record `world` between two times, in milliseconds. `baseline` is the scenario's main run.
     pub(crate) fn of(
         world: &World,
         baseline: &World,
@@ -44,12 +44,12 @@ impl FlowTrack {
         to_js(self.track.view())
     }
 
-    /// Returns the columns, concatenated. Each has one value per frame.
+    /// Returns the recorded data series (columns), concatenated. Each has one value per frame.
     pub fn columns(&self) -> Vec<u32> {
         self.track.columns()
     }
 
-    /// The scenario's mechanism in each frame, or null.
+    /// Returns the per-frame offsets, key trace or DLQ alert state; null if none was recorded.
     ///
     /// # Errors
     /// As [`FlowTrack::view`].

@@ -6,7 +6,7 @@ use levels::Verdict;
 use levels::gradebook::{Gradebook, MAX_BYTES, MAX_LINES, MAX_STUDENTS};
 use wasm_bindgen::prelude::*;
 
-/// The submissions of the input that was read last.
+/// The gradebook for the most recently read input; empty before the first read and after a failed one.
 #[wasm_bindgen]
 #[derive(Default)]
 pub struct ClassGradebook(Option<Gradebook>);
@@ -27,7 +27,7 @@ impl ClassGradebook {
         to_js(&(MAX_BYTES, MAX_LINES, MAX_STUDENTS))
     }
 
-    /// Reads an input. Returns `{ Ok: [reading, codes] }` or `{ Err: refusal }`.
+    /// Reads an input. Returns `{ Ok: [reading, codes] }` (a summary and the completion codes to verify) or `{ Err: refusal }`.
     ///
     /// # Errors
     /// Throws when the options are malformed.
@@ -39,7 +39,7 @@ impl ClassGradebook {
         answer
     }
 
-    /// Records a verifier's verdict on a code.
+    /// Records the result of verifying a completion code: its verdict and, if known, the solution's cost (such as its step count).
     ///
     /// # Errors
     /// Throws when the verdict or the count is malformed.
@@ -52,7 +52,7 @@ impl ClassGradebook {
         Ok(())
     }
 
-    /// Returns the table of grades; null before an input is read.
+    /// Returns the table of grades; null unless the last `read` succeeded.
     ///
     /// # Errors
     /// Throws when the catalog is malformed.
@@ -61,7 +61,7 @@ impl ClassGradebook {
         to_js(&self.0.as_ref().map(|book| book.grade(&catalog)))
     }
 
-    /// Returns one row for each completion code.
+    /// Returns a row for each completion code, including repeats, and for each submission that has none.
     ///
     /// # Errors
     /// Only if JavaScript cannot allocate the result.

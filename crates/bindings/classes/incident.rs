@@ -54,7 +54,7 @@ macro_rules! run_class {
                 to_js(&self.0.variant().contrasting(from_js(seed)?).seed)
             }
 
-            /// The DLQ before the first redrive and all its evidence, as files for dead-letter triage.
+            /// Returns the DLQ as it was before the first redrive, with its evidence, as files for dead-letter triage.
             ///
             /// # Errors
             /// Only if JavaScript cannot allocate the result.
@@ -71,7 +71,7 @@ run_class!(IncidentLab, incident::Run, bindings::DrillView);
 
 #[wasm_bindgen]
 impl IncidentLab {
-    /// Replays a teacher's list of completion codes: one row for each line.
+    /// Verifies the completion codes in a pasted list by replaying them. Returns the rows of the teacher's results table.
     ///
     /// # Errors
     /// Only if JavaScript cannot allocate the result.

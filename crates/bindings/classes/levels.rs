@@ -62,7 +62,7 @@ impl LevelsLab {
         Ok(())
     }
 
-    /// Checks and adds an author's exercise. Returns its ID, the link to its start, its `par`, and the exercise as an object.
+    /// Checks and adds an author's exercise. Returns `[ID, link to its start, target step count, exercise as an object]`.
     ///
     /// # Errors
     /// Throws with the `problem`, its `field` and a `detail`.
@@ -103,7 +103,7 @@ impl LevelsLab {
         })
     }
 
-    /// Extracts every completion code and coding exercise pass from a text, one per line.
+    /// Extracts the completion codes and the pass codes of coding exercises from a text. Returns them one per line.
     #[wasm_bindgen(js_name = findCodes)]
     pub fn find_codes(text: &str) -> String {
         levels::find_codes(text).join("\n")
@@ -118,7 +118,7 @@ impl LevelsLab {
         Ok(levels::hand_in::write(name, id, codes, from_js(seed)?).map(|lines| lines.join("\n")))
     }
 
-    /// Verifies a teacher's list of completion codes. Returns one row per line.
+    /// Verifies the completion codes in a pasted list. Returns the rows of the teacher's results table.
     ///
     /// # Errors
     /// Only if JavaScript cannot allocate the result.

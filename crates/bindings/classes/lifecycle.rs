@@ -90,7 +90,8 @@ impl LifecycleLab {
         to_js(&self.0.lab().step_view(&self.0.what_if(&action)))
     }
 
-    /// Redrives the story's message number `letter` with only the first `standing` gates enabled. Returns the outcome, or null.
+    /// Runs the example failure at index `letter` with only the first `standing` gates on; null if there is no such example.
+    /// With `is_mended`, the consumer is fixed before the redrive, if that helps in this example.
     ///
     /// # Errors
     /// Throws when `letter` or `standing` is not a non-negative integer.
@@ -151,7 +152,7 @@ impl LifecycleLab {
     /// Returns the link to the current state, without the `#`. It includes the redo branch and the page's options.
     ///
     /// # Errors
-    /// Throws when the link would be too long.
+    /// Throws when the link would be too long, or the options are invalid.
     pub fn link(&self, options: &str) -> Result<String, Error> {
         self.0.link(options).map_err(error::link)
     }

@@ -27,7 +27,7 @@ impl PatternsLab {
         Lab::open(link).map(PatternsLab).map_err(error::link)
     }
 
-    /// Opens another link, and returns its screen, or with `replays` every screen that leads to it.
+    /// Opens another link. Returns a list with its screen or, with `replays`, with the screen of every step up to it.
     ///
     /// # Errors
     /// Throws when the link is not valid; the run is then unchanged.
@@ -52,7 +52,7 @@ impl PatternsLab {
         to_js(&self.0.finish())
     }
 
-    /// Undoes the last action and returns the screen before it.
+    /// Undoes the last action, if there is one, and returns the new screen.
     ///
     /// # Errors
     /// As `finish`.

@@ -89,7 +89,7 @@ impl PeriodicLab {
     /// Returns the link to the current state, without the `#`.
     ///
     /// # Errors
-    /// Throws when the link would be too long.
+    /// Throws when the link would be too long, or the options are invalid.
     pub fn link(&self, options: &str) -> Result<String, Error> {
         self.0.link(options).map_err(error::link)
     }

@@ -17,7 +17,7 @@ use wasm_bindgen::prelude::*;
 pub struct ConfigScreen<'a> {
     analysis: Option<&'a Analysis>,
     totals: Option<Totals>,
-    /// Why no queue was read.
+    /// The error that prevented the analysis; null if it succeeded.
     error: Option<&'a settings::Error>,
     /// The result in the released format, for the custom element's step event.
     answer: Result<Report, Refusal>,
@@ -94,12 +94,12 @@ impl ConfigAnalyzer {
         rejected
     }
 
-    /// Whether a file in a folder is worth reading.
+    /// Whether a file found in a folder should be read, judging by its name alone.
     pub fn is_candidate(name: &str) -> bool {
         settings::is_candidate(name)
     }
 
-    /// Whether a file in a folder may be part of a queue's config.
+    /// Whether a file found in a folder may be part of a queue's config, judging by its name and contents.
     pub fn is_relevant(name: &str, bytes: &[u8]) -> bool {
         settings::is_relevant(&Input::new(name, bytes))
     }
@@ -109,7 +109,7 @@ impl ConfigAnalyzer {
         scanner::decode(bytes).text.into()
     }
 
-    /// Edited text in the encoding of `original`, or in UTF-8 if that cannot represent it.
+    /// Encodes edited text in the encoding of `original`, or in UTF-8 if that encoding cannot represent the text.
     pub fn encode(text: &str, original: &[u8]) -> Vec<u8> {
         scanner::decode(original).encode(text).unwrap_or_else(|| text.into())
     }
@@ -117,7 +117,7 @@ impl ConfigAnalyzer {
     /// The analysis.
     ///
     /// # Errors
-    /// When no queue was read.
+    /// When the analysis failed, for example because no queue was found.
     pub fn result(&self) -> Result<JsValue, Error> {
         to_js(self.analysis()?)
     }
@@ -133,7 +133,7 @@ impl ConfigAnalyzer {
     /// The report that the CLI prints.
     ///
     /// # Errors
-    /// When no queue was read, or an argument is invalid.
+    /// When the analysis failed, or an argument is invalid.
     pub fn report(&self, format: JsValue, options: JsValue) -> Result<String, Error> {
         let analysis = self.analysis()?;
         tool::report(format, options, |format, options, output| {
@@ -141,10 +141,11 @@ impl ConfigAnalyzer {
         })
     }
 
-    /// Applies a diagnostic's fix, or without a diagnostic the queue's adjustment. Returns the changed files as `[name, bytes]`.
+    /// Applies a diagnostic's fix or, without a diagnostic, the queue's first adjustment (a setting value given in the options).
+    /// Returns the changed files as `[name, bytes]` pairs; empty if there is nothing to apply.
     ///
     /// # Errors
-    /// When no queue was read, or two inputs have the same name.
+    /// When the analysis failed, or two inputs have the same name.
     pub fn apply_fix(&self, queue: usize, diagnostic: Option<usize>) -> Result<Array, Error> {
         let inputs = self.distinct_inputs()?;
         let fix: Option<&Fix> = self.analysis()?.queues.get(queue).and_then(|queue| match diagnostic {
@@ -157,7 +158,7 @@ impl ConfigAnalyzer {
     /// Applies every safe fix. Returns the changed files, the applied fixes and the analysis of the result.
     ///
     /// # Errors
-    /// When no queue was read, or two inputs have the same name.
+    /// When the analysis fails, or two inputs have the same name.
     pub fn apply_fixes(&self) -> Result<Array, Error> {
         let fixed =
             settings::apply_fixes_with_regex(&self.distinct_inputs()?, &self.options, regexp::compile)
@@ -165,7 +166,7 @@ impl ConfigAnalyzer {
         Ok(Array::of3(&file_entries(&fixed.files), &to_js(&fixed.applied)?, &to_js(&fixed.analysis)?))
     }
 
-    /// The page's view, which includes an input error as a value.
+    /// Returns everything that the page shows. A failed analysis is reported in the `error` field instead of being thrown.
     ///
     /// # Errors
     /// Only if JavaScript cannot allocate.

@@ -39,38 +39,38 @@ impl Stage {
         self.ratio = ratio;
     }
 
-    /// Selects a view by its index in `View::ALL`, and sets the user's rotation in degrees. An invalid index keeps the current view.
+    /// Selects a view by its index in `View::ALL`, and sets the user's rotation in degrees. An invalid index keeps the view.
     pub fn look(&mut self, view: u32, around: f32, up: f32) {
         self.aim.view = View::ALL.get(view as usize).copied().unwrap_or(self.aim.view);
         self.aim.turn = [around, up];
     }
 
-    /// See `Picture::set_walls`.
+    /// Sets how open each cell of the walls is. `old` is the first expired row. See `Picture::set_walls` for the encoding.
     #[wasm_bindgen(js_name = setWalls)]
     pub fn set_walls(&mut self, cells: &[u8], old: usize) {
         self.picture.set_walls(cells, old);
     }
 
-    /// See `Picture::set_lives`.
+    /// Highlights the cells from which the message can still succeed. See `Picture::set_lives` for the encoding.
     #[wasm_bindgen(js_name = setLives)]
     pub fn set_lives(&mut self, cells: &[u8]) {
         self.picture.set_lives(cells);
     }
 
-    /// See `Picture::set_way`. Returns the duration of the last leg's animation, in milliseconds.
+    /// Sets the message's path (see `Picture::set_way`). Returns the duration of its last segment's animation, in milliseconds.
     #[wasm_bindgen(js_name = setWay)]
     pub fn set_way(&mut self, spots: &[u8]) -> f32 {
         self.picture.set_way(spots);
         self.picture.leg()
     }
 
-    /// See `Picture::set_marks`.
+    /// Highlights individual cells, such as the learner's prediction. See `Picture::set_marks` for the encoding.
     #[wasm_bindgen(js_name = setMarks)]
     pub fn set_marks(&mut self, marks: &[u8]) {
         self.picture.set_marks(marks);
     }
 
-    /// See `Picture::set_band`.
+    /// Shows a bulk redrive instead of one message. See `Picture::set_band` for the encoding.
     #[wasm_bindgen(js_name = setBand)]
     pub fn set_band(&mut self, numbers: &[f32]) {
         self.picture.set_band(numbers);

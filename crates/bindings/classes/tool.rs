@@ -1,6 +1,6 @@
-//! Conversions that the three tools share: input files, reports and errors.
+//! Conversions shared by triage, the config checker and the cron analyzer: input files, reports and errors.
 //!
-//! They are not in the `bindings` library, where they would make every module's link-time optimization load the tools' crates.
+//! They are kept out of the `bindings` library, so that other modules do not load these tools' crates at link time.
 
 use bindings::{error, from_js};
 use js_sys::{Error, Uint8Array};

@@ -36,7 +36,7 @@ struct TriageMessage<'a> {
     sha256: Option<String>,
     /// A hold code, such as `approval_required`; null if the message can be redriven.
     hold: Option<&'static str>,
-    /// The specific reason for the hold. Later versions add reasons.
+    /// The specific reason for the hold; null if the message can be redriven. Later versions add reasons.
     reason: Option<&'static str>,
     /// The message's outcome in the overview, such as `duplicate`. Later versions add causes.
     cause: &'static str,

@@ -84,7 +84,7 @@ impl TriageAnalyzer {
 }
 
 impl TriageAnalyzer {
-    /// Selects one message for the duration of `read`.
+    /// Calls `read` with only message `number` selected, then restores the previous selection.
     fn with_message<T>(
         &mut self,
         number: JsValue,

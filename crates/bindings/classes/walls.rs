@@ -24,7 +24,7 @@ impl WallsLab {
         to_js(&self.0.screen(answer))
     }
 
-    /// Turns one gate of a wall on or off. Returns the new screen.
+    /// Turns one gate of a wall on or off, and replays the run up to just before any hold. Returns the new screen.
     ///
     /// # Errors
     /// Throws when a name is unknown or the history is full.

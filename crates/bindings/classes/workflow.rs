@@ -40,7 +40,7 @@ impl WorkflowLab {
         to_js(&self.0.screen(Some(answer)))
     }
 
-    /// Crashes the active worker in the state with this number, then runs until the verdict is known. Returns the new screen.
+    /// Crashes any active workers in the state with this number, then runs until the verdict is known. Returns the new screen.
     ///
     /// # Errors
     /// Throws when the history is full.
@@ -49,10 +49,11 @@ impl WorkflowLab {
         to_js(&self.0.screen(Some(answer)))
     }
 
-    /// Repeats the last crash in another variant. Returns the screen at the point where the verdict is known.
+    /// Repeats the last crash in another variant, or uses a default crash point if there is no match. Returns the screen at the
+    /// point where the verdict is known.
     ///
     /// # Errors
-    /// Throws when there is no such variant.
+    /// Throws when the variant is unknown or has no usable crash point.
     pub fn die_under(&mut self, variant: &str) -> Result<JsValue, Error> {
         let variant = Workflow::read_rules(variant).map_err(error::link)?;
         die_under(&mut self.0, &variant).map_err(error::link)?;

@@ -37,7 +37,7 @@ pub fn from_tagged_js<T: DeserializeOwned>(value: JsValue) -> Result<T, Error> {
 /// misspelled one would go unnoticed.
 struct Value<const IS_TAGGED: bool>(JsValue);
 
-/// A deserialization error without details. Formatting them would take a tenth of a module, and no page shows them.
+/// A deserialization error without details. The code to format them would be a tenth of a module's size, and no page shows them.
 #[derive(Debug)]
 struct ShapeError;
 
@@ -75,7 +75,7 @@ impl<const IS_TAGGED: bool> Value<IS_TAGGED> {
         if whole as f64 == number { Ok(whole) } else { Err(ShapeError) }
     }
 
-    /// Returns an object's entries. Any other value has none, even one for which `Object.entries` would throw.
+    /// Returns an object's entries, or an empty list for any other value, including null and undefined.
     fn members(&self) -> Vec<(Self, Self)> {
         if !self.0.is_object() {
             return Vec::new();
@@ -88,7 +88,7 @@ impl<const IS_TAGGED: bool> Value<IS_TAGGED> {
     }
 }
 
-/// Defines several `deserialize_*` methods with one body. The kinds stay separate so that a type compiles only the one it uses.
+/// Defines several `deserialize_*` methods with one body. Each JSON type has its own body, so that unused ones are not compiled.
 macro_rules! read {
     ($($deserialize:ident)+ => |$value:ident, $visitor:ident| $read:expr) => {$(
         fn $deserialize<V: Visitor<'de>>(self, $visitor: V) -> Result<V::Value, ShapeError> {
@@ -145,7 +145,8 @@ impl<'de, const IS_TAGGED: bool> Deserializer<'de> for Value<IS_TAGGED> {
         }
     }
 
-    /// Outside a tagged enum, only a stated fact in triage has no declared type, and it is never an array or an object.
+    /// Reads a value of undeclared type: a boolean, a string or an integer, and inside a tagged enum also an array or an object.
+    /// Elsewhere only triage's stated facts have no declared type, and they are scalars.
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ShapeError> {
         if IS_TAGGED && self.0.is_object() {
             let is_list = Array::is_array(&self.0);

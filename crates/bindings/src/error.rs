@@ -32,7 +32,7 @@ pub fn operation_id(refused: OperationIdTooLong) -> Error {
     error(refused.code(), &[("limit", number(MAX_OPERATION_ID_BYTES))])
 }
 
-/// The error for a side effect name that is blank, too long or multi-line. It uses `bad_argument`, as no error code can be added.
+/// The error for an invalid side effect name. It uses `bad_argument`, because the released error codes are a closed set.
 pub fn side_effect() -> Error {
     error("bad_argument", &[("reason", "side_effect".into()), ("limit", number(MAX_SIDE_EFFECT_CHARS))])
 }

@@ -6,19 +6,19 @@
 //!
 //! # Decisions
 //!
-//! - **A page loads one module, with only what it needs.** A topic's lab and exercises share a module. The lifecycle lab has a
+//! - **A page loads only the modules that it needs.** A topic's lab and exercises usually share one. The lifecycle lab also has a
 //!   module without its exercises, because a first visit loads it.
 //! - **The three scheduling labs share one exercise page and module** (`schedule_levels`), so that a teacher has one list of
 //!   completion codes. It is smaller than three separate ones. It omits the matrices, which only the labs' own pages show.
-//! - **Typed or pasted text is passed as bytes.** JavaScript never parses it, because it would round an integer such as
-//!   9007199254740993.
-//! - **Most classes take plain numbers and strings.** Objects are for structured input, such as exercise files, terms and options.
-//! - **Unknown fields are rejected.** `convert.rs` has its own deserializer, because serde-wasm-bindgen reads only the fields that
-//!   the Rust type declares.
+//! - **Message bodies and exports are passed as bytes.** JavaScript does not parse them, because it would round an integer such
+//!   as 9007199254740993.
+//! - **Most classes take plain numbers and strings.** Objects are for structured input, such as exercise files and options.
+//! - **`deny_unknown_fields` is enforced.** `convert.rs` has its own deserializer for that, because serde-wasm-bindgen reads only
+//!   the fields that the Rust type declares.
 //! - **A malformed object is rejected without details.** Formatting serde's error messages would add 11 KB to a module.
-//! - **Core crates avoid functions with large panic messages**: slicing a string by byte range (`text[a..b]`) and substring search
-//!   (`contains`, `replace`). They add 3 KB to a module. Use `get`, `split_once` with a character, or `chars` instead.
-//!   Only `intake` is exempt.
+//! - **Core crates avoid functions with large panic messages**: slicing a string by byte range (`text[a..b]`) and substring
+//!   search (`contains`, `replace`). They add 3 KB to a module. Use `get`, `split_once` with a character, or `chars` instead.
+//!   The larger parsers, such as `intake`, do use them.
 //! - **`wasm-opt` runs without `--all-features`**, which would emit encodings that browsers do not support yet.
 
 mod convert;

@@ -1,4 +1,4 @@
-//! Parses the lifecycle lab's arguments without serde, whose deserializer would take a tenth of the first page load.
+//! Parses the lifecycle lab's arguments without serde, whose deserializer would be a tenth of the first page's download.
 
 use crate::error;
 use canonical::MAX_BODY_BYTES;

@@ -54,7 +54,7 @@ impl<Level: Graded> NamedLevels<Level> {
         self.0.iter().find(|named| named.name == name).map(|named| &named.level)
     }
 
-    /// Returns a submission's [`GradeView`], or null if the name is unknown. `grade` returns whether it passed, and the grade.
+    /// Returns a submission's [`GradeView`], or null if the name is unknown. The closure `grade` returns `(passed, grade)`.
     ///
     /// # Errors
     /// `bad_argument` when the submission is malformed.
@@ -73,7 +73,7 @@ impl<Level: Graded> NamedLevels<Level> {
         to_js(&view)
     }
 
-    /// Verifies a teacher's list of completion codes. Returns one row per line.
+    /// Verifies the completion codes in a pasted list. Returns the rows of the teacher's results table.
     ///
     /// # Errors
     /// Only if JavaScript cannot allocate the result.
@@ -101,7 +101,7 @@ macro_rules! named_levels {
                 NamedLevels::read(files).map($lab)
             }
 
-            /// Builds a submission, `{ steps, said }`, from a lab link. Returns null if the link is invalid or the name is unknown.
+            /// Builds a submission, `{ steps, said }`, from a lab link; null if the link is invalid or the name is unknown.
             ///
             /// # Errors
             /// Only if JavaScript cannot allocate the result.
@@ -120,7 +120,7 @@ macro_rules! named_levels {
                 })
             }
 
-            /// Verifies a teacher's list of completion codes. Returns one row per line.
+            /// Verifies the completion codes in a pasted list. Returns the rows of the teacher's results table.
             ///
             /// # Errors
             /// As `done`.

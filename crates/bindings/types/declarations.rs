@@ -168,7 +168,7 @@ impl File {
             "// What the core sends of `{name}`. `cargo xtask types` writes this file from the Rust types.\n"
         );
         for (from, names) in &self.imports {
-            // A generic type's file does not import the arguments that the type was instantiated with.
+            // Skip names that are type parameters of a generic type declared in this file; they need no import.
             let is_parameter = |name: &&str| self.types.values().any(|it| it.has_parameter(name));
             let names: Vec<&str> =
                 names.iter().map(String::as_str).filter(|name| !is_parameter(name)).collect();

@@ -71,7 +71,7 @@ use std::num::NonZeroU8;
 /// assert_eq!(Link::read(&text), Ok(link));
 /// ```
 ///
-/// Upgrading from `3fad54b`: end a literal with `..Link::to(Vec::new())`, which sets `version` and `start`.
+/// Upgrading from release `3fad54b`: end a struct literal with `..Link::to(Vec::new())`, which sets `version` and `start`.
 pub type Link = machine::Link<Lifecycle>;
 
 impl Linked for Lifecycle {
@@ -168,7 +168,8 @@ const AGENT: char = 'a';
 /// The maximum length of a side effect's name, in characters (Unicode scalar values).
 pub const MAX_SIDE_EFFECT_CHARS: usize = 60;
 
-/// Whether `name` is one short, non-blank line. Bidirectional controls are rejected: they would reorder the surrounding text.
+/// Whether `name` is one short, non-blank line without control characters. Bidirectional embeddings, overrides and isolates are
+/// also rejected, because they would reorder the surrounding text.
 fn is_side_effect_name(name: &str) -> bool {
     let is_control = |letter| matches!(letter, ..' ' | '\x7f'..='\u{9f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     let mut count = 0;

@@ -50,7 +50,8 @@ impl Control {
         Control::Remediation,
     ];
 
-    /// Returns the fixture that flips this control to the other value that a gate or the handler can distinguish.
+    /// Returns the fixture that flips this control to the other value that a gate or the handler can distinguish, or `None` if
+    /// there is no such flip to try. `changed` is a body that differs from the original.
     fn flip(self, world: &World, lab: &Lifecycle, changed: &Body, of: Move) -> Option<Fixture> {
         let (record, request) = (&world.record, &world.request);
         Some(match self {
@@ -76,7 +77,7 @@ impl Control {
             Control::OperationId => Fixture::RestoreOperationId,
             Control::Body if record.is_original(&record.body) => Fixture::Body(changed.clone()),
             Control::Body => Fixture::RestoreBody,
-            // Only withdraw a candidate. Adding one gives no outcome that changing the body or the consumer cannot give.
+            // A candidate is withdrawn but never added: changing the body or the consumer already gives the same outcomes.
             Control::Candidate => request.candidate.as_ref().map(|_| Fixture::Candidate(None))?,
             Control::Supported => {
                 let body = if of == Move::Redrive { request.body_to_run(record) } else { &record.body };
@@ -190,9 +191,9 @@ fn distractors(of: Move) -> &'static [StateName] {
         // One failed receive does not quarantine a message, unless the receive budget is 1.
         Move::ReceiveOnce => &[StateName::Quarantined, StateName::Retry, StateName::Redriven],
         Move::ReceiveCycle => &[StateName::Retry, StateName::Quarantined],
-        // A redrive is not a success.
+        // A redrive ends in REDRIVEN, not SUCCEEDED: the message must still be consumed.
         Move::Redrive => &[StateName::Succeeded],
-        // A failed consume does not return the message to the DLQ.
+        // Under the course's rules, a failed consume does not return the message to the DLQ.
         Move::Consume => &[StateName::Quarantined, StateName::Succeeded],
     }
 }

@@ -45,9 +45,9 @@ impl OperationId {
 /// Whether the side effects of earlier attempts, such as a charge in a downstream system, are known.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum OutsideEffect {
-    /// It has been verified whether a side effect happened.
+    /// Any side effect of an earlier attempt is accounted for, so the Known effect gate passes.
     Known,
-    /// A side effect may or may not have happened.
+    /// A side effect may have happened. The operator's finding that one did happen is also stored as this value.
     Unknown,
 }
 

@@ -8,8 +8,8 @@ use crate::rules::{Rules, Variant};
 use crate::state::State;
 
 impl Life {
-    /// Evaluates the eight redrive gates. If all pass, it counts the redrive, resets the cycle's receive count and moves to
-    /// REDRIVEN. Otherwise the message is HELD with the first failing gate's reason, and no counter changes.
+    /// Evaluates the redrive gates that are switched on. If all pass, it counts the redrive, resets the cycle's receive count and
+    /// moves to REDRIVEN. Otherwise the message is HELD with the first failing gate's reason, and no counter changes.
     ///
     /// Under the course's rules a redrive never changes the total receive count, operation ID, body or creation time.
     /// `now` is used only by [`Variant::ResetsAge`].

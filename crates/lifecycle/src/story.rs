@@ -1,7 +1,7 @@
 //! Nine example failures, each shown without and with the gate that prevents it.
 //!
 //! Each example runs the course's state machine with only the first few gates switched on. The machine does not model customer
-//! charges: one is counted for each successful run, and for an attempt that took effect but whose response was lost.
+//! charges, so this module counts one for each success, and one for an attempt that took effect but whose response was lost.
 
 use crate::action::{Action, Fixture};
 use crate::answer::Answer;
@@ -50,7 +50,7 @@ pub struct StoryView {
     pub rest: LetterView,
     /// The message after the redrive.
     pub end: LetterView,
-    /// The zero-based index of the gate that refused the message. The final gates share index 8.
+    /// The zero-based index of the gate that refused the message, or `None` if none did. The final gates share index 8.
     pub stopped_at: Option<u32>,
     /// Whether the main queue is still retrying a copy of the message.
     pub has_copy: bool,
@@ -101,6 +101,7 @@ pub enum Try {
 }
 
 /// Runs the example at `index` with only the first `gates_on` gates switched on. Returns `None` if there is no such example.
+/// With `is_fixed`, the consumer is fixed before the redrive, if that helps in this example.
 ///
 /// ```
 /// let without = lifecycle::story(0, 0, false).unwrap();

@@ -101,7 +101,7 @@ impl<State: Copy> Transition<State> {
 /// The limits at which the model checker stops.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Bounds {
-    /// The maximum number of states to store. With the default, the checker needs less than 200 MB.
+    /// The search stops once it has stored this many states, or slightly more. With the default, it needs less than 200 MB.
     pub states: u32,
     /// The maximum number of steps from the initial state.
     pub depth: u32,
@@ -206,7 +206,8 @@ impl<M: Model> Check<M> {
         check
     }
 
-    /// Explores about `max_steps` more transitions. The states and their order do not depend on how the search is sliced.
+    /// Explores about `max_steps` more transitions. The states found and their order are the same however the search is split
+    /// into calls.
     pub fn run(&mut self, max_steps: u64) -> Ended {
         let until = self.steps.saturating_add(max_steps);
         loop {
@@ -314,7 +315,8 @@ impl<M: Model> Check<M> {
         path
     }
 
-    /// Iterates over the search tree: each state in discovery order, with its parent's index and the action from that parent.
+    /// Iterates over the search tree: each state in discovery order, with its parent's index and the action from that parent
+    /// (`None` for the initial state).
     pub fn tree(&self) -> impl Iterator<Item = (M::State, Option<(u32, u16)>)> {
         (0..self.found()).map(|at| {
             let from = self.parents[at as usize];
@@ -446,7 +448,7 @@ impl HashTable {
                 let at = if self.slots.len() == slots { at } else { self.start(mix(state)) };
                 if self.insert(state, at) {
                     emit((state, from));
-                    // Check the load after every insert, so that memory use does not depend on how the search is sliced.
+                    // Check the load after every insert, so that memory use does not depend on batch boundaries.
                     if (self.used + 1) * 6 > self.slots.len() * 5 {
                         self.grow();
                     }

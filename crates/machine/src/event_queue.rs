@@ -109,7 +109,7 @@ impl Calendar {
         loop {
             let child = 4 * hole + 1;
             let next = if let Some([a, b, c, d]) = heap.get(child..child + 4) {
-                // Find the earliest of four children as two pairs and a final, which avoids branch mispredictions.
+                // Find the earliest of four children by comparing two pairs, then the winners, to avoid branch mispredictions.
                 let left = child + usize::from(b.is_before(a));
                 let right = child + 2 + usize::from(d.is_before(c));
                 if heap[right].is_before(&heap[left]) { right } else { left }

@@ -115,7 +115,7 @@ impl<State: Clone, Action: Clone + PartialEq> History<State, Action> {
     /// Applies `action` to the current state. An action already taken from here reuses its branch; any other starts a new one.
     ///
     /// # Errors
-    /// The history already has [`MAX_MOMENTS`] entries. It is left unchanged.
+    /// A new entry is needed, but the history already has [`MAX_MOMENTS`] entries. It is left unchanged.
     pub fn act<M: Machine<State = State, Action = Action>>(
         &mut self,
         machine: &M,
@@ -126,10 +126,10 @@ impl<State: Clone, Action: Clone + PartialEq> History<State, Action> {
         Ok(step)
     }
 
-    /// Records a step that the caller computed from the current state: its action and the resulting state.
+    /// Records an action and the resulting state, which the caller computed. Moves to that entry and returns its ID.
     ///
     /// # Errors
-    /// The history already has [`MAX_MOMENTS`] entries. It is left unchanged.
+    /// A new entry is needed, but the history already has [`MAX_MOMENTS`] entries. It is left unchanged.
     pub fn record(&mut self, action: Action, state: State) -> Result<MomentId, HistoryFull> {
         let again = self.moment(self.here).next.iter().copied();
         let again = again.into_iter().find(|next| self.action(*next) == Some(&action));

@@ -46,8 +46,8 @@
 //! - **A scenario supplies only its settings, presets, interventions and simulation.** Comparison runs, seeds, links and
 //!   backdated interventions are implemented once for every [`Scenario`], so a bug needs only one fix.
 //! - **The history stores states, not events.** Events are emitted once, when the step runs; going back only restores the
-//!   state. Repeating an action from the same history entry reuses the existing branch. A step that leaves the state unchanged
-//!   adds no entry.
+//!   state. Repeating an action from the same history entry reuses the existing branch. A session adds no entry for a step that
+//!   leaves the state unchanged.
 //! - **The model checker is exact.** It compares whole states, so a hash collision cannot hide one. It needs about 28 bytes
 //!   per state of the lifecycle model, and by default stops at 5,000,000 states ([`Bounds`]). Its results then cover only the
 //!   states explored so far.

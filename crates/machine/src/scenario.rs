@@ -277,13 +277,14 @@ impl<M: Scenario> Session<M> {
         Ok(())
     }
 
-    /// Changes the random seed.
+    /// Changes the random seed. Interventions are kept, except those that are no longer allowed.
     pub fn set_seed(&mut self, seed: u32) {
         let setting = Setting { seed, ..self.lab().setting().clone() };
         self.reload(setting, &self.state().clone());
     }
 
     /// Applies an intervention at its own time. Any later interventions stay behind on the previous branch of the history.
+    /// If the intervention is not allowed, returns `Ok(Err(refusal))` and stays at the current state.
     ///
     /// # Errors
     /// The history is full.
@@ -297,7 +298,7 @@ impl<M: Scenario> Session<M> {
         answer
     }
 
-    /// Returns the main run, followed by its comparison runs.
+    /// Returns the main run, followed by those of its comparison runs whose settings are valid.
     pub fn worlds(&self) -> Vec<M::World> {
         let (setting, done) = (self.lab().setting(), self.state().as_slice());
         let twins = setting.scene.twins.iter().map(|twin| {
@@ -318,7 +319,8 @@ impl<M: Scenario> Session<M> {
 
     fn reload(&mut self, setting: Setting<M>, done: &[M::Intervention]) {
         let done = M::new(setting.clone()).kept(done);
-        // Validated settings always produce a link that opens; a test opens the link of every preset.
+        // Valid settings give a link that opens, unless it is too long; the session is then left unchanged.
+        // A test opens the link of every preset.
         let _ = setting.link(done).and_then(|link| self.open(&link));
     }
 }

@@ -39,7 +39,7 @@ enum DoubtKind {
     MissingRow,
 }
 
-/// At most one doubt for each group that is stated to have had no side effect.
+/// Returns the strongest doubt, if any, for each group that is stated to have had no side effect.
 pub(super) fn doubts(overview: &Overview, options: Options) -> Vec<EvidenceDoubt> {
     let stated = overview.groups.iter().enumerate().filter(|(_, group)| group.effect == Some(Effect::None));
     stated
@@ -66,7 +66,7 @@ fn is_from(value: &GroupValue, join: &JoinSummary) -> bool {
     join.paths.contains(&value.path)
 }
 
-/// Classifies an evidence value. `status: charged` and `charged: true` both match; a partial match such as `not_charged` does not.
+/// Classifies an evidence value. `status: charged` and `charged: true` both match; a partial match like `not_charged` does not.
 fn status_kind(path: &str, value: &str) -> Option<DoubtKind> {
     let normalize = |text: &str| text.trim().to_ascii_lowercase().replace([' ', '-'], "_");
     let (column, value) = (normalize(path.rsplit('.').next()?), normalize(value));
@@ -77,7 +77,8 @@ fn status_kind(path: &str, value: &str) -> Option<DoubtKind> {
         .find_map(|(statuses, kind)| statuses.split(' ').any(|it| it == status).then_some(kind))
 }
 
-/// Whether the file has rows for a group that is otherwise the same. A payment report is not expected to list invoices.
+/// Whether the evidence file has rows for a group that matches `group` in all other values. If not, a missing row is not
+/// suspicious: a payment report, for example, is not expected to list invoices.
 fn lists_similar(join: &JoinSummary, group: &MessageGroup, overview: &Overview) -> bool {
     overview.groups.iter().filter(|other| !other.values.is_empty()).any(|other| {
         let mut pairs = group.values.iter().zip(&other.values);

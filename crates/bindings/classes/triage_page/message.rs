@@ -19,7 +19,7 @@ pub(super) struct MessageView {
     number: u32,
     file: String,
     line: u32,
-    /// The selector that matches this message in a rule; null if the message has no ID.
+    /// The selector that matches this message in a rule; null if it has neither a message ID nor an operation ID.
     selector: Option<BTreeMap<&'static str, String>>,
     gates: Vec<GateView>,
     operation_id: Option<String>,
@@ -32,10 +32,10 @@ pub(super) struct MessageView {
     body: Option<String>,
     /// The body decoded from base64, if that gives text.
     decoded: Option<String>,
-    /// Why the exact body cannot be downloaded.
+    /// Why the exact body cannot be downloaded; null if it can.
     no_body: Option<String>,
     command: Option<String>,
-    /// Why there is no command.
+    /// Why there is no redrive command; null if there is one.
     no_command: Option<String>,
 }
 

@@ -70,7 +70,7 @@ impl TriageSession {
         to_js(&TriageScreen::new(&mut self.0, expanded.as_ref(), from_js(options)?))
     }
 
-    /// The distinct operation IDs, or else message IDs, of the matching messages; one per line.
+    /// Returns the distinct IDs of the matching messages, one per line: each message's operation ID, or else its message ID.
     ///
     /// # Errors
     /// Throws for an invalid filter.
@@ -120,7 +120,7 @@ fn sentence(kind: &str, code: impl serde::Serialize, language: Language) -> Stri
     report::triage::sentence(kind, &code, language).map_or(code, str::to_owned)
 }
 
-/// Selects one message for the duration of `read`; `None` if there is no such message.
+/// Calls `read` with only message `number` selected, then restores the previous selection. `None` if there is no such message.
 fn with_selected<T>(
     analysis: &mut Analysis<'_>,
     number: u32,

@@ -13,10 +13,10 @@ const MESSAGES_PER_PAGE: usize = 10;
 /// How many tool calls and unreadable records are listed. Reports have all of them.
 const MAX_LISTED: usize = 200;
 
-/// Above this many messages, only the expanded group is compared, because comparing parses the messages again after every action.
+/// Above this many messages, differences are computed only for the expanded group, because each action would reparse them all.
 const MAX_COMPARED: usize = 10_000;
 
-/// The terms that the page shows.
+/// The terms (named triage settings and stated facts) that the page shows.
 const TERMS: [&str; 28] = [
     "operation",
     "ttl",
@@ -54,7 +54,7 @@ const TERMS: [&str; 28] = [
 #[serde(deny_unknown_fields)]
 pub(crate) struct GroupFilter {
     group: usize,
-    /// The ID of a cause; null for all.
+    /// Show only messages with this cause ID; null for all messages.
     cause: Option<String>,
     /// The page number, from 0.
     page: usize,
@@ -92,7 +92,7 @@ pub(crate) struct TriageScreen {
     differences: Vec<Option<Vec<String>>>,
     /// The groups whose answer about the side effect is at odds with the evidence.
     doubts: Vec<EvidenceDoubt>,
-    /// Each warning's sentence, field and number of messages.
+    /// For each kind of warning: its sentence, the field of its first occurrence, and the number of occurrences.
     warnings: Vec<(String, String, usize)>,
     /// The file, line and problem of the first unreadable records.
     unreadable: Vec<(String, u32, String)>,

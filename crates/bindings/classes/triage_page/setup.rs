@@ -15,9 +15,9 @@ use wasm_bindgen::prelude::*;
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub(crate) struct TermEdit {
     term: String,
-    /// An empty value removes the term.
+    /// The term's new value. An empty value removes the term.
     value: String,
-    /// The rule to change; null for all messages.
+    /// The selector of the rule to change; null to change the term for all messages.
     selector: Option<Selector>,
 }
 

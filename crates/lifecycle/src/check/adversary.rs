@@ -140,7 +140,7 @@ impl Adversary {
             marks |= Finding::Decided(at, gate).bit();
         }
         let off = self.rules.off(at);
-        // Evaluate only the gates that are off, to see whether one of them would have refused.
+        // `missed`: a gate that is off would have refused. To find out, evaluate only the gates that are off.
         let missed = judged && off != GateSet::NONE && {
             let on = at.gates().iter().copied().filter(|gate| !off.has(*gate)).collect();
             walk(at.gates(), on, &evidence, |_, _| {}).is_some()
@@ -226,8 +226,8 @@ impl Model for Adversary {
     }
 
     fn steps(&self, from: &Situation, mut emit: impl FnMut(u16, Transition<u64>)) {
-        // Requests that no gate can distinguish have the same result, so evaluate each class of request only once. If no redrive
-        // gate is off and the first one refuses, the request is never read, so all requests are one class.
+        // Requests that no gate can distinguish have the same result, so evaluate each class of request only once. If all redrive
+        // gates are on and the Quarantined gate refuses, no gate reads the request, so all requests are one class.
         let evidence = self.evidence(Checkpoint::Redrive, from, ModelRequest::from_number(0));
         let request_matters = self.rules.redrive_off != GateSet::NONE || Gate::Quarantined.passes(&evidence);
         let mut cache = [None; ModelRequest::KINDS];
@@ -265,7 +265,7 @@ impl Model for Adversary {
             _ => ModelRequest::from_number(0),
         };
         let (mut to, answer, marks) = self.apply_move(from, of, asked);
-        // A packed state has 6 bits for the total. Only forcing a state can lead to more receives than that.
+        // A packed state has 6 bits for the total receive count. Only a run that forces a state can exceed that.
         if to.life.total_receives >= 64 {
             return None;
         }

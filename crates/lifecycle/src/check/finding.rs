@@ -17,8 +17,8 @@ pub enum Finding {
     Missed,
     /// A gate that is off would have refused the message, and no other gate at that checkpoint did.
     Slipped,
-    /// This gate refused a message that a gate that is off would have refused. It is either another redrive gate, or a final
-    /// gate with the same reason code.
+    /// This gate refuses a message that a switched-off gate would have refused. Either both gates are at this checkpoint, or this
+    /// is a final gate with the same reason code as a switched-off redrive gate.
     Caught(Checkpoint, Gate),
     /// The handler rejects a message that passed the final gates.
     RejectedAtConsume,
@@ -63,10 +63,10 @@ impl Finding {
 /// The number of distinct outcomes: one per target state, one for "unchanged" and one per reason code.
 const ANSWERS: usize = StateName::ALL.len() + 1 + REDRIVE_GATES.len();
 
-/// The number of marks.
+/// The number of marks: the bit positions that findings can occupy.
 pub(super) const MARKS: usize = REJECTED + 1;
 
-/// The number of edge kinds.
+/// The number of edge kinds: combinations of a source state, a move and an outcome.
 pub(super) const EDGES: usize = StateName::ALL.len() * Move::ALL.len() * ANSWERS;
 
 /// Returns the number of the edge kind for a move from a state with a given outcome.

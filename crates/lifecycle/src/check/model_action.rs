@@ -19,7 +19,8 @@ impl ModelRequest {
     /// The number of request classes that the gates can distinguish.
     pub(super) const KINDS: usize = 8;
 
-    /// Returns this request's class: one bit each for passing Approval, passing Remediation and having no changed candidate.
+    /// Returns this request's class. Bit 0: it passes Approval. Bit 1: it passes Remediation. Bit 2: the candidate body is absent
+    /// or equals the original.
     pub(super) fn kind(self, from: &Situation) -> usize {
         let remediated = self.fixed && from.supports(self.candidate.unwrap_or(from.body));
         let intact = self.candidate.is_none_or(|body| body == Payload::Original);

@@ -40,7 +40,7 @@ pub struct ReportView {
     pub rejected_at_consume: bool,
     /// Whether a gate that is off would ever have refused a message.
     pub missed: bool,
-    /// A gate that catches a message that a gate that is off would have refused.
+    /// A gate that refuses a message that a switched-off gate would have refused; `None` if none was found.
     pub caught: Option<CaughtView>,
 }
 
@@ -108,7 +108,7 @@ pub struct GateView {
     pub run: Option<RunView>,
 }
 
-/// A gate that catches a message that a gate that is off would have refused.
+/// A backstop: a gate that refuses a message that a switched-off gate would have refused.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct CaughtView {
@@ -184,7 +184,8 @@ impl ReportView {
     }
 }
 
-/// Picks the catching gate with the shortest run: a final gate if a message ever slips through, otherwise a redrive gate.
+/// Picks the backstop gate with the shortest run. If a message ever passes a checkpoint only because a gate is off, it picks
+/// among the final gates; otherwise among the redrive gates.
 fn caught(check: &Check<Adversary>, gates: impl Iterator<Item = (Checkpoint, Gate)>) -> Option<CaughtView> {
     let mut found: Vec<_> = gates
         .filter_map(|(at, gate)| {
@@ -235,14 +236,14 @@ fn run(check: &Check<Adversary>, witness: Witness) -> RunView {
     }
 }
 
-/// For a run whose last step changes nothing: a link cannot contain such a step, so it opens the state just before it.
+/// Builds the view of a run whose last step changes nothing. A link cannot contain such a step, so the link omits it.
 fn run_up_to_the_last_step(check: &Check<Adversary>, witness: Witness) -> RunView {
     let mut actions = check.model().lab_actions(&check.path(witness));
     actions.pop();
     RunView { link: link(*check.model().rules(), actions).unwrap_or_default(), ..run(check, witness) }
 }
 
-/// Returns the link that replays a run under `rules`. A run within the model checker's limits always fits.
+/// Returns the link that replays a run under `rules`. A run within the model checker's limits fits the link length limit.
 fn link(rules: Rules, actions: Vec<Action>) -> Result<String, LinkFault> {
     let rules = Some(rules).filter(|rules| *rules != Rules::default());
     Link { rules, ..Link::to(actions) }.write()

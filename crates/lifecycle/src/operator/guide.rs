@@ -57,7 +57,7 @@ pub enum Advice {
     Redrive,
     /// Consume the redriven message, or let a final gate refuse it.
     Consume,
-    /// Rewind: the gate refused because work was missing, the message was not yet in the DLQ, or a finding was still pending.
+    /// Undo an avoidable refusal: work was missing, the message was not yet in the DLQ, or a side effect is now ruled out.
     Rewind,
     /// Hold the message in the DLQ.
     Hold,
@@ -80,14 +80,14 @@ pub enum Advice {
 pub struct Guide {
     /// The recommended next step. [`Command::FollowGuide`] performs it.
     pub advice: Advice,
-    /// The gate behind the advice, if it is one that no operator work can satisfy.
+    /// The gate that blocks the message and that no operator work can satisfy; `None` if the advice is not based on such a gate.
     pub blocked_by: Option<Gate>,
 }
 
 impl Guide {
     pub(super) const START: Guide = Guide { advice: Advice::Receive, blocked_by: None };
 
-    /// Derives the advice. Gates that are switched off still count, because the evidence is the same.
+    /// Derives the advice. Gates that are switched off still count, because switching one off does not make the message safe.
     pub(super) fn of(operator: &Operator, session: &Session, screen: &LabScreen) -> Self {
         let blocker = blocker(session.state(), screen);
         let next_succeeds =
@@ -139,18 +139,18 @@ fn could_duplicate(screen: &LabScreen) -> bool {
     screen.charged != Some(0)
 }
 
-/// The supported schemas after a fix; `None` when no consumer can support the body.
+/// Returns the supported schemas plus the body's; `None` if the body has no valid version or the set would exceed `MAX_SCHEMAS`.
 fn fixed_consumer(world: &World) -> Option<SchemaSet> {
     let BodySchema::Version(version) = *world.record.body.schema() else { return None };
     let fixed: SchemaSet = world.supported.versions().chain([version]).collect();
     (fixed.versions().count() <= MAX_SCHEMAS).then_some(fixed)
 }
 
-/// Returns the first gate that no operator work can satisfy.
+/// Returns a gate that blocks the message and that no operator work can satisfy, if there is one.
 fn blocker(world: &World, screen: &LabScreen) -> Option<Gate> {
     let is_fact = |gate| matches!(InputKind::of(gate), InputKind::Finding | InputKind::Fact);
     let failing = screen.gates.iter().find(|row| !row.passes && is_fact(row.gate)).map(|row| row.gate);
-    // Gate 4 covers only failed attempts, so check separately whether an attempt has already succeeded.
+    // The Known effect gate covers only failed attempts, so check separately whether an attempt has already succeeded.
     let processed = could_duplicate(screen).then_some(Gate::KnownEffect);
     failing.or(processed).or_else(|| fixed_consumer(world).is_none().then_some(Gate::Remediation))
 }
@@ -167,7 +167,8 @@ fn missing_work(screen: &LabScreen) -> Option<Advice> {
     })
 }
 
-/// Returns the first gate that failed on a fact at the refusal. An unknown side effect does not count: it can be ruled out.
+/// Returns the first gate that, just before the refusal, failed on an input that the operator cannot change. A side effect counts
+/// only if it had happened, because an unknown one can still be ruled out.
 fn fact_at_refusal(operator: &Operator, session: &Session, screen: &LabScreen) -> Option<Gate> {
     let step = before_refusal(session)?;
     let evidence = session.history().moment(step).state.evidence_at(screen.checkpoint, &session.lab().rules);

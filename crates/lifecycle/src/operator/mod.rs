@@ -3,7 +3,7 @@
 //! Two things are not part of the course's state machine, so they are recorded alongside the history, not as an [`Action`]:
 //!
 //! - **Hold**, the decision not to redrive. The message stays QUARANTINED and no counter changes.
-//! - **The side effect already happened.** Gate 4 (Known effect) has only one reason code, `unknown_effect`, and uses it here too.
+//! - **The side effect already happened.** Gate 4 (Known effect) reports this with its only reason code, `unknown_effect`.
 //!
 //! A link carries both for the step that it opens at, as the options `o` and `e`. Such a link has version 3 or later.
 
@@ -46,7 +46,7 @@ pub enum Command {
     EffectHappened,
     /// Returns to the step before a gate refused, keeping the inputs that were changed since. The refusal stays as a branch.
     Rewind,
-    /// Does what the [`Guide`] advises, or nothing if the advice is to stop.
+    /// Does what the [`Guide`] advises, or nothing if the advice has no command, such as `Stop` or `WriteNote`.
     FollowGuide,
     /// Undoes the hold at this step if there is one, otherwise the last step.
     Undo,
@@ -114,9 +114,9 @@ pub enum SideEffect {
 /// ```
 #[derive(Clone, Default, Debug)]
 pub struct Operator {
-    /// The steps at which the message was held.
+    /// The numbers of the steps at which the operator decided to hold the message.
     holds: Vec<u32>,
-    /// The steps at which the side effect was set, and whether it had happened. The last one on the path counts.
+    /// Each step that set the side effect, and whether it was set to "already happened". The last such step on the path applies.
     findings: Vec<(u32, bool)>,
 }
 
@@ -280,7 +280,7 @@ fn can_hold(session: &Session) -> bool {
     session.state().record.life.state == State::Quarantined
 }
 
-/// The last step before a gate refused; `None` unless the message is HELD by a gate.
+/// Returns the last step before a gate refused the message; `None` unless the message is currently HELD by a gate.
 fn before_refusal(session: &Session) -> Option<MomentId> {
     let history = session.history();
     let is_refused = |id: MomentId| {

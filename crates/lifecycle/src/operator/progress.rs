@@ -12,7 +12,7 @@ use serde::Serialize;
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Task {
-    /// The message is in the main queue.
+    /// Step 1: receive the message, which is in the main queue.
     Receive,
     /// Step 3: approve the redrive.
     Approve,
@@ -24,7 +24,7 @@ pub enum Task {
     Consume,
     /// A gate fails, and no operator work can satisfy it.
     Unblock,
-    /// A gate has refused the message.
+    /// The message is HELD.
     Recover,
     /// The message was processed.
     Done,

@@ -51,11 +51,11 @@ pub struct LabScreen {
     pub can_undo: bool,
     /// Every step of every branch.
     pub moments: Vec<MomentView>,
-    /// The numbers of the steps at which the message was held.
+    /// The numbers of the steps at which the operator decided to hold the message.
     pub holds: Vec<u32>,
     /// The numbers of the steps that set the side effect to "already happened".
     pub happened: Vec<u32>,
-    /// The note for the last decision. For an operator's hold, its `decision` is QUARANTINED.
+    /// The note for the last decision, if any. For an operator's hold, its `decision` is QUARANTINED.
     pub note: Option<NoteView>,
     /// What was known about the side effect at the time of that decision.
     pub note_effect: SideEffect,
@@ -64,7 +64,7 @@ pub struct LabScreen {
     pub guide: Guide,
     /// The phase of the course's example.
     pub task: Task,
-    /// The challenge that this state solves.
+    /// The challenge that this state solves, if any.
     pub solved: Option<Challenge>,
     /// The link to this step; null when it would be too long.
     pub link: Option<String>,
@@ -81,7 +81,7 @@ pub struct Transition {
     pub to: StateName,
     /// The checkpoint that the message went through.
     pub at: Checkpoint,
-    /// The gate that refused it.
+    /// The gate that refused the message, if one did.
     pub refused_by: Option<Gate>,
 }
 
@@ -92,7 +92,7 @@ pub struct Transition {
 pub struct LiveGate {
     /// The gate.
     pub gate: Gate,
-    /// Its input.
+    /// The gate's current input.
     pub fact: GateFact,
     /// Whether that input passes.
     pub passes: bool,

@@ -52,7 +52,7 @@ pub struct NoteView {
     pub age: i64,
     /// Every receive up to the current step, in order.
     pub receives: Vec<ReceiveView>,
-    /// Whether this is a poison message: it exhausted its receive budget, so retrying without a fix would fail again.
+    /// Whether this is a poison message: a move on the current path quarantined it, normally because its receive budget ran out.
     pub poison: bool,
     /// Whether the side effects of earlier attempts were known.
     pub effect_known: bool,
@@ -70,7 +70,7 @@ pub struct NoteView {
     pub policy: PolicyView,
     /// The budgets and time that remained after the decision.
     pub remaining: LeftView,
-    /// The reason codes that still need evidence, starting with that of the gate that refused.
+    /// The reason codes of the gates that still fail, starting with the gate that refused the message, if one did.
     pub evidence_needed: Vec<HoldReason>,
     /// Whether the link to the current step contains a custom body, which sharing the link would reveal.
     pub link_tells_body: bool,
@@ -193,7 +193,8 @@ pub(crate) fn tries(session: &Session) -> Vec<Try> {
     tries
 }
 
-/// Returns the refusing gate's reason code, then those of the other failing gates at the same checkpoint.
+/// Returns the refusing gate's reason code, then those of the other failing gates at the same checkpoint. If no gate refused,
+/// returns those of the gates that fail at the next checkpoint.
 fn evidence_needed(session: &Session, world: &World, hold: Option<HoldView>) -> Vec<HoldReason> {
     let next =
         if world.record.life.state == State::Quarantined { Checkpoint::Redrive } else { Checkpoint::Consume };
@@ -210,7 +211,7 @@ fn evidence_needed(session: &Session, world: &World, hold: Option<HoldView>) -> 
     needed
 }
 
-/// The receives on a path, and whether they exhausted a cycle's receive budget.
+/// The receives on a path, and whether a move on that path quarantined the message (`used_up`).
 struct Receives {
     all: Vec<ReceiveView>,
     used_up: bool,

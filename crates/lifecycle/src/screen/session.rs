@@ -118,7 +118,7 @@ pub struct PreviewView {
 pub trait SessionViews {
     /// Returns everything that the UI shows at the current step. The page's `options` are included in the link.
     ///
-    /// Upgrading from `3fad54b`: an implementation of your own must add this method; delegate to the session.
+    /// Upgrading from release `3fad54b`: your own implementation of this trait must add this method; delegate to the session.
     fn screen(&self, options: &str, with_previews: bool) -> ScreenView;
 
     /// Lists every step of the history, in creation order.

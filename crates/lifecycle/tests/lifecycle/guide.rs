@@ -24,7 +24,7 @@ struct Facts {
     /// 0 for no side effect, 1 for an unknown one, 2 for one that happened.
     effect: u8,
     expired: bool,
-    /// Whether the operation ID, the body and the candidate differ from the original.
+    /// Whether the operation ID, the body and the candidate body each differ from the original, in that order.
     changed: [bool; 3],
 }
 
@@ -40,7 +40,7 @@ struct Lab {
     operator: Operator,
     effect: SideEffect,
     is_holding: bool,
-    /// The state and the facts at the last step that was not HELD.
+    /// While the message is HELD, the state and the facts just before it was refused; otherwise `None`.
     before_refusal: Option<(StateName, Facts)>,
 }
 
@@ -71,7 +71,7 @@ impl Lab {
         }
     }
 
-    /// Whether the consumer supports the body's schema, the fix is confirmed, and the redrive is approved.
+    /// Returns three flags: the consumer supports the body's schema, the fix is confirmed, and the redrive is approved.
     fn work(&self) -> [bool; 3] {
         let World { record, request, supported, .. } = self.world();
         [

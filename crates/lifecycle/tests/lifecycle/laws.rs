@@ -70,7 +70,7 @@ fn zero_if<T: From<u8>>(below: Fact<bool>) -> Fact<T> {
 }
 
 proptest! {
-    // Turn any failure into a test vector or a named test instead of keeping a seed file.
+    // No seed file is kept. Add any failing case as a test vector or a named test instead.
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]

@@ -4,7 +4,7 @@ use lifecycle::operator::{Command, LabScreen, Operator};
 use lifecycle::{Checkpoint, LetterPlace, Lifecycle, Session, StateName, Try, Verdict, story};
 use serde_json::Value;
 
-/// For each example, the number of charges before the redrive, and after a redrive without the gate.
+/// For each example, the number of charges before the redrive, and after a redrive without the gate. `None` means unknown.
 const CHARGED: [(Option<u32>, Option<u32>); 9] = [
     (Some(0), Some(2)),
     (Some(0), Some(1)),

@@ -44,7 +44,7 @@ impl Walls {
         Walls { model: Adversary::unchecked(rules), whole: Adversary::unchecked(Rules::with(rules.policy)) }
     }
 
-    /// Returns the result for a message of this age at checkpoint `at`, with the faults in `wrong`.
+    /// Returns the result at checkpoint `at` for a message of this age that fails the gates in `wrong`.
     pub fn meeting(&self, at: Checkpoint, wrong: GateSet, age: u32) -> Meeting {
         let from = state_before(&self.model, at, wrong, age);
         let (answer, breaks) = run_checkpoint(&self.model, at, &from);

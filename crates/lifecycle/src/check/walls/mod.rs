@@ -1,8 +1,9 @@
 //! The 3D view's data: whether a message passes the receive, redrive and consume gates, for every set of faults and every age.
 //!
-//! Each checkpoint is drawn as a *wall*: a grid with one column ([`Lane`]) per fault and one row per age. A cell is open if a
-//! message passes there. Cells are computed with the model checker's own step function ([`Adversary`](crate::Adversary)), under
-//! any gates and policy.
+//! Each checkpoint is drawn as a *wall*: a grid with one row per age and six columns ([`Lane`]). There is one column for each
+//! *fault* (changed body, changed ID, unsupported schema, unknown side effect), one for no fault and one for several. A cell is
+//! open if a message passes there. Cells are computed with the model checker's own step function
+//! ([`Adversary`](crate::Adversary)), so they follow the current policy and gate switches.
 //!
 //! ```
 //! use lifecycle::{Checkpoint, Rules, walls::Walls};

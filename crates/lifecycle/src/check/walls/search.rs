@@ -135,7 +135,7 @@ pub(super) fn can_still_succeed(model: Adversary, states: Vec<Situation>) -> Vec
     };
     loop {
         let mut has_grown = false;
-        // Later states tend to pack to larger numbers, so one backward pass finds nearly all of them.
+        // Later states tend to pack to larger numbers, so one backward pass marks nearly every state that can succeed.
         for at in (0..states.len()).rev() {
             let (packed, can) = states[at];
             let leads = |to: u64| {

@@ -28,7 +28,7 @@ fn passed(state: State) -> Option<(u8, bool)> {
     }
 }
 
-/// Returns how many walls a message in this state has passed. Not meaningful for HELD.
+/// Returns how many walls a message in this state has passed. For HELD the name does not determine that, and the result is 0.
 pub(super) fn behind(state: StateName) -> u8 {
     match state {
         StateName::Ready | StateName::Retry | StateName::Held => 0,

@@ -94,7 +94,7 @@ pub struct WallView {
 pub struct SpotView {
     /// The number of walls that the message has passed, from 0 to 3.
     pub passed: u8,
-    /// Whether the next wall refused the message.
+    /// Whether the message is HELD, because the next wall refused it or the state was forced.
     pub is_held: bool,
     /// The column for the message's faults.
     pub lane: Lane,
@@ -111,7 +111,7 @@ pub struct SpotView {
 pub enum Ending {
     /// The run is still in progress.
     Open,
-    /// A gate refused the message.
+    /// The message is HELD, other than as described by `Caught`.
     Held,
     /// The message passed the redrive gates only because one was off, and a final gate then refused it.
     Caught,
@@ -139,7 +139,7 @@ pub struct WallsScreen {
     pub left: i64,
     /// The current faults, as the gates that would detect them.
     pub wrong: Vec<Gate>,
-    /// The next wall that the message will reach.
+    /// The next wall that the message will reach; `None` if it is HELD or SUCCEEDED.
     pub next: Option<Checkpoint>,
     /// The message's trail, ending at its current position.
     pub way: Vec<SpotView>,
@@ -203,14 +203,14 @@ pub trait WallsSession {
     /// Returns everything that the 3D view shows at the current step. `answer` is the outcome of the last action.
     fn screen(&self, answer: Option<Answer>) -> WallsScreen;
 
-    /// Runs the commands in order and returns the last outcome.
+    /// Runs the commands in order and returns the outcome of the last action, or `None` if no action ran.
     ///
     /// # Errors
     /// The history is full. The actions already applied are kept.
     fn live(&mut self, deeds: &[Deed]) -> Result<Option<Answer>, HistoryFull>;
 
-    /// Toggles a gate, then replays the run up to the step before the message was held. A gate that does not belong to
-    /// checkpoint `at` is not toggled, nor is a receive gate.
+    /// Toggles a gate, then replays the run under the new rules, stopping before the step at which the message was held, if any.
+    /// A gate that does not belong to checkpoint `at` is not toggled. At the receive checkpoint, this does nothing.
     ///
     /// # Errors
     /// See [`WallsSession::live`].
@@ -226,7 +226,8 @@ pub trait WallsSession {
     /// Returns the cells from which the message can still succeed, or `None` if the policy exceeds the model checker's limits.
     fn lives(&self) -> Option<LivesView>;
 
-    /// Returns which cells of a wall the message can still reach, or `None` if the policy exceeds the model checker's limits.
+    /// Returns, for each cell of a wall, whether the message can still arrive in front of it. Returns `None` if the policy
+    /// exceeds the model checker's limits.
     fn reach(&self, at: Checkpoint) -> Option<Vec<bool>>;
 }
 
