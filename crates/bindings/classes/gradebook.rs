@@ -39,7 +39,7 @@ impl ClassGradebook {
         answer
     }
 
-    /// Records the result of verifying a completion code: its verdict and, if known, the solution's cost (such as its step count).
+    /// Records the result of verifying a completion code: its verdict and, if known, the solution's cost, such as its steps.
     ///
     /// # Errors
     /// Throws when the verdict or the count is malformed.
