@@ -243,7 +243,7 @@ fn outcome_of_model(strategy: &Strategy, dies_before: Option<usize>) -> Outcome 
 /// The child process that is killed. The test below starts it by running this test binary again.
 #[test]
 #[ignore = "started by the test below"]
-#[expect(clippy::disallowed_methods, reason = "the process is told so by the one that starts it")]
+#[expect(clippy::disallowed_methods, reason = "the parent process passes this in the environment")]
 fn consume() {
     let arguments = std::env::var("CONSUME").expect("only the test below starts this, and it sets CONSUME");
     let mut arguments = arguments.split('|');

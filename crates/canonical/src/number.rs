@@ -1,4 +1,4 @@
-//! Formats numbers as Python's `json` module does. This is the only core file that may use floats.
+//! Formats numbers as Python's `json` module does. The models use no floats, because results differ between machines.
 #![expect(
     clippy::cast_possible_truncation,
     clippy::cast_possible_wrap,
@@ -29,7 +29,7 @@ pub(crate) fn push_canonical(token: &str, form: Form, out: &mut String) -> Optio
 /// The syntactic form of a JSON number.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Form {
-    /// Digits only.
+    /// Without a decimal point or an exponent.
     Integer,
     /// With a decimal point and without an exponent.
     Fraction,

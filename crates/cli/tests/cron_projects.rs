@@ -1,7 +1,5 @@
 //! The cron analyzer on a project's directory, and on files whose path or neighbors affect the result.
 
-#![expect(clippy::disallowed_methods, reason = "it runs the program on files")]
-
 use std::fs;
 use std::path::Path;
 use std::process::Command;

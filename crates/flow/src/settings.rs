@@ -257,8 +257,8 @@ impl Settings {
         self.differences(other).collect()
     }
 
-    /// A generous estimate of the run's message count: the higher of the daily and burst peak rates for the whole run, plus the
-    /// initial dead letters. It is not a strict bound, because a burst multiplies the daily rate.
+    /// Estimates the run's message count: the higher peak rate (daily or burst) times the run's length, plus the initial dead
+    /// letters. A burst during the daily peak multiplies the two, so a run can exceed the estimate.
     pub fn most_messages(&self) -> u64 {
         let percent =
             100.max(self.get(Parameter::Burst)).max(if self.get(Parameter::Day) > 0 { DAY_PEAK } else { 0 });

@@ -19,7 +19,7 @@ pub enum Action {
     Redrive,
     /// Deliver a redriven message to the handler, after the final gates.
     Consume,
-    /// Change an input.
+    /// Change one of the lab's inputs, such as the clock.
     Turn(Fixture),
 }
 

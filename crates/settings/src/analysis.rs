@@ -58,7 +58,7 @@ impl Analysis {
         self.queues.iter().flat_map(|it| &it.caveats).chain(&self.caveats)
     }
 
-    /// Whether every input that may define a queue was checked.
+    /// Whether `errors` lists only inputs that are unrelated to queues. Unchecked inputs in `warnings` do not count.
     pub fn is_complete(&self) -> bool {
         self.errors.iter().all(|it| it.kind.is_unrelated())
     }

@@ -75,7 +75,7 @@ pub enum ErrorKind {
     InvalidCode,
     /// Source code is nested more deeply than the parser's limit.
     CodeTooDeep,
-    /// The input is code that declares RabbitMQ queues. The broker's exported definitions can be checked.
+    /// The input is code that declares RabbitMQ queues, which is not read. Check the broker's exported definitions instead.
     AmqpSource,
 }
 

@@ -1,5 +1,5 @@
 //! Tests on realistic files in `tests/crontabs`. Most cover a mistake that would silently lose or mistime a job.
-#![expect(clippy::disallowed_methods, reason = "the files are read where they stand")]
+#![expect(clippy::disallowed_methods, reason = "the files are read from disk")]
 
 use crate::cron_loop::zone;
 use crontab::{

@@ -471,7 +471,7 @@ impl<'a> Creation<'a> {
     }
 }
 
-/// The creation time: the earliest of the exported one, the stated one and their upper bounds; `None` if neither is known.
+/// The earlier of the exported and the stated creation time, capped by other timestamps; `None` if both are missing.
 /// The exported field may have been reset in transit, and a statement must not make a message younger.
 fn created<'a>(message: &'a Message, said: &'a Statement) -> Option<Creation<'a>> {
     let shown = message.clocks.created.as_ref().map(Creation::Shown);

@@ -1,6 +1,6 @@
 //! Checks the redrive commands against recorded runs on real servers: the command that ran, and the message that arrived.
 
-#![expect(clippy::disallowed_methods, reason = "the tables are read where they stand")]
+#![expect(clippy::disallowed_methods, reason = "the tests read their tables from files")]
 
 use intake::{Decision, Part, read, resend};
 use serde::{Deserialize, Serialize};

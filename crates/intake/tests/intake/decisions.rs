@@ -1,6 +1,6 @@
-//! Table-driven decision tests: each case has an export, and the gate and reason that must hold it.
+//! Table-driven decision tests: each case has an export and, per record, the gate and reason that hold it, if any.
 
-#![expect(clippy::disallowed_methods, reason = "the tables are read where they stand")]
+#![expect(clippy::disallowed_methods, reason = "the tests read their tables from files")]
 
 use crate::pasted::{differences, table};
 use intake::{Ledger, Policy, Said, Statement, decide, read, resend, siblings};

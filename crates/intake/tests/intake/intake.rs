@@ -2,7 +2,7 @@
 
 #![expect(
     clippy::disallowed_methods,
-    reason = "the samples are read where they stand, so that a new file is tested too"
+    reason = "the samples are read from disk, so that a new file is tested too"
 )]
 
 use crate::pasted::{differences, folder, table};

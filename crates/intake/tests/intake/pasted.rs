@@ -1,6 +1,6 @@
 //! Shared test helpers: load the tables in `tests/intake`, and compare a parse result with expected values.
 
-#![expect(clippy::disallowed_methods, reason = "the tables are read where they stand")]
+#![expect(clippy::disallowed_methods, reason = "the tests read their tables from files")]
 
 use serde::Deserialize;
 use serde_json::Value;

@@ -1,6 +1,6 @@
 //! Tests that the user is asked every question that a redrive needs, and none that cannot change the decision.
 
-#![expect(clippy::disallowed_methods, reason = "the samples are read where they stand")]
+#![expect(clippy::disallowed_methods, reason = "the samples are read from disk")]
 
 use intake::{
     Batch, Beside, BodyEncoding, Decision, Inquiry, Ledger, Light, Policy, Question, Reading, Record, Said,

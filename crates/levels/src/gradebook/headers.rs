@@ -49,8 +49,8 @@ fn is_time_word(word: &str) -> bool {
 const MONTHS: &str = "jan feb mar apr may jun jul aug sep sept oct nov dec january february march april june july \
     august september october november december ม.ค ก.พ มี.ค เม.ย พ.ค มิ.ย ก.ค ส.ค ก.ย ต.ค พ.ย ธ.ค";
 
-/// Whether a text is a time with a date in words, such as `Dec 23rd at 10:32`. May and June are also names, so call this
-/// only on text that a separator divides from the name.
+/// Whether a text is a time, optionally with a date in words, such as `Dec 23rd at 10:32`. May and June are also names, so
+/// call this only on text that a separator divides from the name.
 fn is_long_stamp(text: &str) -> bool {
     let is_part = |word: &str| {
         let day = bare(word).trim_end_matches(['s', 't', 'n', 'd', 'r', 'h']);

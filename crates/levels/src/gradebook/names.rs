@@ -112,7 +112,7 @@ pub(super) fn is_message_word(word: &str) -> bool {
     }
 }
 
-/// Whether a text is short, has an alphabetic character, and has neither sentence punctuation nor a word typical of messages.
+/// Whether a text is short, has an alphabetic character, and has no `:`, `?`, `!` or word typical of messages.
 pub(super) fn may_be_name(text: &str) -> bool {
     text.len() <= MAX_NAME
         && text.contains(is_letter)

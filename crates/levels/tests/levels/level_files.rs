@@ -1,7 +1,7 @@
 //! Helpers shared by the tests of all exercise types: loads the exercise files, and checks their solutions and text.
 #![expect(
     clippy::disallowed_methods,
-    reason = "the levels are read where they stand, so that a new file is tested too"
+    reason = "the levels are read from disk, so that a new file is tested too"
 )]
 
 use levels::{Code, Distractor, Exercise, Submission, Verdict};

@@ -266,7 +266,8 @@ pub struct ScreenView {
     pub path: Vec<PathStepView>,
     /// The result of the same steps under each policy.
     pub beside: Vec<BesideView>,
-    /// For each writer, the outcome of its next write at each clock offset; empty for a writer that cannot write now.
+    /// For each writer, the outcome of its next write at each clock offset; empty for a writer that cannot write now. A clock
+    /// that is not steady gets only its current offset.
     pub trials: Vec<Vec<TrialView>>,
 }
 

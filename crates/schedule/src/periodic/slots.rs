@@ -47,7 +47,7 @@ impl Simulation<'_> {
         slot * self.settings.get(Parameter::Period) + u32::try_from(jitter).unwrap_or(0)
     }
 
-    /// Schedules a job's next slot. A slot that jitter pushes past midnight belongs to the next day.
+    /// Schedules a job's next slot. A slot that jitter pushes past midnight is neither run nor counted as missed.
     pub(super) fn schedule_slot(&mut self, job: u32) {
         let slot = self.jobs[job as usize].slots.len();
         let due = self.due(job, u32::try_from(slot).unwrap_or(u32::MAX));

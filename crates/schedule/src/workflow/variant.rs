@@ -107,7 +107,7 @@ impl Variant {
         self.store == Store::History { reads_clock: true }
     }
 
-    /// What this variant requires, whether built by hand or provided by an engine.
+    /// The mechanisms that this variant needs, which the application or a workflow engine must supply.
     pub fn needs(&self) -> Vec<Need> {
         let mut needs = vec![Need::Compensation];
         if self.is_replayed() {

@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use syntax::ast::Function;
 
-/// The most entries that are copied from one object. Variables that refer to each other can grow exponentially.
+/// Objects with more entries are not copied, because repeated copying can grow exponentially.
 pub(super) const MAX_ENTRIES: usize = 512;
 
 /// The key that marks a map of strings that may have changed. It acts like [`SPREAD`], except that a string read by its key stays
@@ -59,7 +59,7 @@ pub(super) struct Object<'a> {
     pub(super) modified: Tick,
     /// Whether a finished call may have passed this map to Celery or BullMQ. That call's statements do not see later changes.
     pub(super) is_handed_over: bool,
-    /// If this map may be any of several maps, the container that reaches them all.
+    /// For a map that was merged from several branches, a list of the original maps.
     pub(super) originals: Option<ObjectId>,
     pub(super) cells: BTreeMap<Rc<str>, Cell>,
 }

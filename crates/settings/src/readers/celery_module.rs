@@ -32,7 +32,7 @@ pub(super) struct Module<'a> {
     pub(super) django_settings: Option<FileId>,
     pub(super) settings: Vec<Found>,
     pub(super) tasks: Vec<Task>,
-    /// Countdowns, in seconds.
+    /// Countdowns, ETAs and retry delays, in seconds.
     pub(super) delays: Vec<Node>,
     /// The index in `tasks` of each task class, by the class's start offset.
     classes: BTreeMap<usize, usize>,

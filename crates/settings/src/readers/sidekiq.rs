@@ -30,7 +30,7 @@ pub(super) static READER: Reader = Reader {
 /// Sidekiq's default number of retries.
 const RETRIES: i64 = 25;
 
-/// Whether a text is worth parsing.
+/// Whether a text appears to use Sidekiq or Active Job.
 pub(crate) fn is_program(text: &str) -> bool {
     let has = |words: &[&str]| words.iter().any(|it| text.contains(it));
     has(&["sidekiq_options", "Sidekiq::", "Sidekiq.", "queue_as", "queue_adapter", "queue_name_prefix"])

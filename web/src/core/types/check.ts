@@ -1,7 +1,7 @@
 // What the core sends of `check`. `cargo xtask types` writes this file from the Rust types.
 import type { ActionView, Answer, Checkpoint, Gate, Move, StateName } from './lifecycle.ts';
 
-/** A gate that catches a message that a gate that is off would have refused. */
+/** A backstop: a gate that refuses a message that a switched-off gate would have refused. */
 export type CaughtView = {
   /** The checkpoint of the catching gate. */
   at: Checkpoint;
@@ -99,7 +99,7 @@ export type ReportView = {
   rejected_at_consume: boolean;
   /** Whether a gate that is off would ever have refused a message. */
   missed: boolean;
-  /** A gate that catches a message that a gate that is off would have refused. */
+  /** A gate that refuses a message that a switched-off gate would have refused; `None` if none was found. */
   caught: CaughtView | null;
 };
 

@@ -18,7 +18,7 @@ export type BesideView = {
 export type Cell = {
   /** The bounds of the check. */
   within: Within;
-  /** For each outcome that is the worst of some run, the shortest such run; worst first. Other outcomes are never a run's worst. */
+  /** For each outcome that is the worst of some run, the shortest such run. Sorted worst first. */
   runs: Array<Run>;
   /** The number of states explored. */
   states: number;
@@ -53,7 +53,7 @@ export type ClocksView = {
   writes: Array<WriteView>;
   /** The worst outcome of any write; null if there are no writes or one is still in flight. */
   worst: Fate | null;
-  /** The available actions, in link notation. */
+  /** The available actions, in link notation, except those that set a clock to an offset. */
   actions: Array<string>;
 };
 
@@ -158,7 +158,7 @@ export type TrialView = {
   offset: number;
   /** The write's outcome. */
   fate: Fate;
-  /** The outcome under each policy. If the write would cause another write to be lost, this is the outcome of that write. */
+  /** For each policy, the worst loss that the write causes to any write or, if none is lost, the write's own outcome. */
   beside: Array<Fate>;
 };
 
@@ -167,8 +167,8 @@ export type Within = {
   /** The event that may occur once, at any point, on the first writer's clock; null if the clocks agree. */
   clock: ClockEvent | null;
   /**
-   * Whether writes are sequential: each writer has seen the current value before it writes, and no write starts while another is
-   * in flight.
+   * Whether writes are sequential: each writer has seen the current value before it writes, and no write starts while another
+   * is in flight.
    */
   in_turns: boolean;
   /** The maximum number of writes: 1 to 4. */

@@ -34,7 +34,7 @@ export type CronAnalysis = {
   zone: string;
   /** The week's first day, in days from 1970-01-01. */
   first_day: number;
-  /** The selected day, from 0 (Monday) to 6. */
+  /** The selected day, from 0 (the week's first day, usually Monday) to 6. */
   day: number;
   /** The load limit in effect. */
   max_load: number | null;
@@ -163,7 +163,7 @@ export type CronOptions = {
   week: string | null;
   /** The first day of a week that may begin on any weekday, in days from 1970-01-01. It overrides `week`. */
   first_day: number | null;
-  /** The day whose jobs are drawn, from 0 (Monday) to 6. Default: the day of the peak. */
+  /** The day whose jobs are drawn, from 0 (the week's first day, usually Monday) to 6. Default: the day of the peak. */
   day: number | null;
   /** The ID of the scheduler, to override detection. */
   system: string | null;
@@ -247,7 +247,7 @@ export type EntryView = {
   has_seconds: boolean;
   /** Whether no date matches, as with 30 February. */
   is_never: boolean;
-  /** The job's own time zone, as set by `CRON_TZ`; null for the machine's zone. */
+  /** The job's own time zone, such as one set by `CRON_TZ`; null for the machine's zone. */
   zone: string | null;
   /** The user that the job runs as, in a system crontab. */
   user: string | null;

@@ -518,10 +518,10 @@ export type WorkerStatus = 'ready' | 'waits_for_id' | 'waits_for_row' | 'waits_f
 export type WorkerView = {
   /** Whether the worker can take a step. */
   status: WorkerStatus;
-  /** The message that it is processing, counted from 1; 0 is none. */
+  /** The message that the worker is processing, counted from 1; 0 is none. */
   message: number;
-  /** The index of its next step. */
+  /** The index of the worker's next step. */
   at: number;
-  /** The link to the state after that step; null if it cannot take one. */
+  /** The link to the state after the worker's next step; null if it cannot take one, or the link would be too long. */
   next: string | null;
 };

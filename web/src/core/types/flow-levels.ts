@@ -31,7 +31,7 @@ export type Grade = {
   passed: boolean;
   /** For each goal, whether it is met. */
   goals: Array<boolean>;
-  /** For each goal, the value of its metric in each run; `None` where the metric has no value. */
+  /** For each goal, its metric's value in each run, or `None` if it has no value. Empty for a goal without a metric. */
   measured: Array<Array<number | null>>;
   /** The number of changed settings plus interventions; in a [`Kind::Choose`] exercise, the number of jobs. */
   used: number;

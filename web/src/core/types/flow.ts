@@ -51,7 +51,7 @@ export type Census = {
   lost: number;
 };
 
-/** A value that rarely changes, stored as the frame and the new value of each change. */
+/** A value that rarely changes, stored as (frame, value) pairs: the first value, then each change. */
 export type Changes<T> = Array<[number, T]>;
 
 export type Choice =
@@ -224,13 +224,16 @@ export type LetterView = {
   died: number;
 };
 
-/** A scenario's mechanism. One of the lists has an entry for each frame of the track; the others are empty. */
+/**
+ * The per-frame data that explains a scenario: offsets, a key trace or the DLQ alert's state. One list has an entry for each
+ * frame of the track; the others are empty.
+ */
 export type MechanismView = {
-  /** For queue vs. log, and replay. */
+  /** The consumer offsets, in the scenes `second-reader` and `replay`. */
   offsets: Array<OffsetFrame>;
-  /** For the hot key, and repartitioning. */
+  /** The followed key's messages, in the scenes `hot-key` and `more-partitions`. */
   keys: Array<KeyFrame>;
-  /** For DLQ monitoring. */
+  /** The DLQ alert's state, in the scene `run-book`. */
   alerts: Array<AlertFrame>;
   /** The best time to show the failure, in milliseconds, if that is before its metric peaks. */
   failure_at: number | null;
@@ -244,7 +247,7 @@ export type OffsetFrame = {
   end: number;
   /** The first consumer group's position. */
   offset: number;
-  /** Once a second service has joined: how many messages preceded it, and its position. */
+  /** Once the second consumer has joined: the number of messages produced before it joined, and its position. */
   joined: [number, number] | null;
   /** The offset that a replay went back to. */
   rewound: number | null;
@@ -393,7 +396,7 @@ export type SampledMessage = {
   kind: 'code' | 'notification' | 'ledger' | 'other';
   /** The message's age, in milliseconds. */
   age: number;
-  /** Whether it is too old to use, by the TTLs of the scene `useful-age`, even if this run applies none. */
+  /** Whether the message is too old to use, by the TTLs of the scene `useful-age`, even if this run applies none. */
   is_stale: boolean;
 };
 
@@ -476,13 +479,13 @@ export type Snapshot = {
   at: number;
   /** The number of messages in each state. */
   census: Census;
-  /** Attempts that the API's rate limit refused. */
+  /** Attempts that failed while the downstream rate limit was exceeded. */
   throttled: number;
   /** The age of the oldest unread message. */
   lag: number;
   /** How long the oldest unreviewed dead letter has been in the DLQ. */
   oldest_unseen: number;
-  /** The longest that any dead letter has gone unreviewed, including those that still are. */
+  /** The longest time that a dead letter has waited for review, including those that are still waiting. */
   longest_unseen: number;
   /** Dead letters that somebody has reviewed. */
   reviewed: number;
@@ -494,7 +497,7 @@ export type Snapshot = {
   lost: KindCounts;
   /** Messages that were skipped because they had outlived their TTL. */
   expired: KindCounts;
-  /** The first pair processed out of order: the key, then the earlier and the later message's position in it, from 0. */
+  /** The first pair processed out of order: the key, then the earlier and later sequence numbers within that key, from 0. */
   first_reordering: [number, number, number] | null;
 };
 
@@ -543,7 +546,7 @@ export type Totals = {
   held: number;
   /** Redriven messages that returned to the DLQ. */
   died_again: number;
-  /** Messages that missed the latency objective, whether finished or still pending. Excludes dead letters and redriven messages. */
+  /** Finished or pending messages that missed the latency objective. Excludes dead letters and redriven messages. */
   late: number;
   /** Messages that were processed after a later one of their key. */
   overtaken: number;
@@ -563,7 +566,7 @@ export type Totals = {
   second_read: number;
   /** The largest backlog at the end of any time bucket. */
   deepest: number;
-  /** The greatest age of an unread message, in milliseconds. */
+  /** The greatest age of an unread message at the end of any time bucket, in milliseconds. */
   greatest_lag: number;
   /** Dead letters that have not been reviewed. */
   unseen: number;
@@ -633,7 +636,7 @@ export type WorldView = {
   changed: Array<SetView>;
   /** The interventions. */
   turns: Array<InterventionView>;
-  /** An upper estimate of the message count, used to estimate how long the run takes to compute. */
+  /** A generous estimate of the message count, used to estimate how long the run takes to compute. */
   messages: number;
 };
 

@@ -22,7 +22,7 @@ export type Column = {
   exercise: string;
   /** Its index in a student's marks and notes. */
   index: number;
-  /** Whether it is a drill, whose notes are variants. */
+  /** Whether the exercise is a drill, for which a student's note lists the solved variants. */
   has_variants: boolean;
   /** How many students passed it. */
   passed: number;
@@ -42,7 +42,7 @@ export type ColumnGroup = {
 export type Doubt = {
   /** Why the rows may be the same student. */
   kind: DoubtKind;
-  /** The ID and name of each row, and the first line of the input that has it; 0 for the class list. */
+  /** For each of the two rows, its ID and name, and its first line in the input (0 if it is only in the class list). */
   rows: Array<[string, number]>;
   /** Identifies this doubt in [`Options::answers`]. It stays the same when rows are added to the input. */
   key: string;
@@ -76,7 +76,7 @@ export type Options = {
   is_sheet: boolean | null;
   /** Whether a spreadsheet has a header row; by default it is detected. */
   has_header: boolean | null;
-  /** The role of each column. They are detected unless there is one for every column. */
+  /** The role of each column. Ignored in favor of detection unless it has exactly one entry per column. */
   roles: Array<Role>;
   /** For a chat, the students' names as it shows them, one per line. May be empty. */
   class_list: string;
@@ -144,7 +144,7 @@ export type SheetColumn = {
 export type StudentRow = {
   /** Empty if the input has none. */
   id: string;
-  /** The first name given, or else the email address. */
+  /** The first name that was found for the student, or else the email address. */
   name: string;
   /** Empty if the input has none. */
   email: string;
@@ -158,11 +158,11 @@ export type StudentRow = {
   subtotals: Array<number>;
   /** The exercises solved, without self-reported passes. */
   total: number;
-  /** The exercises that the student passed outside the assigned sets. They are in no total. */
+  /** The exercises that the student passed outside the assigned sets. They do not count toward any total. */
   other_work: Array<string>;
   /** How many of the student's codes do not count. */
   problems: number;
-  /** The lines whose owner was guessed, and without which the student would have fewer passes. */
+  /** The lines whose owner was guessed and that first passed an exercise that no line with a certain owner passed. */
   guessed_lines: Array<number>;
   /** Whether the student is in an unresolved [`Doubt`], or has an incomplete hand-in. */
   is_in_doubt: boolean;
@@ -184,9 +184,9 @@ export type Table = {
   shared: Array<SharedCode>;
   /** How many codes and passes were found, including repeats. */
   found: number;
-  /** How many of them have no certain owner. */
+  /** How many of the codes and passes in `found` have no certain owner. */
   unattributed_codes: number;
-  /** How many valid ones are outside the assigned sets. */
+  /** The number of passed exercises outside the assigned sets, summed over all students. */
   unassigned: number;
   /** How many senders are missing from the class list, if there is one. */
   unlisted: number;

@@ -64,7 +64,7 @@ export type Batch = {
   groups: Array<Group>;
   /** For each record, the index of its group. */
   group_of: Array<number>;
-  /** The next question for the most records, among the questions whose answer can apply to many. */
+  /** The most common next question, among those whose answer can apply to many records. */
   next: Question | null;
   /** The gate that `next` is about. */
   gate: Gate | null;
@@ -86,7 +86,7 @@ export type Batch = {
 export type Because = {
   /** The kind of feature. */
   mark: Mark;
-  /** The path of the field, or the name or the start of a line. */
+  /** A field path, a header name or the start of a line. */
   path: string;
 };
 
@@ -120,7 +120,7 @@ export type Body = {
   encoding: BodyEncoding | null;
   /** The SHA-256 of the bytes as 64 hexadecimal digits; present only if the body is exact and complete. */
   sha256: string | null;
-  /** The SHA-256 of the export's own JSON text, if that is all there is. It is *not* the hash of what was sent. */
+  /** The SHA-256 of the bytes, if they are JSON text copied from the export. It is *not* the hash of what was sent. */
   span_sha256: string | null;
 };
 
@@ -255,7 +255,7 @@ export type Decision = {
   redrive_budget: number | null;
   /** When the broker deletes the message, if known. */
   deletion: Deletion | null;
-  /** How many later records in the export have the same ordering key, and so are blocked while this one is held. */
+  /** How many later records have the same ordering key and consumer, and so are blocked while this one is held. */
   waiting: number;
 };
 
@@ -419,7 +419,7 @@ export type Group = {
 /** The expanded group, and which of its messages are shown. */
 export type GroupFilter = {
   group: number;
-  /** The ID of a cause; null for all. */
+  /** Show only messages with this cause ID; null for all messages. */
   cause: string | null;
   /** The page number, from 0. */
   page: number;
@@ -444,7 +444,7 @@ export type GroupValue = {
   value: string | null;
   /** The evidence file that has no row for these messages. */
   no_row_in: string | null;
-  /** Whether each message has rows that disagree. */
+  /** Whether these messages each have evidence rows that disagree at this path. */
   is_conflict: boolean;
 };
 
@@ -523,7 +523,7 @@ export type Layer =
 
 /** How many entries of a ledger name an operation in an export. */
 export type LedgerMatches = {
-  /** The number of entries: one per CSV line, or one per operation in the script's ledger. */
+  /** The number of entries: one per CSV entry line, or one per operation in a ledger from `redrive.py`. */
   entries: number;
   /** How many entries have an operation ID that is in the export. */
   matched: number;
@@ -599,13 +599,13 @@ export type MessageGroup = {
   redrive: number;
   /** How many of them lack only the approval. */
   ready: number;
-  /** The lowest known age. */
+  /** The lowest known age, in seconds. */
   min_age_seconds: number | null;
-  /** The highest known age. */
+  /** The highest known age, in seconds. */
   max_age_seconds: number | null;
   /** The row index of the group's first message. */
   sample: number;
-  /** The results: redrives first, and then the most common holds. */
+  /** The results: redrives, then messages that await approval, then the most common holds. */
   outcomes: Array<TriageOutcome>;
   /** Whether the cause is stated to be fixed, if that is the same for every message. */
   fixed: boolean | null;
@@ -618,7 +618,7 @@ export type MessageView = {
   number: number;
   file: string;
   line: number;
-  /** The selector that matches this message in a rule; null if the message has no ID. */
+  /** The selector that matches this message in a rule; null if it has neither a message ID nor an operation ID. */
   selector: { [key in string]: string } | null;
   gates: Array<GateView>;
   operation_id: string | null;
@@ -631,10 +631,10 @@ export type MessageView = {
   body: string | null;
   /** The body decoded from base64, if that gives text. */
   decoded: string | null;
-  /** Why the exact body cannot be downloaded. */
+  /** Why the exact body cannot be downloaded; null if it can. */
   no_body: string | null;
   command: string | null;
-  /** Why there is no command. */
+  /** Why there is no redrive command; null if there is one. */
   no_command: string | null;
 };
 
@@ -785,7 +785,7 @@ export type Record = {
   declared_digest: Digest | null;
   /** The path of the field that proves that the message was dead-lettered; absent if a live message would look the same. */
   put_aside: string | null;
-  /** The message's four lifecycle timestamps, which are never substituted for each other. */
+  /** The message's lifecycle timestamps. */
   clocks: Clocks;
   /** Attempt and delivery counters, each with its meaning. None of them counts redrives. */
   attempts: Array<Count>;
@@ -852,9 +852,9 @@ export type RefusalCode =
 export type Resend = {
   /** Where to run the command. */
   console: Console;
-  /** The command text. The user supplies its uppercase variables, such as `$BROKERS`. Every value from the export is quoted. */
+  /** The command text. The user supplies its uppercase variables, such as `$BROKERS`. Exported values are quoted or validated. */
   command: string;
-  /** The command that deletes the original after the copy has arrived; absent if `command` moves it, or it cannot be deleted. */
+  /** The command that deletes the original after the copy has arrived. Only SQS has one. */
   deletion: string | null;
   /** What to know before running the command. */
   caveats: Array<Caveat>;
@@ -912,9 +912,9 @@ export type Sorted = {
   bad_lines: Array<BadLine>;
   /** For each record, the index (from 0) of the gate that holds it, or 8 if it passes all gates. */
   stops: Array<number>;
-  /** The updated operation ID paths, if an answer changed a record's body and they now differ from the summary's. */
+  /** The updated candidate paths of the operation ID, if they now differ from the summary's; otherwise null. */
   operations: Array<[string, number]> | null;
-  /** The records, grouped by what holds them. */
+  /** The records, grouped by the reason that they are held. */
   batch: Batch;
   /** How many ledger entries matched; absent without a ledger. */
   ledger?: LedgerMatches;
@@ -976,9 +976,9 @@ export type Teller = 'consumer' | 'broker' | 'transport';
 /** A change to one term. */
 export type TermEdit = {
   term: string;
-  /** An empty value removes the term. */
+  /** The term's new value. An empty value removes the term. */
   value: string;
-  /** The rule to change; null for all messages. */
+  /** The selector of the rule to change; null to change the term for all messages. */
   selector: Selector | null;
 };
 
@@ -1053,7 +1053,7 @@ export type TriageMessage = {
   sha256: string | null;
   /** A hold code, such as `approval_required`; null if the message can be redriven. */
   hold: string | null;
-  /** The specific reason for the hold. Later versions add reasons. */
+  /** The specific reason for the hold; null if the message can be redriven. Later versions add reasons. */
   reason: string | null;
   /** The message's outcome in the overview, such as `duplicate`. Later versions add causes. */
   cause: string;
@@ -1094,7 +1094,7 @@ export type TriageOverview = {
   by: Array<string>;
   /** The groups, the largest first. If there are too many, the last has all remaining messages. */
   groups: Array<MessageGroup>;
-  /** The results: redrives first, and then the most common holds. */
+  /** The results: redrives, then messages that await approval, then the most common holds. */
   outcomes: Array<TriageOutcome>;
   /** Every question that can still change a result, in gate order with approval last. */
   questions: Array<OpenQuestion>;
@@ -1116,7 +1116,7 @@ export type TriageOverview = {
   rule_matches: Array<number>;
   /** Likely mistakes in the options. */
   notices: Array<TriageNotice>;
-  /** Why the Body gate passed for the messages that can be redriven or await approval. */
+  /** Each reason why the Body gate passed, with its count, among the messages that can be redriven or await approval. */
   body_bases: Array<[string, number]>;
   /** When the broker deletes the first held message, if that is known. */
   first_deletion?: FirstDeletion;
@@ -1152,7 +1152,7 @@ export type TriageScreen = {
   differences: Array<Array<string> | null>;
   /** The groups whose answer about the side effect is at odds with the evidence. */
   doubts: Array<EvidenceDoubt>;
-  /** Each warning's sentence, field and number of messages. */
+  /** For each kind of warning: its sentence, the field of its first occurrence, and the number of occurrences. */
   warnings: Array<[string, string, number]>;
   /** The file, line and problem of the first unreadable records. */
   unreadable: Array<[string, number, string]>;

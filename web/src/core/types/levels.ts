@@ -174,7 +174,7 @@ export type PollPage = 'ask' | 'count' | 'reveal';
 export type PollResult = {
   /** Each sender's first answer, and every answer whose sender is unknown. */
   tally: Tally;
-  /** The number of answers that were not counted because their sender had already answered. */
+  /** The number of answers that were not counted because their sender, or an earlier code on their line, had already answered. */
   ignored: number;
   /** The other polls on this question whose codes are in the chat, latest first. Those codes are not counted. */
   other_polls: Array<OtherPoll>;
@@ -192,7 +192,7 @@ export type PollView = {
   withholds: boolean;
   /** The teacher's own sentence. */
   note: string;
-  /** The rules that differ from the course's, apart from gates that are off. */
+  /** The rule variants that are turned on. Disabled gates and changed policy limits are not listed. */
   variants: Array<Variant>;
   /** The possible answers. */
   choices: Array<PollChoice>;

@@ -232,7 +232,7 @@ export type GateRow = {
 export type Guide = {
   /** The recommended next step. [`Command::FollowGuide`] performs it. */
   advice: Advice;
-  /** The gate behind the advice, if it is one that no operator work can satisfy. */
+  /** The gate that blocks the message and that no operator work can satisfy; `None` if the advice is not based on such a gate. */
   blocked_by: Gate | null;
 };
 
@@ -293,11 +293,11 @@ export type LabScreen = {
   can_undo: boolean;
   /** Every step of every branch. */
   moments: Array<MomentView>;
-  /** The numbers of the steps at which the message was held. */
+  /** The numbers of the steps at which the operator decided to hold the message. */
   holds: Array<number>;
   /** The numbers of the steps that set the side effect to "already happened". */
   happened: Array<number>;
-  /** The note for the last decision. For an operator's hold, its `decision` is QUARANTINED. */
+  /** The note for the last decision, if any. For an operator's hold, its `decision` is QUARANTINED. */
   note: NoteView | null;
   /** What was known about the side effect at the time of that decision. */
   note_effect: SideEffect;
@@ -305,7 +305,7 @@ export type LabScreen = {
   guide?: Guide;
   /** The phase of the course's example. */
   task: Task;
-  /** The challenge that this state solves. */
+  /** The challenge that this state solves, if any. */
   solved: Challenge | null;
   /** The link to this step; null when it would be too long. */
   link: string | null;
@@ -340,7 +340,7 @@ export type LetterView = {
 export type LiveGate = {
   /** The gate. */
   gate: Gate;
-  /** Its input. */
+  /** The gate's current input. */
   fact: GateFact;
   /** Whether that input passes. */
   passes: boolean;
@@ -423,7 +423,7 @@ export type NoteView = {
   age: number;
   /** Every receive up to the current step, in order. */
   receives: Array<ReceiveView>;
-  /** Whether this is a poison message: it exhausted its receive budget, so retrying without a fix would fail again. */
+  /** Whether this is a poison message: a move on the current path quarantined it, normally because its receive budget ran out. */
   poison: boolean;
   /** Whether the side effects of earlier attempts were known. */
   effect_known: boolean;
@@ -441,7 +441,7 @@ export type NoteView = {
   policy: PolicyView;
   /** The budgets and time that remained after the decision. */
   remaining: LeftView;
-  /** The reason codes that still need evidence, starting with that of the gate that refused. */
+  /** The reason codes of the gates that still fail, starting with the gate that refused the message, if one did. */
   evidence_needed: Array<HoldReason>;
   /** Whether the link to the current step contains a custom body, which sharing the link would reveal. */
   link_tells_body: boolean;
@@ -584,7 +584,7 @@ export type StoryView = {
   rest: LetterView;
   /** The message after the redrive. */
   end: LetterView;
-  /** The zero-based index of the gate that refused the message. The final gates share index 8. */
+  /** The zero-based index of the gate that refused the message, or `None` if none did. The final gates share index 8. */
   stopped_at: number | null;
   /** Whether the main queue is still retrying a copy of the message. */
   has_copy: boolean;
@@ -603,7 +603,7 @@ export type Transition = {
   to: StateName;
   /** The checkpoint that the message went through. */
   at: Checkpoint;
-  /** The gate that refused it. */
+  /** The gate that refused the message, if one did. */
   refused_by: Gate | null;
 };
 

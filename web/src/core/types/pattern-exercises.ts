@@ -29,7 +29,7 @@ export type Grade = {
 
 /** An exercise as its file in `web/levels/patterns/` defines it; `web/levels/README.md` documents each field. */
 export type PatternExercise = {
-  /** Raised whenever an earlier completion code may no longer be right. */
+  /** Incremented when existing completion codes may no longer be correct. */
   version: number;
   /** The faulty design that the learner starts with. */
   design: string;

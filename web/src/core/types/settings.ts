@@ -93,7 +93,7 @@ export type ConfigMessages = {
   caveats?: Array<string>;
 };
 
-/** What to report, and what the config does not say. */
+/** Which findings to report, and answers and assumptions about what the config omits. */
 export type ConfigOptions = {
   /**
    * Answers by question ID: seconds, a number in the setting's unit, or 1 and 0 for yes and no. With a queue's name in front,
@@ -125,7 +125,7 @@ export type ConfigOptions = {
 export type ConfigResult = {
   /** The names of the inputs, in the order given. */
   files: Array<string>;
-  /** One report per queue and consumer, the most harmful first. Never empty. */
+  /** One report per queue and consumer, the most harmful first. Empty only if discovered source code could not be parsed. */
   queues: Array<QueueReport>;
   /** The inputs that were not checked. */
   errors: Array<ConfigError>;
@@ -148,7 +148,7 @@ export type ConfigRule = { id: string; severity: Severity; title: string; explan
 export type ConfigScreen = {
   analysis: ConfigResult | null;
   totals: ConfigTotals | null;
-  /** Why no queue was read. */
+  /** The error that prevented the analysis; null if it succeeded. */
   error: ConfigError | null;
   /** The result in the released format, for the custom element's step event. */
   answer: { Ok : Report } | { Err : Refusal };
@@ -214,7 +214,7 @@ export type Diagnostic = {
   trace: Array<Step>;
   /** A change that resolves it. */
   fix: Fix | null;
-  /** The setting that decides it, if other values can be evaluated. */
+  /** The setting that causes the finding, if the user can override it to try other values. */
   adjustable: Adjustable | null;
 };
 
@@ -278,7 +278,7 @@ export type Finding = {
   run: Array<Step>;
   /** The fix. */
   mend: Mend | null;
-  /** The setting that decides the finding, if other values can be evaluated. */
+  /** The setting that causes the finding, if the user can override it to try other values. */
   turn: Turn | null;
 };
 
@@ -329,9 +329,9 @@ export type Hearing = {
   questions: Array<Question>;
   /** The thresholds beyond which messages are lost, duplicated or dead-lettered. */
   margins: Margins;
-  /** The edits that write the values given for adjustable settings ([`Turn`]). */
+  /** The edits that would save the user's overrides of adjustable settings ([`Turn`]). */
   changes: Array<Mend>;
-  /** A share link with the numbers only, and no names; `None` unless they are all known. */
+  /** A share link with the numeric settings only. `None` if the queue is not on AWS or one of the settings is unknown. */
   link: string | null;
 };
 
@@ -356,7 +356,10 @@ export type Location = {
 export type Margins = {
   /** If the handler runs longer than this, the message is processed twice. */
   run_doubled_after: number | null;
-  /** If a batch waits longer than this and then runs for the full timeout, it is processed twice. */
+  /**
+   * If a batch waits longer than this and then runs for the full timeout, it is processed twice. Also `None` if the handler's
+   * timeout alone exceeds the visibility timeout.
+   */
   wait_doubled_after: number | null;
   /** If the consumer is down for longer than this, messages expire. */
   backlog_lost_after: number | null;
@@ -368,7 +371,7 @@ export type Margins = {
   letter_kept: number | null;
 };
 
-/** The threshold of a diagnostic. */
+/** The quantities that a diagnostic's message reports, such as the time until the harm occurs. */
 export type Measure = {
   /** The harm occurs after this duration. */
   after: number | null;
@@ -419,7 +422,7 @@ export type OpenQuestion = {
   /** The key in [`Options::answers`](crate::Options::answers); `value:NAME` for an unresolved value. */
   id: string;
   /**
-   * The key that answers it for this queue, such as `orders/longest_run`; `id` answers it for every queue. `None` if no
+   * The key that answers it, such as `orders/longest_run` for one queue; `id` answers it for every queue. `None` if no
    * answer would help, because the missing value is neither a number nor yes or no.
    */
   answer_id?: string;
@@ -466,13 +469,13 @@ export type QueueReport = {
   settings: Array<ConfigValue>;
   /** The findings, in the order of [`Rule::all`]. */
   diagnostics: Array<Diagnostic>;
-  /** What the inputs do not say and could change the result. */
+  /** Questions about facts that the inputs omit and that could change the result. */
   questions: Array<OpenQuestion>;
-  /** The thresholds of harm, including those beyond the assumptions. */
+  /** The durations at which messages are lost, duplicated or dead-lettered, even if longer than the assumed worst case. */
   margins: Margins;
-  /** The changes that write the values given for [`Adjustable`] settings. */
+  /** The edits that would save the user's overrides of [`Adjustable`] settings. */
   adjustments: Array<Fix>;
-  /** A share link with the numbers only, if they are all known. */
+  /** A share link with the numeric settings only. `None` if the queue is not on AWS or one of the settings is unknown. */
   link: string | null;
   /** What its result assumed or did not check. */
   caveats?: Array<Caveat>;

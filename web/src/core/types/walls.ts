@@ -66,7 +66,7 @@ export type RowView = {
 export type SpotView = {
   /** The number of walls that the message has passed, from 0 to 3. */
   passed: number;
-  /** Whether the next wall refused the message. */
+  /** Whether the message is HELD, because the next wall refused it or the state was forced. */
   is_held: boolean;
   /** The column for the message's faults. */
   lane: Lane;
@@ -108,7 +108,7 @@ export type WallsScreen = {
   left: number;
   /** The current faults, as the gates that would detect them. */
   wrong: Array<Gate>;
-  /** The next wall that the message will reach. */
+  /** The next wall that the message will reach; `None` if it is HELD or SUCCEEDED. */
   next: Checkpoint | null;
   /** The message's trail, ending at its current position. */
   way: Array<SpotView>;

@@ -60,7 +60,7 @@ export type FaultModel = 'none' | 'refusal' | 'ring' | 'crash' | 'crash_twice' |
 
 /** The result of model-checking a variant within a fault budget. */
 export type Found = {
-  /** The shortest run to each reachable verdict, worst first. Verdicts that are not listed are unreachable. */
+  /** The shortest run to each reachable verdict, worst first. Final verdicts that are not listed are unreachable. */
   runs: Array<Run<Verdict>>;
   /** The shortest run that pays out the loan twice; null if there is none. */
   paid_twice: Run<Verdict> | null;
@@ -162,7 +162,7 @@ export type SceneView = {
   workers: [WorkerView | null, WorkerView | null];
   /** The side effects in external systems. */
   outside: Array<AccountView>;
-  /** Whether the office has closed. This affects only code that reads the clock. */
+  /** Whether the bank's closing time has passed. This affects only code that reads the clock. */
   is_closed: boolean;
   /** The run's verdict. */
   verdict: Verdict;
@@ -194,7 +194,10 @@ export type Step = {
   has_timer: boolean;
   /** The task in [`Process::undo`] that compensates for this step if a later step fails. */
   compensation: Task | null;
-  /** Whether the call has an idempotency key. If so, the external system returns its first response to a retry and does no more. */
+  /**
+   * Whether the call has an idempotency key. If so, the external system returns its first response to a retry and does no
+   * more.
+   */
   is_keyed: boolean;
 };
 
@@ -282,13 +285,13 @@ export type TimeoutRow = {
 
 /** Everything that the screen shows for the current step. */
 export type TimeoutScreen = {
-  /** The verdict after the last action; null after a jump. */
+  /** The verdict after the last action; null after a jump in the history. */
   answer: Verdict | null;
   /** The scenario. */
   view: TimeoutView;
   /** Every step of the history. */
   moments: Array<MomentView<Verdict>>;
-  /** The link to this step. */
+  /** The link to this step; null if it would be too long. */
   link: string | null;
 };
 
@@ -310,7 +313,7 @@ export type TimeoutView = {
   place: Place;
   /** How often the bank has paid. */
   payouts: number;
-  /** The state of the loan. */
+  /** The loan's verdict so far. */
   verdict: Verdict;
 };
 
@@ -360,7 +363,7 @@ export type WorkflowView = {
   workers: [WorkerView | null, WorkerView | null];
   /** The side effects in external systems. */
   outside: Array<AccountView>;
-  /** Whether the office has closed. This affects only code that reads the clock. */
+  /** Whether the bank's closing time has passed. This affects only code that reads the clock. */
   is_closed: boolean;
   /** The code listing. */
   lines: Array<Line>;

@@ -71,7 +71,7 @@ fn names(object: &Object<'_>) -> Option<&'static Names> {
     [&PRINTED, &STORED, &SHOWN]
         .into_iter()
         .find(|names| [names.retried, names.limit, names.error].iter().all(|name| object.has(name)))
-        // Fall back to the stored format when its retry limit is missing.
+        // Recognize a stored task even without its `Retry` field.
         .or_else(|| (object.has("ErrorMsg") && object.has("Retried")).then_some(&STORED))
 }
 

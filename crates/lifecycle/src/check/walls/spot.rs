@@ -53,7 +53,7 @@ pub(super) fn way(session: &Session, walls: &Walls) -> Vec<SpotView> {
         let last = way.last().copied();
         let state = world.record.life.state;
         let (passed, is_held) = passed(state).unwrap_or((last.map_or(0, |spot| spot.passed), true));
-        // A held message stays in the cell that refused it, because that cell shows the reason.
+        // Keep the position at which the message was first held, because it shows why.
         if is_held && last.is_some_and(|spot| spot.is_held) {
             continue;
         }
