@@ -126,7 +126,10 @@ export type ScreenView = {
   path: Array<PathStepView>;
   /** The result of the same steps under each policy. */
   beside: Array<BesideView>;
-  /** For each writer, the outcome of its next write at each clock offset; empty for a writer that cannot write now. */
+  /**
+   * For each writer, the outcome of its next write at each clock offset; empty for a writer that cannot write now. A clock
+   * that is not steady gets only its current offset.
+   */
   trials: Array<Array<TrialView>>;
 };
 
