@@ -169,3 +169,11 @@ test('every queue’s findings are listed, and an answer applies to one queue', 
   await replace(field, fixture('cases/functions-counted-as-queues/main.tf'));
   await expect(status).toContainText('Checked 0 queues and 1 function');
 });
+
+test('line numbers stay beside their lines after a long paste', async ({ page, opened }) => {
+  const { field, marks } = parts(page);
+  await opened();
+  await field.fill(`${fixture('cases/answers-are-global/main.tf')}resource "aws_sqs_queue" "mail" {}\n`);
+  await expect(marks('finding')).toHaveText('21');
+  await expect.poll(() => field.evaluate((area) => area.scrollTop - (area.previousElementSibling?.scrollTop ?? 0))).toBe(0);
+});

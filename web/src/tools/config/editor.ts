@@ -32,6 +32,8 @@ export const editorStyles = css`
     position: absolute;
     inset: 0;
     overflow: hidden;
+    /* Scroll anchoring would move the line numbers away from their lines when the highlight moves. */
+    overflow-anchor: none;
     color: var(--ink-soft);
     border-radius: inherit;
     user-select: none;
