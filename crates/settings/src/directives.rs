@@ -3,6 +3,7 @@
 //! A comment covers the line that it ends or precedes, with the block that this line opens. On a line of its own, it also covers
 //! the queue in whose block it is. Blocks are found by indentation, which works alike in every supported syntax.
 
+use crate::collect::CollectTree as _;
 use crate::error::SyntaxError;
 use crate::source::{SourceFile, Sources};
 use crate::{Error, ErrorKind, Location, Rule};
@@ -26,7 +27,7 @@ struct Directive {
 impl<'a> Directives<'a> {
     pub(crate) fn read(sources: &'a Sources, warnings: &mut Vec<Error>) -> Self {
         let files = sources.files().iter().filter(|file| file.text().contains(MARKER));
-        Directives(files.map(|file| (file.name.as_str(), read_file(file, warnings))).collect())
+        Directives(files.map(|file| (file.name.as_str(), read_file(file, warnings))).collect_tree())
     }
 
     pub(crate) fn cover(&self, rule: &str, location: &Location) -> bool {

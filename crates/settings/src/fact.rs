@@ -1,5 +1,6 @@
 //! A setting's value and its origin, and the user's answers to open questions.
 
+use crate::collect::CollectTree as _;
 use crate::expression::MISSING;
 use crate::source::Span;
 use crate::tree::{Node, Value};
@@ -46,7 +47,7 @@ impl Answers {
 
     /// Gives the same answer to each of these questions. An existing answer takes precedence.
     pub(crate) fn give_all<'a>(&mut self, ids: impl Iterator<Item = &'a str>, answer: i64) {
-        let ids: BTreeSet<_> = ids.collect();
+        let ids: BTreeSet<_> = ids.collect_tree();
         self.0.extend(ids.into_iter().map(|id| (id.to_owned(), answer, Usage::default())));
     }
 

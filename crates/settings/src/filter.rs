@@ -1,5 +1,6 @@
 //! Decides which findings and errors are reported.
 
+use crate::collect::CollectTree as _;
 use crate::directives::Directives;
 use crate::layout::{Layout, Role, common_path};
 use crate::readers::is_application;
@@ -137,7 +138,7 @@ pub(crate) fn errors(analysis: &mut Analysis, inputs: &[Input], sources: &Source
             .iter()
             .filter(|it| is_terraform(it) && has_queue(it))
             .map(SourceFile::directory)
-            .collect::<BTreeSet<_>>()
+            .collect_tree::<BTreeSet<_>>()
     });
     // A file may be part of several projects.
     let mut seen = BTreeSet::new();

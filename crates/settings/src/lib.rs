@@ -25,6 +25,7 @@
 mod analyze;
 mod analysis;
 mod caveat;
+mod collect;
 mod error;
 mod source;
 mod setting;

@@ -1,6 +1,7 @@
 //! Answers for one queue. `orders/longest_run=900` answers `longest_run` for the queue `orders` only.
 
 use crate::answers::is_question;
+use crate::collect::CollectTree as _;
 use crate::model::QueueModel;
 use crate::readers::{Context, Reader, is_aws};
 use crate::source::SourceFile;
@@ -42,7 +43,8 @@ pub(crate) fn apply(
             answers.give(id, answer);
         }
         let answered = read(&Context { answers: &answers, ..*context })?;
-        let mut answered: BTreeMap<_, _> = self::identities(&answered).into_iter().zip(answered).collect();
+        let mut answered: BTreeMap<_, _> =
+            self::identities(&answered).into_iter().zip(answered).collect_tree();
         for index in indexes {
             if let Some(model) = answered.remove(&identities[index]) {
                 models[index] = model;
@@ -79,7 +81,7 @@ pub(crate) fn mark_unanswerable(
     answers.give_all(open.map(|it| it.id.as_str()), 1);
     let models = reader.read(files, &Context { answers: &answers, ..*context }).unwrap_or_default();
     let asks = models.iter().flat_map(|model| model.asks.iter().map(move |it| (&model.queue, &it.id)));
-    let remaining: BTreeSet<_> = asks.filter(|it| is_value(it.1)).collect();
+    let remaining: BTreeSet<_> = asks.filter(|it| is_value(it.1)).collect_tree();
     for queue in queues {
         for question in queue.questions.iter_mut().filter(|it| remaining.contains(&(&queue.name, &it.id))) {
             question.answer_id = None;

@@ -1,6 +1,7 @@
 //! Tries many fixes at once on a copy of the files, and checks the result. The number of checks does not grow with the fixes.
 
 use crate::analyze::Engine;
+use crate::collect::CollectTree as _;
 use crate::rewrite::rewrite;
 use crate::snapshot::{self, Change};
 use crate::{Analysis, Diagnostic, Fix, Harm, Input, Location, Origin, QueueReport, Severity, TextEdit};
@@ -205,18 +206,18 @@ fn failures(
     is_lenient: bool,
 ) -> Vec<Option<Failure>> {
     fn unreadable(analysis: &Analysis) -> BTreeSet<&str> {
-        analysis.errors.iter().filter(|it| !it.kind.is_unrelated()).map(|it| it.file.as_str()).collect()
+        analysis.errors.iter().filter(|it| !it.kind.is_unrelated()).map(|it| it.file.as_str()).collect_tree()
     }
     let broken = &unreadable(after) - &unreadable(before);
     let (old, new) = (Tally::of(before), Tally::of(after));
-    let queues: BTreeSet<_> = after.queues.iter().map(id).collect();
+    let queues: BTreeSet<_> = after.queues.iter().map(id).collect_tree();
     let is_resolved = |(queue, it): &(&QueueReport, &Diagnostic)| {
         queues.contains(&id(queue)) && new.count(queue, it) < old.count(queue, it)
     };
     let worse = after.diagnostics().filter(|(queue, it)| {
         (!is_lenient || it.rule.harm == Harm::Refused) && new.count(queue, it) > old.count(queue, it)
     });
-    let suspects = suspects(batch, before, &worse.map(|(queue, _)| id(queue)).collect());
+    let suspects = suspects(batch, before, &worse.map(|(queue, _)| id(queue)).collect_tree());
     let shared = if is_lenient { vec![false; batch.len()] } else { shared(batch, before, after) };
     let failure = |((candidate, is_suspect), is_shared): ((&Candidate, bool), bool)| {
         if edits(candidate.fix).any(|(file, _)| broken.contains(file))
@@ -233,13 +234,17 @@ fn failures(
 /// belongs to the fix that asked for that value in that queue, or else to the fix that edited the same span.
 fn shared(batch: &[Candidate], before: &Analysis, after: &Analysis) -> Vec<bool> {
     let changes = snapshot::changes(&before.snapshots, &after.snapshots);
-    let by_queue: BTreeMap<_, _> =
-        batch.iter().enumerate().flat_map(|(index, it)| it.queues().map(move |it| (id(it), index))).collect();
+    let by_queue: BTreeMap<_, _> = batch
+        .iter()
+        .enumerate()
+        .flat_map(|(index, it)| it.queues().map(move |it| (id(it), index)))
+        .collect_tree();
     let requested_by = |change: &Change| {
         let index = *by_queue.get(&(change.report.file.as_str(), change.report.name.as_str()))?;
         (batch[index].fix.duration.unwrap_or(change.value?) == change.value?).then_some(index)
     };
-    let by_place: BTreeMap<_, _> = changes.iter().filter_map(|it| it.place.zip(requested_by(it))).collect();
+    let by_place: BTreeMap<_, _> =
+        changes.iter().filter_map(|it| it.place.zip(requested_by(it))).collect_tree();
     let (mut owners, mut unexplained) = (vec![BTreeSet::new(); batch.len()], BTreeSet::new());
     for change in &changes {
         match requested_by(change).or_else(|| by_place.get(&change.place?).copied()) {
@@ -262,8 +267,8 @@ fn suspects(batch: &[Candidate], before: &Analysis, worse: &BTreeSet<QueueId>) -
         settings.chain([&queue.location]).map(|it| (it.file.as_str(), it.line))
     }
     let shared: BTreeSet<_> =
-        before.queues.iter().filter(|it| worse.contains(&id(it))).flat_map(definitions).collect();
-    let files: BTreeSet<_> = worse.iter().map(|(file, _)| *file).collect();
+        before.queues.iter().filter(|it| worse.contains(&id(it))).flat_map(definitions).collect_tree();
+    let files: BTreeSet<_> = worse.iter().map(|(file, _)| *file).collect_tree();
     let relations: [&dyn Fn(&QueueReport) -> bool; 3] = [
         &|queue| worse.contains(&id(queue)),
         &|queue| definitions(queue).any(|it| shared.contains(&it)),

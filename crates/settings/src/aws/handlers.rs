@@ -1,5 +1,6 @@
 //! Finds the Lambda handlers whose source code returns `batchItemFailures`, or throws part-way through a batch.
 
+use crate::collect::CollectTree as _;
 use crate::relevance::FileType;
 use crate::source::{SourceFile, rootless};
 use crate::tree::Node;
@@ -79,7 +80,7 @@ impl HandlerIndex {
             let path = rootless(input.name.rsplit_once('.').map_or(input.name, |(path, _)| path));
             // A later definition replaces an earlier one.
             let functions: BTreeMap<_, _> =
-                module.iter().flat_map(|it| &it.body).filter_map(defined).collect();
+                module.iter().flat_map(|it| &it.body).filter_map(defined).collect_tree();
             let deletes = module.iter().any(|it| deletes_messages(&it.body));
             for (name, function) in functions {
                 let kind = match function {
@@ -107,7 +108,7 @@ impl HandlerIndex {
             .iter()
             .filter(|it| self.contains(it, kind, uses[&it.name] > 1))
             .map(|it| it.function.as_str())
-            .collect()
+            .collect_tree()
     }
 
     /// Whether the handler's code is indexed with the behavior `kind`. `is_shared` means that another function has the same
@@ -202,7 +203,7 @@ fn returns_failures(function: &Function) -> bool {
     let responses: BTreeSet<_> = (statements.iter().copied().filter_map(assigned))
         .filter(|(_, value)| failures(value).is_some() || is_powertools(value))
         .map(|(name, _)| name)
-        .collect();
+        .collect_tree();
     statements.iter().any(|statement| {
         let StmtKind::Return(Some(value)) = &statement.kind else { return false };
         failures(value).is_some_and(|it| it.kind != ExprKind::List(Vec::new()))

@@ -3,6 +3,7 @@
 use super::handlers::OnFailure;
 use super::spare::SpareDlqs;
 use super::{Function, HandlerIndex, Mapping, Queue, Redrive, Stack, Trigger, is_dlq_name};
+use crate::collect::CollectTree as _;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Indexes into the stack's queues or functions, by name.
@@ -61,18 +62,18 @@ impl<'a> Index<'a> {
         let Stack { queues, functions, mappings, .. } = stack;
         let mut index = Index {
             stack,
-            queues: queues.iter().enumerate().map(|(at, it)| (it.name.as_str(), at)).collect(),
-            functions: functions.iter().enumerate().map(|(at, it)| (it.name.as_str(), at)).collect(),
+            queues: queues.iter().enumerate().map(|(at, it)| (it.name.as_str(), at)).collect_tree(),
+            functions: functions.iter().enumerate().map(|(at, it)| (it.name.as_str(), at)).collect_tree(),
             own_queues: queues
                 .iter()
                 .enumerate()
                 .filter_map(|(at, it)| Some((it.own_name.as_deref()?, at)))
-                .collect(),
+                .collect_tree(),
             own_functions: functions
                 .iter()
                 .enumerate()
                 .filter_map(|(at, it)| Some((it.own_name.as_deref()?, at)))
-                .collect(),
+                .collect_tree(),
             links: Vec::new(),
             of_queues: vec![Vec::new(); queues.len()],
             of_functions: vec![Vec::new(); functions.len()],
@@ -83,7 +84,7 @@ impl<'a> Index<'a> {
                         || is_dlq_name(&it.name)
                         || it.own_name.as_deref().is_some_and(is_dlq_name)
                 })
-                .collect(),
+                .collect_tree(),
             redrive_targets: BTreeSet::new(),
             subscribers: BTreeSet::new(),
             partial_handlers: handlers.functions(&stack.handlers, OnFailure::Reports),
@@ -110,9 +111,12 @@ impl<'a> Index<'a> {
             .iter()
             .filter_map(|it| if let Redrive::To { dlq, .. } = &it.redrive { Some(dlq) } else { None });
         index.redrive_targets =
-            dlqs.clone().filter_map(|it| place(it, &index.queues, &index.own_queues)).collect();
-        index.subscribers =
-            stack.subscribers.iter().filter_map(|it| place(it, &index.queues, &index.own_queues)).collect();
+            dlqs.clone().filter_map(|it| place(it, &index.queues, &index.own_queues)).collect_tree();
+        index.subscribers = stack
+            .subscribers
+            .iter()
+            .filter_map(|it| place(it, &index.queues, &index.own_queues))
+            .collect_tree();
         for letterbox in dlqs.chain(&stack.letterboxes) {
             if let Some(at) = place(letterbox, &index.queues, &index.own_queues) {
                 index.letterboxes[at] = true;

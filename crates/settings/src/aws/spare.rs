@@ -2,6 +2,7 @@
 
 use super::index::Index;
 use super::{Function, Queue, RETENTION, Redrive};
+use crate::collect::CollectTree as _;
 use crate::fact::Fact;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -43,7 +44,7 @@ impl<'a> SpareDlqs<'a> {
     pub(super) fn of(index: &Index<'a>) -> Self {
         let (mut spare, stack) = (SpareDlqs::default(), index.stack);
         let mut used: BTreeSet<_> =
-            stack.letterboxes.iter().filter_map(|it| Some(index.queue(it)?.name.as_str())).collect();
+            stack.letterboxes.iter().filter_map(|it| Some(index.queue(it)?.name.as_str())).collect_tree();
         for queue in &stack.queues {
             let Redrive::To { dlq, .. } = &queue.redrive else { continue };
             let Some(dlq) = index.queue(dlq) else { continue };
@@ -61,7 +62,8 @@ impl<'a> SpareDlqs<'a> {
             }
         }
         let sources = stack.queues.iter().filter(|it| !index.is_letterbox(it));
-        let owners: BTreeSet<_> = sources.flat_map(names).map(stem).filter(|it| !it.is_empty()).collect();
+        let owners: BTreeSet<_> =
+            sources.flat_map(names).map(stem).filter(|it| !it.is_empty()).collect_tree();
         let mut scopes = BTreeMap::<_, (Vec<_>, usize)>::new();
         for queue in unconnected() {
             let (dlqs, sources) = scopes.entry(split_scope(&queue.name).0).or_default();

@@ -6,6 +6,7 @@ mod functions;
 pub(crate) use evaluate::{Bindings, Evaluator, Scope, Trace};
 pub(crate) use syntax::hcl::expression::Expression;
 
+use crate::collect::CollectTree as _;
 use crate::source::Span;
 use crate::tree::{Member, Node, Value};
 
@@ -55,7 +56,7 @@ pub(crate) fn entries(node: &Node) -> Option<Vec<(Node, Node)>> {
         Value::List(items) => Some(items.iter().enumerate().map(|(at, it)| entry(integer(at), it)).collect()),
         Value::Map(members) => {
             let sorted: std::collections::BTreeMap<_, _> =
-                members.iter().map(|it| (&it.name, &it.node)).collect();
+                members.iter().map(|it| (&it.name, &it.node)).collect_tree();
             Some(sorted.into_iter().map(|(key, it)| entry(Value::Text(key.clone()), it)).collect())
         }
         _ => None,

@@ -4,6 +4,7 @@ use super::evaluator::{Evaluator, Unit};
 use super::heap::Volatile;
 use super::modules::Modules;
 use super::{Given, Import, Language, Program, Statement, Visit, walk};
+use crate::collect::CollectTree as _;
 use crate::source::{SourceFile, Span};
 use crate::tree::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -125,7 +126,7 @@ fn class_dependencies(units: &[Unit], imports: &[Vec<Import>]) -> Vec<Vec<usize>
             _ => None,
         });
         let names: BTreeSet<_> =
-            used.chain(imports.iter().filter_map(|it| it.module.rsplit('.').next())).collect();
+            used.chain(imports.iter().filter_map(|it| it.module.rsplit('.').next())).collect_tree();
         names.into_iter().filter_map(|it| files.get(it)).flatten().copied().collect()
     };
     units.iter().zip(imports).map(of_file).collect()

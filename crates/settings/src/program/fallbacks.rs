@@ -1,6 +1,7 @@
 //! Finds the environment variables whose fallback a value was computed from.
 
 use super::{Given, Language, Program, read};
+use crate::collect::CollectTree as _;
 use crate::source::{Sources, Span};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -20,7 +21,8 @@ pub(crate) fn fallbacks(span: Span, language: Language, sources: &Sources) -> BT
         variables.extend(program.fallbacks.range(span.from..span.to).map(|it| Rc::clone(it.1)));
         let text = file.text().get(span.from..span.to).filter(|it| it.len() <= MAX_LENGTH);
         let names = text.unwrap_or_default().split(|it: char| !it.is_alphanumeric() && it != '_');
-        let names: BTreeSet<_> = names.filter(|it| it.starts_with(|it: char| !it.is_numeric())).collect();
+        let names: BTreeSet<_> =
+            names.filter(|it| it.starts_with(|it: char| !it.is_numeric())).collect_tree();
         let imports = program.imports.iter().take(MAX_EXPRESSIONS);
         let used = imports.filter(|it| it.local.as_deref().is_none_or(|it| names.contains(it)));
         let files = used.filter_map(|it| Some((sources.get(it.file?)?, it.name.as_deref())));

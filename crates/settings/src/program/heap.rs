@@ -6,6 +6,7 @@
 
 use super::SPREAD;
 use super::value::{Entry, Item, ObjectId, Val, unknown};
+use crate::collect::CollectTree as _;
 use crate::source::Span;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -221,7 +222,7 @@ impl<'a> Heap<'a> {
     pub(super) fn entries(&mut self, id: ObjectId) -> Vec<Entry> {
         let object = &self.objects[id];
         let volatile = self.volatile.get(&object.site).into_iter().flatten();
-        let keys: BTreeSet<_> = object.cells.keys().chain(volatile).cloned().collect();
+        let keys: BTreeSet<_> = object.cells.keys().chain(volatile).cloned().collect_tree();
         let mut cells: Vec<_> =
             keys.into_iter().filter_map(|key| Some((self.read(id, &key)?, key))).collect();
         cells.sort_by_key(|it| it.0.written);

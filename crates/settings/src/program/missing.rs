@@ -3,6 +3,7 @@
 use super::batch::submodule;
 use super::modules::Modules;
 use super::{Language, Origin, SPREAD, Statement, read};
+use crate::collect::CollectTree as _;
 use crate::source::{FileId, SourceFile, Sources};
 use std::collections::BTreeSet;
 
@@ -54,7 +55,7 @@ pub(crate) fn needed_files<'a>(
         .iter()
         .filter_map(|(importer, module)| Some(modules.candidates(&sources.get(*importer)?.name, module)))
         .flatten()
-        .collect();
+        .collect_tree();
     found.into_iter().filter_map(|it| others.get(it).copied()).collect()
 }
 

@@ -1,6 +1,7 @@
 //! Resolves an import's module name to files, by each language's rules. An import that matches several files is ambiguous.
 
 use super::Language;
+use crate::collect::CollectTree as _;
 use crate::source::normalize;
 use std::collections::BTreeMap;
 
@@ -46,7 +47,7 @@ fn suffix(path: &str, parts: usize) -> &str {
 
 impl Modules {
     pub(super) fn new<'a>(language: Language, names: impl Iterator<Item = &'a str>) -> Self {
-        let by_path: BTreeMap<_, _> = names.map(normalize).zip(0..).collect();
+        let by_path: BTreeMap<_, _> = names.map(normalize).zip(0..).collect_tree();
         let mut by_suffix: BTreeMap<_, Vec<_>> = BTreeMap::new();
         let index = if language == Language::Python { "/__init__" } else { "/index" };
         for path in by_path.keys() {

@@ -12,6 +12,7 @@ use super::{Context, Reader, Scope, applications, job_severity};
 use crate::Applicability;
 use crate::analysis::{Answer, AnswerKind, Measure};
 use crate::caveat::{CELERY_ROUTING, REDIS_EVICTION, UNREAD_MODULE};
+use crate::collect::CollectTree as _;
 use crate::edit::{Edit, Patch, Remedy};
 use crate::fact::{Answers, Fact};
 use crate::model::{Ask, QueueModel};
@@ -74,7 +75,7 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
         files.iter().chain(&combining).map(|it| Module::read(it, context.sources)).collect();
     // A wrapper's own call counts as a task only if no task that uses the wrapper is among the inputs.
     let wrapped: BTreeSet<_> =
-        modules.iter().flat_map(|it| &it.tasks).flat_map(|it| it.calls.clone()).collect();
+        modules.iter().flat_map(|it| &it.tasks).flat_map(|it| it.calls.clone()).collect_tree();
     for module in &mut modules {
         module.tasks.retain(|it| !it.calls.is_empty() || !wrapped.contains(&it.span));
     }
@@ -92,7 +93,7 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
         app.ignored = ignored(&config.settings, &config, &modules, context);
         let is_configured = config.has_app || config.settings.iter().any(|it| it.key != SPREAD);
         let defined = config.modules.iter().flat_map(|it| &it.tasks).filter(|it| !it.is_message);
-        let defined: BTreeMap<_, _> = defined.map(|it| (&it.name, it)).collect();
+        let defined: BTreeMap<_, _> = defined.map(|it| (&it.name, it)).collect_tree();
         let (mut plain, mut tasks) = (Vec::new(), Vec::new());
         for task in config
             .modules

@@ -1,5 +1,6 @@
 //! Finds how long Celery's tasks wait before they run: countdowns, ETAs and retry delays, in seconds.
 
+use crate::collect::CollectTree as _;
 use crate::expression::unknown;
 use crate::program::{self, Given, Program, Role, Statement, Visit, option, path_of, walk};
 use crate::tree::{Node, Value};
@@ -97,5 +98,5 @@ fn offsets_from_now(program: &Program) -> BTreeMap<(usize, usize), (usize, usize
         }
         _ => None,
     });
-    sums.collect()
+    sums.collect_tree()
 }

@@ -4,6 +4,7 @@ use super::celery_config::{Found, NAMES, Site, TRANSPORT_OPTIONS, entries, inten
 use super::celery_delays::{delays, retry_delay};
 use super::celery_tasks::{Task, program_at};
 use super::celery_usage::{Names, Schedule, creates_app};
+use crate::collect::CollectTree as _;
 use crate::program::{
     self, DefinitionKind, Given, Guard, Language, Program, Reference, SPREAD, Statement, Visit, is_framework,
     is_read_only, option, spread, walk,
@@ -67,7 +68,11 @@ impl<'a> Module<'a> {
             source_guard: Guard::default(),
             django_settings: None,
             settings: Vec::new(),
-            classes: tasks.iter().zip(0..).filter_map(|(it, index)| Some((it.class?.from, index))).collect(),
+            classes: tasks
+                .iter()
+                .zip(0..)
+                .filter_map(|(it, index)| Some((it.class?.from, index)))
+                .collect_tree(),
             tasks,
             delays: delays(&program),
             names: OnceCell::new(),

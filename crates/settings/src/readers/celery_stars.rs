@@ -3,6 +3,7 @@
 use super::celery::is_celery;
 use super::celery_config::{Found, Site, unresolved};
 use super::celery_module::Module;
+use crate::collect::CollectTree as _;
 use crate::program::{self, Given, Language, Program, SPREAD, StarImport};
 use crate::source::{FileId, SourceFile, Sources};
 use crate::tree::{Node, Value};
@@ -130,7 +131,7 @@ pub(super) fn base_classes<'a>(
     sources: &'a Sources,
 ) -> Vec<&'a SourceFile> {
     let bases = program.definitions.iter().filter(|it| it.parent.is_none()).flat_map(|it| &it.bases);
-    let mut seen = BTreeSet::from([file.id]);
+    let mut seen: BTreeSet<_> = std::iter::once(file.id).collect_tree();
     bases.filter_map(|it| sources.get(it.1.definition?.file)).filter(|it| seen.insert(it.id)).collect()
 }
 
@@ -158,6 +159,6 @@ pub(super) fn combining_files<'a>(files: &[&SourceFile], sources: &'a Sources) -
         }
         importers
     });
-    let ids: BTreeSet<_> = files.iter().filter_map(|it| importers.get(&it.id)).flatten().collect();
+    let ids: BTreeSet<&FileId> = files.iter().filter_map(|it| importers.get(&it.id)).flatten().collect_tree();
     ids.into_iter().filter_map(|it| sources.get(*it)).collect()
 }

@@ -1,6 +1,7 @@
 //! Finds when the functions of a Python file run, and which of Celery's setting names the file reads.
 
 use super::celery_config::intended;
+use crate::collect::CollectTree as _;
 use crate::program::{Given, Guard, Program, Reference, Role, Statement, Visit, is_framework, walk};
 use crate::source::Span;
 use std::collections::{BTreeMap, BTreeSet};
@@ -30,7 +31,7 @@ pub(super) struct Schedule {
 impl Schedule {
     pub(super) fn of(program: &Program) -> Self {
         let apps: Vec<_> = program.statements.iter().filter(|it| creates_app(it)).collect();
-        let factories = apps.iter().filter_map(|it| Some(it.function()?.whole.from)).collect();
+        let factories = apps.iter().filter_map(|it| Some(it.function()?.whole.from)).collect_tree();
         let variable =
             |it: &Statement| if let Role::AssignedTo(name) = &it.role { Some(name.clone()) } else { None };
         let is_ambiguous = apps.len() > 1
@@ -51,8 +52,8 @@ impl Schedule {
         }
         calls.retain(|_, calls| mentions.get(calls[0].method()) == Some(&calls.len()));
         let called_at = calls.into_iter().map(|(start, calls)| (start, calls[calls.len() - 1].span.from));
-        let apps = apps.iter().map(|it| it.span).collect();
-        Schedule { apps, factories, called_at: called_at.collect(), creation, is_ambiguous }
+        let apps = apps.iter().map(|it| it.span).collect_tree();
+        Schedule { apps, factories, called_at: called_at.collect_tree(), creation, is_ambiguous }
     }
 
     /// The offset of the top-level call that certainly runs a statement inside a function, if there is one.

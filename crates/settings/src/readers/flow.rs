@@ -1,5 +1,6 @@
 //! Decides which Java, Kotlin and Ruby code certainly runs. Conditions are never evaluated.
 
+use crate::collect::CollectTree as _;
 use crate::program::{Visit, walk};
 use crate::relevance::base_name;
 use crate::source::{self, Sources};
@@ -81,7 +82,7 @@ impl Flow {
         regions.extend(&functions);
         let functions = Nesting::new(functions);
         // A block may be left early, unless the jump is in a function of its own.
-        let own: BTreeSet<_> = jumps.iter().map(|it| (functions.at(it.start).start, it.start)).collect();
+        let own: BTreeSet<_> = jumps.iter().map(|it| (functions.at(it.start).start, it.start)).collect_tree();
         regions.extend(blocks.into_iter().filter(|block| {
             let function = functions.at(block.start).start;
             own.range((function, block.start)..(function, block.end.max(block.start))).next().is_some()

@@ -1,6 +1,7 @@
 //! Interprets RabbitMQ definitions as the broker does: each queue's policy and effective settings, and its dead-letter route.
 
 use super::rabbitmq_index::{Bindings, Policies};
+use crate::collect::CollectTree as _;
 use crate::fact::{Answers, Fact};
 use crate::pattern::{RegexEngine, routes};
 use crate::tree::Node;
@@ -177,9 +178,9 @@ impl<'a> Broker<'a> {
             version: version(root, answers),
             queues: Vec::new(),
             policies: Policies::new(policies, regex),
-            vhosts: list(root, "vhosts").iter().rev().map(|it| (field(it, "name"), it)).collect(),
-            by_name: queues.iter().map(key).zip(0..).collect(),
-            exchanges: list(root, "exchanges").iter().map(|it| (key(it), it)).collect(),
+            vhosts: list(root, "vhosts").iter().rev().map(|it| (field(it, "name"), it)).collect_tree(),
+            by_name: queues.iter().map(key).zip(0..).collect_tree(),
+            exchanges: list(root, "exchanges").iter().map(|it| (key(it), it)).collect_tree(),
             outgoing: BTreeMap::new(),
             incoming: BTreeMap::new(),
         };
@@ -260,8 +261,11 @@ impl<'a> Broker<'a> {
             .policies
             .nodes()
             .filter_map(|it| Some((vhost(it), it.at(&["definition", "dead-letter-exchange"])?.text()?)));
-        let used: BTreeSet<_> =
-            self.queues.iter().filter_map(|it| Some((it.vhost, it.text("dead-letter-exchange")?))).collect();
+        let used: BTreeSet<_> = self
+            .queues
+            .iter()
+            .filter_map(|it| Some((it.vhost, it.text("dead-letter-exchange")?)))
+            .collect_tree();
         let bindings = named
             .filter(move |it| !used.contains(it))
             .filter_map(|it| self.outgoing.get(&it))

@@ -1,6 +1,7 @@
 //! Indexes of policies and bindings, so that a queue is compared only with those that may concern it.
 
 use super::rabbitmq_broker::{field, is_placeholder, vhost};
+use crate::collect::CollectTree as _;
 use crate::pattern::{Pattern, RegexEngine, literal_prefix};
 use crate::tree::Node;
 use std::collections::{BTreeMap, BTreeSet};
@@ -48,7 +49,8 @@ impl<'a> Policies<'a> {
     ) -> impl Iterator<Item = &(&'a Node, Pattern<'a>)> {
         let by_prefix = self.by_prefix.get(host);
         let prefixes = self.prefix_lengths.range(..=name.len()).filter_map(|length| name.get(..*length));
-        let indexes: BTreeSet<_> = prefixes.filter_map(|it| by_prefix?.get(it)).flatten().copied().collect();
+        let indexes: BTreeSet<_> =
+            prefixes.filter_map(|it| by_prefix?.get(it)).flatten().copied().collect_tree();
         indexes.into_iter().map(|it| &self.all[it])
     }
 }
@@ -78,7 +80,7 @@ impl<'a> Bindings<'a> {
             return self.all.clone();
         };
         let literal = keys.iter().filter_map(|it| self.literal.get(it)).flatten();
-        let indexes: BTreeSet<_> = literal.chain(&self.patterns).copied().collect();
+        let indexes: BTreeSet<_> = literal.chain(&self.patterns).copied().collect_tree();
         indexes.into_iter().map(|it| self.all[it]).collect()
     }
 }

@@ -5,6 +5,7 @@
 use super::sidekiq::{is_config, setting};
 use super::sidekiq_code::{Schedule, appends_to_queues};
 use super::sidekiq_options::Timing;
+use crate::collect::CollectTree as _;
 use crate::program::{self, Given, Language, Visit, walk};
 use crate::relevance::{FileType, base_name, is_launcher, mentions_sidekiq};
 use crate::source::{SourceFile, Sources};
@@ -54,7 +55,7 @@ impl Processes {
                 _ => {}
             }
         }
-        let names: BTreeSet<_> = configs.iter().map(|it| base_name(&it.name)).collect();
+        let names: BTreeSet<_> = configs.iter().map(|it| base_name(&it.name)).collect_tree();
         all.is_incomplete |= all.config_names.iter().any(|it| !names.contains(it.as_str()));
         for file in configs {
             all.add_config(file, sources);

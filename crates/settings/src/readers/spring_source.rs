@@ -2,6 +2,7 @@
 
 use super::flow::Flow;
 use super::spring_objects::Uses;
+use crate::collect::CollectTree as _;
 use crate::program::{self, Language, Program, Visit, is_module, nearest, walk};
 use crate::source::{SourceFile, Sources, Span};
 use crate::tree::{Node, Value};
@@ -140,7 +141,7 @@ impl<'a> Source<'a> {
             results: BTreeMap::new(),
             scopes: vec![Scope { end: usize::MAX, is_class: true, ..Scope::default() }],
             uses: BTreeMap::new(),
-            values: nodes.map(|it| (it.span, it)).collect(),
+            values: nodes.map(|it| (it.span, it)).collect_tree(),
             flow: Flow::new(file.text(), &program.module, runs_block),
             objects: Uses::default(),
             blocks: BTreeMap::new(),

@@ -3,6 +3,7 @@
 use super::Template;
 use super::resources::type_of;
 use crate::caveat::CONDITIONAL_SOURCE;
+use crate::collect::CollectTree as _;
 use crate::edit::Patch;
 use crate::fact::Fact;
 use crate::model::{Ask, QueueModel};
@@ -48,7 +49,8 @@ impl Template<'_> {
         let is_built = resources.iter().any(|it| {
             it.node.at(&["Metadata", "SamResourceId"]).is_some() || it.name == "ServerlessDeploymentBucket"
         });
-        let resources: BTreeMap<_, _> = resources.iter().map(|it| (it.name.as_str(), &it.node)).collect();
+        let resources: BTreeMap<_, _> =
+            resources.iter().map(|it| (it.name.as_str(), &it.node)).collect_tree();
         for model in models {
             self.name_conditions(model);
             let resource = resources.get(model.queue.as_str()).copied();

@@ -1,6 +1,7 @@
 //! Divides files into modules and root configurations, and parses a module's files into one body.
 
 use super::json_syntax;
+use crate::collect::CollectTree as _;
 use crate::error::Error;
 use crate::hcl::{self, Block, Body};
 use crate::source::{FileId, SourceFile, Sources, Span, rootless};
@@ -38,7 +39,8 @@ pub(super) fn directory(file: &SourceFile) -> String {
 /// The variable files that Terraform loads only with `-var-file`, because of their name or their directory.
 pub(crate) fn unused_variable_files(sources: &Sources) -> impl Iterator<Item = &SourceFile> {
     let files = || sources.files().iter();
-    let modules: BTreeSet<_> = files().filter(|it| role(it) == Role::Configuration).map(directory).collect();
+    let modules: BTreeSet<_> =
+        files().filter(|it| role(it) == Role::Configuration).map(directory).collect_tree();
     files().filter(move |file| match role(file) {
         Role::OptionalVariables => true,
         Role::Variables | Role::AutoVariables => !modules.contains(&directory(file)),
@@ -76,7 +78,7 @@ pub(super) fn projects(files: Vec<&SourceFile>) -> Vec<Vec<&SourceFile>> {
                 .extend(body.blocks("module").filter_map(|it| resolve(&path, source(it, |_| file.text()))));
         }
     }
-    let called: BTreeSet<_> = modules.values().flat_map(|(_, callees)| callees).collect();
+    let called: BTreeSet<_> = modules.values().flat_map(|(_, callees)| callees).collect_tree();
     let mut covered = BTreeSet::new();
     // A module that no root reaches is part of a cycle, and becomes a root itself.
     for root in modules.keys().filter(|it| !called.contains(it)).chain(modules.keys()) {
@@ -163,7 +165,7 @@ impl Module {
 
 /// Parses a project's modules, by directory.
 pub(super) fn load(files: &[&SourceFile]) -> Result<BTreeMap<String, Module>, Error> {
-    let sorted: BTreeMap<_, _> = files.iter().map(|it| ((role(it), &it.name, it.id), it)).collect();
+    let sorted: BTreeMap<_, _> = files.iter().map(|it| ((role(it), &it.name, it.id), it)).collect_tree();
     let mut modules = BTreeMap::<_, Module>::new();
     for ((role, ..), file) in sorted.into_iter().filter(|(key, _)| key.0 != Role::OptionalVariables) {
         let (body, module) = (parse(file)?, modules.entry(directory(file)).or_default());

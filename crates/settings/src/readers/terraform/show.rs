@@ -1,6 +1,7 @@
 //! Reads the output of `terraform show -json`, for a plan or a state.
 
 use super::resource::{QUEUE, Resource, objects};
+use crate::collect::CollectTree as _;
 use crate::expression::{member, string, unknown};
 use crate::tree::{Node, Value};
 use std::collections::BTreeMap;
@@ -50,8 +51,9 @@ pub(super) fn resources(root: &Node) -> Vec<Resource<'_>> {
         pending.extend(items(module, "child_modules"));
     }
     let changes = items(root, "resource_changes").iter();
-    let unknowns: BTreeMap<_, _> =
-        changes.filter_map(|it| Some((text(it, "address"), it.at(&["change", "after_unknown"])?))).collect();
+    let unknowns: BTreeMap<_, _> = changes
+        .filter_map(|it| Some((text(it, "address"), it.at(&["change", "after_unknown"])?)))
+        .collect_tree();
     plan.instances
         .iter()
         .filter_map(|(address, it)| plan.resource(address, it, unknowns.get(address).copied()))
