@@ -81,7 +81,7 @@ function runSample(info: string, text: string, cwd: string): void {
   const env = { ...process.env, LC_ALL: 'C.UTF-8', PATH: `${target}/debug${delimiter}${process.env['PATH']}` };
   const { status, stdout, stderr } = spawnSync('bash', ['-eo', 'pipefail', '-c', script.join('\n')], { cwd, env, encoding: 'utf8' });
   expect(status, `${text}\n${stderr}`).toBe(Number(/\bexit=(\d+)/.exec(info)?.[1] ?? 0));
-  const output = `${stdout}\n${stderr}`.split('\n');
+  const output = `${stdout}\n${stderr}`.split(/\r?\n/);
   for (const line of lines.filter((line) => !isCommand(line) && line !== '…')) expect(output, text).toContain(line);
 }
 
