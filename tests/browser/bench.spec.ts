@@ -265,4 +265,8 @@ test('one charge among a thousand cache refreshes is listed under its group', as
   await drop(page, { 'export.json': Array.from({ length: 1000 }, (_, id) => JSON.stringify(message(id))).join('\n') });
   await expect(page.getByRole('list', { name: words.groups.differs })).toContainText('body.job.name: refresh (999), charge (1)');
   await expect(page.locator('.differences .brief'), 'nothing is cut off before the answers').toHaveCount(0);
+  await test.step('the comparison is repeated when that field becomes the operation ID, which is left out', async () => {
+    await enter(page, words.terms.operation, 'body.job.name');
+    await expect(page.getByRole('list', { name: words.groups.differs })).not.toContainText('body.job.name');
+  });
 });

@@ -44,8 +44,10 @@ test('a large export in Chromium', async ({ page }, info) => {
   await page.locator('.group th button').click();
   await page.locator('.message').waitFor();
   await longest();
-  for (let part = 0; part < PAGE_TURNS; part++) await page.getByRole('button', { name: words.groups.next }).click();
-  await expect(page.getByText(words.groups.page(PAGE_TURNS + 1, RECORDS / 10))).toBeVisible();
+  for (let part = 0; part < PAGE_TURNS; part++) {
+    await page.getByRole('button', { name: words.groups.next }).click();
+    await expect(page.getByText(words.groups.page(part + 2, RECORDS / 10))).toBeVisible();
+  }
   await page.getByRole('textbox', { name: words.terms.ttl, exact: true }).fill('24h');
   await page.keyboard.press('Tab');
   await page.getByText(words.result.expired).waitFor({ timeout: 200_000 });

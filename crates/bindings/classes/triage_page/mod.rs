@@ -1,5 +1,6 @@
 //! The JavaScript classes behind the triage page.
 
+mod differences;
 mod doubt;
 pub(crate) mod message;
 pub(crate) mod screen;
@@ -7,6 +8,7 @@ pub mod setup;
 
 use crate::tool::{self, Files};
 use bindings::{from_js, to_js};
+use differences::DifferenceCache;
 use intake::{Analysis, Row};
 use js_sys::{Error, Function, Uint8Array};
 use report::Language;
@@ -19,7 +21,10 @@ use wasm_bindgen::prelude::*;
 
 /// The open exports and the latest decisions on them.
 #[wasm_bindgen]
-pub struct TriageSession(Analysis<'static>);
+pub struct TriageSession {
+    analysis: Analysis<'static>,
+    differences: DifferenceCache,
+}
 
 #[wasm_bindgen]
 impl TriageSession {
@@ -37,7 +42,10 @@ impl TriageSession {
         let files = Files::new(names, contents);
         let mut progress = |count: usize| drop(progress.call1(&JsValue::NULL, &count.into()));
         let analysis = intake::analyze_with_progress(&files.inputs(), &setup.options, &mut progress);
-        Ok(TriageSession(analysis.map_err(|error| setup.failure(&error))?.into_owned()))
+        let analysis = analysis.map_err(|error| setup.failure(&error))?.into_owned();
+        let mut differences = DifferenceCache::default();
+        differences.revalidate(&analysis);
+        Ok(TriageSession { analysis, differences })
     }
 
     /// The source of `redrive.py`.
@@ -58,7 +66,9 @@ impl TriageSession {
     /// # Errors
     /// Throws when a term is invalid. The session is then unchanged.
     pub fn update(&mut self, setup: &TriageSetup) -> Result<(), Error> {
-        self.0.update(&setup.options).map_err(|error| setup.failure(&error))
+        self.analysis.update(&setup.options).map_err(|error| setup.failure(&error))?;
+        self.differences.revalidate(&self.analysis);
+        Ok(())
     }
 
     /// Everything that the page shows, with one group expanded unless `expanded` is null.
@@ -67,7 +77,12 @@ impl TriageSession {
     /// Throws for an invalid argument.
     pub fn screen(&mut self, expanded: JsValue, options: JsValue) -> Result<JsValue, Error> {
         let expanded: Option<GroupFilter> = from_js(expanded)?;
-        to_js(&TriageScreen::new(&mut self.0, expanded.as_ref(), from_js(options)?))
+        to_js(&TriageScreen::new(
+            &mut self.analysis,
+            &mut self.differences,
+            expanded.as_ref(),
+            from_js(options)?,
+        ))
     }
 
     /// Returns the distinct IDs of the matching messages, one per line: each message's operation ID, or else its message ID.
@@ -76,7 +91,7 @@ impl TriageSession {
     /// Throws for an invalid filter.
     pub fn ids(&self, filter: JsValue) -> Result<String, Error> {
         let filter: GroupFilter = from_js(filter)?;
-        let ids: BTreeSet<_> = filter.rows(&self.0).filter_map(|(_, row)| id(row)).collect();
+        let ids: BTreeSet<_> = filter.rows(&self.analysis).filter_map(|(_, row)| id(row)).collect();
         Ok(ids.into_iter().map(report::printable).collect::<Vec<_>>().join("\n"))
     }
 
@@ -86,7 +101,7 @@ impl TriageSession {
     /// Throws for an invalid format or option.
     pub fn report(&self, format: JsValue, options: JsValue) -> Result<String, Error> {
         tool::report(format, options, |format, options, output| {
-            report::triage::write_document(&self.0, format, options, output)
+            report::triage::write_document(&self.analysis, format, options, output)
         })
     }
 
@@ -99,14 +114,15 @@ impl TriageSession {
             let result = emit.call2(&JsValue::NULL, &path.into(), &Uint8Array::from(bytes));
             result.map(drop).map_err(|_| io::Error::from(io::ErrorKind::OutOfMemory))
         };
-        plan::write(&self.0, &from_js(options)?, &mut emit)
+        plan::write(&self.analysis, &from_js(options)?, &mut emit)
             .map(drop)
             .map_err(|error| tool::failure("no_plan", &error.to_string(), None, None))
     }
 
     /// The exact bytes of the message with this number, from 1; undefined if the export lacks them.
     pub fn body(&mut self, number: u32) -> Option<Vec<u8>> {
-        with_selected(&mut self.0, number, |analysis| report::triage::body(analysis, Language::En))?.ok()
+        with_selected(&mut self.analysis, number, |analysis| report::triage::body(analysis, Language::En))?
+            .ok()
     }
 }
 

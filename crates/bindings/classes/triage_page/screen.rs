@@ -1,5 +1,6 @@
 //! The view that the triage page renders, translated and redacted.
 
+use super::differences::DifferenceCache;
 use super::doubt::{EvidenceDoubt, doubts};
 use super::message::MessageView;
 use super::{id, sentence};
@@ -12,9 +13,6 @@ const MESSAGES_PER_PAGE: usize = 10;
 
 /// How many tool calls and unreadable records are listed. Reports have all of them.
 const MAX_LISTED: usize = 200;
-
-/// Above this many messages, differences are computed only for the expanded group, because each action would reparse them all.
-const MAX_COMPARED: usize = 10_000;
 
 /// The terms (named triage settings and stated facts) that the page shows.
 const TERMS: [&str; 28] = [
@@ -135,7 +133,12 @@ struct GroupPage {
 }
 
 impl TriageScreen {
-    pub(super) fn new(analysis: &mut Analysis<'_>, expanded: Option<&GroupFilter>, options: Options) -> Self {
+    pub(super) fn new(
+        analysis: &mut Analysis<'_>,
+        cache: &mut DifferenceCache,
+        expanded: Option<&GroupFilter>,
+        options: Options,
+    ) -> Self {
         let language = options.language;
         let open_group = expanded.map(|filter| filter.group);
         let expanded = expanded.map(|filter| GroupPage::new(analysis, filter, options));
@@ -179,7 +182,7 @@ impl TriageScreen {
             unreadable_count: analysis.unreadable().len(),
             calls: calls.iter().take(MAX_LISTED).map(|call| CallView::new(call, options)).collect(),
             call_count: calls.len(),
-            differences: differences(analysis, overview.groups.len(), open_group, options),
+            differences: cache.describe(analysis, overview.groups.len(), open_group, options),
             expanded,
             doubts,
             overview,
@@ -228,26 +231,6 @@ impl GroupPage {
             selected: selected.and_then(|index| MessageView::new(analysis, index, options)),
         }
     }
-}
-
-fn differences(
-    analysis: &Analysis<'_>,
-    groups: usize,
-    expanded: Option<usize>,
-    options: Options,
-) -> Vec<Option<Vec<String>>> {
-    let is_small = analysis.rows().len() <= MAX_COMPARED;
-    let mut members: Vec<_> =
-        (0..groups).map(|group| (is_small || expanded == Some(group)).then(Vec::new)).collect();
-    for (index, row) in analysis.rows().iter().enumerate() {
-        if let Some(members) = &mut members[row.group()] {
-            members.push(index);
-        }
-    }
-    let describe = |members: Vec<usize>| {
-        report::triage::describe_differences(analysis, &analysis.differences(&members), &options)
-    };
-    members.into_iter().map(|it| it.map(describe)).collect()
 }
 
 fn warnings(analysis: &Analysis<'_>, options: Options) -> Vec<(String, String, usize)> {
