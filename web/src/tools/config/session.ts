@@ -203,10 +203,7 @@ export class Session {
     }
     const previous = change?.kind === 'open' ? undefined : this.queue;
     this.screen = screen;
-    const queues = screen.analysis?.queues ?? [];
-    const hasIssue = (it: QueueReport) => it.diagnostics.some(({ severity }) => severity !== 'note');
-    const queue = queues.find((it) => isSameQueue(it, previous)) ?? queues.find(hasIssue);
-    this.#select(queue ? queues.indexOf(queue) : 0);
+    this.#select(Math.max(0, screen.analysis?.queues.findIndex((it) => isSameQueue(it, previous)) ?? 0));
     if (this.#isTyping) return;
     this.notice = change?.kind === 'open' && !changed ? 'nothingToOpen' : undefined;
     if (change?.kind === 'fix') this.notice = changed ? 'applied' : 'notApplied';
