@@ -47,23 +47,23 @@ impl Layout {
     pub(crate) fn new<'a>(roots: &[String], files: impl Iterator<Item = &'a str>) -> Self {
         let mut roots: Vec<_> = roots.iter().map(|it| normalize(it)).collect();
         if roots.is_empty() {
-            roots.push(common_path(files.map(|it| parent(&normalize(it)).to_owned())));
+            roots.push(common_path(files.map(|it| directory(&normalize(it)).to_owned())));
         }
         roots.sort_unstable();
-        let outside = parent(&common_path(roots.iter().cloned())).len();
+        let outside = directory(&common_path(roots.iter().cloned())).len();
         Layout { roots, outside }
     }
 
     pub(crate) fn role(&self, name: &str) -> Role {
         let path = normalize(name);
-        let mut ancestors = std::iter::successors(Some(&*path), |it| (!it.is_empty()).then(|| parent(it)));
+        let mut ancestors = std::iter::successors(Some(&*path), |it| (!it.is_empty()).then(|| directory(it)));
         let root = ancestors.find(|it| self.roots.binary_search_by(|root| (**root).cmp(it)).is_ok());
         let (root, kind) = (root.unwrap_or_default(), FileType::of(name));
         let named = root.get(self.outside..).unwrap_or_default();
         let rest = &path[root.len()..];
         if rest.is_empty() {
             if is_test_path(named) { Role::NamedTest } else { Role::Production }
-        } else if is_test_directory(parent(rest), kind) {
+        } else if is_test_directory(directory(rest), kind) {
             Role::Test
         } else if is_test_directory(named, kind) {
             Role::NamedTest
@@ -75,7 +75,8 @@ impl Layout {
     }
 }
 
-fn parent(path: &str) -> &str {
+/// A `/`-separated path without its last part.
+pub(crate) fn directory(path: &str) -> &str {
     path.rsplit_once('/').map_or("", |it| it.0)
 }
 
@@ -94,7 +95,7 @@ pub fn is_test_path(path: &str) -> bool {
     let stem = name.rsplit_once('.').map_or(name, |(stem, _)| stem);
     let ends_with = |suffixes: &[&str]| suffixes.iter().any(|it| stem.ends_with(it));
     let kind = FileType::of(name);
-    is_test_directory(parent(path), kind)
+    is_test_directory(directory(path), kind)
         || match kind {
             Some(FileType::Python) => {
                 matches!(stem, "test" | "tests" | "conftest")

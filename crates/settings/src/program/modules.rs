@@ -2,6 +2,7 @@
 
 use super::Language;
 use crate::collect::CollectTree as _;
+use crate::layout::directory;
 use crate::source::normalize;
 use std::collections::BTreeMap;
 
@@ -26,10 +27,6 @@ pub(super) struct Modules {
 /// Whether a Python module is part of a well-known library.
 pub(crate) fn is_library(module: &str) -> bool {
     PYTHON_LIBRARIES.contains(&module.split('.').next().unwrap_or_default())
-}
-
-fn directory(path: &str) -> &str {
-    path.rsplit_once('/').map_or("", |it| it.0)
 }
 
 fn ancestors(path: &str) -> impl Iterator<Item = &str> {
