@@ -7,6 +7,7 @@ import { controlBarStyles } from '../ui/control-bar.ts';
 import { controlStyles } from '../ui/controls.ts';
 import { type Dock, dockStyles, dockTemplate } from '../ui/dock.ts';
 import { tokens } from '../ui/tokens.ts';
+import { columnStyles } from './column-styles.ts';
 import type { Link } from './course.ts';
 
 const own = css`
@@ -34,6 +35,14 @@ const own = css`
     font-size: 1rem;
     align-content: start;
   }
+  .story-title {
+    margin: 0;
+    font-size: var(--text-lg);
+    font-weight: 700;
+  }
+  .story-title:lang(en) {
+    line-height: 1.25;
+  }
   .resume {
     display: block;
     min-height: 44px;
@@ -48,9 +57,11 @@ const FOCUS_TARGETS = ['[data-forward]', '.primary', 'button:not([aria-disabled=
 
 @customElement('dlq-panel')
 export class Panel extends LitElement {
-  static override styles = [tokens, base, controlStyles, answerStyles, controlBarStyles, dockStyles, own];
+  static override styles = [tokens, base, controlStyles, answerStyles, controlBarStyles, dockStyles, own, columnStyles];
 
   @property({ attribute: false }) dock: Dock | undefined;
+  @property({ type: Boolean }) column = false;
+  @property({ attribute: false }) heading = '';
   @property({ attribute: false }) setup = '';
   /** Where a returning learner left off. */
   @property({ attribute: false }) resume: Link | undefined;
@@ -79,13 +90,15 @@ export class Panel extends LitElement {
   }
 
   protected override render(): unknown {
-    const { dock, setup, resume } = this;
+    const { dock, column, heading, setup, resume } = this;
     if (!dock) return nothing;
     const opening = [
       setup ? html`<p class="setup">${setup}</p>` : nothing,
       resume ? html`<a class="resume" href=${resume.href}>${resume.name}</a>` : nothing,
     ];
     const controls = dock.controls && { ...dock.controls, undo: undefined, reset: undefined, share: undefined };
-    return dockTemplate({ ...dock, controls }, opening);
+    // The bar and the picture have the headings that a screen reader lists.
+    const header = dock.header ?? (column ? html`<p class="story-title" aria-hidden="true">${heading}</p>` : nothing);
+    return dockTemplate({ ...dock, header, controls }, opening, column);
   }
 }

@@ -2,7 +2,7 @@
 import './panel.ts';
 import { DockSlot } from '../ui/dock.ts';
 import type { Menu } from '../ui/picker.ts';
-import type { StopLayout } from '../ui/stop-layout.ts';
+import { LAYOUT_EVENT, type StopLayout } from '../ui/stop-layout.ts';
 import type { Link } from './course.ts';
 import type { Panel } from './panel.ts';
 
@@ -13,6 +13,8 @@ const panelElement = (): Panel | null => document.querySelector('dlq-panel');
 
 /** Below this height, in pixels, the panel is beside the picture. */
 const LOW_WINDOW = 520;
+
+const COLUMN_WINDOW = '(width >= 75rem) and (height >= 340px)';
 
 const SCROLL_KEYS = /^(Arrow(Up|Down)|Page(Up|Down)|Home|End| )$/;
 
@@ -26,6 +28,7 @@ const isIn = (event: Event, selector: string): boolean => event.composedPath().s
 
 class StopWindow implements StopLayout {
   readonly dock = new DockSlot();
+  hasColumn = false;
   title = '';
   menu: Menu | undefined;
   /** Draws the bar. */
@@ -54,6 +57,24 @@ class StopWindow implements StopLayout {
       this.#isFollowing = false;
       focusPicture();
     });
+  }
+
+  /** Makes the panel the story column whenever the window is wide enough. */
+  useColumn(): void {
+    const query = matchMedia(COLUMN_WINDOW);
+    const apply = (): void => {
+      const panel = panelElement();
+      if (!panel || query.matches === this.hasColumn) return;
+      const hadFocus = document.activeElement === panel;
+      this.hasColumn = panel.toggleAttribute('column', query.matches);
+      // The reading order follows the layout.
+      pictureElement()?.[this.hasColumn ? 'before' : 'after'](panel);
+      dispatchEvent(new Event(LAYOUT_EVENT));
+      this.#schedule();
+      if (hadFocus) this.focusPanel();
+    };
+    query.addEventListener('change', apply);
+    apply();
   }
 
   setHeading(title: string, setup: string): void {
@@ -113,8 +134,9 @@ class StopWindow implements StopLayout {
 
   #draw(): void {
     this.#isScheduled = false;
-    const opening = this.#hasActed ? { setup: '', resume: undefined } : { setup: this.#setup, resume: this.#resume };
-    Object.assign(panelElement() ?? {}, { dock: this.dock.dock, ...opening });
+    const setup = this.#hasActed && !this.hasColumn ? '' : this.#setup;
+    const resume = this.#hasActed ? undefined : this.#resume;
+    Object.assign(panelElement() ?? {}, { dock: this.dock.dock, heading: this.title, setup, resume });
     this.onChange?.();
     this.#scroll();
   }

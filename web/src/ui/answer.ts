@@ -63,7 +63,7 @@ export interface Announcement {
 
 /** The line under the picture; it is empty while the picture still tells what happened. A new `count` is read out even in equal words. */
 export function answerLine(told: Announcement | undefined, count: number, title: string): TemplateResult {
-  return html`<div class="banner ${told?.tone ?? ''}" role="status" aria-live=${told?.isSilent ? 'off' : 'polite'} aria-label=${title}>${keyed(count, answerWords(told))}</div>`;
+  return html`<div class="banner ${told?.tone ?? ''}" ?data-empty=${!told?.code && !told?.verdict && !told?.words} role="status" aria-live=${told?.isSilent ? 'off' : 'polite'} aria-label=${title}>${keyed(count, answerWords(told))}</div>`;
 }
 
 export function answerWords(told: Announcement | undefined): TemplateResult {

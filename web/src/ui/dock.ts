@@ -33,12 +33,18 @@ export const dockStyles = css`
     border-radius: 0;
   }
   .dock .messages > :is(.held, .good) {
-    padding-inline-start: 0.5rem;
-    background: none;
-    border-inline-start: 4px solid var(--held);
+    padding: var(--verdict-padding, var(--space-1) var(--space-2));
+    background: var(--held-soft);
+    border-radius: var(--radius-control);
   }
   .dock .messages > .good {
-    border-color: var(--pass);
+    background: var(--pass-soft);
+  }
+  /* Transparent, so that nothing moves, the focus stays, and a screen reader need not wait. */
+  .dock.pending :is([role='status'], [aria-live], [aria-current='true'] .result),
+  .dock.pending:not(:has([data-option][aria-current='true'])) :is(.due, [data-option]) {
+    opacity: 0;
+    pointer-events: none;
   }
   .dock .banner code {
     margin-inline-end: 0.2rem;
@@ -51,11 +57,15 @@ export const dockStyles = css`
 
 /** What only some labs have. */
 export interface DockOptions {
+  /** Before the setup and the result. In the story column, it replaces the title. */
+  header?: unknown;
+  /** The picture is still on its way to the result, which is not shown until then. */
+  isPending?: boolean | undefined;
   /** Paragraphs after the result, such as the task or an exercise's feedback. */
   messages?: unknown;
   /** Above the buttons, such as a question's options. */
   inputs?: unknown;
-  /** For those two. In place, they get the styles of the lab that renders the dock. */
+  /** For the header, the messages and the inputs. In place, they get the styles of the lab that renders the dock. */
   styles?: CSSResult | undefined;
   /** Keyboard shortcuts, while the focus is in the dock or on Undo, Reset or Share. */
   onKey?: ((event: KeyboardEvent) => void) | undefined;
@@ -69,11 +79,13 @@ export interface Dock extends DockOptions {
   text: Text;
 }
 
-export function dockTemplate({ result, count, controls, text, messages, inputs, onKey }: Dock, setup: unknown = nothing): TemplateResult {
+/** In the story column, the options are directly beneath their question, and scroll with it. */
+export function dockTemplate(dock: Dock, setup: unknown = nothing, isColumn = false): TemplateResult {
+  const { header, result, count, controls, text, messages, inputs, isPending, onKey } = dock;
   const due = controls?.due ? html`<p class="due">${controls.due}</p>` : nothing;
-  return html`<div class="dock" @keydown=${onKey}>
-    <div class="messages">${setup}${answerLine(result, count, text.answer.title)}${messages}${due}</div>
-    ${inputs}${controls ? controlBar(controls, text) : nothing}
+  return html`<div class="dock ${isPending ? 'pending' : ''}" @keydown=${onKey}>
+    <div class="messages">${header}${setup}${answerLine(result, count, text.answer.title)}${messages}${due}${isColumn ? html`<div class="answers">${inputs}</div>` : nothing}</div>
+    ${isColumn ? nothing : inputs}${controls ? controlBar(controls, text) : nothing}
   </div>`;
 }
 

@@ -7,7 +7,7 @@ import type { Refused } from '../core/refused.ts';
 import type { LabAction } from './control-bar.ts';
 import { type NextPage, tell } from './lab.ts';
 import { type Menu, picker } from './picker.ts';
-import { layoutOf, type StopLayout } from './stop-layout.ts';
+import { LAYOUT_EVENT, layoutOf, type StopLayout } from './stop-layout.ts';
 import type { Text } from './text/en.ts';
 import type { Language } from './text/language.ts';
 
@@ -170,9 +170,17 @@ export abstract class LabShell extends LitElement {
     // Moving a lab restarts its worker, which reports its result again.
     this.#isUntouched = true;
     for (const type of INPUT_EVENTS) this.renderRoot.addEventListener(type, this.noteInput, true);
+    addEventListener(LAYOUT_EVENT, this.#onLayout);
     // An element that is moved while it loads must load only once.
     if (!this.#hasStarted) void this.#start();
   }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    removeEventListener(LAYOUT_EVENT, this.#onLayout);
+  }
+
+  readonly #onLayout = (): void => this.requestUpdate();
 
   async #start(): Promise<void> {
     this.#hasStarted = true;

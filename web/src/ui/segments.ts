@@ -6,24 +6,30 @@ export const segmentStyles = css`
   .segments {
     display: inline-flex;
     flex-wrap: wrap;
-    font-size: 0.85rem;
-    background: var(--card);
-    border: 1px solid var(--line-strong);
-    border-radius: 9px;
+    font-size: var(--text-sm);
+    color: var(--ink-soft);
+    background: color-mix(in srgb, var(--line) 55%, var(--page));
+    border-radius: var(--radius-control);
   }
+  /* The transparent border insets the selected segment, and keeps the whole height as its target. */
   .segments label {
     position: relative;
     display: flex;
-    gap: 0.3rem;
+    flex: auto;
+    gap: var(--space-1);
     align-items: center;
     justify-content: center;
     box-sizing: border-box;
     min-width: 44px;
     min-height: 44px;
-    padding-inline: 0.5rem;
+    padding-inline: var(--space-2);
     white-space: nowrap;
-    border-radius: 8px;
+    border: 3px solid transparent;
+    border-radius: inherit;
     cursor: pointer;
+  }
+  .segments label:hover {
+    color: var(--hand);
   }
   .segments input {
     margin: 0;
@@ -32,18 +38,18 @@ export const segmentStyles = css`
   }
   .segments [type='radio'] {
     position: absolute;
-    inset: 0;
-    width: 100%;
-    height: 100%;
+    inset: -3px;
+    width: calc(100% + 6px);
+    height: calc(100% + 6px);
     appearance: none;
     border-radius: inherit;
   }
-  .segments [type='radio']:checked {
-    border-block-end: 3px solid var(--hand);
-  }
   .segments .selected {
+    font-weight: 600;
     color: var(--hand);
-    background: color-mix(in srgb, var(--hand) 12%, var(--card));
+    background: padding-box var(--card);
+    outline: 1px solid color-mix(in srgb, var(--hand) 45%, transparent);
+    outline-offset: -4px;
   }
 `;
 

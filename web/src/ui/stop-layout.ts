@@ -8,6 +8,8 @@ import type { Menu } from './picker.ts';
 
 export interface StopLayout {
   readonly dock: DockSlot;
+  /** The panel is the story column, left of the picture. Every lab is rendered again when this changes. */
+  readonly hasColumn?: boolean;
   /**
    * The panel shows the setup until the learner acts. The bar shows the title only off the course's path.
    * An exercise inside the lesson keeps both in place.
@@ -21,6 +23,9 @@ export interface StopLayout {
   /** Focuses the first match in the panel; without one, the forward button or the next best. */
   focusPanel(selector?: string): void;
 }
+
+/** Sent to the window when `hasColumn` changes. */
+export const LAYOUT_EVENT = 'dlq-lab-layout';
 
 /** The element and the shadow hosts around it, innermost first, within its own `<dlq-lab>`. */
 export function hostsOf(element: object | undefined): Element[] {

@@ -25,9 +25,26 @@ export const tokens = css`
     --coin-edge: #8a5a05;
     /* What a hand may press in a picture. */
     --hand: light-dark(#6b3fc0, #b79bff);
+    --hand-soft: color-mix(in srgb, var(--hand) 9%, var(--card));
+    --sky: light-dark(#dbe8ff, #24406e);
     --focus: light-dark(#1456d1, #8fb8ff);
     --font: system-ui, 'Noto Sans Thai', sans-serif;
     --mono: ui-monospace, monospace, 'Noto Sans Thai';
+    --shadow: 0 1px 2px #1b274012, 0 4px 14px #1b27400d;
+    --space-1: 0.25rem;
+    --space-2: 0.5rem;
+    --space-3: 0.75rem;
+    --space-4: 1rem;
+    --space-6: 1.5rem;
+    --radius-small: 6px;
+    --radius-control: 10px;
+    --radius-card: 14px;
+    --text-xs: 0.75rem;
+    --text-sm: 0.8125rem;
+    --text-md: 0.9375rem;
+    --text-lg: 1.1875rem;
+    --text-title: 1.5rem;
+    --text-figure: 1.75rem;
   }
   :host([theme='light']) {
     color-scheme: light;

@@ -85,6 +85,8 @@ export function startNavigation(addresses: Addresses, renderContent?: RenderCont
   stopWindow.onChange = drawHeader;
   stopWindow.start();
   if (mainLab) {
+    // The code editor needs the whole width.
+    if (page !== 'code') stopWindow.useColumn();
     mainLab.layout = stopWindow;
     mainLab.beforeReady = joinCourse;
     stopWindow.onInput = () => mainLab.noteInput();

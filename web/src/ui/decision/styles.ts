@@ -4,24 +4,28 @@ import { css } from 'lit';
 export const decisionStyles = css`
   .decision-options {
     display: grid;
-    gap: 0.25rem 0.5rem;
+    gap: var(--option-gap, var(--space-1)) var(--space-2);
   }
   .decision-options button {
     display: flex;
     gap: 0.5rem;
     align-items: center;
     justify-content: space-between;
-    padding: 0 0.6rem;
+    padding: 0 var(--space-3);
+    font-size: var(--text-md);
     font-weight: 600;
     line-height: 1.3;
     color: var(--hand);
     text-align: start;
+    border-color: color-mix(in srgb, var(--hand) 45%, transparent);
+  }
+  .decision-options button:hover {
+    background: var(--hand-soft);
     border-color: var(--hand);
   }
   .decision-options button:has(.result) {
     font-weight: 400;
     color: var(--ink-soft);
-    background: var(--page);
     border-color: var(--line);
   }
   .decision-options button[aria-current='true'] {
@@ -29,7 +33,7 @@ export const decisionStyles = css`
   }
   .decision-options .result {
     flex: none;
-    font-size: 0.875rem;
+    font-size: var(--text-sm);
     color: var(--held-ink);
   }
   .decision-links {

@@ -1,0 +1,75 @@
+// One drawing for each thing that the course's pictures and sentences show.
+import { css, html, type SVGTemplateResult, svg, type TemplateResult } from 'lit';
+
+export const castStyles = css`
+  .cast {
+    flex: none;
+    overflow: visible;
+    fill: none;
+    stroke: var(--ink);
+    stroke-linecap: round;
+    stroke-linejoin: round;
+  }
+  .cast .cast-body {
+    fill: var(--sky);
+  }
+  .cast .cast-paper {
+    fill: var(--paper);
+  }
+  .cast[data-harmed] {
+    --sky: var(--held-soft);
+    --paper: var(--held-soft);
+    stroke: var(--held);
+  }
+  .coin {
+    display: inline-grid;
+    flex: none;
+    place-content: center;
+    box-sizing: border-box;
+    width: var(--coin-size, 2.125rem);
+    height: var(--coin-size, 2.125rem);
+    font-size: var(--text-xs);
+    font-weight: 700;
+    color: #4a2f00;
+    background: var(--coin);
+    border: 2px solid var(--coin-edge);
+    border-radius: 50%;
+  }
+  .coin.unknown {
+    color: var(--ink);
+    background: none;
+    border: 2px dashed var(--aside);
+  }
+  .coin.extra {
+    outline: 2px solid var(--held);
+    outline-offset: 1px;
+  }
+`;
+
+const face = (hasCrashed: boolean): SVGTemplateResult =>
+  hasCrashed
+    ? svg`<path d="m15 22 6 6m0-6-6 6m12-6 6 6m0-6-6 6M20 34q4-3 8 0" />`
+    : svg`<path stroke-width="4.4" d="M18 25h.01M30 25h.01" /><path d="M20 32q4 3 8 0" />`;
+
+/** Each is drawn in a square of 48 units. */
+const SHAPES = {
+  message: (isPoison: boolean) =>
+    svg`<rect class="cast-paper" x="4" y="10" width="40" height="28" rx="4" /><path d=${isPoison ? 'm18 18 12 12m0-12L18 30' : 'm6 13 18 14 18-14'} />`,
+  worker: (hasCrashed: boolean) => svg`<rect class="cast-body" x="7" y="10" width="34" height="31" rx="9" />${face(hasCrashed)}`,
+  agent: (hasCrashed: boolean) =>
+    svg`<path d="M24 13V7M7 24H4v7h3m34-7h3v7h-3" /><circle class="cast-paper" cx="24" cy="5" r="2.6" /><rect class="cast-body" x="7" y="13" width="34" height="28" rx="9" />${face(hasCrashed)}`,
+  database: () =>
+    svg`<path class="cast-paper" d="M8 12v24c0 8 32 8 32 0V12" /><ellipse class="cast-paper" cx="24" cy="12" rx="16" ry="6" /><path d="M8 24c0 8 32 8 32 0" />`,
+  bank: () => svg`<path class="cast-paper" d="M5 18 24 6l19 12zM6 37h36v5H6z" /><path d="M12 22v11m8-11v11m8-11v11m8-11v11" />`,
+  customer: () => svg`<circle class="cast-paper" cx="24" cy="16" r="9" /><path class="cast-body" d="M7 42c0-18 34-18 34 0z" />`,
+};
+
+export type CastName = keyof typeof SHAPES;
+
+/** Works in HTML and inside an SVG. `isHarmed` draws a poison message or a crashed worker, by shape as well as by colour. */
+export const cast = (name: CastName, size: number, isHarmed = false): TemplateResult =>
+  html`<svg class="cast" ?data-harmed=${isHarmed} width=${size} height=${size} viewBox="0 0 48 48" stroke-width=${Math.max(1.8, 66 / size)} aria-hidden="true">${SHAPES[name](isHarmed)}</svg>`;
+
+/** One side effect. An `unknown` one may have happened, and an `extra` one should not have. */
+export const coin = (amount: string, kind: '' | 'unknown' | 'extra' = ''): TemplateResult =>
+  html`<span class="coin ${kind}">${amount && kind === 'unknown' ? '?' : amount}</span>`;
