@@ -13,7 +13,7 @@ const call = { en: callEn, th: callTh };
 test('a tool call has its own words, its own timeout case, and a link with its letter opens it', async ({ lab }) => {
   const { page } = lab;
   const { answer, lab: called, moves } = call.en.text;
-  const operation = lab.counter('operation');
+  const operation = lab.operation;
   await lab.picker.selectOption({ label: lab.words.menu.agent });
   await lab.press('receive_cycle');
   await expect(operation).toContainText('refund-1042-1');
@@ -24,11 +24,11 @@ test('a tool call has its own words, its own timeout case, and a link with its l
   await expect(lab.answer).toContainText(answer?.why?.approval_required ?? '?');
   // Starting over stays with the call, and the way back leads to the message.
   await lab.restart();
-  await expect(lab.move('receive_once')).toHaveText(moves?.receive_once ?? '?');
+  await expect(lab.forward).toHaveText('Run the agent');
   await expect(operation).toContainText('refund-1042-1');
   for (let click = 0; click < 9; click++) await lab.forward.click();
   await lab.move('unchecked').click();
-  await expect(lab.provider).toContainText('Refunded 200 baht');
+  await expect(lab.customer).toContainText('Refunded twice ฿200');
   await expect(operation).toContainText('refund-1042-1');
   await lab.picker.selectOption('story');
   await expect(operation).toContainText('video-review-17');

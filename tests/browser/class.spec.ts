@@ -90,7 +90,7 @@ test('the outcome is withheld until the teacher reveals it, and first answers co
   await test.step('a version 1 link shows the outcome at once, and keeps the first answer', async () => {
     await turnTo(phone, 'ask1.redrive.1.lifecycle.c~s1-2~a~f~u');
     const lab = new Lab(phone, 'en');
-    await expect(phone.getByRole('img', { name: lab.words.verdicts.hidden })).toHaveCount(8);
+    await expect(phone.locator('.gate:not(:has(.verdict))')).toHaveCount(8);
     await lab.press('redrive');
     await phone.getByRole('button', { name: /^REDRIVEN/ }).click();
     await expect(lab.answer).toContainText('HELD:unknown_effect');

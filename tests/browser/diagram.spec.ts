@@ -6,13 +6,12 @@ test.use({ viewport: { width: 1280, height: 800 } });
 
 const STATES = ['READY', 'RETRY', 'SUCCEEDED', 'QUARANTINED', 'REDRIVEN', 'HELD'];
 
-/** The elements that are not entirely in the viewport, above the panel. */
+/** The elements that are not entirely in the viewport. */
 const outOfView = (elements: Locator) =>
   elements.evaluateAll((all) =>
     all.flatMap((element) => {
       const { top, bottom, left, right, height } = element.getBoundingClientRect();
-      const dock = document.querySelector('dlq-panel')?.getBoundingClientRect().top ?? innerHeight;
-      return height > 0 && top >= 0 && left >= 0 && bottom <= dock && right <= innerWidth
+      return height > 0 && top >= 0 && left >= 0 && bottom <= innerHeight && right <= innerWidth
         ? []
         : [`${element.textContent?.trim()} ends at ${bottom}`];
     }),
@@ -78,28 +77,28 @@ test.describe('on a first visit', () => {
       await expect(gates).toContainText(redriveGates.map((gate) => lab.text.gates.names[gate]));
       // Gates 1 and 8 depend on the run alone.
       await expect(gates.filter({ has: page.locator('input') })).toHaveCount(6);
-      await expect(gates.getByRole('img')).toHaveCount(8);
-      for (const part of [lab.move('receive_once'), lab.answer, lab.task]) await expect(part).toBeInViewport({ ratio: 1 });
-      expect(await outOfView(states.or(gates).or(navigation).or(lab.provider).or(lab.picker)), language).toEqual([]);
+      await expect(gates.getByRole('img'), 'no verdict before the DLQ').toHaveCount(0);
+      await expect(page.locator('.dock .control-bar button')).toHaveText([lab.words.deliver]);
+      for (const part of [lab.forward, lab.message, lab.task]) await expect(part).toBeInViewport({ ratio: 1 });
+      expect(await outOfView(states.or(gates).or(navigation).or(lab.customer).or(lab.picker)), language).toEqual([]);
       await expect(navigation).toHaveCount(5);
     }
     const lab = new Lab(page, 'th');
     const icons = lab.picture.locator('.checkpoint [data-icon]');
-    await expect(icons).toHaveText([...'1234567845673']);
-    await expect(page.locator('.gates .note')).toHaveText([lab.words.gatesLater, lab.words.gatesAtReceive]);
+    await expect(icons).toHaveCount(8);
     await test.step('pointing at an icon or focusing it highlights its row', async () => {
       const pointed = page.locator('.gate.pointed');
-      await icons.last().hover();
+      await icons.nth(2).hover();
       await expect(pointed).toHaveAttribute('data-gate', 'remediation');
       await lab.task.hover();
       await expect(pointed).toHaveCount(0);
       await icons.first().press('ArrowRight');
       await expect(pointed).toHaveAttribute('data-gate', 'approval');
     });
-    await test.step('on a phone, the gates keep their numbers', async () => {
+    await test.step('on a phone, the gates keep their icons', async () => {
       await page.setViewportSize({ width: 390, height: 844 });
       await expect(lab.picture).toContainClass('narrow');
-      await expect(icons).toHaveText([...'1234567845673']);
+      await expect(icons.locator('path')).toHaveCount(8);
     });
   });
 });
@@ -120,7 +119,7 @@ test('states and gates keep their names at 390 and 700 px, and no diagram labels
         await expect(lab.picture.locator('.state text:visible')).toHaveText(STATES);
         for (const toggle of await page.locator('.all-gates[aria-expanded=false]').all()) await toggle.click();
         await expect(page.locator('li[data-gate] b:visible')).toContainText(redriveGates.map((gate) => lab.text.gates.names[gate]));
-        await expect(lab.picture.locator(':scope > text:visible'), 'nine arrows, two queues and the gates of a receive').toHaveCount(12);
+        await expect(lab.picture.locator(':scope > text:visible'), 'the arrows and two queues').toHaveCount(width === 390 ? 8 : 9);
         expect.soft(await illegibleLabels(lab), where).toEqual([]);
         expect.soft(await page.evaluate(() => document.documentElement.scrollWidth), where).toBeLessThanOrEqual(width);
       }
@@ -131,6 +130,7 @@ test('states and gates keep their names at 390 and 700 px, and no diagram labels
 test('the path taken and the next outcome are highlighted, and the final gates follow a redrive', async ({ lab }) => {
   const toDlq = ['READY > RETRY', 'RETRY > RETRY', 'RETRY > QUARANTINED'];
   const expectArrows = (tone: string, expected: string[]) => expect.poll(() => arrows(lab, `.edge.${tone}`)).toEqual(expected);
+  await lab.picker.selectOption('story-free');
   for (const width of [1280, 390]) {
     await lab.page.setViewportSize({ width, height: 844 });
     if (width === 390) await lab.button(lab.words.allGates(5)).click();

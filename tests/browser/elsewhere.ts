@@ -83,7 +83,7 @@ export async function leadToSuccess(place: Place, language: Language): Promise<v
     await box.press(' ');
     await expect(box).toBeChecked();
   };
-  for (let attempt = 0; attempt < 3; attempt++) await move('receive_once');
+  await move('receive_cycle');
   await expect(told).toContainText(answer.moved.QUARANTINED);
   await turnOn('v2');
   await turnOn(inputs.approved);

@@ -69,7 +69,7 @@ test('the frame tells what happens and which level is solved, names itself, and 
   const first = page.frameLocator('iframe >> nth=0');
   const second = page.frameLocator('iframe >> nth=1');
   await expect.poll(async () => (await heard(page)).filter(({ type }) => type === 'ready').map(({ id }) => id).sort()).toEqual(['first', 'second']);
-  await first.getByRole('button', { name: texts.en.moves.receive_once, exact: true }).press('r');
+  await first.getByRole('button', { name: labWords.en.deliver, exact: true }).press('r');
   await expect.poll(() => heard(page)).toContainEqual({ source: 'dlq-lab', version: 1, id: 'first', type: 'step', answer: { moved: 'QUARANTINED' }, link: '1.lifecycle.c' });
   await second.getByRole('radio', { name: labWords.en.inputs.effects.unknown }).press(' ');
   await second.getByRole('button', { name: texts.en.actions.hold, exact: true }).press('Enter');

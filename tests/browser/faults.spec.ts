@@ -180,12 +180,12 @@ test('two labs on one page, one moved about, know nothing of each other, and an 
   await page.goto('two.html');
   const [first, second] = ['#a', '#b'].map((id) => page.locator(id));
   if (!first || !second) throw new Error('two labs are on the page');
-  await first.getByRole('button', { name: texts.en.moves.receive_once, exact: true }).press('r');
+  await first.getByRole('button', { name: labWords.en.deliver, exact: true }).press('r');
   await page.evaluate(() => document.querySelector('#b')?.append(document.querySelector('#a dlq-lab') as Node));
   const [moved, other] = [page.locator('dlq-lab[lang=en]'), page.locator('dlq-lab[lang=th]')];
   await expect(moved.getByRole('status', { name: new Lab(page, 'en').text.answer.title })).toContainText('QUARANTINED');
   await expect(other.getByRole('status', { name: new Lab(page, 'th').text.answer.title })).toContainText('READY');
-  await other.getByRole('button', { name: texts.th.moves.receive_once, exact: true }).click();
+  await other.getByRole('button', { name: labWords.th.deliver, exact: true }).click();
   await expect(other.getByRole('status', { name: new Lab(page, 'th').text.answer.title })).toContainText('RETRY');
   await expect(page.locator('#c').getByRole('alert')).toContainText(new Lab(page, 'en').text.chrome.unknownLab('nowhere'));
 });

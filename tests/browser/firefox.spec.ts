@@ -77,7 +77,7 @@ test('a link is opened, facts are turned, and the message goes the whole way; an
   const { page, said } = await open('#1.lifecycle.o');
   await answers(page, 'RETRY');
   await press(page, 'button', en.actions.reset);
-  for (let attempt = 0; attempt < 3; attempt++) await move(page, 'receive_once');
+  await move(page, 'receive_cycle');
   await answers(page, 'QUARANTINED');
   await press(page, 'button', cases.first.options.deploy);
   await move(page, 'redrive');

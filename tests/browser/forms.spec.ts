@@ -14,6 +14,7 @@ import released from '../released/level-codes.json' with { type: 'json' };
 import { built, check, dist, expect, leadToSuccess, page as written, test } from './elsewhere.ts';
 import { solveFirstContact } from './exercise.ts';
 import { answers, speak, whole } from './lab.ts';
+import { labWords } from './words.ts';
 
 /** What was asked for over a network. */
 const overNetwork = (asked: string[]) => asked.filter((url) => !url.startsWith('data:') && !url.startsWith('blob:'));
@@ -41,7 +42,7 @@ test('on a page of another origin: labs and a check of the module, beside sandbo
   await leadToSuccess(page.locator('#first'), 'en');
   // The other one goes its own way.
   const second = page.locator('#second');
-  await second.getByRole('button', { name: th.moves.receive_once, exact: true }).press('r');
+  await second.getByRole('button', { name: labWords.th.deliver, exact: true }).press('r');
   await expect(second.getByRole('status', { name: th.answer.title })).toContainText(th.answer.moved.QUARANTINED);
   await expect(page.locator('#first').getByRole('status', { name: en.answer.title })).toContainText(en.answer.moved.SUCCEEDED);
   expect(overNetwork(elsewhere.asked).sort()).toEqual([`${course}/`, `${host}/dlq-lab.js`, `${host}/embed.html?lab=check&lang=en`, `${host}/embed.html?lab=lifecycle&lang=th`].sort());
@@ -65,7 +66,7 @@ test('the one file, opened from a disk at a link: its moment, every lab and the 
   await check(page);
   await openFromLearn(called.levels);
   await whole(page);
-  await expect(page.getByRole('button', { name: th.moves.receive_once, exact: true })).toBeVisible();
+  await expect(page.getByRole('button', { name: labWords.th.deliver, exact: true })).toBeVisible();
   await openFromLearn(navigationTexts.th.stops.lesson);
   await expect(page.getByRole('article')).toHaveCount(1);
   await whole(page);

@@ -156,7 +156,7 @@ test('in MkDocs Material a lab keeps its keys and its styles, and is restored af
 
   await test.step('an unused key navigates, and the recipe restores the lab', async () => {
     const result = lifecycle.getByRole('status').first();
-    for (let attempt = 0; attempt < 3; attempt++) await lifecycle.locator('[data-action=receive_once]').press('Enter');
+    await lifecycle.locator('[data-action=receive_cycle]').press('Enter');
     await expect(result).toContainText('QUARANTINED');
     const loadedAt = await page.evaluate(() => performance.timeOrigin);
     await lifecycle.locator('[data-action=share]').press('.');

@@ -5,6 +5,7 @@ import type { LabName } from '../../web/src/site/registry.ts';
 import { pageFile } from '../../web/src/core/manifest.ts';
 import { type Language, texts } from '../../web/src/ui/text/language.ts';
 import { keyOf } from '../../web/src/labs/lifecycle/keys.ts';
+import situations from '../../web/src/labs/lifecycle/situations.json' with { type: 'json' };
 import { thaiDrawnAlike } from './thai-font.ts';
 import { guideWords, labWords, toolsTexts } from './words.ts';
 
@@ -142,8 +143,16 @@ export class Lab {
     return this.page.getByRole('combobox', { name: this.text.picker.kinds.case, exact: true });
   }
 
-  get provider(): Locator {
-    return this.page.locator('.provider');
+  get customer(): Locator {
+    return this.page.locator('.customer');
+  }
+
+  get message(): Locator {
+    return this.page.locator('.message-card');
+  }
+
+  get operation(): Locator {
+    return this.message.locator('bdi');
   }
 
   get answer(): Locator {
@@ -182,7 +191,7 @@ export class Lab {
     return this.page.getByRole('checkbox', { name, exact: true });
   }
 
-  counter(name: 'operation' | 'cycle' | 'total' | 'redrives'): Locator {
+  counter(name: 'cycle' | 'total' | 'redrives'): Locator {
     return this.page.locator('dl.counters > div').filter({ hasText: this.text.counters[name] }).getByRole('definition');
   }
 
@@ -219,9 +228,9 @@ export class Lab {
     await (await this.panel('about')).getByRole('checkbox', { name }).setChecked(isOn);
   }
 
-  /** Opens a prepared situation. */
+  /** Opens a prepared situation by its link. */
   async situation(name: keyof Lab['text']['situations']['names']): Promise<void> {
-    await this.picker.selectOption({ label: this.text.situations.names[name] });
+    await turnTo(this.page, situations.find((it) => it.name === name)?.link ?? '');
   }
 
   /** Opens the modal editor of body, candidate, operation ID and clock. */
@@ -340,8 +349,8 @@ export class Lab {
   /** Quarantined, the cause fixed for schema 2, approved: every gate would pass. */
   async readyToRedrive(): Promise<void> {
     await this.press('receive_cycle');
-    await this.supports(2);
     await this.approve();
+    await this.supports(2);
     await this.fix();
   }
 

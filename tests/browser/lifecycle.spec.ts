@@ -35,8 +35,8 @@ test("the course's way: READY to QUARANTINED to REDRIVEN to SUCCEEDED, with tota
   await expect(lab.counter('total')).toHaveText('3');
   const depth = (await lab.panel('record')).locator('dl > div').filter({ hasText: lab.text.record.depth }).getByRole('definition');
   await expect(depth).toHaveText('1');
-  await lab.supports(2);
   await lab.approve();
+  await lab.supports(2);
   await lab.fix();
   await lab.press('redrive');
   await expect(lab.answer).toContainText(answer.moved.REDRIVEN);

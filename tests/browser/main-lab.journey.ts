@@ -17,7 +17,6 @@ test('a quarantined message is refused without approval, and succeeds after the 
   await page.locator('[data-option=rewrite]').click();
   await expect(page.locator('.state.current')).toHaveText('HELD');
   await page.locator('[data-option=deploy]').click();
-  await lab.fix();
   await lab.approve();
   await lab.press('redrive');
   await lab.expectVerdicts('redrive', redriveGates, Array(8).fill('passed'));

@@ -54,7 +54,7 @@ test('after one visit every page works offline; a newer version waits for the la
   await whole(page);
   await page.goto(`${origin}/levels.html?lang=th`);
   await whole(page);
-  await expect(page.locator('[data-action=receive_once]')).toBeVisible();
+  await expect(page.locator('[data-action=receive_cycle]')).toBeVisible();
   await page.goto(`${origin}/practice.html`);
   await expect(page.getByRole('progressbar')).toBeVisible();
   await new Promise<void>((done) => server.listen(Number(new URL(origin).port), '127.0.0.1', done));

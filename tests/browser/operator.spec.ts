@@ -30,10 +30,11 @@ test('each challenge waits for its solution, and Reset returns to its start', as
   await expect(lab.forward).toHaveAttribute('data-action', 'next-page');
 });
 
-test('on a phone, three taps on the same spot of Receive lead to the DLQ', async ({ page }) => {
+test('on a phone, three taps on the same spot of Free play’s Receive lead to the DLQ', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const lab = new Lab(page, 'en');
   await lab.open();
+  await lab.picker.selectOption('story-free');
   const { x, y, width, height } = await lab.move('receive_once').evaluate((button) => button.getBoundingClientRect());
   for (const state of ['RETRY', 'RETRY', 'QUARANTINED']) {
     await page.mouse.click(x + width * 0.75, y + height / 2);
@@ -82,7 +83,8 @@ test('Hold leaves the message in the DLQ, moves no counter and opens the note wi
 test('a refusal for missing work offers another attempt, and one for a fact offers the hold note', async ({ lab }) => {
   await lab.experiment();
   await lab.press('receive_cycle');
-  await lab.supports(2);
+  await lab.page.locator('[data-option=deploy]').click();
+  await lab.fix(false);
   await lab.press('redrive');
   await lab.approve();
   await lab.fix();
@@ -125,7 +127,7 @@ test('gate 4 explains its three outcomes, and passes only without a side effect'
     await lab.effect(effect);
     await expect(lab.answer).toContainText(words.effectAdvice[effect]);
     await expect(lab.gate('known_effect')).toContainText(words.effects[effect]);
-    await expect(lab.provider).toContainText(words.provider.total(charged));
+    await expect(lab.customer).toContainText(charged === null ? 'unknown' : `฿${charged * 100}`);
     if (effect === 'happened') await expect(lab.page.locator('[aria-current=step]')).toHaveText(words.effects.happened);
     await lab.press('hold');
     await expect(lab.note).toContainText(evidence);
@@ -141,8 +143,8 @@ test('gate 4 explains its three outcomes, and passes only without a side effect'
     await expect(lab.answer).toContainText(`${words.duplicate.certain} ${words.duplicate.atReceive}`);
     await lab.restart();
     await lab.change('identity');
-    await expect(lab.page.locator('.gate.decides')).toHaveAttribute('data-gate', 'identity');
     await lab.press('receive_once');
+    await expect(lab.page.locator('.gate.decides')).toHaveAttribute('data-gate', 'identity');
     await expect(lab.answer).toContainText(words.refusedAt('receive', 'gate 6 (Identity)'));
   });
 });

@@ -1,61 +1,58 @@
-// The message moves along the diagram's arrows, delays no result, and does not move for those who prefer reduced motion.
-import { expect, type Lab, moving, test } from './lab.ts';
+// The envelope's way through the main lab's diagram. The page's clock is paused, so each test decides how far it has come.
+import { expect, type Lab, moving, readyLink, test, turnTo } from './lab.ts';
 
-/** Pauses each new animation, so that the test decides how far it has run. */
-const pauseAnimations = (lab: Lab) =>
-  lab.page.evaluate(() => {
-    const { animate } = Element.prototype;
-    Element.prototype.animate = function (...parameters) {
-      const animation = animate.apply(this, parameters);
-      animation.pause();
-      return animation;
-    };
-  });
-
-const animations = (lab: Lab) => lab.picture.locator('.message').evaluate((message) => message.getAnimations().length);
-
-/** Runs the animation to its end, and returns the states and checkpoints that the message touches, in order. */
-const route = (lab: Lab) =>
-  lab.picture.evaluate((diagram) => {
-    const message = diagram.querySelector('.message') as Element;
-    const [animation] = message.getAnimations();
-    const duration = Number(animation?.effect?.getTiming().duration);
-    const touched = new Set<string>();
-    for (let percent = 0; percent <= 100; percent++) {
-      if (animation) animation.currentTime = (duration * percent) / 100;
-      const at = message.getBoundingClientRect();
-      for (const place of diagram.querySelectorAll('.state, .checkpoint')) {
-        const { left, right, top, bottom } = place.getBoundingClientRect();
-        if (at.left < right && left < at.right && at.top < bottom && top < at.bottom) touched.add(place.getAttribute('data-state') ?? place.classList.value);
-      }
-    }
-    animation?.finish();
-    return [...touched];
-  });
+/** Advances the clock until the envelope rests, and returns each value that `read` had on the way. */
+async function watch<Value>(lab: Lab, read: () => Promise<Value>): Promise<Value[]> {
+  const seen = new Set([await read()]);
+  while ((await lab.page.locator('.dock.pending').count()) > 0) {
+    await lab.let(200);
+    seen.add(await read());
+  }
+  return [...seen];
+}
 
 test.describe('with motion', () => {
   test.use(moving);
 
-  test('the message follows the arrows, and neither the result nor the next action waits for it', async ({ lab }) => {
-    await pauseAnimations(lab);
-    await lab.press('receive_cycle');
-    await lab.expectState('QUARANTINED');
-    expect(await route(lab)).toEqual(['READY', 'RETRY', 'QUARANTINED']);
+  test('one press shows three failed attempts', async ({ lab }) => {
+    await lab.holdTime();
+    await lab.forward.click();
+    expect(await watch(lab, () => lab.picture.locator('.attempt.failed').count())).toEqual([0, 1, 2, 3]);
+    await expect(lab.picture.locator('.state.current')).toHaveText('QUARANTINED');
+  });
+
+  test('the envelope names each evaluated gate, up to the one that refuses', async ({ lab, page }) => {
+    await turnTo(page, `${readyLink}~u`);
+    await lab.holdTime();
     await lab.press('redrive');
-    expect(await route(lab)).toEqual(['QUARANTINED', 'checkpoint redrive', 'HELD']);
+    const names = await watch(lab, () => lab.picture.locator('text:is(.reached, .refused)').textContent());
+    expect(names).toEqual(['1. Quarantined', '2. Approval', '3. Remediation', '4. Known effect']);
+    await expect(lab.picture.locator('.state.current')).toHaveText('HELD');
+  });
+
+  test('the result waits for the envelope, unless the picture is tapped', async ({ lab, page }) => {
+    await turnTo(page, `${readyLink}~d`);
+    await lab.holdTime();
+    await lab.forward.click();
+    await expect(lab.answer).toHaveCSS('opacity', '0');
+    await expect(lab.customer).toContainText('฿0');
+    await lab.picture.click();
+    await expect(lab.answer).toHaveCSS('opacity', '1');
+    await expect(lab.customer).toContainText('฿100');
+  });
+
+  test('the next action does not wait for the envelope', async ({ lab }) => {
+    await lab.holdTime();
+    await lab.forward.click();
     await lab.restart();
-    await lab.redriven();
-    await lab.press('consume');
-    await lab.expectState('SUCCEEDED');
-    expect(await animations(lab)).toBe(1);
-    expect(await route(lab)).toEqual(['REDRIVEN', 'checkpoint consume', 'SUCCEEDED']);
+    await expect(lab.picture.locator('.state.current')).toHaveText('READY');
+    await expect(lab.task).toHaveText(lab.words.opening);
   });
 });
 
 test('with reduced motion the message is at its new state at once', async ({ lab }) => {
-  await pauseAnimations(lab);
-  await lab.press('receive_cycle');
-  await lab.expectState('QUARANTINED');
-  expect(await animations(lab)).toBe(0);
-  expect(await route(lab)).toEqual(['QUARANTINED']);
+  await lab.holdTime();
+  await lab.forward.click();
+  await expect(lab.picture.locator('.state.current')).toHaveText('QUARANTINED');
+  expect(await lab.picture.locator('.message').evaluate((message) => message.getAnimations().length)).toBe(0);
 });

@@ -46,7 +46,7 @@ test('a learner says first where a move leads, and is told why it leads elsewher
     await lab.clock(12);
     await expect(lab.answer).not.toContainText('HELD');
     await expect(lab.picture.locator('.edge.ahead, .edge.refusal, .passed, .stopped')).toHaveCount(0);
-    await expect(page.getByRole('img', { name: lab.words.verdicts.hidden })).toHaveCount(8);
+    await expect(page.locator('.gate:not(:has(.verdict))')).toHaveCount(8);
     await expect(page.locator('.gate.decides')).toHaveCount(0);
     await expect(lab.task).toHaveCount(0);
     await lab.panel('words');

@@ -31,7 +31,8 @@ test('an author starts their own scenario, and Reset returns to it', async ({ pa
   const outlook = dialog.getByRole('status');
   const expectBeginning = async () => {
     await lab.expectState('READY');
-    await expect(page.locator('dl.counters')).toContainText(/email-41.*0 of 5.*0 of 2/s);
+    await expect(lab.operation).toHaveText('email-41');
+    await expect(page.locator('dl.counters')).toContainText(/0 of 5.*0 of 2/s);
     await expect(page.locator('.stage')).toContainText(NAME);
     await expect(lab.gate('age').getByRole('slider')).toHaveAttribute('max', '32');
   };
@@ -67,13 +68,17 @@ test('an author starts their own scenario, and Reset returns to it', async ({ pa
   await expect(lab.move('share')).toBeFocused();
   await expectBeginning();
 
-  await test.step('both cases stay in the scenario, and never mention a payment', async () => {
+  await test.step('its link has two cases, which never mention a payment', async () => {
+    await expect(page).toHaveURL(/#4\.lifecycle/);
+    const shared = new URL(page.url()).hash.slice(1);
+    await lab.picker.selectOption('story');
+    await turnTo(page, shared);
     await lab.press('receive_cycle');
     for (const action of ['work', 'work', 'work', 'redrive', 'consume', 'next', 'unchecked', 'show-gated', 'reset', 'hold']) {
       await page.locator(`[data-action=${action}]`).click();
       for (const part of ['.board', '.dock'])
-        await expect(page.locator(part)).not.toContainText(/charge|payment|provider|video|customer|baht|100/i, { useInnerText: true });
-      if (action === 'unchecked') await expect(lab.provider).toContainText(`${NAME}: twice`);
+        await expect(page.locator(part)).not.toContainText(/charge|payment|provider|video|customer|฿|100/i, { useInnerText: true });
+      if (action === 'unchecked') await expect(lab.customer).toContainText(`${NAME} twice`);
     }
     await expect(await lab.panel('note')).toContainText(`“${NAME}”: ALREADY HAPPENED`);
     await expect(page).toHaveURL(/#4\.lifecycle\.c~s1-2~f~a~u\.\.oe\.p5-2-30\./);
@@ -82,8 +87,8 @@ test('an author starts their own scenario, and Reset returns to it', async ({ pa
   const link = new URL(page.url()).hash.slice(1);
   await test.step('the site has a way back, and a link brings the scenario again', async () => {
     await lab.picker.selectOption('story');
-    await expect(lab.counter('operation')).toHaveText('video-review-17');
-    await expect(lab.provider).toContainText('baht');
+    await expect(lab.operation).toHaveText('video-review-17');
+    await expect(lab.customer).toContainText('฿');
     await turnTo(page, link);
     await lab.restart();
     await expectBeginning();

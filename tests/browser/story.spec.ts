@@ -17,11 +17,10 @@ async function press(page: Page, ...actions: string[]): Promise<void> {
   for (const action of actions) await page.locator(`[data-action=${action}]`).press('Enter');
 }
 
-test('a newcomer causes the double charge within twelve clicks, without the picker', async ({ lab, page }) => {
+test('case 1 takes five presses, and two more cause the double charge', async ({ lab, page }) => {
   const { steps } = lab.guide;
-  const { start } = lab.words.guide;
-  const tasks = [start, start, start, [en.first.question], steps.confirm_fix, steps.approve, steps.redrive, steps.consume, steps.done];
-  const coins = lab.provider.locator('.coin');
+  const tasks = [[lab.words.opening], [en.first.question], steps.approve, steps.redrive, steps.consume, steps.done];
+  const coins = lab.customer.locator('.coin');
   for (const task of tasks) {
     await expect(lab.task).toHaveText(task.join(' '));
     await expect(coins).toHaveCount(task === steps.done ? 1 : 0);
@@ -31,9 +30,8 @@ test('a newcomer causes the double charge within twelve clicks, without the pick
   await expect(page.locator('.dock')).not.toContainText(en.noGates);
   await lab.button(en.actions.unchecked).click();
   await expect(lab.answer).toContainText(en.noGates);
-  expect(tasks.length + 1).toBeLessThanOrEqual(12);
   await expect(coins).toHaveText(['100', '100']);
-  await expect(lab.provider).toContainText('Charged 200 baht for a 100 baht order');
+  await expect(lab.customer).toContainText('Paid twice ฿200');
   await expect(lab.gate('known_effect')).toContainText(lab.words.wouldRefuse);
   await expect(page.locator('.checkpoint .off')).toHaveCount(13);
 
@@ -54,14 +52,14 @@ test.describe('the decision of case 1', () => {
     await choose(page, 'resend');
     await expect(lab.answer).toContainText('It failed again.');
     await expect(state).toHaveText('QUARANTINED');
-    await expect(lab.provider).toContainText('Back in the DLQ. Redrives used: 1/1');
+    await expect(lab.customer).toContainText('Back in the DLQ. Redrives used: 1/1');
     await expect(lab.counter('total')).toHaveText('4');
-    await expect(lab.gate('redrive_budget')).toContainClass('fails');
+    await expect(lab.gate('redrive_budget')).toContainText('1 of 1 used');
 
     await choose(page, 'rewrite');
     await expect(lab.answer).toContainText('An edited body is no longer the order');
     await expect(state).toHaveText('HELD');
-    await expect(lab.provider).toContainText('the body was changed (gate 7)');
+    await expect(lab.customer).toContainText('the body was changed (gate 7)');
     await expect(page.locator('.gate.fails')).toHaveAttribute('data-gate', 'body');
     await expect(page.locator('[data-option] .result')).toHaveText(['✕ DLQ again', '✕ Refused']);
     await expect(page.locator('.gate .inputs > *')).toHaveCount(0);
@@ -89,6 +87,17 @@ test.describe('the decision of case 1', () => {
     await lab.move('undo').click();
     await expect(page.locator('.state.current')).toHaveText('QUARANTINED');
     await expect(lab.due).toHaveText(en.first.question);
+  });
+
+  test('nothing gives its answer away, before or after a wrong option', async ({ lab, page }) => {
+    const hints = page.locator(
+      '[data-forward], .gate .verdict, mark, .edge.ahead, .edge.refusal, .stopped, [data-gate=remediation] input, .takeaway',
+    );
+    await lab.forward.click();
+    await expect(lab.due).toHaveText(en.first.question);
+    await expect(hints).toHaveCount(0);
+    await choose(page, 'resend');
+    await expect(hints).toHaveCount(0);
   });
 
   test('it is not asked while the learner predicts', async ({ lab, page }) => {
@@ -133,6 +142,14 @@ test('a case hides its gates until the choice; then they are live, and Redrive r
   await expect(lab.answer).toContainText(en.needless(12));
   await lab.forward.click();
   await expect(page.locator('.state.current')).toHaveText('SUCCEEDED');
+});
+
+test('no case marks anything while its question is open', async ({ lab, page }) => {
+  for (const { anchor } of cases) {
+    await turnTo(page, anchor);
+    await expect(lab.message).toBeVisible();
+    await expect(page.locator('[data-forward], .primary, .gate, .coin, mark, .edge.refusal, .edge.ahead, .stopped'), anchor).toHaveCount(0);
+  }
 });
 
 test('each gate keeps its anchor, and a position stored by an older release resumes at the same gate', async ({ page }) => {

@@ -162,7 +162,7 @@ test('a link that says nothing tells why and leaves the start', async ({ lab }) 
 
 test('each letter does its action, and each prepared situation is one move before an answer', async ({ lab }) => {
   await test.step('a letter does nothing while something is typed', async () => {
-    await lab.move('receive_once').focus();
+    await lab.forward.focus();
     await lab.page.keyboard.press('r');
     await lab.expectState('QUARANTINED');
     await lab.page.keyboard.press('b');
@@ -196,8 +196,6 @@ test('each letter does its action, and each prepared situation is one move befor
     await expect.poll(async () => first?.evaluate((element) => element.isConnected)).toBe(false);
   });
   await test.step('every prepared situation has its name and opens', async () => {
-    const { names } = lab.text.situations;
-    await expect(lab.picker.locator(`[label="${lab.text.lab.situations}"] option`)).toHaveText(Object.values(names));
     await lab.situation('tick_12');
     await lab.press('redrive');
     await lab.expectState('HELD:expired');
@@ -224,7 +222,7 @@ test.describe('without the picture, in Thai', () => {
     await lab.option(text.lab.showPicture, false);
     await expect(lab.picture).toHaveCount(0);
     const words = page.getByRole('region', { name: text.lab.title });
-    await lab.move('receive_once').focus();
+    await lab.forward.focus();
     await page.keyboard.press('r');
     await expect(words).toContainText(text.twin.where('video-review-17', 'QUARANTINED', text.states.QUARANTINED));
     await expect(words).toContainText(text.twin.counted(3, 3, 3, 0, 1));

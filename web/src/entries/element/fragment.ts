@@ -5,5 +5,5 @@ let pending: ReturnType<typeof setTimeout> | undefined;
 /** Browsers refuse an address that changes as fast as a held key; a moment without a link has the bare one. */
 export function writeFragment(link: string): void {
   clearTimeout(pending);
-  pending = setTimeout(() => history.replaceState(null, '', link ? `#${link}` : location.pathname + location.search), 250);
+  pending = setTimeout(() => history.replaceState(history.state, '', link ? `#${link}` : location.pathname + location.search), 250);
 }

@@ -38,9 +38,8 @@ function routes({ action }: CodeStep, from: StateName | undefined, to: StateName
     case 'receive_cycle READY HELD':
       return route('receive');
     case `redrive ${from} REDRIVEN`:
-      return route('redrive');
     case `redrive ${from} HELD`:
-      return [geometry.intoGates[from] + edges.refused[0].replace('M', 'L')];
+      return route('redrive');
     case 'consume REDRIVEN SUCCEEDED':
     case 'consume REDRIVEN HELD':
       return route('consume');

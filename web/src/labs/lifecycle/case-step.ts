@@ -8,6 +8,8 @@ import type { DockOptions } from '../../ui/dock.ts';
 export interface CaseStep {
   /** The title and the instruction. */
   task?: readonly string[] | undefined;
+  /** The task introduces the lab, and the result adds nothing to it. */
+  isOpening?: boolean;
   forward?: LabAction;
   /** Asks for an answer, in place of a forward action. */
   due?: string;

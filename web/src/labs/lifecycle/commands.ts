@@ -6,10 +6,10 @@ import type { LabContext } from './context.ts';
 import { type Command, keyOf, keys } from './keys.ts';
 
 /** Runs a move, or first asks for a prediction. */
-function move(name: Move, { run, screen, allows, isFree, focusOn }: LabContext): void {
+function move(name: Move, { run, screen, allows, isFree, isFreePlay, focusOn }: LabContext): void {
   if (!allows(name)) return;
   // Only a key gets here while the button is disabled, and a stray key must not turn a finished message into HELD.
-  const isStray = isFree && screen.view.moves.some((it) => it.name === name && it.starts_here && !it.is_offered);
+  const isStray = isFree && !isFreePlay && screen.view.moves.some((it) => it.name === name && it.starts_here && !it.is_offered);
   if (isStray && run.last !== 'not_in_dlq') run.announce('not_in_dlq');
   else if (!run.options.isPredicting) run.desk.act(name);
   else if (run.predictions.ask(name)) focusOn('.option');

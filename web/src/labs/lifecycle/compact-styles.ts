@@ -2,125 +2,61 @@
 import { css } from 'lit';
 
 export const compactStyles = css`
-  .own-message {
-    margin: 0;
-    overflow-wrap: anywhere;
-  }
   .compact select.picker {
     flex: none;
   }
   .tiled .control-bar [data-forward] {
     min-width: 7rem;
   }
-  @container (590px <= width < 730px) {
-    .compact :is(.below, .gates > ol + div) {
+  @container (600px <= width < 730px) {
+    .compact :is(.below, .columns .gate-notes) {
       display: none;
     }
-    .compact .figure {
-      max-width: 37.5rem;
+    .compact :is(.board, .gates, .gates ol) {
+      gap: var(--space-1);
     }
-    .compact .gate {
-      gap: 0.15rem 0.35rem;
-      min-height: 0;
-      padding: 0.25rem 0.4rem;
-    }
-    .compact :is(.gate b, .gates h3) {
-      font-size: 0.875rem;
-    }
-    .compact .gates :is(small, .note) {
-      font-size: 0.75rem;
+    .compact .board .gates .gate {
+      gap: 0 var(--space-1);
+      padding: var(--space-1) 0.375rem;
+      border-radius: var(--radius-control);
     }
     .compact .gate p {
-      font-size: 0.875rem;
       line-height: 1.4;
     }
-    .compact .lamp {
-      padding: 1px;
+    /* The note takes the last place of the grid. */
+    .tiled .board .gates .gate-notes {
+      grid-column: auto;
+      padding-inline: var(--space-2);
+      & .note {
+        font-size: var(--text-xs);
+      }
     }
-    .compact .inputs:not(:has(*)) {
-      display: none;
-    }
-    .compact .segments {
-      font-size: 0.8rem;
-    }
-    .compact .segments label {
-      padding-inline: 0.35rem;
-    }
-    .compact .gates {
-      overflow: clip;
-    }
-    /* Below the diagram, the title and the eight gates make a grid of three by three. */
-    .tiled .gates {
-      display: grid;
-      grid-template: repeat(3, minmax(6.4rem, auto)) / 1.1fr 1.15fr 1fr;
-      gap: 1px;
-      background: var(--line);
+    .tiled .board .gates.final .gate-notes {
+      grid-column: 1 / -1;
     }
     /* A case's picker and task take the room of the gates' descriptions. */
-    .tiled:has(.task) .gates {
-      grid-template-rows: repeat(3, minmax(4.7rem, auto));
-    }
-    .tiled:has(.task) .gates .gate {
-      padding-block: 0.15rem;
-    }
-    .tiled:has(.task) .gates .gate:has(input) small {
+    .tiled:has(.task) .gate:has(input) small {
       display: none;
     }
-    .tiled:has(.task) .figure {
-      max-width: 35rem;
-    }
-    .tiled .gates ol {
-      display: contents;
-    }
-    .tiled :is(.gates > div, .gate:not(.decides)) {
-      background: var(--card);
-    }
-    .tiled .gates > div {
-      display: block;
-      padding-block: 0.4rem;
-    }
-    .tiled .gates h3 {
-      font-size: 1rem;
-    }
-    .tiled .gate {
-      align-content: space-between;
-      align-items: start;
-      padding: 0.4rem 0.5rem;
-      border: 0;
-    }
-    .tiled .gate small {
-      margin-block-start: 2px;
-      margin-inline-start: calc(-20px - 0.35rem);
-    }
-    .tiled .inputs {
-      flex-wrap: wrap;
-      flex-basis: 100%;
-    }
-    .tiled .inputs [type='range'] {
-      flex: 1;
-    }
-    /* The five final gates leave the last row to their explanation. */
-    .tiled .gates > ol:not(:has(li:nth-child(6))) + div {
-      display: flex;
-      grid-column: 1 / -1;
-      border: 0;
-    }
-    .tiled .gates > ol + div .note {
-      font-size: 0.875rem;
+    .tiled:has(.task) {
+      --figure-width: 36rem;
     }
     /* An exercise or a replay has less height, so its gates are beside the diagram. */
     .compact .board.columns {
       grid-template-columns: minmax(0, 1fr) 43%;
       column-gap: 0.4rem;
     }
-    .compact .columns :is(.stage, .dock, .gates > div) {
+    .compact .columns :is(.stage, .dock) {
       padding-inline: 0.4rem;
     }
-    .compact .columns .gate {
-      padding-block: 0.1rem;
+    .compact .columns .gates ol {
+      gap: 2px;
+    }
+    .compact .board.columns .gates .gate {
+      padding-block: 0;
     }
     .compact .columns .gate p {
-      flex-basis: 5rem;
+      flex-basis: 7rem;
     }
     .compact .columns :is(.stage, .dock) {
       gap: 0.25rem;
@@ -156,7 +92,7 @@ export const compactStyles = css`
     @media screen {
       .tiled .card.decision {
         box-sizing: border-box;
-        height: calc(3 * 6.4rem + 4px);
+        height: 17.5rem;
         overflow: auto;
         scroll-padding-block: 2rem;
       }

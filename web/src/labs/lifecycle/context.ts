@@ -11,6 +11,7 @@ import type { DialogName, PanelName } from './panels.ts';
 import type { LabRun } from './run.ts';
 import type { ScenarioForm } from './scenario/form.ts';
 import type { FormWords } from './scenario/texts.ts';
+import type { Travel } from './travel.ts';
 import type { LabWords } from './words.en.ts';
 
 /** The part of the lab that loads after the first screen. */
@@ -31,6 +32,10 @@ export interface LabContext {
   allows: Allows;
   /** Whether this is the lab itself, and not a part of an exercise or another view. */
   isFree: boolean;
+  isFreePlay: boolean;
+  /** The open case or mode, without its number. */
+  entryTitle: string | undefined;
+  travel: Travel;
   /** False while the next outcome must not be given away. */
   showsNext: boolean;
   /** False in a compact lab that shows only its author's run. */
@@ -47,7 +52,11 @@ export interface LabContext {
   sectionRole: 'group' | undefined;
   /** The lab is in the picture of a stop, and its dock in the panel. */
   isOnSite: boolean;
+  hasStoryColumn: boolean;
+  /** The gates, or a replay's slot, are beside the diagram. */
   hasColumns: boolean;
+  /** The gate cards fit only one below the other. */
+  isNarrow: boolean;
   /** Whether a narrow picture lists every gate, and not only the one in question. */
   allGates: Disclosure;
   experiment: Disclosure;
@@ -58,6 +67,7 @@ export interface LabContext {
   /** The gate whose icon in the diagram is pointed at or focused. */
   pointed: Gate | undefined;
   point(gate: Gate | undefined): void;
+  openEntry(id: string): void;
   reset(): void;
   share(): void;
   openPanel(name: PanelName | undefined): void;

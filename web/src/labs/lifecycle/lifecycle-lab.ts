@@ -6,7 +6,6 @@ import { isTourLink } from '../../core/links.ts';
 import type { Gate, LabScreen, StateName } from '../../core/view.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
 import { narrow, wide } from '../../ui/diagram/geometry.ts';
-import { animateMessage } from '../../ui/diagram/motion.ts';
 import { FocusReturn } from '../../ui/focus-return.ts';
 import { LabShell } from '../../ui/lab-shell.ts';
 import type { Menu } from '../../ui/picker.ts';
@@ -16,9 +15,9 @@ import type { CaseNavigator } from './cases/navigator.ts';
 import { isOver, RESUME, savedAnchor } from './cases/progress.ts';
 import type { LabContext, Tools } from './context.ts';
 import { LifecycleEngine } from './lifecycle-client.ts';
-import { entryOf, FORM, firstEntry, isCustom, scenarioEntries } from './menu.ts';
+import { entryOf, FORM, firstEntry, isCustom, modeEntries } from './menu.ts';
 import { exerciseMode, reachesGates } from './modes/exercise.ts';
-import { firstStep, freeMode } from './modes/free.ts';
+import { firstStep, mainMode } from './modes/main.ts';
 import { replayMode } from './modes/replay.ts';
 import type { DialogName, PanelName } from './panels.ts';
 import { Replay } from './replay.ts';
@@ -26,13 +25,11 @@ import { type Kept, LabRun } from './run.ts';
 import type { ScenarioForm } from './scenario/form.ts';
 import { COURSE, hasOwnMessage, scenarioOf } from './scenario/link.ts';
 import { styles } from './styles.ts';
+import { Travel } from './travel.ts';
 import { labWords } from './words.en.ts';
 
-/** The widths in pixels from which the wide diagram fits, the gates fit beside the narrow one, and beside the wide one. */
-const WIDTHS = { wide: 590, columns: 730, wideColumns: 1020 };
-
-/** On the site, the diagram's labels are at least 12 px. */
-const SITE_WIDTHS = { ...WIDTHS, wide: 680, wideColumns: 1150 };
+/** The widths in pixels from which the wide diagram fits, a side panel fits beside the narrow one, and beside the wide one. */
+const WIDTHS = { wide: 600, columns: 730, wideColumns: 1100 };
 
 /** The next action. */
 const NEXT =
@@ -82,6 +79,7 @@ export class LifecycleLabElement extends LabShell {
 
   readonly #run = new LabRun(this);
   readonly #replay = new Replay(this, this.#run);
+  readonly #travel = new Travel(this);
   readonly #focus = new FocusReturn(this, NEXT);
   readonly #resized = new ResizeObserver(([entry]) => {
     // A new layout changes the height, which must not happen while sizes are being reported.
@@ -93,7 +91,6 @@ export class LifecycleLabElement extends LabShell {
   /** The beginning of the scenario that `start` opened. */
   #startHome = COURSE;
   #form: ScenarioForm | undefined;
-  #motion: Animation | undefined;
   #isPainting = false;
   #loadingRest: Promise<void> | undefined;
 
@@ -133,9 +130,11 @@ export class LifecycleLabElement extends LabShell {
   }
 
   #fit(width: number): void {
-    const widths = layoutOf(this) ? SITE_WIDTHS : WIDTHS;
-    this.hasColumns = width >= (this.compact && !this.#isFree && reachesGates(this.allowed) ? widths.wide : widths.columns);
-    this.geometry = width >= (this.hasColumns ? widths.wideColumns : widths.wide) ? wide : narrow;
+    const hasSide = this.mode === 'replay' || (this.compact && !this.#isFree && reachesGates(this.allowed));
+    this.hasColumns = hasSide && width >= (this.compact ? WIDTHS.wide : WIDTHS.columns);
+    const geometry = width >= (this.hasColumns ? WIDTHS.wideColumns : WIDTHS.wide) ? wide : narrow;
+    if (geometry !== this.geometry) this.#travel.skip();
+    this.geometry = geometry;
   }
 
   protected async boot(): Promise<void> {
@@ -143,7 +142,9 @@ export class LifecycleLabElement extends LabShell {
     // The first update applies `subject` and `predicting`.
     await this.updateComplete;
     const resumed = this.story && this.subject !== 'agent' && !this.kept && !isOver() ? (savedAnchor() ?? RESUME) : '';
-    if (isTourLink(this.start.link || resumed)) await this.bootRest();
+    // A link has no mode, so the history entry keeps Free play across a reload.
+    this.#run.isFreePlay = Boolean(this.layout && history.state?.isFreePlay);
+    if (this.#run.isFreePlay || isTourLink(this.start.link || resumed)) await this.bootRest();
     this.#run.begin(engine, this.kept);
     this.#openStart(this.start.link || resumed);
     this.#firstStep = this.#run.step;
@@ -210,7 +211,7 @@ export class LifecycleLabElement extends LabShell {
     }
     return {
       ...menu,
-      entries: cases?.entries() ?? [firstEntry(words), ...scenarioEntries(run, words)],
+      entries: cases?.entries() ?? [firstEntry(words), ...modeEntries(run, words)],
       current: cases?.current ?? entryOf(run),
     };
   }
@@ -225,7 +226,10 @@ export class LifecycleLabElement extends LabShell {
   }
 
   #onResult(): void {
-    const { screen, predictions, last } = this.#run;
+    const { screen, predictions, last, count, isFreePlay } = this.#run;
+    this.#shown = count;
+    this.#travel.start(this.#run, this.geometry);
+    if (this.layout && isFreePlay !== Boolean(history.state?.isFreePlay)) history.replaceState({ isFreePlay }, '');
     // The focus returns to what opened a panel only as long as no other step follows.
     if (!predictions.said && !screen?.is_holding) this.#focus.opener = undefined;
     // A case that presents a hold shows the gates instead of the note.
@@ -239,15 +243,6 @@ export class LifecycleLabElement extends LabShell {
     this.#isPainting = false;
     this.requestUpdate();
   };
-
-  protected override updated(): void {
-    const { count, moved } = this.#run;
-    if (count === this.#shown) return;
-    this.#shown = count;
-    this.#motion?.cancel();
-    const message = this.renderRoot.querySelector('.message');
-    if (message) this.#motion = animateMessage(message, moved, this.geometry);
-  }
 
   readonly #focusOn = (selector: string): void => {
     this.#focus.rememberOpener();
@@ -272,6 +267,11 @@ export class LifecycleLabElement extends LabShell {
   readonly #openDialog = (name: DialogName): void => {
     this.dialog = name;
     void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLDialogElement>(`dialog.${name}`)?.showModal());
+  };
+
+  readonly #toggleGates = (isOpen: boolean): void => {
+    this.showsAllGates = isOpen;
+    if (isOpen) void this.updateComplete.then(() => this.renderRoot.querySelector('.all-gates')?.scrollIntoView({ block: 'start' }));
   };
 
   readonly #point = (gate: Gate | undefined): void => {
@@ -303,8 +303,14 @@ export class LifecycleLabElement extends LabShell {
       hasCases: this.#hasCases,
       caseName: this.#hasCases ? this.cases?.caseName : undefined,
       isFree: this.#isFree,
+      isFreePlay: run.isFreePlay,
+      entryTitle: this.cases?.title,
+      travel: this.#travel,
+      hasStoryColumn: Boolean(layoutOf(this)?.hasColumn),
+      isNarrow: geometry === narrow && !hasColumns,
+      openEntry: this.#openEntry,
       isOnSite: Boolean(layoutOf(this)),
-      allGates: { isOpen: this.showsAllGates, onToggle: (isOpen) => Object.assign(this, { showsAllGates: isOpen }) },
+      allGates: { isOpen: this.showsAllGates, onToggle: this.#toggleGates },
       experiment: { isOpen: this.isExperimenting, onToggle: (isOpen) => Object.assign(this, { isExperimenting: isOpen }) },
       sectionRole: compact && allowed ? 'group' : undefined,
       isPainting: this.#isPainting,
@@ -334,7 +340,7 @@ export class LifecycleLabElement extends LabShell {
     const step = context.later((_, loaded) => cases?.step(loaded)) ?? firstStep(context);
     // Most actions leave the long list as it is.
     const picker = guard([cases, cases?.current, context.hasCases, this.#run.home, language, picks, !step.evidence], () => this.picker());
-    return freeMode(context, step, picker);
+    return mainMode(context, step, picker);
   }
 
   protected content(): TemplateResult | undefined {

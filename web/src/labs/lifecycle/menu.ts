@@ -8,6 +8,8 @@ export const FIRST_CASE = 'story';
 
 export const AGENT = '1.lifecycle...a';
 
+export const FREE_PLAY = 'story-free';
+
 /** Opens the scenario form. */
 export const FORM = 'scenario';
 
@@ -21,7 +23,8 @@ export function entryOf({ home, options }: LabRun): string | undefined {
 
 export const firstEntry = ({ menu }: LabWords): MenuEntry => ({ id: FIRST_CASE, title: menu.numbered(1, menu.first) });
 
-export const scenarioEntries = ({ home }: LabRun, { menu }: LabWords): MenuEntry[] => [
-  { id: AGENT, title: menu.agent, group: menu.scenarios },
-  { id: FORM, title: isCustom(home) ? menu.edit : menu.own, group: menu.scenarios },
+export const modeEntries = ({ home }: LabRun, { menu, modes }: LabWords): MenuEntry[] => [
+  { id: AGENT, title: menu.agent, group: modes.agent },
+  { id: FREE_PLAY, title: modes.free, group: modes.free },
+  { id: FORM, title: isCustom(home) ? menu.edit : menu.own, group: modes.free },
 ];

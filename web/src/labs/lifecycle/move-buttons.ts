@@ -5,7 +5,7 @@ import { narrow } from '../../ui/diagram/geometry.ts';
 import { controlOf } from './commands.ts';
 import type { LabContext } from './context.ts';
 
-/** A whole cycle has a button only in exercises; elsewhere it has its key. */
+/** A whole cycle has a button of its own only in exercises and Free play. */
 const shownMoves = ({ screen, allowed }: LabContext): MoveView[] =>
   screen.view.moves.filter(({ name }) => allowed?.includes(name) ?? name !== 'receive_cycle');
 
@@ -17,6 +17,12 @@ export const moveAction = (name: Move | 'hold', context: LabContext): LabAction 
   label: name === 'hold' ? context.text.actions.hold : context.text.moves[name],
   ...controlOf(name, context),
 });
+
+/** A whole receive cycle in one press. A cycle that has begun continues with its next attempt. */
+export const deliverAction = (context: LabContext): LabAction =>
+  context.screen.view.record.state === 'READY'
+    ? { ...moveAction('receive_cycle', context), label: context.words.deliver }
+    : moveAction('receive_once', context);
 
 /** Only a refusal that work or a finding can resolve offers another attempt. */
 export function afterRefusal({ screen: { guide }, run, words, openPanel }: LabContext): LabAction[] {

@@ -77,15 +77,8 @@ export const panelStyles = css`
       display: none;
     }
   }
-  @media screen {
-    .columns .card.decision {
-      min-height: 27.5rem;
-      overflow: auto;
-      contain: strict;
-    }
-  }
   @media print {
-    :host([printing]) :is(.lab-heading, .stage, .dock, .below, .decision > .buttons button) {
+    :host([printing]) :is(.lab-heading, .stage, .message-card, .switches-row, .dock, .below, .decision > .buttons button) {
       display: none;
     }
     :host([printing]) .board {

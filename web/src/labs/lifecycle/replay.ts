@@ -1,6 +1,8 @@
 // Plays the current branch step by step, as the model checker does with a counterexample.
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
-import { motionDuration } from '../../ui/diagram/motion.ts';
+import { wide } from '../../ui/diagram/geometry.ts';
+import { isMotionReduced } from '../../ui/diagram/motion.ts';
+import { travelOf } from '../../ui/diagram/travel.ts';
 import type { LabRun } from './run.ts';
 
 /** The time to read a step's result, in milliseconds. */
@@ -58,6 +60,7 @@ export class Replay implements ReactiveController {
       this.#schedule();
     };
     const isTick = screen?.moments.some(({ place, action }) => place === 'here' && action === 'tick');
-    this.#timer = setTimeout(step, isTick ? TICK_PAUSE : PAUSE + motionDuration(screen?.moved ?? []));
+    const legs = screen && !isMotionReduced() ? travelOf(screen.moved, screen, wide) : [];
+    this.#timer = setTimeout(step, isTick ? TICK_PAUSE : legs.reduce((sum, { pause }) => sum + pause, PAUSE));
   }
 }

@@ -41,6 +41,10 @@ export class LabRun {
   anchor: string | undefined;
   /** The arrows that the message took for the last result. */
   moved: Transition[] = [];
+  /** The screen that those arrows lead to, if the picture shows another run than this one. */
+  movedIn: LabScreen | undefined;
+  /** No question is asked, until a case or the agent is opened. */
+  isFreePlay = false;
   /** Another branch beside the current one. */
   compared: CompareView | undefined;
   /** A link that opens with the current note. */
@@ -218,8 +222,9 @@ export class LabRun {
     tell.step(this.#host, { answer: this.last, link: this.link, predicted: this.predictions.said });
   }
 
-  announce(last: Last, moved: Transition[] = []): void {
+  announce(last: Last, moved: Transition[] = [], movedIn?: LabScreen): void {
     this.moved = moved;
+    this.movedIn = movedIn;
     this.last = last;
     this.count += 1;
     this.#host.requestUpdate();

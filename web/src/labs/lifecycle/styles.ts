@@ -1,12 +1,11 @@
-// The layout of the lifecycle lab: the diagram beside the gates or above them. In a host page, the dock follows the diagram.
+// The layout of the lifecycle lab: the diagram above the gates. In a host page, the dock follows the diagram.
 import { type CSSResult, css } from 'lit';
 import { diagramStyles } from '../../ui/diagram/diagram.ts';
-import { segmentStyles } from '../../ui/segments.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
 import { compactStyles } from './compact-styles.ts';
 import { counterStyles } from './counters.ts';
-import { gateListStyles } from './gate-list.ts';
-import { providerStyles } from './provider.ts';
+import { customerStyles } from './customer.ts';
+import { gateStyles } from './gate-styles.ts';
 import { taskStyles } from './task-line.ts';
 import { viewLinkStyles } from './views.ts';
 
@@ -17,27 +16,42 @@ const layout = css`
   .stage {
     display: flex;
     flex-direction: column;
-    gap: 0.5rem;
+    gap: var(--space-2);
   }
   .below {
     contain: layout;
   }
   .on-site .below {
     gap: 0;
-    margin-block-start: -0.5rem;
   }
   .card.stage {
-    padding: 0.6rem clamp(0.5rem, 2cqi, 0.75rem) 0.3rem;
-  }
-  .card.side {
-    padding: 0;
+    gap: var(--space-1);
+    justify-content: center;
+    padding: var(--space-2);
   }
   .experiment > .lab {
     gap: 0.5rem;
     margin-block-end: 0.5rem;
   }
-  .full .scene {
-    margin-block: auto;
+  .narrow-stage .scene:has(.figure) {
+    width: min(100%, 26rem);
+    margin-inline: auto;
+  }
+  .switches-row {
+    display: flex;
+    gap: var(--space-2);
+    justify-content: center;
+    &:not(:has(*)) {
+      display: none;
+    }
+    & .segments {
+      flex: 0 1 24rem;
+    }
+  }
+  /* The gate in question directly follows the picture and the message. */
+  .board:has(> .folded) .switches-row,
+  .run:not(.tight) .switches-row:has(.segments) {
+    order: 1;
   }
   .scene.harmless {
     --held: var(--strong);
@@ -47,108 +61,75 @@ const layout = css`
   .dock .messages:has(.task) {
     min-height: 6.4em;
   }
-  @container (width < 590px) {
-    /* An exercise's few controls come first. */
-    .run:not(.full, .tiled) .gates ol {
-      display: flex;
-      flex-direction: column;
-      & .gate:has(.inputs > *) {
-        order: -1;
-      }
-    }
-  }
   .board.columns {
     display: grid;
-    grid-template-columns: minmax(0, 1fr) clamp(24rem, 40cqi, 31rem);
-    column-gap: 0.75rem;
-  }
-  .columns .side {
-    grid-area: 1 / 2;
-  }
-  .columns .dock {
-    grid-column: 1 / -1;
-  }
-  /* The evidence and the five final gates take as much room as the eight, so that nothing moves. */
-  .full .columns .stage {
-    box-sizing: border-box;
-    min-height: 27.5rem;
-  }
-  .full.on-site .columns .stage {
-    min-height: clamp(27.5rem, 100dvh - 17rem, 33rem);
-    /* Too low for all eight gates: the provider stays with the diagram. */
-    @media (height < 640px) {
+    grid-template: auto 1fr / minmax(0, 1fr) clamp(24rem, 40cqi, 31rem);
+    & .side {
+      grid-area: 1 / 2 / 3;
+    }
+    & .message-card {
+      grid-template-columns: auto minmax(0, 1fr) auto;
       align-self: start;
-      min-height: 0;
+    }
+    & .body-fields {
+      grid-area: 2 / 1 / 3 / -1;
+    }
+    & .dock {
+      grid-column: 1 / -1;
     }
   }
-  .run:not(.compact) {
-    & .gates,
-    & .columns .gates ol {
+  @container (width >= 800px) {
+    .board:not(.columns) .scene {
       display: flex;
-      flex: 1 0 auto;
-      flex-direction: column;
+      gap: var(--space-2);
     }
-    & :is(.gate, .gates > div) {
-      min-height: 0;
-      padding-block: 1px;
+    .board:not(.columns) .card.stage {
+      padding: var(--space-3);
     }
-    & .gate {
-      flex-grow: 1;
+    /* The wide diagram leaves its bottom right corner free. */
+    .run:not(.compact) .board:not(.columns) .scene:has(.figure) + .counters {
+      justify-content: end;
+      margin-block-start: calc(-1lh - var(--space-1));
     }
-    & .gate:is([data-gate='quarantined'], [data-gate='redrive_budget']) small {
-      display: inline;
+  }
+  /* The diagram takes the height that two rows of gate cards leave, as long as its labels have 12 px. */
+  .on-site:not(.compact) .wide-stage {
+    --figure-width: max(37rem, (100cqh - 16.75rem) * 2.35);
+  }
+  /* What follows the board starts below the first screen, so that the window's edge does not cut it. */
+  .full:is(.in-column, .tight) .board {
+    min-height: min(100cqh, 50rem);
+  }
+  @container picture (height < 23rem) {
+    .board:has(> .folded) .switches-row {
+      margin-block-start: 3rem;
     }
+  }
+  @container picture (height < 26.5rem) {
+    .board:has(> .folded [data-in-view]) .switches-row {
+      margin-block-start: 3rem;
+    }
+  }
+  .lab-heading:not(:has(*)) {
+    display: none;
   }
   .on-site .narrow-stage.card {
-    padding: 0.25rem 0.4rem;
+    padding: 0.375rem;
   }
   @media (height < 740px) {
-    .on-site .board:not(.columns) .figure.narrow {
+    .on-site .board:not(.columns) .narrow-stage .scene {
       max-width: 21.5rem;
     }
-  }
-  .tight .board:has(> .gates) {
-    gap: 0;
-    & .stage {
-      gap: 2px;
-      padding-block-end: 0;
-      border-block-end: 0;
-      border-radius: 14px 14px 0 0;
-    }
-    & .gates {
-      border-block-start: 0;
-      border-radius: 0 0 14px 14px;
-    }
-    & :is(.gate, .gates > div) {
-      column-gap: 0.35rem;
-      padding-inline: 0.5rem;
-    }
-    & :is(.gates h3, .gate b) {
-      font-size: 0.875rem;
-    }
-    & .gate :is(small, .segments) {
-      font-size: 0.78rem;
-    }
-    & .segments label {
-      padding-inline: 0.3rem;
-    }
-    & .lamp {
-      padding: 3px;
-    }
-  }
-  .folded .gate {
-    border-radius: 0 0 13px 13px;
   }
 `;
 
 export const styles: CSSResult[] = [
   ...shellStyles,
-  segmentStyles,
   viewLinkStyles,
   diagramStyles,
   counterStyles,
-  gateListStyles,
-  providerStyles,
+  gateStyles,
+  customerStyles,
   taskStyles,
   layout,
   compactStyles,

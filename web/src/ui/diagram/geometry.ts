@@ -5,8 +5,18 @@ export type Box = [x: number, y: number, width: number, height: number];
 
 export type Point = [x: number, y: number];
 
-export type EdgeName =
-  'fails' | 'retries' | 'exhausted' | 'succeeds' | 'recovers' | 'hold' | 'redrive' | 'refused' | 'consume' | 'refusedLate';
+export type EdgeName = 'fails' | 'retries' | 'exhausted' | 'succeeds' | 'recovers' | 'hold' | 'redrive' | 'refused' | 'consume';
+
+/** The checkpoints whose gates are drawn. */
+export type GateRowName = 'redrive' | 'consume';
+
+interface GateRow {
+  first: Point;
+  pitch: number;
+  radius: number;
+  /** Continues from a gate that refuses to HELD. */
+  toHeld: string;
+}
 
 export interface Geometry {
   name: 'wide' | 'narrow';
@@ -14,8 +24,10 @@ export interface Geometry {
   states: Record<StateName, Box>;
   queues: Record<'main' | 'dlq', [area: Box, label: Point]>;
   edges: Record<EdgeName, [path: string, label?: Point]>;
-  /** The centre of each checkpoint, and the distance between its gates. Those of a receive are only a label. */
-  gates: Record<'receive' | 'redrive' | 'consume', Point> & { pitch: number; redriveRows: number };
+  gates: Record<GateRowName, GateRow>;
+  /** The centre of the dots that count failed attempts. */
+  attempts: Point;
+  envelopeSize: number;
   /** Arrows that appear only when taken: a redrive from another state leads into the gates, and a receive can be refused. */
   intoGates: Record<StateName, string>;
   intoHeld: Partial<Record<StateName, string>>;
@@ -24,94 +36,102 @@ export interface Geometry {
 
 export const wide: Geometry = {
   name: 'wide',
-  size: [730, 280],
+  size: [720, 306],
   states: {
-    READY: [18, 54, 92, 38],
-    RETRY: [228, 54, 96, 38],
-    SUCCEEDED: [593, 54, 122, 38],
-    QUARANTINED: [18, 146, 140, 38],
-    REDRIVEN: [446, 146, 106, 38],
-    HELD: [18, 220, 140, 36],
+    READY: [16, 42, 140, 38],
+    RETRY: [250, 42, 124, 38],
+    SUCCEEDED: [560, 42, 136, 38],
+    QUARANTINED: [16, 172, 140, 38],
+    REDRIVEN: [560, 172, 136, 38],
+    HELD: [16, 242, 140, 36],
   },
   queues: {
     main: [
-      [2, 18, 418, 97],
-      [58, 109],
+      [0, 0, 396, 110],
+      [16, 100],
     ],
     dlq: [
-      [2, 127, 168, 152],
-      [88, 273],
+      [0, 148, 176, 158],
+      [16, 297],
     ],
   },
   edges: {
-    fails: ['M110 73H226', [166, 65]],
-    retries: ['M268 54C262 18 310 18 304 52', [346, 40]],
-    exhausted: ['M276 92V121H120V144', [348, 109]],
-    succeeds: ['M84 54V8H654V52', [540, 25]],
-    recovers: ['M324 73H591', [504, 65]],
-    hold: ['M66 184C60 218 106 218 100 186', [128, 207]],
-    redrive: ['M158 165H444', [310, 139]],
-    refused: ['M304 165V238H160', [480, 230]],
-    consume: ['M552 165H654V94', [572, 139]],
-    refusedLate: ['M654 165V238H160'],
+    fails: ['M156 61H248', [206, 80]],
+    retries: ['M284 42C280 16 322 16 318 40'],
+    exhausted: ['M272 80V134H86V170', [184, 127]],
+    succeeds: ['M86 42V12H428V61H558', [494, 52]],
+    recovers: ['M374 61H558'],
+    hold: ['M34 210C30 240 68 240 64 212', [92, 231]],
+    redrive: ['M156 191H558', [364, 165]],
+    refused: ['M364 191V260H158', [264, 279]],
+    consume: ['M628 172V82', [668, 131]],
   },
-  gates: { receive: [160, 38], redrive: [304, 165], consume: [654, 165], pitch: 28, redriveRows: 1 },
+  gates: {
+    redrive: { first: [217, 191], pitch: 42, radius: 15, toHeld: 'V260H158' },
+    consume: { first: [570, 122], pitch: 29, radius: 12, toHeld: 'V148H714V260H158' },
+  },
+  attempts: [322, 95],
+  envelopeSize: 42,
   intoGates: {
-    READY: 'M110 86H178V165H304',
-    RETRY: 'M228 86H178V165H304',
-    QUARANTINED: 'M158 165H304',
-    REDRIVEN: 'M499 184V208H178V165H304',
-    SUCCEEDED: 'M593 86H440V124H178V165H304',
-    HELD: 'M158 227H178V165H304',
+    READY: 'M140 80V100H262V144H188V191',
+    RETRY: 'M262 80V144H188V191',
+    QUARANTINED: 'M156 191',
+    REDRIVEN: 'M628 210V228H188V191',
+    SUCCEEDED: 'M560 73H520V144H188V191',
+    HELD: 'M156 250H188V191',
   },
-  intoHeld: { READY: 'M110 86H178V227H160', RETRY: 'M228 86H178V227H160' },
-  backToDlq: 'M499 184V208H178V177H160',
+  intoHeld: { READY: 'M140 80V100H262V144H188V260H158', RETRY: 'M262 80V144H188V260H158' },
+  backToDlq: 'M628 210V228H188V202H158',
 };
 
 export const narrow: Geometry = {
   name: 'narrow',
-  size: [344, 232],
+  size: [344, 240],
   states: {
-    READY: [6, 40, 64, 30],
-    RETRY: [118, 40, 64, 30],
-    SUCCEEDED: [246, 40, 96, 30],
-    QUARANTINED: [6, 143, 112, 30],
-    REDRIVEN: [250, 143, 82, 30],
-    HELD: [6, 198, 112, 28],
+    READY: [6, 32, 62, 30],
+    RETRY: [128, 32, 68, 30],
+    SUCCEEDED: [240, 32, 98, 30],
+    QUARANTINED: [6, 149, 112, 30],
+    REDRIVEN: [260, 111, 82, 30],
+    HELD: [6, 206, 112, 28],
   },
   queues: {
     main: [
-      [0, 16, 186, 74],
-      [42, 85],
+      [0, 0, 206, 87],
+      [8, 79],
     ],
     dlq: [
-      [0, 115, 124, 117],
-      [58, 132],
+      [0, 122, 124, 118],
+      [8, 140],
     ],
   },
   edges: {
-    fails: ['M70 55H116', [93, 49]],
-    retries: ['M152 40C148 16 178 16 174 38', [196, 30]],
-    exhausted: ['M150 70V96H90V141', [152, 110]],
-    succeeds: ['M54 40V6H322V38', [280, 20]],
-    recovers: ['M182 55H244', [215, 71]],
-    hold: ['M46 173C42 199 76 199 72 175', [96, 190]],
-    redrive: ['M118 158H248', [232, 200]],
-    refused: ['M184 158V212H120', [240, 227]],
-    consume: ['M278 143V100V72', [309, 134]],
-    refusedLate: ['M278 100H342V212H120'],
+    fails: ['M68 47H126', [98, 65]],
+    retries: ['M140 32C137 11 166 11 163 30'],
+    exhausted: ['M138 62V96H62V147', [130, 113]],
+    succeeds: ['M30 32V7H218V47H238', [254, 22]],
+    recovers: ['M196 47H238'],
+    hold: ['M20 179C17 205 48 205 45 181', [70, 197]],
+    redrive: ['M118 164H332V143', [192, 145]],
+    refused: ['M225 164V186H140V220H120'],
+    consume: ['M284 111V64', [252, 93]],
   },
-  gates: { receive: [92, 30], redrive: [184, 158], consume: [276, 100], pitch: 23, redriveRows: 2 },
+  gates: {
+    redrive: { first: [141, 164], pitch: 24, radius: 11, toHeld: 'V186H140V220H120' },
+    consume: { first: [238, 86], pitch: 23, radius: 10, toHeld: 'V103H347V186H140V220H120' },
+  },
+  attempts: [170, 75],
+  envelopeSize: 30,
   intoGates: {
-    READY: 'M70 64H84V93H129V158H184',
-    RETRY: 'M129 70V158H184',
-    QUARANTINED: 'M118 158H184',
-    REDRIVEN: 'M278 173V194H129V158H184',
-    SUCCEEDED: 'M256 70V79H129V158H184',
-    HELD: 'M118 203H129V158H184',
+    READY: 'M68 56H78V91H204V124H128V164',
+    RETRY: 'M196 56H204V124H128V164',
+    QUARANTINED: 'M118 164',
+    REDRIVEN: 'M260 124H128V164',
+    SUCCEEDED: 'M240 56H212V124H128V164',
+    HELD: 'M118 212H128V164',
   },
-  intoHeld: { READY: 'M70 64H84V93H131V203H120', RETRY: 'M131 70V203H120' },
-  backToDlq: 'M278 173V194H131V168H120',
+  intoHeld: { READY: 'M6 47H-3V220H4', RETRY: 'M196 56H204V124H128V220H120' },
+  backToDlq: 'M260 124H80V147',
 };
 
 const regular: Partial<Record<`${StateName} ${StateName} ${Transition['at']}`, EdgeName>> = {
@@ -120,29 +140,52 @@ const regular: Partial<Record<`${StateName} ${StateName} ${Transition['at']}`, E
   'RETRY QUARANTINED receive': 'exhausted',
   'READY SUCCEEDED receive': 'succeeds',
   'RETRY SUCCEEDED receive': 'recovers',
-  'QUARANTINED REDRIVEN redrive': 'redrive',
   'REDRIVEN SUCCEEDED consume': 'consume',
 };
 
-/** Continues one path with another. */
-const joined = (first: string, second: string): string => first + second.replace('M', 'L');
+/** The centre of a gate. */
+export function gateAt(row: GateRowName, index: number, { gates }: Geometry): Point {
+  const { first, pitch } = gates[row];
+  return [first[0] + index * pitch, first[1]];
+}
 
-/** The whole route of a transition, from state to state. */
-export function routeOf({ from, to, at, refused_by }: Transition, { edges, states, intoGates, intoHeld, backToDlq }: Geometry): string {
+/** A path without its starting point. */
+export const afterStart = (path: string): string => path.replace(/^M[\d ]+/, '');
+
+/** The whole route of a transition, from state to state. A refusal leaves from the gate at `index`; by default, between the gates. */
+export function routeOf({ from, to, at }: Transition, geometry: Geometry, index = at === 'redrive' ? 3.5 : 2): string {
+  const { edges, gates, intoGates, intoHeld, backToDlq } = geometry;
   const edge = regular[`${from} ${to} ${at}`];
   if (edge) return edges[edge][0];
   if (at === 'receive') return intoHeld[from] ?? '';
-  if (at === 'redrive') {
-    const [x, y, , height] = states.REDRIVEN;
-    return joined(intoGates[from], refused_by ? edges.refused[0] : `M${x - 8} ${y + height / 2}h6`);
-  }
-  // The consume arrow without its last leg ends in the final gates.
-  const ends: Partial<Record<StateName, string>> = { HELD: joined(edges.consume[0].replace(/V\d+$/, ''), edges.refusedLate[0]) };
-  return ends[to] ?? backToDlq;
+  if (to !== 'HELD') return at === 'redrive' ? intoGates[from] + afterStart(edges.redrive[0]) : backToDlq;
+  const [x, y] = gateAt(at, index, geometry);
+  const entry = at === 'redrive' ? intoGates[from] : edges.consume[0].replace(/\d+$/, String(y));
+  return `${entry}H${x}${gates[at].toHeld}`;
 }
 
-/** Where the message rests: on the top left corner of its state. */
-export const restOf = (state: StateName, { states, name }: Geometry): Point => [
-  states[state][0] + 14,
-  states[state][1] - (name === 'wide' ? 3 : 4),
-];
+/** Where the message rests: on the top right corner of its state. */
+export function restOf(state: StateName, { states, envelopeSize }: Geometry): Point {
+  const [x, y, width] = states[state];
+  return [x + width - envelopeSize / 4, y - 3];
+}
+
+const CORNER_RADIUS = 8;
+
+/** Rounds the corners of a path of horizontal and vertical lines. Any other path is returned as it is. */
+export function rounded(path: string): string {
+  if (!/^M\d+ \d+([HV][-\d.]+)+$/.test(path)) return path;
+  let [x = 0, y = 0] = path.slice(1).split(' ').map(Number.parseFloat);
+  const points: Point[] = [[x, y]];
+  for (const [, axis, value] of path.matchAll(/([HV])([-\d.]+)/g)) {
+    [x, y] = axis === 'H' ? [Number(value), y] : [x, Number(value)];
+    points.push([x, y]);
+  }
+  const step = (from: number, to: number): number => from + Math.max(-CORNER_RADIUS, Math.min(CORNER_RADIUS, (to - from) / 2));
+  const toward = (from: Point, to: Point): Point => [step(from[0], to[0]), step(from[1], to[1])];
+  const segment = (point: Point, index: number): string => {
+    const [before, after] = [points[index - 1], points[index + 1]];
+    return before && after ? `L${toward(point, before)}Q${point} ${toward(point, after)}` : `${before ? 'L' : 'M'}${point}`;
+  };
+  return points.map(segment).join('');
+}

@@ -1,12 +1,9 @@
-// Moves the message along the arrows that it has just taken. The result is already on screen, so nothing waits for this.
-import type { Transition } from '../../core/view.ts';
-import { type Geometry, type Point, restOf, routeOf } from './geometry.ts';
+// Moves the message along arrows of the diagram.
+import type { Point } from './geometry.ts';
 
-const SAMPLES = 16;
+const SAMPLES = 32;
 
-const MILLISECONDS_PER_ARROW = 650;
-
-export const motionDuration = (moved: Transition[]): number => Math.min(moved.length, 3) * MILLISECONDS_PER_ARROW;
+export const isMotionReduced = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
 function pointsAlong(route: string): Point[] {
   const path = document.createElementNS('http://www.w3.org/2000/svg', 'path');
@@ -19,14 +16,8 @@ function pointsAlong(route: string): Point[] {
 }
 
 export function animateAlong(message: Element, from: Point, routes: string[], to: Point, duration: number): Animation | undefined {
-  if (matchMedia('(prefers-reduced-motion: reduce)').matches) return undefined;
-  const frames = [from, ...routes.flatMap(pointsAlong), to].map(([x, y]) => ({ transform: `translate(${x}px, ${y}px)` }));
+  if (isMotionReduced()) return undefined;
+  const way = `M${from}${routes.join('').replaceAll('M', 'L')}L${to}`;
+  const frames = pointsAlong(way).map(([x, y]) => ({ transform: `translate(${x}px, ${y}px)` }));
   return message.animate(frames, { duration, easing: 'ease-in-out' });
-}
-
-export function animateMessage(message: Element, moved: Transition[], geometry: Geometry): Animation | undefined {
-  const [first, last] = [moved[0], moved.at(-1)];
-  if (!first || !last) return undefined;
-  const routes = new Set(moved.map((transition) => routeOf(transition, geometry)));
-  return animateAlong(message, restOf(first.from, geometry), [...routes], restOf(last.to, geometry), motionDuration(moved));
 }

@@ -37,7 +37,6 @@ export const en = {
     unknownLab: (lab: string) => `There is no lab named "${lab}".`,
   },
   lab: {
-    situations: 'Examples',
     keys: 'Keyboard shortcuts',
     showPicture: 'Show the diagram',
     title: 'Message lifecycle',

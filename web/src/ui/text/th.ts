@@ -19,7 +19,6 @@ export const th: Text = {
     unknownLab: (lab: string) => `ไม่มีแล็บชื่อ "${lab}"`,
   },
   lab: {
-    situations: 'ตัวอย่าง',
     keys: 'ปุ่มลัด',
     showPicture: 'แสดงแผนภาพ',
     title: 'วงจรชีวิตของข้อความ',

@@ -69,10 +69,12 @@ export const words: AgentWords = {
   },
   lab: {
     title: 'A tool call keeps failing. When is it safe to run again?',
-    diagram: { wide: { main: 'Agent run', fails: 'call fails', succeeds: 'call succeeds' } },
+    diagram: { wide: { main: 'Agent run' } },
     charged: 'Customer refunded',
-    provider: { total: (count) => (count === null ? 'May have refunded already' : `Refunded ${count * 100} baht of 100 baht owed`) },
-    gatesLater: 'They matter once the call is in the DLQ.',
+    opening: 'An AI agent calls a tool to refund ฿100. After three failures, the call moves to the dead-letter queue (DLQ). A wrong redrive can refund twice.',
+    deliver: 'Run the agent',
+    message: 'The tool call',
+    customer: { total: 'Refunded', twice: 'Refunded twice', unwanted: 'Refunded in error' },
     whyFinal: 'An approved call can wait before it runs, and these inputs can change meanwhile. Gates 4 to 7 are checked again, then the schema from gate 3.',
     inputs: { schemas: 'Argument schemas that the tool accepts', edit: 'Edit the tool call' },
     effects: { unknown: 'May have refunded already', happened: 'Already refunded' },
@@ -88,7 +90,7 @@ export const words: AgentWords = {
       atReceive: 'Gate 4 guards only redrives; an ordinary call needs an idempotency key.',
     },
     guide: {
-      start: ['Watch it fail.', 'An agent refunds an order with v2 arguments, which the tool does not accept yet. Press Call tool until the call moves to the DLQ.'],
+      start: ['Watch it fail.', 'An agent refunds an order with v2 arguments, which the tool does not accept yet.'],
     },
   },
   guide: {
@@ -99,7 +101,7 @@ export const words: AgentWords = {
       done: ['Processed, and refunded once.', 'This time the evidence allowed it. In the next case, you decide.'],
       duplicated: ['Processed, but not safely.', 'An earlier refund was not ruled out. The next case shows what to do instead.'],
       holding: ['You chose not to redrive.', 'The call stays in the DLQ, and nothing rules out a later redrive.'],
-      receiveRefused: ['This call has changed.', 'Every attempt checks gates 6 and 7, so it will be refused before the tool runs. Call the tool to see that.'],
+      receiveRefused: ['This call has changed.', 'Every attempt checks gates 6 and 7, so it will be refused before the tool runs.'],
       rewind: ['Refused until your part is done.', 'No fact rules this call out. Go back, and finish any fix or approval that is missing.'],
       notInDlq: ['Refused: it was not in the DLQ.', 'Only a quarantined call is redriven. Go back to where it was.'],
       stop: ['Stop: this call could refund twice.', 'Gate 4 guards only redrives. An ordinary call needs an idempotency key (chapter 2), and this tool uses none.'],

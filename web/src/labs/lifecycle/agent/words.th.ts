@@ -69,10 +69,12 @@ export const words: AgentWords = {
   },
   lab: {
     title: 'Tool call ล้มเหลวซ้ำ ๆ เมื่อไรจึงเรียกใหม่ได้',
-    diagram: { wide: { main: 'Agent run', fails: 'เรียกแล้วล้มเหลว', succeeds: 'สำเร็จในครั้งแรก' } },
+    diagram: { wide: { main: 'Agent run' } },
     charged: 'คืนเงินลูกค้า',
-    provider: { total: (count) => (count === null ? 'อาจคืนเงินไปแล้ว' : `คืนเงิน ${count * 100} บาท จากยอด 100 บาท`) },
-    gatesLater: 'ใช้ตรวจเมื่อ tool call เข้า DLQ แล้ว',
+    opening: 'AI agent เรียก tool เพื่อคืนเงิน ฿100 เมื่อล้มเหลว 3 ครั้ง ตัว tool call จะย้ายไป dead-letter queue (DLQ) ถ้า redrive ผิดจังหวะ อาจคืนเงินซ้ำ',
+    deliver: 'ให้ agent ทำงาน',
+    message: 'Tool call นี้',
+    customer: { total: 'คืนเงินไป', twice: 'คืนเงินซ้ำ', unwanted: 'ไม่ควรคืนเงิน' },
     whyFinal: 'tool call ที่อนุมัติแล้วอาจต้องรอ และเงื่อนไขอาจเปลี่ยนระหว่างนั้น จึงตรวจ 4 ถึง 7 ซ้ำ แล้วตรวจ schema ของ gate 3',
     inputs: { schemas: 'schema ของ argument ที่ tool รองรับ', edit: 'แก้ไข tool call' },
     effects: { unknown: 'อาจคืนเงินไปแล้ว', happened: 'คืนเงินไปแล้ว' },
@@ -88,7 +90,7 @@ export const words: AgentWords = {
       atReceive: 'gate 4 ป้องกันเฉพาะการ redrive ส่วนการเรียกตามปกติต้องใช้ idempotency key',
     },
     guide: {
-      start: ['ดูว่าการเรียกล้มเหลวอย่างไร:', 'agent สั่งคืนเงินด้วย argument v2 ที่ tool ยังไม่รองรับ กด "เรียก tool" จนย้ายไป DLQ'],
+      start: ['ดูว่าการเรียกล้มเหลวอย่างไร:', 'agent สั่งคืนเงินด้วย argument v2 ที่ tool ยังไม่รองรับ'],
     },
   },
   guide: {

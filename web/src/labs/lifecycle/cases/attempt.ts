@@ -74,7 +74,7 @@ export class Attempt {
     this.#unchecked = stage === 'redrive' ? trial(undefined, (engine) => engine.run({ open })) : undefined;
     run.present((stage !== 'redrive' && links[stage]) || links.evidence, anchor);
     const shown = this.#unchecked ?? run.screen;
-    if (shown && stage !== 'evidence') run.moved = movedSince(this.#evidenceSteps, shown);
+    if (shown && stage !== 'evidence') run.announce('start', movedSince(this.#evidenceSteps, shown), shown);
     this.#shownAt = run.count;
   }
 
@@ -94,9 +94,9 @@ export class Attempt {
     if (stage === 'recovered') return say('good', words.recovered(times));
     if (stage === 'gated') return own.gated ? say('good', own.gated(times)) : say('good', words.passed, own.redrive(times));
     const outcome = stage === 'hold' ? [own.hold(times)] : [own.redrive(times), words.noGates];
-    if (stage === this.case.correct) return say('good', words.correct, ...outcome);
+    if (stage === this.case.correct) return { ...say('good', ...outcome), verdict: words.correct };
     if (stage === 'hold') return say('held', words.needless(screen.view.record.age), ...outcome);
-    return say('held', this.#stages.includes('hold') ? words.avoided : words.unsafe, ...outcome);
+    return { ...say('held', ...outcome), verdict: this.#stages.includes('hold') ? words.avoided : words.unsafe };
   }
 
   /** `sentBody` is the body that the producer sent. */
@@ -111,7 +111,7 @@ export class Attempt {
     };
     if (this.#stage === 'evidence') {
       return {
-        task: [anchor ? `${words.cases[name].title}:` : '', own.setup],
+        task: ['', own.setup],
         result,
         evidence: exhibit(anchor ? name : 'timeout', screen.view, sentBody, words),
         due: words.prompt,

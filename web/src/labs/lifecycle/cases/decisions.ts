@@ -12,7 +12,7 @@ export const deadLetter: Decision = {
   failure: '1.lifecycle.c',
   options: {
     resend: `1.lifecycle.c~d~k...${RULES}`,
-    deploy: '1.lifecycle.c~s1-2',
+    deploy: '1.lifecycle.c~s1-2~f',
     rewrite: `1.lifecycle.c~b${V1_BODY}~d...${RULES}`,
   },
   right: 'deploy',

@@ -9,23 +9,20 @@ import type { CasesText } from './words.en.ts';
 export const exhibitStyles: CSSResult = css`
   .evidence {
     display: grid;
-    gap: 0.75rem;
-    align-content: center;
+    gap: var(--space-2);
   }
-  .columns .card.evidence {
-    padding: 0.75rem;
+  .run:is(.tight, .compact) .evidence .note {
+    display: none;
   }
-  .board:not(.columns) .evidence {
-    border: 0;
-    & .note {
-      display: none;
-    }
+  .in-column .exhibit {
+    font-size: 1rem;
+    line-height: 2;
   }
   .exhibit {
     font-size: clamp(0.875rem, 1.5cqi, 1.05rem);
     background: var(--paper);
     border: 1px solid var(--line-strong);
-    border-radius: 10px;
+    border-radius: var(--radius-card);
   }
   .exhibit h3 {
     padding: 0.25em 0.8em;
@@ -111,7 +108,7 @@ function exhibitOf(name: ExhibitName, { record, policy }: View, sentBody: string
 /** `sentBody` is the canonical body that the producer sent. */
 export function exhibit(name: ExhibitName, view: View, sentBody: string, words: CasesText): CaseStep['evidence'] {
   const { kind = '', title, rows } = exhibitOf(name, view, sentBody, words);
-  const card = html`<div class="card side evidence">
+  const card = html`<div class="evidence">
     <section class="exhibit ${kind}" aria-label=${words.evidence} ${keepInView()}>
       <h3>${words.evidence} · ${title}</h3>
       <dl>${rows.map(([label, value]) => html`<dt>${label}</dt><dd>${value}</dd>`)}</dl>

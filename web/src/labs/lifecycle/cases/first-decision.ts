@@ -56,8 +56,10 @@ export class FirstDecision {
     const copy = option === deadLetter.right ? undefined : trial(undefined, (engine) => engine.run({ open }));
     if (copy) {
       this.#tried.add(option);
-      run.announce(run.last, movedSince(SHARED_STEPS, copy));
+      run.announce(run.last, movedSince(SHARED_STEPS, copy), copy);
     } else {
+      // The fix is two steps of the run: deploying it, and marking the cause as fixed.
+      run.followGuide();
       run.followGuide();
     }
     this.#latest = { option, copy, count: run.count };
@@ -68,7 +70,7 @@ export class FirstDecision {
     const { option, copy } = this.#shown ?? {};
     if (context.screen.task === 'receive') this.#tried.clear();
     if (!context.showsNext) return advised;
-    if (option === deadLetter.right) return { ...advised, why: '', result: { code: 'QUARANTINED', ...first.right, tone: 'good' } };
+    if (option === deadLetter.right) return { ...advised, why: '', result: { code: '', ...first.right, tone: 'good' } };
     if (!isUndecided(context)) return advised;
     if (context.screen.guide?.advice !== 'deploy') return { ...advised, hidesTakeaway: true };
     const buttons = Object.entries(first.options).map(([id, label]) => ({

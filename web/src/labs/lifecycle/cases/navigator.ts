@@ -3,10 +3,10 @@
 // The anchor `story` opens the main lab's first case, `story1` to `story8` the case of that gate, and `story9` that of the
 // final gates. The other cases are `story-no-effect`, `story-near-expiry` and `story-same-hash`, and the challenges
 // `story-refused`, `story-expires-in-flight` and `story-transient`. `story-recap` opens the recap, `story-continue` the
-// first unanswered case of the six, and an unknown anchor the first case.
+// first unanswered case of the six, `story-free` Free play, and an unknown anchor the first case.
 import type { CSSResult } from 'lit';
 import { isTourLink } from '../../../core/links.ts';
-import type { Challenge, Move } from '../../../core/view.ts';
+import type { Challenge } from '../../../core/view.ts';
 import type { LabAction } from '../../../ui/control-bar.ts';
 import { decisionStyles } from '../../../ui/decision/styles.ts';
 import type { LabShell } from '../../../ui/lab-shell.ts';
@@ -14,10 +14,10 @@ import type { MenuEntry } from '../../../ui/picker.ts';
 import { toolsTexts } from '../../../ui/text/tools.ts';
 import type { CaseStep } from '../case-step.ts';
 import type { PanelContext } from '../context.ts';
+import { freePlayStep } from '../free-play.ts';
 import { advisedStep } from '../guide/advice.ts';
 import { withOptions } from '../link-options.ts';
-import { entryOf, FIRST_CASE, firstEntry, scenarioEntries } from '../menu.ts';
-import { moveAction } from '../move-buttons.ts';
+import { entryOf, FIRST_CASE, FREE_PLAY, firstEntry, isCustom, modeEntries } from '../menu.ts';
 import type { LabRun } from '../run.ts';
 import { COURSE, withSteps } from '../scenario/link.ts';
 import { stepsToRedrive, trial } from '../scenario/trial.ts';
@@ -43,6 +43,9 @@ const challenges = [
   { name: 'expires_in_flight', anchor: 'story-expires-in-flight', link: READY },
   { name: 'transient', anchor: 'story-transient', link: COURSE },
 ] as const satisfies { name: Challenge; anchor: string; link: string }[];
+
+/** Only a link can put a message back into the DLQ. The gate controls reach every other prepared situation. */
+const examples = situations.filter(({ name }) => name === 'budget_used');
 
 interface Opened {
   id: string | undefined;
@@ -78,7 +81,17 @@ export class CaseNavigator {
   }
 
   get current(): string | undefined {
-    return this.#opened?.id ?? entryOf(this.#run);
+    const run = this.#run;
+    return this.#opened?.id ?? (run.isFreePlay && !isCustom(run.home) ? FREE_PLAY : entryOf(run));
+  }
+
+  /** The open entry, without its number. */
+  get title(): string | undefined {
+    const { menu, modes } = labWords[this.#host.language];
+    const { current, attempt } = this;
+    if (this.#run.isFreePlay) return modes.free;
+    if (attempt?.case.anchor) return this.#words.cases[attempt.case.name].title;
+    return current === FIRST_CASE ? menu.first : this.entries().find(({ id }) => id === current)?.title;
   }
 
   get attempt(): Attempt | undefined {
@@ -104,14 +117,10 @@ export class CaseNavigator {
       { ...firstEntry(lab), status: status(firstCase.name, firstCase.correct) },
       ...all.slice(0, mainCases.length).map((entry, index) => ({ ...entry, title: lab.menu.numbered(index + 2, entry.title) })),
       { id: RECAP, title: words.recap },
+      ...modeEntries(this.#run, lab),
+      ...examples.map(({ link }) => ({ id: link, title: text.situations.names.budget_used, group: lab.modes.free })),
       ...all.slice(mainCases.length).map((entry) => ({ ...entry, group: words.groups.more })),
       ...challenges.map(({ name, anchor }) => ({ id: anchor, title: words.challenges[name].title, group: words.groups.challenges })),
-      ...situations.map(({ name, link }) => ({
-        id: link,
-        title: text.situations.names[name as keyof typeof text.situations.names],
-        group: text.lab.situations,
-      })),
-      ...scenarioEntries(this.#run, lab),
     ];
   }
 
@@ -121,7 +130,8 @@ export class CaseNavigator {
     const id = wanted === RESUME ? this.#firstUnanswered() : wanted;
     const decided = cases.find(({ anchor }) => anchor === id);
     const challenge = challenges.find(({ anchor }) => anchor === id);
-    if (isTourLink(id) && id !== RECAP) saveAnchor(id);
+    run.isFreePlay = id === FREE_PLAY || examples.some(({ link }) => link === id);
+    if (isTourLink(id) && id !== RECAP && id !== FREE_PLAY) saveAnchor(id);
     else markOver();
     run.options = { ...run.options, isAgent: false };
     if (decided) {
@@ -130,8 +140,8 @@ export class CaseNavigator {
       run.present(challenge?.link ?? COURSE, id);
       this.#mark(id);
     } else if (isTourLink(id)) {
-      run.present(COURSE, FIRST_CASE);
-      // From its first action, case 1 has the core's links.
+      run.present(COURSE, run.isFreePlay ? FREE_PLAY : FIRST_CASE);
+      // From its first action, the run has the core's links.
       run.anchor = undefined;
       this.#last = undefined;
     } else {
@@ -230,8 +240,7 @@ export class CaseNavigator {
       const retry = { name: 'again', label: text.actions.again, run: context.reset };
       return { task: [words.challenge, goal], ...(screen.forecasts.length > 0 ? { due: words.solve } : { forward: retry }) };
     }
-    const move = results === run.count && (situations.find(({ link }) => link === id)?.move as Move | undefined);
-    if (move) return { task: ['', text.situations.lead], forward: moveAction(move, context) };
+    if (run.isFreePlay) return { ...freePlayStep(context), ...(results === run.count && { task: ['', text.situations.lead] }) };
     return this.firstDecision.step(context, words, advisedStep(context, onward));
   }
 }

@@ -4,7 +4,7 @@ import type { LabAction } from '../../../ui/control-bar.ts';
 import { gateNumber } from '../../../ui/gate-number.ts';
 import type { CaseStep } from '../case-step.ts';
 import type { PanelContext } from '../context.ts';
-import { afterRefusal, firstMove, moveAction } from '../move-buttons.ts';
+import { afterRefusal, deliverAction, firstMove, moveAction } from '../move-buttons.ts';
 import type { GuideWords } from './words.en.ts';
 
 /** Why no work makes the message safe. */
@@ -34,7 +34,7 @@ function stepOf(context: PanelContext): { task: readonly string[]; gate?: Gate; 
     case 'receive':
       return {
         task: receiveTasks[screen.forecasts[0]?.transition.to ?? 'RETRY'] ?? words.guide.start,
-        forward: moveAction('receive_once', context),
+        forward: deliverAction(context),
       };
     case 'deploy':
       return work(

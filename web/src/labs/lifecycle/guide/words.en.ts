@@ -12,10 +12,7 @@ export const words = {
     done: ['Processed, and charged once.', 'That is normal recovery: fix the cause, approve, redrive once. In the next case, you decide.'],
     duplicated: ['Processed, but not safely.', 'An earlier charge was not ruled out. The next case shows what to do instead.'],
     holding: ['You chose not to redrive.', 'The message stays in the DLQ, and nothing rules out a later redrive.'],
-    receiveRefused: [
-      'This message has changed.',
-      'Every receive checks gates 6 and 7, so it will be refused before the consumer sees it. Receive it to see that.',
-    ],
+    receiveRefused: ['This message has changed.', 'Every receive checks gates 6 and 7, so it will be refused before the consumer sees it.'],
     receiveSucceeds: ['The cause is already fixed.', 'This schema is supported now, so the next attempt succeeds without the DLQ.'],
     rewind: [
       'Refused until your part is done.',

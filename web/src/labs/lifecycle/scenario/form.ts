@@ -91,6 +91,7 @@ export class ScenarioForm {
     close(event);
     // The link was written for a queue message.
     run.options = { ...run.options, isAgent: false };
+    run.isFreePlay = true;
     run.open(link);
     this.#home = run.home;
     this.#startedAt = run.count;

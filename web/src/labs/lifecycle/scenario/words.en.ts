@@ -58,8 +58,8 @@ export const words: CustomWords = {
   form,
   message: {
     lab: {
-      provider: { amount: '' },
-      guide: { start: [FIRST_STEP, 'The consumer cannot read this message’s schema. Press Receive until it moves to the DLQ.'] },
+      customer: { amount: '' },
+      guide: { start: [FIRST_STEP, 'The consumer cannot read this message’s schema.'] },
     },
   },
   named: (name) => ({
@@ -74,7 +74,6 @@ export const words: CustomWords = {
     },
     lab: {
       charged: name,
-      provider: { name: 'Downstream system' },
       effects: { unknown: `“${name}” may have happened`, happened: `“${name}” already happened` },
       effectAdvice: {
         none: `The downstream system confirms that the failed attempts did not cause “${name}”, so a redrive cannot duplicate it.`,
@@ -83,10 +82,7 @@ export const words: CustomWords = {
       },
       duplicate: { certain: `“${name}” happened twice.`, possible: `“${name}” may have happened twice.` },
       guide: {
-        start: [
-          FIRST_STEP,
-          `This message should lead to “${name}”, but the consumer cannot read its schema. Press Receive until it moves to the DLQ.`,
-        ],
+        start: [FIRST_STEP, `This message should lead to “${name}”, but the consumer cannot read its schema.`],
       },
     },
     guide: {

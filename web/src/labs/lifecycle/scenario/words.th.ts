@@ -48,7 +48,7 @@ export const words: CustomWords = {
     started: ['สถานการณ์ของคุณพร้อมแล้ว', 'กด "แชร์" เพื่อรับลิงก์ element สำหรับหน้าเว็บ หรือโพลในชั้นเรียน ถ้าจะแชร์สถานะอื่นให้เล่นไปถึงจุดนั้นก่อน'],
   },
   message: {
-    lab: { provider: { amount: '' }, guide: { start: [FIRST_STEP, 'ข้อความนี้ใช้ schema ที่ consumer ยังอ่านไม่ได้ กด "รับข้อความ" จนย้ายไป DLQ'] } },
+    lab: { customer: { amount: '' }, guide: { start: [FIRST_STEP, 'ข้อความนี้ใช้ schema ที่ consumer ยังอ่านไม่ได้'] } },
   },
   named: (name) => ({
     text: {
@@ -62,7 +62,6 @@ export const words: CustomWords = {
     },
     lab: {
       charged: name,
-      provider: { name: 'ระบบปลายทาง' },
       effects: { unknown: `“${name}” อาจเกิดขึ้นแล้ว`, happened: `“${name}” เกิดขึ้นแล้ว` },
       effectAdvice: {
         none: `ระบบปลายทางยืนยันว่า “${name}” ไม่ได้เกิดขึ้นในครั้งที่ล้มเหลว การ redrive จึงไม่ทำให้เกิดซ้ำ`,
@@ -70,7 +69,7 @@ export const words: CustomWords = {
         happened: `“${name}” เกิดขึ้นแล้ว ถ้าประมวลผลข้อความนี้อีกจะเกิดซ้ำ`,
       },
       duplicate: { certain: `“${name}” เกิดซ้ำ`, possible: `“${name}” อาจเกิดซ้ำ` },
-      guide: { start: [FIRST_STEP, `side effect ของข้อความนี้คือ “${name}” แต่ consumer ยังอ่าน schema ไม่ได้ กด "รับข้อความ" จนย้ายไป DLQ`] },
+      guide: { start: [FIRST_STEP, `side effect ของข้อความนี้คือ “${name}” แต่ consumer ยังอ่าน schema ไม่ได้`] },
     },
     guide: {
       steps: {

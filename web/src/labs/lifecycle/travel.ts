@@ -1,0 +1,52 @@
+// Plays the envelope's way to each new result. The core has already computed that result, so any press can interrupt it.
+import type { LitElement, ReactiveController } from 'lit';
+import type { LabScreen } from '../../core/view.ts';
+import type { Geometry } from '../../ui/diagram/geometry.ts';
+import { animateAlong, isMotionReduced } from '../../ui/diagram/motion.ts';
+import { type Leg, travelOf } from '../../ui/diagram/travel.ts';
+import { Playback } from '../../ui/playback.ts';
+import type { LabRun } from './run.ts';
+
+export class Travel implements ReactiveController {
+  readonly #host: LitElement;
+  readonly #playback: Playback<Leg>;
+  #animated: Leg | undefined;
+  #animation: Animation | undefined;
+
+  /** The run's screens at the previous result and at the latest. */
+  #screens: (LabScreen | undefined)[] = [];
+
+  constructor(host: LitElement) {
+    this.#host = host;
+    this.#playback = new Playback(host);
+    host.addController(this);
+  }
+
+  /** Undefined at rest. */
+  get leg(): Leg | undefined {
+    return this.#playback.scene;
+  }
+
+  /** What the customer, the counters and the gate cards show until the envelope arrives. */
+  get before(): LabScreen | undefined {
+    return this.leg && this.#screens[0];
+  }
+
+  start({ screen, moved, movedIn = screen, options }: LabRun, geometry: Geometry): void {
+    this.#screens = [this.#screens[1], screen];
+    this.#playback.play(movedIn && !options.hidesDiagram && !isMotionReduced() ? travelOf(moved, movedIn, geometry) : []);
+  }
+
+  readonly skip = (): void => {
+    if (this.leg) this.#playback.skip();
+  };
+
+  hostUpdated(): void {
+    const { leg } = this;
+    if (leg === this.#animated) return;
+    this.#animated = leg;
+    this.#animation?.cancel();
+    const message = this.#host.renderRoot.querySelector('.message');
+    if (leg && message) this.#animation = animateAlong(message, leg.from, leg.routes, leg.to, leg.pause);
+  }
+}
