@@ -5,7 +5,7 @@ import { bindings, core } from './web/build/core.ts';
 import { development } from './web/build/development.ts';
 import { besideSite, engine, forms } from './web/build/forms.ts';
 import { labFolders } from './web/build/labs.ts';
-import { lessonSheet } from './web/build/lesson.ts';
+import { tokenSheet } from './web/build/token-sheet.ts';
 import { registries } from './web/build/manifests.ts';
 import { offline } from './web/build/offline.ts';
 import { labOutline } from './web/build/outline.ts';
@@ -76,7 +76,7 @@ function site(): UserConfig {
   return {
     ...common,
     appType: 'mpa',
-    plugins: [plugin, core(root, false), lessonSheet, labFolders, registries, labOutline(), translations, rules, sandboxRunner(root), styles, imports, uncompressed, offline(path('web')), ...besideSite(root)],
+    plugins: [plugin, core(root, false), tokenSheet, labFolders, registries, labOutline(), translations, rules, sandboxRunner(root), styles, imports, uncompressed, offline(path('web')), ...besideSite(root)],
     build: {
       outDir: path('dist'),
       rollupOptions: {
@@ -106,7 +106,7 @@ function site(): UserConfig {
 }
 
 export default defineConfig(({ mode, command, isPreview }) => {
-  if (command === 'serve' && !isPreview) return development(root, { ...common, plugins: [lessonSheet, labFolders, registries, labOutline(), translations, rules, sandboxRunner(root)] });
+  if (command === 'serve' && !isPreview) return development(root, { ...common, plugins: [tokenSheet, labFolders, registries, labOutline(), translations, rules, sandboxRunner(root)] });
   const build = { forms, engine }[mode];
   return build ? build(root, { ...common, plugins: [labFolders, registries, translations, rules, sandboxRunner(root), styles, imports] }, target) : site();
 });

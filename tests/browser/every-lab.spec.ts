@@ -186,10 +186,10 @@ async function expectShell(page: Page, name: LabName, language: Language): Promi
   for (const control of standardControls) expect(labels.filter((label) => label.trim() === actions[control]).length, `${control} buttons`).toBeLessThanOrEqual(1);
 }
 
-/** An exercise's goals, between its brief and its lab, and its dock are in view without scrolling. */
+/** An exercise's goals, after its story, and its dock are in view without scrolling. */
 async function expectGoalsInView(page: Page): Promise<void> {
   await page.locator('.stop > .picture').evaluate((picture) => picture.scrollTo(0, 0));
-  for (const part of ['.brief + .goals', 'dlq-panel .dock']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+  for (const part of ['.brief + .goals, dlq-panel .setup + .goals', 'dlq-panel .dock']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
 }
 
 /**

@@ -21,6 +21,7 @@ test('each fix of the refund pays what its sentence says', async ({ page, opened
 
 test('the other options still run after the right one, and Undo and Reset lead back', async ({ page, opened }) => {
   const [figure, options] = [page.locator('.figure'), page.locator('[data-option]')];
+  await page.setViewportSize({ width: 1024, height: 700 });
   await opened();
   await choose(page, 'keyed');
   await expect(options).toHaveCount(0);

@@ -7,9 +7,9 @@ import { languages } from '../src/ui/text/language.ts';
 import { registerArchived } from './archive.ts';
 import { type Chunks, digest } from './chunks.ts';
 import { inlinePage, readStyles } from './inline-page.ts';
-import { lessonColours } from './lesson.ts';
 import { inForms } from './manifests.ts';
 import { labMain, lessonMain, overviewMain } from './pages.ts';
+import { withTokens } from './token-sheet.ts';
 import { pageWords } from './words.ts';
 
 /** The files of `web/src` that each kind of form runs, in order. The first of two must run before `<dlq-lab>` is defined. */
@@ -88,7 +88,7 @@ export async function formFiles(root: string, chunks: Chunks): Promise<Record<st
     const registered = await registerArchived(chunks, needed);
     written[file] = inlinePage(web, {
       code: registered + chunks.start(entries.standalone, { file, labs, files: {}, integrity }),
-      css: `${readStyles(`${web}/src/entries/pages/standalone.css`)}\n${lessonColours()}`,
+      css: withTokens(readStyles(`${web}/src/entries/pages/standalone.css`)),
       body: allPages(web, labs),
       loadsLabs: false,
       hasSandbox: labs.includes('code'),

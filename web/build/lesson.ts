@@ -3,13 +3,11 @@
 // There is one page for each language. The build fails when the languages differ in structure, or when a link leads to no page.
 import { existsSync, readFileSync } from 'node:fs';
 import { Marked, type Token, type Tokens } from 'marked';
-import type { Plugin } from 'vite';
 import { pageFile } from '../src/core/manifest.ts';
 import { type Addresses, names } from '../src/site/registry.ts';
 import { signs } from '../src/ui/gate-signs.ts';
 import { gates } from '../src/ui/gates.ts';
 import { type Language, languages } from '../src/ui/text/language.ts';
-import { tokens } from '../src/ui/tokens.ts';
 
 /** The lesson in a language, or in English as long as nobody has translated it. */
 function source(web: string, language: Language): string {
@@ -43,12 +41,6 @@ export function readLesson(web: string, language: Language, addresses: Addresses
   return render(own, language, addresses);
 }
 
-/** The labs' colours, for the lesson's own elements. */
-export function lessonColours(): string {
-  const colours = tokens.cssText.match(/--[\w-]+: [^;]+;/g) ?? [];
-  return `.lesson {\n${colours.join('\n')}\n}`;
-}
-
 function render(markdown: string, language: Language, addresses: Addresses): string {
   const marked = new Marked({
     renderer: {
@@ -73,11 +65,3 @@ function render(markdown: string, language: Language, addresses: Addresses): str
   });
   return marked.parse(markdown, { async: false }).replace(/>\n+</g, '>\n<');
 }
-
-/** Puts the colours into the lesson's style sheet: without a script, no template brings its own. */
-export const lessonSheet: Plugin = {
-  name: 'lesson-sheet',
-  enforce: 'pre',
-  // The development server adds a query to a linked style sheet.
-  transform: (code, id) => (/\/pages\/course\.css(\?|$)/.test(id) ? `${code}\n${lessonColours()}` : undefined),
-};

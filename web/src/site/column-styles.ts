@@ -15,7 +15,8 @@ export const columnStyles = css`
       display: flex;
       flex-direction: column;
       gap: var(--space-3);
-      padding: var(--space-4) var(--gutter) var(--space-2);
+      padding: var(--space-4) var(--gutter) var(--space-1);
+      scroll-padding-block: var(--space-1);
     }
     & .messages:lang(en) {
       line-height: 1.5;
@@ -24,14 +25,50 @@ export const columnStyles = css`
       flex: none;
     }
     & .story-title {
+      min-height: 1lh;
       font-size: var(--text-title);
     }
     /* An empty live region must stay in the page, but takes no room. */
-    & :is(.answers:not(:has(*)), .banner[data-empty]) {
+    & :is(:is(.answers, .hint-list):not(:has(*)), .banner[data-empty]) {
       position: absolute;
     }
-    & .messages:has([data-option][aria-current='true']) > .banner {
+    & .messages > :is(.held, .good, .partial, .takeaway),
+    & :is(.goals, .hints) {
+      font-size: var(--text-md);
+    }
+    /* The verdict is below the options, so that they do not move. */
+    & .messages:has([data-option][aria-current='true']) > .banner,
+    &:has([data-forward]) .messages:has([data-decision]) > .banner,
+    & .takeaway {
       order: 1;
+    }
+    & .decision-links {
+      margin-block: calc(-1 * var(--space-3));
+      font-size: var(--text-md);
+    }
+    & .takeaway dl {
+      display: block;
+    }
+    & .takeaway dt {
+      border-block-start: 1px solid var(--line);
+    }
+    & .takeaway dt a {
+      width: fit-content;
+      align-content: center;
+    }
+    & .takeaway dt small {
+      display: inline;
+    }
+    & .takeaway dd {
+      margin-block-end: var(--space-2);
+    }
+    & .goals {
+      flex-direction: column;
+      gap: var(--space-1);
+      font-weight: 400;
+    }
+    &:has(> .control-bar .option) .messages {
+      flex-grow: 0;
     }
     & > .control-bar {
       flex-wrap: wrap;

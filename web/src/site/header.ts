@@ -1,5 +1,6 @@
 // The header of every page that is not a stop: the site's name, its sections, and the language and theme controls.
 import { html, type TemplateResult } from 'lit';
+import { cast } from '../ui/cast.ts';
 import type { SiteContext } from './context.ts';
 import { sectionOf } from './registry.ts';
 import { isOverview, overviews, type Section, tools } from './structure.ts';
@@ -11,6 +12,8 @@ export interface Preferences {
   theme?: unknown;
 }
 
+export const brand = html`${cast('message', 24)}DLQ Lab`;
+
 export function sectionLinks({ current, language, labs, href }: SiteContext, marked: Section = sectionOf(current)): TemplateResult {
   const words = headerTexts[language];
   const hasTools = tools.some((tool) => labs.includes(tool));
@@ -21,7 +24,7 @@ export function sectionLinks({ current, language, labs, href }: SiteContext, mar
 }
 
 export function header(site: SiteContext, { language, theme }: Preferences): TemplateResult {
-  const home = html`<a href=${site.href('lifecycle')}>DLQ Lab</a>`;
+  const home = html`<a href=${site.href('lifecycle')}>${brand}</a>`;
   // A lab's title is an h2, because labs are also embedded in other pages.
   const hasOwnTitle = site.current === 'lesson' || isOverview(site.current);
   return html`${hasOwnTitle ? html`<div class="brand">${home}</div>` : html`<h1 class="brand">${home}</h1>`}

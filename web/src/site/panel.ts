@@ -6,7 +6,10 @@ import { base } from '../ui/base.ts';
 import { controlBarStyles } from '../ui/control-bar.ts';
 import { controlStyles } from '../ui/controls.ts';
 import { type Dock, dockStyles, dockTemplate } from '../ui/dock.ts';
+import { goalStyles } from '../ui/goal-styles.ts';
+import { takeawayStyles } from '../ui/takeaway.ts';
 import { tokens } from '../ui/tokens.ts';
+import { ColumnScroll } from './column-scroll.ts';
 import { columnStyles } from './column-styles.ts';
 import type { Link } from './course.ts';
 
@@ -57,7 +60,18 @@ const FOCUS_TARGETS = ['[data-forward]', '.primary', 'button:not([aria-disabled=
 
 @customElement('dlq-panel')
 export class Panel extends LitElement {
-  static override styles = [tokens, base, controlStyles, answerStyles, controlBarStyles, dockStyles, own, columnStyles];
+  static override styles = [
+    tokens,
+    base,
+    controlStyles,
+    answerStyles,
+    controlBarStyles,
+    dockStyles,
+    goalStyles,
+    takeawayStyles,
+    own,
+    columnStyles,
+  ];
 
   @property({ attribute: false }) dock: Dock | undefined;
   @property({ type: Boolean }) column = false;
@@ -65,6 +79,10 @@ export class Panel extends LitElement {
   @property({ attribute: false }) setup = '';
   /** Where a returning learner left off. */
   @property({ attribute: false }) resume: Link | undefined;
+  @property({ attribute: false }) takeaway: unknown;
+  @property({ attribute: false }) hasActed = false;
+
+  readonly #scroll = new ColumnScroll();
 
   /** Focuses the first visible match, or else the usual next button. Without any, the panel keeps the focus until one appears. */
   focusOn(selector?: string): void {
@@ -89,8 +107,13 @@ export class Panel extends LitElement {
     else if (!hadFocus) this.removeAttribute('tabindex');
   }
 
+  protected override updated(changed: PropertyValues): void {
+    const messages = this.column && this.renderRoot.querySelector('.messages');
+    if (messages) this.#scroll.update(messages, changed.has('heading'), this.hasActed);
+  }
+
   protected override render(): unknown {
-    const { dock, column, heading, setup, resume } = this;
+    const { dock, column, heading, setup, resume, takeaway } = this;
     if (!dock) return nothing;
     const opening = [
       setup ? html`<p class="setup">${setup}</p>` : nothing,
@@ -99,6 +122,6 @@ export class Panel extends LitElement {
     const controls = dock.controls && { ...dock.controls, undo: undefined, reset: undefined, share: undefined };
     // The bar and the picture have the headings that a screen reader lists.
     const header = dock.header ?? (column ? html`<p class="story-title" aria-hidden="true">${heading}</p>` : nothing);
-    return dockTemplate({ ...dock, header, controls }, opening, column);
+    return dockTemplate({ ...dock, header, controls }, opening, column ? { takeaway } : undefined);
   }
 }

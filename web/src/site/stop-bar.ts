@@ -6,7 +6,7 @@ import { icon } from '../ui/icon.ts';
 import { type Menu, picker } from '../ui/picker.ts';
 import { texts } from '../ui/text/language.ts';
 import type { SiteContext } from './context.ts';
-import { type Preferences, sectionLinks } from './header.ts';
+import { brand, type Preferences, sectionLinks } from './header.ts';
 import { headerTexts } from './text/header.ts';
 
 /** What the course knows about the page. */
@@ -64,7 +64,7 @@ export function stopBar(site: SiteContext, { position, title, menu, dock, langua
     html`<span class="counter" role="img" aria-label=${words.counter(stop.number, stop.total)}>${stop.number} / ${stop.total}</span>
       <progress aria-hidden="true" max=${stop.total} value=${stop.number}></progress>`;
   return html`<div class="site-menu">${toggle('menu', words.menu)}<div class="sheet">${sections}${position?.links}${theme}</div></div>
-    <a class="brand" href=${site.href('lifecycle')}>DLQ Lab</a>
+    <a class="brand" href=${site.href('lifecycle')}>${brand}</a>
     ${isHome ? sections : nothing}
     <div class="title">
       ${site.current === 'lesson' ? html`<p>${name}</p>` : html`<h1 tabindex="-1">${name}</h1>`}

@@ -2,9 +2,10 @@
 import './panel.ts';
 import { DockSlot } from '../ui/dock.ts';
 import type { Menu } from '../ui/picker.ts';
-import { LAYOUT_EVENT, type StopLayout } from '../ui/stop-layout.ts';
+import { LAYOUT_EVENT, type StopLayout, type TakeawayOffer } from '../ui/stop-layout.ts';
 import type { Link } from './course.ts';
 import type { Panel } from './panel.ts';
+import type { Position } from './stop-bar.ts';
 
 /** The part of a stop that scrolls. */
 export const pictureElement = (): HTMLElement | null => document.querySelector('.stop > .picture');
@@ -15,6 +16,9 @@ const panelElement = (): Panel | null => document.querySelector('dlq-panel');
 const LOW_WINDOW = 520;
 
 const COLUMN_WINDOW = '(width >= 75rem) and (height >= 340px)';
+
+/** The forward buttons of a finished stop or entry. */
+const FINAL_ACTIONS = ['next-page', 'next-entry', 'again'];
 
 const SCROLL_KEYS = /^(Arrow(Up|Down)|Page(Up|Down)|Home|End| )$/;
 
@@ -39,6 +43,8 @@ class StopWindow implements StopLayout {
 
   #setup = '';
   #resume: Link | undefined;
+  #position: Position | undefined;
+  #takeaway: TakeawayOffer | undefined;
   #hasActed = false;
   #isScheduled = false;
   readonly #followed = new Set<Element>();
@@ -89,6 +95,17 @@ class StopWindow implements StopLayout {
     this.#schedule();
   }
 
+  setPosition(position: Position | undefined): void {
+    this.#position = position;
+    this.#schedule();
+  }
+
+  offerTakeaway(offer: TakeawayOffer, isOffered: boolean): void {
+    if (isOffered) this.#takeaway = offer;
+    else if (offer === this.#takeaway) this.#takeaway = undefined;
+    this.#schedule();
+  }
+
   /** Offers the way back to the learner's position, until they act here. */
   setResume(link: Link | undefined): void {
     this.#resume = link;
@@ -134,9 +151,16 @@ class StopWindow implements StopLayout {
 
   #draw(): void {
     this.#isScheduled = false;
-    const setup = this.#hasActed && !this.hasColumn ? '' : this.#setup;
-    const resume = this.#hasActed ? undefined : this.#resume;
-    Object.assign(panelElement() ?? {}, { dock: this.dock.dock, heading: this.title, setup, resume });
+    const { dock } = this.dock;
+    const hasActed = this.#hasActed;
+    const showsTakeaway = this.hasColumn && FINAL_ACTIONS.includes(dock?.controls?.forward?.name ?? '');
+    this.#takeaway?.setInColumn(showsTakeaway);
+    const takeaway = showsTakeaway ? this.#takeaway?.content : undefined;
+    const setup = hasActed && (takeaway || !this.hasColumn) ? '' : this.#setup;
+    const resume = hasActed ? undefined : this.#resume;
+    // A stop's title names the problem, whereas a lab's may name the answer.
+    const heading = this.#position ? (this.#position.stop?.title ?? this.title) : '';
+    Object.assign(panelElement() ?? {}, { dock, heading, setup, resume, takeaway, hasActed });
     this.onChange?.();
     this.#scroll();
   }

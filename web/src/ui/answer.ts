@@ -20,31 +20,34 @@ export const answerStyles = css`
     min-height: 3.3rem;
     box-sizing: border-box;
     padding: 0.6rem 1rem;
-    border-radius: 10px;
-    border-inline-start: 6px solid var(--line-strong);
+    border-radius: var(--radius-control);
     background: var(--page);
   }
   .banner code {
     font-weight: 700;
-    font-size: 0.95rem;
+    font-size: var(--text-md);
     margin-inline-end: 0.6rem;
   }
   .banner strong {
     display: block;
   }
   .banner.held {
-    border-color: var(--held);
     background: var(--held-soft);
   }
   .banner.held :is(code, b) {
     color: var(--held-ink);
   }
   .banner.good {
-    border-color: var(--pass);
     background: var(--pass-soft);
   }
   .banner.good :is(code, b) {
     color: var(--pass);
+  }
+  .banner.partial {
+    background: var(--aside-soft);
+  }
+  .banner.partial :is(code, b) {
+    color: color-mix(in srgb, var(--aside) 75%, var(--ink));
   }
 `;
 
@@ -55,6 +58,8 @@ export interface Announcement {
   verdict?: string;
   words: string;
   tone: '' | 'held' | 'good';
+  /** Right, but another failure remains. It is amber, whatever the tone. */
+  isPartial?: boolean | undefined;
   /** Not announced, because it changes with every frame. */
   isSilent?: boolean;
   /** What is said to the prediction, so that both are one announcement. */
@@ -63,7 +68,7 @@ export interface Announcement {
 
 /** The line under the picture; it is empty while the picture still tells what happened. A new `count` is read out even in equal words. */
 export function answerLine(told: Announcement | undefined, count: number, title: string): TemplateResult {
-  return html`<div class="banner ${told?.tone ?? ''}" ?data-empty=${!told?.code && !told?.verdict && !told?.words} role="status" aria-live=${told?.isSilent ? 'off' : 'polite'} aria-label=${title}>${keyed(count, answerWords(told))}</div>`;
+  return html`<div class="banner ${told?.isPartial ? 'partial' : (told?.tone ?? '')}" ?data-empty=${!told?.code && !told?.verdict && !told?.words} role="status" aria-live=${told?.isSilent ? 'off' : 'polite'} aria-label=${title}>${keyed(count, answerWords(told))}</div>`;
 }
 
 export function answerWords(told: Announcement | undefined): TemplateResult {

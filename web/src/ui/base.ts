@@ -11,7 +11,7 @@ export const selectStyles = css`
     color: inherit;
     background: var(--card);
     border: 1px solid var(--line-strong);
-    border-radius: 10px;
+    border-radius: var(--radius-control);
   }
 `;
 
@@ -22,14 +22,15 @@ export const base = css`
   }
   .lab {
     display: grid;
-    gap: 1rem;
+    gap: var(--space-4);
     align-content: start;
     grid-template-columns: minmax(0, 1fr);
   }
   .card {
     background: var(--card);
     border: 1px solid var(--line);
-    border-radius: 14px;
+    border-radius: var(--radius-card);
+    box-shadow: var(--shadow);
     padding: clamp(0.75rem, 2.5vw, 1.25rem);
     min-width: 0;
     margin: 0;
@@ -57,7 +58,7 @@ export const base = css`
   .problem {
     margin: 0;
     color: var(--held-ink);
-    font-size: 0.92rem;
+    font-size: var(--text-md);
   }
   .changed {
     color: var(--held-ink);
@@ -94,6 +95,7 @@ export const base = css`
   @media print {
     .card {
       border: 0;
+      box-shadow: none;
       break-inside: avoid;
     }
   }

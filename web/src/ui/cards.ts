@@ -22,7 +22,7 @@ export const cardStyles = css`
   }
   .group {
     border: 1px solid var(--line);
-    border-radius: 10px;
+    border-radius: var(--radius-control);
     min-width: 0;
     margin: 0.6rem 0 0;
   }
@@ -32,7 +32,7 @@ export const cardStyles = css`
   .with-unit {
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto;
-    gap: 0.5rem;
+    gap: var(--space-2);
     align-items: center;
   }
   summary {

@@ -24,8 +24,8 @@ export const controlBarStyles = css`
     gap: 0 0.35rem;
     align-items: center;
     justify-content: center;
-    padding-inline: 0.75rem;
-    font-size: 0.95rem;
+    padding-inline: var(--space-3);
+    font-size: var(--text-md);
     font-weight: 600;
   }
   .control-bar .primary {
@@ -48,7 +48,7 @@ export const controlBarStyles = css`
     .control-bar .standard button {
       flex-direction: column;
       padding: 0 0.35rem;
-      font-size: 0.75rem;
+      font-size: var(--text-xs);
       white-space: nowrap;
       border-color: transparent;
     }
@@ -62,7 +62,7 @@ export const controlBarStyles = css`
     }
     .control-bar [data-forward] {
       flex: 1 1 0;
-      padding: 0 0.5rem;
+      padding: 0 var(--space-2);
     }
     .control-bar [data-forward] + .own {
       flex-basis: 100%;
@@ -73,7 +73,7 @@ export const controlBarStyles = css`
     }
     .control-bar .own button {
       flex: 1 1 auto;
-      padding-inline: 0.5rem;
+      padding-inline: var(--space-2);
     }
     .control-bar .own :is(svg, [aria-disabled='true']) {
       display: none;
@@ -95,6 +95,8 @@ export interface LabAction extends Control {
   /** Identifies the button as `data-action`. */
   name: string;
   label: string;
+  /** One of the answers to a question. */
+  isOption?: boolean;
 }
 
 /** A lab leaves out what it does not have. */
@@ -123,14 +125,14 @@ export const icons = {
 };
 
 const button = (
-  { name, label, run, isEnabled = true, isPrimary, key }: LabAction,
+  { name, label, run, isEnabled = true, isPrimary, isOption, key }: LabAction,
   sign: unknown = nothing,
   isForward = false,
 ): TemplateResult =>
   html`<button
     data-action=${name}
     ?data-forward=${isForward}
-    class=${(isForward || isPrimary) && isEnabled ? 'primary' : ''}
+    class=${(isForward || isPrimary) && isEnabled ? 'primary' : isOption ? 'option' : ''}
     aria-disabled=${!isEnabled}
     aria-keyshortcuts=${key ?? nothing}
     @click=${() => isEnabled && run()}

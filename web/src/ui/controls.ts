@@ -2,6 +2,7 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { selectStyles } from './base.ts';
+import { optionStyles } from './option-styles.ts';
 
 export const controlStyles = css`
   ${selectStyles}
@@ -15,7 +16,7 @@ export const controlStyles = css`
     color: inherit;
     background: var(--card);
     border: 1.5px solid var(--line-strong);
-    border-radius: 10px;
+    border-radius: var(--radius-control);
     cursor: pointer;
   }
   button code {
@@ -30,6 +31,7 @@ export const controlStyles = css`
   :is(button, summary.button):hover {
     border-color: var(--ink);
   }
+  ${optionStyles}
   :is(button, select, input, textarea, summary):focus-visible {
     outline: 3px solid var(--focus);
     outline-offset: 2px;
@@ -37,7 +39,7 @@ export const controlStyles = css`
   .buttons {
     display: flex;
     flex-wrap: wrap;
-    gap: 0.5rem;
+    gap: var(--space-2);
     align-items: center;
   }
   .check {
@@ -58,7 +60,7 @@ export const controlStyles = css`
   .choices {
     display: flex;
     flex-wrap: wrap;
-    gap: 0 1rem;
+    gap: 0 var(--space-4);
     align-items: center;
     border: 0;
     margin: 0;
@@ -78,11 +80,11 @@ export const controlStyles = css`
   .field :is(input, textarea) {
     font: inherit;
     font-family: var(--mono);
-    font-size: 0.92rem;
+    font-size: var(--text-md);
     color: inherit;
     background: var(--page);
     border: 1.5px solid var(--line-strong);
-    border-radius: 8px;
+    border-radius: var(--radius-control);
     padding: 0.45rem 0.6rem;
     min-height: 44px;
     width: 100%;

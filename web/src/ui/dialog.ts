@@ -7,7 +7,7 @@ export const dialogStyles = css`
     color: inherit;
     background: var(--card);
     border: 1px solid var(--line-strong);
-    border-radius: 14px;
+    border-radius: var(--radius-card);
     padding: 1.25rem;
     box-sizing: border-box;
     max-width: min(44rem, calc(100vw - 3rem));
@@ -26,7 +26,7 @@ export const dialogStyles = css`
   }
   .keys dl > div {
     display: flex;
-    gap: 1rem;
+    gap: var(--space-4);
     padding-block: 0.2rem;
   }
   .keys dt {
@@ -39,7 +39,7 @@ export const dialogStyles = css`
     font-family: var(--mono);
     font-size: 0.85em;
     border: 1px solid var(--line-strong);
-    border-radius: 5px;
+    border-radius: var(--radius-small);
     padding: 0.05rem 0.45rem;
   }
 `;

@@ -9,12 +9,12 @@ import type { Text } from './text/en.ts';
 export const dockStyles = css`
   .dock {
     display: grid;
-    gap: 0.5rem;
-    padding: 0.5rem 0.75rem;
+    gap: var(--space-2);
+    padding: var(--space-2) var(--space-3);
     container-type: inline-size;
     background: var(--card);
     border: 1px solid var(--line);
-    border-radius: 14px;
+    border-radius: var(--radius-card);
   }
   /* Room for two lines, so that the buttons do not move. */
   .dock .messages {
@@ -30,15 +30,19 @@ export const dockStyles = css`
     padding: 0;
     background: none;
     border: 0;
+    box-shadow: none;
     border-radius: 0;
   }
-  .dock .messages > :is(.held, .good) {
+  .dock .messages > :is(.held, .good, .partial) {
     padding: var(--verdict-padding, var(--space-1) var(--space-2));
     background: var(--held-soft);
     border-radius: var(--radius-control);
   }
   .dock .messages > .good {
     background: var(--pass-soft);
+  }
+  .dock .messages > .partial {
+    background: var(--aside-soft);
   }
   /* Transparent, so that nothing moves, the focus stays, and a screen reader need not wait. */
   .dock.pending :is([role='status'], [aria-live], [aria-current='true'] .result),
@@ -59,6 +63,8 @@ export const dockStyles = css`
 export interface DockOptions {
   /** Before the setup and the result. In the story column, it replaces the title. */
   header?: unknown;
+  /** Only the story column shows this, before the result: a decision's failure, or an exercise's story and goals. */
+  story?: unknown;
   /** The picture is still on its way to the result, which is not shown until then. */
   isPending?: boolean | undefined;
   /** Paragraphs after the result, such as the task or an exercise's feedback. */
@@ -80,12 +86,12 @@ export interface Dock extends DockOptions {
 }
 
 /** In the story column, the options are directly beneath their question, and scroll with it. */
-export function dockTemplate(dock: Dock, setup: unknown = nothing, isColumn = false): TemplateResult {
-  const { header, result, count, controls, text, messages, inputs, isPending, onKey } = dock;
+export function dockTemplate(dock: Dock, setup: unknown = nothing, column?: { takeaway: unknown }): TemplateResult {
+  const { header, story, result, count, controls, text, messages, inputs, isPending, onKey } = dock;
   const due = controls?.due ? html`<p class="due">${controls.due}</p>` : nothing;
   return html`<div class="dock ${isPending ? 'pending' : ''}" @keydown=${onKey}>
-    <div class="messages">${header}${setup}${answerLine(result, count, text.answer.title)}${messages}${due}${isColumn ? html`<div class="answers">${inputs}</div>` : nothing}</div>
-    ${isColumn ? nothing : inputs}${controls ? controlBar(controls, text) : nothing}
+    <div class="messages">${header}${setup}${column && story}${answerLine(result, count, text.answer.title)}${messages}${due}${column && html`<div class="answers">${inputs}</div>${column.takeaway}`}</div>
+    ${column ? nothing : inputs}${controls ? controlBar(controls, text) : nothing}
   </div>`;
 }
 

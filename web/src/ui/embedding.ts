@@ -8,29 +8,30 @@ import type { ToolsText } from './text/tools.ts';
 import { type Copied, toldCopied } from './clipboard.ts';
 import { checkbox } from './controls.ts';
 import { frameAddress, PLACEHOLDER, pageAddress, publishedFolder } from './published.ts';
+import { segmentStyles } from './segments.ts';
 
 export const embeddingStyles = css`
+  ${segmentStyles}
   .embedding {
     display: grid;
-    gap: 0.5rem;
+    gap: var(--space-2);
     margin-block-start: 1rem;
   }
   .embedding h3 {
     font-size: 1.05rem;
     margin: 0;
   }
-  .embedding [aria-pressed='true'] {
-    background: var(--strong);
-    color: var(--on-strong);
+  .embedding .segments {
+    justify-self: start;
   }
   .embedding textarea {
     font-family: var(--mono);
     font-size: 0.85rem;
   }
   .embedding .preview {
-    padding: 0.75rem;
+    padding: var(--space-3);
     border: 2px dashed var(--line-strong);
-    border-radius: 14px;
+    border-radius: var(--radius-card);
   }
 `;
 
@@ -77,7 +78,7 @@ export function embeddingPanel(embedding: Embedding, lab: LabId, link: string, l
   return html`<section class="embedding" aria-label=${words.title}>
     <h3>${words.title}</h3>
     <p class="note">${link ? words.lead : words.leadAtStart}</p>
-    <div class="buttons" role="group" aria-label=${words.form}>
+    <div class="segments" role="group" aria-label=${words.form}>
       ${kinds.map(
         (it) => html`<button aria-pressed=${it === kind ? 'true' : 'false'} @click=${() => embedding.choose({ kind: it })}>${words.kinds[it]}</button>`,
       )}

@@ -9,7 +9,7 @@ export const factStyles = css`
   .facts > div {
     display: grid;
     grid-template-columns: minmax(7.5rem, 11rem) minmax(0, 1fr);
-    gap: 0.25rem 1rem;
+    gap: var(--space-1) var(--space-4);
     padding-block: 0.2rem;
   }
   .facts dt {

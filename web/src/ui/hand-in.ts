@@ -48,11 +48,6 @@ interface HandInView {
   footer?: unknown;
 }
 
-function reveal({ target }: Event): void {
-  const box = target as HTMLDetailsElement;
-  if (box.open) box.scrollIntoView({ block: 'nearest' });
-}
-
 export class HandIn {
   readonly #host: ReactiveControllerHost;
   #form: { form: HandInForm; storedEntries(): string[] } | undefined;
@@ -93,7 +88,7 @@ export class HandIn {
     if (!code && !count) return nothing;
     const loaded = this.#form;
     const entries = () => [...(isOnPlatform ? [] : (loaded?.storedEntries() ?? [])), ...codes];
-    return html`<details class="hand-in" @toggle=${reveal}>
+    return html`<details class="hand-in">
       <summary>${count ? `${words.handIn} · ${count}` : words.handIn}</summary>
       ${loaded?.form.render({ language, entries, isOnPlatform })}${this.#hasFailed ? html`<p class="problem">${words.formFailed}</p>` : nothing}
       <div class="buttons">

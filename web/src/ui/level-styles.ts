@@ -3,6 +3,7 @@ import { css } from 'lit';
 import { answerStyles } from './answer.ts';
 import { controlBarStyles } from './control-bar.ts';
 import { dockStyles } from './dock.ts';
+import { goalStyles } from './goal-styles.ts';
 import { handInStyles } from './hand-in.ts';
 import { headingStyles } from './heading.ts';
 import { pickerStyles } from './picker.ts';
@@ -11,6 +12,7 @@ export const levelStyles = css`
   ${answerStyles}
   ${controlBarStyles}
   ${dockStyles}
+  ${goalStyles}
   ${handInStyles}
   ${headingStyles}
   ${pickerStyles}
@@ -36,51 +38,24 @@ export const levelStyles = css`
   .brief h2 {
     outline: none;
   }
-  .brief p,
-  .hints {
+  .brief p {
     margin: 0;
     font-size: clamp(0.875rem, 2cqi, 1rem);
     color: inherit;
   }
-  .hints {
-    padding: 0.25rem 0.75rem 0.25rem 1.9rem;
-    background: var(--aside-soft);
-    border-radius: 10px;
-  }
-  .goals {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 0.9rem;
-    margin: 0;
-    padding: 0;
-    font-size: clamp(0.85rem, 1.5cqi, 0.92rem);
-    font-weight: 600;
-    list-style: none;
-  }
-  .goals li {
-    display: flex;
-    gap: 0.3rem;
-  }
-  .goals svg {
-    flex: none;
-    height: 1lh;
-  }
-  .goals .met svg {
-    color: var(--pass);
-  }
   .problem.unsaved {
-    font-size: 0.8rem;
+    font-size: var(--text-sm);
   }
   /* A compact exercise fits one screen. Its lab gets the attribute "dense" where it must save height too. */
   .compact > .dock {
-    gap: 0.25rem;
-    padding: 0.25rem 0.5rem;
+    gap: var(--space-1);
+    padding: var(--space-1) var(--space-2);
   }
   .compact :is(.brief p, .goals) {
     font-size: 0.85rem;
     line-height: 1.5;
   }
   .compact .played > .note {
-    font-size: 0.75rem;
+    font-size: var(--text-xs);
   }
 `;

@@ -29,7 +29,7 @@ export const helpIcons = { hint: 'M9 17h6M10 21h4M9 17v-3a6 6 0 1 1 6 0v3', skip
 /** The first `count` hints. `isNew` brings them into view. */
 export function hintList({ hints, lang }: Story, count: number, isNew: boolean): TemplateResult {
   const items = hints.slice(0, count).map((hint) => html`<li>${hint}</li>`);
-  return html`<div role="status">${count > 0 ? html`<ol class="hints" lang=${lang ?? nothing} ${keepInView(isNew)}>${items}</ol>` : nothing}</div>`;
+  return html`<div class="hint-list" role="status">${count > 0 ? html`<ol class="hints" lang=${lang ?? nothing} ${keepInView(isNew)}>${items}</ol>` : nothing}</div>`;
 }
 
 const goalIcons = { met: 'M4 12.5l5 5L20 7', open: 'M12 5a7 7 0 1 0 0 14 7 7 0 1 0 0-14' };

@@ -253,17 +253,39 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     };
   }
 
+  #goals({ dock, goals, grade }: Standing, story: Story): unknown {
+    return dock ? nothing : goalList(goals, grade?.goals ?? [], story, levelsTexts[this.language]);
+  }
+
+  /** A bottom panel would drop the story after the first action, so it is in the picture. */
+  #brief(standing: Standing, { title, story, lang }: Story): TemplateResult {
+    const { layout, compact } = this;
+    const setup = standing.dock ? '' : story;
+    const isTitleInBar = layout?.setHeading !== undefined;
+    // A new exercise focuses this heading, which comes after the story column.
+    return html`<section class="brief" aria-label=${title} aria-description=${(layout?.hasColumn && setup) || nothing} lang=${lang ?? nothing}>
+      ${labHeading(title, isTitleInBar ? '' : setup, compact ? nothing : this.picker())}
+      ${isTitleInBar && setup && !layout.hasColumn ? html`<p>${setup}</p>` : nothing}
+    </section>`;
+  }
+
   /** The lab's dock, with the exercise's feedback and controls. */
   #dock(present: Named<Level>, standing: Standing, story: Story, result: Feedback): Dock {
     const lab = standing.dock ?? this.nestedDock.dock;
     if (!this.layout) this.#prepareInPlace(lab);
+    const words = levelsTexts[this.language];
+    // In the story column, the closing feedback takes the room of the story and the hints.
+    const isSolved = result.tone === 'good';
+    const setup = isSolved ? nothing : html`<p class="setup" lang=${story.lang ?? nothing}>${story.story}</p>`;
+    const hints = this.layout?.hasColumn ? hintList(story, isSolved ? 0 : this.hints, false) : nothing;
     return {
       ...lab,
+      story: standing.dock ? standing.dock.story : [setup, this.#goals(standing, story)],
       // The lab's first line forecasts a press that should wait for the input.
       result: standing.isInputDue && standing.isUntried ? undefined : lab?.result,
       count: lab?.count ?? 0,
       text: this.text,
-      messages: [lab?.messages, feedbackLine(result, levelsTexts[this.language])],
+      messages: [lab?.messages, feedbackLine(result, words), hints],
       controls: this.#controls(present, standing, story, lab?.controls ?? {}),
     };
   }
@@ -302,17 +324,11 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     if (result.tone === 'good' && entries?.every(({ id }) => this.#isSolved(id))) result.text += ` ${words.allSolved}`;
     // Without a panel, the hints are beside their button.
     const hints = hintList(story, this.hints, this.isHintNew);
-    // The panel would drop the story after the first action, so it is in the picture.
-    const isTitleInBar = layout?.setHeading !== undefined;
     return html`<div class="frame ${compact ? 'compact' : ''}" @dlq-lab-link=${stop} @dlq-lab-ready=${stop} @dlq-lab-failed=${this.#failed} @dlq-lab-crashed=${this.#crashed}>
-        <section class="brief" aria-label=${story.title} lang=${story.lang ?? nothing}>
-          ${labHeading(story.title, isTitleInBar || standing.dock ? '' : story.story, compact ? nothing : this.picker())}
-          ${isTitleInBar && !standing.dock ? html`<p>${story.story}</p>` : nothing}
-        </section>
+        ${this.#brief(standing, story)}
         ${storageWarning(this.#set.progress, standing.isDraftUnsaved ?? false, words)}
         ${this.#isPinned && this.#isSolved(present.name) && result.tone !== 'good' ? html`<p class="note">${words.alreadySolved}</p>` : nothing}
-        ${standing.dock ? nothing : goalList(standing.goals, standing.grade?.goals ?? [], story, words)}
-        ${layout ? hints : nothing}
+        ${layout?.hasColumn ? nothing : [this.#goals(standing, story), layout && hints]}
         <div class="played">${this.within(present)}</div>
         ${layout ? nothing : hints}
         ${composedDock(() => this.#dock(present, standing, story, result), this.nestedDock)}

@@ -8,7 +8,7 @@ export const pickerStyles = css`
     flex: 1 1 16rem;
     width: 100%;
     min-width: 0;
-    font-size: 0.95rem;
+    font-size: var(--text-md);
     font-weight: 600;
     text-overflow: ellipsis;
   }

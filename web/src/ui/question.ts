@@ -5,22 +5,18 @@ import type { Text } from './text/en.ts';
 export const questionStyles = css`
   .question {
     display: grid;
-    gap: 0.5rem;
+    gap: var(--space-2);
     padding: 0.9rem 1rem;
-    border: 2px solid var(--strong);
-    border-radius: 10px;
-    background: var(--page);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-card);
+    background: var(--card);
   }
   .question .buttons {
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(min(100%, 18rem), 1fr));
   }
-  .option {
-    text-align: start;
-  }
-  .option code {
-    font-weight: 700;
-    color: var(--ink);
+  .question .option {
+    font-weight: 400;
   }
 `;
 

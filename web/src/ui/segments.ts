@@ -12,7 +12,7 @@ export const segmentStyles = css`
     border-radius: var(--radius-control);
   }
   /* The transparent border insets the selected segment, and keeps the whole height as its target. */
-  .segments label {
+  .segments :is(label, button) {
     position: relative;
     display: flex;
     flex: auto;
@@ -24,12 +24,14 @@ export const segmentStyles = css`
     min-height: 44px;
     padding-inline: var(--space-2);
     white-space: nowrap;
+    background: none;
     border: 3px solid transparent;
     border-radius: inherit;
     cursor: pointer;
   }
-  .segments label:hover {
+  .segments :is(label, button):hover {
     color: var(--hand);
+    border-color: transparent;
   }
   .segments input {
     margin: 0;
@@ -44,10 +46,12 @@ export const segmentStyles = css`
     appearance: none;
     border-radius: inherit;
   }
-  .segments .selected {
+  .segments :is(.selected, [aria-pressed='true']) {
     font-weight: 600;
     color: var(--hand);
     background: padding-box var(--card);
+  }
+  .segments :is(.selected, [aria-pressed='true']):where(:not(:focus-visible)) {
     outline: 1px solid color-mix(in srgb, var(--hand) 45%, transparent);
     outline-offset: -4px;
   }

@@ -31,7 +31,7 @@ const layout = css`
   }
   dialog > h2 {
     min-height: 2.25rem;
-    font-size: 1.25rem;
+    font-size: var(--text-lg);
   }
   dialog > h3 {
     margin: 0.5rem 0;
@@ -40,7 +40,7 @@ const layout = css`
   dlq-ask-class,
   .embedding {
     margin-block-start: 0.75rem;
-    padding-block-start: 0.75rem;
+    padding-block-start: var(--space-3);
     border-block-start: 1px solid var(--line);
   }
 `;

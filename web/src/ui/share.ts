@@ -13,7 +13,7 @@ export const shareStyles = css`
     width: min(100%, 20rem);
     display: block;
     margin-block-start: 0.75rem;
-    border-radius: 8px;
+    border-radius: var(--radius-control);
   }
 `;
 

@@ -5,11 +5,11 @@ import type { ToolsText } from './text/tools.ts';
 export const sourceStyles = css`
   .source {
     margin: 0.5rem 0 0;
-    padding: 0.75rem 0;
+    padding: var(--space-3) 0;
     overflow-x: auto;
     background: #0e1730;
     color: #dbe4f5;
-    border-radius: 10px;
+    border-radius: var(--radius-control);
     line-height: 1.6;
     font-size: 0.85rem;
   }
@@ -19,7 +19,7 @@ export const sourceStyles = css`
   }
   .source .code {
     display: block;
-    padding-inline: 1rem;
+    padding-inline: var(--space-4);
     width: max-content;
     min-width: 100%;
     box-sizing: border-box;

@@ -6,16 +6,24 @@ import { AsyncDirective, directive, type ElementPart } from 'lit/async-directive
 import type { DockSlot } from './dock.ts';
 import type { Menu } from './picker.ts';
 
+/** A takeaway that the story column shows while the forward button leaves the stop. */
+export interface TakeawayOffer {
+  content: unknown;
+  /** The lab shows the content itself whenever the column does not. */
+  setInColumn(isInColumn: boolean): void;
+}
+
 export interface StopLayout {
   readonly dock: DockSlot;
   /** The panel is the story column, left of the picture. Every lab is rendered again when this changes. */
   readonly hasColumn?: boolean;
   /**
-   * The panel shows the setup until the learner acts. The bar shows the title only off the course's path.
-   * An exercise inside the lesson keeps both in place.
+   * The panel shows the setup until the learner acts, and the story column until the takeaway.
+   * The bar and the column show the title only off the course's path. An exercise inside the lesson keeps both in place.
    */
   setHeading?(title: string, setup: string): void;
   setMenu?(menu: Menu | undefined): void;
+  offerTakeaway?(offer: TakeawayOffer, isOffered: boolean): void;
   /** Called when the learner chooses a decision's right option. */
   onDecided?: ((decision: string) => void) | undefined;
   /** Adds an element to those that the picture scrolls to, or removes it. */

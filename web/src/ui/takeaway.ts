@@ -1,5 +1,7 @@
 // How a teaching page ends: the takeaway in standard terms, and what real systems call the mechanism.
-import { css, html, type TemplateResult } from 'lit';
+import { css, html, nothing, type TemplateResult } from 'lit';
+import { AsyncDirective, type ChildPart, directive } from 'lit/async-directive.js';
+import { layoutOf, type StopLayout, type TakeawayOffer } from './stop-layout.ts';
 import type { Text } from './text/en.ts';
 
 export const takeawayStyles = css`
@@ -16,7 +18,7 @@ export const takeawayStyles = css`
   .takeaway dl {
     display: grid;
     grid-template-columns: auto minmax(0, 1fr);
-    gap: 0.25rem 1rem;
+    gap: var(--space-1) var(--space-4);
     font-size: 0.9rem;
   }
   .takeaway dt {
@@ -59,7 +61,8 @@ export type Sources = Readonly<Record<string, Source>>;
 const systemName = (system: string, source: Source | undefined): unknown =>
   source ? html`<a href=${source.url} target="_blank" rel="noreferrer">${system} <small>${source.version}</small></a>` : system;
 
-export const takeaway = ({ summary, systems }: Takeaway, text: Text, sources: Sources): TemplateResult =>
+/** Always renders in place. */
+export const takeawayCard = ({ summary, systems }: Takeaway, text: Text, sources: Sources): TemplateResult =>
   html`<section class="card takeaway">
     <div><h3>${text.takeaway.title}</h3><p>${summary}</p></div>
     <details>
@@ -67,3 +70,39 @@ export const takeaway = ({ summary, systems }: Takeaway, text: Text, sources: So
       <dl>${Object.entries(systems).map(([system, mechanism]) => html`<dt>${systemName(system, sources[system])}</dt><dd>${mechanism}</dd>`)}</dl>
     </details>
   </section>`;
+
+class TakeawayDirective extends AsyncDirective implements TakeawayOffer {
+  content: unknown;
+  #layout: StopLayout | undefined;
+  #isInColumn = false;
+
+  render(words: Takeaway, text: Text, sources: Sources): unknown {
+    this.content = takeawayCard(words, text, sources);
+    return this.#isInColumn ? nothing : this.content;
+  }
+
+  override update({ options }: ChildPart, values: [Takeaway, Text, Sources]): unknown {
+    this.#layout = layoutOf(options?.host);
+    this.#layout?.offerTakeaway?.(this, this.isConnected);
+    return this.render(...values);
+  }
+
+  setInColumn(isInColumn: boolean): void {
+    if (isInColumn === this.#isInColumn) return;
+    this.#isInColumn = isInColumn;
+    this.setValue(isInColumn ? nothing : this.content);
+  }
+
+  protected override disconnected(): void {
+    this.#layout?.offerTakeaway?.(this, false);
+  }
+
+  protected override reconnected(): void {
+    this.#layout?.offerTakeaway?.(this, true);
+  }
+}
+
+const offered = directive(TakeawayDirective);
+
+/** In the story column while that has the Next button, and otherwise in place. */
+export const takeaway = (words: Takeaway, text: Text, sources: Sources): TemplateResult => html`${offered(words, text, sources)}`;

@@ -9,6 +9,7 @@ import { type Position, startSheets, stopBar } from '../../site/stop-bar.ts';
 import { stopWindow } from '../../site/stop-window.ts';
 import type { PageName } from '../../site/structure.ts';
 import { themeChoice, themes } from '../../ui/choices.ts';
+import { scrollToOpenedFold } from '../../ui/fold-scroll.ts';
 import { type Language, languageFor, languages, texts } from '../../ui/text/language.ts';
 import type { DlqLab, Theme } from '../element/dlq-lab.ts';
 import type { CourseNavigation } from './course-navigation.ts';
@@ -68,6 +69,7 @@ export function startNavigation(addresses: Addresses, renderContent?: RenderCont
     document.documentElement.style.colorScheme = theme === 'auto' ? '' : theme;
     for (const lab of document.querySelectorAll('dlq-lab')) Object.assign(lab, { addresses, theme, lang: chosenLanguage ?? '' });
     position = course?.show(site);
+    if (mainLab) stopWindow.setPosition(position);
     drawHeader();
     renderContent?.(site, (shown) => {
       position = shown;
@@ -82,6 +84,7 @@ export function startNavigation(addresses: Addresses, renderContent?: RenderCont
 
   top.replaceChildren();
   startSheets(top);
+  addEventListener('click', scrollToOpenedFold);
   stopWindow.onChange = drawHeader;
   stopWindow.start();
   if (mainLab) {

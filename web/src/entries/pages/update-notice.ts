@@ -10,17 +10,17 @@ const styles = css`
     z-index: 100;
     max-width: 22rem;
     margin-inline-start: 0.75rem;
-    padding: 0.75rem 1rem;
+    padding: var(--space-3) var(--space-4);
     background: var(--card);
     border: 1px solid var(--ink-soft);
-    border-radius: 12px;
+    border-radius: var(--radius-card);
     box-shadow: 0 4px 20px #0004;
   }
   p { margin: 0 0 0.5rem; font-size: 0.9rem; }
   b { display: block; font-size: 1rem; }
-  button { min-height: 44px; padding-inline: 0.9rem; font: inherit; color: inherit; background: none; border: 1px solid transparent; border-radius: 8px; cursor: pointer; }
+  button { min-height: 44px; padding-inline: 0.9rem; font: inherit; color: inherit; background: none; border: 1px solid transparent; border-radius: var(--radius-control); cursor: pointer; }
   button:focus-visible { outline: 3px solid var(--focus); outline-offset: 2px; }
-  .primary { font-weight: 600; color: var(--card); background: light-dark(#1e2a47, #dbe4f5); }
+  .primary { font-weight: 600; color: var(--card); background: var(--strong); }
   @media print { section { display: none; } }
 `;
 

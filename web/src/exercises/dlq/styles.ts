@@ -24,9 +24,6 @@ const own = css`
   .say {
     padding-inline: 0.5rem;
   }
-  .say code {
-    color: inherit;
-  }
   .switches fieldset {
     display: flex;
     flex: 1 1 8rem;

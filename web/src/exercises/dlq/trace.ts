@@ -86,6 +86,6 @@ export function tracePanel(trace: Trace, level: Level, closing: unknown, say: (c
       <span role="status">${result} ${question ? nothing : closing}</span>
       ${question ? html`<b>${words.traceAsk(trace.said.length + 1, trace.questions.length, text.moves[question.move])}</b>` : nothing}
     </p>
-    ${options.map((code) => html`<button class="say" @click=${() => say(code)}><code>${code}</code></button>`)}
+    ${options.map((code) => html`<button class="option say" @click=${() => say(code)}><code>${code}</code></button>`)}
   </section>`;
 }

@@ -19,6 +19,10 @@ export const REDRIVE_EXERCISE = 'ten-thousand-letters';
 const RATES = [1, 2, 5, 10, 12, 20, 40, 60, 65, 80, 100, 150, 200, 300, 500, 1000, Number.POSITIVE_INFINITY];
 
 const sliderStyles = css`
+  /* In the story column, the slider must not move when its feedback appears. */
+  .messages:has(.rate) > :is(.feedback, .hint-list) {
+    order: 1;
+  }
   .rate {
     display: flex;
     gap: 0.75rem;
@@ -90,7 +94,8 @@ export class RedriveTask {
     const { backlog, lateLive } = this.#failure;
     const failure = { code: '', words: words.redrive.failure(units.count(backlog), units.count(lateLive)), tone: '' } as const;
     const inputs = this.#slider(words, units);
-    return { result: this.isUntried ? failure : undefined, count: 0, controls: undefined, text, inputs, styles: sliderStyles };
+    const story = this.isUntried ? undefined : html`<p class="setup">${failure.words}</p>`;
+    return { story, result: this.isUntried ? failure : undefined, count: 0, controls: undefined, text, inputs, styles: sliderStyles };
   }
 
   picture(text: Text, words: FlowLevelsText, units: Units): TemplateResult {

@@ -95,7 +95,12 @@ export const laneStyles = css`
   .post.taken {
     border-color: var(--line-strong);
   }
-  .post.taken .sign {
+  /* The envelope does not fill its square. */
+  :is(.post, .held-letter, .item) > .cast {
+    display: block;
+    margin: -7px -1px;
+  }
+  .post.taken .cast {
     opacity: 0.4;
   }
   .post.done {
@@ -107,7 +112,7 @@ export const laneStyles = css`
   .two .post {
     height: 36px;
   }
-  .two .post .letter {
+  .two .post .cast {
     scale: 0.8;
   }
   .fetch .post.taken {
@@ -325,7 +330,7 @@ export const laneStyles = css`
   .lost .item.missing {
     border-color: var(--held);
   }
-  .item.missing .sign {
+  .item.missing .cast {
     visibility: hidden;
   }
   .item.money:not(.missing) {

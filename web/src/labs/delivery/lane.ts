@@ -3,7 +3,8 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Column, Item, RunView, Scene } from '../../core/types/delivery.ts';
 import { type Arranging, dragStep, stepButton } from './moved-steps.ts';
 import { withSteps } from './own-panel.ts';
-import { bolt, key, letter, tick } from '../../ui/signs.ts';
+import { cast } from '../../ui/cast.ts';
+import { bolt, key, tick } from '../../ui/signs.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
 import type { DeliveryText } from './words.en.ts';
 import { answerCode, isRun, money, titleOf } from './wording.ts';
@@ -62,7 +63,7 @@ export function lane({ run, scene, isOver, arranging }: Laned, words: DeliveryTe
         ${died === null ? nothing : html`<span class="dead" .style=${at(died)}>${bolt(22)}</span>`}
         ${hand > 0
           ? html`<span class="held-letter ${isBad ? 'poison' : ''}" .style=${at(next)}>
-              ${letter(isBad)} ${scene.wording > 0 ? html`<small>${picture.wordings[scene.wording - 1]}</small>` : nothing}
+              ${cast('message', 48, isBad)} ${scene.wording > 0 ? html`<small>${picture.wordings[scene.wording - 1]}</small>` : nothing}
             </span>`
           : nothing}
       </div>
@@ -88,8 +89,8 @@ const keptOf = ({ kept }: Scene, words: DeliveryText) => (kept.length > 0 ? kept
 
 export const brokerMessages = ({ letters }: Scene, { picture }: DeliveryText): TemplateResult[] =>
   letters.map(
-    ({ place, is_poison: isPoison }, index) => html`<span class="post ${place} ${isPoison ? 'poison' : ''}" role="img" aria-label="${picture.letter(index + 1)}: ${picture.place[place]}">
-      ${place === 'done' ? tick(32) : letter(isPoison)}
+    ({ place, is_poison: isPoison }, index) => html`<span class="post ${place}" role="img" aria-label="${picture.letter(index + 1)}: ${picture.place[place]}">
+      ${place === 'done' ? tick(32) : cast('message', 48, isPoison)}
     </span>`,
   );
 
@@ -106,6 +107,6 @@ export const wayOf = ({ name, is_own: isOwn, columns }: RunView, words: Delivery
 function thing({ amount, outcome }: Item, isAgent: boolean, { picture }: DeliveryText): TemplateResult {
   const name = amount === null ? picture.deadLetter : money(amount);
   return html`<span class="item ${outcome} ${amount === null ? 'letter' : 'money'}" role="img" aria-label="${name}: ${picture.item[outcome]}">
-    ${amount === null ? letter(!isAgent) : Number(money(amount))}
+    ${amount === null ? cast('message', 48, !isAgent) : Number(money(amount))}
   </span>`;
 }

@@ -5,12 +5,14 @@ import { columnName, FEW, lane, wayOf } from './lane.ts';
 import { laneStyles } from './lane-styles.ts';
 import { type Arranging, movedStyles } from './moved-steps.ts';
 import { rail, railStyles, type Striking } from './rail.ts';
+import { castStyles } from '../../ui/cast.ts';
 import { signStyles } from '../../ui/signs.ts';
 import type { DeliveryText } from './words.en.ts';
 import { isRun, money } from './wording.ts';
 
 export const stageStyles = [
   signStyles,
+  castStyles,
   laneStyles,
   movedStyles,
   railStyles,

@@ -129,7 +129,7 @@ export class RefundLabElement extends LabShell {
     const { answer, way } = this;
     const isCorrect = answer === HOLD_MOMENT;
     const option = (moment: Moment) =>
-      html`<button aria-pressed=${moment === answer} @click=${() => (this.answer = moment)}>${words.options[moment]}</button>`;
+      html`<button class="option" aria-pressed=${moment === answer} @click=${() => (this.answer = moment)}>${words.options[moment]}</button>`;
     return html`<div class="card lab question">
       <h3>${words.fallback}</h3>
       <p id="question">${words.question}</p>

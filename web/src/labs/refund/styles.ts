@@ -25,10 +25,6 @@ const own = css`
   .question p {
     margin: 0;
   }
-  .question [aria-pressed='true'] {
-    color: var(--on-strong);
-    background: var(--strong);
-  }
   .question a {
     align-content: center;
     min-height: 44px;

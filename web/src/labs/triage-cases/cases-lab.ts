@@ -205,8 +205,8 @@ export class CasesLabElement extends ToolShell {
     const { text, answers, current } = this;
     const isAnswered = answers.has(current);
     const decisions = [
-      { name: 'hold', label: text.actions.hold, run: () => void this.#askGate() },
-      { name: 'redrive', label: text.moves.redrive, run: () => void this.#answer('redrive') },
+      { name: 'hold', label: text.actions.hold, isOption: true, run: () => void this.#askGate() },
+      { name: 'redrive', label: text.moves.redrive, isOption: true, run: () => void this.#answer('redrive') },
     ];
     return {
       forward: isAnswered ? this.#onward() : undefined,

@@ -56,5 +56,5 @@ export function gatesPanel(results: TriageGate[] | undefined, text: Text, words:
 export const gateQuestion = (choose: (gate: Gate) => void, text: Text, words: CasesText): TemplateResult =>
   html`<div class="which-gate" role="group" aria-labelledby="which-gate">
     <h4 id="which-gate" tabindex="-1">${words.whichGate}</h4>
-    ${redriveGates.map((gate) => html`<button data-answer=${gate} @click=${() => choose(gate)}>${icon(signs[gate])}${text.gates.names[gate]}</button>`)}
+    ${redriveGates.map((gate) => html`<button class="option" data-answer=${gate} @click=${() => choose(gate)}>${icon(signs[gate])}${text.gates.names[gate]}</button>`)}
   </div>`;

@@ -23,7 +23,10 @@ export const questionStyles = css`
     padding: 0 0.3rem;
     font-size: 0.8rem;
     line-height: 1.4;
-    text-align: start;
+  }
+  .answers .which-gate {
+    grid-template-columns: 1fr 1fr;
+    gap: var(--space-2);
   }
   .which-gate svg {
     flex: none;
@@ -61,7 +64,6 @@ const caseStyles = css`
   .lesson {
     padding: 0.5rem 0.75rem;
     background: var(--page);
-    border-inline-start: 4px solid var(--strong);
     border-radius: 8px;
   }
   pre {

@@ -1,6 +1,7 @@
 // How the three walls look.
 import { css } from 'lit';
 import { timelineStyles } from '../../ui/timeline.ts';
+import { segmentStyles } from '../../ui/segments.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
 import { viewLinkStyles } from '../lifecycle/index.ts';
 import { ownColours } from './colours.ts';
@@ -70,10 +71,7 @@ const own = css`
     padding-block: 0;
     font-size: 0.85rem;
   }
-  .views [aria-pressed='false'] {
-    border-color: transparent;
-  }
-  button[aria-pressed='true'] {
+  button[aria-pressed='true']:not(.segments *) {
     color: var(--hand);
     border-color: var(--hand);
     box-shadow: inset 0 -3px 0 var(--hand);
@@ -199,4 +197,4 @@ const own = css`
   }
 `;
 
-export const styles = [...shellStyles, viewLinkStyles, labelStyles, timelineStyles, tableStyles, mapStyles, raceStyles, ownColours, own];
+export const styles = [...shellStyles, segmentStyles, viewLinkStyles, labelStyles, timelineStyles, tableStyles, mapStyles, raceStyles, ownColours, own];

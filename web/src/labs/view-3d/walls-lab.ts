@@ -445,7 +445,7 @@ export class WallsLabElement extends LabShell {
   #views(isTable: boolean): TemplateResult | typeof nothing {
     const words = this.#words;
     if (this.hasPicture === false) return nothing;
-    return html`<div class="buttons views" role="group" aria-label=${words.view}>
+    return html`<div class="segments views" role="group" aria-label=${words.view}>
       ${views.map((view) => html`<button aria-pressed=${view === this.view ? 'true' : 'false'} @click=${() => this.#look(view)}>${words.views[view]}</button>`)}
       <button aria-pressed=${isTable ? 'true' : 'false'} @click=${() => (this.isTable = !this.isTable)}>${words.table}</button>
     </div>`;

@@ -30,7 +30,7 @@ export class PollQuestion extends StudentPage {
       const select = () => {
         this.selected = choice;
       };
-      return html`<label>
+      return html`<label class="option">
         <input type="radio" name="outcome" ?disabled=${this.isPreview} @change=${select} />
         <code>${parts.map((part) => html`${part}<wbr />`)}</code>
       </label>`;

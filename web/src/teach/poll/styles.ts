@@ -62,7 +62,7 @@ const own = css`
   .qr {
     display: block;
     width: 100%;
-    border-radius: 8px;
+    border-radius: var(--radius-control);
   }
   .preview {
     padding-block-start: 0.5rem;
@@ -85,7 +85,7 @@ const own = css`
   .piles > li {
     padding: 0.4rem 0.75rem;
     border-inline-start: 6px solid var(--line-strong);
-    border-radius: 10px;
+    border-radius: var(--radius-control);
     background: var(--page);
   }
   .piles > .right {
@@ -122,7 +122,7 @@ const own = css`
     padding: 0.1em 0.5em;
     color: var(--ink-soft);
     border: 1px solid var(--line-strong);
-    border-radius: 8px;
+    border-radius: var(--radius-control);
   }
   .solution .stopped {
     font-weight: 700;
@@ -198,13 +198,6 @@ const own = css`
     box-sizing: border-box;
     min-height: 44px;
     padding-inline: 0.4rem;
-    border: 1px solid var(--line-strong);
-    border-radius: 9px;
-    cursor: pointer;
-  }
-  .outcomes label:has(:checked) {
-    background: color-mix(in srgb, var(--hand) 12%, var(--card));
-    border-color: var(--hand);
   }
   .outcomes input {
     flex: none;
@@ -215,7 +208,6 @@ const own = css`
     min-width: 0;
     font-size: clamp(0.72rem, 1.6cqi, 0.9rem);
     line-height: 1.3;
-    color: var(--ink);
     overflow-wrap: anywhere;
   }
   .buttons.submit {

@@ -146,7 +146,7 @@ const own = css`
     font: 0.8125rem/1.5 var(--mono);
     background: var(--page);
     border: 1px solid var(--line);
-    border-radius: 8px;
+    border-radius: var(--radius-control);
   }
   .change > * {
     display: block;

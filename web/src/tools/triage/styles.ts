@@ -25,7 +25,7 @@ const triageStyles = css`
   .dragging {
     outline: 3px dashed var(--hand);
     outline-offset: 4px;
-    border-radius: 14px;
+    border-radius: var(--radius-card);
   }
   .start:not([hidden]) {
     display: grid;
@@ -52,7 +52,7 @@ const triageStyles = css`
     padding: 0.3rem 0.6rem;
     white-space: pre-wrap;
     background: var(--page);
-    border-radius: 8px;
+    border-radius: var(--radius-control);
   }
   pre {
     font-family: var(--mono);
@@ -108,7 +108,7 @@ const triageStyles = css`
     padding: 0.35rem 0.9rem;
     background: var(--card);
     border: 1.5px solid var(--line-strong);
-    border-radius: 10px;
+    border-radius: var(--radius-control);
   }
   .file-button:has(:focus-visible) {
     outline: 3px solid var(--focus);
@@ -130,7 +130,7 @@ const triageStyles = css`
     font-size: 0.88rem;
     background: var(--aside-soft);
     border-inline-start: 4px solid var(--aside);
-    border-radius: 8px;
+    border-radius: var(--radius-control);
   }
   .scrolls, .compact .groups {
     max-height: 15rem;
@@ -183,7 +183,7 @@ const triageStyles = css`
     overflow-y: auto;
     padding-inline: 0.35rem;
     font-size: 0.88rem;
-    border-radius: 8px;
+    border-radius: var(--radius-control);
   }
   .options .check {
     gap: 0.3rem;
@@ -236,7 +236,7 @@ const triageStyles = css`
     color: var(--ink);
     background: var(--page);
     border: 1px solid var(--line-strong);
-    border-radius: 6px;
+    border-radius: var(--radius-small);
     box-decoration-break: clone;
   }
   .group th button {

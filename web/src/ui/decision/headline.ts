@@ -9,7 +9,7 @@ export const headlineStyles = css`
   .headline {
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto;
-    column-gap: 0.75rem;
+    column-gap: var(--space-3);
     align-items: center;
     scroll-margin-top: 2rem;
   }
@@ -24,7 +24,7 @@ export const headlineStyles = css`
   }
   .headline .caption,
   .headline small {
-    font-size: 0.8125rem;
+    font-size: var(--text-sm);
     color: var(--ink-soft);
   }
   .headline .figure {

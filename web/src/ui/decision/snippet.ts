@@ -11,7 +11,7 @@ export const snippetStyles = css`
     overflow-wrap: anywhere;
     white-space: pre-wrap;
     background: #0e1730;
-    border-radius: 8px;
+    border-radius: var(--radius-control);
   }
 `;
 

@@ -30,6 +30,8 @@ export class DecisionStep {
   #history: Choice[] = [];
   /** The facts of each option that has run, by decision. */
   readonly #runs = new Map<Decision, Map<string, unknown>>();
+  /** The facts of each failure that has been shown. */
+  readonly #failures = new Map<Decision, unknown>();
   #isComparing = false;
   #count = 0;
 
@@ -84,7 +86,15 @@ export class DecisionStep {
     };
     const inputs = isRight(choice) && !this.#isComparing ? this.#links(choice) : this.#options(choice, words, runs, isSettled);
     const result = facts === undefined ? undefined : announcement(choice, words, facts);
-    return dock(result, this.#count, controls, text, { inputs, styles: decisionStyles });
+    const story = isSettled ? nothing : this.#story(choice, words, facts);
+    return dock(result, this.#count, controls, text, { story, inputs, styles: decisionStyles });
+  }
+
+  /** The failure stays above the question once a verdict has replaced it as the result. */
+  #story<Facts>({ decision, option }: Choice, words: DecisionWords<Facts>, facts: Facts | undefined): unknown {
+    if (!option && facts !== undefined) this.#failures.set(decision, facts);
+    const failure = this.#failures.get(decision) as Facts | undefined;
+    return option && failure !== undefined ? html`<p class="setup">${words.failure(failure)}</p>` : nothing;
   }
 
   #hasRunRight(choice: Choice): boolean {
@@ -150,7 +160,7 @@ export class DecisionStep {
     };
     return html`<div class="decision-links">
       <button data-action="others" @click=${compare}>${host.text.decision.others}</button>
-      ${this.isAnswered(choice) && !host.compact ? html`<button data-action="systems" @click=${showSystems}>${host.text.takeaway.systems}</button>` : nothing}
+      ${this.isAnswered(choice) && !host.compact && !layoutOf(host)?.hasColumn ? html`<button data-action="systems" @click=${showSystems}>${host.text.takeaway.systems}</button>` : nothing}
     </div>`;
   }
 }
@@ -158,7 +168,12 @@ export class DecisionStep {
 function announcement<Facts>(choice: Choice, words: DecisionWords<Facts>, facts: Facts): Announcement {
   const chosen = words.options[choice.option ?? ''];
   if (!chosen) return { code: '', words: words.failure(facts), tone: '' };
-  return { code: '', verdict: chosen.verdict, words: chosen.why(facts), tone: chosen.isPartial ? '' : isRight(choice) ? 'good' : 'held' };
+  return {
+    code: '',
+    verdict: chosen.verdict,
+    words: chosen.why(facts),
+    isPartial: chosen.isPartial, tone: isRight(choice) ? 'good' : 'held',
+  };
 }
 
 /** The picture's caption: the chosen option, or the unfixed design. */

@@ -8,20 +8,12 @@ export const decisionStyles = css`
   }
   .decision-options button {
     display: flex;
-    gap: 0.5rem;
+    gap: var(--space-2);
     align-items: center;
     justify-content: space-between;
     padding: 0 var(--space-3);
     font-size: var(--text-md);
-    font-weight: 600;
     line-height: 1.3;
-    color: var(--hand);
-    text-align: start;
-    border-color: color-mix(in srgb, var(--hand) 45%, transparent);
-  }
-  .decision-options button:hover {
-    background: var(--hand-soft);
-    border-color: var(--hand);
   }
   .decision-options button:has(.result) {
     font-weight: 400;
