@@ -27,6 +27,7 @@ export const columnStyles = css`
     & .story-title {
       min-height: 1lh;
       font-size: var(--text-title);
+      text-wrap: balance;
     }
     /* An empty live region must stay in the page, but takes no room. */
     & :is(:is(.answers, .hint-list):not(:has(*)), .banner[data-empty]) {
@@ -45,6 +46,9 @@ export const columnStyles = css`
     & .decision-links {
       margin-block: calc(-1 * var(--space-3));
       font-size: var(--text-md);
+    }
+    & .takeaway h3 {
+      display: none;
     }
     & .takeaway dl {
       display: block;
@@ -74,6 +78,9 @@ export const columnStyles = css`
       flex-wrap: wrap;
       gap: var(--space-2);
       padding-inline: var(--gutter);
+    }
+    & .standard {
+      margin-inline-start: auto;
     }
     & [data-forward] {
       min-height: 3rem;

@@ -34,10 +34,11 @@ export function hintList({ hints, lang }: Story, count: number, isNew: boolean):
 
 const goalIcons = { met: 'M4 12.5l5 5L20 7', open: 'M12 5a7 7 0 1 0 0 14 7 7 0 1 0 0-14' };
 
-export function goalList(goals: string[], met: boolean[], { lang }: Story, words: LevelsText): TemplateResult {
+/** `due` is the index of the goal to highlight. */
+export function goalList(goals: string[], met: boolean[], { lang }: Story, words: LevelsText, due = -1): TemplateResult {
   const items = goals.map((goal, index) => {
     const status = met[index] ? 'met' : 'open';
-    return html`<li class=${status}>${icon(goalIcons[status])}<span lang=${lang ?? nothing}>${goal}</span> <span class="unseen">${words[status]}</span></li>`;
+    return html`<li class=${status}>${icon(goalIcons[status])}<span class=${index === due ? 'due' : nothing} lang=${lang ?? nothing}>${goal}</span> <span class="unseen">${words[status]}</span></li>`;
   });
   return html`<ul class="goals" aria-label=${words.goals}>${items}</ul>`;
 }

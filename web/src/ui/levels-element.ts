@@ -253,8 +253,8 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     };
   }
 
-  #goals({ dock, goals, grade }: Standing, story: Story): unknown {
-    return dock ? nothing : goalList(goals, grade?.goals ?? [], story, levelsTexts[this.language]);
+  #goals({ dock, goals, grade }: Standing, story: Story, due?: number): unknown {
+    return dock ? nothing : goalList(goals, grade?.goals ?? [], story, levelsTexts[this.language], due);
   }
 
   /** A bottom panel would drop the story after the first action, so it is in the picture. */
@@ -278,15 +278,18 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     const isSolved = result.tone === 'good';
     const setup = isSolved ? nothing : html`<p class="setup" lang=${story.lang ?? nothing}>${story.story}</p>`;
     const hints = this.layout?.hasColumn ? hintList(story, isSolved ? 0 : this.hints, false) : nothing;
+    const controls = this.#controls(present, standing, story, lab?.controls ?? {});
+    // The column highlights the open goal, instead of repeating it.
+    const dueGoal = this.layout?.hasColumn && !standing.dock ? standing.goals.findIndex((goal) => words.due(goal) === controls.due) : -1;
     return {
       ...lab,
-      story: standing.dock ? standing.dock.story : [setup, this.#goals(standing, story)],
+      story: standing.dock ? standing.dock.story : [setup, this.#goals(standing, story, dueGoal)],
       // The lab's first line forecasts a press that should wait for the input.
       result: standing.isInputDue && standing.isUntried ? undefined : lab?.result,
       count: lab?.count ?? 0,
       text: this.text,
       messages: [lab?.messages, feedbackLine(result, words), hints],
-      controls: this.#controls(present, standing, story, lab?.controls ?? {}),
+      controls: dueGoal < 0 ? controls : { ...controls, due: undefined },
     };
   }
 

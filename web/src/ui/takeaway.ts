@@ -43,6 +43,8 @@ export const takeawayStyles = css`
 
 export interface Takeaway {
   summary: string;
+  /** Further advice, at the top of the fold. */
+  more?: string;
   /** By the system's name, such as SQS, what the mechanism is called there. */
   systems: Readonly<Record<string, string>>;
 }
@@ -62,11 +64,12 @@ const systemName = (system: string, source: Source | undefined): unknown =>
   source ? html`<a href=${source.url} target="_blank" rel="noreferrer">${system} <small>${source.version}</small></a>` : system;
 
 /** Always renders in place. */
-export const takeawayCard = ({ summary, systems }: Takeaway, text: Text, sources: Sources): TemplateResult =>
+export const takeawayCard = ({ summary, more, systems }: Takeaway, text: Text, sources: Sources): TemplateResult =>
   html`<section class="card takeaway">
     <div><h3>${text.takeaway.title}</h3><p>${summary}</p></div>
     <details>
       <summary>${text.takeaway.systems}</summary>
+      ${more ? html`<p>${more}</p>` : nothing}
       <dl>${Object.entries(systems).map(([system, mechanism]) => html`<dt>${systemName(system, sources[system])}</dt><dd>${mechanism}</dd>`)}</dl>
     </details>
   </section>`;

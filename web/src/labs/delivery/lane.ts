@@ -62,7 +62,7 @@ export function lane({ run, scene, isOver, arranging }: Laned, words: DeliveryTe
         </ol>
         ${died === null ? nothing : html`<span class="dead" .style=${at(died)}>${bolt(22)}</span>`}
         ${hand > 0
-          ? html`<span class="held-letter ${isBad ? 'poison' : ''}" .style=${at(next)}>
+          ? html`<span class="held-letter" .style=${at(next)}>
               ${cast('message', 48, isBad)} ${scene.wording > 0 ? html`<small>${picture.wordings[scene.wording - 1]}</small>` : nothing}
             </span>`
           : nothing}

@@ -109,7 +109,7 @@ const own = css`
   }
   .design {
     display: grid;
-    grid-template-columns: minmax(0, 2fr) minmax(0, 3fr);
+    grid-template-columns: fit-content(40%) minmax(0, 1fr);
     gap: 0.25rem 0.6rem;
     align-items: center;
   }

@@ -126,7 +126,8 @@ export const words = {
   } satisfies Record<GuidedScene, { seen: ((figures: Figures) => string)[]; presses: string[] }>,
   takeaway: {
     summary:
-      'Leader election stops every replica from running the same job, but it does not guarantee exactly one run: a paused leader can resume after its lease expires. A fencing token, a number that rises with each election, lets the receiver reject an old leader’s requests. Make the job idempotent too. For an email, that needs a provider that honors an idempotency key; without one, a crash can duplicate or lose the email. Then choose an overrun policy for slow runs, and add jitter to spread the load.',
+      'Leader election stops every replica from running the same job, but it does not guarantee exactly one run: a paused leader can resume after its lease expires. A fencing token, a number that rises with each election, lets the receiver reject an old leader’s requests. Make the job idempotent too.',
+    more: 'An idempotent email job needs a provider that honors an idempotency key; without one, a crash can duplicate or lose the email. Then choose an overrun policy for slow runs, and add jitter to spread the load.',
     systems: {
       PostgreSQL: 'pg_try_advisory_lock selects one runner. Unlike a lease, the lock does not expire: it lasts until it is released or the session ends. A UNIQUE constraint deduplicates only writes in the same transaction, not an external call.',
       Resend: 'An email API that honors an Idempotency-Key header for 24 hours.',

@@ -102,7 +102,8 @@ export const words: PeriodicText = {
   },
   takeaway: {
     summary:
-      'Leader election ป้องกันไม่ให้หลาย replica รัน job เดียวกัน แต่ไม่รับประกันว่าจะรันครั้งเดียว เพราะ leader ที่ค้างอาจกลับมาทำงานต่อหลัง lease หมดอายุ ส่วน fencing token คือเลขที่เพิ่มขึ้นทุกครั้งที่เลือก leader ปลายทางจึงใช้ปฏิเสธ request ของ leader ตัวเก่าได้ และยังต้องทำให้ job idempotent ด้วย ส่วนงานอีเมล ผู้ให้บริการต้องรองรับ idempotency key ไม่เช่นนั้น crash อาจทำให้อีเมลซ้ำหรือหาย จากนั้นกำหนด overrun policy สำหรับรอบที่รันนาน และเพิ่ม jitter เพื่อกระจายโหลด',
+      'Leader election ป้องกันไม่ให้หลาย replica รัน job เดียวกัน แต่ไม่รับประกันว่าจะรันครั้งเดียว เพราะ leader ที่ค้างอาจกลับมาทำงานต่อหลัง lease หมดอายุ ส่วน fencing token คือเลขที่เพิ่มขึ้นทุกครั้งที่เลือก leader ปลายทางจึงใช้ปฏิเสธ request ของ leader ตัวเก่าได้ และยังต้องทำให้ job idempotent ด้วย',
+    more: 'ถ้าจะให้งานอีเมล idempotent ผู้ให้บริการต้องรองรับ idempotency key ไม่เช่นนั้น crash อาจทำให้อีเมลซ้ำหรือหาย จากนั้นกำหนด overrun policy สำหรับรอบที่รันนาน และเพิ่ม jitter เพื่อกระจายโหลด',
     systems: {
       PostgreSQL: 'ใช้ pg_try_advisory_lock เลือกตัวที่จะรัน โดย lock นี้ไม่หมดอายุเองแบบ lease แต่อยู่จนกว่าจะปลดหรือจบ session ส่วน UNIQUE constraint กันซ้ำได้เฉพาะการเขียนใน transaction เดียวกัน ไม่ครอบคลุมการเรียกระบบภายนอก',
       Resend: 'API ส่งอีเมลที่รองรับ header Idempotency-Key และจำ key ไว้ 24 ชั่วโมง',

@@ -68,7 +68,8 @@ export const words = {
   },
   takeaway: {
     summary:
-      'Claim work with a lease, and make the polling query reclaim expired leases. A slow worker looks like a crashed one, so renew the lease during long jobs and make each job idempotent: a unique constraint covers a write to the same database, and an external call needs an idempotency key. Limit attempts, then move the job to a DLQ. When polling cannot keep up, partition the table by time bucket, or use a delay queue or a durable execution engine.',
+      'Claim work with a lease, and make the polling query reclaim expired leases. A slow worker looks like a crashed one, so renew the lease during long jobs and make each job idempotent: a unique constraint covers a write to the same database, and an external call needs an idempotency key.',
+    more: 'Limit attempts, then move the job to a DLQ. When polling cannot keep up, partition the table by time bucket, or use a delay queue or a durable execution engine.',
     systems: {
       PostgreSQL: 'FOR UPDATE SKIP LOCKED, plus your own lease column',
       SQS: 'Visibility timeout, extended with ChangeMessageVisibility',

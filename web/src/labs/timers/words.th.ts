@@ -57,7 +57,8 @@ export const words: TimersText = {
   },
   takeaway: {
     summary:
-      'claim งานพร้อม lease และเขียน query ให้ reclaim แถวที่ lease หมดอายุ ระบบแยกไม่ออกว่า worker ช้าหรือ crash จึงควรต่ออายุ lease ระหว่างรันงานที่ใช้เวลานาน และทำให้งาน idempotent (unique constraint กันได้เฉพาะการเขียนในฐานข้อมูลเดียวกัน ถ้าเรียกระบบภายนอกต้องใช้ idempotency key) พร้อมจำกัดจำนวน retry แล้วย้ายงานที่ retry ครบแล้วเข้า DLQ ส่วนกรณีที่ poll ตามไม่ทัน ให้แบ่งตารางตามช่วงเวลา (time bucket) หรือใช้ delay queue หรือ durable execution engine',
+      'claim งานพร้อม lease และเขียน query ให้ reclaim แถวที่ lease หมดอายุ ระบบแยกไม่ออกว่า worker ช้าหรือ crash จึงควรต่ออายุ lease ระหว่างรันงานที่ใช้เวลานาน และทำให้งาน idempotent (unique constraint กันได้เฉพาะการเขียนในฐานข้อมูลเดียวกัน ถ้าเรียกระบบภายนอกต้องใช้ idempotency key)',
+    more: 'ให้จำกัดจำนวน retry แล้วย้ายงานที่ retry ครบแล้วเข้า DLQ ส่วนกรณีที่ poll ตามไม่ทัน ให้แบ่งตารางตามช่วงเวลา (time bucket) หรือใช้ delay queue หรือ durable execution engine',
     systems: {
       PostgreSQL: 'FOR UPDATE SKIP LOCKED ร่วมกับคอลัมน์ lease ที่เพิ่มเอง',
       SQS: 'Visibility timeout ต่ออายุด้วย ChangeMessageVisibility',

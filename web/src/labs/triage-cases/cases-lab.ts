@@ -144,7 +144,7 @@ export class CasesLabElement extends ToolShell {
     this.isAskingGate = true;
     this.setLink(this.current.name);
     await this.updateComplete;
-    this.#focusDock('.which-gate h4');
+    this.#focusDock('.which-gate h2');
   }
 
   async #answer(given: CaseAnswer): Promise<void> {

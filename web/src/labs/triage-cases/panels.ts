@@ -55,6 +55,6 @@ export function gatesPanel(results: TriageGate[] | undefined, text: Text, words:
 
 export const gateQuestion = (choose: (gate: Gate) => void, text: Text, words: CasesText): TemplateResult =>
   html`<div class="which-gate" role="group" aria-labelledby="which-gate">
-    <h4 id="which-gate" tabindex="-1">${words.whichGate}</h4>
+    <h2 id="which-gate" tabindex="-1">${words.whichGate}</h2>
     ${redriveGates.map((gate) => html`<button class="option" data-answer=${gate} @click=${() => choose(gate)}>${icon(signs[gate])}${text.gates.names[gate]}</button>`)}
   </div>`;

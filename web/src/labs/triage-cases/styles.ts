@@ -11,9 +11,10 @@ export const questionStyles = css`
     grid-template-columns: repeat(auto-fill, minmax(max(6.5rem, 22%), 1fr));
     gap: 0.3rem;
   }
-  .which-gate h4 {
+  .which-gate h2 {
     grid-column: 1 / -1;
     margin: 0;
+    font-size: 1rem;
     outline: none;
   }
   .which-gate button {

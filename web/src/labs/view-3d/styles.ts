@@ -128,7 +128,7 @@ const own = css`
     .views {
       display: grid;
       grid-area: 1 / 1;
-      align-content: start;
+      align-self: start;
     }
     .board:not(.beside) .sign {
       inset: 0 0 auto auto;

@@ -68,7 +68,8 @@ export const words = {
   setup: 'A worker processes a ฿5,000 loan in six steps and saves its progress after each one. If it crashes midway, where does the next worker resume?',
   takeaway: {
     summary:
-      'With durable execution, a workflow engine records each completed step and replays that history after a crash. A status column can also resume, but you write the polling, leases, retries and timers that an engine provides. In both, a step that ran but was not recorded runs again (at-least-once), so every side effect still needs an idempotency key. A timeout is an unknown outcome, not a failure: retry with the same key, or reconcile, before you compensate.',
+      'With durable execution, a workflow engine records each completed step and replays that history after a crash. A step that ran but was not recorded runs again (at-least-once), so every side effect still needs an idempotency key. A timeout is an unknown outcome, not a failure: retry with the same key, or reconcile, before you compensate.',
+    more: 'A status column can also resume, and also repeats such a step, but you write the polling, leases, retries and timers that an engine provides.',
     systems: {
       Temporal: 'Workflows replay their event history. Activities are retried and should be idempotent.',
       'Step Functions': 'Standard workflows keep an execution history, and run a task again only if you configure Retry.',

@@ -51,7 +51,8 @@ export const words: WorkflowText = {
   setup: 'worker ประมวลผลคำขอสินเชื่อ ฿5,000 ในหกขั้น และบันทึกความคืบหน้าหลังจบแต่ละขั้น ถ้า crash กลางทาง worker ตัวถัดไปจะทำต่อจากตรงไหน',
   takeaway: {
     summary:
-      'Durable execution คือการที่ workflow engine บันทึกทุกขั้นที่เสร็จแล้ว และ replay ประวัตินั้นหลัง crash คอลัมน์ status ก็ทำงานต่อจากเดิมได้ แต่ต้องเขียน polling, lease, retry และ timer เอง ซึ่ง engine มีให้แล้ว ไม่ว่าแบบไหน ขั้นที่ทำแล้วแต่ยังไม่ได้บันทึกจะถูกรันซ้ำ (at-least-once) ทุก side effect จึงยังต้องมี idempotency key ส่วน timeout แปลว่าไม่รู้ผล ไม่ได้แปลว่าล้มเหลว ต้อง retry ด้วย key เดิมหรือ reconcile ก่อนจะ compensate',
+      'Durable execution คือการที่ workflow engine บันทึกทุกขั้นที่เสร็จแล้ว และ replay ประวัตินั้นหลัง crash แต่ขั้นที่ทำแล้วแต่ยังไม่ได้บันทึกจะถูกรันซ้ำ (at-least-once) ทุก side effect จึงยังต้องมี idempotency key ส่วน timeout แปลว่าไม่รู้ผล ไม่ได้แปลว่าล้มเหลว ต้อง retry ด้วย key เดิมหรือ reconcile ก่อนจะ compensate',
+    more: 'คอลัมน์ status ก็ทำงานต่อจากเดิมได้ และรันขั้นที่ยังไม่ได้บันทึกซ้ำเช่นกัน แต่ต้องเขียน polling, lease, retry และ timer เอง ซึ่ง engine มีให้แล้ว',
     systems: {
       Temporal: 'Workflow จะ replay จาก event history ส่วน activity ถูก retry ได้ จึงควรเป็น idempotent',
       'Step Functions': 'Workflow แบบ Standard เก็บ execution history และจะรัน task ซ้ำก็ต่อเมื่อตั้ง Retry ไว้',

@@ -172,7 +172,8 @@ function announcement<Facts>(choice: Choice, words: DecisionWords<Facts>, facts:
     code: '',
     verdict: chosen.verdict,
     words: chosen.why(facts),
-    isPartial: chosen.isPartial, tone: isRight(choice) ? 'good' : 'held',
+    isPartial: chosen.isPartial,
+    tone: isRight(choice) ? 'good' : 'held',
   };
 }
 
