@@ -1,6 +1,7 @@
 // The incident drill's evidence tabs, its channel, and the harm that the diagram marks.
 import type { Locator, Page } from '@playwright/test';
 import { words } from '../../web/src/labs/incident/evidence/words.en.ts';
+import { formatMoney } from '../../web/src/labs/incident/money.ts';
 import { faults } from './axe.ts';
 import { referenceLink } from './drill-reference.ts';
 import { expect, testOf, turnTo } from './lab.ts';
@@ -67,7 +68,7 @@ test('a complaint comes into view on a phone without repeating a post, and harm 
   await expect(newest).not.toHaveText(text);
   await expect(newest).toContainText(/Support: Customer cus-\d+/);
   await expect(newest).toBeInViewport({ ratio: 0.95 });
-  await expect(log).toContainText(/\d\.00 (THB|USD|SGD)/);
+  await expect(log).toContainText(/฿\d+\.00|\d\.00 (USD|SGD)/);
   expect((await log.boundingBox())?.height).toBe(box?.height);
   // A live region announces the nodes that are added or rewritten.
   expect(await earlier?.evaluate((post: HTMLElement) => post.isConnected && post.textContent)).toBe(text);
@@ -78,4 +79,8 @@ test('a complaint comes into view on a phone without repeating a post, and harm 
   await expect(page.locator('.harm-legend')).toBeVisible();
   const markers = (await page.locator('.resting .harmed').getAttribute('d'))?.match(/M/g);
   await expect(page.locator('.harm-legend b')).toHaveText(`${markers?.length} in SUCCEEDED`);
+});
+
+test('an amount in baht starts with its sign, and another currency keeps its code', () => {
+  expect(['499.00 THB', '19.00 USD', ''].map(formatMoney)).toEqual(['฿499.00', '19.00 USD', '']);
 });

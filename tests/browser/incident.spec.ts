@@ -219,7 +219,7 @@ test('a redrive comes into view at every width and pauses at its first failure, 
 test('the task and the evidence have headings, before the terms and the rules', async ({ page, opened }) => {
   await opened('first-incident-v2-1');
   const headings = [words.task, words.table.title, words.panes.evidence, words.terms.title, words.rules.title];
-  await expect(page.locator('.drill').locator('h3:visible, .terms summary')).toHaveText(headings);
+  await expect(page.locator('.drill-task h2, .drill h3:visible, .terms summary')).toHaveText(headings);
 });
 
 for (const [name, viewport] of Object.entries(windows)) {

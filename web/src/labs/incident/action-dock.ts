@@ -7,26 +7,28 @@ import { dock } from '../../ui/dock.ts';
 import type { Autoplay } from './autoplay.ts';
 import { type DrillContext, isFullDrill } from './context.ts';
 import { redriveOffer } from './redrive-offer.ts';
+import { columnHeader, taskStyles } from './task-card.ts';
 import { type NextStep, nextStep, question } from './task-line.ts';
 
 export const actionDockStyles = css`
+  ${taskStyles}
   .messages .banner span {
     white-space: pre-line;
   }
   .drill-question {
     font-weight: 700;
   }
-  .messages .drill-question + .due {
+  .messages .drill-question:not(:empty) + .due {
     font-weight: 400;
   }
   .drill-controls {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 20rem), 1fr));
-    gap: 0.3rem 1rem;
+    gap: var(--space-1) var(--space-4);
   }
   .drill-controls > div {
     display: flex;
-    gap: 0.3rem;
+    gap: var(--space-1);
     min-height: 46px;
   }
   .drill-controls .control-bar {
@@ -37,7 +39,7 @@ export const actionDockStyles = css`
   }
   .drill-controls > div > button {
     flex: 1;
-    padding: 0 0.2rem;
+    padding: 0 var(--space-1);
     font-size: clamp(0.8rem, 3.8cqi, 0.92rem);
     font-weight: 600;
     line-height: 1.3;
@@ -47,7 +49,7 @@ export const actionDockStyles = css`
   }
   .drill-controls small {
     display: block;
-    font-size: 0.75rem;
+    font-size: var(--text-xs);
     font-weight: 400;
     white-space: nowrap;
   }
@@ -59,7 +61,7 @@ export const actionDockStyles = css`
   .drill-controls .progress {
     flex: 2.35;
     margin: 0;
-    font-size: 0.75rem;
+    font-size: var(--text-xs);
     align-content: center;
     contain: strict;
   }
@@ -77,7 +79,7 @@ export const actionDockStyles = css`
     border-color: var(--strong);
   }
   /* Wider than the picture's own limit, because the picture can have a scrollbar. */
-  @container (width >= 890px) {
+  @container (width >= 52rem) {
     .drill-controls {
       grid-template-columns: 28rem 22rem;
     }
@@ -86,6 +88,42 @@ export const actionDockStyles = css`
     }
     .drill-controls [data-action='hint'] {
       flex: 0 0 5rem;
+    }
+  }
+  /* In the story column the controls are at the bottom, so that a longer result does not move Stop. */
+  :host([column]) .answers:has(.drill-controls) {
+    position: sticky;
+    bottom: 0;
+    margin-block-start: auto;
+    background: var(--card);
+    box-shadow: 0 0 0 var(--space-2) var(--card);
+  }
+  :host([column]) .drill-question:empty {
+    position: absolute;
+  }
+  :host([column]) .drill-controls {
+    gap: var(--space-2);
+    & > div {
+      gap: var(--space-2);
+      justify-content: end;
+      min-height: 3rem;
+    }
+    & > [role='group'] {
+      display: grid;
+      grid-template: repeat(2, 2.75rem) / 1fr 1fr;
+    }
+    & > div > button {
+      font-size: var(--text-md);
+    }
+    & .progress {
+      grid-column: 1 / -1;
+      font-size: var(--text-sm);
+    }
+    & [data-action='switch-pane'] {
+      display: none;
+    }
+    & [data-action='hint'] {
+      flex: 0 0 4.5rem;
     }
   }
 `;
@@ -127,7 +165,7 @@ interface Options {
 }
 
 export function actionDock(context: DrillContext, { result, count, autoplay, share }: Options): unknown {
-  const { screen, pane, isHintShown, text, words, act, goTo, toggleHint } = context;
+  const { screen, pane, isHintShown, hasColumn, text, words, act, goTo, toggleHint } = context;
   const running = screen.progress?.is_running ? screen.progress : undefined;
   const otherPane = pane === 'groups' ? 'evidence' : 'groups';
   const nextMinute: LabAction = {
@@ -152,5 +190,6 @@ export function actionDock(context: DrillContext, { result, count, autoplay, sha
     </div>
   </div>`;
   const messages = html`<p class="drill-question" aria-live="polite">${question(context)}</p>`;
-  return dock(result, count, { due, share }, text, { messages, inputs, styles: actionDockStyles });
+  const header = hasColumn ? columnHeader(context) : undefined;
+  return dock(result, count, { due, share }, text, { header, messages, inputs, styles: actionDockStyles });
 }

@@ -39,6 +39,8 @@ export interface DrillContext {
   tab: Tab;
   subject: Subject;
   isHintShown: boolean;
+  /** The dock is the site's story column. */
+  hasColumn: boolean;
   language: Language;
   text: Text;
   words: IncidentWords;

@@ -8,23 +8,23 @@ export const decisionDialogStyles = css`
   dialog.decide {
     width: 42rem;
     max-width: calc(100vw - 1rem);
-    padding: 0.8rem 0.9rem 0;
-    font-size: 0.9rem;
+    padding: var(--space-3) var(--space-4) 0;
+    font-size: var(--text-md);
     scroll-padding-block-end: 7rem;
   }
   .decide p {
-    margin: 0.3rem 0;
+    margin: var(--space-1) 0;
     font-size: inherit;
   }
   .decide .selection {
-    margin: 0.2rem 0;
+    margin: var(--space-1) 0;
     padding: 0;
-    font-size: 0.8rem;
+    font-size: var(--text-sm);
     list-style: none;
   }
   .decide fieldset {
     min-width: 0;
-    margin: 0.5rem 0 0;
+    margin: var(--space-2) 0 0;
     padding: 0;
     border: 0;
   }
@@ -35,13 +35,13 @@ export const decisionDialogStyles = css`
   .decide .answers {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(15rem, 1fr));
-    gap: 0.3rem 0.75rem;
+    gap: var(--space-1) var(--space-3);
     align-items: start;
   }
   .decide .pace {
     display: flex;
     flex-wrap: wrap;
-    gap: 0 0.75rem;
+    gap: 0 var(--space-3);
   }
   .decide input[type] {
     accent-color: var(--hand);
@@ -49,14 +49,14 @@ export const decisionDialogStyles = css`
   }
   .decide small {
     display: block;
-    font-size: 0.8rem;
+    font-size: var(--text-sm);
     color: var(--ink-soft);
   }
   .decide .confirmation {
     position: sticky;
     bottom: 0;
-    margin-block-start: 0.4rem;
-    padding-block-end: 0.8rem;
+    margin-block-start: var(--space-2);
+    padding-block-end: var(--space-3);
     background: var(--card);
     border-block-start: 1px solid var(--line);
   }
@@ -64,7 +64,7 @@ export const decisionDialogStyles = css`
   .decide #missing {
     min-height: 2lh;
     margin: 0;
-    font-size: 0.8rem;
+    font-size: var(--text-sm);
     white-space: pre-line;
     align-content: center;
   }
@@ -74,7 +74,7 @@ export const decisionDialogStyles = css`
   }
   .decide [data-action='confirm'] {
     flex: 1;
-    padding-inline: 0.3rem;
+    padding-inline: var(--space-1);
     font-weight: 600;
   }
   @media (width >= 600px) and (height < 520px) {
@@ -84,8 +84,8 @@ export const decisionDialogStyles = css`
     .decide .confirmation {
       display: grid;
       grid-template-columns: 1fr 1fr;
-      gap: 0.5rem;
-      padding-block: 0.3rem;
+      gap: var(--space-2);
+      padding-block: var(--space-1);
     }
   }
 `;

@@ -6,7 +6,7 @@ import type { Pane } from './context.ts';
 /** What to scroll to, least important first: a later part displaces an earlier one if both do not fit. */
 const PARTS = {
   status: ['.stage', 'dlq-incident-channel'],
-  groups: ['dlq-incident-channel', '.groups', '.group.open'],
+  groups: ['dlq-incident-channel', '.groups', '.groups thead', '.group.open'],
   evidence: ['.evidence', '.selection-bar'],
 };
 

@@ -5,23 +5,23 @@ import { describeEvent } from './debrief/timeline.ts';
 
 export const footerStyles = css`
   .rules ul {
-    margin: 0.25rem 0;
-    padding-inline-start: 1.1rem;
+    margin: var(--space-1) 0;
+    padding-inline-start: var(--space-4);
   }
   .timeline ol {
-    margin: 0.25rem 0;
+    margin: var(--space-1) 0;
     padding: 0;
     list-style: none;
   }
   .timeline time {
-    margin-inline-end: 0.5rem;
+    margin-inline-end: var(--space-2);
     color: var(--ink-soft);
     font-variant-numeric: tabular-nums;
   }
   .rules,
   .timeline,
   .incident-actions {
-    font-size: 0.85rem;
+    font-size: var(--text-sm);
   }
 `;
 

@@ -9,25 +9,25 @@ import type { DrillContext } from './context.ts';
 
 export const gateStyles = css`
   .decide summary {
-    padding-block: 0.7rem;
+    padding-block: var(--space-3);
     cursor: pointer;
   }
   .gates {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(9.4rem, 48%), 1fr));
     gap: 2px;
-    margin: 0 0 0.2rem;
+    margin: 0 0 var(--space-1);
     padding: 0;
-    font-size: 0.75rem;
+    font-size: var(--text-xs);
     list-style: none;
   }
   .gate {
     display: flex;
-    gap: 0.2rem;
+    gap: var(--space-1);
     align-items: center;
-    padding: 0.1rem 0.25rem;
+    padding: 0.1rem var(--space-1);
     background: var(--page);
-    border-radius: 6px;
+    border-radius: var(--radius-small);
   }
   .gate svg {
     flex: none;

@@ -4,7 +4,7 @@ import { css } from 'lit';
 export const groupTableStyles = css`
   .groups table {
     width: 100%;
-    font-size: 0.85rem;
+    font-size: var(--text-sm);
     line-height: 1.4;
     border-collapse: collapse;
   }
@@ -12,16 +12,16 @@ export const groupTableStyles = css`
     line-height: 1.6;
   }
   .groups :is(th, td) {
-    padding: 0 0.4rem;
+    padding: 0 var(--space-2);
     text-align: start;
   }
   .groups thead,
   .groups .failed-again th {
-    font-size: 0.8rem;
+    font-size: var(--text-xs);
     color: var(--ink-soft);
   }
   .groups .failed-again th {
-    padding-block-start: 0.6rem;
+    padding-block-start: var(--space-2);
     color: var(--held-ink);
   }
   .group {
@@ -32,7 +32,7 @@ export const groupTableStyles = css`
     background: var(--page);
   }
   .group.selected {
-    background: color-mix(in srgb, var(--hand) 12%, var(--card));
+    background: var(--hand-soft);
   }
   .group.open {
     box-shadow: inset -4px 0 var(--hand);
@@ -77,13 +77,62 @@ export const groupTableStyles = css`
   .table-options {
     display: flex;
     flex-wrap: wrap;
-    gap: 0 1rem;
-    padding-inline: 0.4rem;
-    font-size: 0.85rem;
+    gap: 0 var(--space-4);
+    padding-inline: var(--space-2);
+    font-size: var(--text-sm);
     border-block-start: 1px solid var(--line);
   }
   .table-options .check {
-    gap: 0.4rem;
+    gap: var(--space-2);
+  }
+  /* Beside the evidence, a row has two lines: the error is under the type, and more than two facts are stacked in pairs. */
+  @container (50rem <= width < 75rem) {
+    .groups table {
+      display: grid;
+      grid-template-columns: 44px repeat(var(--columns, 5), auto);
+    }
+    .groups [data-facts='0'] {
+      --columns: 3;
+    }
+    .groups [data-facts='1'] {
+      --columns: 4;
+    }
+    .groups :is(thead, tbody, tr) {
+      display: grid;
+      grid-template-columns: subgrid;
+      grid-column: 1 / -1;
+    }
+    .groups tr {
+      grid-template-rows: auto auto;
+      grid-auto-flow: column;
+      align-items: center;
+      padding-block: var(--space-1);
+    }
+    .groups tr > :is(th, td) {
+      grid-row: span 2;
+      padding-inline: 0 var(--space-2);
+    }
+    .groups tr > .select {
+      margin-block: calc(-1 * var(--space-1));
+      padding: 0;
+    }
+    .groups tr > .count {
+      padding-inline-end: var(--space-3);
+    }
+    .groups tr > :is(.type, .error),
+    .groups :is([data-facts='3'], [data-facts='4']) .fact {
+      grid-row: span 1;
+    }
+    .groups .failed-again th {
+      grid-column: 1 / -1;
+      padding-inline: var(--space-3);
+    }
+    .group button {
+      position: relative;
+      display: block;
+      margin-block: -4px calc(1lh - 40px);
+      padding-block: 4px calc(40px - 1lh);
+    }
   }
   /* Each row becomes a card of two or three lines, whose cells carry their own labels. */
   @container (width < 600px) {
@@ -101,8 +150,8 @@ export const groupTableStyles = css`
       position: relative;
       display: flex;
       flex-wrap: wrap;
-      gap: 0 0.7rem;
-      padding: 0.5rem 1.4rem 0.4rem 44px;
+      gap: 0 var(--space-3);
+      padding: var(--space-2) var(--space-6) var(--space-2) 44px;
     }
     .groups .group > * {
       order: 3;

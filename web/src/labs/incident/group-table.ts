@@ -46,9 +46,9 @@ function row(group: Group, shown: Column[], context: DrillContext): TemplateResu
   const ttl = [expires_in && words.table.expiresIn(expires_in), expired && words.table.expired(expired)].filter(Boolean).join(', ');
   return html`<tr class="group ${screen.selection?.groups.includes(key) ? 'selected' : ''} ${isOpen ? 'open' : ''}" data-key=${key} @click=${open} ${keepInView(isOpen && isFollowed(context))}>
     <td class="select">${groupCheckbox(group, context)}</td>
-    <th scope="row"><button aria-current=${isOpen} title=${words.table.open}>${typeMarker(kind)} ${screen.types[kind]}</button></th>
-    <td>${error}</td>
-    ${shown.map(({ title, value }) => html`<td><span class="label">${title}: </span>${value(group)}</td>`)}
+    <th scope="row" class="type"><button aria-current=${isOpen} title=${words.table.open}>${typeMarker(kind)} ${screen.types[kind]}</button></th>
+    <td class="error">${error}</td>
+    ${shown.map(({ title, value }) => html`<td class="fact"><span class="label">${title}: </span>${value(group)}</td>`)}
     <td class="count"><span class="label" aria-hidden="true">×</span>${messages}</td>
     <td class="decision ${undecided > 0 ? 'undecided' : ''}">${decision(group, words)}${ttl ? html`<span class="ttl">${ttl}</span>` : nothing}</td>
   </tr>`;
@@ -71,6 +71,7 @@ export function groupTable(context: DrillContext): TemplateResult {
       ({ key }) => key,
       (group) => guard([...shared, ...Object.values(group)], () => row(group, shown, context)),
     );
+  const isAtStart = context.hasColumn && context.subject === 'task';
   const failed = screen.groups.filter((group) => group.has_failed_again);
   const failedRows = html`<tbody>
     <tr class="failed-again"><th scope="rowgroup" colspan=${shown.length + 5}>${table.failedAgain}</th></tr>
@@ -78,11 +79,13 @@ export function groupTable(context: DrillContext): TemplateResult {
   </tbody>`;
   return html`<section class="card groups" aria-label=${table.title} tabindex="-1" @change=${() => context.workIn('groups')}>
     <h3 class="unseen">${table.title}</h3>
-    <table>
-      <thead ${keepInView(isFollowed(context) && query.groups.length === 0)}>
+    <table data-facts=${shown.length}>
+      <thead ${keepInView(isAtStart || (isFollowed(context) && query.groups.length === 0))}>
         <tr>
           <th scope="col" class="select select-all">${selectAll(context)}</th>
-          ${[table.type, table.error, ...shown.map(({ title }) => title)].map((title) => html`<th scope="col">${title}</th>`)}
+          <th scope="col" class="type">${table.type}</th>
+          <th scope="col" class="error">${table.error}</th>
+          ${shown.map(({ title }) => html`<th scope="col" class="fact">${title}</th>`)}
           <th scope="col" class="count">${table.messages}</th>
           <th scope="col">${table.decision}</th>
         </tr>

@@ -28,18 +28,18 @@ export class HandoffElement extends LitElement {
         display: block;
       }
       p {
-        margin: 0 0 0.5rem;
+        margin: 0 0 var(--space-2);
       }
       a {
         display: inline-flex;
         align-items: center;
         box-sizing: border-box;
         min-height: 44px;
-        padding: 0.35rem 0.9rem;
+        padding: var(--space-1) var(--space-4);
         color: inherit;
         background: var(--card);
         border: 1.5px solid var(--line-strong);
-        border-radius: 10px;
+        border-radius: var(--radius-control);
         text-decoration: none;
       }
       a:hover {
@@ -54,7 +54,7 @@ export class HandoffElement extends LitElement {
         align-content: center;
       }
       .buttons {
-        margin-bottom: 0.5rem;
+        margin-bottom: var(--space-2);
       }
       code {
         font-family: var(--mono);

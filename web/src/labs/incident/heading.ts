@@ -10,9 +10,9 @@ export const drillHeadingStyles = css`
   .drill-choice,
   .variant {
     display: flex;
-    gap: 0.4rem;
+    gap: var(--space-2);
     align-items: center;
-    font-size: 0.9rem;
+    font-size: var(--text-md);
   }
   .drill-choice {
     flex: 0 1 30rem;
@@ -30,7 +30,7 @@ export const drillHeadingStyles = css`
     text-align: center;
     background: var(--card);
     border: 1px solid var(--line-strong);
-    border-radius: 10px;
+    border-radius: var(--radius-control);
   }
   .drill-choice select.picker {
     flex: 1;
@@ -56,5 +56,8 @@ export function variantField({ screen, words, open, explain }: DrillContext): Te
 export const drillChoice = (context: DrillContext, picker: unknown, share: Control | undefined): TemplateResult =>
   html`<div class="drill-choice">${picker}${variantField(context)}${controlBar({ share }, context.text)}</div>`;
 
-export const drillHeading = ({ screen: { drill, debrief }, words }: DrillContext, choices: unknown): unknown =>
-  labHeading(words.drills[drill], debrief ? words.closedSetup : words.setup[drill], choices);
+export function drillHeading({ screen: { drill, debrief }, hasColumn, words }: DrillContext, choices: unknown): unknown {
+  // The column's header has the setup, above the task.
+  const setup = hasColumn ? '' : words.setup[drill];
+  return labHeading(words.drills[drill], debrief ? words.closedSetup : setup, choices);
+}

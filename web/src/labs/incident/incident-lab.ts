@@ -17,6 +17,7 @@ import { announcement, type Outcome } from './announcement.ts';
 import { Autoplay } from './autoplay.ts';
 import type { DialogName, DrillContext, Pane, Subject, Tab } from './context.ts';
 import './debrief/debrief.ts';
+import { columnTakeawayStyles, takeaway } from './debrief/takeaway.ts';
 import { debriefTexts } from './debrief/words.en.ts';
 import './diagram/diagram.ts';
 import type { Choices } from './dialog-parts.ts';
@@ -216,6 +217,7 @@ export class IncidentLabElement extends LabShell {
       tab,
       subject,
       isHintShown,
+      hasColumn: Boolean(this.layout?.hasColumn),
       query: this.#session.query,
       checked: this.#session.checked,
       lastRedrive: this.#session.lastRedrive,
@@ -257,7 +259,7 @@ export class IncidentLabElement extends LabShell {
   }
 
   #debrief(context: DrillContext, share: Control | undefined): TemplateResult {
-    const { screen, language } = context;
+    const { screen, language, hasColumn } = context;
     const { view, run } = this.#session;
     const open = (address: string) => {
       this.#open(address);
@@ -275,11 +277,13 @@ export class IncidentLabElement extends LabShell {
       this.#focus.showStart();
     };
     const verdict = text[isPassed ? 'passed' : 'notPassed'];
+    const lesson = hasColumn ? { messages: takeaway(screen, text, 'column'), styles: columnTakeawayStyles } : {};
     return html`<div class="column scrolls">
         <dlq-incident-debrief
           .view=${view}
           .language=${language}
           .run=${run}
+          .hasColumn=${hasColumn}
           .way=${this.way}
           .codes=${[...this.#completion.values()].flatMap(({ codes }) => codes)}
           .isOnPlatform=${this.learner !== undefined}
@@ -289,7 +293,7 @@ export class IncidentLabElement extends LabShell {
           ${isPassed ? nothing : html`<dlq-incident-diagram .screen=${screen} .language=${language}></dlq-incident-diagram>`}${channel(context)}
         </dlq-incident-debrief>
       </div>
-      ${dock({ code: '', words: verdict, tone: isPassed ? 'good' : 'held' }, 0, { forward: { ...onward, run: goOn }, share }, this.text)}
+      ${dock({ code: '', words: verdict, tone: isPassed ? 'good' : 'held' }, 0, { forward: { ...onward, run: goOn }, share }, this.text, lesson)}
       ${this.layout ? experiment(variantField(context), this.text) : nothing}`;
   }
 

@@ -8,22 +8,22 @@ import { describeGroup } from './group-text.ts';
 export const selectionBarStyles = css`
   .selection-bar :is(h3, p) {
     display: inline;
-    margin: 0 0.2rem 0 0;
+    margin: 0 var(--space-1) 0 0;
     font-size: inherit;
   }
-  @container (width >= 860px) {
+  @container (width >= 50rem) {
     .selection-bar :is(.select, p, button.step) {
       display: none;
     }
   }
-  @container (width < 860px) {
+  @container (width < 50rem) {
     .selection-bar {
       display: grid;
       grid-template-columns: 44px 1fr 44px 44px;
       align-items: start;
-      font-size: 0.8rem;
-      background: color-mix(in srgb, var(--hand) 12%, var(--card));
-      border-radius: 10px;
+      font-size: var(--text-sm);
+      background: var(--hand-soft);
+      border-radius: var(--radius-control);
     }
     .selection-bar div {
       grid-column: 2;

@@ -7,7 +7,7 @@ import type { DrillContext } from './context.ts';
 export const statusStyles = css`
   .clock {
     display: flex;
-    gap: 0.6rem;
+    gap: var(--space-2);
     align-items: center;
     height: 2.4rem;
     background: var(--page);
@@ -17,7 +17,7 @@ export const statusStyles = css`
     color: var(--ink-soft);
   }
   .clock time {
-    font-size: 1.4rem;
+    font-size: var(--text-title);
     font-weight: 700;
     font-variant-numeric: tabular-nums;
     color: var(--ink);

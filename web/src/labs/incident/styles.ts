@@ -11,7 +11,6 @@ import { groupTableStyles } from './group-table-styles.ts';
 import { drillHeadingStyles } from './heading.ts';
 import { selectionBarStyles } from './selection-bar.ts';
 import { statusStyles } from './status.ts';
-import { taskStyles } from './task-line.ts';
 import { termStyles } from './terms.ts';
 
 const layout = css`
@@ -20,27 +19,31 @@ const layout = css`
   .column {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    gap: 0.5rem;
+    gap: var(--space-2);
     align-content: start;
   }
   .workspace {
     display: grid;
-    grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
-    gap: 0.5rem 0.75rem;
+    grid-template-columns: minmax(0, 1fr) max(19.5rem, 35%);
+    gap: var(--space-2) var(--space-3);
     align-items: start;
   }
   .reference {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 24rem), 1fr));
-    gap: 0.5rem 0.75rem;
+    gap: var(--space-2) var(--space-3);
   }
   :is(.workspace, .reference) .card {
-    padding: 0.4rem 0.75rem;
+    padding: var(--space-2) var(--space-3);
   }
   .workspace .card.groups {
-    padding: 0 0.25rem 0.25rem;
+    padding: 0 var(--space-1) var(--space-1);
+  }
+  .workspace .card:is(.stage, .evidence) {
+    padding: var(--space-2);
   }
   .below {
+    order: 3;
     contain: layout;
   }
   .workspace :is(.card, tr, button, input, [data-in-view], dlq-incident-channel, .selection-bar) {
@@ -63,9 +66,24 @@ const layout = css`
     max-height: 28rem;
     overflow-y: auto;
   }
-  @container (width >= 860px) {
-    .detail {
-      gap: 0.3rem;
+  @container (width >= 50rem) {
+    /* The clock comes into view with it. */
+    .detail dlq-incident-channel {
+      --sticky-top: 3rem;
+    }
+    /* The groups come first where both may not fit. The order ignores their number, so that it holds for a whole run. */
+    .compact .stage {
+      order: 2;
+    }
+    @media (height < 60rem) {
+      .on-site .workspace:not([data-fits-laptop]) .stage {
+        order: 2;
+      }
+    }
+    @media (height < 40rem) {
+      .on-site .stage {
+        order: 2;
+      }
     }
     /* The evidence stays beside a long table. */
     @media screen and (height >= 340px) {
@@ -78,12 +96,12 @@ const layout = css`
       }
     }
   }
-  @container (width < 860px) {
+  @container (width < 50rem) {
     .workspace {
       display: flex;
       flex-direction: column;
       align-items: stretch;
-      gap: 0.3rem;
+      gap: var(--space-1);
     }
     .overview,
     .detail {
@@ -96,16 +114,14 @@ const layout = css`
       order: -1;
     }
     .workspace .card.stage {
-      padding: 0.2rem;
-    }
-    .workspace .card.evidence {
-      padding-inline: 0.5rem;
+      padding: var(--space-1);
     }
     .groups,
     .evidence {
       order: 1;
     }
-    .below {
+    /* The groups and the diagram do not fit together. */
+    :is(.on-site, .compact) .workspace :is(.stage, dlq-incident-channel) {
       order: 2;
     }
     [data-pane='groups'] .evidence,
@@ -132,7 +148,6 @@ export const incidentStyles: CSSResult[] = [
   segmentStyles,
   drillHeadingStyles,
   statusStyles,
-  taskStyles,
   termStyles,
   groupTableStyles,
   selectionBarStyles,

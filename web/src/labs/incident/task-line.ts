@@ -1,25 +1,8 @@
-// The learner's task: the goal, the next question, which is never answered for them, and the forward button between redrives.
-import { css, html, nothing, type TemplateResult } from 'lit';
+// The learner's next step: the question, which is never answered for them, and the forward button between redrives.
 import type { Group } from '../../core/types/incident.ts';
 import type { Controls, LabAction } from '../../ui/control-bar.ts';
-import { keepInView } from '../../ui/stop-layout.ts';
 import { type DrillContext, isFullDrill, keyHours, redrivenGroups, type Tab } from './context.ts';
 import { redriveOffer } from './redrive-offer.ts';
-
-export const taskStyles = css`
-  .task {
-    padding: 0.15rem 0.6rem;
-    font-size: 0.85rem;
-    background: color-mix(in srgb, var(--focus) 10%, var(--card));
-    border-radius: 10px;
-  }
-  .task > * {
-    display: inline;
-    margin: 0 0.3rem 0 0;
-    font-size: inherit;
-    white-space: pre-line;
-  }
-`;
 
 /** What the task needs next: a press of the forward button, or an answer. */
 export interface NextStep extends Pick<Controls, 'forward' | 'due'> {
@@ -27,17 +10,10 @@ export interface NextStep extends Pick<Controls, 'forward' | 'due'> {
   isInEvidence?: boolean;
 }
 
-export const taskCard = ({ screen, subject, words }: DrillContext): TemplateResult =>
-  html`<div class="task" ${keepInView(subject === 'task')}>
-    <h3>${words.task}</h3>
-    <p>${words.join([words.goal, words.timeRule])}</p>
-    ${screen.is_practice ? html`<p><b>${words.practiceRule}</b></p>` : nothing}
-  </div>`;
-
 /** A full drill asks it only on request. */
 export function question({ screen, isHintShown, words }: DrillContext): string {
   const { drill, task, brief, groups } = screen;
-  if (isFullDrill(screen) && !isHintShown) return words.goal;
+  if (isFullDrill(screen) && !isHintShown) return '';
   const hasMissingRows = groups.some(({ provider, undecided }) => provider === 'no_row' && undecided > 0);
   if (isFullDrill(screen) && hasMissingRows && (task === 'decide' || task === 'meet_deadline')) {
     const { call, time, accountAndTime, key } = words.noRow;

@@ -6,9 +6,9 @@ export const termStyles = css`
   .terms dl {
     display: grid;
     grid-template-columns: auto 1fr;
-    gap: 0.1rem 0.6rem;
+    gap: 0.1rem var(--space-2);
     margin: 0;
-    font-size: 0.82rem;
+    font-size: var(--text-sm);
   }
   .terms summary {
     line-height: 44px;

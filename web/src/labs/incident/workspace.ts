@@ -2,21 +2,22 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Action, Screen } from '../../core/types/drill.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
-import type { DrillContext, Tab } from './context.ts';
+import { type DrillContext, isFullDrill, type Tab } from './context.ts';
 import './diagram/diagram.ts';
 import './evidence/evidence.ts';
 import { incidentActions } from './footer.ts';
 import { groupTable } from './group-table.ts';
 import { selectionBar } from './selection-bar.ts';
 import { channel, clock } from './status.ts';
-import { nextStep, taskCard } from './task-line.ts';
+import { taskCard } from './task-card.ts';
+import { nextStep } from './task-line.ts';
 
 export function workspace(context: DrillContext, evidence: Screen | undefined, isCompact: boolean): TemplateResult {
-  const { screen, language, pane, tab, subject, words, look, act, workIn } = context;
+  const { screen, language, pane, tab, subject, hasColumn, words, look, act, workIn } = context;
   const { isInEvidence = false } = nextStep(context);
-  return html`<div class="workspace scrolls" data-pane=${pane}>
+  return html`<div class="workspace scrolls" data-pane=${pane} ?data-fits-laptop=${hasColumn && !isFullDrill(screen)}>
     <div class="column overview">
-      ${taskCard(context)}
+      ${hasColumn ? nothing : taskCard(context)}
       <div class="card stage" ${keepInView(subject === 'status')}><dlq-incident-diagram .screen=${screen} .language=${language}></dlq-incident-diagram></div>
       ${groupTable(context)}
       <div class="column below">${incidentActions(context)}${isCompact ? html`<p class="note">${words.invented}</p>` : nothing}</div>

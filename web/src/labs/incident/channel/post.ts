@@ -2,6 +2,7 @@
 import type { Topic } from '../../../core/types/drill.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { evidenceTexts } from '../evidence/words.en.ts';
+import { formatMoney } from '../money.ts';
 import { type ChannelText, channelTexts } from './words.en.ts';
 
 /** What a customer notices of each message type or agent tool. */
@@ -22,7 +23,7 @@ function complaint({ harm, effect, customer, amount, others }: Extract<Topic, { 
     ran_superseded: words.superseded,
     ran_expired: words.expired,
   };
-  const text = (sentences[harm] ?? words.lost)(customer, words.effects[EFFECTS[effect] ?? 'other'](amount));
+  const text = (sentences[harm] ?? words.lost)(customer, words.effects[EFFECTS[effect] ?? 'other'](formatMoney(amount)));
   return others > 0 ? `${text} ${words.others(others)}` : text;
 }
 

@@ -19,7 +19,7 @@ export const styles = css`
     line-height: 1.4;
     background: var(--card);
     border: 1px solid var(--line);
-    border-radius: 10px;
+    border-radius: var(--radius-control);
   }
   [lang='th'] {
     line-height: 1.6;
@@ -30,7 +30,7 @@ export const styles = css`
   }
   .post {
     margin: 0;
-    padding: 1px 0.4rem;
+    padding: 1px var(--space-2);
     border-inline-start: 4px solid var(--strong);
   }
   .post + .post {

@@ -2,7 +2,7 @@
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
-import type { Debrief, DrillId, DrillView } from '../../../core/types/drill.ts';
+import type { Debrief, DrillView } from '../../../core/types/drill.ts';
 import { base } from '../../../ui/base.ts';
 import { type Copied, copy, toldCopied } from '../../../ui/clipboard.ts';
 import { controlStyles } from '../../../ui/controls.ts';
@@ -24,6 +24,7 @@ import type { Way } from './lessons.ts';
 import { incidentNote } from './note.ts';
 import { describeRemark } from './remarks.ts';
 import { debriefStyles } from './styles.ts';
+import { takeaway } from './takeaway.ts';
 import { truthPanel } from './truth.ts';
 import { type Criterion, criteriaOf, headline } from './verdict.ts';
 import { type DebriefText, debriefTexts } from './words.en.ts';
@@ -36,16 +37,6 @@ function criterion({ isMet, name, counts }: Criterion, words: DebriefText): Temp
     ${icon(criterionIcons[status])}
     <div><span class="unseen">${words.criteria[status]}</span> <b>${name}</b>${isMet ? nothing : html`<p class="note">${counts}</p>`}</div>
   </li>`;
-}
-
-function takeaway(drill: DrillId, { score }: Debrief, words: DebriefText): TemplateResult | typeof nothing {
-  const takeaways: Partial<Record<DrillId, { rule: string; reason: string }>> = words.takeaways;
-  const lesson = takeaways[drill];
-  if (!lesson) return nothing;
-  return html`<div class="lesson">
-    <h3>${words.lesson(lesson.rule)}</h3>
-    <p>${lesson.reason} ${score.deduplicated > 0 ? words.deduplicated(score.deduplicated) : nothing}</p>
-  </div>`;
 }
 
 function conduct({ remarks = [], unfixed_segment }: Debrief, words: DebriefText): TemplateResult | typeof nothing {
@@ -72,6 +63,8 @@ export class IncidentDebriefElement extends LitElement {
   /** The completion codes of every drill that was passed. */
   @property({ attribute: false }) codes: string[] = [];
   @property({ attribute: false }) isOnPlatform = false;
+  /** The story column shows the takeaway. */
+  @property({ attribute: false }) hasColumn = false;
 
   @state() private noteCopied: Copied;
 
@@ -103,7 +96,7 @@ export class IncidentDebriefElement extends LitElement {
       <p><b class="badge">${is_passed ? words.passed : words.notPassed}</b> ${words.summary(variantName(screen), screen.elapsed)}</p>
       <ul class="criteria" aria-label=${words.criteria.title} ${keepInView()}>${criteriaOf(screen, debrief, words).map((it) => criterion(it, words))}</ul>
       ${conduct(debrief, words)}
-      ${takeaway(screen.drill, debrief, words)}
+      ${this.hasColumn ? nothing : takeaway(screen, words, 'verdict')}
       ${is_passed && !code ? html`<p class="no-code">${words.noCode[screen.is_practice ? 'practice' : 'tooLong']}</p>` : nothing}
       <div class="buttons">
         <button @click=${() => this.dispatchEvent(new CustomEvent('incident-new-variant'))}>${words.newVariant}</button>

@@ -2,13 +2,14 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { HarmExample } from '../../../core/types/drill.ts';
 import type { LogLine, Row } from '../../../core/types/incident.ts';
+import { formatMoney } from '../money.ts';
 import type { DebriefText } from './words.en.ts';
 
 /** Without its stack trace. */
 const logLine = ({ time, text }: LogLine): TemplateResult => html`<li><time>${time}</time> ${text.split('\n')[0]}</li>`;
 
 const providerRow = ({ time, operation_id, status, amount }: Row): TemplateResult =>
-  html`<li><time>${time}</time> ${operation_id} <b>${status}</b> ${amount}</li>`;
+  html`<li><time>${time}</time> ${operation_id} <b>${status}</b> ${formatMoney(amount)}</li>`;
 
 export function harmExample(example: HarmExample, { example: words }: DebriefText): TemplateResult {
   const { harm, effect, operation_id, customer, log, provider_rows, database_status } = example;

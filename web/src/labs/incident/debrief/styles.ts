@@ -5,13 +5,13 @@ export const debriefStyles = css`
   .debrief {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    gap: 0.75rem;
+    gap: var(--space-3);
     align-content: start;
   }
   .card {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    gap: 0.5rem;
+    gap: var(--space-2);
     align-content: start;
   }
   p,
@@ -52,8 +52,8 @@ export const debriefStyles = css`
     outline: none;
   }
   .badge {
-    margin-inline-end: 0.35rem;
-    padding: 0.1rem 0.6rem;
+    margin-inline-end: var(--space-1);
+    padding: 0.1rem var(--space-2);
     color: var(--held-ink);
     background: var(--held-soft);
     border-radius: 1rem;
@@ -65,12 +65,12 @@ export const debriefStyles = css`
   .criteria {
     display: flex;
     flex-wrap: wrap;
-    gap: 0.25rem 1.5rem;
-    font-size: 0.92rem;
+    gap: var(--space-1) var(--space-6);
+    font-size: var(--text-md);
   }
   .criteria li {
     display: flex;
-    gap: 0.4rem;
+    gap: var(--space-2);
   }
   .criteria svg {
     flex: none;
@@ -82,24 +82,24 @@ export const debriefStyles = css`
   }
   .conduct ul {
     margin: 0;
-    padding-inline-start: 1.1rem;
+    padding-inline-start: var(--space-4);
   }
   .conduct {
     border-inline-start: 4px solid var(--held);
   }
   .conduct,
-  .lesson {
-    padding: 0.6rem 0.75rem;
+  .drill-takeaway {
+    padding: var(--space-2) var(--space-3);
     background: var(--page);
-    border-radius: 10px;
+    border-radius: var(--radius-control);
   }
-  :is(.conduct, .lesson) h3 {
-    font-size: 1.1rem;
+  :is(.conduct, .drill-takeaway) h3 {
+    font-size: var(--text-lg);
   }
   .outcome {
     display: flex;
     flex-wrap: wrap;
-    gap: 0.75rem;
+    gap: var(--space-3);
   }
   .outcome > * {
     flex: 1 1 42rem;
@@ -109,10 +109,10 @@ export const debriefStyles = css`
     flex-basis: 24rem;
   }
   dd {
-    margin-block-end: 0.5rem;
-    padding: 0.35rem 0.5rem;
+    margin-block-end: var(--space-2);
+    padding: var(--space-1) var(--space-2);
     background: var(--page);
-    border-radius: 6px;
+    border-radius: var(--radius-small);
   }
   dd.harm {
     background: var(--held-soft);
@@ -121,7 +121,7 @@ export const debriefStyles = css`
     border-block-start: 1px solid var(--line);
   }
   .finding[open] {
-    padding-block-end: 0.75rem;
+    padding-block-end: var(--space-3);
   }
   .finding > summary {
     display: flex;
@@ -136,32 +136,32 @@ export const debriefStyles = css`
   }
   .finding > p,
   .appendix details > :not(summary) {
-    margin-block-end: 0.6rem;
+    margin-block-end: var(--space-2);
   }
   .cases {
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(100%, 26rem), 1fr));
-    gap: 0.75rem 1.5rem;
+    gap: var(--space-3) var(--space-6);
   }
   .cases > li {
-    padding-inline-start: 0.75rem;
+    padding-inline-start: var(--space-3);
     border-inline-start: 3px solid var(--line);
   }
   .advice {
-    margin-block-end: 0.4rem;
-    padding-inline-start: 1.4rem;
+    margin-block-end: var(--space-2);
+    padding-inline-start: var(--space-6);
   }
   .finding,
   .complications,
   .steps,
   dl,
   table {
-    font-size: 0.92rem;
+    font-size: var(--text-md);
   }
   .remarks,
   .complications {
     display: grid;
-    gap: 0.4rem;
+    gap: var(--space-2);
   }
   .appendix {
     gap: 0;
@@ -181,7 +181,7 @@ export const debriefStyles = css`
   }
   th,
   td {
-    padding: 0.35rem 0.3rem;
+    padding: var(--space-1) var(--space-1);
     font-weight: 400;
     text-align: end;
   }
@@ -190,7 +190,7 @@ export const debriefStyles = css`
     text-align: start;
   }
   thead th {
-    font-size: 0.78rem;
+    font-size: var(--text-xs);
     font-weight: 600;
     color: var(--ink-soft);
   }
@@ -222,13 +222,13 @@ export const debriefStyles = css`
       display: flex;
       flex-wrap: wrap;
       align-items: center;
-      padding-block: 0.3rem;
+      padding-block: var(--space-1);
     }
     .comparison :is(th, td) {
       flex: 1 1 15%;
       min-width: 0;
       padding: 0;
-      font-size: 0.82rem;
+      font-size: var(--text-sm);
       text-align: center;
     }
     .comparison thead th {

@@ -30,7 +30,7 @@ export interface Geometry {
 }
 
 /** The element's width in pixels from which the wide layout is readable. */
-export const WIDE_FROM = 540;
+export const WIDE_FROM = 560;
 
 const edge = (from: Place, to: Place, ...points: Point[]): Edge => ({ from, to, points });
 

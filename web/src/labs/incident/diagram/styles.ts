@@ -10,6 +10,7 @@ export const styles = css`
   .figure {
     position: relative;
     max-width: 52rem;
+    margin-inline: auto;
     aspect-ratio: ${wide.size[0]} / ${wide.size[1]};
   }
   @container (width < ${WIDE_FROM}px) {
@@ -28,6 +29,12 @@ export const styles = css`
   /* On its own layer, so that a frame of the animation does not repaint the resting messages. */
   .moving {
     will-change: transform;
+  }
+  /* Labels stay at 12 px when the drawing is scaled down. */
+  @container (width < 615px) {
+    .diagram.wide {
+      font-size: 14.8px;
+    }
   }
   .diagram.narrow {
     font-size: 11.5px;
@@ -80,8 +87,8 @@ export const styles = css`
     fill: var(--held-ink);
   }
   .harm-legend {
-    margin: 0.4rem 0 0;
-    font-size: 0.85rem;
+    margin: var(--space-2) 0 0;
+    font-size: var(--text-sm);
     text-align: center;
     color: var(--held-ink);
   }

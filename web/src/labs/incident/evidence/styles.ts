@@ -3,7 +3,7 @@ import { css } from 'lit';
 
 export const styles = css`
   :host {
-    font-size: 0.85rem;
+    font-size: var(--text-sm);
     line-height: 1.4;
   }
   [lang='th'] {
@@ -27,7 +27,7 @@ export const styles = css`
   .mono,
   .block {
     font-family: var(--mono);
-    font-size: 0.75rem;
+    font-size: var(--text-xs);
     font-variant-ligatures: none;
   }
   button,
@@ -40,7 +40,7 @@ export const styles = css`
   }
   [role='tabpanel']:focus-visible {
     outline-offset: 3px;
-    border-radius: 4px;
+    border-radius: var(--radius-small);
   }
   [role='tablist'] {
     display: flex;
@@ -68,7 +68,7 @@ export const styles = css`
     display: flex;
     justify-content: center;
     contain: inline-size;
-    font-size: 0.75rem;
+    font-size: var(--text-xs);
     font-weight: 400;
     white-space: nowrap;
     color: var(--hand);
@@ -76,10 +76,10 @@ export const styles = css`
   [role='tabpanel'] {
     display: flex;
     flex-direction: column;
-    gap: 0.3rem;
+    gap: var(--space-1);
     box-sizing: border-box;
     min-height: 14.5rem;
-    padding-top: 0.35rem;
+    padding-top: var(--space-1);
   }
   button {
     flex: none;
@@ -97,29 +97,29 @@ export const styles = css`
   .offer {
     flex: auto;
     display: grid;
-    gap: 0.5rem;
+    gap: var(--space-2);
     place-content: center;
     justify-items: center;
-    padding: 0.4rem 0.75rem;
-    font-size: 0.9rem;
+    padding: var(--space-2) var(--space-3);
+    font-size: var(--text-md);
     text-align: center;
     text-wrap: balance;
     background: var(--page);
-    border-radius: 10px;
+    border-radius: var(--radius-control);
   }
   .pager,
   .action-row,
   li {
     display: flex;
     align-items: center;
-    gap: 0.4rem;
+    gap: var(--space-2);
   }
   :is(.pager, .action-row, li) p {
     flex: 1;
     min-width: 0;
   }
   .pager .mono {
-    margin-inline-end: 0.3rem;
+    margin-inline-end: var(--space-1);
     font-size: inherit;
   }
   .pager .soft {
@@ -138,16 +138,16 @@ export const styles = css`
     display: block;
   }
   :is(.action-row, li) button {
-    padding: 0 0.6rem;
+    padding: 0 var(--space-2);
     line-height: 1.3;
   }
   :is(.action-row, li) .duration {
     display: block;
-    font-size: 0.75rem;
+    font-size: var(--text-xs);
   }
   .named-fix {
     flex-wrap: wrap;
-    margin-block: 0.2rem;
+    margin-block: var(--space-1);
   }
   .named-fix > #what-fails {
     flex-basis: 100%;
@@ -157,12 +157,12 @@ export const styles = css`
     flex: 1;
   }
   .block {
-    padding: 0.3rem 0.5rem;
+    padding: var(--space-1) var(--space-2);
     overflow: auto;
     overflow-wrap: anywhere;
     line-height: 1.35;
     background: var(--page);
-    border-radius: 8px;
+    border-radius: var(--radius-small);
   }
   .block [lang='en'] {
     line-height: 1.35;
@@ -171,6 +171,12 @@ export const styles = css`
     padding: 1px 0 1px 9ch;
     text-indent: -9ch;
     white-space: pre-wrap;
+  }
+  @container (width < 20rem) {
+    .line {
+      padding-inline-start: 2ch;
+      text-indent: -2ch;
+    }
   }
   .call {
     font-weight: 700;
@@ -193,13 +199,13 @@ export const styles = css`
   .legend {
     display: flex;
     flex-wrap: wrap;
-    gap: 0 1rem;
-    font-size: 0.8rem;
+    gap: 0 var(--space-4);
+    font-size: var(--text-sm);
   }
   dl {
     display: grid;
     grid-template-columns: auto minmax(0, 1fr);
-    gap: 0.1rem 0.7rem;
+    gap: 0.1rem var(--space-3);
     align-items: baseline;
   }
   .facts {
@@ -208,15 +214,15 @@ export const styles = css`
     align-items: stretch;
   }
   .facts div {
-    padding: 0.2rem 0.4rem;
+    padding: var(--space-1) var(--space-2);
     background: var(--page);
-    border-radius: 6px;
+    border-radius: var(--radius-small);
   }
   .facts .ours {
     background: var(--aside-soft);
   }
   .facts dt {
-    font-size: 0.75rem;
+    font-size: var(--text-xs);
   }
   .facts dd {
     font-weight: 600;
@@ -228,7 +234,7 @@ export const styles = css`
   }
   th,
   td {
-    padding: 0 0.4rem 0 0;
+    padding: 0 var(--space-2) 0 0;
     font-weight: 400;
     text-align: start;
   }
@@ -246,7 +252,7 @@ export const styles = css`
   }
   .change {
     display: block;
-    font-size: 0.78rem;
+    font-size: var(--text-xs);
   }
   .rolled-back {
     white-space: nowrap;
