@@ -11,9 +11,10 @@ export const questionStyles = css`
     grid-template-columns: repeat(auto-fill, minmax(max(6.5rem, 22%), 1fr));
     gap: 0.3rem;
   }
-  .which-gate h4 {
+  .which-gate h2 {
     grid-column: 1 / -1;
     margin: 0;
+    font-size: 1rem;
     outline: none;
   }
   .which-gate button {
@@ -23,7 +24,10 @@ export const questionStyles = css`
     padding: 0 0.3rem;
     font-size: 0.8rem;
     line-height: 1.4;
-    text-align: start;
+  }
+  .answers .which-gate {
+    grid-template-columns: 1fr 1fr;
+    gap: var(--space-2);
   }
   .which-gate svg {
     flex: none;
@@ -61,7 +65,6 @@ const caseStyles = css`
   .lesson {
     padding: 0.5rem 0.75rem;
     background: var(--page);
-    border-inline-start: 4px solid var(--strong);
     border-radius: 8px;
   }
   pre {
