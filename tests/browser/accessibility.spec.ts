@@ -73,8 +73,7 @@ test('the whole way goes by keyboard alone', async ({ lab }) => {
     await page.keyboard.press(press);
   };
   const { inputs } = lab.words;
-  await key(lab.move('receive_once'), 'Enter');
-  await page.keyboard.press('Enter');
+  await key(lab.move('receive_cycle'), 'Enter');
   await page.keyboard.press('Enter');
   await expect(lab.task, 'a repeated Enter cannot choose an option').toBeFocused();
   await key(page.locator('[data-option=resend]'), 'Enter');
@@ -88,8 +87,8 @@ test('the whole way goes by keyboard alone', async ({ lab }) => {
   await expect(lab.move('rewind')).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(lab.move('work')).toBeFocused();
-  for (const name of [inputs.fixed, inputs.approved]) await key(lab.checkbox(name), 'Space', 'Shift+Tab');
-  await key(lab.move('redrive'), 'Enter');
+  await key(lab.checkbox(inputs.approved), 'Space');
+  await key(lab.move('redrive'), 'Enter', 'Shift+Tab');
   await lab.expectState('REDRIVEN');
   await expect(lab.move('consume')).toBeFocused();
   await page.keyboard.press('Space');

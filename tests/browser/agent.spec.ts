@@ -12,7 +12,7 @@ const call = { en: callEn, th: callTh };
 
 test('a tool call has its own words, its own timeout case, and a link with its letter opens it', async ({ lab }) => {
   const { page } = lab;
-  const { answer, lab: called, moves } = call.en.text;
+  const { answer, lab: called } = call.en.text;
   const operation = lab.operation;
   await lab.picker.selectOption({ label: lab.words.menu.agent });
   await lab.press('receive_cycle');
@@ -26,7 +26,7 @@ test('a tool call has its own words, its own timeout case, and a link with its l
   await lab.restart();
   await expect(lab.forward).toHaveText('Run the agent');
   await expect(operation).toContainText('refund-1042-1');
-  for (let click = 0; click < 9; click++) await lab.forward.click();
+  for (let click = 0; click < 7; click++) await lab.forward.click();
   await lab.move('unchecked').click();
   await expect(lab.customer).toContainText('Refunded twice ฿200');
   await expect(operation).toContainText('refund-1042-1');

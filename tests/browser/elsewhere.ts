@@ -75,7 +75,7 @@ export const test = base.extend<{ elsewhere: Elsewhere }>({
 /** Leads the message of a lab the course's way, to SUCCEEDED, by keyboard: a click may still go to a frame that was just scrolled away. */
 export async function leadToSuccess(place: Place, language: Language): Promise<void> {
   const { answer, moves } = toolsTexts[language];
-  const { inputs } = labWords[language];
+  const { inputs, deliver } = labWords[language];
   const told = place.getByRole('status', { name: answer.title });
   const move = (name: keyof typeof moves) => place.getByRole('button', { name: moves[name], exact: true }).press('Enter');
   const turnOn = async (name: string) => {
@@ -83,10 +83,10 @@ export async function leadToSuccess(place: Place, language: Language): Promise<v
     await box.press(' ');
     await expect(box).toBeChecked();
   };
-  await move('receive_cycle');
+  await place.getByRole('button', { name: deliver, exact: true }).press('Enter');
   await expect(told).toContainText(answer.moved.QUARANTINED);
-  await turnOn('v2');
   await turnOn(inputs.approved);
+  await turnOn('v2');
   await turnOn(inputs.fixed);
   await move('redrive');
   await expect(told).toContainText(answer.moved.REDRIVEN);

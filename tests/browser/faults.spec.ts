@@ -186,7 +186,7 @@ test('two labs on one page, one moved about, know nothing of each other, and an 
   await expect(moved.getByRole('status', { name: new Lab(page, 'en').text.answer.title })).toContainText('QUARANTINED');
   await expect(other.getByRole('status', { name: new Lab(page, 'th').text.answer.title })).toContainText('READY');
   await other.getByRole('button', { name: labWords.th.deliver, exact: true }).click();
-  await expect(other.getByRole('status', { name: new Lab(page, 'th').text.answer.title })).toContainText('RETRY');
+  await expect(other.getByRole('status', { name: new Lab(page, 'th').text.answer.title })).toContainText('QUARANTINED');
   await expect(page.locator('#c').getByRole('alert')).toContainText(new Lab(page, 'en').text.chrome.unknownLab('nowhere'));
 });
 

@@ -228,8 +228,9 @@ test('in reveal.js a lab fits its slide, and the presenter keeps the keys that i
   await test.step('Space presses a button, and PageDown and the right arrow change the slide', async () => {
     for (const key of ['PageDown', 'ArrowRight']) {
       const lab = await show('lifecycle');
-      await lab.locator('[data-action=receive_once]').press(' ');
-      await expect(lab.getByRole('status').first()).toContainText('RETRY');
+      await lab.locator('[data-action=receive_cycle]').press(' ');
+      await expect(lab.getByRole('status').first()).toContainText('QUARANTINED');
+      await lab.locator('[data-action=reset]').press(' ');
       expect(await slideNumber()).toBe(0);
       await page.keyboard.press(key);
       expect(await slideNumber()).toBe(1);
@@ -239,7 +240,7 @@ test('in reveal.js a lab fits its slide, and the presenter keeps the keys that i
   await test.step('shortcuts and inputs keep their keys, and a dialog keeps all but the global ones', async () => {
     const lab = await show('lifecycle');
     const share = lab.locator('[data-action=share]');
-    const shortcut = (await lab.locator('[data-action=receive_once]').getAttribute('aria-keyshortcuts')) ?? '';
+    const shortcut = (await lab.locator('[data-action=receive_cycle]').getAttribute('aria-keyshortcuts')) ?? '';
     expect(await leaked(share, [shortcut, 'ArrowDown'])).toEqual(['ArrowDown']);
     await expect(lab.getByRole('status').first()).toContainText('QUARANTINED');
     expect(await leaked(lab.getByRole('checkbox').first(), [' ', 'PageUp'])).toEqual(['PageUp']);

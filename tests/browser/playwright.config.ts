@@ -36,6 +36,7 @@ export default defineConfig({
   projects: [
     { name: 'journey', testMatch: '*.journey.ts' },
     { name: 'page', testMatch: '*.spec.ts' },
+    { name: 'pictures', testMatch: '*.pictures.ts' },
     { name: 'bench', testMatch: '*.bench.ts' },
   ],
   webServer: {

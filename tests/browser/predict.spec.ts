@@ -70,7 +70,7 @@ test('it goes by keys alone, and a link carries what the learner switched on', a
   await lab.experiment();
   await test.step('p switches it on, a letter asks, Enter says', async () => {
     const { page, text } = lab;
-    await lab.move('receive_once').focus();
+    await lab.forward.focus();
     await page.keyboard.press('p');
     await expect(predicting(lab)).toBeChecked();
     await page.keyboard.press('o');

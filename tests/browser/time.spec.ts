@@ -61,8 +61,8 @@ test('the line of time is gone along by keys, and what a move would do is told b
     await expect(steps(lab)).toHaveText([
       lab.text.timeline.start,
       done('receive_cycle'),
-      done({ supported: [1, 2] }),
       done({ approved: true }),
+      done({ supported: [1, 2] }),
       done({ remediation_fixed: true }),
     ]);
     await expect(line(lab).locator('button[tabindex="0"]')).toHaveCount(1);
@@ -70,8 +70,8 @@ test('the line of time is gone along by keys, and what a move would do is told b
     await lab.page.keyboard.press('ArrowLeft');
     await lab.page.keyboard.press('ArrowLeft');
     await expect(here(lab)).toBeFocused();
-    await expect(here(lab)).toContainText(done({ supported: [1, 2] }));
-    await expect(lab.gate('approval')).toContainText(lab.text.facts.approved(false));
+    await expect(here(lab)).toContainText(done({ approved: true }));
+    await expect(lab.checkbox('v2')).not.toBeChecked();
     await lab.page.keyboard.press('Home');
     await expect(here(lab)).toContainText(lab.text.timeline.start);
     await expect(lab.counter('total')).toHaveText('0');
@@ -169,6 +169,7 @@ test('each letter does its action, and each prepared situation is one move befor
     await expect(lab.counter('total')).toHaveText('0');
     await lab.page.keyboard.press('f');
     await expect(lab.counter('total')).toHaveText('3');
+    await lab.page.locator('[data-option=deploy]').click();
     await lab.editBodies();
     const id = lab.page.getByRole('textbox', { name: lab.text.controls.operationId });
     await id.focus();

@@ -63,6 +63,7 @@ usage: cargo xtask COMMAND
   dist                  the files of a release with their checksums, into dist/release/
   dist --cli            only this platform's CLI
   conformance FILE...   compare files of vectors with the core
+  pictures              remake the README's recording and the manual's screenshots; needs ffmpeg
   bench                 measure, as ratios within one run
   fuzz MINUTES [TARGET] fuzz letters, triage-new, crontabs, config, or one config format such as terraform
   commands              run the commands that the page prints for dead letters, and record what arrives
@@ -92,6 +93,7 @@ fn main() -> ExitCode {
         (Some("build"), [module]) => modules::one(module),
         (Some("package"), []) => build::package(),
         (Some("conformance"), files) if !files.is_empty() => conformance::conformance(files),
+        (Some("pictures"), []) => playwright::pictures(),
         (Some("bench"), []) => bench::bench(),
         (Some("fuzz"), [minutes, reader @ ..]) if reader.len() < 2 => bench::fuzz(minutes, reader),
         (Some("commands"), []) => commands::commands(),

@@ -65,6 +65,12 @@ pub(crate) fn named(name: &str) -> Outcome {
     run(command(&chromium()?, "page")?.args(["--grep", name]), READ)
 }
 
+/// Builds the site, and rewrites the pictures of the README and the manual.
+pub(crate) fn pictures() -> Outcome {
+    build::site()?;
+    run(&mut command(&chromium()?, "pictures")?, "Install ffmpeg if it is missing, or fix the error above.")
+}
+
 /// Repeats the page tests with every core busy, to expose tests that depend on timing.
 pub(crate) fn soak(rounds: &str) -> Outcome {
     let rounds: NonZero<u32> = rounds.parse().map_err(|_| {

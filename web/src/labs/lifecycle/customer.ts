@@ -54,7 +54,7 @@ export const customerStyles = css`
   }
   /* The narrow diagram leaves its bottom right corner free. */
   .figure.narrow + .customer {
-    margin: -13.5% 0 0 42.5%;
+    margin: -2.875rem 0 0 42.5%;
     &:has(.coins > * + *) .cast {
       display: none;
     }

@@ -8,7 +8,7 @@ import { notePanel } from '../../ui/note.ts';
 import { questionPanel } from '../../ui/question.ts';
 import { sourcePanel } from '../../ui/source.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
-import { takeaway } from '../../ui/takeaway.ts';
+import { takeawayCard } from '../../ui/takeaway.ts';
 import type { ToolsText } from '../../ui/text/tools.ts';
 import { timeline } from '../../ui/timeline.ts';
 import { twinPanel } from '../../ui/twin.ts';
@@ -151,7 +151,7 @@ export function toolbar(context: PanelContext): TemplateResult {
     ${panel && panel !== 'note' ? html`<section class="card" aria-label=${text.tabs.names[panel]}>${panels[panel](context)}</section>` : nothing}`;
 }
 
-export const labTakeaway = ({ guideWords, text }: PanelContext): TemplateResult => takeaway(guideWords.takeaway, text, sources);
+export const labTakeaway = ({ guideWords, text }: PanelContext): TemplateResult => takeawayCard(guideWords.takeaway, text, sources);
 
 /** The decision note, which takes the place of the gate list. */
 export function decisionNote({ screen, run, text, openPanel }: PanelContext): TemplateResult {

@@ -96,6 +96,10 @@ const layout = css`
   .on-site:not(.compact) .wide-stage {
     --figure-width: max(37rem, (100cqh - 16.75rem) * 2.35);
   }
+  /* Without the story column's help, the picture also has the message, and an exercise's prompt. */
+  .on-site:not(.compact, .full.in-column) .wide-stage {
+    --figure-width: max(36.5rem, (100cqh - 22rem) * 2.35);
+  }
   /* What follows the board starts below the first screen, so that the window's edge does not cut it. */
   .full:is(.in-column, .tight) .board {
     min-height: min(100cqh, 50rem);
@@ -113,7 +117,7 @@ const layout = css`
   .lab-heading:not(:has(*)) {
     display: none;
   }
-  .on-site .narrow-stage.card {
+  .tight .narrow-stage.card {
     padding: 0.375rem;
   }
   @media (height < 740px) {

@@ -68,7 +68,7 @@ export const words: AgentWords = {
     },
   },
   lab: {
-    title: 'Tool call ล้มเหลวซ้ำ ๆ เมื่อไรจึงเรียกใหม่ได้',
+    title: 'Tool call ล้มเหลวซ้ำ ๆ เรียกใหม่ได้ไหม?',
     diagram: { wide: { main: 'Agent run' } },
     charged: 'คืนเงินลูกค้า',
     opening: 'AI agent เรียก tool เพื่อคืนเงิน ฿100 เมื่อล้มเหลว 3 ครั้ง ตัว tool call จะย้ายไป dead-letter queue (DLQ) ถ้า redrive ผิดจังหวะ อาจคืนเงินซ้ำ',
