@@ -51,11 +51,11 @@ export const path: Record<PartId, Stop[]> = {
     { id: 'agent-v2', page: 'incident', entries: ['agent-v2'], minutes: 8 },
   ],
   streams: [
-    { id: 'flow', page: 'flow', entries: ['poison'], minutes: 2, decisions: ['poison'] },
+    { id: 'flow', page: 'flow', entries: ['poison'], minutes: 3, decisions: ['poison'] },
     { id: 'retry-storm', page: 'flow', entries: ['retry-storm'], minutes: 2, decisions: ['retry-storm'] },
     { id: 'run-book', page: 'flow', entries: ['run-book'], minutes: 2, decisions: ['dlq-monitoring'] },
     { id: 'flow-levels', page: 'flow-levels', entries: ['ten-thousand-letters'], minutes: 3 },
-    { id: 'second-reader', page: 'flow', entries: ['second-reader'], minutes: 2, decisions: ['queue-or-log'] },
+    { id: 'second-reader', page: 'flow', entries: ['second-reader'], minutes: 3, decisions: ['queue-or-log'] },
     { id: 'hot-key', page: 'flow', entries: ['hot-key'], minutes: 2, decisions: ['hot-partition'] },
     { id: 'lag-in-time', page: 'flow', entries: ['useful-age'], minutes: 3, decisions: ['consumer-lag'] },
     {
