@@ -21,6 +21,14 @@ export const castStyles = css`
     --paper: var(--held-soft);
     stroke: var(--held);
   }
+  .cast-name {
+    font-weight: 600;
+    white-space: nowrap;
+  }
+  .cast-name .cast {
+    margin-inline-end: 3px;
+    vertical-align: -4px;
+  }
   .coin {
     display: inline-grid;
     flex: none;
@@ -61,6 +69,7 @@ const SHAPES = {
   database: () =>
     svg`<path class="cast-paper" d="M8 12v24c0 8 32 8 32 0V12" /><ellipse class="cast-paper" cx="24" cy="12" rx="16" ry="6" /><path d="M8 24c0 8 32 8 32 0" />`,
   bank: () => svg`<path class="cast-paper" d="M5 18 24 6l19 12zM6 37h36v5H6z" /><path d="M12 22v11m8-11v11m8-11v11m8-11v11" />`,
+  queue: () => svg`<rect class="cast-paper" x="3" y="13" width="42" height="22" rx="5" /><path d="M14 19v10m10-10v10m10-10v10" />`,
   customer: () => svg`<circle class="cast-paper" cx="24" cy="16" r="9" /><path class="cast-body" d="M7 42c0-18 34-18 34 0z" />`,
 };
 
@@ -69,6 +78,13 @@ export type CastName = keyof typeof SHAPES;
 /** Works in HTML and inside an SVG. `isHarmed` draws a poison message or a crashed worker, by shape as well as by colour. */
 export const cast = (name: CastName, size: number, isHarmed = false): TemplateResult =>
   html`<svg class="cast" ?data-harmed=${isHarmed} width=${size} height=${size} viewBox="0 0 48 48" stroke-width=${Math.max(1.8, 66 / size)} aria-hidden="true">${SHAPES[name](isHarmed)}</svg>`;
+
+/** A sentence of ours in which `[bank:the bank]` is drawn with its icon. */
+export const withCast = (sentence: string): unknown[] =>
+  sentence.split(/\[(\w+:[^\]]+)\]/).map((part, index) => {
+    const [name, label] = part.split(':');
+    return index % 2 === 0 ? part : html`<b class="cast-name">${cast(name as CastName, 20)}${label}</b>`;
+  });
 
 /** One side effect. An `unknown` one may have happened, and an `extra` one should not have. */
 export const coin = (amount: string, kind: '' | 'unknown' | 'extra' = ''): TemplateResult =>

@@ -56,6 +56,7 @@ export const dockStyles = css`
   }
   .dock .due {
     font-weight: 700;
+    outline: none;
   }
 `;
 
@@ -88,7 +89,7 @@ export interface Dock extends DockOptions {
 /** In the story column, the options are directly beneath their question, and scroll with it. */
 export function dockTemplate(dock: Dock, setup: unknown = nothing, column?: { takeaway: unknown }): TemplateResult {
   const { header, story, result, count, controls, text, messages, inputs, isPending, onKey } = dock;
-  const due = controls?.due ? html`<p class="due">${controls.due}</p>` : nothing;
+  const due = controls?.due ? html`<p class="due" tabindex="-1">${controls.due}</p>` : nothing;
   return html`<div class="dock ${isPending ? 'pending' : ''}" @keydown=${onKey}>
     <div class="messages">${header}${setup}${column && story}${answerLine(result, count, text.answer.title)}${messages}${due}${column && html`<div class="answers">${inputs}</div>${column.takeaway}`}</div>
     ${column ? nothing : inputs}${controls ? controlBar(controls, text) : nothing}

@@ -1,11 +1,15 @@
 // The styles of a sequence diagram. A row's --left and --right are its lifelines, as percentages of the width.
 import { type CSSResult, css } from 'lit';
+import { castStyles } from './cast.ts';
+import { signStyles } from './signs.ts';
 
 export const sequenceStyles: CSSResult = css`
+  ${castStyles}
+  ${signStyles}
   .sequence {
     display: grid;
     grid-template: auto 1fr auto / minmax(0, 1fr);
-    font-size: clamp(0.8rem, 2cqi, 0.9rem);
+    font-size: clamp(var(--text-sm), 1.7cqi, var(--text-md));
     line-height: 1.35;
   }
   .sequence:lang(th) {
@@ -28,25 +32,99 @@ export const sequenceStyles: CSSResult = css`
     display: flex;
     justify-content: space-between;
   }
-  .seq-actors b {
+  /* The cards stay in view while a long run scrolls beneath them. */
+  .seq-actors {
+    position: sticky;
+    top: -0.75rem;
+    z-index: 2;
+    justify-content: space-around;
+    background: var(--card);
+  }
+  .seq-actor {
+    --coin-size: 1.375rem;
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--space-1);
+    place-content: start center;
+    align-items: center;
     box-sizing: border-box;
-    align-content: center;
-    width: calc(2 * var(--margin) - 2px);
-    margin-inline: 1px;
-    padding-block: 0.15rem;
-    font-size: clamp(0.75rem, 3cqi, 0.85rem);
+    width: min(15rem, 2 * var(--margin) - var(--space-1));
+    padding: var(--space-1) 2px;
+    font-size: var(--text-xs);
+    line-height: 1.4;
     text-align: center;
     overflow-wrap: anywhere;
     background: var(--page);
+    border-radius: var(--radius-control);
+    & > .cast {
+      width: 1.5rem;
+      height: 1.5rem;
+      stroke-width: 2.5;
+    }
+    &[data-crashed] {
+      background: var(--held-soft);
+    }
+  }
+  .seq-state {
+    display: flex;
+    flex-basis: 100%;
+    flex-wrap: wrap;
+    gap: 2px 6px;
+    align-items: center;
+    justify-content: center;
+    min-height: 1.625rem;
+    color: var(--ink-soft);
+  }
+  /* A stored row. A dashed one is not committed. */
+  .seq-record {
+    padding: 0 var(--space-1);
+    color: var(--ink);
+    background: var(--card);
     border: 1px solid var(--line-strong);
-    border-radius: 8px;
+    border-radius: var(--radius-small);
+    &.uncommitted {
+      border-style: dashed;
+    }
+  }
+  @container (width < 560px) {
+    .sequence li[data-minor] {
+      position: absolute;
+      clip-path: inset(50%);
+    }
+    .sequence:not([data-actors='2'], [data-actors='3']) .seq-actor > b {
+      flex-basis: 100%;
+    }
+  }
+  @container (width >= 760px) {
+    .seq-actor:has(.cast) {
+      --coin-size: 1.625rem;
+      display: grid;
+      grid-template-columns: auto minmax(0, 1fr);
+      column-gap: var(--space-2);
+      align-content: center;
+      padding: var(--space-2) var(--space-3);
+      font-size: 0.875rem;
+      text-align: start;
+      & > .cast {
+        width: 2.5rem;
+        height: 2.5rem;
+        stroke-width: 1.8;
+      }
+      &:has(.seq-state) > .cast {
+        grid-row: span 2;
+      }
+      & .seq-state {
+        justify-content: start;
+        min-height: 1.875rem;
+      }
+    }
   }
   .seq-lifelines {
     grid-area: 2 / 1;
     padding-inline: calc(var(--margin) - 1px);
   }
   .seq-lifelines span {
-    border-left: 2px solid var(--idle);
+    border-left: 2px solid var(--line);
   }
   .sequence ol[role] {
     display: grid;
@@ -147,6 +225,28 @@ export const sequenceStyles: CSSResult = css`
     border: 1px solid;
     border-radius: 8px;
   }
+  .seq-note[data-crash] > .seq-label > div {
+    display: flex;
+    gap: var(--space-1);
+    align-items: center;
+    padding: 1px var(--space-3) 1px var(--space-2);
+    font-weight: 700;
+    color: var(--card);
+    background: var(--held);
+    border: 0;
+    border-radius: 1rem;
+  }
+  .seq-control {
+    margin-top: var(--sequence-gap, var(--space-2));
+  }
+  .seq-token {
+    --coin-size: 1.375rem;
+    position: absolute;
+    right: 0;
+    z-index: 1;
+    display: flex;
+    translate: 50% -50%;
+  }
   .seq-stored {
     place-self: end start;
     z-index: 1;
@@ -241,8 +341,35 @@ export const sequenceStyles: CSSResult = css`
     }
   }
   @media (prefers-reduced-motion: no-preference) {
-    .sequence li {
-      transition: opacity 300ms;
+    [data-moving] > .seq-line {
+      animation: seq-extend calc(var(--frame) * 0.8) ease-in-out;
+    }
+    [data-moving] .seq-token {
+      animation: seq-travel calc(var(--frame) * 0.8) ease-in-out;
+    }
+    .seq-actor[data-crashed] > .cast {
+      animation: seq-shake 400ms;
+    }
+  }
+  @keyframes seq-extend {
+    from {
+      clip-path: inset(-1rem calc(100% - 1rem) -1rem -1rem);
+    }
+    to {
+      clip-path: inset(-1rem);
+    }
+  }
+  @keyframes seq-travel {
+    from {
+      right: 100%;
+    }
+  }
+  @keyframes seq-shake {
+    25% {
+      rotate: -9deg;
+    }
+    75% {
+      rotate: 9deg;
     }
   }
 `;

@@ -1,8 +1,8 @@
 // Plays the current branch step by step, as the model checker does with a counterexample.
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import { wide } from '../../ui/diagram/geometry.ts';
-import { isMotionReduced } from '../../ui/diagram/motion.ts';
 import { travelOf } from '../../ui/diagram/travel.ts';
+import { isMotionReduced } from '../../ui/player.ts';
 import type { LabRun } from './run.ts';
 
 /** The time to read a step's result, in milliseconds. */

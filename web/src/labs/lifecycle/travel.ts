@@ -2,14 +2,15 @@
 import type { LitElement, ReactiveController } from 'lit';
 import type { LabScreen } from '../../core/view.ts';
 import type { Geometry } from '../../ui/diagram/geometry.ts';
-import { animateAlong, isMotionReduced } from '../../ui/diagram/motion.ts';
+import { animateAlong } from '../../ui/diagram/motion.ts';
 import { type Leg, travelOf } from '../../ui/diagram/travel.ts';
-import { Playback } from '../../ui/playback.ts';
+import { Player } from '../../ui/player.ts';
 import type { LabRun } from './run.ts';
 
 export class Travel implements ReactiveController {
   readonly #host: LitElement;
-  readonly #playback: Playback<Leg>;
+  readonly #player: Player;
+  #legs: Leg[] = [];
   #animated: Leg | undefined;
   #animation: Animation | undefined;
 
@@ -18,13 +19,13 @@ export class Travel implements ReactiveController {
 
   constructor(host: LitElement) {
     this.#host = host;
-    this.#playback = new Playback(host);
+    this.#player = new Player(host);
     host.addController(this);
   }
 
   /** Undefined at rest. */
   get leg(): Leg | undefined {
-    return this.#playback.scene;
+    return this.#legs[this.#player.position];
   }
 
   /** What the customer, the counters and the gate cards show until the envelope arrives. */
@@ -34,11 +35,12 @@ export class Travel implements ReactiveController {
 
   start({ screen, moved, movedIn = screen, options }: LabRun, geometry: Geometry): void {
     this.#screens = [this.#screens[1], screen];
-    this.#playback.play(movedIn && !options.hidesDiagram && !isMotionReduced() ? travelOf(moved, movedIn, geometry) : []);
+    this.#legs = movedIn && !options.hidesDiagram ? travelOf(moved, movedIn, geometry) : [];
+    this.#player.play(this.#legs.map(({ pause }) => pause));
   }
 
   readonly skip = (): void => {
-    if (this.leg) this.#playback.skip();
+    if (this.leg) this.#player.skip();
   };
 
   hostUpdated(): void {

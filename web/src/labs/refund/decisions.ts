@@ -6,6 +6,7 @@ const retried = (variant: Variant): string => runTo({ variant, moment: 'retried'
 
 export const refund: Decision = {
   id: 'refund',
+  start: '1.delivery.s3...call-then-commit_fpk_',
   failure: runTo(FAILURE),
   options: { transaction: retried('transaction'), keyed: retried('keyed'), marked: retried('marked') },
   right: 'keyed',

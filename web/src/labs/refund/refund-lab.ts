@@ -1,27 +1,29 @@
-// The double refund: an agent crashes, retries and pays twice. The learner chooses the fix.
+// The double refund: the learner crashes an agent so that it pays twice, and then chooses the fix.
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { headline } from '../../ui/decision/headline.ts';
 import { snippet } from '../../ui/decision/snippet.ts';
 import { captionOf, DecisionStep } from '../../ui/decision/step.ts';
-import { type Choice, isRight } from '../../ui/decision/table.ts';
+import { type Choice, isRight, startOf } from '../../ui/decision/table.ts';
 import { dock } from '../../ui/dock.ts';
 import { experiment } from '../../ui/experiment.ts';
 import { labHeading } from '../../ui/heading.ts';
 import { tell } from '../../ui/lab.ts';
 import { brokenLink, LabShell } from '../../ui/lab-shell.ts';
 import { describeOmissions } from '../../ui/omitted/omitted.ts';
+import { decisionPace } from '../../ui/player.ts';
 import { segments } from '../../ui/segments.ts';
-import { sequenceDiagram } from '../../ui/sequence.ts';
+import { sequenceDiagram, sequenceDurations, sequenceSteps } from '../../ui/sequence.ts';
 import { takeaway } from '../../ui/takeaway.ts';
 import { DeliveryEngine } from '../delivery/index.ts';
 import { decisions, refund } from './decisions.ts';
-import { FAILURE, HOLD, HOLD_MOMENT, inBaht, type KeyVariant, keyVariants, type Moment, moments, runTo, type Step, steps } from './runs.ts';
-import { sequence } from './sequence.ts';
+import { allRuns, choiceOf, crashPointsOf, paymentsAt, type RefundRun } from './outcomes.ts';
+import { HOLD, HOLD_MOMENT, type KeyVariant, keyVariants, type Moment, moments, runTo, type Step } from './runs.ts';
+import { type RefundStep, sequence } from './sequence.ts';
 import { KEYED_CALL } from './snippets.ts';
 import { sources } from './sources.ts';
 import { styles } from './styles.ts';
-import { type Payments, type RefundText, refundTexts } from './words.en.ts';
+import { type RefundText, refundTexts } from './words.en.ts';
 
 /** The idempotency key of each run, as a step event names it. */
 const KEYS = { plain: 'none', marked: 'none', transaction: 'none', random: 'random', keyed: 'stable' };
@@ -30,37 +32,39 @@ const KEYS = { plain: 'none', marked: 'none', transaction: 'none', random: 'rand
 export class RefundLabElement extends LabShell {
   static override styles = styles;
 
-  @state() private step = FAILURE;
+  @state() private link = refund.start ?? '';
   @state() private answer: Moment | undefined;
   @state() private isExperimenting = false;
 
-  readonly #decision = new DecisionStep(this, decisions, (link) => this.#open(link));
-  /** By each step's link. */
-  #payments = new Map<string, Payments>();
+  readonly #decision = new DecisionStep(this, decisions, (link) => this.#open(link, true));
+  #runs: RefundRun[] = [];
 
   protected async boot(): Promise<void> {
-    const engine = await DeliveryEngine.load();
-    const paymentsAt = (step: Step): Payments => {
-      const { balance, expected_balance } = engine.open(runTo(step)).view.ledger;
-      return { paid: inBaht(balance, step.variant), owed: inBaht(expected_balance, step.variant) };
-    };
-    this.#payments = new Map(steps.map((step) => [runTo(step), paymentsAt(step)]));
+    this.#runs = allRuns(await DeliveryEngine.load());
+    if (this.start.link) this.#open(this.start.link);
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
-    if (changed.has('start') && this.start.link) this.#open(this.start.link);
+    if (changed.has('start') && this.start.link && this.#runs.length > 0) this.#open(this.start.link);
   }
 
-  #open(link: string): void {
-    const step = steps.find((step) => runTo(step) === link);
-    if (!step) {
+  #choiceOf(run: RefundRun): Choice | undefined {
+    return run.link === refund.start ? startOf(refund) : (this.#decision.at(run.link) ?? choiceOf(run));
+  }
+
+  #open(link: string, isPlayed = false): void {
+    const run = this.#runs.find((it) => it.link === link);
+    if (!run) {
       this.rejectLink(link, brokenLink());
       return;
     }
-    this.step = step;
-    this.isExperimenting ||= !this.#decision.at(link);
-    this.setLink(link);
-    tell.step(this, { answer: step.moment, link, summary: { key: KEYS[step.variant] } });
+    const isStart = link === refund.start;
+    const durations = isStart ? [] : decisionPace(sequenceDurations(sequence(run, refundTexts[this.language]).rows));
+    this.#decision.player[isPlayed ? 'play' : 'show'](durations);
+    this.link = link;
+    this.isExperimenting ||= !this.#choiceOf(run);
+    this.setLink(isStart ? '' : link);
+    tell.step(this, { answer: run.moment, link, summary: { key: KEYS[run.variant] } });
   }
 
   protected override omitted(): string {
@@ -68,59 +72,68 @@ export class RefundLabElement extends LabShell {
   }
 
   protected content(): TemplateResult | undefined {
-    const { step, compact, text } = this;
-    const payments = this.#payments.get(runTo(step));
-    if (!payments) return undefined;
+    const { compact, text } = this;
+    const run = this.#runs.find(({ link }) => link === this.link);
+    if (!run) return undefined;
     const words = refundTexts[this.language];
-    const choice = this.#decision.at(runTo(step));
+    const choice = this.#choiceOf(run);
     const isNamed = !choice || this.#decision.isAnswered(choice);
     const state = { isOpen: this.isExperimenting, onToggle: (isOpen: boolean) => (this.isExperimenting = isOpen) };
     return html`${compact ? nothing : labHeading(words.title, '')}
-      <div class="lab">
-        <div class="card run">
-          ${this.#headline(choice, payments, words)} ${sequenceDiagram(sequence(step, payments, words), text, true)}
-          ${choice && isRight(choice) ? snippet(KEYED_CALL) : nothing}
-        </div>
-        ${this.#dock(choice, payments, words)}
-      </div>
+      <div class="lab">${this.#picture(run, choice, words)} ${this.#dock(run, choice, words)}</div>
       ${compact || !isNamed ? nothing : takeaway(words.takeaway, text, sources)}
-      ${compact ? nothing : experiment([this.#stepByStep(words), this.#question(words)], text, state)}`;
+      ${compact ? nothing : experiment([this.#stepByStep(run, words), this.#question(words)], text, state)}`;
   }
 
-  #headline(choice: Choice | undefined, { paid, owed }: Payments, words: RefundText): TemplateResult {
-    const { variant, moment } = this.step;
-    const unfixed = choice?.option ? this.#payments.get(refund.failure) : undefined;
-    return headline(
-      {
-        label: words.headline(owed),
-        value: words.baht(paid),
-        tone: moment !== 'retried' ? undefined : paid === owed ? 'good' : 'bad',
-        caption: choice ? captionOf(choice, words.decision) : words.variants[variant as KeyVariant],
-        was: unfixed && words.baht(unfixed.paid),
-      },
-      this.text,
-    );
+  /** The button that crashes the working agent after `count` steps. */
+  #crashButton(count: number, words: RefundText): unknown {
+    const point = crashPointsOf('plain', this.#runs, words)[count - 1];
+    const run = this.#runs.find(({ link }) => link === point?.link);
+    const choice = run && choiceOf(run);
+    return choice && this.#decision.causeControl({ id: String(count), label: this.text.decision.crashHere, where: point?.before }, choice);
   }
 
-  #dock(choice: Choice | undefined, facts: Payments, words: RefundText): unknown {
+  #picture(run: RefundRun, choice: Choice | undefined, words: RefundText): TemplateResult {
+    const { player } = this.#decision;
+    const diagram = sequence(run, words, choice?.phase === 'start' ? (count) => this.#crashButton(count, words) : undefined);
+    const played = sequenceSteps(diagram.rows)[player.position - 1] as RefundStep | undefined;
+    const { paid, owed } = paymentsAt(run, player.isAtEnd ? -1 : (played?.scene ?? 0));
+    const isOver = player.isAtEnd && choice !== undefined;
+    const figure = {
+      label: words.headline(owed),
+      value: `฿${paid}`,
+      tone: paid > owed || (isOver && paid < owed) ? 'bad' : isOver ? 'good' : undefined,
+      caption: choice ? captionOf(choice, words.decision) : words.variants[run.variant as KeyVariant],
+    } as const;
+    return html`<div class="card run">
+      ${headline(figure, this.text, player)} ${sequenceDiagram(diagram, this.text, true, player)}
+      ${choice ? this.#decision.crashPoints(choice, crashPointsOf(run.variant, this.#runs, words)) : nothing}
+      ${choice && isRight(choice) && this.#decision.isAnswered(choice) ? snippet(KEYED_CALL) : nothing}
+    </div>`;
+  }
+
+  #dock(run: RefundRun, choice: Choice | undefined, words: RefundText): unknown {
     const { share } = this;
+    const { variant, moment } = run;
+    const facts = paymentsAt(run);
     const restart = () => this.#decision.restart(refund);
-    if (choice) return this.#decision.dock({ choice, words: words.decision, facts, onward: this.onward(restart), share });
-    const { variant, moment } = this.step;
+    const points = crashPointsOf(variant, this.#runs, words);
+    if (choice) return this.#decision.dock({ choice, words: words.decision, facts, points, onward: this.onward(restart), share });
     const result = words.steps[moment](facts, variant === 'plain' ? '' : words.keys[variant as 'random' | 'keyed']);
     const controls = { forward: this.#decision.backTo(refund), reset: { run: restart }, share: { run: share } };
     return dock({ code: '', words: result, tone: facts.paid > facts.owed ? 'held' : '' }, moments.indexOf(moment), controls, this.text);
   }
 
-  #stepByStep(words: RefundText): TemplateResult {
-    const { moment } = this.step;
-    const variant = keyVariants.find((it) => it === this.step.variant);
+  #stepByStep(run: RefundRun, words: RefundText): TemplateResult {
+    const { moment } = run;
+    const variant = keyVariants.find((it) => it === run.variant);
     const option = (label: string, isOn: boolean, step: Step) => ({ label, isOn, select: () => this.#open(runTo(step)) });
     const keys = keyVariants.map((it) => option(words.variants[it], it === variant, { variant: it, moment }));
     const positions = moments.map((it) => option(words.moments[it], it === moment, { variant: variant ?? 'plain', moment: it }));
     return html`<div class="card lab steps">
       <h3>${words.stepByStep}</h3>
       ${segments('radio', words.key, keys)} ${segments('radio', words.position, positions)}
+      ${this.#decision.player.transport(this.text)}
     </div>`;
   }
 

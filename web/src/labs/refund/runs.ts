@@ -20,6 +20,12 @@ export interface Step {
   moment: Moment;
 }
 
+/** The design's run up to a crash after `count` steps, or before any step. */
+export const crashAfter = (variant: Variant, count?: number): string =>
+  `1.delivery.${count ? `s${count > 1 ? count : ''}~x` : ''}...${designs[variant].strategy}`;
+
+export const variants = Object.keys(designs) as Variant[];
+
 export function runTo({ variant, moment }: Step): string {
   const { strategy, before, after } = designs[variant];
   const actions = [`s${before}`, 'x', `s${after}`].slice(0, moments.indexOf(moment));
@@ -34,12 +40,6 @@ export const FAILURE: Step = { variant: 'plain', moment: 'retried' };
 export const keyVariants = ['plain', 'random', 'keyed'] as const;
 
 export type KeyVariant = (typeof keyVariants)[number];
-
-export const steps: Step[] = [
-  ...keyVariants.flatMap((variant) => moments.map((moment) => ({ variant, moment }))),
-  { variant: 'marked', moment: 'retried' },
-  { variant: 'transaction', moment: 'retried' },
-];
 
 /** Where to hold a call that has no idempotency key: it is about to be retried, and its side effect is unknown. */
 export const HOLD_MOMENT: Moment = 'crashed';

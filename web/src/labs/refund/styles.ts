@@ -8,14 +8,16 @@ import { shellStyles } from '../../ui/shell-styles.ts';
 
 const own = css`
   .run {
-    --sequence-gap: clamp(0.5rem, 1.8cqi, 1.4rem);
+    --sequence-gap: clamp(0.25rem, 1.3cqi, 1.25rem);
     display: grid;
-    grid-template-columns: minmax(0, 52rem);
-    gap: 0.4rem;
-    justify-content: center;
+    grid-template-columns: minmax(0, 1fr);
+    gap: clamp(var(--space-1), 1cqi, var(--space-3));
+    padding: clamp(var(--space-2), 1.5cqi, var(--space-4));
+  }
+  .run:not(:has(.seq-transaction)) {
+    --sequence-gap: clamp(0.5rem, 2cqi, 1.5rem);
   }
   .key {
-    display: block;
     font-weight: 700;
   }
   .card.steps,

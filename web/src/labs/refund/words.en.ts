@@ -10,49 +10,66 @@ export interface Payments {
 
 export const words = {
   title: 'The double refund',
-  headline: (owed: number) => `Paid for a ${owed} baht refund`,
-  baht: (amount: number) => `${amount} baht`,
+  headline: (owed: number) => `Paid for a ฿${owed} refund`,
   decision: {
     unfixed: 'Call the bank, then save the result',
+    cause: {
+      setup:
+        'An [agent:AI agent] refunds an order through a [bank:bank], and records it in its [database:database]. After a crash, it starts again.',
+      ask: 'Can you make it pay twice? Choose where it crashes.',
+      harmless: ({ paid }: Payments) => `Paid once, ฿${paid}. Nothing had been paid before the crash, so the retry was safe.`,
+    },
     failure: ({ paid, owed }: Payments) =>
-      `An AI agent refunded an order, crashed before saving the result, and retried. The bank paid ${paid} baht instead of ${owed}.`,
+      `The agent crashed after paying, so nothing recorded it. The retry made it ฿${paid} instead of ฿${owed}.`,
     question: 'Which change pays once, wherever it crashes?',
-    result: ({ paid }: Payments) => `Pays ${paid}`,
+    result: ({ paid }: Payments) => `฿${paid}`,
     options: {
       transaction: {
         label: 'Wrap it in a database transaction',
         verdict: 'No change.',
         why: ({ paid }: Payments) =>
-          `The bank is outside the transaction. A rollback undoes the record but not the payment, so it pays ${paid} baht.`,
+          `The bank is outside the transaction. A rollback undoes the record but not the payment, so it pays ฿${paid}.`,
       },
       keyed: {
         label: 'Give the bank the same reference',
         verdict: 'This is an idempotency key.',
         why: ({ paid }: Payments) =>
-          `The bank recognizes the retry and pays ${paid} baht once. It works only if every attempt sends the same key and arguments.`,
+          `The bank recognizes the retry and pays ฿${paid} once. It works only if every attempt sends the same key and arguments.`,
       },
       marked: {
         label: 'Mark it refunded before calling',
         verdict: 'Now it is lost.',
-        why: ({ paid }: Payments) =>
-          `After a crash between the mark and the call, the retry skips the refund. The customer gets ${paid} baht.`,
+        why: ({ paid }: Payments) => `After a crash between the mark and the call, the retry skips the refund. The customer gets ฿${paid}.`,
       },
     },
+  },
+  points: {
+    before: { call: 'Before paying', commit: 'Before the commit', other: 'Before marking' },
+    after: { call: 'After paying', commit: 'After the commit', other: 'At the start' },
+    early: 'Nothing had been paid or committed before this crash, so the retry pays once.',
+    late: 'The payment and the record were both done before this crash, so the retry skips the refund.',
+    deduplicated: 'The bank recognizes the key of the retry, and pays once.',
+    twice: 'The bank had paid, but no record survived this crash. The retry pays again.',
+    lost: 'The record survived this crash, but the bank was never called. The retry skips the refund.',
   },
   diagram: {
     title: 'The refund, the crash and the retry',
     database: 'Database',
     agent: 'AI agent',
     bank: 'Bank',
-    paid: (amount: number) => `Pay ${amount} baht`,
-    paidAgain: (amount: number) => `Retry: pays ${amount} again`,
-    deduplicated: 'Retry: already paid',
+    load: 'Read the refund',
+    paid: (amount: number) => `Pay ฿${amount}`,
+    paidAgain: (amount: number) => `Pay ฿${amount} again`,
+    deduplicated: 'Already paid',
     mark: 'Mark refunded',
-    skipped: 'Retry: marked, so skip',
-    transaction: 'Transaction',
-    crashed: 'Crash: result not saved',
-    crashedBeforeCall: 'Crash: bank not called',
-    rolledBack: 'Crash: mark rolled back',
+    markAndCommit: 'Mark, commit',
+    skipped: 'Marked, so skip',
+    transaction: { open: 'Transaction', committed: 'Transaction: committed', aborted: 'Transaction: rolled back' },
+    crashed: 'Crash: memory lost',
+    attempt: (number: number) => `Attempt ${number}`,
+    down: 'Crashed',
+    noRecord: 'No record',
+    record: 'refunded',
   },
   stepByStep: 'Step by step',
   key: 'Idempotency key',
@@ -64,10 +81,10 @@ export const words = {
     keyed: 'The key is stored with the request, so every attempt sends the same one.',
   },
   steps: {
-    asked: ({ owed }: Payments, key: string) => `A customer asks for a refund of ${owed} baht. ${key}`,
-    called: ({ paid }: Payments, key: string) => `The bank paid ${paid} baht, but the agent has not saved that result. ${key}`,
+    asked: ({ owed }: Payments, key: string) => `A customer asks for a refund of ฿${owed}. ${key}`,
+    called: ({ paid }: Payments, key: string) => `The bank paid ฿${paid}, but the agent has not saved that result. ${key}`,
     crashed: (_: Payments, key: string) => `The agent restarts with no record of the payment, so it will retry. ${key}`,
-    retried: ({ paid, owed }: Payments, key: string) => `The bank paid ${paid} baht instead of ${owed}. ${key}`,
+    retried: ({ paid, owed }: Payments, key: string) => `The bank paid ฿${paid} instead of ฿${owed}. ${key}`,
   },
   takeaway: {
     summary:

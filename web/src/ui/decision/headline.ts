@@ -1,40 +1,53 @@
 // The top of a decision's picture: the one number that a customer feels.
 import { css, html, nothing, type TemplateResult } from 'lit';
+import { type Player, playerStyles } from '../player.ts';
 import { keepInView } from '../stop-layout.ts';
 import type { Text } from '../text/en.ts';
+import { causeStyles } from './cause.ts';
 import { snippetStyles } from './snippet.ts';
 
 export const headlineStyles = css`
   ${snippetStyles}
+  ${playerStyles}
+  ${causeStyles}
   .headline {
     display: grid;
-    grid-template-columns: minmax(0, 1fr) auto;
-    column-gap: var(--space-3);
+    grid-template-columns: auto minmax(0, 1fr) auto;
+    column-gap: var(--space-2);
     align-items: center;
+    line-height: 1.45;
     scroll-margin-top: 2rem;
   }
   .headline :is(h3, p) {
     margin: 0;
   }
   .headline h3 {
-    font-size: 1rem;
+    grid-area: 1 / 2;
+    align-self: end;
+    font-size: clamp(var(--text-sm), 2cqi, var(--text-md));
+    font-weight: 600;
   }
   .headline .caption {
-    grid-column: 1 / -1;
+    grid-area: 2 / 2;
+    align-self: start;
   }
-  .headline .caption,
-  .headline small {
-    font-size: var(--text-sm);
+  .headline :is(.caption, small) {
+    font-size: clamp(var(--text-xs), 2cqi, var(--text-sm));
     color: var(--ink-soft);
   }
   .headline .figure {
     display: grid;
-    justify-items: end;
+    grid-area: 1 / 1 / 3;
+    padding-inline-end: var(--space-1);
     white-space: nowrap;
   }
   .headline .figure > b {
-    font-size: 1.6rem;
+    font-size: clamp(1.375rem, 4cqi, var(--text-figure));
+    font-variant-numeric: tabular-nums;
     line-height: 1.2;
+  }
+  .headline .replay {
+    grid-area: 1 / 3 / 3;
   }
   .headline [data-tone='bad'] {
     color: var(--held);
@@ -60,7 +73,7 @@ export interface Headline extends Figure {
   also?: Figure | undefined;
 }
 
-export const headline = ({ label, value, tone, caption, was, also }: Headline, text: Text): TemplateResult =>
+export const headline = ({ label, value, tone, caption, was, also }: Headline, text: Text, player?: Player): TemplateResult =>
   html`<div class="headline" ${keepInView()}>
     <h3>${label}</h3>
     <p class="figure">
@@ -68,4 +81,5 @@ export const headline = ({ label, value, tone, caption, was, also }: Headline, t
       ${also ? html`<small>${also.label} <b data-tone=${also.tone ?? nothing}>${also.value}</b></small>` : nothing}
     </p>
     <p class="caption">${caption}${was === undefined ? nothing : ` (${text.decision.was(was)})`}</p>
+    ${player?.replayButton(text)}
   </div>`;

@@ -1,19 +1,25 @@
-// The decision step: asks for the fix, opens the chosen option's run, and names the idea after the right one.
+// The decision step: the learner causes a failure, chooses a fix and watches its run. The idea is named after the right one.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Announcement } from '../answer.ts';
+import { withCast } from '../cast.ts';
 import type { Controls, LabAction } from '../control-bar.ts';
 import { dock } from '../dock.ts';
 import type { LabShell } from '../lab-shell.ts';
+import { Player } from '../player.ts';
 import { layoutOf } from '../stop-layout.ts';
+import { announcement } from './announcement.ts';
+import { type Cause, causeButton, crashPointButtons } from './cause.ts';
+import type { CrashPoint } from './crash-points.ts';
 import { optionButtons } from './options.ts';
 import { decisionStyles } from './styles.ts';
-import { type Choice, choiceAt, type Decision, type DecisionWords, isRight, linkOf } from './table.ts';
+import { type Choice, choiceAt, type Decision, type DecisionWords, isRight, linkOf, startOf } from './table.ts';
 
 export interface DecisionView<Facts> {
   choice: Choice;
   words: DecisionWords<Facts>;
   /** Undefined while the run is being computed. */
   facts: Facts | undefined;
+  /** Of the chosen option, where the stop is about crashes. */
+  points?: readonly CrashPoint[] | undefined;
   /** The forward button after the last decision. */
   onward: LabAction;
   share: () => void;
@@ -21,10 +27,16 @@ export interface DecisionView<Facts> {
   reopenStart?: () => boolean;
 }
 
+/** After this many harmless attempts, the harmful cause is pointed out. */
+const ATTEMPTS_BEFORE_HINT = 2;
+
 export class DecisionStep {
+  /** The lab plays each run on this. The verdict waits for its end. */
+  readonly player: Player;
+
   readonly #host: LabShell;
   readonly #decisions: readonly Decision[];
-  readonly #open: (link: string) => void;
+  readonly #open: (link: string, choice: Choice) => void;
 
   /** What the learner chose, oldest first. */
   #history: Choice[] = [];
@@ -33,16 +45,21 @@ export class DecisionStep {
   /** The facts of each failure that has been shown. */
   readonly #failures = new Map<Decision, unknown>();
   #isComparing = false;
+  /** The latest choice's run has not reached its end yet. A replay does not hide the verdict again. */
+  #isPending = false;
+  /** Gets the focus at that end, because the pressed button goes away. */
+  #successor: string | undefined;
   #count = 0;
 
-  /** `open` shows the run of a link, as the learner's step. */
-  constructor(host: LabShell, decisions: readonly Decision[], open: (link: string) => void) {
+  /** `open` shows or plays the run of a link, as the learner's step. */
+  constructor(host: LabShell, decisions: readonly Decision[], open: (link: string, choice: Choice) => void, player = new Player(host)) {
     this.#host = host;
     this.#decisions = decisions;
     this.#open = open;
+    this.player = player;
   }
 
-  /** The choice whose run has this link, without a view suffix. Undefined for any other run. */
+  /** The latest choice if its run has this link, without a view suffix; or else the table's failure or option. */
   at(link: string): Choice | undefined {
     const latest = this.#history.at(-1);
     return latest && linkOf(latest) === link ? latest : choiceAt(this.#decisions, link);
@@ -54,11 +71,11 @@ export class DecisionStep {
     return next ? this.isAnswered({ decision: next, option: undefined }) : this.#hasRunRight(choice);
   }
 
-  /** Shows the failure, and asks again. */
+  /** Forgets the answers, and shows the first step. */
   restart(decision: Decision): void {
     for (let it: Decision | undefined = decision; it; it = this.#followUp(it)) this.#runs.delete(it);
     this.#history = [];
-    this.#go({ decision, option: undefined });
+    this.#go(startOf(decision));
   }
 
   /** The forward button of a run that is neither the failure nor an option. */
@@ -66,83 +83,144 @@ export class DecisionStep {
     return { name: 'question', label: this.#host.text.decision.back, run: () => this.#go({ decision, option: undefined }) };
   }
 
-  dock<Facts>({ choice, words, facts, onward, share, reopenStart }: DecisionView<Facts>): unknown {
+  /** Plays a run that the learner made in step 1. Its `phase` says whether it is harmless, or needs another press. */
+  cause(choice: Choice): void {
+    this.#go(choice, choice.phase === 'start' ? undefined : '[data-forward], .due');
+  }
+
+  /** Whether the learner has tried enough, so that the harmful cause is pointed out. */
+  isHinting(decision: Decision): boolean {
+    return this.#harmless(decision).length >= ATTEMPTS_BEFORE_HINT;
+  }
+
+  /** A button in the picture that plays `choice`. Once that has turned out harmless, it says so instead. */
+  causeControl(cause: Cause, choice: Choice, tried = this.#host.text.decision.harmless): TemplateResult {
+    if (this.#harmless(choice.decision).includes(linkOf(choice))) return html`<span class="cause-tried">✓ ${tried}</span>`;
+    return causeButton(cause, choice.phase !== 'harmless' && this.isHinting(choice.decision), () => this.cause(choice), this.#host.text);
+  }
+
+  /** The chosen option's result at each crash point, once its own run has ended. */
+  crashPoints(choice: Choice, points: readonly CrashPoint[]): unknown {
     const { decision, option } = choice;
-    const { text } = this.#host;
-    const runs = (this.#runs.get(decision) ?? new Map()) as Map<string, Facts>;
-    if (option && facts !== undefined) this.#runs.set(decision, runs.set(option, facts));
-    const isSettled = this.#hasRunRight(choice);
-    const next = this.#followUp(decision);
-    const nextQuestion = next && {
-      name: 'question',
-      label: text.decision.next,
-      run: () => this.#go({ decision: next, option: undefined }),
-    };
+    if (!option || (this.#isPending && !choice.link)) return nothing;
+    const replay = (link: string) => this.#go({ decision, option, link });
+    return crashPointButtons(points, linkOf(choice), linkOf({ decision, option }), replay, this.#host.text);
+  }
+
+  dock<Facts>(view: DecisionView<Facts>): unknown {
+    const { choice, words, points, share, reopenStart } = view;
+    const { decision, option, phase } = choice;
+    const host = this.#host;
+    if (this.#isPending && view.facts !== undefined && (this.player.isAtEnd || phase === 'start')) this.#arrive();
+    const facts = this.#isPending ? undefined : view.facts;
+    if (facts !== undefined) this.#record(choice, facts);
+    const isAsking = option !== undefined || (!phase && !this.#isPending);
     const controls: Controls = {
-      ...(isSettled ? { forward: nextQuestion ?? onward } : { due: words.question }),
-      undo: { isEnabled: option !== undefined || this.#history.length > 1, run: () => this.#undo(decision) },
+      ...(isAsking ? this.#answerControls(view) : this.#causeControls(view)),
+      undo: { isEnabled: linkOf(choice) !== linkOf(startOf(decision)) || this.#history.length > 1, run: () => this.#undo(choice) },
       reset: { run: () => reopenStart?.() || this.restart(this.#decisions.find(({ followUp }) => followUp === decision.id) ?? decision) },
       share: { run: share },
     };
-    const inputs = isRight(choice) && !this.#isComparing ? this.#links(choice) : this.#options(choice, words, runs, isSettled);
-    const result = facts === undefined ? undefined : announcement(choice, words, facts);
-    const story = isSettled ? nothing : this.#story(choice, words, facts);
-    return dock(result, this.#count, controls, text, { story, inputs, styles: decisionStyles });
+    const result = facts === undefined ? undefined : announcement(choice, words, facts, points);
+    const setup = words.cause && html`<p class="setup">${withCast(words.cause.setup)}</p>`;
+    const parts = isAsking
+      ? { story: this.#story(choice, words), inputs: this.#inputs(choice, words) }
+      : { [result ? 'story' : 'messages']: setup };
+    return dock(result, this.#count, controls, host.text, { ...parts, styles: decisionStyles });
+  }
+
+  #causeControls<Facts>({ choice: { decision, phase }, words }: DecisionView<Facts>): Controls {
+    if (this.#isPending) return {};
+    if (phase === 'start') return { due: words.cause?.ask };
+    return { forward: { name: 'retry', label: this.#host.text.decision.retry, run: () => this.#go(startOf(decision), '[data-cause]') } };
+  }
+
+  #answerControls<Facts>({ choice, words, onward }: DecisionView<Facts>): Controls {
+    if (!this.#hasRunRight(choice)) return { due: words.question };
+    const next = this.#followUp(choice.decision);
+    const ask = (decision: Decision) => this.#go(startOf(decision), '[data-cause], .due');
+    return { forward: next ? { name: 'question', label: this.#host.text.decision.next, run: () => ask(next) } : onward };
+  }
+
+  #arrive(): void {
+    this.#isPending = false;
+    // The picture and the takeaway may have been rendered before the dock.
+    queueMicrotask(() => this.#host.requestUpdate());
+    if (this.#successor) this.#focus(this.#successor);
+  }
+
+  #record(choice: Choice, facts: unknown): void {
+    const { decision, option, phase } = choice;
+    if (!option && !phase) this.#failures.set(decision, facts);
+    if (option && linkOf(choice) === decision.options[option])
+      this.#runs.set(decision, (this.#runs.get(decision) ?? new Map()).set(option, facts));
   }
 
   /** The failure stays above the question once a verdict has replaced it as the result. */
-  #story<Facts>({ decision, option }: Choice, words: DecisionWords<Facts>, facts: Facts | undefined): unknown {
-    if (!option && facts !== undefined) this.#failures.set(decision, facts);
-    const failure = this.#failures.get(decision) as Facts | undefined;
-    return option && failure !== undefined ? html`<p class="setup">${words.failure(failure)}</p>` : nothing;
+  #story<Facts>(choice: Choice, words: DecisionWords<Facts>): unknown {
+    const failure = this.#failures.get(choice.decision) as Facts | undefined;
+    return choice.option && failure !== undefined && !this.#hasRunRight(choice)
+      ? html`<p class="setup">${words.failure(failure)}</p>`
+      : nothing;
+  }
+
+  #harmless(decision: Decision): string[] {
+    return this.#history.filter((it) => it.decision === decision && it.phase === 'harmless').map(linkOf);
   }
 
   #hasRunRight(choice: Choice): boolean {
-    return isRight(choice) || this.#runs.get(choice.decision)?.has(choice.decision.right) === true;
+    return (isRight(choice) && !this.#isPending) || this.#runs.get(choice.decision)?.has(choice.decision.right) === true;
   }
 
   #followUp({ followUp }: Decision): Decision | undefined {
     return this.#decisions.find(({ id }) => id === followUp);
   }
 
-  #go(choice: Choice): void {
+  #go(choice: Choice, successor?: string): void {
     this.#history.push(choice);
     this.#isComparing = false;
+    this.#isPending = true;
+    this.#successor = successor;
     this.#count += 1;
-    this.#open(linkOf(choice));
+    this.#open(linkOf(choice), choice);
     this.#host.requestUpdate();
   }
 
-  #undo(decision: Decision): void {
+  #undo({ decision, option }: Choice): void {
     this.#history.pop();
-    this.#go(this.#history.pop() ?? { decision, option: undefined });
+    const previous = this.#history.pop() ?? (option ? { decision, option: undefined } : startOf(decision));
+    this.#go(previous);
+    if (this.player.isPlaying) this.player.skip();
   }
 
   #choose(choice: Choice): void {
-    this.#go(choice);
-    if (!isRight(choice)) return;
-    layoutOf(this.#host)?.onDecided?.(choice.decision.id);
-    this.#focus('[data-forward]');
+    this.#go(choice, isRight(choice) ? '[data-forward]' : undefined);
+    if (isRight(choice)) layoutOf(this.#host)?.onDecided?.(choice.decision.id);
   }
 
-  /** For when the pressed button goes away. */
+  /** A run takes seconds, so the focus stays where it is if the reader has meanwhile left for the host page or a dialog. */
   #focus(selector: string): void {
     const host = this.#host;
     void host.updateComplete.then(() => {
-      const inPlace = host.renderRoot.querySelector<HTMLElement>(`.dock ${selector}`);
+      const isElsewhere = !host.matches(':focus-within') && !document.activeElement?.matches('body, dlq-panel');
+      if (isElsewhere || host.renderRoot.querySelector('dlq-share')) return;
+      const inPlace = host.renderRoot.querySelector<HTMLElement>(selector);
       if (inPlace) inPlace.focus({ preventScroll: true });
       else layoutOf(host)?.focusPanel(selector);
     });
   }
 
   /** Once the right option has run, the forward button takes its place. */
-  #options<Facts>({ decision, option }: Choice, words: DecisionWords<Facts>, runs: Map<string, Facts>, isSettled: boolean): TemplateResult {
+  #inputs<Facts>(choice: Choice, words: DecisionWords<Facts>): TemplateResult {
+    const { decision } = choice;
+    const isSettled = this.#hasRunRight(choice);
+    if (isSettled && isRight(choice) && !this.#isComparing) return this.#links(choice);
     const button = (id: string) => {
-      const facts = runs.get(id);
+      const facts = this.#runs.get(decision)?.get(id) as Facts | undefined;
       return { id, label: words.options[id]?.label, result: facts === undefined ? undefined : words.result(facts) };
     };
     const ids = Object.keys(decision.options).filter((id) => !isSettled || id !== decision.right);
-    return optionButtons({ decision, option }, words.question, ids.map(button), (id) => this.#choose({ decision, option: id }));
+    return optionButtons(choice, words.question, ids.map(button), (option) => this.#choose({ decision, option }));
   }
 
   #links(choice: Choice): TemplateResult {
@@ -163,18 +241,6 @@ export class DecisionStep {
       ${this.isAnswered(choice) && !host.compact && !layoutOf(host)?.hasColumn ? html`<button data-action="systems" @click=${showSystems}>${host.text.takeaway.systems}</button>` : nothing}
     </div>`;
   }
-}
-
-function announcement<Facts>(choice: Choice, words: DecisionWords<Facts>, facts: Facts): Announcement {
-  const chosen = words.options[choice.option ?? ''];
-  if (!chosen) return { code: '', words: words.failure(facts), tone: '' };
-  return {
-    code: '',
-    verdict: chosen.verdict,
-    words: chosen.why(facts),
-    isPartial: chosen.isPartial,
-    tone: isRight(choice) ? 'good' : 'held',
-  };
 }
 
 /** The picture's caption: the chosen option, or the unfixed design. */

@@ -1,7 +1,9 @@
 // The styles of a decision's options, in the site's panel or in place.
 import { css } from 'lit';
+import { castStyles } from '../cast.ts';
 
 export const decisionStyles = css`
+  ${castStyles}
   .decision-options {
     display: grid;
     gap: var(--option-gap, var(--space-1)) var(--space-2);
@@ -22,6 +24,10 @@ export const decisionStyles = css`
   }
   .decision-options button[aria-current='true'] {
     border-color: var(--line-strong);
+  }
+  .decision-options button[aria-current='true']:not(:has(.result)) {
+    background: var(--hand-soft);
+    border-color: var(--hand);
   }
   .decision-options .result {
     flex: none;

@@ -3,6 +3,8 @@
 export interface Decision {
   /** Stored with the learner's progress, so it never changes. */
   readonly id: string;
+  /** The run of step 1, in which the learner has not caused the failure yet. Without it, the decision opens on its failure. */
+  readonly start?: string;
   readonly failure: string;
   /** Two or three, in the order shown. `course.spec.ts` checks that neither position nor length gives the answers away. */
   readonly options: Readonly<Record<string, string>>;
@@ -15,7 +17,16 @@ export interface Decision {
 export interface DecisionWords<Facts> {
   /** The picture's caption before an option is chosen. */
   readonly unfixed: string;
-  /** The situation, and what goes wrong in it. */
+  /** Step 1. */
+  readonly cause?: {
+    /** The working system. `[bank:the bank]` draws a member of the cast before its name. */
+    readonly setup: string;
+    /** The one thing to do. */
+    readonly ask: string;
+    /** Why an attempt did no harm. */
+    readonly harmless?: (facts: Facts) => string;
+  };
+  /** What went wrong in the learner's run. A shared link opens here, so it needs no setup. */
   readonly failure: (facts: Facts) => string;
   readonly question: string;
   /** Stays beside an option that was run, such as "1,696" or "234 out of order". */
@@ -32,13 +43,20 @@ export interface OptionWords<Facts> {
   readonly why: (facts: Facts) => string;
 }
 
-/** A run of a decision: its failure, or one of its options. */
+/** A run of a decision: its start, a harmless attempt, its failure, or one of its options. */
 export interface Choice {
   readonly decision: Decision;
   readonly option: string | undefined;
+  /** Before the failure. */
+  readonly phase?: 'start' | 'harmless' | undefined;
+  /** A run that is not in the table: the learner's own, or an option at another crash point. */
+  readonly link?: string | undefined;
 }
 
-export const linkOf = ({ decision, option }: Choice): string => decision.options[option ?? ''] ?? decision.failure;
+export const startOf = (decision: Decision): Choice =>
+  decision.start === undefined ? { decision, option: undefined } : { decision, option: undefined, phase: 'start', link: decision.start };
+
+export const linkOf = ({ decision, option, link }: Choice): string => link ?? decision.options[option ?? ''] ?? decision.failure;
 
 export const isRight = ({ decision, option }: Choice): boolean => option === decision.right;
 

@@ -1,9 +1,8 @@
 // Moves the message along arrows of the diagram.
+import { isMotionReduced } from '../player.ts';
 import type { Point } from './geometry.ts';
 
 const SAMPLES = 32;
-
-export const isMotionReduced = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
 function pointsAlong(route: string): Point[] {
   const path = document.createElementNS('http://www.w3.org/2000/svg', 'path');

@@ -1,0 +1,27 @@
+// What the panel says about a decision's run once it has ended.
+import type { Announcement } from '../answer.ts';
+import type { CrashPoint } from './crash-points.ts';
+import { type Choice, type DecisionWords, isRight } from './table.ts';
+
+export function announcement<Facts>(
+  choice: Choice,
+  words: DecisionWords<Facts>,
+  facts: Facts,
+  points: readonly CrashPoint[] = [],
+): Announcement | undefined {
+  const { decision, option = '', phase, link } = choice;
+  if (phase === 'start') return undefined;
+  if (phase === 'harmless') return { code: '', words: words.cause?.harmless?.(facts) ?? '', tone: '' };
+  const chosen = words.options[option];
+  if (!chosen) return { code: '', words: words.failure(facts), tone: '' };
+  const point = points.find((it) => it.link === link && link !== decision.options[option]);
+  // One harmless crash point does not make a wrong option right, so it is not green.
+  if (point) return { code: '', words: point.sentence, isPartial: point.tone === 'partial', tone: point.tone === 'bad' ? 'held' : '' };
+  return {
+    code: '',
+    verdict: chosen.verdict,
+    words: chosen.why(facts),
+    isPartial: chosen.isPartial,
+    tone: isRight(choice) ? 'good' : 'held',
+  };
+}
