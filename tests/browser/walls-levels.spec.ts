@@ -50,7 +50,8 @@ test('one wall says yes and the next one no; from then on a learner is led from 
       await page.setViewportSize(viewport);
       await expect(page.getByRole('grid')).toBeInViewport({ ratio: 0.99 });
       const [grid, dock] = [await page.getByRole('grid').boundingBox(), await page.locator('.dock').first().boundingBox()];
-      expect((grid?.y ?? Infinity) + (grid?.height ?? 0)).toBeLessThanOrEqual(dock?.y ?? 0);
+      if (viewport.width < 1200) expect((grid?.y ?? Infinity) + (grid?.height ?? 0)).toBeLessThanOrEqual(dock?.y ?? 0);
+      else expect((dock?.x ?? Infinity) + (dock?.width ?? 0)).toBeLessThanOrEqual(grid?.x ?? 0);
     }
     await expect(forward(page)).toHaveCount(0);
     await expect(due(page)).toHaveText(wallsLevelsTexts.en.due.paint);
