@@ -5,10 +5,14 @@ use crate::process::{output, program};
 use crate::{specs, stages};
 
 const PAGE_SOURCE: &str = "lint types site manual";
+/// Every stage that opens the page, and the static checks of its TypeScript.
+const EVERY_PAGE: &str = "lint types journey site page code tools hosts browsers manual bench";
 const TOOL_CRATE: &str = "lint native api types tools site manual bench";
 
-/// Stage lists by path prefix. The first matching prefix decides. An empty list, or a path without a rule, selects every stage.
-const RULES: [(&str, &[&str]); 17] = [
+/// Stage lists by path prefix. The first matching prefix decides. A path without a rule selects every stage.
+///
+/// Under `web/src`, `native` is listed where a Rust test reads a file, and `api` where the package's declarations may come from.
+const RULES: [(&str, &[&str]); 23] = [
     ("crates/intake/", &[TOOL_CRATE, "brokers"]),
     ("crates/settings/", &[TOOL_CRATE]),
     // The periodic jobs lab parses its schedules with this crate.
@@ -18,17 +22,24 @@ const RULES: [(&str, &[&str]); 17] = [
     ("tests/databases/", &["lint databases"]),
     ("tests/compatibility/", &["lint api"]),
     ("tests/wasm/", &["lint journey wasm"]),
+    // The broker tests share their Python environment with MkDocs.
+    ("tests/browser/mkdocs/requirements.txt", &[EVERY_PAGE, "brokers"]),
+    ("tests/browser/", &[EVERY_PAGE]),
+    ("web/src/tools/cron/", &[PAGE_SOURCE, "api tools"]),
     ("web/src/tools/", &[PAGE_SOURCE, "tools"]),
     ("web/src/labs/code/", &[PAGE_SOURCE, "code page browsers"]),
-    // Native tests read files in these two folders, and most other labs and every host import from them.
-    ("web/src/labs/lifecycle/", &[]),
-    ("web/src/exercises/dlq/", &[]),
+    // Most other labs and every host import from these two folders.
+    ("web/src/labs/lifecycle/", &[EVERY_PAGE, "native api"]),
+    ("web/src/exercises/dlq/", &[EVERY_PAGE, "native"]),
     // The single-file bundles contain these three folders.
     ("web/src/labs/delivery/", &[PAGE_SOURCE, "page hosts browsers"]),
     ("web/src/labs/model-checker/", &[PAGE_SOURCE, "page hosts browsers bench"]),
     ("web/src/exercises/crash/", &[PAGE_SOURCE, "page hosts browsers"]),
+    ("web/src/labs/incident/client.ts", &[PAGE_SOURCE, "api page"]),
+    ("web/src/labs/periodic/periodic-client.ts", &[PAGE_SOURCE, "api page"]),
     ("web/src/labs/", &[PAGE_SOURCE, "page"]),
     ("web/src/exercises/", &[PAGE_SOURCE, "page"]),
+    ("web/src/", &[EVERY_PAGE, "api"]),
 ];
 
 /// Whether this is a page of the manual.
@@ -73,7 +84,8 @@ const FAMILIES: [(&str, &str); 6] = [
 pub(crate) fn unaffected_specs(paths: &[String]) -> Vec<&'static str> {
     let selects_page = |path: &&String| affected(path).is_none_or(|stages| stages.contains(&"page"));
     let family = |path: &String| {
-        affected(path)?;
+        // A path that affects every page belongs to no group, whichever folder it is in.
+        affected(path).filter(|stages| !EVERY_PAGE.split(' ').all(|name| stages.contains(&name)))?;
         let is_inside = |folder: &str| path.starts_with(&format!("web/src/{folder}/"));
         FAMILIES.iter().find(|(folders, _)| folders.split(' ').any(is_inside))
     };
@@ -92,12 +104,18 @@ fn affected(path: &str) -> Option<Vec<&'static str>> {
     if let Some(file) = path.strip_prefix("tests/browser/").filter(|file| file.ends_with(".spec.ts")) {
         return Some(vec!["lint", "types", "manual", specs::stage_of(file)]);
     }
-    // Registries, packages and the lock file depend on these.
-    if path.ends_with("/manifest.json") || path.ends_with("/Cargo.toml") {
+    // The site's registry and the package's declarations list every lab.
+    if path.starts_with("web/src/") && path.ends_with("/manifest.json") {
+        return Some(EVERY_PAGE.split(' ').chain(["api"]).collect());
+    }
+    // A crate's dependencies and features can change how every other crate is built.
+    if path.ends_with("/Cargo.toml") {
         return None;
     }
     let (_, lists) = RULES.iter().find(|(prefix, _)| path.starts_with(prefix))?;
-    (!lists.is_empty()).then(|| lists.iter().flat_map(|list| list.split(' ')).collect())
+    // The tests of `levels` check that every exercise has its text.
+    let is_exercise_text = path.starts_with("web/src/exercises/") && path.contains("/stories.");
+    Some(lists.iter().flat_map(|list| list.split(' ')).chain(is_exercise_text.then_some("native")).collect())
 }
 
 #[cfg(test)]
@@ -111,18 +129,43 @@ mod tests {
     }
 
     #[test]
-    fn a_core_crate_shared_ui_or_an_unknown_path_selects_every_stage() {
+    fn a_core_crate_or_an_unknown_path_selects_every_stage() {
         let all = names().collect::<Vec<_>>().join(" ");
         for path in [
             "crates/machine/src/link.rs",
             "crates/lifecycle/src/gates.rs",
-            "web/src/ui/lab.ts",
-            "web/src/labs/flow/manifest.json",
-            "tests/browser/lab.ts",
+            "crates/intake/Cargo.toml",
             "new-folder/file.md",
             "rust-toolchain.toml",
         ] {
             assert_eq!(selected(&[path]), all, "{path}");
+        }
+    }
+
+    #[test]
+    fn shared_page_code_selects_every_page_test_but_no_broker_database_or_judge() {
+        let pages = "types journey site page code tools hosts browsers manual bench";
+        for (path, others) in [
+            ("web/src/ui/lab.ts", "lint api"),
+            ("web/src/labs/flow/manifest.json", "lint api"),
+            ("web/src/labs/lifecycle/gates.ts", "lint native api"),
+            ("tests/browser/lab.ts", "lint"),
+        ] {
+            assert_eq!(selected(&[path]), format!("{others} {pages}"), "{path}");
+        }
+    }
+
+    #[test]
+    fn a_page_file_selects_the_other_stages_that_read_it() {
+        for (path, stage) in [
+            ("web/src/labs/lifecycle/situations.json", "native"),
+            ("web/src/exercises/dlq/custom/words.en.ts", "native"),
+            ("web/src/exercises/flow/stories.th.json", "native"),
+            ("web/src/labs/incident/client.ts", "api"),
+            ("web/src/tools/cron/cron-options.ts", "api"),
+            ("tests/browser/mkdocs/requirements.txt", "brokers"),
+        ] {
+            assert!(stages(&[path.to_owned()]).contains(&stage), "{path}");
         }
     }
 
@@ -136,7 +179,12 @@ mod tests {
         let drill = "web/src/labs/incident/gates.ts";
         let skipped = unaffected_specs(&[drill.to_owned(), "README.md".to_owned()]);
         assert!(skipped.contains(&"flow") && !skipped.contains(&"incident"));
-        for other in ["web/src/ui/lab.ts", "web/src/labs/lifecycle/gates.ts", "tests/browser/flow.spec.ts"] {
+        for other in [
+            "web/src/ui/lab.ts",
+            "web/src/labs/lifecycle/gates.ts",
+            "web/src/labs/flow/manifest.json",
+            "tests/browser/flow.spec.ts",
+        ] {
             assert!(unaffected_specs(&[drill.to_owned(), other.to_owned()]).is_empty(), "{other}");
         }
     }
@@ -154,9 +202,9 @@ mod tests {
     }
 
     #[test]
-    fn every_rule_names_an_existing_folder_and_existing_stages() {
+    fn every_rule_names_an_existing_path_and_existing_stages() {
         for (prefix, lists) in RULES {
-            assert!(root().join(prefix).is_dir(), "{prefix}");
+            assert!(root().join(prefix).exists(), "{prefix}");
             for name in lists.iter().flat_map(|list| list.split(' ')) {
                 assert!(names().any(|known| known == name), "{name}");
             }
