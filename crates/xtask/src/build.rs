@@ -1,7 +1,7 @@
 //! Builds the release artifacts: the static site, the single-file bundles and the npm package.
 
 use crate::failure::{Failure, Outcome};
-use crate::process::{npm, npm_tool, run};
+use crate::process::{cargo, npm, npm_tool, run};
 use crate::stamp::Stamp;
 use crate::{changes, modules, root, say, target, test};
 use std::path::{Path, PathBuf};
@@ -71,7 +71,8 @@ pub(crate) fn site_and_archive() -> Outcome {
 
 /// Builds the debug CLI. It uses the same Cargo command as the native tests, so no dependency is compiled twice.
 pub(crate) fn cli_for_tests() -> Outcome {
-    run(&mut test::native(&["--no-run"]), test::COMPILE)
+    // This is the longest build, so Cargo names each crate. Its progress bar would garble the lines of concurrent jobs.
+    run(cargo(&["test", "--no-run"]).env("CARGO_TERM_PROGRESS_WHEN", "never"), test::COMPILE)
 }
 
 /// Packs the built package into a folder.

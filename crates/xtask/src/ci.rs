@@ -1,11 +1,14 @@
 //! `cargo xtask ci`: runs stages after the builds that they need, and reports how long each took.
 
 use crate::failure::{Failure, Outcome};
+use crate::progress::{Progress, with_heartbeat};
 use crate::stages::{self, Build, CHECKS, Lane, QUICK, Stage};
 use crate::{changes, concurrently, for_each_parallel, prerequisites, remarks, say, setup, specs};
 use std::fmt::Write as _;
 use std::sync::{Mutex, OnceLock};
 use std::time::{Duration, Instant};
+
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(20);
 
 /// Runs the stages that the arguments select; without any, all of them.
 pub(crate) fn command(arguments: &[String]) -> Outcome {
@@ -69,6 +72,7 @@ struct Run {
     build: fn(Build) -> Outcome,
     /// Whether each of [`Build::ALL`] succeeded.
     built: [OnceLock<bool>; Build::ALL.len()],
+    progress: Progress,
     finished: Mutex<Vec<Finished>>,
 }
 
@@ -79,7 +83,13 @@ enum Job<'a> {
 
 impl Run {
     fn new(build: fn(Build) -> Outcome) -> Self {
-        Run { start: Instant::now(), build, built: Default::default(), finished: Mutex::default() }
+        Run {
+            start: Instant::now(),
+            build,
+            built: Default::default(),
+            progress: Progress::default(),
+            finished: Mutex::default(),
+        }
     }
 
     fn stages(&self, selected: &[&Stage]) -> Outcome {
@@ -93,13 +103,16 @@ impl Run {
             Job::Build(build) => matches!(build, Build::Site | Build::WasmTests),
             Job::Stage(stage) => stage.needs.contains(&Build::Modules),
         });
-        for_each_parallel(&jobs, |job| {
+        let run_job = |job: &Job| {
             match job {
                 Job::Build(build) => _ = self.ensure(*build),
                 Job::Stage(stage) => self.stage(stage),
             }
             Ok(())
-        })?;
+        };
+        // The other lanes print each test, so they need no heartbeat.
+        let report = || println!("{}", self.progress.line(self.start.elapsed()));
+        with_heartbeat(PROGRESS_INTERVAL, report, || for_each_parallel(&jobs, run_job))?;
         let run_lane = |each: Lane| {
             lane(each).for_each(|stage| self.stage(stage));
             Ok(())
@@ -122,7 +135,7 @@ impl Run {
         let start = Instant::now();
         let outcome = if is_ready {
             say(&name);
-            work()
+            self.progress.track(&name, work)
         } else {
             Err(Failure::new("not run, because a build that it needs failed", "Fix that build first."))
         };

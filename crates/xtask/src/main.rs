@@ -3,6 +3,7 @@
 mod failure;
 mod process;
 mod remarks;
+mod progress;
 mod stamp;
 mod setup;
 mod system_packages;
