@@ -3,7 +3,7 @@
 use crate::failure::{Failure, Outcome};
 use crate::progress::{Progress, with_heartbeat};
 use crate::stages::{self, Build, CHECKS, Lane, QUICK, Stage};
-use crate::{changes, concurrently, for_each_parallel, prerequisites, remarks, say, setup, specs};
+use crate::{changes, concurrently, for_each_parallel, prerequisites, remarks, retries, say, setup, specs};
 use std::fmt::Write as _;
 use std::sync::{Mutex, OnceLock};
 use std::time::{Duration, Instant};
@@ -65,6 +65,20 @@ struct Finished {
     start: Duration,
     duration: Duration,
     outcome: Outcome,
+    retried: Vec<String>,
+}
+
+/// One row for each build and stage, followed by the tests that it retried.
+fn table(finished: &[Finished]) -> String {
+    let mut table = format!("{:<20}{:>8}{:>10}\n", "stage", "start", "duration");
+    for Finished { name, start, duration, outcome, retried } in finished {
+        let result = if outcome.is_ok() { "ok" } else { "FAILED" };
+        let _ = writeln!(table, "{name:<20}{:>6} s{:>8} s  {result}", start.as_secs(), duration.as_secs());
+        for test in retried {
+            let _ = writeln!(table, "  {test}");
+        }
+    }
+    table
 }
 
 struct Run {
@@ -132,6 +146,7 @@ impl Run {
 
     fn time(&self, name: String, needs: &[Build], work: impl FnOnce() -> Outcome) -> bool {
         let is_ready = needs.iter().all(|build| self.ensure(*build));
+        retries::clear(&name);
         let start = Instant::now();
         let outcome = if is_ready {
             say(&name);
@@ -140,8 +155,15 @@ impl Run {
             Err(Failure::new("not run, because a build that it needs failed", "Fix that build first."))
         };
         let is_ok = outcome.is_ok();
+        let retried = retries::read(&name);
         if let Ok(mut finished) = self.finished.lock() {
-            finished.push(Finished { name, start: start - self.start, duration: start.elapsed(), outcome });
+            finished.push(Finished {
+                name,
+                start: start - self.start,
+                duration: start.elapsed(),
+                outcome,
+                retried,
+            });
         }
         is_ok
     }
@@ -149,18 +171,14 @@ impl Run {
     fn report(self) -> Outcome {
         let mut finished = self.finished.into_inner().unwrap_or_else(std::sync::PoisonError::into_inner);
         finished.sort_by_key(|it| it.start);
-        let mut table = format!("{:<20}{:>8}{:>10}\n", "stage", "start", "duration");
         let mut failed = Vec::new();
-        for Finished { name, start, duration, outcome } in &finished {
-            let result = if outcome.is_ok() { "ok" } else { "FAILED" };
-            let _ =
-                writeln!(table, "{name:<20}{:>6} s{:>8} s  {result}", start.as_secs(), duration.as_secs());
+        for Finished { name, outcome, .. } in &finished {
             if let Err(failure) = outcome {
                 eprintln!("{name}\n{failure}");
                 failed.push(name.as_str());
             }
         }
-        println!("{table}{:<28}{:>8} s", "total", self.start.elapsed().as_secs());
+        println!("{}{:<28}{:>8} s", table(&finished), "total", self.start.elapsed().as_secs());
         if failed.is_empty() {
             return Ok(());
         }
@@ -173,7 +191,7 @@ impl Run {
 
 #[cfg(test)]
 mod tests {
-    use super::{Build, Failure, Lane, Run, Stage, select};
+    use super::{Build, Failure, Lane, Run, Stage, retries, select, table};
 
     fn passing(name: &'static str, needs: &'static [Build], lane: Lane) -> Stage {
         Stage { name, needs, lane, run: || Ok(()) }
@@ -205,6 +223,22 @@ mod tests {
         let expected = [("build native", false), ("a", false), ("b", true)];
         assert_eq!(results(&run, &stages), expected.map(|(name, is_ok)| (name.to_owned(), is_ok)));
         assert!(run.report().is_err());
+    }
+
+    #[test]
+    fn the_table_lists_the_tests_that_a_stage_retried_in_this_run() {
+        let name = format!("retry-test-{}", std::process::id());
+        let file = retries::file(&name);
+        let folder = file.parent().unwrap();
+        std::fs::create_dir_all(folder).unwrap();
+        let run = Run::new(|_| Ok(()));
+        run.time(name.clone(), &[], || {
+            std::fs::write(&file, "a test\n").map_err(|it| Failure::io(&file, &it))
+        });
+        run.time(name, &[], || Ok(()));
+        std::fs::remove_dir_all(folder).unwrap();
+        let table = table(&run.finished.lock().unwrap());
+        assert_eq!((table.lines().nth(2), table.lines().count()), (Some("  a test"), 4));
     }
 
     #[test]

@@ -10,6 +10,7 @@ mod system_packages;
 mod prerequisites;
 mod browsers;
 mod playwright;
+mod retries;
 mod python;
 mod conda;
 mod brokers;
