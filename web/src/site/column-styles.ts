@@ -9,6 +9,8 @@ export const columnStyles = css`
   }
   :host([column]) .dock {
     gap: var(--space-2);
+    /* In a tall window, the forward button stays level with the picture's end. */
+    max-height: 45rem;
     padding: 0 0 var(--space-4);
     & .messages {
       position: relative;

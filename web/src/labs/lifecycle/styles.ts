@@ -48,7 +48,8 @@ const layout = css`
       flex: 0 1 24rem;
     }
   }
-  /* The gate in question directly follows the picture and the message. */
+  /* The gate in question directly follows the picture, and in the lab itself the message. */
+  .run:not(.full) .board:has(> .folded) .message-card,
   .board:has(> .folded) .switches-row,
   .run:not(.tight) .switches-row:has(.segments) {
     order: 1;

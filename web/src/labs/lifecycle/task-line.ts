@@ -23,17 +23,8 @@ export const taskStyles = css`
     overflow: hidden;
     clip-path: inset(50%);
   }
-  /* Hold and Redrive are a question's options, and look alike. */
-  .dock .control-bar .own:has([data-action='unchecked']) button {
-    flex: 1 1 0;
-    color: var(--hand);
-    border-color: color-mix(in srgb, var(--hand) 45%, transparent);
-  }
   .dock .messages:lang(en) {
     line-height: 1.45;
-  }
-  .dock:has([data-action='unchecked']) .messages {
-    flex-grow: 0;
   }
   .task {
     position: relative;

@@ -117,8 +117,8 @@ export class Attempt {
         due: words.prompt,
         hidesTakeaway: true,
         actions: [
-          { name: 'hold', label: words.actions.hold, run: to('hold') },
-          { name: 'unchecked', label: words.actions.unchecked, run: to('redrive') },
+          { name: 'hold', label: words.actions.hold, isOption: true, run: to('hold') },
+          { name: 'unchecked', label: words.actions.unchecked, isOption: true, run: to('redrive') },
         ],
       };
     }
