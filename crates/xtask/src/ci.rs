@@ -1,11 +1,14 @@
 //! `cargo xtask ci`: runs stages after the builds that they need, and reports how long each took.
 
 use crate::failure::{Failure, Outcome};
+use crate::progress::{Progress, with_heartbeat};
 use crate::stages::{self, Build, CHECKS, Lane, QUICK, Stage};
-use crate::{changes, concurrently, for_each_parallel, prerequisites, remarks, say, setup, specs};
+use crate::{changes, concurrently, for_each_parallel, prerequisites, remarks, retries, say, setup, specs};
 use std::fmt::Write as _;
 use std::sync::{Mutex, OnceLock};
 use std::time::{Duration, Instant};
+
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(20);
 
 /// Runs the stages that the arguments select; without any, all of them.
 pub(crate) fn command(arguments: &[String]) -> Outcome {
@@ -62,6 +65,20 @@ struct Finished {
     start: Duration,
     duration: Duration,
     outcome: Outcome,
+    retried: Vec<String>,
+}
+
+/// One row for each build and stage, followed by the tests that it retried.
+fn table(finished: &[Finished]) -> String {
+    let mut table = format!("{:<20}{:>8}{:>10}\n", "stage", "start", "duration");
+    for Finished { name, start, duration, outcome, retried } in finished {
+        let result = if outcome.is_ok() { "ok" } else { "FAILED" };
+        let _ = writeln!(table, "{name:<20}{:>6} s{:>8} s  {result}", start.as_secs(), duration.as_secs());
+        for test in retried {
+            let _ = writeln!(table, "  {test}");
+        }
+    }
+    table
 }
 
 struct Run {
@@ -69,6 +86,7 @@ struct Run {
     build: fn(Build) -> Outcome,
     /// Whether each of [`Build::ALL`] succeeded.
     built: [OnceLock<bool>; Build::ALL.len()],
+    progress: Progress,
     finished: Mutex<Vec<Finished>>,
 }
 
@@ -79,7 +97,13 @@ enum Job<'a> {
 
 impl Run {
     fn new(build: fn(Build) -> Outcome) -> Self {
-        Run { start: Instant::now(), build, built: Default::default(), finished: Mutex::default() }
+        Run {
+            start: Instant::now(),
+            build,
+            built: Default::default(),
+            progress: Progress::default(),
+            finished: Mutex::default(),
+        }
     }
 
     fn stages(&self, selected: &[&Stage]) -> Outcome {
@@ -93,13 +117,16 @@ impl Run {
             Job::Build(build) => matches!(build, Build::Site | Build::WasmTests),
             Job::Stage(stage) => stage.needs.contains(&Build::Modules),
         });
-        for_each_parallel(&jobs, |job| {
+        let run_job = |job: &Job| {
             match job {
                 Job::Build(build) => _ = self.ensure(*build),
                 Job::Stage(stage) => self.stage(stage),
             }
             Ok(())
-        })?;
+        };
+        // The other lanes print each test, so they need no heartbeat.
+        let report = || println!("{}", self.progress.line(self.start.elapsed()));
+        with_heartbeat(PROGRESS_INTERVAL, report, || for_each_parallel(&jobs, run_job))?;
         let run_lane = |each: Lane| {
             lane(each).for_each(|stage| self.stage(stage));
             Ok(())
@@ -119,16 +146,24 @@ impl Run {
 
     fn time(&self, name: String, needs: &[Build], work: impl FnOnce() -> Outcome) -> bool {
         let is_ready = needs.iter().all(|build| self.ensure(*build));
+        retries::clear(&name);
         let start = Instant::now();
         let outcome = if is_ready {
             say(&name);
-            work()
+            self.progress.track(&name, work)
         } else {
             Err(Failure::new("not run, because a build that it needs failed", "Fix that build first."))
         };
         let is_ok = outcome.is_ok();
+        let retried = retries::read(&name);
         if let Ok(mut finished) = self.finished.lock() {
-            finished.push(Finished { name, start: start - self.start, duration: start.elapsed(), outcome });
+            finished.push(Finished {
+                name,
+                start: start - self.start,
+                duration: start.elapsed(),
+                outcome,
+                retried,
+            });
         }
         is_ok
     }
@@ -136,18 +171,14 @@ impl Run {
     fn report(self) -> Outcome {
         let mut finished = self.finished.into_inner().unwrap_or_else(std::sync::PoisonError::into_inner);
         finished.sort_by_key(|it| it.start);
-        let mut table = format!("{:<20}{:>8}{:>10}\n", "stage", "start", "duration");
         let mut failed = Vec::new();
-        for Finished { name, start, duration, outcome } in &finished {
-            let result = if outcome.is_ok() { "ok" } else { "FAILED" };
-            let _ =
-                writeln!(table, "{name:<20}{:>6} s{:>8} s  {result}", start.as_secs(), duration.as_secs());
+        for Finished { name, outcome, .. } in &finished {
             if let Err(failure) = outcome {
                 eprintln!("{name}\n{failure}");
                 failed.push(name.as_str());
             }
         }
-        println!("{table}{:<28}{:>8} s", "total", self.start.elapsed().as_secs());
+        println!("{}{:<28}{:>8} s", table(&finished), "total", self.start.elapsed().as_secs());
         if failed.is_empty() {
             return Ok(());
         }
@@ -160,7 +191,7 @@ impl Run {
 
 #[cfg(test)]
 mod tests {
-    use super::{Build, Failure, Lane, Run, Stage, select};
+    use super::{Build, Failure, Lane, Run, Stage, retries, select, table};
 
     fn passing(name: &'static str, needs: &'static [Build], lane: Lane) -> Stage {
         Stage { name, needs, lane, run: || Ok(()) }
@@ -192,6 +223,22 @@ mod tests {
         let expected = [("build native", false), ("a", false), ("b", true)];
         assert_eq!(results(&run, &stages), expected.map(|(name, is_ok)| (name.to_owned(), is_ok)));
         assert!(run.report().is_err());
+    }
+
+    #[test]
+    fn the_table_lists_the_tests_that_a_stage_retried_in_this_run() {
+        let name = format!("retry-test-{}", std::process::id());
+        let file = retries::file(&name);
+        let folder = file.parent().unwrap();
+        std::fs::create_dir_all(folder).unwrap();
+        let run = Run::new(|_| Ok(()));
+        run.time(name.clone(), &[], || {
+            std::fs::write(&file, "a test\n").map_err(|it| Failure::io(&file, &it))
+        });
+        run.time(name, &[], || Ok(()));
+        std::fs::remove_dir_all(folder).unwrap();
+        let table = table(&run.finished.lock().unwrap());
+        assert_eq!((table.lines().nth(2), table.lines().count()), (Some("  a test"), 4));
     }
 
     #[test]

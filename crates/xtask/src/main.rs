@@ -3,12 +3,14 @@
 mod failure;
 mod process;
 mod remarks;
+mod progress;
 mod stamp;
 mod setup;
 mod system_packages;
 mod prerequisites;
 mod browsers;
 mod playwright;
+mod retries;
 mod python;
 mod conda;
 mod brokers;
