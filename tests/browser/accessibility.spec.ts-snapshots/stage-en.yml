@@ -1,6 +1,6 @@
 - region "Message lifecycle":
   - 'group "State diagram. The message is HELD: refused by a gate."':
-    - text: "Main queue Dead-letter queue receive: gates 6, 7 attempt fails fails again attempts exhausted first attempt succeeds retry succeeds Hold redrive: 8 gates stopped: needs a person consume: 5 final gates"
+    - text: Main queue Dead-letter queue fails attempts exhausted succeeds Hold a gate refuses consume 5. Age
     - img "1. Quarantined"
     - img "2. Approval"
     - img "3. Remediation"
@@ -9,15 +9,8 @@
     - img "6. Identity"
     - img "7. Body"
     - img "8. Redrive budget"
-    - img "4. Known effect"
-    - img "5. Age"
-    - img "6. Identity"
-    - img "7. Body"
-    - img "3. Schema"
     - text: READY RETRY SUCCEEDED QUARANTINED REDRIVEN HELD
-  - paragraph: /Payment provider Nothing charged for a 100 baht order/
-  - term: Operation ID
-  - definition: /video-review-\d+/
+  - paragraph: Customer paid ฿0
   - term: Receives this cycle
   - definition: 3 of 3
   - term: Total receives
@@ -25,21 +18,25 @@
   - term: Redrives
   - definition: 0 of 1
 - region "Redrive gates":
-  - heading "Redrive gates" [level=3]
-  - text: The first failing gate decides
   - list:
     - listitem:
-      - img "Passes"
-      - paragraph: 1. Quarantined State is QUARANTINED
+      - paragraph:
+        - text: 1. Quarantined
+        - img "Passes"
+        - text: State is QUARANTINED
     - listitem:
-      - img "Passes"
-      - paragraph: 2. Approval An operator approved it
+      - paragraph:
+        - text: 2. Approval
+        - img "Passes"
+        - text: An operator approved it
       - group "Approval":
         - checkbox "Approved" [checked]
         - text: Approved
     - listitem:
-      - img "Passes"
-      - paragraph: 3. Remediation Consumer reads v2 · marked as fixed
+      - paragraph:
+        - text: 3. Remediation
+        - img "Passes"
+        - text: Consumer reads v2
       - group "Schemas that the consumer supports":
         - checkbox "v1" [checked]
         - text: v1
@@ -49,8 +46,10 @@
         - checkbox "Fixed" [checked]
         - text: Fixed
     - listitem:
-      - img "Passes"
-      - paragraph: 4. Known effect No earlier side effect
+      - paragraph:
+        - text: 4. Known effect
+        - img "Passes"
+        - text: No earlier side effect
       - radiogroup "Known effect":
         - radio "None" [checked]
         - text: None
@@ -59,21 +58,27 @@
         - radio "Happened"
         - text: Happened
     - listitem:
-      - img "Fails"
-      - paragraph: /5\. Age \d+ ticks old, TTL \d+/
+      - paragraph:
+        - text: 5. Age
+        - img "Fails"
+        - text: /\d+ ticks old, TTL \d+/
       - slider "Clock": /\d+/
       - button "Clock +1"
     - listitem:
-      - img "Passes"
-      - paragraph: 6. Identity Same operation ID
+      - paragraph:
+        - text: 6. Identity
+        - img "Passes"
+        - text: Same operation ID
       - radiogroup "Identity":
         - radio "Original" [checked]
         - text: Original
         - radio "Changed"
         - text: Changed
     - listitem:
-      - img "Passes"
-      - paragraph: 7. Body Same body hash
+      - paragraph:
+        - text: 7. Body
+        - img "Passes"
+        - text: Same body hash
       - button "Edit the message"
       - radiogroup "Body":
         - radio "Original" [checked]
@@ -81,8 +86,10 @@
         - radio "Changed"
         - text: Changed
     - listitem:
-      - img "Passes"
-      - paragraph: 8. Redrive budget 0 of 1 used
-  - text: Gates 2 and 3 take work, 4 takes a lookup. 5 to 8 are facts. Changing one makes a new case.
+      - paragraph:
+        - text: 8. Redrive budget
+        - img "Passes"
+        - text: 0 of 1 used
+  - text: "The first failing gate decides. Gates 2 and 3 take work, and 4 takes a lookup. Gates 5 to 8 are facts: changing one makes a new case."
   - link "Turn gates off":
-    - /url: ./check.html#1.lifecycle.c~s1-2~a~f~n12~d
+    - /url: ./check.html#1.lifecycle.c~a~s1-2~f~n12~d

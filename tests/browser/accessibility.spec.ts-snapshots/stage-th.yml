@@ -1,6 +1,6 @@
 - region "วงจรชีวิตของข้อความ":
   - 'group "แผนภาพสถานะ ข้อความอยู่ที่ HELD: ถูก gate ปฏิเสธ"':
-    - text: "คิวหลัก Dead-letter queue ตอนรับ: gate 6, 7 รับแล้วล้มเหลว ล้มเหลวซ้ำ retry ครบจำนวน สำเร็จในครั้งแรก retry สำเร็จ Hold redrive: 8 gate หยุด: ต้องให้คนตัดสินใจ consume: 5 final gate"
+    - text: คิวหลัก Dead-letter queue ล้มเหลว retry ครบจำนวน สำเร็จ Hold gate ปฏิเสธ consume 5. อายุ
     - img "1. อยู่ใน DLQ"
     - img "2. การอนุมัติ"
     - img "3. แก้ต้นเหตุ"
@@ -9,15 +9,8 @@
     - img "6. ID ของงาน"
     - img "7. เนื้อหา"
     - img "8. โควตา redrive"
-    - img "4. Side effect"
-    - img "5. อายุ"
-    - img "6. ID ของงาน"
-    - img "7. เนื้อหา"
-    - img "3. Schema"
     - text: READY RETRY SUCCEEDED QUARANTINED REDRIVEN HELD
-  - paragraph: /ผู้ให้บริการชำระเงิน ออเดอร์ \d+ บาท ยังไม่ได้ตัดเงิน/
-  - term: Operation ID
-  - definition: /video-review-\d+/
+  - paragraph: ลูกค้าจ่ายไป ฿0
   - term: รับในรอบนี้
   - definition: 3 จาก 3
   - term: รับรวม (ครั้ง)
@@ -25,21 +18,25 @@
   - term: Redrive แล้ว
   - definition: 0 จาก 1
 - region "Gate ก่อน redrive":
-  - heading "Gate ก่อน redrive" [level=3]
-  - text: หยุดที่ gate แรกที่ไม่ผ่าน
   - list:
     - listitem:
-      - img "ผ่าน"
-      - paragraph: 1. อยู่ใน DLQ สถานะเป็น QUARANTINED
+      - paragraph:
+        - text: 1. อยู่ใน DLQ
+        - img "ผ่าน"
+        - text: สถานะเป็น QUARANTINED
     - listitem:
-      - img "ผ่าน"
-      - paragraph: 2. การอนุมัติ ผู้ดูแลอนุมัติแล้ว
+      - paragraph:
+        - text: 2. การอนุมัติ
+        - img "ผ่าน"
+        - text: ผู้ดูแลอนุมัติแล้ว
       - group "การอนุมัติ":
         - checkbox "อนุมัติ" [checked]
         - text: ""
     - listitem:
-      - img "ผ่าน"
-      - paragraph: 3. แก้ต้นเหตุ consumer อ่าน v2 ได้ · แก้แล้ว
+      - paragraph:
+        - text: 3. แก้ต้นเหตุ
+        - img "ผ่าน"
+        - text: consumer อ่าน v2 ได้
       - group "schema ที่ consumer รองรับ":
         - checkbox "v1" [checked]
         - text: v1
@@ -49,8 +46,10 @@
         - checkbox "แก้แล้ว" [checked]
         - text: แก้แล้ว
     - listitem:
-      - img "ผ่าน"
-      - paragraph: 4. Side effect ครั้งก่อนไม่เกิด side effect
+      - paragraph:
+        - text: 4. Side effect
+        - img "ผ่าน"
+        - text: ครั้งก่อนไม่เกิด side effect
       - radiogroup "Side effect":
         - radio "ไม่เกิด" [checked]
         - text: ไม่เกิด
@@ -59,21 +58,27 @@
         - radio "เกิดแล้ว"
         - text: เกิดแล้ว
     - listitem:
-      - img "ไม่ผ่าน"
-      - paragraph: /5\. อายุ \d+ tick จาก TTL \d+/
+      - paragraph:
+        - text: 5. อายุ
+        - img "ไม่ผ่าน"
+        - text: /\d+ tick จาก TTL \d+/
       - slider "เวลา": /\d+/
       - button "เวลา +1"
     - listitem:
-      - img "ผ่าน"
-      - paragraph: 6. ID ของงาน operation ID เดิม
+      - paragraph:
+        - text: 6. ID ของงาน
+        - img "ผ่าน"
+        - text: operation ID เดิม
       - radiogroup "ID ของงาน":
         - radio "เดิม" [checked]
         - text: เดิม
         - radio "ถูกแก้"
         - text: ถูกแก้
     - listitem:
-      - img "ผ่าน"
-      - paragraph: 7. เนื้อหา body hash เดิม
+      - paragraph:
+        - text: 7. เนื้อหา
+        - img "ผ่าน"
+        - text: body hash เดิม
       - button "แก้ไขข้อความ"
       - radiogroup "เนื้อหา":
         - radio "เดิม" [checked]
@@ -81,8 +86,10 @@
         - radio "ถูกแก้"
         - text: ถูกแก้
     - listitem:
-      - img "ผ่าน"
-      - paragraph: 8. โควตา redrive ใช้ไป 0 จาก 1
-  - text: 2–3 คุณต้องลงมือ · 4 ต้องตรวจสอบ · 5–8 เป็นข้อเท็จจริง ถ้าเปลี่ยนข้อเท็จจริงจะกลายเป็นอีกกรณี
+      - paragraph:
+        - text: 8. โควตา redrive
+        - img "ผ่าน"
+        - text: ใช้ไป 0 จาก 1
+  - text: การตรวจหยุดที่ gate แรกที่ไม่ผ่าน ข้อ 2 และ 3 คุณต้องลงมือ ข้อ 4 ต้องตรวจสอบ ส่วนข้อ 5 ถึง 8 เป็นข้อเท็จจริง ถ้าเปลี่ยนจะกลายเป็นอีกกรณี
   - link "ลองข้าม gate":
-    - /url: ./check.html?lang=th#1.lifecycle.c~s1-2~a~f~n12~d
+    - /url: ./check.html?lang=th#1.lifecycle.c~a~s1-2~f~n12~d

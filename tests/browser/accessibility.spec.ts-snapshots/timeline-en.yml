@@ -5,9 +5,9 @@
     - listitem:
       - button "Receive cycle, then QUARANTINED"
     - listitem:
-      - button "Consumer supports v1, v2, then QUARANTINED"
-    - listitem:
       - button "Approved, then QUARANTINED"
+    - listitem:
+      - button "Consumer supports v1, v2, then QUARANTINED"
     - listitem:
       - button "Marked as fixed, then QUARANTINED"
     - listitem:

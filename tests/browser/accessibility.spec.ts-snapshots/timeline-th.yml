@@ -5,9 +5,9 @@
     - listitem:
       - button "รับจนครบรอบ แล้วอยู่ที่ QUARANTINED"
     - listitem:
-      - button "consumer รองรับ v1, v2 แล้วอยู่ที่ QUARANTINED"
-    - listitem:
       - button "อนุมัติแล้ว แล้วอยู่ที่ QUARANTINED"
+    - listitem:
+      - button "consumer รองรับ v1, v2 แล้วอยู่ที่ QUARANTINED"
     - listitem:
       - button "ยืนยันว่าแก้แล้ว แล้วอยู่ที่ QUARANTINED"
     - listitem:

@@ -75,6 +75,10 @@ export const controlBarStyles = css`
       flex: 1 1 auto;
       padding-inline: var(--space-2);
     }
+    .control-bar .own button.option {
+      flex-basis: 0;
+      min-width: fit-content;
+    }
     .control-bar .own :is(svg, [aria-disabled='true']) {
       display: none;
     }
