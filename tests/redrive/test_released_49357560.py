@@ -11,26 +11,25 @@ from terminal import Terminal
 SAMPLE = ROOT / "tests/released/49357560/guided"
 
 
-def restore_queues(sqs):
-    """Messages 1 and 2, the canaries, are in the source queue. The others are in the DLQ, with the plan's IDs."""
-    sqs.dlq = sqs.client.create_queue(QueueName="orders-dlq")["QueueUrl"]
+def restore_queues(sqs, name, export, canaries, seed=0):
+    """The first messages, the canaries, are in the source queue. The others are in the DLQ, with the plan's IDs."""
+    sqs.dlq = sqs.client.create_queue(QueueName=f"{name}-dlq")["QueueUrl"]
     policy = json.dumps({"deadLetterTargetArn": sqs.attribute(sqs.dlq, "QueueArn"), "maxReceiveCount": 1})
-    sqs.source = sqs.client.create_queue(QueueName="orders", Attributes={"RedrivePolicy": policy})["QueueUrl"]
-    export = (SAMPLE / "redrive-orders-dlq/round-1/export.json").read_bytes()
-    records = [json.loads(line) for line in export.splitlines()]
-    for number, record in enumerate(records[2:], 3):
+    sqs.source = sqs.client.create_queue(QueueName=name, Attributes={"RedrivePolicy": policy})["QueueUrl"]
+    records = [json.loads(line) for line in export.read_bytes().splitlines()]
+    for number, record in enumerate(records[canaries:], canaries + 1):
         # The sample was recorded with these seeds, from which moto derives the message IDs.
-        urllib.request.urlopen(f"http://127.0.0.1:{sqs.port}/moto-api/seed?a={number}").close()
+        urllib.request.urlopen(f"http://127.0.0.1:{sqs.port}/moto-api/seed?a={seed + number}").close()
         sent = sqs.client.send_message(QueueUrl=sqs.source, MessageBody=record["Body"])
         assert sent["MessageId"] == record["MessageId"]
     sqs.reject(sqs.source)
-    for record in records[:2]:
+    for record in records[:canaries]:
         sqs.client.send_message(QueueUrl=sqs.source, MessageBody=record["Body"])
 
 
 def test_a_redrive_interrupted_after_its_canaries_delivers_each_message_once(shell, sqs):
     shutil.copytree(SAMPLE, shell.folder, dirs_exist_ok=True)
-    restore_queues(sqs)
+    restore_queues(sqs, "orders", SAMPLE / "redrive-orders-dlq/round-1/export.json", canaries=2)
     terminal = Terminal(shell, sqs)
     # The saved answers still hold, including the one about the first canary.
     terminal.answer(("Continue with the export", "y"), ("op-2 was processed?", "y"), ("Send the rest", "y"))
