@@ -66,7 +66,7 @@ test('the one file, opened from a disk at a link: its moment, every lab and the 
   await check(page);
   await openFromLearn(called.levels);
   await whole(page);
-  await expect(page.getByRole('button', { name: labWords.th.deliver, exact: true })).toBeVisible();
+  await expect(page.getByRole('button', { name: th.moves.receive_once, exact: true })).toBeVisible();
   await openFromLearn(navigationTexts.th.stops.lesson);
   await expect(page.getByRole('article')).toHaveCount(1);
   await whole(page);

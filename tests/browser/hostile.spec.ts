@@ -72,7 +72,7 @@ async function untouched(page: import('@playwright/test').Page): Promise<void> {
     return {
       owned: 'owned' in window,
       elements: inner?.querySelectorAll('script, img, iframe, object, embed, [onload], [onerror]').length,
-      pictures: inner?.querySelectorAll('svg:not(.line-icon)').length,
+      pictures: inner?.querySelectorAll('svg:not(.cast, .line-icon)').length,
     };
   });
   expect(found).toEqual({ owned: false, elements: 0, pictures: 1 });

@@ -120,6 +120,7 @@ test('a typed body is told by nothing but a consent, and the record shows what d
     const { note } = lab.text;
     const secret = { schema_version: { card: '4111  1111' }, note: '` x'.repeat(50_000) };
     await lab.press('receive_cycle');
+    await lab.approve();
     await lab.body(JSON.stringify(secret));
     await lab.press('redrive');
     await lab.panel('note');

@@ -9,8 +9,8 @@ use std::path::{Path, PathBuf};
 /// The name of the site's build stamp.
 const PAGE: &str = "page";
 
-/// The name of the build stamp of the single-file bundles (Vite's `forms` mode).
-const FORMS: &str = "forms";
+/// The name of the build stamp of the single-file bundles (Vite's `forms` mode). A wasm module has the stamp `forms`.
+const FORMS: &str = "single-files";
 
 /// The name of the npm package's build stamp. Of the three builds, only the package depends on the manual.
 const PACKAGE: &str = "package";

@@ -55,7 +55,8 @@ export function stopBar(site: SiteContext, { position, title, menu, dock, langua
   const isHome = site.current === 'lifecycle';
   const sections = sectionLinks(site, stop && !isHome ? 'learn' : undefined);
   const entry = isHome && menu ? (menu.entries.find(({ id }) => id === menu.current)?.title ?? text.picker.custom) : undefined;
-  const name = entry ?? stop?.title ?? (position && title ? title : 'DLQ Lab');
+  // A phone has room only for a case's number.
+  const name = entry?.split(/(?=: )/).map((part) => html`<span>${part}</span>`) ?? stop?.title ?? (position && title ? title : 'DLQ Lab');
   const { undo, reset, share } = dock?.controls ?? {};
   const standard = html`${toggle('more', words.more)}
     <div class="sheet standard" role="group" aria-label=${words.more} @keydown=${dock?.onKey}>${standardButtons({ undo, reset, share }, text)}</div>`;

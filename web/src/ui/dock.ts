@@ -51,7 +51,7 @@ export const dockStyles = css`
     pointer-events: none;
   }
   .dock .banner code {
-    margin-inline-end: 0.2rem;
+    margin-inline-end: var(--space-2);
     font-size: 0.95em;
   }
   .dock .due {

@@ -14,7 +14,7 @@ export const customerStyles = css`
     justify-content: center;
     box-sizing: border-box;
     min-height: 3rem;
-    padding: 0 var(--space-1);
+    padding: 0 var(--space-1) 2px;
     font-size: var(--text-xs);
     line-height: 1.35;
     color: var(--ink-soft);

@@ -49,10 +49,10 @@ export const isFolded = (context: LabContext, step: CaseStep | undefined): boole
 /** The gate that has refused the message. */
 const refusedBy = ({ screen }: LabContext) => (screen.can_rewind ? screen.path.at(-1)?.refused_by : undefined);
 
-/** The cards give no verdict before the message has reached the DLQ, or while a question is open. */
+/** The cards give no verdict before the message has reached the DLQ, while a question is open, or if the gates were skipped. */
 function isQuiet({ screen }: LabContext, step: CaseStep | undefined): boolean {
   const hasOnlyReceived = screen.task === 'receive' || (screen.task === 'done' && screen.view.record.redrives === 0);
-  return step?.options !== undefined || (hasOnlyReceived && !step?.unchecked);
+  return Boolean(step?.options ?? step?.unchecked) || hasOnlyReceived;
 }
 
 function verdictOf(
@@ -84,7 +84,7 @@ function card(live: LiveGate, { deciding, inView }: Marks, context: LabContext, 
   const { gate, passes } = live;
   const verdict = verdictOf(live, context, step);
   const isConcealed = step?.options && ASKED_GATES.includes(gate) && verdict === 'hidden';
-  const input = isConcealed ? words.answerFirst : describeInput(live, context);
+  const input = isConcealed ? words.answerFirst : step?.unchecked ? words.skipped : describeInput(live, context);
   const detail =
     step?.unchecked && gate === step.gate
       ? html`<small class="would-refuse">${passes ? words.wouldRefuseLater : words.wouldRefuse}</small>`

@@ -45,11 +45,16 @@ export const gateStyles = css`
   }
   .gate .verdict {
     display: flex;
+    border-radius: 50%;
   }
   .gate.passes .verdict {
     color: var(--pass);
   }
-  .gate.fails :is(.verdict, small) {
+  .gate.fails .verdict {
+    color: var(--card);
+    background: var(--held);
+  }
+  .gate.fails small {
     color: var(--held-ink);
   }
   .gate.decides {
@@ -137,6 +142,9 @@ export const gateStyles = css`
     }
   }
   @container (width < 600px) {
+    .inputs .segments label {
+      padding-inline: 0.4rem;
+    }
     /* An exercise's few controls come first. */
     .run:not(.full, .tiled) .gate:has(.inputs > *) {
       order: -1;
@@ -165,6 +173,7 @@ export const gateStyles = css`
       grid-template-columns: repeat(4, minmax(0, 1fr));
       /* The five final gates leave three places to their explanation. */
       &.final .gate-notes {
+        order: -1;
         grid-column: span 3;
         padding-inline: var(--space-2);
       }

@@ -115,6 +115,17 @@ const layout = css`
       margin-block-start: 3rem;
     }
   }
+  .opening-title {
+    margin: 0;
+    font-size: var(--text-lg);
+    font-weight: 700;
+    &:lang(en) {
+      line-height: 1.25;
+    }
+  }
+  .tight .board:has(> .evidence) .switches-row {
+    margin-block-start: 3rem;
+  }
   .lab-heading:not(:has(*)) {
     display: none;
   }

@@ -16,6 +16,7 @@ export const taskStyles = css`
   }
   /* Screen readers still hear these. */
   .dock .messages:has(.opening) > .banner,
+  .dock:has(.lab-header):has(.control-bar .option) .task b,
   .dock .guide:not(:has(.task > p:not(.unseen))) {
     position: absolute;
     width: 1px;
@@ -29,6 +30,9 @@ export const taskStyles = css`
   .task {
     position: relative;
     outline: none;
+  }
+  .dock:not(:has(.lab-header)) .banner:is(.good, .held) + .guide .task {
+    margin-block-start: var(--space-1);
   }
   .task p {
     margin: 0;

@@ -45,13 +45,15 @@ export function gateRow(row: GateRowName, input: GateRowInput, reached = Number.
       tabindex=${onGate ? tabIndex : nothing}
     ><circle class=${verdicts[index]} cx="12" cy="12" r="18" /><path d=${gateIcon(gate)} /></g>`;
   };
+  const number = ({ gate }: GateRow, index: number) =>
+    svg`<text aria-hidden="true" x=${gateAt(row, index, geometry)[0]} y=${first[1] - radius - 4}>${gateNumber[gate]}</text>`;
   // The final gates cross their arrow, so an outline joins them.
   const half = radius + 3;
   const outline = () =>
     svg`<rect x=${first[0] - half} y=${first[1] - half} width=${(gates.length - 1) * pitch + 2 * half} height=${2 * half} rx=${half} />`;
   return guard(
     [geometry, highlighted, onGate && gateNames, ...verdicts],
-    () => svg`<g class="checkpoint ${row}">${row === 'consume' ? outline() : nothing}${gates.map(icon)}</g>`,
+    () => svg`<g class="checkpoint ${row}">${row === 'consume' ? outline() : gates.map(number)}${gates.map(icon)}</g>`,
   );
 }
 

@@ -62,7 +62,7 @@ export const wide: Geometry = {
     succeeds: ['M86 42V12H428V61H558', [494, 52]],
     recovers: ['M374 61H558'],
     hold: ['M34 210C30 240 68 240 64 212', [92, 231]],
-    redrive: ['M156 191H558', [364, 165]],
+    redrive: ['M156 191H558', [388, 151]],
     refused: ['M364 191V260H158', [264, 279]],
     consume: ['M628 172V82', [668, 131]],
   },
@@ -92,7 +92,7 @@ export const narrow: Geometry = {
     RETRY: [128, 32, 68, 30],
     SUCCEEDED: [240, 32, 98, 30],
     QUARANTINED: [6, 149, 112, 30],
-    REDRIVEN: [260, 111, 82, 30],
+    REDRIVEN: [260, 108, 82, 28],
     HELD: [6, 206, 112, 28],
   },
   queues: {
@@ -109,12 +109,12 @@ export const narrow: Geometry = {
     fails: ['M68 47H126', [98, 65]],
     retries: ['M140 32C137 11 166 11 163 30'],
     exhausted: ['M138 62V96H62V147', [130, 113]],
-    succeeds: ['M30 32V7H218V47H238', [254, 22]],
+    succeeds: ['M30 32V7H218V47H238', [250, 20]],
     recovers: ['M196 47H238'],
     hold: ['M20 179C17 205 48 205 45 181', [70, 197]],
-    redrive: ['M118 164H332V143', [192, 145]],
+    redrive: ['M118 164H332V138', [192, 134]],
     refused: ['M225 164V186H140V220H120'],
-    consume: ['M284 111V64', [252, 93]],
+    consume: ['M284 108V64', [252, 93]],
   },
   gates: {
     redrive: { first: [141, 164], pitch: 24, radius: 11, toHeld: 'V186H140V220H120' },
@@ -165,8 +165,10 @@ export function routeOf({ from, to, at }: Transition, geometry: Geometry, index 
 }
 
 /** Where the message rests: on the top right corner of its state. */
-export function restOf(state: StateName, { states, envelopeSize }: Geometry): Point {
+export function restOf(state: StateName, { name, states, envelopeSize }: Geometry): Point {
   const [x, y, width] = states[state];
+  // The final gates are directly above that corner.
+  if (name === 'narrow' && state === 'REDRIVEN') return [x - 7, y + 5];
   return [x + width - envelopeSize / 4, y - 3];
 }
 

@@ -145,6 +145,9 @@ export const diagramStyles = css`
     stroke-width: 3.5;
     stroke-dasharray: none;
   }
+  .skipped .checkpoint .highlighted circle {
+    stroke: var(--held);
+  }
   .skipped .checkpoint rect {
     stroke-dasharray: 4 3;
   }

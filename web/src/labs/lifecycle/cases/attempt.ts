@@ -111,7 +111,7 @@ export class Attempt {
     };
     if (this.#stage === 'evidence') {
       return {
-        task: ['', own.setup],
+        task: [anchor ? `${words.cases[name].title}:` : '', own.setup],
         result,
         evidence: exhibit(anchor ? name : 'timeout', screen.view, sentBody, words),
         due: words.prompt,

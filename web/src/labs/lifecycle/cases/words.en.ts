@@ -165,7 +165,7 @@ export const words = {
         harm: (): string => 'Not sent: the body was changed (gate 7)',
       },
     },
-    copy: 'Tried on a copy:',
+    copy: 'If you did that:',
     notShared: 'The link opens the question, not the trial on a copy.',
   },
   firstTakeaway: [

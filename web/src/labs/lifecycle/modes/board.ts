@@ -18,7 +18,7 @@ interface Parts {
   /** Below the diagram, or beside it in a replay and a compact exercise. */
   side: unknown;
   above?: unknown;
-  /** At the top of the site's panel. In the story column it has the message. */
+  /** At the top of the story column. It includes the message. */
   header?: unknown;
   /** A row of buttons before the gates. */
   switches?: unknown;
@@ -73,7 +73,7 @@ export function board(context: LabContext, parts: Parts): TemplateResult {
     tight: isTight(context),
   };
   const onKeydown = (event: KeyboardEvent) => isOperable && onKey(event, context);
-  const hasMessage = !step?.recap && !(header && context.hasStoryColumn);
+  const hasMessage = !step?.recap && !header;
   const options = {
     header,
     isPending: context.travel.leg !== undefined,

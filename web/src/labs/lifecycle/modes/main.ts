@@ -55,17 +55,16 @@ function heading(context: LabContext, picker: unknown): unknown {
     compact
       ? html`<h2 class="unseen">${text.lab.title}</h2>${picker}`
       : labHeading(words.title, isOnSite ? onSite || '' : words.setup, picker),
+    isOnSite && !hasStoryColumn && isOpening(context) ? html`<p class="opening-title" aria-hidden="true">${words.title}</p>` : nothing,
     screen.view.altered ? html`<p class="problem">${text.lab.altered}</p>` : nothing,
   ];
 }
 
-/** A panel below the picture has room only for the opening headline. The picture has the heading for screen readers. */
-function panelHeader(context: LabContext, step: CaseStep): unknown {
-  const { words, isOnSite, hasStoryColumn, entryTitle } = context;
-  const title = (content: string) => html`<p class="story-title" aria-hidden="true">${content}</p>`;
-  if (!hasStoryColumn) return isOnSite && step.isOpening ? title(words.title) : undefined;
+/** The picture has the heading for screen readers. */
+function columnHeader(context: LabContext, step: CaseStep): TemplateResult {
+  const title = (step.isOpening ? undefined : context.entryTitle) ?? context.words.title;
   return html`<div class="lab-header">
-    ${modeSwitch(context)}${title((step.isOpening ? undefined : entryTitle) ?? words.title)}${step.recap ? nothing : shownMessage(context, step)}
+    ${modeSwitch(context)}<p class="story-title" aria-hidden="true">${title}</p>${step.recap ? nothing : shownMessage(context, step)}
   </div>`;
 }
 
@@ -84,7 +83,7 @@ export function mainMode(context: LabContext, step: CaseStep, picker: unknown): 
   return board(context, {
     step: shown,
     above: heading(context, picker),
-    header: panelHeader(context, shown),
+    header: context.hasStoryColumn ? columnHeader(context, shown) : undefined,
     switches: [isOnSite && !context.hasStoryColumn ? modeSwitch(context) : nothing, hasGates ? gatesToggle(context, step) : nothing],
     messages: taskLine(shown, words),
     caption: run.options.isPredicting ? html`<p class="note tally">${text.predict.tally(right, wrong)}</p>` : nothing,
