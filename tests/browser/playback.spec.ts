@@ -17,6 +17,7 @@ test.describe('with motion', () => {
   test('one press shows three failed attempts', async ({ lab }) => {
     await lab.holdTime();
     await lab.forward.click();
+    await expect(lab.counter('total')).toHaveText('0');
     expect(await watch(lab, () => lab.picture.locator('.attempt.failed').count())).toEqual([0, 1, 2, 3]);
     await expect(lab.picture.locator('.state.current')).toHaveText('QUARANTINED');
   });

@@ -84,7 +84,11 @@ function card(live: LiveGate, { deciding, inView }: Marks, context: LabContext, 
   const { gate, passes } = live;
   const verdict = verdictOf(live, context, step);
   const isConcealed = step?.options && ASKED_GATES.includes(gate) && verdict === 'hidden';
-  const input = isConcealed ? words.answerFirst : step?.unchecked ? words.skipped : describeInput(live, context);
+  const input = isConcealed
+    ? words.answerFirst
+    : step?.unchecked || (step?.copy && live.is_off)
+      ? words.skipped
+      : describeInput(live, context);
   const detail =
     step?.unchecked && gate === step.gate
       ? html`<small class="would-refuse">${passes ? words.wouldRefuseLater : words.wouldRefuse}</small>`

@@ -86,7 +86,7 @@ export class LifecycleLabElement extends LabShell {
     if (entry) requestAnimationFrame(() => this.#fit(entry.contentRect.width));
   });
   /** The count of the last result that was rendered. */
-  #shown = 0;
+  #shown: number | undefined;
   #firstStep: number | undefined;
   /** The beginning of the scenario that `start` opened. */
   #startHome = COURSE;
@@ -222,7 +222,7 @@ export class LifecycleLabElement extends LabShell {
     if (changed.has('predicting')) run.setOptions({ isPredicting: this.predicting });
     if (changed.has('subject')) run.setOptions({ isAgent: this.subject === 'agent' });
     if (changed.has('start')) this.#openStart();
-    if (run.count !== this.#shown) this.#onResult();
+    if (run.screen && run.count !== this.#shown) this.#onResult();
   }
 
   #onResult(): void {

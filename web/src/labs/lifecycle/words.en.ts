@@ -48,7 +48,7 @@ export const words = {
   gatesOrder: 'The first failing gate decides',
   gatesLater: 'The gates guard a redrive from the DLQ. A receive checks only 6 and 7.',
   gatesBefore: 'The gates as they were before your redrive. Brokers do not run them; your code must.',
-  skipped: 'Not checked',
+  skipped: 'Skipped',
   answerFirst: 'Shown once you have the fix',
   notMarkedFixed: 'Not marked as fixed',
   allGates: (count: number) => `All ${count} gates`,

@@ -3,8 +3,9 @@ import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 
 import { guard } from 'lit/directives/guard.js';
 import type { Gate, StateName, Transition } from '../../core/view.ts';
 import { cast } from '../cast.ts';
+import { gateNumber } from '../gate-number.ts';
 import { type GateRowInput, gateRow, moveGateFocus, numberedName, refusalIndex } from './gate-row.ts';
-import { type Box, type EdgeName, type GateRowName, type Geometry, type Point, restOf, rounded, routeOf } from './geometry.ts';
+import { type Box, type EdgeName, type GateRowName, type Geometry, gateAt, type Point, restOf, rounded, routeOf } from './geometry.ts';
 import type { Leg } from './travel.ts';
 
 export { diagramStyles } from './styles.ts';
@@ -94,7 +95,11 @@ function gateCaption({ screen, geometry, leg, skipped, highlighted, gateNames }:
   const last = screen.path.at(-1);
   const refusing = screen.view.record.hold && last?.at === 'redrive' ? last.refused_by : undefined;
   const gate = leg ? leg.gate : (highlighted ?? refusing);
-  return gate ? label(at, numberedName(gate, gateNames), !leg && gate === refusing ? 'refused' : 'reached') : label(at, labels.redrive);
+  if (!gate || !at) return label(at, labels.redrive);
+  // The narrow diagram has room for a name in only one place.
+  const follows = geometry.name === 'wide' && leg?.remaining[0]?.at !== 'consume';
+  const x = follows ? Math.max(gateAt('redrive', gateNumber[gate] - 1, geometry)[0], gateAt('redrive', 0.5, geometry)[0]) : at[0];
+  return label([x, at[1]], numberedName(gate, gateNames), !leg && gate === refusing ? 'refused' : 'reached');
 }
 
 export function diagram(input: DiagramInput, description: string, words: DiagramWords): TemplateResult {
