@@ -165,6 +165,7 @@ test('a typed body is told by nothing but a consent, and the record shows what d
     const path = await share.getByRole('img', { name: text.share.qrOf }).locator('path').getAttribute('d');
     expect(readCode(path ?? '')).toBe(link);
     await lab.close();
+    await lab.approve();
     await lab.body(JSON.stringify({ schema_version: 2, note: 'x'.repeat(4000) }));
     await (await lab.panel('share')).getByRole('button', { name: text.share.qr }).click();
     await expect(share).toContainText(text.share.qrTooLong);

@@ -142,7 +142,7 @@ export const gateStyles = css`
     }
   }
   @container (width < 600px) {
-    .inputs .segments label {
+    .inputs:lang(th) .segments label {
       padding-inline: 0.4rem;
     }
     /* An exercise's few controls come first. */

@@ -8,7 +8,7 @@ export const words = {
     confirm_fix: ['Confirm the fix.', 'The new consumer passes your test, so mark gate 3 as fixed.'],
     approve: ['Approve.', 'With the fix in place, approve the redrive. Gates 2 and 3 are the only ones that your work can satisfy.'],
     redrive: ['Redrive.', 'Your work is done, and the evidence at gates 4 to 8 shows no risk. Press Redrive to allow one more attempt.'],
-    consume: ['Consume.', 'Nothing has been processed yet. Press Consume: the consumer repeats five gates, then takes the message.'],
+    consume: ['Consume.', 'Press Consume: the consumer repeats five gates, then takes the message.'],
     done: ['Processed, and charged once.', 'That is normal recovery: fix the cause, approve, redrive once. In the next case, you decide.'],
     duplicated: ['Processed, but not safely.', 'An earlier charge was not ruled out. The next case shows what to do instead.'],
     holding: ['You chose not to redrive.', 'The message stays in the DLQ, and nothing rules out a later redrive.'],
