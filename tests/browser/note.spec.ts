@@ -120,6 +120,7 @@ test('a typed body is told by nothing but a consent, and the record shows what d
     const { note } = lab.text;
     const secret = { schema_version: { card: '4111  1111' }, note: '` x'.repeat(50_000) };
     await lab.press('receive_cycle');
+    await lab.approve();
     await lab.body(JSON.stringify(secret));
     await lab.press('redrive');
     await lab.panel('note');
@@ -164,6 +165,7 @@ test('a typed body is told by nothing but a consent, and the record shows what d
     const path = await share.getByRole('img', { name: text.share.qrOf }).locator('path').getAttribute('d');
     expect(readCode(path ?? '')).toBe(link);
     await lab.close();
+    await lab.approve();
     await lab.body(JSON.stringify({ schema_version: 2, note: 'x'.repeat(4000) }));
     await (await lab.panel('share')).getByRole('button', { name: text.share.qr }).click();
     await expect(share).toContainText(text.share.qrTooLong);
