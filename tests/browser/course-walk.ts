@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import type { Stop } from '../../web/src/site/path.ts';
 import type { Language } from '../../web/src/ui/text/language.ts';
 import { referenceAnswers } from './course-answers.ts';
-import { allDecisions } from './decision.ts';
+import { allDecisions, nextCause } from './decision.ts';
 import { expect, whole } from './lab.ts';
 
 const SECONDS_PER_DECISION = 30;
@@ -67,6 +67,11 @@ export async function walkStop(
     for (const text of await page.evaluate(visibleTexts)) seen.add(text);
     if (!action && (await page.locator('[data-decision]').count()) > 0) {
       await chooseNext(page, effort);
+      continue;
+    }
+    if (!action && answers.length === 0 && (await page.locator('[data-cause]').count()) > 0) {
+      expect(++effort.clicks).toBeLessThan(MAX_CLICKS);
+      await (await nextCause(page)).click();
       continue;
     }
     if (!action || (action === 'check' && answers.length > 0)) {

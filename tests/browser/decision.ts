@@ -1,6 +1,6 @@
 // Every lab's decisions, and the test that runs each option of one.
 import { readdirSync } from 'node:fs';
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import type { Decision } from '../../web/src/ui/decision/table.ts';
 import { expect, turnTo, whole } from './lab.ts';
 
@@ -28,7 +28,25 @@ export async function choose(page: Page, option: string): Promise<void> {
   await whole(page);
 }
 
-/** From the decision's question, runs the wrong options and then the right one. `runs` has the `failure` and each option. */
+const MAX_CAUSE_PRESSES = 60;
+
+/** What a learner presses in step 1: the control that is pointed out, or else the first. After a harmless run, they try again. */
+export async function nextCause(page: Page): Promise<Locator> {
+  const hinted = page.locator('[data-cause][data-hinted]');
+  return ((await hinted.count()) > 0 ? hinted : page.locator('[data-action=retry], [data-cause]:not([aria-disabled=true])')).first();
+}
+
+/** Goes by keyboard from step 1 to the question, unless that is open already. */
+export async function causeFailure(page: Page): Promise<void> {
+  await whole(page);
+  for (let presses = 0; (await page.locator('[data-decision]').count()) === 0; presses++) {
+    expect(presses).toBeLessThan(MAX_CAUSE_PRESSES);
+    await (await nextCause(page)).press('Enter');
+    await whole(page);
+  }
+}
+
+/** Causes the failure, runs the wrong options and then the right one. `runs` has the `failure` and each option. */
 export async function expectOptions(page: Page, decision: Decision, runs: Record<string, Shown>): Promise<void> {
   const { failure, options, right } = decision;
   expect(Object.keys(runs).sort()).toEqual(['failure', ...Object.keys(options)].sort());
@@ -39,6 +57,7 @@ export async function expectOptions(page: Page, decision: Decision, runs: Record
     await more?.();
   };
   const linkInAddress = () => decodeURIComponent(new URL(page.url()).hash.slice(1)).split('/')[0];
+  await causeFailure(page);
   await expectShown('failure');
   const wrong = Object.keys(options).filter((option) => option !== right);
   for (const option of [...wrong, right]) {

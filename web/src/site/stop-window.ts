@@ -135,7 +135,8 @@ class StopWindow implements StopLayout {
   #observe(event: Event): void {
     const isOutside = isIn(event, 'dlq-panel, .stop-bar .standard, .stop-bar .picker');
     if (isOutside) this.onInput?.();
-    if (isOutside && event.type !== 'wheel') this.#isFollowing = true;
+    const startsRun = isIn(event, '[data-cause], [data-point], [data-action=replay]');
+    if ((isOutside || startsRun) && event.type !== 'wheel') this.#isFollowing = true;
     else if (isIn(event, '.stop > .picture')) this.#isFollowing = false;
     // Not on pointerdown: the setup must not collapse between press and release.
     const isAction = event.type === 'change' || (event.type === 'click' && isIn(event, 'button, [role=button]'));

@@ -286,7 +286,7 @@ export const sequenceStyles: CSSResult = css`
     clip-path: polygon(15% 0, 50% 35%, 85% 0, 100% 15%, 65% 50%, 100% 85%, 85% 100%, 50% 65%, 15% 100%, 0 85%, 35% 50%, 0 15%);
   }
   .seq-transaction::before {
-    --outset: min(2rem, 9%);
+    --outset: min(1.5rem, 2.2%);
     content: '';
     position: absolute;
     inset: 0.45lh calc(100% - var(--right) * 1% - var(--outset)) 0 calc(var(--left) * 1% - var(--outset));

@@ -95,9 +95,10 @@ export function sequence(run: RefundRun, { diagram: words }: RefundText, crashBu
     const steps = stepsAt(run, scene, words).map(
       (step): RefundStep => ({ ...step, scene, control: button ? { on: 'agent', button } : undefined }),
     );
+    if (event === 'crashed') open = undefined;
     (open?.steps ?? rows).push(...steps);
     if (open && event === 'commit') open.label = words.transaction.committed;
-    if (event === 'commit' || event === 'crashed') open = undefined;
+    if (event === 'commit') open = undefined;
   }
   const states = { database: words.noRecord, agent: words.attempt(1), bank: `฿${paymentsAt(run, 0).paid}` };
   const actors = (['database', 'agent', 'bank'] as const).map((id) => ({ id, name: words[id], icon: id, state: states[id] }));

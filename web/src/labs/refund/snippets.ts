@@ -3,5 +3,6 @@
 export const REFUND_ID = 'r1';
 
 export const KEYED_CALL = `// refundId = "${REFUND_ID}"
-await payments.refund(msg.body, { key: refundId });
+await payments.refund(msg.body,
+  { key: refundId });
 await broker.ack();`;

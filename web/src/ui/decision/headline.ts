@@ -15,6 +15,7 @@ export const headlineStyles = css`
     grid-template-columns: auto minmax(0, 1fr) auto;
     column-gap: var(--space-2);
     align-items: center;
+    min-height: 44px;
     line-height: 1.45;
     scroll-margin-top: 2rem;
   }
