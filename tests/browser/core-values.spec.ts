@@ -6,16 +6,9 @@ import { expect, test } from '@playwright/test';
 import type { Decision, Record, Summary } from '../../web/src/core/types/intake.ts';
 import { type PeriodicView, scenes } from '../../web/src/core/types/periodic.ts';
 import { ledTwice } from '../../web/src/labs/periodic/day-events.ts';
-import { target } from '../../web/build/target.ts';
+import { coreModule as core } from './core-module.ts';
 
 const path = (relative: string) => fileURLToPath(new URL(relative, import.meta.url));
-
-/** A module of the core, without a page. */
-async function core(name: string) {
-  const module = await import(`${target}/bindings/${name}.js`);
-  module.initSync({ module: readFileSync(`${target}/bindings/${name}_bg.wasm`) });
-  return module;
-}
 
 test('each sample of a dead letter is read in wasm as it is natively, and only what JSON can say crosses', async () => {
   test.slow();

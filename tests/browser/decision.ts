@@ -23,7 +23,9 @@ export interface Shown {
   more?(): Promise<void>;
 }
 
+/** In step 1, it causes the failure first. */
 export async function choose(page: Page, option: string): Promise<void> {
+  await causeFailure(page);
   await page.locator(`[data-option="${option}"]`).click();
   await whole(page);
 }

@@ -49,7 +49,7 @@ const policy = (source: string) => ({
   'content-security-policy': `default-src 'none'; img-src data:; script-src ${source} 'wasm-unsafe-eval'; worker-src blob:; require-trusted-types-for 'script'; trusted-types lit-html dlq-lab`,
 });
 
-const OTHER_OPTION = '[data-option]:not([aria-current=true]), [data-action=others]';
+const OTHER_OPTION = '[data-cause], [data-action=retry], [data-option]:not([aria-current=true]), [data-action=others]';
 
 /** The main control of labs that do not start with an action in their control bar. */
 const controls: Partial<Record<LabName, string>> = {

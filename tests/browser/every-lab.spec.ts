@@ -119,7 +119,7 @@ const moments: Partial<Record<LabName, Moment[]>> = {
       },
     },
   ],
-  refund: [{ reach: (page) => page.locator('[data-option=keyed]').click() }],
+  refund: [{ reach: (page) => page.locator('[data-cause]').last().click() }, { reach: (page) => page.locator('[data-option=keyed]').click() }],
   periodic: [{ at: '1.periodic.p43210-0-120...lead-lost~1~d60', reach: unfold }],
   timers: [{ at: '1.timers.p0~s0~x0~t3...as-the-course-writes-it', reach: unfold }],
   clocks: [{ at: '1.clocks.w0~w1~a0~z2~t2~w2~a1~a2~r1~w1...vector-clock_3' }],

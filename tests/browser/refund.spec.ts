@@ -1,10 +1,12 @@
 // The double refund, and with it the decision step that all labs share.
 import { refund } from '../../web/src/labs/refund/decisions.ts';
+import { allRuns, crashPointsOf } from '../../web/src/labs/refund/outcomes.ts';
 import { HOLD_MOMENT, moments } from '../../web/src/labs/refund/runs.ts';
 import { words } from '../../web/src/labs/refund/words.en.ts';
 import { words as thai } from '../../web/src/labs/refund/words.th.ts';
 import { words as navigation } from '../../web/src/site/text/navigation.en.ts';
-import { choose, expectOptions } from './decision.ts';
+import { coreModule } from './core-module.ts';
+import { causeFailure, choose, expectOptions } from './decision.ts';
 import { expect, openExperiment, speak, testOf, whole } from './lab.ts';
 
 const test = testOf('refund');
@@ -12,11 +14,43 @@ const test = testOf('refund');
 test('each fix of the refund pays what its sentence says', async ({ page, opened }) => {
   await opened();
   await expectOptions(page, refund, {
-    failure: { figure: '200 baht', says: 'The bank paid 200 baht instead of 100' },
-    transaction: { figure: '200 baht', says: 'so it pays 200 baht', result: 'Pays 200' },
-    marked: { figure: '0 baht', says: 'gets 0 baht', result: 'Pays 0' },
-    keyed: { figure: '100 baht', says: 'pays 100 baht once' },
+    failure: { figure: '฿200', says: '฿200 instead of ฿100' },
+    transaction: { figure: '฿200', says: 'so it pays ฿200', result: '฿200' },
+    marked: { figure: '฿0', says: 'gets ฿0', result: '฿0' },
+    keyed: { figure: '฿100', says: 'pays ฿100 once' },
   });
+});
+
+test('every crash point of every design has the mark and the sentence of its run', async () => {
+  const runs = allRuns(new (await coreModule('delivery')).DeliveryLab());
+  const { early, late, deduplicated, twice, lost } = words.points;
+  const once = (sentence: string) => `good ฿100 ${sentence}`;
+  const shown = (['plain', 'transaction', 'marked', 'keyed'] as const).map((variant) =>
+    crashPointsOf(variant, runs, words).map(({ tone, result, sentence }) => `${tone} ${result} ${sentence}`),
+  );
+  expect(shown).toEqual([
+    [once(early), `bad ฿200 ${twice}`],
+    [once(early), once(early), once(early), `bad ฿200 ${twice}`, once(late)],
+    [once(early), once(early), once(early), `bad ฿0 ${lost}`, once(late)],
+    [once(early), once(deduplicated)],
+  ]);
+});
+
+test('a harmless crash point does not make a wrong option right', async ({ page, opened }) => {
+  await opened();
+  await choose(page, 'marked');
+  const points = page.locator('[data-point]');
+  await expect(points).toHaveText(['Before the commit ✓ ฿100', 'After the commit ✕ ฿0', 'After paying ✓ ฿100']);
+  await points.last().click();
+  await expect(page.locator('.dock .banner')).toHaveText(words.points.late);
+  await expect(page.locator('[data-option=marked] .result')).toHaveText('✕ ฿0');
+  await expect(page.locator('[data-forward], .banner.good')).toHaveCount(0);
+});
+
+test('the link of a harmless crash says why it was harmless', async ({ page, opened }) => {
+  await opened('1.delivery.s~x~s3...call-then-commit_fpk_');
+  await expect(page.locator('.dock .banner')).toContainText('Nothing had been paid');
+  await expect(page.locator('[data-forward]')).toHaveAttribute('data-action', 'retry');
 });
 
 test('the other options still run after the right one, and Undo and Reset lead back', async ({ page, opened }) => {
@@ -30,11 +64,12 @@ test('the other options still run after the right one, and Undo and Reset lead b
   await page.locator('[data-action=others]').press('Enter');
   await expect(options.first()).toBeFocused();
   await choose(page, 'marked');
-  await expect(figure).toHaveText('0 baht');
+  await expect(figure).toHaveText('฿0');
   await expect(page.locator('[data-forward]')).toHaveAttribute('data-action', 'next-page');
   await page.locator('[data-action=undo]').click();
-  await expect(figure).toHaveText('100 baht');
+  await expect(figure).toHaveText('฿100');
   await page.locator('[data-action=reset]').click();
+  await causeFailure(page);
   await expect(options).toHaveText(Object.values(words.decision.options).map(({ label }) => label));
   await expect(page.locator('[data-forward], .takeaway')).toHaveCount(0);
 });
@@ -60,10 +95,10 @@ test('only choosing the right option finishes the stop', async ({ page }) => {
 
 test('a link that is no option opens under Experiment, and leads back to the question', async ({ page, opened }) => {
   await opened('1.delivery.s3~x~s4...key-call-id');
-  await expect(page.locator('.figure')).toHaveText('200 baht');
+  await expect(page.locator('.figure')).toHaveText('฿200');
   await expect(page.getByRole('radio', { name: words.variants.random })).toBeChecked();
   await page.getByRole('radio', { name: words.moments.called, exact: true }).check();
-  await expect(page.locator('.figure')).toHaveText('100 baht');
+  await expect(page.locator('.figure')).toHaveText('฿100');
   await expect(page).toHaveURL(/#1\.delivery\.s3\.\.\.key-call-id$/);
   await page.locator('[data-forward]').click();
   await expect(page.locator('[data-option]')).toHaveCount(3);

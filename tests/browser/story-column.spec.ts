@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { words } from '../../web/src/labs/refund/words.en.ts';
 import { words as navigation } from '../../web/src/site/text/navigation.en.ts';
-import { choose } from './decision.ts';
+import { causeFailure, choose } from './decision.ts';
 import { expect, test, whole } from './lab.ts';
 import { windows } from './stop-window.ts';
 
@@ -22,6 +22,7 @@ test('the column has the title of the stop', async ({ page }) => {
 
 test('the options stay in place when a verdict appears', async ({ page }) => {
   await visit(page, './refund.html');
+  await causeFailure(page);
   const options = inColumn(page, '[data-decision]');
   const before = await options.boundingBox();
   await choose(page, 'marked');

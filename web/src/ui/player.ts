@@ -45,16 +45,19 @@ export function decisionPace(durations: readonly number[]): number[] {
   return durations.map((duration) => duration * Math.min(1, MAX_DECISION_MILLISECONDS / total));
 }
 
+/** One that is no element must stop its player itself. */
+type Host = Pick<ReactiveControllerHost, 'requestUpdate'> & Partial<ReactiveControllerHost>;
+
 /** A run is given as the milliseconds for which each frame is shown. Its end is one more frame, which stays. */
 export class Player implements ReactiveController {
-  readonly #host: ReactiveControllerHost;
+  readonly #host: Host;
   #durations: readonly number[] = [];
   #position = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(host: ReactiveControllerHost) {
+  constructor(host: Host) {
     this.#host = host;
-    host.addController(this);
+    host.addController?.(this);
   }
 
   get position(): number {

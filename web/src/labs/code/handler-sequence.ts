@@ -1,8 +1,10 @@
 // Turns a handler's run into the rows of a sequence diagram.
-import { html, nothing, type TemplateResult } from 'lit';
+import { html, nothing } from 'lit';
 import type { HandlerService, HandlerStep } from '../../core/types/code-handler.ts';
-import { type SequenceStep, sequenceDiagram } from '../../ui/sequence.ts';
+import type { CastName } from '../../ui/cast.ts';
+import type { SequenceStep } from '../../ui/sequence.ts';
 import { texts } from '../../ui/text/language.ts';
+import { playedSequence } from './played-sequence.ts';
 import type { ResultContext } from './result-context.ts';
 import type { CodeWords } from './words.en.ts';
 
@@ -10,6 +12,8 @@ import type { CodeWords } from './words.en.ts';
 type Participant = HandlerService | number;
 
 const ORDER: Participant[] = ['broker', 0, 1, 'db', 'payments'];
+
+const ICONS: Record<HandlerService, CastName> = { broker: 'queue', db: 'database', payments: 'bank' };
 
 /** The sender and then the receiver; only one of them if nothing is sent. */
 function participantsOf({ worker, service, event }: HandlerStep): Participant[] {
@@ -64,17 +68,20 @@ function row(step: HandlerStep, words: CodeWords): SequenceStep {
     from,
     to,
     label: describe(step, words),
+    token: money.length > 0 ? 'coin' : 'message',
+    isCrash: event.kind === 'crash',
     line: isLost ? 'lost' : undefined,
     tone: fault ? 'bad' : undefined,
     detail: details.length > 0 && details,
   };
 }
 
-export function handlerSequence(steps: HandlerStep[], { words, language }: ResultContext): TemplateResult {
+export function handlerSequence(steps: HandlerStep[], { words, language }: ResultContext): unknown {
   const involved = new Set(steps.flatMap(participantsOf));
   const actors = ORDER.filter((it) => involved.has(it)).map((it) => ({
     id: String(it),
+    icon: typeof it === 'number' ? ('worker' as const) : ICONS[it],
     name: typeof it === 'number' ? words.handler.worker(it + 1) : words.handler.services[it],
   }));
-  return sequenceDiagram({ title: words.steps, actors, rows: steps.map((step) => row(step, words)) }, texts[language]);
+  return playedSequence(steps, { title: words.steps, actors, rows: steps.map((step) => row(step, words)) }, texts[language]);
 }

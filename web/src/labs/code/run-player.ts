@@ -9,6 +9,7 @@ import { controlStyles } from '../../ui/controls.ts';
 import { diagramStyles } from '../../ui/diagram/diagram.ts';
 import { narrow, wide } from '../../ui/diagram/geometry.ts';
 import { fold, foldStyles } from '../../ui/fold.ts';
+import { Player } from '../../ui/player.ts';
 import { type Language, texts } from '../../ui/text/language.ts';
 import { labWords } from '../lifecycle/index.ts';
 import { animateStep, MOVE_MILLISECONDS, type RunView, runDiagram, stateAt } from './run-diagram.ts';
@@ -136,11 +137,11 @@ export class RunPlayer extends LitElement {
   @property({ attribute: false }) language!: Language;
   @property({ attribute: false }) codeLanguage: CodeLanguage = 'javascript';
 
-  @state() private position = 0;
-  @state() private isPlaying = false;
   @state() private geometry = wide;
 
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #player = new Player(this);
+  /** The position whose step was last animated. */
+  #animated: number | undefined;
   #motion: Animation | undefined;
   // A new layout changes the height, which must not happen while sizes are being reported.
   readonly #resized = new ResizeObserver(() => requestAnimationFrame(() => this.#fit()));
@@ -153,7 +154,6 @@ export class RunPlayer extends LitElement {
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     this.#resized.disconnect();
-    this.isPlaying = false;
   }
 
   #fit(): void {
@@ -161,45 +161,24 @@ export class RunPlayer extends LitElement {
   }
 
   get #view(): RunView {
-    return { run: this.run, position: this.position, geometry: this.geometry };
+    return { run: this.run, position: this.#player.position, geometry: this.geometry };
   }
-
-  get #isAtEnd(): boolean {
-    return this.position === this.run.steps.length;
-  }
-
-  readonly #advance = (): void => {
-    this.position = this.#isAtEnd ? 0 : this.position + 1;
-    if (this.#isAtEnd) this.isPlaying = false;
-  };
-
-  readonly #togglePlay = (): void => {
-    this.isPlaying = !this.isPlaying;
-    if (this.isPlaying) this.#advance();
-  };
-
-  readonly #step = (): void => {
-    this.isPlaying = false;
-    this.#advance();
-  };
 
   protected override willUpdate(changed: PropertyValues<this>): void {
-    if (!changed.has('run')) return;
-    this.isPlaying = !matchMedia('(prefers-reduced-motion: reduce)').matches;
-    this.position = this.isPlaying ? 0 : this.run.steps.length;
+    if (changed.has('run')) this.#player.play(this.run.steps.map((_, index) => PAUSE_MILLISECONDS + (index > 0 ? MOVE_MILLISECONDS : 0)));
   }
 
-  protected override updated(changed: PropertyValues): void {
-    clearTimeout(this.#timer);
-    if (this.isPlaying) this.#timer = setTimeout(this.#advance, PAUSE_MILLISECONDS + (this.position > 0 ? MOVE_MILLISECONDS : 0));
-    if (!changed.has('position')) return;
+  protected override updated(): void {
+    if (this.#animated === this.#player.position) return;
+    this.#animated = this.#player.position;
     this.#motion?.cancel();
     const message = this.renderRoot.querySelector('.message');
     if (message) this.#motion = animateStep(message, this.#view);
   }
 
   protected override render(): TemplateResult {
-    const { run, position, language, isPlaying } = this;
+    const { run, language } = this;
+    const { position, controls } = this.#player;
     const words = codeWords[language].lifecycle;
     const firstWrong = run.steps.find(({ differences }) => differences.length > 0);
     const item = (step: CodeStep, index: number) => html`<li aria-current=${index + 1 === position ? 'step' : nothing}>
@@ -215,7 +194,7 @@ export class RunPlayer extends LitElement {
     return html`${runDiagram(this.#view, words.picture(position, run.steps.length, stateAt(run, position)), labWords[language])}
       <div class="buttons">
         <p class="note">${words.legend}</p>
-        ${controlBar({ play: { isPlaying, run: this.#togglePlay }, step: { run: this.#step } }, texts[language])}
+        ${controlBar(controls, texts[language])}
       </div>
       <ol aria-label=${codeWords[language].steps}>${run.steps.map(item)}</ol>
       ${fold(words.start(run.start.created_at), html`<table>${fields}</table>`)}`;

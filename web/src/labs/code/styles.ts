@@ -1,6 +1,7 @@
 // The layout of the code lab: the task and the editor beside the instructions or the result, or all in one column.
 import { type CSSResult, css } from 'lit';
 import { foldStyles } from '../../ui/fold.ts';
+import { playerStyles } from '../../ui/player.ts';
 import { segmentStyles } from '../../ui/segments.ts';
 import { sequenceStyles } from '../../ui/sequence-styles.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
@@ -129,6 +130,10 @@ const layout = css`
     color: var(--ink-soft);
     white-space: nowrap;
   }
+  /* The trace is narrower than the lab, and fits its own width. */
+  .sequence {
+    container-type: inline-size;
+  }
   .money {
     font-weight: 700;
   }
@@ -250,4 +255,4 @@ const layout = css`
   }
 `;
 
-export const styles: CSSResult[] = [...shellStyles, segmentStyles, foldStyles, verdictStyles, layout, sequenceStyles];
+export const styles: CSSResult[] = [...shellStyles, segmentStyles, foldStyles, verdictStyles, layout, sequenceStyles, playerStyles];

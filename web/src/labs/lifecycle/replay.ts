@@ -2,7 +2,7 @@
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import { wide } from '../../ui/diagram/geometry.ts';
 import { travelOf } from '../../ui/diagram/travel.ts';
-import { isMotionReduced } from '../../ui/player.ts';
+import { isMotionReduced, Player } from '../../ui/player.ts';
 import type { LabRun } from './run.ts';
 
 /** The time to read a step's result, in milliseconds. */
@@ -12,7 +12,9 @@ const PAUSE = 900;
 const TICK_PAUSE = 150;
 
 export class Replay implements ReactiveController {
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  isPlaying = false;
+  /** Each step is a run of one frame, because the core gives the next only when it is taken. */
+  readonly #player = new Player({ requestUpdate: () => queueMicrotask(() => this.#advance()) });
   /** The count of the result that is being shown. */
   #count = 0;
   readonly #host: ReactiveControllerHost;
@@ -22,10 +24,6 @@ export class Replay implements ReactiveController {
     this.#host = host;
     this.#run = run;
     host.addController(this);
-  }
-
-  get isPlaying(): boolean {
-    return this.#timer !== undefined;
   }
 
   /** Any command of the user ends the replay. */
@@ -44,9 +42,15 @@ export class Replay implements ReactiveController {
   }
 
   pause(): void {
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
+    this.isPlaying = false;
+    this.#player.pause();
     this.#host.requestUpdate();
+  }
+
+  #advance(): void {
+    if (!this.isPlaying || !this.#player.isAtEnd) return;
+    this.#run.forward();
+    this.#schedule();
   }
 
   #schedule(): void {
@@ -55,12 +59,10 @@ export class Replay implements ReactiveController {
     const { screen } = run;
     this.#count = run.count;
     if (!run.canRedo) return;
-    const step = () => {
-      run.forward();
-      this.#schedule();
-    };
     const isTick = screen?.moments.some(({ place, action }) => place === 'here' && action === 'tick');
     const legs = screen && !isMotionReduced() ? travelOf(screen.moved, screen, wide) : [];
-    this.#timer = setTimeout(step, isTick ? TICK_PAUSE : legs.reduce((sum, { pause }) => sum + pause, PAUSE));
+    this.#player.show([isTick ? TICK_PAUSE : legs.reduce((sum, { pause }) => sum + pause, PAUSE)], 0);
+    this.#player.resume();
+    this.isPlaying = true;
   }
 }

@@ -12,7 +12,7 @@ import { download } from '../../ui/download.ts';
 import { labHeading } from '../../ui/heading.ts';
 import { tell } from '../../ui/lab.ts';
 import { brokenLink } from '../../ui/lab-shell.ts';
-import { Playback } from '../../ui/playback.ts';
+import { isMotionReduced, Player } from '../../ui/player.ts';
 import { ToolShell } from '../../ui/tool-shell.ts';
 import { focusLine, scrollToHighlight } from './editor.ts';
 import { formatter } from './format.ts';
@@ -35,11 +35,10 @@ const STEP_MILLIS = 900;
 export class SettingsLabElement extends ToolShell {
   static override styles = styles;
 
-  @state() private pausedAt: number | undefined;
   @state() private copied: { label: string; outcome: 'copied' | 'notCopied' } | undefined;
   @state() private redact = true;
 
-  readonly #playback = new Playback<{ pause: number; step: number }>(this);
+  readonly #player = new Player(this);
   readonly #session = new Session(this, {
     checked: (result, change) => this.#checked(result, change),
     fail: (error) => this.fail(error),
@@ -70,7 +69,7 @@ export class SettingsLabElement extends ToolShell {
     if (this.#diagnostic === this.#session.diagnostic) return;
     this.#diagnostic = this.#session.diagnostic;
     this.copied = undefined;
-    this.#pause();
+    this.#player.skip();
   }
 
   protected override update(changed: PropertyValues): void {
@@ -90,7 +89,7 @@ export class SettingsLabElement extends ToolShell {
     if (link && !text) this.rejectLink(link, brokenLink());
     this.#hasLink = !!link;
     this.copied = undefined;
-    this.#pause();
+    this.#player.skip();
     const { queues = 0, errors = 0, warnings = 0, notes = 0, undecidable = 0 } = totals ?? {};
     const summary = { queues, errors, warnings, notes, undecidable };
     // The learner can click into the editor before the example's result arrives.
@@ -120,16 +119,9 @@ export class SettingsLabElement extends ToolShell {
 
   /** With reduced motion, each press shows one more step. */
   #play({ trace }: Diagnostic): void {
-    const steps = trace.map((_, index) => ({ step: index + 1, pause: STEP_MILLIS })).slice(this.pausedAt);
-    const isManual = matchMedia('(prefers-reduced-motion: reduce)').matches;
-    this.pausedAt = isManual ? steps[0]?.step : undefined;
-    if (!isManual) this.#playback.play(steps);
-  }
-
-  /** Stops the run at a step, or at its end. */
-  #pause(step?: number): void {
-    this.pausedAt = step;
-    this.#playback.skip();
+    const player = this.#player;
+    const durations = trace.map(() => STEP_MILLIS);
+    player[isMotionReduced() ? 'show' : 'play'](durations, player.isAtEnd ? 0 : player.position + 1);
   }
 
   #view(): View {
@@ -158,7 +150,7 @@ export class SettingsLabElement extends ToolShell {
 
   #controls({ session, words }: View): Controls {
     const { diagnostic, fix, preview } = session;
-    const { isPlaying, scene } = this.#playback;
+    const { isPlaying, pause } = this.#player;
     const link = session.queue?.link;
     const canApply = fix?.command === null && (fix.applicability === 'safe' || preview);
     const apply = {
@@ -169,9 +161,7 @@ export class SettingsLabElement extends ToolShell {
     };
     return {
       actions: canApply ? [apply] : [],
-      play: diagnostic?.trace.length
-        ? { isPlaying, run: () => (isPlaying ? this.#pause(scene?.step) : this.#play(diagnostic)) }
-        : undefined,
+      play: diagnostic?.trace.length ? { isPlaying, run: () => (isPlaying ? pause() : this.#play(diagnostic)) } : undefined,
       undo: { isEnabled: session.canUndo, run: () => session.undo() },
       reset: { run: () => session.update(exampleProject) },
       share: { isEnabled: !!link, run: () => link && this.#share(link) },
@@ -195,7 +185,7 @@ export class SettingsLabElement extends ToolShell {
   protected content(): TemplateResult {
     const view = this.#view();
     const { words, session } = view;
-    const step = this.#playback.scene?.step ?? this.pausedAt;
+    const step = this.#player.isAtEnd ? undefined : this.#player.position + 1;
     const result = announcement(view, step) ?? { words: this.isLoading ? this.text.chrome.loading : words.result.nothingChecked, tone: '' };
     const questions = questionPanel(view);
     return html`${this.compact ? nothing : labHeading(words.heading, words.setup)}
