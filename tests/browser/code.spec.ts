@@ -219,6 +219,8 @@ test('by keyboard: an error marks its line, Tab leaves the editor, and Cancel re
   await page.keyboard.press('Tab');
   await expect(page.getByRole('radio', { name: words.panels.result })).toBeFocused();
   await page.keyboard.press('Tab');
+  await expect(action(page, 'replay')).toBeFocused();
+  await page.keyboard.press('Tab');
   await expect(action(page, 'check')).toBeFocused();
   // Within one task, so that the check cannot finish first.
   await action(page, 'check').evaluate(async (button: HTMLElement) => {

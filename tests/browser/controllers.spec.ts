@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test';
 import type { LitElement, ReactiveController } from 'lit';
 import { CoreClient } from '../../web/src/ui/core-client.ts';
 import { NoteDraft } from '../../web/src/ui/note-draft.ts';
-import { Playback } from '../../web/src/ui/playback.ts';
+import { Player } from '../../web/src/ui/player.ts';
 import { Predictions } from '../../web/src/ui/predictions.ts';
 import { command } from '../../web/src/ui/keys.ts';
 
@@ -61,22 +61,34 @@ test('a refusal is an answer, and a fault of the core ends it and is told once',
   expect(core.ask((engine) => engine.at)).toBeUndefined();
 });
 
-test('pictures play in order, and end at once when they are skipped or the lab is gone', async () => {
-  const { element, controllers, updates } = host();
-  const playing = new Playback<{ pause: number; name: string }>(element);
-  playing.play([{ pause: 0, name: 'a' }, { pause: 0, name: 'b' }]);
-  const shown = () => playing.scene?.name;
-  const seen: (string | undefined)[] = [];
-  for (let name = shown(); name; name = shown()) {
-    if (seen.at(-1) !== name) seen.push(name);
-    await new Promise((next) => setTimeout(next));
-  }
-  expect(seen).toEqual(['a', 'b']);
-  expect(updates()).toBe(3);
-  playing.play([{ pause: 1e6, name: 'long' }]);
-  expect(shown()).toBe('long');
+test('the player stops at the end of its run', async () => {
+  const { element, updates } = host();
+  const player = new Player(element);
+  player.show([0, 0], 0);
+  player.resume();
+  const before = updates();
+  await expect.poll(() => player.isPlaying).toBe(false);
+  expect([player.position, updates() - before]).toEqual([2, 2]);
+});
+
+test('the player steps through a run, and then starts again', () => {
+  const player = new Player(host().element);
+  player.show([1e6, 1e6], 0);
+  const positions = [1, 2, 3].map(() => {
+    player.step();
+    return player.position;
+  });
+  expect(positions).toEqual([1, 2, 0]);
+});
+
+test('the player skips to the end when its lab is removed', () => {
+  const { element, controllers } = host();
+  const player = new Player(element);
+  player.show([1e6]);
+  player.resume();
+  expect(player.position).toBe(0);
   controllers[0]?.hostDisconnected?.();
-  expect(shown()).toBeUndefined();
+  expect([player.isPlaying, player.position]).toEqual([false, 1]);
 });
 
 test('a prediction is counted with its move, and said of the moment that the move leads to alone', () => {

@@ -54,6 +54,9 @@ export const dockStyles = css`
     margin-inline-end: var(--space-2);
     font-size: 0.95em;
   }
+  .dock .messages:not(:has(.answers)) > :is(.held, .good, .partial) + .due {
+    margin-block-start: 2px;
+  }
   .dock .due {
     font-weight: 700;
     outline: none;

@@ -23,7 +23,7 @@ const record = (words: Words, kind = ''): unknown => html`<span class="seq-recor
 function payment(run: RefundRun, index: number, attempt: number, words: Words): SequenceStep<Actor>[] {
   const { paid, owed } = paymentsAt(run, index);
   const key = KEYS[run.variant]?.[attempt];
-  const label = html`${(paid > owed ? words.paidAgain : words.paid)(owed)}${key ? html` <span class="key">ref=${key}</span>` : nothing}`;
+  const label = html`${(paid > owed ? words.paidAgain : words.paid)(owed)}${key ? html` <span class="key">key=${key}</span>` : nothing}`;
   const call = { from: 'agent', to: 'bank', label } as const;
   if (paid === paymentsAt(run, index - 1).paid)
     return [

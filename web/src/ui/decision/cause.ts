@@ -49,7 +49,8 @@ export const causeStyles = css`
     line-height: 1.45;
     color: var(--pass);
     background: var(--pass-soft);
-    border-color: transparent;
+    border-color: color-mix(in srgb, currentColor 25%, transparent);
+    border-radius: 22px;
     & span {
       display: flex;
       gap: 2px;
