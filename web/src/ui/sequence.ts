@@ -127,7 +127,7 @@ export function sequenceDiagram<Actor extends string>(
   };
   const transaction = ({ label, openLabel = label, covers, tone, steps }: SequenceTransaction<Actor>) =>
     html`<li class="seq-transaction" ?data-pending=${steps.length > 0 ? !steps.some(isShown) : player?.isAtEnd === false} data-tone=${tone ?? nothing} .style=${span(...covers)}>
-      <div class="seq-label"><div>${steps.every(isShown) ? label : openLabel}</div></div>
+      <div class="seq-label"><div>${steps.every((it) => done.includes(it)) ? label : openLabel}</div></div>
       <ol role="list">${steps.map(step)}</ol>
     </li>`;
   // A note takes effect at once, and an arrow when it arrives.

@@ -21,7 +21,7 @@ export const words = {
     },
     failure: ({ paid, owed }: Payments) =>
       `The agent crashed after paying, so nothing recorded it. The retry made it ฿${paid} instead of ฿${owed}.`,
-    question: 'Which change pays once, wherever it crashes?',
+    question: 'What pays once, wherever it crashes?',
     result: ({ paid }: Payments) => `฿${paid}`,
     options: {
       transaction: {
