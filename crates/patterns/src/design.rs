@@ -32,6 +32,8 @@ pub struct Design {
     pattern: usize,
     /// For each setting, an index into its choices.
     choices: [usize; MAX_SETTINGS],
+    /// Whether [`Fault::LateDelivery`] can happen. A link's version sets it, never a design's name.
+    has_late_delivery: bool,
 }
 
 const MAX_SETTINGS: usize = 3;
@@ -83,6 +85,18 @@ impl Design {
 
     pub(crate) fn pattern(&self) -> &'static Pattern {
         &PATTERNS[self.pattern]
+    }
+
+    /// The faults of its pattern that its link version has.
+    pub(crate) fn faults(&self) -> Vec<Fault> {
+        let faults = self.pattern().faults.iter().copied();
+        faults.filter(|fault| self.has_late_delivery || *fault != Fault::LateDelivery).collect()
+    }
+
+    /// A pattern without that fault is unchanged.
+    pub(crate) fn with_late_delivery(&self, is_enabled: bool) -> Self {
+        let has_late_delivery = is_enabled && self.pattern().faults.contains(&Fault::LateDelivery);
+        Design { has_late_delivery, ..self.clone() }
     }
 
     pub(crate) fn with(&self, setting: usize, choice: usize) -> Self {

@@ -64,6 +64,8 @@ pub enum Fault {
     Rebalance,
     /// The first message is redriven a week after it was processed.
     LateDuplicate,
+    /// The first message is delayed, and is first delivered after the second. Only version 2 links have this fault.
+    LateDelivery,
 }
 
 /// A line of a program.
@@ -174,6 +176,8 @@ pub enum EventKind {
     RecordSkipped,
     /// The other consumer resumes at this offset.
     Rebalanced,
+    /// The update of this version was delayed, and will arrive after the newer one.
+    Delayed,
 }
 
 /// An entry of a run's log.

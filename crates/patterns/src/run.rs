@@ -1,7 +1,10 @@
 //! Runs of a design: replaying one, searching all of them, and writing one into a link.
 //!
-//! A link has version 1 and opens in the delivery lab. Its rules are a pattern, alone or with a choice for each setting:
+//! A link opens in the delivery lab. Its rules are a pattern, alone or with a choice for each setting:
 //! `1.patterns.s4~r...rebalance_after-batch_plain-handler`.
+//!
+//! Version 2 adds the upsert's late first delivery: `2.patterns.l~s10...upsert`. Guarantees are checked against every fault, so
+//! version 1 links and the exercises do not have it. The other patterns are the same in both versions, and write version 1.
 
 use crate::design::Design;
 use crate::model::{Event, Fault, Guarantee, Model, Operation};
@@ -31,14 +34,14 @@ pub(crate) struct Entry {
 pub(crate) struct Run {
     pub(crate) model: Box<dyn Model>,
     pub(crate) log: Vec<Entry>,
-    faults: &'static [Fault],
+    faults: Vec<Fault>,
 }
 
 impl Run {
     /// Replays actions from the start, leaving out any that cannot be done.
     pub(crate) fn of(design: &Design, actions: &[Action]) -> Self {
         let pattern = design.pattern();
-        let mut run = Run { model: (pattern.start)(design), log: Vec::new(), faults: pattern.faults };
+        let mut run = Run { model: (pattern.start)(design), log: Vec::new(), faults: design.faults() };
         for action in actions {
             run.act(*action);
         }
@@ -139,11 +142,22 @@ impl Machine for Design {
     }
 }
 
-/// `s` steps, `x` crashes, `r` rebalances and `d` redrives a late duplicate. The rules are the design's name.
+/// `s` steps, `x` crashes, `r` rebalances, `d` redrives a late duplicate and `l` delays the first delivery.
+/// The rules are the design's name.
 impl Linked for Design {
     const LAB: &'static str = "patterns";
+    const VERSION: u32 = 2;
+    const PLAIN: u32 = 1;
 
     type Rules = Design;
+
+    fn version(&self) -> u32 {
+        if self.faults().contains(&Fault::LateDelivery) { 2 } else { Self::PLAIN }
+    }
+
+    fn of_version(&self, version: u32) -> Option<Self> {
+        (1..=Self::VERSION).contains(&version).then(|| self.with_late_delivery(version >= 2))
+    }
 
     fn rules(&self) -> Design {
         self.clone()
@@ -167,6 +181,7 @@ impl Linked for Design {
             Action::Inject(Fault::Crash) => 'x',
             Action::Inject(Fault::Rebalance) => 'r',
             Action::Inject(Fault::LateDuplicate) => 'd',
+            Action::Inject(Fault::LateDelivery) => 'l',
         });
     }
 
@@ -176,6 +191,7 @@ impl Linked for Design {
             ('x', "") => Ok(Action::Inject(Fault::Crash)),
             ('r', "") => Ok(Action::Inject(Fault::Rebalance)),
             ('d', "") => Ok(Action::Inject(Fault::LateDuplicate)),
+            ('l', "") => Ok(Action::Inject(Fault::LateDelivery)),
             _ => Err(LinkFault::Broken),
         }
     }
@@ -188,7 +204,11 @@ impl Linked for Design {
 impl Design {
     /// The link to the end of these actions.
     pub fn link(&self, actions: Vec<Action>) -> String {
-        let link = machine::Link::<Design> { rules: Some(self.clone()), ..machine::Link::to(actions) };
+        let link = machine::Link::<Design> {
+            version: self.version(),
+            rules: Some(self.clone()),
+            ..machine::Link::to(actions)
+        };
         // A run is far below the length at which a link is refused.
         link.write().unwrap_or_default()
     }

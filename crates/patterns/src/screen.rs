@@ -192,7 +192,7 @@ impl Screen {
             stores: run.model.stores(),
             log: run.log.iter().map(|entry| entry.event).collect(),
             guarantees: design.guarantees().iter().zip(counterexamples).map(guarantee).collect(),
-            faults: design.pattern().faults.iter().map(fault).collect(),
+            faults: design.faults().iter().map(fault).collect(),
             faults_left: run.faults_left(),
             is_finished: run.model.next().is_none(),
             guide: guide(design, &link),

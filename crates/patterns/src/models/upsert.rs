@@ -1,6 +1,8 @@
 //! Two address changes of one customer, each written by business ID and confirmed by SMS.
 //!
 //! The late duplicate arrives after a week. By then a pruned table has lost its IDs, and the SMS provider its idempotency keys.
+//!
+//! A late first delivery only reorders the two updates. No table has seen its ID, so only the version guard rejects it.
 
 use crate::design::{Design, Pattern, Stage};
 use crate::model::Operation::{Acknowledge, Commit, Receive, SaveId, SendSms, Upsert};
@@ -25,7 +27,7 @@ pub(super) const PATTERN: Pattern = Pattern {
         ("sms-key", &[NO_KEY, STABLE_KEY, ATTEMPT_KEY]),
     ],
     guarantees: &[Guarantee::NewestAddress, Guarantee::NotifiedOnce],
-    faults: &[Fault::Crash, Fault::LateDuplicate],
+    faults: &[Fault::Crash, Fault::LateDuplicate, Fault::LateDelivery],
     stages: &[
         Stage { choices: &[PLAIN, NO_TABLE, NO_KEY], steps: "s10~d" },
         Stage { choices: &[PLAIN, KEPT, NO_KEY], steps: "s12~d" },
@@ -53,6 +55,8 @@ struct Consumer {
     design: Design,
     /// Unacknowledged updates; the first is being handled.
     queue: Vec<u8>,
+    /// Whether any update has been delivered.
+    has_received: bool,
     next: Operation,
     committed: Database,
     /// The tables as the open transaction sees them.
@@ -67,6 +71,7 @@ impl Consumer {
         Consumer {
             design: design.clone(),
             queue: vec![1, 2],
+            has_received: false,
             next: Receive,
             committed: Database::default(),
             transaction: None,
@@ -116,6 +121,7 @@ impl Model for Consumer {
         let version = self.queue[0];
         let (next, event) = match (operation, &mut self.transaction) {
             (Receive, _) => {
+                self.has_received = true;
                 self.transaction = Some(self.committed.clone());
                 (if self.design.has(NO_TABLE) { Upsert } else { SaveId }, EventKind::Received.of(version))
             }
@@ -149,7 +155,12 @@ impl Model for Consumer {
     }
 
     fn allows(&self, fault: Fault) -> bool {
-        if fault == Fault::Crash { self.next != Receive } else { self.queue.is_empty() }
+        match fault {
+            Fault::Crash => self.next != Receive,
+            Fault::LateDuplicate => self.queue.is_empty(),
+            Fault::LateDelivery => !self.has_received && self.queue.first() == Some(&1),
+            Fault::Rebalance => false,
+        }
     }
 
     fn inject(&mut self, fault: Fault) -> Event {
@@ -157,6 +168,10 @@ impl Model for Consumer {
         if fault == Fault::Crash {
             let was_open = self.transaction.take().is_some();
             return if was_open { EventKind::TransactionAborted } else { EventKind::ConsumerCrashed }.into();
+        }
+        if fault == Fault::LateDelivery {
+            self.queue.swap(0, 1);
+            return EventKind::Delayed.of(1);
         }
         self.queue.push(1);
         self.provider_keys.clear();

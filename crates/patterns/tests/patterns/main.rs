@@ -1,5 +1,7 @@
 //! The four patterns: which designs keep which guarantees, the guided stages, and links.
 
+mod late_delivery;
+
 use machine::{LinkFault, Machine};
 use patterns::{Action, Cost, Design, Guarantee, Lab, Mark, Screen};
 

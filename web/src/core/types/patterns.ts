@@ -86,10 +86,11 @@ export type EventKind =
   | 'receipts_read'
   | 'applied'
   | 'record_skipped'
-  | 'rebalanced';
+  | 'rebalanced'
+  | 'delayed';
 
 /** Something that goes wrong between two operations. */
-export type Fault = 'crash' | 'rebalance' | 'late_duplicate';
+export type Fault = 'crash' | 'rebalance' | 'late_duplicate' | 'late_delivery';
 
 /** A fault that the learner can inject. */
 export type FaultView = {
