@@ -9,8 +9,9 @@ const fixture = (name: string): string => readFileSync(new URL(`../released/cd43
 const links = JSON.parse(fixture('links.json')) as { link: string; shows: string }[];
 const storage = JSON.parse(fixture('storage.json')) as Record<'localStorage' | 'sessionStorage', Record<string, string>>;
 
-/** That release narrated these runs in a guided sequence. They now open under Experiment, which states the same result. */
+/** That release narrated these runs in a guided sequence. Today's pages state the same results in other words. */
 const reworded: Record<string, string> = {
+  'paid 200 baht instead of 100': '฿200 instead of ฿100',
   'replica 2 reran the job': 'duplicated runs: 1, duplicate invoices: 1',
   'The timer fires late': 'Worker 1: marked timer 1 DONE. Each timer fired once.',
 };
