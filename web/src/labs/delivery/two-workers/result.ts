@@ -3,10 +3,10 @@ import type { OverlapView } from '../../../core/types/delivery.ts';
 import type { Announcement } from '../../../ui/answer.ts';
 import { tones } from '../wording.ts';
 import type { DeliveryText } from '../words.en.ts';
-import { workerName } from './picture.ts';
+import { workerName } from './sequence.ts';
 import type { WorkersText } from './words.en.ts';
 
-function lastStep({ trace, steps }: OverlapView, own: WorkersText, words: DeliveryText): string {
+export function lastStep({ trace, steps }: OverlapView, own: WorkersText, words: DeliveryText): string {
   const last = trace.at(-1);
   const step = last && steps[last.at]?.step;
   if (!step) return own.start;
@@ -25,6 +25,11 @@ function explanation(view: OverlapView, own: WorkersText, words: DeliveryText): 
   const passed = new Set(view.trace.filter(({ result }) => result === 'not_found').map(({ worker }) => worker));
   if (ending === 'paid_twice' && passed.size === 2) return own.race;
   return own.explained[ending] ?? words.verdict[verdict];
+}
+
+/** Why a worker cannot take a step. */
+export function refusalOf({ workers }: OverlapView, worker: number, own: WorkersText): Announcement {
+  return { code: '', words: own.cannot[workers[worker]?.status ?? 'finished'](workerName(worker), workerName(1 - worker)), tone: '' };
 }
 
 export function resultOf(view: OverlapView, own: WorkersText, words: DeliveryText): Announcement {

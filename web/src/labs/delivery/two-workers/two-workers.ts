@@ -1,122 +1,252 @@
-// The two-worker mode of the delivery lab. Its whole state is a link, and the core supplies the link behind each control.
+// The two-worker topic of the delivery lab. Its run is a link, and the core supplies the link behind each control.
 import { html, nothing, type TemplateResult } from 'lit';
 import { isRefused, type Refused } from '../../../core/refused.ts';
 import type { OverlapView } from '../../../core/types/delivery.ts';
-import type { Announcement } from '../../../ui/answer.ts';
-import type { Control, Controls, LabAction } from '../../../ui/control-bar.ts';
+import type { Controls, LabAction } from '../../../ui/control-bar.ts';
+import { headline } from '../../../ui/decision/headline.ts';
+import { snippet } from '../../../ui/decision/snippet.ts';
+import { captionOf, DecisionStep } from '../../../ui/decision/step.ts';
+import { type Choice, isRight, linkOf, startOf } from '../../../ui/decision/table.ts';
 import { dock } from '../../../ui/dock.ts';
+import { experiment } from '../../../ui/experiment.ts';
 import { tell } from '../../../ui/lab.ts';
 import type { LabShell } from '../../../ui/lab-shell.ts';
+import { decisionPace } from '../../../ui/player.ts';
+import { sequenceDiagram, sequenceDurations } from '../../../ui/sequence.ts';
+import { takeaway } from '../../../ui/takeaway.ts';
 import { strategyChoice } from '../moves-panel.ts';
-import { isRun, rowNames } from '../wording.ts';
-import type { DeliveryText } from '../words.en.ts';
-import { picture, workerName } from './picture.ts';
-import { resultOf } from './result.ts';
+import { agentSources, consumerSources } from '../sources.ts';
+import { wordsOfRun } from '../texts.ts';
+import { isRun, money, rowNames, titleOf, tones } from '../wording.ts';
+import { type DeliveryText, deliveryTexts } from '../words.en.ts';
+import { choiceOf, stepButtons } from './cause.ts';
+import { bothReceived, decisions, twoWorkers } from './decisions.ts';
+import { lastStep, refusalOf, resultOf } from './result.ts';
+import { sequence, workerName } from './sequence.ts';
+import { UNIQUE_ID } from './snippets.ts';
 import { type WorkersText, workersTexts } from './words.en.ts';
 
 export const isTwoWorkersLink = (link: string): boolean => link.startsWith('2.delivery.');
 
-/** The link to a strategy at the point where both workers have received the message. */
-export const bothReceived = (strategy: string): string => `2.delivery.a~b...${strategy}`;
-
 type Replay = (link: string) => OverlapView | Refused | undefined;
 
-export class TwoWorkers {
-  /** Undefined while the lab is in another mode. */
-  view: OverlapView | undefined;
+/** `refused` is the worker that was asked to step and could not. */
+type Mode = { name: 'decision'; choice: Choice } | { name: 'experiment'; refused?: number };
 
+interface RenderOptions {
+  share: () => void;
+  onward: (restart: () => void) => LabAction;
+  /** The lab's own part of Experiment. */
+  tools?: unknown;
+}
+
+export class TwoWorkers {
   readonly #host: LabShell;
   readonly #replay: Replay;
-  /** The worker that was asked to step and could not. */
-  #refused: number | undefined;
+  readonly #decision: DecisionStep;
+
+  #mode: Mode = { name: 'experiment' };
+  /** The start, and the state after each step. */
+  #states: OverlapView[] = [];
+  #isExperimentOpen = false;
   #announcements = 0;
 
   constructor(host: LabShell, replay: Replay) {
     this.#host = host;
     this.#replay = replay;
+    this.#decision = new DecisionStep(host, decisions, (link, choice) => this.#play(link, { name: 'decision', choice }));
   }
 
-  get words(): WorkersText {
-    return workersTexts[this.#host.language];
+  /** Undefined while the lab shows another topic. */
+  get view(): OverlapView | undefined {
+    return this.#states.at(-1);
   }
 
   /** A strategy that stores offsets reads a log, which has no visibility timeout. */
   get heading(): { title: string; setup: string } | undefined {
-    const { view, words } = this;
+    const { view } = this;
+    const { title, setup, kafkaSetup } = this.#own;
     const isKafka = view?.name === 'broker-transaction' || view?.steps.some(({ step }) => step === 'store_offset');
-    return view && { title: words.title, setup: isKafka ? words.kafkaSetup : words.setup };
+    return view && { title, setup: this.#choice ? '' : isKafka ? kafkaSetup : setup };
   }
 
-  /** A refused link changes nothing. */
+  get #choice(): Choice | undefined {
+    return this.#mode.name === 'decision' ? this.#mode.choice : undefined;
+  }
+
+  get #own(): WorkersText {
+    return workersTexts[this.#host.language];
+  }
+
+  get #words(): DeliveryText {
+    const { language } = this.#host;
+    return this.view && isRun(this.view.name) ? wordsOfRun(language) : deliveryTexts[language];
+  }
+
+  get #diagram(): ReturnType<typeof sequence> {
+    return sequence(this.#states, this.#choice !== undefined && !this.#choice.phase, this.#own, this.#words);
+  }
+
+  get #durations(): number[] {
+    return decisionPace(sequenceDurations(this.#diagram.rows));
+  }
+
+  /** Shows step 1, which is not a step of the learner's. */
+  begin(): void {
+    const choice = startOf(twoWorkers);
+    const view = this.#viewOf(linkOf(choice));
+    this.#isExperimentOpen = false;
+    if (view) this.#show(view, { name: 'decision', choice });
+  }
+
+  /** Shows the end of a run. A refused link changes nothing. */
   open(link: string): Refused | undefined {
     const view = this.#replay(link);
     if (!view || isRefused(view)) return view;
-    this.view = view;
-    this.#announce(undefined);
-    this.#host.setLink(view.link);
-    tell.step(this.#host, { answer: view.trace.at(-1)?.result ?? 'start', link: view.link });
+    const choice = this.#decision.at(view.link) ?? choiceOf(view);
+    this.#isExperimentOpen ||= !choice && !this.#host.compact;
+    this.#show(view, choice ? { name: 'decision', choice } : { name: 'experiment' }, view.link);
+    this.#report(view);
     return undefined;
   }
 
-  /** The start, and the state after each step up to this one. */
-  statesTo(view: OverlapView): OverlapView[] {
-    const previous = view.previous === null ? undefined : this.#replay(view.previous);
-    return !previous || isRefused(previous) ? [view] : [...this.statesTo(previous), view];
+  close(): void {
+    this.#states = [];
+    this.#decision.player.show([]);
   }
 
-  #announce(refused: number | undefined): void {
-    this.#refused = refused;
+  #viewOf(link: string | null): OverlapView | undefined {
+    const view = link === null ? undefined : (this.#states.find((it) => it.link === link) ?? this.#replay(link));
+    return isRefused(view) ? undefined : view;
+  }
+
+  #show(
+    view: OverlapView,
+    mode: Mode,
+    address = mode.name === 'decision' && view.link === twoWorkers.start ? twoWorkers.id : view.link,
+  ): void {
+    const states: OverlapView[] = [];
+    for (let it: OverlapView | undefined = view; it; it = this.#viewOf(it.previous)) states.unshift(it);
+    this.#states = states;
+    this.#setMode(mode);
+    this.#decision.player.show(this.#durations);
+    this.#host.setLink(address);
+  }
+
+  #setMode(mode: Mode): void {
+    this.#mode = mode;
     this.#announcements += 1;
     this.#host.requestUpdate();
   }
 
-  readonly #step = (worker: number): void => {
-    const next = this.view?.workers[worker]?.next;
-    if (next) this.open(next);
-    else this.#announce(worker);
+  #report({ trace, link }: OverlapView): void {
+    tell.step(this.#host, { answer: trace.at(-1)?.result ?? 'start', link });
+  }
+
+  /** An option plays from its start, and any other run from the first step that is not on screen. */
+  #play(link: string, mode: Mode = { name: 'experiment' }): void {
+    const view = this.#viewOf(link);
+    if (!view) return;
+    const shown = this.#states;
+    this.#show(view, mode);
+    const kept = this.#states.findLastIndex((it) => shown.includes(it));
+    if (link !== bothReceived(view.strategy)) this.#decision.player.play(this.#durations, this.#choice?.option ? 0 : Math.max(0, kept));
+    this.#report(view);
+  }
+
+  readonly #cause = (link: string): void => {
+    const view = this.#viewOf(link);
+    const choice = view && choiceOf(view);
+    if (choice) this.#decision.cause(choice);
   };
 
-  #result(view: OverlapView, words: DeliveryText): Announcement {
-    const worker = this.#refused ?? -1;
-    const status = view.workers[worker]?.status;
-    if (!status) return resultOf(view, this.words, words);
-    return { code: '', words: this.words.cannot[status](workerName(worker), workerName(1 - worker)), tone: '' };
+  /** Everything below the lab's heading. */
+  render(options: RenderOptions): unknown {
+    const { view } = this;
+    if (!view) return nothing;
+    const { text, compact } = this.#host;
+    const choice = this.#choice;
+    const general = this.#words.takeaway;
+    const [summary, sources] = isRun(view.name)
+      ? [general, agentSources]
+      : [{ systems: general.systems, ...this.#own.takeaway }, consumerSources];
+    const onToggle = (isOpen: boolean): void => {
+      this.#isExperimentOpen = isOpen;
+      this.#host.requestUpdate();
+    };
+    return html`<div class="simulation">${this.#picture(view)} ${this.#dock(view, options)}</div>
+      ${compact || (choice && !this.#decision.isAnswered(choice)) ? nothing : takeaway(summary, text, sources)}
+      ${experiment([this.#settings(view), options.tools], text, { isOpen: this.#isExperimentOpen, onToggle })}`;
   }
 
-  /** The worst interleaving; undefined once it is shown. */
-  #forward({ worst, shared, has_overlapped }: OverlapView): LabAction | undefined {
-    if (!worst || (shared.verdict === worst.verdict && has_overlapped)) return undefined;
-    return { name: 'worst', label: this.words.showWorst, run: () => this.open(worst.link) };
+  #picture(view: OverlapView): TemplateResult {
+    const { text } = this.#host;
+    const { player } = this.#decision;
+    const [own, words, choice] = [this.#own, this.#words, this.#choice];
+    const { balance, expected_balance: expected, verdict } = (this.#states[player.position] ?? view).shared;
+    const isCausing = choice?.phase === 'start';
+    const isSafe = tones[verdict] === 'good' || (choice !== undefined && isRight(choice) && player.isAtEnd);
+    const figure = {
+      label: own.headline(money(expected)),
+      value: money(balance),
+      tone: isSafe ? 'good' : tones[verdict] === 'held' && balance !== expected ? 'bad' : undefined,
+      caption: choice ? captionOf(choice, own.decision) : titleOf(view.strategy, words),
+    } as const;
+    const diagram = sequenceDiagram(this.#diagram, text, true, player);
+    return html`<div class="card workers">
+      ${headline(figure, text, isCausing ? undefined : player)} ${choice ? diagram : html`<div class="worker-trace" role="group" tabindex="0" aria-label=${own.diagram}>${diagram}</div>`}
+      ${isCausing ? this.#causeControls(view) : nothing}
+      ${choice && isRight(choice) && this.#decision.isAnswered(choice) ? html`<b>${own.completeFix}</b>${snippet(UNIQUE_ID)}` : nothing}
+    </div>`;
   }
 
-  #controls(view: OverlapView, onward: LabAction): Controls {
-    const { previous, strategy, workers } = view;
+  #causeControls(view: OverlapView): TemplateResult {
+    const hint = this.#decision.isHinting(twoWorkers) ? this.#host.text.decision.tryThis : undefined;
+    return html`${stepButtons(view, hint, this.#cause, this.#own, this.#words)}
+      <p class="unseen" aria-live="polite">${lastStep(view, this.#own, this.#words)}</p>`;
+  }
+
+  #dock(view: OverlapView, { share, onward }: RenderOptions): unknown {
+    const [mode, own, step] = [this.#mode, this.#own, this.#decision];
+    if (mode.name === 'decision') {
+      const facts = { balance: money(view.shared.balance), expected: money(view.shared.expected_balance) };
+      return step.dock({ choice: mode.choice, words: own.decision, facts, onward: onward(() => step.restart(twoWorkers)), share });
+    }
+    const result = mode.refused === undefined ? resultOf(view, own, this.#words) : refusalOf(view, mode.refused, own);
+    return dock(result, this.#announcements, { ...this.#experimentControls(view), share: { run: share } }, this.#host.text);
+  }
+
+  #experimentControls({ previous, strategy, workers, worst, shared, has_overlapped }: OverlapView): Controls {
+    const isWorstShown = !worst || (shared.verdict === worst.verdict && has_overlapped);
     return {
-      forward: this.#forward(view) ?? onward,
-      actions: workers.map((_, worker) => ({
+      forward: isWorstShown
+        ? this.#decision.backTo(twoWorkers)
+        : { name: 'worst', label: this.#own.showWorst, run: () => this.#play(worst.link) },
+      actions: workers.map(({ next }, worker) => ({
         name: `step-${worker}`,
-        label: this.words.step(workerName(worker)),
-        isEnabled: view.shared.verdict === 'running' || workers.some(({ next }) => next),
-        run: () => this.#step(worker),
+        label: this.#own.step(workerName(worker)),
+        isEnabled: shared.verdict === 'running' || workers.some((it) => it.next),
+        run: () => (next ? this.#play(next) : this.#setMode({ name: 'experiment', refused: worker })),
       })),
-      undo: { isEnabled: previous !== null, run: () => previous && this.open(previous) },
-      reset: { run: () => this.open(bothReceived(strategy)) },
+      undo: { isEnabled: previous !== null, run: () => previous && this.#play(previous) },
+      reset: { run: () => this.#play(bothReceived(strategy)) },
     };
   }
 
-  /** `below` renders what follows the picture, with this mode's settings. */
-  render(view: OverlapView, words: DeliveryText, share: Control, onward: LabAction, below: (settings: unknown) => unknown): TemplateResult {
-    const { schema } = view;
-    const named = rowNames(words).filter((name) => isRun(name) === isRun(view.name));
-    const offered = [...new Set([...named, view.strategy])];
-    const settings = html`<div class="buttons top">
-        ${strategyChoice(view.strategy, offered, (strategy) => this.open(bothReceived(strategy)), words)}
+  #settings({ name, strategy, schema, steps, give_up_at }: OverlapView): TemplateResult {
+    const [host, own, words] = [this.#host, this.#own, this.#words];
+    const offered = new Set([...rowNames(words).filter((it) => isRun(it) === isRun(name)), strategy]);
+    const takeOver = (): void => {
+      this.#play(bothReceived(strategy));
+      void host.updateComplete.then(() => host.focus());
+    };
+    const listing = steps.map(({ code }, at) => (at === give_up_at ? `\n-- ${words.giveUp}\n${code}` : code));
+    return html`<div class="buttons top">
+        ${strategyChoice(strategy, [...offered], (it) => this.#play(bothReceived(it)), words)}
+        ${this.#choice ? html`<button @click=${takeOver}>${own.stepWorkers}</button>` : nothing}
       </div>
-      <p class="note assumes">${this.words.assumes} ${schema ? html`<code>${schema}</code>` : nothing}</p>`;
-    return html`<div class="simulation">
-        ${picture(view, this.#step, this.words, words)}
-        ${dock(this.#result(view, words), this.#announcements, { ...this.#controls(view, onward), share }, this.#host.text)}
-      </div>
-      ${below(settings)}`;
+      ${this.#decision.player.transport(host.text)}
+      <b>${own.code}</b>${snippet(listing.join('\n'))}
+      <p class="note assumes">${own.assumes} ${schema ? html`<code>${schema}</code>` : nothing}</p>`;
   }
 }

@@ -3,25 +3,82 @@ import type { Ending, StepResult, WorkerStatus } from '../../../core/types/deliv
 import type { Shape } from '../../../ui/text/en.ts';
 import { translated } from '../../../ui/text/language.ts';
 
+/** In baht, formatted. */
+interface Balance {
+  balance: string;
+  expected: string;
+}
+
 export const words = {
-  title: 'Concurrent redelivery: two workers',
+  title: 'Two workers',
   setup: 'Worker A is slow, so its visibility timeout expires and worker B receives the same message. Nothing crashes.',
   kafkaSetup: 'Worker A is slow, so a rebalance gives its partition to worker B, which reads the same record. Nothing crashes.',
-  table: 'Interleaving',
+  headline: (expected: string) => `Balance (should be ${expected})`,
+  decision: {
+    unfixed: 'Check for the ID, pay, then save the ID',
+    cause: {
+      setup:
+        '[worker:Worker A] is slow, so its visibility timeout expires and [worker:worker B] gets the same message. Each checks [database:the database] for its ID before paying.',
+      ask: 'Step A and B in an order that pays twice.',
+      harmless: () => 'Paid once: one worker saved the ID before the other checked. What if the other checks sooner?',
+    },
+    failure: ({ balance }: Balance) => `A and B have the same message. Both check before either saves its ID, so both pay: ${balance}.`,
+    question: 'What stops this race and loses no other update?',
+    result: ({ balance }: Balance) => balance,
+    options: {
+      recheck: {
+        label: 'Check again just before paying',
+        verdict: 'No change.',
+        why: ({ balance }: Balance) =>
+          `The gap is shorter, but both can still check before either writes: ${balance}. This is a check-then-act race.`,
+      },
+      total: {
+        label: 'Write the new total instead',
+        verdict: 'An update is lost.',
+        why: ({ balance, expected }: Balance) =>
+          `Repeating a total adds nothing, but A’s late write replaces the newer ${expected} with ${balance}.`,
+      },
+      insert: {
+        label: 'Insert a unique ID, then pay',
+        verdict: 'Right, but a partial fix.',
+        isPartial: true,
+        why: () =>
+          'A unique constraint stops the race. A crash right after the insert still loses the payment, unless both are in one transaction.',
+      },
+    },
+  },
+  completeFix: 'The complete fix adds a transaction:',
+  takeaway: {
+    summary:
+      'A duplicate needs no crash: a slow worker is enough. A SELECT takes no lock, so two workers can both pass a check; let the database decide with a unique constraint.',
+    more: 'Inside a transaction, the second INSERT waits for the first to commit, and then inserts nothing. A longer visibility timeout only makes the race rarer.',
+  },
+  diagram: 'Interleaving',
+  systems: { database: 'Database', bank: 'Provider', queue: 'DLQ', customer: 'Customer' },
+  messages: (count: number) => (count === 1 ? '1 message' : `${count} messages`),
+  did: {
+    receive: (message: number) => `Receive message ${message}`,
+    duplicate: 'Same message',
+    skip: 'ID exists: skip paying',
+    rejected: 'Same ID rejected: skip paying',
+    again: (step: string) => `${step} again`,
+    write: (total: string) => `Set total to ${total}`,
+    overwrite: (old: string, newer: string) => `Late: ${old} overwrites ${newer}`,
+  },
+  stepWorkers: 'Step the workers yourself',
   code: 'Both workers run',
   worker: (name: string) => `Worker ${name}`,
   step: (name: string) => `Step ${name}`,
   message: (number: number) => `message ${number}`,
   showWorst: 'Show the worst case',
-  /** Beside a worker's next step. */
+  /** On a worker's card. */
   status: {
-    ready: 'next',
     waits_for_id: 'blocked',
     waits_for_row: 'blocked',
     waits_for_offset: 'blocked',
     no_message: 'idle',
     finished: 'finished',
-  } satisfies Record<WorkerStatus, string>,
+  } satisfies Record<Exclude<WorkerStatus, 'ready'>, string>,
   /** Why a worker cannot step. */
   cannot: {
     ready: () => 'This run has reached the simulation’s limit. Press Reset.',
@@ -37,7 +94,7 @@ export const words = {
     done: '',
     redelivered: 'duplicate',
     not_found: 'not found',
-    uncommitted: 'written',
+    uncommitted: 'uncommitted',
     ignored: 'ignored',
     skipped: 'skipped',
     rolled_back: 'rollback',

@@ -2,17 +2,65 @@
 import type { WorkersText } from './words.en.ts';
 
 export const words: WorkersText = {
-  title: 'Worker 2 ตัวได้ข้อความเดียวกัน',
+  title: 'Worker 2 ตัว',
   setup: 'worker A ทำงานช้าจนหมด visibility timeout ข้อความเดียวกันจึงถูกส่งให้ worker B โดยไม่มีใคร crash',
   kafkaSetup: 'worker A ทำงานช้าจนเกิด rebalance และ worker B ได้ partition ไปอ่าน record เดียวกัน โดยไม่มีใคร crash',
-  table: 'ลำดับการสลับกันทำงาน (interleaving)',
-  code: 'ขั้นตอน',
+  headline: (expected) => `ยอดในบัญชี (ควรเป็น ${expected})`,
+  decision: {
+    unfixed: 'ตรวจ ID จ่าย แล้วจึงบันทึก ID',
+    cause: {
+      setup:
+        '[worker:Worker A] ช้าจนหมด visibility timeout ทำให้ [worker:worker B] ได้ข้อความเดียวกัน แต่ละตัวจะตรวจ ID ใน [database:ฐานข้อมูล] ก่อนจ่าย',
+      ask: 'ลองสลับรัน A กับ B ให้เกิดการจ่ายซ้ำ',
+      harmless: () => 'จ่ายครั้งเดียว: เพราะตัวหนึ่งบันทึก ID ทันก่อนที่อีกตัวจะตรวจ แล้วถ้าอีกตัวตรวจเร็วกว่านี้ล่ะ?',
+    },
+    failure: ({ balance }) => `A กับ B ได้ข้อความเดียวกัน และตรวจก่อนมีใครบันทึก ID จึงจ่ายทั้งคู่ ยอดกลายเป็น ${balance}`,
+    question: 'กัน race นี้อย่างไร โดยไม่ให้รายการอื่นหาย?',
+    result: ({ balance }) => balance,
+    options: {
+      recheck: {
+        label: 'ตรวจ ID อีกครั้งก่อนจ่าย',
+        verdict: 'ไม่ช่วย:',
+        why: ({ balance }) => `ช่องว่างแคบลง แต่ทั้งคู่ยังตรวจผ่านก่อนมีใครเขียนได้ ยอดจึงเป็น ${balance} นี่คือ check-then-act race`,
+      },
+      total: {
+        label: 'เขียนยอดรวมใหม่แทนการบวก',
+        verdict: 'รายการใหม่หาย:',
+        why: ({ balance, expected }) => `เขียนยอดเดิมซ้ำแล้วเงินไม่เพิ่ม แต่ A ที่มาช้าเขียน ${balance} ทับยอดใหม่ ${expected}`,
+      },
+      insert: {
+        label: 'Insert ID แบบ unique ก่อนจ่าย',
+        verdict: 'ถูก แต่แก้ได้บางส่วน:',
+        isPartial: true,
+        why: () => 'unique constraint กัน race ได้ แต่ถ้า crash หลัง insert เงินยังหาย เว้นแต่ทั้งสองขั้นอยู่ใน transaction เดียวกัน',
+      },
+    },
+  },
+  completeFix: 'วิธีแก้ที่ครบต้องมี transaction ด้วย:',
+  takeaway: {
+    summary:
+      'ข้อความซ้ำเกิดได้แม้ไม่มี crash แค่ worker ช้าก็พอ คำสั่ง SELECT ไม่ถือ lock ดังนั้น worker 2 ตัวจึงตรวจผ่านพร้อมกันได้ ให้ฐานข้อมูลตัดสินด้วย unique constraint',
+    more: 'เมื่ออยู่ใน transaction คำสั่ง INSERT ตัวที่สองจะรอให้ตัวแรก commit แล้วไม่เพิ่มแถว ส่วนการยืด visibility timeout แค่ทำให้ race เกิดน้อยลง',
+  },
+  systems: { database: 'ฐานข้อมูล', bank: 'ผู้ให้บริการ', queue: 'DLQ', customer: 'ลูกค้า' },
+  messages: (count) => `${count} ข้อความ`,
+  did: {
+    receive: (message) => `รับข้อความ ${message}`,
+    duplicate: 'รับข้อความเดียวกัน',
+    skip: 'มี ID แล้ว จึงไม่จ่าย',
+    rejected: 'บันทึก ID ซ้ำไม่ได้ จึงไม่จ่าย',
+    again: (step) => `${step} (ซ้ำ)`,
+    write: (total) => `เขียนยอดรวม ${total}`,
+    overwrite: (old, newer) => `มาช้า: เขียน ${old} ทับ ${newer}`,
+  },
+  stepWorkers: 'สลับรัน worker เอง',
+  diagram: 'ลำดับการสลับกันทำงาน (interleaving)',
+  code: 'โค้ดของ worker ทั้ง 2 ตัว',
   worker: (name) => `Worker ${name}`,
   step: (name) => `รัน ${name}`,
   message: (number) => `ข้อความ ${number}`,
   showWorst: 'ดูกรณีแย่ที่สุด',
   status: {
-    ready: 'ถัดไป',
     waits_for_id: 'รอ lock',
     waits_for_row: 'รอ lock',
     waits_for_offset: 'รอ offset',
@@ -31,7 +79,7 @@ export const words: WorkersText = {
     done: '',
     redelivered: 'ตัวซ้ำ',
     not_found: 'ไม่พบ',
-    uncommitted: 'เขียน',
+    uncommitted: 'ยังไม่ commit',
     ignored: 'ไม่มีผล',
     skipped: 'ข้าม',
     rolled_back: 'rollback',
