@@ -3,8 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { en as text } from '../../web/src/ui/text/en.ts';
 import { faults } from './axe.ts';
 import { words as decided } from '../../web/src/labs/delivery/decision/words.en.ts';
-import { crash, twoWorkers } from '../../web/src/labs/delivery/decisions.ts';
-import { words as workers } from '../../web/src/labs/delivery/two-workers/words.en.ts';
+import { crash } from '../../web/src/labs/delivery/decisions.ts';
 import { choose, expectOptions } from './decision.ts';
 import { expect, firsts, moving, openExperiment, testOf, turnTo } from './lab.ts';
 import { expectShared } from './shared-link.ts';
@@ -53,21 +52,6 @@ test('each fix of the crash leaves the balance that its sentence says', async ({
   await expect(row.locator('.held'), 'it pays once wherever it crashes').toHaveCount(0);
 });
 
-test('each fix of the race leaves the balance that its sentence says', async ({ page, opened }) => {
-  const { receive, duplicate, check, pay, payAgain, write, writeNewer, overwrite, insert, skip } = decided.did;
-  const shows = (...cells: string[]) => () => expect(page.locator('.race td > span')).toHaveText([receive, duplicate, ...cells]);
-  const paysTwice = [pay, '1.00', '2.00', payAgain];
-  await opened('two-workers');
-  await expectOptions(page, twoWorkers, {
-    failure: { figure: '2.00', says: 'both pay: 2.00', more: shows(check, check, ...paysTwice) },
-    recheck: { figure: '2.00', says: 'either writes: 2.00', result: '2.00', more: shows(check, check, check, check, ...paysTwice) },
-    total: { figure: '1.00', says: 'the newer 2.50 with 1.00', result: '1.00', more: shows('1.00', write, '2.50', writeNewer, overwrite, '1.00') },
-    insert: { figure: '1.00', says: 'A crash right after the insert still loses the payment', more: shows(insert, skip, pay, '1.00') },
-  });
-  await turnTo(page, '1.delivery.s2~x~s3...record-then-apply');
-  await expect(lane(page, 'record-then-apply')).toContainText(words.ending.never_paid);
-});
-
 test('only the right fix of the crash reports a fixed run', async ({ page, opened }) => {
   await opened();
   const steps = await page.evaluateHandle(() => {
@@ -84,19 +68,12 @@ test('only the right fix of the crash reports a fixed run', async ({ page, opene
 });
 
 test('a run that is no option opens with Experiment, and leads back to its question', async ({ page, opened }) => {
-  for (const [link, id] of [[`${COMPARISON}~crashed`, crash.id], ['2.delivery.a~b~a~b...at-least-once', twoWorkers.id]]) {
+  for (const [link, id] of [[`${COMPARISON}~crashed`, crash.id]]) {
     await opened(link);
     await expect(button(page, words.edit)).toBeVisible();
     await press(page, text.decision.back);
     await expect(page.locator('[data-decision]')).toHaveAttribute('data-decision', id as string);
   }
-});
-
-test('Experiment hands the workers of a decision to the learner', async ({ page, opened }) => {
-  await opened('two-workers');
-  await openExperiment(page);
-  await press(page, decided.stepWorkers);
-  await expect(result(page)).toContainText(workers.challenge);
 });
 
 test.describe('with motion', () => {
@@ -174,8 +151,6 @@ test('picture, bolt and result are the first view on a desk and on a phone, and 
     await turnTo(page, '1.delivery.s10~x~s6...offset-then-dlq');
     await expect(lane(page, 'offset-then-dlq')).toBeVisible();
     await expectWhole();
-    await turnTo(page, '2.delivery.a~b...apply-then-record');
-    for (const part of [page.locator('.workers'), result(page), button(page, workers.step('B'))]) await expect(part).toBeInViewport({ ratio: 1 });
     await pick(page, 'crash');
   }
   await choose(page, crash.right);
@@ -238,43 +213,11 @@ test('the bolt is dragged, called or moved by keys, and the matrix and an order 
     await expect(lane(page, 'set-two_fak_')).toContainText(words.ending.old_value);
     await expect(page.getByRole('region', { name: words.ownSteps })).toBeHidden();
   });
-  await way('apply-then-record').getByRole('button', { name: words.overlap }).click();
-  await test.step('two workers are interleaved by hand from the counterexample', () => interleavesWorkers(page));
+  await way('one-transaction').getByRole('button', { name: words.overlap }).click();
   await openExperiment(page);
   await press(page, words.edit);
   await test.step('every crash of an order of one’s own is tried at once', () => arrangesSteps(page));
 });
-
-/** Starts at the check-then-act race, and ends in the idempotent consumer. */
-async function interleavesWorkers(page: Page): Promise<void> {
-  const step = async (order: string) => {
-    for (const worker of order) await press(page, workers.step(worker));
-  };
-  await expect(result(page)).toContainText(workers.race);
-  await expect(page.locator('.workers .sum')).toHaveText('2.00');
-  await expect(page).toHaveURL(/#2\.delivery\.a~b~a~b~a~b\.\.\.apply-then-record$/);
-  for (let undone = 0; undone < 3; undone += 1) await press(page, text.actions.undo);
-  await step('AAABB');
-  await expect(result(page)).toContainText(workers.lucky);
-  await press(page, workers.showWorst);
-  await expect(result(page)).toContainText(workers.race);
-  await page.getByRole('combobox', { name: words.strategy }).selectOption('one-transaction');
-  await step('AABB');
-  await expect(result(page)).toContainText(workers.cannot.waits_for_id('B', 'A'));
-  const shared = '2.delivery.a~b~a2~b...one-transaction';
-  await expect(page).toHaveURL(({ hash }) => hash === `#${shared}`);
-  await turnTo(page, '1.delivery.s...set');
-  await expect(lane(page, 'set')).toBeVisible();
-  await turnTo(page, shared);
-  await expect(page.locator('.workers .cursor')).toHaveText([workers.status.waits_for_id, workers.status.ready]);
-  await turnTo(page, '2.delivery.b...one-transaction');
-  await expect(page.getByRole('alert')).toContainText(text.errors.of.link_broken({}));
-  await step('AAB');
-  await expect(result(page)).toContainText(workers.result.rolled_back);
-  await step('AB');
-  await expect(result(page)).toContainText(workers.uniqueKey);
-  await expect(page.locator('.workers .sum')).toHaveText('1.00');
-}
 
 /** Takes the effect out of the bracket, and adds steps until there are too many. */
 async function arrangesSteps(page: Page): Promise<void> {

@@ -1,4 +1,4 @@
-// The decisions of the crash and of the two workers. Each one's ID is its topic.
+// The decision of the crash. Its ID is its topic.
 import type { Decision } from '../../ui/decision/table.ts';
 
 export const crash: Decision = {
@@ -13,15 +13,4 @@ export const crash: Decision = {
   right: 'together',
 };
 
-export const twoWorkers: Decision = {
-  id: 'two-workers',
-  failure: '2.delivery.a~b~a~b~a~b...apply-then-record',
-  options: {
-    recheck: '2.delivery.a~b~a~b~a~b~a~b...apply-then-record_fllark_',
-    total: '2.delivery.a~b6~a2...set-two_fak_',
-    insert: '2.delivery.a~b~a~b~a~b~a...record-then-apply',
-  },
-  right: 'insert',
-};
-
-export const decisions = [crash, twoWorkers];
+export const decisions = [crash];

@@ -30,10 +30,10 @@ import { readView, ViewLink } from '../../ui/link-view.ts';
 import { describeOmissions, isRefusal } from '../../ui/omitted/omitted.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
 import { takeaway } from '../../ui/takeaway.ts';
-import { balanceOf, race } from './decision/picture.ts';
-import { ONE_TRANSACTION, UNIQUE_ID } from './decision/snippets.ts';
+import { balanceOf } from './decision/picture.ts';
+import { ONE_TRANSACTION } from './decision/snippets.ts';
 import { decisionTexts } from './decision/words.en.ts';
-import { crash, decisions, twoWorkers } from './decisions.ts';
+import { crash, decisions } from './decisions.ts';
 import { Film } from './film.ts';
 import { checksPanel } from './checks-panel.ts';
 import { ledgerPanel, memoryPanel } from './ledger-panel.ts';
@@ -49,7 +49,7 @@ import { stepsPanel } from './steps-panel.ts';
 import { styles } from './styles.ts';
 import { type Last, momentsTold, told } from './told.ts';
 import { type Topic, Topics } from './topics/topics.ts';
-import { bothReceived, isTwoWorkersLink, TwoWorkers } from './two-workers/two-workers.ts';
+import { isTwoWorkersLink, TwoWorkers } from './two-workers/two-workers.ts';
 import { allSteps, faultTold, isRun, money, rowNames, tones } from './wording.ts';
 
 /** What a level leaves of the lab. */
@@ -135,7 +135,6 @@ export class DeliveryLabElement extends LabShell {
   readonly #topics = new Topics(this, () => this.#begin());
   /** Each topic has its own, so that Undo stays within it. */
   readonly #crashStep = new DecisionStep(this, [crash], (link) => this.#openDecision(link));
-  readonly #raceStep = new DecisionStep(this, [twoWorkers], (link) => this.#openDecision(link));
   readonly #viewLink = new ViewLink(this, () => this.#linkView);
   readonly #tried = new Map<string, Cell[]>();
   #run: RunView | undefined;
@@ -199,7 +198,7 @@ export class DeliveryLabElement extends LabShell {
   /** The consumers of the accident, or of its mend, that die before the place of the bolt. */
   #consumers(isMended: boolean, isStruck: boolean, before = this.bolt): RunView[] {
     const runs = this.#core.ask((engine) => engine.accident(before, isMended));
-    this.#workers.view = undefined;
+    this.#workers.close();
     this.choice = undefined;
     this.bolt = before;
     this.pair = { isMended, isStruck };
@@ -220,15 +219,15 @@ export class DeliveryLabElement extends LabShell {
 
   /** Returns whether the link is a run of a decision. */
   #openDecision(link: string, isStep = true): boolean {
-    const choice = this.#crashStep.at(link) ?? this.#raceStep.at(link);
+    const choice = this.#crashStep.at(link);
     if (!choice) return false;
     if (choice.decision !== this.choice?.decision) this.isExperimenting = false;
     this.choice = choice;
     this.pair = undefined;
     this.played = undefined;
     this.isStepping = false;
-    this.#workers.view = undefined;
-    const screen = choice.decision === crash ? this.#core.ask((engine) => engine.open(link)) : void this.#workers.open(link);
+    this.#workers.close();
+    const screen = this.#core.ask((engine) => engine.open(link));
     if (screen && !isRefused(screen)) {
       this.#take(screen);
       this.#film.play([screen.run], choice.option ? -1 : Infinity);
@@ -269,7 +268,7 @@ export class DeliveryLabElement extends LabShell {
     if (isRefused(screen)) return screen;
     if (!screen) return undefined;
     this.#take(screen);
-    this.#workers.view = undefined;
+    this.#workers.close();
     this.choice = undefined;
     this.pair = undefined;
     this.played = undefined;
@@ -300,7 +299,11 @@ export class DeliveryLabElement extends LabShell {
   #open(link: string): void {
     if ((!this.limits && this.#topics.open(link)) || !this.view) return;
     if (link === 'crash') return this.#begin();
-    if (link === 'two-workers') return void this.#openDecision(twoWorkers.failure);
+    if (link === 'two-workers') {
+      this.choice = undefined;
+      this.#workers.begin();
+      return this.#fill();
+    }
     if (link === 'agent') return this.#enter();
     if (this.limits || this.predicting || !this.#openDecision(link)) this.#openOther(link);
   }
@@ -492,7 +495,6 @@ export class DeliveryLabElement extends LabShell {
   get #onward(): LabAction {
     const topic = this.#topic;
     if (topic === 'crash') return this.#crashStep.backTo(crash);
-    if (topic === 'two-workers') return this.#raceStep.backTo(twoWorkers);
     if (topic) return this.onward(() => this.#open(topic));
     if (this.compact) return this.onward(this.#restart);
     const next = this.#isAgent ? 'agent' : 'crash';
@@ -518,22 +520,17 @@ export class DeliveryLabElement extends LabShell {
   #decision(choice: Choice): TemplateResult {
     const { decision, option } = choice;
     const own = decisionTexts[this.language];
-    const workers = this.#workers;
-    const overlap = workers.view;
     const { runs, scenes, isPlaying } = this.#film;
-    const [step, words] = overlap ? [this.#raceStep, own.workers] : [this.#crashStep, own.crash];
-    const scene = (overlap?.shared ?? scenes[0]) as Scene;
-    const facts = balanceOf(overlap?.shared ?? runs[0]?.scenes.at(-1) ?? scene);
-    const tone = isPlaying && !overlap ? '' : tones[scene.verdict];
+    const [step, words] = [this.#crashStep, own.crash];
+    const scene = (scenes[0]) as Scene;
+    const facts = balanceOf(runs[0]?.scenes.at(-1) ?? scene);
+    const tone = isPlaying ? '' : tones[scene.verdict];
     const figure = { label: own.headline(facts.expected), value: money(scene.balance), caption: captionOf(choice, words) };
-    const picture = overlap
-      ? race(workers.statesTo(overlap), own, workers.words)
-      : html`${stage({ runs, scenes, isOver: !isPlaying, bolt: undefined, arranging: undefined }, this.#words)}
+    const picture = html`${stage({ runs, scenes, isOver: !isPlaying, bolt: undefined, arranging: undefined }, this.#words)}
           ${tone ? html`<p class="cause ${tone}" ${keepInView()}>${own.cause[option ?? 'failure']}</p>` : nothing}`;
-    const code = overlap ? html`<b>${own.completeFix}</b>${snippet(UNIQUE_ID)}` : snippet(ONE_TRANSACTION);
+    const code = snippet(ONE_TRANSACTION);
     const explore = () => {
-      if (overlap) this.#openOther(bothReceived(overlap.strategy));
-      else this.#compare();
+      this.#compare();
       this.#look();
       void this.updateComplete.then(() => this.focus());
     };
@@ -541,13 +538,13 @@ export class DeliveryLabElement extends LabShell {
         <div class="card decision">${headline({ ...figure, tone: tone === 'held' ? 'bad' : tone ? 'good' : undefined }, this.text)} ${picture} ${isRight(choice) ? code : nothing}</div>
         ${step.dock({ choice, words, facts, onward: this.onward(() => step.restart(decision)), share: this.share })}
       </div>
-      ${this.#reference(html`<div class="buttons"><button @click=${explore}>${overlap ? own.stepWorkers : this.#words.moveBolt}</button></div>`, step.isAnswered(choice))}`;
+      ${this.#reference(html`<div class="buttons"><button @click=${explore}>${this.#words.moveBolt}</button></div>`, step.isAnswered(choice))}`;
   }
 
   #delivery(view: DeliveryView): TemplateResult {
     const words = this.#words;
     const workers = this.#workers;
-    return html`${workers.view ? workers.render(workers.view, words, { run: this.share }, this.#onward, this.#reference) : [this.#simulation(view), this.#reference(undefined)]}
+    return html`${workers.view ? workers.render({ share: this.share, onward: (restart) => this.onward(restart), tools: this.#isWhole ? this.#tools(nothing) : nothing }) : [this.#simulation(view), this.#reference(undefined)]}
       ${this.isStepping && !this.compact && !workers.view
         ? html`<details class="more" ?open=${this.isMoreOpen} @toggle=${(event: Event) => (this.isMoreOpen = (event.target as HTMLDetailsElement).open)}>
             <summary>${words.more}</summary>
@@ -570,8 +567,12 @@ export class DeliveryLabElement extends LabShell {
   readonly #reference = (settings: unknown, hasTakeaway = true): unknown => {
     const state = { isOpen: this.isExperimenting, onToggle: (isOpen: boolean) => (this.isExperimenting = isOpen) };
     if (!this.#isWhole) return settings && experiment(settings, this.text, state);
+    return html`${hasTakeaway ? takeaway(this.#words.takeaway, this.text, this.#isAgent ? agentSources : consumerSources) : nothing}${experiment(this.#tools(settings), this.text, state)}`;
+  };
+
+  #tools(settings: unknown): TemplateResult {
     const words = this.#words;
-    const tools = html`${settings}
+    return html`${settings}
       <div class="buttons">
         <button @click=${this.#stepThrough}>${words.stepThrough}</button>
         <button @click=${this.#build}>${words.edit}</button>
@@ -579,9 +580,7 @@ export class DeliveryLabElement extends LabShell {
         <span role="status">${toldCopied(this.copied, words.copied, words.notCopied)}</span>
       </div>
       ${this.#rows.length > 0 ? [matrixPanel(this.#rows, (row, at) => this.#choose(row, at), this.#play, words), this.#isAgent ? this.#checks() : nothing] : nothing}`;
-    const summary = this.choice?.decision === twoWorkers ? decisionTexts[this.language].raceTakeaway : words.takeaway.summary;
-    return html`${hasTakeaway ? takeaway({ ...words.takeaway, summary }, this.text, this.#isAgent ? agentSources : consumerSources) : nothing}${experiment(tools, this.text, state)}`;
-  };
+  }
 
   /** An agent's run, in the second before it refunds twice. */
   readonly #enter = (): void => {

@@ -12,9 +12,3 @@ ${INSERT}
 ${PAY}
 -- 0 rows: ROLLBACK, throw
 COMMIT; -- then ack`;
-
-/** The complete fix, so that nobody copies the partial one. */
-export const UNIQUE_ID = `CREATE TABLE processed_messages
-  (id text PRIMARY KEY);
-
-${ONE_TRANSACTION}`;

@@ -10,7 +10,6 @@ export interface Balance {
 
 export const words = {
   headline: (expected: string) => `Balance (should be ${expected})`,
-  balance: 'Balance',
   crash: {
     unfixed: 'Pay, then ack',
     failure: ({ balance }: Balance) =>
@@ -43,51 +42,6 @@ export const words = {
     ackFirst: 'Already acked, so it was never redelivered or paid',
     remember: 'Crashed before saving the ID, so it paid again',
   } as Record<string, string>,
-  workers: {
-    unfixed: 'Check for the ID, pay, then save the ID',
-    failure: ({ balance }: Balance) =>
-      `Worker A is slow, so its visibility timeout expires and B gets the same message. Both check, and both pay: ${balance}.`,
-    question: 'What stops this race and loses no other update?',
-    result: ({ balance }: Balance) => balance,
-    options: {
-      recheck: {
-        label: 'Check again just before paying',
-        verdict: 'No change.',
-        why: ({ balance }: Balance) =>
-          `The gap is shorter, but both can still check before either writes: ${balance}. This is a check-then-act race.`,
-      },
-      total: {
-        label: 'Write the new total instead',
-        verdict: 'An update is lost.',
-        why: ({ balance, expected }: Balance) =>
-          `Repeating a total adds nothing, but A’s late write replaces the newer ${expected} with ${balance}.`,
-      },
-      insert: {
-        label: 'Insert a unique ID, then pay',
-        verdict: 'Right, but a partial fix.',
-        isPartial: true,
-        why: () =>
-          'A unique constraint stops the race. A crash right after the insert still loses the payment, unless both are in one transaction.',
-      },
-    },
-  },
-  /** What a worker did. */
-  did: {
-    receive: 'Receives it',
-    duplicate: 'Same message',
-    check: 'ID seen? No',
-    insert: 'Inserts the ID',
-    skip: 'ID exists: skips',
-    pay: 'Pays',
-    payAgain: 'Pays again',
-    write: 'Writes the total',
-    writeNewer: 'Newer update',
-    overwrite: 'Late: erases the newer update',
-  },
-  completeFix: 'The complete fix adds a transaction:',
-  raceTakeaway:
-    'A duplicate needs no crash: a slow worker is enough. A SELECT takes no lock, so two workers can both pass a check. Let the database decide with a unique constraint. Inside a transaction, the second INSERT waits for the first to commit, and then inserts nothing. A longer visibility timeout only makes the race rarer.',
-  stepWorkers: 'Step the workers yourself',
 };
 
 export type DecisionText = Shape<typeof words>;
