@@ -25,7 +25,7 @@ export const workerStyles = css`
   .worker-trace {
     display: flex;
     flex-direction: column-reverse;
-    max-height: 22rem;
+    max-height: 20rem;
     overflow: hidden auto;
     & .seq-actors {
       top: 0;
