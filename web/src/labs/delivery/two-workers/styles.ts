@@ -15,6 +15,16 @@ export const workerStyles = css`
       min-height: calc(7 * (1lh + 2px + var(--sequence-gap)) + 0.6rem);
     }
   }
+  /* A compact embed also needs room for the SQL of the fix. */
+  @container (width < 760px) {
+    .card.workers {
+      --sequence-gap: 0.25rem;
+    }
+    .workers .sequence li[data-minor] {
+      position: absolute;
+      clip-path: inset(50%);
+    }
+  }
   @container (width < 560px) {
     .workers .seq-state {
       --coin-size: 1.125rem;
