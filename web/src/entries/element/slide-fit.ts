@@ -33,7 +33,10 @@ export function fitToSlide(element: HTMLElement, content: HTMLElement, signal: A
   let frame = 0;
   let centeredHeight = 0;
   const update = () => {
-    if (element.offsetWidth === 0) return;
+    if (element.offsetWidth === 0) {
+      centeredHeight = 0;
+      return;
+    }
     const room = Number.parseFloat(getComputedStyle(element).getPropertyValue('--fit-height')) || (slide && roomOn(slide, element));
     if (room) fit(content, room);
     else reset();

@@ -83,7 +83,8 @@ export class LifecycleLabElement extends LabShell {
   readonly #focus = new FocusReturn(this, NEXT);
   readonly #resized = new ResizeObserver(([entry]) => {
     // A new layout changes the height, which must not happen while sizes are being reported.
-    if (entry) requestAnimationFrame(() => this.#fit(entry.contentRect.width));
+    // A hidden lab keeps its layout, so that a slide that shows it again measures the right height.
+    if (entry?.contentRect.width) requestAnimationFrame(() => this.#fit(entry.contentRect.width));
   });
   /** The count of the last result that was rendered. */
   #shown: number | undefined;

@@ -91,12 +91,14 @@ export class TwoWorkers {
     return decisionPace(sequenceDurations(this.#diagram.rows));
   }
 
-  /** Shows step 1, which is not a step of the learner's. */
+  /** Shows step 1. */
   begin(): void {
     const choice = startOf(twoWorkers);
     const view = this.#viewOf(linkOf(choice));
     this.#isExperimentOpen = false;
-    if (view) this.#show(view, { name: 'decision', choice });
+    if (!view) return;
+    this.#show(view, { name: 'decision', choice });
+    this.#report(view);
   }
 
   /** Shows the end of a run. A refused link changes nothing. */
