@@ -10,7 +10,7 @@ import { type Levels, LevelsElement, type Standing } from '../../ui/levels-eleme
 import { crashLevelsTexts } from './words.en.ts';
 import { crashStories } from './texts.ts';
 import '../../labs/delivery/delivery-lab.ts';
-import type { Docked, Limits } from '../../labs/delivery/delivery-lab.ts';
+import type { Docked, Limits } from '../../labs/delivery/mode.ts';
 import { Attempt } from './attempt.ts';
 import { checkerDock, mendTask, replays } from './mend-task.ts';
 import { saveAttempt, savedAttempt } from '../../ui/saved-attempt.ts';

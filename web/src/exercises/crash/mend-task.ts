@@ -6,7 +6,7 @@ import { crashLevelsTexts } from './words.en.ts';
 import { type DeliveryText, deliveryTexts } from '../../labs/delivery/words.en.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
 import type { Language } from '../../ui/text/language.ts';
-import type { Docked } from '../../labs/delivery/delivery-lab.ts';
+import type { Docked } from '../../labs/delivery/mode.ts';
 import type { Attempt } from './attempt.ts';
 
 interface DesignActions {

@@ -1,8 +1,9 @@
-// The decision of the crash. Its ID is its topic.
+// The crash decision. Its ID is its topic.
 import type { Decision } from '../../ui/decision/table.ts';
 
 export const crash: Decision = {
   id: 'crash',
+  start: '1.delivery.s3...at-least-once',
   failure: '1.delivery.s2~x~s3...at-least-once',
   options: {
     together: '1.delivery.s4~x~s6...one-transaction',

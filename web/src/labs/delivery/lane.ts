@@ -1,112 +1,131 @@
-// One consumer in the picture: the broker, the consumer's memory above its disk, and the account.
+// The lab's picture: a consumer's steps with one track for each delivery, above the broker, the database and the account.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Column, Item, RunView, Scene } from '../../core/types/delivery.ts';
+import { cast, coin } from '../../ui/cast.ts';
+import { bolt as boltSign, key, tick } from '../../ui/signs.ts';
+import { keepInView } from '../../ui/stop-layout.ts';
+import { type Attempt, type Mark, shownAttempts, transactionOf } from './attempts.ts';
+import { lastScene } from './frames.ts';
 import { type Arranging, dragStep, stepButton } from './moved-steps.ts';
 import { withSteps } from './own-panel.ts';
-import { cast } from '../../ui/cast.ts';
-import { bolt, key, tick } from '../../ui/signs.ts';
-import { keepInView } from '../../ui/stop-layout.ts';
+import { type Bolt, rail } from './rail.ts';
+import { baht, isRun, titleOf } from './wording.ts';
 import type { DeliveryText } from './words.en.ts';
-import { answerCode, isRun, money, titleOf } from './wording.ts';
 
-/** More columns than this need the whole width of a phone, as those do that are moved, and an agent's. */
-export const FEW = 4;
-/** More than this have their names in two rows there. */
-const CROWD = 6;
-
-/** A place between two columns, in percent of the memory's width. */
-export const placeOf = (before: number, columns: number): number => (before / columns) * 100;
-
-export const columnName = ({ steps }: Column, words: DeliveryText): string => (steps.length > 1 ? words.together : words.column[steps[0] ?? 'fetch']);
-
-const caption = ({ long, short }: { long: string; short: string }) => html`<span class="long">${long}</span><span class="short">${short}</span>`;
-
-/** A run in the picture. */
-export interface Laned {
-  run: RunView;
-  scene: Scene;
-  /** It has come to where it was going; before that the picture is calm. */
-  isOver: boolean;
-  /** How its steps are moved; none where they stay. */
-  arranging: Arranging | undefined;
+interface LaneOptions {
+  isPlaying: boolean;
+  bolt: Bolt | undefined;
+  editor?: Arranging | undefined;
+  /** In a decision, what the crash left behind. It replaces the strategy's name, which would give the answer away. */
+  note?: string;
 }
 
-export function lane({ run, scene, isOver, arranging }: Laned, words: DeliveryText): TemplateResult {
+/** On a phone, more names than this take two rows. */
+const MAX_COLUMNS = 6;
+
+const columnName = ({ steps }: Column, words: DeliveryText): string => (steps.length > 1 ? words.together : words.column[steps[0] ?? 'fetch']);
+
+export function runTitle({ name, is_own, columns }: RunView, words: DeliveryText): string {
+  const steps = columns.flatMap((column) => column.steps);
+  return titleOf(is_own ? withSteps(name, steps, []) : name, words);
+}
+
+/** Draws each run at its last scene. They share one bolt. */
+export function lanes(runs: RunView[], options: LaneOptions, words: DeliveryText): TemplateResult[] {
+  const { bolt } = options;
+  const position = ({ columns }: RunView): string => {
+    const [after = '', before = ''] = columns.slice((bolt?.before ?? 1) - 1).map((column) => columnName(column, words));
+    return words.between(after, before);
+  };
+  return runs.map((run, index) => {
+    const slider = bolt && index === 0 ? rail(bolt, run.columns.length, words.bolt, runs.map(position).join('; ')) : nothing;
+    return lane(run, slider, options, words);
+  });
+}
+
+function lane(run: RunView, slider: unknown, { isPlaying, bolt, editor, note }: LaneOptions, words: DeliveryText): TemplateResult {
   const { columns } = run;
-  const { picture } = words;
-  const { answer, letters, hand, next, died_before: died } = scene;
-  const at = (before: number) => `inset-inline-start: ${placeOf(before, columns.length)}%`;
-  const isBad = letters[hand - 1]?.is_poison ?? false;
-  const verdict = isOver ? scene.verdict : 'running';
-  const way = wayOf(run, words);
+  const scene = lastScene(run);
   const isAgent = isRun(run.name);
-  const size = columns.length > CROWD ? 'many crowd' : columns.length > FEW || arranging || isAgent ? 'many' : '';
-  return html`<section class="lane ${size} ${verdict} ${answer ? answerCode(answer) : ''}" aria-label=${way}>
-    <h3><span>${way}</span><span class="ending">${words.ending[isOver ? scene.ending : 'open']}</span></h3>
-    <div class="box broker ${letters.length > 1 ? 'two' : ''}">
-      <span class="caption">${picture.broker}</span>
-      ${brokerMessages(scene, words)}
-      <span class="sent">${died === null && scene.sent < 2 ? nothing : picture.sent(scene.sent)}</span>
-    </div>
-    <div class="middle">
-      <div class="box memory">
-        <span class="caption">${caption(picture.memory)}</span>
-        <ol class="columns" @pointerdown=${arranging ? (event: PointerEvent) => dragStep(event, columns.length, arranging) : nothing}>
-          ${columns.map(
-            (column, index) => html`<li class="${hand > 0 && index < next ? 'did' : ''} ${column.steps.length > 1 ? 'whole' : ''}">
-              <span class="dot"></span>${arranging && index > 0 && index < arranging.count
-                ? stepButton(columnName(column, words), index, arranging)
-                : html`<span>${columnName(column, words)}${column.steps.length > 1 ? html`<b class="atomic"> ${words.atomically}</b>` : nothing}</span>`}
-            </li>`,
-          )}
-        </ol>
-        ${died === null ? nothing : html`<span class="dead" .style=${at(died)}>${bolt(22)}</span>`}
-        ${hand > 0
-          ? html`<span class="held-letter" .style=${at(next)}>
-              ${cast('message', 48, isBad)} ${scene.wording > 0 ? html`<small>${picture.wordings[scene.wording - 1]}</small>` : nothing}
-            </span>`
-          : nothing}
+  const title = runTitle(run, words);
+  const attempts = shownAttempts(run);
+  const transaction = transactionOf(run);
+  const isDropped = scene.answer === 'crashed' && attempts.length === 1 && scene.letters.every(({ place }) => place === 'done');
+  const name = (column: Column, index: number) =>
+    editor && index > 0 && index < editor.count ? stepButton(columnName(column, words), index, editor) : columnName(column, words);
+  const heading =
+    note === undefined
+      ? html`<span>${title}</span><span class="ending">${words.ending[isPlaying ? 'open' : scene.ending]}</span>`
+      : html`<span>${words.picture.consumer}</span>${note ? html`<span class="crash-note">${boltSign(14)}${note}</span>` : nothing}`;
+  return html`<section class="lane ${isPlaying ? 'running' : scene.verdict}" aria-label=${title} ?data-playing=${isPlaying}
+    ?data-crowded=${columns.length > MAX_COLUMNS} .style=${`--columns: ${columns.length}`}>
+    <div class="consumer">
+      <h3>${cast(isAgent ? 'agent' : 'worker', 26, scene.answer === 'crashed')}${heading}</h3>
+      ${slider}
+      <div class="tracks">
+        ${transaction && html`<span class="transaction" .style=${`--at: ${transaction.begin}; --span: ${transaction.commit - transaction.begin + 1}`}></span>`}
+        ${bolt && html`<span class="crash-line" .style=${`--at: ${bolt.before}`}></span>`}
+        ${(attempts.length > 0 ? attempts : [{ number: 1, marks: [] }]).map((attempt) => track(attempt, run, words))}
+        ${isDropped ? html`<p class="dropped">✕ ${words.picture.notRedelivered}</p>` : nothing}
       </div>
-      <div class="box disk">
-        ${caption(picture.disk)}
-        <span class="ids">${storedOf(scene, isAgent, words)} ${scene.has_skipped ? picture.skipped : nothing}</span>
-      </div>
+      <ol class="columns" @pointerdown=${editor ? (event: PointerEvent) => dragStep(event, columns.length, editor) : nothing}>
+        ${columns.map((column, index) => html`<li>${name(column, index)}${column.steps.length > 1 ? html`<span class="long"> ${words.atomically}</span>` : nothing}</li>`)}
+      </ol>
     </div>
-    <div class="box account" ${keepInView()}>
-      <span class="caption">${letters.some(({ is_poison: isPoison }) => isPoison) ? picture.dlqAndAccount : picture.account}</span>
-      <span class="items">${itemsOf(scene, isAgent, words)}</span>
-      <span class="sum">${money(scene.balance)}</span>
-      <span class="should">${scene.balance === scene.expected_balance ? nothing : picture.should(money(scene.expected_balance))}</span>
-    </div>
+    ${actors(scene, isAgent, words)}
   </section>`;
 }
 
-const none = ({ picture }: DeliveryText) => html`<span role="img" aria-label=${picture.noIds}>–</span>`;
+function track({ number, marks, crashedBefore }: Attempt, run: RunView, words: DeliveryText): TemplateResult {
+  const { picture } = words;
+  const { hand, next, sent, letters, wording } = lastScene(run);
+  const sign = (mark: Mark | undefined, index: number): TemplateResult => {
+    if (mark === 'paid' || mark === 'duplicate') return coin('฿', mark === 'paid' ? '' : 'extra');
+    const signs = { done: tick(12), saved: key(18), failed: '✕', held: picture.marks.held, skipped: picture.marks.skipped, rolledBack: '↺' };
+    const label = run.columns.length > MAX_COLUMNS ? number : picture.attempt(number);
+    return html`<span class="step-mark" data-mark=${mark ?? nothing}>${mark && (index === 0 ? html`<b>${label}</b>` : signs[mark])}</span>`;
+  };
+  const described = run.columns.flatMap((column, index) => {
+    const mark = marks[index];
+    if (index === crashedBefore) return words.dies(columnName(column, words));
+    return mark ? `${columnName(column, words)}: ${picture.marks[mark]}` : [];
+  });
+  const reason = picture.wordings[wording - 1];
+  const message = html`<span class="in-flight" .style=${`--at: ${next}`}>
+    ${cast('message', 28, letters[hand - 1]?.is_poison)}${reason && html`<small>${reason}</small>`}
+  </span>`;
+  return html`<div class="attempt" role="img" aria-label=${[picture.attempt(number), ...described].join(', ')}>
+    ${run.columns.map((_, index) => sign(marks[index], index))}
+    ${crashedBefore ? html`<span class="crash-mark" .style=${`--at: ${crashedBefore}`}>${boltSign(16)}</span>` : nothing}
+    ${hand > 0 && number === sent ? message : nothing}
+  </div>`;
+}
 
-const idsOf = ({ ids }: Scene, words: DeliveryText) => (ids > 0 ? Array.from({ length: ids }, () => key(26)) : none(words));
-
-const keptOf = ({ kept }: Scene, words: DeliveryText) => (kept.length > 0 ? kept.map((one) => html`<span class="kept">${words.kept[one]}</span>`) : none(words));
-
-export const brokerMessages = ({ letters }: Scene, { picture }: DeliveryText): TemplateResult[] =>
-  letters.map(
-    ({ place, is_poison: isPoison }, index) => html`<span class="post ${place}" role="img" aria-label="${picture.letter(index + 1)}: ${picture.place[place]}">
-      ${place === 'done' ? tick(32) : cast('message', 48, isPoison)}
+function actors(scene: Scene, isAgent: boolean, { picture, kept }: DeliveryText): TemplateResult {
+  const { letters, sent, balance, expected_balance } = scene;
+  const messages = letters.map(
+    ({ place, is_poison }, index) => html`<span data-place=${place} role="img" aria-label="${picture.letter(index + 1)}: ${picture.place[place]}">
+      ${place === 'done' ? tick(18) : cast('message', 24, is_poison)}
     </span>`,
   );
-
-/** The saved IDs, or an agent's durable state. */
-export const storedOf = (scene: Scene, isAgent: boolean, words: DeliveryText): unknown => (isAgent ? keptOf(scene, words) : idsOf(scene, words));
-
-/** The side effects, including those that are missing. */
-export const itemsOf = ({ items }: Scene, isAgent: boolean, words: DeliveryText): TemplateResult[] => items.map((item) => thing(item, isAgent, words));
-
-/** What a run is called. */
-export const wayOf = ({ name, is_own: isOwn, columns }: RunView, words: DeliveryText): string =>
-  titleOf(isOwn ? withSteps(name, columns.flatMap(({ steps }) => steps), []) : name, words);
-
-function thing({ amount, outcome }: Item, isAgent: boolean, { picture }: DeliveryText): TemplateResult {
-  const name = amount === null ? picture.deadLetter : money(amount);
-  return html`<span class="item ${outcome} ${amount === null ? 'letter' : 'money'}" role="img" aria-label="${name}: ${picture.item[outcome]}">
-    ${amount === null ? cast('message', 48, !isAgent) : Number(money(amount))}
-  </span>`;
+  const records = isAgent ? scene.kept.map((record) => kept[record]) : Array.from({ length: scene.ids }, () => html`${key(18)} ID`);
+  const sideEffect = ({ amount, outcome }: Item) =>
+    html`<span data-outcome=${outcome} role="img" aria-label="${amount === null ? picture.deadLetter : baht(amount)}: ${picture.item[outcome]}">
+      ${amount === null ? cast('message', 24, !isAgent || outcome === 'extra') : coin('฿', outcome === 'extra' ? 'extra' : '')}
+    </span>`;
+  return html`<div class="actor">
+      ${cast('queue', 24)}<b>${picture.broker}</b>
+      <p>${messages}${sent > 0 ? picture.sent(sent) : nothing}</p>
+    </div>
+    <div class="actor">
+      ${cast('database', 24)}<b>${picture.database}</b>
+      <p>${records.length > 0 ? records.map((record) => html`<span class="record">${record}</span>`) : picture.noIds} ${scene.has_skipped ? picture.skipped : nothing}</p>
+    </div>
+    <div class="actor account" ${keepInView()}>
+      ${cast('customer', 24)}<b>${letters.some(({ is_poison }) => is_poison) ? picture.dlqAndAccount : picture.account}</b>
+      <p>
+        ${scene.items.map(sideEffect)}<b class="sum">${baht(balance)}</b>
+        ${balance === expected_balance ? nothing : html`<span class="expected">${picture.should(baht(expected_balance))}</span>`}
+      </p>
+    </div>`;
 }

@@ -1,7 +1,10 @@
 // What a delivery link's suffix can say about the page.
+import type { RunView } from '../../core/types/delivery.ts';
 import type { View } from '../../ui/link-view.ts';
 
 export const viewFields = {
+  /** The decision, at a crash point that is not in its table. */
+  point: 'flag',
   /** Two consumers side by side, and whether the second is idempotent and both have crashed. */
   compare: 'flag',
   fixed: 'flag',
@@ -19,3 +22,9 @@ export const viewFields = {
 } as const;
 
 export type DeliveryLinkView = View<typeof viewFields>;
+
+/** After the second step, where one ack order has paid and the other has not. */
+export const DEFAULT_BOLT = 2;
+
+/** The bolt's column in a run whose link does not name one. */
+export const defaultBolt = ({ scenes, columns }: RunView): number => scenes.at(-1)?.died_before ?? Math.min(DEFAULT_BOLT, columns.length - 1);

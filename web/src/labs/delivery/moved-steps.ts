@@ -4,17 +4,16 @@ import { css, html, type TemplateResult } from 'lit';
 export const movedStyles = css`
   .columns .moved {
     display: grid;
-    align-content: end;
+    place-content: center;
     width: 100%;
     min-width: 0;
     min-height: 44px;
-    margin-block-end: -0.35rem;
-    padding: 0 0 0.35rem;
+    padding: 0;
     border: 0;
     font: inherit;
     text-align: center;
     color: var(--hand);
-    background: none;
+    background: var(--hand-soft);
     cursor: grab;
     touch-action: none;
   }
@@ -25,12 +24,12 @@ export const movedStyles = css`
     text-decoration: underline 3px;
     text-underline-offset: 4px;
   }
-  /* The dot is taken with its name. */
-  .columns li:has(.moved) .dot {
-    position: absolute;
-    inset-block-end: calc(0.55rem + 1.5em);
-    pointer-events: none;
-    border-color: var(--hand);
+  .columns li:has(.moved) {
+    justify-self: stretch;
+    margin: 2px 1px;
+  }
+  [data-crowded] .columns .moved {
+    background: none;
   }
 `;
 

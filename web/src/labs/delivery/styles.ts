@@ -5,12 +5,16 @@ import { foldStyles } from '../../ui/fold.ts';
 import { questionStyles } from '../../ui/question.ts';
 import { timelineStyles } from '../../ui/timeline.ts';
 import { checksStyles } from './checks-panel.ts';
-import { decisionPictureStyles } from './decision/picture.ts';
+import { castStyles } from '../../ui/cast.ts';
+import { headlineStyles } from '../../ui/decision/headline.ts';
+import { decisionStyles } from '../../ui/decision/styles.ts';
 import { ledgerStyles } from './ledger-panel.ts';
 import { matrixStyles } from '../../ui/matrix.ts';
 import { moveStyles } from './moves-panel.ts';
 import { ownStyles } from './own-panel.ts';
-import { stageStyles } from './stage.ts';
+import { laneStyles } from './lane-styles.ts';
+import { movedStyles } from './moved-steps.ts';
+import { railStyles } from './rail.ts';
 import { stepStyles } from './steps-panel.ts';
 import { workerStyles } from './two-workers/styles.ts';
 
@@ -53,4 +57,4 @@ const own = css`
   }
 `;
 
-export const styles = [shellStyles, foldStyles, questionStyles, timelineStyles, stepStyles, ledgerStyles, matrixStyles, ownStyles, moveStyles, checksStyles, own, stageStyles, workerStyles, decisionPictureStyles];
+export const styles = [shellStyles, foldStyles, questionStyles, timelineStyles, stepStyles, ledgerStyles, matrixStyles, ownStyles, moveStyles, checksStyles, own, castStyles, decisionStyles, headlineStyles, laneStyles, movedStyles, railStyles, workerStyles];

@@ -16,6 +16,8 @@ export const titleOf = (strategy: string, words: DeliveryText): string => words.
 /** Money in the smallest unit, as whole units with two places. */
 export const money = (amount: number): string => `${Math.trunc(amount / 100)}.${String(amount % 100).padStart(2, '0')}`;
 
+export const baht = (amount: number): string => `฿${money(amount)}`;
+
 export const tones: Record<Verdict, Announcement['tone']> = { running: '', exact: 'good', lost: 'held', doubled: 'held', stuck: 'held', held: '', unapproved: 'held' };
 
 export const signs: Record<Verdict, string> = { running: '…', exact: '✓', lost: '✕', doubled: '×2', stuck: '∞', held: '■', unapproved: '!' };

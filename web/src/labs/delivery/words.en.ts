@@ -6,11 +6,12 @@ import type { Group } from './groups.ts';
 
 export const words = {
   title: 'Delivery guarantees and idempotency',
-  setup: 'A consumer pays 1.00 baht and acknowledges (acks) the message. What if it crashes in between?',
+  setup: 'A consumer pays ฿1.00 and acknowledges (acks) the message. What if it crashes in between?',
   stepThrough: 'Run step by step',
   edit: 'Edit the steps',
   takeaway: {
-    summary: 'Ack first (at-most-once) and a crash can lose the message. Ack last (at-least-once) and it can be processed twice. Use at-least-once delivery with an idempotent consumer: save the event ID in the same transaction as the change, under a unique key, and roll back if it is already there. A call to an external API needs its own idempotency key.',
+    summary: 'Ack first (at-most-once) and a crash can lose the message; ack last (at-least-once) and it can be processed twice. Ack last, with an idempotent consumer: save the event ID in the same transaction as the change.',
+    more: 'Put a unique key on the ID, and roll back if it is already there. A call to an external API needs its own idempotency key.',
     systems: {
       SQS: 'DeleteMessage is the ack. Without it, the message is redelivered after the visibility timeout.',
       Kafka: 'Commit the offset after processing for at-least-once, before it for at-most-once.',
@@ -95,8 +96,11 @@ export const words = {
   atomically: 'in one transaction',
   picture: {
     broker: 'Broker',
-    memory: { long: 'Consumer (a crash clears its memory)', short: 'Consumer' },
-    disk: { long: 'Database: processed event IDs', short: 'Saved IDs' },
+    consumer: 'Consumer',
+    database: 'Saved IDs',
+    attempt: (number: number) => `#${number}`,
+    marks: { done: 'done', paid: 'paid', duplicate: 'paid again', saved: 'saved', skipped: 'skip', failed: 'failed', held: 'held', rolledBack: 'rolled back' },
+    notRedelivered: 'No second attempt',
     account: 'Account',
     dlqAndAccount: 'DLQ, account',
     letter: (number: number) => `Message ${number}`,
@@ -134,7 +138,7 @@ export const words = {
   replaying: 'Running… After a crash the consumer restarts, and the broker redelivers any message that was not acked.',
   playing: 'Running the remaining steps…',
   skip: 'Skip to result',
-  moveBolt: 'Move the crash point',
+  compare: 'Compare both ack orders',
   finish: 'Run to the end',
   take: 'Copy results with links',
   copied: 'Copied.',

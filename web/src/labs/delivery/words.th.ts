@@ -3,11 +3,12 @@ import type { DeliveryText } from './words.en.ts';
 
 export const words: DeliveryText = {
   title: 'Delivery guarantee และ idempotency',
-  setup: 'consumer ต้องจ่าย 1.00 บาทเข้าบัญชีและตอบรับ (ack) ข้อความ แต่อาจ crash ระหว่างสองขั้นตอนนี้',
+  setup: 'consumer ต้องจ่าย ฿1.00 เข้าบัญชีและตอบรับ (ack) ข้อความ แต่อาจ crash ระหว่างสองขั้นตอนนี้',
   stepThrough: 'รันทีละขั้น',
   edit: 'แก้ลำดับขั้นตอน',
   takeaway: {
-    summary: 'ถ้า ack ก่อนทำงาน (at-most-once) ข้อความอาจหายเมื่อ crash ถ้า ack ทีหลัง (at-least-once) ข้อความอาจถูกประมวลผลซ้ำ จึงควรใช้ at-least-once คู่กับ idempotent consumer คือบันทึก event ID ใน transaction เดียวกับการแก้ข้อมูล โดยมี unique key และ rollback เมื่อมี ID นั้นอยู่แล้ว ส่วนการเรียก API ภายนอกต้องส่ง idempotency key ไปด้วย',
+    summary: 'ถ้า ack ก่อนทำงาน (at-most-once) ข้อความอาจหายเมื่อ crash ถ้า ack ทีหลัง (at-least-once) ข้อความอาจถูกประมวลผลซ้ำ จึงควรใช้ at-least-once คู่กับ idempotent consumer คือบันทึก event ID ใน transaction เดียวกับการแก้ข้อมูล',
+    more: 'ตั้ง unique key ให้ ID และ rollback เมื่อมี ID นั้นอยู่แล้ว ส่วนการเรียก API ภายนอกต้องส่ง idempotency key ไปด้วย',
     systems: {
       SQS: 'ack ด้วย DeleteMessage ถ้าไม่เรียก ข้อความจะถูกส่งซ้ำเมื่อหมด visibility timeout',
       Kafka: 'commit offset หลังประมวลผลคือ at-least-once ถ้า commit ก่อนคือ at-most-once',
@@ -92,8 +93,11 @@ export const words: DeliveryText = {
   atomically: 'ใน transaction เดียว',
   picture: {
     broker: 'Broker',
-    memory: { long: 'Consumer (หน่วยความจำหายเมื่อ crash)', short: 'Consumer' },
-    disk: { long: 'ฐานข้อมูล: event ID ที่ประมวลผลแล้ว', short: 'ID ที่บันทึก' },
+    consumer: 'Consumer',
+    database: 'ID ที่บันทึก',
+    attempt: (number) => `ครั้งที่ ${number}`,
+    marks: { done: 'ทำแล้ว', paid: 'จ่ายแล้ว', duplicate: 'จ่ายซ้ำ', saved: 'บันทึกแล้ว', skipped: 'ข้าม', failed: 'ล้มเหลว', held: 'Hold', rolledBack: 'rollback แล้ว' },
+    notRedelivered: 'ไม่มีการส่งครั้งที่ 2',
     account: 'บัญชี',
     dlqAndAccount: 'DLQ และบัญชี',
     letter: (number) => `ข้อความ ${number}`,
@@ -129,7 +133,7 @@ export const words: DeliveryText = {
   replaying: 'กำลังจำลอง… consumer จะเริ่มใหม่หลัง crash และ broker จะส่งข้อความที่ยังไม่ได้ ack มาอีกครั้ง',
   playing: 'กำลังทำขั้นตอนที่เหลือ…',
   skip: 'ข้ามไปดูผล',
-  moveBolt: 'เลื่อนจุดที่ crash',
+  compare: 'เทียบลำดับการ ack ทั้งสองแบบ',
   finish: 'รันจนจบ',
   take: 'คัดลอกผลพร้อมลิงก์',
   copied: 'คัดลอกแล้ว',

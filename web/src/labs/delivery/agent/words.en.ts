@@ -53,9 +53,10 @@ export const words = {
   /** These replace the words of a consumer. */
   said: {
     title: 'Idempotency keys for AI agents',
-    setup: 'An agent refunds 100.00 baht through a payment provider, crashes before it finishes, and is retried.',
+    setup: 'An agent refunds ฿100.00 through a payment provider, crashes before it finishes, and is retried.',
     takeaway: {
-      summary: 'A retried agent run is at-least-once delivery: any tool call can repeat. Assign an operation ID before calling the model and send it as the idempotency key. Save the arguments with it, and resend them unchanged. Bind each approval to its arguments and make it single-use.',
+      summary: 'A retried agent run is at-least-once delivery: any tool call can repeat. Assign an operation ID before calling the model and send it as the idempotency key.',
+      more: 'Save the arguments with the ID, and resend them unchanged. Bind each approval to its arguments and make it single-use.',
       systems: {
         Stripe: 'The Idempotency-Key header, retained for at least 24 hours. A reused key with different parameters is an error. With the same parameters, API v1 replays the saved response, even a 500.',
         SQS: 'MessageDeduplicationId drops repeated sends to a FIFO queue for 5 minutes.',
@@ -68,8 +69,7 @@ export const words = {
     step: { fetch: 'Start the run', call: 'Refund 100.00', acknowledge: 'Finish the run' },
     picture: {
       broker: 'Task',
-      memory: { long: 'Agent (a crash clears its memory)', short: 'Agent' },
-      disk: { long: 'Durable state', short: 'Saved' },
+      database: 'Saved',
       account: 'Customer',
       letter: () => 'Refund task',
       place: { waiting: 'waiting', taken: 'running', done: 'finished', held: 'held for review' },

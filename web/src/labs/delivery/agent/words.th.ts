@@ -48,9 +48,10 @@ export const words: AgentText = {
   copyChecks: 'คัดลอกเป็น Markdown',
   said: {
     title: 'Idempotency key สำหรับ AI agent',
-    setup: 'agent คืนเงิน 100.00 บาทผ่านผู้ให้บริการชำระเงิน แต่ crash ก่อนจบงาน ระบบจึง retry',
+    setup: 'agent คืนเงิน ฿100.00 ผ่านผู้ให้บริการชำระเงิน แต่ crash ก่อนจบงาน ระบบจึง retry',
     takeaway: {
-      summary: 'การ retry งานของ agent ก็คือ at-least-once ทุก tool call จึงอาจเกิดซ้ำ ให้กำหนด operation ID ก่อนเรียก model แล้วส่งเป็น idempotency key บันทึก argument ไว้คู่กัน และส่งชุดเดิมทุกครั้งที่ retry ส่วนการอนุมัติควรผูกกับ argument และใช้ได้ครั้งเดียว',
+      summary: 'การ retry งานของ agent ก็คือ at-least-once ทุก tool call จึงอาจเกิดซ้ำ ให้กำหนด operation ID ก่อนเรียก model แล้วส่งเป็น idempotency key',
+      more: 'บันทึก argument ไว้คู่กับ ID และส่งชุดเดิมทุกครั้งที่ retry ส่วนการอนุมัติควรผูกกับ argument และใช้ได้ครั้งเดียว',
       systems: {
         Stripe: 'header Idempotency-Key ซึ่งเก็บไว้อย่างน้อย 24 ชั่วโมง ถ้าใช้ key เดิมกับ parameter ที่ต่างไปจะได้ error ถ้า parameter เหมือนเดิม API v1 จะตอบด้วย response ที่บันทึกไว้ แม้จะเป็น 500',
         SQS: 'MessageDeduplicationId กันการส่งซ้ำเข้าคิว FIFO ภายใน 5 นาที',
@@ -63,8 +64,7 @@ export const words: AgentText = {
     step: { fetch: 'เริ่มงาน', call: 'คืนเงิน 100.00', acknowledge: 'จบงาน' },
     picture: {
       broker: 'งาน',
-      memory: { long: 'Agent (หน่วยความจำหายเมื่อ crash)', short: 'Agent' },
-      disk: { long: 'ข้อมูลที่บันทึกถาวร', short: 'บันทึกไว้' },
+      database: 'บันทึกไว้',
       account: 'ลูกค้า',
       letter: () => 'งานคืนเงิน',
       place: { waiting: 'รอเริ่ม', taken: 'กำลังทำ', done: 'จบแล้ว', held: 'Hold ไว้รอตรวจสอบ' },

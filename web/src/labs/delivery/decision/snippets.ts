@@ -1,14 +1,10 @@
-// The SQL that the delivery lab's decisions show after their right option, for PostgreSQL.
-
-const INSERT = `INSERT INTO processed_messages (id)
-  VALUES (:event_id) ON CONFLICT DO NOTHING;`;
-
-const PAY = `UPDATE accounts SET balance = balance + :amount
-  WHERE id = :account;`;
+// The SQL that the crash decision shows after its right option, for PostgreSQL.
 
 export const ONE_TRANSACTION = `BEGIN;
-${INSERT}
+INSERT INTO processed_messages (id)
+  VALUES (:event_id) ON CONFLICT DO NOTHING;
 -- 0 rows: ROLLBACK, ack, return
-${PAY}
+UPDATE accounts SET balance = balance + :amount
+  WHERE id = :account;
 -- 0 rows: ROLLBACK, throw
 COMMIT; -- then ack`;

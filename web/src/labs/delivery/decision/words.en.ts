@@ -1,17 +1,21 @@
-// The words of the delivery lab's decisions, in English.
+// The words of the crash decision, in English.
 import type { Shape } from '../../../ui/text/en.ts';
 import { translated } from '../../../ui/text/language.ts';
 
 /** In baht, formatted. */
-export interface Balance {
+interface Balance {
   balance: string;
-  expected: string;
 }
 
 export const words = {
   headline: (expected: string) => `Balance (should be ${expected})`,
   crash: {
     unfixed: 'Pay, then ack',
+    cause: {
+      setup: 'A [worker:consumer] pays into an account in its own [database:database], then acknowledges (acks) the [message:message]. Without an ack, the [queue:broker] delivers it again.',
+      ask: 'Make it pay twice: move the bolt, then press it.',
+      harmless: ({ balance }: Balance) => `No harm: it had not paid yet, so the redelivery paid ${balance} once.`,
+    },
     failure: ({ balance }: Balance) =>
       `A consumer pays into an account in its own database, but crashes before it acknowledges (acks) the message. Redelivery makes it ${balance}.`,
     question: 'Which change pays once, wherever it crashes?',
@@ -35,13 +39,25 @@ export const words = {
       },
     },
   },
-  /** Below the picture of a crash, by option. */
-  cause: {
-    failure: 'Crashed before the ack, so it came back and paid again',
-    together: 'The crash rolled both back; the redelivery paid once',
-    ackFirst: 'Already acked, so it was never redelivered or paid',
-    remember: 'Crashed before saving the ID, so it paid again',
-  } as Record<string, string>,
+  /** What the crash left behind, in the picture. */
+  crashed: {
+    early: 'Nothing paid yet',
+    unacked: 'Paid, but not acked',
+    unpaid: 'Acked, but not paid',
+    unsaved: 'Paid, but the ID is not saved',
+    rolledBack: 'Transaction rolled back',
+    saved: 'Paid, and the ID is saved',
+  },
+  after: (step: string) => `After ${step}`,
+  before: (step: string) => `Before ${step}`,
+  points: {
+    early: 'Nothing was paid or acked yet, so the redelivery pays once.',
+    unacked: 'It paid but did not ack, so the redelivery pays again.',
+    unpaid: 'It acked before paying, so nothing is redelivered or paid.',
+    unsaved: 'It paid but did not save the ID, so the redelivery pays again.',
+    rolledBack: 'The crash rolls the transaction back, so the redelivery pays once.',
+    saved: 'The redelivery finds the saved ID, and skips the payment.',
+  },
 };
 
 export type DecisionText = Shape<typeof words>;

@@ -1,10 +1,15 @@
-// The words of the delivery lab's decisions, in Thai.
+// The words of the crash decision, in Thai.
 import type { DecisionText } from './words.en.ts';
 
 export const words: DecisionText = {
   headline: (expected) => `ยอดในบัญชี (ควรเป็น ${expected})`,
   crash: {
     unfixed: 'จ่าย แล้วจึง ack',
+    cause: {
+      setup: '[worker:Consumer] จ่ายเงินเข้าบัญชีใน [database:ฐานข้อมูล] ของตัวเอง แล้วตอบรับ (ack) [message:ข้อความ] ถ้าไม่มี ack ตัว [queue:broker] จะส่งข้อความนั้นซ้ำ',
+      ask: 'ลองทำให้จ่ายซ้ำ: เลื่อนสายฟ้า แล้วกดที่สายฟ้า',
+      harmless: ({ balance }) => `ไม่เสียหาย: ตอน crash ยังไม่ได้จ่าย เมื่อข้อความกลับมาจึงจ่าย ${balance} ครั้งเดียว`,
+    },
     failure: ({ balance }) => `Consumer จ่ายเงินเข้าบัญชีในฐานข้อมูลของตัวเอง แต่ crash ก่อนตอบรับ (ack) ข้อความจึงถูกส่งซ้ำ และยอดกลายเป็น ${balance}`,
     question: 'แก้อย่างไรให้จ่ายครั้งเดียว ไม่ว่า crash ตอนไหน?',
     result: ({ balance }) => balance,
@@ -26,10 +31,22 @@ export const words: DecisionText = {
       },
     },
   },
-  cause: {
-    failure: 'Crash ก่อน ack ข้อความจึงกลับมาและจ่ายซ้ำ',
-    together: 'Rollback ทั้งคู่ รอบใหม่จึงจ่ายครั้งเดียว',
-    ackFirst: 'Ack ไปแล้ว ข้อความจึงไม่กลับมาและไม่ได้จ่าย',
-    remember: 'Crash ก่อนบันทึก ID รอบใหม่จึงจ่ายซ้ำ',
+  crashed: {
+    early: 'ยังไม่ได้จ่าย',
+    unacked: 'จ่ายแล้ว แต่ยังไม่ได้ ack',
+    unpaid: 'Ack แล้ว แต่ยังไม่ได้จ่าย',
+    unsaved: 'จ่ายแล้ว แต่ยังไม่ได้บันทึก ID',
+    rolledBack: 'Rollback ทั้ง transaction',
+    saved: 'จ่ายและบันทึก ID แล้ว',
+  },
+  after: (step) => `หลัง “${step}”`,
+  before: (step) => `ก่อน “${step}”`,
+  points: {
+    early: 'ยังไม่ได้จ่ายและยังไม่ได้ ack เมื่อข้อความกลับมาจึงจ่ายครั้งเดียว',
+    unacked: 'จ่ายแล้วแต่ยังไม่ได้ ack ข้อความจึงกลับมาและจ่ายซ้ำ',
+    unpaid: 'Ack ไปก่อนจ่าย ข้อความจึงไม่กลับมาและไม่ได้จ่าย',
+    unsaved: 'จ่ายแล้วแต่ยังไม่ได้บันทึก ID เมื่อข้อความกลับมาจึงจ่ายซ้ำ',
+    rolledBack: 'Crash ทำให้ rollback ทั้ง transaction เมื่อข้อความกลับมาจึงจ่ายครั้งเดียว',
+    saved: 'เมื่อข้อความกลับมาก็พบ ID ที่บันทึกไว้ จึงไม่จ่ายซ้ำ',
   },
 };

@@ -1,0 +1,136 @@
+// The state that the delivery lab's modes share: the core, the runs in the picture, and their link.
+import { isRefused, type Refused } from '../../core/refused.ts';
+import type { Cell, ProspectView, RunView, ScreenView } from '../../core/types/delivery.ts';
+import { CoreClient } from '../../ui/core-client.ts';
+import { tell } from '../../ui/lab.ts';
+import type { LabShell } from '../../ui/lab-shell.ts';
+import { ViewLink } from '../../ui/link-view.ts';
+import { Player } from '../../ui/player.ts';
+import { Predictions } from '../../ui/predictions.ts';
+import { type DeliveryEngine, fresh } from './delivery-client.ts';
+import { durationsOf, frameBeforeFault, runsAt } from './frames.ts';
+import { type DeliveryLinkView, defaultBolt } from './link-view.ts';
+import type { Docked, Limits, Mode } from './mode.ts';
+import { wordsOfRun } from './texts.ts';
+import type { Last } from './told.ts';
+import { TwoWorkers } from './two-workers/two-workers.ts';
+import type { Row } from './matrix-panel.ts';
+import { allSteps, isRun } from './wording.ts';
+import { type DeliveryText, deliveryTexts } from './words.en.ts';
+
+type Host = LabShell & { limits: Limits | undefined; task: Docked | undefined };
+
+export class Session {
+  readonly host: Host;
+  readonly core: CoreClient<DeliveryEngine>;
+  readonly player: Player;
+  readonly predictions: Predictions<'run', ProspectView>;
+  readonly link: ViewLink;
+  /** While this topic is open, it replaces the lane and has its own mode. */
+  readonly workers: TwoWorkers;
+
+  mode: Mode = { name: 'experiment', controls: 'steps' };
+  /** The core's latest answer, once it has loaded. */
+  screen!: ScreenView;
+  runs: RunView[] = [];
+  last: Last = 'start';
+  /** Counts the results, so that a repeated one is announced again. */
+  revision = 0;
+  /** The column before which the next crash happens. */
+  bolt = 1;
+  /** Undefined while the step editor is closed. */
+  editor: { selected: number; isRejected?: boolean } | undefined;
+
+  readonly #cells = new Map<string, Cell[]>();
+  readonly #matrices: { agent?: Row[]; consumer?: Row[] } = {};
+
+  constructor(host: Host, linkView: () => DeliveryLinkView | undefined) {
+    this.host = host;
+    this.core = new CoreClient((error) => {
+      host.requestUpdate();
+      tell.crashed(host, { error, link: '', kept: undefined });
+    });
+    this.player = new Player(host);
+    this.predictions = new Predictions(host, this.core);
+    this.link = new ViewLink(host, linkView);
+    this.workers = new TwoWorkers(host, (link) => this.core.ask((engine) => engine.overlap(link)));
+  }
+
+  get isAgent(): boolean {
+    const shown = this.workers.view ?? this.runs[0];
+    return shown !== undefined && isRun(shown.name);
+  }
+
+  get words(): DeliveryText {
+    return this.isAgent ? wordsOfRun(this.host.language) : deliveryTexts[this.host.language];
+  }
+
+  /** The runs, as far as they have played. */
+  get played(): RunView[] {
+    return runsAt(this.runs, this.player.position);
+  }
+
+  /** Every strategy of the agent, or of the consumer, with its worst runs. */
+  get matrix(): Row[] {
+    const kind = this.isAgent ? 'agent' : 'consumer';
+    this.core.ask((engine) => {
+      this.#matrices[kind] ??= engine.compared(this.isAgent).map(({ view, ...row }) => ({ ...row, steps: allSteps(view) }));
+    });
+    return this.#matrices[kind] ?? [];
+  }
+
+  update(changes: Partial<Pick<Session, 'mode' | 'bolt' | 'editor'>>): void {
+    Object.assign(this, changes);
+    this.host.requestUpdate();
+  }
+
+  /** Shows runs at their end. */
+  enter(mode: Mode, runs: RunView[]): void {
+    this.workers.close();
+    this.mode = mode;
+    this.runs = runs;
+    this.revision += 1;
+    if (mode.controls === 'options' || mode.controls === 'comparison') this.editor = undefined;
+    this.predictions.arrive();
+    this.player.show(durationsOf(runs));
+  }
+
+  /** By default, from the first fault. */
+  play(from = frameBeforeFault(this.runs) + 1): void {
+    this.player.play(durationsOf(this.runs), from);
+  }
+
+  /** Makes one call to the core, shows its answer and reports the step. A refused call changes nothing. */
+  act(call: (engine: DeliveryEngine) => ScreenView | null, mode?: Mode): Refused | undefined {
+    const { host } = this;
+    const screen = this.core.ask(call);
+    if (!screen || isRefused(screen)) return screen ?? undefined;
+    this.screen = screen;
+    this.enter(mode ?? { name: host.limits ? 'exercise' : 'experiment', controls: 'steps' }, [screen.run]);
+    const isEditing = this.editor || host.limits?.order || !(screen.view.strategy in this.words.strategies);
+    if (isEditing) this.editor = { selected: this.editor?.selected ?? 1 };
+    this.last = screen.answer ?? (screen.moments.length > 1 ? 'arrived' : 'start');
+    this.bolt = defaultBolt(screen.run);
+    this.link.set(screen.link);
+    tell.step(host, { answer: this.last, link: screen.link ?? '', predicted: this.predictions.said });
+    return undefined;
+  }
+
+  /** Opens a strategy before its first step. */
+  restart(strategy = this.screen.view.strategy): void {
+    this.act((engine) => engine.open(fresh(strategy)));
+  }
+
+  /** A strategy's worst run for each fault; undefined if the core refuses the strategy. */
+  cells(strategy = this.screen.view.strategy): Cell[] | undefined {
+    const cells = this.#cells.get(strategy) ?? this.core.ask((engine) => engine.cells(strategy));
+    if (!Array.isArray(cells)) return undefined;
+    this.#cells.set(strategy, cells);
+    return cells;
+  }
+
+  scrollToPicture(): void {
+    const { host } = this;
+    void host.updateComplete.then(() => host.renderRoot.querySelector('.simulation')?.scrollIntoView({ block: 'nearest' }));
+  }
+}
