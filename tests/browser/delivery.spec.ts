@@ -4,9 +4,10 @@ import { en as text } from '../../web/src/ui/text/en.ts';
 import { faults } from './axe.ts';
 import { words as decided } from '../../web/src/labs/delivery/decision/words.en.ts';
 import { crash } from '../../web/src/labs/delivery/decisions.ts';
-import { choose, expectOptions } from './decision.ts';
+import { causeFailure, choose, expectOptions } from './decision.ts';
 import { expect, firsts, moving, openExperiment, testOf, turnTo } from './lab.ts';
 import { expectShared } from './shared-link.ts';
+import { expectStopFits } from './stop-window.ts';
 import { deliveryTexts } from './words.ts';
 
 const test = testOf('delivery');
@@ -34,16 +35,16 @@ async function middle(target: Locator): Promise<[x: number, y: number, width: nu
 const COMPARISON = '1.delivery....at-least-once/v1~compare';
 
 test('each fix of the crash leaves the balance that its sentence says', async ({ page, opened }) => {
-  const shows = (way: keyof typeof words.strategies, deliveries: number, cause: string) => async () => {
+  const shows = (way: keyof typeof words.strategies, deliveries: number, cause: keyof typeof decided.crashed) => async () => {
     await expect(lane(page, way)).toContainText(words.picture.sent(deliveries));
-    await expect(page.locator('.cause')).toHaveText(decided.cause[cause] as string);
+    await expect(page.locator('.crash-note')).toHaveText(decided.crashed[cause]);
   };
   await opened();
   await expectOptions(page, crash, {
-    failure: { figure: '2.00', says: 'Redelivery makes it 2.00', more: shows('at-least-once', 2, 'failure') },
-    ackFirst: { figure: '0.00', says: 'leaves 0.00', result: '0.00', more: shows('at-most-once', 1, 'ackFirst') },
-    remember: { figure: '2.00', says: 'still gives 2.00', result: '2.00', more: shows('apply-then-record', 2, 'remember') },
-    together: { figure: '1.00', says: 'This account is inside it', more: shows('one-transaction', 2, 'together') },
+    failure: { figure: '฿2.00', says: 'Redelivery makes it ฿2.00', more: shows('at-least-once', 2, 'unacked') },
+    ackFirst: { figure: '฿0.00', says: 'leaves ฿0.00', result: '฿0.00', more: shows('at-most-once', 1, 'unpaid') },
+    remember: { figure: '฿2.00', says: 'still gives ฿2.00', result: '฿2.00', more: shows('apply-then-record', 2, 'unsaved') },
+    together: { figure: '฿1.00', says: 'This account is inside it', more: shows('one-transaction', 2, 'rolledBack') },
   });
   await openExperiment(page);
   await page.getByText(words.otherWays(23)).click();
@@ -52,8 +53,40 @@ test('each fix of the crash leaves the balance that its sentence says', async ({
   await expect(row.locator('.held'), 'it pays once wherever it crashes').toHaveCount(0);
 });
 
+test('only a crash after the payment leads to the question', async ({ page, opened }) => {
+  await opened('crash');
+  await expect(page).toHaveURL(/#crash$/);
+  const bolt = page.locator('[data-cause]');
+  await bolt.click();
+  await expect(result(page)).toContainText('No harm: it had not paid yet');
+  await expect(page.locator('[data-option]')).toHaveCount(0);
+  await press(page, text.actions.reset);
+  await bolt.press('End');
+  await bolt.click();
+  await expect(page.locator('[data-option]')).toHaveCount(3);
+});
+
+test('a replayed crash point is shared with its result', async ({ page, opened }) => {
+  await opened(crash.options['remember']);
+  await page.locator('[data-point]').last().click();
+  await expect(result(page)).toContainText(decided.points.saved);
+  await expectShared(page);
+});
+
+test('every run of the crash decision fits a phone in Thai', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('./delivery.html?lang=th');
+  await causeFailure(page);
+  await expectStopFits(page);
+  for (const option of ['ackFirst', 'remember', 'together']) {
+    await choose(page, option);
+    await expectStopFits(page);
+  }
+});
+
 test('only the right fix of the crash reports a fixed run', async ({ page, opened }) => {
   await opened();
+  await causeFailure(page);
   const steps = await page.evaluateHandle(() => {
     const all: unknown[] = [];
     addEventListener('dlq-lab-step', (event) => all.push((event as CustomEvent).detail));
@@ -83,7 +116,7 @@ test.describe('with motion', () => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await opened();
     await openExperiment(page);
-    await press(page, words.moveBolt);
+    await press(page, words.compare);
     const [twice, never] = [lane(page, 'at-least-once'), lane(page, 'at-most-once')];
     await press(page, text.actions.crash);
     await expect(button(page, words.skip)).toBeVisible();
@@ -109,7 +142,7 @@ test.describe('with motion', () => {
       await expect(mended).toContainText(words.picture.sent(2));
       await expect(mended).toContainText(words.picture.skipped);
       await expect(result(page)).toContainText(words.beside['paid_twice once'] as string);
-      expect(await page.locator('.held-letter').count()).toBe(0);
+      expect(await page.locator('.in-flight').count()).toBe(0);
       await page.clock.resume();
       await expectShared(page);
     });
@@ -127,7 +160,7 @@ test.describe('with motion', () => {
     });
     // What was copied leads back to what was seen.
     await page.goto(lines[2]?.split(' ').at(-1) as string);
-    await expect(never).toContainText(words.ending.never_paid);
+    await expect(never).toContainText(decided.crashed.unpaid);
   });
 });
 
@@ -153,6 +186,7 @@ test('picture, bolt and result are the first view on a desk and on a phone, and 
     await expectWhole();
     await pick(page, 'crash');
   }
+  await causeFailure(page);
   await choose(page, crash.right);
   await openExperiment(page);
   await page.getByText(words.otherWays(23)).click();

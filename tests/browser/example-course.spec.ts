@@ -114,7 +114,8 @@ async function takeCourse(page: Evaluate, frame: Evaluate): Promise<void> {
 
   await test.step('labs start after client-side navigation', async () => {
     await site.click('a.next');
-    await lab('delivery').click('[data-option=ackFirst]');
+    for (const control of ['[data-cause]', '[data-action=retry]', '[data-cause]', '[data-option=ackFirst]'])
+      await lab('delivery').click(control);
     await lab('delivery').shows('This is at-most-once');
     await lab('crash-levels').shows(storiesOf('crash-levels').en['second-time']?.title as string, 'h2');
     await site.click('a.next');

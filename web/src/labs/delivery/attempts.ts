@@ -8,6 +8,8 @@ export interface Attempt {
   /** By column. */
   marks: (Mark | undefined)[];
   crashedBefore?: number;
+  /** Which arguments an agent's model returned, as in a scene. */
+  wording?: number;
 }
 
 const duplicates = ({ items }: Scene): number => items.filter(({ outcome }) => outcome === 'extra').length;
@@ -46,6 +48,7 @@ export function shownAttempts(run: RunView): Attempt[] {
     const [before = scene, attempt] = [run.scenes[index - 1], attempts.at(-1)];
     if (scene.sent > before.sent) attempts.push({ number: scene.sent, marks: ['done'] });
     else if (attempt) attempt.marks[before.next] ??= markOf(scene, before);
+    if (attempt && scene.wording > 0 && scene.sent === attempt.number) attempt.wording = scene.wording;
     if (attempt && scene.answer === 'crashed') attempt.crashedBefore = scene.died_before ?? 0;
     if (attempt && (scene.answer === 'crashed' || scene.answer === 'failed')) rollBack(attempt, run);
   }

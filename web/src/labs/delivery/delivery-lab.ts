@@ -165,7 +165,9 @@ export class DeliveryLabElement extends LabShell {
     const isDecision = mode.name === 'decision';
     const hasTakeaway = this.#isFullPage && (!isDecision || this.#decision.step.isAnswered(mode.choice));
     const compare = () => this.#jumpTo(`${fresh(FIRST_STRATEGY)}/v1~compare`);
-    const playback = isDecision ? html`${player.transport(text)}<div class="buttons"><button @click=${compare}>${words.compare}</button></div>` : undefined;
+    const playback = isDecision
+      ? html`${player.transport(text)}<div class="buttons"><button @click=${compare}>${words.compare}</button></div>`
+      : undefined;
     const fold = { isOpen: this.isExperimentOpen, onToggle: (isOpen: boolean) => (this.isExperimentOpen = isOpen) };
     return html`${isDecision ? this.#decision.render(mode.choice, this.#onward, share) : this.#simulation()}
       ${hasTakeaway ? takeaway(words.takeaway, text, isAgent ? agentSources : consumerSources) : nothing}
@@ -186,7 +188,8 @@ export class DeliveryLabElement extends LabShell {
     const guidance = this.#guidance;
     const editor = editorActions(session);
     const reset = () => (mode.controls === 'comparison' ? openComparison(session) : this.#open(session.isAgent ? 'agent' : ''));
-    const { result, controls } = this.task ?? (guidance ? guidedDock(session, guidance, this.#onward, reset) : this.#steps.dock(this.#onward));
+    const { result, controls } =
+      this.task ?? (guidance ? guidedDock(session, guidance, this.#onward, reset) : this.#steps.dock(this.#onward));
     const bolt = guidance && { before: session.bolt, move: guidance.move, crash: guidance.crash };
     const share = mode.name === 'exercise' ? undefined : { run: this.share };
     return html`<div class="simulation">

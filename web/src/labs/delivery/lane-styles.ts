@@ -21,6 +21,9 @@ export const laneStyles = css`
       --result: var(--held-ink);
       --result-fill: var(--held-soft);
     }
+    &:has(.record + .record) {
+      grid-template-columns: 1fr 1.4fr 1.4fr;
+    }
     &.exact {
       --result: var(--pass);
       --result-fill: var(--pass-soft);
@@ -102,7 +105,7 @@ export const laneStyles = css`
       background: var(--sky);
     }
     &:is([data-mark='saved'], [data-mark='skipped']) {
-      padding-inline: 3px;
+      padding-inline: 0.4em;
       color: var(--pass);
       background: var(--pass-soft);
       border-color: currentColor;
@@ -139,7 +142,7 @@ export const laneStyles = css`
     translate: none;
   }
   .crash-line {
-    inset-block: 0;
+    inset-block: 0 50%;
     border-inline-start: 2px dashed var(--hand);
   }
   .crash-mark {
@@ -148,13 +151,6 @@ export const laneStyles = css`
     color: var(--card);
     background: var(--held);
     border-radius: 50%;
-  }
-  .in-flight small {
-    position: absolute;
-    bottom: 90%;
-    font-size: var(--text-xs);
-    line-height: 1.2;
-    background: var(--card);
   }
   .dropped {
     position: relative;
@@ -177,7 +173,7 @@ export const laneStyles = css`
       display: flex;
       flex-wrap: wrap;
       grid-column: 1 / -1;
-      gap: 0 var(--space-1);
+      gap: 2px var(--space-1);
       align-items: center;
       min-height: calc(var(--coin-size) + 6px);
       margin: 0;
@@ -194,6 +190,7 @@ export const laneStyles = css`
       border-radius: var(--radius-small);
     }
     & .sum {
+      margin-inline-start: 2px;
       font-size: 1.2em;
     }
     & :is([data-place='taken'], [data-outcome='missing']) > * {
@@ -214,6 +211,11 @@ export const laneStyles = css`
     display: none;
   }
   @container (width < 700px) {
+    .stage:has(.lane + .lane) .lane {
+      --track: 1.625rem;
+      --coin-size: 1.125rem;
+    }
+    .stage:has(.lane + .lane) .expected,
     .lane .long {
       display: none;
     }

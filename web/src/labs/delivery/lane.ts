@@ -23,7 +23,8 @@ interface LaneOptions {
 /** On a phone, more names than this take two rows. */
 const MAX_COLUMNS = 6;
 
-const columnName = ({ steps }: Column, words: DeliveryText): string => (steps.length > 1 ? words.together : words.column[steps[0] ?? 'fetch']);
+const columnName = ({ steps }: Column, words: DeliveryText): string =>
+  steps.length > 1 ? words.together : words.column[steps[0] ?? 'fetch'];
 
 export function runTitle({ name, is_own, columns }: RunView, words: DeliveryText): string {
   const steps = columns.flatMap((column) => column.steps);
@@ -76,23 +77,31 @@ function lane(run: RunView, slider: unknown, { isPlaying, bolt, editor, note }: 
   </section>`;
 }
 
-function track({ number, marks, crashedBefore }: Attempt, run: RunView, words: DeliveryText): TemplateResult {
+function track({ number, marks, crashedBefore, wording = 0 }: Attempt, run: RunView, words: DeliveryText): TemplateResult {
   const { picture } = words;
-  const { hand, next, sent, letters, wording } = lastScene(run);
+  const { hand, next, sent, letters } = lastScene(run);
+  const reason = (index: number) => run.columns[index]?.steps[0] === 'ask_model' && picture.wordings[wording - 1];
   const sign = (mark: Mark | undefined, index: number): TemplateResult => {
     if (mark === 'paid' || mark === 'duplicate') return coin('฿', mark === 'paid' ? '' : 'extra');
-    const signs = { done: tick(12), saved: key(18), failed: '✕', held: picture.marks.held, skipped: picture.marks.skipped, rolledBack: '↺' };
-    const label = run.columns.length > MAX_COLUMNS ? number : picture.attempt(number);
-    return html`<span class="step-mark" data-mark=${mark ?? nothing}>${mark && (index === 0 ? html`<b>${label}</b>` : signs[mark])}</span>`;
+    const signs = {
+      done: tick(12),
+      saved: key(18),
+      failed: '✕',
+      held: picture.marks.held,
+      skipped: picture.marks.skipped,
+      rolledBack: '↺',
+    };
+    const isTight = run.columns.length > MAX_COLUMNS || run.columns[1]?.steps[0] === 'ask_model';
+    const label = index > 0 ? reason(index) : isTight ? number : picture.attempt(number);
+    return html`<span class="step-mark" data-mark=${mark ?? nothing}>${mark && (label ? html`<b>${label}</b>` : signs[mark])}</span>`;
   };
   const described = run.columns.flatMap((column, index) => {
     const mark = marks[index];
     if (index === crashedBefore) return words.dies(columnName(column, words));
-    return mark ? `${columnName(column, words)}: ${picture.marks[mark]}` : [];
+    return mark ? `${columnName(column, words)}: ${reason(index) || picture.marks[mark]}` : [];
   });
-  const reason = picture.wordings[wording - 1];
   const message = html`<span class="in-flight" .style=${`--at: ${next}`}>
-    ${cast('message', 28, letters[hand - 1]?.is_poison)}${reason && html`<small>${reason}</small>`}
+    ${cast('message', 28, letters[hand - 1]?.is_poison)}
   </span>`;
   return html`<div class="attempt" role="img" aria-label=${[picture.attempt(number), ...described].join(', ')}>
     ${run.columns.map((_, index) => sign(marks[index], index))}
@@ -104,7 +113,10 @@ function track({ number, marks, crashedBefore }: Attempt, run: RunView, words: D
 function actors(scene: Scene, isAgent: boolean, { picture, kept }: DeliveryText): TemplateResult {
   const { letters, sent, balance, expected_balance } = scene;
   const messages = letters.map(
-    ({ place, is_poison }, index) => html`<span data-place=${place} role="img" aria-label="${picture.letter(index + 1)}: ${picture.place[place]}">
+    (
+      { place, is_poison },
+      index,
+    ) => html`<span data-place=${place} role="img" aria-label="${picture.letter(index + 1)}: ${picture.place[place]}">
       ${place === 'done' ? tick(18) : cast('message', 24, is_poison)}
     </span>`,
   );

@@ -27,4 +27,5 @@ export type DeliveryLinkView = View<typeof viewFields>;
 export const DEFAULT_BOLT = 2;
 
 /** The bolt's column in a run whose link does not name one. */
-export const defaultBolt = ({ scenes, columns }: RunView): number => scenes.at(-1)?.died_before ?? Math.min(DEFAULT_BOLT, columns.length - 1);
+export const defaultBolt = ({ scenes, columns }: RunView): number =>
+  scenes.at(-1)?.died_before ?? Math.min(DEFAULT_BOLT, columns.length - 1);

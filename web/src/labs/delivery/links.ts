@@ -8,7 +8,11 @@ import { DEFAULT_BOLT, type DeliveryLinkView, defaultBolt } from './link-view.ts
 import { beforeAccident } from './remedies.ts';
 import type { Session } from './session.ts';
 
-export function openRun(session: Session, link: string, { guided, steps, cell, bolt, editor, last }: DeliveryLinkView): Refused | undefined {
+export function openRun(
+  session: Session,
+  link: string,
+  { guided, steps, cell, bolt, editor, last }: DeliveryLinkView,
+): Refused | undefined {
   const { limits, task } = session.host;
   const isGuided = !limits && !steps && (guided || link === beforeAccident);
   const mode = isGuided ? ({ name: 'experiment', controls: 'guided', cell: undefined } as const) : undefined;

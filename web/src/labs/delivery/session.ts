@@ -10,11 +10,11 @@ import { Predictions } from '../../ui/predictions.ts';
 import { type DeliveryEngine, fresh } from './delivery-client.ts';
 import { durationsOf, frameBeforeFault, runsAt } from './frames.ts';
 import { type DeliveryLinkView, defaultBolt } from './link-view.ts';
+import type { Row } from './matrix-panel.ts';
 import type { Docked, Limits, Mode } from './mode.ts';
 import { wordsOfRun } from './texts.ts';
 import type { Last } from './told.ts';
 import { TwoWorkers } from './two-workers/two-workers.ts';
-import type { Row } from './matrix-panel.ts';
 import { allSteps, isRun } from './wording.ts';
 import { type DeliveryText, deliveryTexts } from './words.en.ts';
 

@@ -5,7 +5,7 @@ import { foldStyles } from '../../ui/fold.ts';
 import { questionStyles } from '../../ui/question.ts';
 import { timelineStyles } from '../../ui/timeline.ts';
 import { checksStyles } from './checks-panel.ts';
-import { castStyles } from '../../ui/cast.ts';
+import { sequenceStyles } from '../../ui/sequence-styles.ts';
 import { headlineStyles } from '../../ui/decision/headline.ts';
 import { decisionStyles } from '../../ui/decision/styles.ts';
 import { ledgerStyles } from './ledger-panel.ts';
@@ -57,4 +57,4 @@ const own = css`
   }
 `;
 
-export const styles = [shellStyles, foldStyles, questionStyles, timelineStyles, stepStyles, ledgerStyles, matrixStyles, ownStyles, moveStyles, checksStyles, own, castStyles, decisionStyles, headlineStyles, laneStyles, movedStyles, railStyles, workerStyles];
+export const styles = [shellStyles, foldStyles, questionStyles, timelineStyles, stepStyles, ledgerStyles, matrixStyles, ownStyles, moveStyles, checksStyles, own, sequenceStyles, decisionStyles, headlineStyles, laneStyles, movedStyles, railStyles, workerStyles];

@@ -117,7 +117,7 @@ export const words: DeliveryText = {
     noIds: 'ไม่มี',
     skipped: 'ข้ามตัวซ้ำ',
     should: (amount) => `ควรเป็น ${amount}`,
-    wordings: ['“ชำรุด”', '“แตกเสียหาย”'],
+    wordings: ['“ชำรุด”', '“แตก”'],
   },
   kept: {
     refund: 'คืนเงินแล้ว',

@@ -36,7 +36,12 @@ export function crashState({ scenes, columns }: RunView): keyof DecisionText['cr
   return steps.slice(0, scene.died_before ?? 0).includes('record') ? 'rolledBack' : 'early';
 }
 
-export function crashPointsOf(option: string | undefined, runs: CrashRun[], words: DecisionText, names: DeliveryText['column']): CrashPoint[] {
+export function crashPointsOf(
+  option: string | undefined,
+  runs: CrashRun[],
+  words: DecisionText,
+  names: DeliveryText['column'],
+): CrashPoint[] {
   const point = ({ choice, screen: { run } }: CrashRun): CrashPoint => {
     const { died_before, balance, verdict } = lastScene(run);
     const name = (offset: number) => names[run.columns[(died_before ?? 0) + offset]?.steps[0] ?? 'fetch'];

@@ -12,7 +12,8 @@ export const words = {
   crash: {
     unfixed: 'Pay, then ack',
     cause: {
-      setup: 'A [worker:consumer] pays into an account in its own [database:database], then acknowledges (acks) the [message:message]. Without an ack, the [queue:broker] delivers it again.',
+      setup:
+        'A [worker:consumer] pays into an account in its own [database:database], then acknowledges (acks) the [message:message]. Without an ack, the [queue:broker] delivers it again.',
       ask: 'Make it pay twice: move the bolt, then press it.',
       harmless: ({ balance }: Balance) => `No harm: it had not paid yet, so the redelivery paid ${balance} once.`,
     },

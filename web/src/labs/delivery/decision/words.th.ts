@@ -6,7 +6,8 @@ export const words: DecisionText = {
   crash: {
     unfixed: 'จ่าย แล้วจึง ack',
     cause: {
-      setup: '[worker:Consumer] จ่ายเงินเข้าบัญชีใน [database:ฐานข้อมูล] ของตัวเอง แล้วตอบรับ (ack) [message:ข้อความ] ถ้าไม่มี ack ตัว [queue:broker] จะส่งข้อความนั้นซ้ำ',
+      setup:
+        '[worker:Consumer] จ่ายเงินเข้าบัญชีใน [database:ฐานข้อมูล] ของตัวเอง แล้วตอบรับ (ack) [message:ข้อความ] ถ้าไม่มี ack ตัว [queue:broker] จะส่งข้อความนั้นซ้ำ',
       ask: 'ลองทำให้จ่ายซ้ำ: เลื่อนสายฟ้า แล้วกดที่สายฟ้า',
       harmless: ({ balance }) => `ไม่เสียหาย: ตอน crash ยังไม่ได้จ่าย เมื่อข้อความกลับมาจึงจ่าย ${balance} ครั้งเดียว`,
     },

@@ -24,7 +24,8 @@ export function openComparison(session: Session, view: DeliveryLinkView = {}, li
   return undefined;
 }
 
-export const comparisonResult = ({ runs, words }: Session): string => words.beside[runs.map((run) => lastScene(run).ending).join(' ')] ?? '';
+export const comparisonResult = ({ runs, words }: Session): string =>
+  words.beside[runs.map((run) => lastScene(run).ending).join(' ')] ?? '';
 
 export const comparisonGuidance = (session: Session, fixed: boolean, hasCrashed: boolean): Guidance => ({
   sentence: hasCrashed ? comparisonResult(session) : session.words.drag,

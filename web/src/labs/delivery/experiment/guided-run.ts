@@ -55,7 +55,9 @@ export function endings(session: Session): string[] {
 function agentFix(session: Session, { strategy }: DeliveryView, cell: number | undefined): Partial<Guidance> {
   const { seen, next } = agentTexts[session.host.language];
   const names = Object.keys(remedies) as Remedy[];
-  const shown = names.find((name) => cell !== undefined && remedies[name].strategy === strategy && trialCell(session, remedies[name]) === cell);
+  const shown = names.find(
+    (name) => cell !== undefined && remedies[name].strategy === strategy && trialCell(session, remedies[name]) === cell,
+  );
   const following = (shown ? names[names.indexOf(shown) + 1] : 'named') as keyof typeof next | undefined;
   const fix = following && { name: 'fix', label: next[following], run: () => playTrial(session, remedies[following]) };
   return shown ? { sentence: seen[shown], fix } : { fix };
