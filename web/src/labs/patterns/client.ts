@@ -3,36 +3,17 @@ import source from 'core:patterns';
 import init, { PatternsLab } from 'bindings/patterns.js';
 import { compile } from '../../core/core.ts';
 import type { Screen } from '../../core/types/patterns.ts';
+import { type FaultRun, faultRuns } from './fault-runs.ts';
 import { startOf } from './links.ts';
-import { endOf, type Run } from './run.ts';
+import type { Run } from './run.ts';
 
 export const loadCore = (): Promise<unknown> => compile(init, source);
-
-export interface GuidedRuns {
-  /** The default design without a fault. */
-  normal: Run;
-  stages: Run[];
-}
-
-function guidedRuns(): GuidedRuns {
-  const start = startOf('rebalance');
-  const lab = new PatternsLab(start);
-  const normal: Run = [...(lab.open(start, true) as Run), ...(lab.finish() as Screen[])];
-  const stages: Run[] = [];
-  let link = normal[0].guide?.run;
-  while (link) {
-    const run = lab.open(link, true) as Run;
-    stages.push(run);
-    link = endOf(run).guide?.next ?? undefined;
-  }
-  lab.free();
-  return { normal, stages };
-}
 
 /** Each command returns the whole run so far. */
 export class PatternsEngine {
   readonly #lab = new PatternsLab(startOf('outbox'));
-  #guided: GuidedRuns | undefined;
+  readonly #preview = new PatternsLab(startOf('outbox'));
+  readonly #faultRuns = new Map<string, FaultRun[]>();
   #screens: Screen[] = [];
 
   /** Throws `Refused` for an invalid link. */
@@ -53,10 +34,12 @@ export class PatternsEngine {
     return this.#record([this.#lab.undo() as Screen]);
   }
 
-  /** The stages of the rebalance, computed once. */
-  guided(): GuidedRuns {
-    this.#guided ??= guidedRuns();
-    return this.#guided;
+  /** Of the open design, computed once. */
+  faultRuns(): FaultRun[] {
+    const [{ start }] = this.#screens as Run;
+    const runs = this.#faultRuns.get(start) ?? faultRuns(this.#preview, start);
+    this.#faultRuns.set(start, runs);
+    return runs;
   }
 
   /** A screen's index in its run is the length of its log. */

@@ -1,38 +1,50 @@
 // One messaging pattern: its decision or its guided stages, its sequence diagram, and its design.
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { keyed } from 'lit/directives/keyed.js';
 import { isRefused } from '../../core/refused.ts';
 import type { PatternName, Screen } from '../../core/types/patterns.ts';
-import type { Controls, LabAction } from '../../ui/control-bar.ts';
+import type { LabAction } from '../../ui/control-bar.ts';
 import { CoreClient } from '../../ui/core-client.ts';
 import { DecisionStep } from '../../ui/decision/step.ts';
-import type { Choice } from '../../ui/decision/table.ts';
+import { type Choice, startOf as firstStepOf, linkOf } from '../../ui/decision/table.ts';
 import { dock } from '../../ui/dock.ts';
 import { experiment } from '../../ui/experiment.ts';
 import { tell } from '../../ui/lab.ts';
 import { LabShell } from '../../ui/lab-shell.ts';
-import { sequenceCard } from '../../ui/sequence.ts';
+import { decisionPace, Player } from '../../ui/player.ts';
+import { sequenceDurations } from '../../ui/sequence.ts';
 import { takeaway } from '../../ui/takeaway.ts';
-import { type GuidedRuns, loadCore, PatternsEngine } from './client.ts';
-import { factsOf } from './decision/facts.ts';
-import { decisionPicture, wordsOf } from './decision/picture.ts';
+import { loadCore, PatternsEngine } from './client.ts';
+import { type Commands, crashButton, forward, stepControls } from './controls.ts';
+import { choiceOf } from './decision/outcomes.ts';
+import { decisionView } from './decision/view.ts';
 import { decisionsOf } from './decisions.ts';
-import { comparison } from './diagram/comparison.ts';
+import { type PictureContext, picture } from './diagram/picture.ts';
 import { sequence } from './diagram/sequence.ts';
+import { preventionOf } from './fault-runs.ts';
 import './handler-listing/handler-listing.ts';
-import { startOf } from './links.ts';
+import { BEFORE_REBALANCE, startOf } from './links.ts';
+import type { ExercisePhase, Mode } from './mode.ts';
 import { commitCost, design, guarantees, program, storageCost } from './panels.ts';
 import { result } from './result.ts';
-import { counterexampleOf, endOf, isBroken, type Run } from './run.ts';
+import { counterexampleOf, endOf, type Run } from './run.ts';
 import { sources } from './sources.ts';
 import { styles } from './styles.ts';
 import { type PatternsText, patternsTexts } from './words.en.ts';
 
 export { loadCore, patternsTexts };
 
-/** How far an exercise is: the design is locked until the failure is reproduced, and its checks are hidden until they are asked for. */
-export type ExercisePhase = 'reproduce' | 'fix' | 'checked';
+interface Shown {
+  run: Run;
+  mode: Mode;
+  /** The address gives the topic's name instead of the run's link. */
+  isOpening?: boolean;
+}
+
+function decisionAt(engine: PatternsEngine, choice: Choice): Shown {
+  const run = engine.open(linkOf(choice));
+  return { run, mode: { kind: 'decision', choice, runs: engine.faultRuns() }, isOpening: choice.phase === 'start' };
+}
 
 @customElement('dlq-lab-patterns')
 export class PatternsElement extends LabShell {
@@ -43,19 +55,16 @@ export class PatternsElement extends LabShell {
   /** Undefined outside an exercise. */
   @property({ attribute: false }) exercise: ExercisePhase | undefined;
 
-  @state() private run: Run | undefined;
-  /** The learner runs the steps and injects the faults. */
-  @state() private isStepping = false;
+  @state() private shown: Shown | undefined;
   /** Counts the results, so that a screen reader announces one again in the same words. */
   @state() private resultCount = 0;
-  @state() private isExperimenting = false;
+  @state() private isFoldOpen = false;
 
   readonly #decisionSteps = new Map<PatternName, DecisionStep>();
-  /** The rebalance's stages. Undefined in an exercise, whose answer they would give away. */
-  #guided: GuidedRuns | undefined;
+  readonly #player = new Player(this);
   readonly #core = new CoreClient<PatternsEngine>((error) => {
-    const link = this.run ? endOf(this.run).link : '';
-    this.run = undefined;
+    const link = this.shown ? endOf(this.shown.run).link : '';
+    this.shown = undefined;
     tell.crashed(this, { error, link, kept: undefined });
   });
 
@@ -67,178 +76,163 @@ export class PatternsElement extends LabShell {
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (changed.has('start')) this.#open(this.start.link);
-    if (!changed.has('exercise') || this.exercise !== 'checked') return;
-    const counterexample = this.run && counterexampleOf(this.run[0]);
-    if (counterexample) this.#open(counterexample);
+    else if (changed.has('exercise') && this.exercise === 'checked' && this.shown) this.#open(this.shown.run[0].start, 0);
   }
 
-  #open(link: string, isStepping = false): void {
-    const answer = this.#core.ask((engine) => {
-      const run = engine.open(link);
-      const { pattern, guide } = run[0];
-      this.#guided = this.exercise || pattern !== 'rebalance' ? undefined : engine.guided();
-      const [first] = this.exercise || isStepping ? [] : decisionsOf[pattern];
-      // A pattern's default design, before any step, is the address of its topic.
-      return first && run.length === 1 && guide?.stage === 0 ? engine.open(first.failure) : run;
-    });
+  /** The run and the mode that a link stands for. */
+  #resolve(engine: PatternsEngine, link: string): Shown {
+    const run = engine.open(link);
+    const end = endOf(run);
+    // A checked design is shown failing, or else stopping a duplicate.
+    const evidence = this.exercise === 'checked' && (counterexampleOf(end) ?? preventionOf(engine.faultRuns()));
+    if (this.exercise) return { run: evidence ? engine.open(evidence) : run, mode: { kind: 'exercise' } };
+    const mode: Mode = { kind: 'experiment' };
+    const [first] = decisionsOf[end.pattern];
+    // A pattern's default design, before any step, is the address of its topic.
+    if (run.length === 1 && end.guide?.stage === 0)
+      return first ? decisionAt(engine, firstStepOf(first)) : { run: engine.open(BEFORE_REBALANCE), mode, isOpening: true };
+    const choice = first && (this.#decisionStep(end.pattern).at(end.link) ?? choiceOf(end, engine.faultRuns()));
+    return choice ? decisionAt(engine, choice) : { run, mode };
+  }
+
+  #open(link: string, playAfter?: number): void {
+    const answer = this.#core.ask((engine) => this.#resolve(engine, link));
     if (isRefused(answer)) {
-      if (!this.run) this.#open(startOf('outbox'));
+      if (!this.shown) this.#open(startOf('outbox'));
       this.rejectLink(link, answer);
     } else if (answer) {
-      const { guide, log, pattern, link } = endOf(answer);
-      const isGuided = this.#guided && (guide?.is_shown || (guide?.stage === 0 && log.length === 0));
-      this.isStepping = isStepping || this.exercise !== undefined || !(isGuided || this.#decisionStep(pattern).at(link));
-      this.isExperimenting ||= this.isStepping && !this.compact;
-      this.#show(answer);
+      const { pattern, guide } = endOf(answer.run);
+      const isGuided = answer.mode.kind === 'decision' || answer.isOpening || (pattern === 'rebalance' && guide?.is_shown);
+      this.isFoldOpen = (!isGuided && !this.compact) || (this.isFoldOpen && pattern === this.shown?.run[0].pattern);
+      this.#show(answer, playAfter);
     }
   }
 
   /** Each pattern has its own, so that Undo stays within the topic. */
   #decisionStep(pattern: PatternName): DecisionStep {
-    const step = this.#decisionSteps.get(pattern) ?? new DecisionStep(this, decisionsOf[pattern], (link) => this.#open(link));
+    const play = (_: string, choice: Choice) => {
+      const answer = this.#core.ask((engine) => decisionAt(engine, choice));
+      // A follow-up question is about the run that has just played.
+      if (answer && !isRefused(answer)) this.#show(answer, choice.option || choice.link ? 0 : undefined);
+    };
+    const step = this.#decisionSteps.get(pattern) ?? new DecisionStep(this, decisionsOf[pattern], play, this.#player);
     this.#decisionSteps.set(pattern, step);
     return step;
   }
 
-  #do(command: (engine: PatternsEngine) => Run): void {
-    const answer = this.#core.ask(command);
-    if (answer && !isRefused(answer)) this.#show(answer);
+  /** Changes the learner's own run, which stays theirs even if a decision has the same one. */
+  #do(command: (engine: PatternsEngine) => Run, playAfter?: number): void {
+    const run = this.#core.ask(command);
+    if (run && !isRefused(run)) this.#show({ run, mode: { kind: this.exercise ? 'exercise' : 'experiment' } }, playAfter);
   }
 
-  #show(run: Run): void {
-    const { link, log } = endOf(run);
-    const isFirst = !this.run;
-    if (run[0].pattern !== this.run?.[0].pattern && !this.isStepping) this.isExperimenting = false;
-    this.run = run;
+  /** Plays the run after so many actions, or else shows its end. */
+  #show(shown: Shown, playAfter?: number): void {
+    const { run, mode, isOpening } = shown;
+    const { link, log, pattern } = endOf(run);
+    const isFirst = !this.shown;
+    const { rows, steps } = sequence(run, mode, patternsTexts[this.language].diagram);
+    const durations = isOpening ? [] : decisionPace(sequenceDurations(rows));
+    if (playAfter === undefined) this.#player.show(durations);
+    else this.#player.play(durations, steps.filter(({ at }) => at <= playAfter).length);
+    this.shown = shown;
     this.resultCount += 1;
-    this.setLink(link);
+    this.setLink(isOpening ? pattern : link);
     if (!isFirst) tell.step(this, { answer: log.at(-1)?.kind ?? 'start', link });
   }
 
-  /** Opens a run, and brings its diagram into view. */
-  readonly #reveal = (link: string, isStepping = false): void => {
-    this.#open(link, isStepping);
-    void this.updateComplete.then(() => {
-      this.renderRoot.querySelector('.simulation h3')?.scrollIntoView({ block: 'nearest' });
-      this.focus({ preventScroll: true });
-    });
-  };
-
-  /** The next guided stage. For the learner's own run: its end, its design's failure, then the fix or the question. */
-  #forward(screen: Screen, stages: Screen[], words: PatternsText): LabAction | undefined {
-    const { guide, pattern, log } = screen;
-    const [decision] = decisionsOf[pattern];
-    const show = (label: string, link: string): LabAction => ({ name: 'guide', label, run: () => this.#reveal(link) });
-    if (!decision && guide?.is_shown) return guide.next ? show(words.guide.stages[guide.stage]?.next ?? '', guide.next) : this.nextTopic;
-    const failure = stages.find((stage) => stage.start === screen.start && isBroken(stage))?.link ?? counterexampleOf(screen);
-    if (!screen.is_finished && (log.length > 0 || !failure))
-      return { name: 'finish', label: words.finish, run: () => this.#do((engine) => engine.finish()) };
-    if (failure && !isBroken(screen)) return { name: 'guide', label: words.showFailure, run: () => this.#showFailure(failure) };
-    if (decision) return this.#decisionStep(pattern).backTo(decision);
-    return isBroken(screen) ? show(words.showFix, stages.at(-1)?.link ?? '') : this.nextTopic;
+  /** An embedded exercise has the controls in its own dock, around this element. */
+  #focusControls(): void {
+    const outer = () => (this.getRootNode() as ShadowRoot).querySelector<HTMLElement>('.control-bar .primary');
+    void this.updateComplete.then(() => (outer() ?? this).focus({ preventScroll: true }));
   }
 
-  /** A counterexample stays the learner's own run, even if a decision has the same one. */
-  readonly #showFailure = (link: string): void => this.#reveal(link, !this.#guided);
+  /** Plays a run, and brings the picture into view. */
+  readonly #play = (link: string): void => {
+    this.#do((engine) => engine.open(link), 0);
+    this.renderRoot.querySelector('.headline')?.scrollIntoView({ block: 'nearest' });
+    this.#focusControls();
+  };
 
-  #controls(screen: Screen, words: PatternsText): Controls {
-    const stages = this.#guided?.stages.map(endOf) ?? [];
-    const hasStarted = screen.log.length > 0;
-    const outer = this.exercise ? undefined : { forward: this.#forward(screen, stages, words), share: { run: this.share } };
-    const first = startOf(screen.pattern);
-    if (!this.isStepping) {
-      const previous = stages.find(({ guide }) => guide?.next === screen.link)?.link ?? first;
-      // In a host page, Reset keeps the design that its author chose.
-      return {
-        ...outer,
-        undo: { run: () => this.#open(previous), isEnabled: hasStarted },
-        reset: { run: () => this.#open(this.way ? first : screen.start) },
-      };
-    }
-    const isRunning = !screen.is_finished;
+  #commands({ log, start, pattern }: Screen): Commands {
+    const isGuided = pattern === 'rebalance' && !this.exercise && !this.isFoldOpen;
     return {
-      ...outer,
-      actions: screen.faults.map(({ fault, action, is_enabled }) => ({
-        name: fault,
-        label: words.faults[fault],
-        isEnabled: is_enabled,
-        run: () => this.#do((engine) => engine.act(action)),
-      })),
-      play: outer ? undefined : { run: () => this.#do((engine) => engine.finish()), isPlaying: false, isEnabled: isRunning && hasStarted },
-      step: { run: () => this.#do((engine) => engine.act('s')), isEnabled: isRunning, isPrimary: this.exercise === 'reproduce' },
-      undo: { run: () => this.#do((engine) => engine.undo()), isEnabled: hasStarted },
-      reset: { run: () => this.#open(screen.start, true) },
+      act: (action) => this.#do((engine) => engine.act(action), log.length),
+      finish: () => this.#do((engine) => engine.finish(), log.length),
+      undo: () => this.#do((engine) => engine.undo()),
+      // In a host page, Reset keeps the design that its author chose.
+      reset: () => (isGuided ? this.#open(this.way ? startOf(pattern) : start) : this.#do((engine) => engine.open(start))),
+      play: this.#play,
     };
   }
 
   protected content(): TemplateResult | undefined {
-    const { run, exercise, isStepping, language } = this;
-    if (!run) return undefined;
+    const { shown, language, text, share, nextTopic } = this;
+    if (!shown) return undefined;
+    const { run, mode } = shown;
     const words = patternsTexts[language];
-    const screen = endOf(run);
-    const choice = isStepping ? undefined : this.#decisionStep(screen.pattern).at(screen.link);
-    if (choice) return this.#decision(run, choice, words);
-    return html`<div class="simulation">
-        ${exercise ? this.#exercise(run, words) : this.#lesson(run, words)}
-        ${dock(result(screen, exercise, isStepping, words), this.resultCount, this.#controls(screen, words), this.text)}
-      </div>
-      ${exercise ? storageCost(screen.cost, language, words) : this.#reference(screen, words, true)}`;
-  }
-
-  #decision(run: Run, choice: Choice, words: PatternsText): TemplateResult {
-    const { share, text } = this;
-    const screen = endOf(run);
-    const step = this.#decisionStep(screen.pattern);
-    const restart = () => step.restart(decisionsOf[screen.pattern][0] ?? choice.decision);
+    const context = { run, mode, words, text, player: this.#player };
+    const { pattern, cost } = endOf(run);
+    const step = this.#decisionStep(pattern);
+    const [first] = decisionsOf[pattern];
     // The lab around this one restarts a topic by opening it, which would keep its answers.
-    const onward = this.nextTopic && this.nextTopic.name !== 'again' ? this.nextTopic : this.onward(restart);
-    const fullRun = html`<div class="runs">${sequenceCard(sequence(run, words.fullRun, words), false, text)}</div>`;
-    return html`<div class="simulation">
-        ${decisionPicture(run, choice, words, text)}
-        ${step.dock({ choice, words: wordsOf(choice, words), facts: factsOf(screen), onward, share })}
-      </div>
-      ${this.#reference(screen, words, step.isAnswered(choice), fullRun)}`;
+    const onward = nextTopic && (nextTopic.name !== 'again' || !first) ? nextTopic : this.onward(() => first && step.restart(first));
+    const main =
+      mode.kind === 'decision'
+        ? decisionView(context, mode, step, { onward, share })
+        : this.#ownRun(context, first ? step.backTo(first) : onward);
+    return html`<div class="simulation">${main}</div>
+      ${mode.kind === 'exercise' ? storageCost(cost, language, words) : this.#reference(context)}`;
   }
 
-  #lesson(run: Run, words: PatternsText): TemplateResult {
-    const guided = this.#guided;
-    if (!guided) return html`<div class="runs">${sequenceCard(sequence(run, words.ownRun, words), true, this.text)}</div>`;
+  #ownRun(context: PictureContext, onward: LabAction): TemplateResult {
+    const { run, mode, words, text, player } = context;
+    const { exercise } = this;
     const screen = endOf(run);
-    const stage = this.isStepping ? undefined : screen.guide?.stage;
-    const isAnimated = !this.isStepping && run.length > 1;
-    return html`<div class="runs ${isAnimated ? 'animated' : ''}">${keyed(screen.link, comparison(run, stage, guided, words, this.text))}</div>`;
-  }
-
-  #exercise(run: Run, words: PatternsText): TemplateResult {
-    const screen = endOf(run);
+    const { pattern, guide, log } = screen;
+    const commands = this.#commands(screen);
+    const crash = (action: string) => {
+      commands.act(action);
+      this.#focusControls();
+    };
+    const stage = mode.kind === 'experiment' && pattern === 'rebalance' && guide ? words.guide.stages[guide.stage] : undefined;
+    const control = (count: number) => count === log.length && crashButton(screen, crash, text);
+    const card = picture(context, { caption: stage?.title ?? words.ownRun, isAboutPayments: true, control });
+    const controls = stepControls(screen, exercise, commands, words);
+    const said = player.isPlaying ? undefined : result(screen, exercise, words);
+    if (mode.kind === 'experiment')
+      return html`${card} ${dock(said, this.resultCount, { ...controls, forward: forward(screen, commands, words) ?? onward, share: { run: this.share } }, text)}`;
     const panels = [this.#design(screen, words), program(screen, words)];
-    return html`<div class="runs ${this.exercise}">
-      ${sequenceCard(sequence(run, words.ownRun, words), true, this.text)}
-      <div class="card side">${this.exercise === 'reproduce' ? panels.reverse() : panels}</div>
-    </div>`;
+    return html`<div class="exercise ${exercise}">${card}<div class="card side">${exercise === 'reproduce' ? panels.reverse() : panels}</div></div>
+      ${dock(said, this.resultCount, controls, text)}`;
   }
 
   #design(screen: Screen, words: PatternsText): TemplateResult {
     const { exercise } = this;
-    const choose = exercise === 'reproduce' ? undefined : (link: string) => this.#open(link, true);
+    const choose = exercise === 'reproduce' ? undefined : (link: string) => this.#do((engine) => engine.open(link));
     return html`<div class="side">
       ${design(screen, choose, words)}
-      ${!exercise || exercise === 'checked' ? [commitCost(screen.cost, words), guarantees(screen, this.#showFailure, words)] : nothing}
+      ${!exercise || exercise === 'checked' ? [commitCost(screen.cost, words), guarantees(screen, this.#play, words)] : nothing}
     </div>`;
   }
 
-  #reference(screen: Screen, words: PatternsText, hasTakeaway: boolean, fullRun?: TemplateResult): unknown {
+  #reference({ run, mode, words, text, player }: PictureContext): unknown {
+    const screen = endOf(run);
     const { pattern, cost, start } = screen;
-    const { language, text } = this;
+    const { language } = this;
     const editor = html`<section class="card editor" aria-label=${words.changeDesign}>
       ${this.#design(screen, words)}
-      <div class="side">${program(screen, words)} <button @click=${() => this.#reveal(start, true)}>${words.stepThrough}</button></div>
+      <div class="side">
+        ${program(screen, words)} <button @click=${() => this.#play(start)}>${words.stepThrough}</button>
+        ${mode.kind === 'decision' && mode.choice.phase !== 'start' ? player.transport(text) : nothing}
+      </div>
     </section>`;
-    const state = { isOpen: this.isExperimenting, onToggle: (isOpen: boolean) => (this.isExperimenting = isOpen) };
+    const state = { isOpen: this.isFoldOpen, onToggle: (isOpen: boolean) => (this.isFoldOpen = isOpen) };
     if (this.compact) return experiment(editor, text, state);
-    const details = html`${editor} ${this.isExperimenting ? fullRun : nothing} ${storageCost(cost, language, words)}
+    const details = html`${editor} ${storageCost(cost, language, words)}
       <p class="note">${words.limits} ${words.patterns[pattern].limits}</p>
       ${pattern === 'upsert' ? html`<dlq-handler-listing .language=${language}></dlq-handler-listing>` : nothing}`;
-    return [hasTakeaway ? takeaway(words.patterns[pattern].takeaway, text, sources[pattern]) : nothing, experiment(details, text, state)];
+    const isNamed = mode.kind !== 'decision' || this.#decisionStep(pattern).isAnswered(mode.choice);
+    return [isNamed ? takeaway(words.patterns[pattern].takeaway, text, sources[pattern]) : nothing, experiment(details, text, state)];
   }
 }

@@ -1,11 +1,12 @@
 // What the result area says about a pattern's run.
 import type { Screen } from '../../core/types/patterns.ts';
 import type { Announcement } from '../../ui/answer.ts';
-import type { ExercisePhase } from './patterns-element.ts';
+import { BEFORE_REBALANCE } from './links.ts';
+import type { ExercisePhase } from './mode.ts';
 import type { PatternsText } from './words.en.ts';
 
 /** An exercise is not guided: the stages would give its answer away. */
-export function result(screen: Screen, exercise: ExercisePhase | undefined, isStepping: boolean, words: PatternsText): Announcement {
+export function result(screen: Screen, exercise: ExercisePhase | undefined, words: PatternsText): Announcement {
   const isGuided = !exercise;
   const { log } = screen;
   const guide = screen.pattern === 'rebalance' ? screen.guide : null;
@@ -14,13 +15,9 @@ export function result(screen: Screen, exercise: ExercisePhase | undefined, isSt
   const tone = !isGuided ? '' : failures.length > 0 ? 'held' : screen.is_finished ? 'good' : '';
   const stage = isGuided && guide ? words.guide.stages[guide.stage] : undefined;
   if (stage && guide?.is_shown) return { code: '', words: stage.result, tone };
+  if (stage && screen.link === BEFORE_REBALANCE) return { code: '', words: words.guide.question, tone };
   const last = log.at(-1);
-  if (!last)
-    return {
-      code: '',
-      words: guide?.stage === 0 && !isStepping ? words.guide.question : isGuided || exercise === 'reproduce' ? words.start : '',
-      tone: '',
-    };
+  if (!last) return { code: '', words: isGuided || exercise === 'reproduce' ? words.start : '', tone: '' };
   const outcome = failures.length === 0 && screen.is_finished ? [words.finished] : failures;
   return { code: '', words: [words.events[last.kind](last.number), ...outcome].join(' '), tone };
 }

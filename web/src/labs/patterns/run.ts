@@ -1,5 +1,5 @@
 // A pattern's run as the core reported it, and ways to read its screens.
-import type { Choice, Event, Item, Screen, StoreKind } from '../../core/types/patterns.ts';
+import type { Choice, Event, Guarantee, Item, Screen, StoreKind } from '../../core/types/patterns.ts';
 
 /** The screen at the start, and after each action. */
 export type Run = [start: Screen, ...steps: Screen[]];
@@ -11,6 +11,9 @@ export const eventsOf = (run: Run): (Event & { screen: Screen })[] =>
   run.flatMap((screen) => screen.log.slice(-1).map((event) => ({ ...event, screen })));
 
 export const isBroken = ({ guarantees }: Screen): boolean => guarantees.some((it) => it.is_broken);
+
+export const breaks = ({ guarantees }: Screen, guarantee: Guarantee): boolean =>
+  guarantees.some((it) => it.guarantee === guarantee && it.is_broken);
 
 /** The link to a failing run of the same design. */
 export const counterexampleOf = ({ guarantees }: Screen): string | undefined =>

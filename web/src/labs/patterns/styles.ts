@@ -4,7 +4,6 @@ import { headlineStyles } from '../../ui/decision/headline.ts';
 import { decisionStyles } from '../../ui/decision/styles.ts';
 import { sequenceStyles } from '../../ui/sequence-styles.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
-import { signStyles } from '../../ui/signs.ts';
 
 const own = css`
   ul,
@@ -21,38 +20,40 @@ const own = css`
     display: grid;
     gap: 0.6rem;
   }
-  .runs {
-    --sequence-gap: clamp(0.45rem, 1cqi, 0.65rem);
-  }
-  .card.decision {
-    --sequence-gap: clamp(0.5rem, 1.7cqi, 1.3rem);
+  .exercise {
     display: grid;
-    grid-template-columns: minmax(0, 52rem);
-    gap: 0.3rem;
-    justify-content: center;
-    padding-block: 0.4rem 0.2rem;
+    grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
+    gap: var(--space-2);
   }
-  .decision:has(.seq-transaction) {
-    --sequence-gap: clamp(0.2rem, 0.7cqi, 0.5rem);
+  .card.run {
+    --sequence-gap: clamp(0.375rem, 1.8cqi, 1.25rem);
+    display: grid;
+    grid-template: auto 1fr / minmax(0, 1fr);
+    gap: clamp(var(--space-1), 1cqi, var(--space-3));
+    padding: clamp(var(--space-2), 1.5cqi, var(--space-4));
+    container-type: inline-size;
   }
-  .run:has(li:nth-child(10)) {
-    --sequence-gap: 0.3rem;
+  .run:has(.seq-transaction, li:nth-child(7)):not(:has([data-cause]:not([data-action]))) {
+    --sequence-gap: clamp(2px, 0.8cqi, 0.5rem);
   }
-  .record {
-    display: inline-block;
-    width: 1.3em;
-    color: var(--card);
-    background: var(--ink);
-    border-radius: 4px;
+  .seq-lifelines {
+    min-height: 5rem;
   }
-  .record:is(.duplicate, .lost) {
-    background: var(--held-ink);
+  .run .seq-state {
+    gap: 2px;
   }
-  .record.skipped {
-    background: var(--pass);
+  .seq-state .total {
+    flex-basis: 100%;
   }
-  .runs:has(.run + .run) .sequence {
-    min-height: clamp(20rem, 36cqi, 27rem);
+  .seq-record:is(.duplicate, .lost, .stale, .orphan) {
+    color: var(--held-ink);
+    background: var(--held-soft);
+    border-color: var(--held);
+  }
+  .seq-record:is(.aborted, .skipped) {
+    text-decoration: line-through;
+    background: var(--aside-soft);
+    border-color: var(--aside);
   }
   .card.side {
     padding-block: 0.3rem;
@@ -145,32 +146,31 @@ const own = css`
     background: color-mix(in srgb, var(--hand) 10%, var(--card));
   }
   @container (width < 700px) {
+    /* Room for a second record, so that the arrows do not move when it arrives. */
+    .run:has(.seq-transaction) .seq-state {
+      min-height: 2.625rem;
+    }
+    .run .seq-record {
+      padding-inline: 3px;
+    }
     .design {
       grid-template-columns: minmax(0, 1fr) minmax(0, 2fr);
     }
-    .runs .program li:not([aria-current='step']) code {
+    .exercise .program li:not([aria-current='step']) code {
       display: none;
     }
   }
   @container (width < 38rem) {
-    .runs:is(.fix, .checked) > .side {
+    .exercise {
+      grid-template-columns: minmax(0, 1fr);
+    }
+    .exercise:is(.fix, .checked) > .side {
       order: -2;
     }
-    .runs:is(.fix, .checked) .program {
+    .exercise:is(.fix, .checked) .program {
       display: none;
-    }
-  }
-  @media (prefers-reduced-motion: no-preference) {
-    .animated .current .sequence > ol > li {
-      animation: seq-appear 300ms backwards;
-      animation-delay: calc(sibling-index() * 120ms);
-    }
-  }
-  @keyframes seq-appear {
-    from {
-      opacity: 0;
     }
   }
 `;
 
-export const styles = [shellStyles, decisionStyles, headlineStyles, sequenceStyles, signStyles, own];
+export const styles = [shellStyles, decisionStyles, headlineStyles, sequenceStyles, own];

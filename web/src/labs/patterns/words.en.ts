@@ -14,9 +14,6 @@ export const words = {
   guide: rebalanceGuide,
   decisions,
   diagram,
-  normalRun: 'Without a fault',
-  before: (title: string) => `Before: ${title}`,
-  fullRun: 'Every step of this run',
   ownRun: 'Your run',
   changeDesign: 'Change the design',
   stepThrough: 'Step through it and inject faults',
@@ -42,7 +39,12 @@ export const words = {
     lookup:
       'Every message also costs an index lookup and an insert, which slow down once the index no longer fits in memory. Keep an ID for as long as its message can return, including from a DLQ. A version guard needs only one column in the customer’s row.',
   },
-  faults: { crash: 'Crash', rebalance: 'Rebalance', late_duplicate: 'Late duplicate' } satisfies Record<Fault, string>,
+  faults: {
+    crash: 'Crash',
+    rebalance: 'Rebalance',
+    late_duplicate: 'Late duplicate',
+    late_delivery: 'Delay the first update',
+  } satisfies Record<Fault, string>,
   settings: {
     publishing: 'Publishing',
     'message-id': 'Message ID',
@@ -135,6 +137,7 @@ export const words = {
     consumer_crashed: () => 'The consumer crashed, so its message is delivered again.',
     transaction_aborted: () => 'The consumer crashed. Its transaction is aborted, and its message is delivered again.',
     redriven: () => 'A week later, version 1 is redriven from a DLQ. The provider’s keys, and any pruned IDs, are gone.',
+    delayed: () => 'The first update is delayed, so the second one overtakes it.',
     polled: (offset: number) => `Polled from offset ${offset}.`,
     bank_paid: () => 'The bank paid ฿500. No Kafka transaction can undo that.',
     receipt_produced: () => 'A receipt is written to the output topic.',

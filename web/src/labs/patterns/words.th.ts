@@ -11,9 +11,6 @@ export const words: PatternsText = {
   guide: rebalanceGuide,
   decisions,
   diagram,
-  normalRun: 'เมื่อไม่มีอะไรผิดพลาด',
-  before: (title) => `ก่อนแก้: ${title}`,
-  fullRun: 'ทุกขั้นของรอบนี้',
   ownRun: 'รอบของคุณ',
   changeDesign: 'ลองเปลี่ยนการออกแบบ',
   stepThrough: 'เดินทีละขั้นและทำให้ระบบล้มเอง',
@@ -39,7 +36,7 @@ export const words: PatternsText = {
     lookup:
       'ทุกข้อความยังต้องค้น index และ insert อีกหนึ่งครั้ง ซึ่งจะช้าลงเมื่อ index ใหญ่เกินหน่วยความจำ ต้องเก็บ ID ไว้ตราบที่ข้อความยังกลับมาได้ รวมถึงกลับมาจาก DLQ ส่วน version guard ใช้เพียงคอลัมน์เดียวในแถวของลูกค้า',
   },
-  faults: { crash: 'จำลอง crash', rebalance: 'Rebalance', late_duplicate: 'ข้อความซ้ำที่มาช้า' },
+  faults: { crash: 'จำลอง crash', rebalance: 'Rebalance', late_duplicate: 'ข้อความซ้ำที่มาช้า', late_delivery: 'ให้ข้อความแรกมาช้า' },
   settings: {
     publishing: 'วิธี publish',
     'message-id': 'Message ID',
@@ -132,6 +129,7 @@ export const words: PatternsText = {
     consumer_crashed: () => 'consumer crash ข้อความจึงถูกส่งมาใหม่',
     transaction_aborted: () => 'consumer crash ทำให้ transaction ถูก abort และข้อความถูกส่งมาใหม่',
     redriven: () => 'หนึ่งสัปดาห์ต่อมา version 1 ถูก redrive จาก DLQ ตอนนี้ key ของผู้ให้บริการ และ ID ที่ครบกำหนดลบ (ถ้ามี) หายไปแล้ว',
+    delayed: () => 'ข้อความแรกมาช้า ข้อความที่สองจึงแซงไปก่อน',
     polled: (offset) => `poll ตั้งแต่ offset ${offset}`,
     bank_paid: () => 'ธนาคารจ่าย ฿500 แล้ว ซึ่ง Kafka transaction ยกเลิกไม่ได้',
     receipt_produced: () => 'เขียนใบเสร็จลง output topic แล้ว',

@@ -72,10 +72,12 @@ export interface Headline extends Figure {
   was?: string | undefined;
   /** A second count, where a wrong option wins on the first. */
   also?: Figure | undefined;
+  /** False above a picture that is too tall to share a phone's window with it. */
+  isKeptInView?: boolean;
 }
 
-export const headline = ({ label, value, tone, caption, was, also }: Headline, text: Text, player?: Player): TemplateResult =>
-  html`<div class="headline" ${keepInView()}>
+export const headline = ({ label, value, tone, caption, was, also, isKeptInView }: Headline, text: Text, player?: Player): TemplateResult =>
+  html`<div class="headline" ${keepInView(isKeptInView)}>
     <h3>${label}</h3>
     <p class="figure">
       <b data-tone=${tone ?? nothing}>${value}</b>

@@ -5,12 +5,19 @@ import type { Facts } from './facts.ts';
 
 const KEY = 'Send the bank an idempotency key';
 
+const paymentSentence = ({ payments, receipts }: Facts): string =>
+  `The bank makes ${counted(payments, 'payment')}, and downstream reads ${counted(receipts, 'receipt')}.`;
+
 export const decisions = {
   questions: {
     outbox: {
       unfixed: 'Save the order, then publish',
+      cause: {
+        setup: '[worker:A service] saves an order in [database:its database], then publishes [message:an event] to have it shipped.',
+        ask: 'Crash the service between the two writes.',
+      },
       failure: () =>
-        'A service saves an order, then publishes an event to have it shipped. It crashes between the two writes (a dual write).',
+        'The service saved the order, and crashed before publishing its event, so nothing ships. This is the dual-write problem.',
       question: 'What ships every saved order, and only those?',
       result: ({ orders }: Facts) => (orders > 0 ? 'No parcel' : 'No order'),
       options: {
@@ -36,22 +43,24 @@ export const decisions = {
     },
     upsert: {
       unfixed: 'Upsert: insert the row, or overwrite it',
+      cause: {
+        setup: `[customer:A customer] moves to ${city(1)}, then to ${city(2)}. Each [message:update] overwrites the address in [database:the database].`,
+        ask: 'Delay the first update, as a stay in a DLQ would.',
+      },
       failure: ({ version }: Facts) =>
-        `A customer moves twice. Then the first move’s message arrives again, and the address goes back to ${city(version)}.`,
-      question: 'What stops any late message without an ever-growing table?',
-      result: ({ version, gigabytes }: Facts) => (version === 1 ? 'Stale' : `${gigabytes} GB`),
+        `A customer moved twice, and the first update arrived last. The address goes back to ${city(version)}.`,
+      question: 'What keeps the newest address?',
+      result: ({ version }: Facts) => city(version),
       options: {
         pruned: {
           label: 'Remember each ID for four days',
-          verdict: 'Not long enough.',
-          why: ({ gigabytes, version }: Facts) =>
-            `The table stays at ${gigabytes} GB, but a redrive from the DLQ can come later, and ${city(version)} returns.`,
+          verdict: 'It is not a duplicate.',
+          why: ({ version }: Facts) => `The late update has never been processed, so its ID is new, and ${city(version)} returns.`,
         },
         forever: {
           label: 'Remember each ID forever',
-          verdict: 'Correct, but it keeps growing.',
-          why: ({ gigabytes, messagesPerSecond }: Facts) =>
-            `At ${messagesPerSecond} messages a second, the table gains ${gigabytes} GB a year.`,
+          verdict: 'An ID says nothing about order.',
+          why: ({ gigabytes, version }: Facts) => `The table gains ${gigabytes} GB a year, and ${city(version)} still returns.`,
         },
         guard: {
           label: 'Compare versions on write',
@@ -63,8 +72,13 @@ export const decisions = {
     },
     'exactly-once-receipts': {
       unfixed: 'Kafka transactions are on',
+      cause: {
+        setup: '[worker:A worker] pays through [bank:a bank], and writes a receipt to [queue:Kafka], with exactly-once transactions on.',
+        ask: 'Crash it so that downstream reads two receipts.',
+        harmless: (facts: Facts) => `${paymentSentence(facts)} No receipt had been written yet, so try a later crash.`,
+      },
       failure: ({ receipts, payments }: Facts) =>
-        `A worker pays a bank and writes a receipt to Kafka, with exactly-once transactions on. One crash still gives ${receipts} receipts and ${payments} payments.`,
+        `The worker crashed after writing its receipt, and ran again. Exactly-once transactions are on, yet there are ${receipts} receipts and ${payments} payments.`,
       question: 'First, what makes readers see one receipt?',
       result: ({ receipts }: Facts) => `Still ${receipts}`,
       options: {
@@ -77,6 +91,7 @@ export const decisions = {
         isolation: {
           label: 'Change readers’ isolation level',
           verdict: 'This is read_committed.',
+          isPartial: true,
           why: ({ payments }: Facts) =>
             `It hides aborted records, which readers see by default. But the bank still made ${payments} payments.`,
         },
@@ -104,26 +119,32 @@ export const decisions = {
       },
     },
   },
-  picture: {
-    parcels: 'Parcels shipped',
-    orders: 'Orders saved',
-    neverShipped: 'The saved order never ships',
-    nothingToDeduplicate: 'No event to deduplicate: it never ships',
-    withoutOrder: 'Shipped for an order that was never saved',
-    address: 'Address on file',
-    city,
-    table: 'ID table',
-    tableSize: 'Table after a year',
-    moved: (version: number) => `Moves to ${city(version)}`,
-    redriven: 'The first message arrives again',
-    weekLater: 'A week later, the first message returns',
-    overwritten: (version: number) => `Old ${city(version)} overwrites it`,
-    idDeleted: 'ID already deleted',
-    idFound: 'ID found: skip',
-    growing: (gigabytes: number) => `The table grows by ${gigabytes} GB every year`,
-    receipts: 'Receipts read',
-    payments: 'Payments',
-    readsAborted: (count: number) => `Reads ${count}: the aborted receipt too`,
-    outsideKafka: 'Kafka’s idempotence does not reach the bank',
+  oneReceipt: 'One receipt',
+  points: {
+    before: (operation: string) => `Before ${operation}`,
+    after: (operation: string) => `After ${operation}`,
+    operations: {
+      commit_order: 'saving',
+      commit_order_and_event: 'saving',
+      read_outbox: 'reading',
+      publish: 'publishing',
+      mark_sent: 'marking',
+      poll: 'polling',
+      call_bank: 'paying',
+      produce_receipt: 'the receipt',
+      commit_offset: 'the offset',
+      commit: 'the commit',
+    },
+    outbox: {
+      result: ({ orders, parcels }: Facts) => `${counted(orders, 'order')}, ${counted(parcels, 'parcel')}`,
+      sentence: ({ orders, parcels }: Facts): string => {
+        if (parcels > 1) return `The row was not marked as sent, so the relay publishes it again: ${parcels} parcels ship.`;
+        if (parcels === orders) return 'The unsent row survives the crash, so the relay publishes it, and the order ships once.';
+        return orders > 0
+          ? 'The event was never published, so the order never ships.'
+          : 'A parcel ships for an order that was never saved.';
+      },
+    },
+    payment: { result: ({ receipts, payments }: Facts) => `Read ${receipts}, paid ${payments}`, sentence: paymentSentence },
   },
 };

@@ -1,15 +1,22 @@
 // The words of the patterns' decisions, in Thai.
 import type { Shape } from '../../../ui/text/en.ts';
 import { city } from '../diagram/words.th.ts';
+import type { Facts } from './facts.ts';
 import type { decisions as english } from './words.en.ts';
 
 const KEY = 'ส่ง idempotency key ให้ธนาคาร';
+
+const paymentSentence = ({ payments, receipts }: Facts): string => `ธนาคารจ่าย ${payments} ครั้ง ส่วนปลายทางอ่านใบเสร็จได้ ${receipts} ใบ`;
 
 export const decisions: Shape<typeof english> = {
   questions: {
     outbox: {
       unfixed: 'บันทึกออเดอร์ แล้วจึง publish',
-      failure: () => 'Service บันทึกออเดอร์ แล้วต้อง publish event เพื่อสั่งจัดส่ง แต่ crash ระหว่างการเขียนสองแห่งนี้ (dual write)',
+      cause: {
+        setup: '[worker:Service] บันทึกออเดอร์ลง [database:ฐานข้อมูล] แล้ว publish [message:event] เพื่อสั่งจัดส่ง',
+        ask: 'ลองทำให้ service crash ระหว่างการเขียนสองแห่งนี้',
+      },
+      failure: () => 'Service บันทึกออเดอร์แล้ว แต่ crash ก่อน publish event ร้านจึงไม่ได้จัดส่ง นี่คือปัญหา dual write',
       question: 'แก้อย่างไรให้จัดส่งครบ และเฉพาะออเดอร์ที่บันทึก?',
       result: ({ orders }) => (orders > 0 ? 'ไม่ได้ส่ง' : 'ไม่มีออเดอร์'),
       options: {
@@ -33,19 +40,23 @@ export const decisions: Shape<typeof english> = {
     },
     upsert: {
       unfixed: 'Upsert: เพิ่มแถวใหม่ หรือเขียนทับแถวเดิม',
-      failure: ({ version }) => `ลูกค้าย้ายบ้านสองครั้ง แล้วข้อความของครั้งแรกมาถึงซ้ำ ที่อยู่จึงกลับไปเป็น${city(version)}`,
-      question: 'วิธีใดกันข้อความเก่าได้เสมอ โดยตารางไม่โตขึ้นเรื่อย ๆ?',
-      result: ({ version, gigabytes }) => (version === 1 ? 'ที่อยู่เก่า' : `${gigabytes} GB`),
+      cause: {
+        setup: `[customer:ลูกค้า] ย้ายไป${city(1)} แล้วย้ายไป${city(2)} แต่ละ [message:ข้อความ] จะเขียนทับที่อยู่ใน [database:ฐานข้อมูล]`,
+        ask: 'ลองทำให้ข้อความแรกมาช้า เหมือนไปค้างใน DLQ',
+      },
+      failure: ({ version }) => `ลูกค้าย้ายบ้านสองครั้ง แต่ข้อความของครั้งแรกมาถึงทีหลัง ที่อยู่จึงกลับไปเป็น${city(version)}`,
+      question: 'แก้อย่างไรให้ที่อยู่ล่าสุดไม่ถูกทับ?',
+      result: ({ version }) => city(version),
       options: {
         pruned: {
           label: 'จำ ID ของทุกข้อความไว้สี่วัน',
-          verdict: 'นานไม่พอ:',
-          why: ({ gigabytes, version }) => `ตารางหยุดโตที่ราว ${gigabytes} GB แต่การ redrive จาก DLQ อาจมาหลังลบ ID ที่อยู่จึงกลับเป็น${city(version)}`,
+          verdict: 'นี่ไม่ใช่ข้อความซ้ำ:',
+          why: ({ version }) => `ข้อความที่มาช้าเพิ่งมาถึงครั้งแรก ตารางจึงไม่มี ID นี้ และที่อยู่กลับเป็น${city(version)}`,
         },
         forever: {
           label: 'จำ ID ของทุกข้อความไว้ตลอดไป',
-          verdict: 'ที่อยู่ถูก แต่ตารางโตไม่หยุด:',
-          why: ({ gigabytes, messagesPerSecond }) => `ถ้ามี ${messagesPerSecond} ข้อความต่อวินาที ตารางจะโตปีละ ${gigabytes} GB`,
+          verdict: 'ID ไม่ได้บอกลำดับ:',
+          why: ({ gigabytes, version }) => `ตารางโตปีละ ${gigabytes} GB แต่ที่อยู่ก็ยังกลับเป็น${city(version)}`,
         },
         guard: {
           label: 'เทียบ version ตอนเขียน',
@@ -56,8 +67,13 @@ export const decisions: Shape<typeof english> = {
     },
     'exactly-once-receipts': {
       unfixed: 'เปิดใช้ Kafka transaction',
+      cause: {
+        setup: '[worker:Worker] สั่ง [bank:ธนาคาร] จ่ายเงิน แล้วเขียนใบเสร็จลง [queue:Kafka] ด้วย transaction แบบ exactly-once',
+        ask: 'เลือกจุด crash ที่ทำให้ปลายทางได้ใบเสร็จ 2 ใบ',
+        harmless: (facts) => `${paymentSentence(facts)} เพราะตอน crash ยังไม่ได้เขียนใบเสร็จ ลองให้ crash ช้ากว่านี้`,
+      },
       failure: ({ receipts, payments }) =>
-        `Worker สั่งธนาคารจ่ายเงิน แล้วเขียนใบเสร็จลง Kafka แบบ exactly-once แต่ crash ครั้งเดียวก็ได้ใบเสร็จ ${receipts} ใบ และจ่าย ${payments} ครั้ง`,
+        `Worker crash หลังเขียนใบเสร็จแล้วเริ่มใหม่ แม้เปิด exactly-once ก็ยังได้ใบเสร็จ ${receipts} ใบ และจ่าย ${payments} ครั้ง`,
       question: 'ข้อแรก แก้อย่างไรให้ปลายทางเห็นใบเสร็จใบเดียว?',
       result: ({ receipts }) => `${receipts} ใบ`,
       options: {
@@ -69,6 +85,7 @@ export const decisions: Shape<typeof english> = {
         isolation: {
           label: 'เปลี่ยน isolation level ฝั่งอ่าน',
           verdict: 'นี่คือ read_committed:',
+          isPartial: true,
           why: ({ payments }) => `ค่านี้ซ่อน record ที่ถูก abort ซึ่งปกติฝั่งอ่านจะเห็น แต่ธนาคารยังจ่าย ${payments} ครั้ง`,
         },
       },
@@ -92,26 +109,30 @@ export const decisions: Shape<typeof english> = {
       },
     },
   },
-  picture: {
-    parcels: 'พัสดุที่จัดส่ง',
-    orders: 'ออเดอร์ที่บันทึก',
-    neverShipped: 'มีออเดอร์ แต่ร้านไม่ได้จัดส่ง',
-    nothingToDeduplicate: 'ไม่มี event ให้กันซ้ำ ร้านจึงไม่ได้จัดส่ง',
-    withoutOrder: 'ส่งพัสดุไปแล้ว แต่ไม่มีออเดอร์',
-    address: 'ที่อยู่ในระบบ',
-    city,
-    table: 'ตาราง ID',
-    tableSize: 'ตารางเมื่อครบปี',
-    moved: (version) => `ย้ายไป${city(version)}`,
-    redriven: 'ข้อความแรกมาถึงอีกครั้ง',
-    weekLater: 'หนึ่งสัปดาห์ต่อมา ข้อความแรกมาถึงอีกครั้ง',
-    overwritten: (version) => `ที่อยู่เก่า (${city(version)}) เขียนทับ`,
-    idDeleted: 'ID ถูกลบไปแล้ว',
-    idFound: 'พบ ID จึงข้าม',
-    growing: (gigabytes) => `ตารางโตปีละ ${gigabytes} GB และโตไปเรื่อย ๆ`,
-    receipts: 'ใบเสร็จที่อ่านได้',
-    payments: 'จำนวนครั้งที่จ่าย',
-    readsAborted: (count) => `อ่านได้ ${count} ใบ รวมใบที่ถูก abort`,
-    outsideKafka: 'Idempotence ของ Kafka ไม่ครอบคลุมธนาคาร',
+  oneReceipt: 'ใบเสร็จใบเดียว',
+  points: {
+    before: (operation) => `ก่อน${operation}`,
+    after: (operation) => `หลัง${operation}`,
+    operations: {
+      commit_order: 'บันทึก',
+      commit_order_and_event: 'บันทึก',
+      read_outbox: 'อ่าน',
+      publish: 'ส่ง event',
+      mark_sent: 'บันทึกว่าส่งแล้ว',
+      poll: 'รับคำสั่ง',
+      call_bank: 'จ่าย',
+      produce_receipt: 'เขียนใบเสร็จ',
+      commit_offset: 'ส่ง offset',
+      commit: 'จบ transaction',
+    },
+    outbox: {
+      result: ({ orders, parcels }) => `${orders} ออเดอร์ พัสดุ ${parcels} ชิ้น`,
+      sentence: ({ orders, parcels }) => {
+        if (parcels > 1) return `แถวนี้ยังไม่ถูก mark ว่าส่งแล้ว ตัว relay จึง publish ซ้ำ และร้านส่งพัสดุ ${parcels} ชิ้น`;
+        if (parcels === orders) return 'แถวที่รอส่งยังอยู่หลัง crash ตัว relay จึง publish ได้ และร้านจัดส่งครั้งเดียว';
+        return orders > 0 ? 'Event ไม่ถูก publish ร้านจึงไม่ได้จัดส่งออเดอร์' : 'ร้านส่งพัสดุไปแล้ว แต่ไม่ได้บันทึกออเดอร์';
+      },
+    },
+    payment: { result: ({ receipts, payments }) => `${receipts} ใบ จ่าย ${payments} ครั้ง`, sentence: paymentSentence },
   },
 };

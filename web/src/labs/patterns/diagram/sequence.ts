@@ -1,53 +1,41 @@
-// A pattern's run as a sequence diagram: its actors, its rows, and what is stored at its end.
-import type { Item, PatternName, Screen } from '../../../core/types/patterns.ts';
-import type { Sequence } from '../../../ui/sequence.ts';
-import { endOf, isBroken, itemsOf, type Run } from '../run.ts';
-import type { PatternsText } from '../words.en.ts';
-import { type Actor, rowsOf } from './rows.ts';
+// A pattern's run as a sequence diagram: its actors, and its rows with their states and controls.
+import type { PatternName, Screen } from '../../../core/types/patterns.ts';
+import type { CastName } from '../../../ui/cast.ts';
+import { type Sequence, sequenceSteps } from '../../../ui/sequence.ts';
+import type { Mode } from '../mode.ts';
+import { endOf, isBroken, type Run } from '../run.ts';
+import { type Actor, rowsOf, type Step, senderOf, type Words } from './rows.ts';
+import { statesOf } from './states.ts';
 
-const ACTORS: Record<PatternName, Actor[]> = {
-  outbox: ['service', 'database', 'relay', 'broker', 'consumer'],
-  upsert: ['consumer', 'database', 'sms'],
-  'exactly-once': ['downstream', 'kafka', 'worker', 'bank'],
-  rebalance: ['consumer_a', 'kafka', 'consumer_b'],
+const ACTORS: Record<PatternName, Partial<Record<Actor, CastName>>> = {
+  outbox: { service: 'worker', database: 'database', relay: 'worker', broker: 'queue', consumer: 'worker' },
+  upsert: { queue: 'queue', consumer: 'worker', database: 'database', sms: 'message' },
+  'exactly-once': { downstream: 'worker', kafka: 'queue', worker: 'worker', bank: 'bank' },
+  rebalance: { consumer_a: 'worker', kafka: 'queue', consumer_b: 'worker' },
 };
 
-function outcome(screen: Screen, { totals, harms }: PatternsText['diagram']): string {
-  const withHarm = (total: string, items: Item[]) => {
-    const found = Object.entries(harms).flatMap(([harm, describe]) => {
-      const count = items.filter(({ mark }) => mark === harm).length;
-      return count > 0 ? `(${describe(count)})` : [];
-    });
-    return [total, ...found].join(' ');
-  };
-  const total = (store: Exclude<keyof typeof totals, 'address' | 'credits' | 'smsPerMove'>) => {
-    const items = itemsOf(screen, store);
-    return withHarm(totals[store](items.length), items);
-  };
-  const customers = itemsOf(screen, 'customers');
-  const credits = [...itemsOf(screen, 'consumer_a'), ...itemsOf(screen, 'consumer_b')].filter(({ mark }) => mark !== 'skipped');
-  const parts: Record<PatternName, string[]> = {
-    outbox: [totals.orders(itemsOf(screen, 'orders').length), total('shipments')],
-    upsert: [
-      withHarm(totals.address(customers[0]?.number ?? 0), customers),
-      screen.is_finished && !isBroken(screen) ? totals.smsPerMove : total('sms'),
-    ],
-    'exactly-once': [total('downstream'), total('bank')],
-    rebalance: [total('partition'), withHarm(totals.credits(credits.length), credits)],
-  };
-  return parts[screen.pattern].join(' · ');
-}
+type Diagram = Pick<Sequence<Actor>, 'actors' | 'rows'> & { steps: Step[] };
 
-export function sequence(run: Run, title: string, { diagram }: PatternsText): Sequence<Actor> {
-  const end = endOf(run);
-  const hasRelay = end.stores.some(({ kind }) => kind === 'outbox');
-  return {
-    title,
-    actors: ACTORS[end.pattern].filter((id) => hasRelay || id !== 'relay').map((id) => ({ id, name: diagram.actors[id] })),
-    rows: rowsOf[end.pattern](run, diagram),
-    outcome: {
-      label: run.length > 1 ? outcome(end, diagram) : diagram.notRun,
-      tone: isBroken(end) ? 'bad' : end.is_finished ? 'good' : undefined,
-    },
-  };
+/** A decision leaves out the steps that its question is not about. Their effects appear with the step before them. */
+export function sequence(run: Run, mode: Mode, words: Words, control?: (count: number) => unknown): Diagram {
+  const [{ pattern, stores }] = run;
+  const isBrief = mode.kind === 'decision';
+  const rows = rowsOf(run, words, isBrief);
+  // This option changes nothing in the run, so a note says why.
+  if (isBrief && mode.choice.option === 'idempotence' && isBroken(endOf(run)))
+    rows.push({ from: 'bank', label: words.outsideKafka, tone: 'bad', at: run.length - 1 } as Step);
+  const steps = sequenceSteps(rows) as Step[];
+  for (const [index, step] of steps.entries()) {
+    const next = steps[index + 1]?.at ?? run.length;
+    const button = next > step.at && control?.(step.at);
+    const on = pattern === 'outbox' ? senderOf(run[step.at] as Screen) : pattern === 'upsert' ? 'consumer' : 'worker';
+    if (button) step.control = { on, button };
+    step.at = Math.max(step.at, next - 1);
+    step.states = statesOf(run[step.at] as Screen, words);
+  }
+  const states = statesOf(run[0], words);
+  const actors = (Object.entries(ACTORS[pattern]) as [Actor, CastName][])
+    .filter(([id]) => (id === 'relay' ? stores.some(({ kind }) => kind === 'outbox') : id !== 'sms' || !isBrief))
+    .map(([id, icon]) => ({ id, icon, name: words.actors[id], state: states[id] }));
+  return { actors, rows, steps };
 }

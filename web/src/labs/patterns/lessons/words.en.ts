@@ -12,7 +12,7 @@ export interface Lesson {
 
 /** The stages follow those in `crates/patterns/src/models`. */
 export interface GuideWords {
-  /** Asked beside the run without a fault. */
+  /** Asked before the first rebalance. */
   question: string;
   /** Each stage's name, what its run showed, and the label of the button that leads to the next. */
   stages: { title: string; result: string; next?: string }[];
@@ -23,7 +23,8 @@ export const lessons: Record<PatternName, Lesson> = {
     title: 'The dual-write problem',
     takeaway: {
       summary:
-        'An outbox saves the event in the same transaction as the data, and gives it a stable ID. A relay publishes it later, either by polling the table (a polling publisher) or by reading the database’s log (log tailing). Both can crash before they record their progress, so delivery is at least once and the consumer must be idempotent.',
+        'An outbox saves the event in the same transaction as the data, and gives it a stable ID. A relay publishes it at least once, so the consumer must be idempotent.',
+      more: 'A relay either polls the table (a polling publisher) or reads the database’s log (log tailing). Both can crash before they record their progress.',
       systems: {
         Debezium: 'The outbox event router is a log-tailing relay. It puts the row’s id in a header, for deduplication.',
         SQS: 'A FIFO queue drops a repeated MessageDeduplicationId, but only within 5 minutes.',
@@ -35,19 +36,21 @@ export const lessons: Record<PatternName, Lesson> = {
     title: 'An old message arrives late',
     takeaway: {
       summary:
-        'An upsert by business ID suits a message that carries the whole new state, and needs a version guard against late duplicates. A deduplication table suits any write, including “add ฿100”, but it grows, and a pruned ID protects nothing. Neither covers an external call: that needs an idempotency key that the provider honors.',
+        'After a retry or a redrive, an old message can arrive late for the first time, and no table of IDs stops it. If each message carries the whole new state, write it only when its version is newer.',
+      more: 'A deduplication table suits any write, including “add ฿100”, but it grows, and a pruned ID protects nothing. Neither a table nor a version guard covers an external call: that needs an idempotency key that the provider honors.',
       systems: {
         PostgreSQL: 'INSERT … ON CONFLICT DO UPDATE … WHERE. A row that fails the condition is not updated.',
         Stripe: 'An idempotency key may be removed once it is 24 hours old, so it does not cover a much later duplicate.',
       },
     },
-    limits: 'One consumer handles the updates in order.',
+    limits: 'One consumer handles the updates, one at a time.',
   },
   'exactly-once': {
     title: 'What exactly-once covers',
     takeaway: {
       summary:
-        'A Kafka transaction commits output records and input offsets together, so exactly-once holds from topic to topic, for consumers that use read_committed. The code still runs again after a crash, and so does every call outside Kafka. End to end, the honest promise is effectively-once: at-least-once delivery plus idempotent processing.',
+        'A Kafka transaction commits output records and input offsets together, so exactly-once holds from topic to topic, for consumers that use read_committed. The code still runs again after a crash, and so does every call outside Kafka.',
+      more: 'End to end, the honest promise is effectively-once: at-least-once delivery plus idempotent processing.',
       systems: {
         Kafka: 'transactional.id on the producer, and isolation.level=read_committed on consumers. The default is read_uncommitted.',
         SQS: 'FIFO deduplication drops repeated sends for 5 minutes. It does not cover what a consumer does.',
@@ -72,7 +75,8 @@ export const lessons: Record<PatternName, Lesson> = {
 };
 
 export const rebalanceGuide: GuideWords = {
-  question: 'Consumer A processes records 0, 1 and 2, then commits: “next to read is 3”. What if a rebalance comes before that commit?',
+  question:
+    'Consumer A has processed records 0, 1 and 2, and is about to commit “next to read is 3”. What if a rebalance comes before that commit?',
   stages: [
     {
       title: 'Commit after each batch',

@@ -7,7 +7,8 @@ export const lessons: Record<PatternName, Lesson> = {
     title: 'ปัญหา dual write',
     takeaway: {
       summary:
-        'outbox บันทึก event ใน transaction เดียวกับข้อมูล และให้ ID ที่คงที่ จากนั้น relay จึง publish โดย poll ตาราง (polling publisher) หรืออ่าน log ของฐานข้อมูล (log tailing) ทั้งสองแบบ crash ก่อนบันทึกความคืบหน้าได้ การส่งจึงเป็น at-least-once และ consumer ต้องเป็น idempotent',
+        'outbox บันทึก event ใน transaction เดียวกับข้อมูล และให้ ID ที่คงที่ จากนั้น relay จึง publish แบบ at-least-once ฝั่ง consumer จึงต้องเป็น idempotent',
+      more: 'Relay ทำงานโดย poll ตาราง (polling publisher) หรืออ่าน log ของฐานข้อมูล (log tailing) ทั้งสองแบบ crash ก่อนบันทึกความคืบหน้าได้',
       systems: {
         Debezium: 'outbox event router เป็น relay แบบ log tailing และใส่ id ของแถวไว้ใน header เพื่อใช้กรองข้อความซ้ำ',
         SQS: 'FIFO queue ทิ้งข้อความที่มี MessageDeduplicationId ซ้ำ แต่เฉพาะภายใน 5 นาที',
@@ -19,19 +20,21 @@ export const lessons: Record<PatternName, Lesson> = {
     title: 'ข้อความเก่ามาถึงช้า',
     takeaway: {
       summary:
-        'upsert ด้วย business ID เหมาะกับข้อความที่มีสถานะใหม่ครบทั้งก้อน และต้องมี version guard กันข้อความซ้ำที่มาช้า ส่วนตาราง deduplication ใช้ได้กับการเขียนทุกแบบ รวมถึง “เพิ่ม ฿100” แต่ตารางจะโต และ ID ที่ลบไปแล้วป้องกันอะไรไม่ได้ ทั้งสองวิธีไม่ครอบคลุมการเรียกระบบภายนอก ซึ่งต้องใช้ idempotency key ที่ผู้ให้บริการรองรับ',
+        'หลัง retry หรือ redrive ข้อความเก่าอาจเพิ่งมาถึงเป็นครั้งแรก ซึ่งตาราง ID กันไม่ได้ ถ้าแต่ละข้อความมีสถานะใหม่ครบทั้งก้อน ให้เขียนเฉพาะเมื่อ version ใหม่กว่า',
+      more: 'ตาราง deduplication ใช้ได้กับการเขียนทุกแบบ รวมถึง “เพิ่ม ฿100” แต่ตารางจะโต และ ID ที่ลบไปแล้วป้องกันอะไรไม่ได้ ทั้งตารางและ version guard ไม่ครอบคลุมการเรียกระบบภายนอก ซึ่งต้องใช้ idempotency key ที่ผู้ให้บริการรองรับ',
       systems: {
         PostgreSQL: 'INSERT … ON CONFLICT DO UPDATE … WHERE แถวที่ไม่ผ่านเงื่อนไขจะไม่ถูกแก้',
         Stripe: 'idempotency key อาจถูกลบเมื่ออายุครบ 24 ชั่วโมง จึงกันข้อความซ้ำที่มาช้ากว่านั้นไม่ได้',
       },
     },
-    limits: 'มี consumer ตัวเดียวและประมวลผลตามลำดับ',
+    limits: 'มี consumer ตัวเดียวและประมวลผลทีละข้อความ',
   },
   'exactly-once': {
     title: 'Exactly-once ครอบคลุมแค่ไหน',
     takeaway: {
       summary:
-        'Transaction ของ Kafka บันทึกผลลัพธ์ที่เขียนออกไปพร้อมกับตำแหน่งที่อ่านถึง (offset) ดังนั้น exactly-once จึงเป็นจริงจาก topic ถึง topic สำหรับ consumer ที่ใช้ read_committed แต่โค้ดยังรันซ้ำหลัง crash รวมถึงทุกการเรียกที่อยู่นอก Kafka สิ่งที่รับประกันได้จริงแบบ end-to-end คือ effectively-once: การส่งแบบ at-least-once บวกการประมวลผลแบบ idempotent',
+        'Transaction ของ Kafka บันทึกผลลัพธ์ที่เขียนออกไปพร้อมกับตำแหน่งที่อ่านถึง (offset) ดังนั้น exactly-once จึงเป็นจริงจาก topic ถึง topic สำหรับ consumer ที่ใช้ read_committed แต่โค้ดยังรันซ้ำหลัง crash รวมถึงทุกการเรียกที่อยู่นอก Kafka',
+      more: 'สิ่งที่รับประกันได้จริงแบบ end-to-end คือ effectively-once: การส่งแบบ at-least-once บวกการประมวลผลแบบ idempotent',
       systems: {
         Kafka: 'ตั้ง transactional.id ที่ producer และ isolation.level=read_committed ที่ consumer เพราะค่าเริ่มต้นคือ read_uncommitted',
         SQS: 'FIFO deduplication ทิ้งการส่งซ้ำภายใน 5 นาที แต่ไม่ครอบคลุมสิ่งที่ consumer ทำ',
@@ -55,7 +58,7 @@ export const lessons: Record<PatternName, Lesson> = {
 };
 
 export const rebalanceGuide: GuideWords = {
-  question: 'Consumer A ทำ record 0, 1, 2 แล้ว commit ว่า “อ่านต่อที่ 3” ถ้าเกิด rebalance ก่อน commit จะเป็นอย่างไร',
+  question: 'Consumer A ทำ record 0, 1, 2 แล้ว และกำลังจะ commit ว่า “อ่านต่อที่ 3” ถ้าเกิด rebalance ก่อน commit จะเป็นอย่างไร',
   stages: [
     {
       title: 'Commit หลังจบแต่ละ batch',

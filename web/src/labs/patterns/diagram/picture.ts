@@ -1,0 +1,59 @@
+// The one picture of a pattern's run: a headline above its sequence diagram, both at the player's position.
+import { html, type TemplateResult } from 'lit';
+import type { PatternName, Screen } from '../../../core/types/patterns.ts';
+import { type Figure, headline } from '../../../ui/decision/headline.ts';
+import type { Player } from '../../../ui/player.ts';
+import { sequenceDiagram } from '../../../ui/sequence.ts';
+import type { Text } from '../../../ui/text/en.ts';
+import { factsOf } from '../decision/facts.ts';
+import type { Mode } from '../mode.ts';
+import { breaks, endOf, isBroken, itemsOf, type Run } from '../run.ts';
+import type { PatternsText } from '../words.en.ts';
+import { sequence } from './sequence.ts';
+
+export interface PictureContext {
+  run: Run;
+  mode: Mode;
+  player: Player;
+  words: PatternsText;
+  text: Text;
+}
+
+interface Parts {
+  caption: string;
+  isAboutPayments: boolean;
+  /** The button that follows so many actions. */
+  control(count: number): unknown;
+  footer?: unknown;
+}
+
+/** On a phone, a longer run scrolls the headline away. The actors' cards stay. */
+const MAX_STEPS_WITH_HEADLINE = 4;
+
+function figureOf(screen: Screen, isAboutPayments: boolean, { figures, city }: PatternsText['diagram']): Figure {
+  const { parcels, version, payments, receipts } = factsOf(screen);
+  const applied = [...itemsOf(screen, 'consumer_a'), ...itemsOf(screen, 'consumer_b')].filter(({ mark }) => mark !== 'skipped');
+  const all: Record<PatternName, [label: string, value: unknown, isBad: boolean]> = {
+    outbox: [figures.parcels, parcels, isBroken(screen)],
+    upsert: [figures.address, version ? city(version) : '–', breaks(screen, 'newest_address')],
+    'exactly-once': isAboutPayments
+      ? [figures.payments, payments, breaks(screen, 'paid_once')]
+      : [figures.receipts, receipts, breaks(screen, 'one_receipt')],
+    rebalance: [figures.applied(itemsOf(screen, 'partition').length), applied.length, isBroken(screen)],
+  };
+  const [label, value, isBad] = all[screen.pattern];
+  return { label, value: String(value), tone: isBad ? 'bad' : screen.is_finished && !isBroken(screen) ? 'good' : undefined };
+}
+
+export function picture(
+  { run, mode, player, words, text }: PictureContext,
+  { caption, isAboutPayments, control, footer }: Parts,
+): TemplateResult {
+  const { actors, rows, steps } = sequence(run, mode, words.diagram, control);
+  const screen = player.isAtEnd ? endOf(run) : (run[steps[player.position - 1]?.at ?? 0] as Screen);
+  const isKeptInView = steps.length <= (mode.kind === 'decision' ? MAX_STEPS_WITH_HEADLINE : 0);
+  return html`<div class="card run">
+    ${headline({ ...figureOf(screen, isAboutPayments, words.diagram), caption, isKeptInView }, text, player)}
+    ${sequenceDiagram({ title: caption, actors, rows }, text, true, player)} ${footer}
+  </div>`;
+}
