@@ -15,7 +15,7 @@ export const sequenceStyles: CSSResult = css`
   .sequence:lang(th) {
     line-height: 1.6;
   }
-  .sequence :is(li, .seq-box, .seq-outcome) {
+  .sequence :is(li, .seq-outcome) {
     --fill: var(--page);
     color: var(--ink);
   }
@@ -141,44 +141,6 @@ export const sequenceStyles: CSSResult = css`
     display: grid;
     grid-template-columns: minmax(0, 1fr);
   }
-  .sequence li:has(> .seq-box) {
-    --half-box: min(11%, 3rem);
-    grid-template-rows: 1fr 1.1rem;
-  }
-  .seq-arrow:has(> [data-side='left']) > :is(.seq-label, .seq-line) {
-    --left-inset: var(--half-box);
-  }
-  .seq-arrow:has(> [data-side='right']) > :is(.seq-label, .seq-line) {
-    --right-inset: var(--half-box);
-  }
-  .seq-line,
-  .seq-arrow:has(> .seq-box) > .seq-label {
-    --middle: 50;
-    margin-inline: calc(var(--left) * 1% + var(--left-inset, 0%)) calc(100% - var(--right) * 1% + var(--right-inset, 0%));
-  }
-  .seq-arrow:has(> .seq-box) > .seq-label > div {
-    padding: 0;
-    font-size: min(1em, 3.4cqi);
-    overflow-wrap: normal;
-  }
-  .seq-box {
-    grid-area: 1 / 1 / 3;
-    align-self: end;
-    box-sizing: border-box;
-    width: calc(2 * var(--half-box));
-    margin-left: calc(var(--left) * 1% - var(--half-box));
-    padding-bottom: 3px;
-    font-size: 0.95em;
-    text-align: center;
-    background: var(--fill);
-    border: 1px solid;
-    border-radius: 8px;
-  }
-  .seq-box b {
-    display: block;
-    font-size: min(1.2em, 4cqi);
-    line-height: 1.25;
-  }
   .sequence [data-pending] {
     visibility: hidden;
     opacity: 0;
@@ -207,19 +169,16 @@ export const sequenceStyles: CSSResult = css`
     overflow-wrap: anywhere;
     background: var(--card);
   }
-  .seq-label,
-  .seq-stored {
+  .seq-label {
     grid-area: 1 / 1;
   }
-  [data-tone] > .seq-label,
-  .seq-stored {
+  [data-tone] > .seq-label {
     font-weight: 700;
   }
   .seq-detail {
     margin-top: 0.3rem;
   }
-  .seq-note > .seq-label > div,
-  .seq-stored {
+  .seq-note > .seq-label > div {
     padding-inline: 0.4rem;
     background: var(--fill);
     border: 1px solid;
@@ -247,16 +206,11 @@ export const sequenceStyles: CSSResult = css`
     display: flex;
     translate: 50% -50%;
   }
-  .seq-stored {
-    place-self: end start;
-    z-index: 1;
-    font-size: min(1em, 3.3cqi);
-    margin: 0 0 -4px calc(var(--right) * 1% + 0.2rem);
-  }
   .seq-line {
     position: relative;
     grid-area: 2 / 1;
     align-self: start;
+    margin-inline: calc(var(--left) * 1%) calc(100% - var(--right) * 1%);
     border-bottom: 2px solid;
   }
   .seq-line[data-leftward] {
@@ -292,9 +246,6 @@ export const sequenceStyles: CSSResult = css`
     inset: 0.45lh calc(100% - var(--right) * 1% - var(--outset)) 0 calc(var(--left) * 1% - var(--outset));
     border: 1.5px dashed;
     border-radius: 8px;
-  }
-  .seq-transaction:has(.seq-stored)::before {
-    right: calc(100% - var(--right) * 1% - min(8.5rem, 31%));
   }
   .sequence .seq-transaction ol {
     grid-area: auto;

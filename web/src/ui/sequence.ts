@@ -8,13 +8,6 @@ import type { Text } from './text/en.ts';
 
 export type SequenceTone = 'good' | 'bad' | undefined;
 
-/** What an actor holds, drawn on its lifeline. It needs the space of a diagram with at most three actors. */
-export interface SequenceBox {
-  caption: string;
-  value: unknown;
-  tone?: SequenceTone;
-}
-
 /** An arrow; without `to`, a note on the lifeline of `from`, such as a crash. */
 export interface SequenceStep<Actor extends string = string> {
   from: Actor;
@@ -23,12 +16,8 @@ export interface SequenceStep<Actor extends string = string> {
   /** A reply is dashed. A lost message ends in a cross before it arrives; its label must say so too. */
   line?: 'reply' | 'lost' | undefined;
   tone?: SequenceTone;
-  /** What the receiver stores afterwards. It is drawn to the right of the arrow, which must not touch the last actor. */
-  stored?: unknown;
   /** Shown below the step. */
   detail?: unknown;
-  fromBox?: SequenceBox | undefined;
-  toBox?: SequenceBox | undefined;
   /** What travels along the arrow while it plays. */
   token?: 'message' | 'coin' | undefined;
   /** A note with a bolt. Its actor is drawn as crashed until it acts again. */
@@ -108,19 +97,13 @@ export function sequenceDiagram<Actor extends string>(
   const nameOf = (actor: Actor) => actors[indexOf(actor)]?.name ?? '';
   const position = (actor: Actor) => margin + (indexOf(actor) * (100 - 2 * margin)) / Math.max(1, actors.length - 1);
   const span = (...ends: Actor[]) => `--left: ${Math.min(...ends.map(position))}; --right: ${Math.max(...ends.map(position))}`;
-  const box = (actor: Actor, other: Actor, content: SequenceBox | undefined) =>
-    content &&
-    html`<div class="seq-box" data-side=${indexOf(actor) > indexOf(other) ? 'right' : 'left'} data-tone=${content.tone ?? nothing} .style=${span(actor)}>${content.caption} <b>${content.value}</b></div>`;
   const step = (row: SequenceStep<Actor>) => {
-    const { from, to, label, line, tone, stored, detail, fromBox, toBox, token, isCrash, isMinor, control } = row;
+    const { from, to, label, line, tone, detail, token, isCrash, isMinor, control } = row;
     const traveller = row === moving && token && html`<span class="seq-token">${token === 'coin' ? coin('') : cast(token, 26)}</span>`;
     return html`<li ${keepInView(row === latest)} class=${to ? 'seq-arrow' : 'seq-note'} data-tone=${tone ?? nothing} ?data-pending=${!isShown(row)} ?data-moving=${row === moving} ?data-crash=${isCrash} ?data-minor=${isMinor && !control} .style=${span(from, to ?? from)}>
       <span class="unseen">${to ? text.direction(nameOf(from), nameOf(to)) : nameOf(from)}:</span>
-      ${box(from, to ?? from, fromBox)}
       ${label ? html`<div class="seq-label"><div>${isCrash ? bolt(15) : nothing}${label}</div></div>` : nothing}
-      ${to && box(to, from, toBox)}
       ${to ? html`<div class="seq-line" data-line=${line ?? nothing} ?data-leftward=${indexOf(to) < indexOf(from)}>${traveller || nothing}</div>` : nothing}
-      ${stored ? html`<div class="seq-stored">${stored}</div>` : nothing}
       ${detail ? html`<div class="seq-detail"><div>${detail}</div></div>` : nothing}
       ${control ? html`<div class="seq-detail seq-control" .style=${span(control.on)}><div>${control.button}</div></div>` : nothing}
     </li>`;
