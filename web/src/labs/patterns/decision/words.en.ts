@@ -16,8 +16,7 @@ export const decisions = {
         setup: '[worker:A service] saves an order in [database:its database], then publishes [message:an event] to have it shipped.',
         ask: 'Crash the service between the two writes.',
       },
-      failure: () =>
-        'The service saved the order, and crashed before publishing its event, so nothing ships. This is the dual-write problem.',
+      failure: () => 'The service saved the order, but crashed before publishing its event: a dual write that ships nothing.',
       question: 'What ships every saved order, and only those?',
       result: ({ orders }: Facts) => (orders > 0 ? 'No parcel' : 'No order'),
       options: {
@@ -31,13 +30,12 @@ export const decisions = {
         publishFirst: {
           label: 'Publish before the commit',
           verdict: 'The gap only moved.',
-          why: ({ parcels, orders }: Facts) =>
-            `No event is lost, but the same crash now ships ${counted(parcels, 'parcel')} for ${counted(orders, 'order')}.`,
+          why: ({ parcels, orders }: Facts) => `The same crash now ships ${counted(parcels, 'parcel')} for ${counted(orders, 'order')}.`,
         },
         dedup: {
           label: 'Make the consumer idempotent',
           verdict: 'No change.',
-          why: ({ parcels }: Facts) => `That stops duplicates, but this event was never published, so ${counted(parcels, 'parcel')} ship.`,
+          why: ({ parcels }: Facts) => `The event was never published, so ${counted(parcels, 'parcel')} ship.`,
         },
       },
     },

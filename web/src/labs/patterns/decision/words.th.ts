@@ -39,7 +39,7 @@ export const decisions: Shape<typeof english> = {
       },
     },
     upsert: {
-      unfixed: 'Upsert: เพิ่มแถวใหม่ หรือเขียนทับแถวเดิม',
+      unfixed: 'Upsert: เพิ่มหรือเขียนทับแถว',
       cause: {
         setup: `[customer:ลูกค้า] ย้ายไป${city(1)} แล้วย้ายไป${city(2)} แต่ละ [message:ข้อความ] จะเขียนทับที่อยู่ใน [database:ฐานข้อมูล]`,
         ask: 'ลองทำให้ข้อความแรกมาช้า เหมือนไปค้างใน DLQ',

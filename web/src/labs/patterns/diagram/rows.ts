@@ -1,7 +1,7 @@
 // Turns the events of each pattern's run into the rows of a sequence diagram.
 import type { Event, EventKind, Screen, StoreKind } from '../../../core/types/patterns.ts';
 import type { SequenceRow, SequenceStep, SequenceTone, SequenceTransaction } from '../../../ui/sequence.ts';
-import { eventsOf, itemsOf, type Run, uses } from '../run.ts';
+import { endOf, eventsOf, itemsOf, type Run, uses } from '../run.ts';
 import type { PatternsText } from '../words.en.ts';
 import { rebalance } from './rebalance.ts';
 
@@ -97,6 +97,9 @@ const exactlyOnce: Adapter = ({ number, screen }, words, isBrief) => {
 
 const ADAPTERS = { outbox, upsert, 'exactly-once': exactlyOnce };
 
+/** A finished run leaves these out, unless it ends with one. */
+const ROUTINE: EventKind[] = ['committed', 'acknowledged'];
+
 const ROLLBACKS: EventKind[] = ['transaction_aborted', 'duplicate_skipped', 'write_rejected'];
 
 export function rowsOf(run: Run, words: Words, isBrief: boolean): SequenceRow<Actor>[] {
@@ -116,7 +119,7 @@ export function rowsOf(run: Run, words: Words, isBrief: boolean): SequenceRow<Ac
     const { kind, screen } = event;
     const steps = [ADAPTERS[pattern](event, words, isBrief)[kind] ?? []].flat().map((step): Step => ({ ...step, at: index + 1 }));
     if (kind === 'order_and_event_committed') rows.push({ label: words.oneTransaction, covers: ['service', 'database'], steps });
-    else (open?.steps ?? rows).push(...steps);
+    else if (!endOf(run).is_finished || screen === endOf(run) || !ROUTINE.includes(kind)) (open?.steps ?? rows).push(...steps);
     if (kind === 'received' && !isBrief) begin('consumer', 'database');
     if (kind === 'polled' && uses(screen, 'transaction')) begin('kafka', 'worker');
     if (kind === 'committed') end(words.transaction.committed);

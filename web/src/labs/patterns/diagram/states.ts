@@ -2,7 +2,7 @@
 import { html, nothing } from 'lit';
 import type { Mark, Screen, StoreKind } from '../../../core/types/patterns.ts';
 import { coin } from '../../../ui/cast.ts';
-import { itemsOf } from '../run.ts';
+import { itemsOf, uses } from '../run.ts';
 import type { Actor, Words } from './rows.ts';
 
 const SIGNS: Partial<Record<Mark, string>> = { duplicate: '✕', lost: '✕', stale: '✕', orphan: '✕' };
@@ -36,7 +36,10 @@ export function statesOf(screen: Screen, words: Words): Partial<Record<Actor, un
     case 'upsert':
       return {
         queue: records('queue', (id) => `m${id}`),
-        database: [records('customers', words.city), records('processed_ids', (id) => `m${id}`, nothing)],
+        database: [
+          records('customers', words.city),
+          uses(screen, 'no-table') ? nothing : html`<span class="total">ID: ${records('processed_ids', (id) => `m${id}`)}</span>`,
+        ],
         sms: records('sms', words.city),
       };
     case 'exactly-once':
