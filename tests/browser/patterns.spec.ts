@@ -178,7 +178,7 @@ test('the forward button leads the rebalance from its failure to its fix, and a 
   await expect(outcome).toHaveText(fixed);
   await expect(result).toHaveClass(/good/);
   await expect(page.locator('.seq-record.skipped')).toContainText(['0', '1', '2']);
-  await expect(page.locator('.seq-arrow')).toHaveCount(6);
+  await expect(page.locator('.seq-arrow')).toHaveCount(4);
   await expect(page.locator('.picker')).toHaveValue('rebalance');
   await expect(forward).toHaveAttribute('data-action', /^next-/);
   await expect(page.getByRole('button', { name: words.canFail, includeHidden: true })).toHaveCount(0);

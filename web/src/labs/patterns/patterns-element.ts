@@ -181,7 +181,7 @@ export class PatternsElement extends LabShell {
       mode.kind === 'decision'
         ? decisionView(context, mode, step, { onward, share })
         : this.#ownRun(context, first ? step.backTo(first) : onward);
-    return html`<div class="simulation">${main}</div>
+    return html`<div class="simulation" ?data-compact=${this.compact}>${main}</div>
       ${mode.kind === 'exercise' ? storageCost(cost, language, words) : this.#reference(context)}`;
   }
 

@@ -36,6 +36,13 @@ const own = css`
   .run:has(.seq-transaction, li:nth-child(7)):not(:has([data-cause]:not([data-action]))) {
     --sequence-gap: clamp(2px, 0.8cqi, 0.5rem);
   }
+  [data-compact] .sequence {
+    --sequence-gap: 2px;
+  }
+  /* The outbox's code does not fit into a compact lab's height. */
+  [data-compact] [data-actors='5'] ~ .snippet {
+    display: none;
+  }
   .seq-lifelines {
     min-height: 5rem;
   }

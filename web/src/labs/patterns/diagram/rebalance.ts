@@ -1,15 +1,18 @@
 // The rows of a rebalance. Consecutive records with the same result share one.
-import { eventsOf, itemsOf, type Run, uses } from '../run.ts';
+import { endOf, eventsOf, itemsOf, type Run, uses } from '../run.ts';
 import type { Step, Words } from './rows.ts';
 
 export function rebalance(run: Run, words: Words): Step[] {
   const rows: Step[] = [];
   const events = eventsOf(run);
   const applied = uses(run[0], 'idempotent-handler') ? 'saved' : 'processed';
+  const takeover = endOf(run).is_finished ? events.findLastIndex(({ kind }) => kind === 'rebalanced') : -1;
   let owner: 'consumer_a' | 'consumer_b' = 'consumer_a';
   let offsets: number[] = [];
   for (const [index, { kind, number, screen }] of events.entries()) {
     const at = index + 1;
+    // A finished run leaves out the routine polls and commits between its last takeover and its end.
+    if (takeover >= 0 && index > takeover + 1 && at < events.length && (kind === 'polled' || kind === 'offset_committed')) continue;
     const note = (result: keyof Words['records'], records: number[], tone?: Step['tone']) =>
       rows.push({ at, from: owner, label: `${words.records[result]} ${records.join(', ')}`, tone });
     if (kind === 'polled') {
