@@ -26,7 +26,7 @@ const POINTS: Record<string, Record<string, string[]>> = {
     outbox: [
       `✓ ${SHIPS_ONCE}`,
       `✓ ${SHIPS_ONCE}`,
-      '! 1 order, 2 parcels: The row was not marked as sent, so the relay publishes it again: 2 parcels ship.',
+      '△ 1 order, 2 parcels: The row was not marked as sent, so the relay publishes it again: 2 parcels ship.',
     ],
     publishFirst: ['✕ 0 orders, 1 parcel: A parcel ships for an order that was never saved.'],
     dedup: ['✕ 1 order, 0 parcels: The event was never published, so the order never ships.'],
@@ -34,7 +34,7 @@ const POINTS: Record<string, Record<string, string[]>> = {
   upsert: { pruned: [], forever: [], guard: [] },
   'exactly-once-receipts': {
     key: [`✓ ${ONCE}`, `✓ ${ONCE}`, `✕ ${READ_TWICE}`, `✕ ${READ_TWICE}`],
-    isolation: [`✓ ${ONCE}`, `! ${PAID_TWICE}`, `! ${PAID_TWICE}`, `! ${PAID_TWICE}`],
+    isolation: [`✓ ${ONCE}`, `△ ${PAID_TWICE}`, `△ ${PAID_TWICE}`, `△ ${PAID_TWICE}`],
   },
   'exactly-once-payments': {
     key: [`✓ ${ONCE}`, `✓ ${ONCE}`, `✓ ${ONCE}`, `✓ ${ONCE}`],

@@ -100,7 +100,7 @@ test('a crash before the receipt asks for a later one', async ({ page, opened })
 
 test('the outbox’s amber crash point replays the second parcel', async ({ page, opened }) => {
   await opened(outbox.options[outbox.right]);
-  await page.getByRole('button', { name: 'After publishing ! 1 order, 2 parcels' }).click();
+  await page.getByRole('button', { name: 'After publishing △ 1 order, 2 parcels' }).click();
   await expect(card(page, 'consumer')).toHaveCount(2);
   await expect(page.locator('.dock .banner.partial')).toContainText('publishes it again');
 });

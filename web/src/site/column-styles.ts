@@ -81,6 +81,10 @@ export const columnStyles = css`
       gap: var(--space-2);
       padding-inline: var(--gutter);
     }
+    /* An exercise's moves keep their places. */
+    & .own:first-child button[aria-disabled='true'] {
+      display: inline-flex;
+    }
     & .standard {
       margin-inline-start: auto;
     }

@@ -34,7 +34,7 @@ export const path: Record<PartId, Stop[]> = {
     { id: 'refund', page: 'refund', minutes: 3, decisions: ['refund'] },
     { id: 'delivery', page: 'delivery', entries: ['crash'], minutes: 3, decisions: ['crash'] },
     { id: 'handlers', page: 'code', entries: ['idempotency-key'], minutes: 8 },
-    { id: 'two-workers', page: 'delivery', entries: ['two-workers'], minutes: 3, decisions: ['two-workers'] },
+    { id: 'two-workers', page: 'delivery', entries: ['two-workers'], minutes: 6, decisions: ['two-workers'] },
     { id: 'inbox', page: 'code', entries: ['inbox'], minutes: 8 },
     { id: 'outbox', page: 'delivery', entries: ['outbox'], needs: 'pattern-exercises', minutes: 3, decisions: ['outbox'] },
     { id: 'pattern-exercises', page: 'pattern-exercises', entries: ['outbox-relay'], minutes: 6 },

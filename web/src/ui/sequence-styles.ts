@@ -204,7 +204,7 @@ export const sequenceStyles: CSSResult = css`
     right: 0;
     z-index: 1;
     display: flex;
-    translate: 50% -50%;
+    translate: 50% -20%;
   }
   .seq-line {
     position: relative;
@@ -253,7 +253,8 @@ export const sequenceStyles: CSSResult = css`
   }
   .seq-transaction > .seq-label {
     position: relative;
-    font-size: 0.85em;
+    font-size: var(--text-xs);
+    line-height: 1.45;
     font-weight: 400;
   }
   .seq-outcome {
@@ -304,10 +305,10 @@ export const sequenceStyles: CSSResult = css`
   }
   @keyframes seq-extend {
     from {
-      clip-path: inset(-1rem calc(100% - 1rem) -1rem -1rem);
+      clip-path: inset(-1rem calc(100% - 1rem) -2rem -1rem);
     }
     to {
-      clip-path: inset(-1rem);
+      clip-path: inset(-1rem -1rem -2rem);
     }
   }
   @keyframes seq-travel {

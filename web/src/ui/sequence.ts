@@ -90,6 +90,8 @@ export function sequenceDiagram<Actor extends string>(
   const steps = sequenceSteps(rows).filter(({ isPending }) => !isPending);
   const done = player && !player.isAtEnd ? steps.slice(0, player.position) : steps;
   const moving = player?.isPlaying ? steps[done.length] : undefined;
+  // A note takes effect at once, and an arrow when it arrives.
+  const applied = moving && !moving.to ? [...done, moving] : done;
   const isShown = (row: SequenceStep<Actor>) => row === moving || done.includes(row);
   const latest = isCurrent ? steps.findLast((row) => isShown(row) && !row.isMinor) : undefined;
   const margin = 50 / actors.length;
@@ -110,11 +112,9 @@ export function sequenceDiagram<Actor extends string>(
   };
   const transaction = ({ label, openLabel = label, covers, tone, steps }: SequenceTransaction<Actor>) =>
     html`<li class="seq-transaction" ?data-pending=${steps.length > 0 ? !steps.some(isShown) : player?.isAtEnd === false} data-tone=${tone ?? nothing} .style=${span(...covers)}>
-      <div class="seq-label"><div>${steps.every((it) => done.includes(it)) ? label : openLabel}</div></div>
+      <div class="seq-label"><div>${steps.every((it) => applied.includes(it)) ? label : openLabel}</div></div>
       <ol role="list">${steps.map(step)}</ol>
     </li>`;
-  // A note takes effect at once, and an arrow when it arrives.
-  const applied = moving && !moving.to ? [...done, moving] : done;
   return html`<div class="sequence" data-actors=${actors.length} .style=${`--margin: ${margin}%; --frame: ${player?.duration ?? 0}ms`} @click=${player?.onTap}>
     <div class="seq-actors">${actors.map((actor) => actorCard(actor, applied))}</div>
     <div class="seq-lifelines">${actors.map(() => html`<span></span>`)}</div>

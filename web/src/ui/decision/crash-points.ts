@@ -1,6 +1,6 @@
 // What one design does at each of its crash points.
 
-export const MARKS = { good: '✓', partial: '!', bad: '✕' };
+export const MARKS = { good: '✓', partial: '△', bad: '✕' };
 
 export interface CrashPoint {
   /** The whole run with this crash. */

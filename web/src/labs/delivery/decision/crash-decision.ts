@@ -77,7 +77,7 @@ export class CrashDecision {
     return html`<div class="simulation">
       <div class="card stage" @click=${player.onTap}>
         ${headline(figure, host.text, player)}
-        ${lanes(played, { isPlaying: player.isPlaying, bolt: isStart ? this.#bolt() : undefined, note: state ? own.crashed[state] : '' }, words)}
+        ${lanes(played, { isPlaying: player.isPlaying, bolt: isStart ? this.#bolt() : undefined, note: state ? `#1: ${own.crashed[state]}` : '' }, words)}
         ${this.step.crashPoints(choice, points)} ${isRight(choice) && this.step.isAnswered(choice) ? snippet(ONE_TRANSACTION) : nothing}
       </div>
       ${this.step.dock({ choice, words: own.crash, facts, points, onward, share })}

@@ -3,7 +3,7 @@ import { html, nothing } from 'lit';
 import type { OverlapView, Scene, Step, StepCode, StepResult, TracedStep, WorkerView } from '../../../core/types/delivery.ts';
 import { cast, coin } from '../../../ui/cast.ts';
 import type { Sequence, SequenceActor, SequenceStep, SequenceTone } from '../../../ui/sequence.ts';
-import { isRun, money } from '../wording.ts';
+import { baht, isRun } from '../wording.ts';
 import type { DeliveryText } from '../words.en.ts';
 import type { WorkersText } from './words.en.ts';
 
@@ -53,7 +53,7 @@ function cardStates({ workers, shared, steps, schema }: OverlapView, own: Worker
   const effects = shared.items.filter(({ outcome }) => outcome !== 'missing');
   const payments = effects.filter(({ amount }) => amount !== null);
   const coins = steps.some(setsTotal) ? [] : payments.map(({ outcome }) => coin('', outcome === 'extra' ? 'extra' : ''));
-  const balance = html`${coins}<span>${money(shared.balance)}</span>`;
+  const balance = html`${coins}<span>${baht(shared.balance)}</span>`;
   const hasAccount = steps.some(({ step }) => step === 'apply');
   const ids = schema ? Array.from({ length: shared.ids }, () => 'ID') : [];
   const records = [...ids, ...shared.kept.map((it) => words.kept[it])].map((it) => html`<span class="seq-record">${it}</span>`);
@@ -71,8 +71,8 @@ function labelOf({ trace, steps, shared }: OverlapView, before: Scene, own: Work
   if (result === 'skipped' && step === 'look_up') return did.skip;
   if (result === 'skipped' && step === 'record') return did.rejected;
   if (result !== 'done') return `${words.column[step]}: ${own.mark[result]}`;
-  if (shared.balance < before.balance) return did.overwrite(money(shared.balance), money(before.balance));
-  if (setsTotal(current)) return did.write(money(shared.balance));
+  if (shared.balance < before.balance) return did.overwrite(baht(shared.balance), baht(before.balance));
+  if (setsTotal(current)) return did.write(baht(shared.balance));
   return duplicates(shared) > duplicates(before) ? did.again(words.column[step]) : words.column[step];
 }
 
@@ -91,6 +91,7 @@ export function sequence(states: readonly OverlapView[], isBrief: boolean, own: 
       to: targetOf(step),
       label: labelOf(state, before, own, words),
       tone: duplicates(shared) > duplicates(before) || shared.balance < before.balance ? 'bad' : TONES[result],
+      line: result === 'skipped' && step === 'record' ? 'lost' : undefined,
       token: shared.balance > before.balance ? 'coin' : 'message',
       isMinor: isBrief && step === 'acknowledge',
       states: cardStates(state, own, words),

@@ -17,7 +17,7 @@ import { takeaway } from '../../../ui/takeaway.ts';
 import { strategyChoice } from '../moves-panel.ts';
 import { agentSources, consumerSources } from '../sources.ts';
 import { wordsOfRun } from '../texts.ts';
-import { isRun, money, rowNames, titleOf, tones } from '../wording.ts';
+import { baht, isRun, rowNames, titleOf, tones } from '../wording.ts';
 import { type DeliveryText, deliveryTexts } from '../words.en.ts';
 import { choiceOf, stepButtons } from './cause.ts';
 import { bothReceived, decisions, twoWorkers } from './decisions.ts';
@@ -171,7 +171,7 @@ export class TwoWorkers {
     const general = this.#words.takeaway;
     const [summary, sources] = isRun(view.name)
       ? [general, agentSources]
-      : [{ systems: general.systems, ...this.#own.takeaway }, consumerSources];
+      : [{ systems: general.systems, summary: this.#own.takeaway.summary, more: this.#own.takeaway.more }, consumerSources];
     const onToggle = (isOpen: boolean): void => {
       this.#isExperimentOpen = isOpen;
       this.#host.requestUpdate();
@@ -189,8 +189,8 @@ export class TwoWorkers {
     const isCausing = choice?.phase === 'start';
     const isSafe = tones[verdict] === 'good' || (choice !== undefined && isRight(choice) && player.isAtEnd);
     const figure = {
-      label: own.headline(money(expected)),
-      value: money(balance),
+      label: own.headline(baht(expected)),
+      value: baht(balance),
       tone: isSafe ? 'good' : tones[verdict] === 'held' && balance !== expected ? 'bad' : undefined,
       caption: choice ? captionOf(choice, own.decision) : titleOf(view.strategy, words),
     } as const;
@@ -211,7 +211,7 @@ export class TwoWorkers {
   #dock(view: OverlapView, { share, onward }: RenderOptions): unknown {
     const [mode, own, step] = [this.#mode, this.#own, this.#decision];
     if (mode.name === 'decision') {
-      const facts = { balance: money(view.shared.balance), expected: money(view.shared.expected_balance) };
+      const facts = { balance: baht(view.shared.balance), expected: baht(view.shared.expected_balance) };
       return step.dock({ choice: mode.choice, words: own.decision, facts, onward: onward(() => step.restart(twoWorkers)), share });
     }
     const result = mode.refused === undefined ? resultOf(view, own, this.#words) : refusalOf(view, mode.refused, own);

@@ -67,7 +67,7 @@ const upsert: Adapter = ({ number, screen }, words, isBrief) => {
     received: arrow('queue', 'consumer', `m${number}: ${address}`),
     address_written: write(uses(screen, 'no-table') ? written : words.idIsNew(number, written), isOld ? 'bad' : undefined),
     duplicate_skipped: write(words.idIsKnown(number), 'good'),
-    write_rejected: write(words.notNewer(number, itemsOf(screen, 'customers')[0]?.number ?? 0), 'good'),
+    write_rejected: { ...write(words.notNewer(number, itemsOf(screen, 'customers')[0]?.number ?? 0), 'good'), line: 'lost' },
     consumer_crashed: crash('consumer', words),
     transaction_aborted: crash('consumer', words),
     redriven: note('queue', words.redriven, 'bad'),

@@ -5,7 +5,7 @@ import { coin } from '../../../ui/cast.ts';
 import { itemsOf, uses } from '../run.ts';
 import type { Actor, Words } from './rows.ts';
 
-const SIGNS: Partial<Record<Mark, string>> = { duplicate: '✕', lost: '✕', stale: '✕', orphan: '✕' };
+const SIGNS: Partial<Record<Mark, string>> = { duplicate: '+', lost: '✕', stale: '✕', orphan: '+' };
 
 export function statesOf(screen: Screen, words: Words): Partial<Record<Actor, unknown>> {
   const { cards } = words;
