@@ -37,7 +37,7 @@ const COMPARISON = '1.delivery....at-least-once/v1~compare';
 test('each fix of the crash leaves the balance that its sentence says', async ({ page, opened }) => {
   const shows = (way: keyof typeof words.strategies, deliveries: number, cause: keyof typeof decided.crashed) => async () => {
     await expect(lane(page, way)).toContainText(words.picture.sent(deliveries));
-    await expect(page.locator('.crash-note')).toHaveText(decided.crashed[cause]);
+    await expect(page.locator('.crash-note')).toHaveText(`#1: ${decided.crashed[cause]}`);
   };
   await opened();
   await expectOptions(page, crash, {

@@ -48,7 +48,7 @@ test('each fix of the dual write ships what its sentence says', async ({ page, o
   });
   await openExperiment(page);
   await page.getByRole('button', { name: words.canFail }).click();
-  await expect(card(page, 'consumer')).toHaveText(['parcel', '✕parcel duplicate']);
+  await expect(card(page, 'consumer')).toHaveText(['parcel', '+parcel duplicate']);
   await expect(card(page, 'database')).toHaveText(['order', 'event ✓']);
   await expect(page.locator('.sequence')).toHaveCount(1);
 });
@@ -147,7 +147,7 @@ test('a pattern’s run that is no option opens with Experiment, and leads back 
     'old Chiang Mai overwrites',
   ]);
   await expect(card(page, 'database')).toHaveText('✕Chiang Mai stale');
-  await expect(card(page, 'sms')).toHaveText(['Chiang Mai', 'Phuket', '✕Chiang Mai duplicate']);
+  await expect(card(page, 'sms')).toHaveText(['Chiang Mai', 'Phuket', '+Chiang Mai duplicate']);
   await expect(page.getByRole('button', { name: words.stepThrough })).toBeVisible();
   await page.setViewportSize({ width: 320, height: 844 });
   await page.getByRole('button', { name: text.decision.back }).click();
