@@ -243,12 +243,13 @@ impl FlowLab {
         to_js(&PictureView::of(&run))
     }
 
-    /// Returns snapshots of the first world at ascending times, in milliseconds, from a separate simulation.
+    /// Returns snapshots of a world (by default the first) at ascending times, in milliseconds, from a separate simulation.
     ///
     /// # Errors
-    /// As [`FlowLab::prepare`].
-    pub fn snapshots(&self, times: &[u32]) -> Result<JsValue, Error> {
-        let mut run = new_simulation(self.session.worlds().first().ok_or_else(no_world)?)?;
+    /// Throws when there is no such world.
+    pub fn snapshots(&self, times: &[u32], world: Option<u32>) -> Result<JsValue, Error> {
+        let mut run =
+            new_simulation(self.session.worlds().get(world.unwrap_or(0) as usize).ok_or_else(no_world)?)?;
         let at = |time: &u32| {
             run.go_until(u64::from(*time) * 1_000);
             Snapshot::of(&run)

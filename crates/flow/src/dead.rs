@@ -41,6 +41,8 @@ pub(crate) struct DeadLetters {
     /// When each unreviewed message moved to the DLQ, oldest first.
     unseen: VecDeque<u64>,
     pub(crate) is_review_scheduled: bool,
+    /// How many times the alert has fired.
+    pub(crate) pages: u64,
     pub(crate) is_money_approved: bool,
     redrive: Option<Redrive>,
     began: Option<u64>,
@@ -149,6 +151,7 @@ impl Simulation {
         let Some(response) = self.world.response else { return };
         if self.dead.len() > u64::from(self.world.alert) && !self.dead.is_review_scheduled {
             self.dead.is_review_scheduled = true;
+            self.dead.pages += 1;
             let time = self.next_working_time(self.now + response);
             self.plan(time, Event::Review);
         }

@@ -24,21 +24,24 @@ pub struct OffsetFrame {
     pub offset: u64,
     /// Once the second consumer has joined: the number of messages produced before it joined, and its position.
     pub joined: Option<(u64, u64)>,
-    /// The offset that a replay went back to.
+    /// The offset that the latest replay went back to.
     pub rewound: Option<u64>,
     /// Redeliveries that an idempotent consumer skipped.
     pub skipped: u64,
 }
 
 impl OffsetFrame {
-    fn of(run: &Simulation) -> Self {
+    pub(crate) fn of(run: &Simulation) -> Self {
         let (census, totals) = (run.messages.census, &run.figures.totals);
         let sum = |of: &dyn Fn(&Partition) -> u64| run.log.partitions.iter().map(of).sum::<u64>();
         let (deleted, offset, second) = match run.world.broker {
-            Broker::Queue => (census.done, census.done, totals.past + totals.second_read),
+            Broker::Queue => {
+                let removed = census.done + census.dead + census.expired + census.lost;
+                (removed, removed, totals.past + totals.second_read)
+            }
             Broker::Log => (sum(&|it| it.base), sum(&|it| it.position), sum(&|it| it.second)),
         };
-        let rewound = run.interventions.iter().find_map(|action| {
+        let rewound = run.interventions.iter().rev().find_map(|action| {
             let InterventionKind::Replay(duration) = action.deed else { return None };
             let since = u64::from(action.at.saturating_sub(duration)) * MILLI;
             (u64::from(action.at) * MILLI <= run.now).then(|| sum(&|it| it.offset_at(since, &run.messages)))
@@ -102,12 +105,10 @@ pub(crate) struct Recorder {
 }
 
 impl Recorder {
-    /// Returns `None` if the scenario has no mechanism view, or its settings or actions were changed.
+    /// Returns `None` if the scenario has no mechanism view. Only offsets are recorded if its settings or actions were changed.
     pub(crate) fn new(World { setting, turns, .. }: &World) -> Option<Self> {
         let scene = setting.scene;
-        if setting.settings != scene.setting().settings || turns != scene.turns {
-            return None;
-        }
+        let is_changed = setting.settings != scene.setting().settings || turns != scene.turns;
         let baseline_at = |time| {
             let mut run = Simulation::new(&setting.settings, setting.seed, turns).ok()?;
             run.go_until(time);
@@ -116,6 +117,7 @@ impl Recorder {
         let mut view = MechanismView::default();
         let subject = match scene.name {
             "second-reader" | "replay" => Subject::Offsets,
+            _ if is_changed => return None,
             "run-book" => Subject::Alert,
             "hot-key" => Subject::Key(KeyTrace::new(&baseline_at(u64::MAX)?, 0, 0, u32::MAX)),
             "more-partitions" => {

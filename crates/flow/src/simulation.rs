@@ -166,6 +166,8 @@ pub struct Simulation {
     pub(crate) column: Column,
     pub(crate) column_ends: u64,
     pub(crate) figures: Figures,
+    pub(crate) done: KindCounts,
+    pub(crate) done_stale: KindCounts,
     pub(crate) lost: KindCounts,
     pub(crate) expired: KindCounts,
 }
@@ -203,6 +205,8 @@ impl Simulation {
             column: Column::default(),
             column_ends: column,
             figures: Figures { column, ..Figures::default() },
+            done: KindCounts::default(),
+            done_stale: KindCounts::default(),
             lost: KindCounts::default(),
             expired: KindCounts::default(),
             world,

@@ -1,6 +1,7 @@
-//! A run's user impact at one time: the backlog with a sample of its messages, and the messages that were discarded.
+//! A run's user impact at one time: the backlog with a sample of its messages, and what happened to the others.
 
 use crate::log::Partition;
+use crate::mechanism::OffsetFrame;
 use crate::message::{Census, Message};
 use crate::scene::{CODE_TTL, NOTIFICATION_TTL};
 use crate::simulation::Simulation;
@@ -34,6 +35,16 @@ impl KindCounts {
     }
 }
 
+/// Whether a message is too old to use at `now`, by the TTLs of the scene `useful-age`.
+pub(crate) fn is_too_old(message: &Message, now: u64) -> bool {
+    let ttl = match message.kind {
+        Kind::Code => CODE_TTL,
+        Kind::Notice => NOTIFICATION_TTL,
+        Kind::Money | Kind::Other => return false,
+    };
+    now - message.produced_at >= u64::from(ttl) * MILLI
+}
+
 /// A message that waits in a partition.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -61,6 +72,13 @@ pub struct PartitionBacklog {
     pub sample: Vec<SampledMessage>,
     /// If unlimited retries of a poison message block the partition, that message's attempt count.
     pub blocked_attempts: Option<u32>,
+    /// Messages processed from this partition, excluding those that went through the delay queue.
+    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
+    pub done: u64,
+    /// The index of the consumer that the partition is assigned to.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub consumer: Option<u32>,
 }
 
 impl PartitionBacklog {
@@ -68,14 +86,14 @@ impl PartitionBacklog {
         let waiting = partition.unread();
         let count = waiting.min(SAMPLES);
         let sampled = |message: &Message| {
-            let (kind, ttl) = match message.kind {
-                Kind::Code => ("code", Some(CODE_TTL)),
-                Kind::Notice => ("notification", Some(NOTIFICATION_TTL)),
-                Kind::Money => ("ledger", None),
-                Kind::Other => ("other", None),
+            let kind = match message.kind {
+                Kind::Code => "code",
+                Kind::Notice => "notification",
+                Kind::Money => "ledger",
+                Kind::Other => "other",
             };
             let age = (run.now - message.produced_at) / MILLI;
-            SampledMessage { kind, age, is_stale: ttl.is_some_and(|ttl| age >= u64::from(ttl)) }
+            SampledMessage { kind, age, is_stale: is_too_old(message, run.now) }
         };
         let slots = (0..count).filter_map(|index| partition.at(partition.position + index * waiting / count));
         let in_flight = partition.position.checked_sub(1).filter(|_| partition.is_busy && run.is_blocked());
@@ -85,6 +103,8 @@ impl PartitionBacklog {
             waiting,
             sample: slots.map(|slot| sampled(&run.messages[slot])).collect(),
             blocked_attempts: blocker.filter(|it| it.is_poison).map(|it| it.attempts),
+            done: partition.done,
+            consumer: partition.owner,
         }
     }
 }
@@ -118,6 +138,48 @@ pub struct Snapshot {
     pub expired: KindCounts,
     /// The first pair processed out of order: the key, then the earlier and later sequence numbers within that key, from 0.
     pub first_reordering: Option<(u32, u32, u32)>,
+    /// Messages that were processed successfully.
+    #[cfg_attr(feature = "types", ts(as = "Option<KindCounts>", optional))]
+    pub done: KindCounts,
+    /// The part of `done` that was already too old to use, by the TTLs of the scene `useful-age`.
+    #[cfg_attr(feature = "types", ts(as = "Option<KindCounts>", optional))]
+    pub done_stale: KindCounts,
+    /// Messages that were processed after a later one of their key.
+    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
+    pub reordered: u64,
+    /// Duplicate side effects.
+    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
+    pub duplicates: u64,
+    /// Processing attempts.
+    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
+    pub attempts: u64,
+    /// Finished or pending messages that missed the latency objective. Excludes dead letters and redriven messages.
+    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
+    pub late: u64,
+    /// The highest end-to-end latency of a processed message. Excludes redriven messages.
+    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
+    pub max_latency: u64,
+    /// Consumers that are up and have never received a message.
+    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
+    pub idle_consumers: u64,
+    /// How many times the DLQ alert has fired. It does not fire again until its owner has responded.
+    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
+    pub pages: u64,
+    /// The DLQ alert has fired, and its owner has not responded yet.
+    #[cfg_attr(feature = "types", ts(as = "Option<bool>", optional))]
+    pub is_firing: bool,
+    /// Dead letters that nobody has reviewed.
+    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
+    pub unseen: u64,
+    /// What the broker retains and where its consumers are.
+    #[cfg_attr(feature = "types", ts(as = "Option<OffsetFrame>", optional))]
+    pub offsets: OffsetFrame,
+    /// Messages that the second consumer has read, out of those produced before it joined.
+    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
+    pub past_read: u64,
+    /// Messages that the second consumer can never read, out of those produced before it joined.
+    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
+    pub past_missed: u64,
 }
 
 impl Snapshot {
@@ -125,10 +187,12 @@ impl Snapshot {
     pub fn of(run: &Simulation) -> Self {
         let age = |since: Option<u64>| since.map_or(0, |since| run.now.saturating_sub(since)) / MILLI;
         let oldest_unseen = age(run.dead.oldest_unseen());
+        let mut totals = run.figures.totals;
+        run.add_current_totals(&mut totals);
         Snapshot {
             at: run.now / MILLI,
             census: run.messages.census,
-            throttled: run.figures.totals.overloaded,
+            throttled: totals.overloaded,
             lag: age(run.oldest_unread()),
             oldest_unseen,
             longest_unseen: oldest_unseen.max(run.figures.unseen.longest() / MILLI),
@@ -138,6 +202,26 @@ impl Snapshot {
             lost: run.lost,
             expired: run.expired,
             first_reordering: run.order.first_reordering,
+            done: run.done,
+            done_stale: run.done_stale,
+            reordered: run.order.overtaken,
+            duplicates: totals.doubled,
+            attempts: totals.tries,
+            late: totals.late,
+            max_latency: run.figures.ages.longest() / MILLI,
+            idle_consumers: totals.idle_workers,
+            pages: run.dead.pages,
+            is_firing: run.dead.is_review_scheduled,
+            unseen: totals.unseen,
+            offsets: OffsetFrame::of(run),
+            past_read: totals.past_read,
+            past_missed: totals.past.saturating_sub(totals.past_read + past_unread(run)),
         }
     }
+}
+
+/// Counts the retained messages from before the second consumer joined that it has yet to read.
+fn past_unread(run: &Simulation) -> u64 {
+    let Some(joined_at) = run.second else { return 0 };
+    run.log.partitions.iter().map(|it| it.offset_at(joined_at, &run.messages).saturating_sub(it.second)).sum()
 }

@@ -156,8 +156,8 @@ impl Track {
         Track { recorder: Recorder::new(baseline), ..self }
     }
 
-    /// The per-frame offsets, key trace or DLQ alert state. `None` without `with_mechanism`, if the scenario has no such data, or
-    /// if its settings or interventions were changed.
+    /// The per-frame offsets, key trace or DLQ alert state. `None` without `with_mechanism`, or if the scenario has no such data.
+    /// Only offsets are recorded if its settings or interventions were changed.
     pub fn mechanism(&self) -> Option<&MechanismView> {
         self.recorder.as_ref().map(|recorder| &recorder.view)
     }

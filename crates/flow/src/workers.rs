@@ -4,6 +4,7 @@ use crate::figures::bounded;
 use crate::message::{Cause, Slot, State};
 use crate::retry::Place;
 use crate::simulation::{Event, Simulation};
+use crate::snapshot::is_too_old;
 use crate::world::{Ack, Broker, MILLI, SECOND};
 use machine::rng::{exponential, happens, lower, upper};
 
@@ -431,6 +432,10 @@ impl Simulation {
         let message = &self.messages[slot];
         self.order.handled(message.key, message.sequence_in_key);
         self.column.done += 1;
+        self.done.add(message);
+        if is_too_old(message, self.now) {
+            self.done_stale.add(message);
+        }
         if message.is_initial_dead_letter || message.redrives > 0 {
             self.dead.settled(message, self.now, &mut self.figures.totals);
             return;

@@ -83,13 +83,26 @@ fn a_high_threshold_stays_silent_while_dead_letters_age() {
     assert!(low.alerts[400].reviewed > 0);
 }
 
-#[test]
-fn a_changed_scenario_has_no_mechanism() {
-    let [mut resized, mut unscripted] = [(); 2].map(|()| worlds("replay", 1).remove(0));
+/// Records two frames of a scene with a changed setting, and two of it without its actions.
+fn record_changed(scene: &str) -> [Option<MechanismView>; 2] {
+    let [mut resized, mut unscripted] = [(); 2].map(|()| worlds(scene, 1).remove(0));
     resized.setting.settings = resized.setting.settings.with(Parameter::Workers, 1);
     unscripted.turns.clear();
-    for world in [resized, unscripted] {
-        let track = Track::new(simulation(&world), (0, SECOND), 1, Gauge::Waiting);
-        assert!(track.with_mechanism(&world).mechanism().is_none());
+    [resized, unscripted].map(|world| {
+        let mut track = Track::new(simulation(&world), (0, SECOND), 1, Gauge::Waiting).with_mechanism(&world);
+        while !track.go_on(1_000) {}
+        track.mechanism().cloned()
+    })
+}
+
+#[test]
+fn a_changed_scenario_has_no_key_trace() {
+    assert_eq!(record_changed("more-partitions"), [None, None]);
+}
+
+#[test]
+fn a_changed_scenario_still_has_offsets() {
+    for scene in ["second-reader", "replay"] {
+        assert_eq!(record_changed(scene).map(|it| it.unwrap().offsets.len()), [2, 2]);
     }
 }

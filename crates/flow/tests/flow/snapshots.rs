@@ -93,3 +93,75 @@ fn only_a_shared_queue_has_a_reordering() {
     let (_, earlier, later) = first("1.flow....hot-key~1~r2400~k200~w8~ss1").unwrap();
     assert!(earlier < later);
 }
+
+#[test]
+fn finished_messages_by_kind_add_up_to_the_census_in_every_frame() {
+    let mut run = simulation(&format!("1.flow.w7200000-4~e7200000-600000...{OUTAGE}~ac120000~w0~s1000000"));
+    for minute in 0..=180 {
+        run.go_until(minute * MINUTE * 1_000);
+        let Snapshot { done, expired, lost, census, .. } = Snapshot::of(&run);
+        let sums = [done, expired, lost].map(|it| it.code + it.notification + it.ledger);
+        assert_eq!(sums, [census.done, census.expired, census.lost]);
+    }
+}
+
+#[test]
+fn only_a_backlog_makes_consumers_process_stale_messages() {
+    let behind = snapshot(&format!("1.flow.w7200000-4...{OUTAGE}~w0~s1000000"), 3 * HOUR);
+    assert_eq!((behind.done_stale.code, behind.done_stale.ledger), (behind.done.code, 0));
+    let healthy = snapshot(&format!("1.flow....{OUTAGE}~s1000000"), HOUR);
+    assert!(behind.done.code > 0 && healthy.done.code > 0 && healthy.done_stale.code == 0);
+}
+
+#[test]
+fn running_counts_agree_with_the_metrics_in_every_frame() {
+    for link in ["1.flow....hot-key~1~r2400~k200~w8~ss1", "1.flow....hot-key~1~b1~r2400~k200~ks2~w16~ss1~q8"]
+    {
+        let mut run = simulation(link);
+        for minute in 0..=10 {
+            run.go_until(minute * MINUTE * 1_000);
+            let (now, totals) = (Snapshot::of(&run), run.figures().totals);
+            assert_eq!(
+                [now.reordered, now.attempts, now.late, now.idle_consumers],
+                [totals.overtaken, totals.tries, totals.late, totals.idle_workers]
+            );
+        }
+    }
+}
+
+#[test]
+fn each_partition_reports_its_consumers_progress() {
+    let now = snapshot("1.flow....hot-key~1~b1~r2400~k200~w8~ss1~q8", MINUTE);
+    assert!(now.partitions.iter().map(|it| it.consumer).eq((0..8).map(Some)));
+    assert_eq!(now.partitions.iter().map(|it| it.done).sum::<u64>(), now.census.done);
+}
+
+#[test]
+fn pages_count_each_time_the_alert_fires() {
+    let pages = |alert| {
+        snapshot(&format!("1.flow....run-book~1~l259200000~r6~n6~t1000~fp5000{alert}"), 72 * HOUR).pages
+    };
+    assert_eq!(["", "~xr3600000"].map(pages), [0, 49]);
+}
+
+#[test]
+fn a_new_consumer_misses_what_the_broker_deleted_before_it_joined() {
+    let missed = |(broker, days): (&str, u64)| {
+        let link =
+            format!("1.flow.j432000000...second-reader~1{broker}~l435600000~r1~k50~e{}", days * 24 * HOUR);
+        let [before, joined, end] = [119, 120, 121].map(|hours| snapshot(&link, hours * HOUR));
+        assert_eq!((before.past_missed, joined.past_missed), (0, joined.offsets.deleted));
+        assert_eq!(end.past_missed + end.past_read, joined.offsets.end);
+        end.past_missed
+    };
+    let [queue, short_log, long_log] = [("", 14), ("~b1", 3), ("~b1", 7)].map(missed);
+    assert!(queue > short_log);
+    assert_eq!((short_log, long_log), (3_011, 0));
+}
+
+#[test]
+fn a_queue_retains_only_its_unfinished_messages() {
+    let Snapshot { offsets, census, .. } = snapshot("1.flow....poison~1~n6~t1000~fp3000", 10 * MINUTE);
+    assert!(census.dead > 0);
+    assert_eq!(offsets.end - offsets.deleted, census.waiting + census.delayed + census.in_flight);
+}

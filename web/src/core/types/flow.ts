@@ -249,7 +249,7 @@ export type OffsetFrame = {
   offset: number;
   /** Once the second consumer has joined: the number of messages produced before it joined, and its position. */
   joined: [number, number] | null;
-  /** The offset that a replay went back to. */
+  /** The offset that the latest replay went back to. */
   rewound: number | null;
   /** Redeliveries that an idempotent consumer skipped. */
   skipped: number;
@@ -333,6 +333,10 @@ export type PartitionBacklog = {
   sample: Array<SampledMessage>;
   /** If unlimited retries of a poison message block the partition, that message's attempt count. */
   blocked_attempts: number | null;
+  /** Messages processed from this partition, excluding those that went through the delay queue. */
+  done?: number;
+  /** The index of the consumer that the partition is assigned to. */
+  consumer?: number;
 };
 
 /** A partition's offsets at one time. */
@@ -499,6 +503,34 @@ export type Snapshot = {
   expired: KindCounts;
   /** The first pair processed out of order: the key, then the earlier and later sequence numbers within that key, from 0. */
   first_reordering: [number, number, number] | null;
+  /** Messages that were processed successfully. */
+  done?: KindCounts;
+  /** The part of `done` that was already too old to use, by the TTLs of the scene `useful-age`. */
+  done_stale?: KindCounts;
+  /** Messages that were processed after a later one of their key. */
+  reordered?: number;
+  /** Duplicate side effects. */
+  duplicates?: number;
+  /** Processing attempts. */
+  attempts?: number;
+  /** Finished or pending messages that missed the latency objective. Excludes dead letters and redriven messages. */
+  late?: number;
+  /** The highest end-to-end latency of a processed message. Excludes redriven messages. */
+  max_latency?: number;
+  /** Consumers that are up and have never received a message. */
+  idle_consumers?: number;
+  /** How many times the DLQ alert has fired. It does not fire again until its owner has responded. */
+  pages?: number;
+  /** The DLQ alert has fired, and its owner has not responded yet. */
+  is_firing?: boolean;
+  /** Dead letters that nobody has reviewed. */
+  unseen?: number;
+  /** What the broker retains and where its consumers are. */
+  offsets?: OffsetFrame;
+  /** Messages that the second consumer has read, out of those produced before it joined. */
+  past_read?: number;
+  /** Messages that the second consumer can never read, out of those produced before it joined. */
+  past_missed?: number;
 };
 
 /** A summary of a latency distribution, in microseconds. */
