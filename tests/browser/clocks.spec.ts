@@ -38,11 +38,11 @@ const changeClock = async (page: Page) => {
 
 test('only a version check loses no edit silently', async ({ page, opened }) => {
   await opened();
-  const shows = (skew: string, kept: string[], edits: string[]) => async () => {
-    await expect(page.locator('.edits .server')).toHaveText(['Server A Clock in sync', `Server B Clock ${skew} behind`]);
-    await expect(page.locator('.round h4')).toHaveText(['A edits, and B edits 0.5 s later', words.edits.together]);
-    await expect(page.locator('.round .database b')).toHaveText(kept);
-    await expect(page.locator('.edit')).toHaveText(edits.map((edit, at) => `${'AB'[at % 2]} writes ฿${at + 1}0 ${edit}`));
+  const shows = (skew: string, kept: string, edits: string[]) => async () => {
+    await expect(page.locator('.reading')).toContainText(['in sync', `${skew} behind`]);
+    await expect(page.locator('.seq-transaction > .seq-label')).toHaveText(words.edits.together);
+    await expect(page.locator('.seq-record')).toHaveText(kept);
+    await expect(page.locator('.seq-arrow')).toContainText(edits.map((edit, at) => `฿${at + 1}0 ${edit}`));
   };
   const byTimestamp = (second: string, fourth: string) => [
     'timestamp 14.0 ✓ Saved',
@@ -51,36 +51,47 @@ test('only a version check loses no edit silently', async ({ page, opened }) => 
     `timestamp ${fourth} ✕ Silently lost: looks older`,
   ];
   await expectOptions(page, lostEdits, {
-    failure: { figure: '2', says: 'yet 2 vanish', more: shows('3 s', ['฿10', '฿30'], byTimestamp('11.5', '12.0')) },
-    sync: { figure: '2', says: /only 1\ss.*2 still vanish/, result: '2 lost', more: shows('1 s', ['฿10', '฿30'], byTimestamp('13.5', '14.0')) },
+    failure: { figure: '2', says: 'yet 2 vanish', more: shows('3 s', '฿30', byTimestamp('11.5', '12.0')) },
+    sync: { figure: '2', says: /only 1\ss.*2 still vanish/, result: '2 lost', more: shows('1 s', '฿30', byTimestamp('13.5', '14.0')) },
     sequence: {
       figure: '1',
       says: /does fix clock skew.*1 is lost/,
       result: '1 lost',
-      more: shows('3 s', ['฿20', '฿40'], ['sequence 1 ✓ Saved', 'sequence 2 ✓ Saved', 'sequence 3 ✕ Silently lost: ฿40 overwrote it', 'sequence 4 ✓ Saved']),
+      more: shows('3 s', '฿40', ['sequence 1 ✓ Saved', 'sequence 2 ✓ Saved', 'sequence 3 ✕ Silently lost: ฿40 overwrote it', 'sequence 4 ✓ Saved']),
     },
     versions: {
       figure: '0',
       says: /optimistic locking.*rejects 1 stale edit/,
-      more: shows('3 s', ['฿20', '฿30'], [0, 1, 2].map((version) => `based on version ${version} ✓ Saved`).concat(`based on version 2 ${words.edits.rejected}`)),
+      more: shows('3 s', '฿30', [0, 1, 2].map((version) => `based on version ${version} ✓ Saved`).concat(`based on version 2 ${words.edits.rejected}`)),
     },
   });
+});
+
+test('each of the two causes loses one edit', async ({ page, opened }) => {
+  await opened();
+  const lost = page.locator('.headline .figure');
+  await expect(lost).toHaveText('0');
+  await page.getByRole('button', { name: words.causes.skew.label }).press('Enter');
+  await expect(lost).toHaveText('1');
+  await expect(page.getByRole('button', { name: words.causes.concurrent.label })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(lost).toHaveText('2');
 });
 
 test('a run of the decision can be shown and shared step by step', async ({ page, opened }) => {
   await opened(lostEdits.failure);
   await openExperiment(page);
   await page.getByRole('button', { name: words.edits.stepByStep }).click();
-  await expect(page.getByRole('region', { name: words.picture })).toContainText(`${words.gone} ฿20฿40`);
+  await expect(page.getByRole('region', { name: words.picture })).toContainText(`${words.gone}: ฿20 and ฿40`);
   await expectShared(page);
 });
 
-test('the rulers show the skew, and the lost update stays beside its fix, all in one view', async ({ page, opened }) => {
+test('the clocks show the skew, and the lost update stays beside its fix, all in one view', async ({ page, opened }) => {
   await opened('skew');
   await changeClock(page);
   const slider = page.getByRole('slider', { name: words.slider });
-  const scene = page.getByRole('region', { name: words.scene });
-  const rows = scene.locator('.stored, .baseline');
+  const scene = page.getByRole('region', { name: words.picture });
+  const rows = scene.locator('.seq-record');
   for (const size of Object.values(windows)) {
     await page.setViewportSize(size);
     await expectStopFits(page);
@@ -96,27 +107,23 @@ test('the rulers show the skew, and the lost update stays beside its fix, all in
   await press(page, words.send('B', '฿20'));
   await expect(told(page)).toContainText(words.lost('฿20', false));
   await expect(page).toHaveURL(/#2\.clocks\..*o1-2~w1~a1$/);
-  await expect(scene).toContainText('B’s clock 1 s behind');
-  await expect(scene.getByRole('img')).toHaveAccessibleName(/B’s clock is 1 s behind, First, A writes ฿10.*11\.0, Then B writes ฿20.*10\.5$/);
-  await test.step('each write is at the same place on both rulers, where they read differently', async () => {
-    const marks = scene.locator('.stamp, .crossed');
-    await expect(marks).toHaveText(['12:00:11.0', '12:00:11.5', '12:00:10.0', '12:00:10.5']);
-    const centers = await marks.evaluateAll((all) => all.map((mark) => mark.getBoundingClientRect()).map(({ x, width }) => x + width / 2));
-    expect(centers.slice(2)).toEqual(centers.slice(0, 2).map((center) => expect.closeTo(center, 0)));
-  });
+  await expect(scene.locator('.reading')).toHaveText(['11.5 in sync', '10.5 1 s behind']);
+  await expect(scene.locator('.seq-arrow .seq-label')).toHaveText(['฿10 timestamp 11.0', '฿20 timestamp 10.5']);
   await expect(beside(page, 'newest-timestamp-wins')).toContainText(words.fates.newest_lost);
   await expect(beside(page, 'version-compare-and-set')).toContainText(words.fates.current);
-  await expect(rows).toHaveText([/฿10 timestamp 12:00:11\.0/]);
-  await expect(scene.locator('.blocked')).toHaveText(['฿20 discarded']);
+  await expect(rows).toHaveText('฿10');
+  await expect(scene.locator('.write-result')).toHaveText(['✓ Saved', '✕ Silently lost: looks older']);
   await beside(page, 'version-compare-and-set').click();
   await page.setViewportSize(windows.phone);
   await expect(page.getByText(words.tradeOff['version-compare-and-set'], { exact: true })).toBeVisible();
   await page.setViewportSize(windows.laptop);
-  await expect(rows).toHaveText([/฿20 version 2/, 'Before: last write wins kept ฿10 and lost an update.']);
-  await expect(scene.locator('.entered')).toHaveText(['฿10 replaced', '฿20 stored']);
+  await expect(rows).toHaveText('฿20');
+  await expect(beside(page, 'newest-timestamp-wins')).toContainText(words.fates.newest_lost);
+  await expect(scene.locator('.write-result')).toHaveText(['✓ Saved', '✓ Saved']);
   await expect(told(page)).toContainText(words.fixed('฿20'));
   await slider.press('End');
-  await expect(rows).toHaveText([/฿20 version 2/, 'Before: last write wins kept ฿20.']);
+  await expect(rows).toHaveText('฿20');
+  await expect(beside(page, 'newest-timestamp-wins')).toContainText(words.fates.current);
   await press(page, en.decision.back);
   await expect(page.locator('.dock')).toContainText(words.decision.question);
   await page.locator('select.picker').selectOption('concurrent');
@@ -128,7 +135,7 @@ test('the rulers show the skew, and the lost update stays beside its fix, all in
   await turnTo(page, link);
   await expect(page.locator('select.picker')).toHaveValue('concurrent');
   await expect(told(page)).toContainText(words.told.stale('Server B', '฿20'));
-  await expect(scene).toContainText(words.row.versions('B', 0, 1));
+  await expect(scene).toContainText(`฿20 based on version 0 ${words.edits.rejected}`);
   await expect(forward(page)).toHaveAttribute('data-action', /^next-/);
   await beside(page, 'database-sequence').click();
   await expect(told(page)).toContainText(words.lost('฿10', false));

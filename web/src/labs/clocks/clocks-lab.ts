@@ -8,40 +8,44 @@ import type { Announcement } from '../../ui/answer.ts';
 import { checkbox } from '../../ui/controls.ts';
 import { headline } from '../../ui/decision/headline.ts';
 import { captionOf, DecisionStep } from '../../ui/decision/step.ts';
-import { type Choice, choiceAt, isRight } from '../../ui/decision/table.ts';
+import { type Choice, linkOf, startOf } from '../../ui/decision/table.ts';
 import { experiment } from '../../ui/experiment.ts';
 import { fold } from '../../ui/fold.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
 import { labHeading } from '../../ui/heading.ts';
 import type { View } from '../../ui/link-view.ts';
 import type { Menu } from '../../ui/picker.ts';
+import { decisionPace } from '../../ui/player.ts';
+import { sequenceDiagram } from '../../ui/sequence.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
 import { takeaway } from '../../ui/takeaway.ts';
 import { SteppedElement } from '../../ui/stepped-element.ts';
 import { type ClocksText, clocksTexts } from './words.en.ts';
 import { besidePanel } from './beside-panel.ts';
-import { decisions, lostEdits } from './decisions.ts';
+import { choiceOf, clockSetBack, decisions, lostEdits } from './decisions.ts';
 import { durationsPanel } from './durations-panel.ts';
-import { editsOf, editsPicture } from './edits.ts';
 import { matrixPanel } from './matrix-panel.ts';
 import { movesPanel } from './moves-panel.ts';
-import { picturePanel } from './picture-panel.ts';
+import { picture } from './picture.ts';
+import { drawnSteps, sequence } from './sequence.ts';
 import { policiesPanel } from './policies-panel.ts';
 import { queuesPanel } from './queues-panel.ts';
-import { latestWrites, rulers } from './rulers.ts';
-import { storedRows } from './stored-rows.ts';
 import { sources } from './sources.ts';
 import { styles } from './styles.ts';
-import { actionWords, isLost, letterOf, lostWords, priceOf, pricesOf, skewWords, toldOf, wouldWords } from './wording.ts';
+import { actionWords, editsOf, isLost, letterOf, lostWords, priceOf, pricesOf, skewWords, toldOf, wouldWords } from './wording.ts';
 
-const scenarios = { skew: lostEdits.failure, concurrent: concurrentWrites, manual: fresh(LAST_WRITE_WINS) };
+const scenarios = { skew: linkOf(startOf(lostEdits)), concurrent: concurrentWrites, manual: fresh(LAST_WRITE_WINS) };
 
 type Scenario = keyof typeof scenarios;
 
 const FIX: Policy = 'version-compare-and-set';
 
 /** Only the decision's runs, and those that continue the scene with the slider, open in the overview. */
-const opensStepwise = (link: string): boolean => !link.startsWith(beforeAccident) && !choiceAt(decisions, link);
+const opensStepwise = (link: string): boolean => !link.startsWith(beforeAccident) && !choiceOf(link);
+
+/** A loss is shown for longer. Step 1 has nothing to replay. */
+const durationsOf = (screen: ScreenView): number[] =>
+  screen.link === scenarios.skew ? [] : decisionPace(drawnSteps(screen, false).map(({ changes }) => (changes.some(({ fate }) => isLost(fate)) ? 1200 : 800)));
 
 @customElement('dlq-lab-clocks')
 export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
@@ -51,11 +55,11 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
   @state() private durations: Duration[] = [];
   /** The writer whose clock was turned last: its next write is shown before it is made. */
   @state() private turned = 1;
-  /** Led step by step, as a link shows it. */
-  @state() private isLed = false;
+  /** In the overview, a run of the decision shows its question. */
+  @state() private mode: 'overview' | 'steps' = 'overview';
   @state() private isExperimentOpen = false;
 
-  readonly #decision = new DecisionStep(this, decisions, (link) => this.open(link));
+  readonly #decision = new DecisionStep(this, decisions, (link, choice) => this.#playChoice(link, choice));
   /** How many edits the decision's failure loses. */
   #lostUnfixed = 0;
 
@@ -66,6 +70,7 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
   override load = async (): Promise<ClocksEngine> => {
     const engine = await ClocksEngine.load();
     this.#lostUnfixed = editsOf(engine.open(lostEdits.failure).view).lost;
+    engine.open(scenarios.skew);
     return engine;
   };
 
@@ -76,12 +81,26 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
     });
   }
 
+  protected override show(by: (engine: ClocksEngine) => ScreenView | null) {
+    const refused = super.show(by);
+    if (this.screen) this.#decision.player.show(durationsOf(this.screen));
+    return refused;
+  }
+
+  /** An option plays from the start, and a cause continues the run that is shown. */
+  #playChoice(link: string, { option }: Choice): void {
+    const before = this.screen;
+    const from = !option && before?.link && link.startsWith(before.link) ? drawnSteps(before, false).length : 0;
+    this.open(link);
+    if (this.screen) this.#decision.player.play(durationsOf(this.screen), from);
+  }
+
   protected override open(link: string): void {
     const before = this.screen;
     super.open(link);
     if (this.screen === before) return;
-    this.isLed = opensStepwise(link);
-    if (choiceAt(decisions, link)) this.turned = 1;
+    this.mode = opensStepwise(link) ? 'steps' : 'overview';
+    if (choiceOf(link)) this.turned = 1;
     else this.isExperimentOpen = true;
   }
 
@@ -89,14 +108,19 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
   protected override readonly viewFields = { overview: 'flag', steps: 'flag', server: 'number' } as const;
 
   protected override linkView(): View {
-    const { isLed, turned } = this;
-    const isDefault = isLed === opensStepwise(this.screen?.link ?? '');
-    return { overview: !isDefault && !isLed, steps: !isDefault && isLed, server: isLed || turned === 1 ? undefined : turned };
+    const { turned } = this;
+    const isStepwise = this.mode === 'steps';
+    const isDefault = isStepwise === opensStepwise(this.screen?.link ?? '');
+    return { overview: !isDefault && !isStepwise, steps: !isDefault && isStepwise, server: isStepwise || turned === 1 ? undefined : turned };
   }
 
   protected override restoreView({ overview, steps, server }: View): void {
-    if (overview || steps) this.isLed = !overview;
+    if (overview || steps) this.mode = overview ? 'overview' : 'steps';
     this.turned = typeof server === 'number' && this.screen?.view.writers[server] ? server : 1;
+  }
+
+  protected override linkToShare() {
+    return this.isUntouched && this.screen?.link === scenarios.skew ? 'skew' : super.linkToShare();
   }
 
   get #scenario(): Scenario {
@@ -106,7 +130,7 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
 
   #openScenario(scenario: Scenario): void {
     this.turned = 1;
-    this.isLed = scenario === 'manual';
+    this.mode = scenario === 'manual' ? 'steps' : 'overview';
     super.open(scenarios[scenario]);
   }
 
@@ -122,14 +146,14 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
   }
 
   get #isStepwise(): boolean {
-    return this.isLed || this.allowed !== undefined;
+    return this.mode === 'steps' || this.allowed !== undefined;
   }
 
   protected override within(screen: ScreenView): TemplateResult {
     const { view, link } = screen;
     const { allowed } = this;
     const words = this.#words;
-    const choice = this.#isStepwise ? undefined : this.#decision.at(link ?? '');
+    const choice = this.#isStepwise ? undefined : choiceOf(link ?? '');
     if (choice) return this.#decide(choice, screen);
     const actions = this.#isStepwise ? this.#serverActions(view) : [];
     const forward = allowed ? undefined : this.#forward(screen);
@@ -149,21 +173,34 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
     const { compact, share } = this;
     const words = this.#words;
     const facts = editsOf(screen.view);
+    const { player } = this.#decision;
+    const steps = drawnSteps(screen, false);
+    const beforeWrites = screen.path.findLast(({ view }) => view.writes.length === 0);
+    const frame = player.isAtEnd ? screen.view : (steps[player.position - 1] ?? beforeWrites ?? screen).view;
+    const { lost } = editsOf(frame);
+    const [id, next] = choice === clockSetBack ? (['concurrent', { decision: lostEdits, option: undefined }] as const) : (['skew', clockSetBack] as const);
+    // The first loss is explained once it has played.
+    const isExplained = choice === clockSetBack && player.isAtEnd;
+    const cause = words.causes[isExplained || !choice.phase ? 'concurrent' : 'skew'];
     const figure = {
-      label: words.edits.headline(screen.view.writes.length),
-      value: String(facts.lost),
-      tone: isRight(choice) ? 'good' : 'bad',
+      label: words.edits.headline,
+      value: String(lost),
+      tone: lost > 0 ? 'bad' : player.isAtEnd ? 'good' : undefined,
       caption: captionOf(choice, words.decision),
       was: choice.option && String(this.#lostUnfixed),
     } as const;
     const onward = this.onward(() => this.#decision.restart(lostEdits));
     const stage = html`<div class="stage">
-      <div class="card edits">${headline(figure, this.text)} ${editsPicture(screen, words)}</div>
-      ${this.#decision.dock({ choice, words: words.decision, facts, onward, share, reopenStart: () => this.reopenStart() })}
+      <div class="card picture">
+        ${headline(figure, this.text, player)} ${sequenceDiagram(sequence(screen, steps, frame, false, words), this.text, true, player)}
+        ${choice.phase ? html`<p class="cause-row" ${keepInView()}>${this.#decision.causeControl({ id, label: words.causes[id].label, isCrash: false }, next)}</p>` : nothing}
+        <p class="unseen" aria-live="polite">${isExplained ? lostWords(steps.at(-1)?.changes ?? [], words) : nothing}</p>
+      </div>
+      ${this.#decision.dock({ choice, words: { ...words.decision, cause }, facts, onward, share, reopenStart: () => this.reopenStart() })}
     </div>`;
     if (compact) return stage;
     const showSteps = () => {
-      this.isLed = true;
+      this.mode = 'steps';
       this.face();
     };
     const controls = html`<div class="buttons">
@@ -188,24 +225,17 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
   }
 
   #figure(screen: ScreenView): TemplateResult {
-    const { view, path, beside, link } = screen;
+    const { view, beside, link } = screen;
     const words = this.#words;
     const outcomes = beside.map(({ fates }): Fate | undefined => fates.findLast(isLost) ?? fates.at(-1));
     // Results appear only after the write, so that the learner can predict them.
     const fates = this.#pending(screen) || link === beforeAccident ? [] : outcomes;
     return html`<div class="figure">
-      ${this.#isStepwise ? picturePanel(path, view, this.followsSteps, words) : this.#overview(screen)}
+      <section class="card picture ${this.#isStepwise ? 'stepwise' : ''}" aria-label=${words.picture}>
+        ${picture(screen, this.#isStepwise, this.followsSteps, words, this.text)} ${this.#scenario === 'skew' ? this.#skewSlider(view) : nothing}
+      </section>
       ${this.allowed?.length === 1 ? nothing : besidePanel(beside, fates, view.policy, !this.allowed, (policy) => this.#under(policy), words)}
     </div>`;
-  }
-
-  #overview(screen: ScreenView): TemplateResult {
-    const words = this.#words;
-    const writes = latestWrites(screen, this.#pending(screen) && this.turned);
-    return html`<section class="card scene" aria-label=${words.scene}>
-      <div ${keepInView()}>${rulers(screen, writes, words)} ${storedRows(screen, writes, words)}</div>
-      ${this.#scenario === 'skew' ? this.#skewSlider(screen.view) : nothing}
-    </section>`;
   }
 
   /** Replays the scenario with another skew. */
@@ -216,9 +246,9 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
       this.open(skewed((target as HTMLInputElement).valueAsNumber, writes.length > 1, policy));
     };
     return html`<label>
-      ${this.#words.slider} <small aria-hidden="true">${this.#words.rulers.ends.behind}</small>
+      ${this.#words.slider} <small aria-hidden="true">${this.#words.sliderEnds.behind}</small>
       <input type="range" min="-4" max="4" .value=${live(String(offset))} aria-valuetext=${skewWords(offset, this.#words)} @input=${replay} />
-      <small aria-hidden="true">${this.#words.rulers.ends.ahead}</small>
+      <small aria-hidden="true">${this.#words.sliderEnds.ahead}</small>
     </label>`;
   }
 
@@ -236,7 +266,7 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
     if (pending) return next(write(turned), () => this.show((engine) => engine.send(`o${turned}${pending.offset}`)));
     if (this.#scenario === 'skew') return this.#decision.backTo(lostEdits);
     if (isLost(worst ?? undefined)) return next(words.fix, () => this.#under(FIX));
-    if (!this.isLed && policy === LAST_WRITE_WINS) return next(this.text.actions.again, restart);
+    if (this.mode === 'overview' && policy === LAST_WRITE_WINS) return next(this.text.actions.again, restart);
     // In manual mode, each server writes once.
     if (actions.includes(`w${writes.length}`)) return next(write(writes.length), () => this.act(`w${writes.length}`));
     return this.onward(restart);
@@ -261,7 +291,7 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
     this.turned = 1;
     if (this.allowed) this.open(this.start.link);
     else if (this.reopenStart()) return;
-    else if (this.isLed) this.#begin(writers.length);
+    else if (this.mode === 'steps') this.#begin(writers.length);
     else if (this.#scenario === 'skew') this.open(beforeAccident);
     else this.#openScenario(this.#scenario);
   }

@@ -1,11 +1,16 @@
 // The clocks lab's decision. In each run, B edits the price just after A, and then both edit it at once.
-import type { Decision } from '../../ui/decision/table.ts';
+import { type Choice, choiceAt, type Decision, startOf } from '../../ui/decision/table.ts';
+
+const START = '2.clocks.t8~w0~a0~r1~t';
+
+const inTurn = (ticksBehind: number): string => `${START}~o1-${ticksBehind}~w1~a1`;
 
 /** `stale` is the server that has yet to read the stored price before the simultaneous edits. */
-const edits = (ticksBehind: number, stale: 0 | 1): string => `2.clocks.t8~w0~a0~r1~t~o1-${ticksBehind}~w1~a1~t~r${stale}~w0~w1~a0~a1`;
+const edits = (ticksBehind: number, stale: 0 | 1): string => `${inTurn(ticksBehind)}~t~r${stale}~w0~w1~a0~a1`;
 
 export const lostEdits: Decision = {
   id: 'clocks',
+  start: START,
   failure: edits(6, 1),
   options: {
     sync: edits(2, 1),
@@ -16,3 +21,9 @@ export const lostEdits: Decision = {
 };
 
 export const decisions = [lostEdits];
+
+/** The learner has set B's clock back, and has yet to make both servers edit at once. */
+export const clockSetBack: Choice = { ...startOf(lostEdits), link: inTurn(6) };
+
+export const choiceOf = (link: string): Choice | undefined =>
+  [startOf(lostEdits), clockSetBack].find((it) => it.link === link) ?? choiceAt(decisions, link);

@@ -4,18 +4,16 @@ import { headlineStyles } from '../../ui/decision/headline.ts';
 import { decisionStyles } from '../../ui/decision/styles.ts';
 import { foldStyles } from '../../ui/fold.ts';
 import { matrixStyles } from '../../ui/matrix.ts';
-import { timelineStyles } from '../../ui/timeline.ts';
+import { sequenceStyles } from '../../ui/sequence-styles.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
+import { timelineStyles } from '../../ui/timeline.ts';
 import { besideStyles } from './beside-panel.ts';
+import { clockFaceStyles } from './clock-face.ts';
 import { durationStyles } from './durations-panel.ts';
-import { editStyles } from './edits.ts';
 import { ownMatrixStyles } from './matrix-panel.ts';
 import { moveStyles } from './moves-panel.ts';
-import { pictureStyles } from './picture-panel.ts';
 import { policyStyles } from './policies-panel.ts';
 import { queuesStyles } from './queues-panel.ts';
-import { rulerStyles } from './rulers.ts';
-import { storedRowStyles } from './stored-rows.ts';
 
 const own = css`
   .stage,
@@ -25,48 +23,108 @@ const own = css`
     gap: 0.6rem;
     grid-template-columns: minmax(0, 1fr);
   }
-  .watch {
-    margin: 0;
-  }
   .durations table {
     max-width: 46rem;
   }
-  .figure .picture {
-    gap: 0.2rem;
-    padding-block: 0.5rem;
-  }
-  .card.scene {
+  .card.picture {
+    --sequence-gap: clamp(0.7rem, 2cqi, 1.25rem);
     display: grid;
     grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-1);
     align-content: start;
-    padding: 0.5em 0.7em;
-    font-size: clamp(0.8rem, 2cqi, 0.95rem);
+    padding: clamp(var(--space-2), 1.5cqi, var(--space-4));
   }
-  .scene label {
+  .card.stepwise {
+    --sequence-gap: 0.3rem;
+  }
+  .stepwise .seq-lifelines {
+    min-height: 11rem;
+  }
+  .picture > p {
+    margin: 0;
+    font-size: var(--text-sm);
+  }
+  .picture > .cause-row {
+    text-align: center;
+  }
+  .picture .seq-state {
+    column-gap: clamp(2px, 2cqi - 6px, 10px);
+  }
+  .picture .seq-actor:not(:has(.cast)) {
+    font-size: clamp(var(--text-xs), 1.7cqi, 0.875rem);
+  }
+  .reading b,
+  .picture .seq-record {
+    display: block;
+    font-size: 1.2em;
+    font-variant-numeric: tabular-nums;
+  }
+  .reading[data-skewed],
+  .lost-writes {
+    color: var(--held-ink);
+  }
+  .seq-label small {
+    font-size: max(var(--text-xs), 0.9em);
+    font-weight: 400;
+  }
+  .write-result {
+    display: block;
+    padding: 2px 6px;
+    font-size: max(var(--text-xs), 0.9em);
+    font-weight: 600;
+    color: var(--pass);
+    background: var(--pass-soft);
+    border-radius: var(--radius-small);
+  }
+  .write-result[data-fate$='lost'] {
+    color: var(--held-ink);
+    background: var(--held-soft);
+  }
+  .write-result[data-fate='refused'] {
+    color: var(--ink);
+    background: var(--aside-soft);
+  }
+  /* With two servers, a write's result is beyond the tip of its arrow. */
+  [data-actors='3'] .seq-detail {
+    z-index: 1;
+    grid-area: 1 / 1 / 3;
+    margin: 0 0 0 51%;
+    translate: 0 4px;
+  }
+  [data-actors='3'] [data-leftward] + .seq-detail {
+    justify-content: end;
+    margin: 0 51% 0 0;
+  }
+  [data-actors='3'] .seq-detail::before,
+  [data-actors='3'] .seq-detail::after {
+    content: none;
+  }
+  [data-actors='3'] .seq-arrow > .seq-label > div {
+    max-width: 35%;
+    padding: 0;
+  }
+  .picture .seq-transaction::before {
+    inset-inline: -4px;
+    color: var(--line-strong);
+  }
+  .picture label {
+    font-size: var(--text-sm);
     display: flex;
     gap: 0.75em;
     align-items: center;
     justify-content: center;
     white-space: nowrap;
   }
-  .scene label small {
+  .picture label small {
     font-size: inherit;
     color: var(--hand);
   }
-  .scene input {
+  .picture input {
     flex: 0 1 14em;
     min-width: 0;
     height: 44px;
     margin: 0 0 -0.5em;
     accent-color: var(--hand);
-  }
-  @container (width < 620px) {
-    .lanes {
-      --row: 1.5rem;
-    }
-    .picture > .note {
-      font-size: 0.75rem;
-    }
   }
   @container (width < 860px) {
     .exercise .beside {
@@ -80,4 +138,20 @@ const own = css`
   }
 `;
 
-export const styles = [shellStyles, decisionStyles, headlineStyles, foldStyles, timelineStyles, rulerStyles, storedRowStyles, editStyles, besideStyles, pictureStyles, moveStyles, policyStyles, matrixStyles, ownMatrixStyles, durationStyles, queuesStyles, own];
+export const styles = [
+  shellStyles,
+  decisionStyles,
+  headlineStyles,
+  foldStyles,
+  timelineStyles,
+  sequenceStyles,
+  clockFaceStyles,
+  besideStyles,
+  moveStyles,
+  policyStyles,
+  matrixStyles,
+  ownMatrixStyles,
+  durationStyles,
+  queuesStyles,
+  own,
+];

@@ -1,7 +1,7 @@
 // What the clocks' values are in words: steps, stamps, and what became of writes.
-import type { Change, ClockEvent, Fate, PathStepView, Stamp, WriterView } from '../../core/types/clocks.ts';
+import type { Change, ClockEvent, ClocksView, Fate, PathStepView, Stamp, WriterView } from '../../core/types/clocks.ts';
 import type { Announcement } from '../../ui/answer.ts';
-import type { ClocksText } from './words.en.ts';
+import type { ClocksText, Edits } from './words.en.ts';
 
 export const letterOf = (writer: number): string => 'ABC'.charAt(writer);
 
@@ -19,7 +19,7 @@ export const secondsOf = (ticks: number): string => String(ticks / TICKS_PER_SEC
 /** The seconds of a clock reading. */
 export const shortTime = (tick: number): string => (START_SECOND + tick / TICKS_PER_SECOND).toFixed(1).padStart(4, '0');
 
-export const timeOf = (tick: number): string => `12:00:${shortTime(tick)}`;
+const timeOf = (tick: number): string => `12:00:${shortTime(tick)}`;
 
 export const skewWords = (offset: number, { off, seconds }: ClocksText): string =>
   offset === 0 ? off.right : (offset > 0 ? off.ahead : off.behind)(seconds(secondsOf(Math.abs(offset))));
@@ -48,16 +48,16 @@ export function eventWords(action: string, words: ClocksText): readonly [name: s
   return [words.set.name(says), words.set.does(says)];
 }
 
-/** By what a write is put in order: as it stands beside its mark, and in words. */
-export function stampWords(stamp: Stamp, words: ClocksText): { short: string; long: string } {
+/** The value by which the policy orders a write. */
+export function stampWords(stamp: Stamp, words: ClocksText): string {
   const { stamp: say } = words;
-  if ('wall_clock' in stamp) return { short: shortTime(stamp.wall_clock), long: say.wall_clock(timeOf(stamp.wall_clock)) };
-  if ('version' in stamp) return { short: `v${stamp.version}`, long: say.version(stamp.version) };
-  if ('counter' in stamp) return { short: String(stamp.counter), long: say.counter(stamp.counter) };
+  if ('wall_clock' in stamp) return say.wall_clock(timeOf(stamp.wall_clock));
+  if ('version' in stamp) return say.version(stamp.version);
+  if ('counter' in stamp) return say.counter(stamp.counter);
   if ('vector' in stamp) {
-    return { short: stamp.vector.join(','), long: say.vector(stamp.vector.map((known, writer) => `${letterOf(writer)} ${known}`).join(', ')) };
+    return say.vector(stamp.vector.map((known, writer) => `${letterOf(writer)} ${known}`).join(', '));
   }
-  return stamp.arrival === null ? { short: '', long: words.unnumbered } : { short: `#${stamp.arrival}`, long: say.arrival(stamp.arrival) };
+  return stamp.arrival === null ? words.unnumbered : say.arrival(stamp.arrival);
 }
 
 export const measuredWords = ({ stopwatch: { wall, monotonic, boottime } }: WriterView, words: ClocksText): string =>
@@ -66,11 +66,11 @@ export const measuredWords = ({ stopwatch: { wall, monotonic, boottime } }: Writ
 /** The write that a step sends or that arrives by it: while one is on its way, its writer makes no other. */
 export const writeOf = ({ action, view }: PathStepView): number => view.writes.findLastIndex(({ writer }) => writer === writerOf(action));
 
-/** What its server's clock showed when a write was made, under any policy. */
-export function timestampOf(write: number, path: PathStepView[]): number {
-  const step = path.find(({ view }) => view.writes.length > write);
-  return step?.view.writers[writerOf(step.action)]?.wall ?? 0;
-}
+export const editsOf = ({ writes, writers }: ClocksView): Edits => ({
+  lost: writes.filter(({ fate }) => isLost(fate)).length,
+  rejected: writes.filter(({ fate }) => fate === 'refused').length,
+  skew: secondsOf(Math.max(...writers.map(({ offset }) => Math.abs(offset)))),
+});
 
 /** What would become of a writer's next write. */
 export function wouldWords(write: number, fate: Fate, words: ClocksText): string {
@@ -92,7 +92,7 @@ export function stepWords(step: PathStepView, words: ClocksText): string {
   if (letter === 'g') return told.started(writer);
   if (letter === 'h') return told.stopped(writer, measuredWords(view.writers[writerOf(action)] as WriterView, words));
   const write = view.writes[writeOf(step)];
-  if (letter === 'w' && write) return told.sent(writer, priceOf(writeOf(step), words), stampWords(write.stamp, words).long);
+  if (letter === 'w' && write) return told.sent(writer, priceOf(writeOf(step), words), stampWords(write.stamp, words));
   return arrivalWords(step, writer, words);
 }
 

@@ -15,7 +15,7 @@ export const words = {
   decision: {
     unfixed: 'The highest timestamp wins',
     failure: ({ lost }: Edits) => `Two servers edit one price, each stamping edits with its own clock. Every edit gets “OK”, yet ${lost} vanish.`,
-    question: 'What stops every silent loss, even of simultaneous edits?',
+    question: 'What prevents both silent losses?',
     result: ({ lost }: Edits) => `${lost} lost`,
     options: {
       sync: {
@@ -35,11 +35,21 @@ export const words = {
       },
     },
   },
+  causes: {
+    skew: {
+      setup: 'Two servers edit one price, and [database:the database] keeps the edit with the highest timestamp. A has saved its price, and B is next.',
+      ask: 'What if B’s clock is behind?',
+      label: 'Set B’s clock back',
+    },
+    concurrent: {
+      setup: 'B edited later, but its slow clock made the edit look older. [database:The database] answered “OK” and discarded it.',
+      ask: 'What if both edit at the same time?',
+      label: 'Make both edit at once',
+    },
+  },
   edits: {
-    headline: (edits: number) => `Edits silently lost, of ${edits}`,
-    inTurn: (gap: string) => `A edits, and B edits ${gap} later`,
-    together: 'Then both edit at the same time',
-    keeps: 'DB keeps',
+    headline: 'Edits silently lost',
+    together: 'Both edit at once',
     saved: 'Saved',
     lost: (cause: string) => `Silently lost: ${cause}`,
     looksOlder: 'looks older',
@@ -66,7 +76,7 @@ export const words = {
   },
   takeaway: {
     summary:
-      'Clocks on different machines never agree exactly (clock skew), so last write wins can silently discard the newer write. Do not order writes by wall-clock time. Use a version check (compare-and-set, or optimistic locking): a stale write is rejected and can be retried.',
+      'Clocks on different machines never agree exactly (clock skew), so last write wins can silently discard the newer write. Instead, use a version check (compare-and-set, or optimistic locking): a stale write is rejected and can be retried.',
     systems: {
       PostgreSQL: 'UPDATE … SET version = version + 1 WHERE id = :id AND version = :expected; zero rows updated means a conflict.',
       Kafka: 'Offsets order a partition. CreateTime timestamps come from the producer’s clock.',
@@ -77,26 +87,8 @@ export const words = {
   scenarios: { skew: 'Edits that vanish', concurrent: 'Concurrent writes', manual: 'Manual mode' },
   whatItRuns: 'Compare the policies and see the code',
   everyClock: 'Results for each clock fault',
-  scene: 'Servers, clocks and database',
   slider: 'Change B’s clock',
-  rulers: {
-    ends: { behind: 'behind', ahead: 'ahead' },
-    clock: (server: string) => `${server}’s clock`,
-    skew: (server: string, offset: string) => `${server}’s clock is ${offset}`,
-    order: { first: 'First,', later: 'Then', same: 'Same time:' },
-    writes: (server: string, value: string) => `${server} writes ${value}`,
-    willWrite: (server: string, value: string) => `${server} will write ${value}`,
-  },
-  row: {
-    version: (version: number) => `version ${version}`,
-    versions: (server: string, read: number, found: number) => `${server} read version ${read}; the row was ${read === found ? 'still' : 'already'} at ${found}`,
-    discarded: 'discarded',
-    baseline: (kept: string, hasLost: boolean) => `Before: last write wins kept ${kept}${hasLost ? ' and lost an update' : ''}.`,
-    keeps: 'Database keeps',
-    older: (server: string, own: string) => `${server}’s timestamp, ${own}, looks older`,
-    newer: (server: string, own: string) => `${server}’s timestamp, ${own}, is newer`,
-    tie: 'Equal timestamps: the last to arrive wins',
-  },
+  sliderEnds: { behind: 'behind', ahead: 'ahead' },
   turn: (stored: string, next: string) => `A set the price to ${stored}. B has read it and is about to change it to ${next}. What if B’s clock is behind?`,
   send: (server: string, value: string) => `Write ${value} from ${server}`,
   fix: 'Fix: use a version check',
@@ -118,13 +110,6 @@ export const words = {
   trueTime: 'Real time',
   earlier: (steps: number) => `Earlier steps not shown: ${steps}.`,
   tick: 'Times are seconds after 12:00.',
-  stampIs: {
-    wall_clock: 'Each write shows its timestamp.',
-    version: 'Each write shows the version it expects.',
-    arrival: 'Each write shows its sequence number.',
-    counter: 'Each write shows its Lamport counter; the server name breaks ties.',
-    vector: 'Each write shows how many writes it has seen from each server.',
-  },
   stamp: {
     wall_clock: (wall: string) => `timestamp ${wall}`,
     version: (version: number) => `based on version ${version}`,
@@ -133,16 +118,11 @@ export const words = {
     vector: (known: string) => `vector ${known}`,
   },
   unnumbered: 'no sequence number yet',
-  clock: (wall: string) => `clock ${wall}`,
   off: { right: 'in sync', ahead: (time: string) => `${time} ahead`, behind: (time: string) => `${time} behind` },
   course: { steady: '', smeared: 'at half speed', asleep: 'suspended', behind: 'just resumed' },
-  holds: 'Stored price',
   gone: 'Silently lost',
   empty: 'none',
   lost: (values: string, many: boolean) => `Lost update: ${values} ${many ? 'were' : 'was'} discarded without an error.`,
-  lostShort: 'lost',
-  refusedShort: 'rejected',
-  conflictShort: 'conflict',
   and: ' and ',
   start: 'The clocks are in sync and no price is stored. Write from a server, then deliver the write to the database.',
   told: {
@@ -189,7 +169,6 @@ export const words = {
   stopwatch: 'Stopwatch',
   startWatch: 'Start the stopwatch',
   stopWatch: 'Stop the stopwatch',
-  watchShort: { start: 'start', stop: 'stop' },
   watch: (writer: string) => `${writer}’s stopwatch`,
   measured: (wall: string, monotonic: string, boottime: string) => `wall clock ${wall} s, monotonic ${monotonic} s, boottime ${boottime} s`,
   policies: 'Conflict resolution policy',
