@@ -119,8 +119,9 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
     this.turned = typeof server === 'number' && this.screen?.view.writers[server] ? server : 1;
   }
 
-  protected override linkToShare() {
-    return this.isUntouched && this.screen?.link === scenarios.skew ? 'skew' : super.linkToShare();
+  /** Step 1 is shared by its name. */
+  override reportLink(link: string | null): void {
+    super.reportLink(link === scenarios.skew ? 'skew' : link);
   }
 
   get #scenario(): Scenario {

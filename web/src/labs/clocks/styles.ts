@@ -99,9 +99,20 @@ const own = css`
   [data-actors='3'] .seq-detail::after {
     content: none;
   }
-  [data-actors='3'] .seq-arrow > .seq-label > div {
-    max-width: 35%;
-    padding: 0;
+  @container (width < 560px) {
+    /* A label that is longer than its arrow grows away from the result. */
+    [data-actors='3'] .seq-label:has(~ .seq-detail) {
+      justify-content: end;
+      margin-inline: 0 52%;
+      &:has(+ [data-leftward]) {
+        justify-content: start;
+        margin-inline: 52% 0;
+      }
+      &::before,
+      &::after {
+        content: none;
+      }
+    }
   }
   .picture .seq-transaction::before {
     inset-inline: -4px;
