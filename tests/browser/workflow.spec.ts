@@ -1,9 +1,9 @@
 // The workflows: the plug is pulled while a loan runs, what that leaves is seen, and every variant is compared.
 import type { Page } from '@playwright/test';
 import type { VariantName } from '../../web/src/core/types/workflow.ts';
-import { doublePayout } from '../../web/src/labs/workflow/decisions.ts';
+import { payoutTimeout } from '../../web/src/labs/workflow/decisions.ts';
 import { texts } from '../../web/src/ui/text/language.ts';
-import { expectOptions } from './decision.ts';
+import { choose as chooseOption, expectOptions } from './decision.ts';
 import { expect, moving, openExperiment, testOf, turnTo } from './lab.ts';
 import { expectShared } from './shared-link.ts';
 import { expectStopFits, windows } from './stop-window.ts';
@@ -31,27 +31,41 @@ const coins = (page: Page) => page.getByRole('table').locator('.coin');
 
 const chooseCrashPoint = async (page: Page) => {
   await openExperiment(page);
-  await page.getByRole('button', { name: words.recovery.otherCrash }).click();
+  await page.getByRole('button', { name: words.openCrash }).click();
 };
 
-test('only an idempotency key pays once and finishes the loan', async ({ page, opened }) => {
-  await opened();
-  const text = words.recovery;
-  const shows = (first: string, earlier: string, payout: string, notify: string, outcome: string) => async () => {
-    const column = (worker: string, cells: string[]) => cells.map((cell) => `${worker}: ${cell}`);
-    const cells = (nth: number) => page.locator(`[data-task] > div:nth-of-type(${nth})`);
-    await expect(cells(1)).toHaveText(column(text.first, [...Array(4).fill('✓ Done'), `${first} ฿5,000 paid ✕ ${text.crashed}`, text.notReached]));
-    await expect(cells(2)).toHaveText(column(text.next, [...Array(4).fill(earlier), payout, notify]));
-    await expect(page.locator('.recovery > p')).toHaveText(outcome);
-  };
-  const paysTwice = (earlier: string) => shows('', earlier, `${text.noRecord} ${text.paidAgain}`, '✓ Done', text.overpaid(2));
-  await expectOptions(page, doublePayout, {
-    failure: { figure: '2', says: 'pays 2 times', more: paysTwice(text.skipped) },
-    engine: { figure: '2', says: /does resume.*runs 2 times/, result: 'Paid 2 times', more: paysTwice(text.replayed) },
-    marked: { figure: '1 Loan: stuck', says: 'Nothing is paid twice', result: 'Stuck', more: shows(text.marked, text.skipped, text.blocked, text.neverRuns, text.stuck) },
-    keyed: { figure: '1', says: /lease.*idempotency key.*Durable execution/, more: shows(text.tagged, text.skipped, text.deduplicated, '✓ Done', text.complete) },
+test('only asking the bank is safe whichever message was lost', async ({ page, opened }) => {
+  await opened('timeout');
+  const shows = (response: string, request: string) => () => expect(page.locator('[data-point]')).toHaveText([`Response lost ${response}`, `Request lost ${request}`]);
+  await expectOptions(page, payoutTimeout, {
+    failure: { figure: '1', says: 'its response was lost' },
+    compensate: { figure: '1', says: 'no debt', result: 'Paid, but canceled', more: shows('✕ Paid, but canceled', '✓ Unpaid, canceled') },
+    retry: { figure: '2', says: 'pays 2 times', result: 'Paid 2 times', more: shows('✕ Paid 2 times', '✓ Paid once') },
+    reconcile: { figure: '1', says: 'reconciliation', more: shows('✓ Paid once', '✓ Unpaid, canceled') },
   });
-  await openExperiment(page);
+});
+
+test('a wrong option that survives a lost request is called lucky', async ({ page, opened }) => {
+  await opened('timeout');
+  await chooseOption(page, 'retry');
+  await page.locator('[data-point]').last().press('Enter');
+  await expect(happened(page)).toHaveText(words.timeout.results.lucky);
+  await expect(forward(page)).toHaveCount(0);
+});
+
+test('the crash opens by its name and by its released links', async ({ page, opened }) => {
+  await opened('crash');
+  await expect(happened(page)).toContainText(words.seen.before);
+  for (const [link, verdict, payouts] of [
+    ['p~s2~p~s2~p~s2~c~p~s2~p~s~x~p~s2~p~s2', 'doubled', 2],
+    ['p~s6~c~s2~x~l~p~s8...durable-workflow-without-keys', 'doubled', 2],
+    ['p~s3~p~s3~p~s3~c~p~s3~p~s2~x...status-before', 'stuck', 1],
+    ['p~s2~p~s2~p~s2~c~p~s2~p~s~x~l~p~s2~p~s2...status-and-key', 'done_once', 1],
+  ] as const) {
+    await turnTo(page, `1.workflow.${link}`);
+    await expect(happened(page)).toContainText(words.verdict[verdict]);
+    await expect(coins(page)).toHaveCount(payouts);
+  }
   await unfold(page, words.whatItTakes);
   const needs = page.getByRole('region', { name: words.needs });
   await expect(needs).toContainText(words.need.lease);
@@ -76,12 +90,10 @@ test('the full picture replays the crash under any design, in one view and by ke
   await press(page, actions.crash);
   await expect(coins(page)).toHaveCount(2);
   await expect(verdict).toContainText(words.seen.twice.row(words.deedTwice.pay_out));
-  await expectSeen(texts.en.decision.back);
+  await expectSeen(words.tryEngine);
   await forward(page).click();
-  await choose(page, 'durable-workflow-without-keys');
   await expect(verdict).toContainText(words.seen.twice.history(words.deedTwice.pay_out));
   await forward(page).click();
-  await choose(page, 'durable-workflow');
   await expect(verdict).toContainText(words.seen.known);
   await expect(step(page, words.task.pay_out)).toContainText(words.deduplicated);
   await expect(coins(page)).toHaveCount(1);
@@ -91,33 +103,27 @@ test('the full picture replays the crash under any design, in one view and by ke
     const picture = page.getByRole('region', { name: timeout.picture });
     const expectResult = async (result: keyof typeof timeout.results, recorded: keyof typeof timeout.recorded, payouts: number) => {
       await expect(verdict).toHaveText(timeout.results[result]);
-      await expect(picture.locator('.records span')).toHaveText([timeout.recorded[recorded], timeout.payouts[payouts] ?? '']);
+      await expect(picture.locator('.seq-state')).toHaveText([timeout.recorded[recorded], timeout.payouts[payouts] ?? '']);
+      await picture.evaluate((it) => it.scrollIntoView());
       await expectStopFits(page);
     };
     const select = (name: string) => page.getByRole('radio', { name }).check();
     await page.locator('select.picker').selectOption('timeout');
+    await choose(page, 'status-after');
+    await select(timeout.faults.response_lost);
     await expectResult('unknown', 'unknown', 1);
-    await press(page, timeout.forward.compensate);
+    await select(timeout.recoveries.compensate);
     await expectResult('wronglyCanceled', 'undone', 1);
-    await expect(page).toHaveURL(/#2\.workflow\.o~c\.\.\.durable-workflow-without-keys$/);
-    await expect(page.locator('.dock')).not.toContainText(/retry/i);
-    await press(page, timeout.forward.reconcile);
-    const broken = page.getByRole('region', { name: timeout.withoutFix }).locator('.records span');
-    await expect(broken).toHaveText([timeout.recorded.undone, timeout.payouts[1] ?? '']);
-    await expectResult('foundPaid', 'done', 1);
-    await select(timeout.unsafeRetry);
+    await select(timeout.recoveries.retry);
     await expectResult('paidTwice', 'done', 2);
-    await press(page, timeout.forward.retry);
-    await expect(broken).toHaveText([timeout.recorded.done, timeout.payouts[2] ?? '']);
+    await choose(page, 'durable-workflow');
     await expectResult('deduplicated', 'done', 1);
-    await expect(forward(page)).toHaveAttribute('data-action', 'next-page');
     await select(timeout.recoveries.reconcile);
     await expectResult('foundPaid', 'done', 1);
     await select(timeout.faults.request_lost);
     await expectResult('foundUnpaid', 'undone', 0);
     await turnTo(page, '2.workflow.f');
     await expectResult('rejected', 'undone', 0);
-    await page.locator('select.picker').selectOption('crash');
   });
   await test.step('by keyboard from the start to a loan that is paid twice', async () => {
     await chooseCrashPoint(page);

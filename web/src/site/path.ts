@@ -67,7 +67,7 @@ export const path: Record<PartId, Stop[]> = {
     },
     { id: 'timers', page: 'timers', entries: ['lease'], minutes: 3, decisions: ['timers'] },
     { id: 'clocks', page: 'clocks', entries: ['skew'], minutes: 3, decisions: ['clocks'] },
-    { id: 'workflow', page: 'workflow', entries: ['crash'], minutes: 3, decisions: ['workflow'] },
+    { id: 'workflow', page: 'workflow', entries: ['timeout'], minutes: 3, decisions: ['workflow'] },
   ],
   project: [
     { id: 'payments-v2', page: 'incident', entries: ['payments-v2'], minutes: 18 },
@@ -99,7 +99,7 @@ export const furtherTopics: Record<ChapterId, Place[]> = {
     { id: 'overrun', page: 'periodic', entries: ['overrun'] },
     { id: 'on-the-hour', page: 'periodic', entries: ['on-the-hour'] },
     { id: 'slow-job', page: 'timers', entries: ['slow-job'] },
-    { id: 'payout-timeout', page: 'workflow', entries: ['timeout'] },
+    { id: 'workflow-crash', page: 'workflow', entries: ['crash'] },
   ],
 };
 
@@ -117,6 +117,7 @@ export const formerStops = new Map<string, StopId>([
   ['idempotency-recap', 'flow'],
   ['useful-age', 'lag-in-time'],
   ['drain-in-an-hour', 'lag-in-time'],
+  ['payout-timeout', 'workflow'],
   ['schedule-levels', 'payments-v2'],
   ['streams-recap', 'payments-v2'],
 ]);

@@ -269,29 +269,6 @@ export const sequenceStyles: CSSResult = css`
     border: 1px solid var(--line-strong);
     border-radius: 10px;
   }
-  .runs {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 18.5rem), 1fr));
-    gap: 0.5rem 1rem;
-  }
-  .runs .card.run {
-    display: grid;
-    grid-template: auto 1fr / minmax(0, 1fr);
-    gap: 0.25rem;
-    padding: 0.4rem clamp(0.4rem, 1.5cqi, 1rem) 0.5rem;
-  }
-  .run.current {
-    border-color: var(--line-strong);
-  }
-  @container (width < 38rem) {
-    /* The current run comes first, and one that has not started is left out. */
-    .runs .current + .card.run {
-      display: none;
-    }
-    .run.current {
-      order: -1;
-    }
-  }
   @media (prefers-reduced-motion: no-preference) {
     [data-moving] > .seq-line {
       animation: seq-extend calc(var(--frame) * 0.8) ease-in-out;

@@ -28,8 +28,6 @@ export interface SequenceStep<Actor extends string = string> {
   states?: Partial<Record<Actor, unknown>> | undefined;
   /** A button on an actor's lifeline after the step, such as a crash point. */
   control?: { on: Actor; button: unknown } | undefined;
-  /** Has not happened yet: it is hidden, but keeps its space. */
-  isPending?: boolean | undefined;
 }
 
 /** Steps inside a labelled boundary. */
@@ -87,7 +85,7 @@ export function sequenceDiagram<Actor extends string>(
   isCurrent = false,
   player?: Player,
 ): TemplateResult {
-  const steps = sequenceSteps(rows).filter(({ isPending }) => !isPending);
+  const steps = sequenceSteps(rows);
   const done = player && !player.isAtEnd ? steps.slice(0, player.position) : steps;
   const moving = player?.isPlaying ? steps[done.length] : undefined;
   // A note takes effect at once, and an arrow when it arrives.
@@ -122,7 +120,3 @@ export function sequenceDiagram<Actor extends string>(
     ${outcome ? html`<div class="seq-outcome" ${keepInView(isCurrent && done === steps)} ?data-pending=${done !== steps} data-tone=${outcome.tone ?? nothing}>${outcome.label}</div>` : nothing}
   </div>`;
 }
-
-/** One of the runs that a `.runs` element compares. */
-export const sequenceCard = <Actor extends string>(sequence: Sequence<Actor>, isCurrent: boolean, text: Text): TemplateResult =>
-  html`<section class="card run ${isCurrent ? 'current' : ''}" aria-label=${sequence.title}><h3>${sequence.title}</h3>${sequenceDiagram(sequence, text, isCurrent)}</section>`;

@@ -1,15 +1,17 @@
-// The workflow lab's decision. In each run, the worker crashes after the payout and before it saves that step.
+// The workflow lab's decision: a payout has timed out, and the bank takes no idempotency key.
 import type { Decision } from '../../ui/decision/table.ts';
+import { unkeyedLink } from './timeout/links.ts';
 
-export const doublePayout: Decision = {
+export const payoutTimeout = {
   id: 'workflow',
-  failure: '1.workflow.p~s2~p~s2~p~s2~c~p~s2~p~s~x~p~s2~p~s2',
+  start: unkeyedLink(null),
+  failure: unkeyedLink('response_lost'),
   options: {
-    engine: '1.workflow.p~s6~c~s2~x~l~p~s8...durable-workflow-without-keys',
-    keyed: '1.workflow.p~s2~p~s2~p~s2~c~p~s2~p~s~x~l~p~s2~p~s2...status-and-key',
-    marked: '1.workflow.p~s3~p~s3~p~s3~c~p~s3~p~s2~x...status-before',
+    compensate: unkeyedLink('response_lost', 'compensate'),
+    reconcile: unkeyedLink('response_lost', 'reconcile'),
+    retry: unkeyedLink('response_lost', 'retry'),
   },
-  right: 'keyed',
-};
+  right: 'reconcile',
+} satisfies Decision;
 
-export const decisions = [doublePayout];
+export const decisions = [payoutTimeout];

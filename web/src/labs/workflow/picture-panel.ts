@@ -166,19 +166,9 @@ export const pictureStyles = css`
     gap: 0.5rem;
     font-weight: 700;
   }
-  .coin {
-    box-sizing: border-box;
-    width: 1.75rem;
-    height: 1.75rem;
-    border: 2px solid var(--coin-edge);
-    border-radius: 50%;
-    background: var(--coin);
-    box-shadow: inset 0 0 0 3px var(--coin), inset 0 0 0 4px var(--coin-edge);
+  .picture .coin {
+    --coin-size: 1.75rem;
     animation: land 520ms cubic-bezier(0.3, 0.1, 0.3, 1.2);
-  }
-  .coin.extra {
-    outline: 3px solid var(--held);
-    outline-offset: 1px;
   }
   .twice {
     color: var(--held-ink);
@@ -237,9 +227,8 @@ export const pictureStyles = css`
       gap: 0.15rem 0.25rem;
       font-size: 0.75rem;
     }
-    .coin {
-      width: 1rem;
-      height: 1rem;
+    .picture .coin {
+      --coin-size: 1rem;
     }
   }
   @media (prefers-reduced-motion: reduce) {

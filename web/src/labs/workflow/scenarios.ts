@@ -4,7 +4,7 @@ import initWorkflow, { PayoutTimeoutLab, WorkflowLab } from 'bindings/workflow.j
 import { compile } from '../../core/core.ts';
 import { SteppedEngine } from '../../core/stepped.ts';
 import type { ScreenView, TimeoutRow, TimeoutScreen, TimeoutView } from '../../core/types/workflow.ts';
-import { brokenLinks, isTimeoutLink } from './timeout/links.ts';
+import { isTimeoutLink, recoveries, unkeyedLink } from './timeout/links.ts';
 import { type Compared, WorkflowEngine } from './workflow-client.ts';
 
 export type WorkflowScreen = ScreenView | TimeoutScreen;
@@ -60,10 +60,11 @@ export class WorkflowScenarios extends SteppedEngine<WorkflowScreen, Router> {
     return this.lab.crash;
   }
 
-  /** The runs that a fix of the timeout is compared with. */
-  brokenTimeouts(): TimeoutView[] {
+  /** Each option of the decision, after a lost response and after a lost request. */
+  optionRuns(): TimeoutView[] {
     const lab = new this.#timeoutCore();
-    const views = brokenLinks.map((link) => (lab.open(link) as TimeoutScreen).view);
+    const links = recoveries.flatMap((it) => [unkeyedLink('response_lost', it), unkeyedLink('request_lost', it)]);
+    const views = links.map((link) => (lab.open(link) as TimeoutScreen).view);
     lab.free();
     return views;
   }

@@ -14,7 +14,6 @@ import { compareStyles } from './compare-panel.ts';
 import { moveStyles } from './moves-panel.ts';
 import { pictureStyles } from './picture-panel.ts';
 import { playheadStyles } from './playhead.ts';
-import { recoveryStyles } from './recovery.ts';
 import { timeoutStyles } from './timeout/picture.ts';
 
 /** In an exercise, which has the action `p`, disabled buttons stay, so that Step does not move. */
@@ -79,4 +78,4 @@ const own = css`
   }
 `;
 
-export const styles = [shellStyles, decisionStyles, headlineStyles, foldStyles, segmentStyles, sequenceStyles, signStyles, timelineStyles, matrixStyles, pictureStyles, recoveryStyles, codeStyles, playheadStyles, moveStyles, compareStyles, timeoutStyles, own];
+export const styles = [shellStyles, decisionStyles, headlineStyles, foldStyles, segmentStyles, sequenceStyles, signStyles, timelineStyles, matrixStyles, pictureStyles, codeStyles, playheadStyles, moveStyles, compareStyles, timeoutStyles, own];

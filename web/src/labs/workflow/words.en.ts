@@ -1,5 +1,5 @@
 // The words of the workflows in English.
-import type { Answer, CallFault, Event, FaultModel, Move, Need, Recovery, Refusal, Task, TimeoutEvent, VariantName, Verdict } from '../../core/types/workflow.ts';
+import type { Answer, CallFault, Event, FaultModel, Move, Need, Recovery, Refusal, Task, TimeoutEvent, TimeoutView, VariantName, Verdict } from '../../core/types/workflow.ts';
 import { counted } from '../../ui/text/counted.ts';
 import type { Shape } from '../../ui/text/en.ts';
 import { translated } from '../../ui/text/language.ts';
@@ -12,63 +12,46 @@ type Members<Value> = Value extends object ? keyof Value : never;
 /** What an answer says of the step that it is about. */
 export type StepAnswer = Exclude<Members<Answer>, 'refused'>;
 
-/** What became of the loan in a run of the decision. */
-export interface Loan {
-  payouts: number;
-  isStuck: boolean;
-}
-
 export const words = {
   decision: {
-    unfixed: 'Run each step, then save its status',
-    failure: ({ payouts }: Loan) => `A worker pays out a loan and crashes before saving that step. The next worker resumes, and the bank pays ${payouts} times.`,
-    question: 'Which change alone pays once and finishes?',
-    result: ({ payouts, isStuck }: Loan) => (isStuck ? 'Stuck' : `Paid ${payouts} times`),
+    unfixed: 'Send the payout, and wait',
+    cause: {
+      setup: 'A loan [worker:workflow] tells [bank:the bank] to pay the customer, and records the debt when the response arrives.',
+      ask: 'Can you make the bank pay without the workflow knowing?',
+      harmless: () => 'The request never arrived, so no money moved. The workflow sees only a timeout.',
+    },
+    failure: () => 'The bank paid, but its response was lost. To the workflow, a lost request looks the same.',
+    question: 'The payout timed out, and this bank takes no idempotency key. What now?',
+    result: ({ payouts, place }: TimeoutView): string => {
+      if (place === 'undone') return payouts > 0 ? 'Paid, but canceled' : 'Unpaid, canceled';
+      return payouts === 1 ? 'Paid once' : `Paid ${payouts} times`;
+    },
     options: {
-      engine: {
-        label: 'Move to a workflow engine',
-        verdict: 'No change.',
-        why: ({ payouts }: Loan) => `The engine does resume, and skips every recorded step. The payout was never recorded, so it runs ${payouts} times.`,
+      compensate: {
+        label: 'Undo the steps and cancel the loan',
+        verdict: 'The money is lost.',
+        why: () => 'The customer was paid, but no debt is recorded.',
       },
-      keyed: {
-        label: 'Send the bank a loan-and-step ID',
-        verdict: 'This is an idempotent step.',
-        why: () => 'A lease on the row expires, and the next worker repeats the step with the same idempotency key. Durable execution needs such keys too.',
+      reconcile: {
+        label: 'Pause the loan and ask the bank',
+        verdict: 'This is reconciliation.',
+        why: () => 'The workflow acts on the bank’s records, so both agree whichever message was lost.',
       },
-      marked: {
-        label: 'Mark each step before you start it',
-        verdict: 'Now it is stuck.',
-        why: () => 'Nothing is paid twice. But the crashed worker’s mark stays, so every other worker skips the loan forever.',
+      retry: {
+        label: 'Retry the payout with backoff',
+        verdict: 'A duplicate.',
+        why: ({ payouts }: TimeoutView) => `The bank sees a new payout, so it pays ${payouts} times.`,
       },
     },
   },
-  recovery: {
-    headline: 'Times the loan was paid out',
-    loan: 'Loan:',
-    first: 'First worker',
-    next: 'Next worker',
-    saved: 'Done',
-    notReached: 'Not reached',
-    marked: 'Marked “started”',
-    tagged: 'ID: loan/pay_out',
-    crashed: 'Crash before saving',
-    skipped: 'Skipped',
-    replayed: 'Read from history',
-    noRecord: 'Finds no record',
-    paidAgain: 'Pays again',
-    deduplicated: 'Same ID: the bank does not pay again',
-    blocked: 'Still “started”, so nobody takes over',
-    neverRuns: 'Never runs',
-    overpaid: (payouts: number) => `The bank paid the same loan ${payouts} times`,
-    stuck: 'The loan is stuck until an operator fixes it',
-    complete: 'The loan is complete, and was paid once',
-    otherCrash: 'Choose another crash point',
-  },
+  openCrash: 'Crash the worker instead',
+  tryEngine: 'Try a workflow engine',
+  tryKeys: 'Add idempotency keys',
   title: 'Durable execution: resuming after a crash',
   setup: 'A worker processes a ฿5,000 loan in six steps and saves its progress after each one. If it crashes midway, where does the next worker resume?',
   takeaway: {
     summary:
-      'With durable execution, a workflow engine records each completed step and replays that history after a crash. A step that ran but was not recorded runs again (at-least-once), so every side effect still needs an idempotency key. A timeout is an unknown outcome, not a failure: retry with the same key, or reconcile, before you compensate.',
+      'With durable execution, a workflow engine records each completed step and replays that history after a crash. A step that ran but was not recorded runs again (at-least-once), so every side effect still needs an idempotency key.',
     more: 'A status column can also resume, and also repeats such a step, but you write the polling, leases, retries and timers that an engine provides.',
     systems: {
       Temporal: 'Workflows replay their event history. Activities are retried and should be idempotent.',
@@ -76,22 +59,25 @@ export const words = {
       PostgreSQL: 'Build it from a status column, a lease and a conditional UPDATE, whose WHERE clause is checked again after a concurrent write.',
     },
   },
-  scenarios: { crash: 'A loan paid twice', timeout: 'Timeout' },
+  scenarios: { timeout: 'A payout times out', crash: 'A loan paid twice' },
   timeout: {
-    title: 'A timeout does not mean “not paid”',
-    setup: 'The workflow asks the bank to pay out ฿5,000 and gets no response. To the workflow, a lost response and a lost request look the same.',
-    forward: { compensate: 'Assume it failed: cancel the loan', reconcile: 'Fix: ask the bank first', retry: 'Run again with an idempotency key' } satisfies Record<Recovery, string>,
+    headline: 'Times the loan was paid out',
+    lose: { request_lost: 'Lose the request', response_lost: 'Lose the response' },
+    triedRequest: 'If lost, nothing is paid',
+    losses: 'The result of each lost message',
+    keyed: 'With an idempotency key',
+    unkeyed: 'No idempotency key',
+    takeaway: {
+      summary: 'A timeout is an unknown outcome, not a failure. Without an idempotency key, reconcile before you retry or compensate (undo earlier steps).',
+      more: '“Not found” is final only when the first request can no longer arrive; until then, hold the loan. A workflow engine resumes from its recorded steps (durable execution), but cannot know what the bank did.',
+    },
     picture: 'Messages between the workflow and the bank',
     fault: 'Payout call',
     faults: { response_lost: 'Response lost', request_lost: 'Request lost', rejected: 'Rejected' } satisfies Record<CallFault, string>,
     recoveries: { compensate: 'Compensate', retry: 'Retry', reconcile: 'Reconcile' } satisfies Record<Recovery, string>,
     recovery: 'After the timeout',
-    withoutFix: 'Without the fix',
-    unsafeRetry: 'Unsafe retry',
     actors: { workflow: 'Workflow', bank: 'Bank' },
-    ours: 'Workflow’s records',
     recorded: { due: 'Payout is next', unknown: 'Payout: unknown', done: 'Customer owes ฿5,000', undone: 'Canceled: nothing owed' },
-    bank: 'Bank’s records',
     payouts: ['Nothing paid', '฿5,000 paid', '฿5,000 paid twice'],
     events: {
       requested: 'Pay ฿5,000',
@@ -112,14 +98,13 @@ export const words = {
     } satisfies Record<TimeoutEvent, string>,
     paidAgain: 'Pays the customer again',
     withKey: '(key: loan/pay_out)',
-    withoutKey: '(no idempotency key)',
     results: {
       start: 'The loan is signed. Select what happens to the payout call.',
       unknown: 'The call timed out, so the workflow cannot tell if the bank paid. It had no idempotency key, so sending it again could pay twice.',
       unknownWithKey: 'The call has an idempotency key. After a timeout, the workflow cannot tell if the bank paid. Compensate (cancel the loan), retry, or reconcile (ask the bank)?',
       rejected: 'The bank rejected the payout and said so. That is a definite “not paid”, so it is safe to compensate.',
       wronglyCanceled: '฿5,000 is lost. The customer has the money, but the workflow canceled the loan, so nobody will collect it. Never compensate (undo earlier steps) for an unknown outcome.',
-      lucky: 'Correct, but only by luck: this time the bank had not paid. Select “Response lost” to see the same decision after the same timeout.',
+      lucky: 'Correct, but only by luck: this time the bank had not paid.',
       paidTwice: 'Paid twice. The first call had succeeded, and without an idempotency key the bank treats the retry as a new payout.',
       deduplicated: 'Paid once. Both calls had the same idempotency key. A timeout is an unknown outcome: retry with the same key, or reconcile, before you compensate.',
       resent: 'Paid once. The bank had never seen this idempotency key, so it paid. The same retry is safe whichever message was lost.',

@@ -1,12 +1,12 @@
 // The workflow lab: a loan whose worker can crash at any step, or whose payout call can time out.
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
-import { Playback } from '../../ui/playback.ts';
+import { decisionPace, Player } from '../../ui/player.ts';
+import { sequenceDurations } from '../../ui/sequence.ts';
 import type { Refused } from '../../core/refused.ts';
 import { beforeAccident, type Compared, fresh, type WorkflowEngine } from './workflow-client.ts';
 import type { Answer, SceneView, ScreenView, TimeoutRow, TimeoutScreen, TimeoutView, VariantName, Verdict } from '../../core/types/workflow.ts';
 import type { Announcement } from '../../ui/answer.ts';
-import { headline } from '../../ui/decision/headline.ts';
 import { captionOf, DecisionStep } from '../../ui/decision/step.ts';
 import type { Choice } from '../../ui/decision/table.ts';
 import { experiment } from '../../ui/experiment.ts';
@@ -20,18 +20,19 @@ import { SteppedElement } from '../../ui/stepped-element.ts';
 import { type WorkflowText, workflowTexts } from './words.en.ts';
 import { codePanel, needsPanel } from './code-panel.ts';
 import { comparePanel } from './compare-panel.ts';
-import { decisions, doublePayout } from './decisions.ts';
+import { decisions, payoutTimeout } from './decisions.ts';
 import { designSelect } from './design-select.ts';
 import { movesPanel } from './moves-panel.ts';
 import { picturePanel } from './picture-panel.ts';
 import { place } from './playhead.ts';
-import { loanOf, recoveryPicture } from './recovery.ts';
 import { isCrashScreen, WorkflowScenarios, type WorkflowScreen } from './scenarios.ts';
 import { sources } from './sources.ts';
 import { actionStyles, styles } from './styles.ts';
-import { nextRecovery, timeoutChoices, timeoutResult } from './timeout/controls.ts';
-import { atTimeout, isTimeoutLink, timeoutLink, type TimeoutRun } from './timeout/links.ts';
+import { timeoutChoices, timeoutResult } from './timeout/controls.ts';
+import { isTimeoutLink, timeoutLink, type TimeoutRun } from './timeout/links.ts';
 import { timeoutPicture } from './timeout/picture.ts';
+import { causeParts, choiceOf, lossButtons, lossesOf } from './timeout/question.ts';
+import { sequenceOf } from './timeout/sequence.ts';
 import { answerWords, momentWords, seenWords, tones } from './wording.ts';
 
 /** How long a moment stands while the run plays, in milliseconds. */
@@ -50,7 +51,6 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
 
   @state() private rows: Compared[] = [];
   @state() private timeoutRows: TimeoutRow[] = [];
-  @state() private brokenTimeouts: TimeoutView[] = [];
   /** The moment under a finger, by its place among the scenes. */
   @state() private held: number | undefined;
   /** The picture told the run, so that what is said is what was seen. */
@@ -58,13 +58,10 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
   /** Led step by step, as a link shows it. */
   @state() private isLed = false;
   @state() private isExperimentOpen = false;
-  /** The run was opened whole. Stepping into one of the decision's runs keeps the full picture. */
-  @state() private isOpened = true;
 
-  readonly #decision = new DecisionStep(this, decisions, (link) => this.open(link));
-  /** How often the decision's failure pays. */
-  #payoutsUnfixed = 0;
-  readonly #film = new Playback<{ at: number; pause: number }>(this);
+  readonly #decision = new DecisionStep(this, decisions, (link) => this.#playTimeout(link));
+  readonly #crashPlayer = new Player(this);
+  #optionRuns: TimeoutView[] = [];
   readonly #resized = new ResizeObserver(() => this.#place());
 
   get #words(): WorkflowText {
@@ -78,7 +75,8 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
 
   override load = async (): Promise<WorkflowScenarios> => {
     const engine = await WorkflowScenarios.load();
-    this.#payoutsUnfixed = loanOf(engine.crash().open(doublePayout.failure).view).payouts;
+    this.#optionRuns = engine.optionRuns();
+    engine.open(payoutTimeout.start);
     return engine;
   };
 
@@ -96,7 +94,6 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
   protected override fill(): void {
     this.core.ask((engine) => {
       ({ faults: this.rows, timeouts: this.timeoutRows } = engine.compared());
-      this.brokenTimeouts = engine.brokenTimeouts();
     });
   }
 
@@ -111,22 +108,38 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
   }
 
   protected override show(by: (engine: WorkflowScenarios) => WorkflowScreen | null): Refused | undefined {
-    this.#film.skip();
+    this.#crashPlayer.skip();
     this.isSeen = false;
     const before = this.screen;
     const refused = super.show(by);
-    if (before && this.screen !== before) this.isOpened = false;
+    if (this.screen !== before) this.#decision.player.show(this.#timeoutDurations());
     return refused;
   }
 
   protected override open(link: string): void {
     const before = this.screen;
-    const isFreeRun = !this.allowed && !this.compact && !isTimeoutLink(link) && !this.#decision.at(link);
+    const isFreeRun = !this.allowed && !this.compact && !isTimeoutLink(link);
     super.open(link);
     if (this.screen === before) return;
-    this.isOpened = true;
     this.isLed = isFreeRun && link !== beforeAccident;
-    this.isExperimentOpen ||= isFreeRun;
+    this.isExperimentOpen ||= this.screen && !isCrashScreen(this.screen) ? !choiceOf(this.screen.view) : isFreeRun;
+  }
+
+  /** A scenario's first step keeps the name by which it was opened. */
+  override reportLink(link: string | null): void {
+    const opened = this.start.link;
+    if (link === payoutTimeout.start && link !== opened) super.reportLink(opened && 'timeout');
+    else super.reportLink(link === beforeAccident && opened === 'crash' ? opened : link);
+  }
+
+  #timeoutDurations(): number[] {
+    const { screen } = this;
+    return !screen || isCrashScreen(screen) ? [] : decisionPace(sequenceDurations(sequenceOf(screen.view, this.#words.timeout).rows));
+  }
+
+  #playTimeout(link: string): void {
+    this.open(link);
+    this.#decision.player.play(this.#timeoutDurations());
   }
 
   /** `summary`: the result describes the whole run, not its last step. */
@@ -140,12 +153,11 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
     if (!summary || !this.#crash) return;
     this.isSeen = true;
     this.isLed = false;
-    this.isOpened = false;
   }
 
   protected override menu(): Menu {
     const entries = Object.entries(this.#words.scenarios).map(([id, title]) => ({ id, title }));
-    return { kind: 'scenario', entries, current: this.#crash ? 'crash' : 'timeout', open: (id) => this.open(id === 'crash' ? doublePayout.failure : atTimeout) };
+    return { kind: 'scenario', entries, current: this.#crash ? 'crash' : 'timeout', open: (id) => this.open(id === 'crash' ? beforeAccident : payoutTimeout.start) };
   }
 
   /** The moment at which the session stands. */
@@ -157,7 +169,7 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
 
   /** The moment that is shown. */
   get #at(): number {
-    return this.#film.scene?.at ?? this.held ?? this.#here;
+    return this.#crashPlayer.isPlaying ? this.#crashPlayer.position : (this.held ?? this.#here);
   }
 
   /** Shows what the core made of a press from this moment on. */
@@ -165,11 +177,9 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
     this.show((engine) => by(engine.crash()));
     if (this.allowed) return;
     this.isSeen = !this.isLed;
-    if (!this.#crash || matchMedia('(prefers-reduced-motion: reduce)').matches) return;
+    if (!this.#crash) return;
     const { scenes } = this.#crash;
-    const first = from(scenes);
-    const film = scenes.slice(first, this.#here).map((scene, after) => ({ at: first + after, pause: pauseOf(scene) }));
-    this.#film.play(film);
+    this.#crashPlayer.play(scenes.slice(0, this.#here).map(pauseOf), from(scenes));
   }
 
   readonly #pull = (): void => {
@@ -187,7 +197,7 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
 
   /** Acts on the step that is shown; during playback the session is already further on. */
   #actHere(action: string): void {
-    if (this.#film.isPlaying) this.#go(this.#at);
+    if (this.#crashPlayer.isPlaying) this.#go(this.#at);
     this.act(action);
   }
 
@@ -205,7 +215,7 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
   /** The space bar pulls the plug while the run plays, and on the lab's own page also before it does. */
   readonly #keyed = (event: KeyboardEvent): void => {
     const isFree = event.key === ' ' && !event.defaultPrevented && document.activeElement === document.body;
-    if (!isFree || !(this.#film.isPlaying || (this.way && this.#canPull))) return;
+    if (!isFree || !(this.#crashPlayer.isPlaying || (this.way && this.#canPull))) return;
     event.preventDefault();
     // Captured and stopped, so that a host's slide does not change too.
     event.stopPropagation();
@@ -222,55 +232,52 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
     const { allowed } = this;
     const words = this.#words;
     const isCrash = isCrashScreen(screen);
-    const choice = this.isOpened && !allowed ? this.#decision.at(screen.link ?? '') : undefined;
-    const stage = !isCrash ? this.#timeoutStage(screen) : choice ? this.#decisionStage(choice, screen) : this.#crashStage(screen);
+    const choice = isCrash || allowed ? undefined : choiceOf(screen.view);
+    const stage = isCrash ? this.#crashStage(screen) : choice ? this.#decisionStage(choice, screen) : this.#timeoutStage(screen);
     const side = ({ view }: ScreenView) => html`<div class="side">${codePanel(view, words)} ${needsPanel(view, this.rows, words)}</div>`;
     const code = isCrash ? fold(words.whatItTakes, side(screen)) : nothing;
-    const manual = isCrash && !choice ? this.#manual(screen) : nothing;
+    const manual = isCrash ? this.#manual(screen) : nothing;
     if (allowed) return html`<div>${stage} ${manual} ${code}</div>`;
     if (this.compact) return stage;
     const design = isCrash ? screen.view.name : screen.view.design;
     const choose = (name: VariantName) =>
       isCrash ? this.show((engine) => engine.open(fresh(name))) : this.open(timeoutLink({ ...screen.view, design: name }));
-    const { title, setup } = choice ? { title: words.scenarios.crash, setup: '' } : isCrash ? words : words.timeout;
+    const { title, setup } = isCrash ? words : { title: words.scenarios.timeout, setup: '' };
     const comparison = () => comparePanel(this.rows, this.timeoutRows, design, { run: this.play, death: this.#playDeath }, words);
-    const more = html`${designSelect(design, choice ? (name) => this.#dieUnder(name) : choose, words)}
-      ${choice ? html`<div class="buttons"><button @click=${() => this.play(beforeAccident)}>${words.recovery.otherCrash}</button></div>` : nothing}
+    const more = html`${isCrash ? nothing : this.#timeoutControls(screen)} ${designSelect(design, choose, words)}
+      ${isCrash ? nothing : html`<div class="buttons"><button @click=${() => this.play(beforeAccident)}>${words.openCrash}</button></div>`}
       <div>${manual} ${this.rows.length > 0 ? fold(words.whereElse, comparison()) : nothing} ${code}</div>`;
     return html`${labHeading(title, setup, this.picker())} ${stage}
-      ${!choice || this.#decision.isAnswered(choice) ? takeaway(words.takeaway, this.text, sources) : nothing}
+      ${!choice || this.#decision.isAnswered(choice) ? takeaway({ ...words.takeaway, ...(isCrash ? {} : words.timeout.takeaway) }, this.text, sources) : nothing}
       ${experiment(more, this.text, { isOpen: this.isExperimentOpen, onToggle: (isOpen) => (this.isExperimentOpen = isOpen) })}`;
   }
 
-  #decisionStage(choice: Choice, screen: ScreenView): TemplateResult {
+  #decisionStage(choice: Choice, { view }: TimeoutScreen): TemplateResult {
     const words = this.#words;
-    const { verdict } = screen.view;
-    const facts = loanOf(screen.view);
-    const figure = {
-      label: words.recovery.headline,
-      value: String(facts.payouts),
-      tone: facts.isStuck ? undefined : verdict === 'done_once' ? 'good' : 'bad',
-      caption: captionOf(choice, words.decision),
-      was: choice.option && String(this.#payoutsUnfixed),
-      also: facts.isStuck ? ({ label: words.recovery.loan, value: words.end.stuck, tone: 'bad' } as const) : undefined,
-    } as const;
-    const onward = this.onward(() => this.#decision.restart(doublePayout));
+    const step = this.#decision;
+    const points = lossesOf(choice, this.#optionRuns, words);
+    const parts = choice.phase === 'start' ? causeParts(step, this.#optionRuns, words) : { footer: lossButtons(step, choice, points, words) };
+    const picture = { view, caption: captionOf(choice, words.decision), player: step.player, isFollowed: true, ...parts };
+    const onward = this.onward(() => step.restart(payoutTimeout));
     return html`<div class="stage">
-      <div class="card recovery">${headline(figure, this.text)} ${recoveryPicture(screen, words)}</div>
-      ${this.#decision.dock({ choice, words: words.decision, facts, onward, share: this.share, reopenStart: () => this.reopenStart() })}
+      ${timeoutPicture(picture, words.timeout, this.text)}
+      ${step.dock({ choice, words: words.decision, facts: view, points, onward, share: this.share, reopenStart: () => this.reopenStart() })}
     </div>`;
   }
 
   #timeoutStage(screen: TimeoutScreen): TemplateResult {
     const { allowed } = this;
-    const words = this.#words;
-    const change = (run: Partial<TimeoutRun>) => this.open(timeoutLink({ ...screen.view, ...run }));
-    const forward = allowed ? undefined : (nextRecovery(screen.view, change, words) ?? this.onward(() => this.open(atTimeout)));
-    const reset = { run: () => this.reopenStart() || this.open(allowed ? this.start.link : atTimeout) };
-    return html`<div class="stage">
-      ${timeoutPicture(screen.view, this.followsSteps, allowed ? [] : this.brokenTimeouts, allowed ? undefined : timeoutChoices(screen.view, change, words), words.timeout, this.text)}
-      ${this.dock(screen, { forward, reset })}
-    </div>`;
+    const { view } = screen;
+    const words = this.#words.timeout;
+    const picture = { view, caption: view.is_keyed ? words.keyed : words.unkeyed, player: this.#decision.player, isFollowed: this.followsSteps };
+    const forward = allowed ? undefined : this.#decision.backTo(payoutTimeout);
+    const reset = { run: () => this.reopenStart() || this.open(allowed ? this.start.link : payoutTimeout.start) };
+    return html`<div class="stage">${timeoutPicture(picture, words, this.text)} ${this.dock(screen, { forward, reset })}</div>`;
+  }
+
+  #timeoutControls({ view }: TimeoutScreen): TemplateResult {
+    const change = (run: Partial<TimeoutRun>) => this.open(timeoutLink({ ...view, ...run }));
+    return html`${this.#decision.player.transport(this.text)} ${timeoutChoices(view, change, this.#words)}`;
   }
 
   #crashStage(screen: ScreenView): TemplateResult {
@@ -287,7 +294,7 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
     };
     // At an exercise's start, the design above is what changes.
     const hasRun = !allowed || screen.moments.length > 1;
-    const followed = this.isSeen && !this.#film.isPlaying ? 'crash' : 'step';
+    const followed = this.isSeen && !this.#crashPlayer.isPlaying ? 'crash' : 'step';
     return html`<div class="stage ${allowed ? 'exercise' : ''}">
       ${picturePanel(view, playing, this.followsSteps && hasRun ? followed : undefined, words)} ${this.dock(screen, this.#controls(screen), actionStyles)}
     </div>`;
@@ -308,7 +315,7 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
   #controls(screen: ScreenView): Controls {
     const { allowed } = this;
     const { fair, actions } = screen.view;
-    const { isPlaying } = this.#film;
+    const { isPlaying } = this.#crashPlayer;
     const forward = allowed ? undefined : this.#forward(screen);
     const reset = { run: () => this.reopenStart() || this.open(allowed ? this.start.link : beforeAccident) };
     const isGuided = !this.isLed && (screen.link === beforeAccident || (this.isSeen && this.#hasCrashed));
@@ -344,17 +351,19 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
     return { name: 'crash', label: this.text.actions.crash, isEnabled: this.#canPull, run: this.#pull };
   }
 
-  /** Crashes the worker, finishes the run, then returns to the question. */
+  /** Crashes the worker, finishes the run, then repeats the crash with an engine and with idempotency keys. */
   #forward(screen: ScreenView): LabAction {
     const { name, verdict } = screen.view;
     const words = this.#words;
     const next = (label: string, run: () => void): LabAction => ({ name: 'next', label, run });
-    if (this.#film.isPlaying)
-      return this.#hasCrashed ? { name: 'skip', label: words.skip, run: () => this.#film.skip() } : next(this.text.actions.crash, this.#pull);
+    if (this.#crashPlayer.isPlaying)
+      return this.#hasCrashed ? { name: 'skip', label: words.skip, run: () => this.#crashPlayer.skip() } : next(this.text.actions.crash, this.#pull);
     if (verdict === 'stuck' || (this.#canPull && !this.#hasCrashed)) return this.#intervention(screen);
     if (!this.#hasCrashed && tones[verdict] !== 'held') return next(words.crashAtPayout, () => this.#dieUnder(name));
     if (verdict === 'running') return next(words.resume, () => this.#run(this.#at));
-    return this.#decision.backTo(doublePayout);
+    if (verdict !== 'doubled') return this.onward(() => this.open(beforeAccident));
+    if ('row' in screen.view.stored) return next(words.tryEngine, () => this.#dieUnder('durable-workflow-without-keys'));
+    return next(words.tryKeys, () => this.#dieUnder('durable-workflow'));
   }
 
   /** To the death in a run. */
@@ -370,7 +379,7 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
   #crashResult(last: Answer | 'start' | 'arrived', { view: { verdict, name, stored }, moments, scenes }: ScreenView): Announcement {
     const words = this.#words;
     const hasCrashed = scenes.slice(0, this.#at + 1).some(({ answer }) => answer === 'crashed');
-    if (this.#film.isPlaying) return { code: '', words: hasCrashed ? words.recovering['row' in stored ? 'row' : 'history'] : words.plays, tone: '' };
+    if (this.#crashPlayer.isPlaying) return { code: '', words: hasCrashed ? words.recovering['row' in stored ? 'row' : 'history'] : words.plays, tone: '' };
     const isRefused = typeof last === 'object' && 'refused' in last;
     if (this.screen?.link === beforeAccident && !isRefused && !this.allowed) return { code: '', words: words.seen.before, tone: '' };
     if (this.isSeen) return { code: '', words: seenWords(scenes.slice(0, this.#here + 1), words), tone: tones[verdict] };

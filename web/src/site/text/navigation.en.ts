@@ -60,7 +60,7 @@ export const words = {
     periodic: 'Periodic jobs',
     timers: 'Reminders never sent',
     clocks: 'Edits that vanish',
-    workflow: 'A loan paid twice',
+    workflow: 'A payout times out',
     'streams-recap': 'Chapter 3 recap',
     end: 'Production checklist',
     rebalance: 'Rebalancing',
@@ -76,6 +76,6 @@ export const words = {
     overrun: 'Overrun policy',
     'on-the-hour': 'Jobs on the hour and jitter',
     'slow-job': 'A job that outlasts its lease',
-    'payout-timeout': 'Timeouts and compensation',
+    'workflow-crash': 'Durable execution after a crash',
   },
 };

@@ -62,7 +62,7 @@ export const words: typeof en = {
     periodic: 'Periodic job',
     timers: 'แจ้งเตือนที่ไม่ถูกส่ง',
     clocks: 'แก้ราคาแล้วข้อมูลหาย',
-    workflow: 'โอนเงินกู้ซ้ำ',
+    workflow: 'โอนเงินแล้ว timeout',
     'streams-recap': 'สรุปบทที่ 3',
     end: 'Checklist ก่อนขึ้น production',
     rebalance: 'Rebalance',
@@ -78,6 +78,6 @@ export const words: typeof en = {
     overrun: 'Overrun policy',
     'on-the-hour': 'Job ตอนต้นชั่วโมงและ jitter',
     'slow-job': 'งานที่นานกว่า lease',
-    'payout-timeout': 'Timeout และการย้อนรายการ',
+    'workflow-crash': 'Durable execution หลัง crash',
   },
 };

@@ -20,7 +20,7 @@ const scenes: Record<Lesson, [lab: LabId, link: string]> = {
   remediation: ['lifecycle', 'story3'],
   canary: ['flow', '1.flow....redrive'],
   keys: ['refund', ''],
-  checkpoints: ['workflow', ''],
+  checkpoints: ['workflow', 'crash'],
 };
 
 const lessonOf: Record<Basis, Lesson> = {

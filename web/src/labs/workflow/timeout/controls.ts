@@ -1,8 +1,7 @@
-// The result sentence, the forward button and the choices of the payout timeout scenario.
+// The result sentence and the choices of the payout timeout scenario.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Recovery, TimeoutView } from '../../../core/types/workflow.ts';
+import type { TimeoutView } from '../../../core/types/workflow.ts';
 import type { Announcement } from '../../../ui/answer.ts';
-import type { LabAction } from '../../../ui/control-bar.ts';
 import { type Segment, segments } from '../../../ui/segments.ts';
 import { tones } from '../wording.ts';
 import type { WorkflowText } from '../words.en.ts';
@@ -25,26 +24,12 @@ export function timeoutResult(view: TimeoutView, words: WorkflowText): Announcem
   return { code: '', words: words.timeout.results[name], tone: name === 'lucky' ? '' : tones[view.verdict] };
 }
 
-/** The failure, then both fixes; undefined after them. It retries only a call that had an idempotency key from the start. */
-export function nextRecovery(view: TimeoutView, change: (run: Partial<TimeoutRun>) => void, text: WorkflowText): LabAction | undefined {
-  const { fault, recovery, is_keyed, design } = view;
-  const replay = (next: Recovery, run: Partial<TimeoutRun> = {}): LabAction => ({
-    name: 'next',
-    label: text.timeout.forward[next],
-    run: () => change({ recovery: next, ...run }),
-  });
-  if (fault === 'rejected') return undefined;
-  if (recovery === null) return replay('compensate', { fault: fault ?? 'response_lost' });
-  if (recovery === 'compensate') return replay('reconcile');
-  return is_keyed ? undefined : replay('retry', { design: design.includes('workflow') ? 'durable-workflow' : 'status-and-key' });
-}
-
 /** Each choice replays the payout call. */
 export function timeoutChoices(view: TimeoutView, change: (run: Partial<TimeoutRun>) => void, { timeout }: WorkflowText): TemplateResult {
   const group = (name: string, options: Segment[]) => html`<span aria-hidden="true">${name}</span>${segments('radio', name, options)}`;
   const calls = faults.map((fault) => ({ label: timeout.faults[fault], isOn: fault === view.fault, select: () => change({ fault }) }));
   const responses = recoveries.map((recovery) => ({
-    label: recovery === 'retry' && !view.is_keyed ? timeout.unsafeRetry : timeout.recoveries[recovery],
+    label: timeout.recoveries[recovery],
     isOn: recovery === view.recovery,
     select: () => change({ recovery }),
   }));

@@ -18,10 +18,8 @@ export function timeoutLink({ design, fault, recovery }: TimeoutRun): string {
   return `${PREFIX}${steps.filter(Boolean).join('~')}...${design}`;
 }
 
-const start: TimeoutRun = { design: 'durable-workflow-without-keys', fault: 'response_lost', recovery: null };
+export const UNKEYED_DESIGN = 'durable-workflow-without-keys';
 
-/** Where the scenario starts: the bank has paid, and the call has timed out. */
-export const atTimeout = timeoutLink(start);
-
-/** The two wrong responses to that timeout. */
-export const brokenLinks: string[] = (['compensate', 'retry'] as const).map((recovery) => timeoutLink({ ...start, recovery }));
+/** A run of the decision's design. */
+export const unkeyedLink = (fault: CallFault | null, recovery: Recovery | null = null): string =>
+  timeoutLink({ design: UNKEYED_DESIGN, fault, recovery });
