@@ -7,7 +7,7 @@ import { frozenLeader, replicas } from '../../web/src/labs/periodic/decisions.ts
 import { type GuidedScene, isGuided } from '../../web/src/labs/periodic/lessons.ts';
 import { lettersOf } from '../../web/src/labs/periodic/sight.ts';
 import { en } from '../../web/src/ui/text/en.ts';
-import { expectOptions } from './decision.ts';
+import { causeFailure, choose as chooseOption, expectOptions } from './decision.ts';
 import { expect, openExperiment, testOf, turnTo } from './lab.ts';
 import { expectStopFits, windows } from './stop-window.ts';
 import { periodicTexts } from './words.ts';
@@ -63,11 +63,13 @@ test('of three replicas that all bill, only a shared lease sends each invoice on
       says: 'This is leader election.',
       more: async () => {
         await shows(page, '111111', [billing.once])();
-        await expect(page.locator('.server .state')).toHaveText(['leader', 'crashed', 'leader']);
+        await expect(page.locator('.period .picture text')).toHaveText(['Leader', 'Leader', 'Crashed']);
       },
     },
   });
   await press(page, en.decision.next);
+  await expect(page).toHaveURL(/#lead-lost$/);
+  await causeFailure(page);
   await expect(page).toHaveURL(({ hash }) => hash === `#${frozenLeader.failure}`);
 });
 
@@ -89,10 +91,21 @@ test('only a fencing token stops a frozen leader’s duplicate without missing r
       says: 'This is a fencing token.',
       more: async () => {
         await shows(page, `1 ${evening}`, [billing.rejected, billing.once])();
-        await expect(page.locator('.period').first().locator('.state')).toHaveText(['leader #1', 'frozen', 'leader #2']);
+        await expect(page.locator('.period').first().locator('.picture text')).toHaveText(['Leader #1', 'Leader #2', 'Frozen']);
       },
     },
   });
+});
+
+test('an idempotent job removes the duplicate that fencing lets through', async ({ page, opened }) => {
+  await page.setViewportSize(windows.phone);
+  await opened('lead-lost');
+  await chooseOption(page, 'fenced');
+  await expectStopFits(page);
+  await page.locator('[data-point][data-tone=partial]').click();
+  await shows(page, `2 ${'1'.repeat(18)}`, [billing.retried, billing.once])();
+  await page.locator('[data-point]').last().click();
+  await shows(page, '1'.repeat(19), [words.legend.known, billing.once])();
 });
 
 test('a switch under Experiment keeps the focus when its change leaves the decision', async ({ page, opened }) => {
@@ -139,6 +152,7 @@ test('the forward button shows four failures and their fixes, with the picture a
     await second.press('Enter');
     await said(`00:01 ${words.turn.die(2)}`);
     await press(page, en.actions.reset);
+    await causeFailure(page);
     await said('433');
   });
   await page.setViewportSize(windows.phone);
@@ -201,7 +215,7 @@ test('every scene has its days, each with its picture; by keyboard alone one com
   });
   await test.step('two leaders are told moment by moment, and a link leads back to each', async () => {
     await page.getByRole('combobox', { name: en.picker.kinds.scenario, exact: true }).press('ArrowDown');
-    await expect(page).toHaveURL(({ hash }) => hash === `#${frozenLeader.failure}`);
+    await expect(page).toHaveURL(/#lead-lost$/);
     await turnTo(page, PAUSED);
     await expect(happened(page)).toContainText(words.turn.pause(1, '2 min'));
     const later = page.getByRole('button', { name: words.later, exact: true });

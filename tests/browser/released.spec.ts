@@ -51,7 +51,7 @@ testOf('periodic')('a link of the periodic jobs looks at the part of the day tha
   await recordReports(page);
   await opened();
   // Without a state, the lab reports neither of the links below.
-  expect((await reported(page)).link).toBe('1.periodic.d43300-0');
+  expect((await reported(page)).link).toBe('');
   // Ten minutes from 11:58 on, in which 12:03 is marked.
   const marked = '1.periodic.p43210-0-120..abbqcmem.lead-lost~1~d60';
   await opened(marked);

@@ -8,8 +8,14 @@ const CRASH = '1.periodic.d43300-0';
 /** Replica 1 freezes for two minutes at 12:00:10, and `leader`, which leads by then, crashes at 18:01:40. */
 const frozen = (settings: string, leader: number): string => `1.periodic.p43210-0-120~d64900-${leader}...lead-lost~1~${settings}`;
 
+/** The freeze comes at 12:00:40, after the invoice was sent. */
+const LATE = '1.periodic.p43240-0-120~d64900-1...lead-lost~1~f1~d60';
+
+export const fencingLinks = { early: frozen('f1~d60', 1), late: LATE, idempotent: `${LATE}~id1` };
+
 export const replicas: Decision = {
   id: 'periodic-replicas',
+  start: 'every-replica',
   failure: CRASH,
   options: {
     single: `${CRASH}...every-replica~1~n1~c0`,
@@ -22,8 +28,9 @@ export const replicas: Decision = {
 
 export const frozenLeader: Decision = {
   id: 'periodic-frozen',
+  start: 'lead-lost',
   failure: frozen('d60', 1),
-  options: { longer: frozen('l3600~d60', 0), renew: frozen('lr5~d60', 1), fenced: frozen('f1~d60', 1) },
+  options: { longer: frozen('l3600~d60', 0), renew: frozen('lr5~d60', 1), fenced: fencingLinks.early },
   right: 'fenced',
 };
 

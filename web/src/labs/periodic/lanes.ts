@@ -17,6 +17,7 @@ interface Size {
 const plain: Size = { bar: 18, all: 84, pad: 4 };
 /** A lane that is pressed is as high as a finger. */
 const large: Size = { bar: 28, all: 60, pad: 4 };
+const dense: Size = { bar: 14, all: 28, pad: 1 };
 /** Room for a word above the bars. */
 const WORD = 14;
 /** Room above all lanes, for slots that are not run and for two leaders. */
@@ -38,24 +39,35 @@ export interface Lane {
   bar: number;
 }
 
-function lanesOf(day: Day, turns: InterventionView[], replicas: number, size: Size): { lanes: Lane[]; height: number } {
+function lanesOf(day: Day, turns: InterventionView[], replicas: number, size: Size, shown?: number[]): { lanes: Lane[]; height: number } {
   const hasTop = day.missed.length > 0 || day.counts.two_leaders > 0 || turns.some(({ replica }) => replica === null);
   const { bar: most, all, pad } = size;
-  let top = hasTop ? TOP : 0;
+  let top = hasTop && !shown ? TOP : 0;
   const { ofLane } = rowsOf(day, replicas);
   const barOf = (rows: number) => Math.min(most, Math.floor(all / rows));
   // The large picture shares out unused height, so that the controls stay in place between scenarios.
   const used = ofLane.reduce((sum, rows) => sum + rows * barOf(rows) - most, top);
-  const spare = size === large ? Math.max(0, all - most - used) / replicas : 0;
+  const spare = size === large && !shown ? Math.max(0, all - most - used) / replicas : 0;
   const lanes = ofLane.map((rows, number) => {
+    if (shown && !shown.includes(number)) return { top, height: 0, bars: top, bar: 0 };
     // A lane that is pressed stays as high as it is.
-    const word = size === large || turns.some(({ replica }) => replica === number) ? WORD : 0;
+    const word = size !== plain || turns.some(({ replica }) => replica === number) ? WORD : 0;
     const bar = barOf(rows);
     const lane = { top, height: rows * bar + 2 * pad + word + spare, bars: top + pad + word, bar };
     top += lane.height + 3;
     return lane;
   });
   return { lanes, height: top };
+}
+
+/** An invoice is drawn at the end of its run, or at the freeze if it was sent before a retry overtook that run. */
+export function sentAt(run: Run, { day, turns }: WorldView): number {
+  const freeze = turns.find(({ fault, replica, at }) => fault === 'pause' && replica === run.replica && at >= run.from && at < run.until);
+  if (!freeze || run.effect !== 'first') return run.until;
+  const isOvertaken = day.runs.some(
+    ({ job, slot, effect, until }) => job === run.job && slot === run.slot && (effect === 'again' || effect === 'known') && until <= freeze.at + (freeze.seconds ?? 0),
+  );
+  return isOvertaken ? freeze.at : run.until;
 }
 
 const ENVELOPE = 'M-8-6H8V6H-8zM8-6 0 1-8-6';
@@ -83,6 +95,8 @@ interface Showing {
   choose(at: number, replica: number): void;
   /** A large picture, whose replicas are pressed. */
   stage?: Stage;
+  /** A frame of a decision: the lanes of the `shown` replicas, drawn up to `time`. */
+  frame?: { time: number; shown: number[]; hasTokens: boolean; isDense: boolean };
 }
 
 export interface Stage {
@@ -97,14 +111,15 @@ export function lanesPicture(
   words: PeriodicText,
 ): TemplateResult {
   const { day, turns } = world;
-  const { replicas, sight, at, says, choose, stage } = showing;
+  const { replicas, sight, at, says, choose, stage, frame } = showing;
+  const end = frame?.time ?? Infinity;
   const { from, span } = sight;
-  const { lanes, height } = lanesOf(day, turns, replicas, stage ? large : plain);
+  const { lanes, height } = lanesOf(day, turns, replicas, frame?.isDense ? dense : stage || frame ? large : plain, frame?.shown);
   const rows = rowsOf(day, replicas);
-  const isSeen = (since: number, until: number) => until > from && since < from + span;
+  const isSeen = (since: number, until: number) => until > from && since < from + span && since <= end;
   const x = (time: number) => `${(((time - from) / span) * 100).toFixed(3)}%`;
   const stretch = (name: string, since: number, until: number, y: number, high: number) => {
-    const [left, right] = [Math.max(since, from - span), Math.min(until, from + 2 * span)];
+    const [left, right] = [Math.max(since, from - span), Math.min(until, end, from + 2 * span)];
     return svg`<rect class=${name} rx=${name.startsWith('run') ? 3 : 0} x=${x(left)} width=${`${(((right - left) / span) * 100).toFixed(3)}%`} y=${y} height=${high} />`;
   };
   const word = (since: number, y: number, name: string) => {
@@ -117,8 +132,11 @@ export function lanesPicture(
     const y = lane.bars + rows.of(run) * lane.bar;
     // A plain run is slimmer: shapes differ as well as colours.
     const inset = run.kind === 'ran' ? lane.bar * 0.2 : lane.bar * 0.08;
-    if (lane.bar >= 9) said.push(put(x(run.until), y + lane.bar / 2, svg`<g transform="translate(10)">${effectSign[run.effect]}</g>`));
-    return stretch(`run ${run.kind}`, run.from, run.until, y + inset, lane.bar - 2 * inset);
+    const sent = sentAt(run, world);
+    const transform = frame?.isDense && span > 3600 ? 'scale(0.75)' : `translate(${sent < run.until ? -10 : frame && run.effect !== 'fenced' ? 0 : 10})`;
+    if (lane.bar >= 9 && sent <= end) said.push(put(x(sent), y + lane.bar / 2, svg`<g transform=${transform}>${effectSign[run.effect]}</g>`));
+    // A decision judges invoices, so a retry that duplicates none is no harm there.
+    return stretch(`run ${frame && run.effect !== 'again' ? 'ran' : run.kind}`, run.from, run.until, y + inset, lane.bar - 2 * inset);
   };
   // The words lie above all else.
   const said: SVGTemplateResult[] = [];
@@ -127,11 +145,12 @@ export function lanesPicture(
     const lane = turn.replica === null ? { top: 0, height: TOP - 3 } : lanes[turn.replica];
     if (!lane || !isSeen(turn.at, Math.max(until, turn.at + 1))) return nothing;
     said.push(word(turn.at, lane.top + 12, words.marks[turn.fault]));
+    if (turn.fault === 'pause') return stretch('paused', turn.at, until, lane.top, lane.height - 3);
     const label = turn.replica === null ? 0 : WORD + 2;
     return stretch('gone', turn.at, until, lane.top + label, lane.height - label);
   };
   const twice = ([since, until]: [number, number]) => {
-    if (!isSeen(since, until)) return nothing;
+    if (frame || !isSeen(since, until)) return nothing;
     said.push(word(since, 12, words.legend.twice));
     return stretch('twice', since, until, TOP - 1, height - TOP - 2);
   };
@@ -144,13 +163,14 @@ export function lanesPicture(
     ${day.leads.filter((lead) => isSeen(lead.from, lead.until)).map((lead) => {
       const lane = lanes[lead.replica] ?? { top: 0, height: 0 };
       const hasFault = turns.some((turn) => turn.replica === lead.replica && isSeen(turn.at, endOf(turn, turns) + 1));
+      if (frame) said.push(word(lead.from > from + span * 0.7 ? from + span : lead.from, lane.top + 12, frame.hasTokens ? `${words.leader} #${lead.term}` : words.leader));
       if (stage && !hasFault && lead.until >= from + span && lead.from <= from + span * 0.7) said.push(word(lead.from, lane.top + 13, words.leader));
       return svg`${stretch('lead', lead.from, lead.until, lane.top, lane.height)}${stretch('crown', lead.from, lead.until, lane.top + lane.height - 3, 3)}`;
     })}
     ${turns.map(fault)}
     ${ledTwice(day.leads).map(twice)}
     ${day.runs.filter((run) => isSeen(run.from, run.until)).map(bar)}
-    ${day.missed.filter(({ due }) => isSeen(due, due + 1)).map(({ due }) => put(x(due), TOP / 2, missedSign))}`;
+    ${day.missed.filter(({ due }) => !frame && isSeen(due, due + 1)).map(({ due }) => put(x(due), TOP / 2, missedSign))}`;
   const now = at !== undefined && isSeen(at, at + 1) ? svg`<line class="now" x1=${x(at)} x2=${x(at)} y1="0" y2=${height} />` : nothing;
   const ground = (above: unknown) => html`<svg class="picture" role="img" aria-label=${says} height=${height} @click=${chosen}>
     ${lanes.map((lane) => svg`<rect class="lane" width="100%" y=${lane.top} height=${lane.height} />`)}
@@ -165,7 +185,7 @@ export function lanesPicture(
   }
   return html`<div class="lanes">
     <svg class="names" aria-hidden="true" height=${height}>
-      ${lanes.map((lane, number) => svg`<text x="0" y=${lane.top + lane.height / 2 + 4}>R${number + 1}</text>`)}
+      ${lanes.map((lane, number) => lane.height === 0 ? nothing : svg`<text x="0" y=${lane.top + lane.height / 2 + 4}>${frame ? words.replica(number + 1) : `R${number + 1}`}</text>`)}
     </svg>
     ${ground(svg`${events()} ${now} ${said}`)}
   </div>`;

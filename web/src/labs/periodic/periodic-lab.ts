@@ -20,8 +20,11 @@ import { takeaway } from '../../ui/takeaway.ts';
 import { plainDigits } from '../../ui/typed-number.ts';
 import { type PeriodicText, periodicTexts } from './words.en.ts';
 import { billingPicture, decisionWords, invoicesOf } from './billing-picture.ts';
-import { decisionOf, decisions, replicas as firstDecision } from './decisions.ts';
+import { decisionOf, decisions, frozenLeader, replicas as firstDecision } from './decisions.ts';
 import { type FaultRefusal, faultsPanel, faultText, firstFault, type NextFault } from './faults-panel.ts';
+import { fencingReplays } from './fencing-replays.ts';
+import { FRAMES } from './playback.ts';
+import type { CrashPoint } from '../../ui/decision/crash-points.ts';
 import { figuresPanel, figuresWords } from './figures.ts';
 import { type DayEvent, eventsOf, isOneJob, sentence, troubles } from './day-events.ts';
 import { isGuided, lessonStep, lessons, valueOf } from './lessons.ts';
@@ -30,7 +33,7 @@ import { type Looking, picturePanel } from './picture-panel.ts';
 import { type Draft, needsPanel, settingsPanel } from './settings-panel.ts';
 import { isWithin, lettersOf, type Sight, sightAt, sightFrom, sightOf } from './sight.ts';
 import { sources } from './sources.ts';
-import { stage } from './stage.ts';
+import { stage, switches } from './stage.ts';
 import { styles } from './styles.ts';
 import { clock, DAY, type Units, unitsOf } from './units.ts';
 import { wordsPanel } from './words-panel.ts';
@@ -70,7 +73,11 @@ export class PeriodicLabElement extends LabShell {
   #link = '';
   /** The link without the part of the day that is shown. */
   #run = '';
-  readonly #decision = new DecisionStep(this, decisions, (link) => this.#open(link));
+  readonly #decision = new DecisionStep(this, decisions, (link, choice) => this.#play(link, choice));
+  /** The scenario's name, while its decision is at step 1. */
+  #name: string | undefined;
+  /** The runs of the fencing replays, by link. */
+  readonly #replays = new Map<string, PeriodicView>();
   #events: DayEvent[] = [];
   #troubles: number[] = [];
   /** Whether what happens is told to those around. */
@@ -93,7 +100,7 @@ export class PeriodicLabElement extends LabShell {
   protected async boot(): Promise<void> {
     this.#core.engine = await PeriodicEngine.load();
     this.#core.ask((engine) => (this.parameters = engine.catalogue()[1]));
-    this.#open(firstDecision.failure);
+    this.#decision.restart(firstDecision);
     this.#isBegun = true;
     if (this.start.link) this.#open(this.start.link);
   }
@@ -102,20 +109,46 @@ export class PeriodicLabElement extends LabShell {
     if (changed.has('start') && this.start.link) this.#open(this.start.link);
   }
 
-  /** The stage moves out of Experiment when a change leaves the decision. The focus moves with it. */
+  /** The switches move out of Experiment when a change leaves the decision. The focus moves with them. */
   protected override update(changed: PropertyValues): void {
-    const controls = () => [...this.renderRoot.querySelectorAll<HTMLElement>('.stage :is(button, [role=slider])')];
+    const controls = () => [...this.renderRoot.querySelectorAll<HTMLElement>('.switches button')];
     const focused = controls().findIndex((control) => control === this.shadowRoot?.activeElement);
     super.update(changed);
     controls()[focused]?.focus({ preventScroll: true });
   }
 
   get #choice(): Choice | undefined {
-    return this.#decision.at(this.#run);
+    return this.#decision.at(this.#name ?? this.#run);
+  }
+
+  /** Step 1 is the failure's run, paused at its first frame. */
+  #play(link: string, { decision, phase }: Choice): void {
+    if (phase === 'start') return this.#open(decision.failure, link);
+    this.#open(link);
+    this.#decision.player.play(FRAMES);
+  }
+
+  #points({ decision, option }: Choice): CrashPoint[] | undefined {
+    if (decision !== frozenLeader || option !== decision.right) return undefined;
+    return fencingReplays((link) => {
+      if (!this.#replays.has(link)) this.#core.ask((engine) => this.#replays.set(link, engine.preset(link)));
+      const view = this.#replays.get(link);
+      return view && invoicesOf(view, this.#units);
+    }, this.#words);
+  }
+
+  #pictureControls(choice: Choice): unknown {
+    const { decision, phase } = choice;
+    const id = decision === frozenLeader ? 'freeze' : 'start';
+    if (phase === 'start') return this.#decision.causeControl({ id, label: this.#words.billing[id], isCrash: false }, { decision, option: undefined });
+    const points = this.#points(choice);
+    return points ? this.#decision.crashPoints(choice, points) : nothing;
   }
 
   /** Takes the day from the core, marks a moment, and tells those around. */
-  #look(at: number | undefined): void {
+  #look(at: number | undefined, name?: string): void {
+    this.#name = name;
+    this.#decision.player.show(name ? [] : FRAMES);
     this.#core.ask((engine) => (this.view = engine.view()));
     const [own] = this.view?.worlds ?? [];
     if (!own) return;
@@ -133,12 +166,12 @@ export class PeriodicLabElement extends LabShell {
   }
 
   /** At another day: where a link looked, else at its first trouble. */
-  #arrive(looked?: { sight: Sight; at: number | undefined }): void {
+  #arrive(looked?: { sight: Sight; at: number | undefined }, name?: string): void {
     this.chosen = looked?.sight;
     this.drafts = new Map();
     this.next = firstFault;
     this.refusal = undefined;
-    this.#look(undefined);
+    this.#look(undefined, name);
     this.#mark(looked ? looked.at : this.#troubles[0]);
   }
 
@@ -154,17 +187,18 @@ export class PeriodicLabElement extends LabShell {
     this.#link = typeof link === 'string' ? link : '';
     const run = this.chosen ? this.#core.ask((engine) => engine.link('')) : link;
     this.#run = typeof run === 'string' ? run : '';
-    this.setLink(this.#link || null);
+    const name = this.#name === firstDecision.start && this.start.link !== this.#name ? '' : this.#name;
+    this.setLink(name === undefined || this.chosen ? this.#link || null : name);
   }
 
   /** Opens a link; one that says nothing is told, and the day stays as it is. */
-  #open(link: string): void {
+  #open(link: string, name?: string): void {
     if (scenes.some((scene) => scene === link)) return this.#begin(link);
     const opened = this.#core.ask((engine) => engine.open(link));
     if (isRefused(opened)) this.rejectLink(link, opened);
     else if (opened !== undefined) {
       this.#history = [];
-      this.#arrive(sightFrom(opened));
+      this.#arrive(sightFrom(opened), name);
       this.#loadPreset();
       if (!this.#choice || this.chosen) this.isWhole = true;
     }
@@ -283,15 +317,17 @@ export class PeriodicLabElement extends LabShell {
     const [own] = view.worlds;
     const says = own ? words.picture(words.here, words.stretch(clock(sight.from), clock(sight.from + sight.span)), figuresWords(own, words, units)) : words.stage;
     const choice = this.#choice;
-    const lanes = () => stage({ view, replicas, sight, marked: this.#marked, says, isMain: !choice }, handling, words, units);
+    const lanes = () => stage({ view, replicas, sight, marked: this.#marked, says }, handling, words, units);
     const unfixed = choice?.option ? this.#presets.get(view.scene) : undefined;
+    const { player } = this.#decision;
+    const crash = this.isWhole && !this.compact && !player.isPlaying ? handling.stop : undefined;
     const main = html`<div class="lab">
-      ${choice ? billingPicture({ choice, view, unfixed }, words, units, text) : (this.#load(view, words) ?? lanes())} ${this.#dock(view, words, units)}
+      ${choice ? billingPicture({ choice, view, unfixed, player, crash, controls: this.#pictureControls(choice) }, words, units, text) : (this.#load(view, words) ?? lanes())} ${this.#dock(view, words, units)}
     </div>`;
     if (this.compact) return main;
     const { name, setup } = words.scenes[view.scene];
     const title = choice ? name : view.scene === 'on-the-hour' ? words.load.heading : words.title;
-    const rest = this.isWhole ? html`${choice ? lanes() : nothing} ${this.#rest(view, replicas, sight, words, units)}` : nothing;
+    const rest = this.isWhole ? html`${choice ? switches(view, handling.set, words) : nothing} ${this.#rest(view, replicas, sight, words, units)}` : nothing;
     return html`${labHeading(title, choice ? '' : setup, this.picker())} ${main}
       ${!choice || this.#decision.isAnswered(choice) ? takeaway(words.takeaway, text, sources) : nothing}
       ${experiment(rest, text, { isOpen: this.isWhole, onToggle: (isOpen) => (this.isWhole = isOpen) })}`;
@@ -302,7 +338,7 @@ export class PeriodicLabElement extends LabShell {
     const choice = this.#choice;
     if (choice) {
       const onward = this.onward(() => this.#decision.restart(firstDecision));
-      return this.#decision.dock({ choice, words: decisionWords(choice, words), facts: invoicesOf(view, units), onward, share });
+      return this.#decision.dock({ choice, words: decisionWords(choice, words), facts: invoicesOf(view, units), points: this.#points(choice), onward, share });
     }
     const controls = {
       forward: this.#forward(view, words),

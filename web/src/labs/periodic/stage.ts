@@ -173,8 +173,6 @@ export interface Staged {
   /** The second at which a replica is stopped by keyboard. */
   marked: number;
   says: string;
-  /** False under Experiment, where the window must not scroll to it. */
-  isMain: boolean;
 }
 
 export interface Handling {
@@ -186,7 +184,7 @@ export interface Handling {
 }
 
 export function stage(staged: Staged, handling: Handling, words: PeriodicText, units: Units): TemplateResult {
-  const { view, replicas, sight, marked, says, isMain } = staged;
+  const { view, replicas, sight, marked, says } = staged;
   const [own] = view.worlds;
   if (!own) return html``;
   const { counts } = own.day;
@@ -209,7 +207,7 @@ export function stage(staged: Staged, handling: Handling, words: PeriodicText, u
   </div>`;
   return html`<section class="card stage" aria-label=${words.stage}>
     ${patterns}
-    <div class="result" ${keepInView(isMain)}>
+    <div class="result" ${keepInView()}>
       ${lanesPicture(own, { replicas, sight, at: isWithin(marked, sight) ? marked : undefined, says, choose: (at, replica) => handling.stop(replica, Math.round(at / STEP) * STEP), stage: { hand } }, words)}
       ${axis(sight, words.time)} ${legend([own], words)}
       <ul class="totals">${total('effects_again', counts.effects_again > 0)} ${total('missed', counts.missed > 0)} ${total('most_at_once', false)}</ul>
@@ -237,7 +235,7 @@ const jitterOf = (view: PeriodicView): number => Math.min(300, Math.floor(valueO
 /** Rules for a run that is not over: one after the other. */
 const rules = ['skip', 'queue', 'overlap'] as const;
 
-function switches(view: PeriodicView, set: Handling['set'], words: PeriodicText): TemplateResult {
+export function switches(view: PeriodicView, set: Handling['set'], words: PeriodicText): TemplateResult {
   const value = (code: Parameter) => valueOf(view, code);
   const turn = (code: 'coordination' | 'jitter' | 'idempotent', on: number) => {
     const isOn = value(code) > 0;

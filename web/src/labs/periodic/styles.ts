@@ -57,6 +57,9 @@ const lanes = css`
     stroke: var(--line-strong);
     stroke-dasharray: 3 3;
   }
+  .paused {
+    fill: var(--aside-soft);
+  }
   .thread {
     fill: var(--line-strong);
   }

@@ -30,6 +30,7 @@ export const words = {
   title: 'Periodic jobs and leader election',
   decisions: {
     replicas: {
+      cause: { setup: 'A billing job sends [customer:a customer] one invoice every 5 minutes. You deploy it on three replicas, in case one crashes.', ask: 'Start the replicas, and count the invoices.' },
       unfixed: 'Every replica runs the billing job',
       failure: ({ duplicated }) => `A billing job runs every 5 minutes on all three replicas. Customers get ${duplicated} duplicate invoices in a day.`,
       question: 'What runs each job on one replica, even if a server dies for good?',
@@ -46,13 +47,14 @@ export const words = {
           why: () => 'Only the replica that holds the lease, a lock that expires, runs the job. When it dies, another takes over.',
         },
         delay: {
-          label: 'Start each run after a random delay',
+          label: 'Shift the schedule by a random delay',
           verdict: 'No change.',
           why: ({ duplicated }) => `A delay moves the load off the minute, but every replica still runs the job: ${duplicated} duplicates.`,
         },
       },
     } satisfies DecisionWords<Invoices>,
     frozen: {
+      cause: { setup: 'Only the leader runs the job, and it keeps renewing its lease. It has just started the 12:00 run.', ask: 'Freeze it, as a long GC pause would.' },
       unfixed: 'One leader, with a short lease',
       failure: ({ duplicated }) => `The leader freezes mid-run, and another takes over. Then it wakes and sends ${counted(duplicated, 'duplicate invoice')}.`,
       question: 'What prevents the duplicate, and misses no run after a crash?',
@@ -71,19 +73,27 @@ export const words = {
         fenced: {
           label: 'Reject writes from older leaders',
           verdict: 'This is a fencing token.',
-          why: () => 'Each new leader gets a higher number. The billing service checks it, and rejects the old leader’s write.',
+          isPartial: true,
+          why: () => 'Each new leader gets a higher number, and billing rejects lower ones. It has a gap: replay “Late freeze”.',
         },
       },
     } satisfies DecisionWords<Invoices>,
+  },
+  replays: {
+    labels: { early: 'Early freeze', late: 'Late freeze', idempotent: '+ Idempotent' },
+    sentences: {
+      late: 'The leader sent the invoice, then froze before recording it. The new leader’s retry has a valid token, so it is sent again.',
+      idempotent: 'With an idempotent job, the retry carries the same idempotency key, so the billing service skips it.',
+    },
   },
   billing: {
     headline: 'Duplicate or missing invoices a day',
     freezeTitle: 'Noon: the leader freezes',
     crashTitle: 'Evening: the leader crashes',
     received: 'Invoices',
-    leader: (token: number | null) => (token === null ? 'leader' : `leader #${token}`),
-    frozen: 'frozen',
-    crashed: 'crashed',
+    start: 'Start three replicas',
+    freeze: 'Freeze the leader',
+    retried: 'The new leader sends it again',
     once: 'Each invoice is sent once',
     allSend: 'Every live replica sends the same invoice',
     nobodyLeft: 'After the crash, no invoice is sent',
@@ -126,7 +136,7 @@ export const words = {
   } satisfies Record<GuidedScene, { seen: ((figures: Figures) => string)[]; presses: string[] }>,
   takeaway: {
     summary:
-      'Leader election stops every replica from running the same job, but it does not guarantee exactly one run: a paused leader can resume after its lease expires. A fencing token, a number that rises with each election, lets the receiver reject an old leader’s requests. Make the job idempotent too.',
+      'Leader election picks one replica to run the job, and a fencing token rejects an old leader that resumes after its lease expires. Neither stops a new leader from repeating work that was done but not recorded, so make the job idempotent too.',
     more: 'An idempotent email job needs a provider that honors an idempotency key; without one, a crash can duplicate or lose the email. Then choose an overrun policy for slow runs, and add jitter to spread the load.',
     systems: {
       PostgreSQL: 'pg_try_advisory_lock selects one runner. Unlike a lease, the lock does not expire: it lasts until it is released or the session ends. A UNIQUE constraint deduplicates only writes in the same transaction, not an external call.',
@@ -202,7 +212,7 @@ export const words = {
     lead: 'Acting as leader',
     twice: 'Two leaders',
   },
-  marks: { die: 'Crashed', return: 'Restarted', pause: 'Paused', cut_off: 'Network partition', store_down: 'Lease store down' } satisfies Record<FaultName, string>,
+  marks: { die: 'Crashed', return: 'Restarted', pause: 'Frozen', cut_off: 'Network partition', store_down: 'Lease store down' } satisfies Record<FaultName, string>,
   slot: (time: string, job: number | null) => (job === null ? `the ${time} run` : `the ${time} run of job ${job}`),
   turn: {
     die: (replica: number) => `Replica ${replica} crashed.`,

@@ -7,6 +7,7 @@ export const words: PeriodicText = {
   title: 'Periodic job และ leader election',
   decisions: {
     replicas: {
+      cause: { setup: 'Job ส่งใบแจ้งหนี้ให้[customer:ลูกค้า] 1 ฉบับทุก 5 นาที คุณ deploy ไว้บน replica 3 ตัว เผื่อมีตัวใด crash', ask: 'เริ่มรัน replica แล้วนับใบแจ้งหนี้' },
       unfixed: 'ทุก replica รัน job ออกใบแจ้งหนี้',
       failure: ({ duplicated }) => `Job ออกใบแจ้งหนี้รันทุก 5 นาทีบน replica ทั้ง 3 ตัว ลูกค้าจึงได้ใบซ้ำ ${duplicated} ฉบับในวันเดียว`,
       question: 'ทำอย่างไรให้รันรอบละตัวเดียว แม้มีเครื่องล่มถาวร?',
@@ -23,13 +24,14 @@ export const words: PeriodicText = {
           why: () => 'เฉพาะตัวที่ถือ lease (lock ที่หมดอายุได้) เท่านั้นที่รัน job เมื่อตัวนั้นล่ม ตัวอื่นจะรับช่วงต่อ',
         },
         delay: {
-          label: 'สุ่มหน่วงเวลาก่อนเริ่มแต่ละรอบ',
+          label: 'เลื่อนตารางรันออกไปด้วยเวลาสุ่ม',
           verdict: 'ไม่ช่วย:',
           why: ({ duplicated }) => `การหน่วงช่วยเลี่ยงช่วงที่โหลดสูง แต่ทุก replica ยังรัน job อยู่ดี จึงซ้ำ ${duplicated} ฉบับเท่าเดิม`,
         },
       },
     },
     frozen: {
+      cause: { setup: 'เฉพาะ leader เท่านั้นที่รัน job และต้องคอยต่ออายุ lease ตอนนี้เพิ่งเริ่มรอบ 12:00', ask: 'ลองทำให้ค้าง เหมือนเกิด GC pause นาน ๆ' },
       unfixed: 'มี leader ตัวเดียว ใช้ lease อายุสั้น',
       failure: ({ duplicated }) => `Leader ค้างกลางงานจนตัวอื่นรับช่วงไปแล้ว พอหายค้างก็ส่งใบแจ้งหนี้ซ้ำอีก ${duplicated} ฉบับ`,
       question: 'กันซ้ำอย่างไร โดยไม่ขาดรอบเมื่อเกิด crash?',
@@ -48,9 +50,17 @@ export const words: PeriodicText = {
         fenced: {
           label: 'ปฏิเสธการเขียนจาก leader รุ่นเก่า',
           verdict: 'นี่คือ fencing token:',
-          why: () => 'ตัวที่เป็น leader ใหม่ได้เลขสูงขึ้นเสมอ ระบบ billing ตรวจเลขนี้ แล้วปฏิเสธการเขียนของตัวเก่า',
+          isPartial: true,
+          why: () => 'ตัวใหม่ได้เลขสูงกว่า ระบบ billing จึงปฏิเสธตัวเก่า แต่ยังกันได้ไม่หมด ลองกด “ค้างหลังส่ง”',
         },
       },
+    },
+  },
+  replays: {
+    labels: { early: 'ค้างก่อนส่ง', late: 'ค้างหลังส่ง', idempotent: '+ Idempotent' },
+    sentences: {
+      late: 'Leader ส่งใบแจ้งหนี้แล้วค้างก่อนบันทึกผล ตัวใหม่จึง retry ด้วย token ที่ถูกต้อง ลูกค้าเลยได้ใบซ้ำ',
+      idempotent: 'เมื่อ job เป็น idempotent การ retry จะใช้ idempotency key เดิม ระบบ billing จึงไม่ส่งซ้ำ',
     },
   },
   billing: {
@@ -58,9 +68,9 @@ export const words: PeriodicText = {
     freezeTitle: 'ตอนเที่ยง: leader ค้าง',
     crashTitle: 'ตอนเย็น: leader crash',
     received: 'ใบแจ้งหนี้',
-    leader: (token) => (token === null ? 'leader' : `leader #${token}`),
-    frozen: 'ค้าง',
-    crashed: 'ล่ม',
+    start: 'เริ่มรัน replica 3 ตัว',
+    freeze: 'ทำให้ leader ค้าง',
+    retried: 'Leader ตัวใหม่ส่งใบเดิมซ้ำ',
     once: 'ส่งครบ รอบละฉบับเดียว',
     allSend: 'ทุก replica ที่ยังทำงานส่งใบเดียวกันซ้ำ',
     nobodyLeft: 'หลังเครื่องล่ม ไม่มีใครส่งใบแจ้งหนี้อีก',
@@ -102,7 +112,7 @@ export const words: PeriodicText = {
   },
   takeaway: {
     summary:
-      'Leader election ป้องกันไม่ให้หลาย replica รัน job เดียวกัน แต่ไม่รับประกันว่าจะรันครั้งเดียว เพราะ leader ที่ค้างอาจกลับมาทำงานต่อหลัง lease หมดอายุ ส่วน fencing token คือเลขที่เพิ่มขึ้นทุกครั้งที่เลือก leader ปลายทางจึงใช้ปฏิเสธ request ของ leader ตัวเก่าได้ และยังต้องทำให้ job idempotent ด้วย',
+      'Leader election เลือก replica ตัวเดียวให้รัน job ส่วน fencing token ใช้ปฏิเสธ leader ตัวเก่าที่กลับมาหลัง lease หมดอายุ แต่ตัวใหม่ยังอาจทำซ้ำงานที่ทำแล้วแต่ยังไม่ได้บันทึก จึงต้องทำให้ job idempotent ด้วย',
     more: 'ถ้าจะให้งานอีเมล idempotent ผู้ให้บริการต้องรองรับ idempotency key ไม่เช่นนั้น crash อาจทำให้อีเมลซ้ำหรือหาย จากนั้นกำหนด overrun policy สำหรับรอบที่รันนาน และเพิ่ม jitter เพื่อกระจายโหลด',
     systems: {
       PostgreSQL: 'ใช้ pg_try_advisory_lock เลือกตัวที่จะรัน โดย lock นี้ไม่หมดอายุเองแบบ lease แต่อยู่จนกว่าจะปลดหรือจบ session ส่วน UNIQUE constraint กันซ้ำได้เฉพาะการเขียนใน transaction เดียวกัน ไม่ครอบคลุมการเรียกระบบภายนอก',
