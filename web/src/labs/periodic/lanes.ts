@@ -116,7 +116,7 @@ export function lanesPicture(
   const { from, span } = sight;
   const { lanes, height } = lanesOf(day, turns, replicas, frame?.isDense ? dense : stage || frame ? large : plain, frame?.shown);
   const rows = rowsOf(day, replicas);
-  const isSeen = (since: number, until: number) => until > from && since < from + span && since <= end;
+  const isSeen = (since: number, until: number) => until > from && since < from + span && Math.max(since, from) <= end;
   const x = (time: number) => `${(((time - from) / span) * 100).toFixed(3)}%`;
   const stretch = (name: string, since: number, until: number, y: number, high: number) => {
     const [left, right] = [Math.max(since, from - span), Math.min(until, end, from + 2 * span)];
