@@ -128,8 +128,8 @@ async function takeCourse(page: Evaluate, frame: Evaluate): Promise<void> {
 
   await test.step('the sandboxed frame loads its lab and fits it', async () => {
     await page(`document.querySelector('iframe').scrollIntoView()`);
-    await timers.click('[data-option=column]');
-    await timers.shows(timersTexts.en.decision.options.column.verdict);
+    await timers.click('[data-option=standby]');
+    await timers.shows(timersTexts.en.decision.options.standby.verdict);
     expect(await frame('origin')).toBe('null');
     await expect.poll(() => frame('Math.abs(innerHeight - document.documentElement.offsetHeight)')).toBeLessThanOrEqual(1);
   });
@@ -138,7 +138,7 @@ async function takeCourse(page: Evaluate, frame: Evaluate): Promise<void> {
     await site.click('.VPSwitchAppearance');
     await lab('flow').isDark();
     await timers.isDark();
-    await timers.shows(timersTexts.en.decision.options.column.verdict);
+    await timers.shows(timersTexts.en.decision.options.standby.verdict);
   });
 
   await test.step('the language menu applies to both', async () => {

@@ -43,11 +43,11 @@ test('only polling for expired claims sends both reminders after a crash', async
   const sent = [leased, 'Claimed again', '✓ Sent 12:04'];
   await expectOptions(page, reminders, {
     failure: { figure: '2', says: 'claims 2 due reminders', more: shows(lost('CLAIMED'), lost('CLAIMED'), "status = 'PENDING' ORDER BY") },
-    column: {
+    standby: {
       figure: '2',
       says: '2 reminders stay CLAIMED',
       result: '2 not sent',
-      more: shows(lost(leased), lost(leased), "status = 'PENDING' AND (lease_expires_at IS NULL"),
+      more: shows(lost('CLAIMED'), lost('CLAIMED'), "status = 'PENDING' ORDER BY"),
     },
     done: {
       figure: '1',
@@ -65,6 +65,11 @@ test('a link that matches no option opens manual mode, which leads back to the q
   await expect(page.locator('details.experiment')).toHaveAttribute('open');
   await press(page, texts.en.decision.back);
   await expect(page.getByRole('group', { name: words.decision.question })).toBeVisible();
+});
+
+test('a link to the run with an unused expiry column opens with its result', async ({ page, opened }) => {
+  await opened('1.timers.t~p0~s0~x0~r0~t3...as-the-course-writes-it');
+  await expect(told(page)).toContainText(words.verdict.silent);
 });
 
 test.describe('with motion', () => {

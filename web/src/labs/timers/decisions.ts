@@ -10,7 +10,7 @@ export const reminders: Decision = {
   failure: `${CLAIM}~${CRASH}`,
   options: {
     reclaim: `${CLAIM}~${CRASH}~p0~s0~s0~s0~s0~s0...lease`,
-    column: `${CLAIM}~${CRASH}...as-the-course-writes-it`,
+    standby: `${CLAIM}~x0~t3`,
     // This strategy also reclaims rows. Crashing before the last send keeps that out of the result.
     done: `${CLAIM}~s0~s0~s0~${CRASH}...done-before-work`,
   },

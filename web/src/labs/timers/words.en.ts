@@ -30,10 +30,10 @@ export const words = {
         verdict: 'This is a lease:',
         why: () => 'a claim that expires, so the poll takes the row back. A slow worker can lose it too, so make the job idempotent.',
       },
-      column: {
-        label: 'Add an expiry column to the table',
+      standby: {
+        label: 'Run a standby worker',
         verdict: 'No change.',
-        why: ({ lost }) => `The claims now expire, but the poll still reads only PENDING rows. ${lost} reminders stay CLAIMED forever.`,
+        why: ({ lost }) => `The standby also polls only for PENDING rows, so ${lost} reminders stay CLAIMED forever.`,
       },
       done: {
         label: 'Mark each row DONE before sending',

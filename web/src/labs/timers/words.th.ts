@@ -19,10 +19,10 @@ export const words: TimersText = {
         verdict: 'นี่คือ lease:',
         why: () => 'เมื่อการจองหมดอายุ poll จะดึงแถวกลับมาทำใหม่ แต่ worker ที่แค่ช้าก็เสีย lease ได้ งานจึงต้อง idempotent',
       },
-      column: {
-        label: 'เพิ่มคอลัมน์เวลาหมดอายุในตาราง',
+      standby: {
+        label: 'เพิ่ม worker สำรองไว้อีก 1 ตัว',
         verdict: 'ไม่ช่วย:',
-        why: ({ lost }) => `มีเวลาหมดอายุแล้ว แต่ poll ยังอ่านเฉพาะแถว PENDING ทำให้ทั้ง ${lost} รายการค้างเป็น CLAIMED`,
+        why: ({ lost }) => `ตัวสำรองก็ poll เฉพาะแถว PENDING เหมือนกัน ทั้ง ${lost} รายการจึงค้างเป็น CLAIMED`,
       },
       done: {
         label: 'บันทึกแถวเป็น DONE ก่อนส่ง',
