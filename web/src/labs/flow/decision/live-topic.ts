@@ -1,0 +1,32 @@
+// What each of the flow lab's decisions supplies: when to record its run, how to read it, and how to draw a frame.
+import type { Scene, Snapshot } from '../../../core/types/flow.ts';
+import type { Figure, Headline } from '../../../ui/decision/headline.ts';
+import type { Decision, DecisionWords } from '../../../ui/decision/table.ts';
+import type { Language } from '../../../ui/text/language.ts';
+import type { Recording } from '../flow-answers.ts';
+
+export type TopicRecording = Omit<Recording, 'snapshots'> & { snapshots: Required<Snapshot>[] };
+
+export interface TopicFrame<Facts> {
+  recording: TopicRecording;
+  /** An index into the snapshots. */
+  position: number;
+  language: Language;
+  facts: Facts;
+  /** Undefined in the run without a fix. */
+  option: string | undefined;
+}
+
+export interface LiveTopic<Facts> {
+  scene: Scene;
+  decision: Decision;
+  /** When to take snapshots, in milliseconds. Each is shown equally long, so the run slows down where they are dense. */
+  times: number[];
+  /** The position at which step 1 is paused, and from which each run plays. The default is 0. */
+  pausedAt?: number;
+  read(recording: TopicRecording): Facts;
+  /** `button` is the label of the cause button. */
+  words(language: Language): DecisionWords<Facts> & { button: string };
+  headline(frame: TopicFrame<Facts>): Figure & Pick<Headline, 'also'>;
+  picture(frame: TopicFrame<Facts>): unknown;
+}
