@@ -40,7 +40,7 @@ const historyRun = (broker: '' | '~b1', days: number): string =>
 export const queueOrLog: Decision = {
   id: 'queue-or-log',
   failure: historyRun('', 4),
-  options: { queue: historyRun('', 14), shortLog: historyRun('~b1', 1), log: historyRun('~b1', 7) },
+  options: { queue: historyRun('', 14), shortLog: historyRun('~b1', 3), log: historyRun('~b1', 7) },
   right: 'log',
 };
 

@@ -73,7 +73,8 @@ export const lessons: Lessons = {
     setup: 'The API is down for two seconds, and every failed call retries exactly eight seconds later.',
     worlds: ['Fixed backoff', 'Backoff with jitter'],
     summary:
-      'Calls that fail together retry together and overload the service again: a retry storm. Use exponential backoff and jitter together. Jitter randomizes each delay, which spreads the retries out. Backoff makes the attempts last through a long outage, where jitter alone does worse.',
+      'Calls that fail together retry together and overload the service again: a retry storm. Use exponential backoff and jitter together.',
+    more: 'Jitter randomizes each delay, which spreads the retries out. Backoff makes the attempts last through a long outage, where jitter alone does worse.',
     systems: {
       SQS: 'ChangeMessageVisibility with a random delay',
       Kafka: 'Your consumer adds the random delay, for example with pause() and resume() on a retry topic',
@@ -165,7 +166,8 @@ export const lessons: Lessons = {
     setup: 'Messages reach the DLQ every day, but the alert fires only when there are more than 100.',
     worlds: ['Alert above 100', 'Alert above 0'],
     summary:
-      'An unmonitored DLQ is silent data loss. Alert on the first message, and give the queue an owner and a runbook. If the alert fires often, fix the cause instead of raising the threshold.',
+      'Alert above zero, not above 100. One held message silences a depth alarm, so move held messages to another queue, or alert on growth.',
+    more: 'A CloudWatch alarm notifies only when its state changes, and a held message keeps it in ALARM. An unmonitored DLQ is silent data loss, so give the queue an owner and a runbook. If the alert fires often, fix the cause instead of raising the threshold.',
     systems: { SQS: 'CloudWatch alarm: ApproximateNumberOfMessagesVisible', RabbitMQ: 'messages_ready' },
   },
   redrive: {

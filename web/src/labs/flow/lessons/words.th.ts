@@ -72,7 +72,8 @@ export const lessons: Lessons = {
     setup: 'API ล่มสองวินาที แล้วทุก call ที่ล้มเหลวก็ retry ในอีกแปดวินาทีพอดี',
     worlds: ['Backoff คงที่', 'Backoff พร้อม jitter'],
     summary:
-      'call ที่ล้มเหลวพร้อมกันจะ retry พร้อมกันจนระบบรับไม่ไหวอีกรอบ เรียกว่า retry storm ให้ใช้ exponential backoff คู่กับ jitter โดย jitter สุ่มเวลารอให้ retry กระจายออกไป ส่วน backoff ช่วยให้ยังเหลือโอกาส retry เมื่อระบบล่มนาน ซึ่งเป็นกรณีที่ jitter อย่างเดียวได้ผลแย่กว่า',
+      'call ที่ล้มเหลวพร้อมกันจะ retry พร้อมกันจนระบบรับไม่ไหวอีกรอบ เรียกว่า retry storm ให้ใช้ exponential backoff คู่กับ jitter',
+    more: 'Jitter สุ่มเวลารอให้ retry กระจายออกไป ส่วน backoff ช่วยให้ยังเหลือโอกาส retry เมื่อระบบล่มนาน ซึ่งเป็นกรณีที่ jitter อย่างเดียวได้ผลแย่กว่า',
     systems: { SQS: 'ChangeMessageVisibility โดยสุ่มเวลารอ', Kafka: 'consumer ต้องสุ่มเวลารอเอง เช่น ใช้ pause() และ resume() กับ retry topic' },
   },
   'lag-in-time': {
@@ -159,7 +160,8 @@ export const lessons: Lessons = {
     setup: 'มีข้อความเข้า DLQ ทุกวัน แต่ alert เตือนเมื่อเกิน 100 ข้อความเท่านั้น',
     worlds: ['เตือนเมื่อเกิน 100', 'เตือนตั้งแต่ข้อความแรก'],
     summary:
-      'DLQ ที่ไม่มีใครดูเท่ากับข้อมูลหายโดยไม่รู้ตัว ให้ตั้ง alert ตั้งแต่ข้อความแรก และกำหนดผู้รับผิดชอบพร้อม runbook ถ้า alert เตือนบ่อย ให้แก้ต้นเหตุแทนการขยับเกณฑ์ขึ้น',
+      'ให้ตั้ง alert ตั้งแต่ข้อความแรก ไม่ใช่รอให้เกิน 100 แต่ข้อความที่ Hold ไว้เพียงข้อความเดียวจะทำให้ alert ตามจำนวนที่ค้าง (depth alarm) ไม่เตือนอีก จึงต้องย้ายข้อความนั้นไปคิวอื่น หรือเตือนเมื่อจำนวนเพิ่มขึ้น',
+    more: 'CloudWatch alarm เตือนเฉพาะตอนที่สถานะเปลี่ยน และข้อความที่ Hold ไว้ทำให้สถานะค้างที่ ALARM ส่วน DLQ ที่ไม่มีใครดูเท่ากับข้อมูลหายโดยไม่รู้ตัว จึงต้องกำหนดผู้รับผิดชอบพร้อม runbook ถ้า alert เตือนบ่อย ให้แก้ต้นเหตุแทนการขยับเกณฑ์ขึ้น',
     systems: { SQS: 'CloudWatch alarm: ApproximateNumberOfMessagesVisible', RabbitMQ: 'messages_ready' },
   },
   redrive: {

@@ -1,0 +1,89 @@
+// Each second's calls so far, stacked against the API's rate limit.
+import { css, html, nothing, type TemplateResult } from 'lit';
+import { percent } from '../mechanisms/picture.ts';
+import type { SceneFrame, State } from './frame.ts';
+
+export const callsChartStyles = css`
+  .scene .calls {
+    display: grid;
+    grid-template-columns: 3em minmax(0, 1fr);
+    & .plot {
+      grid-column: 2;
+      height: calc(var(--unit) * 9);
+    }
+    & .ticks {
+      grid-column: 2;
+    }
+    & .level {
+      position: absolute;
+      right: calc(100% + var(--space-1));
+      translate: 0 50%;
+    }
+  }
+`;
+
+/** The rates are per second. */
+interface Bar {
+  from: number;
+  until: number;
+  orders: number;
+  accepted: number;
+  refused: number;
+}
+
+/** A bar is at least a second wide. The chart ends where the recording begins to skip ahead. */
+function barsOf(snapshots: State[]): Bar[] {
+  const bars: Bar[] = [];
+  let start = snapshots[0] as State;
+  for (const end of snapshots) {
+    const width = end.at - start.at;
+    if (bars[0] && width > 3 * (bars[0].until - bars[0].from)) break;
+    if (width < 1000) continue;
+    const rate = (of: (state: State) => number) => ((of(end) - of(start)) * 1000) / width;
+    bars.push({
+      from: start.at,
+      until: end.at,
+      orders: rate((it) => it.census.produced),
+      accepted: rate((it) => it.census.done),
+      refused: rate((it) => it.throttled),
+    });
+    start = end;
+  }
+  return bars;
+}
+
+export function callsChart({ snapshots, first, now, last, setting, words: { storm }, units }: SceneFrame): TemplateResult {
+  const all = barsOf(snapshots);
+  const bars = all.filter(({ until }) => until <= now.at);
+  const [limit, sale] = [setting('limit'), setting('burst_from')];
+  const length = (all.at(-1)?.until ?? last.at) - first.at;
+  // The scale follows the new orders, which no retry policy changes. On a linear one, the limit would be a few pixels high.
+  const top = Math.round(Math.max(1, 4 * limit, ...all.map(({ orders }) => orders)));
+  const height = (calls: number) => Math.min(100, Math.sqrt(calls / top) * 85);
+  const x = (time: number) => (((time - first.at) * 100) / length).toFixed(2);
+  const path = (calls: (bar: Bar) => number) =>
+    bars.map((bar) => `M${x(bar.from)} 0V${-height(calls(bar)).toFixed(1)}H${x(bar.until - (bar.until - bar.from) / 6)}V0`).join('');
+  const total = ({ accepted, refused }: Bar) => accepted + refused;
+  const deadline = sale + setting('promise');
+  const hasSale = setting('burst_until') > sale && sale >= first.at && deadline <= first.at + length && deadline - sale > length / 2;
+  return html`<p class="ends">
+      <span>${storm.peak(units.count(Math.round(Math.max(0, ...bars.map(total)))))}</span> <b>${units.short(now.at)}</b>
+    </p>
+    <div class="calls" aria-hidden="true">
+      <div class="plot">
+        <svg viewBox="0 -100 100 100" preserveAspectRatio="none">
+          <path data-tone="bad" d=${path((bar) => (bar.refused > 0 ? total(bar) : 0))} /><path data-tone="good" d=${path((bar) => bar.accepted)} />
+          <path class="limit" d="M0 ${-height(limit)}H100" />
+        </svg>
+        ${[top, limit].map((calls) => html`<span class="level" .style=${`bottom: ${height(calls)}%`}>${units.count(calls)}</span>`)}
+      </div>
+      <p class="ticks">
+        <span .style=${`left: ${hasSale ? x(sale) : 0}%`}>${hasSale ? storm.sale : units.short(first.at)}</span>
+        <span class="end" .style=${`right: ${percent(hasSale ? first.at + length - deadline : 0, length)}`}>${hasSale ? storm.later(units.time(deadline - sale)) : units.short(first.at + length)}</span>
+      </p>
+    </div>
+    <p class="key">
+      <span><i data-tone="good"></i>${storm.accepted}</span> <span><i data-tone="bad"></i>${storm.refused}</span>
+      ${limit > 0 ? html`<span><i class="limit"></i>${storm.limit}</span>` : nothing} <span>${storm.scale}</span>
+    </p>`;
+}

@@ -1,0 +1,20 @@
+// One frame of a run, as the tape, the retry storm and the pager read it.
+import type { Parameter, Snapshot } from '../../../core/types/flow.ts';
+import type { Recording } from '../flow-answers.ts';
+import type { Units } from '../units.ts';
+import type { SceneText } from './words.en.ts';
+
+export type State = Required<Snapshot>;
+
+export interface SceneFrame {
+  snapshots: State[];
+  index: number;
+  first: State;
+  now: State;
+  last: State;
+  setting(code: Parameter): number;
+  words: SceneText;
+  units: Units;
+}
+
+export const stateAt = ({ snapshots }: Recording, position: number): State => snapshots.at(position) as State;

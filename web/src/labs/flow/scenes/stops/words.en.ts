@@ -1,0 +1,107 @@
+// The decisions about queue vs. log, retry storms and DLQ monitoring, in English.
+import type { DecisionWords } from '../../../../ui/decision/table.ts';
+import { translated } from '../../../../ui/text/language.ts';
+import { count } from '../../decision/count.ts';
+import type { MonitoringFacts } from '../../decision/monitoring.ts';
+import type { HistoryFacts } from '../../decision/queue-or-log.ts';
+import type { StormFacts } from '../../decision/retry-storm.ts';
+
+interface StopWords<Facts> extends DecisionWords<Facts> {
+  headline: string;
+  /** Starts the failure. */
+  button: string;
+}
+
+const storm: StopWords<StormFacts> = {
+  headline: 'Orders not confirmed in a minute',
+button: 'Start the sale',
+cause: {
+setup: 'Each [message:order] calls a [bank:payment API] that has a rate limit. A refused call waits, then retries.',
+ask: 'What happens when everyone orders at once?' },
+unfixed: 'Retrying at a fixed interval',
+  failure: ({ burst, limit, maxAttempts }) =>
+    `A sale sends ${count(burst)} orders at once to an API that takes ${limit} a second. The rest are refused together, each with ${maxAttempts} attempts.`,
+  question: 'How should they retry, to be confirmed within a minute?',
+  result: ({ unconfirmed }) => count(unconfirmed),
+  options: {
+    double: {
+      label: 'Double the wait each time',
+      verdict: 'Worse.',
+      why: () => 'The API gets fewer waves, but the orders still retry together, and it is almost idle in between.',
+    },
+    randomize: {
+      label: 'Randomize each wait',
+      verdict: 'This is jitter.',
+      why: () => 'It spreads the retries out. Combine it with exponential backoff, which handles a long outage.',
+    },
+    immediate: {
+      label: 'Retry without waiting',
+      verdict: 'Worse.',
+      why: ({ failed, maxAttempts }) => `${count(failed)} orders use up all ${maxAttempts} attempts while the API is still overloaded.`,
+    },
+  },
+};
+
+const monitoring: StopWords<MonitoringFacts> = {
+  headline: 'Longest that a failed order went unseen',
+button: 'Let three days pass',
+cause: {
+setup: 'Now and then an [message:order] fails every attempt and moves to the [queue:DLQ]. Its [customer:customer] is still waiting.',
+ask: 'How long until someone notices?' },
+unfixed: 'Nobody watches the DLQ',
+  failure: ({ failed }) => `In three days ${failed} orders failed into the DLQ, and nobody noticed.`,
+  question: 'How do you notice a failed order within two hours?',
+  result: ({ longestHours }) => `${longestHours} h`,
+  options: {
+    any: {
+      label: 'Page on each new dead letter',
+      verdict: 'This is alerting on DLQ growth.',
+      why: ({ pages }) => `It costs ${pages} pages in three days, so fix the cause. Failures during an open page share that page.`,
+    },
+    hundred: {
+      label: 'Page once the DLQ holds over 100',
+      verdict: 'Too late.',
+      why: ({ longestHours }) => `A threshold catches a flood, but these failures trickle in. The first one waited ${longestHours} hours.`,
+    },
+    daily: {
+      label: 'Review the DLQ every morning',
+      verdict: 'Better, but too slow.',
+      why: ({ longestHours }) => `An order that fails after the review waits for the next one, up to ${longestHours} hours.`,
+    },
+  },
+};
+
+const history: StopWords<HistoryFacts> = {
+  headline: 'Orders missing from the report',
+button: 'Start the new service on day 6',
+cause: {
+setup: '[worker:Billing] reads each [message:order] from a [queue:queue] and acks it. After five days, a [worker:new service] needs all those orders for a report.',
+ask: 'How many will it find?' },
+unfixed: 'A queue with 4-day retention',
+  failure: ({ read, orders }) =>
+    `Billing reads and acks every order. A new service needs the past five days of orders, and finds ${count(read)} of ${count(orders)}.`,
+  question: 'Which setup would have kept all five days?',
+  result: ({ missing }) => count(missing),
+  options: {
+    queue: {
+      label: 'A queue with 14-day retention',
+      verdict: 'No change.',
+      why: () => 'A queue retains only unacknowledged messages. Billing’s ack deleted each order at once.',
+    },
+    shortLog: {
+      label: 'A log with 3-day retention',
+      verdict: 'Only the last three days.',
+      why: ({ missing }) => `A log keeps orders after an ack, but only for its retention, so ${count(missing)} are gone.`,
+    },
+    log: {
+      label: 'A log with 7-day retention',
+      verdict: 'This is replay from a log.',
+      why: () => 'An ack only moves that consumer group’s offset, so a new group can read everything within the retention.',
+    },
+  },
+};
+
+export const words = { storm, monitoring, history };
+
+export type StopText = typeof words;
+export const stopTexts = translated<StopText>(words);

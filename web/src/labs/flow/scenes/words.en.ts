@@ -1,0 +1,50 @@
+// The labels of the tape, the retry storm and the pager, in English.
+import type { Shape } from '../../../ui/text/en.ts';
+import { translated } from '../../../ui/text/language.ts';
+
+export const words = {
+  day: (number: number) => `Day ${number}`,
+  hours: (value: number) => `${value} h`,
+  tape: {
+    order: 'Orders, oldest first →',
+    billing: 'Billing',
+    service: 'New service',
+    notStarted: 'not started',
+    position: (offset: string) => `at ${offset}`,
+    days: (value: number) => (value === 1 ? '1 day' : `${value} days`),
+    deleted: 'Deleted',
+    deletedBy: (age: string | undefined) => (age ? `Deleted after ${age}:` : 'Deleted on ack:'),
+    inLog: 'In the log',
+    inQueue: 'In the queue',
+    missing: 'Orders missing',
+    read: 'In the report',
+  },
+  storm: {
+    waiting: 'To retry',
+    overloaded: 'refusing',
+    normal: 'in limit',
+    done: 'Done',
+    late: 'Late',
+    dead: 'Gave up',
+    peak: (calls: string) => `Calls per second, peaking at ${calls}`,
+    sale: 'sale starts',
+    later: (time: string) => `${time} later`,
+    accepted: 'accepted',
+    refused: 'refused',
+    limit: 'API limit',
+    scale: '√ scale',
+  },
+  pager: {
+    seen: '✓ Seen',
+    unseen: 'Unseen',
+    pages: (count: string) => (count === '1' ? '1 page' : `${count} pages`),
+    daily: (hour: number) => `Looks daily at ${hour}:00`,
+    wait: 'Longest wait',
+    marks: { pages: 'Pages', reviewed: 'Reviews' },
+    depthAlarm: 'With a depth alarm instead',
+    silenced: 'One page, then silence: a held message keeps the depth above zero.',
+  },
+};
+
+export type SceneText = Shape<typeof words>;
+export const sceneTexts = translated<SceneText>(words);

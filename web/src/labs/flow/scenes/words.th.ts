@@ -1,0 +1,46 @@
+// The labels of the tape, the retry storm and the pager, in Thai.
+import type { SceneText } from './words.en.ts';
+
+export const words: SceneText = {
+  day: (number) => `วันที่ ${number}`,
+  hours: (value) => `${value} ชม.`,
+  tape: {
+    order: 'ออเดอร์ เรียงจากเก่าไปใหม่ →',
+    billing: 'ระบบ billing',
+    service: 'Service ใหม่',
+    notStarted: 'ยังไม่เริ่ม',
+    position: (offset) => `อยู่ที่ ${offset}`,
+    days: (value) => `${value} วัน`,
+    deleted: 'ลบแล้ว',
+    deletedBy: (age) => (age ? `ลบเมื่อครบ ${age}:` : 'ลบเมื่อ ack:'),
+    inLog: 'อยู่ใน log',
+    inQueue: 'อยู่ใน queue',
+    missing: 'ออเดอร์ที่ขาด',
+    read: 'อยู่ในรายงาน',
+  },
+  storm: {
+    waiting: 'รอ retry',
+    overloaded: 'เกินลิมิต',
+    normal: 'รับไหว',
+    done: 'สำเร็จ',
+    late: 'ช้าเกิน',
+    dead: 'ล้มเหลว',
+    peak: (calls) => `จำนวน request ต่อวินาที สูงสุด ${calls}`,
+    sale: 'เริ่มลดราคา',
+    later: (time) => `ครบ ${time}`,
+    accepted: 'รับ',
+    refused: 'ปฏิเสธ',
+    limit: 'ลิมิตของ API',
+    scale: 'สเกลรากที่สอง',
+  },
+  pager: {
+    seen: '✓ เห็นแล้ว',
+    unseen: 'ยังไม่เห็น',
+    pages: (count) => `เรียก ${count} ครั้ง`,
+    daily: (hour) => `ตรวจทุกวัน ${hour}:00 น.`,
+    wait: 'รอนานสุด',
+    marks: { pages: 'เรียก on-call', reviewed: 'มีคนมาดู' },
+    depthAlarm: 'ถ้า alert ตามจำนวนที่ค้าง',
+    silenced: 'เรียกครั้งเดียวแล้วเงียบ เพราะข้อความที่ Hold ไว้ทำให้จำนวนไม่กลับเป็นศูนย์',
+  },
+};
