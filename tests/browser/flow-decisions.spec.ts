@@ -1,6 +1,6 @@
 // The flow lab's decisions: what each option's run shows, and how they sit beside Experiment and other links.
 import type { Page } from '@playwright/test';
-import { consumerLag, hotPartition, monitoring, poison, queueOrLog, retryStorm } from '../../web/src/labs/flow/decisions.ts';
+import { consumerLag, hotPartition, poison } from '../../web/src/labs/flow/decisions.ts';
 import { choose, expectOptions } from './decision.ts';
 import { expect, openExperiment, testOf, whole } from './lab.ts';
 import { flowTexts } from './words.ts';
@@ -36,57 +36,6 @@ test('each fix of the poison messages blocks or loses what its sentence says', a
       more: shows(page, '127 orders thrown away', { '.track .poison': 0, '.heap .order': 110, '.heap .poison': 17 }),
     },
     park: { figure: '0', says: 'keeps 16 poison messages', more: shows(page, '6,144 orders done', { '.track .poison': 0, '.heap i': 16 }) },
-  });
-});
-
-test('each retry policy leaves as many orders unconfirmed as its sentence says', async ({ page, opened }) => {
-  await opened('retry-storm');
-  /** A wave is a second whose refused calls reach above the middle of the chart. */
-  const showsWaves = (words: string, count: number) => async () => {
-    await shows(page, words)();
-    const heights = await page.locator('.bars .refused').evaluateAll((bars) => bars.map((bar) => Number.parseFloat(bar.style.height)));
-    expect(heights.filter((percent) => percent > 50)).toHaveLength(count);
-  };
-  await expectOptions(page, retryStorm, {
-    failure: {
-      figure: '1,328',
-      says: '2,125 orders at once to an API that takes 150 a second',
-      more: showsWaves('1,038 orders gave up, 290 were late', 7),
-    },
-    double: {
-      figure: '1,696',
-      says: 'fewer waves',
-      result: '1,696',
-      more: showsWaves('992 orders gave up, 704 were late', 3),
-    },
-    immediate: {
-      figure: '1,888',
-      says: '1,888 orders use up all 8 attempts',
-      result: '1,888',
-      more: showsWaves('1,888 orders gave up', 2),
-    },
-    randomize: { figure: '0', says: 'This is jitter', more: showsWaves('every order confirmed within 23 s', 1) },
-  });
-});
-
-test('each way to watch the DLQ leaves an order unseen for as long as its sentence says', async ({ page, opened }) => {
-  await opened('run-book');
-  await expectOptions(page, monitoring, {
-    failure: { figure: '72 h', says: '131 orders failed', more: shows(page, 'nobody ever looked', { '.plot .review': 0 }) },
-    hundred: { figure: '60 h', says: 'The first one waited 60 hours', result: '60 h', more: shows(page, 'up to 60 h') },
-    daily: { figure: '22 h', says: 'up to 22 hours', result: '22 h', more: shows(page, 'up to 22 h') },
-    any: { figure: '1 h', says: 'above zero', more: shows(page, 'up to 1 h', { '.plot.good': 1 }) },
-  });
-});
-
-test('each broker still has the orders that its sentence says', async ({ page, opened }) => {
-  await opened('second-reader');
-  const kept = '.history .kept';
-  await expectOptions(page, queueOrLog, {
-    failure: { figure: '7,372', says: 'and finds 0 of 7,372', more: shows(page, 'already deleted', { [kept]: 0 }) },
-    queue: { figure: '7,372', says: 'No change', result: '7,372', more: shows(page, 'as soon as billing acked', { [kept]: 0 }) },
-    shortLog: { figure: '5,902', says: '5,902 are gone', result: '5,902', more: shows(page, '1,470 of 7,372', { [kept]: 12 }) },
-    log: { figure: '0', says: 'can read everything', more: shows(page, '7,372 of 7,372', { [kept]: 60 }) },
   });
 });
 

@@ -81,17 +81,11 @@ const symbols = css`
     width: var(--symbol);
     height: var(--symbol);
   }
-  .accepted,
-  .kept {
+  .accepted {
     background: var(--pass);
   }
   .refused {
     background: var(--held);
-  }
-  .limit {
-    width: 1.5em;
-    height: 0;
-    border-block-start: 2px dashed var(--ink);
   }
   .order {
     background: var(--line-strong);
@@ -101,20 +95,13 @@ const symbols = css`
     background: var(--held);
     clip-path: polygon(20% 0, 50% 30%, 80% 0, 100% 20%, 70% 50%, 100% 80%, 80% 100%, 50% 70%, 20% 100%, 0 80%, 30% 50%, 0 20%);
   }
-  .deleted {
-    border: 1.5px dashed var(--held);
-  }
   .code {
     background: var(--focus);
     border-radius: 50%;
   }
-  .notification,
-  .review {
+  .notification {
     background: var(--aside);
     clip-path: polygon(50% 0, 100% 100%, 0 100%);
-  }
-  .review {
-    background: var(--focus);
   }
   .ledger {
     background: var(--ink);
@@ -134,98 +121,6 @@ const symbols = css`
     background: var(--soft, none);
     border: 2px solid var(--tone, var(--ink));
     border-radius: 50%;
-  }
-`;
-
-const charts = css`
-  .chart {
-    display: grid;
-    grid-template-columns: 3.4em minmax(0, 1fr);
-    column-gap: 0.3em;
-    padding-block-start: 0.5em;
-  }
-  .scale,
-  .plot,
-  .axis,
-  .history {
-    position: relative;
-  }
-  .scale span {
-    position: absolute;
-    right: 0;
-    white-space: nowrap;
-    translate: 0 50%;
-  }
-  .plot {
-    height: var(--height);
-    border-block-end: 1px solid var(--line-strong);
-  }
-  .plot hr {
-    position: absolute;
-    inset-inline: 0;
-    margin: 0;
-    border: 0;
-    border-block-start: 1.5px dashed var(--ink);
-  }
-  .plot svg {
-    display: block;
-    width: 100%;
-    height: 100%;
-    fill: var(--tone);
-    fill-opacity: 0.8;
-  }
-  .plot .review {
-    position: absolute;
-    top: 100%;
-    translate: -50%;
-  }
-  .bars {
-    display: flex;
-  }
-  .bars span {
-    position: relative;
-    flex: 1;
-  }
-  .bars b {
-    position: absolute;
-    inset: auto 18% 0 0;
-  }
-  .axis {
-    height: 1.5em;
-  }
-  .chart .axis {
-    grid-column: 2;
-  }
-  .outcome .axis.spaced {
-    margin-block-start: var(--symbol);
-  }
-  .axis span {
-    position: absolute;
-    padding-inline: 0.3em;
-    white-space: nowrap;
-    border-inline-start: 1px solid;
-  }
-  .axis .end {
-    border-inline: 0;
-    border-inline-end: 1px solid;
-  }
-  .history {
-    display: grid;
-    grid-template-rows: repeat(4, 1fr);
-    grid-auto-columns: 1fr;
-    grid-auto-flow: column;
-    gap: clamp(3px, 0.7cqi, 8px);
-    height: calc(var(--height) * 0.85);
-  }
-  .history i {
-    width: auto;
-    height: auto;
-    border-radius: 4px;
-  }
-  .history .tag {
-    top: 50%;
-    padding-block: 0.3em;
-    translate: -50% -50%;
   }
 `;
 
@@ -358,4 +253,4 @@ const lanes = css`
   }
 `;
 
-export const styles = [text, symbols, charts, lanes];
+export const styles = [text, symbols, lanes];

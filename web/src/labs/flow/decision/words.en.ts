@@ -5,10 +5,7 @@ import { translated } from '../../../ui/text/language.ts';
 import type { LagFacts } from './consumer-lag.ts';
 import { count } from './count.ts';
 import type { HotFacts } from './hot-partition.ts';
-import type { MonitoringFacts } from './monitoring.ts';
 import type { PoisonFacts } from './poison.ts';
-import type { HistoryFacts } from './queue-or-log.ts';
-import type { StormFacts } from './retry-storm.ts';
 
 const poison: DecisionWords<PoisonFacts> = {
   unfixed: 'Retrying until it works',
@@ -30,80 +27,6 @@ const poison: DecisionWords<PoisonFacts> = {
       label: 'Try six times, then park it',
       verdict: 'This is a retry queue with a DLQ.',
       why: ({ parked }) => `Retries wait outside the partition, which ends head-of-line blocking. The DLQ keeps ${parked} poison messages.`,
-    },
-  },
-};
-
-const storm: DecisionWords<StormFacts> = {
-  unfixed: 'Retrying at a fixed interval',
-  failure: ({ burst, limit, maxAttempts }) =>
-    `A sale sends ${count(burst)} orders at once to an API that takes ${limit} a second. The rest are refused together, each with ${maxAttempts} attempts.`,
-  question: 'How should they retry, to be confirmed within a minute?',
-  result: ({ unconfirmed }) => count(unconfirmed),
-  options: {
-    double: {
-      label: 'Double the wait each time',
-      verdict: 'Worse.',
-      why: () => 'The API gets fewer waves, but the orders still retry together, and it is almost idle in between.',
-    },
-    randomize: {
-      label: 'Randomize each wait',
-      verdict: 'This is jitter.',
-      why: () => 'It spreads the retries out. Combine it with exponential backoff, which handles a long outage.',
-    },
-    immediate: {
-      label: 'Retry without waiting',
-      verdict: 'Worse.',
-      why: ({ failed, maxAttempts }) => `${count(failed)} orders use up all ${maxAttempts} attempts while the API is still overloaded.`,
-    },
-  },
-};
-
-const monitoring: DecisionWords<MonitoringFacts> = {
-  unfixed: 'Nobody watches the DLQ',
-  failure: ({ failed }) => `In three days ${failed} orders failed into the DLQ, and nobody noticed.`,
-  question: 'How do you get each one seen within two hours?',
-  result: ({ longestHours }) => `${longestHours} h`,
-  options: {
-    any: {
-      label: 'Page on-call for any message',
-      verdict: 'Alert on DLQ depth above zero.',
-      why: () => 'Every dead letter is a customer who is waiting, so give the DLQ an owner and a runbook.',
-    },
-    hundred: {
-      label: 'Page on-call above 100 messages',
-      verdict: 'Too late.',
-      why: ({ longestHours }) => `A threshold catches a flood, but these failures trickle in. The first one waited ${longestHours} hours.`,
-    },
-    daily: {
-      label: 'Review the DLQ every morning',
-      verdict: 'Better, but too slow.',
-      why: ({ longestHours }) => `An order that fails after the review waits for the next one, up to ${longestHours} hours.`,
-    },
-  },
-};
-
-const history: DecisionWords<HistoryFacts> = {
-  unfixed: 'A queue with 4-day retention',
-  failure: ({ read, orders }) =>
-    `Billing reads and acks every order. A new service needs the past five days of orders, and finds ${count(read)} of ${count(orders)}.`,
-  question: 'Which setup would have kept all five days?',
-  result: ({ missing }) => count(missing),
-  options: {
-    queue: {
-      label: 'A queue with 14-day retention',
-      verdict: 'No change.',
-      why: () => 'A queue retains only unacknowledged messages. Billing’s ack deleted each order at once.',
-    },
-    shortLog: {
-      label: 'A Kinesis log, with its defaults',
-      verdict: 'Only the last day.',
-      why: ({ missing }) => `A log keeps orders after an ack, but only for its retention, so ${count(missing)} are gone.`,
-    },
-    log: {
-      label: 'A log with 7-day retention',
-      verdict: 'This is replay from a log.',
-      why: () => 'An ack only moves that consumer group’s offset, so a new group can read everything within the retention.',
     },
   },
 };
@@ -161,7 +84,6 @@ export const words = {
   seconds: (value: number) => `${value} s`,
   minutes: (value: number) => `${value} min`,
   hours: (value: number) => `${value} h`,
-  day: (number: number) => `Day ${number}`,
   partitions: (number: number) => `${number} partitions →`,
   consumers: 'consumers',
   poison: {
@@ -176,44 +98,6 @@ export const words = {
     stuckAgain: ({ restarts }: PoisonFacts) => `${restarts} consumers restarted, and got stuck on the same orders`,
     discarded: ({ lost, lostValid }: PoisonFacts) => `${lost} orders thrown away, ${lostValid} of them valid`,
     parked: ({ done, parked }: PoisonFacts) => `${count(done)} orders done, and ${parked} kept in the DLQ`,
-  },
-  storm: {
-    ...storm,
-    headline: 'Orders not confirmed in a minute',
-    harm: ({ failed, late }: StormFacts) =>
-      late > 0
-        ? `Retries arrive in waves: ${count(failed)} orders gave up, ${count(late)} were late`
-        : `All retries arrive at once: ${count(failed)} orders gave up`,
-    healthy: ({ slowestSeconds }: StormFacts) => `Retries spread out: every order confirmed within ${slowestSeconds} s`,
-    description: ({ peak, limit }: StormFacts) => `Calls in each second, peaking at ${count(peak)} against a limit of ${limit}`,
-    sale: 'sale starts',
-    deadline: '1 min later',
-    accepted: 'calls accepted',
-    refused: 'refused',
-    scale: 'square-root scale',
-    limit: ({ limit }: StormFacts) => `API limit, ${limit}/s`,
-  },
-  monitoring: {
-    ...monitoring,
-    headline: 'Longest that a failed order went unseen',
-    finding: ({ failed, reviews, longestHours }: MonitoringFacts) =>
-      reviews.length > 0
-        ? `${failed} orders failed, and waited up to ${longestHours} h for someone to look`
-        : `${failed} orders failed, and nobody ever looked`,
-    age: 'wait of the oldest unseen order',
-    review: 'someone looks',
-    target: 'target',
-  },
-  history: {
-    ...history,
-    headline: 'Orders missing from the report',
-    billing: ({ orders }: HistoryFacts) => `The broker, after billing has processed ${count(orders)} orders`,
-    gone: 'Every order is already deleted',
-    acknowledged: 'Deleted as soon as billing acked them',
-    pastRetention: ({ retentionDays }: HistoryFacts) => `Deleted after ${retentionDays * 24} hours`,
-    finding: ({ read, orders }: HistoryFacts) => `The new service can read ${count(read)} of ${count(orders)} orders`,
-    kept: 'still stored',
-    deleted: 'deleted',
   },
   hot: {
     ...hot,

@@ -6,7 +6,6 @@ export const words: DecisionText = {
   seconds: (value) => `${value} วินาที`,
   minutes: (value) => `${value} นาที`,
   hours: (value) => `${value} ชม.`,
-  day: (number) => `วันที่ ${number}`,
   partitions: (number) => `${number} partition →`,
   consumers: 'consumer',
   poison: {
@@ -41,104 +40,6 @@ export const words: DecisionText = {
     stuckAgain: ({ restarts }) => `restart แล้วทั้ง ${restarts} ตัว แต่กลับมาติดที่ออเดอร์เดิม`,
     discarded: ({ lost, lostValid }) => `ทิ้งไป ${lost} ออเดอร์ เป็นออเดอร์ปกติ ${lostValid} รายการ`,
     parked: ({ done, parked }) => `สำเร็จ ${count(done)} ออเดอร์ และเก็บใน DLQ อีก ${parked} รายการ`,
-  },
-  storm: {
-    unfixed: 'Retry โดยรอเท่ากันทุกครั้ง',
-    failure: ({ burst, limit, maxAttempts }) =>
-      `ช่วงลดราคามี ${count(burst)} ออเดอร์เข้ามาพร้อมกัน แต่ API รับได้วินาทีละ ${limit} ที่เหลือถูกปฏิเสธพร้อมกัน และลองได้ออเดอร์ละ ${maxAttempts} ครั้ง`,
-    question: 'ควร retry อย่างไรให้ยืนยันครบในหนึ่งนาที?',
-    result: ({ unconfirmed }) => count(unconfirmed),
-    options: {
-      double: {
-        label: 'รอนานขึ้นเท่าตัวทุกครั้ง',
-        verdict: 'แย่ลง:',
-        why: () => 'แต่ละระลอกห่างกันขึ้น แต่ทุกออเดอร์ยัง retry พร้อมกัน ส่วนช่วงระหว่างระลอก API แทบไม่มีงาน',
-      },
-      randomize: {
-        label: 'สุ่มเวลารอทุกครั้ง',
-        verdict: 'นี่คือ jitter:',
-        why: () => 'การสุ่มทำให้ retry กระจายออกไป ให้ใช้คู่กับ exponential backoff ซึ่งช่วยเมื่อระบบล่มนาน',
-      },
-      immediate: {
-        label: 'Retry ทันทีโดยไม่รอ',
-        verdict: 'แย่ลง:',
-        why: ({ failed, maxAttempts }) => `มี ${count(failed)} ออเดอร์ที่ลองครบ ${maxAttempts} ครั้งไปตั้งแต่ตอนที่ API ยังรับไม่ไหว`,
-      },
-    },
-    headline: 'ออเดอร์ที่ยืนยันไม่ทันใน 1 นาที',
-    harm: ({ failed, late }) =>
-      late > 0
-        ? `retry มาเป็นระลอก: ล้มเหลว ${count(failed)} ออเดอร์ ช้าอีก ${count(late)} ออเดอร์`
-        : `retry ถล่มเข้ามาพร้อมกัน: ล้มเหลว ${count(failed)} ออเดอร์`,
-    healthy: ({ slowestSeconds }) => `retry กระจายตัว: ยืนยันครบภายใน ${slowestSeconds} วินาที`,
-    description: ({ peak, limit }) => `จำนวน request ในแต่ละวินาที สูงสุด ${count(peak)} ขณะที่ API รับได้ ${limit}`,
-    sale: 'เริ่มลดราคา',
-    deadline: 'ครบ 1 นาที',
-    accepted: 'request ที่รับ',
-    refused: 'ถูกปฏิเสธ',
-    scale: 'แกนตั้งใช้สเกลรากที่สอง',
-    limit: ({ limit }) => `API รับได้ ${limit}/วินาที`,
-  },
-  monitoring: {
-    unfixed: 'ไม่มีใครเฝ้า DLQ',
-    failure: ({ failed }) => `ในสามวันมี ${failed} ออเดอร์ล้มเหลวและเข้า DLQ โดยไม่มีใครรู้`,
-    question: 'ทำอย่างไรให้มีคนเห็นทุกออเดอร์ภายในสองชั่วโมง?',
-    result: ({ longestHours }) => `${longestHours} ชม.`,
-    options: {
-      any: {
-        label: 'เรียก on-call แม้มีข้อความเดียว',
-        verdict: 'ตั้ง alert ตั้งแต่ข้อความแรก:',
-        why: () => 'ทุกข้อความใน DLQ คือลูกค้าที่รออยู่ จึงต้องกำหนดผู้รับผิดชอบและมี runbook',
-      },
-      hundred: {
-        label: 'เรียก on-call เมื่อเกิน 100 ข้อความ',
-        verdict: 'ช้าเกินไป:',
-        why: ({ longestHours }) => `เกณฑ์นี้จับได้เมื่อ error ทะลัก แต่รอบนี้มาทีละน้อย ออเดอร์แรกจึงรอถึง ${longestHours} ชั่วโมง`,
-      },
-      daily: {
-        label: 'ให้ทีมตรวจ DLQ ทุกเช้า',
-        verdict: 'ดีขึ้นแต่ยังช้า:',
-        why: ({ longestHours }) => `ออเดอร์ที่ล้มเหลวหลังรอบตรวจต้องรอเช้าวันถัดไป นานสุด ${longestHours} ชั่วโมง`,
-      },
-    },
-    headline: 'เวลานานสุดที่ไม่มีใครเห็น',
-    finding: ({ failed, reviews, longestHours }) =>
-      reviews.length > 0 ? `ล้มเหลว ${failed} ออเดอร์ รอคนมาดูนานสุด ${longestHours} ชม.` : `ล้มเหลว ${failed} ออเดอร์ และไม่มีใครมาดูเลย`,
-    age: 'ออเดอร์เก่าสุดที่ไม่มีใครเห็น',
-    review: 'มีคนมาดู',
-    target: 'เป้าหมาย',
-  },
-  history: {
-    unfixed: 'Queue ที่มี retention 4 วัน',
-    failure: ({ read, orders }) =>
-      `ระบบ billing อ่านและ ack ทุกออเดอร์ ส่วน service ตัวใหม่ต้องใช้ออเดอร์ย้อนหลังห้าวัน แต่อ่านได้ ${count(read)} จาก ${count(orders)} ออเดอร์`,
-    question: 'ถ้าใช้แบบไหนแต่แรก ออเดอร์จะอยู่ครบห้าวัน?',
-    result: ({ missing }) => count(missing),
-    options: {
-      queue: {
-        label: 'Queue ที่มี retention 14 วัน',
-        verdict: 'ไม่ช่วย:',
-        why: () => 'queue เก็บเฉพาะข้อความที่ยังไม่ ack เมื่อ billing ตอบ ack ออเดอร์นั้นก็ถูกลบทันที',
-      },
-      shortLog: {
-        label: 'Log ของ Kinesis ตามค่าเริ่มต้น',
-        verdict: 'ได้แค่วันสุดท้าย:',
-        why: ({ missing }) => `log ยังเก็บออเดอร์หลัง ack แต่เก็บแค่เท่า retention จึงหายไป ${count(missing)} ออเดอร์`,
-      },
-      log: {
-        label: 'Log ที่มี retention 7 วัน',
-        verdict: 'นี่คือการ replay จาก log:',
-        why: () => 'การ ack แค่เลื่อน offset ของ consumer group นั้น ส่วน group ใหม่ยังอ่านได้ทุกข้อความที่ไม่เกิน retention',
-      },
-    },
-    headline: 'ออเดอร์ที่หายไปจากรายงาน',
-    billing: ({ orders }) => `ใน broker หลังจาก billing ประมวลผล ${count(orders)} ออเดอร์`,
-    gone: 'ทุกออเดอร์ถูกลบไปแล้ว',
-    acknowledged: 'ถูกลบทันทีที่ billing ตอบ ack',
-    pastRetention: ({ retentionDays }) => `ถูกลบเมื่อครบ ${retentionDays * 24} ชั่วโมง`,
-    finding: ({ read, orders }) => `service ใหม่อ่านได้ ${count(read)} จาก ${count(orders)} ออเดอร์`,
-    kept: 'ยังเก็บอยู่',
-    deleted: 'ถูกลบแล้ว',
   },
   hot: {
     unfixed: 'แบ่ง partition ตามร้านค้า',

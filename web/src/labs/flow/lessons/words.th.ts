@@ -71,8 +71,7 @@ export const lessons: Lessons = {
     title: 'Retry storm',
     setup: 'API ล่มสองวินาที แล้วทุก call ที่ล้มเหลวก็ retry ในอีกแปดวินาทีพอดี',
     worlds: ['Backoff คงที่', 'Backoff พร้อม jitter'],
-    summary:
-      'call ที่ล้มเหลวพร้อมกันจะ retry พร้อมกันจนระบบรับไม่ไหวอีกรอบ เรียกว่า retry storm ให้ใช้ exponential backoff คู่กับ jitter',
+    summary: 'call ที่ล้มเหลวพร้อมกันจะ retry พร้อมกันจนระบบรับไม่ไหวอีกรอบ เรียกว่า retry storm ให้ใช้ exponential backoff คู่กับ jitter',
     more: 'Jitter สุ่มเวลารอให้ retry กระจายออกไป ส่วน backoff ช่วยให้ยังเหลือโอกาส retry เมื่อระบบล่มนาน ซึ่งเป็นกรณีที่ jitter อย่างเดียวได้ผลแย่กว่า',
     systems: { SQS: 'ChangeMessageVisibility โดยสุ่มเวลารอ', Kafka: 'consumer ต้องสุ่มเวลารอเอง เช่น ใช้ pause() และ resume() กับ retry topic' },
   },

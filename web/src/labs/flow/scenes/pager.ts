@@ -17,13 +17,13 @@ const FALL = 5;
 export const MAX_UNSEEN = 2 * HOUR;
 
 /** The model writes a daily review as an alert that is answered at once, in one hour of the day. That pages nobody. */
-export const isPaging = (setting: SceneFrame['setting']): boolean =>
+const isPaging = (setting: SceneFrame['setting']): boolean =>
   setting('response') > (setting('hours_until') - setting('hours_from') === 1 ? 1 : 0);
 
 export const pagerStyles = css`
   .pager .system {
     display: grid;
-    grid-template-columns: minmax(0, 1fr) calc(var(--unit) * 8);
+    grid-template-columns: minmax(0, 1fr) max(6.5em, var(--unit) * 8);
     gap: var(--space-2);
   }
   .pager .envelopes {
@@ -53,7 +53,7 @@ export const pagerStyles = css`
     }
     & .silenced {
       padding-inline: var(--space-2);
-      background: var(--held-soft);
+      border: 1px dashed var(--held);
       border-inline-start: 2px solid var(--aside);
     }
   }

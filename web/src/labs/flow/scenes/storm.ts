@@ -30,7 +30,7 @@ export const stormStyles = css`
     display: grid;
     place-content: center;
     justify-items: center;
-    width: calc(var(--unit) * 4.8);
+    width: 4.8em;
     white-space: nowrap;
     & .cast {
       width: calc(var(--unit) * 3.6);

@@ -11,6 +11,9 @@ export const sceneStyles = css`
     font-variant-numeric: tabular-nums;
     line-height: 1.6;
     color: var(--ink-soft);
+    @media (height < 420px) {
+      --unit: 9px;
+    }
     & p {
       margin: 0;
     }

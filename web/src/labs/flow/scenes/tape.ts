@@ -90,8 +90,9 @@ export const tapeStyles = css`
   }
 `;
 
-function reader(side: string, name: string, offset: number | undefined, { last, words, units }: SceneFrame): TemplateResult {
-  const position = offset === undefined ? words.tape.notStarted : words.tape.position(units.count(offset));
+function reader(side: string, name: string, offset: number | undefined, { last, setting, words, units }: SceneFrame): TemplateResult {
+  const position =
+    offset === undefined ? words.tape.notStarted : words.tape[setting('broker') === 1 ? 'offset' : 'position'](units.count(offset));
   return html`<p class="reader ${side}" ?data-stopped=${offset === undefined} .style=${`--x: ${percent(offset ?? 0, last.offsets.end)}`}>
     <i></i><span>${cast('worker', 36)}<b>${name}</b> ${position}</span>
   </p>`;
@@ -102,27 +103,29 @@ function cells(total: number, cellAt: (offset: number) => { kind: string; rise?:
   return html`<div class="cells" aria-hidden="true">
     ${CELLS.map((cell) => {
       const { kind, rise = 0 } = cellAt(((cell + 0.5) / CELLS.length) * total);
-      return html`<i class=${kind} .style=${`translate: 0 ${(Math.max(0, rise) * -250).toFixed()}%`}>${MESSAGE}</i>`;
+      return html`<i class=${kind} .style=${`translate: 0 ${(Math.max(0, rise) * -70).toFixed()}%`}>${MESSAGE}</i>`;
     })}
   </div>`;
 }
 
 function broker({ now, last, setting, words: { tape }, units }: SceneFrame): TemplateResult {
   const { deleted, end } = now.offsets;
-  const halfColumn = last.offsets.end / CELLS.length;
+  const column = (offset: number) => Math.floor((offset * CELLS.length) / ROWS / last.offsets.end);
   const retention = setting('retention');
   const age = retention > 0 && retention % DAY === 0 ? tape.days(retention / DAY) : units.time(retention);
   const isLog = setting('broker') === 1;
+  // Until a longer retention has failed too, naming the ack would rule that option out.
+  const namesCause = deleted > 0 && (isLog || retention === 0 || retention > last.at);
   const cellAt = (offset: number) => {
     // The column that is being written is drawn whole, or a queue's orders would never be seen.
-    if (!now.offsets.joined && Math.abs(offset - end) < halfColumn) return { kind: 'kept' };
+    if (!now.offsets.joined && column(offset) === column(end)) return { kind: 'kept' };
     if (offset >= end) return { kind: 'future' };
     return { kind: offset < deleted ? 'deleted' : 'kept' };
   };
   return html`<div class="box broker">
     ${cells(last.offsets.end, cellAt)}
     <p class="ends">
-      <span>${deleted === 0 ? tape.deleted : tape.deletedBy(isLog ? age : undefined)} <b data-count="deleted">${units.count(deleted)}</b></span>
+      <span>${namesCause ? tape.deletedBy(isLog ? age : undefined) : tape.deleted} <b data-count="deleted">${units.count(deleted)}</b></span>
       <span>${isLog ? tape.inLog : tape.inQueue} <b data-count="stored">${units.count(end - deleted)}</b></span>
     </p>
   </div>`;

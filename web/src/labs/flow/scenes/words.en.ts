@@ -11,6 +11,7 @@ export const words = {
     service: 'New service',
     notStarted: 'not started',
     position: (offset: string) => `at ${offset}`,
+    offset: (offset: string) => `offset ${offset}`,
     days: (value: number) => (value === 1 ? '1 day' : `${value} days`),
     deleted: 'Deleted',
     deletedBy: (age: string | undefined) => (age ? `Deleted after ${age}:` : 'Deleted on ack:'),
@@ -22,7 +23,7 @@ export const words = {
   storm: {
     waiting: 'To retry',
     overloaded: 'refusing',
-    normal: 'in limit',
+    normal: 'accepting',
     done: 'Done',
     late: 'Late',
     dead: 'Gave up',
@@ -41,7 +42,7 @@ export const words = {
     daily: (hour: number) => `Looks daily at ${hour}:00`,
     wait: 'Longest wait',
     marks: { pages: 'Pages', reviewed: 'Reviews' },
-    depthAlarm: 'With a depth alarm instead',
+    depthAlarm: 'With a depth alarm',
     silenced: 'One page, then silence: a held message keeps the depth above zero.',
   },
 };

@@ -6,7 +6,7 @@ import type { MonitoringFacts } from '../../decision/monitoring.ts';
 import type { HistoryFacts } from '../../decision/queue-or-log.ts';
 import type { StormFacts } from '../../decision/retry-storm.ts';
 
-interface StopWords<Facts> extends DecisionWords<Facts> {
+export interface StopWords<Facts> extends DecisionWords<Facts> {
   headline: string;
   /** Starts the failure. */
   button: string;
@@ -14,11 +14,12 @@ interface StopWords<Facts> extends DecisionWords<Facts> {
 
 const storm: StopWords<StormFacts> = {
   headline: 'Orders not confirmed in a minute',
-button: 'Start the sale',
-cause: {
-setup: 'Each [message:order] calls a [bank:payment API] that has a rate limit. A refused call waits, then retries.',
-ask: 'What happens when everyone orders at once?' },
-unfixed: 'Retrying at a fixed interval',
+  button: 'Start the sale',
+  cause: {
+    setup: 'Each [message:order] calls a [bank:payment API] that has a rate limit. A refused call waits, then retries.',
+    ask: 'What happens when everyone orders at once?',
+  },
+  unfixed: 'Retrying at a fixed interval',
   failure: ({ burst, limit, maxAttempts }) =>
     `A sale sends ${count(burst)} orders at once to an API that takes ${limit} a second. The rest are refused together, each with ${maxAttempts} attempts.`,
   question: 'How should they retry, to be confirmed within a minute?',
@@ -44,11 +45,12 @@ unfixed: 'Retrying at a fixed interval',
 
 const monitoring: StopWords<MonitoringFacts> = {
   headline: 'Longest that a failed order went unseen',
-button: 'Let three days pass',
-cause: {
-setup: 'Now and then an [message:order] fails every attempt and moves to the [queue:DLQ]. Its [customer:customer] is still waiting.',
-ask: 'How long until someone notices?' },
-unfixed: 'Nobody watches the DLQ',
+  button: 'Let three days pass',
+  cause: {
+    setup: 'Now and then an [message:order] fails every attempt and moves to the [queue:DLQ]. Its [customer:customer] is still waiting.',
+    ask: 'How long until someone notices?',
+  },
+  unfixed: 'Nobody watches the DLQ',
   failure: ({ failed }) => `In three days ${failed} orders failed into the DLQ, and nobody noticed.`,
   question: 'How do you notice a failed order within two hours?',
   result: ({ longestHours }) => `${longestHours} h`,
@@ -73,11 +75,13 @@ unfixed: 'Nobody watches the DLQ',
 
 const history: StopWords<HistoryFacts> = {
   headline: 'Orders missing from the report',
-button: 'Start the new service on day 6',
-cause: {
-setup: '[worker:Billing] reads each [message:order] from a [queue:queue] and acks it. After five days, a [worker:new service] needs all those orders for a report.',
-ask: 'How many will it find?' },
-unfixed: 'A queue with 4-day retention',
+  button: 'Start the new service on day 6',
+  cause: {
+    setup:
+      '[worker:Billing] reads each [message:order] from a [queue:queue] and acks it. After five days, a [worker:new service] needs all those orders for a report.',
+    ask: 'How many will it find?',
+  },
+  unfixed: 'A queue with 4-day retention',
   failure: ({ read, orders }) =>
     `Billing reads and acks every order. A new service needs the past five days of orders, and finds ${count(read)} of ${count(orders)}.`,
   question: 'Which setup would have kept all five days?',

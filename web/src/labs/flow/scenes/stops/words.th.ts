@@ -5,11 +5,12 @@ import type { StopText } from './words.en.ts';
 export const words: StopText = {
   storm: {
     headline: 'ออเดอร์ที่ยืนยันไม่ทันใน 1 นาที',
-button: 'เริ่มลดราคา',
-cause: {
-setup: 'ทุก [message:ออเดอร์] ต้องเรียก [bank:API ชำระเงิน] ซึ่งมี rate limit ถ้าถูกปฏิเสธจะรอแล้ว retry',
-ask: 'ถ้าทุกคนสั่งพร้อมกันจะเกิดอะไรขึ้น?' },
-unfixed: 'Retry โดยรอเท่ากันทุกครั้ง',
+    button: 'เริ่มลดราคา',
+    cause: {
+      setup: 'ทุก [message:ออเดอร์] ต้องเรียก [bank:API ชำระเงิน] ซึ่งมี rate limit ถ้าถูกปฏิเสธจะรอแล้ว retry',
+      ask: 'ถ้าทุกคนสั่งพร้อมกันจะเกิดอะไรขึ้น?',
+    },
+    unfixed: 'Retry โดยรอเท่ากันทุกครั้ง',
     failure: ({ burst, limit, maxAttempts }) =>
       `ช่วงลดราคามี ${count(burst)} ออเดอร์เข้ามาพร้อมกัน แต่ API รับได้วินาทีละ ${limit} ที่เหลือถูกปฏิเสธพร้อมกัน และลองได้ออเดอร์ละ ${maxAttempts} ครั้ง`,
     question: 'ควร retry อย่างไรให้ยืนยันครบในหนึ่งนาที?',
@@ -34,11 +35,12 @@ unfixed: 'Retry โดยรอเท่ากันทุกครั้ง',
   },
   monitoring: {
     headline: 'เวลานานสุดที่ไม่มีใครเห็น',
-button: 'ปล่อยให้ผ่านไปสามวัน',
-cause: {
-setup: 'นาน ๆ ครั้งจะมี [message:ออเดอร์] ที่ลองจนครบแล้วยังล้มเหลว จึงย้ายเข้า [queue:DLQ] โดยที่ [customer:ลูกค้า] ยังรออยู่',
-ask: 'นานแค่ไหนกว่าจะมีคนรู้?' },
-unfixed: 'ไม่มีใครเฝ้า DLQ',
+    button: 'ปล่อยให้ผ่านไปสามวัน',
+    cause: {
+      setup: 'นาน ๆ ครั้งจะมี [message:ออเดอร์] ที่ลองจนครบแล้วยังล้มเหลว จึงย้ายเข้า [queue:DLQ] โดยที่ [customer:ลูกค้า] ยังรออยู่',
+      ask: 'นานแค่ไหนกว่าจะมีคนรู้?',
+    },
+    unfixed: 'ไม่มีใครเฝ้า DLQ',
     failure: ({ failed }) => `ในสามวันมี ${failed} ออเดอร์ล้มเหลวและเข้า DLQ โดยไม่มีใครรู้`,
     question: 'ทำอย่างไรให้รู้ว่าออเดอร์ล้มเหลวในสองชั่วโมง?',
     result: ({ longestHours }) => `${longestHours} ชม.`,
@@ -62,11 +64,13 @@ unfixed: 'ไม่มีใครเฝ้า DLQ',
   },
   history: {
     headline: 'ออเดอร์ที่หายไปจากรายงาน',
-button: 'เปิด service ใหม่ในวันที่ 6',
-cause: {
-setup: '[worker:ระบบ billing] อ่าน [message:ออเดอร์] จาก [queue:queue] แล้วตอบ ack พอครบห้าวัน จะมี [worker:service ใหม่] มาอ่านออเดอร์ทั้งหมดไปทำรายงาน',
-ask: 'Service ใหม่จะอ่านได้กี่ออเดอร์?' },
-unfixed: 'Queue ที่มี retention 4 วัน',
+    button: 'เปิด service ใหม่ในวันที่ 6',
+    cause: {
+      setup:
+        '[worker:ระบบ billing] อ่าน [message:ออเดอร์] จาก [queue:queue] แล้วตอบ ack พอครบห้าวัน จะมี [worker:service ใหม่] มาอ่านออเดอร์ทั้งหมดไปทำรายงาน',
+      ask: 'Service ใหม่จะอ่านได้กี่ออเดอร์?',
+    },
+    unfixed: 'Queue ที่มี retention 4 วัน',
     failure: ({ read, orders }) =>
       `ระบบ billing อ่านและ ack ทุกออเดอร์ ส่วน service ตัวใหม่ต้องใช้ออเดอร์ย้อนหลังห้าวัน แต่อ่านได้ ${count(read)} จาก ${count(orders)} ออเดอร์`,
     question: 'ถ้าใช้แบบไหนแต่แรก ออเดอร์จะอยู่ครบห้าวัน?',
