@@ -2,9 +2,10 @@
 import { monitoring } from '../decisions.ts';
 import { stateAt } from '../scenes/frame.ts';
 import { MAX_UNSEEN } from '../scenes/pager.ts';
+import { scenePicture } from '../scenes/picture.ts';
 import { stopTexts } from '../scenes/stops/words.en.ts';
-import { atEnd } from '../scenes/topic.ts';
 import { sceneTexts } from '../scenes/words.en.ts';
+import type { LiveTopic } from './live-topic.ts';
 import { DAY, HOUR, range, toneOf } from './topic.ts';
 
 const STEPS = 180;
@@ -15,7 +16,7 @@ export interface MonitoringFacts {
   pages: number;
 }
 
-export const monitoringTopic = atEnd<MonitoringFacts>({
+export const monitoringTopic: LiveTopic<MonitoringFacts> = {
   scene: 'run-book',
   decision: monitoring,
   times: range(STEPS + 1).map((step) => (step * 3 * DAY) / STEPS),
@@ -24,8 +25,13 @@ export const monitoringTopic = atEnd<MonitoringFacts>({
     return { failed: census.dead, longestHours: Math.round(longest_unseen / HOUR), pages };
   },
   words: (language) => stopTexts[language].monitoring,
-  figure: ({ longest_unseen }, language) => ({
-    value: sceneTexts[language].hours(Math.round(longest_unseen / HOUR)),
-    tone: toneOf(longest_unseen > MAX_UNSEEN),
-  }),
-});
+  headline({ recording, position, language }) {
+    const { longest_unseen } = stateAt(recording, position);
+    return {
+      label: stopTexts[language].monitoring.headline,
+      value: sceneTexts[language].hours(Math.round(longest_unseen / HOUR)),
+      tone: toneOf(longest_unseen > MAX_UNSEEN),
+    };
+  },
+  picture: (frame) => scenePicture({ ...frame, scene: 'run-book' }),
+};

@@ -1,8 +1,10 @@
 // Retry storms: how many of a sale's orders each retry policy confirms in time.
 import { retryStorm } from '../decisions.ts';
+import { stateAt } from '../scenes/frame.ts';
+import { scenePicture } from '../scenes/picture.ts';
 import { stopTexts } from '../scenes/stops/words.en.ts';
-import { atEnd } from '../scenes/topic.ts';
 import { count } from './count.ts';
+import type { LiveTopic } from './live-topic.ts';
 import { range, SECOND, settingOf, toneOf } from './topic.ts';
 
 export interface StormFacts {
@@ -15,11 +17,12 @@ export interface StormFacts {
   unconfirmed: number;
 }
 
-export const retryStormTopic = atEnd<StormFacts>({
+export const retryStormTopic: LiveTopic<StormFacts> = {
   scene: 'retry-storm',
   decision: retryStorm,
   // The waves, then quickly on to the end of the run, when every order of the sale has an outcome.
   times: [...range(161).map((step) => (5 + step / 2) * SECOND), ...range(14).map((step) => (100 + step * 20) * SECOND)],
+  pausedAt: 4,
   read(recording) {
     const { census, totals } = recording.figures;
     const producedAt = (time: number) => recording.snapshots.find(({ at }) => at >= time)?.census.produced ?? 0;
@@ -32,8 +35,14 @@ export const retryStormTopic = atEnd<StormFacts>({
     };
   },
   words: (language) => stopTexts[language].storm,
-  figure({ census, late }) {
+  headline({ recording, position, language }) {
+    const { census, late } = stateAt(recording, position);
     const unconfirmed = census.dead + late;
-    return { value: count(unconfirmed), tone: unconfirmed === 0 && census.delayed > 0 ? undefined : toneOf(unconfirmed > 0) };
+    return {
+      label: stopTexts[language].storm.headline,
+      value: count(unconfirmed),
+      tone: unconfirmed === 0 && census.delayed > 0 ? undefined : toneOf(unconfirmed > 0),
+    };
   },
-});
+  picture: (frame) => scenePicture({ ...frame, scene: 'retry-storm' }),
+};

@@ -6,7 +6,7 @@ import type { MonitoringFacts } from '../../decision/monitoring.ts';
 import type { HistoryFacts } from '../../decision/queue-or-log.ts';
 import type { StormFacts } from '../../decision/retry-storm.ts';
 
-export interface StopWords<Facts> extends DecisionWords<Facts> {
+interface StopWords<Facts> extends DecisionWords<Facts> {
   headline: string;
   /** Starts the failure. */
   button: string;
