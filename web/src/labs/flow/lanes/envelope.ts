@@ -1,0 +1,34 @@
+// The cast's envelope as one path, which is cheap to move. A mark in place of its flap shows its kind.
+import { html, type SVGTemplateResult, svg, type TemplateResult } from 'lit';
+
+const OUTLINE = 'M-16-14h32q4 0 4 4v20q0 4-4 4h-32q-4 0-4-4v-20q0-4 4-4z';
+const WIDTH = 40;
+
+const MARKS = {
+  other: 'M18-11 0 3-18-11',
+  poison: 'M-6-6 6 6M6-6-6 6',
+  code: 'M-11-1h2v2h-2zM-1-1h2v2h-2zM9-1h2v2h-2z',
+  notification: 'M-8 5q3-3 3-8c1-7 9-7 10 0q0 5 3 8zM-1 9h2',
+  ledger: 'M-4-7h5c6 0 6 7 0 7c7 0 7 7 0 7h-5zM-4 0h5M0-10v3M0 7v3',
+};
+
+export interface Stamp {
+  kind: keyof typeof MARKS;
+  tone?: 'stale' | 'good' | 'aside' | 'bad' | undefined;
+}
+
+export interface Place {
+  x: number;
+  y: number;
+  /** The width, in pixels. */
+  size: number;
+  tilt: number;
+}
+
+export type Envelope = Stamp & Place;
+
+export const envelope = ({ kind, tone, x, y, size, tilt }: Envelope): SVGTemplateResult =>
+  svg`<path class="envelope ${kind} ${tone ?? ''}" d=${OUTLINE + MARKS[kind]} transform=${`translate(${x.toFixed(1)} ${y.toFixed(1)}) rotate(${Math.round(tilt)}) scale(${(size / WIDTH).toFixed(2)})`} />`;
+
+export const envelopeIcon = (stamp: Stamp): TemplateResult =>
+  html`<svg class="key" viewBox="-22 -16 44 32" aria-hidden="true">${envelope({ ...stamp, x: 0, y: 0, size: WIDTH, tilt: 0 })}</svg>`;

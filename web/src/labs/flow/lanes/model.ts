@@ -1,0 +1,83 @@
+// What the lanes picture shows of a run: its lanes and end boxes, and their counts in each snapshot.
+import type { KindCounts, PartitionBacklog, Snapshot } from '../../../core/types/flow.ts';
+
+export type Frame = Required<Snapshot>;
+
+export const KINDS = ['code', 'notification', 'ledger'] as const;
+
+/** More partitions would be too thin to see, so only the busiest are drawn. */
+const MAX_LANES = 20;
+
+/** A shorter backlog is ordinary queueing. */
+const MIN_JAM = 25;
+
+const COUNTS = {
+  done: ({ census }: Frame) => census.done,
+  reordered: ({ reordered }: Frame) => reordered,
+  duplicates: ({ duplicates }: Frame) => duplicates,
+  delayed: ({ census }: Frame) => census.delayed,
+  dead: ({ census }: Frame) => census.dead,
+  expired: ({ census }: Frame) => census.expired,
+  lost: ({ census }: Frame) => census.lost,
+};
+
+export type Box = keyof typeof COUNTS;
+
+export const countIn = (box: Box, frame: Frame): number => COUNTS[box](frame);
+
+export const kindsIn = (box: Box, frame: Frame): KindCounts | undefined =>
+  box === 'done' || box === 'expired' || box === 'lost' ? frame[box] : undefined;
+
+export const staleDone = ({ done_stale }: Frame): number => done_stale.code + done_stale.notification;
+
+/** Consumers beyond the number of partitions. */
+export const unassigned = ({ consumers, partitions }: Frame): number =>
+  partitions.length > 0 ? Math.max(0, consumers - partitions.length) : 0;
+
+/** A queue is one lane. A partition that is added later is empty until then. */
+export function laneAt({ partitions, census }: Frame, lane: number): PartitionBacklog {
+  const { produced, waiting, done } = partitions.length > 0 ? { produced: 0, waiting: 0, done: 0 } : census;
+  return partitions[lane] ?? { produced, waiting, done, sample: [], blocked_attempts: null };
+}
+
+export const isJammed = ({ waiting, blocked_attempts }: PartitionBacklog): boolean => blocked_attempts !== null || waiting >= MIN_JAM;
+
+export interface Look {
+  /** Messages that are out of order get a box, instead of a note in Done. */
+  isAboutOrder?: boolean;
+  /** Dead letters are drawn as poison messages. */
+  isAboutPoison?: boolean;
+  /** The jammed lane is named as the hot merchant's. */
+  hasHotKey?: boolean;
+}
+
+/** What stays the same in every frame of a run. */
+export interface LanesRun extends Look {
+  frames: readonly Frame[];
+  last: Frame;
+  lanes: number[];
+  /** Only those that the run uses. */
+  boxes: Box[];
+  hasKinds: boolean;
+  hasUnassigned: boolean;
+}
+
+export function lanesRun(frames: readonly Frame[], look: Look = {}): LanesRun {
+  const last = frames.at(-1) as Frame;
+  const lanes = [...Array(Math.max(1, last.partitions.length)).keys()]
+    .sort((a, b) => laneAt(last, b).produced - laneAt(last, a).produced)
+    .slice(0, MAX_LANES)
+    .sort((a, b) => a - b);
+  const isUsed = (box: Box) => (box !== 'reordered' || look.isAboutOrder) && frames.some((frame) => countIn(box, frame) > 0);
+  return {
+    ...look,
+    frames,
+    last,
+    lanes,
+    boxes: (Object.keys(COUNTS) as Box[]).filter((box) => box === 'done' || isUsed(box)),
+    hasKinds: KINDS.some((kind) => last.done[kind] > 0),
+    hasUnassigned: frames.some((frame) => unassigned(frame) > 0),
+  };
+}
+
+export const frameAt = ({ frames, last }: LanesRun, position: number): Frame => frames[Math.max(0, position)] ?? last;

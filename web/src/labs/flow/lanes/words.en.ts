@@ -1,0 +1,33 @@
+// The lanes picture's labels, in English. A `figure` is a rendered count.
+import type { Shape } from '../../../ui/text/en.ts';
+import { translated } from '../../../ui/text/language.ts';
+
+export const words = {
+  partitions: (all: number, shown: number): string =>
+    shown < all ? `Busiest ${shown} of ${all} partitions` : `${all} partition${all === 1 ? '' : 's'}`,
+  queue: 'One queue',
+  consumers: 'Consumers',
+  down: 'Consumers down',
+  minute: (minute: string) => `Minute ${minute}`,
+  hotKey: 'Merchant A:',
+  waiting: (figure: unknown) => [figure, ' waiting'],
+  attempts: (figure: unknown) => [figure, '×'],
+  idle: (figure: unknown) => [figure, ' idle, with no partition'],
+  stale: (figure: unknown) => ['Grey: stale (', figure, ' sent late)'],
+  boxes: {
+    done: '✓ Done',
+    reordered: 'Out of order',
+    duplicates: 'Duplicates',
+    delayed: 'Retry queue',
+    dead: 'DLQ',
+    expired: 'Skipped',
+    lost: '✕ Lost',
+  },
+  kinds: { code: 'OTP', notification: 'Push', ledger: 'Ledger' },
+  valid: 'Valid',
+  malformed: 'Malformed',
+  overtook: (account: number, later: number, earlier: number) => `Account ${account}: payment ${later} ran before payment ${earlier}`,
+};
+
+export type LanesText = Shape<typeof words>;
+export const lanesTexts = translated<LanesText>(words);
