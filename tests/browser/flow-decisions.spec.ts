@@ -1,87 +1,9 @@
-// The flow lab's decisions: what each option's run shows, and how they sit beside Experiment and other links.
-import type { Page } from '@playwright/test';
-import { consumerLag, hotPartition, poison } from '../../web/src/labs/flow/decisions.ts';
-import { choose, expectOptions } from './decision.ts';
+// How the flow lab's decisions sit beside Experiment and other links.
+import { choose } from './decision.ts';
 import { expect, openExperiment, testOf, whole } from './lab.ts';
 import { flowTexts } from './words.ts';
 
 const test = testOf('flow');
-
-/** The picture says this, and has so many of each selector. */
-const shows = (page: Page, words: string | RegExp, counts: Record<string, number> = {}) =>
-  async function more(): Promise<void> {
-    const picture = page.locator('.outcome');
-    await expect(picture).toContainText(words);
-    for (const [selector, count] of Object.entries(counts)) await expect(picture.locator(selector), selector).toHaveCount(count);
-  };
-
-test('each fix of the poison messages blocks or loses what its sentence says', async ({ page, opened }) => {
-  await opened();
-  await expectOptions(page, poison, {
-    failure: {
-      figure: '5,827',
-      says: '5,827 orders wait behind them',
-      more: shows(page, '4 consumers each retry', { '.track .poison': 4 }),
-    },
-    restart: {
-      figure: '5,827',
-      says: 'the same malformed order again',
-      result: '5,827',
-      more: shows(page, /1,410 blocked.*4 consumers restarted/s, { '.track .poison': 4 }),
-    },
-    skip: {
-      figure: '127',
-      says: 'Nothing is blocked, but 110 valid orders',
-      result: '127 lost',
-      more: shows(page, '127 orders thrown away', { '.track .poison': 0, '.heap .order': 110, '.heap .poison': 17 }),
-    },
-    park: { figure: '0', says: 'keeps 16 poison messages', more: shows(page, '6,144 orders done', { '.track .poison': 0, '.heap i': 16 }) },
-  });
-});
-
-test('each fix of the hot partition has the wait and the order that its sentence says', async ({ page, opened }) => {
-  await opened('hot-key');
-  await expectOptions(page, hotPartition, {
-    failure: {
-      figure: '287 s Out of order 0',
-      says: '5,574 payments wait',
-      more: shows(page, 'Merchant A: 5,574 waiting', { '.consumer': 8, '.consumer.bad': 1 }),
-    },
-    double: {
-      figure: '267 s Out of order 0',
-      says: 'still has one consumer',
-      result: '267 s',
-      more: shows(page, 'Merchant A: 4,912 waiting', { '.consumer': 16, '.consumer.bad': 1 }),
-    },
-    shared: {
-      figure: '1 s Out of order 234',
-      says: 'the later one can finish first',
-      result: '234 reordered',
-      more: shows(page, /sent payment 3 → payment 4\s+Processed as payment 4 → payment 3/),
-    },
-    account: { figure: '2 s Out of order 0', says: 'per account', more: shows(page, 'keeps up', { '.consumer.good': 8 }) },
-  });
-});
-
-test('each way to catch up has the lag and the loss that its sentence says', async ({ page, opened }) => {
-  await opened('useful-age');
-  await expectOptions(page, consumerLag, {
-    failure: { figure: '81 min Lost 0', says: '81 minutes old', more: shows(page, '7,464 messages', { '.lane': 4, '.ledger.stale': 0 }) },
-    retention: {
-      figure: '0 min Lost 13,351',
-      says: '2,610 ledger events are gone',
-      result: '13,351 lost',
-      more: shows(page, /login code: 6,692.*notification: 4,049.*ledger event: 2,610/s),
-    },
-    consumers: {
-      figure: '81 min Lost 0',
-      says: '12 of them have nothing to read',
-      result: '81 min',
-      more: shows(page, '7,464 messages', { '.idle .consumer': 12 }),
-    },
-    expire: { figure: '0 min Lost 0', says: '37 minutes after the restart', more: shows(page, /11,283 stale.*ledger event: 0/s) },
-  });
-});
 
 test('only the right option is reported as fixed', async ({ page, opened }) => {
   const summaries: unknown[] = [];

@@ -11,11 +11,10 @@ import { consumerLagTopic } from './consumer-lag.ts';
 import { hotPartitionTopic } from './hot-partition.ts';
 import { monitoringTopic } from './monitoring.ts';
 import './picture.ts';
+import type { LiveTopic, TopicFrame, TopicRecording } from './live-topic.ts';
 import { poisonTopic } from './poison.ts';
 import { queueOrLogTopic } from './queue-or-log.ts';
 import { retryStormTopic } from './retry-storm.ts';
-import type { Topic } from './topic.ts';
-import { decisionTexts } from './words.en.ts';
 
 /** Each topic is only ever given the facts that it read itself. */
 const topics = [
@@ -25,9 +24,9 @@ const topics = [
   queueOrLogTopic,
   hotPartitionTopic,
   consumerLagTopic,
-] as unknown[] as Topic<unknown>[];
+] as unknown[] as LiveTopic<unknown>[];
 
-const topicOf = ({ decision }: Choice) => topics.find((topic) => topic.decision === decision) as Topic<unknown>;
+const topicOf = ({ decision }: Choice) => topics.find((topic) => topic.decision === decision) as LiveTopic<unknown>;
 
 export const decisionOf = (scene: string): Decision | undefined => topics.find((topic) => topic.scene === scene)?.decision;
 
@@ -35,7 +34,7 @@ export class FlowDecisions {
   readonly step: DecisionStep;
   readonly #host: LabShell;
   /** By link. */
-  readonly #facts = new Map<string, unknown>();
+  readonly #recordings = new Map<string, TopicRecording>();
 
   constructor(host: LabShell, open: (link: string) => void) {
     this.#host = host;
@@ -46,23 +45,30 @@ export class FlowDecisions {
   async load(choice: Choice, record: (link: string, times: number[]) => Promise<Recording | undefined>): Promise<void> {
     const topic = topicOf(choice);
     for (const link of [linkOf(choice), choice.decision.failure]) {
-      const recording = this.#facts.has(link) ? undefined : await record(link, topic.times);
-      if (recording) this.#facts.set(link, topic.read(recording));
+      const recording = this.#recordings.has(link) ? undefined : await record(link, topic.times);
+      if (recording) this.#recordings.set(link, recording as TopicRecording);
     }
+  }
+
+  #end(choice: Choice): TopicFrame<unknown> {
+    const recording = this.#recordings.get(linkOf(choice)) as TopicRecording;
+    const facts = topicOf(choice).read(recording);
+    return { recording, facts, position: recording.snapshots.length - 1, language: this.#host.language, option: choice.option };
   }
 
   picture(choice: Choice): TemplateResult {
     const { language, text } = this.#host;
-    const [topic, words] = [topicOf(choice), decisionTexts[language]];
-    const facts = this.#facts.get(linkOf(choice));
-    const was = choice.option && topic.headline(this.#facts.get(choice.decision.failure), words).value;
-    const content = html`${headline({ ...topic.headline(facts, words), caption: captionOf(choice, topic.words(words)), was }, text)}
-      <div class="outcome" ${keepInView()}>${topic.picture(facts, words)}</div>`;
+    const topic = topicOf(choice);
+    const frame = this.#end(choice);
+    const was = choice.option && topic.headline(this.#end({ decision: choice.decision, option: undefined })).value;
+    const content = html`${headline({ ...topic.headline(frame), caption: captionOf(choice, topic.words(language)), was }, text)}
+      <div class="outcome" ${keepInView()}>${topic.picture(frame)}</div>`;
     return html`<dlq-lab-flow-outcome class="card" .content=${content}></dlq-lab-flow-outcome>`;
   }
 
   dock(view: Pick<DecisionView<unknown>, 'choice' | 'onward' | 'share'>): unknown {
-    const words = topicOf(view.choice).words(decisionTexts[this.#host.language]);
-    return this.step.dock({ ...view, words, facts: this.#facts.get(linkOf(view.choice)) });
+    const words = topicOf(view.choice).words(this.#host.language);
+    const recording = this.#recordings.get(linkOf(view.choice));
+    return this.step.dock({ ...view, words, facts: recording && topicOf(view.choice).read(recording) });
   }
 }

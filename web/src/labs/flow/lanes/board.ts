@@ -34,9 +34,11 @@ function lane(run: LanesRun, frame: Frame, index: number, words: LanesText): Tem
   const isPool = frame.partitions.length === 0 && !isDown;
   const face = FACES[isJam ? 'strained' : 'up'];
   const attempts = state.blocked_attempts;
-  const labels = () => html`<span class="backlog">${run.hasHotKey ? words.hotKey : nothing} ${words.waiting(figure(`waiting-${index}`, state.waiting))}</span>
+  const labels =
+    () => html`<span class="backlog">${isHot ? words.hotKey : nothing} ${words.waiting(figure(`waiting-${index}`, state.waiting))}</span>
     ${attempts === null ? nothing : html`<span class="attempts">↻ ${words.attempts(figure(`attempts-${index}`, attempts))}</span>`}`;
-  return html`<div class="lane ${isJam ? 'jammed' : ''}">
+  const isHot = run.hasHotKey && isJammed(laneAt(run.last, index));
+  return html`<div class="lane ${isJam ? 'jammed' : ''} ${isHot ? 'hot' : ''}">
     <div class="bed"><p class="labels">${isJam ? labels() : nothing}</p><div class="belt"></div></div>
     <div class="consumer">${isPool ? faces(frame.consumers) : isDown ? FACES.down : face}</div>
   </div>`;

@@ -9,7 +9,7 @@ const MARKS = {
   poison: 'M-6-6 6 6M6-6-6 6',
   code: 'M-11-1h2v2h-2zM-1-1h2v2h-2zM9-1h2v2h-2z',
   notification: 'M-8 5q3-3 3-8c1-7 9-7 10 0q0 5 3 8zM-1 9h2',
-  ledger: 'M-4-7h5c6 0 6 7 0 7c7 0 7 7 0 7h-5zM-4 0h5M0-10v3M0 7v3',
+  ledger: 'M-7 0a7 7 0 0 1 14 0a7 7 0 0 1-14 0M-14 0h1M13 0h1',
 };
 
 export interface Stamp {

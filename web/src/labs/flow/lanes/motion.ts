@@ -17,10 +17,10 @@ export interface Geometry {
 
 /** Frames that an envelope takes along a belt, and from a consumer to a box. */
 const BELT_FRAMES = 44;
-const HOP_FRAMES = 16;
+const HOP_FRAMES = 20;
 
 /** Frames between two envelopes on a lane with average traffic. */
-const HEADWAY = 12;
+const HEADWAY = 20;
 
 /** A lane is full when this share of the run's messages waits in it. A decision's options have the same traffic, and so the same scale. */
 const FULL_LANE = 0.3;
@@ -49,9 +49,9 @@ export const TONES = {
 /** Evenly scattered from 0 to 1, by the golden ratio. */
 const scatter = (index: number): number => (index * 0.618034 + 0.3) % 1;
 
-/** A square-root scale keeps a few dead letters visible beside thousands of finished messages. */
+/** A compressed scale keeps a few dead letters visible beside thousands of finished messages. */
 const scaled = (count: number, full: number, room: number): number =>
-  Math.min(count, Math.ceil(room * Math.sqrt(Math.min(1, count / Math.max(1, full)))));
+  Math.min(count, Math.ceil(room * Math.min(1, count / Math.max(1, full)) ** 0.4));
 
 const pileSize = (run: LanesRun, box: Box, frame: Frame): number => scaled(countIn(box, frame), run.last.census.produced, SLOTS.length);
 
@@ -93,7 +93,9 @@ function backlog(run: LanesRun, position: number, lane: number, belt: Area): Env
     return { kind, tone: state.sample.find((it, at) => at >= from && it.kind === kind)?.is_stale ? 'stale' : undefined };
   });
   if (state.blocked_attempts !== null) stamps.unshift({ kind: 'poison' });
-  return stamps.map((stamp, index) => ({ ...stamp, ...onBelt(belt, 1 - index / (room - 1)), tilt: (scatter(index + lane) - 0.5) * 16 })).reverse();
+  return stamps
+    .map((stamp, index) => ({ ...stamp, ...onBelt(belt, 1 - index / (room - 1)), tilt: (scatter(index + lane) - 0.5) * 16 }))
+    .reverse();
 }
 
 const kindAt = ({ hasKinds }: LanesRun, index: number): Stamp['kind'] => (hasKinds && KINDS.at(index % KINDS.length)) || 'other';
@@ -102,7 +104,7 @@ const kindAt = ({ hasKinds }: LanesRun, index: number): Stamp['kind'] => (hasKin
 function arrivals(run: LanesRun, position: number, lane: number, belt: Area): Envelope[] {
   const load = position === 0 ? 1 : (laneAt(run.last, lane).produced * run.lanes.length) / run.last.census.produced;
   if (!load) return [];
-  const headway = Math.max(HEADWAY / 2, HEADWAY / load);
+  const headway = Math.max(HEADWAY / 3, HEADWAY / load);
   const blockedAt = run.frames.findIndex((frame) => laneAt(frame, lane).blocked_attempts !== null);
   const origin = blockedAt < 0 ? scatter(lane) * headway : blockedAt;
   const found: Envelope[] = [];
@@ -113,13 +115,14 @@ function arrivals(run: LanesRun, position: number, lane: number, belt: Area): En
   return found;
 }
 
-/** Leaves level, through the consumer, and then curves to its place. */
-function hop(from: Place, to: Place, progress: number): Place {
+/** Leaves level, through the consumer, and changes height at `gutter`, so that it enters no other box. */
+function hop(from: Place, to: Place, progress: number, gutter: number): Place {
   const mix = (key: keyof Place, share: number) => from[key] + (to[key] - from[key]) * share;
-  const lift = Math.sin(progress ** 2 * Math.PI);
+  const turn = Math.max(0, Math.min(1, progress * 2 - 0.4));
+  const lift = Math.sin(progress * Math.PI);
   return {
-    x: mix('x', Math.sin((progress * Math.PI) / 2)),
-    y: mix('y', progress ** 3) - lift * to.size * 0.6,
+    x: gutter + ((progress < 0.5 ? from.x : to.x) - gutter) * (progress * 2 - 1) ** 2,
+    y: mix('y', (1 - Math.cos(turn * Math.PI)) / 2) - lift * turn * to.size * 0.5,
     size: mix('size', progress),
     tilt: mix('tilt', progress) + lift * Math.sign(to.y - from.y) * 28,
   };
@@ -149,8 +152,12 @@ function flights(run: LanesRun, position: number, box: Box, { belts, piles }: Ge
     const progress = 1 - (landing - position) / HOP_FRAMES;
     for (const [index, row] of sources(run, box, landing).entries()) {
       const from = onBelt(belts[row] as Area, 1 - index / SLOTS.length);
+      const gutter = pile.x - from.size / 2;
       const stop = via ? onPile(via, 0) : from;
-      const place = progress < 0 ? hop(from, stop, progress + 1) : hop(stop, onPile(pile, pileSize(run, box, frame) - 1 - index), progress);
+      const place =
+        progress < 0
+          ? hop(from, stop, progress + 1, gutter)
+          : hop(stop, onPile(pile, pileSize(run, box, frame) - 1 - index), progress, gutter);
       found.push({ ...stampIn(run, box, frame, landing + index), ...place });
     }
   }

@@ -1,6 +1,5 @@
 // The lanes picture: one frame of a run, as a board with envelopes over it. It has no clock of its own.
-import { html, LitElement, type PropertyValues, type TemplateResult } from 'lit';
-import { customElement, property, state } from 'lit/decorators.js';
+import { html, LitElement, type TemplateResult } from 'lit';
 import { castStyles } from '../../../ui/cast.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { board } from './board.ts';
@@ -10,30 +9,37 @@ import { type Area, envelopesAt, type Geometry } from './motion.ts';
 import { styles } from './styles.ts';
 import { lanesTexts } from './words.en.ts';
 
-@customElement('dlq-lab-lanes')
-export class LanesElement extends LitElement {
+interface LanesView {
+  /** Must be the same array for as long as the run is shown. */
+  snapshots: readonly Frame[];
+  position: number;
+  language: Language;
+  look?: Look;
+}
+
+class LanesElement extends LitElement {
   static override styles = [castStyles, styles];
 
-  @property({ attribute: false }) snapshots: readonly Frame[] = [];
-  @property({ attribute: false }) position = 0;
-  @property({ attribute: false }) language: Language = 'th';
-  @property({ attribute: false }) look: Look | undefined;
+  #view: LanesView | undefined;
   /** Measured when the layout changes, so that a frame never forces one. */
-  @state() private geometry: Geometry | undefined;
-
+  #geometry: Geometry | undefined;
   #run: LanesRun | undefined;
   readonly #resizes = new ResizeObserver(() => {
-    this.geometry = { belts: this.#areas('.belt'), piles: this.#areas('.pile') };
+    this.#geometry = { belts: this.#areas('.belt'), piles: this.#areas('.pile') };
+    this.requestUpdate();
   });
 
-  protected override willUpdate(changed: PropertyValues): void {
-    if (!changed.has('snapshots')) return;
-    this.#run = lanesRun(this.snapshots, this.look);
-    this.geometry = undefined;
+  set view(view: LanesView) {
+    if (view.snapshots !== this.#run?.frames) {
+      this.#run = lanesRun(view.snapshots, view.look);
+      this.#geometry = undefined;
+    }
+    this.#view = view;
+    this.requestUpdate();
   }
 
-  protected override updated(changed: PropertyValues): void {
-    if (!changed.has('snapshots')) return;
+  protected override updated(): void {
+    if (this.#geometry) return;
     this.#resizes.disconnect();
     for (const area of this.renderRoot.querySelectorAll('.board, .belt, .pile')) this.#resizes.observe(area);
   }
@@ -48,14 +54,13 @@ export class LanesElement extends LitElement {
 
   protected override render(): TemplateResult {
     const run = this.#run as LanesRun;
-    const layers = this.geometry ? envelopesAt(run, this.position, this.geometry) : [];
-    return html`<div class="board">${board(run, frameAt(run, this.position), lanesTexts[this.language])}</div>
+    const { position, language } = this.#view as LanesView;
+    const layers = this.#geometry ? envelopesAt(run, position, this.#geometry) : [];
+    return html`<div class="board">${board(run, frameAt(run, position), lanesTexts[language])}</div>
       <svg class="envelopes" aria-hidden="true">${layers.map((layer) => layer.map(envelope))}</svg>`;
   }
 }
 
-type LanesView = Pick<LanesElement, 'snapshots' | 'position' | 'language'> & { look?: Look };
+customElements.define('dlq-lab-lanes', LanesElement);
 
-/** `snapshots` must be the same array for as long as the run is shown. */
-export const lanesPicture = ({ snapshots, position, language, look }: LanesView): TemplateResult =>
-  html`<dlq-lab-lanes .snapshots=${snapshots} .position=${position} .language=${language} .look=${look}></dlq-lab-lanes>`;
+export const lanesPicture = (view: LanesView): TemplateResult => html`<dlq-lab-lanes .view=${view}></dlq-lab-lanes>`;

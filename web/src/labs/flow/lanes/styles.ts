@@ -11,12 +11,17 @@ const layout = css`
   .board {
     display: grid;
     grid-template: auto 1fr / minmax(0, 1fr) clamp(7.75rem, 27%, 19rem);
-    gap: 2px clamp(4px, 2cqi - 4px, 24px);
+    gap: 2px clamp(4px, 7cqi - 20px, 56px);
     min-height: var(--lanes-height, clamp(16rem, 48cqi, 26rem));
     font-size: clamp(var(--text-xs), 1.6cqi, var(--text-md));
     font-variant-numeric: tabular-nums;
     line-height: 1.6;
     color: var(--ink-soft);
+  }
+  @media (height < 420px) {
+    .board {
+      min-height: var(--lanes-height, 13rem);
+    }
   }
   p {
     margin: 0;
@@ -104,12 +109,15 @@ const lanes = css`
     gap: clamp(2px, 0.4cqi, 4px);
   }
   .thin .lane {
-    min-height: 0.5rem;
+    min-height: 0.375rem;
   }
-  .thin .belt {
+  .thin .lane.hot {
+    flex-basis: 1.75rem;
+  }
+  .thin .lane:not(.hot) .belt {
     inset-block: 1px;
   }
-  .thin .labels {
+  .thin .lane:not(.hot) .labels {
     inset-block: 0;
     align-items: center;
   }

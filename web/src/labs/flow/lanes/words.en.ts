@@ -1,5 +1,4 @@
 // The lanes picture's labels, in English. A `figure` is a rendered count.
-import type { Shape } from '../../../ui/text/en.ts';
 import { translated } from '../../../ui/text/language.ts';
 
 export const words = {
@@ -29,5 +28,5 @@ export const words = {
   overtook: (account: number, later: number, earlier: number) => `Account ${account}: payment ${later} ran before payment ${earlier}`,
 };
 
-export type LanesText = Shape<typeof words>;
+export type LanesText = typeof words;
 export const lanesTexts = translated<LanesText>(words);

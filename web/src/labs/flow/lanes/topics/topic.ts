@@ -1,0 +1,32 @@
+// What the decisions on the lanes picture share: their pace, and facts that can be read in any frame.
+import type { LiveTopic, TopicRecording } from '../../decision/live-topic.ts';
+import type { Frame, Look } from '../model.ts';
+import { lanesPicture } from '../picture.ts';
+import { type LaneTopicsText, laneTopicsTexts } from './words.en.ts';
+
+/** Snapshot times from 0. Every frame is shown equally long, so a stretch with more frames plays more slowly. */
+export function pacedTimes(...stretches: [until: number, frames: number][]): number[] {
+  const times = stretches.flatMap(([until, length], at) => {
+    const from = stretches[at - 1]?.[0] ?? 0;
+    return Array.from({ length }, (_, index) => Math.round(from + ((until - from) * (index + 1)) / length));
+  });
+  return [0, ...times];
+}
+
+interface LanesTopic<Facts> extends Pick<LiveTopic<Facts>, 'scene' | 'decision' | 'times'> {
+  look: Look;
+  factsOf(frame: Frame, recording: TopicRecording): Facts;
+  words(text: LaneTopicsText): ReturnType<LiveTopic<Facts>['words']>;
+  headline(facts: Facts, text: LaneTopicsText): ReturnType<LiveTopic<Facts>['headline']>;
+}
+
+export function lanesTopic<Facts>({ factsOf, words, headline, ...topic }: LanesTopic<Facts>): LiveTopic<Facts> & { look: Look } {
+  const factsAt = (recording: TopicRecording, position: number) => factsOf(recording.snapshots.at(position) as Frame, recording);
+  return {
+    ...topic,
+    read: (recording) => factsAt(recording, -1),
+    words: (language) => words(laneTopicsTexts[language]),
+    headline: ({ recording, position, language }) => headline(factsAt(recording, position), laneTopicsTexts[language]),
+    picture: ({ recording: { snapshots }, position, language }) => lanesPicture({ snapshots, position, language, look: topic.look }),
+  };
+}

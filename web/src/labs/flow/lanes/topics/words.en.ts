@@ -1,0 +1,114 @@
+// The decisions on the lanes picture, in English.
+import type { DecisionWords } from '../../../../ui/decision/table.ts';
+import type { Shape } from '../../../../ui/text/en.ts';
+import { translated } from '../../../../ui/text/language.ts';
+import type { LagFacts } from '../../decision/consumer-lag.ts';
+import { count } from '../../decision/count.ts';
+import type { HotFacts } from '../../decision/hot-partition.ts';
+import type { PoisonFacts } from '../../decision/poison.ts';
+import { MINUTE } from '../../decision/topic.ts';
+import { USEFUL_FOR } from '../../decisions.ts';
+
+const poison: DecisionWords<PoisonFacts> & Record<'button' | 'headline', string> = {
+  cause: {
+    setup: 'Each [worker:consumer] takes [message:orders] from its partition one at a time, and retries each until it succeeds.',
+    ask: 'What if an order can never succeed?',
+  },
+  button: 'Let a few malformed orders in',
+  headline: 'Orders blocked or lost',
+  unfixed: 'Retrying until it works',
+  failure: ({ blocked }) => `A few malformed orders fail on every attempt, and ${count(blocked)} orders wait behind them.`,
+  question: 'What should a consumer do when an order fails?',
+  result: ({ blocked, lost }) => (lost > 0 ? `${count(lost)} lost` : `${count(blocked)} blocked`),
+  options: {
+    restart: {
+      label: 'Restart, and try it again',
+      verdict: 'No change.',
+      why: () => 'A restarted consumer resumes at its last committed offset, so it reads the same malformed order again.',
+    },
+    skip: {
+      label: 'Log the error, and take the next one',
+      verdict: 'Orders are lost.',
+      why: ({ lostValid }) => `Nothing is blocked, but ${count(lostValid)} valid orders that only needed a retry are gone too.`,
+    },
+    park: {
+      label: 'Try it elsewhere, up to six times',
+      verdict: 'This is a retry queue with a DLQ.',
+      why: ({ parked }) => `Retries wait outside the partition, which ends head-of-line blocking. The DLQ keeps ${parked} poison messages.`,
+    },
+  },
+};
+
+const hot: DecisionWords<HotFacts> & Record<'button' | 'headline' | 'outOfOrder', string> = {
+  cause: {
+    setup: 'A merchant’s [message:payments] all go to one partition: a part of the log that one [worker:consumer] reads in order.',
+    ask: 'What if one merchant gets very busy?',
+  },
+  button: 'Start merchant A’s sale',
+  headline: 'Longest wait of a payment',
+  outOfOrder: 'Out of order',
+  unfixed: 'Partitioned by merchant',
+  failure: ({ backlog }) => `Merchant A’s many accounts share one partition, where ${count(backlog)} payments wait.`,
+  question: 'How do you cut the wait, so that no withdrawal overtakes its deposit?',
+  result: ({ reordered, waitSeconds }) => (reordered > 0 ? `${count(reordered)} reordered` : `${waitSeconds} s`),
+  options: {
+    account: {
+      label: 'Partition by account ID',
+      verdict: 'This is a finer partition key.',
+      why: () => 'It spreads the hot key out. Order now holds per account, and no longer per merchant.',
+    },
+    double: {
+      label: 'Double partitions and consumers',
+      verdict: 'Barely better.',
+      why: () => 'One key always maps to one partition, so merchant A still has one consumer.',
+    },
+    shared: {
+      label: 'Use one shared queue',
+      verdict: 'Fast, but out of order.',
+      why: () => 'Two consumers can take the same account’s payments, and the later one can finish first.',
+    },
+  },
+};
+
+const lag: DecisionWords<LagFacts> & Record<'button' | 'headline' | 'lost', string> = {
+  cause: {
+    setup: `The [worker:consumers] handle three kinds of [message:message]. A login code (OTP) is useful for ${USEFUL_FOR.code / MINUTE} minutes, and a push notification for ${USEFUL_FOR.notification / MINUTE}. A ledger event records money.`,
+    ask: 'What does an outage leave behind?',
+  },
+  button: 'Stop the consumers for two hours',
+  headline: 'Oldest message (lag)',
+  lost: 'Lost',
+  unfixed: 'Processing every message',
+  failure: ({ lagMinutes, partitions }) =>
+    `An hour after a two-hour outage, the oldest message in ${partitions} partitions is still ${lagMinutes} minutes old.`,
+  question: 'How do you catch up safely?',
+  result: ({ lost, lagMinutes }) => (lost > 0 ? `${count(lost)} lost` : `${lagMinutes} min`),
+  options: {
+    retention: {
+      label: 'Let the broker drop old messages',
+      verdict: 'Caught up, at a loss.',
+      why: ({ lostLedger }) => `Retention deletes by age alone, so ${count(lostLedger)} ledger events are gone for good.`,
+    },
+    consumers: {
+      label: 'Add twelve more consumers',
+      verdict: 'No change.',
+      why: ({ idle }) => `A partition has only one consumer in its group, so ${idle} of them have nothing to read.`,
+    },
+    expire: {
+      label: 'Skip messages by type and age',
+      verdict: 'This is a TTL per message type.',
+      why: ({ catchUpMinutes }) => `Ledger events never expire, and the consumers catch up ${catchUpMinutes} minutes after the restart.`,
+    },
+  },
+};
+
+export const words = {
+  seconds: (value: number) => `${value} s`,
+  minutes: (value: number) => `${value} min`,
+  poison,
+  hot,
+  lag,
+};
+
+export type LaneTopicsText = Shape<typeof words>;
+export const laneTopicsTexts = translated<LaneTopicsText>(words);
