@@ -74,7 +74,11 @@ async function fixRelay(page: Page, language: Language): Promise<void> {
 
 const redriveRate = (position: number): Answer => ({
   seconds: SECONDS.decision,
-  give: (page) => page.locator('.rate input').fill(String(position)),
+  async give(page) {
+    await page.locator('[data-cause], .rate input').waitFor();
+    for (const cause of await page.locator('[data-cause]').all()) await cause.click();
+    await page.locator('.rate input').fill(String(position));
+  },
 });
 
 export const referenceAnswers: Partial<Record<StopId, Answer[]>> = {

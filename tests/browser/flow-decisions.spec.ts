@@ -1,7 +1,6 @@
 // How the flow lab's decisions sit beside Experiment and other links.
-import { choose } from './decision.ts';
+import { causeFailure, choose } from './decision.ts';
 import { expect, openExperiment, testOf, whole } from './lab.ts';
-import { flowTexts } from './words.ts';
 
 const test = testOf('flow');
 
@@ -11,7 +10,7 @@ test('only the right option is reported as fixed', async ({ page, opened }) => {
   await page.addInitScript(`addEventListener('dlq-lab-step', ({ detail }) => report(detail.summary))`);
   await opened();
   for (const option of ['skip', 'park']) await choose(page, option);
-  await expect.poll(() => summaries).toEqual([false, false, true].map((fixed) => ({ scenario: 'poison', fixed })));
+  await expect.poll(() => summaries).toEqual([false, false, false, true].map((fixed) => ({ scenario: 'poison', fixed })));
 });
 
 test('a link that is no option opens its own run with Experiment, and leads back to the question', async ({ page, opened }) => {
@@ -27,8 +26,8 @@ test('Experiment plays the chosen run, and a fault there leaves the decision', a
   await opened();
   await choose(page, 'skip');
   await openExperiment(page);
-  await expect(page.locator('.experiment .world')).toHaveCount(1);
-  await page.getByRole('slider', { name: flowTexts.en.time }).fill('300');
+  await expect(page.locator('dlq-lab-lanes')).toHaveCount(1);
+  await page.locator('.transport input').fill('60');
   await expect(page.locator('[data-option]')).toHaveCount(3);
   await page.getByRole('button', { name: 'Crash consumer C2' }).click();
   await whole(page);
@@ -36,5 +35,6 @@ test('Experiment plays the chosen run, and a fault there leaves the decision', a
   await expect(page.locator('.headline')).toHaveCount(0);
   await page.locator('[data-action=undo]').click();
   await page.locator('[data-action=reset]').click();
+  await causeFailure(page);
   await expect(page.locator('.figure')).toHaveText('5,827');
 });

@@ -198,17 +198,20 @@ test.describe('on a phone in Thai', () => {
       expect(await stored(page)).not.toContain('dlq1.');
     }
 
-    await turnTo(page, REDRIVE);
-    await openForm(page);
+    await turnTo(page, 'is-it-mended');
     await expect(page.locator('.chart header')).toContainText(words.stage.dlqDepth);
     await whole(page);
     await page.getByRole('slider', { name: words.time }).fill('0');
     await check(page);
-    await expect(page.locator('dlq-lab-flow-stage .banner')).toContainText(words.stage.inDlq('0'));
+    await whole(page);
+    await expect(labResult(page)).toContainText(words.stage.inDlq(await page.locator('[data-count=dead]').innerText()));
     // With motion the bar also has Play.
     await page.emulateMedia({ reducedMotion: 'no-preference' });
     await page.getByRole('slider', { name: words.time }).fill('500');
     await expectStopFits(page, true);
+    await turnTo(page, REDRIVE);
+    await openForm(page);
+    await expect(page.locator('dlq-lab-flow-stage')).toHaveCount(0);
     await take(page, 'th', 'r0-800');
     await check(page);
     await expect(state(page, 'th')).toContainText(stories.th['ten-thousand-letters']?.done ?? '');
@@ -229,7 +232,7 @@ test('an invalid field earns no code with its earlier value', async ({ page, ope
   }
 });
 
-test('the redrive opens on all at once, and each release of its slider runs that rate', async ({ page, opened }) => {
+test('after a redrive of all at once, each release of the slider runs that rate', async ({ page, opened }) => {
   const { wrong, done } = stories.en[REDRIVE] as FlowStory;
   const expectRun = async (rate: string, late: string, harm: string[], redBars: [live: boolean, old: boolean]) => {
     await expect(page.locator('.headline .caption')).toContainText(rate);
@@ -240,6 +243,10 @@ test('the redrive opens on all at once, and each release of its slider runs that
     expect([await hasRed('.sent .bars > :first-child'), await hasRed('.plot.dlq')]).toEqual(redBars);
   };
   await opened(REDRIVE);
+  await expect(page.locator('.headline .figure')).toHaveText('0');
+  await expect(slider(page)).toHaveCount(0);
+  await page.locator('[data-cause]').press('Enter');
+  await expect(slider(page)).toBeFocused();
   await expectRun('All at once', '6,403', ['↙ 6,403 live orders took over 2 s'], [true, false]);
   await expect(labResult(page)).toContainText('10,000 old orders at once. Behind them, 6,403 live orders are late.');
   await expect(forward(page)).toHaveCount(0);
@@ -263,6 +270,7 @@ test('the redrive opens on all at once, and each release of its slider runs that
   await expect(page.locator('.headline .figure')).toHaveText('3,677');
   await expect(forward(page)).toHaveCount(0);
   await page.locator('[data-action=reset]').click();
+  await page.locator('[data-cause]').click();
   await expect(slider(page)).toHaveAttribute('aria-valuetext', 'All at once');
 });
 

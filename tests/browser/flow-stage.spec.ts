@@ -6,7 +6,6 @@ import { expect, moving, openExperiment, speak, testOf, turnTo, whole } from './
 import { expectShared } from './shared-link.ts';
 import { expectStopFits, windows } from './stop-window.ts';
 import { flowTexts } from './words.ts';
-import { scaleOf } from '../../web/src/labs/flow/lanes.ts';
 import { lessons } from '../../web/src/labs/flow/lessons/words.en.ts';
 import { outline } from '../../web/src/labs/flow/outline.ts';
 import { words as omitted } from '../../web/src/ui/omitted/words.en.ts';
@@ -70,9 +69,11 @@ test('the fixed system and the result are in view in every window, and on a lapt
 test.describe('with motion', () => {
   test.use(moving);
 
-  test('it plays by itself: one lane jams behind a poison message, and beside it all flow on', async ({ page, opened }) => {
+  test('a link opens paused, and on Play one lane jams behind a poison message, and beside it all flow on', async ({ page, opened }) => {
     await opened(POISON);
-    await expect(slider(page)).not.toHaveValue('0');
+    await expect(slider(page)).toHaveValue('1000');
+    await press(page, actions.play);
+    await expect(slider(page)).not.toHaveValue(/^(0|1000)$/);
     await expect(forward(page)).toHaveText(words.stage.skip);
     await expect(forward(page)).toBeEnabled();
     await expect(result(page)).toHaveAttribute('aria-live', 'off');
@@ -243,8 +244,4 @@ test('each scenario without a decision opens by its ID on the failure, which sta
     await expect(forward(page)).toHaveAttribute('data-action', /^next-/);
     await expectStopFits(page);
   }
-});
-
-test('a picture that has no width yet has a scale', () => {
-  expect(scaleOf(100, 20, 0).unit).toBeGreaterThan(1);
 });

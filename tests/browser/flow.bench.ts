@@ -3,8 +3,10 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { nativeNumbers, sized } from './benchmark.ts';
 import { byHand, bySimJs, type Counted, type SimJs } from './flow-peers.ts';
-import { expect, test, whole } from './lab.ts';
+import { expect, test, turnTo, whole } from './lab.ts';
 import { flowTexts } from './words.ts';
+import { decisions } from '../../web/src/labs/flow/decisions.ts';
+import { countRedraws } from './redraws.ts';
 import { target } from '../../web/build/target.ts';
 
 /** 800 messages a second, eight workers of 8 ms, a tenth of the tries fails, five tries, waits from a second on with full jitter. */
@@ -144,3 +146,30 @@ test('the flows in wasm beside the native core, a heap by hand and simjs; the pa
   const large = await inPage(`1.flow....idle-consumers~1~l${seconds * 1000}~r24000~w50~q50~s100000`, 2);
   console.log(`${seconds * 800} messages of two worlds in Chromium, from the press to the charts: ${Math.round(large.took)} ms`);
 });
+
+for (const { id, failure, options, right } of sized(decisions, decisions.slice(0, 1))) {
+  test(`frames per second of ${id} with the CPU slowed four times`, async ({ page, context }) => {
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    await page.goto('./flow.html?lang=th');
+    await whole(page);
+    await (await context.newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: 4 });
+    const runs = Object.entries({ failure, ...options });
+    const rates = [];
+    for (const [name, link] of sized(runs, runs.filter(([name]) => name === right))) {
+      await turnTo(page, link);
+      const redraws = await countRedraws(page.locator('dlq-lab-flow'));
+      const seconds = await page.locator('[data-action=replay]').evaluate(async (button: HTMLElement) => {
+        const [start, label] = [performance.now(), button.textContent];
+        button.click();
+        // The button says Skip until the run has ended.
+        do await new Promise(requestAnimationFrame);
+        while (button.textContent !== label);
+        return (performance.now() - start) / 1000;
+      });
+      const { frames } = await redraws();
+      expect(frames).toBeGreaterThan(0);
+      rates.push(`${name} ${Math.round(frames / seconds)}`);
+    }
+    console.log(`${id}, frames drawn per second: ${rates.join(', ')} (budget 30)`);
+  });
+}

@@ -91,9 +91,10 @@ test('a scene runs beside its twins with the figures that it has natively, and t
     await press(page, words.stage.whole);
     await time(page, '401');
     await expect(here).toContainText(words.moment.rebalancing);
-    await expect(here.getByRole('img')).toHaveCount(12);
-    await expect(twin.getByRole('img')).toHaveCount(4);
-    await expect(twin.getByRole('img').first()).toHaveAccessibleName(/^Partition 0: [\d,]+ consumed and retained, [\d,]+ unread, assigned to consumer 0$/);
+    for (const system of [here, twin]) await system.locator('summary', { hasText: words.moment.partitions }).click();
+    await expect(here.getByRole('listitem')).toHaveCount(12);
+    await expect(twin.getByRole('listitem')).toHaveCount(4);
+    await expect(twin.getByRole('listitem').first()).toHaveText(/^Partition 0: [\d,]+ consumed and retained, [\d,]+ unread, assigned to consumer 0$/);
     await time(page, '900');
     await here.getByText(words.moment.moved).click();
     await expect(here.getByText(/^\d+: P\d+ → P\d+$/)).toHaveCount(24);

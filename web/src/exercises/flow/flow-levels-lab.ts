@@ -10,12 +10,14 @@ import { experiment } from '../../ui/experiment.ts';
 import type { Fault, Step } from '../../ui/lab.ts';
 import { goalList } from '../../ui/level.ts';
 import { type Levels, LevelsElement, type Standing } from '../../ui/levels-element.ts';
+import { Player } from '../../ui/player.ts';
 import { levelsTexts } from '../../ui/text/levels.ts';
 import { flowTexts } from '../../labs/flow/words.en.ts';
 import { flowLevelsTexts } from './words.en.ts';
 import { flowStories } from './texts.ts';
 import '../../labs/flow/flow-lab.ts';
-import type { FlowLabElement, Limits } from '../../labs/flow/flow-lab.ts';
+import type { FlowLabElement } from '../../labs/flow/flow-lab.ts';
+import type { Limits } from '../../labs/flow/mode.ts';
 import { type Units, unitsOf } from '../../labs/flow/units.ts';
 import { jobsTask, letterOf, type Said } from './jobs-task.ts';
 import { deadlineOf, linkAt, REDRIVE_EXERCISE, RedriveTask } from './redrive-task.ts';
@@ -42,6 +44,7 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
   @state() private redrive: RedriveTask | undefined;
   @state() private isExperimenting = false;
 
+  readonly #player = new Player(this);
   /** One worker runs and judges, for every level: none asks for anything more. */
   #flows: FlowJudge | undefined;
   #limits: Limits = { settings: new Map(), deeds: new Map(), from: 0 };
@@ -70,7 +73,7 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
   }
 
   protected begin({ name, level }: Named<FlowLevel>): void {
-    this.#limits = { settings: new Map(level.settings), deeds: new Map(level.deeds), from: level.from ?? 0 };
+    this.#limits = { settings: new Map(level.settings), deeds: new Map(level.deeds), from: level.from ?? 0, hasOwnPicture: name === REDRIVE_EXERCISE };
     this.#tries += 1;
     const tries = this.#tries;
     this.grade = undefined;
@@ -78,6 +81,7 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
     this.isChecked = false;
     this.begins = undefined;
     this.redrive = undefined;
+    this.#player.show([]);
     this.isExperimenting = false;
     this.#ungraded = undefined;
     this.said = (level.jobs ?? []).map(() => ({ others: false, past: false }));
@@ -97,7 +101,7 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
     const [run, grade] = await Promise.all([call.runRedrive(link, deadlineOf(level)), call.judge(name, link)]);
     if (tries !== this.#tries) return;
     this.redrive?.show(run);
-    this.redrive ??= new RedriveTask(this, run, (rate) => {
+    this.redrive ??= new RedriveTask(this, this.#player, run, (rate) => {
       this.#keepInView(null);
       void this.#runRedrive({ name, level }, linkAt(link, rate));
       this.begins = { link: this.#redriveLink };
@@ -229,7 +233,6 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
         .start=${begins}
         .compact=${true}
         ?dense=${this.compact}
-        ?inline-dock=${this.redrive !== undefined}
         @input=${(event: Event) => this.#onInput(event)}
         @keyup=${(event: KeyboardEvent) => event.key === 'Enter' && fieldOf(event)?.matches('input') && this.#check({ name, level })}
         @dlq-lab-step=${({ detail }: CustomEvent<Step>) => this.#gradeRun({ name, level }, detail.link)}

@@ -59,6 +59,12 @@ export const redrivePictureStyles = css`
     flex: 1;
     flex-direction: column-reverse;
   }
+  .redrive .ahead {
+    opacity: 0.45;
+  }
+  .redrive .release {
+    text-align: center;
+  }
   .redrive i {
     flex: none;
     forced-color-adjust: none;
@@ -114,15 +120,26 @@ const percent = (share: number): string => `${share * 100}%`;
 const part = (kind: 'live' | 'old' | 'late', share: number): unknown =>
   share > 0 ? html`<i class=${kind} .style="height: ${percent(share)}"></i>` : nothing;
 
-export function redrivePicture(run: RedriveRun, { redrive: words }: FlowLevelsText, { count, time }: Units): TemplateResult {
+/** `position` is the number of bars that have played. The rest are faint, and show the system without the redrive. */
+export function redrivePicture(
+  run: RedriveRun,
+  position: number,
+  { redrive: words }: FlowLevelsText,
+  { count, time }: Units,
+): TemplateResult {
   const { bars, interval, capacity, deadline, lateLive, lateOld } = run;
   const full = (capacity * HEADROOM * interval) / 1000;
   const across = (at: number) => percent(at / (bars.length * interval));
   const old = (index: number) => (index * interval < deadline ? 'old' : 'late');
   const sent = ({ live, late, redriven }: Bar, index: number) => {
+    if (index >= position) return html`<span class="ahead">${part('live', live / full)}</span>`;
     const red = Math.min(late, live);
     return html`<span>${part('late', red / full)}${part('live', (live - red) / full)}${part(old(index), redriven / full)}</span>`;
   };
+  const left = ({ inDlq }: Bar, index: number) =>
+    index > position
+      ? html`<span class="ahead">${part('old', (bars[position]?.inDlq ?? 0) / run.backlog)}</span>`
+      : html`<span>${part(old(index), inDlq / run.backlog)}</span>`;
   const lateUntil = (bars.findLastIndex(({ late }) => late > 0) + 1) * interval;
   return html`<figure ${keepInView()}>
     <p class="legend">
@@ -133,11 +150,11 @@ export function redrivePicture(run: RedriveRun, { redrive: words }: FlowLevelsTe
     <div class="plot sent">
       <div class="bars">${bars.map(sent)}</div>
       <span class="capacity" .style="bottom: ${percent(1 / HEADROOM)}">${words.capacity(count(capacity))}</span>
-      ${lateLive > 0 ? html`<b class="harm" .style="left: min(${across(lateUntil)}, 25%); bottom: 36%">↙ ${words.lateLive(count(lateLive), time(run.liveLimit))}</b>` : nothing}
+      ${lateLive > 0 && position * interval >= lateUntil ? html`<b class="harm" .style="left: min(${across(lateUntil)}, 25%); bottom: 36%">↙ ${words.lateLive(count(lateLive), time(run.liveLimit))}</b>` : nothing}
     </div>
     <p><b>${words.inDlq(count(run.backlog))}</b></p>
     <div class="plot dlq">
-      <div class="bars">${bars.map(({ inDlq }, index) => html`<span>${part(old(index), inDlq / run.backlog)}</span>`)}</div>
+      <div class="bars">${bars.map(left)}</div>
       <span class="deadline" .style="left: ${across(deadline)}"></span>
       ${lateOld > 0 ? html`<b class="harm">${words.lateOld(count(lateOld))} ↓</b>` : nothing}
     </div>

@@ -1,12 +1,15 @@
-// The exercise "Redrive 10,000" as one slider: each release runs that rate, and grades it.
-import { css, html, type ReactiveControllerHost, type TemplateResult } from 'lit';
+// The exercise "Redrive 10,000": the learner redrives all at once, and then each release of a slider runs and grades that rate.
+import { css, html, type LitElement, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { withFields } from '../../core/links.ts';
 import type { InterventionView } from '../../core/types/flow.ts';
 import { interventionText } from '../../labs/flow/flow-client.ts';
 import type { Units } from '../../labs/flow/units.ts';
+import { causeButton } from '../../ui/decision/cause.ts';
 import { headline } from '../../ui/decision/headline.ts';
 import type { Dock } from '../../ui/dock.ts';
+import { decisionPace, type Player } from '../../ui/player.ts';
+import { keepInView, layoutOf } from '../../ui/stop-layout.ts';
 import type { Text } from '../../ui/text/en.ts';
 import type { FlowLevel } from './flow-levels-view.ts';
 import { redrivePicture } from './redrive-picture.ts';
@@ -17,6 +20,9 @@ export const REDRIVE_EXERCISE = 'ten-thousand-letters';
 
 /** The slider's positions, in messages a second. The middle one is too fast, and the last is all at once. */
 const RATES = [1, 2, 5, 10, 12, 20, 40, 60, 65, 80, 100, 150, 200, 300, 500, 1000, Number.POSITIVE_INFINITY];
+
+/** How long a bar takes to appear. The run slows down while orders are late. */
+const BAR_MILLISECONDS = { late: 350, onTime: 50 };
 
 const sliderStyles = css`
   /* In the story column, the slider must not move when its feedback appears. */
@@ -61,7 +67,8 @@ export function linkAt(start: string, rate = Number.POSITIVE_INFINITY): string {
 }
 
 export class RedriveTask {
-  readonly #host: ReactiveControllerHost;
+  readonly #host: LitElement;
+  readonly #player: Player;
   readonly #onRelease: (rate: number) => void;
   /** The run that the exercise opened on. */
   readonly #failure: RedriveRun;
@@ -69,9 +76,11 @@ export class RedriveTask {
   /** The slider's rate from its first movement until that run is shown. */
   #dragged: number | undefined;
   #isMoving = false;
+  #phase: 'start' | 'failing' | 'question' = 'start';
 
-  constructor(host: ReactiveControllerHost, failure: RedriveRun, onRelease: (rate: number) => void) {
+  constructor(host: LitElement, player: Player, failure: RedriveRun, onRelease: (rate: number) => void) {
     this.#host = host;
+    this.#player = player;
     this.#failure = failure;
     this.#run = failure;
     this.#onRelease = onRelease;
@@ -83,15 +92,35 @@ export class RedriveTask {
 
   show(run: RedriveRun): void {
     this.#run = run;
+    this.#phase = 'question';
+    this.#player.show([]);
     if (!this.#isMoving) this.#dragged = undefined;
   }
 
-  question(words: FlowLevelsText, { time }: Units): string {
-    return words.redrive.question(time(this.#run.deadline));
+  readonly #redriveAll = (): void => {
+    this.#phase = 'failing';
+    this.#player.play(decisionPace(this.#failure.bars.map(({ late }) => BAR_MILLISECONDS[late > 0 ? 'late' : 'onTime'])), 1);
+  };
+
+  /** The pressed button is gone, so the slider gets the focus, unless the reader has moved it elsewhere. */
+  async #ask(): Promise<void> {
+    const host = this.#host;
+    this.#phase = 'question';
+    await host.updateComplete;
+    if (!document.activeElement?.matches('body')) return;
+    host.renderRoot.querySelector<HTMLElement>('.rate input')?.focus({ preventScroll: true });
+    layoutOf(host)?.focusPanel('.rate input');
+  }
+
+  question({ redrive }: FlowLevelsText, { time }: Units): string {
+    return { start: redrive.ask, failing: '', question: redrive.question(time(this.#run.deadline)) }[this.#phase];
   }
 
   dock(text: Text, words: FlowLevelsText, units: Units): Dock {
     const { backlog, lateLive } = this.#failure;
+    if (this.#phase === 'failing' && this.#player.isAtEnd) void this.#ask();
+    if (this.#phase !== 'question')
+      return { result: { code: '', words: words.redrive.setup(units.count(backlog)), tone: '' }, count: 0, controls: undefined, text };
     const failure = { code: '', words: words.redrive.failure(units.count(backlog), units.count(lateLive)), tone: '' } as const;
     const inputs = this.#slider(words, units);
     const story = this.isUntried ? undefined : html`<p class="setup">${failure.words}</p>`;
@@ -100,15 +129,25 @@ export class RedriveTask {
 
   picture(text: Text, words: FlowLevelsText, units: Units): TemplateResult {
     const run = this.#run;
-    const [late, was] = [lateOrders(run), lateOrders(this.#failure)];
+    const player = this.#player;
+    const isStart = this.#phase === 'start';
+    const isAtEnd = !isStart && player.isAtEnd;
+    const position = isAtEnd ? run.bars.length : player.position;
+    const late = isAtEnd ? lateOrders(run) : run.bars.slice(0, position).reduce((sum, bar) => sum + bar.late, 0);
+    const was = lateOrders(this.#failure);
     const top = {
       label: words.redrive.late,
       value: units.count(late),
-      tone: late > 0 ? 'bad' : 'good',
-      caption: words.redrive.caption(rateName(rateOf(run.action), words, units)),
-      was: late === was ? undefined : units.count(was),
+      tone: isStart ? undefined : late > 0 ? 'bad' : 'good',
+      caption: isStart ? words.redrive.before : words.redrive.caption(rateName(rateOf(run.action), words, units)),
+      was: !isAtEnd || late === was ? undefined : units.count(was),
     } as const;
-    return html`<div class="card redrive"><div aria-live="polite" aria-atomic="true">${headline(top, text)}</div>${redrivePicture(run, words, units)}</div>`;
+    const cause = { id: 'redrive', label: words.redrive.button, isCrash: false };
+    return html`<div class="card redrive" @click=${player.onTap}>
+      <div aria-live=${this.isUntried ? 'off' : 'polite'} aria-atomic="true">${headline(top, text, player)}</div>
+      ${redrivePicture(run, position, words, units)}
+      ${isStart ? html`<div class="release" ${keepInView()}>${causeButton(cause, false, this.#redriveAll, text)}</div>` : nothing}
+    </div>`;
   }
 
   #slider(words: FlowLevelsText, units: Units): TemplateResult {

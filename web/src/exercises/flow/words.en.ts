@@ -16,7 +16,11 @@ export const words = {
   notReplayed: 'These changes cannot be simulated. Press Reset.',
   notAllowed: 'A value or action is outside the limits of this exercise.',
   redrive: {
-    failure: (backlog: string, late: string) => `The bug is fixed, and you redrive ${backlog} old orders at once. Behind them, ${late} live orders are late.`,
+    setup: (backlog: string) => `The bug is fixed, and live orders are on time. ${backlog} old orders are still in the DLQ.`,
+    ask: 'Send them back to the queue.',
+    button: 'Redrive all',
+    before: 'Before the redrive',
+    failure: (backlog: string, late: string) => `You redrove ${backlog} old orders at once. Behind them, ${late} live orders are late.`,
     question: (deadline: string) => `Which rate empties the DLQ within ${deadline}, with no live order late?`,
     rate: 'Redrive rate',
     perSecond: (rate: string) => `${rate} a second`,

@@ -1,4 +1,5 @@
 // The flow lab's decisions. Each option differs from its failure in the settings or actions that its label names.
+// `start` is the scenario's name, which opens the failure's run paused.
 import type { Decision } from '../../ui/decision/table.ts';
 
 const poisonRun = (retries: string, actions = ''): string => `1.flow.${actions}...poison~1~b1~k40~s50000~${retries}~f20000~fp3000`;
@@ -6,6 +7,7 @@ const ENDLESS = 'n0~t1000~j1~p0';
 
 export const poison: Decision = {
   id: 'poison',
+  start: 'poison',
   failure: poisonRun(ENDLESS),
   options: {
     restart: poisonRun(ENDLESS, 'k120000-0~k120000-1~k120000-2~k120000-3'),
@@ -20,6 +22,7 @@ const stormRun = (waits: string): string =>
 
 export const retryStorm: Decision = {
   id: 'retry-storm',
+  start: 'retry-storm',
   failure: stormRun('t10000~tg0'),
   options: { double: stormRun('t10000'), randomize: stormRun('t10000~tg0~j2'), immediate: stormRun('tg0') },
   right: 'randomize',
@@ -29,6 +32,7 @@ const UNMONITORED = '1.flow....run-book~1~l259200000~r6~n6~t1000~fp5000';
 
 export const monitoring: Decision = {
   id: 'dlq-monitoring',
+  start: 'run-book',
   failure: UNMONITORED,
   options: { any: `${UNMONITORED}~xr3600000`, hundred: `${UNMONITORED}~x100~xr3600000`, daily: `${UNMONITORED}~xr1~xf9~xu10` },
   right: 'any',
@@ -39,6 +43,7 @@ const historyRun = (broker: '' | '~b1', days: number): string =>
 
 export const queueOrLog: Decision = {
   id: 'queue-or-log',
+  start: 'second-reader',
   failure: historyRun('', 4),
   options: { queue: historyRun('', 14), shortLog: historyRun('~b1', 3), log: historyRun('~b1', 7) },
   right: 'log',
@@ -46,6 +51,7 @@ export const queueOrLog: Decision = {
 
 export const hotPartition: Decision = {
   id: 'hot-partition',
+  start: 'hot-key',
   failure: '1.flow....hot-key~1~b1~r2400~k200~ks2~w8~ss1~q8',
   options: {
     account: '1.flow....hot-key~1~b1~r2400~k200~w8~ss1~q8',
@@ -66,6 +72,7 @@ const lagRun = (actions: string, expiry = ''): string =>
 
 export const consumerLag: Decision = {
   id: 'consumer-lag',
+  start: 'useful-age',
   failure: lagRun('4'),
   options: {
     retention: lagRun(`4~e${RESTART}-600000`),

@@ -31,6 +31,10 @@ export interface Track {
   /** The columns one after the other, each as long as there are frames. */
   columns: Uint32Array;
   mechanism: MechanismView | null;
+  /** One for each frame; empty where no picture is drawn. */
+  snapshots: Required<Snapshot>[];
+  /** A variant's own values come first. */
+  settings: FlowView['settings'];
 }
 
 /** What a world's run has shown. */
@@ -136,7 +140,17 @@ async function run(lab: FlowLab, isAlone: boolean): Promise<Run[] | null> {
   return worlds.map((world) => shown(lab, world));
 }
 
-const tracked = (track: FlowTrack): Track => ({ view: track.view() as TrackView, columns: track.columns(), mechanism: track.mechanism() as MechanismView | null });
+/** Snapshots are taken in one call, which cannot be cancelled, so a world with more messages gets none. */
+const MAX_DRAWN_MESSAGES = 3_000_000;
+
+function tracked(lab: FlowLab, world: number, track: FlowTrack, isDrawn: boolean): Track {
+  const view = track.view() as TrackView;
+  const times = Uint32Array.from({ length: view.frames }, (_, frame) => Math.round((view.from + frame * view.step) / 1000));
+  const { worlds, settings } = lab.view() as FlowView;
+  const { messages = 0, changed = [] } = worlds[world] ?? {};
+  const snapshots = isDrawn && messages <= MAX_DRAWN_MESSAGES ? (lab.snapshots(times, world) as Track['snapshots']) : [];
+  return { view, columns: track.columns(), mechanism: track.mechanism() as MechanismView | null, snapshots, settings: [...changed, ...settings] };
+}
 
 /** Lets something go on slice by slice until it is over; false when it is not wanted any more. */
 async function whole(goOn: () => boolean, isWanted: () => boolean): Promise<boolean> {
@@ -148,14 +162,14 @@ async function whole(goOn: () => boolean, isWanted: () => boolean): Promise<bool
 }
 
 /** Follows some worlds over the same stretch of time; null when newer tracks were asked for, or the scene is another. */
-async function follow(lab: FlowLab, worlds: number[], [from, until]: Span): Promise<Track[] | null> {
+async function follow(lab: FlowLab, worlds: number[], [from, until]: Span, isDrawn = true): Promise<Track[] | null> {
   const id = ++lastId;
   latestTracks = id;
   const tracks: Track[] = [];
   for (const world of worlds) {
     const track = lab.track(world, from, until);
     const isWhole = await whole(() => track.go_on(SHARE), () => latestTracks === id);
-    if (isWhole) tracks.push(tracked(track));
+    if (isWhole) tracks.push(tracked(lab, world, track, isDrawn));
     track.free();
     if (!isWhole) return null;
   }
@@ -206,7 +220,7 @@ export const flowMethods = {
   span: () => [...pageLab().span()] as Span,
   /** When no more messages wait than always do in a world again, after a time; by its last run. */
   calm: (world: number, after: number) => pageLab().calm_after(world, after),
-  tracks: (worlds: number[], span: Span) => follow(pageLab(), worlds, span),
+  tracks: (worlds: number[], span: Span, isDrawn: boolean) => follow(pageLab(), worlds, span, isDrawn),
   earlier,
   record,
   /** What an alert would have told in each run, beyond an age or a count; null when that is no number. */

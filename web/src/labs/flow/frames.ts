@@ -1,4 +1,4 @@
-// A track read at any moment: what stands there, and what is on its way just before and after.
+// A track read at any moment.
 import type { Track } from './flow-answers.ts';
 import type { Gauge, Stand } from '../../core/types/flow.ts';
 
@@ -14,18 +14,14 @@ export interface Lane {
   worker: number | null;
 }
 
-/** A message that moves: its place in its lane, and how much of its way it has gone, from 0 to 1. */
-export interface Mover {
-  place: number;
-  gone: number;
-}
-
 /** What it was last set to. */
 const latest = <T>(changes: [number, T][], frame: number): T | undefined => changes.findLast(([from]) => from <= frame)?.[1];
 
 export class Frames {
   readonly view: Track['view'];
   readonly mechanism: Track['mechanism'];
+  readonly snapshots: Track['snapshots'];
+  readonly settings: Track['settings'];
   /** Milliseconds from the start of the run. */
   readonly from: number;
   readonly until: number;
@@ -35,10 +31,12 @@ export class Frames {
   /** The value is the DLQ's depth instead of the gauge. */
   readonly #isDlqDepth: boolean;
 
-  constructor({ view, columns, mechanism }: Track, isDlqDepth = false) {
+  constructor({ view, columns, mechanism, snapshots, settings }: Track, isDlqDepth = false) {
     this.#isDlqDepth = isDlqDepth;
     this.view = view;
     this.mechanism = mechanism;
+    this.snapshots = snapshots;
+    this.settings = settings;
     this.#columns = columns;
     this.#step = view.step / 1000;
     this.from = view.from / 1000;
@@ -66,17 +64,6 @@ export class Frames {
 
   get lanes(): number {
     return this.view.owners.length;
-  }
-
-  /** Several workers take from one lane. */
-  get isShared(): boolean {
-    return this.lanes === 1 && (this.view.owners[0] ?? []).every(([, worker]) => worker === null);
-  }
-
-  /** How many messages come into the busiest lane in a time, on average. */
-  rolling(time: number): number {
-    const came = [...Array(this.lanes).keys()].map((lane) => this.#column(column.lanes + lane * OF_LANE)).map((counts) => (counts.at(-1) ?? 0) - (counts[0] ?? 0));
-    return (Math.max(0, ...came) * time) / Math.max(1, this.until - this.from);
   }
 
   #column(place: number): Uint32Array {
@@ -133,30 +120,6 @@ export class Frames {
   workers(time: number): Stand[] {
     const frame = this.frame(time);
     return this.view.workers.map((changes) => latest(changes, frame) ?? 'gone');
-  }
-
-  /** Messages that come into a lane within a time from now on, one of so many. */
-  coming(lane: number, time: number, travel: number, unit: number): Mover[] {
-    return this.#counted(column.lanes + lane * OF_LANE, time, time + travel, unit).map(({ place, at }) => ({ place, gone: 1 - (at - time) / travel }));
-  }
-
-  /** Messages of a lane that were done within a time before now, one of so many. */
-  done(lane: number, time: number, travel: number, unit: number): Mover[] {
-    return this.#counted(column.lanes + lane * OF_LANE + 2, time - travel, time, unit).map(({ place, at }) => ({ place, gone: (time - at) / travel }));
-  }
-
-  /** When a count passed each multiple of a unit, evenly between two frames. */
-  #counted(place: number, from: number, until: number, unit: number): { place: number; at: number }[] {
-    const counts = this.#column(place);
-    const found: { place: number; at: number }[] = [];
-    for (let frame = this.frame(from); frame < Math.min(this.frame(until) + 1, counts.length - 1); frame++) {
-      const [before = 0, after = 0] = [counts[frame], counts[frame + 1]];
-      for (let one = Math.ceil(before / unit) * unit; one < after; one += unit) {
-        const at = this.from + (frame + (one - before + 1) / (after - before)) * this.#step;
-        if (at > from && at <= until) found.push({ place: one, at });
-      }
-    }
-    return found;
   }
 
   /** When a frame was, in milliseconds from the start of the run. */

@@ -10,7 +10,7 @@ import { outline } from './outline.ts';
 import { articles, sources } from './sources.ts';
 import type { FlowText } from './words.en.ts';
 
-export { decisionOf, FlowDecisions } from './decision/flow-decisions.ts';
+export { FlowDecisions } from './decision/flow-decisions.ts';
 export { lessonTexts };
 
 export const menuEntries = (lessons: Lessons, { topics }: FlowText): MenuEntry[] =>

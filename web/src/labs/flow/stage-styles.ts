@@ -1,8 +1,9 @@
 // How the first sight of a scene looks: two worlds, a line of result and buttons, and the chart.
 import { css } from 'lit';
 import { shellStyles } from '../../ui/shell-styles.ts';
+import { signStyles } from '../../ui/signs.ts';
 import { eventChartStyles } from './event-chart.ts';
-import { laneStyles } from './lanes.ts';
+import { faultStyles } from './fault-controls.ts';
 
 const own = css`
   :host {
@@ -22,12 +23,6 @@ const own = css`
     }
     ::slotted(*) {
       grid-row: span 2;
-    }
-  }
-  /* On a phone the chart comes first, because it shows the whole result. */
-  @container (width < 590px) {
-    .exercise .worlds {
-      order: 1;
     }
   }
   /* A change is not necessarily a fix, so an exercise's curves are neither red nor green. */
@@ -51,19 +46,23 @@ const own = css`
     gap: 0.5rem 1rem;
   }
   .world {
-    flex: 1 1 18rem;
+    --lanes-height: 12rem;
+    flex: 1 1 20rem;
     box-sizing: border-box;
     min-width: 0;
     padding: 0.5rem 0.9rem;
   }
   /* The diagrams share one width, so a third card must not wrap alone. */
-  @container (width < 58rem) {
+  @container (width < 62rem) {
     .worlds:has(> :nth-child(3):not(.summary)) .world {
       flex-basis: 100%;
     }
   }
   .world:only-child {
-    --min-row: 21px;
+    --lanes-height: clamp(12rem, 32cqi, 20rem);
+  }
+  :host([dense]) .world {
+    --lanes-height: 8rem;
   }
   .world.summary {
     flex-basis: 100%;
@@ -72,13 +71,13 @@ const own = css`
   .summary :is(h3, .count) {
     font-size: 0.9rem;
   }
-  .world > * {
+  .world > header {
     display: flex;
     flex-wrap: wrap;
     align-items: center;
     gap: 0 0.75rem;
   }
-  .world > :is(.lanes, dlq-lab-flow-mechanism) {
+  .world > dlq-lab-flow-mechanism {
     display: block;
   }
   .world header {
@@ -95,34 +94,6 @@ const own = css`
   }
   .good .count {
     color: var(--pass);
-  }
-  footer {
-    min-height: 1.9rem;
-    border-block-start: 2px solid var(--line);
-    font-size: 0.88rem;
-    color: var(--ink-soft);
-  }
-  footer b {
-    color: var(--ink);
-  }
-  .later .letter-sign {
-    opacity: 0.5;
-  }
-  .unit {
-    display: inline-flex;
-    align-items: center;
-    gap: 0.4rem;
-    margin-inline-start: auto;
-  }
-  .unit::before {
-    content: '';
-    width: 9px;
-    height: 9px;
-    border-radius: 50%;
-    background: var(--ink);
-  }
-  .unit.many::before {
-    border-radius: 2px;
   }
   .chart {
     padding: 0.25rem 0.9rem 0;
@@ -166,19 +137,17 @@ const own = css`
     border-width: 10px;
   }
   @container (width < 700px) {
-    .legend,
-    footer :is(.dead, .later) {
+    .legend {
       display: none;
     }
     .chart header {
       font-size: 0.8rem;
     }
-    .world h3,
-    footer {
+    .world h3 {
       font-size: 0.85rem;
     }
     .world {
-      padding: 0 0.6rem;
+      padding: 0 0.6rem 0.35rem;
     }
     .worlds {
       gap: 0.5rem;
@@ -208,4 +177,4 @@ const own = css`
   }
 `;
 
-export const stageStyles = [...shellStyles, laneStyles, eventChartStyles, own];
+export const stageStyles = [...shellStyles, signStyles, faultStyles, eventChartStyles, own];

@@ -1,10 +1,13 @@
 // How the flows look: the styles of their parts, and what is their own.
 import { css } from 'lit';
 import { cardStyles } from '../../ui/cards.ts';
+import { castStyles } from '../../ui/cast.ts';
+import { headlineStyles } from '../../ui/decision/headline.ts';
 import { decisionStyles } from '../../ui/decision/styles.ts';
 import { factStyles } from '../../ui/facts.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
-import { pictureStyles } from './picture-panel.ts';
+import { faultStyles } from './fault-controls.ts';
+import { snapshotStyles } from './snapshot-panel.ts';
 
 const own = css`
   .panels {
@@ -17,8 +20,23 @@ const own = css`
     gap: 0.6rem;
     grid-template-columns: minmax(0, 1fr);
   }
-  dlq-lab-flow-outcome.card {
-    padding: 0.5rem 0.75rem;
+  .card.decision {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-1);
+    padding: clamp(var(--space-1), 1.5cqi, var(--space-4)) clamp(var(--space-2), 2cqi, var(--space-4)) clamp(var(--space-2), 2cqi, var(--space-4));
+  }
+  .release {
+    padding-block-start: var(--space-1);
+    text-align: center;
+  }
+  .playback {
+    display: flex;
+    flex-wrap: wrap;
+    column-gap: var(--space-4);
+  }
+  .playback .transport {
+    flex: 1 1 18rem;
   }
   .card.moves {
     padding: 0.5rem 0.75rem;
@@ -185,4 +203,4 @@ const own = css`
   }
 `;
 
-export const styles = [...shellStyles, cardStyles, decisionStyles, factStyles, pictureStyles, own];
+export const styles = [...shellStyles, cardStyles, decisionStyles, factStyles, headlineStyles, castStyles, faultStyles, snapshotStyles, own];

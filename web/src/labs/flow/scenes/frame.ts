@@ -17,4 +17,4 @@ export interface SceneFrame {
   units: Units;
 }
 
-export const stateAt = ({ snapshots }: Recording, position: number): State => snapshots.at(position) as State;
+export const stateAt = ({ snapshots }: Pick<Recording, 'snapshots'>, position: number): State => snapshots.at(position) as State;

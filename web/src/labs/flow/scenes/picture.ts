@@ -16,6 +16,8 @@ import { sceneTexts } from './words.en.ts';
 
 const PICTURES = { 'second-reader': tape, 'retry-storm': storm, 'run-book': pager };
 
+export const hasScenePicture = (scene: string): scene is keyof typeof PICTURES => scene in PICTURES;
+
 const hostStyles = css`
   :host {
     display: block;
@@ -28,7 +30,7 @@ export class FlowSceneElement extends LitElement {
   static override styles = [hostStyles, castStyles, sceneStyles, tapeStyles, stormStyles, callsChartStyles, pagerStyles];
 
   @property({ attribute: false }) scene!: keyof typeof PICTURES;
-  @property({ attribute: false }) recording!: Recording;
+  @property({ attribute: false }) recording!: Pick<Recording, 'settings' | 'snapshots'>;
   @property({ attribute: false }) position = 0;
   @property({ attribute: false }) language!: Language;
 
