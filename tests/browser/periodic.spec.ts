@@ -24,7 +24,7 @@ const happened = (page: Page) => page.getByRole('status', { name: words.happened
 /** What the first view says. */
 const came = (page: Page) => page.getByRole('status', { name: en.answer.title, exact: true });
 
-/** The pictures of the whole day's worlds. */
+/** The pictures of the days that are compared with the lab's own. */
 const pictures = (page: Page) => page.getByRole('region', { name: words.day, exact: true }).getByRole('img');
 
 const choose = (page: Page, scene: Scene) => page.getByRole('combobox', { name: en.picker.kinds.scenario, exact: true }).selectOption(scene);
@@ -204,7 +204,7 @@ test('every scene has its days, each with its picture; by keyboard alone one com
       const expected = vectors.filter(({ link }) => link.includes(`...${scene}~1`) && !link.includes('~ds1')).map(({ digest }) => digest);
       expect(expected.length, scene).toBeGreaterThan(1);
       await expect.poll(() => page.evaluate(() => (window as unknown as { days: unknown }).days), scene).toEqual(expected);
-      await expect(pictures(page)).toHaveCount(expected.length);
+      await expect(pictures(page)).toHaveCount(expected.length - 1);
       await expect(page.locator('dlq-panel').getByText(words.scenes[scene].setup, { exact: true })).toBeVisible();
       // Each scene begins at the width at which the one before ended.
       for (const width of widths.reverse()) {
@@ -240,9 +240,9 @@ test('every scene has its days, each with its picture; by keyboard alone one com
   });
   await slider(page).press('ArrowRight');
   await expect(slider(page)).toHaveAttribute('aria-valuetext', words.stretch('11:59', '12:09'));
-  await expect(pictures(page).first()).toHaveAccessibleName(new RegExp(words.short.effects_again));
+  await expect(page.getByRole('region', { name: words.stage, exact: true }).getByRole('img').first()).toHaveAccessibleName(new RegExp(words.short.effects_again));
   await page.getByRole('combobox', { name: words.parameters.idempotent }).press('ArrowDown');
-  await expect(pictures(page).first()).not.toHaveAccessibleName(new RegExp(words.short.effects_again));
+  await expect(page.getByRole('region', { name: words.stage, exact: true }).getByRole('img').first()).not.toHaveAccessibleName(new RegExp(words.short.effects_again));
 });
 
 test('a replica dies when one says so, settings are one’s own within their bounds, and the day can be read instead', async ({ page, opened }) => {

@@ -1,9 +1,11 @@
 // The lab's picture: a consumer's steps with one track for each delivery, above the broker, the database and the account.
+
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Column, Item, RunView, Scene } from '../../core/types/delivery.ts';
 import { cast, coin } from '../../ui/cast.ts';
 import { bolt as boltSign, key, tick } from '../../ui/signs.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
+import { BAHT } from '../../ui/text/money.ts';
 import { type Attempt, type Mark, shownAttempts, transactionOf } from './attempts.ts';
 import { lastScene } from './frames.ts';
 import { type Arranging, dragStep, stepButton } from './moved-steps.ts';
@@ -82,7 +84,7 @@ function track({ number, marks, crashedBefore, wording = 0 }: Attempt, run: RunV
   const { hand, next, sent, letters } = lastScene(run);
   const reason = (index: number) => run.columns[index]?.steps[0] === 'ask_model' && picture.wordings[wording - 1];
   const sign = (mark: Mark | undefined, index: number): TemplateResult => {
-    if (mark === 'paid' || mark === 'duplicate') return coin('฿', mark === 'paid' ? '' : 'extra');
+    if (mark === 'paid' || mark === 'duplicate') return coin(BAHT, mark === 'paid' ? '' : 'extra');
     const signs = {
       done: tick(12),
       saved: key(18),
@@ -123,7 +125,7 @@ function actors(scene: Scene, isAgent: boolean, { picture, kept }: DeliveryText)
   const records = isAgent ? scene.kept.map((record) => kept[record]) : Array.from({ length: scene.ids }, () => html`${key(18)} ID`);
   const sideEffect = ({ amount, outcome }: Item) =>
     html`<span data-outcome=${outcome} role="img" aria-label="${amount === null ? picture.deadLetter : baht(amount)}: ${picture.item[outcome]}">
-      ${amount === null ? cast('message', 24, !isAgent || outcome === 'extra') : coin('฿', outcome === 'extra' ? 'extra' : '')}
+      ${amount === null ? cast('message', 24, !isAgent || outcome === 'extra') : coin(BAHT, outcome === 'extra' ? 'extra' : '')}
     </span>`;
   return html`<div class="actor">
       ${cast('queue', 24)}<b>${picture.broker}</b>

@@ -1,4 +1,5 @@
 // A view's values in words: money, answers, faults.
+import { BAHT } from '../../ui/text/money.ts';
 import { agents, type Answer, type DeliveryView, type FaultModel, type RowName, type Step, type Verdict } from '../../core/types/delivery.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import type { Text } from '../../ui/text/en.ts';
@@ -16,7 +17,7 @@ export const titleOf = (strategy: string, words: DeliveryText): string => words.
 /** Money in the smallest unit, as whole units with two places. */
 export const money = (amount: number): string => `${Math.trunc(amount / 100)}.${String(amount % 100).padStart(2, '0')}`;
 
-export const baht = (amount: number): string => `฿${money(amount)}`;
+export const baht = (amount: number): string => `${BAHT}${money(amount)}`;
 
 export const tones: Record<Verdict, Announcement['tone']> = { running: '', exact: 'good', lost: 'held', doubled: 'held', stuck: 'held', held: '', unapproved: 'held' };
 

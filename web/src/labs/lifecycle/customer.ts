@@ -1,7 +1,9 @@
 // The customer in the picture: one coin for each time that the side effect ran, dashed if it may have.
+
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { LabScreen } from '../../core/view.ts';
 import { cast, coin } from '../../ui/cast.ts';
+import { BAHT } from '../../ui/text/money.ts';
 import type { LabWords } from './words.en.ts';
 
 export const customerStyles = css`
@@ -106,7 +108,7 @@ export function customer(screen: LabScreen, isUnwanted: boolean, words: LabWords
   const isHarmed = coins.length > (isUnwanted ? 0 : 1);
   const harm = charged === 1 ? unwanted : twice;
   const label = isHarmed && charged !== null ? harm : total;
-  const value = amount && charged !== null ? `฿${charged * Number(amount)}` : words.times(charged);
+  const value = amount && charged !== null ? `${BAHT}${charged * Number(amount)}` : words.times(charged);
   const labelled = (kind: Coin, index: number) => {
     const isExtra = isHarmed && index === coins.length - 1;
     return html`<span>${coin(amount, kind === 'unknown' ? kind : isExtra ? 'extra' : '')}${labels[kind]}</span>`;

@@ -51,7 +51,7 @@ const refusedBy = ({ screen }: LabContext) => (screen.can_rewind ? screen.path.a
 
 /** The cards give no verdict before the message has reached the DLQ, while a question is open, or if the gates were skipped. */
 function isQuiet({ screen }: LabContext, step: CaseStep | undefined): boolean {
-  const hasOnlyReceived = screen.task === 'receive' || (screen.task === 'done' && screen.view.record.redrives === 0);
+  const hasOnlyReceived = screen.task === 'receive' || (screen.task === 'done' && screen.path.every(({ at }) => at === 'receive'));
   return Boolean(step?.options ?? step?.unchecked) || hasOnlyReceived;
 }
 

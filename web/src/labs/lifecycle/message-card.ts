@@ -58,14 +58,14 @@ function shortened(text: string): string {
 const marked = (text: string, isMarked: boolean): unknown => (isMarked ? html`<mark>${text}</mark>` : text);
 
 /** `hasMarks` is false while a mark would give an answer away. */
-export function messageCard({ view, gates }: LabScreen, { run, words }: LabContext, hasMarks: boolean): TemplateResult {
-  const { operation_id, operation_id_same, body, difference, total_receives } = view.record;
+export function messageCard({ view, gates, path }: LabScreen, { run, words }: LabContext, hasMarks: boolean): TemplateResult {
+  const { operation_id, operation_id_same, body, difference } = view.record;
   const isUnreadable = gates.some(
     ({ fact }) =>
       ('schema' in fact && !fact.schema.covered) || ('remediation' in fact && !fact.remediation.covered && !fact.remediation.of_candidate),
   );
   const isMarked = ({ name, isChanged }: BodyField) =>
-    hasMarks && (isChanged || (name === '"schema_version"' && isUnreadable && total_receives > 0));
+    hasMarks && (isChanged || (name === '"schema_version"' && isUnreadable && path.length > 0));
   const all = bodyFields(body.canonical, difference);
   const tool = all.find(({ name, value }) => run.options.isAgent && name === '"tool"' && value.startsWith('"'));
   const fields = all.filter((it) => it !== tool);

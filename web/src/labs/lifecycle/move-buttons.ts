@@ -20,7 +20,7 @@ export const moveAction = (name: Move | 'hold', context: LabContext): LabAction 
 
 /** A whole receive cycle in one press. A cycle that has begun continues with its next attempt. */
 export const deliverAction = (context: LabContext): LabAction =>
-  context.screen.view.record.state === 'READY'
+  context.screen.view.moves.some(({ name, starts_here }) => name === 'receive_cycle' && starts_here)
     ? { ...moveAction('receive_cycle', context), label: context.words.deliver }
     : moveAction('receive_once', context);
 

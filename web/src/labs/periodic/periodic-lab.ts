@@ -322,7 +322,7 @@ export class PeriodicLabElement extends LabShell {
     const { player } = this.#decision;
     const crash = this.isWhole && !this.compact && !player.isPlaying ? handling.stop : undefined;
     const main = html`<div class="lab">
-      ${choice ? billingPicture({ choice, view, unfixed, player, crash, controls: this.#pictureControls(choice) }, words, units, text) : (this.#load(view, words) ?? lanes())} ${this.#dock(view, words, units)}
+      ${choice && !(this.chosen && choice.phase !== 'start') ? billingPicture({ choice, view, unfixed, player, crash, controls: this.#pictureControls(choice) }, words, units, text) : (this.#load(view, words) ?? lanes())} ${this.#dock(view, words, units)}
     </div>`;
     if (this.compact) return main;
     const { name, setup } = words.scenes[view.scene];

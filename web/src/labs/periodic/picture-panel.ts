@@ -1,4 +1,4 @@
-// The picture: the whole day, what happened at the moment that is marked, and a part of each world's day on one axis.
+// The picture: the whole day, what happened at the moment that is marked, and the compared days on one axis. The lab's own day is drawn above.
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { PeriodicView, WorldView } from '../../core/types/periodic.ts';
@@ -44,7 +44,7 @@ export function picturePanel(view: PeriodicView, showing: Showing, looking: Look
       return html`<div class="world">
         <h3><b class="badge">${badges[place]}</b> ${name}</h3>
         ${figuresLine(view, world, words, units)}
-        ${lanesPicture(world, { replicas, sight, at, says: words.picture(name, part, figuresWords(world, words, units)), choose: looking.choose }, words)}
+        ${place === 0 ? nothing : lanesPicture(world, { replicas, sight, at, says: words.picture(name, part, figuresWords(world, words, units)), choose: looking.choose }, words)}
       </div>`;
     })}
     ${axis(sight)} ${legend(view.worlds, words)}

@@ -1,7 +1,9 @@
 // Every run that the refund offers, as the core computes it, and what each crash point leads to.
+
 import type { Scene, ScreenView, Step as StepName } from '../../core/types/delivery.ts';
 import type { CrashPoint } from '../../ui/decision/crash-points.ts';
 import type { Choice } from '../../ui/decision/table.ts';
+import { BAHT } from '../../ui/text/money.ts';
 import { refund } from './decisions.ts';
 import { crashAfter, inBaht, keyVariants, moments, runTo, type Step, type Variant, variants } from './runs.ts';
 import type { Payments, RefundText } from './words.en.ts';
@@ -60,7 +62,7 @@ export function crashPointsOf(variant: Variant, runs: readonly RefundRun[], { po
       link: run.link,
       after: words.after[named(run.steps[crash - 2])],
       before: words.before[named(run.steps[crash - 1])],
-      result: `฿${paymentsAt(run).paid}`,
+      result: `${BAHT}${paymentsAt(run).paid}`,
       tone: verdict === 'exact' ? 'good' : 'bad',
       sentence: verdict === 'exact' ? harmless : verdict === 'lost' ? words.lost : words.twice,
     };

@@ -1,4 +1,5 @@
 // The double refund: the learner crashes an agent so that it pays twice, and then chooses the fix.
+
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { headline } from '../../ui/decision/headline.ts';
@@ -15,6 +16,7 @@ import { decisionPace } from '../../ui/player.ts';
 import { segments } from '../../ui/segments.ts';
 import { sequenceDiagram, sequenceDurations, sequenceSteps } from '../../ui/sequence.ts';
 import { takeaway } from '../../ui/takeaway.ts';
+import { BAHT } from '../../ui/text/money.ts';
 import { DeliveryEngine } from '../delivery/index.ts';
 import { decisions, refund } from './decisions.ts';
 import { allRuns, choiceOf, crashPointsOf, paymentsAt, type RefundRun } from './outcomes.ts';
@@ -101,7 +103,7 @@ export class RefundLabElement extends LabShell {
     const isOver = player.isAtEnd && choice !== undefined;
     const figure = {
       label: words.headline(owed),
-      value: `฿${paid}`,
+      value: `${BAHT}${paid}`,
       tone: paid > owed || (isOver && paid < owed) ? 'bad' : isOver ? 'good' : undefined,
       caption: choice ? captionOf(choice, words.decision) : words.variants[run.variant as KeyVariant],
     } as const;

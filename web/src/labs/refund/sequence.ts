@@ -1,8 +1,10 @@
 // Turns the core's scenes of one refund into the rows and the actors' states of a sequence diagram.
+
 import { html, nothing } from 'lit';
 import type { Scene } from '../../core/types/delivery.ts';
 import { coin } from '../../ui/cast.ts';
 import type { Sequence, SequenceRow, SequenceStep, SequenceTransaction } from '../../ui/sequence.ts';
+import { BAHT } from '../../ui/text/money.ts';
 import { paymentsAt, type RefundRun } from './outcomes.ts';
 import { REFUND_ID } from './snippets.ts';
 import type { RefundText } from './words.en.ts';
@@ -31,7 +33,7 @@ function payment(run: RefundRun, index: number, attempt: number, words: Words): 
       { from: 'bank', to: 'agent', line: 'reply', label: words.deduplicated, tone: 'good' },
     ];
   const coins = Array.from({ length: paid / owed }, (_, count) => coin('', count > 0 ? 'extra' : ''));
-  return [{ ...call, token: 'coin', tone: paid > owed ? 'bad' : undefined, states: { bank: [coins, `฿${paid}`] } }];
+  return [{ ...call, token: 'coin', tone: paid > owed ? 'bad' : undefined, states: { bank: [coins, `${BAHT}${paid}`] } }];
 }
 
 function stepsAt(run: RefundRun, index: number, words: Words): SequenceStep<Actor>[] {
@@ -100,7 +102,7 @@ export function sequence(run: RefundRun, { diagram: words }: RefundText, crashBu
     if (open && event === 'commit') open.label = words.transaction.committed;
     if (event === 'commit') open = undefined;
   }
-  const states = { database: words.noRecord, agent: words.attempt(1), bank: `฿${paymentsAt(run, 0).paid}` };
+  const states = { database: words.noRecord, agent: words.attempt(1), bank: `${BAHT}${paymentsAt(run, 0).paid}` };
   const actors = (['database', 'agent', 'bank'] as const).map((id) => ({ id, name: words[id], icon: id, state: states[id] }));
   return { title: words.title, actors, rows };
 }

@@ -8,7 +8,7 @@ export interface CrashPoint {
   /** Two names for the point, such as "After marking" and "Before paying". */
   after: string;
   before: string;
-  /** Such as "฿200". */
+  /** Such as the amount that was paid. */
   result: string;
   /** Judges the guarantee that the question asked about. `partial`: it holds, but another harm remains. */
   tone: keyof typeof MARKS;

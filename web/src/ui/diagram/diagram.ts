@@ -5,7 +5,18 @@ import type { Gate, StateName, Transition } from '../../core/view.ts';
 import { cast } from '../cast.ts';
 import { gateNumber } from '../gate-number.ts';
 import { type GateRowInput, gateRow, moveGateFocus, numberedName, refusalIndex } from './gate-row.ts';
-import { type Box, type EdgeName, type GateRowName, type Geometry, gateAt, type Point, restOf, rounded, routeOf } from './geometry.ts';
+import {
+  type Box,
+  type EdgeName,
+  edgeOf,
+  type GateRowName,
+  type Geometry,
+  gateAt,
+  type Point,
+  restOf,
+  rounded,
+  routeOf,
+} from './geometry.ts';
 import type { Leg } from './travel.ts';
 
 export { diagramStyles } from './styles.ts';
@@ -76,16 +87,16 @@ export function envelope(current: StateName, geometry: Geometry, at = restOf(cur
 
 /** One dot for each attempt of the receive cycle, crossed once it has failed. */
 function attempts({ screen: { view, path }, geometry, leg }: DiagramInput): unknown {
-  const { record, policy } = view;
-  const budget = policy.receive_budget;
-  if (budget > MAX_ATTEMPT_DOTS) return nothing;
-  const isExhausted = path.some(({ to }) => to === 'QUARANTINED');
-  const total = isExhausted ? budget : record.total_receives - Number(record.state === 'SUCCEEDED');
-  const failed = total - (leg?.remaining.filter(({ to }) => to === 'RETRY').length ?? 0);
+  const dots = view.policy.receive_budget;
+  if (dots > MAX_ATTEMPT_DOTS) return nothing;
+  const count = (transitions: Transition[], ...edges: (EdgeName | undefined)[]) =>
+    transitions.filter((it) => edges.includes(edgeOf(it))).length;
+  const total = count(path, 'exhausted') > 0 ? dots : view.record.total_receives - count(path, 'succeeds', 'recovers', 'consume');
+  const failed = total - count(leg?.remaining ?? [], 'fails', 'retries');
   const [x, y] = geometry.attempts;
   const dot = (_: unknown, index: number) =>
-    svg`<g class="attempt ${index < failed ? 'failed' : ''}" transform="translate(${x + (index - (budget - 1) / 2) * 16} ${y})"><circle r="6" /><path d="m-2.500-2.500 5 5m0-5-5 5" /></g>`;
-  return Array.from({ length: budget }, dot);
+    svg`<g class="attempt ${index < failed ? 'failed' : ''}" transform="translate(${x + (index - (dots - 1) / 2) * 16} ${y})"><circle r="6" /><path d="m-2.500-2.500 5 5m0-5-5 5" /></g>`;
+  return Array.from({ length: dots }, dot);
 }
 
 /** Above the gates: the one that the envelope is at, that refused or that is pointed at; otherwise what the gates are for. */
@@ -117,8 +128,11 @@ export function diagram(input: DiagramInput, description: string, words: Diagram
     const index = remaining.findIndex(({ at }) => at === row);
     return index < 0 ? undefined : index === 0 ? leg?.evaluated : 0;
   };
-  const hasFinalGates = current === 'REDRIVEN' || path.some(({ at }) => at === 'consume');
-  const replaced = ['redrive', hasFinalGates && 'consume', [...path, next].some((it) => it?.to === 'HELD') && 'refused'] as const;
+  const hasFinalGates =
+    screen.checkpoint === 'consume'
+      ? !remaining.some(({ at }) => at === 'redrive')
+      : remaining[0]?.at === 'consume' || path.some(({ at }) => at === 'consume');
+  const replaced = ['redrive', hasFinalGates && 'consume', [...path, next].some((it) => it?.refused_by) && 'refused'] as const;
   return html`<div class="figure ${geometry.name}" @mouseover=${enter} @focusin=${enter} @mouseleave=${leave} @focusout=${leave} @keydown=${moveGateFocus}><svg
     class="diagram ${geometry.name} ${skipped ? 'skipped' : ''} ${endsBadly && !leg ? 'harmed' : ''}"
     viewBox="0 0 ${geometry.size.join(' ')}"

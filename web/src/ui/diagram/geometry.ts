@@ -28,6 +28,8 @@ export interface Geometry {
   /** The centre of the dots that count failed attempts. */
   attempts: Point;
   envelopeSize: number;
+  /** Where the message rests if its usual corner has no room. */
+  rests?: Partial<Record<StateName, Point>>;
   /** Arrows that appear only when taken: a redrive from another state leads into the gates, and a receive can be refused. */
   intoGates: Record<StateName, string>;
   intoHeld: Partial<Record<StateName, string>>;
@@ -122,6 +124,7 @@ export const narrow: Geometry = {
   },
   attempts: [170, 75],
   envelopeSize: 30,
+  rests: { REDRIVEN: [253, 113] },
   intoGates: {
     READY: 'M68 56H78V91H204V124H128V164',
     RETRY: 'M196 56H204V124H128V164',
@@ -143,6 +146,9 @@ const regular: Partial<Record<`${StateName} ${StateName} ${Transition['at']}`, E
   'REDRIVEN SUCCEEDED consume': 'consume',
 };
 
+/** The drawn arrow that a transition takes, unless it passes the redrive gates or is refused. */
+export const edgeOf = ({ from, to, at }: Transition): EdgeName | undefined => regular[`${from} ${to} ${at}`];
+
 /** The centre of a gate. */
 export function gateAt(row: GateRowName, index: number, { gates }: Geometry): Point {
   const { first, pitch } = gates[row];
@@ -158,18 +164,19 @@ export function routeOf({ from, to, at }: Transition, geometry: Geometry, index 
   const edge = regular[`${from} ${to} ${at}`];
   if (edge) return edges[edge][0];
   if (at === 'receive') return intoHeld[from] ?? '';
-  if (to !== 'HELD') return at === 'redrive' ? intoGates[from] + afterStart(edges.redrive[0]) : backToDlq;
   const [x, y] = gateAt(at, index, geometry);
   const entry = at === 'redrive' ? intoGates[from] : edges.consume[0].replace(/\d+$/, String(y));
-  return `${entry}H${x}${gates[at].toHeld}`;
+  const ends: Partial<Record<StateName, string>> = {
+    HELD: `${entry}H${x}${gates[at].toHeld}`,
+    REDRIVEN: entry + afterStart(edges.redrive[0]),
+  };
+  return ends[to] ?? backToDlq;
 }
 
 /** Where the message rests: on the top right corner of its state. */
-export function restOf(state: StateName, { name, states, envelopeSize }: Geometry): Point {
+export function restOf(state: StateName, { states, rests, envelopeSize }: Geometry): Point {
   const [x, y, width] = states[state];
-  // The final gates are directly above that corner.
-  if (name === 'narrow' && state === 'REDRIVEN') return [x - 7, y + 5];
-  return [x + width - envelopeSize / 4, y - 3];
+  return rests?.[state] ?? [x + width - envelopeSize / 4, y - 3];
 }
 
 const CORNER_RADIUS = 8;

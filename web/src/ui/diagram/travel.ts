@@ -1,7 +1,7 @@
 // The envelope's way to a result: along each arrow that it took, and through each gate that the core evaluated.
 import type { Gate, LabScreen, Transition } from '../../core/view.ts';
 import { gatesOf, refusalIndex } from './gate-row.ts';
-import { afterStart, type Geometry, gateAt, type Point, restOf, routeOf } from './geometry.ts';
+import { afterStart, edgeOf, type Geometry, gateAt, type Point, restOf, routeOf } from './geometry.ts';
 
 export interface Leg {
   /** Its duration in milliseconds. */
@@ -44,7 +44,7 @@ function legsOf(transition: Transition, screen: LabScreen, geometry: Geometry): 
   const leaving = { pause: MILLISECONDS.arrow, from: last, to, evaluated: gates.length };
   if (refusal === undefined) {
     const onward = at === 'redrive' ? [`M${last}${afterStart(geometry.edges.redrive[0])}`] : [];
-    return [...through, { ...leaving, routes: transition.to === 'QUARANTINED' ? [geometry.backToDlq] : onward }];
+    return [...through, { ...leaving, routes: at === 'consume' && !edgeOf(transition) ? [routeOf(transition, geometry)] : onward }];
   }
   const refused = { ...leaving, gate: gates.at(-1)?.gate };
   return [

@@ -1,0 +1,3 @@
+// How money is written, in every language.
+
+export const BAHT = '฿';
