@@ -14,7 +14,11 @@ const otherLayouts = [
   'incident#payments-7',
   'incident-v2#payments-v2-7',
   'levels#two-gates',
+  'flow#idle-consumers',
   'flow-levels#two-questions',
+  'flow-levels#the-storm',
+  'flow-levels#drain-in-an-hour',
+  'flow-levels#somebody-looks',
   'schedule-levels#a-claim-that-holds',
 ];
 

@@ -53,7 +53,6 @@ const [jammed = '', flowing = ''] = lessons.poison.worlds;
 
 test('the fixed system and the result are in view in every window, and on a laptop so are the other systems and the chart', async ({ page, opened }) => {
   await opened(POISON_FIXED);
-  await page.locator('details.experiment > summary').dispatchEvent('click');
   await expect(page.locator('.world')).toHaveCount(3);
   for (const language of ['th', 'en'] as const) {
     await speak(page, language);

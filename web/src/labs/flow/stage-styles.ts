@@ -47,13 +47,13 @@ const own = css`
   }
   .world {
     --lanes-height: 12rem;
-    flex: 1 1 20rem;
+    flex: 1 1 18rem;
     box-sizing: border-box;
     min-width: 0;
     padding: 0.5rem 0.9rem;
   }
   /* The diagrams share one width, so a third card must not wrap alone. */
-  @container (width < 62rem) {
+  @container (width < 58rem) {
     .worlds:has(> :nth-child(3):not(.summary)) .world {
       flex-basis: 100%;
     }

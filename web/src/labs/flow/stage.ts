@@ -439,7 +439,7 @@ export class FlowStageElement extends LitElement {
     const frame = { position: frames.frame(at), language };
     const look = { isAboutPoison: scene === 'poison', isAboutOrder: scene === 'hot-key' };
     const picture = hasScenePicture(scene)
-      ? scenePicture({ ...frame, scene, recording: frames })
+      ? scenePicture({ ...frame, scene, recording: frames, hasChart: false })
       : lanesPicture({ ...frame, snapshots, look });
     return html`${snapshots.length > 0 ? picture : nothing}
       ${canInject ? faultControls(frames, at, this.#inject, this.#words) : nothing}`;

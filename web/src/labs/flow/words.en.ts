@@ -11,7 +11,7 @@ const plural = (value: number, noun: string, { count }: Units): string => `${cou
 
 export const words = {
   title: 'Simulation',
-  lead: 'Each scenario runs a baseline and its variants from one seed, so they get the same arrivals and failures. To crash a consumer or start an API outage, select it where the diagram shows it, or use the operator actions.',
+  lead: 'Each scenario runs a baseline and its variants from one seed, so they get the same arrivals and failures. To crash a consumer or start an API outage, use the buttons below the diagram, or the operator actions.',
   here: 'Baseline',
   twins: {
     queue: 'Queue',

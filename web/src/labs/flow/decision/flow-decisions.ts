@@ -39,6 +39,10 @@ const runLink = ({ decision, option }: Choice): string => linkOf({ decision, opt
 
 const failureOf = ({ decision }: Choice): Choice => ({ decision, option: undefined });
 
+/** Opening Experiment scrolls past the picture, so its controls can be in view without it. */
+const revealPicture = ({ currentTarget }: Event): void =>
+  (currentTarget as Element).previousElementSibling?.scrollIntoView({ block: 'nearest' });
+
 type RecordedRun = Pick<TopicFrame<unknown>, 'recording' | 'facts'>;
 
 export class FlowDecisions {
@@ -144,6 +148,6 @@ export class FlowDecisions {
     if (!analysis.isOpen || !track || !view) return nothing;
     const at = this.#time(shown);
     const inject: Inject = (fault, numbers) => timeline.inject(fault, faultTime(at, timeline.span, length, view), numbers);
-    return html`<div class="playback">${this.step.player.transport(host.text)}${faultControls(new Frames(track), at, inject, flowTexts[host.language])}</div>`;
+    return html`<div class="playback" @click=${revealPicture}>${this.step.player.transport(host.text)}${faultControls(new Frames(track), at, inject, flowTexts[host.language])}</div>`;
   }
 }

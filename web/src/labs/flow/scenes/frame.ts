@@ -9,6 +9,8 @@ export type State = Required<Snapshot>;
 export interface SceneFrame {
   snapshots: State[];
   index: number;
+  /** False on the stage, which has a chart of its own. */
+  hasChart: boolean;
   first: State;
   now: State;
   last: State;

@@ -128,4 +128,4 @@ function history(frame: SceneFrame): TemplateResult {
 }
 
 export const pager = (frame: SceneFrame): TemplateResult =>
-  html`<div class="scene pager"><div class="system">${dlq(frame)} ${onCall(frame)}</div>${history(frame)}</div>`;
+  html`<div class="scene pager"><div class="system">${dlq(frame)} ${onCall(frame)}</div>${frame.hasChart ? history(frame) : nothing}</div>`;

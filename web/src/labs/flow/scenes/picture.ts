@@ -32,6 +32,7 @@ export class FlowSceneElement extends LitElement {
   @property({ attribute: false }) scene!: keyof typeof PICTURES;
   @property({ attribute: false }) recording!: Pick<Recording, 'settings' | 'snapshots'>;
   @property({ attribute: false }) position = 0;
+  @property({ attribute: false }) hasChart = true;
   @property({ attribute: false }) language!: Language;
 
   protected override render(): TemplateResult {
@@ -39,6 +40,7 @@ export class FlowSceneElement extends LitElement {
     return PICTURES[this.scene]({
       snapshots: recording.snapshots as State[],
       index: position,
+      hasChart: this.hasChart,
       first: stateAt(recording, 0),
       now: stateAt(recording, position),
       last: stateAt(recording, -1),
@@ -49,7 +51,7 @@ export class FlowSceneElement extends LitElement {
   }
 }
 
-type SceneView = Pick<FlowSceneElement, 'scene' | 'recording' | 'position' | 'language'>;
+type SceneView = Pick<FlowSceneElement, 'scene' | 'recording' | 'position' | 'language'> & { hasChart?: boolean };
 
-export const scenePicture = ({ scene, recording, position, language }: SceneView): TemplateResult =>
-  html`<dlq-lab-flow-scene .scene=${scene} .recording=${recording} .position=${position} .language=${language}></dlq-lab-flow-scene>`;
+export const scenePicture = ({ scene, recording, position, language, hasChart = true }: SceneView): TemplateResult =>
+  html`<dlq-lab-flow-scene .scene=${scene} .recording=${recording} .position=${position} .language=${language} .hasChart=${hasChart}></dlq-lab-flow-scene>`;

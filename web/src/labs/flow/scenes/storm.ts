@@ -96,6 +96,6 @@ export function storm(frame: SceneFrame): TemplateResult {
       </p>
       <div class="results">${results(now, frame)}</div>
     </div>
-    ${callsChart(frame)}
+    ${frame.hasChart ? callsChart(frame) : undefined}
   </div>`;
 }
