@@ -68,7 +68,7 @@ test('the player stops at the end of its run', async () => {
   player.resume();
   const before = updates();
   await expect.poll(() => player.isPlaying).toBe(false);
-  expect([player.position, updates() - before]).toEqual([2, 2]);
+  expect([player.position, updates() - before]).toEqual([2, 1]);
 });
 
 test('the player steps through a run, and then starts again', () => {

@@ -3,6 +3,10 @@ import { css, html, type TemplateResult } from 'lit';
 import type { Text } from './text/en.ts';
 
 export const experimentStyles = css`
+  /* When it opens, the end of the picture that it controls stays in view. */
+  .experiment {
+    scroll-margin-block-start: 40cqh;
+  }
   .experiment > summary {
     width: fit-content;
     min-height: 44px;

@@ -50,6 +50,9 @@ type Host = Pick<ReactiveControllerHost, 'requestUpdate'> & Partial<ReactiveCont
 
 /** A run is given as the milliseconds for which each frame is shown. Its end is one more frame, which stays. */
 export class Player implements ReactiveController {
+  /** Draws a frame before the last without the host. It returns false once it no longer can. */
+  drawFrame: (() => boolean) | undefined;
+
   readonly #host: Host;
   #durations: readonly number[] = [];
   #position = 0;
@@ -128,9 +131,11 @@ export class Player implements ReactiveController {
       let due = startedAt;
       do {
         due += this.duration;
-        this.seek(this.#position + 1);
+        this.#position += 1;
       } while (!this.isAtEnd && due + this.duration <= performance.now());
+      this.#timer = undefined;
       this.#run(due);
+      if (this.isAtEnd || !this.drawFrame?.()) this.#host.requestUpdate();
     };
     this.#timer = setTimeout(advance, startedAt + this.duration - performance.now());
   }

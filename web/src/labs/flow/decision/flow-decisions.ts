@@ -5,6 +5,7 @@ import { headline } from '../../../ui/decision/headline.ts';
 import { captionOf, DecisionStep, type DecisionView } from '../../../ui/decision/step.ts';
 import { type Choice, type Decision, linkOf } from '../../../ui/decision/table.ts';
 import { decisionPace } from '../../../ui/player.ts';
+import { playerFrames } from '../../../ui/player-frames.ts';
 import { keepInView } from '../../../ui/stop-layout.ts';
 import { decisions } from '../decisions.ts';
 import { faultControls, type Inject } from '../fault-controls.ts';
@@ -127,15 +128,15 @@ export class FlowDecisions {
     const { language, text } = this.#session.host;
     const topic = topicOf(shown);
     const words = topic.words(language);
-    const frame = this.#frame(shown, this.#position(shown));
     const was = shown.option && topic.headline(this.#frame(failureOf(shown), topic.times.length - 1)).value;
     const choice = this.#requested?.decision === shown.decision ? this.#requested : shown;
-    return html`<div class="card decision" @click=${step.player.onTap}>
-        ${headline({ ...topic.headline(frame), caption: captionOf(shown, words), was }, text, step.player)}
+    const picture = (
+      frame = this.#frame(shown, this.#position(shown)),
+    ) => html`${headline({ ...topic.headline(frame), caption: captionOf(shown, words), was }, text, step.player)}
         <div class="outcome" ${keepInView()}>${topic.picture(frame)}</div>
-        ${shown.phase === 'start' ? this.#cause(shown, words.button) : this.#experimentControls(shown)}
-      </div>
-      ${step.dock({ ...actions, choice, words, facts: choice === shown ? frame.facts : undefined })}`;
+        ${shown.phase === 'start' ? this.#cause(shown, words.button) : this.#experimentControls(shown)}`;
+    return html`<div class="card decision" @click=${step.player.onTap}>${playerFrames(step.player, picture)}</div>
+      ${step.dock({ ...actions, choice, words, facts: choice === shown ? this.#frame(shown, 0).facts : undefined })}`;
   }
 
   #cause(start: Choice, label: string): TemplateResult {

@@ -46,9 +46,11 @@ class LanesElement extends LitElement {
 
   #areas(selector: string): Area[] {
     const origin = this.getBoundingClientRect();
+    // A slide scales the lab, but the envelopes are placed in its own pixels.
+    const scale = origin.width / this.offsetWidth || 1;
     return [...this.renderRoot.querySelectorAll(selector)].map((element) => {
       const { x, y, width, height } = element.getBoundingClientRect();
-      return { x: x - origin.x, y: y - origin.y, width, height };
+      return { x: (x - origin.x) / scale, y: (y - origin.y) / scale, width: width / scale, height: height / scale };
     });
   }
 

@@ -185,7 +185,12 @@ const boxes = css`
   .total b {
     font-size: clamp(1rem, 3cqi, var(--text-figure));
   }
+  .part:has([data-count='lost-ledger']) {
+    font-weight: 700;
+    color: var(--held-ink);
+  }
   .pile {
+    margin-block-start: 2px;
     flex: 1;
     min-height: 3.5cqi;
   }
@@ -222,6 +227,7 @@ const envelopes = css`
   }
   .envelope.code {
     fill: var(--sky);
+    stroke: var(--focus);
   }
   .envelope.ledger {
     fill: var(--coin);
