@@ -24,7 +24,7 @@ export const words = {
         why: ({ lost, skew }: Edits) => `The clocks now differ by only ${skew}\u00a0s, but edits can be closer than that, so ${lost} still vanish.`,
       },
       sequence: {
-        label: 'Keep the highest sequence number',
+        label: 'Let the higher sequence overwrite',
         verdict: 'Better.',
         why: ({ lost }: Edits) => `A sequence does fix clock skew. But simultaneous edits still overwrite each other, so ${lost} is lost.`,
       },

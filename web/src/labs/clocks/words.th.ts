@@ -14,7 +14,7 @@ export const words: ClocksText = {
         why: ({ lost, skew }) => `นาฬิกาต่างกันแค่ ${skew} วินาทีแล้ว แต่การแก้สองครั้งอาจห่างกันน้อยกว่านั้น ค่าจึงยังหาย ${lost} ครั้ง`,
       },
       sequence: {
-        label: 'เก็บค่าที่เลข sequence สูงสุด',
+        label: 'ให้เลข sequence ที่สูงกว่าเขียนทับ',
         verdict: 'ดีขึ้น:',
         why: ({ lost }) => `เลข sequence แก้ปัญหา clock skew ได้จริง แต่ค่าที่แก้พร้อมกันยังเขียนทับกัน จึงหาย ${lost} ครั้ง`,
       },

@@ -37,7 +37,7 @@ export const words = {
       result,
       options: {
         single: {
-          label: 'Run the job on one server only',
+          label: 'Pin the job to a chosen replica',
           verdict: 'Billing stops.',
           why: ({ missing }) => `The duplicates are gone, but nothing takes over when that server dies: ${missing} invoices are never sent.`,
         },
@@ -71,7 +71,7 @@ export const words = {
           why: () => 'A frozen process renews nothing. Its lease still expires, and it still sends the invoice when it wakes.',
         },
         fenced: {
-          label: 'Reject writes from older leaders',
+          label: 'Check a lease number on writes',
           verdict: 'This is a fencing token.',
           isPartial: true,
           why: () => 'Each new leader gets a higher number, and billing rejects lower ones. It has a gap: replay “Late freeze”.',

@@ -14,7 +14,7 @@ export const words: PeriodicText = {
       result,
       options: {
         single: {
-          label: 'รัน job บนเครื่องเดียวเท่านั้น',
+          label: 'ผูก job ไว้กับ replica ที่เลือก',
           verdict: 'งานหยุด:',
           why: ({ missing }) => `ไม่ซ้ำแล้ว แต่พอเครื่องนั้นล่มก็ไม่มีตัวไหนรับช่วง ใบแจ้งหนี้จึงขาดไป ${missing} ฉบับ`,
         },
@@ -48,7 +48,7 @@ export const words: PeriodicText = {
           why: () => 'ตัวที่ค้างอยู่ต่ออายุไม่ได้ ดังนั้น lease ยังหมดอายุ และพอหายค้างก็ยังส่งซ้ำ',
         },
         fenced: {
-          label: 'ปฏิเสธการเขียนจาก leader รุ่นเก่า',
+          label: 'ตรวจเลขรุ่นของ lease ตอนเขียน',
           verdict: 'นี่คือ fencing token:',
           isPartial: true,
           why: () => 'ตัวใหม่ได้เลขสูงกว่า ระบบ billing จึงปฏิเสธตัวเก่า แต่ยังกันได้ไม่หมด ลองกด “ค้างหลังส่ง”',

@@ -33,7 +33,7 @@ export const words = {
         why: () => 'The customer was paid, but no debt is recorded.',
       },
       reconcile: {
-        label: 'Pause the loan and ask the bank',
+        label: 'Suspend the loan and compare records',
         verdict: 'This is reconciliation.',
         why: () => 'The workflow acts on the bank’s records, so both agree whichever message was lost.',
       },

@@ -1,2 +1,4 @@
 // Formats a count for the decisions' text. English and Thai group digits in the same way.
-export const count = (value: number): string => value.toLocaleString('en');
+const format = new Intl.NumberFormat('en');
+
+export const count = (value: number): string => format.format(value);

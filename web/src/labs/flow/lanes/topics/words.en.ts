@@ -17,7 +17,7 @@ const poison: DecisionWords<PoisonFacts> & Record<'button' | 'headline', string>
   button: 'Let a few malformed orders in',
   headline: 'Orders blocked or lost',
   unfixed: 'Retrying until it works',
-  failure: ({ blocked }) => `A few malformed orders fail on every attempt, and ${count(blocked)} orders wait behind them.`,
+  failure: ({ blocked }) => `Some orders fail briefly, and a few malformed ones always do: ${count(blocked)} orders wait behind them.`,
   question: 'What should a consumer do when an order fails?',
   result: ({ blocked, lost }) => (lost > 0 ? `${count(lost)} lost` : `${count(blocked)} blocked`),
   options: {
@@ -32,7 +32,7 @@ const poison: DecisionWords<PoisonFacts> & Record<'button' | 'headline', string>
       why: ({ lostValid }) => `Nothing is blocked, but ${count(lostValid)} valid orders that only needed a retry are gone too.`,
     },
     park: {
-      label: 'Try it elsewhere, up to six times',
+      label: 'Retry it from another queue',
       verdict: 'This is a retry queue with a DLQ.',
       why: ({ parked }) => `Retries wait outside the partition, which ends head-of-line blocking. The DLQ keeps ${parked} poison messages.`,
     },
@@ -48,7 +48,7 @@ const hot: DecisionWords<HotFacts> & Record<'button' | 'headline' | 'outOfOrder'
   headline: 'Longest wait of a payment',
   outOfOrder: 'Out of order',
   unfixed: 'Partitioned by merchant',
-  failure: ({ backlog }) => `Merchant A’s many accounts share one partition, where ${count(backlog)} payments wait.`,
+  failure: ({ backlog }) => `All of merchant A’s customers share one partition, where ${count(backlog)} payments wait.`,
   question: 'How do you cut the wait, so that no withdrawal overtakes its deposit?',
   result: ({ reordered, waitSeconds }) => (reordered > 0 ? `${count(reordered)} reordered` : `${waitSeconds} s`),
   options: {
@@ -80,7 +80,7 @@ const lag: DecisionWords<LagFacts> & Record<'button' | 'headline' | 'lost', stri
   lost: 'Lost',
   unfixed: 'Processing every message',
   failure: ({ lagMinutes, partitions }) =>
-    `An hour after a two-hour outage, the oldest message in ${partitions} partitions is still ${lagMinutes} minutes old.`,
+    `An hour after a two-hour outage, with a consumer on each of ${partitions} partitions, the oldest message is still ${lagMinutes} minutes old.`,
   question: 'How do you catch up safely?',
   result: ({ lost, lagMinutes }) => (lost > 0 ? `${count(lost)} lost` : `${lagMinutes} min`),
   options: {

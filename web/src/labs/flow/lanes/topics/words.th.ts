@@ -15,7 +15,7 @@ export const words: LaneTopicsText = {
     button: 'ปล่อยออเดอร์ผิดรูปแบบเข้ามา',
     headline: 'ออเดอร์ที่ติดค้างหรือหาย',
     unfixed: 'Retry จนกว่าจะสำเร็จ',
-    failure: ({ blocked }) => `ออเดอร์ผิดรูปแบบไม่กี่รายการล้มเหลวทุกครั้ง อีก ${count(blocked)} ออเดอร์จึงติดอยู่ข้างหลัง`,
+    failure: ({ blocked }) => `บางออเดอร์ล้มเหลวชั่วคราว ส่วนที่ผิดรูปแบบล้มเหลวทุกครั้ง อีก ${count(blocked)} ออเดอร์จึงติดอยู่ข้างหลัง`,
     question: 'เมื่อออเดอร์ล้มเหลว consumer ควรทำอะไร?',
     result: ({ blocked, lost }) => (lost > 0 ? `หาย ${count(lost)}` : `ติดค้าง ${count(blocked)}`),
     options: {
@@ -30,7 +30,7 @@ export const words: LaneTopicsText = {
         why: ({ lostValid }) => `คิวเดินต่อได้ แต่ออเดอร์ปกติ ${count(lostValid)} รายการที่แค่ retry ก็สำเร็จ ถูกทิ้งไปด้วย`,
       },
       park: {
-        label: 'ย้ายไปลองที่อื่น ไม่เกิน 6 ครั้ง',
+        label: 'ย้ายไปลองใหม่ในอีกคิวหนึ่ง',
         verdict: 'นี่คือ retry queue กับ DLQ:',
         why: ({ parked }) => `ข้อความรอ retry นอก partition จึงไม่เกิด head-of-line blocking ส่วน poison message ทั้ง ${parked} ข้อความอยู่ใน DLQ`,
       },
@@ -45,7 +45,7 @@ export const words: LaneTopicsText = {
     headline: 'เวลารอชำระเงินนานสุด',
     outOfOrder: 'ผิดลำดับ',
     unfixed: 'แบ่ง partition ตามร้านค้า',
-    failure: ({ backlog }) => `ทุกบัญชีของร้าน A ลง partition เดียวกัน จนมีการชำระเงินรออยู่ ${count(backlog)} รายการ`,
+    failure: ({ backlog }) => `ลูกค้าทุกคนของร้าน A ลง partition เดียวกัน จนมีการชำระเงินรออยู่ ${count(backlog)} รายการ`,
     question: 'จะลดเวลารออย่างไร โดยไม่ให้การถอนแซงการฝาก?',
     result: ({ reordered, waitSeconds }) => (reordered > 0 ? `ผิดลำดับ ${count(reordered)}` : `${waitSeconds} วินาที`),
     options: {
@@ -76,7 +76,7 @@ export const words: LaneTopicsText = {
     lost: 'หาย',
     unfixed: 'ประมวลผลทุกข้อความ',
     failure: ({ lagMinutes, partitions }) =>
-      `ระบบล่มสองชั่วโมง กลับมาได้หนึ่งชั่วโมงแล้ว แต่ข้อความที่เก่าสุดใน ${partitions} partition ยังรอมา ${lagMinutes} นาที`,
+      `ระบบกลับมาได้หนึ่งชั่วโมงแล้ว ทั้ง ${partitions} partition มี consumer ครบ แต่ข้อความเก่าสุดยังรอมา ${lagMinutes} นาที`,
     question: 'จะตามให้ทันอย่างไรจึงจะปลอดภัย?',
     result: ({ lost, lagMinutes }) => (lost > 0 ? `หาย ${count(lost)}` : `${lagMinutes} นาที`),
     options: {

@@ -21,12 +21,12 @@ const storm: StopWords<StormFacts> = {
   },
   unfixed: 'Retrying at a fixed interval',
   failure: ({ burst, limit, maxAttempts }) =>
-    `A sale sends ${count(burst)} orders at once to an API that takes ${limit} a second. The rest are refused together, each with ${maxAttempts} attempts.`,
+    `A sale sends ${count(burst)} orders at once to an API that takes ${limit} a second. The rest are refused, each with ${maxAttempts} attempts.`,
   question: 'How should they retry, to be confirmed within a minute?',
   result: ({ unconfirmed }) => count(unconfirmed),
   options: {
     double: {
-      label: 'Double the wait each time',
+      label: 'Exactly double each wait',
       verdict: 'Worse.',
       why: () => 'The API gets fewer waves, but the orders still retry together, and it is almost idle in between.',
     },

@@ -12,12 +12,12 @@ export const words: StopText = {
     },
     unfixed: 'Retry โดยรอเท่ากันทุกครั้ง',
     failure: ({ burst, limit, maxAttempts }) =>
-      `ช่วงลดราคามี ${count(burst)} ออเดอร์เข้ามาพร้อมกัน แต่ API รับได้วินาทีละ ${limit} ที่เหลือถูกปฏิเสธพร้อมกัน และลองได้ออเดอร์ละ ${maxAttempts} ครั้ง`,
+      `ช่วงลดราคามี ${count(burst)} ออเดอร์เข้ามาพร้อมกัน แต่ API รับได้วินาทีละ ${limit} ที่เหลือถูกปฏิเสธ และลองได้ออเดอร์ละ ${maxAttempts} ครั้ง`,
     question: 'ควร retry อย่างไรให้ยืนยันครบในหนึ่งนาที?',
     result: ({ unconfirmed }) => count(unconfirmed),
     options: {
       double: {
-        label: 'รอนานขึ้นเท่าตัวทุกครั้ง',
+        label: 'รอนานขึ้นสองเท่าพอดีทุกครั้ง',
         verdict: 'แย่ลง:',
         why: () => 'แต่ละระลอกห่างกันขึ้น แต่ทุกออเดอร์ยัง retry พร้อมกัน ส่วนช่วงระหว่างระลอก API แทบไม่มีงาน',
       },
