@@ -128,6 +128,8 @@ async function takeCourse(page: Evaluate, frame: Evaluate): Promise<void> {
 
   await test.step('the sandboxed frame loads its lab and fits it', async () => {
     await page(`document.querySelector('iframe').scrollIntoView()`);
+    await timers.click('[data-cause="2"]');
+    await timers.shows(timersTexts.en.decision.failure({ lost: 2, hadClaimed: true }));
     await timers.click('[data-option=standby]');
     await timers.shows(timersTexts.en.decision.options.standby.verdict);
     expect(await frame('origin')).toBe('null');
@@ -144,7 +146,7 @@ async function takeCourse(page: Evaluate, frame: Evaluate): Promise<void> {
   await test.step('the language menu applies to both', async () => {
     await site.click('a', 'ไทย');
     await lab('flow-levels').shows(storiesOf('flow-levels').th['poison-in-the-way']?.title as string, 'h2');
-    await timers.shows(timersTexts.th.decision.failure({ all: 2, lost: 2 }));
+    await timers.shows(timersTexts.th.decision.cause.ask, '.due');
   });
 
   // A full page load would have discarded the list.

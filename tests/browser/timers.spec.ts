@@ -1,11 +1,11 @@
 // The lease lab: the decision, the walkthrough, manual mode, the strategy matrix, index costs and the benchmark.
 import type { Page } from '@playwright/test';
 import type { VariantName } from '../../web/src/core/types/timers.ts';
-import { reminders } from '../../web/src/labs/timers/decisions.ts';
+import { lostTimers } from '../../web/src/labs/timers/decisions.ts';
 import { stages } from '../../web/src/labs/timers/walkthrough.ts';
 import { texts } from '../../web/src/ui/text/language.ts';
-import { expectOptions } from './decision.ts';
-import { expect, moving, openExperiment, pressOneOfEach, testOf, turnTo } from './lab.ts';
+import { choose as chooseOption, expectOptions } from './decision.ts';
+import { expect, moving, openExperiment, pressOneOfEach, speak, testOf, turnTo } from './lab.ts';
 import { expectStopFits, windows } from './stop-window.ts';
 import { timersTexts } from './words.ts';
 
@@ -29,34 +29,62 @@ const lead = (page: Page) => page.locator('select.picker').selectOption('manual'
 /** The figure of the dashboard. */
 const figure = (page: Page) => page.locator('.figure strong');
 
-test('only polling for expired claims sends both reminders after a crash', async ({ page, opened }) => {
+test('only polling for expired claims fires both timers after a crash', async ({ page, opened }) => {
   await page.setViewportSize(windows.phone);
   await opened();
-  /** Each reminder's status at the crash, what the next poll does, and what the customer gets; then the SQL. */
-  const shows = (first: string[], second: string[], sql: string) => async () => {
-    await expect(page.locator('.ways .box')).toHaveText([...first, ...second]);
-    await expect(page.locator('.reminders .sql')).toContainText(sql);
-    await expect(page.locator('.reminders .sql')).toBeInViewport({ ratio: 0.99 });
+  /** Each timer's status and result, the events of timer 2, the number of lease bars, and the SQL. */
+  const shows = (rows: string[], events: string, leases: number, sql: string) => async () => {
+    await expect(page.locator('.lane.timer :is(code, .remark)')).toHaveText(rows);
+    await expect(page.getByRole('img', { name: `Timer 2:${events}`, exact: true })).toBeVisible();
+    await expect(page.locator('.lane .lease')).toHaveCount(leases);
+    await expect(page.locator('.run .sql')).toContainText(sql);
+    await expectStopFits(page);
+    await expect(page.locator('.run .sql')).toBeInViewport({ ratio: 0.99 });
   };
-  const lost = (status: string) => [status, words.reminders.skipped, '✕ Never sent'];
-  const leased = 'CLAIMED until 12:03';
-  const sent = [leased, 'Claimed again', '✓ Sent 12:04'];
-  await expectOptions(page, reminders, {
-    failure: { figure: '2', says: 'claims 2 due reminders', more: shows(lost('CLAIMED'), lost('CLAIMED'), "status = 'PENDING' ORDER BY") },
-    standby: {
-      figure: '2',
-      says: '2 reminders stay CLAIMED',
-      result: '2 not sent',
-      more: shows(lost('CLAIMED'), lost('CLAIMED'), "status = 'PENDING' ORDER BY"),
-    },
+  const lost = (status: string) => [status, '✕ never fires'];
+  const fired = ['DONE', '✓ fired once'];
+  const stuck = shows([...lost('CLAIMED'), ...lost('CLAIMED')], '', 0, "status = 'PENDING' ORDER BY");
+  await expectOptions(page, lostTimers, {
+    failure: { figure: '0/2', says: '2 timers claimed but not fired', more: stuck },
+    standby: { figure: '0/2', says: '2 timers stay CLAIMED', result: '2 lost', more: stuck },
     done: {
-      figure: '1',
-      says: '1 reminder marked DONE',
-      result: '1 not sent',
-      more: shows(['DONE', words.reminders.skipped, '✓ Sent 12:01'], lost('DONE'), 'timer_id = :id;INSERT INTO effects'),
+      figure: '1/2',
+      says: '1 timer marked DONE',
+      result: '1 lost',
+      more: shows([...fired, ...lost('DONE')], ' 12:01 DONE', 0, 'timer_id = :id;INSERT INTO effects'),
     },
-    reclaim: { figure: '0', says: 'This is a lease', more: shows(sent, sent, "OR status = 'CLAIMED' AND lease_expires_at < now()") },
+    reclaim: {
+      figure: '2/2',
+      says: 'This is a lease',
+      more: shows([...fired, ...fired], ' 12:04 fired, 12:04 DONE', 4, "OR status = 'CLAIMED' AND lease_expires_at < now()"),
+    },
   });
+});
+
+test('every option fits a phone in Thai', async ({ page, opened }) => {
+  await page.setViewportSize(windows.phone);
+  await opened();
+  await speak(page, 'th');
+  await expectStopFits(page);
+  for (const option of ['standby', 'done', 'reclaim']) {
+    await chooseOption(page, option);
+    await expectStopFits(page);
+  }
+});
+
+test('the failure is worded from the crash that the learner chose', async ({ page, opened }) => {
+  await opened();
+  await press(page, 'After fire 1');
+  await expect(told(page)).toContainText('1 timer claimed but not fired');
+});
+
+test('a crash point replays in the only picture', async ({ page, opened }) => {
+  await opened(lostTimers.options['reclaim']);
+  await openExperiment(page);
+  await page.locator('[data-point]').last().click();
+  await expect(told(page)).toHaveText(words.crashPoint.rerun);
+  await expect(page.locator('.lanes')).toContainText([`✓ ${words.short.absorbed}`]);
+  await expect(page.locator('.lanes')).toHaveCount(1);
 });
 
 test('a link that matches no option opens manual mode, which leads back to the question', async ({ page, opened }) => {

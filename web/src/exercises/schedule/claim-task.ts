@@ -1,7 +1,8 @@
 // The SQL of the claim that a learner assembles, and the run in which it fails.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { ScreenView, TimersView } from '../../core/types/timers.ts';
-import { laneStyles, lanesPicture } from '../../labs/timers/lanes.ts';
+import { laneStyles } from '../../labs/timers/lane-styles.ts';
+import { lanesPicture } from '../../labs/timers/lanes.ts';
 import { changedStatements, plain, sqlText } from '../../labs/timers/sql-text.ts';
 import type { TimersText } from '../../labs/timers/words.en.ts';
 
@@ -79,6 +80,6 @@ export function claimFailure(screen: ScreenView | null, title: string, words: Ti
   const { scenes, view } = screen;
   const timers = [view.rows.findIndex(({ verdict }) => verdict === view.verdict)];
   const workers = [0, 1].filter((number) => scenes.some(({ worker }) => worker === number));
-  const pictured = { scenes, timers, workers, at: scenes.length - 1, due: view.rows.map((row) => row.due_at), minutes: 2 };
+  const pictured = { scenes, timers, workers, at: scenes.length - 1, rows: view.rows, minutes: 2 };
   return html`<section class="card failure" aria-label=${title}><h3>${title}</h3>${lanesPicture(pictured, true, words)}</section>`;
 }

@@ -76,7 +76,7 @@ export const sqlStyles = css`
       display: none;
     }
   }
-  .figure {
+  .sql .figure {
     display: flex;
     gap: 0.6rem;
     align-items: baseline;

@@ -8,9 +8,9 @@ import { decisionStyles } from '../../ui/decision/styles.ts';
 import { matrixStyles } from '../../ui/matrix.ts';
 import { timelineStyles } from '../../ui/timeline.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
-import { laneStyles } from './lanes.ts';
+import { laneStyles } from './lane-styles.ts';
 import { gridStyles } from './matrix-panel.ts';
-import { reminderStyles } from './reminders-picture.ts';
+import { decisionPictureStyles } from './decision-picture.ts';
 import { sceneStyles } from './scene-panel.ts';
 import { sqlStyles } from './sql-panel.ts';
 
@@ -178,4 +178,4 @@ export const actionStyles = css`
 /** Of the parts that are elements of their own. */
 export const panelStyles = [base, controlStyles, cardStyles, panel];
 
-export const styles = [shellStyles, cardStyles, timelineStyles, matrixStyles, laneStyles, sqlStyles, panel, sceneStyles, gridStyles, places, decisionStyles, headlineStyles, reminderStyles];
+export const styles = [shellStyles, cardStyles, timelineStyles, matrixStyles, laneStyles, sqlStyles, panel, sceneStyles, gridStyles, places, decisionStyles, headlineStyles, decisionPictureStyles];

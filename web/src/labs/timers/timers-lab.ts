@@ -1,43 +1,48 @@
 // The lease lab: a decision about a crash, a walkthrough of a slow job, a manual mode with two workers, and reference panels.
-import { html, nothing, type TemplateResult } from 'lit';
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { live } from 'lit/directives/live.js';
-import { Playback } from '../../ui/playback.ts';
 import { isRefused, type Refused } from '../../core/refused.ts';
 import type { Kind as StoreKind } from '../../core/types/bulk.ts';
 import type { Answer, ScreenView, TimersView, VariantRow } from '../../core/types/timers.ts';
 import type { Announcement } from '../../ui/answer.ts';
-import type { Moment } from '../../ui/timeline.ts';
 import type { Controls, LabAction } from '../../ui/control-bar.ts';
 import { DecisionStep } from '../../ui/decision/step.ts';
-import { type Choice, choiceAt } from '../../ui/decision/table.ts';
+import { type Choice, startOf as firstStep, linkOf } from '../../ui/decision/table.ts';
 import { experiment } from '../../ui/experiment.ts';
 import { labHeading } from '../../ui/heading.ts';
 import type { View } from '../../ui/link-view.ts';
 import type { Omissions } from '../../ui/omitted/omitted.ts';
 import type { Menu } from '../../ui/picker.ts';
+import { isMotionReduced } from '../../ui/player.ts';
 import { SteppedElement } from '../../ui/stepped-element.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
 import { takeaway } from '../../ui/takeaway.ts';
-import { decisions, reminders } from './decisions.ts';
+import type { Moment } from '../../ui/timeline.ts';
+import { decisionDurations, decisionPicture } from './decision-picture.ts';
+import { decisions, lostTimers } from './decisions.ts';
 import { lanesPicture } from './lanes.ts';
 import { matrixPanel } from './matrix-panel.ts';
-import { remindersOf, remindersPicture } from './reminders-picture.ts';
+import { type CrashRun, choiceOf, crashPointOf, crashRuns, outcomeOf, runsOf } from './outcomes.ts';
 import { rowsTable, workerActions, workerList } from './scene-panel.ts';
 import { sources } from './sources.ts';
 import { schemaPanel, sqlPanel, stageQuery } from './sql-panel.ts';
+import { strategySelect } from './strategy-select.ts';
 import { actionStyles, styles } from './styles.ts';
-import { type TimersText, timersTexts } from './words.en.ts';
 import { startOf, TimersEngine } from './timers-client.ts';
 import { type Stage, stages } from './walkthrough.ts';
-import { afterCrashWords, answerWords, doneWords, titleOf, tones } from './wording.ts';
+import { afterCrashWords, answerWords, doneWords, tones } from './wording.ts';
+import { type TimersText, timersTexts } from './words.en.ts';
 
 const STEP_MS = 500;
 
 /** The link that each entry of the menu opens. */
-const starts = { lease: reminders.failure, 'slow-job': stages[0].link, manual: startOf('claimed-without-lease') };
+const starts = { lease: linkOf(firstStep(lostTimers)), 'slow-job': stages[0].link, manual: startOf('claimed-without-lease') };
 
-const prefersReducedMotion = () => matchMedia('(prefers-reduced-motion: reduce)').matches;
+/** The walkthrough plays from the scene of worker 1's claim. */
+const CLAIM_SCENE = 2;
+
+/** Each is an entry of the menu. */
+type Mode = { name: 'lease'; choice: Choice } | { name: 'slow-job'; stage: Stage } | { name: 'manual' };
 
 @customElement('dlq-lab-timers')
 export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
@@ -47,25 +52,36 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
   @property({ attribute: false }) singleWorker = false;
 
   @state() private rows: VariantRow[] = [];
-  /** Both are undefined in manual mode. */
-  @state() private choice: Choice | undefined;
-  @state() private stage: Stage | undefined;
+  @state() private mode: Mode = { name: 'manual' };
   @state() private isExperimenting = false;
-  /** Set while Play is running. */
-  @state() private playTimer: ReturnType<typeof setTimeout> | undefined;
+  /** Play in manual mode takes real steps, so that the learner can intervene after any of them. */
+  @state() private isAutoStepping = false;
 
   /** The last action. A refused action is not in the history, but its result names the worker. */
   #action = '';
   /** The run that was opened with the suffix `manual`, which Share keeps. */
   #manualLink: string | null | undefined;
-  readonly #decision = new DecisionStep(this, decisions, (link) => this.open(link));
-  readonly #playback = new Playback<{ at: number; pause: number }>(this);
+  #crashRuns: CrashRun[] = [];
+  readonly #decision = new DecisionStep(this, decisions, (link) => this.#animate(link));
+  readonly #player = this.#decision.player;
 
   get #words(): TimersText {
     return timersTexts[this.language];
   }
 
-  override load = (): Promise<TimersEngine> => TimersEngine.load();
+  /** An exercise replaces this, and so starts in manual mode. */
+  override load = async (): Promise<TimersEngine> => {
+    const engine = await TimersEngine.load();
+    this.#crashRuns = crashRuns(engine);
+    engine.open(starts.lease);
+    this.mode = this.#modeOf(starts.lease);
+    return engine;
+  };
+
+  protected override willUpdate(changed: PropertyValues<this>): void {
+    super.willUpdate(changed);
+    if (this.isAutoStepping && this.#player.isAtEnd) this.#run();
+  }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
@@ -85,18 +101,27 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
 
   protected override show(by: (engine: TimersEngine) => ScreenView | null): Refused | undefined {
     this.#pause();
-    this.#playback.skip();
-    if (this.screen || this.allowed) return super.show(by);
-    this.choice = this.#decision.at(reminders.failure);
-    return super.show((engine) => engine.open(reminders.failure));
+    return super.show(by);
   }
 
   protected override open(link: string): void {
     const before = this.screen;
     super.open(link);
     if (this.screen === before || this.allowed) return;
-    this.choice = this.#decision.at(this.screen?.link ?? '');
-    this.stage = stages.find((stage) => stage.link === this.screen?.link);
+    this.mode = this.#modeOf(this.screen?.link ?? '');
+    this.#player.show(this.#durations());
+  }
+
+  #modeOf(link: string): Mode {
+    const choice = this.#decision.at(link) ?? choiceOf(link, this.#crashRuns);
+    if (choice) return { name: 'lease', choice };
+    const stage = stages.find((it) => it.link === link);
+    return stage ? { name: 'slow-job', stage } : { name: 'manual' };
+  }
+
+  /** Step 1 is shared by its name. */
+  override reportLink(link: string | null): void {
+    super.reportLink(link === starts.lease && !this.allowed ? 'lease' : link);
   }
 
   /** `manual`: manual mode, in a run that is also a choice or a walkthrough stage. */
@@ -105,34 +130,35 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
   /** Manual steps can reach the same run as a choice or a stage. */
   protected override linkView(): View {
     const link = this.screen?.link ?? '';
-    const isAmbiguous = choiceAt(decisions, link) !== undefined || stages.some((stage) => stage.link === link);
-    return { manual: this.#entry === 'manual' && (isAmbiguous || link === this.#manualLink) };
+    const isAmbiguous = this.#modeOf(link).name !== 'manual';
+    return { manual: this.mode.name === 'manual' && (isAmbiguous || link === this.#manualLink) };
   }
 
   protected override restoreView({ manual }: View): void {
     this.#manualLink = manual ? this.screen?.link : undefined;
-    if (manual) [this.choice, this.stage] = [undefined, undefined];
-    this.isExperimenting ||= this.#entry === 'manual';
-  }
-
-  get #entry(): keyof typeof starts {
-    return this.choice ? 'lease' : this.stage ? 'slow-job' : 'manual';
+    if (manual) this.mode = { name: 'manual' };
+    this.isExperimenting ||= this.mode.name === 'manual';
   }
 
   protected override menu(): Menu {
     const entries = Object.entries(this.#words.entries).map(([id, title]) => ({ id, title }));
-    return { kind: 'scenario', entries, current: this.#entry, open: (id) => this.open(starts[id as keyof typeof starts]) };
+    return { kind: 'scenario', entries, current: this.mode.name, open: (id) => this.open(starts[id as keyof typeof starts]) };
   }
 
   protected override omissions(): Omissions {
     return { ...super.omissions(), benchmarks: !this.compact };
   }
 
-  #animate({ link }: Stage): void {
+  #durations(): number[] {
+    const { mode, screen } = this;
+    if (!screen || mode.name === 'manual') return [];
+    if (mode.name === 'slow-job') return screen.scenes.slice(CLAIM_SCENE, -1).map(() => STEP_MS);
+    return mode.choice.phase === 'start' ? [] : decisionDurations(screen);
+  }
+
+  #animate(link: string): void {
     this.open(link);
-    if (!this.screen || prefersReducedMotion()) return;
-    // It starts at worker 1's claim.
-    this.#playback.play(this.screen.scenes.map((_, at) => ({ at, pause: STEP_MS })).slice(2, -1));
+    this.#player.play(this.#durations());
   }
 
   readonly #step = (): void => {
@@ -141,14 +167,15 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
 
   readonly #run = (): void => {
     const before = this.screen;
-    if (prefersReducedMotion()) this.show((engine) => engine.finish());
+    if (isMotionReduced()) this.show((engine) => engine.finish());
     else this.#step();
-    if (this.screen !== before && this.screen?.view.fair) this.playTimer = setTimeout(this.#run, STEP_MS);
+    this.isAutoStepping = this.screen !== before && Boolean(this.screen?.view.fair);
+    if (this.isAutoStepping) this.#player.play([STEP_MS]);
   };
 
   readonly #pause = (): void => {
-    clearTimeout(this.playTimer);
-    this.playTimer = undefined;
+    this.isAutoStepping = false;
+    this.#player.skip();
   };
 
   /** Opens a link from a button that then disappears. */
@@ -157,13 +184,9 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     void this.updateComplete.then(() => this.focus());
   }
 
-  #preview(link: string): TimersView | undefined {
-    const view = this.core.ask((engine) => engine.preview(link));
-    return isRefused(view) ? undefined : view;
-  }
-
   #sql(variant: string | null | undefined): TimersView | undefined {
-    return variant ? this.#preview(startOf(variant)) : undefined;
+    const view = variant ? this.core.ask((engine) => engine.preview(startOf(variant))) : undefined;
+    return isRefused(view) ? undefined : view;
   }
 
   readonly #visits = (due: string, batch: string, workers: string) => this.core.ask((engine) => engine.visits(due, batch, workers));
@@ -174,7 +197,8 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
   };
 
   protected override within(screen: ScreenView): TemplateResult {
-    const { choice, stage, rows, language } = this;
+    const { mode, rows, language } = this;
+    const choice = mode.name === 'lease' ? mode.choice : undefined;
     const { view } = screen;
     const words = this.#words;
     const main = html`<div class="main">${choice ? this.#question(choice, screen) : this.#steps(screen)}</div>`;
@@ -182,7 +206,8 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     const panels = () => html`${matrixPanel(rows, view.name, this.play, words)}
       <dlq-lab-timers-cost .language=${language} .visits=${this.#visits}></dlq-lab-timers-cost>
       <dlq-lab-timers-bulk .language=${language} .bytesFor=${this.#bytesFor}></dlq-lab-timers-bulk>`;
-    const runs = choice ? this.#fullPicture(screen) : stage ? nothing : this.history(screen);
+    const transport = choice && choice.phase !== 'start' ? this.#player.transport(this.text) : nothing;
+    const runs = mode.name === 'manual' ? this.history(screen) : transport;
     const state = { isOpen: this.isExperimenting, onToggle: (isOpen: boolean) => (this.isExperimenting = isOpen) };
     return html`${labHeading(choice ? words.entries.lease : words.title, choice ? '' : words.setup, this.picker())} ${main}
       ${!choice || this.#decision.isAnswered(choice) ? takeaway(words.takeaway, this.text, sources) : nothing}
@@ -191,19 +216,16 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
 
   #question(choice: Choice, screen: ScreenView): TemplateResult {
     const words = this.#words;
-    const onward = this.onward(() => this.#decision.restart(reminders));
-    return html`${remindersPicture(choice, screen, this.#preview(reminders.failure) ?? screen.view, words, this.text)}
-      ${this.#decision.dock({ choice, words: words.decision, facts: remindersOf(screen.view), onward, share: this.share })}`;
-  }
-
-  #fullPicture({ scenes, view }: ScreenView): TemplateResult {
-    const pictured = { scenes, at: scenes.length - 1, due: view.rows.map((row) => row.due_at), timers: [0, 1], workers: [0] };
-    return html`<div class="card">${lanesPicture(pictured, false, this.#words)} ${rowsTable(view, pictured, true, this.#words)}</div>`;
+    const onward = this.onward(() => this.#decision.restart(lostTimers));
+    const points = runsOf(choice.option, this.#crashRuns).map((run) => crashPointOf(run, words.crashPoint));
+    const unfixed = runsOf(undefined, this.#crashRuns);
+    return html`${decisionPicture({ choice, screen, points, unfixed }, this.#decision, words, this.text)}
+      ${this.#decision.dock({ choice, words: words.decision, facts: outcomeOf(screen), points, onward, share: this.share })}`;
   }
 
   #steps(screen: ScreenView): TemplateResult {
-    const { stage } = this;
-    return html`<section class="card picture ${stage ? 'guided' : 'manual'}" aria-label=${this.#words.picture}>
+    const stage = this.mode.name === 'slow-job' ? this.mode.stage : undefined;
+    return html`<section class="card picture ${stage ? 'guided' : 'manual'}" aria-label=${this.#words.picture} @click=${stage && this.#player.onTap}>
         ${stage ? this.#walkthrough(stage, screen) : this.#manual(screen)}
       </section>
       ${this.dock(screen, stage ? this.#stageControls(stage) : this.#manualControls(screen.view), actionStyles)}`;
@@ -211,8 +233,8 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
 
   #walkthrough(stage: Stage, { scenes, view }: ScreenView): TemplateResult {
     const words = this.#words;
-    const at = this.#playback.scene?.at ?? scenes.length - 1;
-    const pictured = { scenes, at, due: view.rows.map((row) => row.due_at), timers: [0], workers: [0, 1] };
+    const at = CLAIM_SCENE + this.#player.position;
+    const pictured = { scenes, at, rows: view.rows, timers: [0], workers: [0, 1] };
     return html`<div class="top" ${keepInView()}><h3>${words.stages[stage.name].title}</h3></div>
       ${lanesPicture(pictured, true, words)} ${rowsTable(view, pictured, false, words)}
       ${stageQuery(view, this.#sql(stage.fixes), words)}`;
@@ -223,9 +245,9 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     const index = stages.indexOf(stage);
     const [previous, next] = [stages[index - 1], stages[index + 1]];
     const advance = (): LabAction => {
-      if (this.#playback.isPlaying) return { name: 'skip', label: words.skip, run: () => this.#playback.skip() };
+      if (this.#player.isPlaying) return { name: 'skip', label: words.skip, run: this.#player.skip };
       if (!next) return this.onward(() => this.open(stages[0].link));
-      return { name: 'next', label: words.advance, run: () => this.#animate(next) };
+      return { name: 'next', label: words.advance, run: () => this.#animate(next.link) };
     };
     return {
       forward: advance(),
@@ -243,9 +265,9 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     const words = this.#words;
     const workers = singleWorker ? [0] : [0, 1];
     const minutes = singleWorker ? 3 : undefined;
-    const pictured = { scenes, minutes, at: scenes.length - 1, due: view.rows.map((row) => row.due_at), timers: [0, 1], workers };
+    const pictured = { scenes, minutes, at: scenes.length - 1, rows: view.rows, timers: [0, 1], workers };
     const advice = allowed ? undefined : { fixed: this.#sql(view.mended_by), apply: (name: string) => this.#switchTo(startOf(name)) };
-    return html`${allowed ? nothing : this.#strategy(view)}
+    return html`${allowed ? nothing : strategySelect(view, (name) => this.open(startOf(name)), words)}
       <div class="state">
         ${lanesPicture(pictured, this.followsSteps, words)}
         ${singleWorker ? nothing : workerList(view, (worker) => this.#workerActions(view, worker), words)}
@@ -267,7 +289,7 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     // Finding the order of the steps is the exercise.
     if (allowed) return { actions: [wait], reset };
     const isEnabled = view.fair !== null;
-    const isPlaying = this.playTimer !== undefined;
+    const isPlaying = this.isAutoStepping;
     return {
       forward: this.#manualForward(view),
       actions: [wait],
@@ -282,27 +304,14 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     const words = this.#words;
     if (mended_by && tones[verdict] === 'held') return { name: 'next', label: words.tryFix, run: () => this.open(startOf(mended_by)) };
     if (fair && actions.includes(fair)) return { name: 'next', label: words.skip, run: () => this.show((engine) => engine.finish()) };
-    return this.compact ? this.onward(() => this.open(startOf(name))) : this.#decision.backTo(reminders);
-  }
-
-  #strategy({ name }: TimersView): TemplateResult {
-    const words = this.#words;
-    const option = (one: string) => html`<option value=${one} .selected=${live(one === name)}>${titleOf(one, words)}</option>`;
-    return html`<div class="top">
-      <label>
-        <span>${words.variant}</span>
-        <select @change=${(event: Event) => this.open(startOf((event.target as HTMLSelectElement).value))}>
-          ${Object.keys(words.variants).map(option)}
-        </select>
-      </label>
-    </div>`;
+    return this.compact ? this.onward(() => this.open(startOf(name))) : this.#decision.backTo(lostTimers);
   }
 
   protected override told(last: Answer | 'start' | 'arrived', { view, moments, scenes }: ScreenView): Announcement {
     const words = this.#words;
-    if (this.stage) {
-      if (this.#playback.isPlaying) return { code: '', words: words.playing, tone: '' };
-      return { code: '', words: words.stages[this.stage.name].result, tone: tones[view.rows[0].verdict] };
+    if (this.mode.name === 'slow-job') {
+      if (this.#player.isPlaying) return { code: '', words: words.playing, tone: '' };
+      return { code: '', words: words.stages[this.mode.stage.name].result, tone: tones[view.rows[0].verdict] };
     }
     const wasRefused = typeof last === 'object' && 'refused' in last;
     const step = wasRefused ? { answer: last, action: this.#action } : moments.find(({ place }) => place === 'here');

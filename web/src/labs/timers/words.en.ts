@@ -7,23 +7,42 @@ import type { Shape } from '../../ui/text/en.ts';
 import { translated } from '../../ui/text/language.ts';
 
 /** What the decision reads from a run. */
-export interface Reminders {
-  all: number;
+export interface Outcome {
   lost: number;
+  /** Whether the crash left a row CLAIMED. */
+  hadClaimed: boolean;
 }
+
+const crashPoint = {
+  steps: { poll: () => 'poll', claim: () => 'claim', work: (timer: number) => `fire ${timer}`, mark: (timer: number) => `DONE ${timer}` },
+  after: (step: string) => `After ${step}`,
+  before: (step: string) => `Before ${step}`,
+  lost: (count: number) => `${count} lost`,
+  deduplicated: 'deduped',
+  early: 'The claim was not committed, so the rows stay PENDING and the next poll takes them.',
+  late: 'Every timer had already fired. The last row stays CLAIMED, but nothing is lost.',
+  stuck: (count: number) => `No poll takes a CLAIMED row, so ${counted(count, 'timer')} will never fire.`,
+  reclaimed: 'The lease expires, and the next poll claims what has not fired yet.',
+  rerun: 'A timer had fired but was not DONE, so its job runs again. Only a unique constraint prevents a second side effect.',
+};
 
 export const words = {
   title: 'Leases: recover a job when its worker crashes',
   setup: 'Each timer is a scheduled job in a database table. Workers poll the table, claim a row that is due, fire the timer and mark it DONE.',
   picture: 'Timers and workers',
-  entries: { lease: 'Reminders never sent', 'slow-job': 'A slow job runs twice', manual: 'Manual mode' },
+  entries: { lease: 'Timers that never fire', 'slow-job': 'A slow job runs twice', manual: 'Manual mode' },
   skip: 'Skip to the result',
   tryFix: 'Try the fixed strategy',
   decision: {
-    unfixed: 'Claim the due rows, send, mark them DONE',
-    failure: ({ lost }) => `A worker claims ${lost} due reminders from a table and crashes. It restarts, but they are never sent.`,
-    question: 'Which change sends them all, wherever it crashes?',
-    result: ({ lost }) => `${lost} not sent`,
+    unfixed: 'Poll, claim, then fire each and mark it DONE',
+    cause: {
+      setup: 'A [worker:worker] polls a [database:table] for timers that are due, and claims them. It fires each one to send a [message:message], then marks it DONE.',
+      ask: 'Can you lose a timer? Choose where the worker crashes.',
+      harmless: ({ hadClaimed }) => (hadClaimed ? crashPoint.late : crashPoint.early),
+    },
+    failure: ({ lost }) => `The worker crashed with ${counted(lost, 'timer')} claimed but not fired. After the restart, no poll finds ${lost === 1 ? 'it' : 'them'}.`,
+    question: 'What fires them all, wherever it crashes?',
+    result: ({ lost }) => crashPoint.lost(lost),
     options: {
       reclaim: {
         label: 'Also poll for old claims',
@@ -32,28 +51,19 @@ export const words = {
       },
       standby: {
         label: 'Run a standby worker',
-        verdict: 'No change.',
-        why: ({ lost }) => `The standby also polls only for PENDING rows, so ${lost} reminders stay CLAIMED forever.`,
+        verdict: 'No help.',
+        why: ({ lost }) => `The standby also polls only for PENDING rows, so ${lost} timers stay CLAIMED.`,
       },
       done: {
-        label: 'Mark each row DONE before sending',
+        label: 'Mark each row DONE before firing',
         verdict: 'Lost silently.',
-        why: ({ lost }) => `This never sends twice, but a crash between the two steps leaves ${counted(lost, 'reminder')} marked DONE and never sent.`,
+        why: ({ lost }) => `A crash between the two steps leaves ${counted(lost, 'timer')} marked DONE that never fired.`,
       },
     },
-  } satisfies DecisionWords<Reminders>,
-  reminders: {
-    headline: (all: number) => `Reminders never sent, of ${all}`,
-    reminder: (number: number) => `Reminder ${number}`,
-    crash: (time: string) => `Crash, ${time}`,
-    poll: (time: string) => `Poll, ${time}`,
-    customer: 'Customer',
-    until: (time: string) => `until ${time}`,
-    skipped: 'Skipped: not PENDING',
-    reclaimed: 'Claimed again',
-    sent: (time: string) => `Sent ${time}`,
-    neverSent: 'Never sent',
-  },
+  } satisfies DecisionWords<Outcome>,
+  crashPoint,
+  headline: 'Timers fired',
+  nonePending: 'finds no PENDING row',
   advance: 'Make it idempotent',
   playing: 'The same slow job, now with a unique constraint on its side effect…',
   stages: {
@@ -68,8 +78,8 @@ export const words = {
   },
   takeaway: {
     summary:
-      'Claim work with a lease, and make the polling query reclaim expired leases. A slow worker looks like a crashed one, so renew the lease during long jobs and make each job idempotent: a unique constraint covers a write to the same database, and an external call needs an idempotency key.',
-    more: 'Limit attempts, then move the job to a DLQ. When polling cannot keep up, partition the table by time bucket, or use a delay queue or a durable execution engine.',
+      'Claim work with a lease, and make the polling query reclaim expired leases. A slow worker looks like a crashed one, so renew the lease during long jobs and make each job idempotent.',
+    more: 'A unique constraint covers a write to the same database, and an external call needs an idempotency key. Limit attempts, then move the job to a DLQ. When polling cannot keep up, partition the table by time bucket, or use a delay queue or a durable execution engine.',
     systems: {
       PostgreSQL: 'FOR UPDATE SKIP LOCKED, plus your own lease column',
       SQS: 'Visibility timeout, extended with ChangeMessageVisibility',
@@ -104,6 +114,7 @@ export const words = {
     again: 'fired again',
     absorbed: 'duplicate skipped',
     failed: 'failed',
+    marked: 'DONE',
   },
   clock: 'Time',
   rows: 'The timers table',
@@ -166,7 +177,7 @@ export const words = {
   } satisfies Record<Verdict, string>,
   short: { open: 'unfinished', once: 'fired once', absorbed: 'duplicate skipped', dead_letter: 'in DLQ', silent: 'never fires', doubled: 'fired twice' } satisfies Record<Verdict, string>,
   sql: 'Worker SQL',
-  query: { poll: 'Poll, and claim in the same transaction', mark: 'Mark the row, then send', work: 'The job’s side effect' },
+  query: { poll: 'Poll, and claim in the same transaction', mark: 'Mark the row, then fire', work: 'The job’s side effect' },
   schema: 'Full SQL and monitoring',
   block: { poll: 'Poll', claim: 'Claim', work: 'Fire', mark: 'Done' } as Partial<Record<Next, string>>,
   purpose: { poll: 'lock the rows that are due', claim: 'take them and commit', work: 'run the job’s side effect', mark: 'record that the job is finished' } as Partial<Record<Next, string>>,

@@ -1,48 +1,58 @@
 // The words of the timers in Thai.
 import type { TimersText } from './words.en.ts';
 
+const crashPoint: TimersText['crashPoint'] = {
+  // An English name brings the space that separates it from the Thai word before it.
+  steps: { poll: () => ' poll', claim: () => ' claim', work: (timer) => `รัน ${timer}`, mark: (timer) => ` DONE ${timer}` },
+  after: (step) => `หลัง${step}`,
+  before: (step) => `ก่อน${step}`,
+  lost: (count) => (count === 0 ? 'ไม่หาย' : `หาย ${count} ตัว`),
+  deduplicated: 'ข้ามงานซ้ำ',
+  early: 'การ claim ยังไม่ได้ commit แถวจึงยังเป็น PENDING และการ poll ครั้งถัดไปก็หยิบไปรันได้',
+  late: 'Timer ทำงานครบก่อน crash แล้ว แม้แถวสุดท้ายจะค้างเป็น CLAIMED แต่ไม่มีงานหาย',
+  stuck: (count) => `การ poll ไม่หยิบแถวที่เป็น CLAIMED จึงมี timer ${count} ตัวที่จะไม่ทำงานเลย`,
+  reclaimed: 'เมื่อ lease หมดอายุ การ poll ครั้งถัดไปจะ claim ตัวที่ยังไม่ได้รันมาทำต่อ',
+  rerun: 'Timer ทำงานแล้วแต่ยังไม่เป็น DONE จึงถูกรันอีกรอบ ที่ side effect ไม่ซ้ำก็เพราะมี unique constraint กันไว้',
+};
+
 export const words: TimersText = {
   title: 'Lease: กู้งานคืนเมื่อ worker crash',
   setup: 'timer คืองานตั้งเวลาที่เก็บในตารางฐานข้อมูล worker จะ poll ตารางเพื่อ claim แถวที่ถึงกำหนด รันงาน แล้วบันทึกเป็น DONE',
   picture: 'Timer และ worker',
-  entries: { lease: 'แจ้งเตือนที่ไม่ถูกส่ง', 'slow-job': 'งานที่รันนานจนซ้ำ', manual: 'ควบคุมเอง' },
+  entries: { lease: 'Timer ที่ไม่ทำงาน', 'slow-job': 'งานที่รันนานจนซ้ำ', manual: 'ควบคุมเอง' },
   skip: 'ข้ามไปดูผล',
   tryFix: 'ลองวิธีที่แก้แล้ว',
   decision: {
-    unfixed: 'Claim แถวที่ถึงกำหนด ส่ง แล้วบันทึก DONE',
-    failure: ({ lost }) => `Worker จอง (claim) แจ้งเตือน ${lost} รายการจากตารางแล้ว crash แม้ restart แล้วก็ไม่มีใครส่งอีกเลย`,
-    question: 'แก้อย่างไรให้ส่งครบ ไม่ว่า crash ตอนไหน?',
-    result: ({ lost }) => `ไม่ได้ส่ง ${lost}`,
+    unfixed: 'Poll แล้ว claim จากนั้นรันและบันทึก DONE',
+    cause: {
+      setup: '[worker:Worker] คอย poll [database:ตาราง] เพื่อจอง (claim) งานตั้งเวลา (timer) ที่ถึงกำหนด แล้วรันทีละตัวเพื่อส่ง [message:ข้อความ] และบันทึกเป็น DONE',
+      ask: 'ทำให้ timer หายได้ไหม? เลือกจุดที่ worker จะ crash',
+      harmless: ({ hadClaimed }) => (hadClaimed ? crashPoint.late : crashPoint.early),
+    },
+    failure: ({ lost }) => `Worker crash ขณะที่มี timer ${lost} ตัวซึ่ง claim ไว้แต่ยังไม่ได้รัน แม้ restart แล้วก็ poll ไม่พบอีกเลย`,
+    question: 'แก้อย่างไรให้ทำงานครบ ไม่ว่า crash ตอนไหน?',
+    result: ({ lost }) => crashPoint.lost(lost),
     options: {
       reclaim: {
-        label: 'Poll แถวที่จองค้างนานด้วย',
+        label: 'Poll แถวที่ claim ค้างนานด้วย',
         verdict: 'นี่คือ lease:',
-        why: () => 'เมื่อการจองหมดอายุ poll จะดึงแถวกลับมาทำใหม่ แต่ worker ที่แค่ช้าก็เสีย lease ได้ งานจึงต้อง idempotent',
+        why: () => 'เมื่อ claim หมดอายุ การ poll จะดึงแถวกลับมาทำใหม่ แต่ worker ที่แค่ช้าก็เสีย lease ได้ งานจึงต้อง idempotent',
       },
       standby: {
         label: 'เพิ่ม worker สำรองไว้อีก 1 ตัว',
         verdict: 'ไม่ช่วย:',
-        why: ({ lost }) => `ตัวสำรองก็ poll เฉพาะแถว PENDING เหมือนกัน ทั้ง ${lost} รายการจึงค้างเป็น CLAIMED`,
+        why: ({ lost }) => `ตัวสำรองก็ poll เฉพาะแถว PENDING เหมือนกัน ทั้ง ${lost} ตัวจึงค้างเป็น CLAIMED`,
       },
       done: {
-        label: 'บันทึกแถวเป็น DONE ก่อนส่ง',
+        label: 'บันทึกแถวเป็น DONE ก่อนรัน',
         verdict: 'หายเงียบ:',
-        why: ({ lost }) => `วิธีนี้ไม่ส่งซ้ำ แต่ถ้า crash หลังบันทึก จะมี ${lost} รายการที่เป็น DONE ทั้งที่ยังไม่ได้ส่ง`,
+        why: ({ lost }) => `ถ้า crash หลังบันทึก จะมี timer ${lost} ตัวที่เป็น DONE ทั้งที่ยังไม่ได้รัน`,
       },
     },
   },
-  reminders: {
-    headline: (all) => `แจ้งเตือนที่ไม่ถูกส่ง จาก ${all} รายการ`,
-    reminder: (number) => `รายการ ${number}`,
-    crash: (time) => `Crash ${time}`,
-    poll: (time) => `Poll ${time}`,
-    customer: 'ลูกค้า',
-    until: (time) => `ถึง ${time}`,
-    skipped: 'ข้าม เพราะไม่ใช่ PENDING',
-    reclaimed: 'จองใหม่',
-    sent: (time) => `ได้รับ ${time}`,
-    neverSent: 'ไม่ได้รับ',
-  },
+  crashPoint,
+  headline: 'Timer ที่ทำงานแล้ว',
+  nonePending: 'ไม่พบแถว PENDING',
   advance: 'ทำให้ idempotent',
   playing: 'งานช้าเท่าเดิม แต่คราวนี้ side effect มี unique constraint…',
   stages: {
@@ -57,8 +67,8 @@ export const words: TimersText = {
   },
   takeaway: {
     summary:
-      'claim งานพร้อม lease และเขียน query ให้ reclaim แถวที่ lease หมดอายุ ระบบแยกไม่ออกว่า worker ช้าหรือ crash จึงควรต่ออายุ lease ระหว่างรันงานที่ใช้เวลานาน และทำให้งาน idempotent (unique constraint กันได้เฉพาะการเขียนในฐานข้อมูลเดียวกัน ถ้าเรียกระบบภายนอกต้องใช้ idempotency key)',
-    more: 'ให้จำกัดจำนวน retry แล้วย้ายงานที่ retry ครบแล้วเข้า DLQ ส่วนกรณีที่ poll ตามไม่ทัน ให้แบ่งตารางตามช่วงเวลา (time bucket) หรือใช้ delay queue หรือ durable execution engine',
+      'claim งานพร้อม lease และเขียน query ให้ reclaim แถวที่ lease หมดอายุ ระบบแยกไม่ออกว่า worker ช้าหรือ crash จึงควรต่ออายุ lease ระหว่างรันงานที่ใช้เวลานาน และทำให้งาน idempotent',
+    more: 'Unique constraint กันได้เฉพาะการเขียนในฐานข้อมูลเดียวกัน ถ้าเรียกระบบภายนอกต้องใช้ idempotency key นอกจากนี้ให้จำกัดจำนวน retry แล้วย้ายงานที่ retry ครบแล้วเข้า DLQ ส่วนกรณีที่ poll ตามไม่ทัน ให้แบ่งตารางตามช่วงเวลา (time bucket) หรือใช้ delay queue หรือ durable execution engine',
     systems: {
       PostgreSQL: 'FOR UPDATE SKIP LOCKED ร่วมกับคอลัมน์ lease ที่เพิ่มเอง',
       SQS: 'Visibility timeout ต่ออายุด้วย ChangeMessageVisibility',
@@ -93,6 +103,7 @@ export const words: TimersText = {
     again: 'ทำงานซ้ำ',
     absorbed: 'ข้ามงานซ้ำ',
     failed: 'ล้มเหลว',
+    marked: 'DONE',
   },
   clock: 'เวลา',
   rows: 'ตาราง timers',
@@ -155,7 +166,7 @@ export const words: TimersText = {
   },
   short: { open: 'ยังไม่จบ', once: 'ทำงานครั้งเดียว', absorbed: 'ข้ามงานซ้ำ', dead_letter: 'เข้า DLQ', silent: 'ไม่ทำงานเลย', doubled: 'ทำงานซ้ำ' },
   sql: 'SQL ของ worker',
-  query: { poll: 'poll แล้วจองแถวใน transaction เดียวกัน', mark: 'บันทึกแถวก่อน แล้วจึงส่ง', work: 'side effect ของงาน' },
+  query: { poll: 'poll แล้ว claim ใน transaction เดียวกัน', mark: 'บันทึกแถวก่อน แล้วจึงรัน', work: 'side effect ของงาน' },
   schema: 'SQL ทั้งหมดและการ monitor',
   block: { poll: 'Poll', claim: 'Claim', work: 'Fire (รันงาน)', mark: 'Done' },
   purpose: { poll: 'lock แถวที่ถึงเวลา', claim: 'จองแถวแล้ว commit', work: 'ทำ side effect ของงาน', mark: 'บันทึกว่างานเสร็จแล้ว' },

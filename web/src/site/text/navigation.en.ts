@@ -58,7 +58,7 @@ export const words = {
     'hot-key': 'Hot partitions',
     'lag-in-time': 'Consumer lag',
     periodic: 'Periodic jobs',
-    timers: 'Reminders never sent',
+    timers: 'Timers that never fire',
     clocks: 'Edits that vanish',
     workflow: 'A payout times out',
     'streams-recap': 'Chapter 3 recap',

@@ -60,7 +60,7 @@ export const words: typeof en = {
     'hot-key': 'Hot partition',
     'lag-in-time': 'Consumer lag',
     periodic: 'Periodic job',
-    timers: 'แจ้งเตือนที่ไม่ถูกส่ง',
+    timers: 'Timer ที่ไม่ทำงาน',
     clocks: 'แก้ราคาแล้วข้อมูลหาย',
     workflow: 'โอนเงินแล้ว timeout',
     'streams-recap': 'สรุปบทที่ 3',
