@@ -55,11 +55,17 @@ test('each way to watch the DLQ leaves an order unseen for as long as its senten
 
 test('each broker still has the orders that its sentence says', async ({ page, opened }) => {
   await opened('second-reader');
-  const reports = (read: string, missing: string, cells: number) => shows(page, { read, missing }, { '.kept': cells, '.read': cells });
+  const reports = (read: string, missing: string, cells: number) =>
+    shows(page, { read, missing, newer: '6' }, { '.kept': cells, '.read': cells });
   await expectOptions(page, queueOrLog, {
     failure: { figure: '7,372', says: 'and finds 0 of 7,372', more: reports('0', '7,372', 0) },
     queue: { figure: '7,372', says: 'No change', result: '7,372', more: reports('0', '7,372', 0) },
     shortLog: { figure: '3,011', says: '3,011 are gone', result: '3,011', more: reports('4,361', '3,011', 18) },
     log: { figure: '0', says: 'can read everything', more: reports('7,372', '0', 30) },
   });
+});
+
+test('an empty queue is drawn without envelopes', async ({ page, opened }) => {
+  await opened('second-reader');
+  await shows(page, { stored: '0' }, { '.kept': 0 })();
 });

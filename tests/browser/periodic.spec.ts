@@ -91,10 +91,17 @@ test('only a fencing token stops a frozen leader’s duplicate without missing r
       says: 'This is a fencing token.',
       more: async () => {
         await shows(page, `1 ${evening}`, [billing.rejected, billing.once])();
-        await expect(page.locator('.period').first().locator('.picture text')).toHaveText(['Leader #1', 'Leader #2', 'Frozen']);
+        await expect(page.locator('.period').first().locator('.picture text')).toHaveText(['Leader #1', 'Leader #2', billing.frozen, billing.renews, billing.running, billing.leaseExpired]);
       },
     },
   });
+});
+
+test('the standby replica keeps its row while a long lease outlasts the freeze', async ({ page, opened }) => {
+  await opened(frozenLeader.options['longer']);
+  const noon = page.locator('.period').first();
+  await expect(noon.locator('.names text')).toHaveText(['Replica 1', 'Replica 2']);
+  await expect(noon).toContainText(billing.leaseHeld);
 });
 
 test('an idempotent job removes the duplicate that fencing lets through', async ({ page, opened }) => {

@@ -45,6 +45,17 @@ test('only asking the bank is safe whichever message was lost', async ({ page, o
   });
 });
 
+for (const [link, label] of [
+  [payoutTimeout.failure, 'Paid out, unconfirmed'],
+  [payoutTimeout.options.compensate, 'Paid out, none recorded'],
+  [payoutTimeout.options.reconcile, 'Paid out, 1 recorded'],
+] as const) {
+  test(`the headline of one payout says "${label}"`, async ({ page, opened }) => {
+    await opened(link);
+    await expect(page.locator('.headline h3')).toHaveText(label);
+  });
+}
+
 test('a wrong option that survives a lost request is called lucky', async ({ page, opened }) => {
   await opened('timeout');
   await chooseOption(page, 'retry');

@@ -8,7 +8,8 @@ import type { Player } from '../../ui/player.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
 import type { Text } from '../../ui/text/en.ts';
 import { replicas } from './decisions.ts';
-import { axis, lanesPicture, patterns, sentAt } from './lanes.ts';
+import { axis, type Lane, lanesPicture, patterns, sentAt } from './lanes.ts';
+import { leaseMarks } from './lease-marks.ts';
 import { valueOf as settingOf } from './lessons.ts';
 import { AROUND_NOON, FREEZE, periodsOf, timeAt } from './playback.ts';
 import type { Sight } from './sight.ts';
@@ -32,6 +33,9 @@ export const billingStyles = css`
     display: grid;
     align-content: start;
   }
+  .period:not(:only-child) {
+    margin-block-start: -3px;
+  }
   .period:only-child {
     --icon: clamp(1rem, 1.9cqi, 1.3rem);
   }
@@ -46,7 +50,26 @@ export const billingStyles = css`
     stroke: none;
   }
   .period .run.ran {
-    fill: var(--line-strong);
+    fill: color-mix(in srgb, var(--line-strong) 40%, var(--card));
+  }
+  .period .picture .aside {
+    font-weight: 400;
+  }
+  .period :is(.renewal, .renews) {
+    fill: var(--pass);
+  }
+  .period .expired {
+    fill: var(--held-ink);
+  }
+  .period .axis-label {
+    font-size: inherit;
+    font-weight: 700;
+    color: var(--ink);
+  }
+  .billing .replays-hint {
+    font-size: clamp(0.75rem, 1.4cqi, 0.95rem);
+    line-height: 1.4;
+    color: var(--ink-soft);
   }
   @container (width >= 700px) {
     .period .lanes > svg {
@@ -94,6 +117,13 @@ export const billingStyles = css`
 
 const dayOf = (view: PeriodicView): Day => (view.worlds[0] as WorldView).day;
 
+/** Duplicate and missing invoices from midnight until `time`. */
+function wrongBy(view: PeriodicView, time: number): number {
+  const { counts, runs, missed } = dayOf(view);
+  if (time >= DAY) return counts.effects_again + counts.missed;
+  return runs.filter(({ effect, until }) => effect === 'again' && until <= time).length + missed.filter(({ due }) => due <= time).length;
+}
+
 export function invoicesOf(view: PeriodicView, units: Units): Invoices {
   const { counts, leads } = dayOf(view);
   const gaps = leads.slice(1).map(({ from }, index) => from - (leads[index]?.until ?? from));
@@ -116,17 +146,16 @@ function slotsIn(world: WorldView, { from, span }: Sight, time: number): { due: 
   return [...slots.values()].filter(({ due, at }) => due >= from && at < from + span).sort((one, other) => one.due - other.due);
 }
 
-function periodPicture({ view, crash }: Billing, period: Sight, time: number, words: PeriodicText, units: Units): TemplateResult {
+function periodPicture({ view, crash, choice }: Billing, period: Sight, time: number, words: PeriodicText, units: Units): TemplateResult {
   const { from, span } = period;
   const until = from + span;
   const world = view.worlds[0] as WorldView;
   const { turns, day } = world;
   const { billing } = words;
   const at = (second: number) => `inset-inline-start: ${((second - from) / span) * 100}%`;
-  const leads = day.leads.filter((lead) => lead.from < until && lead.until > from);
   const runs = day.runs.filter((run) => run.due >= from && run.until < until && run.effect !== 'none');
   const isFirstDecision = period === AROUND_NOON;
-  const lanes = isFirstDecision ? [...Array(settingOf(view, 'replicas')).keys()] : leads.map(({ replica }) => replica).sort();
+  const lanes = isFirstDecision ? [...Array(settingOf(view, 'replicas')).keys()] : [...new Set(day.leads.map(({ replica }) => replica))];
   const slots = slotsIn(world, period, time);
   const hasTokens = period === FREEZE && settingOf(view, 'fenced') > 0;
   const resent = hasTokens ? billing.retried : billing.sendsAgain;
@@ -143,11 +172,14 @@ function periodPicture({ view, crash }: Billing, period: Sight, time: number, wo
       .map((it) => `${clock(it.at)} ${words.turn[it.fault]((it.replica ?? 0) + 1, units.time(it.seconds ?? 0))}`),
     `${billing.received}: ${slots.map(({ due, count }) => `${clock(due)} ×${count}`).join(', ')}`,
   ];
-  const frame = { time, shown: lanes, hasTokens, isDense: !isFirstDecision };
+  const lease = (rows: Lane[]) => leaseMarks(world, rows, settingOf(view, 'renewal'), time, words);
+  // Before a choice, naming the missed renewals would rule an option out.
+  const freezeLabel = choice.option ? billing.frozen : words.marks.pause;
+  const frame = { time, shown: lanes, freezeLabel, hasTokens, isDense: !isFirstDecision, closeUp: period === FREEZE ? lease : undefined };
+  const title = period === FREEZE ? billing.noon : billing.evening;
   const choose = (second: number, replica: number) => crash?.(replica, second);
   return html`<div class="period">
-    ${isFirstDecision ? nothing : html`<b>${period === FREEZE ? billing.freezeTitle : billing.crashTitle}</b>`}
-    ${axis(period)}
+    ${axis(period, isFirstDecision ? '' : title)}
     ${lanesPicture(world, { replicas: settingOf(view, 'replicas'), sight: period, at: time, says: description.join(' '), choose, frame }, words)}
     <div class="lanes" aria-hidden="true">
       <b>${billing.received}</b>
@@ -173,14 +205,13 @@ export function billingPicture(billing: Billing, words: PeriodicText, units: Uni
   const { choice, view, unfixed, player, controls, crash } = billing;
   const isStart = choice.phase === 'start';
   const time = timeAt(choice.decision, isStart ? 0 : player.position);
-  const wrongIn = (run: PeriodicView) => dayOf(run).counts.effects_again + dayOf(run).counts.missed;
-  const tone = wrongIn(view) > 0 ? ('bad' as const) : ('good' as const);
+  const tone = wrongBy(view, DAY) > 0 ? ('bad' as const) : ('good' as const);
   const top = {
     label: words.billing.headline,
-    value: time < DAY ? '…' : units.count(wrongIn(view)),
+    value: units.count(isStart ? 0 : wrongBy(view, time)),
     tone: time < DAY ? undefined : tone,
     caption: `${captionOf(choice, decisionWords(choice, words))}${settingOf(view, 'idempotent') ? ` ${words.replays.labels.idempotent}` : ''}`,
-    was: unfixed && units.count(wrongIn(unfixed)),
+    was: unfixed && units.count(wrongBy(unfixed, DAY)),
   };
   const periods = periodsOf(choice.decision).slice(0, isStart ? 1 : undefined);
   return html`<div class="card billing ${crash ? 'editable' : ''}" @click=${player.onTap}>

@@ -77,7 +77,7 @@ export const effectSign: Record<Effect, SVGTemplateResult | typeof nothing> = {
   first: svg`<path class="sent" d=${ENVELOPE} />`,
   again: svg`<path class="again" d=${ENVELOPE} />`,
   known: svg`<circle class="known" r="7" /><path class="known" d="M-5 5 5-5" />`,
-  fenced: svg`<path class="fenced" d="M-2-7v14M2-7v14" />`,
+  fenced: svg`<path class="sent refused" d=${ENVELOPE} /><path class="fenced" d="M-8 8 8-8" />`,
   none: svg`<path class="broken" d="M-4-4 4 4M-4 4 4-4" />`,
 };
 
@@ -86,6 +86,9 @@ export const missedSign = svg`<path class="missed" d="M-4-4 4 4M-4 4 4-4" />`;
 
 /** A sign in the middle of a place whose x is a share of the picture. */
 const put = (x: string, y: number, sign: SVGTemplateResult | typeof nothing) => svg`<svg class="sign" aria-hidden="true" x=${x} y=${y}>${sign}</svg>`;
+
+/** Draws the further marks of a frame that is short enough to show how long a run takes. */
+type CloseUp = (lanes: Lane[]) => SVGTemplateResult;
 
 interface Showing {
   replicas: number;
@@ -96,7 +99,7 @@ interface Showing {
   /** A large picture, whose replicas are pressed. */
   stage?: Stage;
   /** A frame of a decision: the lanes of the `shown` replicas, drawn up to `time`. */
-  frame?: { time: number; shown: number[]; hasTokens: boolean; isDense: boolean };
+  frame?: { time: number; shown: number[]; hasTokens: boolean; isDense: boolean; freezeLabel: string; closeUp: CloseUp | undefined };
 }
 
 export interface Stage {
@@ -133,10 +136,10 @@ export function lanesPicture(
     // A plain run is slimmer: shapes differ as well as colours.
     const inset = run.kind === 'ran' ? lane.bar * 0.2 : lane.bar * 0.08;
     const sent = sentAt(run, world);
-    const transform = frame?.isDense && span > 3600 ? 'scale(0.75)' : `translate(${sent < run.until ? -10 : frame && run.effect !== 'fenced' ? 0 : 10})`;
+    const transform = frame?.isDense && span > 3600 ? 'scale(0.75)' : `translate(${sent < run.until ? -10 : frame ? 0 : 10})`;
     if (lane.bar >= 9 && sent <= end) said.push(put(x(sent), y + lane.bar / 2, svg`<g transform=${transform}>${effectSign[run.effect]}</g>`));
-    // A decision judges invoices, so a retry that duplicates none is no harm there.
-    return stretch(`run ${frame && run.effect !== 'again' ? 'ran' : run.kind}`, run.from, run.until, y + inset, lane.bar - 2 * inset);
+    if (frame) return frame.closeUp ? stretch('run ran', run.from, run.until, y, lane.bar - 2) : nothing;
+    return stretch(`run ${run.kind}`, run.from, run.until, y + inset, lane.bar - 2 * inset);
   };
   // The words lie above all else.
   const said: SVGTemplateResult[] = [];
@@ -144,7 +147,7 @@ export function lanesPicture(
     const until = endOf(turn, turns);
     const lane = turn.replica === null ? { top: 0, height: TOP - 3 } : lanes[turn.replica];
     if (!lane || !isSeen(turn.at, Math.max(until, turn.at + 1))) return nothing;
-    said.push(word(turn.at, lane.top + 12, words.marks[turn.fault]));
+    said.push(word(turn.at, lane.top + 12, frame && turn.fault === 'pause' ? frame.freezeLabel : words.marks[turn.fault]));
     if (turn.fault === 'pause') return stretch('paused', turn.at, until, lane.top, lane.height - 3);
     const label = turn.replica === null ? 0 : WORD + 2;
     return stretch('gone', turn.at, until, lane.top + label, lane.height - label);
@@ -165,7 +168,9 @@ export function lanesPicture(
       const hasFault = turns.some((turn) => turn.replica === lead.replica && isSeen(turn.at, endOf(turn, turns) + 1));
       if (frame) said.push(word(lead.from > from + span * 0.7 ? from + span : lead.from, lane.top + 12, frame.hasTokens ? `${words.leader} #${lead.term}` : words.leader));
       if (stage && !hasFault && lead.until >= from + span && lead.from <= from + span * 0.7) said.push(word(lead.from, lane.top + 13, words.leader));
-      return svg`${stretch('lead', lead.from, lead.until, lane.top, lane.height)}${stretch('crown', lead.from, lead.until, lane.top + lane.height - 3, 3)}`;
+      // A decision shows who holds the lease, not who believes so.
+      const until = Math.min(lead.until, (frame && day.leads.find(({ term }) => term > lead.term)?.from) ?? DAY);
+      return svg`${stretch('lead', lead.from, until, lane.top, lane.height)}${stretch('crown', lead.from, until, lane.top + lane.height - 3, 3)}`;
     })}
     ${turns.map(fault)}
     ${ledTwice(day.leads).map(twice)}
@@ -187,7 +192,7 @@ export function lanesPicture(
     <svg class="names" aria-hidden="true" height=${height}>
       ${lanes.map((lane, number) => lane.height === 0 ? nothing : svg`<text x="0" y=${lane.top + lane.height / 2 + 4}>${frame ? words.replica(number + 1) : `R${number + 1}`}</text>`)}
     </svg>
-    ${ground(svg`${events()} ${now} ${said}`)}
+    ${ground(svg`${events()} ${now} ${said} ${frame?.closeUp?.(lanes)}`)}
   </div>`;
 }
 

@@ -142,7 +142,8 @@ export class PeriodicLabElement extends LabShell {
     const id = decision === frozenLeader ? 'freeze' : 'start';
     if (phase === 'start') return this.#decision.causeControl({ id, label: this.#words.billing[id], isCrash: false }, { decision, option: undefined });
     const points = this.#points(choice);
-    return points ? this.#decision.crashPoints(choice, points) : nothing;
+    const buttons = points ? this.#decision.crashPoints(choice, points) : nothing;
+    return buttons === nothing ? nothing : html`<p class="replays-hint">${this.#words.replays.hint}</p>${buttons}`;
   }
 
   /** Takes the day from the core, marks a moment, and tells those around. */

@@ -93,6 +93,10 @@ const lanes = css`
     stroke: var(--ink);
     stroke-linejoin: round;
   }
+  .refused {
+    stroke: var(--line-strong);
+    stroke-width: 1.5;
+  }
   .again {
     fill: var(--held);
     stroke: var(--card);

@@ -80,6 +80,7 @@ export const words = {
     } satisfies DecisionWords<Invoices>,
   },
   replays: {
+    hint: 'Replay a freeze before or after the invoice is sent:',
     labels: { early: 'Early freeze', late: 'Late freeze', idempotent: '+ Idempotent' },
     sentences: {
       late: 'The leader sent the invoice, then froze before recording it. The new leader’s retry has a valid token, so it is sent again.',
@@ -88,8 +89,13 @@ export const words = {
   },
   billing: {
     headline: 'Duplicate or missing invoices a day',
-    freezeTitle: 'Noon: the leader freezes',
-    crashTitle: 'Evening: the leader crashes',
+    noon: 'Noon',
+    evening: 'Evening',
+    renews: 'Renewals',
+    running: 'Job run',
+    frozen: 'Frozen: cannot renew',
+    leaseHeld: 'Waits for the lease to expire',
+    leaseExpired: 'Lease expired →',
     received: 'Invoices',
     start: 'Start three replicas',
     freeze: 'Freeze the leader',

@@ -57,6 +57,7 @@ export const words: PeriodicText = {
     },
   },
   replays: {
+    hint: 'กดดูผลเมื่อค้างคนละจังหวะ และเมื่อ job เป็น idempotent',
     labels: { early: 'ค้างก่อนส่ง', late: 'ค้างหลังส่ง', idempotent: '+ Idempotent' },
     sentences: {
       late: 'Leader ส่งใบแจ้งหนี้แล้วค้างก่อนบันทึกผล ตัวใหม่จึง retry ด้วย token ที่ถูกต้อง ลูกค้าเลยได้ใบซ้ำ',
@@ -65,8 +66,13 @@ export const words: PeriodicText = {
   },
   billing: {
     headline: 'ใบแจ้งหนี้ที่ซ้ำหรือขาดต่อวัน',
-    freezeTitle: 'ตอนเที่ยง: leader ค้าง',
-    crashTitle: 'ตอนเย็น: leader crash',
+    noon: 'ตอนเที่ยง',
+    evening: 'ตอนเย็น',
+    renews: 'ต่อ lease',
+    running: 'รัน job',
+    frozen: 'ค้าง: ต่อ lease ไม่ได้',
+    leaseHeld: 'รออยู่ เพราะ lease ยังไม่หมดอายุ',
+    leaseExpired: 'Lease หมดอายุ →',
     received: 'ใบแจ้งหนี้',
     start: 'เริ่มรัน replica 3 ตัว',
     freeze: 'ทำให้ leader ค้าง',

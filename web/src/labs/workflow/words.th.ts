@@ -50,7 +50,7 @@ export const words: WorkflowText = {
   },
   scenarios: { timeout: 'โอนเงินแล้ว timeout', crash: 'โอนเงินกู้ซ้ำ' },
   timeout: {
-    headline: 'จำนวนครั้งที่โอนเงินกู้',
+    headline: { unknown: 'ครั้งที่โอนจริง (เรายังไม่รู้ผล)', done: 'ครั้งที่โอนจริง (เราบันทึก 1 ครั้ง)', undone: 'ครั้งที่โอนจริง (เราบันทึก 0 ครั้ง)' },
     lose: { request_lost: 'ทำให้ request หาย', response_lost: 'ทำให้ response หาย' },
     triedRequest: 'ถ้าหาย เงินจะยังไม่ออก',
     losses: 'ผลเมื่อแต่ละข้อความหาย',

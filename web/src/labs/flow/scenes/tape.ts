@@ -110,15 +110,12 @@ function cells(total: number, cellAt: (offset: number) => { kind: string; rise?:
 
 function broker({ now, last, setting, words: { tape }, units }: SceneFrame): TemplateResult {
   const { deleted, end } = now.offsets;
-  const column = (offset: number) => Math.floor((offset * CELLS.length) / ROWS / last.offsets.end);
   const retention = setting('retention');
   const age = retention > 0 && retention % DAY === 0 ? tape.days(retention / DAY) : units.time(retention);
   const isLog = setting('broker') === 1;
   // Until a longer retention has failed too, naming the ack would rule that option out.
   const namesCause = deleted > 0 && (isLog || retention === 0 || retention > last.at);
   const cellAt = (offset: number) => {
-    // The column that is being written is drawn whole, or a queue's orders would never be seen.
-    if (!now.offsets.joined && column(offset) === column(end)) return { kind: 'kept' };
     if (offset >= end) return { kind: 'future' };
     return { kind: offset < deleted ? 'deleted' : 'kept' };
   };
@@ -147,6 +144,7 @@ function report({ now, last, words: { tape }, units }: SceneFrame): TemplateResu
     <p class="ends">
       <span data-tone=${missed > 0 ? 'bad' : nothing}>${tape.missing} <b data-count="missing">${units.count(missed)}</b></span>
       <span data-tone=${read > 0 ? 'good' : nothing}>${tape.read} <b data-count="read">${units.count(read)}</b></span>
+      ${offsets.joined ? html`<span>${tape.newer} <b data-count="newer">${units.count(offsets.end - past)}</b></span>` : nothing}
     </p>
   </div>`;
 }

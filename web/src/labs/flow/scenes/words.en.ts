@@ -19,6 +19,7 @@ export const words = {
     inQueue: 'In the queue',
     missing: 'Orders missing',
     read: 'In the report',
+    newer: 'Newer',
   },
   storm: {
     waiting: 'To retry',

@@ -18,6 +18,7 @@ export const words: SceneText = {
     inQueue: 'อยู่ใน queue',
     missing: 'ออเดอร์ที่ขาด',
     read: 'อยู่ในรายงาน',
+    newer: 'มาทีหลัง',
   },
   storm: {
     waiting: 'รอ retry',

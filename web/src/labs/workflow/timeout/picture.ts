@@ -43,11 +43,13 @@ export interface TimeoutPicture {
 export function timeoutPicture(picture: TimeoutPicture, words: WorkflowText['timeout'], text: Text): TemplateResult {
   const { view, caption, player, isFollowed, controls, footer } = picture;
   const payouts = player.isAtEnd ? view.payouts : payoutsIn(view.events.slice(0, player.position));
-  const tone = player.isAtEnd ? tones[view.verdict] : '';
+  const verdict = player.isAtEnd ? tones[view.verdict] : '';
+  const tone = verdict === 'held' || payouts > 1 ? 'bad' : verdict || undefined;
+  const recorded = player.isAtEnd && (view.place === 'done' || view.place === 'undone') ? view.place : 'unknown';
   const figure = {
-    label: words.headline,
+    label: words.headline[recorded],
     value: String(payouts),
-    tone: tone === 'held' || payouts > 1 ? 'bad' : tone || undefined,
+    tone,
     caption,
     isKeptInView: isFollowed,
   } as const;
