@@ -119,7 +119,7 @@ async function takeCourse(page: Evaluate, frame: Evaluate): Promise<void> {
     await lab('delivery').shows('This is at-most-once');
     await lab('crash-levels').shows(storiesOf('crash-levels').en['second-time']?.title as string, 'h2');
     await site.click('a.next');
-    await lab('flow').shows('retries each until it succeeds');
+    await lab('flow').shows('retries each until it succeeds', '.setup');
     await lab('flow-levels').set('place', { selectedIndex: 1 });
     await lab('flow-levels').set('budget', { value: '6' });
     await lab('flow-levels').click('[data-action=check]');
