@@ -17,6 +17,8 @@ import { benchTexts, crontabTexts, flowTexts, settingsTexts, wallsTexts } from '
 interface Moment {
   at?: string;
   reach?: (page: Page) => Promise<unknown>;
+  /** The takeaway would give away the answer to the open question. */
+  hidesTakeaway?: true;
 }
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
@@ -119,7 +121,7 @@ const moments: Partial<Record<LabName, Moment[]>> = {
       },
     },
   ],
-  refund: [{ reach: (page) => page.locator('[data-cause]').last().click() }, { reach: (page) => page.locator('[data-option=keyed]').click() }],
+  refund: [{ reach: (page) => page.locator('[data-cause]').last().click(), hidesTakeaway: true }, { reach: (page) => page.locator('[data-option=keyed]').click() }],
   periodic: [{ at: '1.periodic.p43210-0-120...lead-lost~1~d60', reach: unfold }],
   timers: [{ at: '1.timers.p0~s0~x0~t3...as-the-course-writes-it', reach: unfold }],
   clocks: [{ at: '1.clocks.w0~w1~a0~z2~t2~w2~a1~a2~r1~w1...vector-clock_3' }],
@@ -166,13 +168,13 @@ const hasExerciseFrame = (name: LabName): boolean => isExerciseSet(name) && name
 const standardControls = ['play', 'pause', 'step', 'undo', 'reset', 'share'] as const;
 
 /** The lab has the shared heading, a takeaway if it teaches a concept, and each standard control once, in order, after its own actions. */
-async function expectShell(page: Page, name: LabName, language: Language): Promise<void> {
+async function expectShell(page: Page, name: LabName, language: Language, hidesTakeaway = false): Promise<void> {
   const { actions } = texts[language];
   if ((await page.locator('.stop-bar').count()) > 0) {
     await expect(page.locator('.stop-bar h1'), 'title').not.toHaveText(/^(DLQ Lab)?$/);
     await expect(page.locator('dlq-panel .messages'), 'task or result').toHaveText(/\S/);
   } else await expect(page.locator('.lab-heading hgroup').first().locator('h2, p'), 'title and setup').toHaveText([/\S/, /\S/]);
-  if (teachingPages.includes(name)) await expect(page.locator('.takeaway summary').first(), 'takeaway').toBeVisible();
+  if (teachingPages.includes(name)) await expect(page.locator('.takeaway summary').first(), 'takeaway').toBeVisible({ visible: !hidesTakeaway });
   const bars = await page
     .locator('.control-bar, .stop-bar .standard')
     .evaluateAll((bars) => bars.map((bar) => [...bar.querySelectorAll('button:not([data-action=hint], [data-action=skip])')].filter((it) => it instanceof HTMLElement).map((button) => [button.dataset['action'], button.textContent.trim()])));
@@ -220,7 +222,7 @@ for (const name of names.filter((lab) => pageLab(lab) === lab)) {
     await page.goto(`./${pageFile(name)}?lang=en${some[0]?.at ? `#${some[0].at}` : ''}`);
     await answers(page, name);
     heard.isLoaded = true;
-    for (const [place, { at, reach }] of some.entries()) {
+    for (const [place, { at, reach, hidesTakeaway }] of some.entries()) {
       if (place > 0) await speak(page, 'en');
       if (place > 0 && at) await turnTo(page, at);
       await openExperiment(page);
@@ -234,7 +236,7 @@ for (const name of names.filter((lab) => pageLab(lab) === lab)) {
           if (place === 0 && width === 320) await expectPlaced(page, language);
           if (hasExerciseFrame(name) && (width === 390 || width === 1280)) await expectGoalsInView(page);
         }
-        await expectShell(page, name, language);
+        await expectShell(page, name, language, hidesTakeaway);
         expect(await faults(page), `${at ?? name} in ${language}`).toEqual([]);
       }
     }
