@@ -153,7 +153,7 @@ test('on a phone, Undo is behind one button, whose sheet closes after a press an
   await expect(undo).toBeHidden();
   await more.click();
   await undo.click();
-  await expect(page.locator('.state.current')).toHaveText('RETRY');
+  await expect(page.locator('.state.current')).toHaveText('READY');
   await expect(undo).toBeHidden();
   await more.press('Enter');
   await undo.press('Escape');

@@ -40,7 +40,7 @@ export const words = {
       ask: 'Can you lose a timer? Choose where the worker crashes.',
       harmless: ({ hadClaimed }) => (hadClaimed ? crashPoint.late : crashPoint.early),
     },
-    failure: ({ lost }) => `The worker crashed with ${counted(lost, 'timer')} claimed but not fired. After the restart, no poll finds ${lost === 1 ? 'it' : 'them'}.`,
+    failure: ({ lost }) => `The worker crashed with ${counted(lost, 'timer')} claimed but not fired. After the restart, nothing fires ${lost === 1 ? 'it' : 'them'}.`,
     question: 'What fires them all, wherever it crashes?',
     result: ({ lost }) => crashPoint.lost(lost),
     options: {
@@ -50,7 +50,7 @@ export const words = {
         why: () => 'a claim that expires, so the poll takes the row back. A slow worker can lose it too, so make the job idempotent.',
       },
       standby: {
-        label: 'Run a standby worker',
+        label: 'Add a standby worker to claim timers',
         verdict: 'No help.',
         why: ({ lost }) => `The standby also polls only for PENDING rows, so ${lost} timers stay CLAIMED.`,
       },

@@ -29,17 +29,17 @@ export const words: TimersText = {
       ask: 'ทำให้ timer หายได้ไหม? เลือกจุดที่ worker จะ crash',
       harmless: ({ hadClaimed }) => (hadClaimed ? crashPoint.late : crashPoint.early),
     },
-    failure: ({ lost }) => `Worker crash ขณะที่มี timer ${lost} ตัวซึ่ง claim ไว้แต่ยังไม่ได้รัน แม้ restart แล้วก็ poll ไม่พบอีกเลย`,
+    failure: ({ lost }) => `Worker crash ขณะที่มี timer ${lost} ตัวซึ่ง claim ไว้แต่ยังไม่ได้รัน แม้ restart แล้วก็ไม่ถูกรันอีกเลย`,
     question: 'แก้อย่างไรให้ทำงานครบ ไม่ว่า crash ตอนไหน?',
     result: ({ lost }) => crashPoint.lost(lost),
     options: {
       reclaim: {
-        label: 'Poll แถวที่ claim ค้างนานด้วย',
+        label: 'ให้ query ดึงแถวที่ค้างนานมาทำใหม่',
         verdict: 'นี่คือ lease:',
         why: () => 'เมื่อ claim หมดอายุ การ poll จะดึงแถวกลับมาทำใหม่ แต่ worker ที่แค่ช้าก็เสีย lease ได้ งานจึงต้อง idempotent',
       },
       standby: {
-        label: 'เพิ่ม worker สำรองไว้อีก 1 ตัว',
+        label: 'เพิ่ม worker สำรองมาช่วย claim timer',
         verdict: 'ไม่ช่วย:',
         why: ({ lost }) => `ตัวสำรองก็ poll เฉพาะแถว PENDING เหมือนกัน ทั้ง ${lost} ตัวจึงค้างเป็น CLAIMED`,
       },

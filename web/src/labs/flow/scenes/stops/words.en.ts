@@ -88,7 +88,7 @@ const history: StopWords<HistoryFacts> = {
   result: ({ missing }) => count(missing),
   options: {
     queue: {
-      label: 'A queue with 14-day retention',
+      label: 'The same queue, with 14-day retention',
       verdict: 'No change.',
       why: () => 'A queue retains only unacknowledged messages. Billing’s ack deleted each order at once.',
     },

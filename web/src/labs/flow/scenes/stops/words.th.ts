@@ -77,7 +77,7 @@ export const words: StopText = {
     result: ({ missing }) => count(missing),
     options: {
       queue: {
-        label: 'Queue ที่มี retention 14 วัน',
+        label: 'Queue เดิม แต่ retention 14 วัน',
         verdict: 'ไม่ช่วย:',
         why: () => 'queue เก็บเฉพาะข้อความที่ยังไม่ ack เมื่อ billing ตอบ ack ออเดอร์นั้นก็ถูกลบทันที',
       },
