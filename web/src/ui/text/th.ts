@@ -70,7 +70,7 @@ export const th: Text = {
   picker: { kinds: { case: 'กรณี', scenario: 'สถานการณ์', topic: 'หัวข้อ', exercise: 'แบบฝึกหัด' }, custom: 'การทดลองของคุณ' },
   direction: (from, to) => `จาก ${from} ถึง ${to}`,
   experiment: 'ทดลองเอง',
-  decision: { retry: 'ลองแบบอื่น', harmless: 'ตรงนี้ไม่เสียหาย', tryThis: 'ลองอันนี้', crashHere: 'Crash ตรงนี้', anyPoint: 'Crash ที่จุดใดก็ตาม', crashPoints: 'ผลเมื่อ crash ที่แต่ละจุด', others: 'ลองตัวเลือกอื่น', next: 'คำถามถัดไป', back: 'กลับไปที่คำถาม', was: (value) => `เดิม ${value}` },
+  decision: { retry: 'ลองแบบอื่น', harmless: 'ตรงนี้ไม่เสียหาย', tryThis: 'ลองอันนี้', crashHere: 'Crash ตรงนี้', anyPoint: 'Crash ที่จุดใดก็ตาม', crashPoints: 'ผลเมื่อ crash ที่แต่ละจุด', others: 'ลองตัวเลือกอื่น', next: 'คำถามถัดไป', back: 'กลับไปที่คำถาม', was: (value) => `ก่อนแก้ ${value}` },
   takeaway: { title: 'สรุป', systems: 'ในระบบจริง' },
   answer: {
     title: 'ผลลัพธ์',

@@ -34,7 +34,7 @@ export const words = {
     accepted: 'accepted',
     refused: 'refused',
     limit: 'API limit',
-    scale: '√ scale',
+    scale: 'sqrt scale',
   },
   pager: {
     seen: '✓ Seen',
@@ -43,7 +43,7 @@ export const words = {
     daily: (hour: number) => `Looks daily at ${hour}:00`,
     wait: 'Longest wait',
     marks: { pages: 'Pages', reviewed: 'Reviews' },
-    depthAlarm: 'With a depth alarm',
+    depthAlarm: 'If it alerted on depth',
     silenced: 'One page, then silence: a held message keeps the depth above zero.',
   },
 };
