@@ -87,7 +87,7 @@ export const lessons: Lessons = {
     fix: 'Fix: add consumers',
     conclusion: 'The same backlog takes minutes or hours to clear, counted from the restart.',
     summary:
-      'Consumer lag is the oldest waiting message’s age. Time to catch up counts from the restart, and is backlog ÷ (consume rate − produce rate). With 10 new messages a second, consuming 200 a second takes minutes; consuming 20 takes over an hour.',
+      'Here, consumer lag is measured as the oldest waiting message’s age. Time to catch up counts from the restart, and is backlog ÷ (consume rate − produce rate). With 10 new messages a second, consuming 200 a second takes minutes; consuming 20 takes over an hour.',
     systems: {
       SQS: 'ApproximateNumberOfMessagesVisible',
       Kafka:
@@ -141,9 +141,9 @@ export const lessons: Lessons = {
     setup: 'After a two-hour outage, most of the backlog is stale one-time codes and notifications.',
     worlds: ['Process everything', 'Skip expired messages'],
     summary:
-      'Consumer lag is the age of the oldest waiting message, so alert on that. To catch up, give each message type a time to live (TTL). Acknowledge and count expired messages without processing them, so that useful work catches up sooner. A payment request can go stale too: hold it and ask the customer again. A ledger event records money that has already moved, so it must be processed however late it is.',
+      'Kafka counts consumer lag in messages, but alert on the age of the oldest waiting one. To catch up, give each message type a time to live (TTL). Acknowledge and count expired messages without processing them, so that useful work catches up sooner. A payment request can go stale too: hold it and ask the customer again. A ledger event records money that has already moved, so it must be processed however late it is.',
     systems: {
-      RabbitMQ: 'message-ttl, expiration',
+      RabbitMQ: 'Set expiration on each message that can go stale, or use one queue per message type. Do not set message-ttl on a shared queue: it would expire the ledger events too.',
       SQS: 'Lag is ApproximateAgeOfOldestMessage. For a TTL, have the producer put a timestamp in the message, and check it in the consumer. Do not use SentTimestamp: a redrive resets it.',
     },
     note: {
