@@ -148,8 +148,8 @@ export const words = {
     open: 'Redrive…',
     title: 'Redrive',
     effect: 'Why is a redrive safe?',
-    noEffect: ['The side effect did not happen', 'The evidence shows this.'],
-    noRunEffect: ['The failed step had no side effect', 'The evidence shows this.'],
+    noEffect: ['The side effect did not happen', 'I have evidence of this.'],
+    noRunEffect: ['The failed step had no side effect', 'I have evidence of this.'],
     safeToRepeat: 'Safe to repeat',
     safeToRepeatNote: (hours: number) =>
       `The call had an idempotency key that the provider still keeps (${hours} hours), and the redrive has the same body and account.`,
