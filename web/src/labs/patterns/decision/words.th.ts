@@ -104,7 +104,7 @@ export const decisions: Shape<typeof english> = {
         idempotence: {
           label: 'ทำ Kafka producer ให้ idempotent',
           verdict: 'ไม่ช่วย:',
-          why: ({ payments }) => `การใช้ transaction บังคับค่านี้อยู่แล้ว และครอบคลุมแค่การเขียนลง Kafka ธนาคารจึงยังจ่าย ${payments} ครั้ง`,
+          why: ({ payments }) => `เมื่อใช้ transaction ค่านี้จะเปิดอยู่แล้ว และครอบคลุมแค่การเขียนลง Kafka ธนาคารจึงยังจ่าย ${payments} ครั้ง`,
         },
       },
     },
