@@ -143,7 +143,8 @@ export const lessons: Lessons = {
     summary:
       'Kafka counts consumer lag in messages, but alert on the age of the oldest waiting one. To catch up, give each message type a time to live (TTL). Acknowledge and count expired messages without processing them, so that useful work catches up sooner. A payment request can go stale too: hold it and ask the customer again. A ledger event records money that has already moved, so it must be processed however late it is.',
     systems: {
-      RabbitMQ: 'Set expiration on each message that can go stale, or use one queue per message type. Do not set message-ttl on a shared queue: it would expire the ledger events too.',
+      RabbitMQ:
+        'Set expiration on each message that can go stale, or use one queue per message type. Do not set message-ttl on a shared queue: it would expire the ledger events too.',
       SQS: 'Lag is ApproximateAgeOfOldestMessage. For a TTL, have the producer put a timestamp in the message, and check it in the consumer. Do not use SentTimestamp: a redrive resets it.',
     },
     note: {

@@ -137,7 +137,8 @@ export const lessons: Lessons = {
     summary:
       'Kafka นับ consumer lag เป็นจำนวนข้อความ แต่ควรตั้ง alert จากอายุของข้อความที่รอนานที่สุด เมื่อต้องตามให้ทัน ให้กำหนดอายุ (TTL) แก่ข้อความแต่ละชนิด ข้อความที่หมดอายุให้ ack และนับไว้โดยไม่ต้องประมวลผล งานที่ยังมีประโยชน์จะได้เสร็จเร็วขึ้น คำขอชำระเงินก็หมดอายุได้ ให้ Hold ไว้แล้วถามลูกค้าอีกครั้ง ส่วน ledger event บันทึกเงินที่เคลื่อนไปแล้ว จึงต้องประมวลผลให้ครบไม่ว่าจะช้าเพียงใด',
     systems: {
-      RabbitMQ: 'ตั้ง expiration เฉพาะข้อความที่หมดอายุได้ หรือแยก queue ตามชนิดข้อความ อย่าตั้ง message-ttl กับ queue ที่ใช้ร่วมกัน เพราะ ledger event จะหมดอายุไปด้วย',
+      RabbitMQ:
+        'ตั้ง expiration เฉพาะข้อความที่หมดอายุได้ หรือแยก queue ตามชนิดข้อความ อย่าตั้ง message-ttl กับ queue ที่ใช้ร่วมกัน เพราะ ledger event จะหมดอายุไปด้วย',
       SQS: 'ดู lag ได้จาก ApproximateAgeOfOldestMessage ส่วน TTL ให้ producer ใส่ timestamp ในข้อความแล้วให้ consumer ตรวจ อย่าใช้ SentTimestamp เพราะ redrive จะเริ่มนับใหม่',
     },
     note: {
