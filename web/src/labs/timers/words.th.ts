@@ -166,7 +166,7 @@ export const words: TimersText = {
   },
   short: { open: 'ยังไม่จบ', once: 'ทำงานครั้งเดียว', absorbed: 'ข้ามงานซ้ำ', dead_letter: 'เข้า DLQ', silent: 'ไม่ทำงานเลย', doubled: 'ทำงานซ้ำ' },
   sql: 'SQL ของ worker',
-  query: { poll: 'poll แล้ว claim ใน transaction เดียวกัน', mark: 'บันทึกแถวก่อน แล้วจึงรัน', work: 'side effect ของงาน' },
+  query: { poll: 'poll แล้ว claim ใน transaction เดียวกัน', mark: 'เปลี่ยนสถานะก่อน แล้วจึงรัน', work: 'side effect ของงาน' },
   schema: 'SQL ทั้งหมดและการ monitor',
   block: { poll: 'Poll', claim: 'Claim', work: 'Fire (รันงาน)', mark: 'Done' },
   purpose: { poll: 'lock แถวที่ถึงเวลา', claim: 'จองแถวแล้ว commit', work: 'ทำ side effect ของงาน', mark: 'บันทึกว่างานเสร็จแล้ว' },

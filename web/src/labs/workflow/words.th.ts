@@ -12,12 +12,12 @@ export const words: WorkflowText = {
     failure: () => 'ธนาคารโอนแล้วแต่ response หาย ฝั่ง workflow เห็นแค่ timeout เหมือนตอนที่ request หาย',
     question: 'ธนาคารนี้ไม่รับ idempotency key ทำอย่างไรต่อ?',
     result: ({ payouts, place }) => {
-      if (place === 'undone') return payouts > 0 ? 'โอนแล้วแต่ยกเลิก' : 'ไม่ได้โอน และยกเลิก';
+      if (place === 'undone') return payouts > 0 ? 'โอนแล้วแต่ยกเลิกสินเชื่อ' : 'ไม่ได้โอน และยกเลิก';
       return `โอน ${payouts} ครั้ง`;
     },
     options: {
       compensate: {
-        label: 'ย้อนรายการ แล้วยกเลิกสินเชื่อ',
+        label: 'ย้อนรายการฝั่งเรา ยกเลิกสินเชื่อ',
         verdict: 'สูญเงิน:',
         why: () => 'ลูกค้าได้เงินไปแล้ว แต่ระบบไม่มีบันทึกหนี้',
       },
@@ -58,7 +58,7 @@ export const words: WorkflowText = {
     unkeyed: 'ไม่มี idempotency key',
     takeaway: {
       summary: 'Timeout แปลว่าไม่รู้ผล ไม่ได้แปลว่าล้มเหลว ถ้าไม่มี idempotency key ให้กระทบยอดก่อนจะ retry หรือย้อนรายการ (compensate)',
-      more: 'คำตอบว่า “ไม่พบรายการ” เชื่อได้ก็ต่อเมื่อ request แรกไม่มีทางไปถึงแล้ว ระหว่างนั้นให้ Hold ไว้ ส่วน workflow engine ทำต่อจากขั้นที่บันทึกไว้ได้ (durable execution) แต่ไม่รู้ว่าธนาคารทำอะไรไปแล้ว',
+      more: 'คำตอบว่า “ไม่พบรายการ” เชื่อได้ก็ต่อเมื่อ request แรกไม่มีทางไปถึงแล้ว ระหว่างรอให้ระงับสินเชื่อ ส่วน workflow engine ทำต่อจากขั้นที่บันทึกไว้ได้ (durable execution) แต่ไม่รู้ว่าธนาคารทำอะไรไปแล้ว',
     },
     picture: 'การสื่อสารระหว่าง workflow กับธนาคาร',
     fault: 'คำสั่งโอนเงิน',

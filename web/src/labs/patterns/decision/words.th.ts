@@ -6,7 +6,7 @@ import type { decisions as english } from './words.en.ts';
 
 const KEY = 'ส่ง idempotency key ให้ธนาคาร';
 
-const paymentSentence = ({ payments, receipts }: Facts): string => `ธนาคารจ่าย ${payments} ครั้ง ส่วนปลายทางอ่านใบเสร็จได้ ${receipts} ใบ`;
+const paymentSentence = ({ payments, receipts }: Facts): string => `ธนาคารจ่าย ${payments} ครั้ง ส่วนระบบปลายทางอ่านใบเสร็จได้ ${receipts} ใบ`;
 
 export const decisions: Shape<typeof english> = {
   questions: {
@@ -41,7 +41,7 @@ export const decisions: Shape<typeof english> = {
     upsert: {
       unfixed: 'Upsert: เพิ่มหรือเขียนทับแถว',
       cause: {
-        setup: `[customer:ลูกค้า] ย้ายไป${city(1)} แล้วย้ายไป${city(2)} แต่ละ [message:ข้อความ] จะเขียนทับที่อยู่ใน [database:ฐานข้อมูล]`,
+        setup: `[customer:ลูกค้า] ย้ายไป${city(1)} แล้วย้ายไป${city(2)} แต่ละ [message:ข้อความ] จะเขียนทับที่อยู่ลูกค้าใน [database:ฐานข้อมูล]`,
         ask: 'ลองทำให้ข้อความแรกมาช้า เหมือนไปค้างใน DLQ',
       },
       failure: ({ version }) => `ลูกค้าย้ายบ้านสองครั้ง แต่ข้อความของครั้งแรกมาถึงทีหลัง ที่อยู่จึงกลับไปเป็น${city(version)}`,

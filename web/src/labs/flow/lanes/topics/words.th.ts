@@ -38,7 +38,7 @@ export const words: LaneTopicsText = {
   },
   hot: {
     cause: {
-      setup: '[message:รายการเงิน] ของร้านเดียวกันลง partition เดียวกัน ซึ่งเป็นส่วนย่อยของ log ที่มี [worker:consumer] ตัวเดียวอ่านตามลำดับ',
+      setup: '[message:การชำระเงิน] ของร้านเดียวกันลง partition เดียวกัน ซึ่งเป็นส่วนย่อยของ log ที่มี [worker:consumer] ตัวเดียวอ่านตามลำดับ',
       ask: 'ถ้าร้านหนึ่งขายดีมาก จะเกิดอะไรขึ้น?',
     },
     button: 'เริ่มลดราคาร้าน A',

@@ -42,7 +42,7 @@ export const words: StopText = {
     },
     unfixed: 'ไม่มีใครเฝ้า DLQ',
     failure: ({ failed }) => `ในสามวันมี ${failed} ออเดอร์ล้มเหลวและเข้า DLQ โดยไม่มีใครรู้`,
-    question: 'ทำอย่างไรให้รู้ว่าออเดอร์ล้มเหลวในสองชั่วโมง?',
+    question: 'ทำอย่างไรให้รู้ในสองชั่วโมงว่าออเดอร์ล้มเหลว?',
     result: ({ longestHours }) => `${longestHours} ชม.`,
     options: {
       any: {
