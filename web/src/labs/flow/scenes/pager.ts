@@ -1,14 +1,13 @@
 // DLQ monitoring: the DLQ filling, the on-call engineer's pager, and a timeline of waits and pages.
 import { css, html, nothing, svg, type TemplateResult } from 'lit';
 import { cast } from '../../../ui/cast.ts';
+import { DAY, HOUR } from '../decision/topic.ts';
 import { percent } from '../mechanisms/picture.ts';
 import { envelope, pile, pileViewBox } from './envelopes.ts';
 import type { SceneFrame, State } from './frame.ts';
 
 const COLUMNS = 19;
 const ROWS = 7;
-const HOUR = 3_600_000;
-const DAY = 24 * HOUR;
 
 /** An envelope falls for this many frames before it is counted. */
 const FALL = 5;

@@ -1,12 +1,12 @@
 // Queue vs. log: one tape of orders by offset, its two readers, its deleted part, and what the second reader gets.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { cast } from '../../../ui/cast.ts';
+import { DAY } from '../decision/topic.ts';
 import { percent } from '../mechanisms/picture.ts';
 import type { SceneFrame } from './frame.ts';
 
 const ROWS = 2;
 const CELLS = Array.from({ length: 15 * ROWS }, (_, cell) => cell);
-const DAY = 86_400_000;
 const MESSAGE = cast('message', 36);
 
 export const tapeStyles = css`
