@@ -23,7 +23,7 @@ fn a_starter_fails_its_generated_test_and_the_solution_passes_it() {
         project.check(&[file, "--write-test", test, "--site", "https://example.com/lab/"]).assert_prints(
             1,
             &[
-                "Breaks an invariant:",
+                "Breaks a rule:",
                 "Differs from the course:",
                 "Expected",
                 "https://example.com/lab/#1.lifecycle.",

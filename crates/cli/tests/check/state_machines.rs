@@ -87,7 +87,7 @@ fn a_shallow_copy_of_the_body_misses_a_nested_edit_in_place() {
     let project = Project::new();
     project.write("a.py", &source).check(&["a.py", "--write-test", "test_a.py"]).assert_prints(
         1,
-        &["a.py: Breaks an invariant", r#"demo.record.body["clip"]["tag"] = "ข""#, "edits the body in place"],
+        &["a.py: Not passed yet", r#"demo.record.body["clip"]["tag"] = "ข""#, "edits the body in place"],
     );
     project.write("solution.py", PYTHON).run("python3", &["-c", RUN_TESTS]).assert_prints(0, &["1 tests"]);
 }

@@ -7,6 +7,7 @@
 mod call;
 mod database;
 mod exercises;
+mod hints;
 mod holds;
 mod invariants;
 mod messages;

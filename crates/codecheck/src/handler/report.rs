@@ -146,6 +146,12 @@ pub struct HandlerCounterexample {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub outside_transaction: Option<usize>,
+    /// Whether a producer's duplicate took effect in a handler that uses its broker ID as a key.
+    pub keyed_by_broker_id: bool,
+    /// The line of a call whose result the handler did not wait for, which suggests a missing `await`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub unawaited_line: Option<u32>,
 }
 
 /// An amount at the end of a run.

@@ -6,7 +6,7 @@ use super::state::{Action, State};
 use super::world::{MAX_DELIVERIES, WORKERS};
 use super::{
     HandlerBounds, HandlerCounterexample, HandlerFault, HandlerMoney, HandlerProblem, HandlerProgress,
-    HandlerReport, HandlerStep, HandlerViolation, HandlerWorld, invariants, trace,
+    HandlerReport, HandlerStep, HandlerViolation, HandlerWorld, hints, invariants, trace,
 };
 use std::collections::{BTreeSet, VecDeque};
 
@@ -207,11 +207,25 @@ impl HandlerCheck {
         if violation == HandlerViolation::Deadlock {
             steps.extend(trace::blocked(&end.state, &self.tree));
         }
-        let faults = self.actions(end.path).into_iter().filter_map(Action::fault).collect();
+        let actions = self.actions(end.path);
+        let faults: Vec<HandlerFault> = actions.iter().copied().filter_map(Action::fault).collect();
         let variant = end.state.scope.variant();
         let index = self.counterexamples.partition_point(|run| run.steps.len() <= steps.len());
-        let outside_transaction = trace::outside_transaction(&steps);
-        let run = HandlerCounterexample { violation, faults, variant, money, steps, outside_transaction };
+        let start = State::new(self.world, self.scopes[self.phase]);
+        let deliveries = hints::deliveries(start, &actions, &mut self.tree);
+        let run = HandlerCounterexample {
+            outside_transaction: hints::outside_transaction(&steps),
+            keyed_by_broker_id: violation == HandlerViolation::Duplicated
+                && hints::uses_broker_id(&deliveries, &self.tree),
+            // A call that loses a race against a timer was awaited.
+            unawaited_line: hints::unawaited_line(&deliveries, &self.tree)
+                .filter(|_| !faults.contains(&HandlerFault::SlowCall)),
+            violation,
+            faults,
+            variant,
+            money,
+            steps,
+        };
         self.counterexamples.insert(index, run);
     }
 

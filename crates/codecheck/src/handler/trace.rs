@@ -91,21 +91,3 @@ pub(super) fn blocked(state: &State, tree: &ReplayTree) -> Vec<HandlerStep> {
     }
     steps
 }
-
-/// The first step that calls `db` instead of `tx` while its worker has a transaction open.
-pub(super) fn outside_transaction(steps: &[HandlerStep]) -> Option<usize> {
-    let mut is_open = [false; 2];
-    steps.iter().position(|step| {
-        let Some(is_open) = step.worker.and_then(|worker| is_open.get_mut(worker)) else { return false };
-        match &step.event {
-            HandlerEvent::Call { name, .. } | HandlerEvent::Blocked { name, .. } => match name.as_str() {
-                "tx.begin" => *is_open = true,
-                "tx.commit" | "tx.rollback" => *is_open = false,
-                name => return *is_open && name.starts_with("db."),
-            },
-            HandlerEvent::Deliver { .. } => *is_open = false,
-            _ => {}
-        }
-        false
-    })
-}

@@ -3,6 +3,7 @@
 #![expect(clippy::disallowed_methods, reason = "the inputs are files")]
 
 mod grading;
+mod hints;
 mod node;
 mod python;
 

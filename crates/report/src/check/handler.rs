@@ -3,7 +3,7 @@
 use crate::{Catalog, Color, Excerpt, Options, Table, printable};
 use codecheck::handler::{
     HandlerBounds, HandlerCounterexample, HandlerEvent, HandlerFault, HandlerProblem, HandlerReport,
-    HandlerScope, HandlerStep, HandlerViolation,
+    HandlerScope, HandlerStep,
 };
 use scanner::Input;
 use serde::Serialize;
@@ -115,9 +115,8 @@ impl HandlerText {
         }));
         let mut paragraphs = vec![lines.join("\n"), self.run(&run.steps)];
         paragraphs.extend(run.outside_transaction.map(|_| self.message("outside_transaction", &[])));
-        if run.violation == HandlerViolation::Duplicated
-            && run.faults.contains(&HandlerFault::DuplicateMessage)
-        {
+        paragraphs.extend(run.unawaited_line.map(|line| self.message("unawaited", &[("line", &line)])));
+        if run.keyed_by_broker_id {
             paragraphs.push(self.message("broker_id", &[]));
         }
         if !others.is_empty() {

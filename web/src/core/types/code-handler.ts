@@ -38,6 +38,10 @@ export type HandlerCounterexample = {
   steps: Array<HandlerStep>;
   /** The index of the first step that calls `db` while its worker has a transaction open, and so is not part of it. */
   outside_transaction?: number;
+  /** Whether a producer's duplicate took effect in a handler that uses its broker ID as a key. */
+  keyed_by_broker_id: boolean;
+  /** The line of a call whose result the handler did not wait for, which suggests a missing `await`. */
+  unawaited_line?: number;
 };
 
 /** What happens in a step. Strings can come from the learner's code: show them as text. */

@@ -20,8 +20,7 @@ function failingRuns(runs: HandlerCounterexample[], context: ResultContext): unk
   const { handler } = words;
   const run = runs[selected];
   if (!run) return nothing;
-  const { violation, faults, variant, money, steps } = run;
-  const missedDuplicate = violation === 'duplicated' && faults.includes('duplicate_message');
+  const { violation, variant, money, steps } = run;
   const label = ({ violation, faults, steps }: HandlerCounterexample) =>
     `${handler.violations[violation].name}: ${faults.map((fault) => faultName(fault, steps, words)).join(' + ') || handler.noFault}`;
   return html`<label class="field">${handler.runs(runs.length)}${dropdown(handler.runs(runs.length), runs.map(label), selected, select)}</label>
@@ -29,7 +28,8 @@ function failingRuns(runs: HandlerCounterexample[], context: ResultContext): unk
       <p class="changed" ${keepInView(context.isInView)}>${handler.violations[violation].meaning} ${money ? handler.money(money.subject, money.expected, money.actual) : nothing}</p>
       ${variant ? html`<p class="note">${handler.variants[variant]}</p>` : nothing}
       ${run.outside_transaction === undefined ? nothing : html`<p class="note">${withCode(handler.outsideTransaction)}</p>`}
-      ${missedDuplicate ? html`<p class="note">${withCode(handler.brokerId)}</p>` : nothing}
+      ${run.unawaited_line === undefined ? nothing : html`<p class="note">${withCode(handler.unawaited(run.unawaited_line))}</p>`}
+      ${run.keyed_by_broker_id ? html`<p class="note">${withCode(handler.brokerId)}</p>` : nothing}
       ${handlerSequence(steps, context)}
     </div>`;
 }

@@ -207,6 +207,7 @@ export const words = {
     accounts: handler.accounts,
     outageLimit: (calls: number) =>
       `An outage affects the first ${calls} calls of each delivery, and parallel calls then complete in order.`,
+    unawaited: (line: number) => handler.unawaited.replace('{line}', String(line)),
     brokerId: handler.broker_id,
     outsideTransaction: handler.outside_transaction,
     misuse: handler.misuse,

@@ -198,6 +198,7 @@ export const words: CodeWords = {
     situations: handler.situations,
     accounts: handler.accounts,
     outageLimit: (calls) => `บริการล่มมีผลกับ ${calls} คำสั่งแรกของการรับแต่ละครั้ง และระหว่างนั้นคำสั่งที่เรียกพร้อมกันจะเสร็จตามลำดับ`,
+    unawaited: (line) => handler.unawaited.replace('{line}', String(line)),
     brokerId: handler.broker_id,
     outsideTransaction: handler.outside_transaction,
     misuse: handler.misuse,
