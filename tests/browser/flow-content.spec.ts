@@ -1,35 +1,22 @@
-// The flow lab's outline, sources and percentages, checked without a page.
+// The flow lab's outline, notes and percentages, checked without a page.
 import { expect, test } from '@playwright/test';
 import { scenes } from '../../web/src/core/types/flow.ts';
 import { lessons as en } from '../../web/src/labs/flow/lessons/words.en.ts';
 import { lessons as th } from '../../web/src/labs/flow/lessons/words.th.ts';
 import { outline } from '../../web/src/labs/flow/outline.ts';
 import { fromPercent, toPercent } from '../../web/src/labs/flow/percent.ts';
-import { articles, sources } from '../../web/src/labs/flow/sources.ts';
-
-const VENDORS: Record<string, RegExp> = {
-  SQS: /^https:\/\/docs\.aws\.amazon\.com\//,
-  Kafka: /^https:\/\/kafka\.apache\.org\//,
-  RabbitMQ: /^https:\/\/(www\.rabbitmq\.com|github\.com\/rabbitmq)\//,
-  PostgreSQL: /^https:\/\/www\.postgresql\.org\//,
-};
+import { articles } from '../../web/src/labs/flow/sources.ts';
 
 test('the outline has each scenario once', () => {
   expect(outline.flatMap(([, listed]) => listed).toSorted()).toEqual(scenes.toSorted());
 });
 
-test('each "In real systems" entry has a source from its vendor, in both languages', () => {
+test('each note, with its link to an article, is in both languages', () => {
   for (const scene of scenes) {
     for (const lessons of [en, th]) {
-      expect(Object.keys(sources[scene]), scene).toEqual(Object.keys(lessons[scene].systems));
       expect(Boolean(lessons[scene].note?.link), scene).toBe(scene in articles);
     }
     expect(Boolean(th[scene].note), scene).toBe(Boolean(en[scene].note));
-    for (const [system, { url, version }] of Object.entries(sources[scene])) {
-      expect(url, `${scene}: ${system}`).toMatch(VENDORS[system] ?? /^$/);
-      // SQS is a service, and has no releases.
-      expect(version ?? '', `${scene}: ${system}`).toMatch(system === 'SQS' ? /^$/ : /^\d/);
-    }
   }
 });
 

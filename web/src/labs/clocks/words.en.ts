@@ -80,7 +80,7 @@ export const words = {
     systems: {
       PostgreSQL: 'UPDATE … SET version = version + 1 WHERE id = :id AND version = :expected; zero rows updated means a conflict.',
       Kafka: 'Offsets order a partition. CreateTime timestamps come from the producer’s clock.',
-      DynamoDB: 'A conditional write on a version attribute.',
+      DynamoDB: 'A conditional write on a version attribute rejects a stale write. Across Regions, global tables still use last write wins by default, so write each item in one Region.',
       Cassandra: 'Last write wins by default, using the client’s or the coordinator’s clock; lightweight transactions provide compare-and-set.',
     },
   },

@@ -16,12 +16,12 @@ export const sources: Record<Scene, Sources> = {
   poison: {
     SQS: sqs('sqs-dead-letter-queues.html'),
     Kafka: kafka('kafka-connect/user-guide/#error-reporting-in-connect'),
-    RabbitMQ: rabbit('quorum-queues#poison-message-handling'),
+    RabbitMQ: { url: 'https://www.rabbitmq.com/docs/quorum-queues#poison-message-handling', version: '4.3' },
   },
   'second-reader': {
     SQS: sqs('sqs-basic-architecture.html#sqs-message-lifecycle'),
     Kafka: kafka('configuration/consumer-configs/#consumerconfigs_auto.offset.reset'),
-    RabbitMQ: rabbit('streams#overview'),
+    RabbitMQ: rabbit('streams#consuming'),
   },
   replay: {
     Kafka: operations('managing-consumer-groups'),

@@ -145,9 +145,10 @@ export const words = {
       'Leader election picks one replica to run the job, and a fencing token rejects an old leader that resumes after its lease expires. Neither stops a new leader from repeating work that was done but not recorded, so make the job idempotent too.',
     more: 'An idempotent email job needs a provider that honors an idempotency key; without one, a crash can duplicate or lose the email. Then choose an overrun policy for slow runs, and add jitter to spread the load.',
     systems: {
-      PostgreSQL: 'pg_try_advisory_lock selects one runner. Unlike a lease, the lock does not expire: it lasts until it is released or the session ends. A UNIQUE constraint deduplicates only writes in the same transaction, not an external call.',
+      PostgreSQL: 'pg_try_advisory_lock admits one replica at a time, but a late one can take the released lock and repeat the job, so record finished runs and skip them. Unlike a lease, the lock lasts until it is released or the session ends. A UNIQUE constraint deduplicates only writes in the same transaction, not an external call.',
       Resend: 'An email API that honors an Idempotency-Key header for 24 hours.',
-      Kubernetes: 'Leader election uses a Lease object. A CronJob’s overrun policy is concurrencyPolicy.',
+      Kubernetes: 'Leader election with a Lease object provides no fencing: an old leader that resumes can still write.',
+      CronJob: 'In Kubernetes, concurrencyPolicy: Forbid skips a run while the previous one is still running. One scheduled time can still create two Jobs, so keep the job idempotent.',
       Kafka: 'Each partition has one leader. The leader epoch fences a stale one.',
       systemd: 'RandomizedDelaySec adds jitter to a timer.',
     },

@@ -54,9 +54,9 @@ export const words = {
       'With durable execution, a workflow engine records each completed step and replays that history after a crash. A step that ran but was not recorded runs again (at-least-once), so every side effect still needs an idempotency key.',
     more: 'A status column can also resume, and also repeats such a step, but you write the polling, leases, retries and timers that an engine provides.',
     systems: {
-      Temporal: 'Workflows replay their event history. Activities are retried and should be idempotent.',
-      'Step Functions': 'Standard workflows keep an execution history, and run a task again only if you configure Retry.',
-      PostgreSQL: 'Build it from a status column, a lease and a conditional UPDATE, whose WHERE clause is checked again after a concurrent write.',
+      Temporal: 'A workflow resumes from its event history. By default, a step (activity) that fails or times out is retried without limit. If a payout has no idempotency key, set Maximum Attempts to 1 and reconcile.',
+      'Step Functions': 'A Standard workflow retries a task only if you configure Retry. If a payout has no idempotency key, do not retry a timeout: use Catch to go to a step that reconciles.',
+      PostgreSQL: 'Track each step with a status column and a lease; a conditional UPDATE lets only one worker claim it. An expired lease does not mean that the payout failed, so without an idempotency key, reconcile first.',
     },
   },
   scenarios: { timeout: 'A payout times out', crash: 'A loan paid twice' },

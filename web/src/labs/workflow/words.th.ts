@@ -43,9 +43,9 @@ export const words: WorkflowText = {
       'Durable execution คือการที่ workflow engine บันทึกทุกขั้นที่เสร็จแล้ว และ replay ประวัตินั้นหลัง crash แต่ขั้นที่ทำแล้วแต่ยังไม่ได้บันทึกจะถูกรันซ้ำ (at-least-once) ทุก side effect จึงยังต้องมี idempotency key',
     more: 'คอลัมน์ status ก็ทำงานต่อจากเดิมได้ และรันขั้นที่ยังไม่ได้บันทึกซ้ำเช่นกัน แต่ต้องเขียน polling, lease, retry และ timer เอง ซึ่ง engine มีให้แล้ว',
     systems: {
-      Temporal: 'Workflow จะ replay จาก event history ส่วน activity ถูก retry ได้ จึงควรเป็น idempotent',
-      'Step Functions': 'Workflow แบบ Standard เก็บ execution history และจะรัน task ซ้ำก็ต่อเมื่อตั้ง Retry ไว้',
-      PostgreSQL: 'สร้างเองได้ด้วยคอลัมน์ status, lease และ UPDATE แบบมีเงื่อนไข ซึ่งจะตรวจ WHERE อีกครั้งถ้ามีคนแก้แถวนั้นพร้อมกัน',
+      Temporal: 'workflow ทำต่อจาก event history ส่วนขั้นตอน (activity) ที่ล้มเหลวหรือ timeout จะถูก retry ไม่จำกัดครั้งโดยค่าเริ่มต้น ถ้าการโอนเงินไม่มี idempotency key ให้ตั้ง Maximum Attempts เป็น 1 แล้วกระทบยอด',
+      'Step Functions': 'workflow แบบ Standard จะ retry task ก็ต่อเมื่อตั้ง Retry ไว้ ถ้าการโอนเงินไม่มี idempotency key อย่า retry เมื่อ timeout แต่ให้ใช้ Catch ส่งต่อไปขั้นตอนกระทบยอด',
+      PostgreSQL: 'ติดตามแต่ละขั้นตอนด้วยคอลัมน์ status และ lease โดยใช้ UPDATE แบบมีเงื่อนไขให้ worker รับงานได้ตัวเดียว แต่ lease หมดอายุไม่ได้แปลว่าโอนไม่สำเร็จ ถ้าไม่มี idempotency key ต้องกระทบยอดก่อน',
     },
   },
   scenarios: { timeout: 'โอนเงินแล้ว timeout', crash: 'โอนเงินกู้ซ้ำ' },

@@ -59,8 +59,8 @@ export const words = {
       more: 'Save the arguments with the ID, and resend them unchanged. Bind each approval to its arguments and make it single-use.',
       systems: {
         Stripe: 'The Idempotency-Key header, retained for at least 24 hours. A reused key with different parameters is an error. With the same parameters, API v1 replays the saved response, even a 500.',
-        SQS: 'MessageDeduplicationId drops repeated sends to a FIFO queue for 5 minutes.',
-        PostgreSQL: 'A unique constraint on the operation ID.',
+        SQS: 'MessageDeduplicationId drops repeated sends to a FIFO queue for 5 minutes. It does not stop a redelivered run from repeating its tool calls.',
+        PostgreSQL: 'A unique constraint on the operation ID rejects a repeated write. It covers only that transaction, not a tool’s call to an external API.',
       },
     },
     drag: 'The refund is sent, but the run has not finished. Press Crash and watch what the customer receives.',

@@ -54,8 +54,8 @@ export const words: AgentText = {
       more: 'บันทึก argument ไว้คู่กับ ID และส่งชุดเดิมทุกครั้งที่ retry ส่วนการอนุมัติควรผูกกับ argument และใช้ได้ครั้งเดียว',
       systems: {
         Stripe: 'header Idempotency-Key ซึ่งเก็บไว้อย่างน้อย 24 ชั่วโมง ถ้าใช้ key เดิมกับ parameter ที่ต่างไปจะได้ error ถ้า parameter เหมือนเดิม API v1 จะตอบด้วย response ที่บันทึกไว้ แม้จะเป็น 500',
-        SQS: 'MessageDeduplicationId กันการส่งซ้ำเข้าคิว FIFO ภายใน 5 นาที',
-        PostgreSQL: 'unique constraint บน operation ID',
+        SQS: 'MessageDeduplicationId กันการส่งซ้ำเข้าคิว FIFO ภายใน 5 นาที แต่ไม่ได้กัน tool call ซ้ำเมื่อคิวส่ง run เดิมมาอีกครั้ง',
+        PostgreSQL: 'unique constraint บน operation ID จะปฏิเสธการเขียนซ้ำ แต่ครอบคลุมเฉพาะ transaction นั้น ไม่รวม API ภายนอกที่ tool เรียก',
       },
     },
     drag: 'คืนเงินไปแล้ว แต่งานยังไม่จบ กด “จำลอง crash” แล้วดูยอดที่ลูกค้าได้รับ',

@@ -9,9 +9,11 @@ export const lessons: Lessons = {
     summary:
       'Retrying a poison message in place blocks its whole partition: head-of-line blocking. Retry from a separate delay queue with backoff, and move the message to a dead-letter queue (DLQ) after a limit, here 6 attempts. The trade-off: later messages can overtake it.',
     systems: {
-      SQS: 'RedrivePolicy, maxReceiveCount. Head-of-line blocking occurs only within a FIFO message group, not in standard queues.',
-      Kafka: 'In a consumer group, your code writes to retry and dead-letter topics. Kafka Connect has errors.deadletterqueue.topic.name.',
-      RabbitMQ: 'delivery-limit (quorum queues only), dead-letter exchange',
+      SQS: 'A RedrivePolicy moves a message to the DLQ after maxReceiveCount receives. Head-of-line blocking occurs only within a FIFO message group, not in standard queues.',
+      Kafka:
+        'In a consumer group, your code writes to retry and dead-letter topics. A Kafka Connect sink needs both errors.deadletterqueue.topic.name and errors.tolerance=all to move past a bad record and keep it.',
+      RabbitMQ:
+        'A quorum queue’s delivery-limit caps the attempts. Set a dead-letter exchange too, or the message is deleted. Requeue with basic.reject: since 4.3, basic.nack does not count toward the limit.',
     },
     note: {
       title: 'Record your design',
@@ -24,7 +26,13 @@ export const lessons: Lessons = {
     worlds: ['Queue', 'Log'],
     summary:
       'A queue deletes a message once it is acknowledged. A log retains it, and each consumer group tracks its own position (offset). Use a queue for tasks, and a log for events that several services read or replay.',
-    systems: { SQS: 'Queue: DeleteMessage', Kafka: 'Log: auto.offset.reset=earliest', RabbitMQ: 'Queue: quorum queue. Log: stream' },
+    systems: {
+      SQS: 'A queue: after DeleteMessage, no other service can read the message. Each service needs its own queue, created before the messages are sent.',
+      Kafka:
+        'A log: give the new service its own group.id, and set auto.offset.reset=earliest before it first starts. The default, latest, skips the earlier messages.',
+      RabbitMQ:
+        'A queue deletes acknowledged messages, and a stream retains them. Subscribe to a stream with x-stream-offset=first to read the earlier ones.',
+    },
     note: {
       title: 'Case: DoorDash moved from RabbitMQ to Kafka',
       text: 'DoorDash ran its background tasks on Celery and RabbitMQ. As load grew, the broker became unstable, and because every task depended on it, its failures became outages. The team moved to Kafka, built a dedicated service to submit tasks, and reported that these outages stopped. A broker’s scaling limit can appear as downtime instead of low throughput, and replacing the broker without redesigning the path around it usually just moves the problem.',
@@ -40,9 +48,12 @@ export const lessons: Lessons = {
     summary:
       'A replay repeats every side effect unless the consumer is idempotent: it records each processed message ID in the same transaction as the work, and skips IDs it has seen.',
     systems: {
-      Kafka: 'kafka-consumer-groups.sh --reset-offsets, after stopping the group’s consumers',
-      RabbitMQ: 'Stream: x-stream-offset',
-      PostgreSQL: 'INSERT … ON CONFLICT DO NOTHING',
+      Kafka:
+        'Stop the group’s consumers, then rewind it with kafka-consumer-groups.sh --reset-offsets. Without --execute, that is only a preview.',
+      RabbitMQ:
+        'x-stream-offset starts a stream’s consumer at an earlier offset or time. It receives the messages that it already processed too.',
+      PostgreSQL:
+        'In the work’s transaction, INSERT the message ID into a unique column with ON CONFLICT DO NOTHING. If no row was inserted, skip the work.',
     },
   },
   'idle-consumers': {
@@ -55,7 +66,7 @@ export const lessons: Lessons = {
       'The partition count caps how many consumers in a group can work at once. Plan enough partitions for peak traffic before you add consumers.',
     systems: {
       Kafka: 'A consumer group assigns each partition to one consumer. In a share group (Kafka 4.2), several can read it.',
-      SQS: 'FIFO message groups',
+      SQS: 'A FIFO queue gives each message group to one consumer at a time, so the number of groups caps parallelism.',
     },
   },
   guarantees: {
@@ -66,7 +77,11 @@ export const lessons: Lessons = {
     conclusion: 'Pair at-least-once delivery with an idempotent consumer.',
     summary:
       'Acknowledging after processing (at-least-once) can duplicate work. Acknowledging first (at-most-once) can lose it. Combine at-least-once delivery with an idempotent consumer to get each effect once.',
-    systems: { SQS: 'DeleteMessage, visibility timeout', Kafka: 'Offset commit', RabbitMQ: 'basic.ack' },
+    systems: {
+      SQS: 'DeleteMessage is the ack. Without it, the message is redelivered after the visibility timeout.',
+      Kafka: 'Commit the offset after processing for at-least-once, before it for at-most-once.',
+      RabbitMQ: 'A manual basic.ack after processing is at-least-once; auto-ack is at-most-once.',
+    },
   },
   'retry-storm': {
     title: 'Retry storms',
@@ -76,8 +91,9 @@ export const lessons: Lessons = {
       'Calls that fail together retry together and overload the service again: a retry storm. Use exponential backoff and jitter together.',
     more: 'Jitter randomizes each delay, which spreads the retries out. Backoff makes the attempts last through a long outage, where jitter alone does worse.',
     systems: {
-      SQS: 'ChangeMessageVisibility with a random delay',
-      Kafka: 'Your consumer adds the random delay, for example with pause() and resume() on a retry topic',
+      SQS: 'After a failure, call ChangeMessageVisibility with a random delay whose upper limit doubles with each attempt.',
+      Kafka:
+        'Your consumer adds the backoff and jitter: pause() the retry topic’s partition, and resume() it when the delay ends. Keep calling poll(), or the consumer loses its partitions.',
     },
   },
   'lag-in-time': {
@@ -89,10 +105,10 @@ export const lessons: Lessons = {
     summary:
       'Here, consumer lag is measured as the oldest waiting message’s age. Time to catch up counts from the restart, and is backlog ÷ (consume rate − produce rate). With 10 new messages a second, consuming 200 a second takes minutes; consuming 20 takes over an hour.',
     systems: {
-      SQS: 'ApproximateNumberOfMessagesVisible',
+      SQS: 'ApproximateAgeOfOldestMessage is the lag in seconds. ApproximateNumberOfMessagesVisible is the backlog.',
       Kafka:
         'Monitor committed offsets from outside the consumers: kafka-consumer-groups.sh --describe. A consumer publishes records-lag-max itself, so that metric is absent while it is stopped.',
-      RabbitMQ: 'messages_ready',
+      RabbitMQ: 'messages_ready is the backlog: it counts waiting messages, and does not show their age.',
     },
   },
   'lag-alert': {
@@ -103,9 +119,9 @@ export const lessons: Lessons = {
     summary:
       'An alert on queue depth above 1,000 misses this stall, yet fires during a harmless burst. Alert on the age of the oldest message instead. You can test both thresholds under “Experiment”.',
     systems: {
-      SQS: 'ApproximateAgeOfOldestMessage. On a standard queue it skips messages received three or more times, so also alert on the DLQ.',
+      SQS: 'Alert on ApproximateAgeOfOldestMessage. On a standard queue it skips messages received three or more times, so also alert on the DLQ.',
       RabbitMQ:
-        'head_message_timestamp, if the publisher sets the timestamp property. Classic queues report it and quorum queues do not; there, measure the age in the consumer and alert when acks stop.',
+        'Compute the age from head_message_timestamp, if the publisher sets the timestamp property. Classic queues report it and quorum queues do not; there, measure the age in the consumer and alert when acks stop.',
     },
   },
   'hot-key': {
@@ -114,7 +130,12 @@ export const lessons: Lessons = {
     worlds: ['One hot key', 'Evenly spread keys'],
     summary:
       'All messages with the same partition key go to one partition, so adding partitions does not relieve a hot key. Choose a finer key, such as the account ID. Order is then guaranteed only within that key.',
-    systems: { Kafka: 'Record key', SQS: 'FIFO: MessageGroupId', RabbitMQ: 'Consistent hash exchange: routing key' },
+    systems: {
+      Kafka: 'The producer hashes the record’s key to choose a partition. Use the account ID as that key to spread one merchant’s traffic.',
+      SQS: 'A FIFO queue gives each MessageGroupId to one consumer at a time. Set it to the account ID, so that accounts are processed in parallel.',
+      RabbitMQ:
+        'A consistent hash exchange sends each routing key to one queue, so a hot key stays hot. Use the account ID as the routing key.',
+    },
   },
   'more-partitions': {
     title: 'Repartitioning and message order',
@@ -124,7 +145,10 @@ export const lessons: Lessons = {
     conclusion: 'Repartitioning moves keys, so drain the backlog first.',
     summary:
       'The partition is hash(key) % N. Changing N moves keys, so new messages can overtake older ones. Plan the count up front, or pause producers and drain the backlog before you change it.',
-    systems: { Kafka: 'kafka-topics.sh --alter --partitions' },
+    systems: {
+      Kafka:
+        'kafka-topics.sh --alter --partitions causes this reordering: keys move, but existing records do not. You cannot lower the count again.',
+    },
   },
   retention: {
     title: 'Retention and data loss',
@@ -134,7 +158,11 @@ export const lessons: Lessons = {
     conclusion: 'Retention must outlast the outage plus the time to catch up.',
     summary:
       'Retention deletes old messages whether or not they were consumed. Set it longer than your worst outage plus the time to catch up, and alert before lag reaches it.',
-    systems: { SQS: 'MessageRetentionPeriod', Kafka: 'retention.ms', RabbitMQ: 'Stream: max-age' },
+    systems: {
+      SQS: 'MessageRetentionPeriod deletes even unread messages, after 4 days by default. You can raise it to 14 days.',
+      Kafka: 'Raise the topic’s retention.ms to keep records longer. If retention.bytes is set, it can delete them sooner.',
+      RabbitMQ: 'Raise the stream’s max-age to keep messages longer. If max-length-bytes is set, it can delete them sooner.',
+    },
   },
   'useful-age': {
     title: 'Consumer lag',
@@ -160,7 +188,11 @@ export const lessons: Lessons = {
     conclusion: 'New partitions take only new traffic, so provision them before a backlog.',
     summary:
       'Scaling out helps only up to the partition count. New partitions take new traffic only and can reorder messages, so provision spare partitions before an incident.',
-    systems: { Kafka: 'The topic’s partition count, consumer group rebalance', RabbitMQ: 'Super stream' },
+    systems: {
+      Kafka:
+        'A topic’s partition count caps the working consumers in a consumer group. Set it with --partitions when you create the topic.',
+      RabbitMQ: 'A super stream is a stream split into partitions, which consumers read in parallel. Create it before there is a backlog.',
+    },
   },
   'run-book': {
     title: 'DLQ monitoring',
@@ -169,7 +201,10 @@ export const lessons: Lessons = {
     summary:
       'Alert above zero, not above 100. One held message silences a depth alarm, so move held messages to another queue, or alert on growth.',
     more: 'A CloudWatch alarm notifies only when its state changes, and a held message keeps it in ALARM. An unmonitored DLQ is silent data loss, so give the queue an owner and a runbook. If the alert fires often, fix the cause instead of raising the threshold.',
-    systems: { SQS: 'CloudWatch alarm: ApproximateNumberOfMessagesVisible', RabbitMQ: 'messages_ready' },
+    systems: {
+      SQS: 'Set a CloudWatch alarm that fires when the DLQ’s ApproximateNumberOfMessagesVisible is above 0.',
+      RabbitMQ: 'Alert when the DLQ’s messages_ready, its count of waiting messages, is above 0.',
+    },
   },
   redrive: {
     title: 'Rate-limited redrive',
@@ -179,6 +214,10 @@ export const lessons: Lessons = {
     conclusion: 'A rate-limited redrive leaves capacity for live traffic.',
     summary:
       'A bulk redrive makes live traffic wait behind it. Keep the rate, including retries, below your spare capacity, and send a small canary batch first to confirm that the cause is fixed.',
-    systems: { SQS: 'StartMessageMoveTask: MaxNumberOfMessagesPerSecond', Kafka: 'Producer quota: producer_byte_rate' },
+    systems: {
+      SQS: 'Limit the rate with MaxNumberOfMessagesPerSecond on StartMessageMoveTask. Without it, SQS picks a rate from the backlog’s size, not from your spare capacity.',
+      Kafka:
+        'A producer_byte_rate quota limits bytes per second on each broker. Apply it to a client ID that only the redrive uses, or it throttles live traffic too.',
+    },
   },
 };

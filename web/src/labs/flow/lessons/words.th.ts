@@ -9,10 +9,11 @@ export const lessons: Lessons = {
     summary:
       'การ retry poison message ใน partition เดิมจะบล็อกทั้ง partition เรียกว่า head-of-line blocking ให้แยกไป retry ใน delay queue พร้อม backoff แล้วย้ายเข้า dead-letter queue (DLQ) เมื่อครบกำหนด ในที่นี้คือ 6 ครั้ง ข้อเสียคือข้อความที่มาทีหลังอาจถูกประมวลผลก่อน',
     systems: {
-      SQS: 'RedrivePolicy, maxReceiveCount โดย head-of-line blocking เกิดเฉพาะใน message group ของ FIFO queue ไม่เกิดกับ standard queue',
+      SQS: 'RedrivePolicy ย้ายข้อความเข้า DLQ เมื่อรับครบ maxReceiveCount ครั้งแล้วยังไม่สำเร็จ ส่วน head-of-line blocking เกิดเฉพาะใน message group ของคิว FIFO ไม่เกิดกับคิวแบบ standard',
       Kafka:
-        'ใน consumer group โค้ดของคุณต้องส่งเข้า retry topic และ dead-letter topic เอง ส่วน Kafka Connect มี errors.deadletterqueue.topic.name',
-      RabbitMQ: 'delivery-limit (เฉพาะ quorum queue), dead-letter exchange',
+        'ใน consumer group โค้ดของคุณต้องส่งเข้า retry topic และ dead-letter topic เอง ส่วน sink ของ Kafka Connect ต้องตั้งทั้ง errors.deadletterqueue.topic.name และ errors.tolerance=all จึงจะเก็บ record ที่เสียไว้แล้วทำงานต่อได้',
+      RabbitMQ:
+        'delivery-limit ของ quorum queue จำกัดจำนวนครั้งที่ส่ง แต่ต้องตั้ง dead-letter exchange ด้วย ไม่เช่นนั้นข้อความจะถูกลบ ให้คืนข้อความเข้าคิวด้วย basic.reject เพราะตั้งแต่เวอร์ชัน 4.3 เป็นต้นไปจะไม่นับครั้งที่ใช้ basic.nack',
     },
     note: {
       title: 'บันทึก design ที่เลือก',
@@ -25,7 +26,12 @@ export const lessons: Lessons = {
     worlds: ['Queue', 'Log'],
     summary:
       'queue ลบข้อความทันทีที่ ack ส่วน log เก็บไว้ และแต่ละ consumer group จำตำแหน่งที่อ่าน (offset) เอง งานที่ทำแล้วจบให้ใช้ queue ส่วน event ที่หลาย service ต้องอ่านหรือ replay ให้ใช้ log',
-    systems: { SQS: 'Queue: DeleteMessage', Kafka: 'Log: auto.offset.reset=earliest', RabbitMQ: 'Queue: quorum queue. Log: stream' },
+    systems: {
+      SQS: 'เป็น queue เมื่อเรียก DeleteMessage แล้ว service อื่นจะอ่านข้อความนั้นไม่ได้อีก แต่ละ service จึงต้องมีคิวของตัวเองตั้งแต่ก่อนส่งข้อความ',
+      Kafka:
+        'เป็น log ให้ service ใหม่ใช้ group.id ของตัวเอง และตั้ง auto.offset.reset=earliest ก่อนเริ่มอ่านครั้งแรก เพราะค่าเริ่มต้นคือ latest ซึ่งข้ามข้อความก่อนหน้า',
+      RabbitMQ: 'queue ลบข้อความที่ ack แล้ว ส่วน stream ยังเก็บไว้ ถ้าต้องการข้อความก่อนหน้า ให้อ่าน stream ด้วย x-stream-offset=first',
+    },
     note: {
       title: 'กรณีศึกษา: DoorDash ย้ายจาก RabbitMQ ไป Kafka',
       text: 'DoorDash เคยรันงานเบื้องหลังด้วย Celery และ RabbitMQ พอโหลดสูงขึ้น broker ก็เริ่มไม่เสถียร และเพราะทุกงานพึ่ง broker นี้ ระบบจึงล่มตามไปด้วย ทีมย้ายไป Kafka พร้อมสร้าง service สำหรับส่งงานโดยเฉพาะ แล้วรายงานว่าไม่เจอเหตุล่มแบบเดิมอีก ขีดจำกัดของ broker จึงอาจแสดงออกมาเป็นระบบล่มแทนที่จะเป็น throughput ต่ำ และถ้าเปลี่ยนแค่ broker โดยไม่ออกแบบเส้นทางของงานใหม่ ปัญหาก็มักย้ายไปเกิดที่อื่น',
@@ -40,9 +46,9 @@ export const lessons: Lessons = {
     conclusion: 'replay ปลอดภัยก็ต่อเมื่อ consumer เป็น idempotent',
     summary: 'replay ทำให้ side effect เกิดซ้ำ เว้นแต่ consumer เป็น idempotent คือบันทึก ID ของข้อความใน transaction เดียวกับงาน และข้าม ID ที่เคยทำแล้ว',
     systems: {
-      Kafka: 'kafka-consumer-groups.sh --reset-offsets โดยต้องหยุด consumer ใน group ก่อน',
-      RabbitMQ: 'Stream: x-stream-offset',
-      PostgreSQL: 'INSERT … ON CONFLICT DO NOTHING',
+      Kafka: 'หยุด consumer ใน group ก่อน แล้วย้อน offset ด้วย kafka-consumer-groups.sh --reset-offsets ถ้าไม่ใส่ --execute จะแค่แสดงผลล่วงหน้า',
+      RabbitMQ: 'x-stream-offset ทำให้ consumer ของ stream เริ่มอ่านจาก offset หรือเวลาก่อนหน้า จึงได้รับข้อความที่เคยประมวลผลแล้วด้วย',
+      PostgreSQL: 'ใน transaction เดียวกับงาน ให้ INSERT ค่า ID ของข้อความลงคอลัมน์ที่เป็น unique ด้วย ON CONFLICT DO NOTHING ถ้าไม่มีแถวเพิ่ม ให้ข้ามงานนั้น',
     },
   },
   'idle-consumers': {
@@ -54,7 +60,7 @@ export const lessons: Lessons = {
     summary: 'จำนวน partition คือเพดานของจำนวน consumer ที่ทำงานพร้อมกันได้ใน group เดียว ควรเผื่อ partition ให้พอกับช่วงพีกก่อนเพิ่ม consumer',
     systems: {
       Kafka: 'consumer group ให้ consumer อ่านได้ partition ละตัวเดียว ส่วน share group (Kafka 4.2) อ่านร่วมกันได้หลายตัว',
-      SQS: 'FIFO message groups',
+      SQS: 'คิว FIFO ส่งข้อความของแต่ละ message group ให้ consumer ทีละตัว จึงทำงานพร้อมกันได้ไม่เกินจำนวน group',
     },
   },
   guarantees: {
@@ -65,7 +71,11 @@ export const lessons: Lessons = {
     conclusion: 'ให้ใช้ at-least-once คู่กับ idempotent consumer',
     summary:
       'ack หลังประมวลผล (at-least-once) งานอาจซ้ำ ack ก่อน (at-most-once) งานอาจหาย ให้ใช้ at-least-once คู่กับ idempotent consumer ผลจึงเกิดครั้งเดียว',
-    systems: { SQS: 'DeleteMessage, visibility timeout', Kafka: 'Offset commit', RabbitMQ: 'basic.ack' },
+    systems: {
+      SQS: 'ack ด้วย DeleteMessage ถ้าไม่เรียก ข้อความจะถูกส่งซ้ำเมื่อหมด visibility timeout',
+      Kafka: 'commit offset หลังประมวลผลคือ at-least-once ถ้า commit ก่อนคือ at-most-once',
+      RabbitMQ: 'เรียก basic.ack หลังประมวลผลคือ at-least-once ส่วน auto-ack คือ at-most-once',
+    },
   },
   'retry-storm': {
     title: 'Retry storm',
@@ -73,7 +83,11 @@ export const lessons: Lessons = {
     worlds: ['Backoff คงที่', 'Backoff พร้อม jitter'],
     summary: 'call ที่ล้มเหลวพร้อมกันจะ retry พร้อมกันจนระบบรับไม่ไหวอีกรอบ เรียกว่า retry storm ให้ใช้ exponential backoff คู่กับ jitter',
     more: 'Jitter สุ่มเวลารอให้ retry กระจายออกไป ส่วน backoff ช่วยให้ยังเหลือโอกาส retry เมื่อระบบล่มนาน ซึ่งเป็นกรณีที่ jitter อย่างเดียวได้ผลแย่กว่า',
-    systems: { SQS: 'ChangeMessageVisibility โดยสุ่มเวลารอ', Kafka: 'consumer ต้องสุ่มเวลารอเอง เช่น ใช้ pause() และ resume() กับ retry topic' },
+    systems: {
+      SQS: 'เมื่อล้มเหลว ให้เรียก ChangeMessageVisibility โดยสุ่มเวลารอ และเพิ่มเพดานของเวลาที่สุ่มเป็นสองเท่าทุกครั้ง',
+      Kafka:
+        'consumer ต้องทำ backoff และ jitter เอง โดยเรียก pause() กับ partition ของ retry topic แล้ว resume() เมื่อครบเวลา ระหว่างรอต้องเรียก poll() ต่อไป ไม่เช่นนั้นจะเสีย partition',
+    },
   },
   'lag-in-time': {
     title: 'เวลาที่ใช้ตามให้ทัน',
@@ -84,10 +98,10 @@ export const lessons: Lessons = {
     summary:
       'ในที่นี้วัด consumer lag เป็นอายุของข้อความที่รอนานที่สุด ส่วนเวลาที่ใช้ตามให้ทันนับจากที่ consumer กลับมา และเท่ากับ backlog ÷ (อัตราอ่าน − อัตราเข้า) เมื่อมีข้อความใหม่วินาทีละ 10 ถ้าอ่านได้วินาทีละ 200 จะใช้ไม่กี่นาที แต่ถ้าได้แค่ 20 จะเกินหนึ่งชั่วโมง',
     systems: {
-      SQS: 'ApproximateNumberOfMessagesVisible',
+      SQS: 'ApproximateAgeOfOldestMessage คือ lag เป็นวินาที ส่วน ApproximateNumberOfMessagesVisible คือจำนวนข้อความที่ค้าง',
       Kafka:
         'เฝ้าดู offset ที่ commit แล้วจากนอก consumer ด้วย kafka-consumer-groups.sh --describe ส่วน records-lag-max นั้น consumer เป็นผู้รายงานเอง จึงไม่มีค่าตอนที่ consumer หยุด',
-      RabbitMQ: 'messages_ready',
+      RabbitMQ: 'messages_ready บอกจำนวนข้อความที่ค้าง แต่ไม่บอกว่ารอมานานเท่าไร',
     },
   },
   'lag-alert': {
@@ -98,9 +112,9 @@ export const lessons: Lessons = {
     summary:
       'alert ที่รอให้ค้างเกิน 1,000 ข้อความจะพลาดเหตุนี้ แต่กลับเตือนตอน burst ที่ไม่มีปัญหา จึงควรตั้ง alert จากอายุของข้อความที่เก่าที่สุด ลองทั้งสองแบบได้ใน “ทดลองเอง”',
     systems: {
-      SQS: 'ApproximateAgeOfOldestMessage โดย standard queue จะไม่นับข้อความที่ถูกรับไปแล้วตั้งแต่ 3 ครั้ง จึงต้องตั้ง alert ที่ DLQ ด้วย',
+      SQS: 'ตั้ง alert ที่ ApproximateAgeOfOldestMessage โดย standard queue จะไม่นับข้อความที่ถูกรับไปแล้วตั้งแต่ 3 ครั้ง จึงต้องตั้ง alert ที่ DLQ ด้วย',
       RabbitMQ:
-        'head_message_timestamp เมื่อ publisher ใส่ property timestamp มีเฉพาะใน classic queue ส่วน quorum queue ต้องวัดอายุที่ consumer และเตือนเมื่อไม่มี ack',
+        'คำนวณอายุจาก head_message_timestamp ได้ถ้า publisher ใส่ property timestamp แต่ค่านี้มีเฉพาะใน classic queue ส่วน quorum queue ต้องวัดอายุที่ consumer และเตือนเมื่อไม่มี ack',
     },
   },
   'hot-key': {
@@ -109,7 +123,11 @@ export const lessons: Lessons = {
     worlds: ['มี hot key', 'Key กระจายเท่ากัน'],
     summary:
       'ข้อความที่มี partition key เดียวกันไปลง partition เดียวกันเสมอ เพิ่ม partition จึงไม่ช่วยแก้ hot key ให้เลือก key ที่ละเอียดขึ้น เช่น account ID โดยจะรับประกันลำดับได้เฉพาะภายใน key นั้น',
-    systems: { Kafka: 'Record key', SQS: 'FIFO: MessageGroupId', RabbitMQ: 'Consistent hash exchange: routing key' },
+    systems: {
+      Kafka: 'producer เลือก partition จาก hash ของ key ใน record จึงควรใช้ ID ของบัญชีเป็น key เพื่อกระจายข้อความของร้านเดียวไปหลาย partition',
+      SQS: 'คิว FIFO ส่งข้อความที่มี MessageGroupId เดียวกันให้ consumer ทีละตัว ให้ตั้งค่านี้เป็น ID ของบัญชี เพื่อประมวลผลหลายบัญชีพร้อมกัน',
+      RabbitMQ: 'consistent hash exchange ส่ง routing key เดียวกันเข้าคิวเดียวกัน จึงไม่ได้แก้ hot key ด้วยตัวเอง ให้ใช้ ID ของบัญชีเป็น routing key',
+    },
   },
   'more-partitions': {
     title: 'การเพิ่ม partition กับลำดับข้อความ',
@@ -119,7 +137,10 @@ export const lessons: Lessons = {
     conclusion: 'repartition ทำให้ key ย้ายที่ จึงต้องระบาย backlog ก่อน',
     summary:
       'partition คำนวณจาก hash(key) % N เมื่อ N เปลี่ยน key จะย้ายที่ ข้อความใหม่จึงแซงข้อความเก่าได้ ควรเผื่อจำนวนไว้แต่แรก หรือหยุด producer และระบาย backlog ให้หมดก่อนเปลี่ยน',
-    systems: { Kafka: 'kafka-topics.sh --alter --partitions' },
+    systems: {
+      Kafka:
+        'คำสั่ง kafka-topics.sh --alter --partitions ทำให้ลำดับสลับแบบนี้ได้ เพราะ key ย้าย partition แต่ record เดิมไม่ย้ายตาม และเพิ่มแล้วจะลดจำนวน partition ไม่ได้',
+    },
   },
   retention: {
     title: 'Retention กับข้อมูลสูญหาย',
@@ -128,7 +149,11 @@ export const lessons: Lessons = {
     fix: 'แก้: เพิ่ม retention',
     conclusion: 'retention ต้องนานกว่าช่วงที่ล่มรวมกับเวลาที่ใช้ตามให้ทัน',
     summary: 'retention ลบข้อความเก่าโดยไม่สนว่าอ่านแล้วหรือยัง จึงต้องตั้งให้นานกว่าช่วงที่ระบบอาจล่มรวมกับเวลาที่ใช้ตามให้ทัน และตั้ง alert ก่อน lag จะถึงค่านี้',
-    systems: { SQS: 'MessageRetentionPeriod', Kafka: 'retention.ms', RabbitMQ: 'Stream: max-age' },
+    systems: {
+      SQS: 'เมื่อครบ MessageRetentionPeriod ข้อความจะถูกลบแม้ยังไม่มีใครอ่าน ค่าเริ่มต้นคือ 4 วัน และเพิ่มได้ถึง 14 วัน',
+      Kafka: 'เพิ่ม retention.ms ของ topic เพื่อเก็บ record นานขึ้น แต่ถ้าตั้ง retention.bytes ไว้ ข้อมูลอาจถูกลบก่อนครบเวลา',
+      RabbitMQ: 'เพิ่ม max-age ของ stream เพื่อเก็บข้อความนานขึ้น แต่ถ้าตั้ง max-length-bytes ไว้ ข้อความอาจถูกลบก่อนครบเวลา',
+    },
   },
   'useful-age': {
     title: 'Consumer lag',
@@ -153,7 +178,10 @@ export const lessons: Lessons = {
     fix: 'แก้: เพิ่ม partition',
     conclusion: 'partition ใหม่รับเฉพาะข้อความใหม่ จึงต้องเผื่อไว้ก่อนเกิด backlog',
     summary: 'เพิ่ม consumer ช่วยได้ไม่เกินจำนวน partition ส่วน partition ที่เพิ่มทีหลังรับได้เฉพาะข้อความใหม่และอาจทำให้ลำดับสลับ จึงควรเผื่อไว้ก่อนเกิดเหตุ',
-    systems: { Kafka: 'จำนวน partition ของ topic, consumer group rebalance', RabbitMQ: 'Super stream' },
+    systems: {
+      Kafka: 'ใน consumer group จะมี consumer ทำงานได้ไม่เกินจำนวน partition จึงควรตั้ง --partitions เผื่อไว้ตั้งแต่สร้าง topic',
+      RabbitMQ: 'super stream คือ stream ที่แบ่งเป็น partition ให้ consumer หลายตัวอ่านพร้อมกัน ต้องสร้างไว้ก่อนจะมีข้อความค้าง',
+    },
   },
   'run-book': {
     title: 'การเฝ้าระวัง DLQ',
@@ -162,7 +190,10 @@ export const lessons: Lessons = {
     summary:
       'ให้ตั้ง alert ตั้งแต่ข้อความแรก ไม่ใช่รอให้เกิน 100 แต่ข้อความที่ Hold ไว้เพียงข้อความเดียวจะทำให้ alert ตามจำนวนที่ค้าง (depth alarm) ไม่เตือนอีก จึงต้องย้ายข้อความนั้นไปคิวอื่น หรือเตือนเมื่อจำนวนเพิ่มขึ้น',
     more: 'CloudWatch alarm เตือนเฉพาะตอนที่สถานะเปลี่ยน และข้อความที่ Hold ไว้ทำให้สถานะค้างที่ ALARM ส่วน DLQ ที่ไม่มีใครดูเท่ากับข้อมูลหายโดยไม่รู้ตัว จึงต้องกำหนดผู้รับผิดชอบพร้อม runbook ถ้า alert เตือนบ่อย ให้แก้ต้นเหตุแทนการขยับเกณฑ์ขึ้น',
-    systems: { SQS: 'CloudWatch alarm: ApproximateNumberOfMessagesVisible', RabbitMQ: 'messages_ready' },
+    systems: {
+      SQS: 'ตั้ง CloudWatch alarm ให้เตือนเมื่อ ApproximateNumberOfMessagesVisible ของ DLQ มากกว่า 0',
+      RabbitMQ: 'ตั้ง alert ให้เตือนเมื่อ messages_ready (จำนวนข้อความที่รออยู่) ของ DLQ มากกว่า 0',
+    },
   },
   redrive: {
     title: 'Redrive แบบจำกัดอัตรา',
@@ -171,6 +202,10 @@ export const lessons: Lessons = {
     fix: 'แก้: จำกัดอัตรา',
     conclusion: 'redrive แบบ rate limit เหลือกำลังไว้ให้ทราฟฟิกปกติ',
     summary: 'redrive รวดเดียวทำให้ทราฟฟิกปกติต้องรอ ให้จำกัดอัตราโดยนับรวม retry ไม่ให้เกินกำลังที่เหลือ และส่งชุดเล็ก (canary) ก่อนเพื่อยืนยันว่าแก้ต้นเหตุแล้ว',
-    systems: { SQS: 'StartMessageMoveTask: MaxNumberOfMessagesPerSecond', Kafka: 'Producer quota: producer_byte_rate' },
+    systems: {
+      SQS: 'จำกัดอัตราด้วย MaxNumberOfMessagesPerSecond ตอนเรียก StartMessageMoveTask ถ้าไม่ตั้ง ทาง SQS จะเลือกอัตราตามจำนวนข้อความที่ค้าง โดยไม่ดูว่า consumer รับไหวแค่ไหน',
+      Kafka:
+        'quota แบบ producer_byte_rate จำกัดจำนวนไบต์ต่อวินาทีของแต่ละ broker ให้ตั้งกับ client ID ที่ใช้ redrive เท่านั้น ไม่เช่นนั้นข้อความปกติจะถูกจำกัดไปด้วย',
+    },
   },
 };

@@ -39,7 +39,8 @@ export const lessons: Record<PatternName, Lesson> = {
         'After a retry or a redrive, an old message can arrive late for the first time, and no table of IDs stops it. If each message carries the whole new state, write it only when its version is newer.',
       more: 'A deduplication table suits any write, including “add ฿100”, but it grows, and a pruned ID protects nothing. Neither a table nor a version guard covers an external call: that needs an idempotency key that the provider honors.',
       systems: {
-        PostgreSQL: 'INSERT … ON CONFLICT DO UPDATE … WHERE. A row that fails the condition is not updated.',
+        PostgreSQL:
+          'INSERT INTO t … ON CONFLICT (id) DO UPDATE … WHERE t.version < EXCLUDED.version updates the row only if the message is newer.',
         Stripe: 'An idempotency key may be removed once it is 24 hours old, so it does not cover a much later duplicate.',
       },
     },
@@ -52,7 +53,8 @@ export const lessons: Record<PatternName, Lesson> = {
         'A Kafka transaction commits output records and input offsets together, so exactly-once holds from topic to topic, for consumers that use read_committed. The code still runs again after a crash, and so does every call outside Kafka.',
       more: 'End to end, the honest promise is effectively-once: at-least-once delivery plus idempotent processing.',
       systems: {
-        Kafka: 'transactional.id on the producer, and isolation.level=read_committed on consumers. The default is read_uncommitted.',
+        Kafka:
+          'Give the producer a transactional.id, and commit offsets with sendOffsetsToTransaction, not auto-commit. Set isolation.level=read_committed on consumers: by default, they read aborted records too.',
         SQS: 'FIFO deduplication drops repeated sends for 5 minutes. It does not cover what a consumer does.',
         Stripe: 'A retry with the same Idempotency-Key and the same parameters returns the first result.',
       },

@@ -23,7 +23,7 @@ export const lessons: Record<PatternName, Lesson> = {
         'หลัง retry หรือ redrive ข้อความเก่าอาจเพิ่งมาถึงเป็นครั้งแรก ซึ่งตาราง ID กันไม่ได้ ถ้าแต่ละข้อความมีสถานะใหม่ครบทั้งก้อน ให้เขียนเฉพาะเมื่อ version ใหม่กว่า',
       more: 'ตาราง deduplication ใช้ได้กับการเขียนทุกแบบ รวมถึง “เพิ่ม ฿100” แต่ตารางจะโต และ ID ที่ลบไปแล้วป้องกันอะไรไม่ได้ ทั้งตารางและ version guard ไม่ครอบคลุมการเรียกระบบภายนอก ซึ่งต้องใช้ idempotency key ที่ผู้ให้บริการรองรับ',
       systems: {
-        PostgreSQL: 'INSERT … ON CONFLICT DO UPDATE … WHERE แถวที่ไม่ผ่านเงื่อนไขจะไม่ถูกแก้',
+        PostgreSQL: 'INSERT INTO t … ON CONFLICT (id) DO UPDATE … WHERE t.version < EXCLUDED.version จะแก้แถวก็ต่อเมื่อข้อความมี version ใหม่กว่า',
         Stripe: 'idempotency key อาจถูกลบเมื่ออายุครบ 24 ชั่วโมง จึงกันข้อความซ้ำที่มาช้ากว่านั้นไม่ได้',
       },
     },
@@ -36,7 +36,8 @@ export const lessons: Record<PatternName, Lesson> = {
         'Transaction ของ Kafka บันทึกผลลัพธ์ที่เขียนออกไปพร้อมกับตำแหน่งที่อ่านถึง (offset) ดังนั้น exactly-once จึงเป็นจริงจาก topic ถึง topic สำหรับ consumer ที่ใช้ read_committed แต่โค้ดยังรันซ้ำหลัง crash รวมถึงทุกการเรียกที่อยู่นอก Kafka',
       more: 'สิ่งที่รับประกันได้จริงแบบ end-to-end คือ effectively-once: การส่งแบบ at-least-once บวกการประมวลผลแบบ idempotent',
       systems: {
-        Kafka: 'ตั้ง transactional.id ที่ producer และ isolation.level=read_committed ที่ consumer เพราะค่าเริ่มต้นคือ read_uncommitted',
+        Kafka:
+          'ตั้ง transactional.id ที่ producer และ commit offset ด้วย sendOffsetsToTransaction แทน auto-commit ส่วน consumer ต้องตั้ง isolation.level=read_committed เพราะค่าเริ่มต้นจะอ่าน record ที่ถูก abort ด้วย',
         SQS: 'FIFO deduplication ทิ้งการส่งซ้ำภายใน 5 นาที แต่ไม่ครอบคลุมสิ่งที่ consumer ทำ',
         Stripe: 'retry ด้วย Idempotency-Key และพารามิเตอร์เดิมจะได้ผลของครั้งแรก',
       },
