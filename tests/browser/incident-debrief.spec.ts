@@ -13,7 +13,7 @@ test('the debrief explains a harm, and only a first attempt earns a code', async
   await opened('1.incident.l~f~x~w...first-incident-1');
   const debrief = page.locator('dlq-incident-debrief');
   await expect(debrief.getByRole('heading', { level: 2 })).toHaveText(/^Debrief: \d+ \w+ were \w+ twice$/);
-  await expect(debrief.locator('.criteria .notMet b')).toHaveText([words.criteria.harm, words.criteria.evidence]);
+  await expect(debrief.locator('.criteria .notMet b')).toHaveText(['5 operations duplicated', /^\d+ operations without gates/]);
   await expect(debrief.locator('[data-complication]')).toHaveCount(2);
   await expect(debrief.locator('.criteria li')).toHaveCount(4);
   const duplicated = debrief.locator('[data-kind=duplicated]');

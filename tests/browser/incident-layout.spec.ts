@@ -65,6 +65,7 @@ test('in the column, the place of Stop goes to a button that only opens a dialog
   const place = await stop.boundingBox();
   await stop.click();
   expect(await page.locator('[data-action=archive]').boundingBox()).toEqual(place);
+  await expect(page.locator('[data-action=redrive]')).toBeFocused();
 });
 
 test('the takeaway is in view with Next in the column', async ({ page, opened }) => {

@@ -1,6 +1,8 @@
 // What the drills offer after a warning, and what their debriefs admit.
 import { test as base, type Page } from '@playwright/test';
 import { type Action, drills, type Screen } from '../../web/src/core/types/drill.ts';
+import { extraLookups } from '../../web/src/labs/incident/debrief/lookups.ts';
+import { describeRemarks } from '../../web/src/labs/incident/debrief/remarks.ts';
 import { headline } from '../../web/src/labs/incident/debrief/verdict.ts';
 import { words as debriefWords } from '../../web/src/labs/incident/debrief/words.en.ts';
 import { words as thaiEvidence } from '../../web/src/labs/incident/evidence/words.th.ts';
@@ -71,6 +73,8 @@ for (const drill of drills) {
         seen.rest += Number(offer === 'rest');
         expect(cautiousRate(screen)).toBeLessThanOrEqual(screen.provider.rate_limit / 2);
         for (const { change } of screen.deploys ?? []) expect(thaiEvidence.deploys.change(change)).not.toBe(change);
+        const times = describeRemarks(screen, debriefWords).flatMap(([what]) => /^\d\d:\d\d/.exec(what) ?? []);
+        if (debrief) expect(times, `${link}`).toEqual(times.toSorted());
         if (debrief && channel.some(({ topic }) => topic.type === 'rollback_broke'))
           expect(headline(screen, debrief, debriefWords), `${link}`).not.toMatch(/nobody/);
       }
@@ -88,8 +92,7 @@ test('a complaint after a canary replaces "Send the rest" with the evidence', as
   for (const answer of ['none', 'restart']) await page.locator(`dialog [value=${answer}]`).check();
   for (const name of ['confirm', 'next-minute', 'send-rest']) await action(page, name).click();
   await expect(page.getByRole('dialog')).toContainText(/14 × .*503/);
-  await page.keyboard.press('Escape');
-  await action(page, 'wait').click();
+  await action(page, 'recommended').click();
   await expect(forward(page)).toHaveText(words.forward.showEvidence);
   await forward(page).click();
   await expect(page.locator('dlq-panel .due')).toHaveText(words.forward.afterComplaint);
@@ -103,4 +106,49 @@ test('a pass after a wrong rollback and a long wait lists both, in the note too'
   await expect(debrief.locator('h2')).toContainText(debriefWords.headlines.passedWith(2));
   await expect(debrief.locator('.conduct li b')).toHaveText([/not at fault\. That sent \d+ healthy message/, /You waited 35 minutes/]);
   await expect(debrief.locator('pre')).toContainText(/## To do differently\s+- .*not at fault/);
+});
+
+test('a clean canary offers the wait once', async ({ page, opened }) => {
+  const link = await referenceLink('first-incident-v2-1');
+  await opened(link.replace(/(~r[^~]+~t\d*)~[^.]+/, '$1'));
+  for (const name of ['send-rest', 'recommended']) await action(page, name).click();
+  await expect(page.locator('dlq-panel')).toContainText(words.result.noComplaint);
+  await action(page, 'send-rest').click();
+  await expect(page.locator('dialog .primary')).toHaveAttribute('data-action', 'confirm');
+});
+
+test('"Recheck the evidence" opens the group of the complaint, among several that were sent', async ({ page, opened }) => {
+  // Only the calls that timed out can be duplicated.
+  await opened('2.incident.l~f~a0~m0-1~e0-0~r0-20-20-1~w..p.first-incident-v2-1');
+  await page.locator('.group', { hasNotText: 'Timeout' }).getByRole('button').click();
+  await action(page, 'show-evidence').click();
+  await expect(page.locator('.group.open')).toContainText('Timeout');
+});
+
+test('the full drill asks whether the work is still wanted, until the database is read', async ({ page, opened }) => {
+  await opened('2.incident.l~f..p.payments-v2-7');
+  await expect(page.locator('.drill-question')).toHaveText(words.tasks.read_database);
+  await action(page, 'redrive').click();
+  await expect(page.getByRole('dialog')).toContainText(words.redrive.stillWanted);
+  await page.keyboard.press('Escape');
+  for (const name of ['show-database', 'read_database', 'redrive']) await action(page, name).click();
+  await expect(page.getByRole('dialog')).not.toContainText(words.redrive.stillWanted);
+});
+
+base('looking everything up passes, and the debrief names the groups whose keys were valid', async () => {
+  for (let seed = 1; seed <= 20; seed++) {
+    const variant = `expired-keys-${seed}`;
+    const run = await openRun(variant);
+    const { groups, types, brief, undecided } = run.act({ type: 'read_logs' }, {}).screen;
+    const age = (key: string) => run.screen({ groups: [key] }).screen.selection?.message.age ?? 0;
+    const valid = groups.filter(({ key }) => age(key) < 60 * (brief.key_hours ?? 0));
+    const rows = run.act({ type: 'look_up', groups: groups.map(({ key }) => key) }, {}).screen.groups;
+    const keys = (answer: string) => rows.filter(({ provider }) => provider === answer).map(({ key }) => key);
+    run.act({ type: 'archive', groups: keys('executed'), reasons: ['already_done'] }, {});
+    run.act({ type: 'redrive', groups: keys('not_executed'), claim: 'none', is_resumed: false, count: 60, rate: 20, order: 'oldest' }, {});
+    const needed = valid.reduce((rest, { messages }) => rest - messages, undecided);
+    const names = types.filter((_, index) => valid.some(({ kind }) => kind === index));
+    expect(extraLookups(run.act({ type: 'wait' }, {}).screen, debriefWords)).toBe(debriefWords.extraLookups(undecided, needed, names));
+    expect(extraLookups((await openRun(await referenceLink(variant))).screen({}).screen, debriefWords)).toBeUndefined();
+  }
 });

@@ -153,6 +153,7 @@ test('the stop limit is shown until it is met, and a complaint pauses the redriv
   await expect(clock(page)).toHaveText(time);
   await expect(complaint).toBeInViewport();
   await expect(page.locator('[data-forward]')).toHaveText(words.progress.stopSending);
+  await expect(page.getByRole('button', { name: /^Stop/ })).toHaveCount(1);
   await page.locator('[data-forward]').click();
   await expect(result(page)).toContainText(/\d+ not sent/);
 });
@@ -202,7 +203,7 @@ test('a redrive comes into view at every width and pauses at its first failure, 
   }
   await press(action(page, 'stop'));
   await expect(result(page)).toContainText(/\d+ failed, \d+ not sent/);
-  await expect(action(page, 'redrive')).toBeFocused();
+  await expect(page.locator('[data-forward]')).toBeFocused();
   await expect(page.getByText(words.table.failedAgain)).toBeVisible();
   await expect(page.locator('.group.open')).toBeInViewport({ ratio: 1 });
   expect(await faults(page)).toEqual([]);

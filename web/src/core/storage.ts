@@ -39,7 +39,7 @@ export const storageKeys = {
   poll: 'dlq-lab-poll',
   /** The site's language and theme. The URL overrides them, and they override the browser's settings. */
   preferences: 'dlq-lab-preferences',
-  /** The drills that were passed on a replay, and the learner's own latest run of each. It affects no code or score. */
+  /** The drills that were passed on a replay, and the learner's own latest replay of each. It affects no code or score. */
   replayPasses: perLearner('dlq-lab-replay-passes-v1'),
   /** The answers to the course's final review. They are not handed in. */
   review: 'dlq-lab-review-v1',

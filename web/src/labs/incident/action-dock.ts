@@ -53,7 +53,15 @@ export const actionDockStyles = css`
     font-weight: 400;
     white-space: nowrap;
   }
-  .drill-controls [data-action='stop'] {
+  /* A press that was on its way to the small Stop lands on this text, not on Continue. */
+  .drill-controls .warned .progress {
+    order: 1;
+    padding-inline-start: var(--space-1);
+  }
+  .drill-controls .warned button {
+    grid-column: 1 / -1;
+  }
+  .drill-controls .playback [data-action='stop'] {
     color: var(--held-ink);
     background: var(--held-soft);
     border-color: var(--held);
@@ -147,12 +155,14 @@ function decisions({ screen: { selection }, words, act, openDialog, explain }: D
 function playback({ sent, total, failed, latency_ms }: Progress, autoplay: Autoplay, context: DrillContext): TemplateResult {
   const { isPlaying } = autoplay;
   const words = context.words.progress;
-  return html`<div class="playback" role="group" aria-label=${words.title}>
+  // After a warning, the forward button stops the redrive.
+  const isWarned = redriveOffer(context.screen) === 'stop';
+  return html`<div class="playback ${isWarned ? 'warned' : ''}" role="group" aria-label=${words.title}>
     <p class="progress" aria-live=${isPlaying ? 'off' : 'polite'}>
       <span>${words.sent(sent, total, failed)}</span> <span>${latency_ms === null ? nothing : words.latency(latency_ms)}</span>
     </p>
     <button data-action="play" @click=${() => (isPlaying ? autoplay.pause() : autoplay.play())}>${isPlaying ? context.text.actions.pause : words.resume}</button>
-    <button data-action="stop" data-refocus @click=${() => context.act({ type: 'stop' })}>${words.stop}</button>
+    ${isWarned ? nothing : html`<button data-action="stop" data-refocus @click=${() => context.act({ type: 'stop' })}>${words.stop}</button>`}
   </div>`;
 }
 
@@ -176,8 +186,7 @@ export function actionDock(context: DrillContext, { result, count, autoplay, sha
       act({ type: 'tick' });
     },
   };
-  // The small Stop stays where it is, for a press that was already on its way.
-  const stop: LabAction = { name: 'stop-sending', label: words.progress.stopSending, run: () => act({ type: 'stop' }) };
+  const stop: LabAction = { name: 'stop', label: words.progress.stopSending, run: () => act({ type: 'stop' }) };
   const isWarned = redriveOffer(screen) === 'stop';
   const { forward, due }: NextStep = running ? { forward: isWarned ? stop : nextMinute } : nextStep(context);
   const needsGroups = pane === 'evidence' && due === words.forward.decide;

@@ -23,6 +23,7 @@ function describeAction(action: Action, entries: Entry[], context: DrillContext)
   const { result } = words;
   const sentences = entries.filter(({ event }) => !STATEMENTS.includes(event.type)).map(({ event }) => describeEvent(event, language));
   if (action.type === 'wait') sentences.unshift(result.waited(screen.durations.wait));
+  if (action.type === 'wait' && screen.brief.version > 1 && redriveOffer(screen) === 'rest') sentences.push(result.noComplaint);
   if (DEPLOYS.includes(action.type)) sentences.push(result.newFailures(screen.new_failures_per_minute));
   if (entries.some(({ event }) => SPLITS.includes(event.type))) sentences.push(result.regrouped);
   const isDecision = entries.some(({ event }) => ['redrive_ended', 'held', 'archived'].includes(event.type));

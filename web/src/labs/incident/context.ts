@@ -1,5 +1,5 @@
 // What every part of the drill's page receives: the screen, the text, and what the learner can do.
-import type { Action, Screen } from '../../core/types/drill.ts';
+import type { Action, FindingKind, Screen } from '../../core/types/drill.ts';
 import type { GroupKey, Query } from '../../core/types/incident.ts';
 import type { Text } from '../../ui/text/en.ts';
 import type { Language } from '../../ui/text/language.ts';
@@ -20,6 +20,9 @@ export const isFullDrill = ({ drill }: Screen): boolean => drill === 'payments-v
 
 /** The agent's calls carry no idempotency key, although its provider would keep one. */
 export const keyHours = ({ brief }: Screen): number | null => (brief.can_resume ? null : brief.key_hours);
+
+/** Work may have been cancelled or done by hand, and the learner has not checked. */
+export const needsDatabase = ({ brief, has_database }: Screen): boolean => brief.may_be_unwanted && !has_database;
 
 export type Redrive = Extract<Action, { type: 'redrive' }>;
 
@@ -44,6 +47,8 @@ export interface DrillContext {
   language: Language;
   text: Text;
   words: IncidentWords;
+  /** With the rows that are left of its group. */
+  latestComplaint(): { harm: FindingKind; groups: GroupKey[] } | undefined;
   act(action: Action): void;
   look(change: Partial<Query>, checked?: GroupKey[]): void;
   /** Opens an address, as {@link resolveAddress} reads it. */

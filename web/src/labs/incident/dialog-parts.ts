@@ -22,6 +22,16 @@ export const decisionDialogStyles = css`
     font-size: var(--text-sm);
     list-style: none;
   }
+  .decide .caution {
+    padding: var(--space-1) var(--space-2);
+    font-size: var(--text-sm);
+    background: var(--aside-soft);
+    border-radius: var(--radius-control);
+  }
+  .decide [data-action='recommended'] {
+    width: 100%;
+    margin-block-start: var(--space-2);
+  }
   .decide fieldset {
     min-width: 0;
     margin: var(--space-2) 0 0;
@@ -67,6 +77,9 @@ export const decisionDialogStyles = css`
     font-size: var(--text-sm);
     white-space: pre-line;
     align-content: center;
+  }
+  .decide:not(:has(fieldset)) #missing {
+    min-height: var(--space-2);
   }
   .decide .buttons {
     flex-wrap: nowrap;
@@ -115,6 +128,8 @@ export interface DialogContent {
   action: Action | string;
   /** Replaces that sentence once the action is possible. */
   note?: string;
+  /** What to do first. It becomes the main button. */
+  recommended?: { label: string; action: Action };
 }
 
 /** Each answer is a label and an explanation. None is chosen at first. */

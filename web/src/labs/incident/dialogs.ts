@@ -7,6 +7,7 @@ import { typeMarker } from './diagram/marker.ts';
 import { type DialogContent, type DialogState, question } from './dialog-parts.ts';
 import { describeGroup } from './group-text.ts';
 import { redriveDialog } from './redrive-dialog.ts';
+import { isWaitDue } from './redrive-offer.ts';
 
 function hold({ groups, quarantined }: Selection, { choices, choose }: DialogState, { words }: DrillContext): DialogContent {
   return {
@@ -41,8 +42,15 @@ function sendRest(context: DrillContext): DialogContent | undefined {
   const { rest, progress } = screen;
   if (!rest || !progress) return undefined;
   const groups = redriven.length > 0 ? groupList(redriven, context) : html`<p><b>${rest} ×</b> ${progress.types.join(', ')}</p>`;
-  const body = html`${groups}<p>${words.sendRest.canary(progress.succeeded)}</p><p>${words.sendRest.lead(screen.durations.wait)}</p>`;
-  return { title: words.sendRest.title, body, confirm: words.redriveAll.confirm(rest), action: { type: 'send_rest' } };
+  const body = html`${groups}<p>${words.sendRest.canary(progress.succeeded)}</p><p>${words.sendRest.lead}</p>`;
+  const recommended = { label: words.sendRest.wait(screen.durations.wait), action: { type: 'wait' } } as const;
+  return {
+    title: words.sendRest.title,
+    body,
+    confirm: words.redriveAll.confirm(rest),
+    action: { type: 'send_rest' },
+    ...(isWaitDue(screen) && { recommended }),
+  };
 }
 
 function content(state: DialogState, context: DrillContext): DialogContent | undefined {
@@ -69,21 +77,22 @@ function content(state: DialogState, context: DrillContext): DialogContent | und
 export function decisionDialog(state: DialogState, context: DrillContext): unknown {
   const shown = content(state, context);
   if (!shown) return nothing;
-  const { title, body, confirm, action, note } = shown;
+  const { title, body, confirm, action, note, recommended } = shown;
   const isReady = typeof action !== 'string';
-  const run = (event: Event) => {
-    if (!isReady) return;
+  const run = (chosen: DialogContent['action']) => (event: Event) => {
+    if (typeof chosen === 'string') return;
     close(event);
     state.onClose();
-    context.act(action);
+    context.act(chosen);
   };
   return html`<dialog class="decide" aria-labelledby="decide-title" @close=${state.onClose}>
     <h2 id="decide-title" tabindex="-1">${title}</h2>
     ${body}
+    ${recommended ? html`<button data-action="recommended" class="primary" @click=${run(recommended.action)}>${recommended.label}</button>` : nothing}
     <div class="confirmation">
       <p id="missing" role="status">${isReady ? note : action}</p>
       <div class="buttons">
-        <button data-action="confirm" class=${isReady ? 'primary' : ''} aria-disabled=${!isReady} aria-describedby="missing" @click=${run}>${confirm}</button>
+        <button data-action="confirm" class=${isReady && !recommended ? 'primary' : ''} aria-disabled=${!isReady} aria-describedby="missing" @click=${run(action)}>${confirm}</button>
         <button @click=${close}>${context.words.cancel}</button>
       </div>
     </div>

@@ -10,6 +10,9 @@ const PARTS = {
   evidence: ['.evidence', '.selection-bar'],
 };
 
+/** After a warning, Stop is the forward button. */
+const REFOCUS = '[data-refocus], [data-action=stop]';
+
 export class DrillFocus implements ReactiveController {
   readonly #host: LitElement;
   #focused: Element | null | undefined;
@@ -77,8 +80,8 @@ export class DrillFocus implements ReactiveController {
   }
 
   #recover(): void {
-    layoutOf(this.#host)?.focusPanel('[data-refocus]');
-    this.#find('[data-refocus]')?.focus({ preventScroll: true });
+    layoutOf(this.#host)?.focusPanel(REFOCUS);
+    this.#find(REFOCUS)?.focus({ preventScroll: true });
   }
 
   /** The first visible match. */

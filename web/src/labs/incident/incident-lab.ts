@@ -224,6 +224,7 @@ export class IncidentLabElement extends LabShell {
       language,
       text,
       words: incidentWords[language],
+      latestComplaint: () => this.#session.latestComplaint(screen),
       act: (action) => this.#act(action),
       look: (change, checked) => {
         this.#session.look(change, checked);

@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Claim } from '../../core/types/drill.ts';
 import type { Selection } from '../../core/types/incident.ts';
 import { segments } from '../../ui/segments.ts';
-import { type DrillContext, keyHours } from './context.ts';
+import { type DrillContext, keyHours, needsDatabase } from './context.ts';
 import { type DialogContent, type DialogState, question } from './dialog-parts.ts';
 import { gateList } from './gates.ts';
 import { cautiousRate } from './redrive-offer.ts';
@@ -47,7 +47,8 @@ export function redriveDialog(selection: Selection, state: DialogState, context:
   };
   const sizeLabel = (isCanary: boolean) => (isCanary && canary ? text.canary(canary) : text.all(eligible));
   const size = setting(text.size, [true, false], isCanary, sizeLabel, (isCanary) => choose({ isCanary }));
-  const body = html`${claims(state, context)}
+  const stillWanted = html`<p class="caution"><b>${words.tasks.read_database}</b><br />${text.stillWanted}</p>`;
+  const body = html`${needsDatabase(screen) ? stillWanted : nothing}${claims(state, context)}
     <div class="pace">${canary ? size : nothing}${setting(text.rate, screen.rates, rate, String, (rate) => choose({ rate }))}</div>
     ${canary ? html`<small>${text.canaryNote}</small>` : nothing}<small>${text.rateNote(screen.provider.rate_limit)}</small>
     ${gateList(selection, effect ? 'passes' : 'unanswered', context)}`;

@@ -1,5 +1,6 @@
 // What the main button may offer after a redrive has begun. A warning about it rules out sending the rest.
 import type { Entry, Screen } from '../../core/types/drill.ts';
+import { minutesAgo } from './time-of-day.ts';
 
 export type RedriveOffer =
   /** It is running, and has failed or drawn a complaint. */
@@ -12,23 +13,17 @@ export type RedriveOffer =
   | 'canary'
   | 'rest';
 
-const MINUTES_PER_DAY = 24 * 60;
+/** A wait after every further canary would add up to the 30 minutes that the debrief calls a delay. */
+const MAX_REDRIVES_WITH_WAIT = 5;
 const DEPLOYS: Entry['event']['type'][] = ['rolled_back', 'rollback_undone', 'fix_deployed', 'segment_fix_deployed'];
 const DECISIONS: Entry['event']['type'][] = ['held', 'archived'];
-
-function minuteOfDay(time: string): number {
-  const [hours = 0, minutes = 0] = time.split(':').map(Number);
-  return 60 * hours + minutes;
-}
 
 /** The complaints about a redrive. Lost work comes from archiving. */
 export const complaints = ({ channel }: Screen): Screen['channel'] =>
   channel.filter(({ topic }) => topic.type === 'complaint' && topic.harm !== 'lost');
 
-function hasComplaintAfter(start: Entry, screen: Screen): boolean {
-  const minutesAgo = (time: string) => (minuteOfDay(screen.clock) - minuteOfDay(time) + MINUTES_PER_DAY) % MINUTES_PER_DAY;
-  return complaints(screen).some(({ time }) => minutesAgo(time) < minutesAgo(start.time));
-}
+const hasComplaintAfter = (start: Entry, screen: Screen): boolean =>
+  complaints(screen).some(({ time }) => minutesAgo(time, screen.clock) < minutesAgo(start.time, screen.clock));
 
 export function redriveOffer(screen: Screen): RedriveOffer | undefined {
   const { progress, rest, timeline } = screen;
@@ -42,6 +37,14 @@ export function redriveOffer(screen: Screen): RedriveOffer | undefined {
   if (hasComplaintAfter(first, screen)) return rest || !hasFollowed(DECISIONS) ? 'complaint' : undefined;
   if (rest) return progress.failed > 0 || hasFollowed(DEPLOYS) ? 'canary' : 'rest';
   return progress.failed > 0 && !hasFollowed([...DEPLOYS, ...DECISIONS]) ? 'failure' : undefined;
+}
+
+/** Whether to offer a wait for complaints after a canary: once, and not against a time limit. Version 1 has no complaints. */
+export function isWaitDue({ brief, timeline, clock, durations, deadline, stopped_after }: Screen): boolean {
+  const ends = timeline.filter(({ event }) => event.type === 'redrive_ended');
+  const end = ends.at(-1);
+  if (!end || brief.version === 1 || deadline || stopped_after === null) return false;
+  return ends.length <= MAX_REDRIVES_WITH_WAIT && minutesAgo(end.time, clock) < durations.wait;
 }
 
 /** The fastest rate that leaves half of the provider's limit to live traffic, and is no faster than the core suggests. */

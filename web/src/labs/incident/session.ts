@@ -2,13 +2,16 @@
 
 import { isRefused, type Refused } from '../../core/refused.ts';
 import type { Action, DrillId, DrillView, Entry, Screen } from '../../core/types/drill.ts';
-import type { GroupKey, Query } from '../../core/types/incident.ts';
+import type { Group, GroupKey, Query } from '../../core/types/incident.ts';
 import { CoreClient } from '../../ui/core-client.ts';
 import { brokenLink } from '../../ui/lab-shell.ts';
-import { resolveAddress } from './address.ts';
+import { isOwnRun, saveReplay } from '../../ui/replay-passes.ts';
+import { resolveAddress, variantName } from './address.ts';
 import { Attempts } from './attempts.ts';
 import { type DrillRun, IncidentEngine } from './client.ts';
-import type { Redrive } from './context.ts';
+import { groupAtAlert, remainingGroups } from './complaint.ts';
+import type { DrillContext, Redrive } from './context.ts';
+import { complaints } from './redrive-offer.ts';
 
 const INITIAL_QUERY: Query = { split: { provider: true, database: true, segment: false, repeat: false }, groups: [], position: 0 };
 
@@ -22,6 +25,11 @@ export class Session {
   /** The latest since the run was opened, reduced to the size of a canary. */
   lastRedrive: Redrive | undefined;
   #attempts = new Attempts(undefined);
+  #learner: string | undefined;
+  /** None of the run's steps came from somebody else's link. */
+  #isOwn = false;
+  /** By the operation ID of a complaint. */
+  readonly #groupsAtAlert = new Map<string, Group | undefined>();
   /** The drills that can be opened; the first is the default. */
   #drills: readonly DrillId[] = [];
   readonly #core: CoreClient<IncidentEngine>;
@@ -32,6 +40,7 @@ export class Session {
 
   async load(learner: string | undefined, drills: readonly DrillId[]): Promise<IncidentEngine> {
     this.#drills = drills;
+    this.#learner = learner;
     this.#attempts = new Attempts(learner);
     this.#core.engine = await IncidentEngine.load();
     return this.#core.engine;
@@ -47,11 +56,15 @@ export class Session {
       throw brokenLink();
     });
     if (!run || isRefused(run)) return run;
+    const isReplay = this.view?.screen.debrief?.findings.some(({ cases }) => cases.some(({ replay }) => replay === link));
     this.run?.free();
     this.run = run;
     this.lastRedrive = undefined;
+    this.#groupsAtAlert.clear();
     this.look(INITIAL_QUERY, []);
-    if (this.view) this.#attempts.save(this.view.screen);
+    if (!this.view) return undefined;
+    this.#isOwn = (isReplay && this.#isOwn) || isOwnRun(this.view.screen, this.#learner);
+    this.#save(this.view.screen);
     return undefined;
   }
 
@@ -76,8 +89,27 @@ export class Session {
     this.#show(query, 'groups' in action ? [] : this.checked, (run) => run.act(action, query));
     if (!this.view || this.view.refusal) return [];
     if (action.type === 'redrive') this.lastRedrive = { ...action, count: canary ?? action.count };
-    this.#attempts.save(this.view.screen);
+    this.#save(this.view.screen);
     return this.view.screen.timeline.slice(known);
+  }
+
+  latestComplaint(screen: Screen): ReturnType<DrillContext['latestComplaint']> {
+    const complaint = complaints(screen).at(-1)?.topic;
+    if (complaint?.type !== 'complaint') return undefined;
+    const { harm, operation_id } = complaint;
+    if (!this.#groupsAtAlert.has(operation_id)) {
+      this.#core.ask((engine) => {
+        const atAlert = engine.openDrill(variantName(screen));
+        this.#groupsAtAlert.set(operation_id, groupAtAlert(complaint, atAlert));
+        atAlert.free();
+      });
+    }
+    return { harm, groups: remainingGroups(screen, complaint, this.#groupsAtAlert.get(operation_id)).map(({ key }) => key) };
+  }
+
+  #save(screen: Screen): void {
+    this.#attempts.save(screen);
+    if (screen.is_practice && this.#isOwn) saveReplay(screen, this.#learner);
   }
 
   #show(query: Query, checked: GroupKey[], call: (run: DrillRun) => DrillView): void {

@@ -1,7 +1,7 @@
 // The learner's next step: the question, which is never answered for them, and the forward button between redrives.
 import type { Group } from '../../core/types/incident.ts';
 import type { Controls, LabAction } from '../../ui/control-bar.ts';
-import { type DrillContext, isFullDrill, keyHours, redrivenGroups, type Tab } from './context.ts';
+import { type DrillContext, isFullDrill, keyHours, needsDatabase, redrivenGroups, type Tab } from './context.ts';
 import { redriveOffer } from './redrive-offer.ts';
 
 /** What the task needs next: a press of the forward button, or an answer. */
@@ -10,10 +10,14 @@ export interface NextStep extends Pick<Controls, 'forward' | 'due'> {
   isInEvidence?: boolean;
 }
 
-/** A full drill asks it only on request. */
-export function question({ screen, isHintShown, words }: DrillContext): string {
+/** A full drill asks only on request, except whether the work is still wanted, which no short drill has practiced. */
+const isAsked = ({ screen, isHintShown }: DrillContext): boolean =>
+  !isFullDrill(screen) || isHintShown || (screen.task === 'read_database' && needsDatabase(screen));
+
+export function question(context: DrillContext): string {
+  const { screen, words } = context;
   const { drill, task, brief, groups } = screen;
-  if (isFullDrill(screen) && !isHintShown) return '';
+  if (!isAsked(context)) return '';
   const hasMissingRows = groups.some(({ provider, undecided }) => provider === 'no_row' && undecided > 0);
   if (isFullDrill(screen) && hasMissingRows && (task === 'decide' || task === 'meet_deadline')) {
     const { call, time, accountAndTime, key } = words.noRow;
@@ -27,7 +31,7 @@ export function question({ screen, isHintShown, words }: DrillContext): string {
 
 /** Offers only what takes no judgment. Whom to ask, what to roll back and what to redrive are the learner's answers. */
 export function nextStep(context: DrillContext): NextStep {
-  const { screen, query, lastRedrive, pane, tab, subject, isHintShown, words, act, look, goTo, openDialog } = context;
+  const { screen, query, lastRedrive, pane, tab, subject, words, act, look, goTo, openDialog } = context;
   const { rest, task, durations } = screen;
   const labels = words.forward;
   const offer = (name: string, label: string, run: LabAction['run']): NextStep => ({ forward: { name, label, run } });
@@ -52,11 +56,13 @@ export function nextStep(context: DrillContext): NextStep {
   const keys = redrivenGroups(context).map(({ key }) => key);
   // Its dialog also absorbs a late press of Next minute, whose place this button takes.
   if (afterRedrive === 'rest' && rest) return offer('send-rest', labels.sendRest(rest), () => openDialog('send_rest'));
-  if (afterRedrive === 'complaint') {
-    if (shownTab) return { due: labels.afterComplaint };
+  const complaint = afterRedrive === 'complaint' ? context.latestComplaint() : undefined;
+  const harmed = complaint?.groups.find((key) => keys.includes(key)) ?? complaint?.groups[0];
+  if (complaint && harmed) {
+    if (shownTab && complaint.groups.some((key) => query.groups.includes(key))) return { due: labels.afterComplaint };
     return offer('show-evidence', labels.showEvidence, () => {
-      if (keys.length > 0) look({ groups: keys.slice(0, 1), position: 0 });
-      goTo('evidence', 'logs');
+      look({ groups: [harmed], position: 0 });
+      goTo('evidence', complaint.harm === 'ran_superseded' ? 'database' : 'logs');
     });
   }
   if (afterRedrive === 'canary' && task !== 'remediate') {
@@ -69,7 +75,7 @@ export function nextStep(context: DrillContext): NextStep {
   const needsFix = ['read_deploys', 'remediate', 'fix_rest'].includes(task);
   if (failed && (needsNamedFix || (afterRedrive === 'failure' && !needsFix))) {
     if (shownTab === 'message' && query.groups.includes(failed.key))
-      return needsNamedFix ? { due: labels.nameFix, isInEvidence: true } : { due: labels.afterFailure };
+      return needsNamedFix ? { due: labels.nameFix(screen.segment_field), isInEvidence: true } : { due: labels.afterFailure };
     return offer('show-failure', labels.showFailure, () => {
       look({ groups: [failed.key], position: 0 });
       goTo('evidence', 'message');
@@ -77,7 +83,7 @@ export function nextStep(context: DrillContext): NextStep {
   }
   if (needsFix) return screen.deploys ? answerIn('deploys', labels.fix) : read('deploys', labels.deploys);
   // A button to the next source would give away a question that is not shown.
-  if (isFullDrill(screen) && !isHintShown) return { due: labels.decide };
+  if (!isAsked(context)) return { due: labels.decide };
   if (task === 'read_database') return answerIn('database', labels.query);
   if (task === 'request_report') return answerIn('provider', words.reportOrLookup);
   // A hint takes the room of this sentence.

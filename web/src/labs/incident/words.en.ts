@@ -47,7 +47,7 @@ export const words = {
   task: 'Task',
   goal: 'Gather evidence, fix the cause, then redrive, hold or archive every group.',
   timeRule: 'Only actions and redrives take time.',
-  practiceRule: 'This is practice: only a variant’s first attempt earns a completion code.',
+  practiceRule: 'Practice is not graded. For a completion code, choose “Try a new variant” in the debrief.',
   hint: 'Hint',
   reportOrLookup: 'The Provider tab gets one bulk report; Look up asks about each selected ID.',
   forward: {
@@ -58,7 +58,7 @@ export const words = {
     showFailure: 'Open a failed message',
     fix: 'Choose a rollback or a fix in the Deploys tab.',
     query: 'Query our database in the Database tab.',
-    nameFix: 'Choose a fix under the message.',
+    nameFix: (field: string) => `Choose the ${field} to fix, with the buttons under the message.`,
     decide: 'Redrive, Hold or Archive the highlighted group, or tick several.',
     sendRest: (count: number) => `Send the rest (${count})…`,
     canary: (count: number) => `Send a new canary (${count})`,
@@ -147,6 +147,7 @@ export const words = {
   redrive: {
     open: 'Redrive…',
     title: 'Redrive',
+    stillWanted: 'The gates cannot know whether a customer cancelled, or support did it by hand. Check the Database tab first.',
     effect: 'Why is a redrive safe?',
     noEffect: ['The side effect did not happen', 'I have evidence of this.'],
     noRunEffect: ['The failed step had no side effect', 'I have evidence of this.'],
@@ -198,7 +199,8 @@ export const words = {
   sendRest: {
     title: 'Send the rest?',
     canary: (count: number) => `${messages(count)} succeeded in the canary.`,
-    lead: (minutes: number) => `A duplicate succeeds too. To see whether anyone complains, cancel and wait ${minutes} minutes.`,
+    lead: 'A duplicate succeeds too, so success alone does not show that it was safe.',
+    wait: (minutes: number) => `Wait ${minutes} min to see if anyone complains`,
   },
   redriveAll: {
     title: 'Redrive everything without gates',
@@ -230,6 +232,7 @@ export const words = {
     alert: (count: number, queue: string) => `${are(count)} in the ${queue} DLQ.`,
     resumed: (count: number) => `The run continues here. ${are(count)} undecided.`,
     waited: (minutes: number) => `You waited ${minutes} minutes.`,
+    noComplaint: 'Nobody has complained about the canary.',
     newFailures: (perMinute: number) => (perMinute ? `New failures continue, at ${perMinute} a minute.` : 'No new failures are arriving.'),
     complaint: 'Support has reported harm from a redrive.',
     failedAgain: 'To see why, read a failed message in Evidence.',

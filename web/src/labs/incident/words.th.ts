@@ -39,7 +39,7 @@ export const words: IncidentWords = {
   task: 'ภารกิจ',
   goal: 'หาหลักฐาน แก้ต้นเหตุ แล้วเลือก Redrive, Hold หรือ Archive ให้ครบทุกกลุ่ม',
   timeRule: 'เวลาเดินเฉพาะตอนลงมือหรือ redrive',
-  practiceRule: 'รอบนี้เป็นรอบฝึก จะได้รหัสยืนยันการผ่านเฉพาะครั้งแรกของแต่ละ variant',
+  practiceRule: 'รอบฝึกไม่นับคะแนน ถ้าจะเก็บคะแนนให้กด “โจทย์ชุดใหม่” ในหน้าสรุปผล',
   hint: 'คำใบ้',
   reportOrLookup: 'แท็บผู้ให้บริการใช้ขอรายงานรวม ส่วนปุ่มเช็กสถานะจะถามทีละ ID ที่เลือก',
   forward: {
@@ -50,7 +50,7 @@ export const words: IncidentWords = {
     showFailure: 'เปิดข้อความที่ล้มเหลว',
     fix: 'เลือก rollback หรือแก้โค้ดในแท็บ Deploy',
     query: 'กด “Query ฐานข้อมูลของเรา” ในแท็บฐานข้อมูล',
-    nameFix: 'เลือกสิ่งที่จะแก้ใต้ข้อความ',
+    nameFix: (field) => `เลือก ${field} ที่ต้องแก้จากปุ่มในส่วนหลักฐาน`,
     decide: 'กด Redrive, Hold หรือ Archive ให้กลุ่มที่ไฮไลต์ หรือติ๊กหลายกลุ่ม',
     sendRest: (count) => `ส่งที่เหลือ (${count})…`,
     canary: (count) => `ส่ง canary ชุดใหม่ (${count})`,
@@ -137,6 +137,7 @@ export const words: IncidentWords = {
   redrive: {
     open: 'Redrive…',
     title: 'Redrive',
+    stillWanted: 'gate ไม่รู้ว่าลูกค้ายกเลิก หรือทีม support ทำให้เองไปแล้วหรือเปล่า ให้ตรวจในแท็บฐานข้อมูลก่อน',
     effect: 'ทำไมจึง redrive ได้อย่างปลอดภัย?',
     noEffect: ['ยังไม่เกิด side effect', 'ฉันมีหลักฐานยืนยัน'],
     noRunEffect: ['ขั้นที่ล้มเหลวยังไม่เกิด side effect', 'ฉันมีหลักฐานยืนยัน'],
@@ -184,7 +185,8 @@ export const words: IncidentWords = {
   sendRest: {
     title: 'ส่งที่เหลือเลยไหม?',
     canary: (count) => `ใน canary มี ${count} ข้อความที่ทำสำเร็จ`,
-    lead: (minutes) => `งานที่ทำซ้ำก็นับว่าสำเร็จเช่นกัน ถ้าจะดูว่ามีใครร้องเรียนไหม ให้ยกเลิกแล้วรอ ${minutes} นาที`,
+    lead: 'งานที่ทำซ้ำก็นับว่าสำเร็จเช่นกัน ผลสำเร็จอย่างเดียวจึงยังไม่ยืนยันว่าปลอดภัย',
+    wait: (minutes) => `รอ ${minutes} นาที ดูว่ามีใครร้องเรียนไหม`,
   },
   redriveAll: {
     title: 'Redrive ทั้งหมดโดยข้าม gate',
@@ -203,8 +205,8 @@ export const words: IncidentWords = {
     latency: (ms) => `latency ผู้ให้บริการ ${ms} ms`,
     playing: 'กำลัง redrive และจะหยุดชั่วคราวเองเมื่อมีข้อความแรกล้มเหลวหรือมีคนร้องเรียน',
     paused: 'หยุด redrive ชั่วคราว เวลาก็หยุดเดินด้วย',
-    failing: (count) => `หยุดชั่วคราว: ${count} ข้อความล้มเหลวอีก และ redrive ซ้ำไม่ได้\nปุ่ม “หยุด” กันได้เฉพาะข้อความที่ยังไม่ได้ส่ง`,
-    complaint: 'ทีม support แจ้งว่าลูกค้าเสียหาย\nปุ่ม “หยุด” กันได้เฉพาะข้อความที่ยังไม่ได้ส่ง',
+    failing: (count) => `หยุดชั่วคราว: ${count} ข้อความล้มเหลวอีก และ redrive ซ้ำไม่ได้\nปุ่ม “หยุดส่ง” กันได้เฉพาะข้อความที่ยังไม่ได้ส่ง`,
+    complaint: 'ทีม support แจ้งว่าลูกค้าเสียหาย\nปุ่ม “หยุดส่ง” กันได้เฉพาะข้อความที่ยังไม่ได้ส่ง',
     resume: 'ทำต่อ',
     nextMinute: 'นาทีถัดไป',
     stop: 'หยุด',
@@ -213,7 +215,8 @@ export const words: IncidentWords = {
   result: {
     alert: (count, queue) => `มี ${count} ข้อความใน DLQ ของ ${queue}`,
     resumed: (count) => `ทำต่อจากจุดนี้ ยังไม่ได้ตัดสินใจ ${count} ข้อความ`,
-    waited: (minutes) => `รอไป ${minutes} นาที`,
+    waited: (minutes) => `รอไปแล้ว ${minutes} นาที`,
+    noComplaint: 'ยังไม่มีใครร้องเรียนเรื่อง canary ชุดนี้',
     newFailures: (perMinute) => (perMinute ? `ยังมีข้อความล้มเหลวเพิ่มนาทีละ ${perMinute} ข้อความ` : 'ไม่มีข้อความล้มเหลวเพิ่มแล้ว'),
     complaint: 'ทีม support แจ้งว่าลูกค้าเสียหายจากการ redrive',
     failedAgain: 'ดูสาเหตุได้จากข้อความที่ล้มเหลวในส่วนหลักฐาน',

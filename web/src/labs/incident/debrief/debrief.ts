@@ -2,7 +2,7 @@
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
-import type { Debrief, DrillView } from '../../../core/types/drill.ts';
+import type { Debrief, DrillView, Screen } from '../../../core/types/drill.ts';
 import { base } from '../../../ui/base.ts';
 import { type Copied, copy, toldCopied } from '../../../ui/clipboard.ts';
 import { controlStyles } from '../../../ui/controls.ts';
@@ -21,8 +21,9 @@ import { comparisonPanel } from './comparison.ts';
 import { harmExample } from './example.ts';
 import { findingsPanel } from './findings.ts';
 import type { Way } from './lessons.ts';
+import { extraLookups } from './lookups.ts';
 import { incidentNote } from './note.ts';
-import { describeRemark } from './remarks.ts';
+import { describeRemarks } from './remarks.ts';
 import { debriefStyles } from './styles.ts';
 import { takeaway } from './takeaway.ts';
 import { truthPanel } from './truth.ts';
@@ -35,12 +36,12 @@ function criterion({ isMet, name, counts }: Criterion, words: DebriefText): Temp
   const status = isMet ? 'met' : 'notMet';
   return html`<li class=${status}>
     ${icon(criterionIcons[status])}
-    <div><span class="unseen">${words.criteria[status]}</span> <b>${name}</b>${isMet ? nothing : html`<p class="note">${counts}</p>`}</div>
+    <div><span class="unseen">${words.criteria[status]}</span> <b>${isMet ? name : counts}</b></div>
   </li>`;
 }
 
-function conduct({ remarks = [], unfixed_segment }: Debrief, words: DebriefText): TemplateResult | typeof nothing {
-  const items = remarks.map((remark) => describeRemark(remark, words));
+function conduct(screen: Screen, { unfixed_segment }: Debrief, words: DebriefText): TemplateResult | typeof nothing {
+  const items = describeRemarks(screen, words);
   if (items.length === 0 && !unfixed_segment) return nothing;
   return html`<div class="conduct">
     <h3>${words.conduct.title}</h3>
@@ -91,11 +92,13 @@ export class IncidentDebriefElement extends LitElement {
     const words = this.#words;
     const { screen, code } = this.view;
     const { is_passed } = debrief;
+    const lookups = extraLookups(screen, words);
     return html`<section class="card verdict ${is_passed ? 'passed' : ''}">
       <h2 tabindex="-1" ${keepInView()}>${words.title(headline(screen, debrief, words))}</h2>
       <p><b class="badge">${is_passed ? words.passed : words.notPassed}</b> ${words.summary(variantName(screen), screen.elapsed)}</p>
       <ul class="criteria" aria-label=${words.criteria.title} ${keepInView()}>${criteriaOf(screen, debrief, words).map((it) => criterion(it, words))}</ul>
-      ${conduct(debrief, words)}
+      ${conduct(screen, debrief, words)}
+      ${lookups ? html`<p class="lookups">${lookups}</p>` : nothing}
       ${this.hasColumn ? nothing : takeaway(screen, words, 'verdict')}
       ${is_passed && !code ? html`<p class="no-code">${words.noCode[screen.is_practice ? 'practice' : 'tooLong']}</p>` : nothing}
       <div class="buttons">

@@ -1,9 +1,12 @@
 // The core's remarks on the learner's conduct, in words. The page and the incident note both use them.
+
+import type { Screen } from '../../../core/types/drill.ts';
 import type { ConductRemark } from '../../../core/types/incident.ts';
+import { minutesAgo } from '../time-of-day.ts';
 import type { DebriefText } from './words.en.ts';
 
 /** What happened, and what to do instead. */
-export function describeRemark(remark: ConductRemark, { conduct }: DebriefText): [string, string] {
+function describeRemark(remark: ConductRemark, { conduct }: DebriefText): [string, string] {
   const instead = conduct.instead[remark.type];
   switch (remark.type) {
     case 'wrong_rollback':
@@ -17,4 +20,10 @@ export function describeRemark(remark: ConductRemark, { conduct }: DebriefText):
     case 'delay':
       return [conduct.delay(remark.minutes), instead];
   }
+}
+
+/** Oldest first. A delay is a total, and comes last. */
+export function describeRemarks({ debrief, clock }: Screen, words: DebriefText): [string, string][] {
+  const age = (remark: ConductRemark) => ('time' in remark ? minutesAgo(remark.time, clock) : -1);
+  return (debrief?.remarks ?? []).toSorted((a, b) => age(b) - age(a)).map((remark) => describeRemark(remark, words));
 }

@@ -47,5 +47,9 @@ export function criteriaOf({ undecided, brief }: Screen, debrief: Debrief, { cri
     },
   ];
   if (stopped_in_time === null) return shared;
-  return [...shared, { isMet: stopped_in_time, name: words.stop(brief.stop_within), counts: words.stopCounts(score.minutes_to_stop) }];
+  const limit = stopped_in_time || brief.stop_within === null ? '' : ` (${words.limit(brief.stop_within)})`;
+  return [
+    ...shared,
+    { isMet: stopped_in_time, name: words.stop(brief.stop_within), counts: words.stopCounts(score.minutes_to_stop) + limit },
+  ];
 }

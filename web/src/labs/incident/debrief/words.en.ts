@@ -61,13 +61,19 @@ export const words = {
     },
   },
   deduplicated: (count: number) => `In this run, idempotency keys prevented ${counted(count, 'duplicate')}.`,
+  extraLookups: (own: number, needed: number, types: string[]) =>
+    `You looked up ${counted(own, 'ID')}, which is safe, but ${needed} would have been enough. The ${types.join(' and ')} calls were safe to repeat without a lookup: at the alert, the provider still kept their idempotency keys.`,
   criteria: {
     title: 'A pass needs all of these',
     met: 'Met:',
     notMet: 'Not met:',
     harm: 'Nothing duplicated, lost or unwanted',
     harmCounts: (duplicated: number, unwanted: number, lost: number) =>
-      [duplicated && `${duplicated} duplicated`, unwanted && `${unwanted} run when no longer wanted`, lost && `${lost} lost`]
+      [
+        duplicated && `${operations(duplicated)} duplicated`,
+        unwanted && `${operations(unwanted)} run when no longer wanted`,
+        lost && `${operations(lost)} lost`,
+      ]
         .filter(Boolean)
         .join(', ') || 'none',
     decided: 'Every message decided',
@@ -78,6 +84,7 @@ export const words = {
     recovery: 'Enough recovered',
     recoveryCounts: (recovered: number, required: number) => `${recovered} recovered; a pass needs ${required}`,
     stop: (limit: number | null) => `Failures stopped${limit === null ? '' : ` within ${limit} min`}`,
+    limit: (minutes: number) => `the limit is ${minutes} min`,
     stopCounts: (minutes: number | null) =>
       minutes === null ? 'You did not stop the new failures' : `Stopping the new failures took ${minutes} min`,
   },

@@ -53,13 +53,21 @@ export const words: DebriefText = {
     },
   },
   deduplicated: (count) => `รอบนี้ idempotency key กันงานซ้ำไว้ได้ ${count} รายการ`,
+  extraLookups: (own, needed, types) =>
+    `คุณเช็กสถานะไป ${own} ID ซึ่งปลอดภัย แต่เช็กเพียง ${needed} ID ก็พอ กลุ่ม ${types.join(' และ ')} ส่งซ้ำได้โดยไม่ต้องเช็ก เพราะตอนเกิด alert ผู้ให้บริการยังเก็บ idempotency key ไว้`,
   criteria: {
     title: 'ต้องผ่านครบทุกข้อ',
     met: 'ผ่าน:',
     notMet: 'ไม่ผ่าน:',
     harm: 'ไม่มีงานซ้ำ สูญหาย หรือทำทั้งที่ไม่ต้องการ',
     harmCounts: (duplicated, unwanted, lost) =>
-      `${[duplicated && `ทำซ้ำ ${duplicated}`, unwanted && `ทำทั้งที่ไม่ต้องการแล้ว ${unwanted}`, lost && `สูญหาย ${lost}`].filter(Boolean).join(' ') || '0'} รายการ`,
+      [
+        duplicated && `มีงานซ้ำ ${duplicated} รายการ`,
+        unwanted && `มีงานที่ทำไปทั้งที่ไม่ต้องการแล้ว ${unwanted} รายการ`,
+        lost && `มีงานสูญหาย ${lost} รายการ`,
+      ]
+        .filter(Boolean)
+        .join(' ') || '0 รายการ',
     decided: 'ตัดสินใจครบทุกข้อความ',
     decidedCounts: (count) => `ยังไม่ได้ตัดสินใจ ${count} ข้อความ`,
     evidence: 'ลงมือตามหลักฐาน',
@@ -68,6 +76,7 @@ export const words: DebriefText = {
     recovery: 'กู้งานได้มากพอ',
     recoveryCounts: (recovered, required) => `กู้ได้ ${recovered} รายการ เกณฑ์คือ ${required}`,
     stop: (limit) => `หยุด error ใหม่ได้${limit === null ? '' : `ภายใน ${limit} นาที`}`,
+    limit: (minutes) => `กำหนดไว้ ${minutes} นาที`,
     stopCounts: (minutes) => (minutes === null ? 'คุณยังไม่ได้หยุด error ใหม่' : `ใช้เวลา ${minutes} นาทีจึงหยุด error ใหม่ได้`),
   },
   conduct: {
@@ -302,11 +311,11 @@ export const words: DebriefText = {
     short_ttl: ['ข้อความหมดอายุ', 'มีกลุ่มหนึ่งใกล้พ้น TTL ตอนเกิด alert'],
     rate_limit: ['Rate limit', 'ผู้ให้บริการกำหนด limit ไว้ต่ำ ทำให้ request ส่วนที่เกินจะ timeout'],
   },
-  newVariant: 'ลอง variant ใหม่',
+  newVariant: 'โจทย์ชุดใหม่',
   codeNote: (variant) => `ผู้สอนตรวจรหัสนี้ได้ที่หน้าสำหรับผู้สอน รหัสยืนยันว่าขั้นตอนเหล่านี้ผ่าน ${variant} แต่พิสูจน์ไม่ได้ว่าใครเล่นหรือเล่นมากี่ครั้ง`,
   noCode: {
-    practice: 'รอบนี้เป็นรอบฝึก ถ้าต้องการรหัสยืนยันการผ่าน ต้องผ่าน variant ใหม่ในครั้งแรก',
-    tooLong: 'รอบนี้มีขั้นตอนมากเกินกว่าจะเก็บในรหัสยืนยันการผ่าน ลองผ่าน variant ใหม่ด้วยขั้นตอนที่น้อยลง',
+    practice: 'รอบฝึกไม่นับคะแนน ถ้าจะเก็บคะแนนให้กด “โจทย์ชุดใหม่” แล้วทำให้ผ่านในครั้งแรก',
+    tooLong: 'รอบนี้มีขั้นตอนมากเกินกว่าจะเก็บในรหัสยืนยันการผ่าน ลองผ่านโจทย์ชุดใหม่ด้วยขั้นตอนที่น้อยลง',
   },
   note: {
     title: 'บันทึก incident และสิ่งที่ต้องตามต่อ',
