@@ -16,10 +16,10 @@ async function press(page: Page, ...actions: string[]): Promise<void> {
   for (const name of actions) await page.locator(`[data-action=${name}]`).click();
 }
 
-async function failReplayAndPass(page: Page): Promise<void> {
+async function failReplayAndPass(page: Page, load: (link: string) => Promise<unknown>): Promise<void> {
   await press(page, 'wait', 'close-incident', 'confirm', 'replay');
   await expect(page).toHaveURL(/~w\.\.p\./);
-  await page.reload();
+  await load(new URL(page.url()).hash.slice(1));
   await press(page, 'archive');
   expect(await stored(page)).not.toContain(PASS);
   await page.evaluate(() => addEventListener('dlq-lab-level-passed', () => localStorage.setItem('event', 'level-passed')));
@@ -34,13 +34,13 @@ test('a replay of the learner’s own attempt counts after a reload, with no cod
   const attempt = new URLSearchParams({ [`first.${VARIANT}`]: `open:${await beforeLastDecision()}` }).toString();
   await page.evaluate((entries) => void Object.assign(localStorage, entries), { [storageKeys.drills(undefined)]: attempt });
   await opened(VARIANT);
-  await failReplayAndPass(page);
+  await failReplayAndPass(page, opened);
   expect(await stored(page)).toContain(PASS);
 });
 
 test('a run from a link does not count, whether it is finished, continued, replayed or reloaded', async ({ page, opened }) => {
   await opened(await referenceLink(VARIANT));
   await opened(await beforeLastDecision());
-  await failReplayAndPass(page);
+  await failReplayAndPass(page, opened);
   expect(await stored(page)).not.toContain(PASS);
 });

@@ -16,7 +16,7 @@ export const taskStyles = css`
     font-size: inherit;
     white-space: pre-line;
   }
-  .drill-task b:lang(th) {
+  .drill-task p + p:lang(th) {
     display: block;
   }
   .drill-header {

@@ -9,7 +9,9 @@ const countLookups = (timeline: Entry[]): number =>
 export function extraLookups({ drill, timeline, debrief }: Screen, words: DebriefText): string | undefined {
   if (drill !== 'expired-keys' || !debrief?.is_passed) return undefined;
   const reference = debrief.comparisons.find(({ strategy }) => strategy === 'reference')?.timeline ?? [];
-  const repeat = reference.find((_, index) => reference[index - 1]?.event.type === 'stated_safe_to_repeat')?.event;
+  // The reference repeats every call with a valid key before its lookup.
+  const lookup = reference.findIndex(({ event }) => event.type === 'looked_up');
+  const repeat = reference.findLast(({ event }, index) => index < lookup && event.type === 'redrive_started')?.event;
   const [own, needed] = [countLookups(timeline), countLookups(reference)];
   return repeat?.type === 'redrive_started' && own > needed ? words.extraLookups(own, needed, repeat.types) : undefined;
 }
