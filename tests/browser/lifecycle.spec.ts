@@ -9,9 +9,9 @@ const after = (lab: Lab, steps: string) => turnTo(lab.page, `1.lifecycle.${steps
 const ready = 'c~s1-2~a~f';
 const redriven = `${ready}~d`;
 
-async function expectHeld(lab: Lab, reason: HoldReason): Promise<void> {
+async function expectHeld(lab: Lab, reason: HoldReason, why = lab.text.answer.why[reason]): Promise<void> {
   await lab.expectState(`HELD:${reason}`);
-  await expect(lab.answer).toContainText(lab.text.answer.why[reason]);
+  await expect(lab.answer).toContainText(why);
 }
 
 /** The gates before this one let the message pass, and those after it were not asked. */
@@ -56,10 +56,10 @@ test("the course's way: READY to QUARANTINED to REDRIVEN to SUCCEEDED, with tota
   await expect(thai.counter('total')).toHaveText('4');
 });
 
-const stops: [HoldReason, number, (lab: Lab) => Promise<void>][] = [
+const stops: [HoldReason, number, (lab: Lab) => Promise<void>, string?][] = [
   ['approval_required', 1, (lab) => lab.approve(false)],
-  ['unfixed', 2, (lab) => lab.fix(false)],
-  ['unfixed', 2, (lab) => lab.supports(2, false)],
+  ['unfixed', 2, (lab) => lab.fix(false), '(Remediation). The cause is not marked as fixed.'],
+  ['unfixed', 2, (lab) => lab.supports(2, false), '(Remediation). The consumer does not support this schema.'],
   ['unknown_effect', 3, (lab) => lab.effectUnknown()],
   ['expired', 4, (lab) => lab.clock(12)],
   ['operation_id_changed', 5, (lab) => lab.operationId('other-operation')],
@@ -75,11 +75,11 @@ test('a redrive is HELD by each gate that does not pass, with its reason', async
     await expectHeld(lab, 'not_quarantined');
     await expectStop(lab, 'redrive', redriveGates, 0);
   });
-  for (const [reason, gate, turn] of stops) {
+  for (const [reason, gate, turn, why] of stops) {
     await after(lab, ready);
     await turn(lab);
     await lab.press('redrive');
-    await expectHeld(lab, reason);
+    await expectHeld(lab, reason, why);
     await expectStop(lab, 'redrive', redriveGates, gate);
     await expect(await lab.panel('note')).toContainText(answer.next[reason]);
     await expect(lab.counter('redrives')).toHaveText(counters.of(0, 1));

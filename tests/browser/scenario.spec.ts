@@ -1,5 +1,6 @@
 // An author's own scenario: the form, the name of its side effect, and Reset in every lab that takes settings.
 import type { Page } from '@playwright/test';
+import { words as guide } from '../../web/src/labs/lifecycle/guide/words.en.ts';
 import { form } from '../../web/src/labs/lifecycle/scenario/words.en.ts';
 import { faults } from './axe.ts';
 import { expect, Lab, replace, test, testOf, turnTo, whole } from './lab.ts';
@@ -21,6 +22,22 @@ async function embed(page: Page, lab: string, start: string): Promise<void> {
     { lab, start },
   );
 }
+
+test('a message that was started without schema_version is offered the field', async ({ page }) => {
+  const lab = new Lab(page, 'en');
+  await page.goto('./#scenario');
+  await whole(page);
+  const body = page.getByRole('dialog', { name: form.title }).locator('textarea');
+  await body.fill('{"to":"malee"}');
+  await lab.button(form.start).click();
+  await lab.press('receive_cycle');
+  await expect(lab.task).toHaveText(guide.steps.noSchema.join(' '));
+  await lab.button(guide.actions.addSchema).click();
+  await expect(body).toHaveValue('{"schema_version":2,"to":"malee"}');
+  await lab.button(form.start).click();
+  await lab.press('receive_cycle');
+  await expect(lab.button(guide.actions.deploy('2'))).toBeVisible();
+});
 
 test('an author starts their own scenario, and Reset returns to it', async ({ page }) => {
   const lab = new Lab(page, 'en');

@@ -61,7 +61,8 @@ export class Chunks {
   /** Every chunk that these files and labs can come to need. */
   neededBy(files: string[], included: LabName[]): string[] {
     const roots = [...files, ...included.flatMap(elementsOf)];
-    if (included.includes('pattern-exercises')) roots.push('labs/patterns/patterns-element.ts');
+    if (included.includes('pattern-exercises'))
+      roots.push('labs/patterns/patterns-element.ts', 'labs/patterns/handler-listing/handler-listing.ts');
     const needed = new Set(roots.map((file) => this.of(file)));
     for (const name of needed) {
       const chunk = this.get(name);

@@ -18,6 +18,7 @@ import { DeliveryEngine, fresh } from './delivery-client.ts';
 import { comparisonGuidance, FIRST_STRATEGY, openComparison } from './experiment/comparison.ts';
 import { type Guidance, guidedDock, runGuidance } from './experiment/guided-run.ts';
 import { ExperimentTools } from './experiment/tools.ts';
+import { FullHandler } from './full-handler/full-handler.ts';
 import { lanes } from './lane.ts';
 import { type DeliveryLinkView, viewFields } from './link-view.ts';
 import { openRun, suffixOf } from './links.ts';
@@ -50,6 +51,7 @@ export class DeliveryLabElement extends LabShell {
   readonly #decision = new CrashDecision(this.#session);
   readonly #steps = new StepControls(this.#session);
   readonly #tools = new ExperimentTools(this.#session);
+  readonly #fullHandler = new FullHandler(this);
   readonly #topics: Topics = new Topics(this, () => this.#decision.begin());
 
   protected async boot(): Promise<void> {
@@ -170,6 +172,7 @@ export class DeliveryLabElement extends LabShell {
       : undefined;
     const fold = { isOpen: this.isExperimentOpen, onToggle: (isOpen: boolean) => (this.isExperimentOpen = isOpen) };
     return html`${isDecision ? this.#decision.render(mode.choice, this.#onward, share) : this.#simulation()}
+      ${hasTakeaway && isDecision ? this.#fullHandler.render() : nothing}
       ${hasTakeaway ? takeaway(words.takeaway, text, isAgent ? agentSources : consumerSources) : nothing}
       ${playback || tools ? experiment([playback, tools], text, fold) : nothing}
       ${mode.controls === 'steps' && !this.compact ? this.#steps.details() : nothing}`;

@@ -8,6 +8,7 @@ import { checksStyles } from './checks-panel.ts';
 import { sequenceStyles } from '../../ui/sequence-styles.ts';
 import { headlineStyles } from '../../ui/decision/headline.ts';
 import { decisionStyles } from '../../ui/decision/styles.ts';
+import { fullHandlerStyles } from './full-handler/full-handler.ts';
 import { ledgerStyles } from './ledger-panel.ts';
 import { matrixStyles } from '../../ui/matrix.ts';
 import { moveStyles } from './moves-panel.ts';
@@ -57,4 +58,4 @@ const own = css`
   }
 `;
 
-export const styles = [shellStyles, foldStyles, questionStyles, timelineStyles, stepStyles, ledgerStyles, matrixStyles, ownStyles, moveStyles, checksStyles, own, sequenceStyles, decisionStyles, headlineStyles, laneStyles, movedStyles, railStyles, workerStyles];
+export const styles = [shellStyles, foldStyles, questionStyles, timelineStyles, stepStyles, ledgerStyles, matrixStyles, ownStyles, moveStyles, checksStyles, own, sequenceStyles, decisionStyles, headlineStyles, laneStyles, movedStyles, railStyles, workerStyles, fullHandlerStyles];

@@ -1,7 +1,7 @@
 // Free play: every action at any time, and no question.
 import type { CaseStep } from './case-step.ts';
 import type { PanelContext } from './context.ts';
-import { advisedStep } from './guide/advice.ts';
+import { advisedStep, missingSchemaStep } from './guide/advice.ts';
 import { moveAction } from './move-buttons.ts';
 
 const MOVES = ['receive_once', 'receive_cycle', 'hold', 'redrive', 'consume'] as const;
@@ -16,5 +16,5 @@ export function freePlayStep(context: PanelContext): CaseStep {
     isEnabled: name !== 'hold' || screen.can_hold,
   }));
   const isMove = MOVES.some((name) => name === forward?.name);
-  return { task: form.shareTask(context), actions, ...(forward && !isMove && { forward }) };
+  return { task: form.shareTask(context) ?? missingSchemaStep(context)?.task, actions, ...(forward && !isMove && { forward }) };
 }

@@ -5,7 +5,7 @@ import type { Announcement } from '../../ui/answer.ts';
 import type { Text } from '../../ui/text/en.ts';
 import { answerCode, codeOf } from './code.ts';
 import { stepName } from './steps.ts';
-import { stopped } from './stop.ts';
+import { rowsAt, stopped } from './stop.ts';
 import type { LabWords } from './words.en.ts';
 
 /** What happened last. It is also the `answer` of the step event. */
@@ -45,8 +45,16 @@ function duplicate({ charged, task, path }: LabScreen, words: LabWords): string 
   return path.some(({ at }) => at === 'consume') ? what : `${what} ${words.duplicate.atReceive}`;
 }
 
-function describeRefusal({ at, reason }: HoldView, screen: LabScreen, text: Text, words: LabWords): string {
-  const why = reason === 'unknown_effect' && screen.note_effect === 'happened' ? words.effectAdvice.happened : text.answer.why[reason];
+/** Gate 3 has two inputs. Like its card, this names the schema first, because only a deployed fix can be confirmed. */
+function causeOf({ at, reason }: HoldView, screen: LabScreen, { answer }: Text, words: LabWords): string {
+  if (reason === 'unknown_effect' && screen.note_effect === 'happened') return words.effectAdvice.happened;
+  const isSupported = rowsAt(at, screen.view).some(({ fact }) => 'remediation' in fact && fact.remediation.covered);
+  return reason === 'unfixed' && isSupported ? answer.unconfirmed : answer.why[reason];
+}
+
+function describeRefusal(hold: HoldView, screen: LabScreen, text: Text, words: LabWords): string {
+  const { at, reason } = hold;
+  const why = causeOf(hold, screen, text, words);
   const refusing = screen.path.at(-1)?.refused_by;
   if (!refusing) return `${words.handlerFailed} ${why}`;
   const passesNow = screen.gates.some(({ gate, passes }) => gate === refusing && passes) && reason !== 'not_quarantined';

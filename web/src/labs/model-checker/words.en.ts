@@ -6,7 +6,7 @@ import { translated } from '../../ui/text/language.ts';
 
 export const words = {
   title: 'Model checker: is every gate needed?',
-  setup: 'It tests safety rules (invariants) against every order of events. Turn a gate off to see what breaks.',
+  setup: 'The checker tests safety rules (invariants) against every order of events. Turn a gate off to see what breaks.',
   details: 'Invariants and model settings',
   demo: 'Show a double charge',
   toResult: 'Skip to the result',

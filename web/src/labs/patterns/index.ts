@@ -11,3 +11,6 @@ export async function loadPatternsElement(): Promise<PatternsTexts> {
   await element.loadCore();
   return element.patternsTexts;
 }
+
+/** Defines `<dlq-handler-listing>`. */
+export const loadHandlerListing = (): Promise<unknown> => import('./handler-listing/handler-listing.ts');

@@ -22,7 +22,6 @@ import { decisionsOf } from './decisions.ts';
 import { type PictureContext, picture } from './diagram/picture.ts';
 import { sequence } from './diagram/sequence.ts';
 import { preventionOf } from './fault-runs.ts';
-import './handler-listing/handler-listing.ts';
 import { BEFORE_REBALANCE, startOf } from './links.ts';
 import type { ExercisePhase, Mode } from './mode.ts';
 import { commitCost, design, guarantees, program, storageCost } from './panels.ts';
@@ -230,8 +229,7 @@ export class PatternsElement extends LabShell {
     const state = { isOpen: this.isFoldOpen, onToggle: (isOpen: boolean) => (this.isFoldOpen = isOpen) };
     if (this.compact) return experiment(editor, text, state);
     const details = html`${editor} ${storageCost(cost, language, words)}
-      <p class="note">${words.limits} ${words.patterns[pattern].limits}</p>
-      ${pattern === 'upsert' ? html`<dlq-handler-listing .language=${language}></dlq-handler-listing>` : nothing}`;
+      <p class="note">${words.limits} ${words.patterns[pattern].limits}</p>`;
     const isNamed = mode.kind !== 'decision' || this.#decisionStep(pattern).isAnswered(mode.choice);
     return [isNamed ? takeaway(words.patterns[pattern].takeaway, text, sources[pattern]) : nothing, experiment(details, text, state)];
   }

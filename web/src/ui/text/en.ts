@@ -109,10 +109,11 @@ export const en = {
     } satisfies Record<Checkpoint, string>,
     gate: (number: number) => `gate ${number}`,
     where: (at: string, gate: string) => `${at}, ${gate}`,
+    unconfirmed: 'The cause is not marked as fixed.',
     why: {
       not_quarantined: 'Only a message in the DLQ can be redriven.',
       approval_required: 'Nobody has approved this redrive.',
-      unfixed: 'The cause is not marked as fixed, or the consumer does not support this schema.',
+      unfixed: 'The consumer does not support this schema.',
       unknown_effect: 'An earlier attempt may already have had a side effect.',
       expired: 'The message reached its time to live (TTL). A redrive does not reset its age.',
       operation_id_changed: 'The operation ID changed, so a duplicate could not be detected.',
@@ -206,7 +207,7 @@ export const en = {
   facts: {
     state: (state: string) => (state === 'QUARANTINED' ? 'State is QUARANTINED' : `State is ${state}, not QUARANTINED`),
     approved: (yes: boolean) => (yes ? 'An operator approved it' : 'Nobody has approved it'),
-    remediation: (fixed: boolean) => (fixed ? 'marked as fixed' : 'not fixed'),
+    remediation: (fixed: boolean) => (fixed ? 'marked as fixed' : 'not marked as fixed'),
     schema: (schema: string | null, covered: boolean) => (schema === null ? 'No schema version' : `Consumer ${covered ? 'reads' : 'cannot read'} v${schema}`),
     ofCandidate: 'candidate',
     effect: (known: boolean) => (known ? 'No earlier side effect' : 'Side effect not ruled out'),

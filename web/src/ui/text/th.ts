@@ -91,10 +91,11 @@ export const th: Text = {
     },
     gate: (number: number) => `gate ${number}`,
     where: (at: string, gate: string) => `${at} ที่ ${gate}`,
+    unconfirmed: 'ยังไม่ได้ยืนยันว่าแก้ต้นเหตุแล้ว',
     why: {
       not_quarantined: 'redrive ได้เฉพาะข้อความที่อยู่ใน DLQ',
       approval_required: 'ยังไม่มีใครอนุมัติการ redrive ครั้งนี้',
-      unfixed: 'ยังไม่ได้ยืนยันว่าแก้ต้นเหตุแล้ว หรือ consumer ไม่รองรับ schema นี้',
+      unfixed: 'ตัว consumer ไม่รองรับ schema นี้',
       unknown_effect: 'การลองครั้งก่อนอาจเกิด side effect ไปแล้ว',
       expired: 'อายุของข้อความถึง TTL แล้ว การ redrive ไม่ได้เริ่มนับอายุใหม่',
       operation_id_changed: 'operation ID เปลี่ยน จึงตรวจจับงานซ้ำไม่ได้',
@@ -188,7 +189,7 @@ export const th: Text = {
   facts: {
     state: (state) => (state === 'QUARANTINED' ? 'สถานะเป็น QUARANTINED' : `สถานะเป็น ${state} ไม่ใช่ QUARANTINED`),
     approved: (yes: boolean) => (yes ? 'ผู้ดูแลอนุมัติแล้ว' : 'ยังไม่มีใครอนุมัติ'),
-    remediation: (fixed: boolean) => (fixed ? 'แก้แล้ว' : 'ยังไม่แก้'),
+    remediation: (fixed: boolean) => (fixed ? 'แก้แล้ว' : 'รอยืนยัน'),
     schema: (schema, covered) => (schema === null ? 'ไม่ระบุ schema' : `consumer อ่าน v${schema} ${covered ? 'ได้' : 'ไม่ได้'}`),
     ofCandidate: 'candidate',
     effect: (known: boolean) => (known ? 'ครั้งก่อนไม่เกิด side effect' : 'เสี่ยงเกิด side effect ซ้ำ'),

@@ -17,7 +17,7 @@ export const words: AgentWords = {
       why: {
         not_quarantined: 'Only a call in the DLQ can be redriven.',
         approval_required: 'Nobody has approved this call.',
-        unfixed: 'The cause is not marked as fixed, or the tool does not accept these arguments.',
+        unfixed: 'The tool does not accept these arguments.',
         unknown_effect: 'The call timed out after the tool started, so the refund may have been paid.',
         expired: 'The request has expired, and its approval with it.',
         operation_id_changed: 'The operation ID changed, so the provider would treat it as a new refund.',

@@ -17,7 +17,7 @@ export const words: AgentWords = {
       why: {
         not_quarantined: 'redrive ได้เฉพาะ tool call ที่อยู่ใน DLQ',
         approval_required: 'ยังไม่มีใครอนุมัติ tool call นี้',
-        unfixed: 'ยังไม่ได้ยืนยันว่าแก้ต้นเหตุแล้ว หรือ tool ไม่รองรับ argument นี้',
+        unfixed: 'ตัว tool ไม่รองรับ argument นี้',
         unknown_effect: 'timeout หลัง tool เริ่มทำงาน จึงอาจคืนเงินไปแล้ว',
         expired: 'คำขอหมดอายุแล้ว การอนุมัติจึงใช้ไม่ได้',
         operation_id_changed: 'operation ID เปลี่ยน ผู้ให้บริการชำระเงินจะถือว่าเป็นการคืนเงินรายการใหม่',

@@ -4,6 +4,7 @@ import type { LabAction } from '../../../ui/control-bar.ts';
 import { gateNumber } from '../../../ui/gate-number.ts';
 import type { CaseStep } from '../case-step.ts';
 import type { PanelContext } from '../context.ts';
+import { isCustom } from '../menu.ts';
 import { afterRefusal, deliverAction, firstMove, moveAction } from '../move-buttons.ts';
 import type { GuideWords } from './words.en.ts';
 
@@ -14,6 +15,18 @@ function reasonOf({ guide, effect }: LabScreen, { reasons }: GuideWords): string
     known_effect: effect === 'unknown' ? reasons.unknown : reasons.happened,
   };
   return (guide?.blocked_by && byGate[guide.blocked_by]) ?? '';
+}
+
+/** Offers to add the field that keeps an author's own message in the DLQ. */
+export function missingSchemaStep(context: PanelContext): { task: readonly string[]; forward: LabAction } | undefined {
+  const { screen, run, hasCases, showsNext, form, guideWords } = context;
+  const { schema, same_as_original } = screen.view.record.body;
+  const isMissing = isCustom(run.home) && schema === null && same_as_original && screen.guide?.blocked_by === 'remediation';
+  if (!isMissing || !hasCases || !showsNext || screen.view.altered) return undefined;
+  return {
+    task: guideWords.steps.noSchema,
+    forward: { name: 'add-schema', label: guideWords.actions.addSchema, run: () => form.addSchemaVersion(context) },
+  };
 }
 
 /** It has no forward action where the run has ended. */
@@ -76,6 +89,8 @@ function whyThisGate(advised: Gate | undefined, { screen, guideWords: { order } 
 
 export function advisedStep(context: PanelContext, onward: () => LabAction): CaseStep {
   const { screen, guideWords, showsNext, form } = context;
+  const missingSchema = missingSchemaStep(context);
+  if (missingSchema) return { ...missingSchema, gate: 'remediation' };
   const { task, gate, forward = onward() } = stepOf(context);
   // Advice would give away a prediction, and would work against an experiment with other rules.
   if (!showsNext || screen.view.altered) {

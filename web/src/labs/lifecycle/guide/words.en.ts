@@ -11,6 +11,7 @@ export const words = {
     consume: ['Consume.', 'Press Consume: the consumer repeats five gates, then takes the message.'],
     done: ['Processed, and charged once.', 'That is normal recovery: fix the cause, approve, redrive once. In the next case, you decide.'],
     duplicated: ['Processed, but not safely.', 'An earlier charge was not ruled out. The next case shows what to do instead.'],
+    noSchema: ['This message has no "schema_version".', 'The lab’s consumer needs that field. Add it to the scenario, and start again.'],
     holding: ['You chose not to redrive.', 'The message stays in the DLQ, and nothing rules out a later redrive.'],
     receiveRefused: ['This message has changed.', 'Every receive checks gates 6 and 7, so it will be refused before the consumer sees it.'],
     receiveSucceeds: ['The cause is already fixed.', 'This schema is supported now, so the next attempt succeeds without the DLQ.'],
@@ -39,7 +40,7 @@ export const words = {
     unknown: 'Only the payment provider knows if it charged (gate 4): look up the operation ID in its dashboard or API.',
     happened: 'The customer was already charged (gate 4), and no fix or approval undoes that.',
     gates: {
-      remediation: 'No consumer can support this body (gate 3), so its producer must send a valid one.',
+      remediation: 'The body has no valid "schema_version", so no consumer can read it (gate 3).',
       age: 'The message has expired (gate 5), and no fix or approval changes its age.',
       identity: 'The operation ID changed (gate 6), so this is no longer the original operation.',
       body: 'The body differs from the original (gate 7), so this is no longer what was requested.',
@@ -52,6 +53,7 @@ export const words = {
   },
   actions: {
     deploy: (schema: string) => `Deploy v${schema}`,
+    addSchema: 'Add the field',
     confirmFix: 'Confirm fix',
     approve: 'Approve',
   },

@@ -10,6 +10,7 @@ export const words: GuideWords = {
     consume: ['Consume:', 'กด Consume เพื่อตรวจซ้ำ 5 gate แล้วให้ handler ทำงาน'],
     done: ['ประมวลผลแล้ว ตัดเงินครั้งเดียว', 'นี่คือการกู้คืนตามปกติ: แก้ต้นเหตุ อนุมัติ แล้ว redrive หนึ่งครั้ง กรณีถัดไปคุณต้องตัดสินใจเอง'],
     duplicated: ['ประมวลผลแล้ว แต่ไม่ปลอดภัย', 'ครั้งก่อนอาจตัดเงินไปแล้ว กรณีถัดไปจะแสดงว่าควรทำอย่างไร'],
+    noSchema: ['ข้อความนี้ไม่มี "schema_version":', 'ตัว consumer ของแล็บต้องใช้ฟิลด์นี้ ให้เพิ่มฟิลด์แล้วเริ่มใหม่'],
     holding: ['คุณเลือกที่จะยังไม่ redrive', 'ข้อความยังอยู่ใน DLQ และ redrive ภายหลังได้'],
     receiveRefused: ['ข้อความนี้ถูกแก้ไข', 'การรับทุกครั้งจะตรวจ gate 6 และ 7 ข้อความจึงถูกปฏิเสธก่อนถึง consumer ลองกดดูได้'],
     receiveSucceeds: ['ต้นเหตุถูกแก้แล้ว', 'ตอนนี้รองรับ schema นี้แล้ว ครั้งถัดไปจึงสำเร็จโดยไม่ต้องผ่าน DLQ'],
@@ -28,7 +29,7 @@ export const words: GuideWords = {
     unknown: 'มีแต่ผู้ให้บริการชำระเงินที่รู้ว่าตัดเงินหรือยัง (gate 4) ต้องค้น operation ID ใน dashboard หรือ API ของระบบนั้น',
     happened: 'ลูกค้าถูกตัดเงินไปแล้ว (gate 4) จะแก้โค้ดหรืออนุมัติก็ย้อนไม่ได้',
     gates: {
-      remediation: 'ไม่มี consumer ใดรองรับ body นี้ได้ (gate 3) producer ต้องส่ง body ที่ถูกต้องมาใหม่',
+      remediation: 'ข้อความนี้ไม่มี "schema_version" ที่ถูกต้อง จึงไม่มี consumer ใดอ่านได้ (gate 3)',
       age: 'ข้อความหมดอายุแล้ว (gate 5) จะแก้โค้ดหรืออนุมัติอายุก็ไม่ลดลง',
       identity: 'operation ID เปลี่ยนไป (gate 6) จึงไม่ใช่งานเดิมแล้ว',
       body: 'body ไม่ตรงกับต้นฉบับ (gate 7) จึงไม่ใช่คำขอเดิมแล้ว',
@@ -41,6 +42,7 @@ export const words: GuideWords = {
   },
   actions: {
     deploy: (schema) => `Deploy v${schema}`,
+    addSchema: 'เพิ่มฟิลด์',
     confirmFix: 'ยืนยันการแก้',
     approve: 'อนุมัติ',
   },

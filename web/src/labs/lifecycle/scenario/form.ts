@@ -4,7 +4,7 @@ import { live } from 'lit/directives/live.js';
 import { close } from '../../../ui/dialog.ts';
 import type { PanelContext } from '../context.ts';
 import { withOptions } from '../link-options.ts';
-import { draftOf, FIELDS, type Field, type Review, review, type ScenarioDraft } from './draft.ts';
+import { draftOf, FIELDS, type Field, type Review, review, type ScenarioDraft, withSchemaVersion } from './draft.ts';
 import { errorOf, type Finding, outlookOf } from './findings.ts';
 import { scenarioOf } from './link.ts';
 
@@ -35,6 +35,14 @@ export class ScenarioForm {
   /** From Start until the next action, the task is to share the scenario. */
   shareTask({ run, formWords }: PanelContext): readonly string[] | undefined {
     return run.count === this.#startedAt ? formWords.started : undefined;
+  }
+
+  /** Opens the form on the lab's scenario, with `schema_version` added to its body. */
+  addSchemaVersion({ run, openDialog }: PanelContext): void {
+    this.#home = run.home;
+    this.#draft = draftOf(withOptions(run.home, run.options));
+    this.#set(this.#draft, 'body', withSchemaVersion(this.#draft.body));
+    openDialog('scenario');
   }
 
   render(context: PanelContext): TemplateResult {
