@@ -34,13 +34,12 @@ async function middle(target: Locator): Promise<[x: number, y: number, width: nu
 
 const COMPARISON = '1.delivery....at-least-once/v1~compare';
 
-test('the full handler is offered once the crash is fixed, and loads when it is opened', async ({ page, opened }) => {
+test('the full handler is offered once the crash is fixed', async ({ page, opened }) => {
   const offer = page.getByText('Full handler:');
   await opened();
   await causeFailure(page);
   await expect(offer).toHaveCount(0);
   await choose(page, 'together');
-  expect(await page.evaluate(() => Boolean(customElements.get('dlq-handler-listing')))).toBe(false);
   await offer.press('Enter');
   await expect(page.getByRole('group', { name: 'TypeScript source code' })).toContainText('ON CONFLICT');
 });

@@ -66,7 +66,7 @@ export class DeliveryLabElement extends LabShell {
 
   protected override async bootRest(): Promise<void> {
     this.hasMatrix = true;
-    if (this.#isFullPage) await this.#topics.preload();
+    if (this.#isFullPage) await Promise.all([this.#topics.preload(), this.#fullHandler.preload()]);
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {

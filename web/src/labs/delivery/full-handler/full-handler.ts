@@ -1,5 +1,6 @@
-// Offers the complete idempotent handler after the crash decision, and loads it when it is opened.
+// Offers the complete idempotent handler after the crash decision.
 import { css, html, nothing } from 'lit';
+import { form } from '../../../core/form.ts';
 import { loadLabFiles } from '../../../core/lab-files.ts';
 import { hasLab } from '../../../core/manifest.ts';
 import type { LabShell } from '../../../ui/lab-shell.ts';
@@ -26,6 +27,11 @@ export class FullHandler {
 
   constructor(host: LabShell) {
     this.#host = host;
+  }
+
+  /** The site makes no request once the lab is ready. An embedded lab loads the listing only when it is opened. */
+  async preload(): Promise<void> {
+    if (!form) await this.#load();
   }
 
   readonly #load = async (): Promise<void> => {

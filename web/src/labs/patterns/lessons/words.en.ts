@@ -24,7 +24,7 @@ export const lessons: Record<PatternName, Lesson> = {
     takeaway: {
       summary:
         'An outbox saves the event in the same transaction as the data, and gives it a stable ID. A relay publishes it at least once, so the consumer must be idempotent.',
-      more: 'A relay either polls the table (a polling publisher) or reads the database’s log (log tailing). Both can crash before they record their progress.',
+      more: 'A relay either polls the table (a polling publisher) or reads the database’s log (log tailing). Both can crash before they record their progress. A second publish gets a new broker ID but keeps its outbox ID, so deduplicate by the outbox ID.',
       systems: {
         Debezium: 'The outbox event router is a log-tailing relay. It puts the row’s id in a header, for deduplication.',
         SQS: 'A FIFO queue drops a repeated MessageDeduplicationId, but only within 5 minutes.',

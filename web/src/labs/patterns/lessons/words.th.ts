@@ -8,7 +8,7 @@ export const lessons: Record<PatternName, Lesson> = {
     takeaway: {
       summary:
         'outbox บันทึก event ใน transaction เดียวกับข้อมูล และให้ ID ที่คงที่ จากนั้น relay จึง publish แบบ at-least-once ฝั่ง consumer จึงต้องเป็น idempotent',
-      more: 'Relay ทำงานโดย poll ตาราง (polling publisher) หรืออ่าน log ของฐานข้อมูล (log tailing) ทั้งสองแบบ crash ก่อนบันทึกความคืบหน้าได้',
+      more: 'Relay ทำงานโดย poll ตาราง (polling publisher) หรืออ่าน log ของฐานข้อมูล (log tailing) ทั้งสองแบบ crash ก่อนบันทึกความคืบหน้าได้ ข้อความที่ publish ซ้ำจะได้ ID ใหม่จาก broker แต่ outbox ID ไม่เปลี่ยน จึงให้กันรายการซ้ำด้วย outbox ID',
       systems: {
         Debezium: 'outbox event router เป็น relay แบบ log tailing และใส่ id ของแถวไว้ใน header เพื่อใช้กรองข้อความซ้ำ',
         SQS: 'FIFO queue ทิ้งข้อความที่มี MessageDeduplicationId ซ้ำ แต่เฉพาะภายใน 5 นาที',
