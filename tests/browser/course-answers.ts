@@ -6,6 +6,8 @@ import { lessonExercises, type StopId } from '../../web/src/site/path.ts';
 import type { Language } from '../../web/src/ui/text/language.ts';
 import { solutionOf } from './code-driver.ts';
 import { referenceLink } from './drill-reference.ts';
+import { questions } from '../../web/src/site/review/questions.ts';
+import { DrillPlayer } from './drill-player.ts';
 import { expect, turnTo } from './lab.ts';
 import { solveLessonExercise } from './lesson.ts';
 import { expectStopFits } from './stop-window.ts';
@@ -32,11 +34,32 @@ const handler = (task: string): Answer => ({
   },
 });
 
-const drill = (variant: string, seconds: number): Answer => ({ seconds, give: async (page) => turnTo(page, await referenceLink(variant)) });
+async function playDrill(page: Page, variant: string): Promise<void> {
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 60_000);
+  await new DrillPlayer(page).play(variant);
+}
+
+async function passOnReplay(page: Page, variant: string): Promise<void> {
+  await page.locator('details:has([data-action=close-incident]) > summary').click();
+  for (const action of ['close-incident', 'confirm']) await press(page, action);
+  await page.locator('[data-forward][data-action=replay]').click();
+  await playDrill(page, variant);
+}
+
+const openReference = async (page: Page, variant: string): Promise<void> => turnTo(page, await referenceLink(variant));
+
+/** The English walk plays each drill. The others open the reference's link, which is quicker and finishes no stop. */
+const drill = (variant: string, seconds: number, play = playDrill, open = openReference): Answer => ({
+  seconds,
+  async give(page, language) {
+    if (language !== 'en') return open(page, variant);
+    await turnTo(page, variant);
+    await play(page, variant);
+  },
+});
 
 /** Stops the failures, gets the provider's report and archives a group by clicks. The reference's link does the rest. */
-async function decideFirstDrill(page: Page): Promise<void> {
-  const variant = 'first-incident-v2-7';
+async function decideFirstDrill(page: Page, variant: string): Promise<void> {
   await turnTo(page, `2.incident.l~d..p.${variant}`);
   const click = async (selector: string) => {
     await page.locator(selector).click();
@@ -57,7 +80,7 @@ async function decideFirstDrill(page: Page): Promise<void> {
   await expect(page.locator('.group')).toHaveCount(2);
   await expect(page.locator('.groups thead')).toBeInViewport();
   await expect(page.locator('.group.open')).toBeInViewport({ ratio: 1 });
-  await turnTo(page, await referenceLink(variant));
+  await openReference(page, variant);
 }
 
 async function crashRelay(page: Page): Promise<void> {
@@ -84,7 +107,7 @@ const redriveRate = (position: number): Answer => ({
 export const referenceAnswers: Partial<Record<StopId, Answer[]>> = {
   lifecycle: ['hold', 'unchecked', 'hold', 'hold', 'hold'].map(decision),
   lesson: lessonExercises.map(() => ({ seconds: SECONDS.run, give: (page: Page) => solveLessonExercise(page) })),
-  'first-incident-v2': [{ seconds: SECONDS.shortDrill, give: decideFirstDrill }],
+  'first-incident-v2': [drill('first-incident-v2-7', SECONDS.shortDrill, passOnReplay, decideFirstDrill)],
   'missing-row': [drill('missing-row-7', SECONDS.shortDrill)],
   handlers: [handler('idempotency-key')],
   inbox: [handler('inbox')],
@@ -94,4 +117,5 @@ export const referenceAnswers: Partial<Record<StopId, Answer[]>> = {
   // 65, 10 and 20 messages a second.
   'flow-levels': [8, 3, 5].map(redriveRate),
   'payments-v2': [drill('payments-v2-7', SECONDS.drill)],
+  end: questions.map(() => ({ seconds: SECONDS.decision, give: (page: Page) => page.locator('.review button').first().click() })),
 };

@@ -61,8 +61,7 @@ export async function walkStop(
   for (let action: string | undefined = ''; action !== 'next-page'; ) {
     await whole(page);
     await expect(forward.or(page.locator('dlq-panel .due')).first()).toBeVisible();
-    // A download changes nothing on the page.
-    await inspect(action === '' || action === 'download');
+    await inspect(action === '');
     [action] = await forward.evaluateAll((buttons) => buttons.map((button) => button.dataset['action']));
     for (const text of await page.evaluate(visibleTexts)) seen.add(text);
     if (!action && (await page.locator('[data-decision]').count()) > 0) {

@@ -2,7 +2,7 @@
 import { pageFile } from '../../web/src/core/manifest.ts';
 import { path, type Stop } from '../../web/src/site/path.ts';
 import { lessonPage } from '../../web/src/site/registry.ts';
-import { words as course } from '../../web/src/site/text/course.en.ts';
+import { courseTexts } from '../../web/src/site/text/course.ts';
 import { navigationTexts } from '../../web/src/site/text/navigation.ts';
 import { words as overview } from '../../web/src/site/text/overview.en.ts';
 import { type Effort, walkStop } from './course-walk.ts';
@@ -34,9 +34,9 @@ async function checkMinutes(rows: (Stop & Effort)[]): Promise<void> {
   }
 }
 
-/** Every stop but the last asks for something, and neither position nor length gives half of the answers away. */
+/** Every stop asks for something, and neither position nor length gives half of the answers away. */
 function checkQuestions(rows: (Stop & Effort)[]): void {
-  expect(rows.filter(({ answerSeconds }) => answerSeconds === 0).map(({ id }) => id)).toEqual(['end']);
+  expect(rows.filter(({ answerSeconds }) => answerSeconds === 0).map(({ id }) => id)).toEqual([]);
   const decisions = rows.flatMap((row) => row.questions);
   expect(decisions).toHaveLength(allDecisions.length);
   const width = (label: string) => [...new Intl.Segmenter().segment(label)].length;
@@ -66,6 +66,7 @@ for (const [language, window] of [
     test('every screen of the path fits the window', async ({ page }) => {
       test.slow();
       const heard = listen(page);
+      if (language === 'en') await page.clock.install();
       await page.goto('./index.html');
       const rows: (Stop & Effort)[] = [];
       for (const [index, stop] of stops.entries()) {
@@ -78,16 +79,15 @@ for (const [language, window] of [
           rows.push({ ...stop, ...(await walkStop(page, stop, language, (isUnchanged) => expectStopFits(page, isUnchanged))) });
         });
       }
-      await expect(page).toHaveURL(/practice\.html/);
+      await expect(page).toHaveURL(/learn\.html$/);
       heard.check();
       checkQuestions(rows);
+      // A run that is opened from a link finishes nothing.
+      const open = language === 'en' ? [] : rows.filter((row) => row.page === 'incident').map(({ minutes }) => minutes);
+      await expect(page.locator('.summary label')).toHaveText(courseTexts[language].progress(rows.length - open.length, rows.length, sum(open)));
       if (language !== 'en') return;
       await checkMinutes(rows);
-      await page.goto('./learn.html');
       await expect(page.locator('.path small')).toHaveText(rows.map(({ minutes }) => overview.minutes(minutes)));
-      // A run that is opened from a link is practice, and earns no code.
-      const drills = rows.filter((row) => row.page === 'incident').map(({ minutes }) => minutes);
-      await expect(page.locator('.summary label')).toHaveText(course.progress(rows.length - drills.length, rows.length, sum(drills)));
     });
   });
 }

@@ -286,7 +286,7 @@ test('partitions are planned for years, and the page links to the production che
     await plan.getByRole('textbox', { name: words.plan.fields[1] ?? '' }).fill('1001');
     await expect(plan.getByRole('alert')).toContainText(words.problems.setting_too_large);
   });
-  await expect(page.getByRole('link', { name: words.checklist })).toHaveAttribute('href', /learn\.html.*#end$/);
+  await expect(page.getByRole('link', { name: words.checklist })).toHaveAttribute('href', /learn\.html.*#checklist$/);
 });
 
 test.describe('in Thai', () => {

@@ -37,8 +37,6 @@ test('Learn lists the path with its minutes, and links to every lab that is not 
   await link(page, navigation.stops['dlq-recap']).click();
   await expect(page.getByRole('heading', { name: navigation.stops['dlq-recap'] })).toBeFocused();
   for (const name of ['Triage cases', overview.coding.code.name, 'Dead-letter triage']) await expect(link(page, name)).toBeVisible();
-  await page.locator('.question summary').first().click();
-  await expect(page.getByText(course.chapters.dlq.questions[0]?.answer ?? '?')).toBeVisible();
   await expect(page.locator('main')).not.toContainText(/\p{Script=Thai}/u);
   await page.goBack();
   await expect(page.locator('.path')).toHaveCount(4);
@@ -46,25 +44,25 @@ test('Learn lists the path with its minutes, and links to every lab that is not 
 
 test('a stop on the same page opens at its top, and Back, Previous and a reload keep the position', async ({ page }) => {
   const expectStop = (entry: string) => expect(page.locator('select.picker')).toHaveValue(entry);
-  await page.goto('./delivery.html#upsert');
+  await page.goto('./flow.html#hot-key');
   await whole(page);
   await page.locator('details.experiment > summary').click();
-  await page.locator('.growth').scrollIntoViewIfNeeded();
+  await page.locator('.stop > .picture').evaluate((picture) => picture.scrollTo(0, picture.scrollHeight));
   await openMenu(page);
   await page.locator('.pager [rel=next]').click();
-  await expectStop('exactly-once');
-  await expect(page.locator('.headline h3')).toBeInViewport();
+  await expectStop('poison');
+  await expect(page.locator('.stop > .picture')).toHaveJSProperty('scrollTop', 0);
   await page.goBack();
-  await expectStop('upsert');
+  await expectStop('hot-key');
   await page.goForward();
-  await expectStop('exactly-once');
+  await expectStop('poison');
   await page.reload();
   await openMenu(page);
   await page.locator('.pager [rel=prev]').click();
-  await expectStop('upsert');
+  await expectStop('hot-key');
   await openMenu(page);
   await link(page, 'Learn').click();
-  await expect(resume(page)).toHaveAttribute('href', './delivery.html#upsert');
+  await expect(resume(page)).toHaveAttribute('href', './flow.html#hot-key');
   // Skipping finishes nothing.
   await expect(page.locator('.summary progress')).toHaveAttribute('value', '0');
 });
@@ -103,7 +101,7 @@ test('every position of an earlier release resumes on the path, which counts onl
   const removed = { 'dlq-recap': 'refund', 'idempotency-recap': 'flow', 'useful-age': 'lag-in-time', 'drain-in-an-hour': 'lag-in-time', 'schedule-levels': 'payments-v2', 'streams-recap': 'payments-v2' };
   const moved = { ...removed, levels: 'lesson', cases: first, code: first, incident: first, agent: 'expired-keys', payments: 'payments-v2', 'crash-levels': 'handlers', tour: 'lifecycle' };
   for (const [last, stop] of [...kept.split(' ').map((id) => [id, id]), ...Object.entries(moved)]) {
-    await store({ 'dlq-lab-course-v1': `last=${last}` });
+    await store({ 'dlq-lab-course-v1': `last=${last}&page.second-reader=1&page.hot-key=1` });
     await expect(resume(page)).toHaveText(`Continue: ${navigation.stops[stop as StopId]}`);
   }
   await expect(resume(page)).toHaveAttribute('href', './#story-continue');
@@ -111,6 +109,24 @@ test('every position of an earlier release resumes on the path, which counts onl
   await store({ 'dlq-lab-course-v1': 'page.refund=1&page.check=1&page.handlers=1', 'dlq-lab-levels': released.levels.join('\n') });
   await expect(resume(page)).toHaveAttribute('href', './incident.html#first-incident-v2');
   await expect(page.locator('.path .done a')).toHaveText([navigation.stops.lesson, navigation.stops.refund]);
+});
+
+test('Continue from the earlier order opens an unfinished stop that has moved before the position', async ({ page }) => {
+  for (const [stored, stop] of [
+    ['last=retry-storm', 'second-reader'],
+    ['last=retry-storm&decision.queue-or-log=1', 'hot-key'],
+    ['last=exactly-once', 'expired-keys'],
+    ['last=clocks', 'clocks'],
+    ['v=3&last=retry-storm', 'retry-storm'],
+  ] as const) {
+    for (const address of ['./', './learn.html']) {
+      await page.goto('./tools.html');
+      await page.evaluate((stored) => localStorage.setItem('dlq-lab-course-v1', stored), stored);
+      await page.goto(address);
+      await whole(page);
+      await expect(resume(page).or(forward(page))).toHaveText(`Continue: ${navigation.stops[stop]}`);
+    }
+  }
 });
 
 test('passes of the earlier drills count under More practice, and finish no stop', async ({ page }) => {
@@ -131,7 +147,7 @@ test('passes of the earlier drills count under More practice, and finish no stop
 });
 
 test('the home page offers Continue only to a returning learner', async ({ page }) => {
-  const offer = page.getByRole('link', { name: /^Continue/ });
+  const offer = page.locator('[data-forward]', { hasText: /^Continue/ });
   for (const address of ['./', './refund.html']) {
     await page.goto(address);
     await whole(page);
@@ -172,13 +188,13 @@ test('the checklist follows other tabs, survives a reload, and is copied and dow
   const words = course.checklist;
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const other = await context.newPage();
-  for (const tab of [page, other]) await tab.goto('./learn.html#end');
+  for (const tab of [page, other]) await tab.goto('./learn.html#checklist');
   await other.getByLabel(words.rows.dead).fill('on call');
   await expect(page.getByLabel(words.rows.dead)).toHaveValue('on call');
   await other.close();
   await page.getByLabel(words.rows.age).fill('<ledger> is\nnever dropped');
   await page.reload();
-  await expect(page.locator('.picture .summary').getByRole('status')).toHaveText('2 of 14 answered');
+  await expect(page.locator('.summary').getByRole('status')).toHaveText('2 of 14 answered');
   const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: words.download }).click()]);
   const markdown = readFileSync(await file.path(), 'utf8');
   expect(markdown).toContain(`- [ ] ${words.rows.age}\n  - ${words.answer}: \\<ledger> is never dropped\n`);
@@ -189,7 +205,7 @@ test('the checklist follows other tabs, survives a reload, and is copied and dow
     expect(markdown).toContain(`(${new URL(href, page.url())})`);
   }
   await page.getByRole('button', { name: words.copy }).click();
-  await expect(page.locator('.picture .summary').getByRole('status')).toHaveText(words.copied);
+  await expect(page.locator('.summary').getByRole('status')).toHaveText(words.copied);
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(markdown);
 });
 
@@ -198,7 +214,7 @@ test('the last stop counts what the learner finished, and hands it in', async ({
   const stored = { 'dlq-lab-course-v1': 'page.refund=1&decision.clocks=1&decision.periodic-replicas=1', 'dlq-lab-levels': released.levels.join('\n') };
   await page.evaluate((entries) => void Object.assign(localStorage, entries), stored);
   await page.goto('./learn.html#end');
-  await expect(page.locator('.finished .badge')).toHaveText(['1 of 4', '1 of 11', '1 of 11', '1 of 2']);
+  await expect(page.locator('.finished .badge')).toHaveText(['1 of 4', '1 of 10', '1 of 12', '0 of 2']);
   await page.locator('[name=name]').fill('Malee');
   await page.locator('[name=id]').fill('6501');
   await page.getByRole('button', { name: 'Hand in' }).click();
@@ -217,6 +233,7 @@ test('the checklist warns while its answers cannot be stored, and keeps them', a
       }
     }
   });
+  await page.getByText(course.checklist.title).click();
   await page.getByLabel(rows.choice).fill('a log, for replay');
   await expect(page.getByRole('alert')).toHaveText(notSaved);
   await expect(page.getByRole('alert')).toBeInViewport();

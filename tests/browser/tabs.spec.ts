@@ -65,7 +65,7 @@ test('the checklist keeps the answers entered in either tab', async ({ context }
   const first = await context.newPage();
   const second = await context.newPage();
   for (const tab of [first, second]) {
-    await tab.goto('./learn.html#end');
+    await tab.goto('./learn.html#checklist');
     await expect(answers(tab).first()).toBeVisible();
   }
   await answers(first).nth(0).fill('14 days');

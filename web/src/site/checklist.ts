@@ -6,7 +6,6 @@ import { live } from 'lit/directives/live.js';
 import { storageKeys } from '../core/storage.ts';
 import type { Scene } from '../core/types/flow.ts';
 import { type Copied, copy } from '../ui/clipboard.ts';
-import type { LabAction } from '../ui/control-bar.ts';
 import { download } from '../ui/download.ts';
 import { hasFailedWrite, keepTexts, keptTexts } from '../ui/kept-texts.ts';
 import type { SiteContext } from './context.ts';
@@ -14,7 +13,6 @@ import { termHref } from './glossary.ts';
 import { namesIn } from './lab-names.ts';
 import type { Term } from './terms.ts';
 import { courseTexts } from './text/course.ts';
-import { navigationTexts } from './text/navigation.ts';
 
 const STORAGE_KEY = storageKeys.checklist;
 
@@ -79,21 +77,10 @@ function markdown(site: SiteContext): string {
     `  - ${words.answer}: ${plain(answer)}`,
     ...(href ? [`  - [${words.review}: ${topic}](${new URL(href, location.href)})`] : []),
   ]);
-  return [`# ${navigationTexts[site.language].stops.end}`, '', ...lines, ''].join('\n');
+  return [`# ${words.title}`, '', ...lines, ''].join('\n');
 }
 
 let copied: Copied;
-let downloaded = '';
-
-/** Offered until the learner has a file with the current answers. */
-export function downloadAction(site: SiteContext, redraw: () => void): LabAction | undefined {
-  const run = () => {
-    downloaded = markdown(site);
-    download('production-checklist.md', 'text/markdown', downloaded);
-    redraw();
-  };
-  return downloaded === markdown(site) ? undefined : { name: 'download', label: courseTexts[site.language].checklist.download, run };
-}
 
 export function checklist(site: SiteContext, redraw: () => void): TemplateResult {
   const words = courseTexts[site.language].checklist;
@@ -115,13 +102,14 @@ export function checklist(site: SiteContext, redraw: () => void): TemplateResult
     </div>
   </li>`;
   const starts = groupStarts.map((start) => items.findIndex(({ row }) => row === start));
-  const group = (name: (typeof groupStarts)[number], index: number) => html`<section class="site-card">
+  const group = (name: (typeof groupStarts)[number], index: number) => html`<section>
     <h2>${words.groups[name]}</h2>
     <ul class="checklist">${items.slice(starts[index], starts[index + 1]).map(item)}</ul>
   </section>`;
   return html`${groupStarts.map(group)}
     ${hasFailedWrite(STORAGE_KEY) ? html`<p class="storage-warning" role="alert">${words.notSaved}</p>` : nothing}
     <div class="summary">
+      <button @click=${() => download('production-checklist.md', 'text/markdown', markdown(site))}>${words.download}</button>
       <button @click=${copyAll}>${words.copy}</button>
       <span role="status">${copied ? words[copied] : words.answered(items.filter(({ answer }) => answer.trim()).length, items.length)}</span>
     </div>`;

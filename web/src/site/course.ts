@@ -21,6 +21,8 @@ export interface Part {
   label: string;
   title: string;
   summary: string;
+  /** What a chapter is about, in one sentence. */
+  intro?: string;
   stops: CourseStop[];
 }
 
@@ -59,7 +61,7 @@ export function neighborsOf(site: SiteContext, stop: Stop | undefined): Record<'
 /** Where the forward button finally leads. Within a stop, the lab itself leads from entry to entry. */
 export function nextPageOf(site: SiteContext, stop: Stop | undefined, entry?: string): NextPage {
   const words = navigationTexts[site.language];
-  const { name, href } = neighborsOf(site, stop).next ?? { name: words.morePractice, href: site.href('practice') };
+  const { name, href } = neighborsOf(site, stop).next ?? { name: words.progress, href: site.href('learn') };
   const isOnPath = entry !== undefined && entry === stop?.entries?.at(-1);
   return { label: `${stop ? words.next : words.backToCourse}: ${name}`, href, isOnPath };
 }

@@ -9,6 +9,9 @@ import { courseTexts } from './text/course.ts';
 
 export const minutesOf = (stops: Stop[]): number => stops.reduce((sum, { minutes }) => sum + minutes, 0);
 
+export const isCourseDone = (site: SiteContext, completion: Completion | undefined): boolean =>
+  coursePath(site).every((stop) => isStopDone(site, stop, completion));
+
 export function pathMeter(site: SiteContext, completion: Completion | undefined): TemplateResult | typeof nothing {
   if (!completion) return nothing;
   const stops = coursePath(site);
@@ -24,5 +27,5 @@ export function finishedParts(site: SiteContext, completion: Completion | undefi
     const done = stops.filter((stop) => isStopDone(site, stop, completion)).length;
     return html`<li><a href="${site.href('learn')}#${id}">${label}</a> <span class="badge ${done === stops.length ? 'solved' : ''}">${words.count(done, stops.length)}</span></li>`;
   };
-  return html`<section class="site-card optional finished"><h2>${words.title}</h2><ul>${partsOf(site).map(item)}</ul></section>`;
+  return html`<section class="site-card optional finished"><h2>${isCourseDone(site, completion) ? words.all : words.title}</h2><ul>${partsOf(site).map(item)}</ul></section>`;
 }

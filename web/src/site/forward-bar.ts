@@ -1,4 +1,4 @@
-// The forward button of the stops that have no lab to offer it: the lesson and the checklist.
+// The forward button of the stops that have no lab to offer it: the lesson and the review.
 import type { LabAction } from '../ui/control-bar.ts';
 import type { Dock } from '../ui/dock.ts';
 import type { NextPage } from '../ui/lab.ts';

@@ -1,15 +1,16 @@
 // The Learn page: the path or, by its fragment, a chapter's recap, the checklist or the glossary.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { LabAction } from '../ui/control-bar.ts';
-import { checklist, downloadAction } from './checklist.ts';
+import { checklist } from './checklist.ts';
 import type { Completion } from './completion.ts';
 import type { SiteContext } from './context.ts';
 import { coursePath, type Part, partsOf } from './course.ts';
-import { finishedParts, minutesOf, pathMeter } from './finished.ts';
+import { finishedParts, isCourseDone, minutesOf, pathMeter } from './finished.ts';
 import { termList } from './glossary.ts';
 import { optionalLists, stopList } from './page-list.ts';
 import { resumeStop } from './progress.ts';
 import { recap } from './recap.ts';
+import { misses } from './review/answers.ts';
+import { reviewTexts } from './review/words.en.ts';
 import { storyboard } from './storyboard.ts';
 import { tools } from './structure.ts';
 import { courseTexts } from './text/course.ts';
@@ -20,14 +21,17 @@ interface LearnView {
   title: string;
   lead: string;
   content: TemplateResult;
-  /** What the forward button does before it leads on. It is read once the content is rendered. */
-  action?(site: SiteContext, redraw: () => void): LabAction | undefined;
 }
+
+const toolsLink = ({ labs, language, href }: SiteContext): TemplateResult | typeof nothing =>
+  tools.some((tool) => labs.includes(tool)) ? html`<a class="button" href=${href('tools')}>${overviewTexts[language].apply}</a>` : nothing;
 
 export function learnPage(site: SiteContext, completion: Completion | undefined): TemplateResult {
   const words = courseTexts[site.language];
   const resume = resumeStop(site, completion);
-  const target = resume ?? coursePath(site)[0];
+  const target = isCourseDone(site, completion) ? undefined : (resume ?? coursePath(site)[0]);
+  const start = resume ? `${navigationTexts[site.language].continue}: ${resume.name}` : words.start;
+  const missed = misses().length;
   const card = ({ id, label, title, summary, stops }: Part) => html`<section class="site-card chapter" id=${id}>
     <div class="opening">
       <hgroup><p>${label} · ${overviewTexts[site.language].minutes(minutesOf(stops))}</p><h2 tabindex="-1">${title}</h2><p>${summary}</p></hgroup>
@@ -37,7 +41,8 @@ export function learnPage(site: SiteContext, completion: Completion | undefined)
     ${id === 'project' ? nothing : optionalLists(site, id, completion)}
   </section>`;
   return html`<div class="summary">
-      <a class="button primary" href=${target?.href ?? nothing}>${resume ? `${navigationTexts[site.language].continue}: ${resume.name}` : words.start}</a>
+      ${target ? html`<a class="button primary" href=${target.href}>${start}</a>` : html`<b class="solved">✓ ${words.finished.all}</b>${toolsLink(site)}`}
+      ${missed > 0 ? html`<a class="button" href="${site.href('learn')}#missed">${reviewTexts[site.language].retry(missed)}</a>` : nothing}
       <a class="button" href="${site.href('learn')}#glossary">${words.glossary.title}</a>
       ${pathMeter(site, completion)}
     </div>
@@ -57,16 +62,26 @@ export function learnView(
   fragment: string,
   completion: Completion | undefined,
   redraw: () => void,
-  handIn: () => TemplateResult,
 ): LearnView | undefined {
   if (fragment === 'glossary') return glossary(site);
-  const { language, labs, href } = site;
+  const { language } = site;
   const { stops } = navigationTexts[language];
   const part = partsOf(site).find(({ id }) => fragment === `${id}-recap`);
   if (part && part.id !== 'project')
-    return { title: stops[`${part.id}-recap`], lead: part.title, content: recap(site, part.id, completion) };
-  if (fragment !== 'end') return undefined;
-  const content = html`${finishedParts(site, completion)} ${checklist(site, redraw)} ${handIn()}
-    ${tools.some((tool) => labs.includes(tool)) ? html`<a class="button" href=${href('tools')}>${overviewTexts[language].apply}</a>` : nothing}`;
-  return { title: stops.end, lead: courseTexts[language].checklist.lead, content, action: downloadAction };
+    return { title: stops[`${part.id}-recap`], lead: part.intro ?? part.title, content: recap(site, part.id, completion) };
+  const { title, lead } = courseTexts[language].checklist;
+  return fragment === 'checklist' ? { title, lead, content: html`<div class="site-card">${checklist(site, redraw)}</div>` } : undefined;
+}
+
+/** What the last stop has below the review. */
+export function courseEnd(
+  site: SiteContext,
+  completion: Completion | undefined,
+  redraw: () => void,
+  handIn: TemplateResult,
+): TemplateResult {
+  const { title, lead } = courseTexts[site.language].checklist;
+  return html`${finishedParts(site, completion)}
+    <details class="site-card checklist-fold"><summary>${title}</summary><p class="note">${lead}</p>${checklist(site, redraw)}</details>
+    ${handIn} ${toolsLink(site)}`;
 }

@@ -4,11 +4,13 @@ import { track } from '../core/pending-work.ts';
 import { type Completion, readCompletion, verifyCodes } from './completion.ts';
 import type { SiteContext } from './context.ts';
 import { exerciseSetsOf, nextPageOf, stopAt } from './course.ts';
+import { migratePosition } from './earlier-position.ts';
 import { setForward, setNextPage } from './forward-bar.ts';
-import { learnPage, learnView } from './learn.ts';
+import { courseEnd, learnPage, learnView } from './learn.ts';
 import { positionOf } from './pager.ts';
 import type { Stop } from './path.ts';
 import { practicePage } from './practice.ts';
+import { ReviewRound } from './review/round.ts';
 import type { Position } from './stop-bar.ts';
 import { stopWindow } from './stop-window.ts';
 import { isOverview, type Overview, order } from './structure.ts';
@@ -17,7 +19,7 @@ import { headerTexts } from './text/header.ts';
 import { overviewTexts } from './text/overview.ts';
 import { toolsPage } from './toolbox.ts';
 import { TransferPanel } from './transfer/panel.ts';
-import { recordPosition, recordVisit } from './visits.ts';
+import { recordPosition } from './visits.ts';
 
 type OnStop = (position: Position | undefined) => void;
 
@@ -32,6 +34,7 @@ class OverviewPage implements TeachActions {
   });
   #site: SiteContext;
   #completion: Completion | undefined;
+  #review: ReviewRound | undefined;
   #error = '';
 
   constructor(main: HTMLElement, page: Overview, site: SiteContext, onStop: OnStop) {
@@ -40,12 +43,10 @@ class OverviewPage implements TeachActions {
     this.#page = page;
     this.#site = site;
     main.replaceChildren();
+    this.#enter();
     this.show(site);
     document.getElementById(location.hash.slice(1))?.scrollIntoView();
-    if (page === 'learn') {
-      this.#recordPosition();
-      addEventListener('hashchange', this.#navigate);
-    }
+    if (page === 'learn') addEventListener('hashchange', this.#navigate);
     if (page === 'teach') void this.#run(() => loadGradebook(site));
     if (page === 'practice') this.#transfer.watchAddress();
     if (page === 'learn' || page === 'practice') {
@@ -70,7 +71,7 @@ class OverviewPage implements TeachActions {
   };
 
   readonly #navigate = (): void => {
-    this.#recordPosition();
+    this.#enter();
     this.show();
     const chapter = document.getElementById(location.hash.slice(1));
     (chapter ?? document).querySelector<HTMLElement>('h1, h2')?.focus({ preventScroll: true });
@@ -78,21 +79,21 @@ class OverviewPage implements TeachActions {
     else stopWindow.showStart();
   };
 
-  /** The checklist is a stop of the course. */
+  /** The review is a stop of the course. */
   get #stop(): Stop | undefined {
     return stopAt(this.#site, location.hash.slice(1));
   }
 
-  #recordPosition(): void {
+  #enter(): void {
     const stop = this.#stop;
-    if (!stop) return;
-    recordPosition(stop.id);
-    recordVisit(stop.id);
+    this.#review = stop && new ReviewRound(location.hash === '#missed', () => this.show());
+    if (stop) recordPosition(stop.id);
   }
 
   readonly #refresh = (): void => {
     void this.#run(async () => {
       this.#completion = await readCompletion(exerciseSetsOf(this.#site));
+      await migratePosition(this.#site, this.#completion);
     });
   };
 
@@ -118,11 +119,15 @@ class OverviewPage implements TeachActions {
       tools: () => toolsPage(site),
       teach: () => teachPage(site, this.#teach, this),
     };
-    const view = this.#page === 'learn' ? learnView(site, location.hash.slice(1), this.#completion, () => this.show(), handIn) : undefined;
+    const view = this.#page === 'learn' ? learnView(site, location.hash.slice(1), this.#completion, () => this.show()) : undefined;
     const retry = this.#page === 'teach' ? nothing : html`<button @click=${this.#refresh}>${words.retry}</button>`;
-    const body = html`<p class="lead">${view?.lead ?? (site.labs.length < order.length ? words.singleFile : words.leads[this.#page])}</p>
-      ${this.#error ? html`<p class="site-card" role="alert">${words.verifierFailed} <code>${this.#error}</code> ${retry}</p>` : nothing}
-      ${view?.content ?? content[this.#page]()}`;
+    const error = this.#error
+      ? html`<p class="site-card" role="alert">${words.verifierFailed} <code>${this.#error}</code> ${retry}</p>`
+      : nothing;
+    const lead = view?.lead ?? (site.labs.length < order.length ? words.singleFile : words.leads[this.#page]);
+    const body = this.#review
+      ? html`${this.#review.card(site)}${error}${courseEnd(site, this.#completion, () => this.show(), handIn())}`
+      : html`<p class="lead">${lead}</p>${error}${view?.content ?? content[this.#page]()}`;
     const stop = this.#stop;
     this.#main.className = stop ? 'stop' : 'overview';
     render(
@@ -134,7 +139,8 @@ class OverviewPage implements TeachActions {
     if (this.#page !== 'learn') return;
     this.#onStop(stop && positionOf(site, stop));
     setNextPage(stop && nextPageOf(site, stop));
-    setForward(view?.action?.(site, () => this.show()));
+    const dock = this.#review?.dock(site);
+    setForward(dock?.controls?.forward, dock, dock?.controls?.due);
   }
 }
 

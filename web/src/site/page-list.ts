@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { icon } from '../ui/icon.ts';
 import type { Completion } from './completion.ts';
 import type { SiteContext } from './context.ts';
-import { type CourseStop, type Link, linked } from './course.ts';
+import { type CourseStop, coursePath, type Link, linked } from './course.ts';
 import { type IconName, icons } from './icons.ts';
 import { namesIn } from './lab-names.ts';
 import { furtherTopics, path, type Stop } from './path.ts';
@@ -26,11 +26,12 @@ function iconOf({ page }: Stop): IconName {
 /** `current` is the stop that Continue opens. */
 export function stopList(site: SiteContext, stops: CourseStop[], completion: Completion | undefined, current?: Stop): TemplateResult {
   const words = overviewTexts[site.language];
+  const ids = coursePath(site).map(({ id }) => id);
   const tile = (stop: CourseStop) => {
     const isDone = isStopDone(site, stop, completion);
     return html`<li class="entry tile ${isDone ? 'done' : ''}" aria-current=${stop.id === current?.id ? 'step' : nothing}>
       ${isDone ? html`<span role="img" aria-label=${words.completed}>${icon(icons.check)}</span>` : icon(icons[iconOf(stop)])}
-      <a href=${stop.href}>${stop.name}</a> <small>${words.minutes(stop.minutes)}</small>
+      <a href=${stop.href} data-number=${ids.indexOf(stop.id) + 1}>${stop.name}</a> <small>${words.minutes(stop.minutes)}</small>
     </li>`;
   };
   return html`<ol class="path">${stops.map(tile)}</ol>`;

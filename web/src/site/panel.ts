@@ -3,7 +3,7 @@ import { css, html, LitElement, nothing, type PropertyValues } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
 import { answerStyles } from '../ui/answer.ts';
 import { base } from '../ui/base.ts';
-import { controlBarStyles } from '../ui/control-bar.ts';
+import { type Controls, controlBarStyles } from '../ui/control-bar.ts';
 import { controlStyles } from '../ui/controls.ts';
 import { type Dock, dockStyles, dockTemplate } from '../ui/dock.ts';
 import { goalStyles } from '../ui/goal-styles.ts';
@@ -46,17 +46,22 @@ const own = css`
   .story-title:lang(en) {
     line-height: 1.25;
   }
-  .resume {
-    display: block;
-    min-height: 44px;
-    font-weight: 600;
-    color: var(--focus);
-    align-content: center;
+  .intro {
+    font-size: var(--text-md);
+    color: var(--ink-soft);
   }
 `;
 
 /** In order of preference. */
 const FOCUS_TARGETS = ['[data-forward]', '.primary', 'button:not([aria-disabled=true])'];
+
+/** A returning learner's forward button continues the course, and the lab's own becomes an ordinary button. */
+function withResume(controls: Controls, resume: Link | undefined): Controls {
+  const { forward, actions = [] } = controls;
+  if (!resume) return controls;
+  const action = { name: 'resume', label: resume.name, run: () => location.assign(resume.href) };
+  return forward ? { ...controls, forward: action, actions: [forward, ...actions] } : { ...controls, actions: [...actions, action] };
+}
 
 @customElement('dlq-panel')
 export class Panel extends LitElement {
@@ -76,6 +81,7 @@ export class Panel extends LitElement {
   @property({ attribute: false }) dock: Dock | undefined;
   @property({ type: Boolean }) column = false;
   @property({ attribute: false }) heading = '';
+  @property({ attribute: false }) intro: string | undefined;
   @property({ attribute: false }) setup = '';
   /** Where a returning learner left off. */
   @property({ attribute: false }) resume: Link | undefined;
@@ -113,13 +119,10 @@ export class Panel extends LitElement {
   }
 
   protected override render(): unknown {
-    const { dock, column, heading, setup, resume, takeaway } = this;
+    const { dock, column, heading, intro, setup, resume, takeaway } = this;
     if (!dock) return nothing;
-    const opening = [
-      setup ? html`<p class="setup">${setup}</p>` : nothing,
-      resume ? html`<a class="resume" href=${resume.href}>${resume.name}</a>` : nothing,
-    ];
-    const controls = dock.controls && { ...dock.controls, undo: undefined, reset: undefined, share: undefined };
+    const opening = [intro ? html`<p class="intro">${intro}</p>` : nothing, setup ? html`<p class="setup">${setup}</p>` : nothing];
+    const controls = dock.controls && { ...withResume(dock.controls, resume), undo: undefined, reset: undefined, share: undefined };
     // The bar and the picture have the headings that a screen reader lists.
     const header = dock.header ?? (column ? html`<p class="story-title" aria-hidden="true">${heading}</p>` : nothing);
     return dockTemplate({ ...dock, header, controls }, opening, column ? { takeaway } : undefined);

@@ -39,6 +39,17 @@ export const path: Record<PartId, Stop[]> = {
     { id: 'outbox', page: 'delivery', entries: ['outbox'], needs: 'pattern-exercises', minutes: 3, decisions: ['outbox'] },
     { id: 'pattern-exercises', page: 'pattern-exercises', entries: ['outbox-relay'], minutes: 6 },
     { id: 'upsert', page: 'delivery', entries: ['upsert'], needs: 'pattern-exercises', minutes: 3, decisions: ['upsert'] },
+    { id: 'expired-keys', page: 'incident', entries: ['expired-keys'], minutes: 8 },
+    { id: 'agent-v2', page: 'incident', entries: ['agent-v2'], minutes: 8 },
+  ],
+  streams: [
+    { id: 'second-reader', page: 'flow', entries: ['second-reader'], minutes: 3, decisions: ['queue-or-log'] },
+    { id: 'hot-key', page: 'flow', entries: ['hot-key'], minutes: 2, decisions: ['hot-partition'] },
+    { id: 'flow', page: 'flow', entries: ['poison'], minutes: 3, decisions: ['poison'] },
+    { id: 'retry-storm', page: 'flow', entries: ['retry-storm'], minutes: 2, decisions: ['retry-storm'] },
+    { id: 'run-book', page: 'flow', entries: ['run-book'], minutes: 2, decisions: ['dlq-monitoring'] },
+    { id: 'flow-levels', page: 'flow-levels', entries: ['ten-thousand-letters'], minutes: 3 },
+    { id: 'lag-in-time', page: 'flow', entries: ['useful-age'], minutes: 3, decisions: ['consumer-lag'] },
     {
       id: 'exactly-once',
       page: 'delivery',
@@ -47,17 +58,6 @@ export const path: Record<PartId, Stop[]> = {
       minutes: 4,
       decisions: ['exactly-once-receipts', 'exactly-once-payments'],
     },
-    { id: 'expired-keys', page: 'incident', entries: ['expired-keys'], minutes: 8 },
-    { id: 'agent-v2', page: 'incident', entries: ['agent-v2'], minutes: 8 },
-  ],
-  streams: [
-    { id: 'flow', page: 'flow', entries: ['poison'], minutes: 3, decisions: ['poison'] },
-    { id: 'retry-storm', page: 'flow', entries: ['retry-storm'], minutes: 2, decisions: ['retry-storm'] },
-    { id: 'run-book', page: 'flow', entries: ['run-book'], minutes: 2, decisions: ['dlq-monitoring'] },
-    { id: 'flow-levels', page: 'flow-levels', entries: ['ten-thousand-letters'], minutes: 3 },
-    { id: 'second-reader', page: 'flow', entries: ['second-reader'], minutes: 3, decisions: ['queue-or-log'] },
-    { id: 'hot-key', page: 'flow', entries: ['hot-key'], minutes: 2, decisions: ['hot-partition'] },
-    { id: 'lag-in-time', page: 'flow', entries: ['useful-age'], minutes: 3, decisions: ['consumer-lag'] },
     {
       id: 'periodic',
       page: 'periodic',
@@ -71,7 +71,7 @@ export const path: Record<PartId, Stop[]> = {
   ],
   project: [
     { id: 'payments-v2', page: 'incident', entries: ['payments-v2'], minutes: 18 },
-    { id: 'end', page: 'learn', entries: ['end'], minutes: 3 },
+    { id: 'end', page: 'learn', entries: ['end', 'missed'], minutes: 14 },
   ],
 };
 
@@ -83,7 +83,7 @@ export const furtherTopics: Record<ChapterId, Place[]> = {
   dlq: [{ id: 'dlq-recap', page: 'learn', entries: ['dlq-recap'] }],
   idempotency: [
     { id: 'idempotency-recap', page: 'learn', entries: ['idempotency-recap'] },
-    { id: 'rebalance', page: 'delivery', entries: ['rebalance'], needs: 'pattern-exercises' },
+    { id: 'agent-lab', page: 'delivery', entries: ['agent'] },
     { id: 'reordering', page: 'crash-levels', entries: ['order-stays-yours'] },
     { id: 'dlq-ack', page: 'crash-levels', entries: ['poison-gone'] },
   ],
@@ -95,6 +95,7 @@ export const furtherTopics: Record<ChapterId, Place[]> = {
     { id: 'retention', page: 'flow', entries: ['retention'] },
     { id: 'idle-consumers', page: 'flow', entries: ['idle-consumers'] },
     { id: 'more-partitions', page: 'flow', entries: ['more-partitions'] },
+    { id: 'rebalance', page: 'delivery', entries: ['rebalance'], needs: 'pattern-exercises' },
     { id: 'retried', page: 'periodic', entries: ['retried'] },
     { id: 'overrun', page: 'periodic', entries: ['overrun'] },
     { id: 'on-the-hour', page: 'periodic', entries: ['on-the-hour'] },

@@ -5,6 +5,7 @@ import { isComplete, RESUME, savedAnswers } from '../labs/lifecycle/cases/progre
 import { CORE_CASES } from '../labs/triage-cases/core-cases.ts';
 import { FirstAnswers } from '../labs/triage-cases/first-answers.ts';
 import { Passes, type PassKind } from '../ui/code-passes.ts';
+import { wasPassedOnReplay } from '../ui/replay-passes.ts';
 import { type Completion, exercisesOf } from './completion.ts';
 import type { SiteContext } from './context.ts';
 import { type CourseStop, coursePath, type Link } from './course.ts';
@@ -92,6 +93,8 @@ function tasksAt(site: SiteContext, { page, entries }: Stop, completion: Complet
 /** Undefined for a stop that asks for no answer. */
 function isAnswered(site: SiteContext, stop: Stop, completion: Completion | undefined): boolean | undefined {
   if (stop.id === 'lifecycle') return isComplete();
+  if (stop.id === 'end') return wasVisited(stop.id);
+  if (stop.page === 'incident' && wasPassedOnReplay(stop.id)) return true;
   // Earlier releases counted a visit.
   if (stop.decisions) return stop.decisions.every(wasDecided) || wasVisited(stop.id);
   const tasks = tasksAt(site, stop, completion);
@@ -110,6 +113,6 @@ export function resumeStop(site: SiteContext, completion: Completion | undefined
   const hasAnswers = (stop: Stop) => (stop.id === 'lifecycle' ? savedAnswers().size : countDone(tasksAt(site, stop, completion))) > 0;
   const last = stops.find(({ id }) => id === lastPosition()) ?? stops.findLast(hasAnswers);
   if (last && isAnswered(site, last, completion))
-    return stops.slice(stops.indexOf(last)).find((stop) => !isStopDone(site, stop, completion)) ?? stops.at(-1);
+    return [...stops.slice(stops.indexOf(last)), ...stops].find((stop) => !isStopDone(site, stop, completion)) ?? stops.at(-1);
   return last?.id === 'lifecycle' ? { ...last, href: `${last.href}#${RESUME}` } : last;
 }

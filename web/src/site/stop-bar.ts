@@ -13,6 +13,8 @@ import { headerTexts } from './text/header.ts';
 export interface Position {
   /** Undefined off the path. */
   stop: { title: string; number: number; total: number } | undefined;
+  /** At a chapter's first stop: what the chapter is about. */
+  intro: string | undefined;
   /** The previous and the next stop, or the way back to the path. */
   links: TemplateResult;
 }

@@ -159,9 +159,10 @@ class StopWindow implements StopLayout {
     const takeaway = showsTakeaway ? this.#takeaway?.content : undefined;
     const setup = hasActed && (takeaway || !this.hasColumn) ? '' : this.#setup;
     const resume = hasActed ? undefined : this.#resume;
+    const intro = hasActed ? undefined : this.#position?.intro;
     // A stop's title names the problem, whereas a lab's may name the answer.
     const heading = this.#position ? (this.#position.stop?.title ?? this.title) : '';
-    Object.assign(panelElement() ?? {}, { dock, heading, setup, resume, takeaway, hasActed });
+    Object.assign(panelElement() ?? {}, { dock, heading, intro, setup, resume, takeaway, hasActed });
     this.onChange?.();
     this.#scroll();
   }

@@ -1,6 +1,7 @@
-// Where the learner has been in the course. Format version 2 is a query string: `last=STOP&page.STOP=1&decision.ID=1`.
+// Where the learner has been in the course. Format version 3 is a query string: `v=3&last=STOP&page.STOP=1&decision.ID=1`.
 //
-// Version 1 has the same storage key, no `decision.ID`, and may have `case.NAME=1`.
+// Versions 1 and 2 have the same storage key, no `v`, and a position in the path's earlier order.
+// Version 1 has no `decision.ID`, and may have `case.NAME=1`.
 // A position that has left the path resumes at the stop that replaced it.
 import { storageKeys } from '../core/storage.ts';
 import { keepTexts, keptTexts } from '../ui/kept-texts.ts';
@@ -9,7 +10,9 @@ import { formerStops, type StopId } from './path.ts';
 const STORAGE_KEY = storageKeys.course;
 
 /** Makes the stop the one that Continue returns to. */
-export const recordPosition = (stop: StopId): void => keepTexts(STORAGE_KEY, { last: [stop] });
+export const recordPosition = (stop: StopId): void => keepTexts(STORAGE_KEY, { v: ['3'], last: [stop] });
+
+export const hasEarlierPosition = (): boolean => lastPosition() !== '' && !keptTexts(STORAGE_KEY).has('v');
 
 /** A visit counts once the learner has reached the stop's end. */
 export const recordVisit = (stop: StopId): void => keepTexts(STORAGE_KEY, { [`page.${stop}`]: ['1'] });

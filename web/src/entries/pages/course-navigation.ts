@@ -1,4 +1,5 @@
 // Connects a teaching page to the course after its first screen: finds its stop, sets where it leads, and records the visit.
+import { track } from '../../core/pending-work.ts';
 import type { SiteContext } from '../../site/context.ts';
 import { coursePath, nextPageOf, stopAt } from '../../site/course.ts';
 import { onForward, setNextPage } from '../../site/forward-bar.ts';
@@ -8,12 +9,14 @@ import { isExerciseSet } from '../../site/registry.ts';
 import type { Position } from '../../site/stop-bar.ts';
 import { stopWindow } from '../../site/stop-window.ts';
 import { navigationTexts } from '../../site/text/navigation.ts';
-import { lastPosition, recordDecision, recordPosition, recordVisit } from '../../site/visits.ts';
+import { hasEarlierPosition, lastPosition, recordDecision, recordPosition, recordVisit } from '../../site/visits.ts';
 import type { DlqLab } from '../element/dlq-lab.ts';
 
 export class CourseNavigation {
   readonly #lab: DlqLab | null;
   readonly #openingLink: string;
+  readonly #redraw: () => void;
+  #migration: Promise<unknown> | undefined;
   /** The lab's last entry. A run that the learner has changed may have none, and is still at the same stop. */
   #entry: string | undefined;
   #stop: Stop | undefined;
@@ -23,6 +26,7 @@ export class CourseNavigation {
   constructor(lab: DlqLab | null, openingLink: string, redraw: () => void) {
     this.#lab = lab;
     this.#openingLink = openingLink;
+    this.#redraw = redraw;
     onForward('next-page', () => this.#stop && !this.#stop.decisions && recordVisit(this.#stop.id));
     stopWindow.onDecided = recordDecision;
     if (!lab) return;
@@ -40,6 +44,7 @@ export class CourseNavigation {
 
   show(site: SiteContext): Position {
     const stop = this.#locate(site);
+    if (hasEarlierPosition()) this.#migration ??= track(this.#migrate(site));
     const next = nextPageOf(site, stop, this.#entry);
     if (this.#lab) this.#lab.nextPage = next;
     else setNextPage(next);
@@ -48,6 +53,15 @@ export class CourseNavigation {
       stopWindow.setResume(last && { href: last.href, name: `${navigationTexts[site.language].continue}: ${last.name}` });
     }
     return positionOf(site, stop);
+  }
+
+  async #migrate(site: SiteContext): Promise<void> {
+    try {
+      await (await import('../../site/earlier-position.ts')).migratePosition(site);
+      this.#redraw();
+    } catch {
+      // The stored position still opens, and the next page attempts the migration again.
+    }
   }
 
   #locate(site: SiteContext): Stop | undefined {

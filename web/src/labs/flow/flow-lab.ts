@@ -232,7 +232,7 @@ export class FlowLabElement extends LabShell {
   }
 
   #checklist(): unknown {
-    return this.way ? html`<a class="way" href=${`${this.way('learn')}#end`}>${this.#words.checklist}</a>` : nothing;
+    return this.way ? html`<a class="way" href=${`${this.way('learn')}#checklist`}>${this.#words.checklist}</a>` : nothing;
   }
 
   #panels(view: FlowView): unknown {

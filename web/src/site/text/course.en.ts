@@ -3,79 +3,26 @@ export const words = {
   contents: 'All chapters',
   start: 'Start chapter 1',
   outcomes: { failure: 'The failure', fix: 'The fix' },
-  progress: (done: number, total: number, minutes: number) => `${done} of ${total} steps done, ${minutes} min left`,
-  selfCheck: 'Answer from memory',
-  finished: { title: 'What you finished', count: (done: number, total: number) => `${done} of ${total}` },
+  progress: (done: number, total: number, minutes: number) => `${done} of ${total} stops done${minutes > 0 ? `, ${minutes} min left` : ''}`,
+  finished: { title: 'What you finished', all: 'You finished the course', count: (done: number, total: number) => `${done} of ${total}` },
   optional: 'Optional',
   chapters: {
     dlq: {
       failure: ['The last attempt times out', 'It moves to the DLQ', 'Redriven without a check', 'Charged twice'],
       fix: ['The last attempt times out', 'Hold it in the DLQ', 'Ask the provider: already paid', 'Charged once'],
-      questions: [
-        {
-          question: 'The consumer is fixed and the redrive is approved. The last payment call timed out. Do you redrive?',
-          answer: 'Not yet. Look up the operation ID at the provider. Redrive only if nothing was charged and nothing is pending.',
-        },
-        {
-          question: 'A dead letter has a typo in its body. Do you edit it and redrive?',
-          answer: 'No. An edited body is a different request. Fix the producer, and have it publish a new message.',
-        },
-        {
-          question: 'A payment request and a ledger event have both been in the DLQ for a week. Can either expire?',
-          answer:
-            'The request can: the customer may no longer want it. The ledger event records something that already happened, so it must be processed.',
-        },
-        {
-          question: 'You held a message. How does the hold end?',
-          answer:
-            'Reconcile and record the result. Redrive if every gate now passes. Otherwise archive the message, and issue a new operation if the work is still needed.',
-        },
-      ],
     },
     idempotency: {
       failure: ['Charge 100 baht', 'Crash before the ack', 'The broker redelivers', 'Charged 200 baht'],
       fix: ['Charge with an idempotency key', 'Crash before the ack', 'Retry with the same key', 'Charged 100 baht'],
-      questions: [
-        {
-          question: 'Your consumer looks up the event ID, pays, then saves the ID. Can it pay twice?',
-          answer: 'Yes: if it crashes before it saves the ID, or if a redelivery reaches a second worker while the first is still running.',
-        },
-        {
-          question: 'You turn on exactly-once in Kafka. Can the consumer’s bank call still repeat?',
-          answer: 'Yes. Aborting the transaction cannot undo the call. The bank needs an idempotency key.',
-        },
-        {
-          question: 'A service commits an order, then crashes before it publishes the event. What prevents the loss?',
-          answer: 'A transactional outbox. The event is committed with the order, and the relay publishes it at least once.',
-        },
-      ],
     },
     streams: {
       failure: ['A poison message arrives', 'It is retried without limit', 'The partition is blocked', 'Consumer lag grows'],
       fix: ['A poison message arrives', 'A few retries, with backoff', 'It moves to the DLQ', 'The partition keeps moving'],
-      questions: [
-        {
-          question: 'One partition is far behind and the others are idle. Do you add consumers?',
-          answer: 'No. Only one consumer in a group reads a partition. Look for a poison message or a hot partition key.',
-        },
-        {
-          question: 'Your cron job has leader election. Can a customer still get the same email twice?',
-          answer: 'Yes. A paused leader can resume after it has been replaced. Send an idempotency key that the mail provider honors.',
-        },
-        {
-          question: 'A worker pauses, its lease expires, and another worker takes over. What stops the first from writing when it resumes?',
-          answer:
-            'The lease alone does not. Send a fencing token, a number that grows with each claim, with every write, and have storage reject any token older than the latest claim’s. An external call still needs an idempotency key.',
-        },
-        {
-          question: 'A workflow’s payout step times out. Do you release the reserved funds?',
-          answer: 'Not yet. The payout may have succeeded. Retry with the same idempotency key, or reconcile with the bank, first.',
-        },
-      ],
     },
   },
   checklist: {
-    lead: 'This is the end of the course. Now apply it: note how your own system meets each item, and take the list to your design review. Your answers are stored in this browser.',
+    title: 'Production checklist',
+    lead: 'Note how your own system meets each item, and take the list to your design review. Your answers are stored in this browser.',
     rows: {
       choice: 'We chose a queue or a log based on whether we need several consumer groups or replay.',
       idempotent: 'Every consumer is idempotent, even when two workers get the same message at once.',
@@ -149,6 +96,7 @@ export const words = {
       definition:
         'A program that explores every reachable state of a model, within set bounds, and reports a counterexample if a safety rule can be broken.',
     },
+    invariant: { name: 'Invariant', definition: 'A rule that must hold in every state, such as “no refund is paid twice”.' },
     ack: {
       name: 'Acknowledgement (ack)',
       definition: 'The consumer’s signal that the broker need not deliver a message again. In Kafka, an offset commit.',
@@ -195,6 +143,27 @@ export const words = {
       name: 'Version guard',
       definition: 'A condition that applies a write only if its version is newer than the stored one, so that late duplicates are ignored.',
     },
+    log: {
+      name: 'Log and offset',
+      definition:
+        'A log keeps messages after they are read. Each consumer group tracks its own position, the offset, and can rewind it to replay.',
+    },
+    partition: { name: 'Partition', definition: 'An ordered part of a log. Within a consumer group, one consumer reads it at a time.' },
+    hot: {
+      name: 'Hot partition',
+      definition: 'A partition that gets far more traffic than the others, usually because one partition key dominates.',
+    },
+    retention: { name: 'Retention', definition: 'How long the broker keeps a message. After that it is deleted, even if unread.' },
+    poison: { name: 'Poison message', definition: 'A message that fails on every attempt, so retrying does not help.' },
+    blocking: {
+      name: 'Head-of-line blocking',
+      definition: 'One stuck message delays every message behind it in an ordered queue or partition.',
+    },
+    backoff: {
+      name: 'Backoff with jitter',
+      definition: 'Waiting longer after each failure, by a randomized amount, so that retries do not arrive together as a retry storm.',
+    },
+    lag: { name: 'Consumer lag', definition: 'How far a consumer is behind the producer, in messages or in time.' },
     exactlyOnce: {
       name: 'Exactly-once semantics',
       definition:
@@ -218,30 +187,14 @@ export const words = {
       name: 'Rebalance',
       definition: 'Reassigning partitions when a consumer joins or leaves its group. The new owner starts at the last committed offset.',
     },
-    log: {
-      name: 'Log and offset',
-      definition:
-        'A log keeps messages after they are read. Each consumer group tracks its own position, the offset, and can rewind it to replay.',
-    },
-    partition: { name: 'Partition', definition: 'An ordered part of a log. Within a consumer group, one consumer reads it at a time.' },
-    poison: { name: 'Poison message', definition: 'A message that fails on every attempt, so retrying does not help.' },
-    blocking: {
-      name: 'Head-of-line blocking',
-      definition: 'One stuck message delays every message behind it in an ordered queue or partition.',
-    },
-    backoff: {
-      name: 'Backoff with jitter',
-      definition: 'Waiting longer after each failure, by a randomized amount, so that retries do not arrive together as a retry storm.',
-    },
-    lag: { name: 'Consumer lag', definition: 'How far a consumer is behind the producer, in messages or in time.' },
-    hot: {
-      name: 'Hot partition',
-      definition: 'A partition that gets far more traffic than the others, usually because one partition key dominates.',
-    },
-    retention: { name: 'Retention', definition: 'How long the broker keeps a message. After that it is deleted, even if unread.' },
     leader: {
       name: 'Leader election',
       definition: 'Choosing one replica to run a job. A paused leader may resume after it has been replaced.',
+    },
+    fencing: {
+      name: 'Fencing token',
+      definition:
+        'A number that grows with each new leader and goes with every write, so that storage can reject a replaced leader. It does not stop the new leader from repeating work.',
     },
     lease: {
       name: 'Lease',

@@ -5,77 +5,26 @@ export const words: typeof en = {
   contents: 'สารบัญ',
   start: 'เริ่มบทที่ 1',
   outcomes: { failure: 'ปัญหา', fix: 'วิธีแก้' },
-  progress: (done, total, minutes) => `เรียนแล้ว ${done} จาก ${total} ตอน เหลือ ${minutes} นาที`,
-  selfCheck: 'ลองตอบเองก่อนดูเฉลย',
-  finished: { title: 'ส่วนที่เรียนจบแล้ว', count: (done, total) => `${done} จาก ${total} ตอน` },
+  progress: (done, total, minutes) => `เรียนแล้ว ${done} จาก ${total} ตอน${minutes > 0 ? ` เหลือ ${minutes} นาที` : ''}`,
+  finished: { title: 'ส่วนที่เรียนจบแล้ว', all: 'คุณเรียนจบคอร์สแล้ว', count: (done, total) => `${done} จาก ${total} ตอน` },
   optional: 'เนื้อหาเสริม',
   chapters: {
     dlq: {
       failure: ['ครั้งสุดท้าย timeout', 'ข้อความย้ายเข้า DLQ', 'redrive โดยไม่ตรวจ', 'ตัดเงินสองครั้ง'],
       fix: ['ครั้งสุดท้าย timeout', 'Hold ไว้ใน DLQ', 'ถามปลายทาง พบว่าจ่ายแล้ว', 'ตัดเงินครั้งเดียว'],
-      questions: [
-        {
-          question: 'แก้ consumer และอนุมัติแล้ว แต่การเรียกตัดเงินครั้งสุดท้าย timeout ควร redrive ไหม',
-          answer: 'ยังไม่ควร: ให้ค้น operation ID ที่ผู้ให้บริการก่อน และ redrive เมื่อยืนยันได้ว่าไม่มีการตัดเงินและไม่มีคำขอค้างอยู่',
-        },
-        {
-          question: 'body ของ dead letter พิมพ์ผิด ควรแก้แล้ว redrive ไหม',
-          answer: 'ไม่ควร: เพราะ body ที่ถูกแก้ถือเป็นคำขอใหม่ ให้แก้ที่ producer แล้วส่งข้อความใหม่',
-        },
-        {
-          question: 'คำขอชำระเงินกับ ledger event ค้างใน DLQ มาหนึ่งสัปดาห์ อย่างไหนหมดอายุได้',
-          answer: 'คำขอชำระเงินหมดอายุได้ เพราะลูกค้าอาจไม่ต้องการแล้ว ส่วน ledger event บันทึกสิ่งที่เกิดขึ้นไปแล้ว จึงต้องประมวลผลเสมอ',
-        },
-        {
-          question: 'Hold ข้อความไว้แล้ว จะปิดเรื่องอย่างไร',
-          answer: 'กระทบยอดและบันทึกผล ถ้าผ่านทุก gate แล้วให้ redrive ถ้าไม่ผ่านให้ archive ข้อความ และสร้าง operation ใหม่หากยังต้องทำงานนั้น',
-        },
-      ],
     },
     idempotency: {
       failure: ['ตัดเงิน 100 บาท', 'crash ก่อน ack', 'broker ส่งซ้ำ', 'ตัดเงินรวม 200 บาท'],
       fix: ['ตัดเงินพร้อม idempotency key', 'crash ก่อน ack', 'retry ด้วย key เดิม', 'ตัดเงินรวม 100 บาท'],
-      questions: [
-        {
-          question: 'consumer ตรวจ event ID แล้วจ่ายเงิน จากนั้นจึงบันทึก ID แบบนี้จ่ายซ้ำได้ไหม',
-          answer: 'ซ้ำได้: ถ้า crash ก่อนบันทึก ID หรือถ้าข้อความถูกส่งซ้ำไปยัง worker อีกตัวขณะที่ตัวแรกยังทำงานอยู่',
-        },
-        {
-          question: 'เปิด exactly-once ใน Kafka แล้ว consumer ยังเรียกธนาคารซ้ำได้ไหม',
-          answer: 'ซ้ำได้: เพราะการ abort transaction ไม่ได้ยกเลิกคำขอที่ส่งไปแล้ว จึงยังต้องส่ง idempotency key ให้ธนาคาร',
-        },
-        {
-          question: 'service commit ออเดอร์แล้ว crash ก่อน publish event เราจะป้องกันไม่ให้ event หายได้อย่างไร?',
-          answer: 'ใช้ transactional outbox โดย commit event พร้อมออเดอร์ แล้วให้ relay publish อย่างน้อยหนึ่งครั้ง',
-        },
-      ],
     },
     streams: {
       failure: ['มี poison message เข้ามา', 'retry ไม่จำกัด', 'ทั้ง partition ต้องรอ', 'consumer lag พุ่งขึ้น'],
       fix: ['มี poison message เข้ามา', 'retry ไม่กี่ครั้ง มี backoff', 'ย้ายเข้า DLQ', 'partition ไปต่อได้'],
-      questions: [
-        {
-          question: 'partition หนึ่งมีงานค้างมาก แต่ partition อื่นว่าง ควรเพิ่ม consumer ไหม',
-          answer: 'ไม่ช่วย เพราะในหนึ่ง group มี consumer อ่าน partition ได้ทีละตัว ให้หาว่ามี poison message หรือ hot partition key หรือไม่',
-        },
-        {
-          question: 'cron job มี leader election แล้ว ลูกค้ายังได้อีเมลซ้ำได้ไหม',
-          answer: 'ซ้ำได้: เพราะ leader ที่ค้างไปอาจกลับมาทำต่อหลังมีตัวใหม่แล้ว จึงต้องส่ง idempotency key ที่บริการอีเมลรองรับ',
-        },
-        {
-          question: 'worker ค้างจน lease หมดอายุ และมีตัวอื่นรับงานต่อแล้ว อะไรกันไม่ให้ตัวแรกเขียนข้อมูลเมื่อกลับมาทำงาน',
-          answer:
-            'lease อย่างเดียวกันไม่ได้ ต้องส่ง fencing token ซึ่งเป็นเลขที่เพิ่มขึ้นทุกครั้งที่ claim ไปกับทุกการเขียน และให้ storage ปฏิเสธ token ที่เก่ากว่าของการ claim ครั้งล่าสุด ส่วนการเรียกระบบภายนอกยังต้องใช้ idempotency key',
-        },
-        {
-          question: 'ขั้นโอนเงินของ workflow เกิด timeout ควรคืนวงเงินที่กันไว้เลยไหม',
-          answer: 'ยังไม่ควร: เงินอาจโอนสำเร็จแล้ว ให้ retry ด้วย idempotency key เดิม หรือกระทบยอดกับธนาคารก่อน',
-        },
-      ],
     },
   },
   checklist: {
-    lead: 'จบคอร์สแล้ว ถึงเวลาลองใช้กับระบบของคุณ เขียนว่าระบบรับมือแต่ละข้ออย่างไร แล้วนำไปคุยใน design review คำตอบจะบันทึกไว้ในเบราว์เซอร์นี้',
+    title: 'Checklist ก่อนขึ้น production',
+    lead: 'เขียนว่าระบบของคุณรับมือแต่ละข้ออย่างไร แล้วนำไปคุยใน design review คำตอบจะบันทึกไว้ในเบราว์เซอร์นี้',
     rows: {
       choice: 'เลือก queue หรือ log โดยดูว่าต้องมีหลาย consumer group หรือต้อง replay หรือไม่',
       idempotent: 'consumer ทุกตัวเป็น idempotent แม้ worker สองตัวได้รับข้อความเดียวกันพร้อมกัน',
@@ -137,6 +86,7 @@ export const words: typeof en = {
       name: 'ตัวตรวจทุกสถานะ',
       definition: 'โปรแกรมที่ไล่ตรวจทุกสถานะของแบบจำลองในขอบเขตที่กำหนด แล้วแสดงลำดับขั้นที่ทำให้ผิดกฎ (counterexample)',
     },
+    invariant: { name: 'กฎที่ต้องจริงเสมอ', definition: 'กฎที่ต้องเป็นจริงในทุกสถานะ เช่น “ไม่มีรายการใดถูกคืนเงินซ้ำ”' },
     ack: { name: 'การยืนยันกับ broker', definition: 'สัญญาณจาก consumer ว่า broker ไม่ต้องส่งข้อความนี้อีก ใน Kafka คือการ commit offset' },
     atMostOnce: { name: 'ส่งไม่เกินหนึ่งครั้ง', definition: 'ack ก่อนแล้วค่อยประมวลผล ถ้า crash ระหว่างนั้น ข้อความจะหาย' },
     atLeastOnce: { name: 'ส่งอย่างน้อยหนึ่งครั้ง', definition: 'ประมวลผลก่อนแล้วค่อย ack ถ้า crash ระหว่างนั้น ข้อความจะถูกประมวลผลซ้ำ' },
@@ -161,6 +111,17 @@ export const words: typeof en = {
       definition: 'เพิ่มแถวใหม่ หรืออัปเดตถ้ามี business ID นั้นอยู่แล้ว การเขียนค่าล่าสุดซ้ำไม่มีผล แต่ข้อความซ้ำที่มาช้าจะทำให้ค่าเก่ากลับมา',
     },
     versionGuard: { name: 'เงื่อนไขตรวจ version', definition: 'เงื่อนไขให้เขียนเฉพาะเมื่อ version ใหม่กว่าที่เก็บไว้ ข้อความซ้ำที่มาช้าจึงไม่มีผล' },
+    log: {
+      name: 'บันทึกที่อ่านย้อนได้',
+      definition: 'log ยังเก็บข้อความไว้หลังอ่าน แต่ละ consumer group จำตำแหน่ง (offset) ของตัวเอง และย้อนกลับไป replay ได้',
+    },
+    partition: { name: 'ส่วนย่อยของ log', definition: 'ส่วนของ log ที่รักษาลำดับข้อความ ในแต่ละ consumer group มี consumer อ่านได้ทีละตัว' },
+    hot: { name: 'partition ที่รับงานหนักเกิน', definition: 'partition ที่ได้ข้อความมากกว่าตัวอื่นมาก มักเกิดจากข้อความกระจุกที่ partition key เดียว' },
+    retention: { name: 'ระยะเวลาเก็บข้อความ', definition: 'เมื่อพ้นระยะนี้ broker จะลบข้อความ แม้ยังไม่มีใครอ่าน' },
+    poison: { name: 'ข้อความที่ล้มเหลวทุกครั้ง', definition: 'ข้อความที่ retry กี่ครั้งก็ไม่สำเร็จ เช่น ข้อมูลผิดรูปแบบ' },
+    blocking: { name: 'หัวคิวขวางทั้งแถว', definition: 'ข้อความเดียวที่ค้างอยู่หัวคิวทำให้ทุกข้อความถัดไปใน partition ต้องรอ' },
+    backoff: { name: 'รอนานขึ้นและสุ่มเวลา', definition: 'รอนานขึ้นหลังล้มเหลวแต่ละครั้งและสุ่มเวลารอ เพื่อไม่ให้ retry พร้อมกันจนเกิด retry storm' },
+    lag: { name: 'งานค้างที่ยังอ่านไม่ทัน', definition: 'ระยะที่ consumer ตามหลัง producer วัดเป็นจำนวนข้อความหรือเวลา' },
     exactlyOnce: {
       name: 'มีผลครั้งเดียวภายในระบบ',
       definition: 'การรับประกันว่าผลของแต่ละข้อความถูก commit ครั้งเดียวภายในระบบเดียว เช่น Kafka แต่ handler ยังรันซ้ำได้ และไม่ครอบคลุมการเรียกระบบภายนอก',
@@ -182,18 +143,11 @@ export const words: typeof en = {
       name: 'การแบ่ง partition ใหม่',
       definition: 'การแบ่ง partition ใหม่เมื่อมี consumer เข้าหรือออกจาก group ผู้รับช่วงจะเริ่มจาก offset ที่ commit ไว้ล่าสุด',
     },
-    log: {
-      name: 'บันทึกที่อ่านย้อนได้',
-      definition: 'log ยังเก็บข้อความไว้หลังอ่าน แต่ละ consumer group จำตำแหน่ง (offset) ของตัวเอง และย้อนกลับไป replay ได้',
-    },
-    partition: { name: 'ส่วนย่อยของ log', definition: 'ส่วนของ log ที่รักษาลำดับข้อความ ในแต่ละ consumer group มี consumer อ่านได้ทีละตัว' },
-    poison: { name: 'ข้อความที่ล้มเหลวทุกครั้ง', definition: 'ข้อความที่ retry กี่ครั้งก็ไม่สำเร็จ เช่น ข้อมูลผิดรูปแบบ' },
-    blocking: { name: 'หัวคิวขวางทั้งแถว', definition: 'ข้อความเดียวที่ค้างอยู่หัวคิวทำให้ทุกข้อความถัดไปใน partition ต้องรอ' },
-    backoff: { name: 'รอนานขึ้นและสุ่มเวลา', definition: 'รอนานขึ้นหลังล้มเหลวแต่ละครั้งและสุ่มเวลารอ เพื่อไม่ให้ retry พร้อมกันจนเกิด retry storm' },
-    lag: { name: 'งานค้างที่ยังอ่านไม่ทัน', definition: 'ระยะที่ consumer ตามหลัง producer วัดเป็นจำนวนข้อความหรือเวลา' },
-    hot: { name: 'partition ที่รับงานหนักเกิน', definition: 'partition ที่ได้ข้อความมากกว่าตัวอื่นมาก มักเกิดจากข้อความกระจุกที่ partition key เดียว' },
-    retention: { name: 'ระยะเวลาเก็บข้อความ', definition: 'เมื่อพ้นระยะนี้ broker จะลบข้อความ แม้ยังไม่มีใครอ่าน' },
     leader: { name: 'การเลือกเครื่องหลัก', definition: 'การเลือก replica ตัวเดียวให้รันงาน แต่ leader ที่ค้างไปอาจกลับมาทำต่อหลังมีตัวใหม่แล้ว' },
+    fencing: {
+      name: 'เลขกัน leader ตัวเก่า',
+      definition: 'เลขที่เพิ่มขึ้นทุกครั้งที่มี leader ใหม่ และส่งไปกับทุกการเขียน เพื่อให้ storage ปฏิเสธ leader ตัวเก่าได้ แต่ไม่ได้กัน leader ตัวใหม่ทำงานซ้ำ',
+    },
     lease: {
       name: 'สิทธิ์จองงานแบบจำกัดเวลา',
       definition: 'การ claim งานแบบมีเวลาหมดอายุ worker อื่นจึงรับต่อได้หลัง crash เช่นเดียวกับ visibility timeout ของ SQS',

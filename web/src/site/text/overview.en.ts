@@ -2,7 +2,7 @@
 export const words = {
   leads: {
     learn:
-      'Three chapters on what goes wrong in queues and schedulers, and how to fix it. The numbered steps take about three hours; the rest is optional.',
+      'Three chapters on what goes wrong in queues and schedulers, and how to fix it. The numbered stops take about three hours; the rest is optional.',
     practice: 'Every exercise in the course, graded as you work. Your progress is stored in this browser.',
     tools: 'Check your own dead letters, queue configuration and crontab. Nothing you paste leaves your browser.',
     teach: 'Poll a class, assign a drill, verify completed exercises, or add the labs to your own course. Students need no account.',
@@ -42,6 +42,12 @@ export const words = {
     bench: 'Which messages are safe to redrive?',
     settings: 'Can this queue lose or duplicate messages?',
     crontab: 'Which jobs run at the same time?',
+  },
+  exampleResult: 'Example result',
+  results: {
+    bench: '300 messages: 170 can be redriven, 130 held',
+    settings: 'A message that keeps failing is deleted after 4 days, and no DLQ keeps it.',
+    crontab: 'Minute is *, so the job runs every minute: 60 times in each selected hour.',
   },
   drills: {
     lead: 'You are on call, and the side effects are hidden until the debrief.',

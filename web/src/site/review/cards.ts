@@ -1,0 +1,58 @@
+// The final review's two cards: a question, and the result.
+import { html, nothing, type TemplateResult } from 'lit';
+import type { SiteContext } from '../context.ts';
+import { coursePath } from '../course.ts';
+import { misses, score } from './answers.ts';
+import { type Question, questions } from './questions.ts';
+import { reviewTexts } from './words.en.ts';
+
+interface Option {
+  label: string;
+  why: string;
+}
+
+export const optionsOf = ({ language }: SiteContext, { id }: Question): Record<string, Option> =>
+  reviewTexts[language].questions[id].options;
+
+export function questionCard(
+  site: SiteContext,
+  question: Question,
+  round: Question[],
+  chosen: string | undefined,
+  choose: (option: string) => void,
+): TemplateResult {
+  const words = reviewTexts[site.language];
+  const text = words.questions[question.id];
+  const index = round.indexOf(question);
+  const button = ([id, { label }]: [string, Option]) =>
+    html`<li><button data-option=${id} @click=${() => choose(id)}>${label}</button></li>`;
+  const explained = ([id, { label, why }]: [string, Option]) => {
+    const [tone, sign, name] =
+      id === question.right ? ['right', '✓', words.rightAnswer] : id === chosen ? ['wrong', '✕', words.yourAnswer] : [];
+    return html`<li class="explained ${tone}"><b>${sign ? html`<span role="img" aria-label=${name}>${sign}</span> ` : nothing}${label}</b><p>${why}</p></li>`;
+  };
+  return html`<section class="site-card review" data-question=${question.id}>
+    <header><h2 tabindex="-1">${words.number(index + 1, round.length)}</h2><progress aria-hidden="true" max=${round.length} value=${chosen ? index + 1 : index}></progress></header>
+    <p class="story">${text.story}</p>
+    <div data-in-view>
+      <h3>${text.question}</h3>
+      <ul>${Object.entries(optionsOf(site, question)).map(chosen ? explained : button)}</ul>
+    </div>
+  </section>`;
+}
+
+export function resultCard(site: SiteContext): TemplateResult {
+  const words = reviewTexts[site.language];
+  const miss = (question: Question) => {
+    const stop = coursePath(site).find(({ id }) => id === question.stop);
+    return html`<li class="explained">
+      <p>${questions.indexOf(question) + 1}. ${words.questions[question.id].question}</p>
+      ${stop ? html`<a href=${stop.href}>${words.revisit}: ${stop.name}</a>` : nothing}
+    </li>`;
+  };
+  return html`<section class="site-card review result">
+    <h2 tabindex="-1" data-in-view>${words.score(score(), questions.length)}</h2>
+    <progress aria-hidden="true" max=${questions.length} value=${score()}></progress>
+    <ul>${misses().map(miss)}</ul>
+  </section>`;
+}

@@ -1,0 +1,144 @@
+// The final review's text, in English. Options are shown in this order, and their names are stored.
+import { translated } from '../../ui/text/language.ts';
+
+export const words = {
+  lead: 'Ten new stories, each about an idea from the course. Any score finishes this stop.',
+  number: (number: number, total: number) => `Question ${number} of ${total}`,
+  choose: 'Choose one answer.',
+  right: 'Right.',
+  wrong: 'Not quite.',
+  answerIs: (label: string) => `The answer is “${label}”.`,
+  rightAnswer: 'Right answer',
+  yourAnswer: 'Your answer',
+  next: 'Next question',
+  showResult: 'See your result',
+  score: (right: number, total: number) => `${right} of ${total} right on the first attempt`,
+  noMisses: 'You have no questions left to retry.',
+  later: 'Revisit the stops of your misses. The Learn page offers these questions again when you come back.',
+  revisit: 'Revisit',
+  retry: (count: number) => (count === 1 ? 'Retry the question that you missed' : `Retry the ${count} questions that you missed`),
+  questions: {
+    coupon: {
+      story:
+        'An AI agent’s tool call to issue a coupon is in the DLQ. Every attempt failed in your parser, before calling the coupon service. The parser is fixed, the owner has approved, and the other gates pass.',
+      question: 'The customer is still waiting. What do you do?',
+      options: {
+        hold: {
+          label: 'Hold it until the service reports the coupon',
+          why: 'The service was never called, so that report will never come.',
+        },
+        redrive: { label: 'Redrive it once', why: 'No attempt made the call, so you know that there was no side effect.' },
+        archive: { label: 'Archive it to avoid a second coupon', why: 'There was no first coupon, so the customer would get nothing.' },
+      },
+    },
+    'top-up': {
+      story:
+        'On Monday morning, a call to top up a phone timed out. It is now Thursday. The carrier’s lookup covers the last 24 hours, and it issues a complete report after each day.',
+      question: 'What can show whether the top-up happened?',
+      options: {
+        report: { label: 'Monday’s report', why: 'It is the carrier’s own record, and it covers the time of the call.' },
+        lookup: { label: 'A lookup by operation ID', why: 'After 24 hours it answers “not found”, even for a successful top-up.' },
+        log: { label: 'The consumer’s log', why: 'It shows the timeout, but not what the carrier did.' },
+      },
+    },
+    label: {
+      story:
+        'A producer’s bug left the address out of a request for a shipping label. The consumer rejected it, and it is in the DLQ. Only the producer can read the address.',
+      question: 'What gets the label printed?',
+      options: {
+        consumer: { label: 'Fix the consumer, then redrive', why: 'The consumer was right to reject it, and cannot know the address.' },
+        producer: { label: 'Fix the producer, then redrive', why: 'A redrive sends the same body, which still has no address.' },
+        publish: {
+          label: 'Publish a corrected message',
+          why: 'A different body is a new request, so the producer sends it and you archive the old one.',
+        },
+      },
+    },
+    gift: {
+      story:
+        'Each customer may claim one welcome gift. Every tap on Claim publishes an event with a new event ID, and some people tap twice. The gift service accepts an idempotency key, and keeps it forever.',
+      question: 'What do you build the key from?',
+      options: {
+        event: { label: 'The event ID', why: 'It stops a redelivery, but two taps have two IDs and send two gifts.' },
+        customer: { label: 'The customer ID', why: 'The operation is this customer’s one gift, so every tap and retry gets the same key.' },
+        both: { label: 'Both IDs together', why: 'The key changes whenever the event ID does, so two taps send two gifts.' },
+      },
+    },
+    stock: {
+      story:
+        'The stock count is 10, and one item is sold. The consumer skips event IDs that it has saved. It commits this event’s ID, and crashes before it subtracts the item. The broker redelivers the event.',
+      question: 'What is the stock count in the end?',
+      options: {
+        eight: { label: '8 items', why: 'That takes two subtractions, and the first attempt made none.' },
+        nine: { label: '9 items', why: 'You would get 9 if the ID and the subtraction were in one transaction.' },
+        ten: { label: '10 items', why: 'The redelivery finds the saved ID and is skipped, so the sale is never counted.' },
+      },
+    },
+    booking: {
+      story:
+        'A clinic commits a booking and its outbox row together. The relay publishes the event, gets the broker’s confirm, and crashes before it marks the row as sent. It restarts. The consumer sends an SMS for each event, and nothing removes duplicates.',
+      question: 'How many SMS does the patient get?',
+      options: {
+        none: { label: 'None', why: 'The broker had already accepted the event, so the crash cannot lose it.' },
+        one: { label: 'One', why: 'An outbox prevents a lost event, but not a duplicate.' },
+        two: { label: 'Two', why: 'The row still looks unsent, so the relay publishes it again.' },
+      },
+    },
+    parcel: {
+      story:
+        'A parcel has three events: Packed, Shipped and Delivered. Packed fails and moves to the DLQ, and the others succeed. Later you redrive it, and it succeeds. The consumer skips IDs that it has processed, and otherwise overwrites the status.',
+      question: 'Which status does the customer see?',
+      options: {
+        packed: { label: 'Packed', why: 'Its ID was never processed, so the old status overwrites the newest.' },
+        shipped: { label: 'Shipped', why: 'A redrive sends only that message, and does not repeat the next one.' },
+        delivered: { label: 'Delivered', why: 'Keeping it takes a version guard, because an ID table stops only duplicates.' },
+      },
+    },
+    photos: {
+      story:
+        'Photo uploads are spread evenly over six partitions. Five keep up. The sixth has been at the same offset for an hour, and its consumer keeps logging “corrupt image”.',
+      question: 'What gets that partition moving?',
+      options: {
+        key: { label: 'Choose a better partition key', why: 'That fixes a hot partition, but this traffic is already even.' },
+        dlq: { label: 'Move failures to a DLQ', why: 'One poison message blocks the rest, until it is moved out of their way.' },
+        backoff: {
+          label: 'Retry with backoff and jitter',
+          why: 'That helps an overloaded service, but a corrupt image fails however long you wait.',
+        },
+      },
+    },
+    backlog: {
+      story:
+        'After a six-hour outage, two kinds of message are hours old. One adds the points that a customer earned to their balance. The other sends an SMS with a login code that was valid for five minutes.',
+      question: 'Which must still be processed?',
+      options: {
+        points: { label: 'Only the points', why: 'They record something that happened, so they never go stale.' },
+        sms: { label: 'Only the SMS', why: 'The codes have expired, and skipping the points leaves balances wrong.' },
+        both: { label: 'Both kinds', why: 'Expired codes help nobody, and they delay the new ones.' },
+      },
+    },
+    birthday: {
+      story:
+        'A daily job sends birthday vouchers through a provider. The leader sends one, and crashes before it records that. A new leader takes over the unfinished job, and sends it again.',
+      question: 'What would have prevented the second voucher?',
+      options: {
+        fencing: {
+          label: 'A fencing token that the provider checks',
+          why: 'It rejects a replaced leader, but here each sender was the leader at the time.',
+        },
+        key: {
+          label: 'An idempotency key of customer and date',
+          why: 'Both leaders send the same key, so the provider can skip the second call.',
+        },
+        lease: {
+          label: 'A lease that is renewed during the job',
+          why: 'A crashed leader stops renewing, so the next one still repeats the job.',
+        },
+      },
+    },
+  },
+};
+
+export type ReviewText = typeof words;
+
+export const reviewTexts = translated<ReviewText>(words);
