@@ -40,7 +40,6 @@ async function playDrill(page: Page, variant: string): Promise<void> {
 }
 
 async function passOnReplay(page: Page, variant: string): Promise<void> {
-  await page.locator('details:has([data-action=close-incident]) > summary').click();
   for (const action of ['close-incident', 'confirm']) await press(page, action);
   await page.locator('[data-forward][data-action=replay]').click();
   await playDrill(page, variant);

@@ -127,8 +127,8 @@ export const words = {
           why: 'It rejects a replaced leader, but here each sender was the leader at the time.',
         },
         key: {
-          label: 'An idempotency key of customer and date',
-          why: 'Both leaders send the same key, so the provider can skip the second call.',
+          label: 'An idempotency key that the provider checks',
+          why: 'Both leaders build the same key from customer and date, so the provider can skip the second call.',
         },
         lease: {
           label: 'A lease that is renewed during the job',

@@ -111,7 +111,7 @@ export const words: ReviewText = {
       question: 'อะไรจะกันไม่ให้มีใบที่สอง?',
       options: {
         fencing: { label: 'fencing token ที่ผู้ให้บริการตรวจ', why: 'ใช้ปฏิเสธ leader ที่ถูกแทนที่แล้ว แต่กรณีนี้ทั้งสองตัวเป็น leader จริงในตอนที่ส่ง' },
-        key: { label: 'idempotency key จาก ID ลูกค้าและวันที่', why: 'leader ทั้งสองตัวส่ง key เดียวกัน ผู้ให้บริการจึงข้ามครั้งที่สองได้' },
+        key: { label: 'idempotency key ที่ผู้ให้บริการตรวจ', why: 'leader ทั้งสองตัวสร้าง key เดียวกันจาก ID ลูกค้าและวันที่ ผู้ให้บริการจึงข้ามครั้งที่สองได้' },
         lease: { label: 'lease ที่ต่ออายุระหว่างทำงาน', why: 'leader ที่ crash จะหยุดต่ออายุ ตัวถัดไปจึงยังทำงานซ้ำอยู่ดี' },
       },
     },
