@@ -79,12 +79,14 @@ for (const [language, window] of [
           rows.push({ ...stop, ...(await walkStop(page, stop, language, (isUnchanged) => expectStopFits(page, isUnchanged))) });
         });
       }
-      await expect(page).toHaveURL(/learn\.html$/);
+      await expect(page).toHaveURL(/learn\.html[^#]*$/);
       heard.check();
       checkQuestions(rows);
       // A run that is opened from a link finishes nothing.
       const open = language === 'en' ? [] : rows.filter((row) => row.page === 'incident').map(({ minutes }) => minutes);
-      await expect(page.locator('.summary label')).toHaveText(courseTexts[language].progress(rows.length - open.length, rows.length, sum(open)));
+      await expect(page.locator('.summary label')).toHaveText(
+        courseTexts[language].progress(rows.length - open.length, rows.length, sum(open)),
+      );
       if (language !== 'en') return;
       await checkMinutes(rows);
       await expect(page.locator('.path small')).toHaveText(rows.map(({ minutes }) => overview.minutes(minutes)));

@@ -112,7 +112,8 @@ export function resumeStop(site: SiteContext, completion: Completion | undefined
   const stops = coursePath(site);
   const hasAnswers = (stop: Stop) => (stop.id === 'lifecycle' ? savedAnswers().size : countDone(tasksAt(site, stop, completion))) > 0;
   const last = stops.find(({ id }) => id === lastPosition()) ?? stops.findLast(hasAnswers);
-  if (last && isAnswered(site, last, completion))
-    return [...stops.slice(stops.indexOf(last)), ...stops].find((stop) => !isStopDone(site, stop, completion)) ?? stops.at(-1);
-  return last?.id === 'lifecycle' ? { ...last, href: `${last.href}#${RESUME}` } : last;
+  if (!last) return undefined;
+  const onward = isAnswered(site, last, completion) ? [...stops.slice(stops.indexOf(last)), ...stops] : [last];
+  const next = onward.find((stop) => !isStopDone(site, stop, completion)) ?? last;
+  return next.id === 'lifecycle' ? { ...next, href: `${next.href}#${RESUME}` } : next;
 }

@@ -14,4 +14,4 @@ export const unanswered = (): Question[] => questions.filter((it) => answerTo(it
 export const score = (): number => questions.filter((it) => answerTo(it, 'first') === it.right).length;
 
 /** The questions whose latest answer is wrong. */
-export const misses = (): Question[] => questions.filter((it) => ![null, it.right].includes(answerTo(it, 'last')));
+export const misses = (): Question[] => questions.filter((it) => (answerTo(it, 'last') ?? it.right) !== it.right);

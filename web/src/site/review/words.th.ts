@@ -2,7 +2,7 @@
 import type { ReviewText } from './words.en.ts';
 
 export const words: ReviewText = {
-  lead: 'โจทย์ใหม่ 10 ข้อ ให้ลองใช้สิ่งที่เรียนมา ตอบครบก็จบตอนนี้ ไม่ว่าจะได้กี่คะแนน',
+  lead: 'โจทย์ใหม่ 10 ข้อ ให้ลองใช้สิ่งที่เรียนมา ตอบครบก็ถือว่าผ่าน ไม่ว่าจะได้กี่คะแนน',
   number: (number, total) => `ข้อ ${number} จาก ${total}`,
   choose: 'เลือกหนึ่งคำตอบ',
   right: 'ถูกต้อง:',
