@@ -34,15 +34,15 @@ const handler = (task: string): Answer => ({
   },
 });
 
-async function playDrill(page: Page, variant: string): Promise<void> {
+async function playDrill(page: Page, variant: string, isReplay = false): Promise<void> {
   await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 60_000);
-  await new DrillPlayer(page).play(variant);
+  await new DrillPlayer(page).play(variant, isReplay);
 }
 
 async function passOnReplay(page: Page, variant: string): Promise<void> {
   for (const action of ['close-incident', 'confirm']) await press(page, action);
   await page.locator('[data-forward][data-action=replay]').click();
-  await playDrill(page, variant);
+  await playDrill(page, variant, true);
 }
 
 const openReference = async (page: Page, variant: string): Promise<void> => turnTo(page, await referenceLink(variant));

@@ -31,7 +31,7 @@ export class DrillPlayer {
   }
 
   /** Afterwards the page's link has exactly the reference's steps, unless the variant has a second bug. */
-  async play(variant: string): Promise<void> {
+  async play(variant: string, isReplay = false): Promise<void> {
     const link = await referenceLink(variant);
     const steps = (link.split('.')[2] ?? '').split('~').map(parse);
     for (const step of steps) await this.#step(step);
@@ -43,7 +43,7 @@ export class DrillPlayer {
       await this.#press('.select-all input', '[data-action=archive]', ...reasons, '[data-action=confirm]');
     }
     await this.#page.clock.resume();
-    if (!this.#hasLeftReference) await expect.poll(() => this.#page.url()).toContain(link.replace('..p.', '...'));
+    if (!this.#hasLeftReference) await expect.poll(() => this.#page.url()).toContain(isReplay ? link : link.replace('..p.', '...'));
   }
 
   async #step({ letter, keys, number, rate }: ReturnType<typeof parse>): Promise<void> {

@@ -43,7 +43,10 @@ test('Learn lists the path with its minutes, and links to every lab that is not 
 });
 
 test('a stop on the same page opens at its top, and Back, Previous and a reload keep the position', async ({ page }) => {
-  const expectStop = (entry: string) => expect(page.locator('select.picker')).toHaveValue(entry);
+  const expectStop = async (entry: string) => {
+    await expect(page.locator('select.picker')).toHaveValue(entry);
+    await whole(page);
+  };
   await page.goto('./flow.html#hot-key');
   await whole(page);
   await page.locator('details.experiment > summary').click();
