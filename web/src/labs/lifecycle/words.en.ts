@@ -6,7 +6,7 @@ import { translated } from '../../ui/text/language.ts';
 export const words = {
   title: 'A message keeps failing. When is it safe to send it again?',
   setup: 'A dead-letter queue (DLQ) holds messages that keep failing. A redrive sends one back for another attempt.',
-  opening: 'After three failures, an AI agent’s ฿100 order moves to the dead-letter queue (DLQ). Hold it there, or redrive it (send it again)? A wrong redrive can charge the customer twice.',
+  opening: 'Chapter 1 is about messages and AI agents’ tool calls that keep failing. After three failures, this ฿100 order moves to the dead-letter queue (DLQ). Hold it there, or redrive it (send it again)? A wrong redrive can charge twice.',
   deliver: 'Deliver the message',
   message: 'The message',
   modes: { title: 'Mode', cases: 'Cases', agent: 'AI agent', free: 'Free play' },

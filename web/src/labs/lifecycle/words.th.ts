@@ -4,7 +4,7 @@ import type { LabWords } from './words.en.ts';
 export const words: LabWords = {
   title: 'ข้อความล้มเหลวซ้ำ ๆ ส่งใหม่ได้เมื่อไร?',
   setup: 'Dead-letter queue (DLQ) คือคิวเก็บข้อความที่ล้มเหลวซ้ำ ๆ ส่วน redrive คือการส่งกลับไปลองอีกครั้ง',
-  opening: 'ออเดอร์ ฿100 จาก AI agent จะย้ายไป dead-letter queue (DLQ) เมื่อล้มเหลว 3 ครั้ง คุณจะ Hold (เก็บไว้) หรือ redrive (ส่ง\u2060ใหม่)? ถ้าส่งผิดจังหวะ ลูกค้าอาจถูกตัดเงินซ้ำ',
+  opening: 'บทที่ 1 ว่าด้วยข้อความและงานของ AI agent ที่ล้มเหลว ออเดอร์ ฿100 นี้จะย้ายไป dead-letter queue (DLQ) เมื่อล้มเหลว 3 ครั้ง คุณจะ Hold (เก็บไว้) หรือ redrive (ส่งใหม่)? ถ้าส่งผิดจังหวะ ลูกค้าอาจถูกตัดเงินซ้ำ',
   deliver: 'ส่งข้อความ',
   message: 'ข้อความนี้',
   modes: { title: 'โหมด', cases: 'กรณีศึกษา', agent: 'AI agent', free: 'เล่นอิสระ' },

@@ -50,9 +50,9 @@ export const words: GuideWords = {
     summary:
       'dead-letter queue ช่วยไม่ให้ poison message ถูก retry ไม่รู้จบ ก่อน redrive ให้แก้ต้นเหตุแล้วจึงขออนุมัติ ถ้า side effect เกิดแล้วหรือยังไม่ทราบ หรือข้อความหมดอายุหรือถูกแก้ไข ให้ Hold ไว้และบันทึกเหตุผล ตัว broker ไม่ได้ตรวจ gate เหล่านี้ให้ เครื่องมือ redrive และ consumer ของคุณต้องตรวจเอง',
     systems: {
-      SQS: 'Redrive policy กับ maxReceiveCount และ DLQ redrive (StartMessageMoveTask)',
-      RabbitMQ: 'Dead letter exchange กับ delivery-limit ของ quorum queue',
-      Kafka: 'Dead-letter topic ที่ consumer ของคุณหรือ sink ของ Kafka Connect เป็นผู้เขียน',
+      SQS: 'redrive policy ย้ายข้อความเข้า DLQ เมื่อรับครบ maxReceiveCount ครั้งแล้วยังไม่สำเร็จ ส่วน StartMessageMoveTask ส่งกลับทุกข้อความ จึงต้องย้ายข้อความที่ Hold ไปคิวอื่นก่อน',
+      RabbitMQ: 'quorum queue ส่งข้อความที่เกิน delivery-limit ไปยัง dead-letter exchange ถ้าไม่ได้ตั้ง exchange นี้ไว้ ข้อความจะถูกลบ',
+      Kafka: 'consumer group ไม่มี DLQ ในตัว ต้องให้ consumer ของคุณหรือ sink ของ Kafka Connect เขียนข้อความที่ล้มเหลวลง dead-letter topic',
       'Kafka Streams': 'ตั้งแต่เวอร์ชัน 4.2 เป็นต้นไป exception handler เขียนลง DLQ topic ได้ (KIP-1034)',
       'Kafka share groups': 'ตั้งแต่เวอร์ชัน 4.4 เป็นต้นไป record ที่ถูก reject หรือส่งครบจำนวนครั้งแล้วย้ายไป DLQ topic ได้ (KIP-1191)',
     },
