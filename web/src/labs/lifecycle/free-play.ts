@@ -16,5 +16,5 @@ export function freePlayStep(context: PanelContext): CaseStep {
     isEnabled: name !== 'hold' || screen.can_hold,
   }));
   const isMove = MOVES.some((name) => name === forward?.name);
-  return { task: form.shareTask(context) ?? missingSchemaStep(context)?.task, actions, ...(forward && !isMove && { forward }) };
+  return { task: form.shareTask(context), ...missingSchemaStep(context), actions, ...(forward && !isMove && { forward }) };
 }

@@ -18,13 +18,14 @@ function reasonOf({ guide, effect }: LabScreen, { reasons }: GuideWords): string
 }
 
 /** Offers to add the field that keeps an author's own message in the DLQ. */
-export function missingSchemaStep(context: PanelContext): { task: readonly string[]; forward: LabAction } | undefined {
+export function missingSchemaStep(context: PanelContext): CaseStep | undefined {
   const { screen, run, hasCases, showsNext, form, guideWords } = context;
   const { schema, same_as_original } = screen.view.record.body;
   const isMissing = isCustom(run.home) && schema === null && same_as_original && screen.guide?.blocked_by === 'remediation';
   if (!isMissing || !hasCases || !showsNext || screen.view.altered) return undefined;
   return {
     task: guideWords.steps.noSchema,
+    gate: 'remediation',
     forward: { name: 'add-schema', label: guideWords.actions.addSchema, run: () => form.addSchemaVersion(context) },
   };
 }
@@ -90,7 +91,7 @@ function whyThisGate(advised: Gate | undefined, { screen, guideWords: { order } 
 export function advisedStep(context: PanelContext, onward: () => LabAction): CaseStep {
   const { screen, guideWords, showsNext, form } = context;
   const missingSchema = missingSchemaStep(context);
-  if (missingSchema) return { ...missingSchema, gate: 'remediation' };
+  if (missingSchema) return missingSchema;
   const { task, gate, forward = onward() } = stepOf(context);
   // Advice would give away a prediction, and would work against an experiment with other rules.
   if (!showsNext || screen.view.altered) {
