@@ -21,7 +21,7 @@ fn a_handler_starter_fails_with_the_same_run_in_both_languages() {
     assert_eq!(runs[0].0, "lost");
     project
         .check(&["a.py"])
-        .assert_prints(1, &["Lost (", "Worker 1", "broker.ack()", "a.py (ack-order): Breaks"]);
+        .assert_prints(1, &["Lost (", "Worker 1", "broker.ack()", "a.py (ack-order): Not passed yet"]);
     project.check(&["a.js", "--lang=th"]).assert_prints(1, &["สูญหาย", "บรรทัด 4"]);
 }
 
