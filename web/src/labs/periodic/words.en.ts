@@ -54,7 +54,7 @@ export const words = {
       },
     } satisfies DecisionWords<Invoices>,
     frozen: {
-      cause: { setup: 'Only the leader runs the job, and it keeps renewing its lease. It has just started the 12:00 run.', ask: 'Freeze it, as a long GC pause would.' },
+      cause: { setup: 'Only the leader runs the job, and it keeps renewing its lease. It has just started the 12:00 run.', ask: 'Freeze it, as a long garbage collection (GC) pause would.' },
       unfixed: 'One leader, with a short lease',
       failure: ({ duplicated }) => `The leader freezes mid-run, and another takes over. Then it wakes and sends ${counted(duplicated, 'duplicate invoice')}.`,
       question: 'What prevents the duplicate, and misses no run after a crash?',

@@ -31,7 +31,7 @@ export const words: PeriodicText = {
       },
     },
     frozen: {
-      cause: { setup: 'เฉพาะ leader เท่านั้นที่รัน job และต้องคอยต่ออายุ lease ตอนนี้เพิ่งเริ่มรอบ 12:00', ask: 'ลองทำให้ค้าง เหมือนเกิด GC pause นาน ๆ' },
+      cause: { setup: 'เฉพาะ leader เท่านั้นที่รัน job และต้องคอยต่ออายุ lease ตอนนี้เพิ่งเริ่มรอบ 12:00', ask: 'ลองทำให้ค้าง เหมือนหยุดคืนหน่วยความจำ (GC pause) นาน ๆ' },
       unfixed: 'มี leader ตัวเดียว ใช้ lease อายุสั้น',
       failure: ({ duplicated }) => `Leader ค้างกลางงานจนตัวอื่นรับช่วงไปแล้ว พอหายค้างก็ส่งใบแจ้งหนี้ซ้ำอีก ${duplicated} ฉบับ`,
       question: 'กันซ้ำอย่างไร โดยไม่ขาดรอบเมื่อเกิด crash?',

@@ -45,10 +45,10 @@ export const words: WorkflowText = {
     systems: {
       Temporal: 'workflow ทำต่อจาก event history ส่วนขั้นตอน (activity) ที่ล้มเหลวหรือ timeout จะถูก retry ไม่จำกัดครั้งโดยค่าเริ่มต้น ถ้าการโอนเงินไม่มี idempotency key ให้ตั้ง Maximum Attempts เป็น 1 แล้วกระทบยอด',
       'Step Functions': 'workflow แบบ Standard จะ retry task ก็ต่อเมื่อตั้ง Retry ไว้ ถ้าการโอนเงินไม่มี idempotency key อย่า retry เมื่อ timeout แต่ให้ใช้ Catch ส่งต่อไปขั้นตอนกระทบยอด',
-      PostgreSQL: 'ติดตามแต่ละขั้นตอนด้วยคอลัมน์ status และ lease โดยใช้ UPDATE แบบมีเงื่อนไขให้ worker รับงานได้ตัวเดียว แต่ lease หมดอายุไม่ได้แปลว่าโอนไม่สำเร็จ ถ้าไม่มี idempotency key ต้องกระทบยอดก่อน',
+      PostgreSQL: 'ติดตามแต่ละขั้นตอนด้วยคอลัมน์ status และ lease โดยใช้ UPDATE แบบมีเงื่อนไขให้ worker เพียงตัวเดียวได้งาน แต่ lease หมดอายุไม่ได้แปลว่าโอนไม่สำเร็จ ถ้าไม่มี idempotency key ต้องกระทบยอดก่อน',
     },
   },
-  scenarios: { timeout: 'โอนเงินแล้ว timeout', crash: 'โอนเงินกู้ซ้ำ' },
+  scenarios: { timeout: 'คำสั่งโอนเงิน timeout', crash: 'โอนเงินกู้ซ้ำ' },
   timeout: {
     headline: { unknown: 'ครั้งที่โอนจริง (เรายังไม่รู้ผล)', done: 'ครั้งที่โอนจริง (เราบันทึก 1 ครั้ง)', undone: 'ครั้งที่โอนจริง (เราบันทึก 0 ครั้ง)' },
     lose: { request_lost: 'ทำให้ request หาย', response_lost: 'ทำให้ response หาย' },
@@ -58,7 +58,7 @@ export const words: WorkflowText = {
     unkeyed: 'ไม่มี idempotency key',
     takeaway: {
       summary: 'Timeout แปลว่าไม่รู้ผล ไม่ได้แปลว่าล้มเหลว ถ้าไม่มี idempotency key ให้กระทบยอดก่อนจะ retry หรือย้อนรายการ (compensate)',
-      more: 'คำตอบว่า “ไม่พบรายการ” เชื่อได้ก็ต่อเมื่อ request แรกไม่มีทางไปถึงแล้ว ระหว่างรอให้ระงับสินเชื่อ ส่วน workflow engine ทำต่อจากขั้นที่บันทึกไว้ได้ (durable execution) แต่ไม่รู้ว่าธนาคารทำอะไรไปแล้ว',
+      more: 'คำตอบว่า “ไม่พบรายการ” เชื่อได้ก็ต่อเมื่อ request แรกไม่มีทางไปถึงแล้ว ระหว่างนั้นให้ระงับสินเชื่อไว้ ส่วน workflow engine ทำต่อจากขั้นที่บันทึกไว้ได้ (durable execution) แต่ไม่รู้ว่าธนาคารทำอะไรไปแล้ว',
     },
     picture: 'การสื่อสารระหว่าง workflow กับธนาคาร',
     fault: 'คำสั่งโอนเงิน',

@@ -6,7 +6,7 @@ const incidents = {
   'missing-row': 'รายงานของผู้ให้บริการ',
   'expired-keys': 'Timeout ตลอดวัน',
   'agent-v2': 'Run ของ agent ที่ค้างกลางทาง',
-  'payments-v2': 'ระบบออเดอร์ล่ม',
+  'payments-v2': 'ระบบออ⁠เด⁠อร์ล่ม',
 };
 
 export const words: typeof en = {
@@ -67,7 +67,7 @@ export const words: typeof en = {
     periodic: 'Periodic job',
     timers: 'Timer ที่ไม่ทำงาน',
     clocks: 'แก้ราคาแล้วข้อมูลหาย',
-    workflow: 'โอนเงินแล้ว timeout',
+    workflow: 'คำสั่งโอนเงิน timeout',
     'streams-recap': 'สรุปบทที่ 3',
     end: 'ทบทวนท้ายคอร์ส',
     'agent-lab': 'เมื่อ AI agent เรียก tool ซ้ำ',

@@ -99,7 +99,7 @@ export const en = {
       QUARANTINED: 'Attempts exhausted: it moved to the DLQ, where nothing retries it.',
       HELD: 'The message is held.',
       REDRIVEN: 'All eight gates passed. One more attempt is allowed; nothing has been processed yet.',
-      SUCCEEDED: 'The consumer processed the message. In production, confirm the result in the downstream system too.',
+      SUCCEEDED: 'The consumer processed the message. In production, confirm the result in the system that it called (downstream) too.',
     } satisfies Record<StateName, string>,
     unchanged: (state: string) => `Nothing changed: this action does not apply in ${state}.`,
     heldAt: {

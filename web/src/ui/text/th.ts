@@ -189,7 +189,7 @@ export const th: Text = {
   facts: {
     state: (state) => (state === 'QUARANTINED' ? 'สถานะเป็น QUARANTINED' : `สถานะเป็น ${state} ไม่ใช่ QUARANTINED`),
     approved: (yes: boolean) => (yes ? 'ผู้ดูแลอนุมัติแล้ว' : 'ยังไม่มีใครอนุมัติ'),
-    remediation: (fixed: boolean) => (fixed ? 'แก้แล้ว' : 'รอยืนยัน'),
+    remediation: (fixed: boolean) => (fixed ? 'ระบุว่าแก้แล้ว' : 'รอยืนยัน'),
     schema: (schema, covered) => (schema === null ? 'ไม่ระบุ schema' : `consumer อ่าน v${schema} ${covered ? 'ได้' : 'ไม่ได้'}`),
     ofCandidate: 'candidate',
     effect: (known: boolean) => (known ? 'ครั้งก่อนไม่เกิด side effect' : 'เสี่ยงเกิด side effect ซ้ำ'),

@@ -18,7 +18,7 @@ export const words = {
     unfixed: 'Check for the ID, pay, then save the ID',
     cause: {
       setup:
-        '[worker:Worker A] is slow, so its visibility timeout expires and [worker:worker B] gets the same message. Each checks [database:the database] for its ID before paying.',
+        '[worker:Worker A] misses its deadline to ack (the visibility timeout), so [worker:worker B] gets the same message. Each checks [database:the database] for its ID before paying.',
       ask: 'Step A and B in an order that pays twice.',
       harmless: () => 'Paid once: one worker saved the ID before the other checked. What if the other checks sooner?',
     },

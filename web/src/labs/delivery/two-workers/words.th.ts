@@ -10,7 +10,7 @@ export const words: WorkersText = {
     unfixed: 'ตรวจ ID จ่าย แล้วจึงบันทึก ID',
     cause: {
       setup:
-        '[worker:Worker A] ช้าจนหมด visibility timeout ทำให้ [worker:worker B] ได้ข้อความเดียวกัน แต่ละตัวจะตรวจ ID ใน [database:ฐานข้อมูล] ก่อนจ่าย',
+        '[worker:Worker A] ตอบ ack ไม่ทันกำหนด (visibility timeout) ทำให้ [worker:worker B] ได้ข้อความเดียวกัน แต่ละตัวจะตรวจ ID ใน [database:ฐานข้อมูล] ก่อนจ่าย',
       ask: 'ลองสลับรัน A กับ B ให้เกิดการจ่ายซ้ำ',
       harmless: () => 'จ่ายครั้งเดียว: เพราะตัวหนึ่งบันทึก ID ทันก่อนที่อีกตัวจะตรวจ แล้วถ้าอีกตัวตรวจเร็วกว่านี้ล่ะ?',
     },

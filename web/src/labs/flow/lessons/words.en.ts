@@ -7,7 +7,7 @@ export const lessons: Lessons = {
     setup: 'A poison message fails on every attempt, so retrying it blocks the messages behind it in its partition.',
     worlds: ['Unlimited retries', 'Retry queue + DLQ'],
     summary:
-      'Retrying a poison message in place blocks its whole partition: head-of-line blocking. Retry from a separate delay queue with backoff, and move the message to a dead-letter queue (DLQ) after a limit, here 6 attempts. The trade-off: later messages can overtake it.',
+      'Retrying a poison message in place blocks its whole partition: head-of-line blocking. Retry from a separate delay queue with growing waits (backoff), and move the message to a dead-letter queue (DLQ) after a limit, here 6 attempts. The trade-off: later messages can overtake it.',
     systems: {
       SQS: 'A RedrivePolicy moves a message to the DLQ after maxReceiveCount receives. Head-of-line blocking occurs only within a FIFO message group, not in standard queues.',
       Kafka:
@@ -25,7 +25,7 @@ export const lessons: Lessons = {
     setup: 'Billing reads every message. Analytics subscribes one minute late and needs the earlier ones.',
     worlds: ['Queue', 'Log'],
     summary:
-      'A queue deletes a message once it is acknowledged. A log retains it, and each consumer group tracks its own position (offset). Use a queue for tasks, and a log for events that several services read or replay.',
+      'A queue deletes a message once it is acknowledged. A log, such as a Kafka topic, retains it, and each service’s consumers (a consumer group) track their own offset. Use a queue for tasks, and a log for events that several services read or replay.',
     systems: {
       SQS: 'A queue: after DeleteMessage, no other service can read the message. Each service needs its own queue, created before the messages are sent.',
       Kafka:
@@ -199,7 +199,7 @@ export const lessons: Lessons = {
     setup: 'Messages reach the DLQ every day, but the alert fires only when there are more than 100.',
     worlds: ['Alert above 100', 'Alert above 0'],
     summary:
-      'Alert above zero, not above 100. One held message silences a depth alarm, so move held messages to another queue, or alert on growth.',
+      'Alert above zero, not above 100. One held message silences an alarm on the message count (depth), so move held messages to another queue, or alert on growth.',
     more: 'A CloudWatch alarm notifies only when its state changes, and a held message keeps it in ALARM. An unmonitored DLQ is silent data loss, so give the queue an owner and a runbook. If the alert fires often, fix the cause instead of raising the threshold.',
     systems: {
       SQS: 'Set a CloudWatch alarm that fires when the DLQ’s ApproximateNumberOfMessagesVisible is above 0.',

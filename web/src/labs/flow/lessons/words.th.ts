@@ -7,7 +7,7 @@ export const lessons: Lessons = {
     setup: 'poison message ล้มเหลวทุกครั้ง ระหว่างที่ consumer ยัง retry อยู่ ข้อความข้างหลังใน partition เดียวกันต้องรอทั้งหมด',
     worlds: ['Retry ไม่จำกัด', 'Retry queue + DLQ'],
     summary:
-      'การ retry poison message ใน partition เดิมจะบล็อกทั้ง partition เรียกว่า head-of-line blocking ให้แยกไป retry ใน delay queue พร้อม backoff แล้วย้ายเข้า dead-letter queue (DLQ) เมื่อครบกำหนด ในที่นี้คือ 6 ครั้ง ข้อเสียคือข้อความที่มาทีหลังอาจถูกประมวลผลก่อน',
+      'การ retry poison message ใน partition เดิมจะบล็อกทั้ง partition เรียกว่า head-of-line blocking ให้แยกไป retry ใน delay queue โดยรอนานขึ้นทุกครั้ง (backoff) แล้วย้ายเข้า dead-letter queue (DLQ) เมื่อครบกำหนด ในที่นี้คือ 6 ครั้ง ข้อเสียคือข้อความที่มาทีหลังอาจถูกประมวลผลก่อน',
     systems: {
       SQS: 'RedrivePolicy ย้ายข้อความเข้า DLQ เมื่อรับครบ maxReceiveCount ครั้งแล้วยังไม่สำเร็จ ส่วน head-of-line blocking เกิดเฉพาะใน message group ของคิว FIFO ไม่เกิดกับคิวแบบ standard',
       Kafka:
@@ -25,7 +25,7 @@ export const lessons: Lessons = {
     setup: 'service billing อ่านอยู่ก่อนแล้ว ส่วน analytics เริ่มอ่านช้าไปหนึ่งนาที และต้องการข้อความก่อนหน้านั้นด้วย',
     worlds: ['Queue', 'Log'],
     summary:
-      'queue ลบข้อความทันทีที่ ack ส่วน log เก็บไว้ และแต่ละ consumer group จำตำแหน่งที่อ่าน (offset) เอง งานที่ทำแล้วจบให้ใช้ queue ส่วน event ที่หลาย service ต้องอ่านหรือ replay ให้ใช้ log',
+      'queue ลบข้อความทันทีที่ ack ส่วน log เช่น topic ของ Kafka จะเก็บไว้ โดยกลุ่มผู้อ่านของแต่ละ service (consumer group) จำ offset ของตัวเอง งานที่ทำแล้วจบให้ใช้ queue ส่วน event ที่หลาย service ต้องอ่านหรือ replay ให้ใช้ log',
     systems: {
       SQS: 'เป็น queue เมื่อเรียก DeleteMessage แล้ว service อื่นจะอ่านข้อความนั้นไม่ได้อีก แต่ละ service จึงต้องมีคิวของตัวเองตั้งแต่ก่อนส่งข้อความ',
       Kafka:

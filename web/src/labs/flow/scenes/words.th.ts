@@ -5,7 +5,7 @@ export const words: SceneText = {
   day: (number) => `วันที่ ${number}`,
   hours: (value) => `${value} ชม.`,
   tape: {
-    order: 'ออเดอร์ เรียงจากเก่าไปใหม่ →',
+    order: 'ออ⁠เด⁠อร์ เรียงจากเก่าไปใหม่ →',
     billing: 'ระบบ billing',
     service: 'Service ใหม่',
     notStarted: 'ยังไม่เริ่ม',
@@ -16,7 +16,7 @@ export const words: SceneText = {
     deletedBy: (age) => (age ? `ลบเมื่อครบ ${age}:` : 'ลบเมื่อ ack:'),
     inLog: 'อยู่ใน log',
     inQueue: 'อยู่ใน queue',
-    missing: 'ออเดอร์ที่ขาด',
+    missing: 'ออ⁠เด⁠อร์ที่ขาด',
     read: 'อยู่ในรายงาน',
     newer: 'มาทีหลัง',
   },

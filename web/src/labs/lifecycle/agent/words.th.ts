@@ -68,10 +68,10 @@ export const words: AgentWords = {
     },
   },
   lab: {
-    title: 'Tool call ล้มเหลวซ้ำ ๆ เรียกใหม่ได้ไหม?',
+    title: 'Tool call ล้มเหลวซ้ำ ๆ เรียกใหม่ได้เมื่อไร?',
     diagram: { wide: { main: 'Agent run' } },
     charged: 'คืนเงินลูกค้า',
-    opening: 'AI agent เรียก tool เพื่อคืนเงิน ฿100 เมื่อล้มเหลว 3 ครั้ง ตัว tool call จะย้ายไป dead-letter queue (DLQ) ถ้า redrive ผิดจังหวะ อาจคืนเงินซ้ำ',
+    opening: 'AI agent เรียก tool เพื่อคืนเงิน ฿100 เมื่อล้มเหลว 3 ครั้ง ตัว tool call จะย้ายไป dead-letter queue (DLQ) ถ้า redrive ทั้งที่ไม่ควร อาจคืนเงินซ้ำ',
     deliver: 'ให้ agent ทำงาน',
     message: 'Tool call นี้',
     customer: { total: 'คืนเงินไป', twice: 'คืนเงินซ้ำ', unwanted: 'ไม่ควรคืนเงิน' },

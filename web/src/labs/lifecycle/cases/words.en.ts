@@ -24,7 +24,7 @@ const cases: Record<CaseName, CaseWords & { title: string }> = {
     gated: () => 'Gate 4 refuses, so there is no double charge. Next, ask the provider whether this operation ID was charged.',
     takeaway: [
       'Gate 4, Known effect:',
-      'a timeout does not prove failure. If the side effect is unknown, hold and check. If it already happened, do not redrive.',
+      'a timeout does not prove failure. If a side effect, such as a charge, is unknown, hold and check. If it already happened, do not redrive.',
     ],
   },
   remediation: {
@@ -81,7 +81,7 @@ const cases: Record<CaseName, CaseWords & { title: string }> = {
     gated: () => 'Gate 5 refuses because the age has reached the TTL. The customer is not charged.',
     takeaway: [
       'Gate 5, Age:',
-      'a request can go stale. Count its age from creation, not from the redrive. Some messages, such as ledger events, must never expire.',
+      'a request can go stale. Count its age from creation, not from the redrive. Some messages, such as accounting entries, must never expire.',
     ],
   },
   identity: {
@@ -148,7 +148,7 @@ const cases: Record<CaseName, CaseWords & { title: string }> = {
 export const words = {
   cases,
   first: {
-    question: 'The consumer reads only v1, and this order is v2. How do you get the same order through?',
+    question: 'The consumer, the program that handles orders, reads only v1. This order is v2. How do you get the same order through?',
     options: { resend: 'Retry, in case it passes', deploy: 'Add v2 to the consumer', rewrite: 'Rewrite the message as v1' },
     right: { verdict: 'Right: that is remediation.', words: 'A redrive must now pass eight checks (gates).' },
     wrong: {
@@ -180,7 +180,7 @@ export const words = {
   evidence: 'Evidence',
   gatesHidden: 'The gates return once you have decided.',
   exhibits: {
-    sent: 'Sent by the producer',
+    sent: 'From the sender (producer)',
     now: 'In the DLQ now',
     identity: 'Operation ID',
     body: 'Message body, as canonical JSON',
@@ -243,7 +243,7 @@ export const words = {
     },
   },
   prompt: 'Is this message safe to redrive?',
-  noGates: 'A broker’s console runs no gates.',
+  noGates: 'A broker (queue server) runs no gates.',
   avoided: 'This is what you avoided.',
   passed: 'Every gate passed.',
   correct: 'Correct.',

@@ -62,8 +62,10 @@ export const words = {
       'A dead-letter queue stops a poison message from retrying forever. To redrive it, fix the cause, then get an approval. If a side effect happened or is unknown, or the message has expired or changed, hold it and write down why. Brokers do not run these gates: your redrive tool and consumer must.',
     systems: {
       SQS: 'A redrive policy moves a message to the DLQ after maxReceiveCount receives. StartMessageMoveTask sends every message back, so move held ones to another queue first.',
-      RabbitMQ: 'A quorum queue sends a message that exceeds delivery-limit to its dead-letter exchange. Without that exchange, the message is deleted.',
-      Kafka: 'A consumer group has no built-in DLQ. Your consumer, or a Kafka Connect sink, writes the failed message to a dead-letter topic.',
+      RabbitMQ:
+        'A quorum queue sends a message that exceeds delivery-limit to its dead-letter exchange. Without that exchange, the message is deleted.',
+      Kafka:
+        'A consumer group has no built-in DLQ. Your consumer, or a Kafka Connect sink, writes the failed message to a dead-letter topic.',
       'Kafka Streams': 'Since 4.2, exception handlers can write to a DLQ topic (KIP-1034).',
       'Kafka share groups': 'Since 4.4, rejected records and those over the delivery limit can go to a DLQ topic (KIP-1191).',
     },

@@ -25,7 +25,7 @@ export const decisions = {
           verdict: 'This is a transactional outbox.',
           isPartial: true,
           why: () =>
-            'No event is lost, but the fix is partial: a relay that crashes can publish twice, so the consumer must skip duplicates.',
+            'No event is lost. But the process that publishes them (the relay) can repeat one after a crash, so the consumer must skip duplicates.',
         },
         publishFirst: {
           label: 'Publish before the commit',
@@ -71,7 +71,8 @@ export const decisions = {
     'exactly-once-receipts': {
       unfixed: 'Kafka transactions are on',
       cause: {
-        setup: '[worker:A worker] pays through [bank:a bank], and writes a receipt to [queue:Kafka], with exactly-once transactions on.',
+        setup:
+          '[worker:A worker] pays through [bank:a bank], and writes a receipt to [queue:Kafka]. An exactly-once transaction commits the receipt and its offset together.',
         ask: 'Crash it so that downstream reads two receipts.',
         harmless: (facts: Facts) => `${paymentSentence(facts)} No receipt had been written yet, so try a later crash.`,
       },

@@ -11,25 +11,25 @@ const paymentSentence = ({ payments, receipts }: Facts): string => `ธนาค
 export const decisions: Shape<typeof english> = {
   questions: {
     outbox: {
-      unfixed: 'บันทึกออเดอร์ แล้วจึง publish',
+      unfixed: 'บันทึกออ⁠เด⁠อร์ แล้วจึง publish',
       cause: {
-        setup: '[worker:Service] บันทึกออเดอร์ลง [database:ฐานข้อมูล] แล้ว publish [message:event] เพื่อสั่งจัดส่ง',
+        setup: '[worker:Service] บันทึกออ⁠เด⁠อร์ลง [database:ฐานข้อมูล] แล้ว publish [message:event] เพื่อสั่งจัดส่ง',
         ask: 'ลองทำให้ service crash ระหว่างการเขียนสองแห่งนี้',
       },
-      failure: () => 'Service บันทึกออเดอร์แล้ว แต่ crash ก่อน publish event ร้านจึงไม่ได้จัดส่ง นี่คือปัญหา dual write',
-      question: 'แก้อย่างไรให้จัดส่งครบ และเฉพาะออเดอร์ที่บันทึก?',
-      result: ({ orders }) => (orders > 0 ? 'ไม่ได้ส่ง' : 'ไม่มีออเดอร์'),
+      failure: () => 'Service บันทึกออ⁠เด⁠อร์แล้ว แต่ crash ก่อน publish event ร้านจึงไม่ได้จัดส่ง นี่คือปัญหา dual write',
+      question: 'แก้อย่างไรให้จัดส่งครบ และเฉพาะออ⁠เด⁠อร์ที่บันทึก?',
+      result: ({ orders }) => (orders > 0 ? 'ไม่ได้ส่ง' : 'ไม่มีออ⁠เด⁠อร์'),
       options: {
         outbox: {
-          label: 'บันทึก event คู่ออเดอร์ แล้วค่อยส่ง',
+          label: 'บันทึก event คู่ออ⁠เด⁠อร์ แล้วค่อยส่ง',
           verdict: 'นี่คือ transactional outbox:',
           isPartial: true,
-          why: () => 'ไม่มี event หายแล้ว แต่แก้ได้บางส่วน เพราะ relay ที่ crash อาจส่งซ้ำ ฝั่ง consumer จึงต้องข้ามตัวซ้ำ',
+          why: () => 'ไม่มี event หายแล้ว แต่ตัวส่ง event (relay) อาจส่งซ้ำหลัง crash ฝั่ง consumer จึงต้องข้ามตัวซ้ำ',
         },
         publishFirst: {
           label: 'Publish ก่อน commit',
           verdict: 'แค่ย้ายช่องโหว่:',
-          why: ({ parcels }) => `คราวนี้ event ไม่หาย แต่ crash ที่จุดเดิมทำให้ร้านส่งพัสดุ ${parcels} ชิ้นโดยไม่มีออเดอร์`,
+          why: ({ parcels }) => `คราวนี้ event ไม่หาย แต่ crash ที่จุดเดิมทำให้ร้านส่งพัสดุ ${parcels} ชิ้นโดยไม่มีออ⁠เด⁠อร์`,
         },
         dedup: {
           label: 'ทำ consumer ให้ idempotent',
@@ -68,7 +68,8 @@ export const decisions: Shape<typeof english> = {
     'exactly-once-receipts': {
       unfixed: 'เปิดใช้ Kafka transaction',
       cause: {
-        setup: '[worker:Worker] สั่ง [bank:ธนาคาร] จ่ายเงิน แล้วเขียนใบเสร็จลง [queue:Kafka] ด้วย transaction แบบ exactly-once',
+        setup:
+          '[worker:Worker] สั่ง [bank:ธนาคาร] จ่ายเงิน แล้วเขียนใบเสร็จลง [queue:Kafka] ด้วย transaction แบบ exactly-once ซึ่ง commit ใบเสร็จพร้อม offset',
         ask: 'เลือกจุด crash ที่ทำให้ปลายทางได้ใบเสร็จ 2 ใบ',
         harmless: (facts) => `${paymentSentence(facts)} เพราะตอน crash ยังไม่ได้เขียนใบเสร็จ ลองให้ crash ช้ากว่านี้`,
       },
@@ -126,11 +127,11 @@ export const decisions: Shape<typeof english> = {
       commit: 'จบ transaction',
     },
     outbox: {
-      result: ({ orders, parcels }) => `${orders} ออเดอร์ พัสดุ ${parcels} ชิ้น`,
+      result: ({ orders, parcels }) => `${orders} ออ⁠เด⁠อร์ พัสดุ ${parcels} ชิ้น`,
       sentence: ({ orders, parcels }) => {
         if (parcels > 1) return `แถวนี้ยังไม่ถูก mark ว่าส่งแล้ว ตัว relay จึง publish ซ้ำ และร้านส่งพัสดุ ${parcels} ชิ้น`;
         if (parcels === orders) return 'แถวที่รอส่งยังอยู่หลัง crash ตัว relay จึง publish ได้ และร้านจัดส่งครั้งเดียว';
-        return orders > 0 ? 'Event ไม่ถูก publish ร้านจึงไม่ได้จัดส่งออเดอร์' : 'ร้านส่งพัสดุไปแล้ว แต่ไม่ได้บันทึกออเดอร์';
+        return orders > 0 ? 'Event ไม่ถูก publish ร้านจึงไม่ได้จัดส่งออ⁠เด⁠อร์' : 'ร้านส่งพัสดุไปแล้ว แต่ไม่ได้บันทึกออ⁠เด⁠อร์';
       },
     },
     payment: { result: ({ receipts, payments }) => `${receipts} ใบ จ่าย ${payments} ครั้ง`, sentence: paymentSentence },

@@ -24,7 +24,7 @@ const poison: DecisionWords<PoisonFacts> & Record<'button' | 'headline', string>
     restart: {
       label: 'Restart, and try it again',
       verdict: 'No change.',
-      why: () => 'A restarted consumer resumes at its last committed offset, so it reads the same malformed order again.',
+      why: () => 'A restarted consumer resumes at the last offset that it saved (committed), so it reads the same malformed order again.',
     },
     skip: {
       label: 'Log the error, and take the next one',

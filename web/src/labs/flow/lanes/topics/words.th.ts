@@ -9,25 +9,25 @@ export const words: LaneTopicsText = {
   minutes: (value) => `${value} นาที`,
   poison: {
     cause: {
-      setup: '[worker:consumer] แต่ละตัวหยิบ [message:ออเดอร์] จาก partition ของตัวเองทีละรายการ และ retry จนกว่าจะสำเร็จ',
-      ask: 'ถ้ามีออเดอร์ที่ไม่มีวันสำเร็จ จะเกิดอะไรขึ้น?',
+      setup: '[worker:consumer] แต่ละตัวหยิบ [message:ออ⁠เด⁠อร์] จาก partition ของตัวเองทีละรายการ และ retry จนกว่าจะสำเร็จ',
+      ask: 'ถ้ามีออ⁠เด⁠อร์ที่ไม่มีวันสำเร็จ จะเกิดอะไรขึ้น?',
     },
-    button: 'ปล่อยออเดอร์ผิดรูปแบบเข้ามา',
-    headline: 'ออเดอร์ที่ติดค้างหรือหาย',
+    button: 'ปล่อยออ⁠เด⁠อร์ผิดรูปแบบเข้ามา',
+    headline: 'ออ⁠เด⁠อร์ที่ติดค้างหรือหาย',
     unfixed: 'Retry จนกว่าจะสำเร็จ',
-    failure: ({ blocked }) => `บางออเดอร์ล้มเหลวชั่วคราว ส่วนที่ผิดรูปแบบล้มเหลวทุกครั้ง อีก ${count(blocked)} ออเดอร์จึงติดอยู่ข้างหลัง`,
-    question: 'เมื่อออเดอร์ล้มเหลว consumer ควรทำอะไร?',
+    failure: ({ blocked }) => `บางออ⁠เด⁠อร์ล้มเหลวชั่วคราว ส่วนที่ผิดรูปแบบล้มเหลวทุกครั้ง อีก ${count(blocked)} ออ⁠เด⁠อร์จึงติดอยู่ข้างหลัง`,
+    question: 'เมื่อออ⁠เด⁠อร์ล้มเหลว consumer ควรทำอะไร?',
     result: ({ blocked, lost }) => (lost > 0 ? `หาย ${count(lost)}` : `ติดค้าง ${count(blocked)}`),
     options: {
       restart: {
         label: 'Restart แล้วลองใหม่',
         verdict: 'ไม่ช่วย:',
-        why: () => 'หลัง restart ตัว consumer อ่านต่อจาก offset ที่ commit ไว้ จึงติดที่ออเดอร์เดิม',
+        why: () => 'หลัง restart ตัว consumer อ่านต่อจาก offset ที่บันทึก (commit) ไว้ จึงติดที่ออ⁠เด⁠อร์เดิม',
       },
       skip: {
-        label: 'บันทึก error แล้วทำออเดอร์ถัดไป',
-        verdict: 'ออเดอร์หาย:',
-        why: ({ lostValid }) => `คิวเดินต่อได้ แต่ออเดอร์ปกติ ${count(lostValid)} รายการที่แค่ retry ก็สำเร็จ ถูกทิ้งไปด้วย`,
+        label: 'บันทึก error แล้วทำออ⁠เด⁠อร์ถัดไป',
+        verdict: 'ออ⁠เด⁠อร์หาย:',
+        why: ({ lostValid }) => `คิวเดินต่อได้ แต่ออ⁠เด⁠อร์ปกติ ${count(lostValid)} รายการที่แค่ retry ก็สำเร็จ ถูกทิ้งไปด้วย`,
       },
       park: {
         label: 'ย้ายไปลองใหม่ในอีกคิวหนึ่ง',

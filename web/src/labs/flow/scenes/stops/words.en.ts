@@ -48,7 +48,7 @@ const monitoring: StopWords<MonitoringFacts> = {
   button: 'Let three days pass',
   cause: {
     setup: 'Now and then an [message:order] fails every attempt and moves to the [queue:DLQ]. Its [customer:customer] is still waiting.',
-    ask: 'How long until someone notices?',
+    ask: 'How long until an alert calls (pages) the on-call engineer?',
   },
   unfixed: 'Nobody watches the DLQ',
   failure: ({ failed }) => `In three days ${failed} orders failed into the DLQ, and nobody noticed.`,
@@ -83,7 +83,7 @@ const history: StopWords<HistoryFacts> = {
   },
   unfixed: 'A queue with 4-day retention',
   failure: ({ read, orders }) =>
-    `Billing reads and acks every order. A new service needs the past five days of orders, and finds ${count(read)} of ${count(orders)}.`,
+    `The new service finds ${count(read)} of ${count(orders)} orders. A broker offers queues or logs (append-only lists), each with a time limit (retention).`,
   question: 'Which setup would have kept all five days?',
   result: ({ missing }) => count(missing),
   options: {
@@ -100,7 +100,7 @@ const history: StopWords<HistoryFacts> = {
     log: {
       label: 'A log with 7-day retention',
       verdict: 'This is replay from a log.',
-      why: () => 'An ack only moves that consumer group’s offset, so a new group can read everything within the retention.',
+      why: () => 'An ack only moves that service’s position (offset), so a new service can read everything within the retention.',
     },
   },
 };
