@@ -58,7 +58,7 @@ test('each broker still has the orders that its sentence says', async ({ page, o
   const reports = (read: string, missing: string, cells: number) =>
     shows(page, { read, missing, newer: '6' }, { '.kept': cells, '.read': cells });
   await expectOptions(page, queueOrLog, {
-    failure: { figure: '7,372', says: 'and finds 0 of 7,372', more: reports('0', '7,372', 0) },
+    failure: { figure: '7,372', says: 'finds 0 of 7,372', more: reports('0', '7,372', 0) },
     queue: { figure: '7,372', says: 'No change', result: '7,372', more: reports('0', '7,372', 0) },
     shortLog: { figure: '3,011', says: '3,011 are gone', result: '3,011', more: reports('4,361', '3,011', 18) },
     log: { figure: '0', says: 'can read everything', more: reports('7,372', '0', 30) },

@@ -44,7 +44,7 @@ test('each fix of the dual write ships what its sentence says', async ({ page, o
       result: 'No parcel',
       more: harms(page, crash, never(event), diagram.nothingToDeduplicate),
     },
-    outbox: { figure: '1', says: 'a relay that crashes can publish twice', more: harms(page, crash) },
+    outbox: { figure: '1', says: 'can repeat one after a crash', more: harms(page, crash) },
   });
   await openExperiment(page);
   await page.getByRole('button', { name: words.canFail }).click();

@@ -2,9 +2,9 @@
 import type { LabWords } from './words.en.ts';
 
 export const words: LabWords = {
-  title: 'ข้อความล้มเหลวซ้ำ ๆ ส่งใหม่ได้เมื่อไร?',
+  title: 'ข้อความล้มเหลวซ้ำ ๆ ส่งใหม่เมื่อไรจึงปลอดภัย?',
   setup: 'Dead-letter queue (DLQ) คือคิวเก็บข้อความที่ล้มเหลวซ้ำ ๆ ส่วน redrive คือการส่งกลับไปลองอีกครั้ง',
-  opening: 'บทที่ 1 ว่าด้วยข้อความและงานของ AI agent ที่ล้มเหลว ออ⁠เด⁠อร์ ฿100 นี้จะย้ายไป dead-letter queue (DLQ) เมื่อล้มเหลว 3 ครั้ง คุณจะ Hold (เก็บไว้) หรือ redrive (ส่งใหม่)? ถ้าส่งทั้งที่ไม่ควร ลูกค้าอาจถูกตัดเงินซ้ำ',
+  opening: 'บทที่ 1 ว่าด้วยข้อความที่ล้มเหลวซ้ำ รวมถึง tool call ของ AI ออ⁠เด⁠อร์ ฿100 นี้จะย้ายไป dead-letter queue (DLQ) เมื่อล้มเหลว 3 ครั้ง คุณจะ Hold (เก็บไว้) หรือ redrive (ส่งใหม่)? ถ้าส่งทั้งที่ไม่ควร ลูกค้าอาจถูกตัดเงินซ้ำ',
   deliver: 'ส่งข้อความ',
   message: 'ข้อความนี้',
   modes: { title: 'โหมด', cases: 'กรณีศึกษา', agent: 'AI agent', free: 'เล่นอิสระ' },
@@ -43,7 +43,7 @@ export const words: LabWords = {
   charged: 'ตัดเงินลูกค้า',
   times: (count) => (count === null ? 'ไม่ทราบ' : `${count} ครั้ง`),
   gatesOrder: 'หยุดที่ gate แรกที่ไม่ผ่าน',
-  gatesLater: 'gate ใช้ตรวจการ redrive จาก DLQ ส่วนตอนรับจะตรวจเฉพาะข้อ 6 และ 7',
+  gatesLater: 'gate ใช้ตรวจการ redrive จาก DLQ ส่วนการรับปกติตรวจเฉพาะข้อ 6 และ 7',
   gatesBefore: 'นี่คือค่าก่อนที่คุณจะ redrive ตัว broker ไม่ได้ตรวจให้ โค้ดของคุณต้องตรวจเอง',
   skipped: 'ไม่ได้ตรวจ',
   answerFirst: 'จะแสดงเมื่อคุณพบวิธีแก้',

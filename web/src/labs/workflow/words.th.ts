@@ -58,7 +58,7 @@ export const words: WorkflowText = {
     unkeyed: 'ไม่มี idempotency key',
     takeaway: {
       summary: 'Timeout แปลว่าไม่รู้ผล ไม่ได้แปลว่าล้มเหลว ถ้าไม่มี idempotency key ให้กระทบยอดก่อนจะ retry หรือย้อนรายการ (compensate)',
-      more: 'คำตอบว่า “ไม่พบรายการ” เชื่อได้ก็ต่อเมื่อ request แรกไม่มีทางไปถึงแล้ว ระหว่างนั้นให้ระงับสินเชื่อไว้ ส่วน workflow engine ทำต่อจากขั้นที่บันทึกไว้ได้ (durable execution) แต่ไม่รู้ว่าธนาคารทำอะไรไปแล้ว',
+      more: 'คำตอบว่า “ไม่พบรายการ” เชื่อได้ก็ต่อเมื่อ request แรกไม่มีทางไปถึงแล้ว ระหว่างนั้นให้ Hold รายการเงินกู้นี้ไว้ก่อน ส่วน workflow engine ทำต่อจากขั้นที่บันทึกไว้ได้ (durable execution) แต่ไม่รู้ว่าธนาคารทำอะไรไปแล้ว',
     },
     picture: 'การสื่อสารระหว่าง workflow กับธนาคาร',
     fault: 'คำสั่งโอนเงิน',

@@ -7,7 +7,7 @@ export const lessons: Lessons = {
     setup: 'poison message ล้มเหลวทุกครั้ง ระหว่างที่ consumer ยัง retry อยู่ ข้อความข้างหลังใน partition เดียวกันต้องรอทั้งหมด',
     worlds: ['Retry ไม่จำกัด', 'Retry queue + DLQ'],
     summary:
-      'การ retry poison message ใน partition เดิมจะบล็อกทั้ง partition เรียกว่า head-of-line blocking ให้แยกไป retry ใน delay queue โดยรอนานขึ้นทุกครั้ง (backoff) แล้วย้ายเข้า dead-letter queue (DLQ) เมื่อครบกำหนด ในที่นี้คือ 6 ครั้ง ข้อเสียคือข้อความที่มาทีหลังอาจถูกประมวลผลก่อน',
+      'การ retry poison message ใน partition เดิมจะบล็อกทั้ง partition เรียกว่า head-of-line blocking ให้แยกไป retry ใน delay queue โดยรอนานขึ้นทุกครั้ง (backoff) แล้วย้ายเข้า dead-letter queue (DLQ) เมื่อครบกำหนด ในที่นี้คือ 6 ครั้งรวมครั้งแรก ข้อเสียคือข้อความที่มาทีหลังอาจถูกประมวลผลก่อน',
     systems: {
       SQS: 'RedrivePolicy ย้ายข้อความเข้า DLQ เมื่อรับครบ maxReceiveCount ครั้งแล้วยังไม่สำเร็จ ส่วน head-of-line blocking เกิดเฉพาะใน message group ของคิว FIFO ไม่เกิดกับคิวแบบ standard',
       Kafka:
@@ -205,7 +205,7 @@ export const lessons: Lessons = {
     systems: {
       SQS: 'จำกัดอัตราด้วย MaxNumberOfMessagesPerSecond ตอนเรียก StartMessageMoveTask ถ้าไม่ตั้ง ทาง SQS จะเลือกอัตราตามจำนวนข้อความที่ค้าง โดยไม่ดูว่า consumer รับไหวแค่ไหน',
       Kafka:
-        'quota แบบ producer_byte_rate จำกัดจำนวนไบต์ต่อวินาทีของแต่ละ broker ให้ตั้งกับ client ID ที่ใช้ redrive เท่านั้น ไม่เช่นนั้นข้อความปกติจะถูกจำกัดไปด้วย',
+        'quota แบบ producer_byte_rate จำกัดจำนวนไบต์ต่อวินาทีของแต่ละ broker ให้ตั้งกับ client ID ที่แยกไว้ redrive โดยเฉพาะ ไม่เช่นนั้นข้อความปกติจะถูกจำกัดไปด้วย',
     },
   },
 };

@@ -27,7 +27,7 @@ export const words: SceneText = {
     done: 'สำเร็จ',
     late: 'ช้าเกิน',
     dead: 'ล้มเหลว',
-    peak: (calls) => `จำนวน request ต่อวินาที สูงสุด ${calls}`,
+    peak: (calls) => `จำนวน request ต่อวินาที พุ่งถึง ${calls}`,
     sale: 'เริ่มลดราคา',
     later: (time) => `ครบ ${time}`,
     accepted: 'รับ',
@@ -38,7 +38,7 @@ export const words: SceneText = {
   pager: {
     seen: '✓ เห็นแล้ว',
     unseen: 'ยังไม่เห็น',
-    pages: (count) => `เรียก ${count} ครั้ง`,
+    pages: (count) => `เรียกคน ${count} ครั้ง`,
     daily: (hour) => `ตรวจทุกวัน ${hour}:00`,
     wait: 'รอนานสุด',
     marks: { pages: 'เรียก on-call', reviewed: 'มีคนมาดู' },

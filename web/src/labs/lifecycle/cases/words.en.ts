@@ -24,7 +24,7 @@ const cases: Record<CaseName, CaseWords & { title: string }> = {
     gated: () => 'Gate 4 refuses, so there is no double charge. Next, ask the provider whether this operation ID was charged.',
     takeaway: [
       'Gate 4, Known effect:',
-      'a timeout does not prove failure. If a side effect, such as a charge, is unknown, hold and check. If it already happened, do not redrive.',
+      'a timeout hides what the call did (its side effect). If that is unknown, hold and check. If it happened, do not redrive.',
     ],
   },
   remediation: {

@@ -10,7 +10,7 @@ const cases: CasesText['cases'] = {
     gated: () => 'gate 4 ปฏิเสธ จึงไม่ตัดเงินซ้ำ ขั้นต่อไปคือตรวจกับผู้ให้บริการว่า operation ID นี้ถูกตัดเงินแล้วหรือยัง',
     takeaway: [
       'Gate 4 Side effect:',
-      'timeout ไม่ได้แปลว่าล้มเหลว ถ้าไม่ทราบว่าเกิด side effect (เช่น ตัดเงิน) หรือไม่ ให้ Hold แล้วตรวจสอบ ถ้าเกิดแล้ว ห้าม redrive',
+      'timeout ไม่ได้แปลว่าล้มเหลว ถ้าไม่ทราบว่าเกิด side effect (ผลที่ปลายทาง) หรือไม่ ให้ Hold แล้วตรวจสอบ ถ้าเกิดแล้ว ห้าม redrive',
     ],
   },
   remediation: {
