@@ -85,7 +85,7 @@ function site(): UserConfig {
         output: {
           codeSplitting: {
             groups: [
-              { name: 'shared', test: /\/(src\/(site\/(registry|structure)|core\/(core|links|manifest|pending-work|refused|storage)|ui\/(answer|base|clipboard|controls|core-client|download|facts|icon|lab|predictions|segments|signs|text\/(en|th|language))|labs\/model-checker\/gates)|build\/manifests)\.ts/ },
+              { name: 'shared', test: /\/(src\/(site\/(registry|structure)|core\/(core|links|manifest|pending-work|refused|storage)|ui\/(answer|base|clipboard|controls|core-client|download|facts|icon|lab|lab-link|predictions|segments|signs|text\/(en|th|language))|labs\/model-checker\/gates)|build\/manifests)\.ts/ },
               { name: 'lifecycle-parts', test: /\/src\/(labs\/lifecycle\/(counters|facts|lifecycle-client|link-options|result|steps|styles|words\.en|views)|ui\/diagram\/diagram)\.ts/ },
               // Otherwise it would come with the words beside it, which the first picture needs.
               { name: 'note', test: /\/src\/ui\/note\.ts/ },

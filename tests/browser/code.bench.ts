@@ -5,7 +5,11 @@ import { expect, test, whole } from './lab.ts';
 import { pythonSolutionOf } from './python-sources.ts';
 
 const ROUNDS = sized(5, 1);
-const TASKS = ['state-machine', 'inbox', ...sized(['ack-order', 'idempotency-key', 'key-expiry', 'lock-order', 'no-keys'], [])];
+const TASKS = [
+  'state-machine',
+  'inbox',
+  ...sized(['ack-order', 'idempotency-key', 'key-expiry', 'lock-order', 'no-keys', 'agent-tool'], []),
+];
 
 for (const task of TASKS) {
   test(`a full code check of ${task}`, async ({ page }) => {

@@ -79,6 +79,21 @@ test('the state machine: a broken invariant, then a difference, then a pass', as
   await expect(page.locator('.bounds')).toContainText('a TTL of 12 ticks');
 });
 
+test('the agent labs lead to the tool exercise, whose runs show the rewording and then the refusal', async ({ page }) => {
+  for (const address of ['./delivery.html?lang=en#agent', './?lang=en#1.lifecycle...a']) {
+    await page.goto(address);
+    await page.getByRole('link', { name: 'Code the agent’s tool' }).click();
+    await expect(page).toHaveURL(/code\.html.*#agent-tool/);
+  }
+  await check(page, 'failed');
+  await expect(page.locator('.wording')).toContainText(['Arrived broken', 'Item was damaged']);
+  await expect(page.locator('.run-cause')).toContainText('The model reworded reason');
+  await write(page, solutionOf('ack-order'));
+  await check(page, 'failed');
+  await expect(page.locator('.sequence')).toContainText(words.handler.refused('IdempotencyError'));
+  await expect(page.locator('.run-cause')).toHaveText(words.handler.causes.arguments_changed);
+});
+
 test('from the chapter, each handler fails as its task says and passes with the solution on the page', async ({ page }) => {
   test.slow();
   await page.goto('./learn.html?lang=en#idempotency');

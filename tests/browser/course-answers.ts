@@ -109,6 +109,7 @@ export const referenceAnswers: Partial<Record<StopId, Answer[]>> = {
   'first-incident-v2': [drill('first-incident-v2-7', SECONDS.shortDrill, passOnReplay, decideFirstDrill)],
   'missing-row': [drill('missing-row-7', SECONDS.shortDrill)],
   handlers: [handler('idempotency-key')],
+  'agent-tool': [handler('agent-tool')],
   inbox: [handler('inbox')],
   'pattern-exercises': [{ seconds: SECONDS.run, give: crashRelay }, design(fixRelay)],
   'expired-keys': [drill('expired-keys-7', SECONDS.shortDrill)],

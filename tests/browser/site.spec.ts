@@ -104,27 +104,28 @@ test('every position of an earlier release resumes on the path, which counts onl
   const removed = { 'dlq-recap': 'refund', 'idempotency-recap': 'flow', 'useful-age': 'lag-in-time', 'drain-in-an-hour': 'lag-in-time', 'schedule-levels': 'payments-v2', 'streams-recap': 'payments-v2' };
   const moved = { ...removed, levels: 'lesson', cases: first, code: first, incident: first, agent: 'expired-keys', payments: 'payments-v2', 'crash-levels': 'handlers', tour: 'lifecycle' };
   for (const [last, stop] of [...kept.split(' ').map((id) => [id, id]), ...Object.entries(moved)]) {
-    await store({ 'dlq-lab-course-v1': `last=${last}&page.second-reader=1&page.hot-key=1` });
+    await store({ 'dlq-lab-code-passes-v1': 'agent-tool.python=own', 'dlq-lab-course-v1': `last=${last}&page.second-reader=1&page.hot-key=1` });
     await expect(resume(page)).toHaveText(`Continue: ${navigation.stops[stop as StopId]}`);
   }
   await expect(resume(page)).toHaveAttribute('href', './#story-continue');
   // Codes and visits, but no position.
-  await store({ 'dlq-lab-course-v1': 'page.refund=1&page.check=1&page.handlers=1', 'dlq-lab-levels': released.levels.join('\n') });
+  await store({ 'dlq-lab-code-passes-v1': '', 'dlq-lab-course-v1': 'page.refund=1&page.check=1&page.handlers=1', 'dlq-lab-levels': released.levels.join('\n') });
   await expect(resume(page)).toHaveAttribute('href', './incident.html#first-incident-v2');
   await expect(page.locator('.path .done a')).toHaveText([navigation.stops.lesson, navigation.stops.refund]);
 });
 
 test('Continue from the earlier order opens an unfinished stop that has moved before the position', async ({ page }) => {
-  for (const [stored, stop] of [
+  for (const [stored, stop, passes = 'agent-tool.python=own'] of [
     ['last=retry-storm', 'second-reader'],
     ['last=retry-storm&decision.queue-or-log=1', 'hot-key'],
     ['last=exactly-once', 'expired-keys'],
     ['last=clocks', 'clocks'],
+    ['last=clocks', 'agent-tool', ''],
     ['v=3&last=retry-storm', 'retry-storm'],
   ] as const) {
     for (const address of ['./', './learn.html']) {
       await page.goto('./tools.html');
-      await page.evaluate((stored) => localStorage.setItem('dlq-lab-course-v1', stored), stored);
+      await page.evaluate((entries) => void Object.assign(localStorage, entries), { 'dlq-lab-course-v1': stored, 'dlq-lab-code-passes-v1': passes });
       await page.goto(address);
       await whole(page);
       await expect(resume(page).or(forward(page))).toHaveText(`Continue: ${navigation.stops[stop]}`);
@@ -143,7 +144,7 @@ test('passes of the earlier drills count under More practice, and finish no stop
   await link(page, 'Learn').click();
   await expect(page.locator('.optional li', { hasText: overview.drills.earlier.name })).toContainText('3 of 3 solved');
   await expect(page.locator('.path .done a')).toHaveText([navigation.stops['expired-keys']]);
-  await expect(resume(page)).toHaveAttribute('href', './incident.html#agent-v2');
+  await expect(resume(page)).toHaveAttribute('href', './code.html#agent-tool');
   await link(page, overview.drills.earlier.name).click();
   await expect(page.locator('select.picker')).toHaveValue('first-incident');
   await expect(page.locator('nav.pager')).toContainText(navigation.backToCourse);
@@ -217,7 +218,7 @@ test('the last stop counts what the learner finished, and hands it in', async ({
   const stored = { 'dlq-lab-course-v1': 'page.refund=1&decision.clocks=1&decision.periodic-replicas=1', 'dlq-lab-levels': released.levels.join('\n') };
   await page.evaluate((entries) => void Object.assign(localStorage, entries), stored);
   await page.goto('./learn.html#end');
-  await expect(page.locator('.finished .badge')).toHaveText(['1 of 4', '1 of 10', '1 of 12', '0 of 2']);
+  await expect(page.locator('.finished .badge')).toHaveText(['1 of 4', '1 of 11', '1 of 12', '0 of 2']);
   await page.locator('[name=name]').fill('Malee');
   await page.locator('[name=id]').fill('6501');
   await page.getByRole('button', { name: 'Hand in' }).click();
@@ -271,7 +272,7 @@ test('a case of the main lab opens without a request, and Back returns to the sa
 
 test('Practice counts only codes that verify, continues at the first unsolved exercise, and follows other tabs', async ({ page, context }) => {
   await page.goto('./practice.html');
-  const sizes = { drills: 5, incident: 3, levels: 13, 'walls-levels': 3, 'crash-levels': 12, 'pattern-exercises': 4, 'flow-levels': 9, 'schedule-levels': 8, code: 1, handlers: 6 };
+  const sizes = { drills: 5, incident: 3, levels: 13, 'walls-levels': 3, 'crash-levels': 12, 'pattern-exercises': 4, 'flow-levels': 9, 'schedule-levels': 8, code: 1, handlers: 7 };
   for (const [id, size] of Object.entries(sizes)) await expect(page.locator(`#${id}`).getByRole('listitem')).toHaveCount(size);
   await expect(page.getByText('0 of 79 solved')).toBeVisible();
   const other = await context.newPage();

@@ -2,9 +2,9 @@
 // @ts-check
 
 /**
- * @typedef {[call: number, status: 'ok' | 'timeout' | 'not_an_integer', value?: unknown]} Outcome
- * @typedef {{ msg: unknown, seed: number, now: number, maxCalls: number, verify: boolean, outcomes: Outcome[] }} ReplayRequest
- * @typedef {{ op: string, key?: string, value?: string, amount?: number, tx?: number | undefined }} Call
+ * @typedef {[call: number, status: 'ok' | 'timeout' | 'refused' | 'not_an_integer', value?: unknown]} Outcome
+ * @typedef {{ msg: { body: object }, seed: number, now: number, maxCalls: number, verify: boolean, outcomes: Outcome[] }} ReplayRequest
+ * @typedef {{ op: string, key?: string, value?: string, amount?: number, reason?: string, tx?: number | undefined }} Call
  * @typedef {{ kind: string, message?: string, name?: string, line?: ReturnType<LineOf>, limit?: number }} Problem
  * @typedef {{ call: Call, due: number, resolve(value: unknown): void, reject(error: Error): void }} Waiting
  * @typedef {(error: unknown) => number | null | undefined} LineOf
@@ -32,6 +32,12 @@ const deliberate = new WeakSet();
 class TimeoutError extends Error {
   /** @override */
   name = 'TimeoutError';
+}
+
+/** The provider knows the idempotency key with other arguments. Left uncaught, it ends the delivery as a timeout does. */
+class IdempotencyError extends Error {
+  /** @override */
+  name = 'IdempotencyError';
 }
 
 /**
@@ -162,7 +168,7 @@ class Replay {
     } catch (error) {
       if (loaded) this.uncaught(error);
       else this.problem ??= exception(error, this.lineOf);
-      if (!(error instanceof TimeoutError))
+      if (!(error instanceof TimeoutError || error instanceof IdempotencyError))
         this.thrown = { message: describe(error), line: this.locating ? this.lineOf(error) : undefined };
     }
     this.finished = true;
@@ -190,6 +196,7 @@ class Replay {
     this.now = Math.max(this.now + CALL_DURATION_MS, waiting.due);
     if (status === 'ok') waiting.resolve(value);
     else if (status === 'timeout') waiting.reject(new TimeoutError(`${waiting.call.op} timed out`));
+    else if (status === 'refused') waiting.reject(new IdempotencyError('this key was first used with other arguments'));
     else {
       const message = `TypeError: add needs row ${waiting.call.key} to hold a 32-bit integer`;
       this.problem = { kind: 'exception', message, line: this.lines[index] };
@@ -282,6 +289,7 @@ class Replay {
 
 /** Builds a handler's second argument. @param {Replay} replay */
 function createApi(replay) {
+  const takesReason = 'reason' in replay.request.msg.body;
   /** @param {unknown} value @param {string} name */
   const text = (value, name) => {
     const string = Number.isFinite(value) ? String(value) : value;
@@ -329,7 +337,7 @@ function createApi(replay) {
   return {
     db: { ...rows((call) => replay.call(call)), transaction },
     payments: {
-      /** @param {{ refundId?: unknown, amount?: unknown } | undefined} body @param {{ key?: unknown }} options */
+      /** @param {{ refundId?: unknown, amount?: unknown, reason?: unknown } | undefined} body @param {{ key?: unknown }} options */
       refund(body, options = {}) {
         if (typeof options !== 'object' || !options || Object.keys(options).some((name) => name !== 'key')) {
           replay.misuse('the second argument of payments.refund must be { key }');
@@ -339,6 +347,7 @@ function createApi(replay) {
           key: text(body?.refundId, 'body.refundId'),
           amount: integer(body?.amount, 'body.amount'),
           value: 'key' in options ? text(options.key, 'the idempotency key') : '',
+          ...(takesReason && typeof body?.reason === 'string' && { reason: describe(body.reason) }),
         });
       },
       /** @param {unknown} refundId */
@@ -429,7 +438,7 @@ function deterministicGlobals(current, sha256) {
   ];
 }
 
-/** `TimeoutError`, and constructors that tell the code's own `new TypeError()` from the language's. @returns {Override[]} */
+/** The API's errors, and constructors that tell the code's own `new TypeError()` from the language's. @returns {Override[]} */
 function errorGlobals() {
   /** @param {object} error */
   const own = (error) => {
@@ -443,6 +452,7 @@ function errorGlobals() {
   };
   return [
     [globalThis, 'TimeoutError', TimeoutError],
+    [globalThis, 'IdempotencyError', IdempotencyError],
     ...Object.entries(LANGUAGE_ERRORS).map(([name, Class]) => /** @type {Override} */ ([globalThis, name, new Proxy(Class, traps)])),
   ];
 }

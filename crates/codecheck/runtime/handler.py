@@ -47,7 +47,7 @@ def create_runtime(load: Callable[[Variables], Variables], filename: str) -> Cal
     """
 
     def new_instance() -> Callable[[], Variables]:
-        return cache(lambda: load({"hash": salted_hash}))
+        return cache(lambda: load({"hash": salted_hash, "IdempotencyError": IdempotencyError}))
 
     def run(line: str, instance: Callable[[], Variables]) -> Replay:
         replay = Replay(loads(line), filename)
@@ -87,6 +87,14 @@ def remove_log_handlers() -> None:
 # Replays
 
 
+class IdempotencyError(Exception):
+    """The provider knows the idempotency key with other arguments."""
+
+
+# Left uncaught, these end a delivery without an ack.
+SERVICE_ERRORS = (TimeoutError, IdempotencyError)
+
+
 class Suspension(BaseException):
     """Unwinds a handler whose replay is over."""
 
@@ -111,6 +119,7 @@ class Replay:
         self.thrown: Json | None = None
         self.problem: Json | None = None
         self.now: int = request["now"]
+        self.takes_reason = "reason" in request["msg"]["body"]
         self.over = False
         self.ignored_calls = 0
 
@@ -187,6 +196,8 @@ class Replay:
         self.now += max(CALL_DURATION_MS, call["amount"] if op == "sleep" else 0)
         if status == "timeout":
             raise TimeoutError(f"{op} timed out")
+        if status == "refused":
+            raise IdempotencyError("this key was first used with other arguments")
         if status == "not_an_integer":
             self.misuse(f"add needs row {call['key']} to hold a 32-bit integer")
         return value[0] if value else None
@@ -390,11 +401,13 @@ class Payments(Service):
     def refund(self, body: object, *, key: object = NO_KEY) -> Any:
         if not isinstance(body, Mapping):
             self._replay.misuse(f"refund takes a dictionary such as msg.body, got {describe(body)}")
+        reason = body.get("reason") if self._replay.takes_reason else None
         return self._replay.call(
             "refund",
             key=self._text(body.get("refundId"), 'body["refundId"]'),
             amount=self._integer(body.get("amount"), 'body["amount"]'),
             value="" if key is NO_KEY else self._text(key, "the idempotency key"),
+            **({"reason": printable(reason)} if isinstance(reason, str) else {}),
         )
 
     @usage("api.payments.find(refund_id)")
@@ -495,8 +508,8 @@ def find_bug(error: BaseException, filename: str) -> BaseException | None:
             suspects.extend(suspect.exceptions)
             continue
         # A retry library raises its own exception from the last timeout.
-        timed_out = isinstance(suspect, TimeoutError) or isinstance(suspect.__cause__, TimeoutError)
-        if isinstance(suspect, SystemExit) or not (timed_out or is_raised_by(suspect, filename)):
+        from_service = isinstance(suspect, SERVICE_ERRORS) or isinstance(suspect.__cause__, SERVICE_ERRORS)
+        if isinstance(suspect, SystemExit) or not (from_service or is_raised_by(suspect, filename)):
             return suspect
         # `except KeyError: raise Retry` is an idiom, but `except Exception: raise Retry` must not hide a typo.
         if suspect.__cause__:
@@ -507,7 +520,7 @@ def find_bug(error: BaseException, filename: str) -> BaseException | None:
 
 
 def is_injected(error: BaseException, filename: str) -> bool:
-    return type(error) is TimeoutError and not is_raised_by(error, filename)
+    return type(error) in SERVICE_ERRORS and not is_raised_by(error, filename)
 
 
 def is_raised_by(error: BaseException, filename: str) -> bool:

@@ -1,6 +1,6 @@
 //! Recognizes a learner's file: its programming language and the task that it solves.
 
-use crate::handler::EXERCISES;
+use crate::handler::all_exercises;
 use serde::Serialize;
 
 /// The name of the lifecycle task. Every other task is named by its handler exercise's ID.
@@ -40,7 +40,7 @@ pub struct Recognized {
 
 /// The names of all tasks, in the order of the course.
 pub fn tasks() -> impl Iterator<Item = &'static str> {
-    std::iter::once(STATE_MACHINE).chain(EXERCISES.iter().map(|exercise| exercise.id))
+    std::iter::once(STATE_MACHINE).chain(all_exercises().map(|exercise| exercise.id))
 }
 
 /// Recognizes a file, or pasted text if there is no name.

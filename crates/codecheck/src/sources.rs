@@ -20,8 +20,15 @@ macro_rules! python_starters {
     ($($id:literal),*) => { [$(($id, include_str!(concat!("../exercises/", $id, ".starter.py")))),*] };
 }
 
-static PYTHON_STARTERS: [(&str, &str); 6] =
-    python_starters!("ack-order", "idempotency-key", "key-expiry", "inbox", "lock-order", "no-keys");
+static PYTHON_STARTERS: [(&str, &str); 7] = python_starters!(
+    "ack-order",
+    "idempotency-key",
+    "key-expiry",
+    "inbox",
+    "lock-order",
+    "no-keys",
+    "agent-tool"
+);
 
 /// The sources of one of [`tasks`](crate::tasks), if the language is supported.
 pub fn task_sources(task: &str, language: SourceLanguage) -> Option<TaskSources> {

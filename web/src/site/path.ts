@@ -40,6 +40,7 @@ export const path: Record<PartId, Stop[]> = {
     { id: 'pattern-exercises', page: 'pattern-exercises', entries: ['outbox-relay'], minutes: 6 },
     { id: 'upsert', page: 'delivery', entries: ['upsert'], needs: 'pattern-exercises', minutes: 3, decisions: ['upsert'] },
     { id: 'expired-keys', page: 'incident', entries: ['expired-keys'], minutes: 8 },
+    { id: 'agent-tool', page: 'code', entries: ['agent-tool'], minutes: 9 },
     { id: 'agent-v2', page: 'incident', entries: ['agent-v2'], minutes: 8 },
   ],
   streams: [

@@ -38,6 +38,9 @@ pub(super) struct Call {
     /// An amount of money, or a timer's delay in milliseconds.
     #[serde(default)]
     pub(super) amount: i32,
+    /// A refund's reason, in an agent's tool.
+    #[serde(default, deserialize_with = "text")]
+    pub(super) reason: Text,
     /// The transaction, numbered within its delivery.
     pub(super) tx: Option<u8>,
 }
@@ -52,6 +55,8 @@ pub(super) enum Outcome {
     /// A JSON value, or `undefined`.
     Returned(Option<Text>),
     Timeout,
+    /// The provider knows the idempotency key with other arguments.
+    Refused,
     /// `add` found, or would produce, something other than a 32-bit integer.
     NotAnInteger,
 }
@@ -73,6 +78,11 @@ impl Call {
     /// The function's name and its arguments, for a diagram.
     pub(super) fn label(&self) -> (String, String) {
         let (key, value, amount) = (abbreviate(&self.key), abbreviate(&self.value), self.amount);
+        let reason = if self.reason.is_empty() {
+            String::new()
+        } else {
+            format!(", \"{}\"", abbreviate(&self.reason))
+        };
         let db = if self.tx.is_some() { "tx." } else { "db." };
         let (object, method, args) = match self.op {
             Operation::Get => (db, "get", key),
@@ -83,8 +93,10 @@ impl Call {
             Operation::Begin => (db, "begin", String::new()),
             Operation::Commit => (db, "commit", String::new()),
             Operation::Rollback => (db, "rollback", String::new()),
-            Operation::Refund if value.is_empty() => ("payments.", "refund", format!("{key}, {amount}")),
-            Operation::Refund => ("payments.", "refund", format!("{key}, {amount}, key: {value}")),
+            Operation::Refund if value.is_empty() => {
+                ("payments.", "refund", format!("{key}, {amount}{reason}"))
+            }
+            Operation::Refund => ("payments.", "refund", format!("{key}, {amount}{reason}, key: {value}")),
             Operation::Find => ("payments.", "find", key),
             Operation::Ack => ("broker.", "ack", String::new()),
             Operation::Hold => ("broker.", "hold", value),

@@ -38,7 +38,7 @@ macro_rules! from_files {
     };
 }
 
-/// Every exercise, easiest first.
+/// The six exercises about stored messages, easiest first. [`tasks`](crate::tasks) names every exercise.
 pub static EXERCISES: [HandlerExercise; 6] = [
     from_files!("ack-order", Provider),
     from_files!("idempotency-key", Provider),
@@ -48,7 +48,13 @@ pub static EXERCISES: [HandlerExercise; 6] = [
     from_files!("no-keys", NoKeys),
 ];
 
+static AGENT_TOOL: HandlerExercise = from_files!("agent-tool", AgentTool);
+
+pub(crate) fn all_exercises() -> impl Iterator<Item = &'static HandlerExercise> {
+    EXERCISES.iter().chain([&AGENT_TOOL])
+}
+
 /// The exercise with this ID.
 pub fn exercise(id: &str) -> Option<&'static HandlerExercise> {
-    EXERCISES.iter().find(|exercise| exercise.id == id)
+    all_exercises().find(|exercise| exercise.id == id)
 }

@@ -3,8 +3,8 @@
 use super::call::Operation;
 use super::replay::ReplayTree;
 use super::state::{Action, Delivery, State};
-use super::world::{MESSAGES, broker_id};
-use super::{HandlerEvent, HandlerStep};
+use super::world::MESSAGES;
+use super::{HandlerEvent, HandlerStep, HandlerWorld};
 
 /// The deliveries in progress after each action, starting from the initial state.
 pub(super) fn deliveries(mut state: State, actions: &[Action], tree: &mut ReplayTree) -> Vec<Delivery> {
@@ -18,9 +18,9 @@ pub(super) fn deliveries(mut state: State, actions: &[Action], tree: &mut Replay
 }
 
 /// Whether the broker ID of a producer's duplicate is part of an idempotency key, or of a row key that is checked.
-pub(super) fn uses_broker_id(deliveries: &[Delivery], tree: &ReplayTree) -> bool {
+pub(super) fn uses_broker_id(world: HandlerWorld, deliveries: &[Delivery], tree: &ReplayTree) -> bool {
     deliveries.iter().filter(|delivery| delivery.slot >= MESSAGES).any(|delivery| {
-        let id = broker_id(delivery.slot);
+        let id = world.message_id(delivery.slot, delivery.attempt);
         tree.replay(delivery.node).calls.iter().any(|call| match call.op {
             Operation::Get | Operation::Insert | Operation::Find => call.key.contains(id.as_str()),
             Operation::Refund => call.value.contains(id.as_str()),

@@ -38,6 +38,12 @@ impl State {
             let paid = self.provider.payments(self.message(message).id).next().is_some();
             self.grounds(worker).knowledge = if paid { Knowledge::Paid } else { Knowledge::Unknown };
         }
+        // A late payment can take the key between this delivery's lookup and its refund, as another worker can.
+        let is_in_flight =
+            self.provider.in_flight.iter().any(|it| &*it.refund_id == self.message(message).id);
+        if is_in_flight && self.world == HandlerWorld::AgentTool {
+            self.disturb(worker);
+        }
         if let Some(rival) = self.rival(worker) {
             self.disturb(worker);
             self.disturb(rival);

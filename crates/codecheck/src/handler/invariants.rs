@@ -13,6 +13,9 @@ pub(super) fn violation(state: &State, at_rest: bool) -> Option<(HandlerViolatio
     {
         return Some((HandlerViolation::WrongAmount, Some(refunded(state, &payment.refund_id))));
     }
+    if (0..MESSAGES).any(|message| has_wrong_reason(state, message)) {
+        return Some((HandlerViolation::WrongReason, None));
+    }
     let counts = effect_counts(state);
     if let Some(message) = counts.and_then(|counts| counts.iter().position(|&count| count > 1)) {
         return Some((HandlerViolation::Duplicated, discrepancy(state, message)));
@@ -36,6 +39,15 @@ pub(super) fn violation(state: &State, at_rest: bool) -> Option<(HandlerViolatio
         let is_unfinished = violation == HandlerViolation::Unfinished;
         Some((violation, discrepancy(state, message).filter(|_| is_unfinished)))
     })
+}
+
+fn has_wrong_reason(state: &State, message: usize) -> bool {
+    let message = state.message(message);
+    state
+        .provider
+        .payments(message.id)
+        .filter_map(|paid| paid.reason.as_deref())
+        .any(|reason| !message.reasons.contains(&reason))
 }
 
 /// What is wrong with leaving a message to an operator.

@@ -1,7 +1,27 @@
 //! The messages of a check, and the balances that they should produce.
 
 use super::HandlerWorld;
-use super::world::MESSAGES;
+use super::world::{MAX_DELIVERIES, MESSAGES};
+
+/// How a model words one reason: in each delivery of a message, and then in each of its copy.
+type Wordings = [&'static str; 2 * MAX_DELIVERIES as usize];
+
+const BROKEN: Wordings = [
+    "Arrived broken",
+    "Item was damaged",
+    "Cracked in transit",
+    "Damaged on arrival",
+    "Broke during shipping",
+    "Received in pieces",
+];
+const LATE: Wordings = [
+    "Delivered late",
+    "Parcel was delayed",
+    "Missed the due date",
+    "Late delivery",
+    "Shipping took too long",
+    "Not on time",
+];
 
 /// A pair of messages. Each pair exposes another kind of mistake.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -26,6 +46,7 @@ pub(super) struct Message {
     /// The account that a refund credits, or that a transfer debits.
     account: Account,
     pub(super) amount: i32,
+    pub(super) reasons: &'static Wordings,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -38,12 +59,18 @@ impl Pair {
     pub(super) fn messages(self, world: HandlerWorld) -> [Message; MESSAGES] {
         let transfer = world == HandlerWorld::Transfer;
         let [first, second] = if transfer { ["t1", "t2"] } else { ["r1", "r2"] };
-        let usual = Message { id: first, order: "o1", account: Account::A, amount: 100 };
-        let long = Message { id: "ac41d09e-5b3a-4f62-9e1c", order: "o2", account: Account::B, amount: 35 };
+        let usual = Message { id: first, order: "o1", account: Account::A, amount: 100, reasons: &BROKEN };
+        let long = Message {
+            id: "ac41d09e-5b3a-4f62-9e1c",
+            order: "o2",
+            account: Account::B,
+            amount: 35,
+            reasons: &LATE,
+        };
         match self {
             Self::Distinct => {
                 let account = if transfer { Account::B } else { Account::A };
-                [usual, Message { id: second, account, amount: 70, ..usual }]
+                [usual, Message { id: second, account, amount: 70, reasons: &LATE, ..usual }]
             }
             Self::SameFields => [usual, Message { id: second, ..usual }],
             Self::SamePrefix => [long, Message { id: "ac41d09e-5b3a-4f62-9e1d", ..long }],
@@ -70,14 +97,23 @@ impl Pair {
 }
 
 impl Message {
+    /// What the model writes in this delivery, if the world has a model.
+    pub(super) fn reason(self, world: HandlerWorld, slot: usize, attempt: u8) -> Option<&'static str> {
+        let index = slot / MESSAGES * usize::from(MAX_DELIVERIES) + usize::from(attempt - 1);
+        (world == HandlerWorld::AgentTool).then(|| self.reasons[index])
+    }
+
     /// The body as JSON.
-    pub(super) fn body(self, world: HandlerWorld) -> String {
+    pub(super) fn body(self, world: HandlerWorld, reason: Option<&str>) -> String {
         let Self { id, order, amount, .. } = self;
         let (account, other) = if self.account == Account::A { ("a", "b") } else { ("b", "a") };
         if world == HandlerWorld::Transfer {
             format!(r#"{{"transferId":"{id}","from":"{account}","to":"{other}","amount":{amount}}}"#)
         } else {
-            format!(r#"{{"refundId":"{id}","orderId":"{order}","account":"{account}","amount":{amount}}}"#)
+            let reason = reason.map(|reason| format!(r#","reason":"{reason}""#)).unwrap_or_default();
+            format!(
+                r#"{{"refundId":"{id}","orderId":"{order}","account":"{account}","amount":{amount}{reason}}}"#
+            )
         }
     }
 }

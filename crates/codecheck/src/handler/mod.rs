@@ -5,6 +5,7 @@
 //! Replays are cached in a tree, so a worker's state is one node and equal states merge.
 
 mod call;
+mod cause;
 mod database;
 mod exercises;
 mod hints;
@@ -20,6 +21,7 @@ mod state;
 mod trace;
 mod world;
 
+pub(crate) use exercises::all_exercises;
 pub use exercises::{EXERCISES, HandlerExercise, exercise};
 pub use report::{
     HandlerBounds, HandlerCounterexample, HandlerEvent, HandlerFault, HandlerMoney, HandlerProblem,

@@ -7,13 +7,20 @@ use super::call::{Call, Text};
 pub(super) struct Payment {
     pub(super) refund_id: Text,
     pub(super) amount: i32,
-    key: Option<Text>,
+    pub(super) key: Option<Text>,
+    /// Only an agent's tool sends one. It is empty if the tool left it out.
+    pub(super) reason: Option<Text>,
 }
 
 impl Payment {
     pub(super) fn new(call: &Call, world: HandlerWorld) -> Self {
         let keyed = world != HandlerWorld::NoKeys && !call.value.is_empty();
-        Self { refund_id: call.key.clone(), amount: call.amount, key: keyed.then(|| call.value.clone()) }
+        Self {
+            refund_id: call.key.clone(),
+            amount: call.amount,
+            key: keyed.then(|| call.value.clone()),
+            reason: (world == HandlerWorld::AgentTool).then(|| call.reason.clone()),
+        }
     }
 
     pub(super) fn to_json(&self) -> Text {
@@ -31,15 +38,18 @@ pub(super) struct Provider {
 }
 
 impl Provider {
-    /// Pays, or returns the earlier payment with the same idempotency key.
-    pub(super) fn refund(&mut self, payment: Payment) -> &Payment {
+    /// Pays, or returns the earlier payment with the same idempotency key. An agent's provider refuses other arguments.
+    pub(super) fn refund(&mut self, payment: Payment) -> Option<&Payment> {
         let earlier = self.paid.iter().position(|paid| paid.key.is_some() && paid.key == payment.key);
+        if payment.reason.is_some() && earlier.is_some_and(|index| self.paid[index] != payment) {
+            return None;
+        }
         let index = earlier.unwrap_or_else(|| {
             let index = self.paid.partition_point(|paid| *paid < payment);
             self.paid.insert(index, payment);
             index
         });
-        &self.paid[index]
+        Some(&self.paid[index])
     }
 
     pub(super) fn payments(&self, refund_id: &str) -> impl Iterator<Item = &Payment> {

@@ -8,10 +8,11 @@
 //!   the end of a sleep if that is later.
 //! - `verify` marks a repeated request, whose reply may report `shared_state`.
 //! - `outcomes` completes calls in order: `[call,"ok",value?]`, `[call,"timeout"]` or `[call,"not_an_integer"]`.
+//!   If the body has a `reason`, a refund reports its own, and can end in `[call,"refused"]`: an `IdempotencyError`.
 //!
 //! A reply is `{"calls","pending","lines","thrown"?,"problem"?}`, as in [`Replay`]. An uncaught exception is one of:
 //!
-//! - An injected `TimeoutError`. The handler has ended, and the reply has neither optional field.
+//! - An injected `TimeoutError` or `IdempotencyError`. The handler has ended, and the reply has neither optional field.
 //! - One that the code created and threw on purpose, of any class. The handler has ended, and `thrown` is
 //!   `{"message":"Error: busy","line":7}`. Without an ack or a hold, the message is redelivered.
 //! - A mistake: an error from the language or its library, an invalid argument to the API, anything thrown while the
@@ -19,7 +20,7 @@
 
 use super::call::{Call, Operation, Outcome};
 use super::messages::Message;
-use super::world::{MAX_DELIVERIES, broker_id};
+use super::world::MAX_DELIVERIES;
 use super::{HandlerProblem, HandlerThrow, HandlerWorld};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
@@ -69,9 +70,10 @@ pub(super) struct Start {
     pub(super) attempt: u8,
     pub(super) now: u64,
     pub(super) message: Message,
+    pub(super) reason: Option<&'static str>,
 }
 
-#[derive(PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq)]
 enum Edge {
     Delivery(Start),
     Completion { parent: NodeId, call: usize, outcome: Outcome },
@@ -117,6 +119,17 @@ impl ReplayTree {
         self.intern(Some(parent), Edge::Completion { parent, call, outcome })
     }
 
+    /// The node that differs from this one only in the model's wording.
+    pub(super) fn reworded(&mut self, node: NodeId, reason: Option<&'static str>) -> NodeId {
+        match self.nodes[node].edge.clone() {
+            Edge::Delivery(start) => self.root(Start { reason, ..start }),
+            Edge::Completion { parent, call, outcome } => {
+                let parent = self.reworded(parent, reason);
+                self.child(parent, call, outcome)
+            }
+        }
+    }
+
     fn intern(&mut self, parent: Option<NodeId>, edge: Edge) -> NodeId {
         let siblings = parent.map_or(&self.roots, |parent| &self.nodes[parent].children);
         if let Some(&node) = siblings.iter().find(|&&node| self.nodes[node].edge == edge) {
@@ -132,7 +145,7 @@ impl ReplayTree {
     pub(super) fn request(&self, mut node: NodeId, world: HandlerWorld) -> String {
         let verify = node < self.replays.len();
         let mut outcomes = Vec::new();
-        let Start { slot, attempt, now, message } = loop {
+        let Start { slot, attempt, now, message, reason } = loop {
             match &self.nodes[node].edge {
                 Edge::Delivery(start) => break *start,
                 Edge::Completion { parent, call, outcome } => {
@@ -140,6 +153,7 @@ impl ReplayTree {
                         Outcome::Returned(None) => format!(r#"[{call},"ok"]"#),
                         Outcome::Returned(Some(value)) => format!(r#"[{call},"ok",{value}]"#),
                         Outcome::Timeout => format!(r#"[{call},"timeout"]"#),
+                        Outcome::Refused => format!(r#"[{call},"refused"]"#),
                         Outcome::NotAnInteger => format!(r#"[{call},"not_an_integer"]"#),
                     });
                     node = *parent;
@@ -148,7 +162,8 @@ impl ReplayTree {
         };
         outcomes.reverse();
         let seed = slot * usize::from(MAX_DELIVERIES) + usize::from(attempt);
-        let (id, body, outcomes) = (broker_id(slot), message.body(world), outcomes.join(","));
+        let (id, body, outcomes) =
+            (world.message_id(slot, attempt), message.body(world, reason), outcomes.join(","));
         let msg = format!(r#"{{"id":"{id}","attempt":{attempt},"body":{body}}}"#);
         format!(
             r#"{{"msg":{msg},"seed":{seed},"now":{now},"maxCalls":{MAX_CALLS},"verify":{verify},"outcomes":[{outcomes}]}}"#

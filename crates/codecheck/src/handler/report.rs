@@ -152,6 +152,11 @@ pub struct HandlerCounterexample {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub unawaited_line: Option<u32>,
+    /// The mistake in an agent's tool, if the run shows it: `no_key`, `key_from_call_id`, `key_from_wording`,
+    /// `key_changed`, `shared_key` or `arguments_changed`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub cause: Option<&'static str>,
 }
 
 /// An amount at the end of a run.
@@ -189,6 +194,8 @@ pub enum HandlerViolation {
     Unacknowledged,
     /// With a provider that ignores keys, a message was held or moved to the DLQ although its outcome could be known.
     NeedlessHold,
+    /// An agent's refund was paid without a reason, or with one that the model did not write for it.
+    WrongReason,
 }
 
 /// A kind of injected fault.
@@ -234,6 +241,14 @@ pub struct HandlerStep {
     pub money: Vec<HandlerMoney>,
     /// The exception with which the handler ended after this step.
     pub thrown: Option<HandlerThrow>,
+    /// The reason that the model wrote, if the step delivers an agent's tool call.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub reason: Option<&'static str>,
+    /// The error with which the provider refused the call.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub refused: Option<&'static str>,
 }
 
 /// An exception that a handler throws on purpose.

@@ -1,5 +1,6 @@
 //! A breadth-first search that pauses whenever it needs replays from the runtime.
 
+use super::cause::Cause;
 use super::replay::{MAX_CALLS, NodeId, ReplayTree};
 use super::scope::{self, OUTAGE_CALLS, Scope};
 use super::state::{Action, State};
@@ -46,6 +47,8 @@ pub struct HandlerCheck {
     /// Replays to repeat before a pass, to detect nondeterminism and shared state.
     unverified: Vec<NodeId>,
     counterexamples: Vec<HandlerCounterexample>,
+    /// One for each counterexample.
+    causes: Vec<Option<Cause>>,
     held: Option<Vec<HandlerStep>>,
     report: Option<HandlerReport>,
 }
@@ -65,6 +68,7 @@ impl HandlerCheck {
             requested: Vec::new(),
             unverified: Vec::new(),
             counterexamples: Vec::new(),
+            causes: Vec::new(),
             held: None,
             report: None,
         };
@@ -125,8 +129,7 @@ impl HandlerCheck {
     fn advance(&mut self) {
         let exceeded = self.visited.len() > MAX_STATES || self.tree.len() > MAX_REPLAYS;
         if !self.counterexamples.is_empty() && (exceeded || self.frontier.is_empty()) {
-            self.report =
-                Some(HandlerReport::Failed { counterexamples: std::mem::take(&mut self.counterexamples) });
+            self.fail();
         } else if exceeded {
             self.report = Some(HandlerReport::CouldNotCheck {
                 problem: HandlerProblem::TooManyStates,
@@ -152,6 +155,19 @@ impl HandlerCheck {
             self.requested =
                 self.unverified.split_off(self.unverified.len().saturating_sub(REPLAYS_PER_BATCH));
         }
+    }
+
+    /// Reports the counterexamples, once their causes have been replayed.
+    fn fail(&mut self) {
+        if self.causes.iter().flatten().any(|cause| cause.needs_replay(&self.tree)) {
+            self.requested = self.tree.unknown().take(REPLAYS_PER_BATCH).collect();
+            return;
+        }
+        let mut counterexamples = std::mem::take(&mut self.counterexamples);
+        for (run, cause) in counterexamples.iter_mut().zip(&self.causes) {
+            run.cause = cause.as_ref().map(|cause| cause.code(&self.tree));
+        }
+        self.report = Some(HandlerReport::Failed { counterexamples });
     }
 
     fn visit(&mut self, Candidate { mut state, path, fault }: Candidate) {
@@ -213,13 +229,16 @@ impl HandlerCheck {
         let index = self.counterexamples.partition_point(|run| run.steps.len() <= steps.len());
         let start = State::new(self.world, self.scopes[self.phase]);
         let deliveries = hints::deliveries(start, &actions, &mut self.tree);
+        let cause = Cause::find(violation, &end.state, &steps, &deliveries, &mut self.tree);
         let run = HandlerCounterexample {
             outside_transaction: hints::outside_transaction(&steps),
             keyed_by_broker_id: violation == HandlerViolation::Duplicated
-                && hints::uses_broker_id(&deliveries, &self.tree),
+                && cause.is_none()
+                && hints::uses_broker_id(self.world, &deliveries, &self.tree),
             // A call that loses a race against a timer was awaited.
             unawaited_line: hints::unawaited_line(&deliveries, &self.tree)
                 .filter(|_| !faults.contains(&HandlerFault::SlowCall)),
+            cause: None,
             violation,
             faults,
             variant,
@@ -227,6 +246,7 @@ impl HandlerCheck {
             steps,
         };
         self.counterexamples.insert(index, run);
+        self.causes.insert(index, cause);
     }
 
     fn actions(&self, path: Path) -> Vec<Action> {

@@ -289,7 +289,9 @@ impl State {
             Action::Deliver { worker, slot, attempt } => {
                 self.queue[slot] = Slot::Leased(attempt);
                 let now = self.scope.clock(slot, attempt);
-                let node = tree.root(Start { slot, attempt, now, message: self.message(slot) });
+                let message = self.message(slot);
+                let reason = message.reason(self.world, slot, attempt);
+                let node = tree.root(Start { slot, attempt, now, message, reason });
                 self.workers[worker] = Some(Delivery { node, slot, attempt, grounds: Grounds::default() });
                 self.note_delivery(worker);
             }
@@ -350,7 +352,10 @@ impl State {
     fn execute(&mut self, worker: usize, call: &Call) -> Outcome {
         Outcome::Returned(match call.op {
             Operation::Sleep => None,
-            Operation::Refund => Some(self.provider.refund(Payment::new(call, self.world)).to_json()),
+            Operation::Refund => match self.provider.refund(Payment::new(call, self.world)) {
+                Some(payment) => Some(payment.to_json()),
+                None => return Outcome::Refused,
+            },
             Operation::Find => self.provider.payments(&call.key).next().map(Payment::to_json),
             Operation::Ack | Operation::Hold => {
                 // The first decision is final, even if it comes from a worker whose lease has expired.

@@ -5,7 +5,7 @@ use super::call::{Outcome, abbreviate};
 use super::invariants::amounts;
 use super::replay::ReplayTree;
 use super::state::{Action, State};
-use super::world::{MESSAGES, broker_id};
+use super::world::{MAX_DELIVERIES, MESSAGES};
 use super::{HandlerEvent, HandlerFault, HandlerStep, HandlerThrow};
 
 /// One step for each action, starting from the initial state.
@@ -18,12 +18,18 @@ fn step(state: &mut State, action: Action, tree: &mut ReplayTree) -> HandlerStep
     let outcome = state.apply(action, tree);
     let thrown = newly_thrown(&before, state, tree);
     state.finish_deliveries(tree);
+    let world = state.world;
+    let refused = (outcome == Some(Outcome::Refused)).then_some("IdempotencyError");
+    let reason = match action {
+        Action::Deliver { slot, attempt, .. } => state.message(slot).reason(world, slot, attempt),
+        _ => None,
+    };
     let subject = |slot| state.message(slot).id.to_owned();
     let (worker, service, event) = match action {
         Action::Deliver { worker, slot, attempt } => (
             Some(worker),
             Some(Broker),
-            HandlerEvent::Deliver { id: broker_id(slot), subject: subject(slot), attempt },
+            HandlerEvent::Deliver { id: world.message_id(slot, attempt), subject: subject(slot), attempt },
         ),
         Action::Complete { worker, call, .. } | Action::TimeOut { worker, call } => {
             let replay = tree.replay(before.delivery(worker).node);
@@ -44,10 +50,13 @@ fn step(state: &mut State, action: Action, tree: &mut ReplayTree) -> HandlerStep
         Action::Duplicate { message } => (
             None,
             Some(Broker),
-            HandlerEvent::Duplicate { id: broker_id(MESSAGES + message), subject: subject(message) },
+            HandlerEvent::Duplicate {
+                id: world.message_id(MESSAGES + message, 1),
+                subject: subject(message),
+            },
         ),
         Action::DeadLetter { slot, .. } => {
-            (None, Some(Broker), HandlerEvent::DeadLetter { id: broker_id(slot) })
+            (None, Some(Broker), HandlerEvent::DeadLetter { id: world.message_id(slot, MAX_DELIVERIES) })
         }
         Action::LandPayment { index } => {
             let subject = abbreviate(&before.provider.in_flight[index].refund_id);
@@ -62,7 +71,7 @@ fn step(state: &mut State, action: Action, tree: &mut ReplayTree) -> HandlerStep
     } else {
         action.fault()
     };
-    HandlerStep { worker, service, event, fault, money, thrown }
+    HandlerStep { worker, service, event, fault, money, thrown, reason, refused }
 }
 
 fn newly_thrown(before: &State, after: &State, tree: &ReplayTree) -> Option<HandlerThrow> {
@@ -86,6 +95,8 @@ pub(super) fn blocked(state: &State, tree: &ReplayTree) -> Vec<HandlerStep> {
                 fault: None,
                 money: Vec::new(),
                 thrown: None,
+                reason: None,
+                refused: None,
             });
         }
     }

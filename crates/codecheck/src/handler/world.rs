@@ -23,6 +23,8 @@ pub enum HandlerWorld {
     Wallet,
     /// A transfer between two balance rows.
     Transfer,
+    /// A refund that an AI agent rewords on every attempt, through a provider that refuses a known key with other arguments.
+    AgentTool,
 }
 
 impl HandlerWorld {
@@ -33,11 +35,20 @@ impl HandlerWorld {
     /// What the world's exercises are about, if it takes faults to bring it about.
     pub(super) fn situation(self) -> Option<HandlerSituation> {
         match self {
-            Self::Provider => Some(HandlerSituation::CrashOrDuplicate),
+            Self::Provider | Self::AgentTool => Some(HandlerSituation::CrashOrDuplicate),
             Self::ExpiringKeys => Some(HandlerSituation::DuplicateAndExpiry),
             Self::NoKeys => Some(HandlerSituation::PaymentTimeout),
             Self::Wallet => Some(HandlerSituation::SecondWorker),
             Self::Transfer => None,
+        }
+    }
+
+    /// A delivery's `msg.id`. Slots from [`MESSAGES`] on hold the copies of the earlier ones.
+    pub(super) fn message_id(self, slot: usize, attempt: u8) -> String {
+        if self == Self::AgentTool {
+            format!("call_{:02}", slot * usize::from(MAX_DELIVERIES) + usize::from(attempt))
+        } else {
+            format!("m{}", slot + 1)
         }
     }
 
@@ -55,9 +66,4 @@ impl HandlerWorld {
         faults.extend((self == Self::ExpiringKeys).then_some(HandlerFault::KeysExpired));
         faults
     }
-}
-
-/// The broker's ID for a queue slot. Slots from [`MESSAGES`] on hold the copies of the earlier ones.
-pub(super) fn broker_id(slot: usize) -> String {
-    format!("m{}", slot + 1)
 }

@@ -15,9 +15,11 @@ globalThis.addEventListener = (_type, listener) => {
 let runtime;
 for await (const line of createInterface({ input: process.stdin })) {
   if (line.startsWith('"')) {
-    const source = JSON.parse(line).replace(/^export /m, '');
+    const source = JSON.parse(line)
+      .replace(/^export /m, '')
+      .replace("import { createHash } from 'node:crypto';", '');
     const body = `'use strict'; ${source}\nreturn typeof handler === 'undefined' ? {} : { handler };`;
-    runtime = createRuntime(compileFunction(body, [], { filename: 'learner' }), lineOf, sha256);
+    runtime = createRuntime(compileFunction(body, [], { filename: 'learner', contextExtensions: [{ createHash }] }), lineOf, sha256);
   } else {
     process.stdout.write(`${await runtime(line)}\n`);
   }

@@ -2,6 +2,7 @@
 
 #![expect(clippy::disallowed_methods, reason = "the inputs are files")]
 
+mod agent_tool;
 mod grading;
 mod hints;
 mod node;

@@ -2,7 +2,7 @@
 
 use crate::node::Node;
 use codecheck::handler::HandlerWorld::{Provider, Transfer, Wallet};
-use codecheck::handler::{EXERCISES, HandlerWorld, exercise};
+use codecheck::handler::{HandlerWorld, exercise};
 use serde_json::{Value, json};
 use std::fs::{read_dir, read_to_string};
 use std::path::Path;
@@ -64,7 +64,7 @@ fn assert_parity(node: &mut Node, python: &mut Python, world: HandlerWorld, file
 #[test]
 fn starters_and_solutions_get_the_same_report_in_both_languages() {
     let (mut node, mut python) = (Node::start(), Python::start());
-    for exercise in &EXERCISES {
+    for exercise in codecheck::tasks().filter_map(exercise) {
         for (kind, verdict) in [("starter", "failed"), ("solution", "passed")] {
             let file = Path::new(CRATE).join(format!("exercises/{}.{kind}.py", exercise.id));
             assert_eq!(assert_parity(&mut node, &mut python, exercise.world, &file)["verdict"], verdict);

@@ -114,6 +114,7 @@ impl HandlerText {
             self.message("money", &[("subject", &subject), ("expected", &it.expected), ("actual", &actual)])
         }));
         let mut paragraphs = vec![lines.join("\n"), self.run(&run.steps)];
+        paragraphs.extend(run.cause.iter().map(|cause| self.describe("causes", cause)));
         paragraphs.extend(run.outside_transaction.map(|_| self.message("outside_transaction", &[])));
         paragraphs.extend(run.unawaited_line.map(|line| self.message("unawaited", &[("line", &line)])));
         if run.keyed_by_broker_id {
@@ -167,7 +168,9 @@ impl HandlerText {
             let thrown = step.thrown.iter().map(|it| {
                 self.message("threw", &[("message", &self.0.display(&it.message))]) + &line(it.line)
             });
-            for note in fault.into_iter().chain(totals).chain(thrown) {
+            let reason = step.reason.map(|it| self.message("model_writes", &[("reason", &it)]));
+            let refused = step.refused.map(|it| self.message("refused", &[("error", &it)]));
+            for note in [reason, refused, fault].into_iter().flatten().chain(totals).chain(thrown) {
                 table.row(["", "", &format!("  {note}")]);
             }
         }

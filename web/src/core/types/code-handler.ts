@@ -42,6 +42,11 @@ export type HandlerCounterexample = {
   keyed_by_broker_id: boolean;
   /** The line of a call whose result the handler did not wait for, which suggests a missing `await`. */
   unawaited_line?: number;
+  /**
+   * The mistake in an agent's tool, if the run shows it: `no_key`, `key_from_call_id`, `key_from_wording`,
+   * `key_changed`, `shared_key` or `arguments_changed`.
+   */
+  cause?: string;
 };
 
 /** What happens in a step. Strings can come from the learner's code: show them as text. */
@@ -207,6 +212,10 @@ export type HandlerStep = {
   money: Array<HandlerMoney>;
   /** The exception with which the handler ended after this step. */
   thrown: HandlerThrow | null;
+  /** The reason that the model wrote, if the step delivers an agent's tool call. */
+  reason?: string;
+  /** The error with which the provider refused the call. */
+  refused?: string;
 };
 
 /** An exception that a handler throws on purpose. */
@@ -237,4 +246,5 @@ export type HandlerViolation =
   | 'deadlock'
   | 'unfinished'
   | 'unacknowledged'
-  | 'needless_hold';
+  | 'needless_hold'
+  | 'wrong_reason';

@@ -328,7 +328,7 @@ export class CodeLabElement extends ToolShell {
   }
 
   protected override menu(): Menu {
-    return taskMenu(this.#view);
+    return taskMenu(this.#view, this.#platformPasses !== undefined);
   }
 
   #result({ kind }: Verdict, words: CodeWords): unknown {

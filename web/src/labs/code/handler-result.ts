@@ -21,11 +21,14 @@ function failingRuns(runs: HandlerCounterexample[], context: ResultContext): unk
   const run = runs[selected];
   if (!run) return nothing;
   const { violation, variant, money, steps } = run;
+  const causes: Record<string, string> = handler.causes;
+  const cause = causes[run.cause ?? ''];
   const label = ({ violation, faults, steps }: HandlerCounterexample) =>
     `${handler.violations[violation].name}: ${faults.map((fault) => faultName(fault, steps, words)).join(' + ') || handler.noFault}`;
   return html`<label class="field">${handler.runs(runs.length)}${dropdown(handler.runs(runs.length), runs.map(label), selected, select)}</label>
     <div class="failing-run" ${keepInView(context.isInView)}>
       <p class="changed" ${keepInView(context.isInView)}>${handler.violations[violation].meaning} ${money ? handler.money(money.subject, money.expected, money.actual) : nothing}</p>
+      ${cause ? html`<p class="run-cause">${withCode(cause)}</p>` : nothing}
       ${variant ? html`<p class="note">${handler.variants[variant]}</p>` : nothing}
       ${run.outside_transaction === undefined ? nothing : html`<p class="note">${withCode(handler.outsideTransaction)}</p>`}
       ${run.unawaited_line === undefined ? nothing : html`<p class="note">${withCode(handler.unawaited(run.unawaited_line))}</p>`}

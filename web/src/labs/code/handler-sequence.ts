@@ -1,7 +1,7 @@
 // Turns a handler's run into the rows of a sequence diagram.
 import { html, nothing } from 'lit';
 import type { HandlerService, HandlerStep } from '../../core/types/code-handler.ts';
-import type { CastName } from '../../ui/cast.ts';
+import { type CastName, cast } from '../../ui/cast.ts';
 import type { SequenceStep } from '../../ui/sequence.ts';
 import { texts } from '../../ui/text/language.ts';
 import { playedSequence } from './played-sequence.ts';
@@ -54,9 +54,11 @@ function describe({ event, fault }: HandlerStep, words: CodeWords): unknown {
 
 function row(step: HandlerStep, words: CodeWords): SequenceStep {
   const { handler } = words;
-  const { event, fault, money, thrown } = step;
+  const { event, fault, money, thrown, reason, refused } = step;
   const [from = 'broker', to] = participantsOf(step).map(String);
   const details = [
+    reason && html`<p class="wording">${cast('agent', 20)} ${handler.modelWrites(reason)}</p>`,
+    refused && html`<p class="fault">${handler.refused(refused)}</p>`,
     // Any other event with a fault is that fault, and says so itself.
     fault && event.kind === 'call' && html`<p class="fault">${handler.fault(handler.faults[fault])}</p>`,
     thrown &&
@@ -71,7 +73,7 @@ function row(step: HandlerStep, words: CodeWords): SequenceStep {
     token: money.length > 0 ? 'coin' : 'message',
     isCrash: event.kind === 'crash',
     line: isLost ? 'lost' : undefined,
-    tone: fault ? 'bad' : undefined,
+    tone: fault || refused ? 'bad' : undefined,
     detail: details.length > 0 && details,
   };
 }

@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { CodeLanguage } from '../../core/code-language.ts';
 import { fold } from '../../ui/fold.ts';
-import { solutionOf, type Task, type TaskName, tasks } from './tasks.ts';
+import { solutionOf, type TaskName, tasks } from './tasks.ts';
 import { withCode } from './texts.ts';
 import type { CodeWords } from './words.en.ts';
 
@@ -40,15 +40,20 @@ function specification(words: CodeWords, language: CodeLanguage): TemplateResult
     ${definitions(spec.data)}`;
 }
 
-const javascriptCalls = (effect: Task['effect'], { api }: CodeWords) => ({
-  'msg.body': effect === 'transfer' ? api.transferBody : api.refundBody,
+function bodyFields(name: TaskName): string[] {
+  if (tasks[name].effect === 'transfer') return ['transferId', 'from', 'to', 'amount'];
+  return ['refundId', 'orderId', 'account', 'amount', ...(name === 'agent-tool' ? ['reason'] : [])];
+}
+
+const javascriptCalls = (name: TaskName, { api }: CodeWords) => ({
+  'msg.body': `\`{ ${bodyFields(name).join(', ')} }\``,
   ...api.message,
-  ...(effect === 'payment' ? api.payments : {}),
+  ...(tasks[name].effect === 'payment' ? api.payments : {}),
   ...api.calls,
 });
 
-function pythonCalls(effect: Task['effect'], { api: { message, payments, calls }, python: { api } }: CodeWords) {
-  const keys = effect === 'transfer' ? ['transferId', 'from', 'to', 'amount'] : ['refundId', 'orderId', 'account', 'amount'];
+function pythonCalls(name: TaskName, { api: { message, payments, calls }, python: { api } }: CodeWords) {
+  const keys = bodyFields(name);
   const provider = {
     'api.payments.refund(body, key=None)': payments['payments.refund(body, { key })'],
     'api.payments.find(refund_id)': api.find,
@@ -58,7 +63,7 @@ function pythonCalls(effect: Task['effect'], { api: { message, payments, calls }
     'msg.id, msg.attempt': message['msg.id, msg.attempt'],
     'api.broker.ack()': message['broker.ack()'],
     'api.broker.hold(reason)': message['broker.hold(reason)'],
-    ...(effect === 'payment' ? provider : {}),
+    ...(tasks[name].effect === 'payment' ? provider : {}),
     'api.db.get(key)': api.get,
     'api.db.put(key, value)': calls['db.put(key, value)'],
     'api.db.insert(key, value)': api.insert,
@@ -72,9 +77,10 @@ function pythonCalls(effect: Task['effect'], { api: { message, payments, calls }
 function apiReference(name: TaskName, words: CodeWords, language: CodeLanguage): TemplateResult {
   const { api, python } = words;
   const isPython = language === 'python';
-  return html`<h3>${api.title}</h3>
+  return html`${name === 'agent-tool' ? html`<h3>${api.agentTitle}</h3><ul>${items(api.agent)}</ul>` : nothing}
+    <h3>${api.title}</h3>
     <p>${withCode(isPython ? python.api.intro : api.intro)}</p>
-    ${definitions((isPython ? pythonCalls : javascriptCalls)(tasks[name].effect, words))}
+    ${definitions((isPython ? pythonCalls : javascriptCalls)(name, words))}
     <h3>${api.rulesTitle}</h3>
     <ul>${items(api.rules)}</ul>
     <p>${name === 'no-keys' ? api.mayHold : api.mustFinish}</p>`;

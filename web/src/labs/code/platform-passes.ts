@@ -3,7 +3,7 @@
 // The browser still remembers which solutions the learner viewed, so that a reload does not undo it.
 import type { CodeLanguage } from '../../core/code-language.ts';
 import { type Pass, Passes, type PassKind, passToken, readPassToken } from '../../ui/code-passes.ts';
-import { isTask, taskNames } from './tasks.ts';
+import { isTask, scoredTasks } from './tasks.ts';
 
 export class PlatformPasses extends Passes {
   readonly #byToken = new Map<string, Pass>();
@@ -31,7 +31,7 @@ export class PlatformPasses extends Passes {
 
   /** The detail of a progress event. A pass after viewing the solution is stored, but does not score. */
   get progress(): { solved: number; total: number; codes: string[] } {
-    const solved = taskNames.filter((task) => this.best(task) === 'own').length;
-    return { solved, total: taskNames.length, codes: [...this.#byToken.keys()] };
+    const solved = scoredTasks.filter((task) => this.best(task) === 'own').length;
+    return { solved, total: scoredTasks.length, codes: [...this.#byToken.keys()] };
   }
 }

@@ -134,6 +134,11 @@ const layout = css`
   .sequence {
     container-type: inline-size;
   }
+  .wording {
+    padding-inline: var(--space-2);
+    background: var(--aside-soft);
+    border-radius: var(--radius-control);
+  }
   .money {
     font-weight: 700;
   }

@@ -17,6 +17,7 @@ const definitions = {
   inbox: { effect: 'credit' },
   'lock-order': { effect: 'transfer' },
   'no-keys': { effect: 'payment' },
+  'agent-tool': { effect: 'payment' },
 } satisfies Record<string, Task>;
 
 export type TaskName = keyof typeof definitions;
@@ -24,6 +25,9 @@ export type TaskName = keyof typeof definitions;
 export const tasks: Record<TaskName, Task> = definitions;
 
 export const taskNames = Object.keys(tasks) as TaskName[];
+
+/** The tasks under a course platform. Another one would lower every score that a platform has stored. */
+export const scoredTasks = taskNames.filter((name) => name !== 'agent-tool');
 
 export const isTask = (name: string): name is TaskName => Object.hasOwn(tasks, name);
 

@@ -125,13 +125,17 @@ export const words = {
       'If the handler returns or throws without an ack or a hold, the message is redelivered. After three deliveries it moves to the DLQ.',
       'Two workers can process the same message at once. They share the database, but no variables.',
     ],
+    agentTitle: 'The agent and the provider',
+    agent: [
+      'Your application assigns `refundId` before it calls the model. Each retry or duplicate has a new `msg.id` and a reworded `reason`. Two different refunds can have the same amount and reason.',
+      'A refund must carry a `reason` that the model wrote for it. If the provider knows the key with other arguments, it pays nothing and throws `IdempotencyError`, which needs no import. Keys never expire.',
+      'No language model runs here: the wordings are fixed. The exercise checks this pattern, not an agent framework.',
+    ],
     mustFinish:
       'Every message must take effect once and be acknowledged, duplicates too. Holding it or leaving it for the DLQ is not a fix.',
     mayHold: 'Hold a message only while its outcome is unknown. If the refund is known to be paid, acknowledge it.',
     title: 'API reference',
     intro: 'Take what you need from the handler’s second argument. Use `await` on every call except `uuid` and `now`.',
-    refundBody: '`{ refundId, orderId, account, amount }`',
-    transferBody: '`{ transferId, from, to, amount }`',
     message: {
       'msg.id, msg.attempt': 'The broker’s message ID and the receive count. A duplicate from the producer has a new ID.',
       'broker.ack()': 'Deletes the message from the queue.',
@@ -208,6 +212,9 @@ export const words = {
     outageLimit: (calls: number) =>
       `An outage affects the first ${calls} calls of each delivery, and parallel calls then complete in order.`,
     unawaited: (line: number) => handler.unawaited.replace('{line}', String(line)),
+    causes: handler.causes,
+    modelWrites: (reason: string) => handler.model_writes.replace('{reason}', reason),
+    refused: (error: string) => handler.refused.replace('{error}', error),
     brokerId: handler.broker_id,
     outsideTransaction: handler.outside_transaction,
     misuse: handler.misuse,

@@ -7,6 +7,7 @@ import { choiceAt } from '../../ui/decision/table.ts';
 import { dock } from '../../ui/dock.ts';
 import { experiment } from '../../ui/experiment.ts';
 import { labHeading } from '../../ui/heading.ts';
+import { labLink, labLinkStyles } from '../../ui/lab-link.ts';
 import { brokenLink, LabShell } from '../../ui/lab-shell.ts';
 import { readView } from '../../ui/link-view.ts';
 import { describeOmissions, isRefusal } from '../../ui/omitted/omitted.ts';
@@ -34,7 +35,7 @@ import { isTwoWorkersLink } from './two-workers/two-workers.ts';
 
 @customElement('dlq-lab-delivery')
 export class DeliveryLabElement extends LabShell {
-  static override styles = styles;
+  static override styles = [styles, labLinkStyles];
 
   @property({ attribute: false }) predicting = false;
   /** The exercises bring their own core. */
@@ -174,6 +175,7 @@ export class DeliveryLabElement extends LabShell {
     return html`${isDecision ? this.#decision.render(mode.choice, this.#onward, share) : this.#simulation()}
       ${hasTakeaway && isDecision ? this.#fullHandler.render() : nothing}
       ${hasTakeaway ? takeaway(words.takeaway, text, isAgent ? agentSources : consumerSources) : nothing}
+      ${hasTakeaway && isAgent ? html`<p>${labLink('code', words.codeTool, 'agent-tool', this.way)}</p>` : nothing}
       ${playback || tools ? experiment([playback, tools], text, fold) : nothing}
       ${mode.controls === 'steps' && !this.compact ? this.#steps.details() : nothing}`;
   }

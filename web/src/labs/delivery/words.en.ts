@@ -138,6 +138,7 @@ export const words = {
   replaying: 'Running… After a crash the consumer restarts, and the broker redelivers any message that was not acked.',
   playing: 'Running the remaining steps…',
   skip: 'Skip to result',
+  codeTool: 'Code the agent’s tool',
   compare: 'Compare both ack orders',
   finish: 'Run to the end',
   take: 'Copy results with links',

@@ -133,6 +133,7 @@ export const words: DeliveryText = {
   replaying: 'กำลังจำลอง… consumer จะเริ่มใหม่หลัง crash และ broker จะส่งข้อความที่ยังไม่ได้ ack มาอีกครั้ง',
   playing: 'กำลังทำขั้นตอนที่เหลือ…',
   skip: 'ข้ามไปดูผล',
+  codeTool: 'ลองเขียน tool ของ agent',
   compare: 'เทียบลำดับการ ack ทั้งสองแบบ',
   finish: 'รันจนจบ',
   take: 'คัดลอกผลพร้อมลิงก์',

@@ -5,5 +5,5 @@ export type { LifecycleLabElement } from './lifecycle-lab.ts';
 export { optionsIn, withOptions } from './link-options.ts';
 export { COURSE, scenarioOf, withSteps } from './scenario/link.ts';
 export { stepsOf } from './steps.ts';
-export { otherViews, viewLinkStyles } from './views.ts';
+export { otherViews } from './views.ts';
 export { labWords } from './words.en.ts';

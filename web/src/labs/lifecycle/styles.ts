@@ -1,13 +1,13 @@
 // The layout of the lifecycle lab: the diagram above the gates. In a host page, the dock follows the diagram.
 import { type CSSResult, css } from 'lit';
 import { diagramStyles } from '../../ui/diagram/diagram.ts';
+import { labLinkStyles } from '../../ui/lab-link.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
 import { compactStyles } from './compact-styles.ts';
 import { counterStyles } from './counters.ts';
 import { customerStyles } from './customer.ts';
 import { gateStyles } from './gate-styles.ts';
 import { taskStyles } from './task-line.ts';
-import { viewLinkStyles } from './views.ts';
 
 const layout = css`
   .run,
@@ -36,6 +36,9 @@ const layout = css`
   .narrow-stage .scene:has(.figure) {
     width: min(100%, 26rem);
     margin-inline: auto;
+  }
+  .switches-row:has(> .link-button) {
+    flex-wrap: wrap;
   }
   .switches-row {
     display: flex;
@@ -141,7 +144,7 @@ const layout = css`
 
 export const styles: CSSResult[] = [
   ...shellStyles,
-  viewLinkStyles,
+  labLinkStyles,
   diagramStyles,
   counterStyles,
   gateStyles,

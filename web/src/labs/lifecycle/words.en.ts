@@ -57,6 +57,7 @@ export const words = {
   kinds: 'The first failing gate decides. Gates 2 and 3 take work, and 4 takes a lookup. Gates 5 to 8 are facts: changing one makes a new case.',
   checkedAgain: 'Brokers do not run these checks; your code must.',
   whyFinal: 'Final gates: a redriven message waits in the queue, and these inputs can change meanwhile. The consumer checks 4 to 7 again, then the schema from gate 3.',
+  codeTool: 'Code the agent’s tool',
   turnOff: 'Turn gates off',
   verdicts: { passes: 'Passes', fails: 'Fails', off: 'Turned off' },
   inputs: {

@@ -54,6 +54,7 @@ export const words: LabWords = {
   kinds: 'การตรวจหยุดที่ gate แรกที่ไม่ผ่าน ข้อ 2 และ 3 คุณต้องลงมือ ข้อ 4 ต้องตรวจสอบ ส่วนข้อ 5 ถึง 8 เป็นข้อเท็จจริง ถ้าเปลี่ยนจะกลายเป็นอีกกรณี',
   checkedAgain: 'broker ไม่ได้ตรวจให้ โค้ดของคุณต้องตรวจเอง',
   whyFinal: 'Final gate: หลัง redrive ข้อความยังต้องรอในคิว และเงื่อนไขอาจเปลี่ยนระหว่างนั้น consumer จึงตรวจ 4 ถึง 7 ซ้ำ แล้วตรวจ schema ของ gate 3',
+  codeTool: 'ลองเขียน tool ของ agent',
   turnOff: 'ลองข้าม gate',
   verdicts: { passes: 'ผ่าน', fails: 'ไม่ผ่าน', off: 'ข้ามการตรวจ' },
   inputs: {

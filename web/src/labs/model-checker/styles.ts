@@ -2,7 +2,7 @@
 import { type CSSResult, css } from 'lit';
 import { foldStyles } from '../../ui/fold.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
-import { viewLinkStyles } from '../lifecycle/index.ts';
+import { labLinkStyles } from '../../ui/lab-link.ts';
 import { switchStyles } from './switches.ts';
 
 const own = css`
@@ -227,4 +227,4 @@ const own = css`
   }
 `;
 
-export const styles: CSSResult[] = [...shellStyles, viewLinkStyles, foldStyles, switchStyles, own];
+export const styles: CSSResult[] = [...shellStyles, labLinkStyles, foldStyles, switchStyles, own];

@@ -3,7 +3,7 @@ import { css } from 'lit';
 import { timelineStyles } from '../../ui/timeline.ts';
 import { segmentStyles } from '../../ui/segments.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
-import { viewLinkStyles } from '../lifecycle/index.ts';
+import { labLinkStyles } from '../../ui/lab-link.ts';
 import { ownColours } from './colours.ts';
 import { labelStyles } from './labels.ts';
 import { mapStyles } from './map.ts';
@@ -197,4 +197,4 @@ const own = css`
   }
 `;
 
-export const styles = [...shellStyles, segmentStyles, viewLinkStyles, labelStyles, timelineStyles, tableStyles, mapStyles, raceStyles, ownColours, own];
+export const styles = [...shellStyles, segmentStyles, labLinkStyles, labelStyles, timelineStyles, tableStyles, mapStyles, raceStyles, ownColours, own];

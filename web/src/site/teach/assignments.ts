@@ -7,7 +7,9 @@ import { teachWords } from './cards.ts';
 
 const RUBRIC = ['schema-three', 'last-tick', 'changed-later', 'hold-note'];
 
-function exercisesAt({ page, entries = [] }: Stop): string[] {
+function exercisesAt({ id, page, entries = [] }: Stop): string[] {
+  // Classes have been graded without it, so a teacher assigns it separately.
+  if (id === 'agent-tool') return [];
   if (page === 'lesson') return lessonExercises.map((name) => exerciseKey('levels', name));
   return entries.map((name) => exerciseKey(page === 'incident' ? 'incident-v2' : page, name));
 }

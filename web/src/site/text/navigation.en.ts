@@ -50,6 +50,7 @@ export const words = {
     handlers: 'Code an idempotency key',
     'two-workers': 'Two workers, one message',
     inbox: 'Code an idempotent consumer',
+    'agent-tool': 'Code an AI agent’s tool',
     outbox: 'The dual-write problem',
     'pattern-exercises': 'Fix an outbox relay',
     upsert: 'An old message arrives late',

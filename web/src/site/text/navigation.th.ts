@@ -52,6 +52,7 @@ export const words: typeof en = {
     handlers: 'ใส่ idempotency key',
     'two-workers': 'Worker 2 ตัว ข้อความเดียว',
     inbox: 'Idempotent consumer',
+    'agent-tool': 'เขียน tool ให้ AI agent',
     outbox: 'ปัญหา dual write',
     'pattern-exercises': 'แก้ relay ของ outbox',
     upsert: 'ข้อความเก่ามาถึงช้า',

@@ -16,7 +16,7 @@ export const words = {
     },
     handlers: {
       name: 'Handler exercises',
-      description: 'Fix six message handlers that lose work, duplicate it or deadlock, in Python or JavaScript.',
+      description: 'Fix seven message handlers that lose work, duplicate it or deadlock, in Python or JavaScript.',
     },
   },
   minutes: (minutes: number) => `${minutes} min`,

@@ -16,7 +16,7 @@ export const words: typeof en = {
     },
     handlers: {
       name: 'แบบฝึกหัดแก้ handler',
-      description: 'แก้ message handler ภาษา Python หรือ JavaScript หกข้อที่ทำงานหาย ทำงานซ้ำ หรือเกิด deadlock',
+      description: 'แก้ message handler ภาษา Python หรือ JavaScript เจ็ดข้อที่ทำงานหาย ทำงานซ้ำ หรือเกิด deadlock',
     },
   },
   minutes: (minutes) => `${minutes} นาที`,

@@ -4,7 +4,7 @@ import { type CodeLanguage, codeLanguageIds, codeLanguages } from '../../../core
 import type { Passes } from '../../../ui/code-passes.ts';
 import type { Menu } from '../../../ui/picker.ts';
 import { segments } from '../../../ui/segments.ts';
-import { type TaskName, taskNames } from '../tasks.ts';
+import { scoredTasks, type TaskName, taskNames } from '../tasks.ts';
 import type { CodeWords } from '../words.en.ts';
 import type { Workspace } from '../workspace.ts';
 import type { EditingWords } from './words.en.ts';
@@ -18,8 +18,8 @@ export interface View {
   editing: EditingWords;
 }
 
-export function taskMenu({ workspace, passes, words, editing }: View): Menu {
-  const entries = taskNames.map((id) => {
+export function taskMenu({ workspace, passes, words, editing }: View, isScored: boolean): Menu {
+  const entries = (isScored && workspace.task !== 'agent-tool' ? scoredTasks : taskNames).map((id) => {
     const pass = passes.best(id);
     return {
       id,

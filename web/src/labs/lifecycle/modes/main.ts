@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Controls } from '../../../ui/control-bar.ts';
 import { labHeading } from '../../../ui/heading.ts';
+import { labLink } from '../../../ui/lab-link.ts';
 import { segments } from '../../../ui/segments.ts';
 import type { CaseStep } from '../case-step.ts';
 import type { LabContext } from '../context.ts';
@@ -9,7 +10,6 @@ import { gateList, gatesToggle } from '../gate-list.ts';
 import { AGENT, FIRST_CASE, FREE_PLAY, isCustom } from '../menu.ts';
 import { afterRefusal, deliverAction, firstMove, moveAction, moveButtons } from '../move-buttons.ts';
 import { taskLine } from '../task-line.ts';
-import { viewLink } from '../views.ts';
 import { board, standardControls } from './board.ts';
 import { shownMessage } from './stage.ts';
 
@@ -71,7 +71,8 @@ function columnHeader(context: LabContext, step: CaseStep): TemplateResult {
 export function mainMode(context: LabContext, step: CaseStep, picker: unknown): TemplateResult {
   const { run, text, words, compact, hasCases, isOnSite, later } = context;
   const note = context.panel === 'note' ? later((tools, loaded) => tools.decisionNote(loaded)) : undefined;
-  const footer = compact ? nothing : viewLink('check', words.turnOff, run.link, context.way);
+  const footer = compact ? nothing : labLink('check', words.turnOff, run.link, context.way);
+  const exercise = run.options.isAgent && !compact ? labLink('code', words.codeTool, 'agent-tool', context.way) : nothing;
   const { right, wrong } = run.predictions.tally;
   const opening = isOnSite && isOpening(context) && { task: ['', words.opening], isOpening: true };
   const shown = { ...step, ...(hasCases ? opening : { task: undefined }) };
@@ -84,7 +85,11 @@ export function mainMode(context: LabContext, step: CaseStep, picker: unknown): 
     step: shown,
     above: heading(context, picker),
     header: context.hasStoryColumn ? columnHeader(context, shown) : undefined,
-    switches: [isOnSite && !context.hasStoryColumn ? modeSwitch(context) : nothing, hasGates ? gatesToggle(context, step) : nothing],
+    switches: [
+      isOnSite && !context.hasStoryColumn ? modeSwitch(context) : nothing,
+      hasGates ? gatesToggle(context, step) : nothing,
+      exercise,
+    ],
     messages: taskLine(shown, words),
     caption: run.options.isPredicting ? html`<p class="note tally">${text.predict.tally(right, wrong)}</p>` : nothing,
     controls: isCrowded ? { ...all, actions: [] } : all,
