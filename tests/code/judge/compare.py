@@ -56,6 +56,7 @@ def judge_python(program, seeds):
 
     judge = lifecycle_judge if program.task == "state-machine" else handler_judge
     module = sys.modules["learner"] = types.ModuleType("learner")
+    module.IdempotencyError = handler_judge.IdempotencyError
     signal.signal(signal.SIGVTALRM, stop)
     run = 0
     try:
@@ -116,6 +117,7 @@ def compare(language, kind, options):
     seeds = [rng.getrandbits(31) for _ in range(RUNS[kind] * PATIENCE)]
 
     def sample(programs, count):
+        programs = [program for program in programs if options.task in (None, program.task)]
         return programs if count is None else rng.sample(programs, min(count, len(programs)))
 
     correct = read([*HERE.glob("correct/*"), *EXERCISES.glob("*.solution.*")], language, kind)
@@ -137,7 +139,7 @@ def compare(language, kind, options):
         elif ((result := check(program, options.cli))["verdict"] == "passes") == is_correct:
             return False
         elif is_correct:
-            problem = f"Correct, but the checker says {result['verdict']}: {json.dumps(result.get('error'))}"
+            problem = f"Passes the judge, but the checker says {result['verdict']}: {json.dumps(result.get('error'))}"
         else:
             problem = f"Passes the checker, but the judge rejects it: {program.rejection[1]}"
         report(program, problem, options.save)
@@ -146,12 +148,14 @@ def compare(language, kind, options):
     failed = sum(disagrees(program, True) for program in correct)
     known = sum(disagrees(program, False) for program in wrong)
     missed = sum(disagrees(program, False) for program in checked)
+    accepted = [mutant for mutant in mutants if options.accepted and not mutant.rejection]
+    stricter = sum(disagrees(program, True) for program in accepted)
     outdated = [p for p in beyond_bounds if not p.rejection or check(p, options.cli)["verdict"] != "passes"]
     for program in outdated:
         report(program, "No longer shows a bound of the checker", options.save)
     counts = [len(correct), failed, len(wrong), known, len(mutants), len(rejected), len(checked), missed]
-    print(language, kind, *counts, sep=" | ", flush=True)
-    return failed + known + missed + len(outdated)
+    print(language, kind, *counts, stricter if options.accepted else "-", sep=" | ", flush=True)
+    return failed + known + missed + stricter + len(outdated)
 
 
 def main():
@@ -160,6 +164,8 @@ def main():
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--language", choices=LANGUAGES)
     parser.add_argument("--kind", choices=KINDS)
+    parser.add_argument("--task", help="only this exercise")
+    parser.add_argument("--accepted", action="store_true", help="also check the mutants that the judge accepts")
     parser.add_argument("--save", type=Path, help="a folder for the programs on which judge and checker disagree")
     limits = parser.add_argument_group("limits for each language and kind")
     limits.add_argument("--solutions", type=int, help="correct solutions (default: all)")
@@ -168,7 +174,7 @@ def main():
     limits.add_argument("--checks", type=int, default=60, help="rejected handlers to check")
     limits.add_argument("--state-machine-checks", type=int, default=10, help="rejected state machines to check")
     options = parser.parse_args()
-    print("language | kind | correct | failed | wrong | passed | mutants | rejected | checked | missed")
+    print("language | kind | correct | failed | wrong | passed | mutants | rejected | checked | missed | stricter")
     groups = [(language, kind) for kind in KINDS for language in LANGUAGES]
     groups = [group for group in groups if options.language in (None, group[0]) and options.kind in (None, group[1])]
     return 1 if sum(compare(*group, options) for group in groups) else 0

@@ -1,5 +1,6 @@
 // Runs a JavaScript handler under random schedules and faults. Each API call is a promise that the scheduler settles.
 import { setImmediate } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
 
 const WORKERS = 3;
 const MAX_DELIVERIES = 3;
@@ -13,6 +14,10 @@ export class TimeoutError extends Error {
   name = 'TimeoutError';
 }
 
+export class IdempotencyError extends Error {
+  name = 'IdempotencyError';
+}
+
 class Run {
   rows = new Map(ACCOUNTS.map((account) => [`balance:${account}`, 500]));
   locks = new Map();
@@ -21,6 +26,7 @@ class Run {
   latePayments = new Set();
   running = new Set();
   faulted = new Set();
+  reasons = new Map();
   messages = [];
 
   constructor(handler, task, random) {
@@ -49,7 +55,7 @@ class Run {
   /** Each message keeps one delivery without a fault, so a correct handler can always finish. */
   inject(message, possible) {
     const kinds = possible.filter((kind) => this.faultKinds.includes(kind));
-    if (!kinds.length || !this.faultsLeft || message.faults === MAX_DELIVERIES - 1 || !this.random.chance(0.2)) return undefined;
+    if (!kinds.length || !this.faultsLeft || message.faults >= MAX_DELIVERIES - 1 || !this.random.chance(0.2)) return undefined;
     this.faultsLeft -= 1;
     message.faults += 1;
     this.faulted.add(message.body);
@@ -67,7 +73,21 @@ class Run {
     if (fault === 'crash') return this.end(delivery);
     if (fault === 'late_payment') this.latePayments.add(call.effect);
     const result = !fault || fault === 'timeout_after' ? call.effect() : undefined;
-    return fault ? call.reject(new TimeoutError(fault)) : call.resolve(result);
+    if (fault) return call.reject(new TimeoutError(fault));
+    return result instanceof IdempotencyError ? this.refuse(delivery, call, result) : call.resolve(result);
+  }
+
+  /** Losing a race to another worker or a late payment costs a delivery, as a fault does. */
+  refuse({ message, attempt, wasPaid }, call, error) {
+    if (!wasPaid && this.isPaid(message)) {
+      message.faults += 1;
+      message.lostLastRace ||= attempt === MAX_DELIVERIES;
+    }
+    call.reject(error);
+  }
+
+  isPaid(message) {
+    return this.payments.some((payment) => payment.refundId === message.body.refundId);
   }
 
   unlock(isReleased) {
@@ -129,6 +149,14 @@ class Run {
     return payment;
   }
 
+  refund({ reason, ...payment }, key) {
+    if (this.task !== 'agent-tool') return this.pay(payment, key);
+    if (!this.reasons.get(payment.refundId)?.includes(reason)) this.problem = 'wrong reason';
+    const request = { ...payment, reason };
+    const saved = this.pay(request, key);
+    return isDeepStrictEqual(saved, request) ? saved : new IdempotencyError('known key with other arguments');
+  }
+
   api(delivery) {
     const decide = (decision) => () =>
       this.call(delivery, () => {
@@ -137,7 +165,8 @@ class Run {
     return {
       db: { ...this.table(delivery), transaction: (body) => this.transact(delivery, body) },
       payments: {
-        refund: ({ refundId, amount }, { key } = {}) => this.call(delivery, () => this.pay({ refundId, amount }, key), { isPayment: true }),
+        refund: ({ refundId, amount, reason }, { key } = {}) =>
+          this.call(delivery, () => this.refund({ refundId, amount, reason }, key), { isPayment: true }),
         find: (id) => this.call(delivery, () => this.payments.find((payment) => payment.refundId === id)),
       },
       broker: { ack: decide('ack'), hold: decide('hold') },
@@ -147,13 +176,22 @@ class Run {
     };
   }
 
+  /** The handler's `msg`. An agent rewords each call, and uses the same wordings for every refund. */
+  receive({ id, attempts: attempt, body }) {
+    if (this.task !== 'agent-tool') return { id, attempt, body: { ...body } };
+    const earlier = this.reasons.get(body.refundId) ?? [];
+    const reason = `Wording ${earlier.length}`;
+    this.reasons.set(body.refundId, [...earlier, reason]);
+    return { id: `${id}-${attempt}`, attempt, body: { ...body, reason } };
+  }
+
   async deliver(message) {
-    const delivery = { message, calls: 0, pending: new Set() };
     message.attempts += 1;
+    const delivery = { message, attempt: message.attempts, wasPaid: this.isPaid(message), calls: 0, pending: new Set() };
     message.leasedTo = delivery;
     this.running.add(delivery);
     try {
-      await this.handler({ id: message.id, attempt: message.attempts, body: { ...message.body } }, this.api(delivery));
+      await this.handler(this.receive(message), this.api(delivery));
     } catch (error) {
       if (MISTAKES.some((mistake) => error instanceof mistake)) this.problem = `bug: ${error}`;
     }
@@ -179,7 +217,7 @@ class Run {
   }
 
   audit() {
-    const unacknowledged = this.messages.filter((message) => message.decision !== 'ack').map((message) => message.body);
+    const unacknowledged = this.messages.filter((each) => each.decision !== 'ack' && !each.lostLastRace).map((each) => each.body);
     const isUnknown = (body) => this.task === 'no-keys' && unacknowledged.includes(body) && this.faulted.has(body);
     if (this.task === 'inbox' || this.task === 'lock-order') {
       for (const account of ACCOUNTS) {

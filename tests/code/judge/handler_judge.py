@@ -3,7 +3,7 @@
 import json
 import random
 import threading
-from collections import Counter
+from collections import Counter, defaultdict
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from queue import SimpleQueue
@@ -19,6 +19,10 @@ ACCOUNTS = ["a", "b", "c"]
 DELETED = object()
 
 
+class IdempotencyError(Exception):
+    pass
+
+
 class Crash(BaseException):
     pass
 
@@ -32,11 +36,14 @@ class Message:
     faults: int = 0
     decision: str | None = None
     leased_to: object = None
+    lost_last_race: bool = False
 
 
 @dataclass(eq=False)
 class Delivery:
     message: Message
+    attempt: int
+    was_paid: bool
     turn: SimpleQueue = field(default_factory=SimpleQueue)
     can_run: object = lambda: True
     calls: int = 0
@@ -52,6 +59,7 @@ class Run:
         self.locks, self.keys = {}, {}
         self.payments, self.late_payments, self.running = [], [], []
         self.faulted = set()
+        self.reasons = defaultdict(list)
         self.problem = None
         self.scheduler = SimpleQueue()
         self.messages = []
@@ -77,7 +85,7 @@ class Run:
     def inject(self, message, kinds):
         """Each message keeps one delivery without a fault, so a correct handler can always finish."""
         kinds = [kind for kind in kinds if kind in self.fault_kinds]
-        if not kinds or not self.faults_left or message.faults == MAX_DELIVERIES - 1 or self.rng.random() > 0.25:
+        if not kinds or not self.faults_left or message.faults >= MAX_DELIVERIES - 1 or self.rng.random() > 0.25:
             return None
         self.faults_left -= 1
         message.faults += 1
@@ -130,6 +138,14 @@ class Run:
             add=lambda key, amount: write(key, lambda old: ((old or 0) + amount,) * 2),
         )
 
+    def refuse(self, delivery, saved):
+        """Losing a race to another worker or a late payment costs a delivery, as a fault does."""
+        message = delivery.message
+        if not delivery.was_paid and saved["refundId"] == message.operation:
+            message.faults += 1
+            message.lost_last_race |= delivery.attempt == MAX_DELIVERIES
+        raise IdempotencyError("known key with other arguments")
+
     def api(self, delivery):
         @contextmanager
         def transaction():
@@ -143,8 +159,12 @@ class Run:
 
         def refund(body, key=None):
             payment = {"refundId": body["refundId"], "amount": body["amount"]}
+            if self.task == "agent-tool":
+                payment["reason"] = body.get("reason")
 
             def pay():
+                if self.task == "agent-tool" and payment["reason"] not in self.reasons[payment["refundId"]]:
+                    self.problem = "wrong reason"
                 if key is not None and self.task != "no-keys":
                     if str(key) in self.keys:
                         return self.keys[str(key)]
@@ -152,7 +172,10 @@ class Run:
                 self.payments.append(payment)
                 return payment
 
-            return self.call(delivery, pay, is_payment=True)
+            saved = self.call(delivery, pay, is_payment=True)
+            if self.task == "agent-tool" and saved != payment:
+                self.refuse(delivery, saved)
+            return saved
 
         def find(refund_id):
             return self.call(delivery, lambda: next((p for p in self.payments if p["refundId"] == refund_id), None))
@@ -170,12 +193,19 @@ class Run:
             sleep=lambda ms: None,
         )
 
+    def receive(self, message):
+        """The handler's `msg`. An agent rewords each call, and uses the same wordings for every refund."""
+        msg = SimpleNamespace(id=message.id, attempt=message.attempts, body=dict(message.body))
+        if self.task == "agent-tool":
+            reasons = self.reasons[message.operation]
+            reasons.append(f"Wording {len(reasons)}")
+            msg.id, msg.body["reason"] = f"{message.id}-{message.attempts}", reasons[-1]
+        return msg
+
     def work(self, delivery):
         message = delivery.message
         try:
-            self.handler(
-                SimpleNamespace(id=message.id, attempt=message.attempts, body=dict(message.body)), self.api(delivery)
-            )
+            self.handler(self.receive(message), self.api(delivery))
         except MISTAKES as error:
             self.problem = self.problem or f"bug: {error!r}"
         except (Exception, Crash):
@@ -187,7 +217,8 @@ class Run:
 
     def deliver(self, message):
         message.attempts += 1
-        message.leased_to = Delivery(message)
+        was_paid = any(payment["refundId"] == message.operation for payment in self.payments)
+        message.leased_to = Delivery(message, message.attempts, was_paid)
         self.running.append(message.leased_to)
         threading.Thread(target=self.work, args=[message.leased_to], daemon=True).start()
         self.scheduler.get()
@@ -228,7 +259,7 @@ class Run:
         return problem
 
     def audit(self):
-        unacknowledged = {message.operation for message in self.messages if message.decision != "ack"}
+        unacknowledged = {m.operation for m in self.messages if m.decision != "ack" and not m.lost_last_race}
         unknown = unacknowledged & self.faulted if self.task == "no-keys" else set()
         if self.task in ("inbox", "lock-order"):
             expected = dict.fromkeys(ACCOUNTS, 500)

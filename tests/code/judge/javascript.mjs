@@ -9,7 +9,11 @@ import { seeded } from './random.mjs';
 
 const ENDLESS_LOOP_MS = 10_000;
 
-Object.assign(globalThis, { bodyHash: lifecycle.bodyHash, TimeoutError: handlers.TimeoutError });
+Object.assign(globalThis, {
+  bodyHash: lifecycle.bodyHash,
+  TimeoutError: handlers.TimeoutError,
+  IdempotencyError: handlers.IdempotencyError,
+});
 console.log = () => {};
 // A mutant that drops an `await` leaves timeouts unhandled.
 process.on('unhandledRejection', () => {});
