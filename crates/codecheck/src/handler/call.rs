@@ -78,6 +78,10 @@ impl Call {
     /// The function's name and its arguments, for a diagram.
     pub(super) fn label(&self) -> (String, String) {
         let (key, value, amount) = (abbreviate(&self.key), abbreviate(&self.value), self.amount);
+        // Beside a reason, a whole hash would not fit a phone's diagram.
+        let is_hash = self.value.len() >= 32 && self.value.bytes().all(|byte| byte.is_ascii_hexdigit());
+        let value =
+            if is_hash && !self.reason.is_empty() { format!("{}…", &self.value[..8]) } else { value };
         let reason = if self.reason.is_empty() {
             String::new()
         } else {

@@ -163,6 +163,9 @@ impl FileResult {
         } else {
             paragraphs
                 .extend(self.handler.iter().flat_map(|it| HandlerText(options).paragraphs(it, self.input())));
+            if self.task == Some("agent-tool") {
+                paragraphs.extend(self.handler.iter().map(|it| HandlerText(options).agent_note(it)));
+            }
             let task = self.task.map(|task| format!(" ({task})")).unwrap_or_default();
             paragraphs.push(format!("{}{task}: {}\n", printable(&self.name), self.painted_verdict(options)));
         }

@@ -102,6 +102,12 @@ impl HandlerText {
         }
     }
 
+    /// What the page says in the agent exercise's instructions, or after a pass in its takeaway.
+    pub(super) fn agent_note(&self, report: &HandlerReport) -> String {
+        let key = if matches!(report, HandlerReport::Passed { .. }) { "agent.passed" } else { "agent.rules" };
+        self.message(key, &[])
+    }
+
     fn failure(&self, runs: &[HandlerCounterexample]) -> Vec<String> {
         let [run, others @ ..] = runs else { return Vec::new() };
         let mut lines = vec![

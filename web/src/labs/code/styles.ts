@@ -134,6 +134,9 @@ const layout = css`
   .sequence {
     container-type: inline-size;
   }
+  .wording svg {
+    vertical-align: middle;
+  }
   .wording {
     padding-inline: var(--space-2);
     background: var(--aside-soft);

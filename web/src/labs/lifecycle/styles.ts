@@ -37,8 +37,9 @@ const layout = css`
     width: min(100%, 26rem);
     margin-inline: auto;
   }
-  .switches-row:has(> .link-button) {
-    flex-wrap: wrap;
+  .run > .link-button {
+    width: fit-content;
+    margin-block-start: var(--space-2);
   }
   .switches-row {
     display: flex;

@@ -68,7 +68,7 @@ export const words: AgentWords = {
     },
   },
   lab: {
-    title: 'Tool call ล้มเหลวซ้ำ ๆ เรียกใหม่เมื่อไรจึงปลอดภัย?',
+    title: 'เรียก tool ที่ล้มเหลวซ้ำ เมื่อไรจึงปลอดภัย?',
     diagram: { wide: { main: 'Agent run' } },
     charged: 'คืนเงินลูกค้า',
     opening: 'AI agent เรียก tool เพื่อคืนเงิน ฿100 เมื่อล้มเหลว 3 ครั้ง ตัว tool call จะย้ายไป dead-letter queue (DLQ) ถ้า redrive ทั้งที่ไม่ควร อาจคืนเงินซ้ำ',

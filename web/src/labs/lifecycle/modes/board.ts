@@ -22,6 +22,8 @@ interface Parts {
   header?: unknown;
   /** A row of buttons before the gates. */
   switches?: unknown;
+  /** A link below the gates. */
+  related?: unknown;
   /** After the result in the dock. */
   messages?: unknown;
   step?: CaseStep;
@@ -89,6 +91,7 @@ export function board(context: LabContext, parts: Parts): TemplateResult {
       ${hasMessage ? shownMessage(context, step) : nothing}<div class="switches-row">${switches}</div>
       ${dock(graded ? { ...result, graded } : result, run.count, controls, text, options)} ${step?.recap ? nothing : side}
     </div>
+    ${parts.related}
     <div class="below">${context.isPainting ? noChange : isOperable ? below(context, parts) : nothing}</div>
   </div>`;
 }

@@ -85,16 +85,13 @@ export function mainMode(context: LabContext, step: CaseStep, picker: unknown): 
     step: shown,
     above: heading(context, picker),
     header: context.hasStoryColumn ? columnHeader(context, shown) : undefined,
-    switches: [
-      isOnSite && !context.hasStoryColumn ? modeSwitch(context) : nothing,
-      hasGates ? gatesToggle(context, step) : nothing,
-      exercise,
-    ],
+    switches: [isOnSite && !context.hasStoryColumn ? modeSwitch(context) : nothing, hasGates ? gatesToggle(context, step) : nothing],
     messages: taskLine(shown, words),
     caption: run.options.isPredicting ? html`<p class="note tally">${text.predict.tally(right, wrong)}</p>` : nothing,
     controls: isCrowded ? { ...all, actions: [] } : all,
     moreActions: isCrowded ? all.actions : undefined,
     side: step.evidence ? nothing : ((step.copy ? undefined : note) ?? gateList(gates, shown, footer)),
+    related: exercise,
     hasToolbar: true,
   });
 }
