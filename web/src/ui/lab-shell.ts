@@ -6,7 +6,7 @@ import type { LabId, Manifest } from '../core/manifest.ts';
 import type { Refused } from '../core/refused.ts';
 import type { LabAction } from './control-bar.ts';
 import { type NextPage, tell } from './lab.ts';
-import { type Menu, picker } from './picker.ts';
+import { isPinned, type Menu, picker } from './picker.ts';
 import { LAYOUT_EVENT, layoutOf, type StopLayout } from './stop-layout.ts';
 import type { Text } from './text/en.ts';
 import type { Language } from './text/language.ts';
@@ -69,7 +69,7 @@ export abstract class LabShell extends LitElement {
 
   /** On the site, the bar has the picker. */
   protected picker(): TemplateResult | typeof nothing {
-    const menu = this.layout ? undefined : this.menu();
+    const menu = this.layout || isPinned(this) ? undefined : this.menu();
     return menu && menu.entries.length > 1 ? picker(menu, this.text) : nothing;
   }
 

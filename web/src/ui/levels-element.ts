@@ -10,7 +10,7 @@ import { labHeading } from './heading.ts';
 import { type Fault, tell } from './lab.ts';
 import { LabShell } from './lab-shell.ts';
 import { type Feedback, feedbackLine, goalList, helpIcons, hintList, isUnsaved, storageNote, storageWarning } from './level.ts';
-import type { Menu } from './picker.ts';
+import { isPinned, type Menu } from './picker.ts';
 import { SetProgress } from './set-progress.ts';
 import type { Language } from './text/language.ts';
 import { type LevelsText, levelsTexts, type Story } from './text/levels.ts';
@@ -179,11 +179,6 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     this.#set.pass(level, code);
   }
 
-  /** The host page chose this one exercise, and the learner could not come back to it. */
-  get #isPinned(): boolean {
-    return this.compact && Boolean(this.level) && this.learner === undefined;
-  }
-
   #isSolved(name: string): boolean {
     return this.#set.progress?.solved.has(name) ?? false;
   }
@@ -201,7 +196,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
 
   /** Without a next page, the last exercise leads back to a skipped one. A compact set continues too, since it has no picker. */
   #onward(present: Named<Level>): LabAction {
-    const entries = this.#isPinned ? [] : (this.menu()?.entries ?? []);
+    const entries = isPinned(this) ? [] : (this.menu()?.entries ?? []);
     const index = entries.findIndex(({ id }) => id === present.name);
     const next = entries[index + 1] ?? entries.slice(0, index).find(({ id }) => !this.#isSolved(id));
     const action =
@@ -330,7 +325,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     return html`<div class="frame ${compact ? 'compact' : ''}" @dlq-lab-link=${stop} @dlq-lab-ready=${stop} @dlq-lab-failed=${this.#failed} @dlq-lab-crashed=${this.#crashed}>
         ${this.#brief(standing, story)}
         ${storageWarning(this.#set.progress, standing.isDraftUnsaved ?? false, words)}
-        ${this.#isPinned && this.#isSolved(present.name) && result.tone !== 'good' ? html`<p class="note">${words.alreadySolved}</p>` : nothing}
+        ${isPinned(this) && this.#isSolved(present.name) && result.tone !== 'good' ? html`<p class="note">${words.alreadySolved}</p>` : nothing}
         ${layout?.hasColumn ? nothing : [this.#goals(standing, story), layout && hints]}
         <div class="played">${this.within(present)}</div>
         ${layout ? nothing : hints}

@@ -37,6 +37,10 @@ export interface Menu {
   open(id: string): void;
 }
 
+/** Whether a host page chose one exercise for its learners to stay on. A SCORM package always offers its whole set. */
+export const isPinned = ({ compact, level, learner }: { compact: boolean; level?: string; learner?: string | undefined }): boolean =>
+  compact && Boolean(level) && learner === undefined;
+
 export function picker({ kind, entries, current, open }: Menu, text: Text): TemplateResult {
   const option = ({ id, title, status }: MenuEntry) =>
     html`<option value=${id} .selected=${live(id === current)}>${status ? `${title} ${status}` : title}</option>`;

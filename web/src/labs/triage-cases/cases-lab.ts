@@ -13,7 +13,7 @@ import { labHeading } from '../../ui/heading.ts';
 import { tell } from '../../ui/lab.ts';
 import { brokenLink } from '../../ui/lab-shell.ts';
 import { storageWarning } from '../../ui/level.ts';
-import type { Menu } from '../../ui/picker.ts';
+import { isPinned, type Menu } from '../../ui/picker.ts';
 import { SetProgress } from '../../ui/set-progress.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
 import { languages } from '../../ui/text/language.ts';
@@ -191,7 +191,7 @@ export class CasesLabElement extends ToolShell {
   #onward(): LabAction {
     const next = [...cases.slice(cases.indexOf(this.current)), ...cases].find((it) => !this.answers.has(it));
     const action =
-      next && !this.nextPage
+      next && !this.nextPage && !isPinned(this)
         ? { name: 'next-entry', label: this.text.actions.next(this.#titleOf(next)), run: () => this.#open(next) }
         : this.onward(() => this.#reset());
     const run = () => {
