@@ -7,6 +7,7 @@ import { besideSite, engine, forms } from './web/build/forms.ts';
 import { labFolders } from './web/build/labs.ts';
 import { tokenSheet } from './web/build/token-sheet.ts';
 import { registries } from './web/build/manifests.ts';
+import { missingFiles } from './web/build/missing-files.ts';
 import { offline } from './web/build/offline.ts';
 import { labOutline } from './web/build/outline.ts';
 import { pages } from './web/build/pages.ts';
@@ -76,13 +77,15 @@ function site(): UserConfig {
   return {
     ...common,
     appType: 'mpa',
-    plugins: [plugin, core(root, false), tokenSheet, labFolders, registries, labOutline(), translations, rules, sandboxRunner(root), styles, imports, uncompressed, offline(path('web')), ...besideSite(root)],
+    plugins: [plugin, core(root, false), tokenSheet, labFolders, registries, labOutline(), translations, rules, sandboxRunner(root), styles, imports, uncompressed, missingFiles(path('web')), offline(path('web')), ...besideSite(root)],
     build: {
       outDir: path('dist'),
       rollupOptions: {
         input,
         // What nearly every lab has, as one file: several small ones cost more than they hold.
         output: {
+          // Jekyll, and so GitHub Pages, drops a file whose name starts with an underscore, as that of a virtual module would.
+          chunkFileNames: ({ name }) => `assets/${name.replace(/^[\W_]+/, '').replace(/[^\w.-]/g, '_')}-[hash].js`,
           codeSplitting: {
             groups: [
               { name: 'shared', test: /\/(src\/(site\/(registry|structure)|core\/(core|links|manifest|pending-work|refused|storage)|ui\/(answer|base|clipboard|controls|core-client|download|facts|icon|lab|lab-link|predictions|segments|signs|text\/(en|th|language))|labs\/model-checker\/gates)|build\/manifests)\.ts/ },

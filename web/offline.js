@@ -7,9 +7,20 @@ const prefix = `dlq-lab:v2 ${scope} `;
 const version = `${prefix}{{version}}`;
 const files = {{files}};
 
+/** Reports the files that the host lacks to the open pages. A failed update is not reported, because the cached version still works. */
+async function reportMissing(error) {
+  const pages = new BroadcastChannel('dlq-lab-missing-files');
+  const probe = async (file) => {
+    const { status, url } = await fetch(file, { method: 'HEAD' });
+    if (status === 404) pages.postMessage(url);
+  };
+  if (!registration.active) await Promise.allSettled(files.map(probe));
+  throw error;
+}
+
 addEventListener('install', (event) => {
   const fresh = files.map((file) => new Request(file, { cache: 'no-cache' }));
-  event.waitUntil(caches.open(version).then((cache) => cache.addAll(fresh)));
+  event.waitUntil(caches.open(version).then((cache) => cache.addAll(fresh)).catch(reportMissing));
 });
 
 /** Deployments of the same build shared one legacy cache, and one deployment can be in a subfolder of another. */

@@ -12,7 +12,7 @@ jobs:
         include:
           # An older glibc lets the binary run on more systems. This job also builds what is the same on every platform.
           - { os: ubuntu-22.04, options: '' }
-          - { os: macos-14, options: --cli }
+          - { os: macos-26, options: --cli }
           - { os: windows-2022, options: --cli }
     runs-on: ${{ matrix.os }}
     defaults:

@@ -20,7 +20,14 @@ function everyKey(learner: string | undefined): string[] {
 }
 
 test('Next student clears every key of both storages, except those that it deliberately keeps', async ({ page }) => {
-  const kept = [storageKeys.preferences, storageKeys.ownExercises, storageKeys.exerciseDraft, ...everyKey('a'), 'another-site'];
+  const kept = [
+    storageKeys.preferences,
+    storageKeys.ownExercises,
+    storageKeys.exerciseDraft,
+    storageKeys.assigned,
+    ...everyKey('a'),
+    'another-site',
+  ];
   await page.goto('./practice.html?lang=en#codes');
   const fill = (keys: string[]) => {
     for (const key of keys) for (const storage of [localStorage, sessionStorage]) storage.setItem(key, 'x=1');

@@ -61,6 +61,13 @@ test.describe('with motion', () => {
   });
 });
 
+test('the link preview', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 1200, height: 630 });
+  await lab.expectState('READY');
+  await page.locator('.stop-bar .language').click();
+  await page.screenshot({ path: file('web/preview.png') });
+});
+
 test('the embedded lab', async ({ lab, page }) => {
   await page.evaluate(() => {
     const element = Object.assign(document.createElement('dlq-lab'), { start: '1.lifecycle.c', compact: true });

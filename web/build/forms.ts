@@ -17,6 +17,7 @@ import { labOutline } from './outline.ts';
 import { writePackage } from './package.ts';
 import { writePython } from './python.ts';
 import { writeScorm } from './scorm.ts';
+import { site } from './site-url.ts';
 import { writeSizes } from './sizes.ts';
 import { target as targetDirectory } from './target.ts';
 
@@ -119,10 +120,6 @@ export function engine(root: string, { plugins = [], ...common }: UserConfig, ta
   };
 }
 
-/** The address of the site, which whoever builds for a place on the web says; a folder ends in a slash. */
-const said = process.env['DLQ_LAB_SITE'];
-const site = said ? new URL(said.endsWith('/') ? said : `${said}/`).href : '';
-
 /** What the lab tells of the forms: where they lie as its scripts see it, and the digest of the module where that is known. */
 export function formsTold(folder: string, module: string | undefined): Plugin {
   return {
@@ -150,6 +147,7 @@ export function besideSite(root: string): Plugin[] {
     name: 'beside-site',
     async closeBundle() {
       writePython(root, `${root}/dist/python`);
+      cpSync(`${root}/web/preview.png`, `${root}/dist/preview.png`);
       if (existsSync(built)) {
         cpSync(built, `${root}/dist`, { recursive: true });
         writeScorm(root, `${root}/dist`);

@@ -15,6 +15,7 @@ import { headerTexts } from '../src/site/text/header.ts';
 import { type Language, languages, texts } from '../src/ui/text/language.ts';
 import { overviewTexts } from '../src/site/text/overview.ts';
 import { readLesson } from './lesson.ts';
+import { linkPreview } from './link-preview.ts';
 import { elementsOf } from './manifests.ts';
 import { pageWords } from './words.ts';
 import { escaped, written } from './written.ts';
@@ -71,11 +72,14 @@ export function pages(web: string): { input: string[]; plugin: Plugin; page(path
   };
 }
 
-function headWith(words: (language: Language) => { title: string; description: string }): string {
+function headWith(words: (language: Language) => { title: string; description: string }, isHome = false): string {
+  const [th, en] = [words('th'), words('en')];
+  const shown = isHome ? { title: `${th.title} · ${en.title.replace('DLQ Lab: ', '')}`, description: `${th.description} · ${en.description}` } : th;
   // The page is in Thai until its script knows better, and has the others with it.
   const inEach = (word: 'title' | 'description') => languages.map((language) => `data-${language}="{{${language}.${word}}}"`).join(' ');
-  const head = `<title ${inEach('title')}>{{th.title}}</title>
-    <meta name="description" ${inEach('description')} content="{{th.description}}" />`;
+  const head = `<title ${inEach('title')}>${escaped(shown.title)}</title>
+    <meta name="description" ${inEach('description')} content="${escaped(shown.description)}" />
+    ${linkPreview(shown)}`;
   return withWords(head, words);
 }
 
@@ -109,7 +113,7 @@ function labPage(web: string, name: LabName): Page {
     language: 'th',
     script: 'lab.ts',
     sheet: 'page.css',
-    head: headWith((language) => pageWords[language].labs[name]),
+    head: headWith((language) => pageWords[language].labs[name], name === 'lifecycle'),
     main: labMain(web, name, onSite),
   };
 }
@@ -134,7 +138,8 @@ function pageOfLesson(web: string, language: Language): Page {
     script: 'course.ts',
     sheet: 'course.css',
     head: `<title>${escaped(title)}</title>
-    <meta name="description" content="${escaped(description)}" />`,
+    <meta name="description" content="${escaped(description)}" />
+    ${linkPreview({ title, description })}`,
     main: lessonMain(web, language, onSite),
   };
 }

@@ -7,7 +7,7 @@ import { byLanguage, type Language, languages } from '../src/ui/text/language.ts
 import { type Page, pageOf } from './labs.ts';
 
 interface PageWords {
-  site: { noScript: string; readLesson: string; labHere: string; notStarted: string };
+  site: { noScript: string; readLesson: string; labHere: string; notStarted: string; missingFiles: string; close: string };
   course: { title: string; description: string };
   labs: Record<LabName, Omit<Page, 'name'>>;
 }

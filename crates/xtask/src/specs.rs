@@ -17,7 +17,7 @@ const PREFIXES: [(&str, &str); 6] = [
     (
         "hosts",
         "blocked clean-urls deployments example-course form git-address guest host-theme hosts offline \
-         scorm",
+         publishing scorm",
     ),
     ("site", "accessibility compact embedded-labs every-lab hostile released site sizes texts"),
 ];

@@ -8,6 +8,8 @@ const perLearner =
 
 /** Every key, except each exercise set's own. Released data depends on the spelling. The comments go into docs/reference/element.md. */
 export const storageKeys = {
+  /** The exercises that the teacher chose under *Assigned* in the gradebook. */
+  assigned: 'dlq-lab-assigned-v1',
   /** In `sessionStorage`: the current attempt at an idempotency, messaging pattern or scheduler exercise. */
   attempt: perLearner('dlq-lab-attempt-v1', String),
   /** The first answer to each triage case. */

@@ -31,9 +31,12 @@ export function assignmentPanel(
   const choices = [...parts, ...sets.map(wholeSet), { title: words.assign.submitted, exercises: [] }];
   const chosen = choices.findIndex(({ exercises }) => exercises.length === assigned.size && exercises.every((key) => assigned.has(key)));
   const choose = ({ target }: Event) => assign(new Set(choices[(target as HTMLSelectElement).selectedIndex]?.exercises ?? assigned));
-  const titles = sets
-    .flatMap(({ name, exercises }) => exercises.filter((it) => assigned.has(exerciseKey(name, it.name))))
-    .map(({ title }) => title);
+  const titlesOf = (isCoding: boolean) =>
+    sets
+      .filter(({ name }) => (name === 'code') === isCoding)
+      .flatMap(({ name, exercises }) => exercises.filter((it) => assigned.has(exerciseKey(name, it.name))))
+      .map(({ title }) => title);
+  const [graded, ungraded] = [titlesOf(false), titlesOf(true)];
   const single = (set: GradedSet) => html`<details>
     <summary>${set.title}</summary>
     <div class="columns">
@@ -47,7 +50,9 @@ export function assignmentPanel(
         ${chosen < 0 ? html`<option selected>${words.assign.custom}</option>` : nothing}
       </select>
     </label>
-    <p class="note">${titles.length > 0 ? words.assign.lead(titles) : words.assign.submittedLead}</p>
+    ${assigned.size === 0 ? html`<p class="note">${words.assign.submittedLead}</p>` : nothing}
+    ${graded.length > 0 ? html`<p class="note">${words.assign.lead(graded)}</p>` : nothing}
+    ${ungraded.length > 0 ? html`<p class="note">${words.codingSet}: ${ungraded.join(' · ')}</p>` : nothing}
     <details class="assignment">
       <summary>${words.assign.more}</summary>
       <div class="columns">${parts.slice(1).map((part) => group(part, assigned, assign))}</div>

@@ -17,6 +17,7 @@ import { OwnExercises } from './own-exercises.ts';
 import type { Paging } from './pages.ts';
 import { checkbox, readingPanel } from './reading.ts';
 import { type Course, type GradedSet, gradedSets, titlesOf } from './sets.ts';
+import { storeAssignment, storedAssignment } from './stored-assignment.ts';
 import { type GradebookWords, gradebookWords } from './words.en.ts';
 
 /** A longer paste is kept like a file, because laying it out in the field would freeze the page. */
@@ -33,8 +34,7 @@ export class GradebookElement extends LitElement {
   /** A file or a long paste, which replaces the field's text. */
   @state() private attachment: Blob | undefined;
   @state() private options: Options = { ...DETECTED, class_list: '' };
-  /** Undefined until the teacher chooses. */
-  @state() private assigned: ReadonlySet<string> | undefined;
+  @state() private assigned = storedAssignment();
   /** Whether the teacher has checked the owners that were guessed from this input. */
   @state() private isConfirmed = false;
   @state() private search = '';
@@ -127,6 +127,7 @@ export class GradebookElement extends LitElement {
   #assignment(words: GradebookWords): TemplateResult {
     const assign = (assigned: ReadonlySet<string>) => {
       this.assigned = assigned;
+      storeAssignment(assigned);
       this.#regrade();
     };
     const sets = this.#sets.filter(({ name }) => name !== 'own');

@@ -33,7 +33,7 @@ export const words = {
   assign: {
     label: 'Assigned',
     lead: (titles: string[]) =>
-      `Graded: ${titles.join(' · ')}. Your own exercises count too. Other solved work is shown, but is in no total.`,
+      `Graded (${titles.length}): ${titles.join(' · ')}. Your own exercises count too. Other solved work is shown, but is in no total.`,
     submitted: 'Whatever was submitted',
     submittedLead: 'Every exercise that anybody submitted counts, so one keen student raises everyone’s maximum.',
     custom: 'Your own selection',
