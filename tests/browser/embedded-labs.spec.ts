@@ -98,9 +98,9 @@ async function share(lab: Locator, language: Language): Promise<{ url: string; f
   await lab.getByRole('button', { name: actions.share, exact: true }).press('Enter');
   const dialog = lab.locator('dlq-share dialog');
   const url = await dialog.locator('.share input').inputValue();
-  const frame = await dialog.locator('textarea').inputValue();
-  await dialog.getByRole('button', { name: embed.kinds.element }).press('Enter');
-  const shared = { url, frame, element: await dialog.locator('textarea').inputValue(), text: await dialog.innerText() };
+  const element = await dialog.locator('textarea').inputValue();
+  await dialog.getByRole('button', { name: embed.kinds.frame }).press('Enter');
+  const shared = { url, element, frame: await dialog.locator('textarea').inputValue(), text: await dialog.innerText() };
   await dialog.press('Escape');
   return shared;
 }
@@ -126,12 +126,10 @@ for (const [index, name] of names.entries()) {
   const language = index % 2 === 0 ? 'th' : 'en';
 
   test(`${name} works as an element, and its Share snippet as a sandboxed frame`, async ({ page, elsewhere }) => {
-    const markup = (host: string, link: string) =>
-      `${script(`${host}/dlq-lab.js`)}\n<dlq-lab lab="${name}" lang="${language}"${link && ` start="${link}"`} compact bare></dlq-lab>`;
     const host = await elsewhere.serve({
       ...published(),
       '/': written(
-        markup('', '').replace(' bare', ' bare theme="dark"'),
+        `${script('/dlq-lab.js')}<dlq-lab lab="${name}" lang="${language}" compact bare theme="dark"></dlq-lab>`,
         policy(name === 'code' ? `'self' ${FRAME_SCRIPT_HASH}` : "'self'"),
       ),
     });
@@ -153,15 +151,21 @@ for (const [index, name] of names.entries()) {
     if (isTool) expect(shared.text).toContain(toolsTexts[language].share[link ? 'withInput' : 'withoutInput']);
     else expect(link).not.toBe('');
     expect(shared.url).toBe(`${host}/embed.html?lab=${name}&lang=${language}${link && `#${link}`}`);
-    expect(shared.element).toBe(markup(host, link));
+    const isDrill = name.startsWith('incident');
+    const level = isDrill ? link.replace(/-\d+$/, '') : link;
+    const state =
+      isExerciseSet(name) || name === 'code' ? `level="${level}" lang="${language}"` : `lang="${language}"${link && ` start="${link}"`}`;
+    expect(shared.element.split('\n', 2)).toEqual([script(`${host}/dlq-lab.js`), `<dlq-lab lab="${name}" ${state} compact bare>`]);
     await element.evaluate((lab) => lab.setAttribute('start', 'no.such.state'));
     await expect.poll(() => latest(page, 'error')).toMatchObject({ code: expect.stringMatching(/^link_|^unknown_level$/) });
 
     const snippet = shared.frame.replace('&amp;compact', '&amp;compact&amp;theme=dark&amp;solved=private');
     await page.goto(await elsewhere.serve({ '/': written(snippet, { 'content-security-policy': `frame-src ${host}` }) }));
     await expectContract(page, framed(page), name);
-    expect(await latest(page, 'link')).toMatchObject({ link });
-    expect((await share(framed(page), language)).url).toBe(shared.url);
+    const opened = (await latest(page, 'link'))?.link ?? '';
+    // The frame's learner gets their own variant of a drill.
+    expect(isDrill ? opened.replace(/-\d+$/, '') : opened).toBe(level);
+    expect((await share(framed(page), language)).url).toBe(shared.url.replace(`#${link}`, `#${opened}`));
     await operate(framed(page), name);
     expect(await reported(page, 'error')).toEqual([]);
 

@@ -1,5 +1,4 @@
 // The contract of EMBEDDING.md: its own examples, run; what it promises of frames, elements and the snippet.
-import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
@@ -187,10 +186,11 @@ labTest.describe('in Thai', () => {
     await lab.panel('share');
     const panel = page.getByRole('region', { name: embed.title });
     const code = panel.getByRole('textbox', { name: 'HTML' });
+    await expect(code).toHaveValue(/^<script type="module" src="[^"]*"><\/script>\n<dlq-lab /);
+    await panel.getByRole('button', { name: embed.kinds.frame }).click();
+    await expect(panel).toContainText('sandbox');
     await expect(code).toHaveValue(/^<iframe src="http:\/\/127[^"]*\/embed\.html\?lab=lifecycle&amp;lang=th&amp;compact#1\.lifecycle\.c"/);
     await panel.getByRole('button', { name: embed.kinds.element }).click();
-    const module = readFileSync(`${dist}/dlq-lab.js`);
-    await expect(code).toHaveValue(new RegExp(`integrity="sha384-${createHash('sha384').update(module).digest('base64').replaceAll('+', '\\+')}"`));
     await panel.getByRole('button', { name: embed.preview }).click();
     const preview = new Lab(page, 'th');
     await expect(preview.answer).toHaveCount(2);

@@ -27,7 +27,7 @@ class OverviewPage implements TeachActions {
   readonly #main: HTMLElement;
   readonly #page: Overview;
   readonly #onStop: OnStop;
-  readonly #teach: TeachState = { codes: '', lab: 'lifecycle', kind: 'frame', drill: 'payments-v2', variant: '' };
+  readonly #teach: TeachState = { codes: '', drill: 'payments-v2', variant: '' };
   readonly #transfer = new TransferPanel({
     redraw: () => this.show(),
     refresh: () => this.#refresh(),

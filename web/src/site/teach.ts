@@ -1,5 +1,5 @@
 // The Teach page, in the order of a teacher's work: prepare material, publish it, teach with it, and grade.
-import { html, nothing, type TemplateResult } from 'lit';
+import { html, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { outline } from '../../build/outline.ts';
 import { form } from '../core/form.ts';
@@ -9,7 +9,6 @@ import type { Row } from '../core/types/levels.ts';
 import type { Course } from '../teach/gradebook/sets.ts';
 import '../teach/code-grading/grading-element.ts';
 import { type Copied, copy, toldCopied } from '../ui/clipboard.ts';
-import { snippet } from '../ui/embedding.ts';
 import { verificationForm } from '../ui/teacher.ts';
 import { levelsTexts } from '../ui/text/levels.ts';
 import { plainDigits } from '../ui/typed-number.ts';
@@ -21,18 +20,14 @@ import { scormCard } from './scorm/teach-card.ts';
 import type { LabName } from './structure.ts';
 import { assignmentsOf } from './teach/assignments.ts';
 import { jumpLinks, materialCard } from './teach/cards.ts';
+import { embedCard } from './teach/embed-card.ts';
 import { navigationTexts } from './text/navigation.ts';
 import { overviewTexts } from './text/overview.ts';
 import { verifierOf } from './verifiers.ts';
 
-const EMBED_KINDS = ['frame', 'element'] as const;
-
 export interface TeachState {
   codes: string;
   rows?: Row[] | undefined;
-  lab: LabName;
-  kind: (typeof EMBED_KINDS)[number];
-  copied?: Copied;
   drill: DrillId;
   /** The digits of the class's variant; empty gives each student their own. */
   variant: string;
@@ -112,28 +107,6 @@ function drillLink({ language, href }: SiteContext, { drill, variant, copiedLink
   </section>`;
 }
 
-function embedding({ language, labs }: SiteContext, { lab, kind, copied }: TeachState, { update }: TeachActions): TemplateResult {
-  const words = overviewTexts[language].embed;
-  const code = snippet(kind, lab, '', false, language);
-  const select = (field: 'lab' | 'kind', options: TemplateResult[]) => html`<label class="field"><span>${words[field]}</span>
-    <select @change=${(event: Event) => update({ [field]: (event.target as HTMLSelectElement).value, copied: undefined })}>${options}</select>
-  </label>`;
-  const names = { ...namesIn(language), incident: overviewTexts[language].drills.earlier.name };
-  const labOptions = labs.map((it) => html`<option value=${it}>${names[it]}</option>`);
-  const kindOptions = EMBED_KINDS.map((it) => html`<option value=${it}>${words.kinds[it]}</option>`);
-  return html`<section class="site-card" id="embed">
-    <h2>${words.title}</h2>
-    <p>${words.lead}</p>
-    <div class="buttons">${select('lab', labOptions)}${select('kind', kindOptions)}</div>
-    ${kind === 'frame' ? html`<p class="note">${words.frameNote}</p>` : nothing}
-    <label class="field"><span>HTML</span><textarea rows="4" readonly .value=${code}></textarea></label>
-    <div class="buttons">
-      <button @click=${async () => update({ copied: await copy(code) })}>${words.copy}</button>
-      <span role="status">${toldCopied(copied, words.copied, words.notCopied)}</span>
-    </div>
-  </section>`;
-}
-
 function downloads(site: SiteContext): TemplateResult {
   const { offline } = overviewTexts[site.language];
   return html`${scormCard(site)}
@@ -148,7 +121,7 @@ export function teachPage(site: SiteContext, state: TeachState, actions: TeachAc
   if (!hasGradebook(site)) return verification(site, state, actions);
   const words = overviewTexts[site.language];
   // A single file has no other files beside it to embed or download.
-  const publishing = form ? html`<p>${words.offline.onSiteOnly}</p>` : [embedding(site, state, actions), downloads(site)];
+  const publishing = form ? html`<p>${words.offline.onSiteOnly}</p>` : [embedCard(site.language), downloads(site)];
   return html`${jumpLinks(site, form ? ['exercise', 'poll', 'codes', 'code'] : ['exercise', 'embed', 'scorm', 'poll', 'codes', 'code'])}
     ${materialCard(site)}
     <section class="site-card" id="exercise"><dlq-authoring .site=${site}></dlq-authoring></section>

@@ -4,7 +4,7 @@ import { type Copied, copy } from './clipboard.ts';
 import type { Embedding as Panel, Kind } from './embedding.ts';
 
 export class Embedding implements Panel {
-  kind: Kind = 'frame';
+  kind: Kind = 'element';
   isCompact = true;
   isPreviewed = false;
   copied: Copied;

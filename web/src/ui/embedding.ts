@@ -1,13 +1,11 @@
 // What an author pastes to have this moment in a page of their own, beside how it looks there.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import { integrity as siteIntegrity } from 'virtual:forms';
-import { form } from '../core/form.ts';
-import type { LabId } from '../core/manifest.ts';
-import type { Language } from './text/language.ts';
 import type { ToolsText } from './text/tools.ts';
 import { type Copied, toldCopied } from './clipboard.ts';
 import { checkbox } from './controls.ts';
-import { frameAddress, PLACEHOLDER, pageAddress, publishedFolder } from './published.ts';
+import { embedNotes } from './embed/notes.ts';
+import { type Embed, embedSnippet, linkSnippet } from './embed/snippet.ts';
+import { pageAddress, publishedFolder } from './published.ts';
 import { segmentStyles } from './segments.ts';
 
 export const embeddingStyles = css`
@@ -19,6 +17,9 @@ export const embeddingStyles = css`
   }
   .embedding h3 {
     font-size: 1.05rem;
+    margin: 0;
+  }
+  .embedding .note {
     margin: 0;
   }
   .embedding .segments {
@@ -35,7 +36,7 @@ export const embeddingStyles = css`
   }
 `;
 
-export const kinds = ['frame', 'element', 'link'] as const;
+export const kinds = ['element', 'frame', 'link'] as const;
 
 export type Kind = (typeof kinds)[number];
 
@@ -49,42 +50,31 @@ export interface Embedding {
   copy(field: HTMLTextAreaElement): void;
 }
 
-const attribute = (value: string): string => value.replaceAll('&', '&amp;').replaceAll('"', '&quot;');
-
-/** The HTML to paste: `lab` at a moment. */
-export function snippet(kind: Kind, lab: LabId, link: string, isCompact: boolean, language: Language): string {
-  if (kind === 'link') return `<a href="${attribute(pageAddress(lab, link, language))}">DLQ Lab</a>`;
-  if (kind === 'frame') {
-    const address = attribute(frameAddress(lab, link, language, isCompact));
-    return `<iframe src="${address}" title="DLQ Lab" sandbox="allow-scripts allow-downloads" allow="clipboard-write" style="width: 100%; height: 900px; border: 0"></iframe>`;
-  }
-  const integrity = form?.integrity ?? siteIntegrity;
-  const pinned = integrity ? ` integrity="${integrity}" crossorigin` : '';
-  return `<script type="module" src="${publishedFolder() ?? PLACEHOLDER}dlq-lab.js"${pinned}></script>
-<dlq-lab lab="${lab}" lang="${language}"${link && ` start="${attribute(link)}"`}${isCompact ? ' compact' : ''} bare></dlq-lab>`;
-}
-
 /** What is done in the preview is not done in the lab around it. */
 const keepWithin = (event: Event) => event.stopPropagation();
 
-export function embeddingPanel(embedding: Embedding, lab: LabId, link: string, language: Language, text: ToolsText): TemplateResult {
+export function embeddingPanel(embedding: Embedding, shared: Omit<Embed, 'isCompact'>, text: ToolsText): TemplateResult {
   const { kind, isCompact, isPreviewed, copied } = embedding;
   const { embed: words, share } = text;
-  if (!publishedFolder()) return html`<p class="note">${words.unpublished}</p>`;
+  const { lab, language, level = '', start = '' } = shared;
+  const folder = publishedFolder();
+  if (!folder) return html`<p class="note">${words.unpublished}</p>`;
+  const code = kind === 'link' ? linkSnippet(pageAddress(lab, start || level, language), 'DLQ Lab') : embedSnippet(kind, { ...shared, isCompact }, folder);
   const press = (event: Event) => {
     const field = (event.currentTarget as HTMLElement).closest('.embedding')?.querySelector('textarea');
     if (field) embedding.copy(field);
   };
   return html`<section class="embedding" aria-label=${words.title}>
     <h3>${words.title}</h3>
-    <p class="note">${link ? words.lead : words.leadAtStart}</p>
+    <p class="note">${start ? words.lead : words.leadAtStart}</p>
     <div class="segments" role="group" aria-label=${words.form}>
       ${kinds.map(
         (it) => html`<button aria-pressed=${it === kind ? 'true' : 'false'} @click=${() => embedding.choose({ kind: it })}>${words.kinds[it]}</button>`,
       )}
     </div>
-    ${kind === 'link' ? nothing : checkbox(words.compact, isCompact, (isCompact) => embedding.choose({ isCompact }), 'compact')}
-    <label class="field"><span>HTML</span><textarea rows="4" readonly spellcheck="false" .value=${snippet(kind, lab, link, isCompact, language)}></textarea></label>
+    ${kind === 'link' ? nothing : embedNotes(kind, folder, language)}
+    ${kind === 'link' ? nothing : checkbox(level ? words.onlyThis : words.compact, isCompact, (isCompact) => embedding.choose({ isCompact }), 'compact')}
+    <label class="field"><span>HTML</span><textarea rows="4" readonly spellcheck="false" .value=${code}></textarea></label>
     <div class="buttons">
       <button @click=${press}>${words.copy}</button>
       ${kind === 'link'
@@ -105,7 +95,7 @@ export function embeddingPanel(embedding: Embedding, lab: LabId, link: string, l
           @dlq-lab-play=${keepWithin}
           @dlq-lab-error=${keepWithin}
         >
-          <dlq-lab lab=${lab} lang=${language} bare ?compact=${isCompact} start=${link}></dlq-lab>
+          <dlq-lab lab=${lab} lang=${language} bare ?compact=${isCompact} level=${level} start=${start}></dlq-lab>
         </div>`
       : nothing}
   </section>`;

@@ -3,10 +3,11 @@ import { folder, site } from 'virtual:forms';
 import { form } from '../core/form.ts';
 import { type LabId, pageFile } from '../core/manifest.ts';
 import { address, fragment } from './address.ts';
+import { frameAddress } from './embed/snippet.ts';
 import type { Language } from './text/language.ts';
 
-/** Stands for the folder in snippets when it is unknown. */
-export const PLACEHOLDER = 'https://lab.example/';
+/** Stands for the folder in addresses when it is unknown. */
+const PLACEHOLDER = 'https://lab.example/';
 
 /** The lab's own site, or the folder of this script. Undefined on a disk, and where a bundler has moved the script. */
 export function publishedFolder(): string | undefined {
@@ -18,12 +19,9 @@ export function publishedFolder(): string | undefined {
   return isInPlace ? new URL(folder, script).href : undefined;
 }
 
-export const frameAddress = (lab: LabId, link: string, language: Language, isCompact = false): string =>
-  `${publishedFolder() ?? PLACEHOLDER}embed.html?lab=${lab}&lang=${language}${isCompact ? '&compact' : ''}${fragment(link)}`;
-
 /** The lab as a page of its own. A single-file form may be published without the site's pages. */
 export function pageAddress(lab: LabId, link: string, language: Language): string {
-  if (form && !site) return frameAddress(lab, link, language);
+  if (form && !site) return frameAddress({ lab, language, start: link, isCompact: false }, publishedFolder() ?? PLACEHOLDER);
   return `${publishedFolder() ?? PLACEHOLDER}${pageFile(lab).replace('index.html', '')}?lang=${language}${fragment(link)}`;
 }
 

@@ -71,11 +71,14 @@ export class ShareDialog extends LitElement {
 
   /** The actions that a poll can ask about; undefined outside the main lab. */
   #moves: Move[] | undefined;
+  /** The open exercise, triage case, coding task or drill. */
+  #level: string | undefined;
 
   /** Reads the lab's state once, like the link: a lab that is playing moves on. */
   override connectedCallback(): void {
     super.connectedCallback();
-    const { screen } = (this.getRootNode() as ShadowRoot).host as { screen?: LabScreen };
+    const { screen, entry } = (this.getRootNode() as ShadowRoot).host as { screen?: LabScreen; entry?: string };
+    if (this.kind === 'exercises' || this.lab === 'code') this.#level ??= entry;
     if (this.lab === 'lifecycle') this.#moves ??= screen?.view.moves.filter(({ is_offered }) => is_offered).map(({ name }) => name);
   }
 
@@ -87,11 +90,14 @@ export class ShareDialog extends LitElement {
     const { lab, language, way } = this;
     const address = shareAddress(lab, link, language, way);
     const hasPoll = this.#moves && link && pollAddress('', language, way);
+    const level = this.#level;
+    // A drill's link names a variant, but each student should get their own.
+    const start = this.kind === 'exercises' || link === level ? '' : link;
     return html`${address ? html`<h3>${text.share.title}</h3>` : nothing}
       <p class="note">${contents(this, link, text)} ${this.omitted}</p>
       ${sharePanel(address, this.#sharing, text)}
       ${hasPoll ? html`<dlq-ask-class .link=${link} .moves=${this.#moves} .language=${language} .way=${way}></dlq-ask-class>` : nothing}
-      ${embeddingPanel(this.#embedding, lab, link, language, text)}`;
+      ${embeddingPanel(this.#embedding, { lab, language, level, start }, text)}`;
   }
 
   protected override render(): TemplateResult {

@@ -6,6 +6,7 @@ import { pageFile } from '../../core/manifest.ts';
 import { writeFragment } from './fragment.ts';
 import { fragment, inThisPage, resolveAddressesWith } from '../../ui/address.ts';
 import { containKeys } from './host-keys.ts';
+import { holdReservedHeight } from './reserved-height.ts';
 import { fitToSlide } from './slide-fit.ts';
 import { guestStyles } from './styles.ts';
 
@@ -45,6 +46,10 @@ class Guest implements ReactiveController {
     leading.add(this.#lab);
     addEventListener('hashchange', this.#open);
     if (location.hash) this.#open();
+  }
+
+  hostUpdate(): void {
+    if (!this.#lab.hasUpdated) holdReservedHeight(this.#lab, this.#lab.renderRoot as ShadowRoot);
   }
 
   /** The element updates after every connection, and has content only then. */

@@ -69,11 +69,16 @@ export const words = {
   verify: 'Verify completion codes',
   embed: {
     title: 'Embed a lab',
-    lead: 'Paste this HTML into your own page. To embed a particular state, use Share in the lab.',
+    lead: 'Choose a lab, decision, exercise or drill, and paste its HTML into your web page or Markdown. A page can have several. To embed a particular state, use Share in the lab.',
     lab: 'Lab',
     kind: 'Format',
-    frameNote:
-      'The iframe is sandboxed, so it cannot store anything: it shows a warning, and students must hand in before they reload or leave. The web component keeps their progress.',
+    part: 'Show',
+    wholeLab: 'The whole lab',
+    folder: 'URL of your own copy (optional)',
+    thisSite:
+      'Leave it empty to load the lab from this site. A web component on another domain needs this site to allow CORS, as GitHub Pages does.',
+    ownFiles:
+      'To host it yourself, publish dlq-lab.js, embed.html and labs/ from the build’s dist/site/ in one folder, and enter its URL, such as /lab/.',
     kinds: { frame: 'iframe', element: 'Web component' },
     copy: 'Copy HTML',
     copied: 'Copied.',

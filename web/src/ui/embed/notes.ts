@@ -1,0 +1,13 @@
+// What an author must know before they paste a snippet.
+import { html, nothing, type TemplateResult } from 'lit';
+import type { Language } from '../text/language.ts';
+import type { EmbedFormat } from './snippet.ts';
+import { embedTexts } from './words.en.ts';
+
+const LOOPBACK = /^https?:\/\/(localhost|127(\.\d+){3}|\[::1\])[:/]/i;
+
+export function embedNotes(format: EmbedFormat, folder: string, language: Language): TemplateResult {
+  const { formats, local } = embedTexts[language];
+  return html`<p class="note">${formats[format]}</p>
+    ${LOOPBACK.test(folder) ? html`<p class="note"><b>${local}</b></p>` : nothing}`;
+}

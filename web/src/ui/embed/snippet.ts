@@ -1,0 +1,69 @@
+// The HTML that embeds a lab, as Share and Teach write it.
+import type { LabId } from '../../core/manifest.ts';
+import { fragment } from '../address.ts';
+import type { Language } from '../text/language.ts';
+import { typicalHeight } from './heights.ts';
+import { embedTexts } from './words.en.ts';
+
+export type EmbedFormat = 'element' | 'frame';
+
+/** What to embed. `level` and `start` are the element's attributes. */
+export interface Embed {
+  lab: LabId;
+  language: Language;
+  isCompact: boolean;
+  level?: string | undefined;
+  start?: string | undefined;
+}
+
+/** Most hosts do not resize a frame, so it has room for the result of an action. */
+const MIN_FRAME_HEIGHT = 900;
+
+/** Leaves out the attributes that have no value. */
+const attributes = (values: Record<string, string | boolean | undefined>): string =>
+  Object.entries(values)
+    .flatMap(([name, value]) => {
+      if (!value) return [];
+      return value === true ? name : `${name}="${value.replaceAll('&', '&amp;').replaceAll('"', '&quot;')}"`;
+    })
+    .join(' ');
+
+const needsPython = ({ start = '' }: Embed): boolean => /^2\.code\.[\w-]+\.python/.test(start);
+
+export function frameAddress(embed: Embed, folder: string): string {
+  const { lab, level, language, isCompact, start = '' } = embed;
+  const query = [
+    `lab=${lab}`,
+    level && `level=${level}`,
+    `lang=${language}`,
+    needsPython(embed) && 'python=python/',
+    isCompact && 'compact',
+  ];
+  return `${folder}embed.html?${query.filter(Boolean).join('&')}${fragment(start)}`;
+}
+
+export const linkSnippet = (href: string, text: string): string => `<a ${attributes({ href })}>${text}</a>`;
+
+/**
+ * `folder` is the URL of the lab's files, with its final slash.
+ *
+ * A strict Content Security Policy blocks `style`, so an empty `svg` reserves the height. For Markdown, the opening tag has its own line,
+ * and the content has no blank line and no block element, which would close the paragraph that some parsers put around it.
+ */
+export function embedSnippet(format: EmbedFormat, embed: Embed, folder: string): string {
+  const { lab, level, start, language, isCompact } = embed;
+  const address = frameAddress(embed, folder);
+  const height = typicalHeight(lab, isCompact);
+  if (format === 'frame') {
+    const size = `width="100%" height="${Math.max(height, MIN_FRAME_HEIGHT)}" frameborder="0"`;
+    return `<iframe ${attributes({ src: address })} title="DLQ Lab" sandbox="allow-scripts allow-downloads" allow="clipboard-write" ${size}></iframe>`;
+  }
+  const python = needsPython(embed) && `${folder}python/`;
+  return [
+    `<script ${attributes({ type: 'module', src: `${folder}dlq-lab.js` })}></script>`,
+    `<dlq-lab ${attributes({ lab, level, lang: language, start, python, compact: isCompact, bare: true })}>`,
+    `  ${linkSnippet(address, embedTexts[language].fallback)}`,
+    `  <svg width="1" height="${height}" display="block" aria-hidden="true"></svg>`,
+    '</dlq-lab>',
+  ].join('\n');
+}

@@ -1,0 +1,17 @@
+// The text in and around an embed snippet, in English.
+import type { Shape } from '../text/en.ts';
+import type { Language } from '../text/language.ts';
+import { words as th } from './words.th.ts';
+
+export const words = {
+  fallback: 'Open this lab in DLQ Lab',
+  formats: {
+    element: 'The web component fits your page and keeps students’ progress. If your LMS removes scripts, use the iframe.',
+    frame:
+      'Use the iframe in an LMS that removes scripts. It is sandboxed, so it cannot store progress: exercises show a warning, and students must hand in before they reload or leave.',
+  },
+  local: 'This HTML points to your own computer, so it will not work for students. Publish the lab’s files, and use their public URL.',
+};
+
+export type EmbedText = Shape<typeof words>;
+export const embedTexts: Record<Language, EmbedText> = { en: words, th };
