@@ -81,8 +81,8 @@ test('a compact exercise that `level` names offers no way to another exercise', 
   await page.goto('./embed.html?lab=levels&level=first-contact&compact&lang=en');
   const title = await page.getByRole('heading').first().innerText();
   await page.locator('[data-action=receive_cycle]').click();
-  await expect(forward(page)).toHaveAttribute('data-action', 'again');
-  await forward(page).click();
+  await expect(forward(page)).toHaveAttribute('data-action', 'open-hand-in');
+  await page.locator('[data-action=again]').click();
   await expect(page.getByText(levels.alreadySolved)).toBeVisible();
   await expect(page.getByRole('heading').first()).toHaveText(title);
 });

@@ -7,6 +7,15 @@ import { hostsOf, type StopLayout } from './stop-layout.ts';
 import type { Text } from './text/en.ts';
 
 export const dockStyles = css`
+  /* A page that has nothing but the lab, such as a SCORM package's, makes it sticky. */
+  :where(.dock) {
+    position: var(--dlq-dock-position, static);
+    bottom: 0;
+    z-index: var(--dlq-dock-layer, auto);
+  }
+  [slot='dock'] {
+    display: contents;
+  }
   .dock {
     display: grid;
     gap: var(--space-2);
@@ -62,6 +71,12 @@ export const dockStyles = css`
     outline: none;
   }
 `;
+
+/** Where a lab shows the dock of the exercise around it in a host page: after the picture, and before the reference material. */
+export const dockOutlet = html`<slot name="dock"></slot>`;
+
+/** Makes a dock the child that a `dockOutlet` shows. */
+export const slottedDock = (content: unknown): TemplateResult => html`<div slot="dock">${content}</div>`;
 
 /** What only some labs have. */
 export interface DockOptions {

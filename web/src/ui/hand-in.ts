@@ -2,6 +2,7 @@
 import { css, html, nothing, type ReactiveControllerHost, type TemplateResult } from 'lit';
 import { track } from '../core/pending-work.ts';
 import { type Copied, copy, toldCopied } from './clipboard.ts';
+import type { Controls } from './control-bar.ts';
 import type { HandInForm } from './hand-in-form/form.ts';
 import type { Language } from './text/language.ts';
 import type { LevelsText } from './text/levels.ts';
@@ -34,6 +35,20 @@ export const handInStyles = css`
     flex-basis: 100%;
   }
 `;
+
+/** Adds a button that opens the disclosure in `root`. It is the forward button where that would only start again. */
+export function withHandIn(controls: Controls, root: () => ParentNode | null | undefined, words: LevelsText): Controls {
+  const run = (): void => {
+    const fold = root()?.querySelector('.hand-in');
+    fold?.setAttribute('open', '');
+    fold?.querySelector('summary')?.focus({ preventScroll: true });
+    fold?.scrollIntoView({ block: 'nearest' });
+  };
+  const handIn = { name: 'open-hand-in', label: words.handIn, run };
+  const { forward, actions = [] } = controls;
+  const [first, second] = forward?.name === 'again' ? [handIn, forward] : [forward, handIn];
+  return { ...controls, forward: first, actions: [...actions, second] };
+}
 
 interface HandInView {
   code: string | undefined;

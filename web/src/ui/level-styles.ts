@@ -35,6 +35,13 @@ export const levelStyles = css`
   .played {
     isolation: isolate;
   }
+  /* A lab with columns says where they go. */
+  [slot='dock'] > * {
+    grid-column: var(--dock-column);
+  }
+  [slot='dock'] > .hint-list:not(:has(li)) {
+    position: absolute;
+  }
   .brief h2 {
     outline: none;
   }
@@ -47,7 +54,7 @@ export const levelStyles = css`
     font-size: var(--text-sm);
   }
   /* A compact exercise fits one screen. Its lab gets the attribute "dense" where it must save height too. */
-  .compact > .dock {
+  .compact .dock {
     gap: var(--space-1);
     padding: var(--space-1) var(--space-2);
   }

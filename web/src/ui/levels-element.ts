@@ -4,8 +4,8 @@ import { property, state } from 'lit/decorators.js';
 import type { Named } from '../core/level-files.ts';
 import type { Grade, GradeView, Row } from '../core/types/levels.ts';
 import type { Control, Controls, LabAction } from './control-bar.ts';
-import { composedDock, type Dock, DockSlot } from './dock.ts';
-import { HandIn } from './hand-in.ts';
+import { composedDock, type Dock, DockSlot, slottedDock } from './dock.ts';
+import { HandIn, withHandIn } from './hand-in.ts';
 import { labHeading } from './heading.ts';
 import { type Fault, tell } from './lab.ts';
 import { LabShell } from './lab-shell.ts';
@@ -110,6 +110,8 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
   #levels: Levels<Level> | undefined;
   readonly #set = new SetProgress(this);
   readonly #handIn = new HandIn(this);
+  /** The action of the dock's button that had the focus when the lab around that dock was replaced. */
+  #lostFocus: string | undefined;
   // These events do not bubble: they are heard on their way to the lab within.
   readonly #failed = { capture: true, handleEvent: ({ detail }: CustomEvent<Fault>) => tell.failed(this, detail.error) };
   readonly #crashed = { capture: true, handleEvent: ({ detail }: CustomEvent<Fault>) => this.startOver(detail) };
@@ -122,8 +124,8 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
 
   protected abstract standing(chosen: Named<Level>): Standing;
 
-  /** What is done in the level. */
-  protected abstract within(chosen: Named<Level>): TemplateResult;
+  /** What is done in the level. `dock` goes after the picture, or into a lab that has a `dockOutlet`. It is empty on the site. */
+  protected abstract within(chosen: Named<Level>, dock: unknown): TemplateResult;
 
   override focus(options?: FocusOptions): void {
     const heading = this.renderRoot.querySelector<HTMLElement>('.brief h2');
@@ -234,7 +236,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     const plain = <Button extends Control>(button: Button): Button =>
       check || isPassed || standing.isInputDue ? { ...button, isPrimary: false } : button;
     const actions = [...(lab.forward ? [{ ...lab.forward, isPrimary: true }] : []), ...(lab.actions ?? []), ...(standing.actions ?? [])];
-    return {
+    const controls = {
       forward: this.isNested ? undefined : isPassed ? onward : check,
       due: lab.due ?? dueOf(standing, levelsTexts[this.language]),
       actions: [...(this.isNested && check ? [{ ...check, isPrimary: true }] : []), ...actions.map(plain)],
@@ -246,6 +248,8 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
       // A course platform's package has no page that a link could open.
       share: this.learner === undefined && this.menu() ? { run: this.share } : undefined,
     };
+    const canHandIn = isPassed && !this.layout && !this.isNested && this.learner === undefined;
+    return canHandIn ? withHandIn(controls, () => this.renderRoot, levelsTexts[this.language]) : controls;
   }
 
   #goals({ dock, goals, grade }: Standing, story: Story, due?: number): unknown {
@@ -293,8 +297,22 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     const root = this.renderRoot as ShadowRoot;
     const sheet = lab?.styles?.styleSheet;
     if (sheet && !root.adoptedStyleSheets.includes(sheet)) root.adoptedStyleSheets.push(sheet);
-    const focused = root.activeElement?.closest('.dock button');
-    if (focused) queueMicrotask(() => focused.checkVisibility() || super.focus({ preventScroll: true }));
+    const focused = root.activeElement?.closest<HTMLElement>('.dock button');
+    if (!focused) return;
+    queueMicrotask(() => {
+      if (!focused.checkVisibility()) super.focus({ preventScroll: true });
+      this.#lostFocus = root.activeElement ? undefined : focused.dataset['action'];
+    });
+  }
+
+  #onLabReady(event: Event): void {
+    stop(event);
+    const action = this.#lostFocus;
+    this.#lostFocus = undefined;
+    if (!action || document.activeElement !== document.body || !document.hasFocus()) return;
+    const button = this.renderRoot.querySelector<HTMLElement>(`.dock [data-action="${action}"]`);
+    if (button) button.focus({ preventScroll: true });
+    else super.focus({ preventScroll: true });
   }
 
   #codes({ name, level }: Named<Level>, { grade, score }: Standing, total: number): unknown {
@@ -320,16 +338,16 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     const standing = this.standing(present);
     const result = feedback(standing, story, words);
     if (result.tone === 'good' && entries?.every(({ id }) => this.#isSolved(id))) result.text += ` ${words.allSolved}`;
-    // Without a panel, the hints are beside their button.
+    // Without a panel, the hints are below their button.
     const hints = hintList(story, this.hints, this.isHintNew);
-    return html`<div class="frame ${compact ? 'compact' : ''}" @dlq-lab-link=${stop} @dlq-lab-ready=${stop} @dlq-lab-failed=${this.#failed} @dlq-lab-crashed=${this.#crashed}>
+    const dock = composedDock(() => this.#dock(present, standing, story, result), this.nestedDock);
+    return html`<div class="frame ${compact ? 'compact' : ''}" @dlq-lab-link=${stop} @dlq-lab-ready=${this.#onLabReady} @dlq-lab-failed=${this.#failed} @dlq-lab-crashed=${this.#crashed}>
         ${this.#brief(standing, story)}
         ${storageWarning(this.#set.progress, standing.isDraftUnsaved ?? false, words)}
         ${isPinned(this) && this.#isSolved(present.name) && result.tone !== 'good' ? html`<p class="note">${words.alreadySolved}</p>` : nothing}
         ${layout?.hasColumn ? nothing : [this.#goals(standing, story), layout && hints]}
-        <div class="played">${this.within(present)}</div>
-        ${layout ? nothing : hints}
-        ${composedDock(() => this.#dock(present, standing, story, result), this.nestedDock)}
+        <div class="played">${this.within(present, layout ? nothing : slottedDock([dock, hints]))}</div>
+        ${layout ? dock : nothing}
       </div>
       ${this.#codes(present, standing, levels.all.length)}`;
   }

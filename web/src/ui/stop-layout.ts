@@ -1,6 +1,7 @@
 // How a lab fills the site's window: it draws the picture itself, and hands its title, menu and dock to the bar and the panel.
 //
-// In a host page there is no layout, and the same calls render in place.
+// In a host page there is no layout, and the same calls render in place. Nothing can be pinned in an auto-sized frame,
+// so a lab puts its dock directly beside the parts that it marks with `keepInView`.
 import { noChange } from 'lit';
 import { AsyncDirective, directive, type ElementPart } from 'lit/async-directive.js';
 import type { DockSlot } from './dock.ts';
@@ -53,7 +54,10 @@ class KeepInView extends AsyncDirective {
   }
 
   override update({ element, options }: ElementPart, [isChanged = true]: [boolean?]): typeof noChange {
-    this.#follow = (isFollowed) => layoutOf(options?.host)?.follow(element, isFollowed);
+    this.#follow = (isFollowed) => {
+      element.toggleAttribute('data-in-view', isFollowed);
+      layoutOf(options?.host)?.follow(element, isFollowed);
+    };
     this.#follow(isChanged);
     return noChange;
   }

@@ -1,5 +1,5 @@
 // The levels of the crash points as a lab: a story, a consumer to lead or to put right, goals that the core judges, and codes.
-import { html, nothing, type TemplateResult } from 'lit';
+import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { type CrashLevelsEngine, crashLevels, loadEngine, newLab } from './crash-levels-client.ts';
@@ -68,19 +68,19 @@ export class CrashLevelsLabElement extends LevelsElement<CrashLevel> {
     });
   }
 
-  protected within({ name, level }: Named<CrashLevel>): TemplateResult {
+  protected within({ name, level }: Named<CrashLevel>, dock: unknown): TemplateResult {
     const { attempt, language } = this;
     const mending = {
       choose: (strategy: string) => this.#try((attempt) => attempt.choose(strategy)),
       give: (reason: string) => this.#try((attempt) => attempt.give(reason)),
     };
     const reasons = crashStories[language][name]?.reasons ?? {};
-    if (level.kind !== 'mend') return this.#lab(attempt, nothing);
-    return this.#lab(attempt, mendTask(attempt, reasons, mending, language), checkerDock(attempt, language));
+    if (level.kind !== 'mend') return this.#lab(attempt, dock);
+    return this.#lab(attempt, [mendTask(attempt, reasons, mending, language), dock], checkerDock(attempt, language));
   }
 
   /** What is decided stands below the picture. */
-  #lab(attempt: Attempt, decided: TemplateResult | typeof nothing, task?: Docked): TemplateResult {
+  #lab(attempt: Attempt, slotted: unknown, task?: Docked): TemplateResult {
     const load = () => Promise.resolve(newLab());
     return html`${keyed(
       this.machine,
@@ -94,7 +94,7 @@ export class CrashLevelsLabElement extends LevelsElement<CrashLevel> {
         .compact=${this.compact}
         .predicting=${this.predicting}
         @dlq-lab-step=${({ detail }: CustomEvent<Step>) => this.#try((attempt) => attempt.hear(detail))}
-        >${decided}</dlq-lab-delivery
+        >${slotted}</dlq-lab-delivery
       >`,
     )}`;
   }

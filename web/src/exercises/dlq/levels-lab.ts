@@ -161,12 +161,12 @@ export class LevelsLabElement extends LevelsElement<Level> {
     if (step.answer === 'restarted' && this.attempt.level.kind === 'rules') this.begin(this.attempt);
   }
 
-  protected within({ name, level }: NamedLevel): TemplateResult {
+  protected within({ name, level }: NamedLevel, dock: unknown): TemplateResult {
     const { attempt, text, language } = this;
     const { grade, trace, note, draft } = attempt;
     const words = levelsTexts[language];
     const form = note ? noteForm(note, draft, () => this.#try((attempt) => attempt.editNote()), text, words) : nothing;
-    if (isNoteOnly(name)) return html`${form}`;
+    if (isNoteOnly(name)) return html`${form}${dock}`;
     const setRules = (rules: RuleChoice) => this.#try((attempt) => attempt.switch(rules));
     const story = this.#story(name);
     const retry = grade?.passed ? nothing : html`<b lang=${story?.lang ?? nothing}>${story?.retry}</b>`;
@@ -176,7 +176,7 @@ export class LevelsLabElement extends LevelsElement<Level> {
     ];
     const side = level.kind === 'rules' ? counterexamples(grade, (link) => void this.#play(link), words, checkTexts[language]) : nothing;
     // The compact diagram is too narrow for a prompt, which goes above it.
-    return html`${form} ${this.compact ? prompts : nothing} ${this.#lab(attempt, [this.compact ? nothing : prompts, side])}`;
+    return html`${form} ${this.compact ? prompts : nothing} ${this.#lab(attempt, [this.compact ? nothing : prompts, side, dock])}`;
   }
 
   #lab({ level, begin, home }: Attempt, slotted: unknown): TemplateResult {

@@ -184,7 +184,7 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
     };
   }
 
-  protected within({ name, level }: Named<FlowLevel>): TemplateResult {
+  protected within({ name, level }: Named<FlowLevel>, dock: unknown): TemplateResult {
     const { language, begins } = this;
     const words = flowLevelsTexts[language];
     if (level.jobs) {
@@ -192,10 +192,10 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
         this.said = this.said.with(at, said);
         this.grade = undefined;
       };
-      return jobsTask(level.jobs, flowStories[language][name]?.jobs ?? {}, this.said, say, words);
+      return html`${jobsTask(level.jobs, flowStories[language][name]?.jobs ?? {}, this.said, say, words)}${dock}`;
     }
-    if (this.redrive) return html`${this.redrive.picture(this.text, words, this.#units)} ${this.#experiment({ name, level })}`;
-    return html`${begins ? this.#lab({ name, level }, begins) : html`<p class="card" role="status" aria-busy="true">${this.text.chrome.loading}</p>`} ${this.#judged(level)}`;
+    if (this.redrive) return html`${this.redrive.picture(this.text, words, this.#units)} ${dock} ${this.#experiment({ name, level })}`;
+    return html`${begins ? this.#lab({ name, level }, begins, dock) : html`<p class="card" role="status" aria-busy="true">${this.text.chrome.loading}</p>`} ${this.#judged(level)}`;
   }
 
   /** The whole exercise, which starts from the slider's run. */
@@ -222,7 +222,7 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
     return html`<p class="note">${words.seeds(seeds.length)} ${deeds ? words.from(this.#units.time(from)) : nothing}</p>`;
   }
 
-  #lab({ name, level }: Named<FlowLevel>, begins: { link: string }): TemplateResult {
+  #lab({ name, level }: Named<FlowLevel>, begins: { link: string }, dock: unknown = nothing): TemplateResult {
     return html`${keyed(
       begins,
       html`<dlq-lab-flow
@@ -236,7 +236,7 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
         @input=${(event: Event) => this.#onInput(event)}
         @keyup=${(event: KeyboardEvent) => event.key === 'Enter' && fieldOf(event)?.matches('input') && this.#check({ name, level })}
         @dlq-lab-step=${({ detail }: CustomEvent<Step>) => this.#gradeRun({ name, level }, detail.link)}
-      ></dlq-lab-flow>`,
+      >${dock}</dlq-lab-flow>`,
     )}`;
   }
 

@@ -99,7 +99,7 @@ export class PatternExercisesElement extends LevelsElement<PatternExercise> {
     };
   }
 
-  protected within({ name }: Named<PatternExercise>): TemplateResult {
+  protected within({ name }: Named<PatternExercise>, dock: unknown): TemplateResult {
     return html`${keyed(
       this.machine,
       html`<dlq-lab-patterns
@@ -109,7 +109,7 @@ export class PatternExercisesElement extends LevelsElement<PatternExercise> {
         .exercise=${this.progress}
         .compact=${this.compact}
         @dlq-lab-link=${({ detail }: CustomEvent<{ link: string }>) => this.#onLink(name, detail.link)}
-      ></dlq-lab-patterns>`,
+      >${dock}</dlq-lab-patterns>`,
     )}`;
   }
 }

@@ -129,15 +129,15 @@ export class ScheduleLevelsLabElement extends LevelsElement<ScheduleLevel> {
     };
   }
 
-  protected within(chosen: Named<ScheduleLevel>): TemplateResult {
+  protected within(chosen: Named<ScheduleLevel>, dock: unknown): TemplateResult {
     const { name, level } = chosen;
     const change = (design: string) => {
       this.#select(name, design);
       this.isDesignNew = !isClaim(level);
     };
     const builder = isAssembled(level) ? designBuilder(level.lab, this.variant, this.isDesignNew, change, scheduleLevelsTexts[this.language]) : nothing;
-    if (isClaim(level)) return html`<div class="claim">${builder}${this.#claim(level)}</div>`;
-    return html`${builder} ${level.kind === 'choose' ? this.#counterexamples(level.lab) : nothing} ${this.#lab(chosen)}`;
+    if (isClaim(level)) return html`<div class="claim">${builder}${this.#claim(level)}</div>${dock}`;
+    return html`${builder} ${level.kind === 'choose' ? this.#counterexamples(level.lab) : nothing} ${this.#lab(chosen)} ${dock}`;
   }
 
   #claim({ variants: [original = ''] }: ScheduleLevel): TemplateResult {

@@ -85,7 +85,7 @@ export class WallsLevelsLabElement extends LevelsElement<WallsLevel> {
     };
   }
 
-  protected within(chosen: Named<WallsLevel>): TemplateResult {
+  protected within(chosen: Named<WallsLevel>, dock: unknown): TemplateResult {
     const load = () => Promise.resolve(newLab());
     return html`${keyed(
       this.machine,
@@ -100,6 +100,6 @@ export class WallsLevelsLabElement extends LevelsElement<WallsLevel> {
         @dlq-lab-step=${({ detail }: CustomEvent<Step>) => this.#hear(chosen, detail.link)}
         @dlq-lab-painted=${({ detail }: CustomEvent<string>) => this.#choose(detail)}
       ></dlq-lab-walls>`,
-    )}`;
+    )}${dock}`;
   }
 }

@@ -4,7 +4,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { isRefused, type Refused } from '../../core/refused.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
 import { choiceAt } from '../../ui/decision/table.ts';
-import { dock } from '../../ui/dock.ts';
+import { dock, dockOutlet } from '../../ui/dock.ts';
 import { experiment } from '../../ui/experiment.ts';
 import { labHeading } from '../../ui/heading.ts';
 import { labLink, labLinkStyles } from '../../ui/lab-link.ts';
@@ -200,7 +200,7 @@ export class DeliveryLabElement extends LabShell {
     return html`<div class="simulation">
       <div class="card stage" @click=${player.onTap}>${lanes(session.played, { isPlaying: player.isPlaying, bolt, editor }, words)}</div>
       ${editor && editorPanel(session, editor, this.#jumpTo)} <slot></slot> ${guidance || this.task ? nothing : this.#steps.inputs()}
-      ${dock(result, session.revision, controls && { ...controls, share }, this.text)}
+      ${dock(result, session.revision, controls && { ...controls, share }, this.text)} ${dockOutlet}
     </div>`;
   }
 }

@@ -3,11 +3,11 @@ import type { LitElement, ReactiveController } from 'lit';
 import { layoutOf } from '../../ui/stop-layout.ts';
 import type { Pane } from './context.ts';
 
-/** What to scroll to, least important first: a later part displaces an earlier one if both do not fit. */
+/** What to scroll to, least important first: a later part displaces an earlier one if both do not fit. Only a host page has `.dock`. */
 const PARTS = {
-  status: ['.stage', 'dlq-incident-channel'],
-  groups: ['dlq-incident-channel', '.groups', '.groups thead', '.group.open'],
-  evidence: ['.evidence', '.selection-bar'],
+  status: ['.stage', 'dlq-incident-channel', '.dock'],
+  groups: ['dlq-incident-channel', '.dock', '.groups', '.groups thead', '.group.open'],
+  evidence: ['.dock', '.evidence', '.selection-bar'],
 };
 
 /** After a warning, Stop is the forward button. */
@@ -43,6 +43,15 @@ export class DrillFocus implements ReactiveController {
       const answer = part === 'evidence' && this.#find('dlq-incident-evidence')?.shadowRoot?.querySelector('[data-in-view]');
       for (const element of [...PARTS[part].map((selector) => this.#find(selector)), answer || undefined])
         element?.scrollIntoView({ block: 'nearest' });
+    });
+  }
+
+  /** Scrolls the table to its open group, and leaves the host page where it is. */
+  scrollTable(): void {
+    cancelAnimationFrame(this.#frame);
+    this.#frame = requestAnimationFrame(() => {
+      const [table, row] = [this.#find('.groups'), this.#find('.group.open')];
+      if (table && row) table.scrollTop += row.getBoundingClientRect().bottom - table.getBoundingClientRect().bottom;
     });
   }
 

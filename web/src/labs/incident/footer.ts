@@ -8,6 +8,18 @@ export const footerStyles = css`
     margin: var(--space-1) 0;
     padding-inline-start: var(--space-4);
   }
+  details.rules {
+    margin-block: calc(-1 * var(--space-2));
+    & summary {
+      font-weight: 700;
+      line-height: 44px;
+      cursor: pointer;
+    }
+    & ul {
+      margin-block: calc(-1 * var(--space-2)) var(--space-2);
+      line-height: 1.5;
+    }
+  }
   .timeline ol {
     margin: var(--space-1) 0;
     padding: 0;
@@ -35,17 +47,26 @@ export function incidentActions({ screen, words, act, openDialog, explain }: Dri
   </div>`;
 }
 
-export function passRules({ screen, words }: DrillContext): TemplateResult {
+function ruleList({ screen, words }: DrillContext): TemplateResult {
   const { stop_within, may_be_unwanted } = screen.brief;
   const items = [stop_within && words.stopLimit(stop_within), ...words.rules.items, may_be_unwanted && words.rules.stillWanted].filter(
     Boolean,
   );
-  return html`<section class="card rules">
-    <h3>${words.rules.title}</h3>
-    <ul>${items.map((rule) => html`<li>${rule}</li>`)}</ul>
-    <p class="note">${words.invented}</p>
-  </section>`;
+  return html`<ul>${items.map((rule) => html`<li>${rule}</li>`)}</ul>`;
 }
+
+export const passRules = (context: DrillContext): TemplateResult =>
+  html`<section class="card rules">
+    <h3>${context.words.rules.title}</h3>
+    ${ruleList(context)}
+    <p class="note">${context.words.invented}</p>
+  </section>`;
+
+/** A compact drill opens with its rules, which give their room to the evidence after the first action. */
+export const foldedRules = (context: DrillContext): TemplateResult =>
+  html`<details class="rules" ?open=${context.screen.timeline.length === 1}>
+    <summary>${context.words.rules.title}</summary>${ruleList(context)}
+  </details>`;
 
 export const timeline = ({ screen, language, words }: DrillContext): TemplateResult =>
   html`<section class="card timeline" aria-label=${words.timeline}>

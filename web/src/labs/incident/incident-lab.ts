@@ -5,7 +5,9 @@ import { guard } from 'lit/directives/guard.js';
 import type { LabId } from '../../core/manifest.ts';
 import type { Action, Entry, Screen } from '../../core/types/drill.ts';
 import type { Control } from '../../ui/control-bar.ts';
-import { dock } from '../../ui/dock.ts';
+import { dock, slottedDock } from '../../ui/dock.ts';
+import { withHandIn } from '../../ui/hand-in.ts';
+import { levelsTexts } from '../../ui/text/levels.ts';
 import { experiment } from '../../ui/experiment.ts';
 import { tell } from '../../ui/lab.ts';
 import { LabShell } from '../../ui/lab-shell.ts';
@@ -23,7 +25,7 @@ import './diagram/diagram.ts';
 import type { Choices } from './dialog-parts.ts';
 import { decisionDialog } from './dialogs.ts';
 import { DrillFocus } from './focus.ts';
-import { passRules, timeline } from './footer.ts';
+import { foldedRules, passRules, timeline } from './footer.ts';
 import { drillChoice, drillHeading, variantField } from './heading.ts';
 import { Session } from './session.ts';
 import { type DrillSet, loadProgress, setOf, version1, version2 } from './sets.ts';
@@ -185,11 +187,11 @@ export class IncidentLabElement extends LabShell {
       this.pane = 'groups';
       this.subject = 'pane';
       if (canScroll) this.#focus.reveal('groups');
+      else this.#focus.scrollTable();
     } else if (MOVES.includes(type) || isPaused || (hasPost && REPORTED.includes(type))) {
       this.subject = 'status';
-      // In a host page, that would take Stop out of view.
-      if (canScroll && (this.layout || this.compact)) this.#focus.reveal('status');
-    } else if (type === 'request_report' && this.layout) this.#focus.reveal('evidence');
+      if (canScroll) this.#focus.reveal('status');
+    } else if (type === 'request_report') this.#focus.reveal('evidence');
     const hasFailed = entries.some(({ event }) => event.type === 'redrive_ended' && event.failed > 0);
     const failed = hasFailed && groups.findLast((group) => group.has_failed_again);
     if (!failed) return;
@@ -253,9 +255,10 @@ export class IncidentLabElement extends LabShell {
     const { screen, words, text } = context;
     const reference = () => html`<div class="reference">${termList(context)}${passRules(context)}</div>`;
     const more = [this.layout ? variantField(context) : nothing, guard([run, words, screen.timeline.length], () => timeline(context))];
-    return html`${workspace(context, evidence, this.compact)}
-      ${actionDock(context, { result, count: this.#announcements, autoplay, share })}
-      ${this.compact ? nothing : [guard([run, words], reference), experiment(more, text)]}
+    const actions = actionDock(context, { result, count: this.#announcements, autoplay, share });
+    return html`${this.compact ? foldedRules(context) : nothing}
+      ${this.layout ? [workspace(context, evidence), actions] : workspace(context, evidence, actions)}
+      ${this.compact ? html`<p class="note">${words.invented}</p>` : [guard([run, words], reference), experiment(more, text)]}
       ${name ? decisionDialog({ name, choices, choose, onClose }, context) : nothing}`;
   }
 
@@ -279,12 +282,17 @@ export class IncidentLabElement extends LabShell {
     };
     const verdict = text[isPassed ? 'passed' : 'notPassed'];
     const lesson = hasColumn ? { messages: takeaway(screen, text, 'column'), styles: columnTakeawayStyles } : {};
-    return html`<div class="column scrolls">
+    const own = { forward: { ...onward, run: goOn }, share };
+    const debriefRoot = () => this.renderRoot.querySelector('dlq-incident-debrief')?.shadowRoot;
+    const controls = view?.code && !this.layout && this.learner === undefined ? withHandIn(own, debriefRoot, levelsTexts[language]) : own;
+    return html`<div class="column">
         <dlq-incident-debrief
           .view=${view}
           .language=${language}
           .run=${run}
           .hasColumn=${hasColumn}
+          .isEmbedded=${!this.layout}
+          .compact=${this.compact}
           .way=${this.way}
           .codes=${[...this.#completion.values()].flatMap(({ codes }) => codes)}
           .isOnPlatform=${this.learner !== undefined}
@@ -292,9 +300,9 @@ export class IncidentLabElement extends LabShell {
           @incident-new-variant=${() => open(this.#session.newVariant())}
         >
           ${isPassed ? nothing : html`<dlq-incident-diagram .screen=${screen} .language=${language}></dlq-incident-diagram>`}${channel(context)}
+          ${slottedDock(dock({ code: '', words: verdict, tone: isPassed ? 'good' : 'held' }, 0, controls, this.text, lesson))}
         </dlq-incident-debrief>
       </div>
-      ${dock({ code: '', words: verdict, tone: isPassed ? 'good' : 'held' }, 0, { forward: { ...onward, run: goOn }, share }, this.text, lesson)}
       ${this.layout ? experiment(variantField(context), this.text) : nothing}`;
   }
 
@@ -305,7 +313,7 @@ export class IncidentLabElement extends LabShell {
     // A SCORM package has no page that a link could open.
     const share = this.learner === undefined ? { run: this.share } : undefined;
     const [choices, barShare] = this.layout ? [nothing, share] : [drillChoice(context, this.picker(), share), undefined];
-    return html`<div class="drill ${this.compact ? 'compact' : ''} ${this.layout ? 'on-site' : ''}">
+    return html`<div class="drill ${this.compact ? 'compact' : ''} ${this.layout ? 'on-site' : 'embedded'}">
       ${drillHeading(context, choices)}
       ${screen.debrief ? this.#debrief(context, barShare) : this.#controls(context, barShare)}
     </div>`;

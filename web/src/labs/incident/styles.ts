@@ -62,9 +62,26 @@ const layout = css`
     background: var(--strong);
     border-color: var(--strong);
   }
-  .compact .scrolls {
-    max-height: 28rem;
+  .workspace > :is(.dock, .below) {
+    grid-column: 1 / -1;
+    order: 1;
+  }
+  /* A long pane scrolls by itself, so that the dock stays near. A shadow shows that there is more. */
+  .embedded .card:is(.groups, .evidence) {
+    box-sizing: border-box;
+    max-height: var(--pane-height, 28rem);
     overflow-y: auto;
+    background:
+      linear-gradient(transparent, var(--card) 50%) bottom / 100% 2rem no-repeat local,
+      linear-gradient(transparent, var(--line-strong) 200%) bottom / 100% 1rem no-repeat,
+      var(--card);
+  }
+  .compact > .note {
+    font-size: var(--text-xs);
+  }
+  /* A compact drill has room for the diagram only while that is what changes. */
+  .compact .workspace:not([data-subject='status'], :has(.playback)) .stage {
+    display: none;
   }
   @container (width >= 50rem) {
     /* The clock comes into view with it. */
@@ -121,8 +138,12 @@ const layout = css`
       order: 1;
     }
     /* The groups and the diagram do not fit together. */
-    :is(.on-site, .compact) .workspace :is(.stage, dlq-incident-channel) {
+    .workspace :is(.stage, dlq-incident-channel),
+    .workspace > .below {
       order: 2;
+    }
+    .embedded {
+      --pane-height: 22rem;
     }
     [data-pane='groups'] .evidence,
     [data-pane='evidence'] .groups {

@@ -12,15 +12,17 @@ import { channel, clock } from './status.ts';
 import { taskCard } from './task-card.ts';
 import { nextStep } from './task-line.ts';
 
-export function workspace(context: DrillContext, evidence: Screen | undefined, isCompact: boolean): TemplateResult {
+/** In a host page, `dock` goes between the open pane and the diagram, so that it is beside whichever changes. */
+export function workspace(context: DrillContext, evidence: Screen | undefined, dock?: unknown): TemplateResult {
   const { screen, language, pane, tab, subject, hasColumn, words, look, act, workIn } = context;
   const { isInEvidence = false } = nextStep(context);
-  return html`<div class="workspace scrolls" data-pane=${pane} ?data-fits-laptop=${hasColumn && !isFullDrill(screen)}>
+  const actions = html`<div class="column below">${incidentActions(context)}</div>`;
+  return html`<div class="workspace" data-pane=${pane} data-subject=${subject} ?data-fits-laptop=${hasColumn && !isFullDrill(screen)}>
     <div class="column overview">
       ${hasColumn ? nothing : taskCard(context)}
       <div class="card stage" ${keepInView(subject === 'status')}><dlq-incident-diagram .screen=${screen} .language=${language}></dlq-incident-diagram></div>
       ${groupTable(context)}
-      <div class="column below">${incidentActions(context)}${isCompact ? html`<p class="note">${words.invented}</p>` : nothing}</div>
+      ${dock ? nothing : actions}
     </div>
     <div class="column detail">
       ${clock(context)}${channel(context)}
@@ -37,5 +39,6 @@ export function workspace(context: DrillContext, evidence: Screen | undefined, i
         ></dlq-incident-evidence>
       </section>
     </div>
+    ${dock ? [dock, actions] : nothing}
   </div>`;
 }

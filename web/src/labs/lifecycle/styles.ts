@@ -83,6 +83,9 @@ const layout = css`
       grid-column: 1 / -1;
     }
   }
+  .columns ::slotted([slot='dock']) {
+    --dock-column: 1 / -1;
+  }
   @container (width >= 800px) {
     .board:not(.columns) .scene {
       display: flex;

@@ -7,7 +7,7 @@ import type { LabAction } from '../../ui/control-bar.ts';
 import { CoreClient } from '../../ui/core-client.ts';
 import { DecisionStep } from '../../ui/decision/step.ts';
 import { type Choice, startOf as firstStepOf, linkOf } from '../../ui/decision/table.ts';
-import { dock } from '../../ui/dock.ts';
+import { dock, dockOutlet } from '../../ui/dock.ts';
 import { experiment } from '../../ui/experiment.ts';
 import { tell } from '../../ui/lab.ts';
 import { LabShell } from '../../ui/lab-shell.ts';
@@ -202,7 +202,7 @@ export class PatternsElement extends LabShell {
     if (mode.kind === 'experiment')
       return html`${card} ${dock(said, this.resultCount, { ...controls, forward: forward(screen, commands, words) ?? onward, share: { run: this.share } }, text)}`;
     const panels = [this.#design(screen, words), program(screen, words)];
-    return html`<div class="exercise ${exercise}">${card}<div class="card side">${exercise === 'reproduce' ? panels.reverse() : panels}</div></div>
+    return html`<div class="exercise ${exercise}">${card}${dockOutlet}<div class="card side">${exercise === 'reproduce' ? panels.reverse() : panels}</div></div>
       ${dock(said, this.resultCount, controls, text)}`;
   }
 

@@ -23,7 +23,11 @@ const own = css`
   .exercise {
     display: grid;
     grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
+    grid-auto-flow: dense;
     gap: var(--space-2);
+  }
+  .exercise ::slotted([slot='dock']) {
+    --dock-column: 1 / -1;
   }
   .card.run {
     --sequence-gap: clamp(0.375rem, 1.8cqi, 1.25rem);

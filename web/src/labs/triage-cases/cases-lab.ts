@@ -8,7 +8,7 @@ import { NotLoaded, Remote } from '../../core/remote.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import type { Controls, LabAction } from '../../ui/control-bar.ts';
 import { dock } from '../../ui/dock.ts';
-import { HandIn } from '../../ui/hand-in.ts';
+import { HandIn, withHandIn } from '../../ui/hand-in.ts';
 import { labHeading } from '../../ui/heading.ts';
 import { tell } from '../../ui/lab.ts';
 import { brokenLink } from '../../ui/lab-shell.ts';
@@ -244,6 +244,9 @@ export class CasesLabElement extends ToolShell {
       ? html`<div class="lesson" ${keepInView()}><h4>${text.takeaway.title}</h4><p>${story.takeaway}</p></div>`
       : html`<p class="note">${words.assumptions}</p>`;
     const inputs = this.isAskingGate ? gateQuestion((gate) => void this.#answer(gate), text, words) : nothing;
+    const canHandIn = answer && progress?.solved.has(current.name) && !this.layout && this.learner === undefined;
+    const controls = canHandIn ? withHandIn(this.#controls(), () => this.renderRoot, setWords) : this.#controls();
+    const docked = dock(this.#result(answer), this.answers.size, controls, text, { inputs, styles: questionStyles });
     return html`${compact ? this.picker() : labHeading(words.heading, words.setup(CORE_CASES), this.picker())}
       ${storageWarning(progress, false, setWords)}
       <div class=${compact ? 'compact' : 'panels'}>
@@ -252,10 +255,10 @@ export class CasesLabElement extends ToolShell {
           <p>${story.story}</p>
           ${evidencePanel(current, story, words)} ${ending}
         </section>
+        ${docked}
         ${this.collapsible(words.export(current.system), keyed(current, exportPanel(current, words)))}
         ${this.collapsible(text.gates.title, gatesPanel(answer?.gates[language], text, words))}
       </div>
-      ${dock(this.#result(answer), this.answers.size, this.#controls(), text, { inputs, styles: questionStyles })}
       ${way && !compact ? html`<a class="triage" href=${way('bench')}>${words.triage}</a>` : nothing}
       ${this.#handIn.render({ code: progress?.solved.get(current.name), note: words.codeNote, count, language, codes: this.#completion.codes, isOnPlatform: this.learner !== undefined }, setWords)}`;
   }

@@ -6,6 +6,7 @@ import type { Debrief, DrillView, Screen } from '../../../core/types/drill.ts';
 import { base } from '../../../ui/base.ts';
 import { type Copied, copy, toldCopied } from '../../../ui/clipboard.ts';
 import { controlStyles } from '../../../ui/controls.ts';
+import { dockOutlet } from '../../../ui/dock.ts';
 import { download } from '../../../ui/download.ts';
 import { fold, foldStyles } from '../../../ui/fold.ts';
 import { HandIn, handInStyles } from '../../../ui/hand-in.ts';
@@ -66,6 +67,10 @@ export class IncidentDebriefElement extends LitElement {
   @property({ attribute: false }) isOnPlatform = false;
   /** The story column shows the takeaway. */
   @property({ attribute: false }) hasColumn = false;
+  /** The dock directly follows the criteria. */
+  @property({ attribute: false }) isEmbedded = false;
+  /** Folds the analysis. */
+  @property({ attribute: false }) compact = false;
 
   @state() private noteCopied: Copied;
 
@@ -93,19 +98,19 @@ export class IncidentDebriefElement extends LitElement {
     const { screen, code } = this.view;
     const { is_passed } = debrief;
     const lookups = extraLookups(screen, words);
-    return html`<section class="card verdict ${is_passed ? 'passed' : ''}">
-      <h2 tabindex="-1" ${keepInView()}>${words.title(headline(screen, debrief, words))}</h2>
+    const result = html`<h2 tabindex="-1" ${keepInView()}>${words.title(headline(screen, debrief, words))}</h2>
       <p><b class="badge">${is_passed ? words.passed : words.notPassed}</b> ${words.summary(variantName(screen), screen.elapsed)}</p>
-      <ul class="criteria" aria-label=${words.criteria.title} ${keepInView()}>${criteriaOf(screen, debrief, words).map((it) => criterion(it, words))}</ul>
-      ${conduct(screen, debrief, words)}
+      <ul class="criteria" aria-label=${words.criteria.title} ${keepInView()}>${criteriaOf(screen, debrief, words).map((it) => criterion(it, words))}</ul>`;
+    const lessons = html`${conduct(screen, debrief, words)}
       ${lookups ? html`<p class="lookups">${lookups}</p>` : nothing}
       ${this.hasColumn ? nothing : takeaway(screen, words, 'verdict')}
       ${is_passed && !code ? html`<p class="no-code">${words.noCode[screen.is_practice ? 'practice' : 'tooLong']}</p>` : nothing}
       <div class="buttons">
         <button @click=${() => this.dispatchEvent(new CustomEvent('incident-new-variant'))}>${words.newVariant}</button>
       </div>
-      ${this.#handIn.render({ code: code ?? undefined, note: words.codeNote(variantName(screen)), codes: this.codes, isOnPlatform: this.isOnPlatform, language: this.language }, levelsTexts[this.language])}
-    </section>`;
+      ${this.#handIn.render({ code: code ?? undefined, note: words.codeNote(variantName(screen)), codes: this.codes, isOnPlatform: this.isOnPlatform, language: this.language }, levelsTexts[this.language])}`;
+    const card = (content: unknown) => html`<section class="card verdict ${is_passed ? 'passed' : ''}">${content}</section>`;
+    return this.isEmbedded ? html`${card(result)}${dockOutlet}<section class="card">${lessons}</section>` : card([result, lessons]);
   }
 
   #note(debrief: Debrief): TemplateResult {
@@ -130,16 +135,16 @@ export class IncidentDebriefElement extends LitElement {
     const { debrief } = screen;
     if (!debrief) return nothing;
     const words = this.#words;
-    const content = html`<div class="debrief">
-      ${this.#verdict(debrief)}
-      <div class="outcome"><div class="card"><slot></slot></div>${debrief.example ? harmExample(debrief.example, words) : nothing}</div>
+    const analysis = html`<div class="outcome"><div class="card"><slot></slot></div>${debrief.example ? harmExample(debrief.example, words) : nothing}</div>
       ${findingsPanel(debrief, { screen, language, way, open: this.#open })}
       ${comparisonPanel(debrief, language)}
       <section class="card appendix">
         ${fold(words.truth.title, truthPanel(screen, debrief, words))}
         ${fold(words.note.title, this.#note(debrief))}
         ${fold(handoffTexts[language].title, triageHandoff(run, language))}
-      </section>
+      </section>`;
+    const content = html`<div class="debrief">
+      ${this.#verdict(debrief)} ${this.compact ? fold(words.analysis, html`<div class="debrief">${analysis}</div>`) : analysis}
     </div>`;
     // Another run starts with its own sections expanded.
     return keyed(run, content);

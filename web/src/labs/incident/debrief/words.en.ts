@@ -334,6 +334,7 @@ export const words = {
     short_ttl: ['Message expiry', 'One group was close to its TTL at the alert.'],
     rate_limit: ['Rate limit', 'Calls above the provider’s low limit time out.'],
   },
+  analysis: 'What happened, in detail',
   newVariant: 'Try a new variant',
   codeNote: (variant: string) =>
     `A teacher can verify this code on the Teach page. It shows that these steps solve ${variant}; it cannot prove who played, or how often.`,

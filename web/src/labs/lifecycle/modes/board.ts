@@ -2,7 +2,7 @@
 import { html, noChange, nothing, type TemplateResult } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
 import { type Controls, controlBar, type LabAction } from '../../../ui/control-bar.ts';
-import { dock } from '../../../ui/dock.ts';
+import { dock, dockOutlet } from '../../../ui/dock.ts';
 import { experiment } from '../../../ui/experiment.ts';
 import type { CaseStep } from '../case-step.ts';
 import { controlOf, onKey } from '../commands.ts';
@@ -89,7 +89,7 @@ export function board(context: LabContext, parts: Parts): TemplateResult {
     <div class="board ${hasColumns && side && !step?.recap ? 'columns' : ''}">
       ${step?.recap ?? stage(context, step, next, caption)} ${step?.evidence?.card}
       ${hasMessage ? shownMessage(context, step) : nothing}<div class="switches-row">${switches}</div>
-      ${dock(graded ? { ...result, graded } : result, run.count, controls, text, options)} ${step?.recap ? nothing : side}
+      ${dock(graded ? { ...result, graded } : result, run.count, controls, text, options)} ${dockOutlet} ${step?.recap ? nothing : side}
     </div>
     ${parts.related}
     <div class="below">${context.isPainting ? noChange : isOperable ? below(context, parts) : nothing}</div>
