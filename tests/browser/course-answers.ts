@@ -1,5 +1,5 @@
 // The reference answers of the path's stops, in order, each with the time that the course allows a learner for it.
-import type { Page } from '@playwright/test';
+import type { Frame, Page } from '@playwright/test';
 import { words as patternsEn } from '../../web/src/labs/patterns/words.en.ts';
 import { words as patternsTh } from '../../web/src/labs/patterns/words.th.ts';
 import { lessonExercises, type StopId } from '../../web/src/site/path.ts';
@@ -86,7 +86,7 @@ async function crashRelay(page: Page): Promise<void> {
   for (const action of ['step', 'step', 'step', 'crash']) await press(page, action);
 }
 
-async function fixRelay(page: Page, language: Language): Promise<void> {
+export async function fixRelay(page: Page | Frame, language: Language): Promise<void> {
   const patterns = { en: patternsEn, th: patternsTh }[language];
   for (const choice of ['relay-publishes-first', 'stable-id', 'dedup'] as const) {
     const label = patterns.choices[choice];

@@ -3,6 +3,7 @@ import type { Frame } from '@playwright/test';
 import { lessonExercises, path, type Stop } from '../../web/src/site/path.ts';
 import { packagedSets } from '../../web/src/site/scorm/sets.ts';
 import { solutionOf } from './code-driver.ts';
+import { fixRelay } from './course-answers.ts';
 import { allDecisions } from './decision.ts';
 import { referenceLink } from './drill-reference.ts';
 import { expect, test } from './elsewhere.ts';
@@ -48,18 +49,18 @@ type Step = string | ((frame: Frame) => Promise<unknown>);
 
 const fill = (selector: string, value: string) => (frame: Frame) => frame.locator(selector).fill(value);
 
-async function fixRelay(frame: Frame): Promise<void> {
-  for (const select of await frame.locator('.design select').all())
-    await select.selectOption({ index: (await select.locator('option').count()) - 1 });
-}
-
 const answers: Record<string, Step[]> = {
   'last-tick': [fill('.gate [type=range]', '11'), action('redrive'), fill('.gate [type=range]', '12'), action('consume')],
   'hold-note': [
     (frame) => frame.locator('.note-form select').selectOption('unknown_effect'),
     ...['.note-form input >> nth=2', action('check'), '.note-form input >> nth=3', action('check')],
   ],
-  'outbox-relay': [...['step', 'step', 'step', 'crash'].map(action), (frame) => walk(frame, 'outbox-relay', 6), fixRelay, action('check')],
+  'outbox-relay': [
+    ...['step', 'step', 'step', 'crash'].map(action),
+    (frame) => walk(frame, 'outbox-relay', 6),
+    (frame) => fixRelay(frame, 'th'),
+    action('check'),
+  ],
   'ten-thousand-letters': ['[data-cause]', ...['8', '3', '5'].map((rate) => fill('.rate input', rate))],
 };
 
@@ -146,7 +147,6 @@ for (const set of packagedSets) {
     await page.addStyleTag({ content: 'iframe { position: fixed; inset: 0; width: 100%; height: 100%; border: 0 }' });
     for (const viewport of [windows.laptop, windows.phone]) {
       await page.setViewportSize(viewport);
-      await page.waitForTimeout(400); await page.screenshot({path:`/tmp/k/ns/${viewport.width}-${set}.png`}); //DEBUG
       await expect(sco.locator('.dock :is([data-forward], .own button):visible').first()).toBeInViewport({ ratio: 0.99 });
     }
   });

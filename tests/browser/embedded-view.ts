@@ -46,9 +46,17 @@ async function distantParts(lab: Element, limit: number): Promise<string[]> {
     return top <= bottom ? [top, bottom] : [];
   };
   const first = (...selectors: string[]) => selectors.map(find).find((found) => found.length > 0);
-  const actions = first('.dock .primary', '.dock [data-option]', '[data-cause]', '.dock .own button', '.dock button');
+  const actions = first(
+    '.question button, .which-gate button',
+    '.dock .primary',
+    '.dock [data-option]',
+    '[data-cause]',
+    '.dock .own button',
+    '.dock button',
+  );
   if (!actions) return ['there is no action'];
-  return (first('[data-in-view]') ?? find('.card').slice(0, 1)).flatMap((part) => {
+  // A trace can be longer than any window, and then marks its headline too.
+  return (first('[data-in-view]:not(:has([data-in-view]))') ?? find('.card').slice(0, 1)).flatMap((part) => {
     const name = `${part.localName}.${part.getAttribute('class')}`;
     // A table's header may scroll away.
     if (edges(part).length === 0) return part.localName === 'thead' ? [] : [`${name} is scrolled away`];
@@ -61,6 +69,5 @@ async function distantParts(lab: Element, limit: number): Promise<string[]> {
 export async function expectOneView(frame: Frame, moment: string): Promise<void> {
   await whole(frame);
   const faults = await frame.locator('dlq-lab').evaluate(distantParts, frame.page().viewportSize()?.height ?? 0);
-  if (faults.length) console.log('FAULT', moment, faults.join(), (await frame.page().screenshot({fullPage:true,path:`/tmp/k/nf/${moment.replace(/\W+/g,'_')}.png`}), '')); //DEBUG
   expect.soft(faults, moment).toEqual([]);
 }

@@ -22,7 +22,11 @@ export const redrivePictureStyles = css`
       --chart: clamp(6rem, 100dvh - 31.5rem, 16rem);
     }
   }
-  .compact .redrive figure {
+  /* In an auto-sized frame, the window's height is the lab's own. */
+  .redrive:has(+ [slot='dock']) figure {
+    --chart: clamp(6rem, 18cqi, 11rem);
+  }
+  .frame.compact .redrive figure {
     --chart: 6rem;
   }
   .redrive figure p {

@@ -39,7 +39,7 @@ export const claimStyles = css`
     margin: 0;
     font-size: 0.9rem;
   }
-  .compact .failure + .sql {
+  .compact .failure ~ .sql {
     display: none;
   }
   @container (width < 560px) {

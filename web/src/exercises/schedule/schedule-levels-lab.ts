@@ -136,15 +136,16 @@ export class ScheduleLevelsLabElement extends LevelsElement<ScheduleLevel> {
       this.isDesignNew = !isClaim(level);
     };
     const builder = isAssembled(level) ? designBuilder(level.lab, this.variant, this.isDesignNew, change, scheduleLevelsTexts[this.language]) : nothing;
-    if (isClaim(level)) return html`<div class="claim">${builder}${this.#claim(level)}</div>${dock}`;
-    return html`${builder} ${level.kind === 'choose' ? this.#counterexamples(level.lab) : nothing} ${this.#lab(chosen)} ${dock}`;
+    if (isClaim(level)) return html`<div class="claim">${builder}${this.#claim(level, dock)}</div>`;
+    const [above, below] = isAssembled(level) ? [dock, nothing] : [nothing, dock];
+    return html`${builder} ${level.kind === 'choose' ? this.#counterexamples(level.lab) : nothing} ${above} ${this.#lab(chosen)} ${below}`;
   }
 
-  #claim({ variants: [original = ''] }: ScheduleLevel): TemplateResult {
+  #claim({ variants: [original = ''] }: ScheduleLevel, dock: unknown): TemplateResult {
     const { grade, variant, language } = this;
     const [engine, words, timers] = [this.#engine, scheduleLevelsTexts[language], timersTexts[language]];
     const failure = () => claimFailure(grade?.passed === false ? engine.claimFailure(variant) : null, words.failure, timers);
-    return html`${guard([grade, language], failure)}${claimSql(engine.claim(variant), engine.claim(original), words.table, timers)}`;
+    return html`${guard([grade, language], failure)}${dock}${claimSql(engine.claim(variant), engine.claim(original), words.table, timers)}`;
   }
 
   /** The failing runs that the model checker found. Showing one leaves the lab's start, and so its Reset, unchanged. */

@@ -239,7 +239,7 @@ export class CodeLabElement extends ToolShell {
     const top = this.renderRoot.querySelector('.panel')?.getBoundingClientRect().top ?? 0;
     if (top < innerHeight / 2) return;
     const behavior = matchMedia('(prefers-reduced-motion: reduce)').matches ? 'auto' : 'smooth';
-    this.renderRoot.querySelector('.side')?.scrollIntoView({ behavior });
+    this.renderRoot.querySelector('.dock')?.scrollIntoView({ behavior });
   }
 
   async #focusOn(selector: string): Promise<void> {

@@ -12,7 +12,7 @@ import { codeWords } from './words.en.ts';
 
 export const verdictStyles = css`
   .dock:has(.verdict) {
-    position: relative;
+    position: var(--dlq-dock-position, relative);
   }
   .dock > progress {
     position: absolute;

@@ -5,7 +5,7 @@ import { guard } from 'lit/directives/guard.js';
 import { isRefused } from '../../core/refused.ts';
 import { type FlowView, type Scene, scenes } from '../../core/types/flow.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
-import { dock, dockOutlet } from '../../ui/dock.ts';
+import { dock, dockOutlet, slottedDock } from '../../ui/dock.ts';
 import { experiment } from '../../ui/experiment.ts';
 import { labHeading } from '../../ui/heading.ts';
 import { tell } from '../../ui/lab.ts';
@@ -162,7 +162,7 @@ export class FlowLabElement extends LabShell {
     return html`<div class="flow ${isExercise ? 'limited' : ''}" aria-busy=${isBusy}>
       ${lessons ? labHeading(lessons[scene].title, decisions?.scene ? '' : (setup ?? ''), this.picker()) : nothing}
       ${forms.refusal && !isExercise && !analysis.isOpen ? html`<p class="problem" role="alert">${this.#words.refusals[forms.refusal]}</p>` : nothing}
-      ${this.#picture(view, scene)} ${dockOutlet}
+      ${this.#picture(view, scene)} ${timeline.shown ? nothing : dockOutlet}
       ${session.isSlow && !session.isDone ? runPanel(session, this.#words, this.#units) : nothing}
       ${lessons && hasEnding ? [this.#course?.lessonEnding(scene, lessons, this.text), this.#checklist()] : nothing}
       ${this.compact && !isExercise ? nothing : experiment(analysis.isOpen ? this.#panels(view) : nothing, this.text, analysis)}
@@ -228,7 +228,7 @@ export class FlowLabElement extends LabShell {
       .speed=${this.speed}
       .hasPlayback=${analysis.isOpen || !layoutOf(this)}
       .on=${on}
-    >${form}</dlq-lab-flow-stage>`;
+    >${form}${slottedDock(dockOutlet)}</dlq-lab-flow-stage>`;
   }
 
   #checklist(): unknown {

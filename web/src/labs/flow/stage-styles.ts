@@ -13,7 +13,9 @@ const own = css`
     grid-template-columns: minmax(0, 1fr);
   }
   .picture {
+    --dock-column: 1 / -1;
     display: grid;
+    grid-auto-flow: dense;
     gap: 0.5rem;
     grid-template-columns: minmax(0, 1fr);
   }

@@ -4,7 +4,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import type { FlowView, InterventionName, InterventionView } from '../../core/types/flow.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import type { Controls, LabAction } from '../../ui/control-bar.ts';
-import { dock } from '../../ui/dock.ts';
+import { dock, dockOutlet } from '../../ui/dock.ts';
 import { isMotionReduced } from '../../ui/player.ts';
 import { keepInView, layoutOf } from '../../ui/stop-layout.ts';
 import type { Text } from '../../ui/text/en.ts';
@@ -339,7 +339,7 @@ export class FlowStageElement extends LitElement {
     // An exercise opens on its form.
     const followed = this.isExercise && !before && !isPlaying ? undefined : panels.findLast(({ isSummary }) => !isSummary);
     return html`<div class="picture ${this.isExercise ? 'exercise' : ''}">
-        <slot></slot>
+        <slot></slot>${dockOutlet}
         <div class="worlds" @click=${onTap}>${panels.map((panel) => this.#card(panel, panel === followed))}</div>
         ${this.#chart(first, before, result)}
       </div>

@@ -9,7 +9,7 @@ export const footerStyles = css`
     padding-inline-start: var(--space-4);
   }
   details.rules {
-    margin-block: calc(-1 * var(--space-2));
+    margin-block: calc(-1 * var(--space-1));
     & summary {
       font-weight: 700;
       line-height: 44px;

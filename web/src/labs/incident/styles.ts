@@ -62,8 +62,7 @@ const layout = css`
     background: var(--strong);
     border-color: var(--strong);
   }
-  .workspace > :is(.dock, .below) {
-    grid-column: 1 / -1;
+  .workspace > .dock {
     order: 1;
   }
   /* A long pane scrolls by itself, so that the dock stays near. A shadow shows that there is more. */
@@ -73,8 +72,56 @@ const layout = css`
     overflow-y: auto;
     background:
       linear-gradient(transparent, var(--card) 50%) bottom / 100% 2rem no-repeat local,
-      linear-gradient(transparent, var(--line-strong) 200%) bottom / 100% 1rem no-repeat,
+      linear-gradient(transparent, var(--line-strong) 350%) bottom / 100% 1rem no-repeat,
       var(--card);
+  }
+  .embedded .groups {
+    --pane-height: 22rem;
+  }
+  /* In a text column, a compact drill's pane takes the height that the rest leaves. */
+  @container (36rem <= width < 50rem) {
+    .compact .workspace .card {
+      --pane-height: 19rem;
+    }
+    .compact .rules[open] ~ .workspace {
+      & .card {
+        --pane-height: 14.5rem;
+      }
+      & .messages {
+        min-height: 0;
+      }
+      & dlq-incident-channel {
+        display: none;
+      }
+    }
+    /* During a redrive the diagram takes the pane's place and height, so that the buttons do not move. */
+    .compact .rules:not([open]) ~ .workspace .card {
+      box-sizing: border-box;
+      height: var(--pane-height);
+    }
+    .compact .workspace .card.stage {
+      order: 0;
+      align-content: center;
+    }
+    .compact .workspace:not([data-subject='status']:has(.playback)) .stage,
+    .compact [data-subject='status']:has(.playback) .card:is(.groups, .evidence) {
+      display: none;
+    }
+  }
+  .drill.compact {
+    gap: var(--space-1);
+  }
+  /* The picker has the title too. */
+  .compact .lab-heading:has(.picker) h2 {
+    position: absolute;
+    clip-path: inset(50%);
+  }
+  /* The task folds with the rules. */
+  .compact .rules:not([open]) ~ .workspace .drill-task {
+    display: none;
+  }
+  .workspace [data-action='switch-pane'] {
+    display: var(--pane-switch, block);
   }
   .compact > .note {
     font-size: var(--text-xs);
@@ -88,8 +135,18 @@ const layout = css`
     .detail dlq-incident-channel {
       --sticky-top: 3rem;
     }
+    .embedded .workspace {
+      --pane-switch: none;
+      grid-template-rows: repeat(4, auto) 1fr;
+      & .overview {
+        display: contents;
+      }
+      & .detail {
+        grid-area: 1 / 2 / -1;
+      }
+    }
     /* The groups come first where both may not fit. The order ignores their number, so that it holds for a whole run. */
-    .compact .stage {
+    .embedded .stage {
       order: 2;
     }
     @media (height < 60rem) {
@@ -138,12 +195,11 @@ const layout = css`
       order: 1;
     }
     /* The groups and the diagram do not fit together. */
-    .workspace :is(.stage, dlq-incident-channel),
-    .workspace > .below {
+    .workspace :is(.stage, dlq-incident-channel) {
       order: 2;
     }
-    .embedded {
-      --pane-height: 22rem;
+    .embedded .evidence {
+      --pane-height: 24rem;
     }
     [data-pane='groups'] .evidence,
     [data-pane='evidence'] .groups {

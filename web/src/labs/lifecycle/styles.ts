@@ -67,6 +67,7 @@ const layout = css`
     min-height: 6.4em;
   }
   .board.columns {
+    --dock-column: 1 / -1;
     display: grid;
     grid-template: auto 1fr / minmax(0, 1fr) clamp(24rem, 40cqi, 31rem);
     & .side {
@@ -82,9 +83,6 @@ const layout = css`
     & .dock {
       grid-column: 1 / -1;
     }
-  }
-  .columns ::slotted([slot='dock']) {
-    --dock-column: 1 / -1;
   }
   @container (width >= 800px) {
     .board:not(.columns) .scene {

@@ -25,8 +25,6 @@ const own = css`
     grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
     grid-auto-flow: dense;
     gap: var(--space-2);
-  }
-  .exercise ::slotted([slot='dock']) {
     --dock-column: 1 / -1;
   }
   .card.run {

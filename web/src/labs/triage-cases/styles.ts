@@ -43,6 +43,18 @@ const caseStyles = css`
   .panels > * {
     flex: 1 1 18rem;
   }
+  .panels > .dock {
+    flex-basis: 100%;
+  }
+  /* Below the panels once they share a row. */
+  @container (width >= 62rem) {
+    .panels > .dock {
+      order: 1;
+    }
+  }
+  .compact > .dock {
+    margin-block: var(--space-2);
+  }
   .panels > .case {
     flex-grow: 3;
   }

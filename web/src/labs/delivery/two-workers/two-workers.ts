@@ -13,6 +13,7 @@ import { tell } from '../../../ui/lab.ts';
 import type { LabShell } from '../../../ui/lab-shell.ts';
 import { decisionPace } from '../../../ui/player.ts';
 import { sequenceDiagram, sequenceDurations } from '../../../ui/sequence.ts';
+import { layoutOf } from '../../../ui/stop-layout.ts';
 import { takeaway } from '../../../ui/takeaway.ts';
 import { strategyChoice } from '../moves-panel.ts';
 import { agentSources, consumerSources } from '../sources.ts';
@@ -176,7 +177,7 @@ export class TwoWorkers {
       this.#isExperimentOpen = isOpen;
       this.#host.requestUpdate();
     };
-    return html`<div class="simulation">${this.#picture(view)} ${this.#dock(view, options)}</div>
+    return html`<div class="simulation">${this.#picture(view)} ${this.#dock(view, options)} ${layoutOf(this.#host) ? nothing : this.#completeFix()}</div>
       ${compact || (choice && !this.#decision.isAnswered(choice)) ? nothing : takeaway(summary, text, sources)}
       ${experiment([this.#settings(view), options.tools], text, { isOpen: this.#isExperimentOpen, onToggle })}`;
   }
@@ -198,8 +199,15 @@ export class TwoWorkers {
     return html`<div class="card workers">
       ${headline(figure, text, isCausing ? undefined : player)} ${choice ? diagram : html`<div class="worker-trace" role="group" tabindex="0" aria-label=${own.diagram}>${diagram}</div>`}
       ${isCausing ? this.#causeControls(view) : nothing}
-      ${choice && isRight(choice) && this.#decision.isAnswered(choice) ? html`<b>${own.completeFix}</b>${snippet(UNIQUE_ID)}` : nothing}
+      ${layoutOf(this.#host) ? this.#completeFix() : nothing}
     </div>`;
+  }
+
+  /** In a host page it follows the dock, which it would push away from the diagram. */
+  #completeFix(): TemplateResult | undefined {
+    const choice = this.#choice;
+    const isShown = choice && isRight(choice) && this.#decision.isAnswered(choice);
+    return isShown ? html`<b>${this.#own.completeFix}</b>${snippet(UNIQUE_ID)}` : undefined;
   }
 
   #causeControls(view: OverlapView): TemplateResult {

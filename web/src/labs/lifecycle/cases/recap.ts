@@ -26,6 +26,18 @@ export const recapStyles: CSSResult = css`
     gap: 0.75rem;
     align-items: center;
   }
+  @container (width < 480px) {
+    .run:not(.on-site) .recap {
+      padding: var(--space-2);
+      line-height: 1.5;
+      & :is(ol, li) {
+        gap: var(--space-2);
+      }
+      & li {
+        grid-template-columns: 44px 1fr;
+      }
+    }
+  }
   button.case {
     display: flex;
     align-items: center;
