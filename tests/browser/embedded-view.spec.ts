@@ -149,5 +149,8 @@ for (const set of packagedSets) {
       await page.setViewportSize(viewport);
       await expect(sco.locator('.dock :is([data-forward], .own button):visible').first()).toBeInViewport({ ratio: 0.99 });
     }
+    if (set !== 'levels') return;
+    await sco.locator(action('hint')).dispatchEvent('click');
+    await expect(sco.locator('.hints')).toBeInViewport({ ratio: 0.99 });
   });
 }

@@ -215,6 +215,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
   readonly #showHint = (): void => {
     this.hints += 1;
     this.isHintNew = true;
+    if (!this.layout) void this.updateComplete.then(() => this.renderRoot.querySelector('.hints')?.scrollIntoView({ block: 'nearest' }));
     // After the next press, the picture follows the lab again.
     addEventListener('click', () => (this.isHintNew = false), { capture: true, once: true });
   };

@@ -81,7 +81,7 @@ const layout = css`
   /* In a text column, a compact drill's pane takes the height that the rest leaves. */
   @container (36rem <= width < 50rem) {
     .compact .workspace .card {
-      --pane-height: 19rem;
+      --pane-height: 17.75rem;
     }
     .compact .rules[open] ~ .workspace {
       & .card {
