@@ -68,7 +68,7 @@ export const development = (root: string, common: UserConfig): UserConfig => ({
       { find: /^bindings\/.*/, replacement: `${folder}/every.js` },
     ],
   },
-  plugins: [core(), pageServer(root), pythonServer(root), formsTold('./', undefined), ...(common.plugins ?? [])],
+  plugins: [core(), pageServer(root), pythonServer(root), formsTold('./'), ...(common.plugins ?? [])],
   // The page's libraries are modules as they are: none needs preparing, and none loads the page again when it is found.
   optimizeDeps: { noDiscovery: true, include: [] },
   server: { fs: { allow: [root, folder] } },

@@ -65,16 +65,15 @@ export async function formFiles(root: string, chunks: Chunks): Promise<Record<st
   const wallsFiles = Object.fromEntries(others.map((lab) => [lab, [base, ...(files[lab] ?? [])]]));
 
   const module = (contents: string[], form: Pick<Form, 'file' | 'labs' | 'files'>, importsFiles = false) =>
-    `${withoutPage}\n${chunks.register(contents)}${chunks.start(entries.module, { ...form, integrity: '' }, importsFiles)}export const DlqLab = main.DlqLab;\n`;
+    `${withoutPage}\n${chunks.register(contents)}${chunks.start(entries.module, form, importsFiles)}export const DlqLab = main.DlqLab;\n`;
   const main = { file: 'dlq-lab.js', labs: names, files };
   written['dlq-lab.js'] = module(inModule, main);
   written['dlq-lab-walls.js'] = module(inWalls, { file: 'dlq-lab-walls.js', labs: ['walls', ...others], files: wallsFiles });
   written['package/dlq-lab.js'] = module(inModule, main, true);
   for (const { path } of Object.values(files).flat()) written[`package/${path}`] = written[path] as string;
 
-  const integrity = digest(written['dlq-lab.js'], 'sha384');
   written['embed.html'] = inlinePage(web, {
-    code: chunks.register(inFrame) + chunks.start(entries.frame, { file: 'embed.html', labs: names, files, integrity }),
+    code: chunks.register(inFrame) + chunks.start(entries.frame, { file: 'embed.html', labs: names, files }),
     css: readStyles(`${web}/src/entries/pages/frame.css`),
     body: languages.map((language) => `<p lang="${language}">${pageWords[language].site.notStarted}</p>`).join('\n'),
     loadsLabs: true,
@@ -87,7 +86,7 @@ export async function formFiles(root: string, chunks: Chunks): Promise<Record<st
     const needed = chunks.neededBy(entries.standalone, labs);
     const registered = await registerArchived(chunks, needed);
     written[file] = inlinePage(web, {
-      code: registered + chunks.start(entries.standalone, { file, labs, files: {}, integrity }),
+      code: registered + chunks.start(entries.standalone, { file, labs, files: {} }),
       css: withTokens(readStyles(`${web}/src/entries/pages/standalone.css`)),
       body: allPages(web, labs),
       loadsLabs: false,

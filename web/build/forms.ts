@@ -7,10 +7,10 @@
 //   is compiled once a page.
 // - The worker is a classic script from a blob: a page from a disk or in a sandbox cannot start a module worker.
 // - All forms come from one build. `form-files.ts` says which labs each contains; the modules and the frame load the others on demand.
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, rmSync } from 'node:fs';
 import type { Plugin, UserConfig } from 'vite';
 import { archiveReader } from './archive.ts';
-import { Chunks, digest } from './chunks.ts';
+import { Chunks } from './chunks.ts';
 import { bindings, core, wasmName } from './core.ts';
 import { entries, formFiles } from './form-files.ts';
 import { labOutline } from './outline.ts';
@@ -69,7 +69,7 @@ export function forms(root: string, { plugins = [], resolve, ...common }: UserCo
   return {
     ...common,
     publicDir: false,
-    plugins: [core(root, true), labOutline(), formsTold('./', undefined), ownSizes, ...plugins, assemble(root)],
+    plugins: [core(root, true), labOutline(), formsTold('./'), ownSizes, ...plugins, assemble(root)],
     define: { 'import.meta.url': 'FORM.url' },
     resolve: { alias: { ...oneModule(), ...(resolve?.alias as Record<string, string>) } },
     build: {
@@ -120,15 +120,14 @@ export function engine(root: string, { plugins = [], ...common }: UserConfig, ta
   };
 }
 
-/** What the lab tells of the forms: where they lie as its scripts see it, and the digest of the module where that is known. */
-export function formsTold(folder: string, module: string | undefined): Plugin {
+/** What the lab tells of the forms: where they lie as its scripts see it. */
+export function formsTold(folder: string): Plugin {
   return {
     name: 'forms-told',
     resolveId: (id) => (id === 'virtual:forms' ? '\0virtual:forms' : undefined),
     load(id) {
       if (id !== '\0virtual:forms') return undefined;
-      const integrity = module && existsSync(module) ? digest(readFileSync(module), 'sha384') : '';
-      return Object.entries({ folder, integrity, site })
+      return Object.entries({ folder, site })
         .map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};`)
         .join(' ');
     },
@@ -156,5 +155,5 @@ export function besideSite(root: string): Plugin[] {
       writeSiteFolder(`${root}/dist`);
     },
   };
-  return [formsTold('../', `${built}/dlq-lab.js`), place];
+  return [formsTold('../'), place];
 }

@@ -18,8 +18,6 @@ export interface Form {
   /** Its file name and address. A bundler changes the address. */
   file: string;
   url: string;
-  /** The digest of `dlq-lab.js`; empty in the modules. */
-  integrity: string;
   /** The files that each lab needs. */
   files: Record<string, LabFile[]>;
   hasChunk(name: string): boolean;

@@ -49,8 +49,6 @@ declare module 'virtual:forms' {
   export const folder: string;
   /** The address of the lab's own site, as the build was told; empty when it was not. */
   export const site: string;
-  /** The digest of `dlq-lab.js`; empty in what was built before it. */
-  export const integrity: string;
 }
 
 /** Not yet in TypeScript's own DOM types. */
