@@ -102,6 +102,11 @@ for (const host of hosts) {
   }
 }
 
+test('the screens that are longer in English fit a phone too', async ({ page }) => {
+  for (const [lab, start] of Object.entries({ lifecycle: 'story', delivery: 'crash' }))
+    await walk(await embed(page, 'element', { lab, start, lang: 'en' }), lab, MAX_PRESSES);
+});
+
 for (const lab of exerciseSets) {
   test(`every exercise of ${lab} fits a phone, compact or not`, async ({ page }) => {
     const frame = await embed(page, 'element', { lab, lang: 'th' });

@@ -7,6 +7,7 @@ import { captionOf, DecisionStep } from '../../../ui/decision/step.ts';
 import { type Choice, isRight, linkOf, startOf } from '../../../ui/decision/table.ts';
 import { tell } from '../../../ui/lab.ts';
 import { decisionPace } from '../../../ui/player.ts';
+import { layoutOf } from '../../../ui/stop-layout.ts';
 import { crash, decisions } from '../decisions.ts';
 import { durationsOf, lastScene } from '../frames.ts';
 import { lanes } from '../lane.ts';
@@ -74,13 +75,14 @@ export class CrashDecision {
     const state = crashState(run);
     const points = crashPointsOf(choice.option, this.#runs, own, words.column);
     const facts = { balance: baht(lastScene(screen.run).balance) };
+    const fix = isRight(choice) && this.step.isAnswered(choice) ? snippet(ONE_TRANSACTION) : nothing;
     return html`<div class="simulation">
       <div class="card stage" @click=${player.onTap}>
         ${headline(figure, host.text, player)}
         ${lanes(played, { isPlaying: player.isPlaying, bolt: isStart ? this.#bolt() : undefined, note: state ? `#1: ${own.crashed[state]}` : '' }, words)}
-        ${this.step.crashPoints(choice, points)} ${isRight(choice) && this.step.isAnswered(choice) ? snippet(ONE_TRANSACTION) : nothing}
+        ${this.step.crashPoints(choice, points)} ${layoutOf(host) ? fix : nothing}
       </div>
-      ${this.step.dock({ choice, words: own.crash, facts, points, onward, share })}
+      ${this.step.dock({ choice, words: own.crash, facts, points, onward, share })} ${layoutOf(host) ? nothing : fix}
     </div>`;
   }
 

@@ -30,6 +30,9 @@ export const recapStyles: CSSResult = css`
     .run:not(.on-site) .recap {
       padding: var(--space-2);
       line-height: 1.5;
+      &:lang(en) {
+        line-height: 1.35;
+      }
       & :is(ol, li) {
         gap: var(--space-2);
       }
