@@ -270,3 +270,16 @@ test('one charge among a thousand cache refreshes is listed under its group', as
     await expect(page.getByRole('list', { name: words.groups.differs })).not.toContainText('body.job.name');
   });
 });
+
+test('an export of a few large messages is compared once its group is opened, by kind', async ({ page, opened }) => {
+  await opened();
+  const message = (id: number) => ({
+    MessageId: `m-${id}`,
+    Body: JSON.stringify({ key: `account.${id}.${id < 10 ? 'ChargeCard' : 'refresh'}`, text: 'a '.repeat(26_000) }),
+    Attributes: { SentTimestamp: '1773489600000' },
+  });
+  await drop(page, { 'export.json': Array.from({ length: 100 }, (_, id) => JSON.stringify(message(id))).join('\n') });
+  await expect(page.getByText(words.groups.openToCompare)).toBeVisible();
+  await page.locator('.group th button').click();
+  await expect(page.getByRole('list', { name: words.groups.differs })).toContainText('account.*.refresh (90), account.*.ChargeCard (10)');
+});

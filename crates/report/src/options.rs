@@ -68,6 +68,13 @@ impl Options {
         label.map_or_else(|| self.display(value), str::to_owned)
     }
 
+    /// Shows the masked `pattern` of a field's values, or else `example` if that has something to redact, which a mask could disguise.
+    #[doc(hidden)]
+    pub fn display_kind(&self, path: &str, pattern: Option<&str>, example: &str) -> String {
+        let is_plain = || !self.redact || redact(example, self.language) == example;
+        self.display_field(path, pattern.filter(|_| is_plain()).unwrap_or(example))
+    }
+
     /// `text` in a color, if colors are enabled.
     pub fn paint(&self, color: Color, text: &str) -> String {
         if self.color { format!("\u{1b}[{}m{text}\u{1b}[0m", color as u8) } else { text.to_owned() }

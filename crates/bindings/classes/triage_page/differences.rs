@@ -6,6 +6,9 @@ use report::Options;
 /// Above this many messages, only the expanded group is compared.
 const MAX_COMPARED: usize = 10_000;
 
+/// The same limit for the size of the exports.
+const MAX_COMPARED_BYTES: usize = 5_000_000;
+
 /// The groups that the latest screen compared.
 #[derive(Default)]
 pub(super) struct DifferenceCache {
@@ -36,7 +39,8 @@ impl DifferenceCache {
         expanded: Option<usize>,
         options: Options,
     ) -> Vec<Option<Vec<String>>> {
-        let is_small = analysis.rows().len() <= MAX_COMPARED;
+        let bytes: usize = analysis.sources().iter().map(|it| it.export.text().len()).sum();
+        let is_small = analysis.rows().len() <= MAX_COMPARED && bytes <= MAX_COMPARED_BYTES;
         let mut members: Vec<_> =
             (0..groups).map(|group| (is_small || expanded == Some(group)).then(Vec::new)).collect();
         for (index, row) in analysis.rows().iter().enumerate() {

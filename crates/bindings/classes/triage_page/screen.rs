@@ -144,8 +144,12 @@ impl TriageScreen {
         let expanded = expanded.map(|filter| GroupPage::new(analysis, filter, options));
         let mut overview = analysis.overview();
         let doubts = doubts(&overview, options);
-        for value in overview.groups.iter_mut().flat_map(|group| &mut group.values) {
-            value.value = value.value.as_deref().map(|it| options.display_field(&value.path, it));
+        for group in &mut overview.groups {
+            for value in &mut group.values {
+                let example = group.selector.as_ref().and_then(|it| it.example(&value.path));
+                let show = |it| options.display_kind(&value.path, Some(it), example.unwrap_or(it));
+                value.value = value.value.as_deref().map(show);
+            }
         }
         let selected = expanded.as_ref().and_then(|page| page.selected.as_ref()).map_or(0, |it| it.index);
         let stopped = analysis.rows().get(selected).and_then(Row::stopped);

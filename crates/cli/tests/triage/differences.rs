@@ -28,7 +28,7 @@ fn triage(bodies: impl IntoIterator<Item = Value>, flags: &str, files: &[(&str, 
 fn one_message_in_a_thousand_is_listed_wherever_it_is() {
     for position in [0, 500, 999] {
         let body = |at| json!({"id": at, "job": {"steps": [{"name": if at == position { "charge" } else { "refresh" }}]}});
-        let lines = ["body.job.steps[0].name: refresh (999), charge (1)", "beyond 40 fields): body.id"];
+        let lines = ["body.job.steps[0].name: refresh (999), charge (1)", "numbers differ in: body.id"];
         triage((0..1000).map(body), "", &[]).assert_prints(1, &lines);
     }
 }

@@ -6,6 +6,7 @@ mod agent_runs;
 mod differences;
 mod holds;
 mod incident;
+mod kinds;
 mod ledger;
 mod regressions;
 

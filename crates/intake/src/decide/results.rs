@@ -157,7 +157,7 @@ impl<'a> Pass<'a> {
             strings: Interner::default(),
             profiles: Interner::default(),
             scopes: BTreeMap::new(),
-            grouper: Grouper::new(&settings.by, &settings.joins),
+            grouper: Grouper::new(&settings.by, &settings.joins, settings.masks_errors),
             joins: settings.joins.iter().map(JoinTally::new).collect(),
             error_columns: settings
                 .joins

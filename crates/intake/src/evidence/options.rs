@@ -37,6 +37,10 @@ pub struct Options {
     /// The names of statements in `terms` whose "no" overrides every rule, as it does when given on the command line.
     #[serde(skip)]
     pub denied: Vec<String>,
+    /// Whether `error` in the term `by` ignores IDs, times and counters, as the default groups do.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub masks_errors: bool,
 }
 
 /// Validated options, with the terms applied.
@@ -49,6 +53,7 @@ pub(crate) struct Settings {
     pub(crate) terms: Terms,
     pub(crate) joins: Vec<Join>,
     pub(crate) by: Vec<Path>,
+    pub(crate) masks_errors: bool,
     pub(crate) rules: RuleSet,
     /// Notices about how the evidence files were parsed.
     pub(crate) notices: Vec<Notice>,
@@ -95,6 +100,7 @@ impl Options {
         Ok(Settings {
             rules: RuleSet::new(self, &joins, policy.now)?,
             by: by.collect::<Result<_, _>>()?,
+            masks_errors: self.masks_errors,
             terms: terms.clone(),
             joins,
             notices: Vec::new(),

@@ -32,6 +32,12 @@ pub struct Selector(
 );
 
 impl Selector {
+    /// One of the values that it accepts at `path`.
+    #[doc(hidden)]
+    pub fn example(&self, path: &str) -> Option<&str> {
+        self.0.get(path)?.first().map(String::as_str)
+    }
+
     pub(crate) fn from_json(value: Value) -> Option<Self> {
         let Value::Object(paths) = value else { return None };
         let text = |value| match value {

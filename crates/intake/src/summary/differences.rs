@@ -1,14 +1,11 @@
 //! Finds the fields that differ within a group, so that the user sees each kind of message before answering for the group.
 
+use super::kinds::KindCounter;
+use super::mask::Mask;
 use crate::Analysis;
 use crate::evidence::leaves::{self, Leaves};
 use crate::evidence::path::{BODY_SHAPE, Field, ORIGINAL_ROUTING_KEY, Path};
-use std::cmp::Reverse;
-use std::collections::BTreeMap;
-use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
-
-/// A field with more distinct values than this is listed without its values.
-const MAX_VALUES: usize = 20;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The maximum number of paths to count. An object keyed by IDs adds new paths with every message.
 const MAX_PATHS: usize = 500;
@@ -16,15 +13,14 @@ const MAX_PATHS: usize = 500;
 /// The maximum number of fields to list with their values.
 const MAX_FIELDS: usize = 40;
 
-/// The maximum number of bytes to keep of each value. Comparisons use the whole value.
-const MAX_VALUE_BYTES: usize = 4_000;
-
 /// The fields whose values differ within a set of messages.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default)]
 pub struct Differences {
-    /// The fields with a few distinct values, those with the fewest first.
+    /// The fields with several kinds of value, those with the fewest first.
     pub fields: Vec<DifferingField>,
+    /// The paths of the fields that differ only in IDs, times and counters.
+    pub masked: Vec<String>,
     /// The paths of the other fields that differ.
     pub omitted: Vec<String>,
     /// How many bodies are not JSON.
@@ -46,9 +42,23 @@ pub struct DifferingField {
 pub struct CountedValue {
     /// `None` if the field is missing, null or empty.
     pub value: Option<String>,
+    /// What the values have in common, if there are several. `value` is then one of them.
+    pub pattern: Option<String>,
     pub count: usize,
     /// The row index of the first message that has it.
     pub sample: usize,
+}
+
+/// The messages that have one kind of value at a path.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default)]
+pub struct Subgroup {
+    /// Their exact values, by which a rule selects them.
+    pub values: BTreeSet<Option<String>>,
+    /// What the values have in common, if there are several.
+    pub pattern: Option<String>,
+    /// Row indexes.
+    pub members: Vec<usize>,
 }
 
 impl DifferingField {
@@ -58,64 +68,29 @@ impl DifferingField {
     }
 }
 
-/// The counts for one path. `values` has each distinct value with its hash, or is `None` once there are too many.
-struct Tally {
-    values: Option<Vec<(u64, CountedValue)>>,
-    /// How many messages have a value.
-    present: usize,
-    /// The number of messages before the first one that has no value.
-    leading: usize,
-}
-
-impl Tally {
-    /// Counts the value of the message at `position` in its group, and at `index` among all rows.
-    fn add(&mut self, value: &str, position: usize, index: usize) {
-        self.present += 1;
-        self.leading += usize::from(self.leading == position);
-        let Some(values) = &mut self.values else { return };
-        let hash = BuildHasherDefault::<DefaultHasher>::default().hash_one(value);
-        if let Some((_, known)) = values.iter_mut().find(|(it, _)| *it == hash) {
-            known.count += 1;
-        } else if values.len() < MAX_VALUES {
-            let value = Some(value[..value.floor_char_boundary(MAX_VALUE_BYTES)].to_owned());
-            values.push((hash, CountedValue { value, count: 1, sample: index }));
-        } else {
-            self.values = None;
-        }
-    }
-
-    fn finish(self, members: &[usize]) -> Option<Vec<CountedValue>> {
-        let mut values: Vec<_> = self.values?.into_iter().map(|(_, it)| it).collect();
-        if let Some(&sample) = members.get(self.leading) {
-            values.push(CountedValue { value: None, count: members.len() - self.present, sample });
-        }
-        values.sort_by_key(|it| Reverse(it.count));
-        Some(values)
-    }
-}
-
 impl Analysis<'_> {
-    /// Compares the original routing key, headers, attributes and body of the messages at these row indexes, in one pass.
+    /// Compares the error, original routing key, headers, attributes and body of the messages at these row indexes, in one pass.
     #[doc(hidden)]
     pub fn differences(&self, members: &[usize]) -> Differences {
-        let (mut differences, mut tallies) = (Differences::default(), BTreeMap::<String, Tally>::new());
+        let (mut differences, mut tallies) = (Differences::default(), BTreeMap::<String, KindCounter>::new());
         let own_id = self.policy().operation.as_deref();
-        let routing_key = Path::of_message(ORIGINAL_ROUTING_KEY);
+        let derived = ["error", ORIGINAL_ROUTING_KEY].map(Path::of_message);
         for (position, &index) in members.iter().enumerate() {
             let Some((message, export)) = self.reread(index) else { continue };
             let fields = self.settings.fields(&message, export);
             let mut count = |path: &str, value: &str| {
                 if !tallies.contains_key(path) && tallies.len() < MAX_PATHS {
-                    tallies
-                        .insert(path.to_owned(), Tally { values: Some(Vec::new()), present: 0, leading: 0 });
+                    tallies.insert(path.to_owned(), KindCounter::new(path));
                 }
                 match tallies.get_mut(path) {
                     Some(tally) => tally.add(value, position, index),
                     None => differences.is_incomplete = true,
                 }
             };
-            if let Field::Text(key) = fields.get(&routing_key) {
-                count(ORIGINAL_ROUTING_KEY, &key);
+            for path in &derived {
+                if let Field::Text(value) = fields.get(path) {
+                    count(&path.text, &value);
+                }
             }
             let (metadata, body) = (leaves::of_metadata(fields.record_text()), leaves::of_body(&message));
             count(BODY_SHAPE, &body.as_ref().map_or_else(|| leaves::NOT_JSON.to_owned(), Leaves::shape));
@@ -137,7 +112,9 @@ impl Analysis<'_> {
         }
         for (path, tally) in tallies {
             match tally.finish(members) {
-                Some(values) if values.len() == 1 => {}
+                Some(values) if values.len() == 1 => {
+                    differences.masked.extend(values[0].pattern.is_some().then_some(path));
+                }
                 Some(values) => differences.fields.push(DifferingField { path, values }),
                 None => differences.omitted.push(path),
             }
@@ -148,9 +125,25 @@ impl Analysis<'_> {
         differences
     }
 
-    /// The value that a rule would compare at `path`, for the message at this row index.
+    /// Splits the messages at these row indexes by their kind at `path`, or else by their exact value.
     #[doc(hidden)]
-    pub fn value_at(&self, index: usize, path: &str) -> Option<String> {
+    pub fn split(&self, members: &[usize], path: &str, by_kind: bool) -> Vec<Subgroup> {
+        let values: Vec<_> = members.iter().map(|index| self.value_at(*index, path)).collect();
+        let mask = by_kind.then(|| Mask::new(path, values.iter().flatten().map(String::as_str)));
+        let mut subgroups = BTreeMap::<Option<String>, Subgroup>::new();
+        for (&index, value) in members.iter().zip(values) {
+            let kind =
+                value.as_ref().map(|it| mask.as_ref().map_or_else(|| it.clone(), |mask| mask.apply(it)));
+            let subgroup = subgroups.entry(kind.clone()).or_default();
+            subgroup.members.push(index);
+            subgroup.values.insert(value);
+            subgroup.pattern = kind.filter(|_| subgroup.values.len() > 1);
+        }
+        subgroups.into_values().collect()
+    }
+
+    /// The value that a rule would compare at `path`, for the message at this row index.
+    fn value_at(&self, index: usize, path: &str) -> Option<String> {
         let (message, export) = self.reread(index)?;
         match self.settings.fields(&message, export).get(&Path::of_message(path)) {
             Field::Text(value) => Some(value.into_owned()),

@@ -1,15 +1,18 @@
 //! Groups messages by their values at some paths, with two bytes per message and path and a bounded number of groups.
 
+use super::mask::Mask;
 use crate::evidence::path::{Field, Fields, HAS_ROW, Path, Target};
 use crate::{Join, Selector};
 use serde::Serialize;
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// An optional column with more distinct values than this is dropped.
 const FEW_VALUES: usize = 12;
 /// The maximum number of distinct values per column, and of groups when `by` is set.
 const MAX_VALUES: usize = 1_000;
+/// The maximum number of distinct errors that are merged into kinds.
+const MAX_ERRORS: usize = 50_000;
 const MAX_DEFAULT_GROUPS: usize = 50;
 /// How many columns of each evidence file the default grouping considers.
 const MAX_JOINED_COLUMNS: usize = 16;
@@ -56,29 +59,67 @@ struct Column {
     path: Path,
     /// Whether the column is dropped when it has more than [`FEW_VALUES`] distinct values.
     is_optional: bool,
+    /// Whether values that differ only in IDs, times and counters are merged at the end.
+    is_masked: bool,
     values: BTreeMap<Box<str>, u16>,
     codes: Vec<u16>,
 }
 
 impl Column {
     fn new(path: Path, is_optional: bool) -> Self {
-        Column { path, is_optional, values: BTreeMap::new(), codes: Vec::new() }
+        Column { path, is_optional, is_masked: false, values: BTreeMap::new(), codes: Vec::new() }
     }
 
     fn push(&mut self, field: Field<'_>) {
+        let limit = if self.is_masked { MAX_ERRORS } else { MAX_VALUES };
         let code = match field {
             Field::Absent => ABSENT,
             Field::NoRow => NO_ROW,
             Field::Conflict => CONFLICT,
             Field::Text(text) => match (self.values.get(&*text), u16::try_from(self.values.len())) {
                 (Some(code), _) => *code,
-                (None, Ok(code)) if self.values.len() < MAX_VALUES => {
+                (None, Ok(code)) if self.values.len() < limit => {
                     *self.values.entry(text.into()).or_insert(code)
                 }
                 (None, _) => OVERFLOW,
             },
         };
         self.codes.push(code);
+    }
+
+    /// The same column with one value for each kind.
+    fn masked(&self) -> Column {
+        let mask = Mask::new(&self.path.text, self.values.keys().map(|it| &**it));
+        let mut kinds = Column { is_masked: true, ..Column::new(self.path.clone(), self.is_optional) };
+        for value in self.values_by_code() {
+            kinds.push(Field::Text(mask.apply(value).into()));
+        }
+        kinds.codes = self.codes.iter().map(|it| *kinds.codes.get(usize::from(*it)).unwrap_or(it)).collect();
+        kinds
+    }
+
+    fn values_by_code(&self) -> Vec<&str> {
+        let mut values = vec![""; self.values.len()];
+        for (value, code) in &self.values {
+            values[usize::from(*code)] = value;
+        }
+        values
+    }
+
+    /// Makes each group's selector list its exact values in this column, in place of their kind.
+    fn list_exact_values(&self, keys: &mut [GroupKey], groups: &[usize]) {
+        let (values, mut lists) = (self.values_by_code(), vec![BTreeSet::new(); keys.len()]);
+        for (code, group) in self.codes.iter().zip(groups) {
+            lists[*group].extend(values.get(usize::from(*code)).copied());
+        }
+        for (key, list) in keys.iter_mut().zip(lists).filter(|(_, list)| !list.is_empty()) {
+            for shown in key.values.iter_mut().filter(|it| it.path == self.path.text && list.len() == 1) {
+                shown.value = list.first().copied().map(str::to_owned);
+            }
+            if let Some(selector) = &mut key.selector {
+                selector.0.insert(self.path.text.clone(), list.into_iter().map(str::to_owned).collect());
+            }
+        }
     }
 
     fn is_error(&self) -> bool {
@@ -115,11 +156,14 @@ pub(crate) struct Grouper<'a> {
 }
 
 impl<'a> Grouper<'a> {
-    pub(crate) fn new(by: &[Path], joins: &'a [Join]) -> Self {
-        let columns = match by {
+    pub(crate) fn new(by: &[Path], joins: &'a [Join], masks_errors: bool) -> Self {
+        let mut columns = match by {
             [] => default_columns(joins),
             by => by.iter().map(|path| Column::new(path.clone(), false)).collect(),
         };
+        if let Some(errors) = columns.iter_mut().find(|it| it.path.target == Target::Error) {
+            errors.is_masked = masks_errors || by.is_empty();
+        }
         Grouper { columns, joins, is_default: by.is_empty(), messages: 0 }
     }
 
@@ -127,22 +171,26 @@ impl<'a> Grouper<'a> {
         self.messages += 1;
         self.columns.retain_mut(|column| {
             column.push(fields.get(&column.path));
-            !column.is_optional || column.values.len() <= FEW_VALUES
+            let limit = if column.is_masked { MAX_ERRORS - 1 } else { FEW_VALUES };
+            !column.is_optional || column.values.len() <= limit
         });
     }
 
     /// The groups, and each message's index among them.
     pub(crate) fn finish(self) -> (Grouping, Vec<usize>) {
+        let errors = self.columns.iter().find(|it| it.is_masked);
+        let kinds = errors.and_then(|it| self.error_kinds(it));
         let mut used: Vec<&Column> = Vec::new();
         let mut leaders = vec![0; self.messages];
-        for column in &self.columns {
+        for column in
+            self.columns.iter().filter_map(|it| if it.is_masked { kinds.as_ref() } else { Some(it) })
+        {
             let is_redundant = column.is_error() && used.iter().any(|it| it.is_error());
             if self.is_default && (column.values.is_empty() || is_redundant) {
                 continue;
             }
             let (split, groups) = split(&leaders, &column.codes);
-            let is_exact_error = column.path.target == Target::Error;
-            let is_useful = column.is_categorical() || column.is_error() && !is_exact_error;
+            let is_useful = column.is_categorical() || column.is_error();
             if !column.is_optional || is_useful && groups <= MAX_DEFAULT_GROUPS {
                 leaders = split;
                 used.push(column);
@@ -163,9 +211,28 @@ impl<'a> Grouper<'a> {
         if groups.contains(&keys.len()) {
             keys.push(GroupKey::default());
         }
+        if let Some(errors) = errors.filter(|_| used.iter().any(|it| it.is_masked)) {
+            errors.list_exact_values(&mut keys, &groups);
+        }
         let text = |column: &&Column| column.path.text.clone();
         let unknown_paths = used.iter().filter(|it| it.values.is_empty()).map(text).collect();
         (Grouping { by: used.iter().map(text).collect(), unknown_paths, keys }, groups)
+    }
+
+    /// The errors by kind; `None` if there are too many, or `error_pattern` gives the same groups with shorter rules.
+    fn error_kinds(&self, errors: &Column) -> Option<Column> {
+        let kinds = errors.masked();
+        let count = kinds.values.len();
+        if !self.is_default || errors.values.len() <= FEW_VALUES && errors.is_categorical() {
+            return Some(kinds);
+        }
+        let Some(patterns) = self.columns.iter().find(|it| it.path.target == Target::ErrorPattern) else {
+            return (count <= FEW_VALUES).then_some(kinds);
+        };
+        let pairs: BTreeSet<_> =
+            kinds.codes.iter().zip(&patterns.codes).filter(|it| *it.0 < ABSENT).collect();
+        let is_same = pairs.len() == count && patterns.values.len() == count;
+        (!is_same && (count <= FEW_VALUES || count * 2 <= self.messages)).then_some(kinds)
     }
 
     fn key(&self, columns: &[&Column], message: usize) -> GroupKey {

@@ -5,5 +5,8 @@ pub(crate) mod differences;
 pub(crate) mod excerpt;
 pub(crate) mod grouping;
 pub(crate) mod held;
+mod kinds;
+mod mask;
 pub(crate) mod overview;
+mod tokens;
 pub(crate) mod tool_call;

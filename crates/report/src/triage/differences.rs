@@ -9,8 +9,11 @@ use crate::{Options, printable, redact};
 use intake::{CountedValue, Differences, DifferingField, Message};
 use std::collections::BTreeSet;
 
-/// How many characters of a value are shown.
+/// How many characters of a value are shown, unless two would then look alike.
 const MAX_VALUE: usize = 60;
+
+/// How many of the fields that differ only in IDs are named.
+const MAX_MASKED: usize = 12;
 
 /// The first `max` characters of the body, on one line; `None` unless it is text.
 pub(super) fn body(message: &Message, options: Options, max: usize) -> Option<String> {
@@ -36,7 +39,13 @@ impl Report<'_> {
     pub(super) fn differences(&self, differences: &Differences) -> Vec<String> {
         let quote = |path: &str| self.options.display(path);
         let fields = differences.fields.iter().map(|field| {
-            let values = field.values.iter().map(|it| format!("{} ({})", self.value(field, it), it.count));
+            let whole: Vec<_> = field.values.iter().map(|it| self.value(field, it)).collect();
+            let starts: BTreeSet<_> = whole.iter().map(|it| truncate(it, MAX_VALUE)).collect();
+            let max = if field.is_shape() || starts.len() < whole.len() { usize::MAX } else { MAX_VALUE };
+            let values = whole
+                .iter()
+                .zip(&field.values)
+                .map(|(text, it)| format!("{} ({})", truncate(text, max), it.count));
             let separator = if field.is_shape() { "; " } else { ", " };
             format!("{}: {}", quote(&field.path), values.collect::<Vec<_>>().join(separator))
         });
@@ -53,9 +62,12 @@ impl Report<'_> {
     }
 
     fn not_compared(&self, differences: &Differences, quote: Quote<'_>) -> Vec<String> {
-        let Differences { omitted, unparsed, is_incomplete, .. } = differences;
+        let Differences { masked, omitted, unparsed, is_incomplete, .. } = differences;
         let paths = abbreviate(omitted.iter().map(|path| quote(path)));
+        let mut names: Vec<_> = masked.iter().take(MAX_MASKED).map(|path| quote(path)).collect();
+        names.extend(masked.get(MAX_MASKED).map(|_| "…".to_owned()));
         let lines = [
+            (!masked.is_empty(), self.format("differences.masked", &[("paths", &names.join(", "))])),
             (!omitted.is_empty(), self.format("differences.omitted", &[("paths", &paths)])),
             (*unparsed > 0, self.format("differences.unparsed", &[("count", unparsed)])),
             (*is_incomplete, self.format("differences.incomplete", &[])),
@@ -66,7 +78,7 @@ impl Report<'_> {
     fn value(&self, field: &DifferingField, counted: &CountedValue) -> String {
         let Some(value) = &counted.value else { return self.format("differences.absent", &[]) };
         if !field.is_shape() {
-            return truncate(&self.options.display_field(&field.path, value), MAX_VALUE).into_owned();
+            return self.options.display_kind(&field.path, counted.pattern.as_deref(), value);
         }
         let shapes = field.values.iter().filter_map(|it| it.value.as_deref());
         let shapes: Vec<BTreeSet<&str>> = shapes.map(|shape| shape.split(", ").collect()).collect();

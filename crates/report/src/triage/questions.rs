@@ -9,6 +9,9 @@ use lifecycle::Gate;
 use std::collections::BTreeSet;
 use std::io;
 
+/// A longer rule, which lists many errors of one kind, is left to `--json`.
+const MAX_RULE_BYTES: usize = 4_000;
+
 /// The questions in the order to answer them, then a rule for each group whose effect is not stated.
 pub(super) fn lines(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<String>> {
     let selected = report.rows().first().filter(|_| !report.is_whole()).map(|row| row.inquiry().open);
@@ -52,6 +55,7 @@ pub(super) fn lines(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<
     if !lines.is_empty() && report.analysis.terms().get("who").is_none() {
         lines.push(report.lookup("answer", "author"));
     }
+    let (rules, long): (Vec<_>, Vec<_>) = rules.into_iter().partition(|it| it.len() <= MAX_RULE_BYTES);
     if !rules.is_empty() {
         let exact = format!("  {{\"rules\": [\n    {}\n  ]}}", rules.join(",\n    "));
         let language = report.options.language;
@@ -61,6 +65,7 @@ pub(super) fn lines(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<
         lines.extend((shown != exact).then(|| report.lookup("answer", "redacted")));
         lines.extend(overview.joins.is_empty().then(|| report.lookup("answer", "join")));
     }
+    lines.extend((!long.is_empty()).then(|| report.format("answer.long_rules", &[("count", &long.len())])));
     Ok(lines)
 }
 

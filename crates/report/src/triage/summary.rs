@@ -68,7 +68,9 @@ impl Report<'_> {
                 _ if it.is_conflict => parts.push(self.format("summary.conflict", &[("path", &path)])),
                 (_, Some(file)) => parts.push(self.format("summary.no_row", &[("file", &quote(file))])),
                 (Some(value), None) => {
-                    parts.push(format!("{path}={}", quote(&self.options.display_field(&it.path, value))));
+                    let example = group.selector.as_ref().and_then(|selector| selector.example(&it.path));
+                    let shown = self.options.display_kind(&it.path, Some(value), example.unwrap_or(value));
+                    parts.push(format!("{path}={}", quote(&shown)));
                 }
                 (None, None) => {}
             }

@@ -52,7 +52,7 @@ const QUESTIONS: [GroupQuestion; 7] = [
     GroupQuestion { term: "fixed", applies: |row| waits_for(row, Question::Fix), values: STATEMENT },
 ];
 
-fn lacks_operation(row: &Row) -> bool {
+pub(super) fn lacks_operation(row: &Row) -> bool {
     matches!(
         row.reason(Gate::Identity),
         Some(Reason::IdNotChosen | Reason::IdNotThere | Reason::IdChangesOnRedrive)
@@ -86,7 +86,7 @@ impl Incident<'_> {
         part: &Part,
         place: (usize, usize),
     ) -> Result<(), Error> {
-        let Some(selector) = &part.selector else {
+        let Some(selector) = &part.rule else {
             self.show_part(triage, part, place)?;
             return self.say("no_selector", &[]);
         };
@@ -166,11 +166,11 @@ impl Incident<'_> {
                 }
                 (Some(Answer::Back), _) => return Err(Error::new(BACK, "")),
                 (Some(answer), _) => return Ok(answer),
-                (None, Some(field)) if self.split(triage, part, &field.path).len() > 1 => {
+                (None, Some(field)) if self.split(triage, part, &field.path, true).len() > 1 => {
                     let state = &mut self.folder.state;
                     state.answers.retain(|key, _| !keys.contains(key));
                     state.order.retain(|key| !keys.contains(key));
-                    self.remember(&part.split_key(triage), &field.path)?;
+                    self.remember(&part.split_key(triage, true), &field.path)?;
                     return Err(Error::new(REPLAY, ""));
                 }
                 (None, Some(_)) => self.say("part.cannot_split", &[])?,

@@ -8,8 +8,8 @@ use crate::command::Error;
 use intake::{Differences, Selector};
 use report::Color;
 use report::triage::{describe_body, describe_differences, group_name};
-use serde_json::json;
-use std::collections::{BTreeMap, BTreeSet};
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
 
 /// How many characters of a body are shown unless the operator asks for whole samples.
 pub(super) const MAX_EXCERPT: usize = 300;
@@ -20,8 +20,10 @@ const MAX_SAMPLES: usize = 10;
 /// The messages that share their answers.
 pub(super) struct Part {
     name: String,
-    /// `None` if no rule can select them.
+    /// Identifies the part in every round: `rule`, with a pattern in place of each list of values. No rule may use it.
     pub(super) selector: Option<Selector>,
+    /// The `where` of its answers; `None` if no rule can select these messages.
+    pub(super) rule: Option<Selector>,
     /// Row indexes.
     pub(super) members: Vec<usize>,
 }
@@ -31,10 +33,17 @@ impl Part {
         self.members.iter().map(|at| triage.analysis.rows()[*at].place().number)
     }
 
-    /// The key of the answer that names the path by which it is split.
-    pub(super) fn split_key(&self, triage: &Triage<'_>) -> String {
-        answer_key("split", self.numbers(triage))
+    /// The key of the answer that names the path by which it is split. Earlier releases split by exact value.
+    pub(super) fn split_key(&self, triage: &Triage<'_>, by_kind: bool) -> String {
+        answer_key(if by_kind { "split-by-kind" } else { "split" }, self.numbers(triage))
     }
+}
+
+/// The selector with its condition at `path` added or replaced.
+fn with_condition(selector: Option<&Selector>, path: &str, values: Value) -> Option<Selector> {
+    let mut conditions = json!(selector?);
+    conditions[path] = values;
+    serde_json::from_value(conditions).ok()
 }
 
 impl Incident<'_> {
@@ -43,7 +52,11 @@ impl Incident<'_> {
         let (analysis, groups) = (&triage.analysis, triage.analysis.overview().groups);
         let part = |group: &intake::MessageGroup| Part {
             name: group_name(analysis, group, &self.context.options),
-            selector: group.selector.clone(),
+            selector: match group.values.iter().find(|it| it.path == "error") {
+                Some(error) => with_condition(group.selector.as_ref(), &error.path, json!(error.value)),
+                None => group.selector.clone(),
+            },
+            rule: group.selector.clone(),
             members: Vec::new(),
         };
         let mut waiting: Vec<_> = groups.iter().map(part).collect();
@@ -53,8 +66,11 @@ impl Incident<'_> {
         waiting.reverse();
         let mut parts = Vec::new();
         while let Some(part) = waiting.pop() {
-            let path = self.folder.state.answers.get(&part.split_key(triage));
-            match path.map(|path| self.split(triage, &part, path)).filter(|it| it.len() > 1) {
+            let saved = [true, false].into_iter().find_map(|by_kind| {
+                let path = self.folder.state.answers.get(&part.split_key(triage, by_kind))?;
+                Some(self.split(triage, &part, path, by_kind))
+            });
+            match saved.filter(|it| it.len() > 1) {
                 Some(smaller) => waiting.extend(smaller.into_iter().rev()),
                 None => parts.push(part),
             }
@@ -62,23 +78,20 @@ impl Incident<'_> {
         parts
     }
 
-    /// One part for each value at `path`, the largest first.
-    pub(super) fn split(&self, triage: &Triage<'_>, part: &Part, path: &str) -> Vec<Part> {
-        let mut by_value: BTreeMap<Option<String>, Vec<usize>> = BTreeMap::new();
-        for &index in &part.members {
-            by_value.entry(triage.analysis.value_at(index, path)).or_default().push(index);
-        }
+    /// One part for each kind of value at `path`, or else for each exact value. The largest is first.
+    pub(super) fn split(&self, triage: &Triage<'_>, part: &Part, path: &str, by_kind: bool) -> Vec<Part> {
         let options = &self.context.options;
-        let smaller = by_value.into_iter().map(|(value, members)| {
-            let shown = value
-                .as_ref()
-                .map_or_else(|| self.text("values.none", &[]), |it| options.display_field(path, it));
-            let selector = part.selector.as_ref().and_then(|selector| {
-                let mut conditions = json!(selector);
-                conditions[path] = json!(value);
-                serde_json::from_value(conditions).ok()
-            });
-            Part { name: format!("{} · {}={shown}", part.name, options.display(path)), selector, members }
+        let smaller = triage.analysis.split(&part.members, path, by_kind).into_iter().map(|subgroup| {
+            let (pattern, example) =
+                (subgroup.pattern.as_deref(), subgroup.values.first().and_then(Option::as_deref));
+            let shown = example
+                .map_or_else(|| self.text("values.none", &[]), |it| options.display_kind(path, pattern, it));
+            Part {
+                name: format!("{} · {}={shown}", part.name, options.display(path)),
+                selector: with_condition(part.selector.as_ref(), path, json!(pattern.or(example))),
+                rule: with_condition(part.rule.as_ref(), path, json!(subgroup.values)),
+                members: subgroup.members,
+            }
         });
         let mut smaller: Vec<_> = smaller.collect();
         smaller.sort_by_key(|it| std::cmp::Reverse(it.members.len()));
