@@ -71,7 +71,7 @@ pub use read::warning::{MessageWarning, WarningCode};
 pub use scanner::Input;
 pub use summary::batch::{Batch, Group};
 #[doc(hidden)]
-pub use summary::differences::{CountedValue, Differences, DifferingField, Subgroup};
+pub use summary::differences::{Comparison, CountedValue, Differences, DifferingField, Subgroup};
 pub use summary::excerpt::{Passage, Piece};
 pub use summary::grouping::GroupValue;
 pub use summary::held::{BlockedGroup, FirstDeletion};

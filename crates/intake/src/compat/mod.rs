@@ -2,6 +2,7 @@
 
 mod body;
 mod decision;
+mod differences;
 mod format;
 mod reading;
 mod record;

@@ -19,14 +19,30 @@ const MAX_FIELDS: usize = 40;
 pub struct Differences {
     /// The fields with several kinds of value, those with the fewest first.
     pub fields: Vec<DifferingField>,
-    /// The paths of the fields that differ only in IDs, times and counters.
-    pub masked: Vec<String>,
     /// The paths of the other fields that differ.
     pub omitted: Vec<String>,
     /// How many bodies are not JSON.
     pub unparsed: usize,
     /// Whether a message has more fields, items or levels than are compared.
     pub is_incomplete: bool,
+}
+
+/// What differs within a set of messages, by kind. Each listed value is an example of its kind.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default)]
+pub struct Comparison {
+    pub differences: Differences,
+    /// The paths of the fields that differ only in IDs, times and counters.
+    pub masked: Vec<String>,
+    /// By path, and then by the kind's sample.
+    patterns: BTreeMap<String, BTreeMap<usize, String>>,
+}
+
+impl Comparison {
+    /// What the values of one kind have in common, if there are several.
+    pub fn pattern(&self, field: &DifferingField, kind: &CountedValue) -> Option<&str> {
+        self.patterns.get(&field.path)?.get(&kind.sample).map(String::as_str)
+    }
 }
 
 /// A path, and each of its values, the most common first.
@@ -42,8 +58,6 @@ pub struct DifferingField {
 pub struct CountedValue {
     /// `None` if the field is missing, null or empty.
     pub value: Option<String>,
-    /// What the values have in common, if there are several. `value` is then one of them.
-    pub pattern: Option<String>,
     pub count: usize,
     /// The row index of the first message that has it.
     pub sample: usize,
@@ -52,6 +66,7 @@ pub struct CountedValue {
 /// The messages that have one kind of value at a path.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default)]
+#[non_exhaustive]
 pub struct Subgroup {
     /// Their exact values, by which a rule selects them.
     pub values: BTreeSet<Option<String>>,
@@ -71,7 +86,15 @@ impl DifferingField {
 impl Analysis<'_> {
     /// Compares the error, original routing key, headers, attributes and body of the messages at these row indexes, in one pass.
     #[doc(hidden)]
-    pub fn differences(&self, members: &[usize]) -> Differences {
+    pub fn compare(&self, members: &[usize]) -> Comparison {
+        self.compare_with(members, |path| Some(Mask::new(path, [])))
+    }
+
+    pub(crate) fn compare_exactly(&self, members: &[usize]) -> Differences {
+        self.compare_with(members, |_| None).differences
+    }
+
+    fn compare_with(&self, members: &[usize], mask: fn(&str) -> Option<Mask>) -> Comparison {
         let (mut differences, mut tallies) = (Differences::default(), BTreeMap::<String, KindCounter>::new());
         let own_id = self.policy().operation.as_deref();
         let derived = ["error", ORIGINAL_ROUTING_KEY].map(Path::of_message);
@@ -80,7 +103,7 @@ impl Analysis<'_> {
             let fields = self.settings.fields(&message, export);
             let mut count = |path: &str, value: &str| {
                 if !tallies.contains_key(path) && tallies.len() < MAX_PATHS {
-                    tallies.insert(path.to_owned(), KindCounter::new(path));
+                    tallies.insert(path.to_owned(), KindCounter::new(mask(path)));
                 }
                 match tallies.get_mut(path) {
                     Some(tally) => tally.add(value, position, index),
@@ -110,19 +133,22 @@ impl Analysis<'_> {
             differences.is_incomplete |= parts.iter().flatten().any(|it| it.is_incomplete);
             differences.unparsed += usize::from(body.is_none() && message.body().is_some());
         }
+        let (mut masked, mut patterns) = (Vec::new(), BTreeMap::new());
         for (path, tally) in tallies {
+            let own = tally.patterns();
             match tally.finish(members) {
-                Some(values) if values.len() == 1 => {
-                    differences.masked.extend(values[0].pattern.is_some().then_some(path));
+                Some(values) if values.len() == 1 => masked.extend((!own.is_empty()).then_some(path)),
+                Some(values) => {
+                    patterns.insert(path.clone(), own);
+                    differences.fields.push(DifferingField { path, values });
                 }
-                Some(values) => differences.fields.push(DifferingField { path, values }),
                 None => differences.omitted.push(path),
             }
         }
         differences.fields.sort_by_key(|it| it.values.len());
         let excess = differences.fields.split_off(differences.fields.len().min(MAX_FIELDS));
         differences.omitted.extend(excess.into_iter().map(|it| it.path));
-        differences
+        Comparison { differences, masked, patterns }
     }
 
     /// Splits the messages at these row indexes by their kind at `path`, or else by their exact value.
@@ -143,7 +169,8 @@ impl Analysis<'_> {
     }
 
     /// The value that a rule would compare at `path`, for the message at this row index.
-    fn value_at(&self, index: usize, path: &str) -> Option<String> {
+    #[doc(hidden)]
+    pub fn value_at(&self, index: usize, path: &str) -> Option<String> {
         let (message, export) = self.reread(index)?;
         match self.settings.fields(&message, export).get(&Path::of_message(path)) {
             Field::Text(value) => Some(value.into_owned()),

@@ -4,7 +4,8 @@ use super::note::{quote, timestamp, write_list};
 use super::summary::{MAX_GROUPS, abbreviate};
 use super::{Report, describe_selector, tool_calls};
 use crate::markdown;
-use intake::{Cause, Overview, Row};
+use intake::{Cause, Overview, Reason, Row};
+use lifecycle::Gate;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 
@@ -67,7 +68,7 @@ fn groups(report: &Report<'_>, overview: &Overview) -> String {
 fn differences(report: &Report<'_>, overview: &Overview) -> Vec<String> {
     let code = |value: &str| quote(report, value);
     let describe = |(group, members): (_, Vec<usize>)| {
-        let lines = report.difference_counts(&report.analysis.differences(&members), &code);
+        let lines = report.difference_counts(&report.analysis.compare(&members), &code);
         (!lines.is_empty()).then(|| format!("{}: {}", report.group_name(group, &code), lines.join("; ")))
     };
     overview.groups.iter().zip(report.members(MAX_GROUPS)).filter_map(describe).collect()
@@ -132,7 +133,11 @@ fn statements(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<String
 fn write_held(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
     let mut causes: BTreeMap<_, BTreeMap<_, (_, Vec<&Row>)>> = BTreeMap::new();
     for row in report.rows() {
-        if let Some((gate, reason)) = row.deciding() {
+        // No other answer can release a message that has no operation ID.
+        let no_id = row
+            .reason(Gate::Identity)
+            .filter(|it| *it == Reason::IdNotChosen && row.cause() == Cause::Unanswered);
+        if let Some((gate, reason)) = no_id.map(|it| (Gate::Identity, it)).or_else(|| row.deciding()) {
             let (_, rows) =
                 causes.entry(row.cause()).or_default().entry(reason).or_insert((gate, Vec::new()));
             rows.push(row);

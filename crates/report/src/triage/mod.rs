@@ -17,7 +17,9 @@ pub use command::{Unavailable, body, command};
 
 use crate::redaction::secret_label;
 use crate::{Catalog, Format, Language, Options, Table, printable};
-use intake::{Analysis, Detail, Differences, Error, Message, MessageGroup, Reason, Row, Selector, System};
+use intake::{
+    Analysis, Comparison, Detail, Differences, Error, Message, MessageGroup, Reason, Row, Selector, System,
+};
 use lifecycle::Gate;
 use serde::Serialize;
 use serde_json::Value;
@@ -96,14 +98,26 @@ pub fn describe_group(analysis: &Analysis<'_>, group: &MessageGroup, options: &O
     text::group(&Report { analysis, options }, group, Table::default())
 }
 
-/// One line for each field of `differences`, in order, and then what was not compared.
+/// One line for each field that differs, in order, and then what was not compared.
+#[doc(hidden)]
+pub fn describe_comparison(
+    analysis: &Analysis<'_>,
+    comparison: &Comparison,
+    options: &Options,
+) -> Vec<String> {
+    Report { analysis, options }.differences(comparison)
+}
+
+/// [`describe_comparison`] for exact values.
 #[doc(hidden)]
 pub fn describe_differences(
     analysis: &Analysis<'_>,
     differences: &Differences,
     options: &Options,
 ) -> Vec<String> {
-    Report { analysis, options }.differences(differences)
+    let mut comparison = Comparison::default();
+    comparison.differences = differences.clone();
+    describe_comparison(analysis, &comparison, options)
 }
 
 /// The name of a group: the values that define it.

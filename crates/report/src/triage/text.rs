@@ -67,10 +67,10 @@ fn groups(report: &Report<'_>, overview: &Overview) -> Vec<String> {
         if let Some(holds) = report.holds(&group.outcomes) {
             table.row(["", &options.paint(Color::Yellow, "HOLD"), &holds]);
         }
-        let found = report.analysis.differences(&members);
+        let found = report.analysis.compare(&members);
         let mut differences = report.differences(&found);
         // What was not compared shares the last field's line, so that the questions stay on the screen.
-        let last = differences.split_off(found.fields.len().saturating_sub(1)).join(" · ");
+        let last = differences.split_off(found.differences.fields.len().saturating_sub(1)).join(" · ");
         differences.extend((!last.is_empty()).then_some(last));
         let labels = [report.lookup("differences", "label")].into_iter().chain(iter::repeat(String::new()));
         for (label, line) in labels.zip(differences) {
