@@ -50,6 +50,53 @@ def test_charges_among_refreshes_are_shown_and_can_be_split_off(shell, rabbitmq,
     assert operations(rabbitmq.drain(rabbitmq.source)) == list("013467")
 
 
+def test_a_split_by_routing_key_has_one_part_for_each_pattern(shell, rabbitmq):
+    for number in range(30):
+        kind = "RefreshCache" if number % 3 else "ChargeCard"
+        publish(rabbitmq, f"order.{number}-{kind}", {"operation_id": str(number)})
+    rabbitmq.reject(30)
+    terminal = Terminal(shell, rabbitmq)
+    assert terminal.converse({EFFECT: holds_charges}) == 1
+    assert "[2/2]" in terminal.output
+    assert operations(rabbitmq.drain(rabbitmq.source)) == sorted(str(it) for it in range(30) if it % 3)
+
+
+def test_one_of_21_classes_can_be_split_off(shell, rabbitmq):
+    classes = [*(f"Refresh{it}" for it in "ABCDEFGHIJKLMNOPQRST"), "ChargeCard"]
+    fail(rabbitmq, [body(operation_id=str(at), displayName=classes[at % 21]) for at in range(42)])
+
+    def answer(screen):
+        if "ChargeCard" not in screen:
+            return "y"
+        return "n" if "=ChargeCard" in screen else split_by(screen, "ChargeCard")
+
+    assert Terminal(shell, rabbitmq).converse({EFFECT: answer}) == 1
+    assert operations(rabbitmq.drain(rabbitmq.source)) == ["20", "41"]
+
+
+@pytest.mark.parametrize("flags", [[], ["--by", "queue"]])
+def test_errors_are_asked_about_by_status_and_not_by_duration(shell, rabbitmq, flags):
+    for number in range(18):
+        headers = {"x-exception-message": f"HTTP {503 if number % 2 else 402} after {30000 + number}ms"}
+        publish(rabbitmq, "order.created", {"operation_id": str(number)}, headers=headers)
+    rabbitmq.reject(18)
+    terminal = Terminal(shell, rabbitmq, *flags)
+    assert terminal.converse({EFFECT: lambda screen: "?" if "HTTP 402" in screen else "n"}) == 1
+    assert terminal.output.count(EFFECT) == 2
+    assert operations(rabbitmq.drain(rabbitmq.source)) == sorted(str(it) for it in range(1, 18, 2))
+
+
+def test_a_split_that_an_earlier_release_saved_stays_by_exact_value(shell, rabbitmq):
+    for number, kind in enumerate(["RefreshCache", "RefreshCache", "ChargeCard"]):
+        publish(rabbitmq, f"order.{number}-{kind}", {"operation_id": str(number)})
+    rabbitmq.reject(3)
+    Terminal(shell, rabbitmq).converse({EFFECT: [holds_charges, INTERRUPT]})
+    answers = folder_of(shell) / "answers.json"
+    answers.write_text(answers.read_text().replace("split-by-kind:", "split:"))
+    assert Terminal(shell, rabbitmq).converse({EFFECT: ["?", "n", "?"]}) == 1
+    assert operations(rabbitmq.drain(rabbitmq.source)) == ["1"]
+
+
 def test_messages_without_an_attribute_can_be_split_from_those_with_it(shell, sqs):
     messages = [order(name) for name in "abc"]
     messages[1].attributes["kind"] = "ChargeCard"

@@ -1,15 +1,13 @@
 # What `dlq-lab redrive` does when sent messages come back, counted by what the consumer receives.
 
-import http.server
 import json
 import random
-import threading
-import urllib.request
 from collections import Counter
 from datetime import UTC, datetime, timedelta
 
 import pytest
 from consumer import consuming
+from sqs_gateway import gateway_to, lagging_at
 from test_guided import fail, folder_of, names
 from test_guided_groups import EFFECT, FACTS, body, holds_charges
 
@@ -137,29 +135,8 @@ def test_the_ending_says_until_when_sqs_can_return_a_message(shell, sqs):
 @pytest.mark.parametrize(("phantoms", "status"), [(0, 0), (1, 1)])
 def test_a_lagging_sqs_count_is_discounted_only_by_the_recent_deletes(shell, sqs, phantoms, status):
     fail(sqs, [order(name) for name in names(4)])
-
-    class Lagging(http.server.BaseHTTPRequestHandler):
-        """Passes everything to moto, but never lowers the DLQ's count."""
-
-        def do_POST(self):
-            headers = {name: value for name, value in self.headers.items() if name.lower() != "host"}
-            data = self.rfile.read(int(self.headers["Content-Length"]))
-            with urllib.request.urlopen(
-                urllib.request.Request(f"http://127.0.0.1:{sqs.port}", data, headers)
-            ) as response:
-                reply = json.loads(response.read() or "{}")
-            if reply.get("Attributes", {}).get("QueueArn", "").endswith("-dlq"):
-                reply["Attributes"] |= {"ApproximateNumberOfMessages": str(4 + phantoms)}
-            self.send_response(200)
-            self.end_headers()
-            self.wfile.write(json.dumps(reply).encode())
-
-    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Lagging) as server:
-        threading.Thread(target=server.serve_forever).start()
-        try:
-            result = Terminal(shell, sqs, port=server.server_port).converse({"Go through them now": "n"})
-        finally:
-            server.shutdown()
+    with gateway_to(sqs, after=lagging_at(4 + phantoms)) as gateway:
+        result = Terminal(shell, sqs, port=gateway.server_port).converse({"Go through them now": "n"})
     assert (result, sqs.depth(sqs.source)) == (status, 4)
 
 

@@ -12,7 +12,7 @@ from terminal import Terminal
 
 MARKER = "<!-- tested: tests/redrive/test_manual.py -->"
 AWS_HOST = "sqs.eu-west-1.amazonaws.com"
-CLOCK = r"\d{4}-\d\d-\d\dT[\d:]+Z(, in \d+ h)?"
+CLOCK = r"\d{4}-\d\d-\d\dT[\d:]+Z(, in \d+ h)?|about \d+ s"
 EMAILS = [f"email-{number}" for number in range(1, 13)]
 CHARGES = [f"charge-{number}" for number in range(1, 4)]
 

@@ -2,7 +2,7 @@
 #
 # /// script
 # requires-python = ">=3.11"
-# dependencies = ["boto3>=1.35,<2", "pika>=1.5.2,<1.6"]
+# dependencies = ["boto3[crt]>=1.35,<2", "pika>=1.5.2,<1.6"]
 # ///
 """Run `uv run redrive.py --help`, or install the dependencies above and use `python`.
 

@@ -3,6 +3,7 @@
 import argparse
 import io
 import json
+import shlex
 import signal
 import sys
 import time
@@ -15,6 +16,8 @@ from .arguments import command_parts, parse_arguments
 from .broker import Broker
 from .console import Console, RedriveError
 from .export import export
+from .fifo_pass import FifoPass
+from .guided_pass import RabbitMqPass, SqsPass
 from .inspect_queue import inspect_queue
 from .ledger import Ledger
 from .plan import Plan
@@ -22,9 +25,12 @@ from .publisher import NOT_FOUND
 from .rabbitmq import RabbitMq
 from .resolve import resolve
 from .restore import restore
+from .returns import ReturnWatch
 from .run import Redrive
 from .scan import Queue
 from .sqs import Sqs
+
+INTERRUPTED = 130
 
 # The clients' errors that `dlq-lab redrive` explains, by class name.
 CONNECTION_ERRORS = {
@@ -41,6 +47,8 @@ def connect(options: argparse.Namespace, console: Console, stack: ExitStack, is_
     try:
         return RabbitMq(options, console, stack) if is_rabbitmq else Sqs(options, console, stack)
     except Exception as error:
+        if type(error).__name__ == "MissingDependencyException":
+            raise RedriveError("needs_crt", python=shlex.quote(sys.executable)) from error
         is_missing = getattr(error, "reply_code", None) == NOT_FOUND
         code = "no_such_queue" if is_missing else CONNECTION_ERRORS.get(type(error).__name__)
         if code and console.is_driven:
@@ -57,7 +65,7 @@ def remove_unused_folder() -> None:
             script.parent.rmdir()
 
 
-def dispatch(options: argparse.Namespace, console: Console, draft: bytes) -> int:
+def dispatch(options: argparse.Namespace, console: Console, draft: bytes, watch: ReturnWatch | None) -> int:
     is_rabbitmq = options.amqp_url is not None or options.management_url is not None
     plan = Plan(options.plan, "rabbitmq" if is_rabbitmq else "sqs", draft) if "plan" in options else None
     if options.command == "run" and plan and plan.manual and not plan.planned:
@@ -69,7 +77,15 @@ def dispatch(options: argparse.Namespace, console: Console, draft: bytes) -> int
         ledger = Ledger(directory.expanduser().absolute(), broker, files)
         console.say("ledger", path=ledger.path)
         dlq = [broker.identity, broker.cluster]
-        console.event("connected", ledger=ledger.path, dlq=dlq, broker=broker.description, **console.command)
+        is_ordered = is_rabbitmq or broker.identity.endswith(".fifo")
+        console.event(
+            "connected",
+            ledger=ledger.path,
+            dlq=dlq,
+            broker=broker.description,
+            is_ordered=is_ordered,
+            **console.command,
+        )
         if ledger.cluster != broker.cluster:
             console.warn("shared_ledger", recorded=ledger.cluster, cluster=broker.cluster)
         queue = Queue(broker, ledger, Archive(ledger, broker, files), console)
@@ -86,29 +102,30 @@ def dispatch(options: argparse.Namespace, console: Console, draft: bytes) -> int
                 raise RedriveError("restore_pending", number=archived.number)
         if plan is None:
             return export(queue, options.output)
+        if watch:
+            kind = RabbitMqPass if is_rabbitmq else FifoPass if is_ordered else SqsPass
+            return kind(plan, queue, options, watch).run()
         return Redrive(plan, queue, options).run() if options.command == "run" else Archiver(plan, queue, options).run()
 
 
-def main() -> int:
-    for stream in (sys.stdout, sys.stderr):
-        if isinstance(stream, io.TextIOWrapper):
-            stream.reconfigure(encoding="utf-8", errors="backslashreplace")
+def run_command(
+    arguments: list[str], is_driven: bool, delay: int = 0, draft: str = "", watch: ReturnWatch | None = None
+) -> int:
+    """A draft is a plan that is not approved yet, for a dry run."""
     language = argparse.ArgumentParser(add_help=False, allow_abbrev=False)
     language.add_argument("--lang", default="en")
-    # `dlq-lab redrive` passes the arguments on standard input, where no other process sees a password.
-    is_driven = sys.argv[1:] == ["--driven"]
-    # A draft is a plan that is not approved yet, for a dry run.
-    arguments, delay, draft = json.loads(sys.stdin.buffer.readline()) if is_driven else (sys.argv[1:], 0, "")
     console = Console(language.parse_known_args(arguments)[0].lang, is_driven)
     options = parse_arguments(arguments, console)
     console.command = command_parts(options)
-    signal.signal(signal.SIGTERM, signal.default_int_handler)
     try:
         time.sleep(delay)
-        return dispatch(options, console, draft.encode())
+        while True:
+            status = dispatch(options, console, draft.encode(), watch)
+            if not (watch and watch.needs_new_read):
+                return status
     except KeyboardInterrupt:
         console.warn("interrupted")
-        return 130
+        return INTERRUPTED
     except RedriveError as error:
         console.warn(error.code, **error.values)
     except ModuleNotFoundError as error:
@@ -118,6 +135,29 @@ def main() -> int:
     if is_driven:
         remove_unused_folder()
     return 2
+
+
+def serve() -> int:
+    """Answers `dlq-lab redrive`, whose requests come on standard input, where no other process sees a password."""
+    with suppress(KeyboardInterrupt):
+        while line := sys.stdin.buffer.readline():
+            request = json.loads(line)
+            # The incident's folder is known only after the first request.
+            sys.argv[0] = request["script"]
+            watch = request["watch"] and ReturnWatch(request["watch"])
+            status = run_command(request["arguments"], True, request["delay"], request["draft"], watch)
+            if status == INTERRUPTED:
+                return status
+            Console("en", is_driven=True).event("done", status=status)
+    return 0
+
+
+def main() -> int:
+    for stream in (sys.stdout, sys.stderr):
+        if isinstance(stream, io.TextIOWrapper):
+            stream.reconfigure(encoding="utf-8", errors="backslashreplace")
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    return serve() if sys.argv[1:] == ["--driven"] else run_command(sys.argv[1:], is_driven=False)
 
 
 if __name__ == "__main__":

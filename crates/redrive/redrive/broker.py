@@ -118,4 +118,7 @@ class Broker(Protocol):
     def remember_restored(self, original: Message, new_id: str | None) -> None:
         """Makes `receive` show a restored message with its original ID, origin and age."""
 
+    def ping(self) -> None:
+        """Makes one request that changes nothing."""
+
     def sleep(self, seconds: float) -> None: ...

@@ -119,6 +119,9 @@ class RabbitMq:
     def ready(self) -> int:
         return int(self.channel.queue_declare(self.queue, passive=True).method.message_count or 0)
 
+    def ping(self) -> None:
+        self.ready()
+
     def depth(self) -> int:
         # AMQP counts only ready messages. A quorum queue's totals lag, also behind this script's previous command.
         # Totals from while that command held the messages would count each of them twice.

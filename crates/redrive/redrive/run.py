@@ -10,6 +10,7 @@ from .archive_file import Archived
 from .broker import Message, NotSentError
 from .console import RefusalError
 from .destinations import Destinations
+from .forecast import report_forecast
 from .history import Fate, fates, own_fates, unsettled_entries
 from .identity import Identity
 from .interrupts import deferred_interrupt
@@ -37,7 +38,11 @@ class Redrive:
         self.order = Order(plan)
         # The origin of each message that has no destination, by its number.
         self.doubts: dict[int, Origin | None] = {}
+        # The first message that stays in each FIFO group.
+        self.blockers: dict[str | None, Match] = {}
         self.sends = 0
+        # How many messages a dry run would send to each destination.
+        self.previewed: Counter[str] = Counter()
         self.next_send = 0.0
         self.is_stopped = options.max == 0
         self.needs_attention = False
@@ -57,12 +62,16 @@ class Redrive:
         if not self.options.execute:
             self.report_fates(earlier)
             self.preview()
+            if self.console.is_driven:
+                report_forecast(self.broker, self.console, self.options, self.previewed)
             self.summarize("dry_run", held=len([it for it in self.plan.entries if it.cause and it not in earlier]))
             self.console.say("unchecked")
             if any(entry.origin is None for entry in unsent):
                 self.console.say("unchecked_origins")
             return int(self.needs_attention)
-        scan = Scan(self.queue)
+        return self.send_and_report(Scan(self.queue))
+
+    def send_and_report(self, scan: Scan) -> int:
         try:
             self.execute(scan)
         finally:
@@ -117,6 +126,7 @@ class Redrive:
                     self.warn_blocker(blocker, blocker.message_id, entry.fifo_group)
                 elif destination := self.check(entry, None):
                     self.sends += 1
+                    self.previewed[destination] += 1
                     self.order.gone.add(entry)
                     self.report(entry, "would_send", queue=self.destinations.name(destination))
             if entry.fifo_group and entry not in self.order.gone:
@@ -139,27 +149,31 @@ class Redrive:
         return matches
 
     def execute(self, scan: Scan) -> None:
-        # The first message that stays in each FIFO group.
-        blockers: dict[str | None, Match] = {}
         for match in self.matches(scan):
-            message, entry = match.message, match.entry
-            if isinstance(entry, Planned) and entry in self.selected and entry not in self.outcomes:
-                if blocker := blockers.get(message.fifo_group):
-                    self.report(entry, "blocked", blocker=blocker.message.message_id)
-                    self.warn_blocker(blocker.entry, blocker.message.message_id, message.fifo_group)
-                elif match.doubt:
-                    self.report(entry, match.doubt)
-                elif not self.is_stopped:
-                    self.redrive(entry, message, scan)
-            if message.fifo_group and message in scan.remaining and not self.is_stopped:
-                blockers.setdefault(message.fifo_group, match)
+            self.handle(match, scan)
         scan.add_arrivals()
+        self.report_missing(scan)
+
+    def handle(self, match: Match, scan: Scan) -> None:
+        message, entry = match.message, match.entry
+        if isinstance(entry, Planned) and entry in self.selected and entry not in self.outcomes:
+            if blocker := self.blockers.get(message.fifo_group):
+                self.report(entry, "blocked", blocker=blocker.message.message_id)
+                self.warn_blocker(blocker.entry, blocker.message.message_id, message.fifo_group)
+            elif match.doubt:
+                self.report(entry, match.doubt)
+            elif not self.is_stopped:
+                self.redrive(entry, message, scan)
+        if message.fifo_group and message in scan.remaining and not self.is_stopped:
+            self.blockers.setdefault(message.fifo_group, match)
+
+    def report_missing(self, scan: Scan) -> None:
         live = {match.entry for match in scan.remaining.values()}
         self.report_fates(fates(self.plan, self.queue, live))
         missing = [entry for entry in self.pending() if entry not in live and not self.is_stopped]
         for entry in missing:
             self.report(entry, "not_found")
-        for group, blocker in blockers.items() if missing and scan.unseen else ():
+        for group, blocker in self.blockers.items() if missing and scan.unseen else ():
             self.warn_blocker(blocker.entry, blocker.message.message_id, group)
 
     def redrive(self, entry: Planned, message: Message, scan: Scan) -> None:

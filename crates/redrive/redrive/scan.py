@@ -1,7 +1,7 @@
 """One pass over the DLQ, which also finishes the deletes that a crash interrupted."""
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass
 
@@ -44,15 +44,7 @@ class Scan:
     def match(self, entries: list[Entry], unsettled: list[Entry]) -> Iterator[Match]:
         """Yields each live message with its entry: in the plan's order, or on SQS as each is received."""
         if self.broker.has_unique_ids:
-            by_id = {entry.message_id: entry for entry in unsettled}
-            for message in self.broker.receive():
-                self.add(message)
-                if not self.finish_delete(message):
-                    # A restored message has two IDs.
-                    entry = by_id.pop(message.message_id, None) or by_id.pop(message.receipt, None)
-                    is_changed = entry is not None and entry.sha256 not in {None, message.sha256}
-                    self.remaining[message] = Match(message, entry, "body_changed" if is_changed else None)
-                    yield self.remaining[message]
+            yield from self.match_by_id(self.broker.receive(), {entry.message_id: entry for entry in unsettled})
             self.close_records()
             return
         messages = [self.add(message) for message in self.broker.receive()]
@@ -64,6 +56,17 @@ class Scan:
         matches.sort(key=lambda match: match.entry.number if match.entry else 0)
         self.remaining.update((match.message, match) for match in matches)
         yield from matches
+
+    def match_by_id(self, messages: Iterable[Message], by_id: dict[str | None, Entry]) -> Iterator[Match]:
+        """Removes each entry from `by_id` when its message is received."""
+        for message in messages:
+            self.add(message)
+            if not self.finish_delete(message):
+                # A restored message has two IDs.
+                entry = by_id.pop(message.message_id, None) or by_id.pop(message.receipt, None)
+                is_changed = entry is not None and entry.sha256 not in {None, message.sha256}
+                self.remaining[message] = Match(message, entry, "body_changed" if is_changed else None)
+                yield self.remaining[message]
 
     def add_arrivals(self) -> None:
         """Adds what arrived since the queue was read in one go. Only the final count needs that."""

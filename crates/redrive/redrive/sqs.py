@@ -6,12 +6,13 @@ import json
 import re
 import time
 from collections.abc import Iterator
-from contextlib import ExitStack, suppress
+from contextlib import ExitStack, closing, suppress
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from typing import Any
 from urllib.parse import urlsplit
 
+from .aws_session import aws_session
 from .broker import TIMEOUT_SECONDS, Message, NotSentError
 from .console import Console, RedriveError, RefusalError
 from .origin import UNNAMED_KINDS, Origin, only
@@ -21,6 +22,10 @@ from .sqs_origin import FAILURE_ATTRIBUTES, sqs_origin
 
 def sent_at(record: Json) -> datetime:
     return datetime.fromtimestamp(int(record["Attributes"]["SentTimestamp"]) / 1000, UTC)
+
+
+def message_count(attributes: Json) -> int:
+    return sum(int(attributes.get(f"ApproximateNumberOfMessages{state}", 0)) for state in ("", "NotVisible", "Delayed"))
 
 
 class Sqs:
@@ -34,14 +39,13 @@ class Sqs:
     connection_name: str | None = None
 
     def __init__(self, options: argparse.Namespace, console: Console, stack: ExitStack) -> None:
-        import boto3
         from botocore.config import Config
 
         self.options, self.console = options, console
         url = urlsplit(options.queue)
         endpoint = options.endpoint_url or (f"{url.scheme}://{url.netloc}" if url.netloc else None)
         region = re.search(r"(?:sqs(?:-fips)?[.:]|//)([a-z]+(?:-[a-z]+)+-\d+)[.:]", options.queue)
-        session = boto3.Session(region_name=options.region or (region[1] if region else None))
+        self.session = aws_session(options.region or (region[1] if region else None), console.is_driven)
 
         def client(attempts: int) -> Any:
             config = Config(
@@ -49,7 +53,7 @@ class Sqs:
                 connect_timeout=TIMEOUT_SECONDS,
                 read_timeout=TIMEOUT_SECONDS,
             )
-            return session.client("sqs", endpoint_url=endpoint, config=config)
+            return stack.enter_context(closing(self.session.client("sqs", endpoint_url=endpoint, config=config)))
 
         self.client = client(attempts=3)
         # By default, boto3 repeats a request whose response is lost. That would send twice.
@@ -62,6 +66,8 @@ class Sqs:
         self.description = f"SQS {self.identity} ({urlsplit(self.client.meta.endpoint_url).hostname})"
         # The latest receipt handle of each message that this connection holds; only that one is valid.
         self.handles: dict[str, str] = {}
+        self.seen: set[str] = set()
+        self.ids_by_group: dict[str | None, list[str]] = {}
         self.originals: dict[str | None, Json] = {}
         self.sources: list[str] | None = None
         stack.callback(self.release)
@@ -101,33 +107,44 @@ class Sqs:
         return timedelta(seconds=seconds) if receives else None
 
     def depth(self) -> int:
-        states = "", "NotVisible", "Delayed"
-        return sum(int(self.attributes.get(f"ApproximateNumberOfMessages{state}", 0)) for state in states)
+        return message_count(self.attributes)
+
+    def current_depth(self) -> int:
+        return message_count(self.client.get_queue_attributes(QueueUrl=self.url, AttributeNames=["All"])["Attributes"])
 
     def receive(self) -> Iterator[Message]:
-        seen: set[str] = set()
+        return self.poll(self.options.wait, self.depth())
+
+    def poll(self, wait: int, expected: int = 0) -> Iterator[Message]:
+        """Receives until a poll is empty, or several are while fewer than `expected` messages have been seen."""
         repeats = empty_polls = 0
         # Held messages reappear after their visibility timeout, so the queue may never look empty.
-        while repeats <= 2 * len(seen):
-            batch = self.client.receive_message(
-                QueueUrl=self.url,
-                MaxNumberOfMessages=self.BATCH,
-                MessageSystemAttributeNames=["All"],
-                MessageAttributeNames=["All"],
-                VisibilityTimeout=self.options.visibility_timeout,
-                WaitTimeSeconds=self.options.wait,
-            ).get("Messages", [])
-            empty_polls = 0 if batch else empty_polls + 1
-            if empty_polls > (self.MAX_EMPTY_POLLS if len(seen) < self.depth() else 0):
+        while repeats <= 2 * len(self.seen):
+            size, new = self.receive_batch(wait)
+            empty_polls = 0 if size else empty_polls + 1
+            if empty_polls > (self.MAX_EMPTY_POLLS if len(self.seen) < expected else 0):
                 return
-            self.handles.update((raw["MessageId"], raw.pop("ReceiptHandle")) for raw in batch)
-            for raw in batch:
-                if raw["MessageId"] in seen:
-                    repeats += 1
-                    continue
-                seen.add(raw["MessageId"])
-                repeats = 0
-                yield self.received(to_json(raw))
+            repeats = 0 if new else repeats + size
+            yield from new
+
+    def receive_batch(self, wait: int) -> tuple[int, list[Message]]:
+        """Returns the size of one batch, and those of its messages that this connection had not seen."""
+        batch = self.client.receive_message(
+            QueueUrl=self.url,
+            MaxNumberOfMessages=self.BATCH,
+            MessageSystemAttributeNames=["All"],
+            MessageAttributeNames=["All"],
+            VisibilityTimeout=self.options.visibility_timeout,
+            WaitTimeSeconds=wait,
+        ).get("Messages", [])
+        self.handles.update((raw["MessageId"], raw.pop("ReceiptHandle")) for raw in batch)
+        new = []
+        for raw in batch:
+            if raw["MessageId"] not in self.seen:
+                self.seen.add(raw["MessageId"])
+                new.append(self.received(to_json(raw)))
+                self.ids_by_group.setdefault(new[-1].fifo_group, []).append(raw["MessageId"])
+        return len(batch), new
 
     def received(self, record: Json) -> Message:
         live_id = record["MessageId"]
@@ -264,16 +281,25 @@ class Sqs:
 
     def sleep(self, seconds: float) -> None:
         time.sleep(seconds)
+        # A renewal can wait for an MFA code, so it must come before a message's checks, not between them and the send.
+        self.session.get_credentials().get_frozen_credentials()
 
-    def release(self) -> None:
+    def ping(self) -> None:
+        self.current_depth()
+
+    def release(self, fifo_group: str | None = None) -> None:
         """Makes held messages visible now. If this fails, the visibility timeout does it later."""
         from botocore.exceptions import BotoCoreError, ClientError
 
+        ids = self.ids_by_group[fifo_group] if fifo_group else list(self.handles)
+        handles = [self.handles.pop(it) for it in ids if it in self.handles]
         entries = [
-            {"Id": str(index), "ReceiptHandle": handle, "VisibilityTimeout": 0}
-            for index, handle in enumerate(self.handles.values())
+            {"Id": str(index), "ReceiptHandle": handle, "VisibilityTimeout": 0} for index, handle in enumerate(handles)
         ]
-        with suppress(BotoCoreError, ClientError):
+        try:
             for start in range(0, len(entries), self.BATCH):
                 batch = entries[start : start + self.BATCH]
                 self.client.change_message_visibility_batch(QueueUrl=self.url, Entries=batch)
+        except (BotoCoreError, ClientError) as error:
+            code = "release_denied" if "AccessDenied" in str(error) else "release_failed"
+            self.console.warn(code, seconds=self.options.visibility_timeout, detail=error)

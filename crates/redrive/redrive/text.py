@@ -442,6 +442,28 @@ TEXT: dict[str, tuple[str, str]] = {
         "ในแผน ข้อความที่ {first} อยู่ก่อนข้อความนี้ใน FIFO group แต่ใน DLQ ไม่เป็นเช่นนั้นแล้ว หากข้อความนั้นถูก restore ให้ archive "
         "ข้อความที่เหลือแล้ว restore ด้วย หากยอมรับลำดับใหม่ ให้ export และคัดแยกใหม่",
     ),
+    "behind_unsent": (
+        "It would overtake an earlier message to that queue, which was not sent. Fix the cause, then run again.",
+        "ข้อความนี้จะแซงข้อความก่อนหน้าของคิวเดียวกันซึ่งยังส่งไม่สำเร็จ ให้แก้สาเหตุแล้วรันอีกครั้ง",
+    ),
+    "behind_return": (
+        "An earlier message of its FIFO group came back. A later run asks whether you accept the new order.",
+        "ข้อความก่อนหน้าใน FIFO group เดียวกันกลับมาที่ DLQ เมื่อรันครั้งหน้าจะถามว่ายอมรับลำดับใหม่หรือไม่",
+    ),
+    "release_denied": (
+        "The permission sqs:ChangeMessageVisibility is missing on the DLQ, so its messages stay hidden for {seconds} "
+        "seconds and cannot be sent. Grant it, wait that long, and run again.",
+        "ไม่มีสิทธิ์ sqs:ChangeMessageVisibility บน DLQ ข้อความจึงถูกซ่อน {seconds} วินาทีและยังส่งไม่ได้ "
+        "ให้เพิ่มสิทธิ์นี้ รอจนครบเวลา แล้วรันอีกครั้ง",
+    ),
+    "release_failed": (
+        "The received messages could not be released ({detail}). They reappear within {seconds} seconds.",
+        "คืนข้อความที่รับมาไม่สำเร็จ ({detail}) ข้อความจะกลับมาให้เห็นภายใน {seconds} วินาที",
+    ),
+    "needs_crt": (
+        "These AWS credentials need another package. Run: {python} -m pip install 'boto3[crt]'",
+        "credentials ของ AWS แบบนี้ต้องใช้แพ็กเกจเพิ่ม ให้รัน: {python} -m pip install 'boto3[crt]'",
+    ),
     "behind_missing": (
         "It would overtake message {first}, which could not be read. Stop the DLQ's other consumers, then run again.",
         "ข้อความนี้จะแซงข้อความที่ {first} ซึ่งอ่านไม่ได้ ให้หยุด consumer อื่นของ DLQ แล้วรันอีกครั้ง",

@@ -135,6 +135,28 @@ impl Join {
         !self.is_id_column_chosen && self.columns.len() > 1 && !self.rows.is_empty()
     }
 
+    /// The fields of the export whose values this file has, those with the most such values first.
+    #[doc(hidden)]
+    pub fn matching_paths(&self, analysis: &crate::Analysis<'_>) -> Vec<String> {
+        use crate::evidence::leaves::{of_body, of_metadata};
+        let cells = self.rows.iter().flat_map(|row| row.cells.iter().chain([&row.id]));
+        let cells: BTreeSet<&str> = cells.map(AsRef::as_ref).filter(|it: &&str| !it.is_empty()).collect();
+        let mut found = BTreeMap::<String, BTreeSet<&str>>::new();
+        for (message, export) in (0..analysis.rows().len()).filter_map(|at| analysis.reread(at)) {
+            let metadata = of_metadata(analysis.settings.fields(&message, export).record_text());
+            for (path, value) in of_body(&message).into_iter().chain([metadata]).flat_map(|it| it.values) {
+                if let Some(cell) = cells.get(value.as_str()) {
+                    found.entry(path).or_default().insert(cell);
+                }
+            }
+        }
+        // One shared value, such as a currency, is a coincidence if another field has several.
+        let has_several = found.values().any(|it| it.len() > 1);
+        let mut found: Vec<_> = found.into_iter().filter(|(_, it)| !has_several || it.len() > 1).collect();
+        found.sort_by_key(|(_, values)| std::cmp::Reverse(values.len()));
+        found.into_iter().map(|(path, _)| path).collect()
+    }
+
     /// The columns in which `is_id` accepts a cell.
     pub(crate) fn columns_with(&self, is_id: impl Fn(&str) -> bool) -> Vec<usize> {
         let is_match = |cell: &str| !cell.is_empty() && is_id(cell);

@@ -2,6 +2,7 @@
 
 use super::Incident;
 use super::folder::{Folder, Group};
+use super::forecast::Forecast;
 use super::groups::is_ready;
 use super::round::TERMS_NAME;
 use super::step::{Step, steps_of};
@@ -11,9 +12,6 @@ use crate::command::Error;
 use report::triage::plan::{self, Summary};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
-
-/// The script's default for `--rate`.
-const DEFAULT_RATE: f64 = 10.0;
 
 /// A queue or a cause for each message, by its number.
 pub(super) type ByNumber = BTreeMap<u32, String>;
@@ -40,9 +38,9 @@ impl Incident<'_> {
         self.set_approval(triage, None)?;
         let draft = draft.iter().find(|(name, _)| name == plan::PLAN_NAME).filter(|_| summary.scripted > 0);
         let has_celery = triage.analysis.rows().iter().any(|row| row.system().as_str().contains("celery"));
-        let outcomes = match draft {
+        let (outcomes, forecast) = match draft {
             Some((_, bytes)) => self.dry_run(&String::from_utf8_lossy(bytes), has_celery)?,
-            None => Vec::new(),
+            None => Default::default(),
         };
 
         let mut steps = steps_of(&outcomes, &groups);
@@ -60,7 +58,7 @@ impl Incident<'_> {
             holds.extend((count > 0).then(|| self.hold_line(count, &self.text(why, &[]))));
         }
 
-        self.show_plan(&steps, summary.manual)?;
+        self.show_plan(&steps, summary.manual, triage.analysis.rows().len(), &forecast)?;
         holds.iter().try_for_each(|line| self.print(line))?;
         let answer = self.ask_approval(steps.len() + summary.manual)?;
         self.set_approval(triage, answer)?;
@@ -93,7 +91,13 @@ impl Incident<'_> {
         Ok(self.choose_or_go_back(&question, YES_NO_UNKNOWN)? == Answer::Yes)
     }
 
-    fn show_plan(&self, steps: &[Step], manual: usize) -> Result<(), Error> {
+    fn show_plan(
+        &self,
+        steps: &[Step],
+        manual: usize,
+        exported: usize,
+        forecast: &Forecast,
+    ) -> Result<(), Error> {
         self.print_question(&self.text("plan.heading", &[]))?;
         let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
         for step in steps {
@@ -104,17 +108,7 @@ impl Incident<'_> {
         }
         if !steps.is_empty() {
             self.say("plan.broker", &[("broker", &self.connection.broker)])?;
-            let rate = self.arguments.get("rate").and_then(|it| it.parse().ok()).unwrap_or(DEFAULT_RATE);
-            let seconds = (f64::from(u32::try_from(steps.len()).unwrap_or(u32::MAX)) / rate).ceil();
-            let (key, count) = if seconds < 90.0 {
-                ("plan.seconds", seconds)
-            } else {
-                ("plan.minutes", (seconds / 60.0).round())
-            };
-            self.say(
-                "plan.duration",
-                &[("duration", &self.text(key, &[("count", &count)])), ("rate", &rate)],
-            )?;
+            self.show_forecast(steps, exported, forecast)?;
         }
         if manual > 0 {
             self.say("plan.manual", &[("count", &manual), ("folder", &self.folder.plan())])?;

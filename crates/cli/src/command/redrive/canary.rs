@@ -53,7 +53,13 @@ impl Incident<'_> {
         mut waited: u32,
     ) -> Result<&'static str, Error> {
         while !comparison.has_returned(canary.number) {
-            let key = if waited > 0 { "canary.not_back" } else { "canary.earlier" };
+            let key = if canary.fifo_group.is_some() && comparison.unseen > 0 {
+                "canary.hidden"
+            } else if waited > 0 {
+                "canary.not_back"
+            } else {
+                "canary.earlier"
+            };
             let state = self.text(key, &[("number", &canary.number), ("seconds", &waited)]);
             let key = if canary.operation.starts_with(LABEL_PREFIX) {
                 "canary.question"

@@ -1,6 +1,7 @@
 //! The values and statements about all messages, which are proposed together and confirmed or edited at once.
 
 use super::Incident;
+use super::groups::lacks_operation;
 use super::terminal::{Answer, BACK};
 use super::triage::{Triage, is_settled};
 use crate::command::Error;
@@ -39,6 +40,9 @@ impl Incident<'_> {
             triage.state(None, term, value.as_deref()).map_err(|it| self.invalid(&it))?;
         }
         loop {
+            if !triage.options.joins.is_empty() {
+                triage.regroup().map_err(|it| self.invalid(&it))?;
+            }
             self.show_facts(triage)?;
             if self.folder.state.answers.contains_key(CONFIRMED) {
                 return self.say("answered", &[("answer", &Answer::Yes.id())]);
@@ -85,6 +89,7 @@ impl Incident<'_> {
             table.row([format!("  {number}"), self.text(&format!("terms.{term}.label"), &[]), value]);
         }
         self.print(table.to_string().trim_end())?;
+        self.suggest_operation(triage)?;
         // A missing operation ID gets a question of its own.
         let held = rows
             .iter()
@@ -92,16 +97,42 @@ impl Incident<'_> {
         self.holds(held).iter().try_for_each(|line| self.print(line))
     }
 
+    /// Says what line 1 could be, if it leaves messages without an ID or an evidence file without a match.
+    fn suggest_operation(&self, triage: &Triage<'_>) -> Result<(), Error> {
+        let (analysis, options) = (&triage.analysis, &self.context.options);
+        let count = analysis.rows().iter().filter(|row| lacks_operation(row)).count();
+        if count > 0 {
+            self.say("facts.no_id", &[("count", &count)])?;
+        }
+        let joins = triage.options.joins.iter().zip(analysis.overview().joins);
+        for (join, _) in joins.filter(|(_, summary)| summary.matched_rows == 0) {
+            let paths = self.list_paths(&join.matching_paths(analysis));
+            if !paths.is_empty() {
+                let file = options.display(join.file());
+                self.say("facts.in_file", &[("file", &file), ("paths", &paths)])?;
+            }
+        }
+        Ok(())
+    }
+
+    fn list_paths(&self, paths: &[impl AsRef<str>]) -> String {
+        let shown = paths.iter().take(MAX_PATHS).map(|it| self.context.options.display(it.as_ref()));
+        shown.collect::<Vec<_>>().join(", ")
+    }
+
     fn edit_fact(&mut self, triage: &mut Triage<'_>, term: &str, overview: &Overview) -> Result<(), Error> {
+        let joins = triage.options.joins.iter().filter(|_| term == "operation");
+        let joined: Vec<_> = joins.flat_map(|it| it.matching_paths(&triage.analysis)).collect();
         let known = overview.operation_paths.iter().map(|(path, _)| path).filter(|_| term == "operation");
         let in_body = overview.paths.iter().filter(|path| path.starts_with("body"));
         let mut paths: Vec<_> = Vec::new();
-        for path in known.chain(in_body) {
-            if !paths.contains(&path.as_str()) && paths.len() < MAX_PATHS {
+        for path in joined.iter().chain(known).chain(in_body) {
+            if !paths.contains(&path.as_str()) {
                 paths.push(path);
             }
         }
-        self.print_question(&self.text(&format!("terms.{term}.question"), &[("paths", &paths.join(", "))]))?;
+        let paths = self.list_paths(&paths);
+        self.print_question(&self.text(&format!("terms.{term}.question"), &[("paths", &paths)]))?;
         let value = self.read_term(triage, None, term)?;
         // Going back returns to the whole table, so this is not an answer of its own.
         self.folder.state.answers.insert(term.to_owned(), value.unwrap_or_default());

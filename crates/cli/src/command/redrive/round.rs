@@ -70,7 +70,7 @@ impl Incident<'_> {
         }
     }
 
-    /// Returns false if the DLQ has messages but none could be read.
+    /// Returns false if the DLQ has messages but none could be read, or if they stay hidden.
     fn export(&mut self) -> Result<bool, Error> {
         // An interrupted export may have left a partial file.
         while self.context.host.read_dir(&self.folder.plan()).is_ok_and(|files| !files.is_empty()) {
@@ -95,7 +95,8 @@ impl Incident<'_> {
         self.folder.state.exported_at = now.to_string();
         self.folder.state.doubts = output.all("doubt")?;
         self.folder.save()?;
-        Ok(!output.events.iter().any(|it| it.code == "incomplete" && it.values["count"] == 0))
+        let is_empty = output.events.iter().any(|it| it.code == "incomplete" && it.values["count"] == 0);
+        Ok(!is_empty && output.events.iter().all(|it| it.code != "release_denied"))
     }
 
     fn decide(&mut self, triage: &mut Triage<'_>) -> Result<Vec<Step>, Error> {

@@ -42,7 +42,7 @@ const QUIET: &[&str] = &[
 ];
 
 /// The printed events that end in a command, which must stay on one line.
-const HAS_COMMAND: &[&str] = &["blocks_group", "restore_pending", "lift_limit"];
+const HAS_COMMAND: &[&str] = &["blocks_group", "restore_pending", "lift_limit", "needs_crt"];
 
 /// The lines of a run's result, which only the last run of a round shows.
 pub(super) const RESULT: &[&str] = &[
@@ -73,6 +73,8 @@ pub(super) struct Connection {
     pub(super) broker: String,
     /// The queue's options as shell words, without a password.
     pub(super) options: String,
+    /// False for a standard SQS queue.
+    pub(super) is_ordered: bool,
 }
 
 /// What suggests that the queue is a work queue.
@@ -126,6 +128,8 @@ pub(super) struct Script<'a> {
     path: String,
     /// The arguments of every command. They can contain a password.
     options: Vec<String>,
+    /// One process answers every request, so that AWS asks for a sign-in only once.
+    child: RefCell<Option<Child<'a>>>,
     /// The lines that were printed, since each command repeats its warnings.
     shown: RefCell<BTreeSet<String>>,
 }
@@ -156,7 +160,14 @@ impl<'a> Script<'a> {
             .find(|python| works(python, &["-c", &probe]))
             .or_else(|| works(&["uv"], &["--version"]).then_some(&["uv", "run", "--quiet", "--script"]))
             .ok_or_else(|| Error::new("no_python", format!("{package}>={minimum},<{limit}")))?;
-        Ok(Script { context, interpreter, path: String::new(), options, shown: RefCell::default() })
+        Ok(Script {
+            context,
+            interpreter,
+            path: String::new(),
+            options,
+            child: RefCell::default(),
+            shown: RefCell::default(),
+        })
     }
 
     /// Writes this build's script into the folder, and uses it from now on.
@@ -167,8 +178,8 @@ impl<'a> Script<'a> {
 
     /// Connects, and lists the sends that have no result.
     pub(super) fn inspect(&self) -> Result<(Connection, Activity, Vec<Unresolved>), Error> {
-        let output =
-            self.run(&["inspect".to_owned()], 0, &mut |_| self.context.message("progress.connecting", &[]));
+        // A spinner would erase the prompt of any program that supplies the credentials.
+        let output = self.run(&["inspect".to_owned()], 0, &mut |_| String::new());
         let output =
             output.map_err(|it| if it.code() == STOPPED { it.explained_by("not_connected") } else { it })?;
         Ok((output.one("connected")?, output.one("activity")?, output.all("unresolved")?))
@@ -191,7 +202,18 @@ impl<'a> Script<'a> {
         draft: &str,
         progress: &mut dyn FnMut(Option<&Event>) -> String,
     ) -> Result<Output, Error> {
-        Self::wait_for_lock(0, &mut |delay| self.spawn(command, delay, draft, progress))?.complete()
+        Self::wait_for_lock(0, &mut |delay| self.request(command, delay, draft, None, progress))?.complete()
+    }
+
+    /// Like [`Script::run`], for a pass that watches for returns.
+    pub(super) fn run_pass(
+        &self,
+        command: &[String],
+        watch: &Value,
+        progress: &mut dyn FnMut(Option<&Event>) -> String,
+    ) -> Result<Output, Error> {
+        Self::wait_for_lock(0, &mut |delay| self.request(command, delay, "", Some(watch), progress))?
+            .complete()
     }
 
     /// Like [`Script::run`], for a command that the user can correct if it fails.
@@ -201,19 +223,20 @@ impl<'a> Script<'a> {
         delay: u32,
         progress: &mut dyn FnMut(Option<&Event>) -> String,
     ) -> Result<Output, Error> {
-        Self::wait_for_lock(delay, &mut |delay| self.spawn(command, delay, "", progress))
+        Self::wait_for_lock(delay, &mut |delay| self.request(command, delay, "", None, progress))
     }
 
     fn wait_for_lock(
         delay: u32,
-        spawn: &mut dyn FnMut(u32) -> Result<Output, Error>,
+        request: &mut dyn FnMut(u32) -> Result<Output, Error>,
     ) -> Result<Output, Error> {
-        let mut output = spawn(delay)?;
+        let mut output = request(delay)?;
         let lock =
             |output: &Output| output.events.iter().find(|it| it.code == "locked").map(|it| it.text.clone());
         for _ in 0..LOCK_SECONDS {
-            if lock(&output).is_some() {
-                output = spawn(1)?;
+            // A pass that lost the lock between two reads has already sent messages, so it is not repeated.
+            if lock(&output).is_some() && output.events.iter().all(|it| it.code != "pass") {
+                output = request(1)?;
             }
         }
         lock(&output).map_or(Ok(output), |text| Err(Error::new("locked", text).explained_by("refused")))
@@ -224,22 +247,27 @@ impl<'a> Script<'a> {
         self.shown.take();
     }
 
-    fn spawn(
+    fn request(
         &self,
         command: &[String],
         delay: u32,
         draft: &str,
+        watch: Option<&Value>,
         progress: &mut dyn FnMut(Option<&Event>) -> String,
     ) -> Result<Output, Error> {
         let (host, program) = (self.context.host, self.interpreter[0]);
         let failed = |error| Error::io("cannot_read", program, &error);
         let arguments = [&self.interpreter[1..], &[&self.path, "--driven"]].concat();
-        let mut child = Child::spawn(host, program, &arguments).map_err(failed)?;
+        let mut child =
+            self.child.take().map_or_else(|| Child::spawn(host, program, &arguments), Ok).map_err(failed)?;
         let words = [&command[..1], &self.options, &command[1..]].concat();
-        child.send(&[json!([words, delay, draft]).to_string()]);
+        let request =
+            json!({"script": self.path, "arguments": words, "delay": delay, "draft": draft, "watch": watch});
+        child.send(&[request.to_string()]);
         let (mut events, mut line) = (Vec::new(), progress(None));
+        let mut is_prompting = false;
         loop {
-            host.progress(Some(&line));
+            host.progress(Some(line.as_str()).filter(|line| !line.is_empty() && !is_prompting));
             let received = match child.receive(1, PATIENCE) {
                 Ok(lines) => lines.concat(),
                 Err(error) if error.kind() == ErrorKind::TimedOut => continue,
@@ -248,8 +276,20 @@ impl<'a> Script<'a> {
             };
             let Ok(event) = serde_json::from_str::<Event>(&received) else { continue };
             let code = event.code.as_str();
-            if matches!(code, "progress" | "exporting") {
-                line = progress(Some(&event));
+            is_prompting = code == "prompt";
+            match code {
+                "progress" | "exporting" => line = progress(Some(&event)),
+                "prompt" => {
+                    host.progress(None);
+                    child.send(&[""]);
+                }
+                "done" => {
+                    host.progress(None);
+                    self.child.replace(Some(child));
+                    let is_complete = matches!(event.values["status"].as_u64(), Some(0 | 1));
+                    return Ok(Output { events, is_complete });
+                }
+                _ => {}
             }
             let is_quiet = event.text.is_empty() || QUIET.contains(&code) || RESULT.contains(&code);
             if !is_quiet && self.shown.borrow_mut().insert(event.text.clone()) {
@@ -262,14 +302,9 @@ impl<'a> Script<'a> {
             events.push(event);
         }
         host.progress(None);
-        let status = child.wait(PATIENCE).map_err(failed)?;
-        // Python exits with 1 after a crash too, but then the script has reported nothing.
-        let is_complete = matches!(status, Some(0 | 1)) && !events.is_empty();
-        if !is_complete {
-            for line in String::from_utf8_lossy(child.stderr()).lines() {
-                self.context.eprint(&format!("{}\n", printable(line)));
-            }
+        for line in String::from_utf8_lossy(child.stderr()).lines() {
+            self.context.eprint(&format!("{}\n", printable(line)));
         }
-        Ok(Output { events, is_complete })
+        Ok(Output { events, is_complete: false })
     }
 }

@@ -1,21 +1,14 @@
-//! Sends a plan in its order: a canary for each group and destination, and then batches that double.
+//! Sends a plan in its order: a canary for each group and destination, and then the rest in one pass.
 
 use super::folder::{Canary, Folder};
+use super::pass::{PassEnd, Tally};
 use super::script::Output;
-use super::step::{Outcome, Step, steps_of};
+use super::step::{Step, steps_of};
 use super::terminal::{Answer, YES_NO};
 use super::{Incident, script_flags};
 use crate::command::Error;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
-
-const BAR_WIDTH: usize = 24;
-
-/// The size of the batch after a canary.
-const FIRST_BATCH: usize = 2;
-
-/// The longest wait between two batches.
-const MAX_PAUSE_SECONDS: u32 = 3;
 
 /// The script's comparison of the export with the live queue.
 #[derive(Deserialize)]
@@ -40,18 +33,9 @@ pub(super) enum Resumed {
     ExportAgain,
 }
 
-/// The sent messages that are watched in case they return to the DLQ.
-#[derive(Default)]
-struct Watched {
-    steps: Vec<Step>,
-    returned: usize,
-    /// Whether the previous check found a returned message.
-    is_failing: bool,
-}
-
 impl Incident<'_> {
     pub(super) fn resume_plan(&mut self) -> Result<Resumed, Error> {
-        let outcomes = self.dry_run("", false)?;
+        let (outcomes, _) = self.dry_run("", false)?;
         if outcomes.iter().any(|it| it.code == "expired") {
             return self.say("plan.expired", &[]).map(|()| Resumed::ExportAgain);
         }
@@ -71,73 +55,102 @@ impl Incident<'_> {
     /// Returns how many were sent.
     pub(super) fn send(&mut self, mut steps: Vec<Step>) -> Result<usize, Error> {
         self.remove_stopped(&mut steps, false);
-        let (total, mut sent, mut size, mut watched) = (steps.len(), 0, FIRST_BATCH, Watched::default());
-        while let Some(first) = steps.first() {
-            let verified = &self.folder.progress.verified;
-            let (is_canary, mut seen) = (!verified.contains(&first.key), BTreeSet::new());
-            let is_next = |it: &&Step| {
-                is_canary != verified.contains(&it.key) && (!is_canary || seen.insert(it.key.clone()))
+        let mut tally = Tally::new(steps.len());
+        while !steps.is_empty() {
+            let canaries = self.next_canaries(&steps);
+            let end = if canaries.is_empty() {
+                self.send_verified(&mut steps, &mut tally)?
+            } else {
+                self.send_canaries(&canaries, &mut steps, &mut tally)?
             };
-            let count =
-                steps.iter().take_while(is_next).take(if is_canary { usize::MAX } else { size }).count();
-            let batch: Vec<Step> = steps.drain(..count).collect();
-            if is_canary {
-                let round = self.folder.progress.round;
-                self.folder
-                    .progress
-                    .unverified
-                    .extend(batch.iter().map(|it| (it.key.clone(), Canary::new(round, it))));
-                self.folder.save()?;
-            }
-            self.write_note(Some(
-                &self.text("note.sending", &[("sent", &sent), ("total", &total), ("count", &count)]),
-            ))?;
-            // After a refusal, the later messages would overtake that one.
-            if !self.send_batch(&batch, &mut sent, total, is_canary)? {
+            if end.is_halted {
                 break;
-            }
-            if is_canary {
-                size = FIRST_BATCH;
-                self.check_canaries(self.canary_seconds, &steps)?;
-            } else if !steps.is_empty() {
-                size = size.saturating_mul(2);
-                watched.steps.extend(batch);
-                self.check_returns(&mut watched, count, &steps, sent)?;
             }
             self.remove_stopped(&mut steps, false);
         }
-        Ok(sent)
+        Ok(tally.sent)
     }
 
-    /// Checks for returned messages after a batch, and prompts when two checks in a row find some or a tenth of it returns.
-    fn check_returns(
+    /// The first message of each unverified group. In an ordered queue, only those that overtake no other.
+    fn next_canaries(&self, steps: &[Step]) -> Vec<Step> {
+        let mut keys = BTreeSet::new();
+        let is_canary =
+            |it: &&Step| !self.folder.progress.verified.contains(&it.key) && keys.insert(it.key.clone());
+        if self.connection.is_ordered {
+            steps.iter().take_while(is_canary).cloned().collect()
+        } else {
+            steps.iter().filter(is_canary).cloned().collect()
+        }
+    }
+
+    fn send_canaries(
         &mut self,
-        watched: &mut Watched,
-        batch: usize,
-        waiting: &[Step],
-        sent: usize,
-    ) -> Result<(), Error> {
-        let comparison: Comparison = self
-            .look(self.folder.progress.round, self.canary_seconds.min(MAX_PAUSE_SECONDS))?
-            .one("states")?;
-        let returned: Vec<Step> =
-            watched.steps.extract_if(.., |it| comparison.has_returned(it.number)).collect();
-        self.folder.progress.held_groups.extend(returned.iter().filter_map(|it| it.fifo_group.clone()));
+        canaries: &[Step],
+        steps: &mut Vec<Step>,
+        tally: &mut Tally,
+    ) -> Result<PassEnd, Error> {
+        let round = self.folder.progress.round;
+        self.folder
+            .progress
+            .unverified
+            .extend(canaries.iter().map(|it| (it.key.clone(), Canary::new(round, it))));
         self.folder.save()?;
-        let keep_coming =
-            !returned.is_empty() && (watched.is_failing || returned.len() >= 2.max(batch.div_ceil(10)));
-        (watched.is_failing, watched.returned) = (!returned.is_empty(), watched.returned + returned.len());
-        let keys: BTreeSet<String> = returned.into_iter().map(|it| it.key).collect();
-        let count = waiting.iter().filter(|it| keys.contains(&it.key)).count();
-        if keep_coming && count > 0 {
-            let question = self
-                .text("send.returns", &[("returned", &watched.returned), ("sent", &sent), ("count", &count)]);
-            if self.choose(&question, YES_NO)? == Answer::No {
+        let end = self.pass(canaries, steps, tally, true)?;
+        let (mut has_sent, mut has_missing) = (false, false);
+        for canary in canaries {
+            match end.outcomes.get(&canary.number).map(String::as_str) {
+                Some("sent") => {
+                    has_sent = true;
+                    self.say("canary.sent", &[("number", &canary.number), ("queue", &canary.queue)])?;
+                }
+                Some("not_found") if !self.connection.is_ordered => has_missing = true,
+                // Any later message to that queue would overtake this one.
+                _ if self.connection.is_ordered => steps.retain(|it| it.queue != canary.queue),
+                // Its group's next canary would probably meet the same refusal.
+                _ => steps.retain(|it| it.key != canary.key),
+            }
+        }
+        if has_missing {
+            self.remove_missing(steps)?;
+        }
+        if !end.is_halted {
+            self.check_canaries(if has_sent { self.canary_seconds } else { 0 }, steps)?;
+        }
+        Ok(end)
+    }
+
+    /// Finds every missing message with one read, so that none of them becomes the next canary.
+    fn remove_missing(&self, steps: &mut Vec<Step>) -> Result<(), Error> {
+        let Comparison { states, .. } = self.look(self.folder.progress.round, 0)?.one("states")?;
+        let missing: Vec<_> =
+            steps.extract_if(.., |it| states.get(&it.number).is_some_and(|it| it == "not_found")).collect();
+        self.name_missing(missing.iter())
+    }
+
+    /// Sends up to the next canary, and asks if the pass stopped because messages keep returning.
+    fn send_verified(&mut self, steps: &mut Vec<Step>, tally: &mut Tally) -> Result<PassEnd, Error> {
+        let verified = &self.folder.progress.verified;
+        let batch: Vec<Step> = steps.iter().take_while(|it| verified.contains(&it.key)).cloned().collect();
+        let end = self.pass(&batch, steps, tally, false)?;
+        let returned = tally.take_returned(&end.returned);
+        let keys: BTreeSet<_> = returned.iter().cloned().collect();
+        self.remove_stopped(steps, false);
+        let count = steps.iter().filter(|it| keys.contains(&it.key)).count();
+        if end.keeps_failing && !end.is_halted && count > 0 {
+            let question = self.text(
+                "send.returns",
+                &[("returned", &tally.returned), ("sent", &tally.sent), ("count", &count)],
+            );
+            if self.choose(&question, YES_NO)? == Answer::Yes {
+                for key in returned {
+                    *tally.accepted.entry(key).or_default() += 1;
+                }
+            } else {
                 self.folder.state.stopped.extend(keys);
                 self.folder.save()?;
             }
         }
-        Ok(())
+        Ok(end)
     }
 
     /// The script's arguments for running a round's plan.
@@ -152,33 +165,6 @@ impl Incident<'_> {
             flags.extend(["--reroute"].iter().chain(pair).map(|word| (*word).to_owned()));
         }
         flags
-    }
-
-    /// Returns whether every message was sent.
-    fn send_batch(
-        &self,
-        batch: &[Step],
-        sent: &mut usize,
-        total: usize,
-        is_canary: bool,
-    ) -> Result<bool, Error> {
-        let mut selection = vec!["--execute".to_owned(), "--message".to_owned()];
-        selection.extend(batch.iter().map(|step| step.number.to_string()));
-        let before = *sent;
-        let output =
-            self.script.run(&self.plan_command(self.folder.progress.round, &selection), 0, &mut |event| {
-                *sent += usize::from(event.is_some_and(|it| it.values["outcome"] == "sent"));
-                let filled = BAR_WIDTH * *sent / total;
-                let bar = format!("{}{}", "#".repeat(filled), "-".repeat(BAR_WIDTH.saturating_sub(filled)));
-                self.text("progress.sending", &[("bar", &bar), ("sent", sent), ("total", &total)])
-            })?;
-        let outcomes: Vec<Outcome> = output.all("progress")?;
-        let was_sent = |step: &&Step| outcomes.iter().any(|it| it.number == step.number && it.code == "sent");
-        for step in batch.iter().filter(|_| is_canary).filter(was_sent) {
-            self.say("canary.sent", &[("number", &step.number), ("queue", &step.queue)])?;
-        }
-        self.refusal_lines(&outcomes).iter().try_for_each(|line| self.print(line))?;
-        Ok(*sent - before == batch.len())
     }
 
     /// Waits while holding no message, then compares a round's export with the queue and sends nothing.

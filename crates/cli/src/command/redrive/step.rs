@@ -2,6 +2,7 @@
 
 use super::Incident;
 use super::folder::Group;
+use super::forecast::Forecast;
 use super::terminal::wrap;
 use crate::command::Error;
 use serde::Deserialize;
@@ -49,7 +50,7 @@ pub(super) fn steps_of(outcomes: &[Outcome], groups: &[Group]) -> Vec<Step> {
 
 impl Incident<'_> {
     /// Checks this round's plan against the broker, or else `draft` if it is not empty. Nothing is received or sent.
-    pub(super) fn dry_run(&self, draft: &str, has_celery: bool) -> Result<Vec<Outcome>, Error> {
+    pub(super) fn dry_run(&self, draft: &str, has_celery: bool) -> Result<(Vec<Outcome>, Forecast), Error> {
         let command = self.plan_command(self.folder.progress.round, &[]);
         let output =
             self.script.run_on_draft(&command, draft, &mut |_| self.text("progress.checking", &[]))?;
@@ -59,7 +60,7 @@ impl Incident<'_> {
             let key = if has_celery { "plan.exchange_for_celery" } else { "plan.exchange" };
             self.say(key, &[("exchange", &exchange), ("queue", &queue)])?;
         }
-        output.all("progress")
+        Ok((output.all("progress")?, output.one("forecast")?))
     }
 
     /// One line for each reason, with the first message that has it.

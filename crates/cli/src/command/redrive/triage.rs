@@ -5,13 +5,16 @@ use super::{COMMAND, Incident};
 use crate::command::Error;
 use crate::command::context::Source;
 use crate::command::triage::{diagnostic, read_evidence};
-use intake::{Analysis, Ledger, Options, Row, Selector, Standing};
+use intake::{Analysis, Ledger, Options, Question, Reason, Row, Selector, Standing};
+use lifecycle::Gate;
 use report::triage::sentence;
 use std::collections::BTreeMap;
 
 pub(super) struct Triage<'a> {
     pub(super) analysis: Analysis<'a>,
     pub(super) options: Options,
+    /// The paths that split the groups further.
+    by: Vec<String>,
 }
 
 impl<'a> Triage<'a> {
@@ -25,17 +28,29 @@ impl<'a> Triage<'a> {
         options.now = Some(context.host.now());
         // The author is asked last.
         options.draft = true;
-        let mut by: Vec<_> = incident.arguments.all("by").map(str::to_owned).collect();
-        let mut analysis = intake::analyze(&[export.input()], &options).map_err(invalid)?;
-        let overview = analysis.overview();
+        options.masks_errors =
+            !incident.arguments.all("by").flat_map(|it| it.split(',')).any(|it| it == "error");
+        let analysis = intake::analyze(&[export.input()], &options).map_err(invalid)?;
+        let mut triage =
+            Triage { analysis, options, by: incident.arguments.all("by").map(str::to_owned).collect() };
         // Each queue has its own consumer, and so its own fix.
-        if !by.is_empty() || overview.queues.len() > 1 {
-            by.extend((overview.queues.len() > 1).then(|| "queue".to_owned()));
-            let paths = overview.by.iter().chain(by.iter().filter(|it| !overview.by.contains(it)));
-            options.terms.set("by", &paths.cloned().collect::<Vec<_>>().join(",")).map_err(invalid)?;
-            analysis.update(&options).map_err(invalid)?;
+        triage.by.extend((triage.analysis.overview().queues.len() > 1).then(|| "queue".to_owned()));
+        triage.regroup().map_err(invalid)?;
+        Ok(triage)
+    }
+
+    /// Adds `by` to triage's own grouping. That has an evidence file's columns only once the operation ID matches its rows.
+    pub(super) fn regroup(&mut self) -> Result<(), intake::Error> {
+        if self.by.is_empty() {
+            return Ok(());
         }
-        Ok(Triage { analysis, options })
+        if self.options.terms.get("by").is_some() {
+            self.state(None, "by", None)?;
+        }
+        let own = self.analysis.overview().by;
+        let paths: Vec<_> =
+            own.iter().chain(self.by.iter().filter(|it| !own.contains(it))).cloned().collect();
+        self.state(None, "by", Some(&paths.join(",")))
     }
 
     /// Sets or clears a term, for all messages or those of a selector. An invalid value changes nothing.
@@ -62,11 +77,26 @@ pub(super) fn is_settled(row: &Row) -> bool {
     row.inquiry().standing == Standing::Hold
 }
 
+/// The side effect and the fix are asked only once nothing else is open, so any other open question is the reason.
+fn hold_reason(row: &Row) -> Option<Reason> {
+    let earlier = row.inquiry().open.into_iter().find_map(|question| match question {
+        Question::Effect | Question::Fix | Question::Approval => None,
+        Question::Dead => row.reason(Gate::Quarantined),
+        // The schema shares its gate with the fix.
+        Question::Schema => Some(Reason::SupportUnknown),
+        Question::Creation | Question::TimeToLive => row.reason(Gate::Age),
+        Question::Operation => row.reason(Gate::Identity),
+        Question::Encoding | Question::Original => row.reason(Gate::Body),
+        Question::Redrives | Question::RedriveBudget => row.reason(Gate::RedriveBudget),
+    });
+    earlier.or_else(|| Some(row.deciding()?.1))
+}
+
 impl Incident<'_> {
     /// A line for each reason that holds some of these messages.
     pub(super) fn holds<'r>(&self, rows: impl Iterator<Item = &'r Row>) -> Vec<String> {
         let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
-        for (_, reason) in rows.filter_map(Row::deciding) {
+        for reason in rows.filter_map(hold_reason) {
             *counts.entry(reason.id()).or_default() += 1;
         }
         counts.iter().map(|(reason, count)| self.hold_line(*count, self.sentence("why", reason))).collect()
