@@ -107,6 +107,13 @@ test('the screens that are longer in English fit a phone too', async ({ page }) 
     await walk(await embed(page, 'element', { lab, start, lang: 'en' }), lab, MAX_PRESSES);
 });
 
+test('holding the first message of an embedded main lab keeps the diagram in view', async ({ page }) => {
+  await embed(page, 'element', { lab: 'lifecycle', start: 'story', compact: '', lang: 'en' });
+  for (const name of ['Deliver the message', 'Hold in DLQ']) await page.getByRole('button', { name }).click();
+  await expect(page.locator('.task')).toBeFocused();
+  await expect(page.locator('[data-in-view]').first()).toBeInViewport({ ratio: 0.99 });
+});
+
 for (const lab of exerciseSets) {
   test(`every exercise of ${lab} fits a phone, compact or not`, async ({ page }) => {
     const frame = await embed(page, 'element', { lab, lang: 'th' });

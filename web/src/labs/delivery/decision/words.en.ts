@@ -26,7 +26,7 @@ export const words = {
         label: 'Commit payment and ID together',
         verdict: 'This is an idempotent consumer.',
         why: () =>
-          'The refund’s bank was outside the transaction. This account is inside it, so payment and ID commit or roll back together.',
+          'An external bank is outside the transaction. This account is inside it, so payment and ID commit or roll back together.',
       },
       ackFirst: {
         label: 'Ack first, then pay',

@@ -18,7 +18,7 @@ export const words: DecisionText = {
       together: {
         label: 'Commit ยอดเงินพร้อมกับ ID',
         verdict: 'นี่คือ idempotent consumer:',
-        why: () => 'ตอนคืนเงิน ธนาคารอยู่นอก transaction แต่บัญชีนี้อยู่ข้างใน ยอดเงินกับ ID จึง commit หรือ rollback ไปด้วยกัน',
+        why: () => 'ธนาคารภายนอกอยู่นอก transaction แต่บัญชีนี้อยู่ข้างใน ยอดเงินกับ ID จึง commit หรือ rollback ไปด้วยกัน',
       },
       ackFirst: {
         label: 'Ack ก่อน แล้วจึงจ่าย',
