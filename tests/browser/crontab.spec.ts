@@ -20,6 +20,13 @@ async function enter(page: Page, text: string): Promise<void> {
   await whole(page);
 }
 
+test('an impossible date gets a warning instead of a tick', async ({ page, opened }) => {
+  await opened();
+  await enter(page, '0 3 31 4 * /opt/close-month');
+  await expect(diagnostics(page)).toHaveText([/Warning.*never runs/s]);
+  await expect(page.getByText(words.diagnostics.none)).toHaveCount(0);
+});
+
 test('a single schedule is explained, with its system and next runs and no false alarm', async ({ page, opened }) => {
   await opened();
   for (const text of ['30 2 * * 1-5 /bin/report', '30 2 * * 1-5']) {

@@ -5,6 +5,7 @@ use std::path::Path;
 use std::process::Command;
 use tempfile::TempDir;
 
+const STATUSES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/schedules/statuses");
 const PROJECTS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/schedules/projects");
 const NIGHTLY: &str = include_str!("../../../tests/schedules/projects/workflow-glob/nightly.yml");
 const BROKEN_CRON_JOB: &str = "kind: CronJob\nspec:\n  schedule: [\n";
@@ -100,4 +101,102 @@ fn files_that_only_resemble_a_schedule_do_not_fail_a_directory() {
         ),
     ]);
     assert!(!assert_prints(&directory, ".", 0, "sidekiq.yml: Not checked").contains("sink"));
+}
+
+#[test]
+fn what_is_not_evaluated_fails_only_if_strict_or_named() {
+    for (name, file) in [
+        ("cron-helm-chart", "chart/templates/cronjob.yaml"),
+        ("cron-erb-crontab", "config/crontab-example"),
+        ("cron-terraform-variable", "main.tf"),
+        ("cron-spring-property", "src/main/java/Job.java"),
+        ("cron-terraform-empty-argument", "main.tf"),
+        ("cron-kustomize-patch", "overlays/prod/patch.yaml"),
+    ] {
+        let (directory, phrase) =
+            (Path::new(STATUSES).join(name), format!("incomplete. Not checked, in whole or in part: {file}"));
+        for (line, status) in [(".", 0), (". --strict", 1), (file, 1), (&format!(". {file}"), 1)] {
+            assert!(!assert_prints(&directory, line, status, &phrase).contains("No issues found"));
+        }
+    }
+}
+
+#[test]
+fn other_templates_are_incomplete_too() {
+    for file in [
+        ("crontab", "{% if a %}\n{% if b %}\n0 3 * * * backup\n{% endif %}\n{% endif %}\n"),
+        ("crontab", "{{ minute }} {{ hour }} * * * backup\n"),
+        ("crontab", "{{ schedule }} backup\n"),
+        ("crontab", "${SCHEDULE} backup\n"),
+        ("crontab", "0 $HOUR * * * backup\n"),
+        ("crontab.j2", "{# managed #}\n{{ schedule }} backup\n"),
+        ("backup.timer", "[Timer]\nOnCalendar={{ when }}\n"),
+        ("job.yaml", "<% if a %>\nkind: CronJob\nspec:\n  schedule: <%= schedule %>\n<% end %>\n"),
+        ("job.yaml", "<% if a %>\nkind: CronJob\nspec:\n  schedule: \"0 3 * * *\"\n<% end %>\n"),
+        ("crontab.erb", "<%= schedule %> backup\n"),
+        ("cron.d/app", "0 3 * * * {{ user }} backup\n"),
+        ("job.yaml", "kind: CronJob\nmetadata: {name: j}\nspec:\n  schedule: \"<%= schedule %>\"\n"),
+        ("main.tf", "module \"m\" {\n  schedule_expression = var.is_on ? \"cron(0 3 * * ? *)\" : null\n}\n"),
+    ] {
+        assert_prints(&project(&[file]), ".", 0, "incomplete");
+    }
+}
+
+#[test]
+fn a_wrong_schedule_fails_beside_an_unresolved_one() {
+    let job =
+        |schedule: &str| format!("kind: CronJob\nmetadata: {{name: j}}\nspec:\n  schedule: {schedule}\n");
+    let template = job("{{ .Values.schedule }}");
+    for (name, text, code) in [
+        ("job.yaml", &*job("61 3 * * *"), "[out_of_range]"),
+        ("jobs.yaml", &format!("{template}---\n{}", job("61 3 * * *")), "[out_of_range]"),
+        ("crontab", "<% if a %>\n0 25 * * * <%= root %>/backup\n<% end %>\n", "[out_of_range]"),
+        ("crontab", "61 {{hour}} * * * backup\n", "[out_of_range]"),
+        ("crontab", "{{ schedule }} report\n61 3 * * * backup\n", "[out_of_range]"),
+        ("crontab", "0 3 * * * <%= root %>/backup $(date +%F)\n", "[percent]"),
+        (
+            "main.tf",
+            "resource \"aws_scheduler_schedule\" \"s\" {\n  schedule_expression = \"\"\n}\n",
+            "[aws_expression]",
+        ),
+        ("crontab", "HOUR=3\n0 $HOUR * * * backup\n", "[unreadable]"),
+        ("crontab", "0 3 * * $HOME/backup now\n", "[file_ignored]"),
+        ("job.yaml", &format!("<% if a %>\n{}<% end %>\n", job("61 3 * * *")), "[out_of_range]"),
+        ("typo.yaml", &job("0 3 * * *").replace("schedule", "shedule"), "[unread_schedule]"),
+        ("broken.yaml", BROKEN_CRON_JOB, "[yaml_syntax]"),
+    ] {
+        assert_prints(&project(&[("chart.yaml", &template), (name, text)]), ".", 1, code);
+    }
+    let overlapping = project(&[("chart.yaml", &template), ("crontab", "0 3 * * * a\n0 3 * * * b\n")]);
+    for (line, status) in [(".", 0), (". --bound 1", 1), (". --after b=a", 1)] {
+        assert_prints(&overlapping, line, status, "incomplete");
+    }
+}
+
+#[test]
+fn four_fields_are_a_wrong_schedule_only_if_they_look_like_cron() {
+    assert_prints(&Path::new(STATUSES).join("cron-values-four-fields"), ".", 1, "[field_count]");
+    for values in ["schedule: 1 2 4 8\n", "schedule: every day at noon\n"] {
+        assert_prints(
+            &project(&[("nightly.yml", NIGHTLY), ("values.yaml", values)]),
+            ".",
+            0,
+            "No issues found",
+        );
+    }
+}
+
+#[test]
+fn an_impossible_date_is_a_warning_unless_the_job_is_suspended() {
+    for (line, status) in [(".", 0), ("crontab", 0), (". --strict", 1)] {
+        let text = assert_prints(
+            &Path::new(STATUSES).join("cron-never-crontab"),
+            line,
+            status,
+            "warning[impossible_date]",
+        );
+        assert!(!text.contains("No issues found"));
+    }
+    let suspended = "kind: CronJob\nmetadata: {name: j}\nspec:\n  schedule: 0 3 31 2 *\n  suspend: true\n";
+    assert_prints(&project(&[("job.yaml", suspended)]), ". --strict", 0, "No issues found");
 }

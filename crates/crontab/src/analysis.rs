@@ -37,6 +37,9 @@ pub struct Analysis {
     pub proposal: Option<Proposal>,
     /// The options that a lenient analysis skipped.
     pub option_errors: Vec<Error>,
+    /// Files that may have a schedule but were not among the inputs. The caller adds them, and reports name them as not checked.
+    #[serde(skip)]
+    pub unread_files: Vec<String>,
     #[serde(skip)]
     pub(crate) crontabs: Vec<Crontab>,
     #[serde(skip)]
@@ -152,8 +155,8 @@ impl Analysis {
 
     /// Whether there is an error or a warning, or the load limit or a dependency is violated after any proposed moves.
     ///
-    /// Warnings about a valid setting that is not applied, an uneven step, or an empty variable that only Debian's cron rejects
-    /// do not count.
+    /// Warnings about a valid setting that is not applied, an uneven step, an impossible date, or an empty variable that only
+    /// Debian's cron rejects do not count.
     pub fn has_problems(&self) -> bool {
         let is_violated = match &self.proposal {
             Some(Proposal { spread, .. }) => {

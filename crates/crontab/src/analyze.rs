@@ -63,6 +63,10 @@ pub fn analyze(inputs: &[Input<'_>], options: &Options, zones: ZoneLookup<'_>) -
     let week = Week::new(&crontabs, first_day, &clocks, &plan.demands)?;
     let unmet_dependencies = plan.check_dependencies(&week, &files, &jobs);
     count_runs(&week, &mut jobs);
+    for job in jobs.iter().filter(|job| job.impossible && !job.suspended) {
+        let warning = Diagnostic::warning("impossible_date").with("value", &job.schedule);
+        files[job.file].diagnostics.push(warning.on_line(job.line));
+    }
     report_unknown_zones(&week, &mut files);
 
     let view = week.view(plan.max_load.unwrap_or(u32::MAX));
@@ -92,6 +96,7 @@ pub fn analyze(inputs: &[Input<'_>], options: &Options, zones: ZoneLookup<'_>) -
         unmet_dependencies,
         proposal,
         option_errors,
+        unread_files: Vec::new(),
         crontabs,
         clocks,
         plan,

@@ -98,11 +98,14 @@ impl Diagnostic {
     }
 
     /// Whether this diagnostic fails a check. Notes do not, nor do warnings about something valid that is not applied (a setting,
-    /// template, annotation or condition), an uneven step, or an empty variable that only Debian's cron rejects.
+    /// template, annotation or condition), an uneven step, an impossible date, or an empty variable that only Debian's cron rejects.
     pub(crate) fn is_problem(&self) -> bool {
         self.severity > Severity::Note
             && (self.code, self.severity) != ("empty_value", Severity::Warning)
-            && !matches!(self.code, "not_applied" | "template" | "annotation" | "conditional" | "uneven_step")
+            && !matches!(
+                self.code,
+                "not_applied" | "template" | "annotation" | "conditional" | "uneven_step" | "impossible_date"
+            )
     }
 
     /// Converts to the released [`Fault`] type. An error without an equivalent becomes [`FaultCode::Unreadable`].

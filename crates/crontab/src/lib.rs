@@ -45,6 +45,7 @@ mod spread;
 mod syntax;
 mod system;
 mod table;
+mod template_tags;
 mod times;
 mod view;
 mod week;

@@ -123,6 +123,9 @@ impl Crontab {
             crontab.diagnostics.push(Diagnostic::note("no_command"));
         }
         crontab.diagnostics.extend(crontab.file_diagnostics());
+        if output.system == Some(System::Cron) {
+            crate::template_tags::attribute(&text, &mut crontab.diagnostics);
+        }
         crontab.diagnostics.sort_by_key(|diagnostic| diagnostic.line);
         crontab.diagnostics.dedup();
         Ok(crontab)

@@ -173,7 +173,12 @@ impl<'a> Engine<'a> {
         };
         let mut deferred = BTreeMap::new();
         for file in sources.files() {
-            let readers = detect(file, &sources).unwrap_or_else(|error| {
+            let readers = detect(file, &sources).unwrap_or_else(|mut error| {
+                let is_silent =
+                    error.kind == ErrorKind::NotRecognized && self.options.discovered.contains(&file.name);
+                if is_silent && !is_test && filter::has_unread_queue(file, &sources) {
+                    error.kind = ErrorKind::UnreadQueue;
+                }
                 analysis.errors.push(error.in_file(file));
                 Vec::new()
             });

@@ -77,6 +77,8 @@ pub enum ErrorKind {
     CodeTooDeep,
     /// The input is code that declares RabbitMQ queues, which is not read. Check the broker's exported definitions instead.
     AmqpSource,
+    /// A file in a directory declares a queue, in a form that no reader takes.
+    UnreadQueue,
 }
 
 impl ErrorKind {
@@ -103,6 +105,7 @@ impl ErrorKind {
         Self::InvalidCode,
         Self::CodeTooDeep,
         Self::AmqpSource,
+        Self::UnreadQueue,
     ];
 
     /// The stable code.
@@ -129,6 +132,7 @@ impl ErrorKind {
             Self::InvalidCode => "invalid_code",
             Self::CodeTooDeep => "code_too_deep",
             Self::AmqpSource => "amqp_source",
+            Self::UnreadQueue => "unread_queue",
         }
     }
 

@@ -4,7 +4,9 @@ use crate::collect::CollectTree as _;
 use crate::directives::Directives;
 use crate::layout::{Layout, Role, common_path};
 use crate::readers::is_application;
-use crate::relevance::{FileType, declares_queue, mentions_queue, names_queue_system};
+use crate::relevance::{
+    FileType, base_name, declares_queue, has_queue_resource, mentions_queue, names_queue_system,
+};
 use crate::source::{SourceFile, Sources, normalize};
 use crate::{
     Analysis, Assumption, Diagnostic, ErrorKind, Harm, Input, Location, Options, Severity, Text, rules,
@@ -13,7 +15,8 @@ use std::cell::LazyCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Directories of examples and tests. `test` and `demo` are omitted as common environment names, `example` as a Java package.
-const SAMPLE_DIRECTORIES: [&str; 6] = ["examples", "samples", "tests", "e2e", "fixtures", "testdata"];
+const SAMPLE_DIRECTORIES: [&str; 7] =
+    ["examples", "samples", "tests", "unittests", "e2e", "fixtures", "testdata"];
 
 const SAMPLE_CODE: Assumption = Assumption::new(
     "sample_code",
@@ -126,6 +129,26 @@ pub(crate) fn findings(analysis: &mut Analysis, sources: &Sources, options: &Opt
     }
 }
 
+/// Whether a file that no reader took declares a queue, and is not read as a part of another file either.
+pub(crate) fn has_unread_queue(file: &SourceFile, sources: &Sources) -> bool {
+    let includes_it = |other: &SourceFile| {
+        FileType::of(&other.name) == Some(FileType::Document)
+            && other
+                .text()
+                .split("${file(")
+                .skip(1)
+                .filter_map(|rest| rest.split(')').next())
+                .any(|path| base_name(path.trim_matches(['"', '\'', ' '])) == base_name(&file.name))
+    };
+    // Code that only imports a task or consumes a queue has none of its settings.
+    let only_uses = matches!(FileType::of(&file.name), Some(FileType::Python | FileType::JavaScript))
+        && !["Celery(", "@shared_task", "new Queue", "new Bull", "registerQueue"]
+            .iter()
+            .any(|it| file.text().contains(it));
+    let is_declared = !only_uses && declares_queue(&Input::new(&file.name, file.text().as_bytes()));
+    (is_declared || has_queue_resource(file.text())) && !sources.files().iter().any(includes_it)
+}
+
 /// Keeps each error, lowers it to a warning, or drops it. A problem in a file that the user named is always reported. One in a
 /// discovered file stays an error only if the file may define a queue.
 pub(crate) fn errors(analysis: &mut Analysis, inputs: &[Input], sources: &Sources, options: &Options) {
@@ -146,7 +169,9 @@ pub(crate) fn errors(analysis: &mut Analysis, inputs: &[Input], sources: &Source
         let list = match (error.kind, sources.named(&error.file)) {
             _ if !seen.insert((error.file.clone(), error.code(), error.subject.clone())) => continue,
             (ErrorKind::MissingInclude, _) => &mut analysis.errors,
-            (ErrorKind::CdkSource | ErrorKind::AmqpSource, _) => &mut analysis.warnings,
+            (ErrorKind::CdkSource | ErrorKind::AmqpSource | ErrorKind::UnreadQueue, _) => {
+                &mut analysis.warnings
+            }
             _ if !options.discovered.contains(&error.file) => &mut analysis.errors,
             (ErrorKind::Empty | ErrorKind::NotRecognized, _) => continue,
             (ErrorKind::TooLarge, _) if is_queue_config(&error.file) => &mut analysis.errors,

@@ -3,9 +3,10 @@
 use crate::relevance::FileType;
 use crate::source::normalize;
 
-const TEST_DIRECTORIES: [&str; 14] = [
+const TEST_DIRECTORIES: [&str; 15] = [
     "test",
     "tests",
+    "unittests",
     "spec",
     "specs",
     "e2e",

@@ -163,6 +163,7 @@ pub fn is_relevant(input: &Input) -> bool {
                 || mentions_process(input.name, &text)
                 || limits_celery(input.name, &text)
                 || is_cdk(&text)
+                || has_queue_resource(&text)
                 || declares_amqp_queue(input.name, &text)
                 || is_handler(input.name, &text)
         })
@@ -225,6 +226,17 @@ pub(crate) fn mentions_queue(name: &str, text: &str) -> bool {
 pub(crate) fn is_cdk(text: &str) -> bool {
     ["aws-cdk-lib", "@aws-cdk/", "aws_cdk", "awscdk", "Amazon.CDK"].iter().any(|it| text.contains(it))
         && ["aws-sqs", "aws_sqs", "awssqs", "services.sqs", "AWS.SQS"].iter().any(|it| text.contains(it))
+}
+
+/// Whether source code has a CloudFormation queue as a literal, as `serverless.ts` can.
+pub(crate) fn has_queue_resource(text: &str) -> bool {
+    const TYPE: &str = "AWS::SQS::Queue";
+    const QUOTES: [char; 3] = ['"', '\'', '`'];
+    let is_padding = |it: char| it.is_whitespace() || QUOTES.contains(&it);
+    text.match_indices(TYPE).any(|(at, _)| {
+        let key = text[..at].trim_end_matches(is_padding).strip_suffix(':').unwrap_or_default();
+        key.trim_end_matches(is_padding).ends_with("Type") && text[at + TYPE.len()..].starts_with(QUOTES)
+    })
 }
 
 /// Whether source code declares a queue through a RabbitMQ client library.

@@ -10,6 +10,7 @@ mod losses;
 mod projects;
 mod reports;
 mod test_files;
+mod unread;
 mod walk;
 
 use serde_json::Value;

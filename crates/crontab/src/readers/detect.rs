@@ -35,7 +35,7 @@ pub(super) fn format(text: &str) -> Format {
         Format::Unsupported("XML")
     } else if starts_with_schedule(first) {
         Format::Lines
-    } else if all().next().is_some_and(is_yaml)
+    } else if all().find(|it| !it.starts_with("<%")).is_some_and(is_yaml)
         && 2 * lines.iter().filter(|it| starts_with_schedule(it)).count() <= lines.len()
     {
         Format::Yaml
@@ -83,9 +83,11 @@ fn line_dialect(line: &str) -> System {
     }
 }
 
-/// The lines that are not blank, comments or variables.
+/// The lines that are not blank, comments or variables, and do not start with a template's tag.
 fn statements(text: &str) -> impl Iterator<Item = &str> {
-    content_lines(text).map(|(_, line)| line).filter(|line| assigned(line).is_none())
+    content_lines(text).map(|(_, line)| line).filter(|line| {
+        assigned(line).is_none() && !["<%", "{%", "{{", "{#", "${"].iter().any(|tag| line.starts_with(tag))
+    })
 }
 
 fn is_name(text: &str) -> bool {
@@ -161,4 +163,9 @@ pub(super) fn is_expression(text: &str) -> bool {
         [name] | [name, _] => is_nickname(name),
         _ => (5..=7).contains(&words.len()) && words.iter().all(|word| is_field(word)),
     }
+}
+
+/// Whether a value is a cron expression with one field missing. Four plain numbers could be anything.
+pub(super) fn lacks_field(text: &str) -> bool {
+    text.contains(['*', '?']) && text.split_whitespace().count() == 4 && text.split_whitespace().all(is_field)
 }

@@ -57,7 +57,13 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     );
     for item in schedule.items() {
         let node = scope.resolve(item, out);
-        if node.literal().is_some_and(|text| call(text).is_none()) {
+        // A module or a parameter takes an empty string to mean no schedule, and a rule can have an event pattern instead.
+        let is_optional =
+            is_within(&["module"]) || item.literal().is_none() || map.get("eventpattern").is_some();
+        if node.literal() == Some("") && is_optional {
+            out.claim(&node, System::Eventbridge);
+            out.report(node.offset, Diagnostic::warning("empty_schedule").unread());
+        } else if node.literal().is_some_and(|text| call(text).is_none()) {
             out.claim(&node, System::Eventbridge);
             out.report(node.offset, Diagnostic::error("aws_expression").with("value", &node.text));
         } else if is_rule && node.literal().and_then(call).is_some_and(needs_scheduler) {

@@ -76,7 +76,7 @@ fn scalar(text: &str, span: Range<usize>, value: &str, style: Style, is_shared: 
     let (value, kind) = match value {
         "" | "~" | "null" if is_plain => ("", Kind::Null),
         _ if value.contains("____") && source.contains("{{") => (source.trim(), Kind::Dynamic),
-        _ if value.contains('$') => (value, Kind::Dynamic),
+        _ if value.contains('$') || value.contains("<%") => (value, Kind::Dynamic),
         _ if is_plain && source.starts_with(['*', '@']) => (source, Kind::Unquoted),
         _ if is_shared || is_fragile || text.get(offset..offset + value.len()) != Some(value) => {
             (value, Kind::Literal)
@@ -99,7 +99,8 @@ fn mapping(offset: usize, pairs: &[[Node; 2]], usage: Usage, out: &mut Output) -
             members.push((key.text.clone(), value.clone()));
         } else if usage != Usage::Aliased {
             // In a template, each branch of a condition may set the same key.
-            let is_template = out.diagnostics.first().is_some_and(|it| it.code == "template");
+            let is_template =
+                out.diagnostics.first().is_some_and(|it| matches!(it.code, "template" | "template_line"));
             let diagnostic = if is_template {
                 Diagnostic::note("template_branch")
             } else {

@@ -27,7 +27,7 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     if !is_known {
         let is_foreign =
             ancestors.iter().any(|(key, node)| matches!(*key, "resource" | "functions") || is_cron_job(node));
-        if is_foreign || !detect::is_expression(&schedule.text) {
+        if is_foreign || !(detect::is_expression(&schedule.text) || detect::lacks_field(&schedule.text)) {
             return;
         }
         out.assume(schedule.offset, System::Kubernetes);

@@ -1,4 +1,4 @@
-//! Makes Helm and Jinja templates parse as YAML, without rendering them.
+//! Makes Helm, Jinja and ERB templates parse as YAML, without rendering them.
 
 use super::{Output, lines};
 use crate::diagnostic::Diagnostic;
@@ -15,6 +15,12 @@ pub(super) fn mask(text: &str, out: &mut Output) -> String {
             && ["* ", "*/", "@"].iter().any(|prefix| value.trim_start().starts_with(prefix))
         {
             bytes[offset + line.len() - value.trim_start().len()] = b'_';
+        }
+        // An indented line could be a part of a string.
+        if line.starts_with("<%") && line.trim_end().ends_with("%>") {
+            bytes[offset..offset + line.trim_end().len()].fill(b' ');
+            out.report_once(offset, Diagnostic::warning("template_line"));
+            continue;
         }
         let mut is_leading = true;
         for (column, _) in line.match_indices('{') {

@@ -156,6 +156,19 @@ impl<'a> Summary<'a> {
         }
     }
 
+    fn unchecked_files(&self) -> Vec<String> {
+        let files = self.analysis.files.iter();
+        let files = files.filter(|file| file.diagnostics.iter().any(|it| file.is_unevaluated(it)));
+        let names = files.map(|file| &file.name).chain(&self.analysis.unread_files);
+        names
+            .map(
+                |name| {
+                    if name.is_empty() { self.message("pasted", &[]) } else { printable(name).into_owned() }
+                },
+            )
+            .collect()
+    }
+
     /// The week's load, clock changes, dependencies, proposal and verdict.
     pub(super) fn statements(&self) -> Vec<Statement<'a>> {
         let analysis = self.analysis;
@@ -171,7 +184,10 @@ impl<'a> Summary<'a> {
             statements.extend(self.unmet_dependencies());
         }
         statements.extend(self.changes());
-        if !analysis.has_problems()
+        let unchecked = self.unchecked_files();
+        if !unchecked.is_empty() {
+            statements.push(Statement::new(self.message("incomplete", &[("files", &unchecked.join(", "))])));
+        } else if !analysis.has_problems()
             && analysis
                 .files
                 .iter()

@@ -63,7 +63,7 @@ function problems(view: View, { errors, warnings }: ConfigResult): unknown {
 
 function failure(view: View, error: ConfigError): TemplateResult {
   const { words, format } = view;
-  const needsExport = ['empty', 'not_recognized', 'cdk_source', 'amqp_source'].includes(error.code);
+  const needsExport = ['empty', 'not_recognized', 'cdk_source', 'amqp_source', 'unread_queue'].includes(error.code);
   return html`<p class=${error.code === 'empty' ? '' : 'problem'} role="alert">${format.error(error)}</p>
     ${needsExport ? html`<h2>${words.input.exportTitle}</h2>${exportCommands()}` : html`<div>${locationButton(view, error)}</div>`}`;
 }

@@ -20,8 +20,13 @@ const MAX_TOTAL_BYTES: usize = 128 * MIB;
 const DECLARATIONS: [&str; 6] =
     ["kind: CronJob", "- cron:", "cron(", "ScheduleExpression", "schedule_expression", "@Scheduled"];
 
+#[derive(Default)]
 pub(super) struct Inputs {
     pub(super) sources: Vec<Source>,
+    /// How many of the first sources the user named.
+    pub(super) named: usize,
+    /// The files in a directory that may define a schedule but are not among the sources.
+    pub(super) unread: Vec<String>,
     /// Whether a file in a directory may define a schedule but could not be read.
     pub(super) is_incomplete: bool,
 }
@@ -43,12 +48,14 @@ impl Inputs {
         let (directories, files): (Vec<_>, Vec<_>) =
             arguments.files().partition(|it| *it != "-" && host.read_dir(it).is_ok());
         if directories.is_empty() {
-            return Ok(Inputs { sources: context.read_inputs(arguments)?, is_incomplete: false });
+            let sources = context.read_inputs(arguments)?;
+            return Ok(Inputs { named: sources.len(), sources, ..Inputs::default() });
         }
-        let (mut inputs, mut seen) = (Inputs { sources: Vec::new(), is_incomplete: false }, BTreeSet::new());
+        let (mut inputs, mut seen) = (Inputs::default(), BTreeSet::new());
         for path in files.into_iter().filter(|it| seen.insert(paths::absolute(it, host))) {
             inputs.sources.push(context.read((path != "-").then_some(path), MAX_TOTAL_BYTES, 0)?);
         }
+        inputs.named = inputs.sources.len();
         let working_directory = host.canonicalize(".").unwrap_or_default();
         let excludes = Excludes::new(arguments, &working_directory, ("", &[]))?;
         let mut entries = Vec::new();
@@ -88,15 +95,20 @@ impl Inputs {
                 }
                 self.sources.push(Source { name, bytes });
             }
-            Ok(Content::Unsupported) => notify("skipped.unsupported"),
+            Ok(Content::Unsupported) => {
+                notify("skipped.unsupported");
+                self.unread.push(name);
+            }
             Ok(Content::Link) => notify("skipped.link"),
             Ok(Content::TooLarge) => {
                 self.is_incomplete = true;
                 notify("skipped.large");
+                self.unread.push(name);
             }
             Err(cause) => {
                 self.is_incomplete = true;
                 context.report(&Error::io("cannot_read", &name, &cause));
+                self.unread.push(name);
             }
         }
         Ok(())
@@ -174,11 +186,14 @@ fn classify(name: &str, kind: Kind, bytes: Vec<u8>) -> Content {
     let has_code = |code: &str| file.diagnostics.iter().any(|it| it.code == code);
     let is_broken =
         file.diagnostics.iter().any(|it| it.severity == Severity::Error && it.code != "unrecognized_format");
+    let is_template = || file.diagnostics.iter().any(|it| file.is_unevaluated(it));
     let is_schedule = match kind {
         Kind::Schedule => true,
-        Kind::Structured if file.system == "unknown" => is_declared && is_broken,
+        Kind::Structured if file.system == "unknown" => is_declared && (is_broken || is_template()),
         // Any lines, such as those of a properties file, are read as a crontab.
         Kind::Structured if file.system != "cron" => !has_code("no_schedule"),
+        Kind::Text if name.contains("cron") && has_code("template_line") => true,
+        Kind::Text if name.contains("crontab.") && is_template() => true,
         _ => file.system == "cron" && !analysis.jobs.is_empty() && !has_code("no_command"),
     };
     let may_have_schedule = has_code("unread_schedule") || (is_broken && has(&["cron: "]));

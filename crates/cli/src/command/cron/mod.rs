@@ -5,7 +5,7 @@ mod inputs;
 use super::context::Source;
 use super::{Arguments, Context, Error, Status, Subcommand, flag, time};
 use crate::host::Stream;
-use crontab::{Analysis, Input, JobOptions, Options};
+use crontab::{Analysis, File, Input, JobOptions, Options};
 use inputs::Inputs;
 use report::{Catalog, Format, printable};
 
@@ -28,6 +28,7 @@ fn flags() -> Vec<clap::Arg> {
     vec![
         flag::value("system", "NAME").value_parser(crontab::SYSTEMS.to_vec()).help_heading("schedule"),
         flag::value("exclude", "PATTERN").help_heading("schedule"),
+        flag::switch("strict").help_heading("schedule"),
         flag::switch("user").help_heading("schedule"),
         flag::switch("debian").help_heading("schedule"),
         flag::switch("typed").help_heading("schedule"),
@@ -47,7 +48,7 @@ fn flags() -> Vec<clap::Arg> {
 
 fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error> {
     let mut options = options(arguments, context)?;
-    let Inputs { sources, is_incomplete } = Inputs::read(arguments, context)?;
+    let Inputs { sources, named, unread, is_incomplete } = Inputs::read(arguments, context)?;
     // The analyzer sees only the names, which lack `cron.d` when that is the working directory.
     options.has_user |= context.host.canonicalize(".").is_ok_and(|it| it.ends_with("/cron.d"))
         && sources.iter().all(|it| !it.name.is_empty() && !it.name.trim_start_matches("./").contains('/'));
@@ -56,10 +57,27 @@ fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error
     let zones = |name: &str, from, to| {
         context.host.zone_offsets(name, from, to).or_else(|| (name == LOCAL_ZONE).then(|| vec![(from, 0)]))
     };
-    let analysis =
+    let mut analysis =
         crontab::analyze(&inputs, &options, &zones).map_err(|error| convert(&error, &inputs, context))?;
+    analysis.unread_files = unread;
     print(&analysis, arguments.format(), context)?;
-    Ok(Status::findings_if(analysis.has_problems() || is_incomplete))
+    Ok(Status::findings_if(is_incomplete || fails(analysis, named, arguments.has("strict"))))
+}
+
+/// The first `named` files are from the command line, and the others from a directory.
+fn fails(mut analysis: Analysis, named: usize, is_strict: bool) -> bool {
+    if is_strict {
+        let has_doubt = |file: &File| {
+            file.diagnostics.iter().any(|it| it.code == "impossible_date" || file.is_unevaluated(it))
+        };
+        return analysis.has_problems()
+            || !analysis.unread_files.is_empty()
+            || analysis.files.iter().any(has_doubt);
+    }
+    for file in analysis.files.iter_mut().skip(named) {
+        file.diagnostics = file.diagnostics.iter().filter(|it| !file.is_unevaluated(it)).cloned().collect();
+    }
+    analysis.has_problems()
 }
 
 fn options(arguments: &Arguments, context: &Context<'_>) -> Result<Options, Error> {
