@@ -9,8 +9,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::ErrorKind;
 
 const STATE_NAME: &str = "answers.json";
-/// Version 1 kept canaries with their round, and resumed any plan that was not sent whole.
-const STATE_VERSION: u32 = 2;
+/// Version 1 kept canaries with their round, and resumed any plan that was not sent whole. Version 2 had no splits by kind.
+const STATE_VERSION: u32 = 3;
 
 /// How many characters of the queue's name a folder's name has.
 const MAX_NAME: usize = 60;
