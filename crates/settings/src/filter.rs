@@ -3,10 +3,8 @@
 use crate::collect::CollectTree as _;
 use crate::directives::Directives;
 use crate::layout::{Layout, Role, common_path};
-use crate::readers::is_application;
-use crate::relevance::{
-    FileType, base_name, declares_queue, has_queue_resource, mentions_queue, names_queue_system,
-};
+use crate::readers::{is_application, is_included};
+use crate::relevance::{FileType, declares_queue, has_queue_resource, mentions_queue, names_queue_system};
 use crate::source::{SourceFile, Sources, normalize};
 use crate::{
     Analysis, Assumption, Diagnostic, ErrorKind, Harm, Input, Location, Options, Severity, Text, rules,
@@ -131,22 +129,13 @@ pub(crate) fn findings(analysis: &mut Analysis, sources: &Sources, options: &Opt
 
 /// Whether a file that no reader took declares a queue, and is not read as a part of another file either.
 pub(crate) fn has_unread_queue(file: &SourceFile, sources: &Sources) -> bool {
-    let includes_it = |other: &SourceFile| {
-        FileType::of(&other.name) == Some(FileType::Document)
-            && other
-                .text()
-                .split("${file(")
-                .skip(1)
-                .filter_map(|rest| rest.split(')').next())
-                .any(|path| base_name(path.trim_matches(['"', '\'', ' '])) == base_name(&file.name))
-    };
     // Code that only imports a task or consumes a queue has none of its settings.
     let only_uses = matches!(FileType::of(&file.name), Some(FileType::Python | FileType::JavaScript))
         && !["Celery(", "@shared_task", "new Queue", "new Bull", "registerQueue"]
             .iter()
             .any(|it| file.text().contains(it));
     let is_declared = !only_uses && declares_queue(&Input::new(&file.name, file.text().as_bytes()));
-    (is_declared || has_queue_resource(file.text())) && !sources.files().iter().any(includes_it)
+    (is_declared || has_queue_resource(file.text())) && !is_included(file, sources)
 }
 
 /// Keeps each error, lowers it to a warning, or drops it. A problem in a file that the user named is always reported. One in a

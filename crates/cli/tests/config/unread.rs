@@ -37,6 +37,14 @@ fn a_queue_in_code_is_named_however_it_is_formatted() {
 }
 
 #[test]
+fn a_fragment_is_named_although_one_of_the_same_name_is_included() {
+    let service = "service: s\nprovider: {name: aws}\nresources:\n  Resources: ${file(./a/queue.yml)}\n";
+    let repository =
+        Repository::new(&[("serverless.yml", service), ("a/queue.yml", FRAGMENT), ("b/queue.yml", FRAGMENT)]);
+    assert_eq!(check(&repository.path("")).1, "b/queue.yml");
+}
+
+#[test]
 fn unittests_holds_tests() {
     assert_eq!(check(&Path::new(PROJECTS).join("config-unittests")), (Some(0), String::new()));
 }

@@ -39,7 +39,7 @@ mod flow;
 mod job_severity;
 
 pub(crate) use detect::detect;
-pub(crate) use serverless::missing_includes;
+pub(crate) use serverless::{is_included, missing_includes};
 pub(crate) use sidekiq_processes::Processes as SidekiqProcesses;
 pub(crate) use terraform::unused_variable_files;
 

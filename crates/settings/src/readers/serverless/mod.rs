@@ -27,7 +27,7 @@ pub(super) fn is_service(root: &Node) -> bool {
 }
 
 /// Whether a service among the inputs includes this file, which is then checked as a part of it.
-pub(super) fn is_included(file: &SourceFile, sources: &Sources) -> bool {
+pub(crate) fn is_included(file: &SourceFile, sources: &Sources) -> bool {
     let paths = (0..MAX_INCLUDE_DEPTH)
         .flat_map(|depth| ["yml", "yaml"].map(|it| format!("{}serverless.{it}", "../".repeat(depth))));
     paths.filter_map(|path| sources.find(file, &path)).filter(|it| it.id != file.id).any(|service| {
