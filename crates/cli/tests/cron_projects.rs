@@ -163,6 +163,11 @@ fn a_wrong_schedule_fails_beside_an_unresolved_one() {
         ("crontab", "0 3 * * $HOME/backup now\n", "[file_ignored]"),
         ("job.yaml", &format!("<% if a %>\n{}<% end %>\n", job("61 3 * * *")), "[out_of_range]"),
         ("typo.yaml", &job("0 3 * * *").replace("schedule", "shedule"), "[unread_schedule]"),
+        (
+            "typo.yaml",
+            &format!("{template}---\n{}", job("0 3 * * *").replace("schedule", "shedule")),
+            "[unread_schedule]",
+        ),
         ("broken.yaml", BROKEN_CRON_JOB, "[yaml_syntax]"),
     ] {
         assert_prints(&project(&[("chart.yaml", &template), (name, text)]), ".", 1, code);

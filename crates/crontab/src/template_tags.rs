@@ -91,8 +91,11 @@ impl File {
             "unresolved" | "missing_schedule" | "empty_schedule" | "template" | "template_line"
             | "systemd_template" => true,
             "yaml_syntax" | "unrecognized_format" | "no_schedule" => is_template(&self.text),
-            // It is probably a value that the unresolved schedule refers to.
-            "unread_schedule" => self.diagnostics.iter().any(|it| it.code == "unresolved"),
+            // It is probably a value that the unresolved schedule refers to, unless a job has it under a misspelled key.
+            "unread_schedule" => {
+                let has = |code| self.diagnostics.iter().any(|it| it.code == code);
+                has("unresolved") && !has("missing_schedule")
+            }
             _ => false,
         }
     }
