@@ -108,8 +108,7 @@ impl<'a> Summary<'a> {
     pub(super) fn file(&self, index: usize) -> String {
         let file = &self.analysis.files[index];
         let count = self.jobs_of(index).len();
-        let name =
-            if file.name.is_empty() { self.message("pasted", &[]).into() } else { printable(&file.name) };
+        let name = self.file_name(&file.name);
         let system = system_name(file.system, self.options.language);
         self.message(
             if count == 1 { "file.one" } else { "file.other" },
@@ -160,13 +159,11 @@ impl<'a> Summary<'a> {
         let files = self.analysis.files.iter();
         let files = files.filter(|file| file.diagnostics.iter().any(|it| file.is_unevaluated(it)));
         let names = files.map(|file| &file.name).chain(&self.analysis.unread_files);
-        names
-            .map(
-                |name| {
-                    if name.is_empty() { self.message("pasted", &[]) } else { printable(name).into_owned() }
-                },
-            )
-            .collect()
+        names.map(|name| self.file_name(name)).collect()
+    }
+
+    fn file_name(&self, name: &str) -> String {
+        if name.is_empty() { self.message("pasted", &[]) } else { printable(name).into_owned() }
     }
 
     /// The week's load, clock changes, dependencies, proposal and verdict.
