@@ -3,14 +3,15 @@ import { availableParallelism } from 'node:os';
 import { defineConfig, devices } from '@playwright/test';
 
 const port = Number(process.env['DLQ_LAB_PORT'] ?? 4173);
+const project = process.env['DLQ_LAB_PROJECT'] ?? 'page';
 // The journey runs on the development server, and the others on the built site.
-const server = process.env['DLQ_LAB_PROJECT'] === 'journey' ? 'dev' : 'preview';
+const server = project === 'journey' ? 'dev' : 'preview';
 const chromium = process.env['CHROMIUM'];
 
 export default defineConfig({
   testDir: '.',
-  // Playwright empties this folder, and the benchmarks run after the page tests.
-  outputDir: `../../test-results/${process.env['DLQ_LAB_PROJECT'] ?? 'page'}`,
+  // Playwright empties this folder, so each job of `cargo xtask ci` has its own.
+  outputDir: `../../test-results/${project === 'page' ? 'pages' : project}`,
   fullyParallel: true,
   forbidOnly: Boolean(process.env['CI']),
   // A test that passes only the second time is listed as flaky, and is a bug to fix.
@@ -35,7 +36,9 @@ export default defineConfig({
   },
   projects: [
     { name: 'journey', testMatch: '*.journey.ts' },
-    { name: 'page', testMatch: '*.spec.ts' },
+    // Projects start in this order, and these tests take longest.
+    { name: 'course', testMatch: 'page/course.spec.ts' },
+    { name: 'page', testMatch: '*.spec.ts', testIgnore: 'page/course.spec.ts' },
     { name: 'pictures', testMatch: '*.pictures.ts' },
     { name: 'bench', testMatch: '*.bench.ts' },
   ],

@@ -1,5 +1,5 @@
 // Lists the retried tests in the output folder, for CI's final table (crates/xtask/src/retries.rs).
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { FullConfig, Reporter, Suite, TestCase } from '@playwright/test/reporter';
 
@@ -24,7 +24,7 @@ export default class RetryReporter implements Reporter {
       const folder = suite.project()?.outputDir;
       if (!folder || retried.length === 0) continue;
       mkdirSync(folder, { recursive: true });
-      writeFileSync(join(folder, 'retried.txt'), retried.map(describe).join(''));
+      appendFileSync(join(folder, 'retried.txt'), retried.map(describe).join(''));
     }
   }
 }

@@ -2,8 +2,10 @@
 //!
 //! The course's vectors come from running its own Python code. `tests/vectors/README.md` describes the file formats.
 
+#[cfg(feature = "later-labs")]
 mod matrices;
 
+#[cfg(feature = "later-labs")]
 pub use matrices::{Matrix, matrices};
 
 use canonical::{BodyError, BodyHash, canonical_json};
@@ -203,6 +205,7 @@ fn check_moments(moments: &[Moment]) -> Report {
 
 /// The digest of a link. For a flow link, it covers all figures of the run; otherwise it is the SHA-256 of the view and timeline JSON.
 fn digest(link: &str) -> Result<String, String> {
+    #[cfg(feature = "later-labs")]
     if link.starts_with("1.flow.") {
         return run_digest(link);
     }
@@ -213,6 +216,7 @@ fn digest(link: &str) -> Result<String, String> {
     Ok(BodyHash::of(&json).to_string())
 }
 
+#[cfg(feature = "later-labs")]
 fn run_digest(link: &str) -> Result<String, String> {
     let mut session = flow::Session::new(flow::Flow::default());
     session.open(link).map_err(|fault| format!("refused: {}", fault.code()))?;

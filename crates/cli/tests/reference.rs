@@ -6,7 +6,7 @@ use std::fs;
 use std::process::Command;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference");
-const REGENERATE: &str = "PIN=1 cargo test -p dlq-lab --test reference";
+const REGENERATE: &str = "PIN=1 cargo test -p dlq-lab --test cli reference::";
 
 fn run(line: &str) -> String {
     let output = Command::new(env!("CARGO_BIN_EXE_dlq-lab")).args(line.split_whitespace()).output().unwrap();

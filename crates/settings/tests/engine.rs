@@ -1,6 +1,5 @@
 //! The engine: which files and findings are reported, and how fixes are applied.
 
-#[path = "engine/rules.rs"]
 mod rules;
 
 mod fixes;

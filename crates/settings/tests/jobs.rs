@@ -1,19 +1,13 @@
 //! Celery, BullMQ and Sidekiq: what is read across files, what stays unknown, and what is above note level.
 
-#[path = "jobs/sidekiq.rs"]
 mod sidekiq;
 
-#[path = "jobs/celery.rs"]
 mod celery;
 
-#[path = "jobs/bullmq.rs"]
 mod bullmq;
-#[path = "jobs/node.rs"]
 mod node;
 
-#[path = "jobs/certainty.rs"]
 mod certainty;
-#[path = "jobs/programs.rs"]
 mod programs;
 
 use settings::{Analysis, Input, Options, QueueStatus, Severity, analyze, apply_fixes};

@@ -2,7 +2,7 @@
 
 use crate::failure::Outcome;
 use crate::process::{npm_tool, program, run};
-use crate::{modules, suites, test};
+use crate::{modules, suites};
 
 const GUARD: &str = "tests/compatibility/run.js";
 
@@ -20,8 +20,7 @@ pub(crate) fn check() -> Outcome {
 /// Records this checkout's interfaces as a new release.
 pub(crate) fn record(release: &str) -> Outcome {
     modules::all()?;
-    let next = "Fix the error above; see CONTRIBUTING.md.";
     // This runs first, because it rejects a broken baseline and is safe to repeat.
-    run(test::native(&["--test", "released"]).env("DLQ_LAB_RECORD_RELEASE", release), next)?;
-    run(&mut program("node", &[GUARD, "record", release]), next)
+    suites::record_cli(release)?;
+    run(&mut program("node", &[GUARD, "record", release]), "Fix the error above; see CONTRIBUTING.md.")
 }

@@ -1,9 +1,9 @@
 //! Builds the release artifacts: the static site, the single-file bundles and the npm package.
 
 use crate::failure::{Failure, Outcome};
-use crate::process::{cargo, npm, npm_tool, run};
+use crate::process::{npm, npm_tool, run};
 use crate::stamp::Stamp;
-use crate::{changes, modules, root, say, target, test};
+use crate::{changes, modules, root, say, suites, target};
 use std::path::{Path, PathBuf};
 
 /// The name of the site's build stamp.
@@ -58,7 +58,7 @@ pub(crate) fn package() -> Outcome {
 
 /// Builds what the browser tests need: the site, the npm archive in `target/pack/`, and the native CLI.
 pub(crate) fn for_page_tests() -> Outcome {
-    cli_for_tests()?;
+    suites::compile()?;
     modules::all()?;
     site_and_archive()
 }
@@ -67,12 +67,6 @@ pub(crate) fn for_page_tests() -> Outcome {
 pub(crate) fn site_and_archive() -> Outcome {
     page()?;
     npm_archive(&target().join("pack"))
-}
-
-/// Builds the debug CLI. It uses the same Cargo command as the native tests, so no dependency is compiled twice.
-pub(crate) fn cli_for_tests() -> Outcome {
-    // This is the longest build, so Cargo names each crate. Its progress bar would garble the lines of concurrent jobs.
-    run(cargo(&["test", "--no-run"]).env("CARGO_TERM_PROGRESS_WHEN", "never"), test::COMPILE)
 }
 
 /// Packs the built package into a folder.

@@ -101,8 +101,8 @@ fn affected(path: &str) -> Option<Vec<&'static str>> {
     if is_guide(path) {
         return Some(vec!["manual"]);
     }
-    if let Some(file) = path.strip_prefix("tests/browser/").filter(|file| file.ends_with(".spec.ts")) {
-        return Some(vec!["lint", "types", "manual", specs::stage_of(file)]);
+    if let Some((folder, _)) = specs::split(path) {
+        return Some(vec!["lint", "types", "manual", stages::names().find(|name| *name == folder)?]);
     }
     // The site's registry and the package's declarations list every lab.
     if path.starts_with("web/src/") && path.ends_with("/manifest.json") {
@@ -144,12 +144,12 @@ mod tests {
 
     #[test]
     fn shared_page_code_selects_every_page_test_but_no_broker_database_or_judge() {
-        let pages = "types journey site page code tools hosts browsers manual bench";
+        let pages = "types site page code tools hosts browsers manual bench";
         for (path, others) in [
-            ("web/src/ui/lab.ts", "lint api"),
-            ("web/src/labs/flow/manifest.json", "lint api"),
-            ("web/src/labs/lifecycle/gates.ts", "lint native api"),
-            ("tests/browser/lab.ts", "lint"),
+            ("web/src/ui/lab.ts", "lint journey api"),
+            ("web/src/labs/flow/manifest.json", "lint journey api"),
+            ("web/src/labs/lifecycle/gates.ts", "lint native journey api"),
+            ("tests/browser/lab.ts", "lint journey"),
         ] {
             assert_eq!(selected(&[path]), format!("{others} {pages}"), "{path}");
         }
@@ -183,7 +183,7 @@ mod tests {
             "web/src/ui/lab.ts",
             "web/src/labs/lifecycle/gates.ts",
             "web/src/labs/flow/manifest.json",
-            "tests/browser/flow.spec.ts",
+            "tests/browser/page/flow.spec.ts",
         ] {
             assert!(unaffected_specs(&[drill.to_owned(), other.to_owned()]).is_empty(), "{other}");
         }
@@ -196,7 +196,7 @@ mod tests {
 
     #[test]
     fn several_paths_select_the_union_of_their_stages() {
-        let paths = ["tests/redrive/conftest.py", "tests/browser/webkit.spec.ts"];
+        let paths = ["tests/redrive/conftest.py", "tests/browser/browsers/webkit.spec.ts"];
         assert_eq!(selected(&paths), "lint types brokers browsers manual");
         assert_eq!(selected(&[]), "");
     }

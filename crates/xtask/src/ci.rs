@@ -3,12 +3,17 @@
 use crate::failure::{Failure, Outcome};
 use crate::progress::{Progress, with_heartbeat};
 use crate::stages::{self, Build, CHECKS, Lane, QUICK, Stage};
-use crate::{changes, concurrently, for_each_parallel, prerequisites, remarks, retries, say, setup, specs};
+use crate::{
+    changes, concurrently, for_each_parallel, playwright, prerequisites, remarks, retries, say, setup, specs,
+};
 use std::fmt::Write as _;
 use std::sync::{Mutex, OnceLock};
 use std::time::{Duration, Instant};
 
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(20);
+
+/// The name of the page tests' job, and of its folder in `test-results`.
+const PAGES: &str = "pages";
 
 /// Runs the stages that the arguments select; without any, all of them.
 pub(crate) fn command(arguments: &[String]) -> Outcome {
@@ -42,7 +47,10 @@ fn changed(base: &str) -> Outcome<Vec<&'static str>> {
 pub(crate) fn run(names: &[&str]) -> Outcome {
     let selected = select(names)?;
     setup::wasm_target()?;
-    setup::npm_packages()?;
+    // The quick stages install them in the journey's build, while the native tests compile.
+    if names.iter().any(|name| !QUICK.contains(name)) {
+        setup::npm_packages()?;
+    }
     if names.iter().any(|name| !QUICK.contains(name) && !CHECKS.contains(name)) {
         prerequisites::skipped()?.lines().map(str::to_owned).for_each(remarks::add);
     }
@@ -131,7 +139,25 @@ impl Run {
             lane(each).for_each(|stage| self.stage(stage));
             Ok(())
         };
-        concurrently(&|| run_lane(Lane::Browser), &|| run_lane(Lane::Servers))
+        let run_browsers = || {
+            run_lane(Lane::Browser)?;
+            self.pages(&lane(Lane::Pages).collect::<Vec<_>>());
+            Ok(())
+        };
+        concurrently(&run_browsers, &|| run_lane(Lane::Servers))
+    }
+
+    /// Runs the stages of [`Lane::Pages`] as one job.
+    fn pages(&self, stages: &[&Stage]) {
+        if stages.is_empty() {
+            return;
+        }
+        let names: Vec<_> = stages.iter().map(|stage| stage.name).collect();
+        let needs: Vec<_> = stages.iter().flat_map(|stage| stage.needs).copied().collect();
+        self.time(PAGES.to_owned(), &needs, || {
+            let others = stages.iter().map(|stage| (stage.run)()).fold(Ok(()), Outcome::and);
+            playwright::stages(&names).and(others)
+        });
     }
 
     /// Runs a build once, or waits for the thread that is running it. Returns whether it succeeded.

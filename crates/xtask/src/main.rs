@@ -22,6 +22,7 @@ mod files;
 mod folder_map;
 mod tidy;
 mod types;
+mod uncompiled;
 mod api;
 mod check;
 mod conformance;

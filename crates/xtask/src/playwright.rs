@@ -22,7 +22,7 @@ pub(crate) fn chromium() -> Outcome<Chromium> {
 pub(crate) fn command(chromium: &Chromium, project: &str) -> Outcome<Command> {
     let mut command = npm_tool(
         "playwright",
-        &["test", "--config", "tests/browser/playwright.config.ts", "--project", project],
+        &["test", "--config", "tests/browser/playwright.config.ts", &format!("--project={project}")],
     );
     command.env("DLQ_LAB_PORT", free_port()?.to_string()).env("DLQ_LAB_PROJECT", project);
     let paths = [
@@ -44,16 +44,20 @@ pub(crate) fn command(chromium: &Chromium, project: &str) -> Outcome<Command> {
     Ok(command)
 }
 
-/// Runs one stage's page tests on the built site. A missing Chromium has already been reported, or has failed the run in CI.
-pub(crate) fn stage(name: &str) -> Outcome {
-    let files = specs::of_stage(name)?;
+/// The command that runs page tests on the built site. The walks of the whole course take longest, so they start first.
+fn page_tests(chromium: &Chromium) -> Outcome<Command> {
+    let mut command = command(chromium, "page")?;
+    command.arg("--project=course");
+    Ok(command)
+}
+
+/// Runs these stages' page tests. A missing Chromium has already been reported, or has failed the run in CI.
+pub(crate) fn stages(names: &[&str]) -> Outcome {
+    let files = specs::of_stages(names)?;
     Chromium::find().map_or(Ok(()), |chromium| {
-        // Playwright empties its output folder, so each stage gets its own to keep the traces of earlier stages.
-        let folder = format!("--output=test-results/{name}");
-        run(command(&chromium, "page")?.arg(&folder).args(&files), READ).or_else(|failure| {
-            // Later stages print thousands of lines, so the final report names the tests.
-            let list = [&folder, "--last-failed", "--list"];
-            let failed = output(command(&chromium, "page")?.args(list).args(&files), READ);
+        run(page_tests(&chromium)?.args(&files), READ).or_else(|failure| {
+            // The run prints thousands of lines, so the final report names the tests.
+            let failed = output(page_tests(&chromium)?.args(["--last-failed", "--list"]).args(&files), READ);
             Err(failed.map_or(failure, |tests| Failure::new(tests.trim_end(), READ)))
         })
     })
@@ -62,7 +66,7 @@ pub(crate) fn stage(name: &str) -> Outcome {
 /// Builds the site, and runs the page tests whose file or title has this name.
 pub(crate) fn named(name: &str) -> Outcome {
     build::for_page_tests()?;
-    run(command(&chromium()?, "page")?.args(["--grep", name]), READ)
+    run(page_tests(&chromium()?)?.args(["--grep", name]), READ)
 }
 
 /// Builds the site, and rewrites the pictures of the README and the manual.
@@ -91,7 +95,7 @@ pub(crate) fn soak(rounds: &str) -> Outcome {
         }
         let outcome = (1..=rounds.get()).try_for_each(|round| {
             say(&format!("testing the page on busy cores, round {round} of {rounds}"));
-            run(&mut command(&chromium, "page")?, READ)
+            run(&mut page_tests(&chromium)?, READ)
         });
         is_over.store(true, Ordering::Relaxed);
         outcome

@@ -1,7 +1,7 @@
 //! The stages of CI, and the builds that they share.
 
 use crate::failure::Outcome;
-use crate::{api, bench, brokers, build, check, modules, playwright, test};
+use crate::{api, bench, brokers, build, check, modules, suites, test};
 
 /// A build that stages depend on. It runs at most once per command.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -32,7 +32,7 @@ impl Build {
     pub(crate) fn run(self) -> Outcome {
         match self {
             Build::Modules => modules::glue_with_test_runner().and_then(|()| modules::all()),
-            Build::Native => build::cli_for_tests(),
+            Build::Native => suites::compile(),
             Build::Development => test::compile_journey(),
             Build::Benchmarks => bench::compile_smoke(),
             Build::Site => build::site_and_archive(),
@@ -42,12 +42,16 @@ impl Build {
 }
 
 /// When a stage runs. Compiling while a browser runs makes page tests slow and flaky, so all compiling comes first.
+/// The journey is one short test, so it runs beside the native tests.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) enum Lane {
     /// In parallel with the builds, one job per core.
     Compiler,
     /// After the builds and compiler stages, one at a time.
     Browser,
+    /// After those, as one job, so that no core waits for a stage's last test. Its tests are in [`crate::specs`], and `run` is
+    /// what it checks besides.
+    Pages,
     /// In parallel with the browser stages, because such a stage mostly waits for servers.
     Servers,
 }
@@ -75,19 +79,19 @@ const SITE: &[Build] = &[Build::Native, Build::Site];
 pub(crate) const ALL: [Stage; 17] = [
     stage("lint", &[], Lane::Compiler, check::lint),
     stage("native", &[Build::Native], Lane::Compiler, test::native_suites),
+    stage("journey", &[Build::Development], Lane::Compiler, test::journey),
     stage("judges", &[Build::Native], Lane::Compiler, test::judges),
     stage("databases", &[Build::Native], Lane::Compiler, test::databases),
     stage("api", &[Build::Native, Build::Modules], Lane::Compiler, api::check),
     stage("types", &[Build::Modules], Lane::Compiler, check::types),
     stage("brokers", &[Build::Native], Lane::Servers, brokers::test),
-    stage("journey", &[Build::Development], Lane::Browser, test::journey),
-    stage("site", SITE, Lane::Browser, || playwright::stage("site")),
-    stage("page", SITE, Lane::Browser, || playwright::stage("page")),
-    stage("code", SITE, Lane::Browser, || playwright::stage("code")),
-    stage("tools", SITE, Lane::Browser, || playwright::stage("tools")),
-    stage("hosts", SITE, Lane::Browser, || playwright::stage("hosts")),
-    stage("browsers", SITE, Lane::Browser, || playwright::stage("browsers")),
-    stage("manual", SITE, Lane::Browser, test::manual),
+    stage("site", SITE, Lane::Pages, || Ok(())),
+    stage("page", SITE, Lane::Pages, || Ok(())),
+    stage("code", SITE, Lane::Pages, || Ok(())),
+    stage("tools", SITE, Lane::Pages, || Ok(())),
+    stage("hosts", SITE, Lane::Pages, || Ok(())),
+    stage("browsers", SITE, Lane::Pages, || Ok(())),
+    stage("manual", SITE, Lane::Pages, test::manual),
     stage("wasm", &[Build::WasmTests], Lane::Browser, test::wasm),
     stage("bench", &[Build::Benchmarks, Build::Site], Lane::Browser, bench::smoke),
 ];

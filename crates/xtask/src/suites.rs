@@ -1,23 +1,29 @@
 //! Runs the native test programs concurrently; `cargo test` runs one after another.
 
 use crate::failure::{Failure, Outcome};
-use crate::for_each_parallel;
-use crate::process::{output, program};
-use crate::test::{COMPILE, READ, native};
+use crate::process::{cargo, output, program};
+use crate::test::{COMPILE, READ};
+use crate::{for_each_parallel, uncompiled};
 use regex_lite::Regex;
 use std::path::Path;
 use std::process::Command;
+use std::sync::OnceLock;
 use std::time::Instant;
 
-/// Name filters for the slow tests (comparisons with independent judges, and mutation tests), which [`slow`] runs.
-const SLOW_TESTS: [&str; 2] = ["judges::", "mutants::"];
+/// The tests that [`slow`] runs.
+const SLOW_TESTS: &str = include_str!("../slow-tests.txt");
 
 /// The name filter of [`released_cli`]. [`quick`] skips only this test and [`SLOW_TESTS`].
 const RELEASED_CLI: &str = "the_cli_keeps_the_contract_of_every_release";
 
+/// The program with the CLI's tests.
+const CLI: &str = "cli/cli";
+
 /// These suites start first, so that the cores finish at about the same time.
-const LONGEST_SUITES: [&str; 6] =
-    ["cli/check", "cli/released", "flow/flow", "codecheck/handler", "crontab/crontab", "levels/levels"];
+const LONGEST_SUITES: [&str; 5] =
+    [CLI, "incident/incident", "codecheck/codecheck", "intake/intake", "levels/levels"];
+
+const UPDATE: &str = "Update crates/xtask/src/suites.rs.";
 
 #[derive(PartialEq, Debug)]
 enum Suite {
@@ -29,40 +35,71 @@ enum Suite {
 
 /// Runs every native test except [`SLOW_TESTS`] and [`RELEASED_CLI`].
 pub(crate) fn quick() -> Outcome {
-    let suites: Vec<_> = [Suite::Doctests].into_iter().chain(programs()?).collect();
-    let skips: Vec<_> = SLOW_TESTS.iter().chain([&RELEASED_CLI]).flat_map(|it| ["--skip", it]).collect();
-    for_each_parallel(&suites, |suite| suite.run(&skips))
+    let mut suites: Vec<_> = programs()?.iter().collect();
+    uncompiled::check(&suites.iter().filter_map(|it| it.executable()).collect::<Vec<_>>())?;
+    // They need Cargo, which another build may still be using at first.
+    suites.insert(LONGEST_SUITES.len(), &Suite::Doctests);
+    for_each_parallel(&suites, |suite| {
+        let name = suite.command(&[]).0;
+        let slow = slow_selections(false).into_iter().filter(|(program, _)| program == name);
+        let filters = slow.flat_map(|(_, filters)| filters).chain([RELEASED_CLI]);
+        suite.run(&filters.flat_map(|it| ["--skip", it]).collect::<Vec<_>>(), &[]).map(drop)
+    })
 }
 
-/// Runs only [`SLOW_TESTS`].
-pub(crate) fn slow() -> Outcome {
-    for_each_parallel(&programs()?, |suite| suite.run(&SLOW_TESTS))
+/// Runs only [`SLOW_TESTS`], and the comparison with systemd if that is installed.
+pub(crate) fn slow(has_systemd: bool) -> Outcome {
+    let programs = programs()?;
+    for_each_parallel(&slow_selections(has_systemd), |(name, arguments)| {
+        select(programs, name, arguments, &[])
+    })
+}
+
+/// The systemd test is selected with `--ignored` instead of a Cargo feature, because a feature would recompile most crates.
+fn slow_selections(has_systemd: bool) -> Vec<(String, Vec<&'static str>)> {
+    let listed = SLOW_TESTS.lines().filter(|line| !line.starts_with('#')).filter_map(|it| it.split_once(' '));
+    let systemd = has_systemd.then(|| ("crontab", vec!["systemd::", "--ignored"]));
+    let all = listed.map(|(folder, filter)| (folder, vec![filter])).chain(systemd);
+    all.map(|(folder, arguments)| (format!("{folder}/{folder}"), arguments)).collect()
 }
 
 /// Replays the CLI commands that were recorded for each release.
 pub(crate) fn released_cli() -> Outcome {
-    named(&["cli/released"], &[RELEASED_CLI])
+    select(programs()?, CLI, &[RELEASED_CLI], &[])
 }
 
-/// Runs the native suites that read the manual.
+/// Adds this checkout's results to those commands.
+pub(crate) fn record_cli(release: &str) -> Outcome {
+    select(programs()?, CLI, &["released::"], &[("DLQ_LAB_RECORD_RELEASE", release)])
+}
+
+/// Runs the native tests that read the manual.
 pub(crate) fn manual() -> Outcome {
-    named(&["cli/config", "cli/reference"], &[])
+    let programs = programs()?;
+    ["config::", "reference::"].iter().try_for_each(|filter| select(programs, CLI, &[filter], &[]))
 }
 
-fn named(names: &[&str], filters: &[&str]) -> Outcome {
-    let programs = programs()?;
-    names.iter().try_for_each(|name| {
-        let suite = programs.iter().find(|suite| suite.command(&[]).0 == *name);
-        let missing =
-            || Failure::new(format!("there is no suite {name}"), "Update crates/xtask/src/suites.rs.");
-        suite.ok_or_else(missing)?.run(filters)
-    })
+/// Runs some of one program's tests. It fails if none ran, as after a rename.
+fn select(programs: &[Suite], name: &str, arguments: &[&str], variables: &[(&str, &str)]) -> Outcome {
+    // A crate's unit tests and its integration tests are two programs of one name.
+    let named = programs.iter().filter(|suite| suite.command(&[]).0 == name);
+    match named.map(|suite| suite.run(arguments, variables)).sum::<Outcome<usize>>()? {
+        0 => Err(Failure::new(format!("`{}` selects no test in {name}", arguments.join(" ")), UPDATE)),
+        _ => Ok(()),
+    }
 }
 
 impl Suite {
+    fn executable(&self) -> Option<&Path> {
+        match self {
+            Suite::Doctests => None,
+            Suite::Program { executable, .. } => Some(Path::new(executable)),
+        }
+    }
+
     fn command(&self, filters: &[&str]) -> (&str, Command) {
         match self {
-            Suite::Doctests => ("doctests", native(&["--doc"])),
+            Suite::Doctests => ("doctests", cargo(&["test", "--doc"])),
             Suite::Program { name, folder, executable } => {
                 let mut command = program(executable, filters);
                 command.current_dir(folder).env("CARGO_MANIFEST_DIR", folder);
@@ -71,9 +108,10 @@ impl Suite {
         }
     }
 
-    /// Runs the suite. Prints one line if it passes, and all of its output if it fails.
-    fn run(&self, filters: &[&str]) -> Outcome {
+    /// Runs the suite, and returns how many tests passed. Prints one line if it passes, and all of its output if it fails.
+    fn run(&self, filters: &[&str], variables: &[(&str, &str)]) -> Outcome<usize> {
         let ((name, mut command), start) = (self.command(filters), Instant::now());
+        command.envs(variables.iter().copied());
         let result = command.output().map_err(|error| Failure::new(format!("{name}: {error}"), COMPILE))?;
         let printed = String::from_utf8_lossy(&result.stdout);
         if !result.status.success() {
@@ -85,21 +123,30 @@ impl Suite {
         if passed + ignored > 0 {
             println!("{name}: {passed} passed, {ignored} ignored, {} s", start.elapsed().as_secs());
         }
-        Ok(())
+        Ok(passed)
     }
 }
 
-/// Compiles the test programs and lists them.
-fn programs() -> Outcome<Vec<Suite>> {
-    let messages = output(&mut native(&["--no-run", "--message-format=json-render-diagnostics"]), COMPILE)?;
-    let mut suites = read(&messages).ok_or_else(|| {
-        Failure::new("Cargo's list of test programs was not understood", "Update crates/xtask/src/suites.rs.")
-    })?;
+/// Compiles the test programs and the debug CLI, once per command. Later calls need no Cargo, so they wait for no other build.
+pub(crate) fn compile() -> Outcome {
+    programs().map(drop)
+}
+
+fn programs() -> Outcome<&'static [Suite]> {
+    static PROGRAMS: OnceLock<Vec<Suite>> = OnceLock::new();
+    if let Some(programs) = PROGRAMS.get() {
+        return Ok(programs);
+    }
+    // This is the longest build, so Cargo names each crate. Its progress bar would garble the lines of concurrent jobs.
+    let mut build = cargo(&["test", "--no-run", "--message-format=json-render-diagnostics"]);
+    let messages = output(build.env("CARGO_TERM_PROGRESS_WHEN", "never"), COMPILE)?;
+    let mut suites = read(&messages)
+        .ok_or_else(|| Failure::new("Cargo's list of test programs was not understood", UPDATE))?;
     suites.sort_by_key(|suite| {
         let name = suite.command(&[]).0;
         LONGEST_SUITES.iter().position(|it| *it == name).unwrap_or(usize::MAX)
     });
-    Ok(suites)
+    Ok(PROGRAMS.get_or_init(|| suites))
 }
 
 /// Parses the test programs from Cargo's JSON messages. Returns `None` if there are none, or an entry is incomplete.
@@ -121,7 +168,7 @@ fn read(messages: &str) -> Option<Vec<Suite>> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Suite, read};
+    use super::{Suite, read, select, slow_selections};
 
     const TEST: &str = r#"{"manifest_path":"/a b/cli/Cargo.toml","target":{"name":"cron","test":true},"profile":{"opt_level":"0","test":true},"executable":"/t\\cron-1"}"#;
 
@@ -142,7 +189,7 @@ mod tests {
     fn a_suite_that_fails_or_cannot_start_is_a_failure() {
         let run = |executable: &str, filter| {
             let [name, folder, executable] = ["a/b", ".", executable].map(String::from);
-            Suite::Program { name, folder, executable }.run(&[filter]).is_ok()
+            Suite::Program { name, folder, executable }.run(&[filter], &[]).is_ok()
         };
         let own = std::env::current_exe().unwrap();
         let own = own.to_str().unwrap();
@@ -150,5 +197,21 @@ mod tests {
             [run(own, "--list"), run(own, "--no-such-option"), run("./missing", "")],
             [true, false, false]
         );
+    }
+
+    #[test]
+    fn a_selection_that_runs_no_test_is_a_failure() {
+        let executable = std::env::current_exe().unwrap().to_str().unwrap().to_owned();
+        let programs = [Suite::Program { name: "a/b".into(), folder: ".".into(), executable }];
+        let runs = |name, filter| select(&programs, name, &[filter], &[]).is_ok();
+        let test = "an_empty_or_incomplete_list_is_refused";
+        assert_eq!([runs("a/b", test), runs("a/b", "renamed"), runs("a/c", test)], [true, false, false]);
+    }
+
+    #[test]
+    fn the_systemd_comparison_is_enabled_exactly_when_it_is_installed() {
+        let is_enabled =
+            |it| slow_selections(it).iter().any(|(_, arguments)| arguments.contains(&"systemd::"));
+        assert_eq!([true, false].map(is_enabled), [true, false]);
     }
 }

@@ -3,7 +3,7 @@
 use crate::browsers::{self, Chromium};
 use crate::failure::Outcome;
 use crate::process::{cargo, run};
-use crate::{modules, playwright, prerequisites, remarks, say, suites, tidy};
+use crate::{modules, playwright, prerequisites, remarks, say, setup, suites, tidy};
 use std::path::Path;
 use std::process::Command;
 
@@ -22,8 +22,10 @@ pub(crate) fn native_suites() -> Outcome {
 }
 
 pub(crate) fn compile_journey() -> Outcome {
-    modules::glue_with_test_runner()?;
+    setup::npm_packages()?;
+    // The vectors have a target folder of their own, so they compile while the native build has Cargo's lock.
     run(modules::course_vectors().arg("--no-run"), COMPILE)?;
+    modules::glue_with_test_runner()?;
     modules::first()
 }
 
@@ -39,13 +41,7 @@ pub(crate) fn journey() -> Outcome {
 
 /// Runs the comparison with systemd, and the slow comparisons with independent reference implementations (judges).
 pub(crate) fn judges() -> Outcome {
-    systemd_test(prerequisites::has_systemd()).map_or(Ok(()), |mut test| run(&mut test, READ))?;
-    suites::slow()
-}
-
-/// The systemd test is selected with `--ignored` instead of a Cargo feature, because a feature would recompile most crates.
-fn systemd_test(has_systemd: bool) -> Option<Command> {
-    has_systemd.then(|| native(&["--test=systemd", "--", "--ignored"]))
+    suites::slow(prerequisites::has_systemd())
 }
 
 pub(crate) fn databases() -> Outcome {
@@ -60,11 +56,10 @@ fn database_tests(postgres: Option<&Path>) -> Command {
     tests
 }
 
-/// Runs every check that reads the manual.
+/// Runs the checks that read the manual and need no browser.
 pub(crate) fn manual() -> Outcome {
     tidy::tidy()?;
-    suites::manual()?;
-    playwright::stage("manual")
+    suites::manual()
 }
 
 /// Compiles the test programs for both runs of [`wasm`].
@@ -90,16 +85,11 @@ pub(crate) fn wasm() -> Outcome {
 
 #[cfg(test)]
 mod tests {
-    use super::{Path, database_tests, systemd_test};
+    use super::{Path, database_tests};
 
     #[test]
     fn the_postgres_tests_are_enabled_exactly_when_it_is_installed() {
         let is_enabled = |it| database_tests(it).get_args().any(|it| it == "--features=conformance/postgres");
         assert_eq!([Some(Path::new("bin")), None].map(is_enabled), [true, false]);
-    }
-
-    #[test]
-    fn the_systemd_comparison_is_enabled_exactly_when_it_is_installed() {
-        assert_eq!([true, false].map(|it| systemd_test(it).is_some()), [true, false]);
     }
 }

@@ -17,14 +17,3 @@ pub(super) fn duration(text: &str) -> Option<u32> {
     };
     number.parse::<u32>().ok()?.checked_mul(seconds)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::duration;
-
-    #[test]
-    fn a_duration_has_a_unit() {
-        assert_eq!(["30s", "15m", "12h", "10d"].map(duration), [30, 900, 43_200, 864_000].map(Some));
-        assert_eq!(["10", "d", "", "1w", "99999999d", "๓d"].map(duration), [None; 6]);
-    }
-}

@@ -1,6 +1,6 @@
 //! Code that cannot be checked gets exit status 2 and a reason.
 
-use crate::{ADAPTER, JAVASCRIPT, PYTHON, Project, Run, insert_after};
+use super::{ADAPTER, JAVASCRIPT, PYTHON, Project, Run, insert_after};
 use serde_json::Value;
 
 #[track_caller]

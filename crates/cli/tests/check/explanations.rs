@@ -1,6 +1,6 @@
 //! What the checker says about three typical mistakes.
 
-use crate::Project;
+use super::Project;
 
 fn path(name: &str) -> String {
     format!("{}/../../tests/grades/{name}", env!("CARGO_MANIFEST_DIR"))

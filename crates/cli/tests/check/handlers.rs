@@ -1,6 +1,6 @@
 //! Handlers in both languages, and several files at once.
 
-use crate::{JAVASCRIPT, Project};
+use super::{JAVASCRIPT, Project};
 use serde_json::{Value, json};
 use std::fs;
 

@@ -1,6 +1,6 @@
 //! From a starter to a pass, and the mistakes in a command line on the way.
 
-use crate::{ADAPTER, JAVASCRIPT, PYTHON, Project, insert_after};
+use super::{ADAPTER, JAVASCRIPT, PYTHON, Project, insert_after};
 use std::fs;
 
 #[test]

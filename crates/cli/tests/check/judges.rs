@@ -1,6 +1,6 @@
 //! The checker agrees with the independent judges of tests/code/judge on every known wrong file and a seeded sample of the rest.
 
-use crate::Project;
+use super::Project;
 
 const COMPARE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/code/judge/compare.py");
 const SAMPLE: &[&str] = &["--solutions=1", "--mutants=4", "--checks=2", "--state-machine-checks=1"];

@@ -1,6 +1,6 @@
 //! Mutation testing: each one-line change to the Python solution is caught, or is equivalent for a stated reason.
 
-use crate::{ADAPTER, PYTHON, Project};
+use super::{ADAPTER, PYTHON, Project};
 use dlq_lab::codecheck::lifecycle::{Check, Report, Verdict};
 use dlq_lab::host::{Child, NativeHost};
 use dlq_lab::report::Language;

@@ -1,7 +1,7 @@
 //! Wrong Python state machines that single calls do not expose, and correct ones in other styles.
 
-use crate::mutants::{RUN_TESTS, first_failure};
-use crate::{PYTHON, Project};
+use super::mutants::{RUN_TESTS, first_failure};
+use super::{PYTHON, Project};
 use dlq_lab::codecheck::lifecycle::{Note, Verdict};
 use dlq_lab::report::Language;
 use dlq_lab::report::check::{Syntax, unit_test};

@@ -1,6 +1,6 @@
 //! Every question in a report can be answered as printed, for one queue or for all.
 
-use crate::{CLEAN, Repository, Run, checkout, test_inputs};
+use super::{CLEAN, Repository, Run, checkout, test_inputs};
 
 #[test]
 fn every_printed_answer_is_accepted_and_closes_its_question() {

@@ -1,6 +1,6 @@
 //! Exit statuses, the config file, the baseline and annotations.
 
-use crate::{CLEAN, NO_DLQ, Repository, Run, SLOW_CONSUMER};
+use super::{CLEAN, NO_DLQ, Repository, Run, SLOW_CONSUMER};
 
 #[test]
 fn severity_and_selection_decide_the_exit_status() {

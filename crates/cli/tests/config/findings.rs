@@ -1,6 +1,6 @@
 //! Every input in `tests/settings/findings` gives its expected result. The expectations are model-labelled.
 
-use crate::{Repository, Run, checkout};
+use super::{Repository, Run, checkout};
 use serde_json::json;
 use std::collections::BTreeSet;
 

@@ -1,6 +1,6 @@
 //! `--diff` and `--fix`.
 
-use crate::{CLEAN, NO_DLQ, Repository, SLOW_CONSUMER};
+use super::{CLEAN, NO_DLQ, Repository, SLOW_CONSUMER};
 
 #[test]
 fn the_patch_and_the_fix_change_only_the_value() {

@@ -1,6 +1,6 @@
 //! Losses that need more than one resource or file to see, and checks that are incomplete.
 
-use crate::{CLEAN, Repository, Run, checkout};
+use super::{CLEAN, Repository, Run, checkout};
 
 const TEMPLATE: &str = include_str!("../../../../tests/settings/cases/handler-partial/template.yaml");
 const HANDLER: &str = include_str!("../../../../tests/settings/cases/handler-partial/src/worker.py");

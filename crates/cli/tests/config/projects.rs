@@ -1,6 +1,6 @@
 //! Projects in which status 0 could hide a finding, or a correct config could fail. The expectations are model-labelled.
 
-use crate::{CLEAN, Repository, Run, checkout};
+use super::{CLEAN, Repository, Run, checkout};
 
 /// A directory in `tests/settings/cases`, flags, the exit status, and phrases of the report.
 const CASES: &[(&str, &str, i32, &[&str])] = &[

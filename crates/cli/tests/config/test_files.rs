@@ -1,6 +1,6 @@
 //! A project's tests and fixtures never affect the findings in its other files.
 
-use crate::{CLEAN, NO_DLQ, Repository, Run, test_inputs};
+use super::{CLEAN, NO_DLQ, Repository, Run, test_inputs};
 use serde_json::Value;
 use std::fs;
 use std::path::Path;

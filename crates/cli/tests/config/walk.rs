@@ -1,6 +1,6 @@
 //! Which files a directory check reads.
 
-use crate::{CLEAN, NO_DLQ, Repository, Run};
+use super::{CLEAN, NO_DLQ, Repository, Run};
 use serde_json::json;
 
 #[test]

@@ -1,4 +1,4 @@
-//! Files and child processes on the native host. `tests/browser/node-host.spec.ts` covers Node.js.
+//! Files and child processes on the native host. `tests/browser/tools/node-host.spec.ts` covers Node.js.
 
 use dlq_lab::host::{Child, FileKind, Host, NativeHost, walk};
 use std::fs;

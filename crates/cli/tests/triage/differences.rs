@@ -1,6 +1,6 @@
 //! What differs within a group, and which values a report hides.
 
-use crate::Run;
+use super::Run;
 use serde_json::{Value, json};
 use std::fs;
 use tempfile::TempDir;

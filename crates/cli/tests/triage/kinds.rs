@@ -1,6 +1,6 @@
 //! Groups and their differences show kinds of messages, and not IDs.
 
-use crate::Run;
+use super::Run;
 use serde_json::{Value, json};
 use std::fs;
 use tempfile::TempDir;

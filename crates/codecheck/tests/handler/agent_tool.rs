@@ -1,7 +1,7 @@
 //! Each mistake in an agent's tool fails for its own cause, and safe tools pass.
 
-use crate::node::Node;
-use crate::{PAY, handler, keyed};
+use super::node::Node;
+use super::{PAY, handler, keyed};
 use codecheck::handler::HandlerWorld::{AgentTool, Provider};
 use codecheck::handler::{HandlerReport, exercise};
 use serde_json::json;

@@ -1,7 +1,7 @@
 //! A failing run has a hint only if the code makes that mistake.
 
-use crate::node::Node;
-use crate::{handler, keyed};
+use super::node::Node;
+use super::{handler, keyed};
 use codecheck::handler::HandlerWorld::{Provider, Wallet};
 use codecheck::handler::{HandlerCounterexample, HandlerFault, HandlerReport, HandlerWorld, exercise};
 

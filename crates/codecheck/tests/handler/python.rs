@@ -1,6 +1,6 @@
 //! The Python runtime: the same verdicts as in JavaScript, and what is particular to Python.
 
-use crate::node::Node;
+use super::node::Node;
 use codecheck::handler::HandlerWorld::{Provider, Transfer, Wallet};
 use codecheck::handler::{HandlerWorld, exercise};
 use serde_json::{Value, json};

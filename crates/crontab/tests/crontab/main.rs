@@ -6,3 +6,5 @@ mod crontab_files;
 mod crontab_hand;
 mod crontab_spread;
 mod crontab_week;
+mod readers;
+mod systemd;

@@ -1,0 +1,14 @@
+//! The tests of `dlq-lab` as one program, which builds faster than one per file.
+
+mod check;
+mod config;
+mod cron;
+mod cron_projects;
+mod durations;
+mod framework;
+mod program;
+mod reference;
+mod released;
+mod settings;
+mod triage;
+mod upgrade;

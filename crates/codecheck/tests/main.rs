@@ -1,0 +1,5 @@
+//! The tests of `codecheck` as one program, which builds faster than one per file.
+
+mod handler;
+mod lifecycle;
+mod recognize;

@@ -1,0 +1,107 @@
+// The SCORM package of each exercise set in the scorm-again runtime: its score, a failed save, and its language.
+import AxeBuilder from '@axe-core/playwright';
+import { folders } from '../../../web/build/labs.ts';
+import { words as editing } from '../../../web/src/labs/code/editing/words.en.ts';
+import { words as codeWords } from '../../../web/src/labs/code/words.en.ts';
+import { packagedSets } from '../../../web/src/site/scorm/sets.ts';
+import { scormWords } from '../../../web/src/site/scorm/texts.ts';
+import released from '../../released/level-codes.json' with { type: 'json' };
+import { checkInPage, solutionOf } from '../code-driver.ts';
+import { referenceCode } from '../drill-reference.ts';
+import { expect, test } from '../elsewhere.ts';
+import { completionCodes, solveFirstContact } from '../exercise.ts';
+import { recordIn, serveCourse, versions } from '../lms.ts';
+
+const words = scormWords.en;
+
+/** One solved exercise of each set. A case is solved in the page. */
+const stored = {
+  ...released,
+  'pattern-exercises': ['dlq1.rebalance-batch.1.s2~r.rebalance_after-batch_idempotent-handler.4KaQFW8'],
+  incident: [
+    'dlq1.payments.1.d~u-0~l~b~p~a0~m-1~e11431-0~r-20-20-1~t~r-22-20-1~t2~e12231-0~r-20-20-1~t~r-7-20-1~t~e12511-0~r-20-20-1~t~r-20-20-1~t~z12513-1~z12521-0~k12531~h-0~e14331-0~r-20-20-1~t~r-96-20-1~t5~z14332-1.7.yflyNQo',
+  ],
+  code: ['dlqs1.inbox.py.own'],
+  cases: [],
+};
+
+const UNKNOWN = ['dlq2.first-contact.of-a-later-version', 'dlq1.custom-email-1a2b.1.c..AAAAAAA', 'dlqs1.later-task.py.own'];
+
+for (const scorm of versions) {
+  test(`SCORM ${scorm.version}: each set's package scores without parameters, and keeps unknown codes`, async ({ page, elsewhere }) => {
+    const own: Record<string, string[]> = { ...stored, 'incident-v2': [await referenceCode('missing-row-1')] };
+    const otherSets: Record<string, string> = { levels: 'incident', incident: 'incident-v2', 'incident-v2': 'incident' };
+    expect([folders.incident.levels, folders['incident-v2'].levels]).toEqual([3, 5]);
+    for (const set of packagedSets) {
+      const launch = await serveCourse(page, elsewhere, scorm, set);
+      const lines = [...(own[set] ?? []).slice(0, 1), ...(own[otherSets[set] ?? ''] ?? completionCodes.slice(0, 1)), ...UNKNOWN];
+      const sco = await launch('learner-a', lines.join('\n'));
+      if (set === 'cases') {
+        await sco.locator('dlq-lab').evaluate((lab) => lab.setAttribute('start', 'consumer-upgrade'));
+        await sco.locator('[data-action=redrive]').press('Enter');
+      }
+      const total = set === 'code' ? 7 : (folders[set].levels ?? 0);
+      await expect.poll(() => recordIn(page), set).toMatchObject(scorm.grade(Math.round(100 / total)));
+      const solved = set === 'cases' ? [expect.stringMatching(/^dlq1\.consumer-upgrade\./)] : [];
+      expect((await recordIn(page)).suspend_data.split('\n'), set).toEqual([...solved, ...lines]);
+      await expect(sco.locator('a[href], [data-action=share], .warning'), set).toHaveCount(0);
+    }
+    expect(elsewhere.said.filter((line) => !line.includes('GL Driver Message'))).toEqual([]);
+  });
+
+  test(`SCORM ${scorm.version}: a failed save shows the codes until a retry succeeds, and Thai is remembered`, async ({
+    page,
+    elsewhere,
+  }) => {
+    const launch = await serveCourse(page, elsewhere, scorm, 'levels');
+    const sco = await launch('learner-a', '', { parameters: '?lab=crash-levels' });
+    await page.evaluate(`commit = lms.${scorm.prefix}Commit; lms.${scorm.prefix}Commit = () => 'false'; undefined`);
+    await solveFirstContact(sco);
+    await expect(sco.getByRole('alert')).toHaveText(`${words.unsaved} ${words.keepCodes}`);
+    await expect(sco.getByRole('alert')).toBeInViewport();
+    await expect(sco.getByRole('textbox', { name: words.codes })).toHaveValue(completionCodes[0] ?? '');
+    await expect(sco.getByText(words.saved)).toHaveCount(0);
+    if (scorm.version === '1.2') expect((await new AxeBuilder({ page }).include(['iframe', '.notices']).analyze()).violations).toEqual([]);
+    await page.evaluate(`lms.${scorm.prefix}Commit = commit; undefined`);
+    await expect(sco.getByText(words.saved)).toBeVisible();
+    await expect(sco.getByRole('alert')).toHaveCount(0);
+
+    await sco.locator('.language select').selectOption('th');
+    await expect(sco.getByText(scormWords.th.saved)).toBeVisible();
+    expect(await recordIn(page)).toMatchObject(scorm.language('th'));
+    await expect((await launch('learner-a', '', { record: scorm.language('en') })).locator('html')).toHaveAttribute('lang', 'th');
+  });
+}
+
+const [scorm12] = versions as [(typeof versions)[number]];
+
+test.describe('in a Thai browser', () => {
+  test.use({ locale: 'th-TH' });
+
+  test('a package is in Thai, unless the platform prefers English', async ({ page, elsewhere }) => {
+    const launch = await serveCourse(page, elsewhere, scorm12);
+    await expect((await launch('learner-a')).locator('.language select')).toHaveValue('th');
+    await expect((await launch('learner-a', '', { record: scorm12.language('English') })).locator('.language select')).toHaveValue('en');
+  });
+});
+
+test('the coding package checks Python, and scores only passes without the solution', async ({ page, elsewhere }) => {
+  const launch = await serveCourse(page, elsewhere, scorm12, 'code');
+  // A pass from an earlier attempt, which the platform no longer has.
+  await page.addInitScript(() => localStorage.setItem('dlq-lab-code-passes-v1:learner-a', 'no-keys.python=own'));
+  const sco = await launch('learner-a', 'dlqs1.inbox.js.seen');
+  await expect(sco.getByText(words.selfReported)).toBeVisible();
+  expect(await recordIn(page)).toMatchObject(scorm12.unscored);
+  await sco.getByRole('radio', { name: 'Python' }).press(' ');
+  for (const [task, kind] of [
+    ['inbox', 'after-solution'],
+    ['ack-order', 'own'],
+  ] as const) {
+    await sco.locator('dlq-lab').evaluate((lab, task) => lab.setAttribute('start', task), task);
+    await expect(sco.locator('.picker :checked')).toContainText(codeWords.tasks[task].title);
+    expect(await page.frames()[1]?.evaluate(checkInPage, solutionOf(task, 'python'))).toMatchObject({ verdict: 'passed' });
+    await expect(sco.getByText(editing.onPlatform.recorded[kind])).toBeVisible();
+  }
+  const suspend_data = 'dlqs1.inbox.js.seen\ndlqs1.inbox.py.seen\ndlqs1.ack-order.py.own';
+  expect(await recordIn(page)).toMatchObject({ ...scorm12.grade(14), suspend_data });
+});

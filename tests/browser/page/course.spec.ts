@@ -1,0 +1,126 @@
+// The whole path in the windows that learners have, and the minutes that Learn states for it.
+import { pageFile } from '../../../web/src/core/manifest.ts';
+import { path, type Stop } from '../../../web/src/site/path.ts';
+import { lessonPage } from '../../../web/src/site/registry.ts';
+import { courseTexts } from '../../../web/src/site/text/course.ts';
+import { navigationTexts } from '../../../web/src/site/text/navigation.ts';
+import { words as overview } from '../../../web/src/site/text/overview.en.ts';
+import { type Effort, walkStop } from '../course-walk.ts';
+import { allDecisions } from '../decision.ts';
+import { expect, listen, test, whole } from '../lab.ts';
+import { expectStopFits, windows } from '../stop-window.ts';
+import { labWords } from '../words.ts';
+
+const WORDS_PER_MINUTE = 150;
+const SECONDS_PER_CLICK = 10;
+
+const stops = Object.values(path).flat();
+
+const sum = (values: number[]): number => values.reduce((total, value) => total + value, 0);
+
+const estimate = ({ words, clicks, answerSeconds }: Effort): number =>
+  words / WORDS_PER_MINUTE + (clicks * SECONDS_PER_CLICK + answerSeconds) / 60;
+
+async function checkMinutes(rows: (Stop & Effort)[]): Promise<void> {
+  const lines = rows.map((row) =>
+    [navigationTexts.en.stops[row.id], row.words, row.clicks, row.answerSeconds, estimate(row).toFixed(1), row.minutes].join(' | '),
+  );
+  const table = ['Stop | Words | Clicks | Answers (s) | Estimate (min) | Learn (min)', '---|--:|--:|--:|--:|--:', ...lines];
+  await test.info().attach('minutes.md', { body: table.map((line) => `| ${line} |\n`).join(''), contentType: 'text/markdown' });
+  for (const [index, row] of rows.entries()) expect.soft(Math.abs(estimate(row) - row.minutes), lines[index]).toBeLessThanOrEqual(1);
+  for (const minutes of [rows.map(estimate), rows.map((row) => row.minutes)]) {
+    expect.soft(sum(minutes.slice(0, path.dlq.length)), 'chapter 1').toBeLessThanOrEqual(45);
+    expect.soft(sum(minutes), 'about three hours').toBeLessThanOrEqual(185);
+  }
+}
+
+/** Every stop asks for something, and neither position nor length gives half of the answers away. */
+function checkQuestions(rows: (Stop & Effort)[]): void {
+  expect(rows.filter(({ answerSeconds }) => answerSeconds === 0).map(({ id }) => id)).toEqual([]);
+  const decisions = rows.flatMap((row) => row.questions);
+  expect(decisions).toHaveLength(allDecisions.length);
+  const width = (label: string) => [...new Intl.Segmenter().segment(label)].length;
+  const guesses: Record<string, (labels: string[]) => number> = {
+    first: () => 0,
+    second: () => 1,
+    last: (labels) => labels.length - 1,
+    longest: (labels) => labels.map(width).indexOf(Math.max(...labels.map(width))),
+    shortest: (labels) => labels.map(width).indexOf(Math.min(...labels.map(width))),
+  };
+  for (const [name, guess] of Object.entries(guesses))
+    expect.soft(decisions.filter(({ labels, right }) => guess(labels) === right).length, name).toBeLessThanOrEqual(decisions.length / 2);
+}
+
+test.use({ isNew: true });
+
+// Thai has no spaces between words, so the minutes are estimated in English.
+for (const [language, window] of [
+  ['th', 'phone'],
+  ['th', 'sideways'],
+  ['th', 'laptop'],
+  ['en', 'laptop'],
+] as const) {
+  test.describe(`${language}, ${window}`, () => {
+    test.use({ language, viewport: windows[window] });
+
+    test('every screen of the path fits the window', async ({ page }) => {
+      test.slow();
+      const heard = listen(page);
+      if (language === 'en') await page.clock.install();
+      await page.goto('./index.html');
+      const rows: (Stop & Effort)[] = [];
+      for (const [index, stop] of stops.entries()) {
+        await test.step(stop.id, async () => {
+          await expect(page.locator('.stop-bar .counter')).toHaveText(`${index + 1} / ${stops.length}`);
+          const { menu } = labWords[language];
+          const title = stop.id === 'lifecycle' ? menu.numbered(1, menu.first) : navigationTexts[language].stops[stop.id];
+          await expect(page.locator('.stop-bar .title > :first-child')).toHaveText(title);
+          expect(page.url()).toContain(stop.page === 'lesson' ? lessonPage(language) : pageFile(stop.page));
+          rows.push({ ...stop, ...(await walkStop(page, stop, language, (isUnchanged) => expectStopFits(page, isUnchanged))) });
+        });
+      }
+      await expect(page).toHaveURL(/learn\.html[^#]*$/);
+      heard.check();
+      checkQuestions(rows);
+      // A run that is opened from a link finishes nothing.
+      const open = language === 'en' ? [] : rows.filter((row) => row.page === 'incident').map(({ minutes }) => minutes);
+      await expect(page.locator('.summary label')).toHaveText(
+        courseTexts[language].progress(rows.length - open.length, rows.length, sum(open)),
+      );
+      if (language !== 'en') return;
+      await checkMinutes(rows);
+      await expect(page.locator('.path small')).toHaveText(rows.map(({ minutes }) => overview.minutes(minutes)));
+    });
+  });
+}
+
+test('the end of a set that the learner browses leads back to their own stop', async ({ page }) => {
+  await page.goto('./flow-levels.html#ten-thousand-letters');
+  await whole(page);
+  await page.goto('./flow-levels.html');
+  await whole(page);
+  await page.locator('.picker').selectOption({ index: (await page.locator('.picker option').count()) - 1 });
+  await page.locator('[data-action=skip]').click();
+  await expect(page.locator('.picker')).toHaveValue('ten-thousand-letters');
+  await expect(page.locator('.stop-bar .counter')).toBeVisible();
+});
+
+test('focusing a button of an exercise’s dock does not scroll the picture', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('./levels.html#last-tick');
+  await whole(page);
+  await page.locator('[data-action=redrive]').focus();
+  expect(await page.locator('.stop > .picture').evaluate((picture) => picture.scrollTop)).toBe(0);
+});
+
+test('Consume stays in place when a redrive brings up the final gates', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 1000 });
+  await page.goto('./levels.html#last-tick');
+  await whole(page);
+  await page.getByRole('slider').fill('11');
+  const consume = page.locator('[data-action=consume]');
+  const before = await consume.boundingBox();
+  await page.locator('[data-action=redrive]').click();
+  await expect(consume).toBeEnabled();
+  expect((await consume.boundingBox())?.y).toBe(before?.y);
+});

@@ -1,0 +1,94 @@
+// Handing in on a shared computer and from an embedded exercise, and what the teacher then assigns.
+import { expect, test } from '@playwright/test';
+import { manifests } from '../../../web/build/manifests.ts';
+import { storageKeys } from '../../../web/src/core/storage.ts';
+import { words as gradebook } from '../../../web/src/teach/gradebook/words.en.ts';
+import { words } from '../../../web/src/ui/hand-in-form/words.en.ts';
+import { words as levels } from '../../../web/src/ui/text/levels.en.ts';
+import released from '../../released/level-codes.json' with { type: 'json' };
+import { faults } from '../axe.ts';
+import { forward, openHandIn } from '../exercise.ts';
+
+const LAST_TICK = released.levels.find((code) => code.includes('.last-tick.')) ?? '';
+
+/** Every key, for a learner without a course platform and for one with. */
+function everyKey(learner: string | undefined): string[] {
+  const { customExercise, learnerPreferences, note, ...others } = storageKeys;
+  const own = Object.values(others).flatMap((key) => (typeof key === 'function' ? [key(learner)] : learner ? [] : [key]));
+  const sets = Object.values(manifests).flatMap(({ storageKey }) => storageKey ?? []);
+  return [...own, note('hold-note', learner), ...(learner ? [learnerPreferences(learner)] : [customExercise('custom-a-1'), ...sets])];
+}
+
+test('Next student clears every key of both storages, except those that it deliberately keeps', async ({ page }) => {
+  const kept = [
+    storageKeys.preferences,
+    storageKeys.ownExercises,
+    storageKeys.exerciseDraft,
+    storageKeys.assigned,
+    ...everyKey('a'),
+    'another-site',
+  ];
+  await page.goto('./practice.html?lang=en#codes');
+  const fill = (keys: string[]) => {
+    for (const key of keys) for (const storage of [localStorage, sessionStorage]) storage.setItem(key, 'x=1');
+  };
+  await page.evaluate(fill, [...everyKey(undefined), ...kept]);
+  const stored = () => page.evaluate(() => [localStorage, sessionStorage].map((storage) => Object.keys(storage).sort()));
+  const before = await stored();
+  await page.getByRole('button', { name: words.nextStudent }).click();
+  await expect(page.getByText(words.clearTitle)).toBeFocused();
+  expect(await faults(page)).toEqual([]);
+  expect(await stored()).toEqual(before);
+  await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: words.clear }).click()]);
+  expect(await stored()).toEqual([kept.toSorted(), kept.toSorted()]);
+});
+
+test('another ID than last time asks whose work it is, and hands in nothing before the answer', async ({ page }) => {
+  await page.goto('./practice.html?lang=en#codes');
+  await page.evaluate((entries) => void Object.assign(localStorage, entries), {
+    'dlq-lab-levels': LAST_TICK,
+    [storageKeys.handIn]: 'name=Malee&id=6501',
+  });
+  await page.reload();
+  await page.getByLabel(words.student.id).fill('6502');
+  await page.getByRole('button', { name: words.handIn, exact: true }).click();
+  await expect(page.getByText(words.whose('Malee 6501'))).toBeFocused();
+  await expect(page.getByLabel(words.field)).toHaveCount(0);
+  await page.getByRole('button', { name: words.theirs }).click();
+  await expect(page.getByRole('button', { name: words.clear })).toBeVisible();
+});
+
+test('an embedded exercise shows that it is solved, and its hand-in is graded for chapter 1', async ({ page }) => {
+  await page.goto(`./embed.html?lab=levels&level=last-tick&compact&lang=en&solved=${LAST_TICK}`);
+  await expect(page.getByText(levels.alreadySolved)).toBeVisible();
+  await openHandIn(page);
+  await page.getByLabel(words.student.name, { exact: true }).fill('Malee');
+  await page.getByLabel(words.student.id).fill('6501');
+  await page.keyboard.press('Enter');
+  const lines = await page.getByLabel(words.field).inputValue();
+  expect(await faults(page)).toEqual([]);
+
+  await page.goto('./teach.html?lang=en#codes');
+  await page.getByRole('textbox', { name: gradebook.field }).fill(lines);
+  await page.getByRole('button', { name: gradebook.grade, exact: true }).click();
+  await expect(page.locator('thead .total small')).toHaveText('/ 9');
+  await page.getByRole('combobox', { name: gradebook.assign.label }).selectOption({ index: 1 });
+  await expect(page.locator('thead .total small')).toHaveText('/ 4');
+  await expect(page.getByRole('row', { name: 'Malee' }).getByRole('cell').first()).toHaveText('1');
+});
+
+test('a compact exercise that `level` names offers no way to another exercise', async ({ page }) => {
+  await page.goto('./embed.html?lab=levels&level=first-contact&compact&lang=en');
+  const title = await page.getByRole('heading').first().innerText();
+  await page.locator('[data-action=receive_cycle]').click();
+  await expect(forward(page)).toHaveAttribute('data-action', 'open-hand-in');
+  await page.locator('[data-action=again]').click();
+  await expect(page.getByText(levels.alreadySolved)).toBeVisible();
+  await expect(page.getByRole('heading').first()).toHaveText(title);
+});
+
+test('an embedded editor opens the task that `level` names, and offers no Python without the runtime', async ({ page }) => {
+  await page.goto('./embed.html?lab=code&level=inbox&lang=en');
+  await expect(page.locator('select.picker')).toHaveValue('inbox');
+  await expect(page.getByRole('radio', { name: 'Python' })).toHaveCount(0);
+});

@@ -1,0 +1,86 @@
+// The incident drill's evidence tabs, its channel, and the harm that the diagram marks.
+import type { Locator, Page } from '@playwright/test';
+import { words } from '../../../web/src/labs/incident/evidence/words.en.ts';
+import { formatMoney } from '../../../web/src/labs/incident/money.ts';
+import { faults } from '../axe.ts';
+import { referenceLink } from '../drill-reference.ts';
+import { expect, testOf, turnTo } from '../lab.ts';
+
+const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
+
+const action = (page: Page, name: string): Locator => page.locator(`[data-action=${name}]`);
+
+test('a click obtains a source once, and the arrow keys spend no time', async ({ page, opened }) => {
+  await opened('expired-keys-1');
+  const [panel, tab] = [page.getByRole('tabpanel'), page.locator('#tab-provider')];
+  await page.locator('#tab-message').press('End');
+  await expect(panel).toContainText(words.provider.notRequested);
+  const box = await tab.boundingBox();
+  await tab.dblclick();
+  await expect(panel.locator('dd')).toHaveText([/up to \d\d:\d\d, account=main/, /\d\d:\d\d–\d\d:\d\d/, /\d h, per account/, /\d (h|min)/]);
+  expect(await tab.boundingBox()).toEqual(box);
+  await page.locator('#tab-logs').click();
+  await expect(panel).toContainText('Idempotency-Key=');
+  await expect(page).toHaveURL(/#2\.incident\.p~l\./);
+});
+
+test('a wrong rollback is reported in the channel, and can be undone in version 2 only', async ({ page, opened }) => {
+  // No deploy is at fault in this drill.
+  await opened('missing-row-1');
+  await page.locator('#tab-deploys').click();
+  await action(page, 'roll_back').first().dblclick();
+  await expect(page.locator('.post').first()).toHaveAttribute('data-type', 'rollback_broke');
+  await expect(action(page, 'undo_rollback')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(page.locator('.post').first()).toHaveAttribute('data-type', 'failures_stopped');
+
+  await turnTo(page, '1.incident.d~u-0..p.payments-7');
+  await page.locator('#tab-deploys').click();
+  await expect(page.getByRole('tabpanel')).toContainText(words.deploys.rolledBack);
+  await expect(action(page, 'undo_rollback')).toHaveCount(0);
+});
+
+test('a second bug is fixed by naming the currency in the failed message', async ({ page, opened }) => {
+  const [, before, fix] = /(.*?)(~g-\d)/.exec(await referenceLink('payments-v2-2')) ?? [];
+  expect(fix, 'the variant has a second bug').toBeDefined();
+  await opened(`${before}..p.payments-v2-2`);
+  await page.locator('.group', { hasText: 'no FX rate' }).first().getByRole('button').click();
+  await page.locator('#tab-message').click();
+  const { currency } = JSON.parse(await page.getByRole('group', { name: words.message.body }).innerText());
+  await page.getByRole('button', { name: words.deploys.fixFor(currency) }).click();
+  await expect(page).toHaveURL(new RegExp(`${fix}\\.`));
+  await expect(action(page, 'fix_segment')).toHaveCount(0);
+});
+
+test('a complaint comes into view on a phone without repeating a post, and harm is marked only once closed', async ({ page, opened }) => {
+  // Every message is being redriven, including the calls that were executed.
+  const link = (ending: string): string => `2.incident.l~f~a0~m0-1~e0-0~r0-300-20-1~t4${ending}..p.payments-v2-6`;
+  await page.setViewportSize({ width: 390, height: 844 });
+  await opened(link(''));
+  const [log, newest] = [page.getByRole('log'), page.locator('.post').first()];
+  const [box, earlier] = [await log.boundingBox(), await newest.elementHandle()];
+  const text = String(await newest.textContent());
+  await log.press('End');
+  await expect(log.locator('[data-type=alert]')).toBeInViewport({ ratio: 0.9 });
+  await page.clock.install();
+  await action(page, 'play').click();
+  await page.clock.fastForward(2000);
+  await expect(newest).not.toHaveText(text);
+  await expect(newest).toContainText(/Support: Customer cus-\d+/);
+  await expect(newest).toBeInViewport({ ratio: 0.95 });
+  await expect(log).toContainText(/฿\d+\.00|\d\.00 (USD|SGD)/);
+  expect((await log.boundingBox())?.height).toBe(box?.height);
+  // A live region announces the nodes that are added or rewritten.
+  expect(await earlier?.evaluate((post: HTMLElement) => post.isConnected && post.textContent)).toBe(text);
+  await expect(page.locator('.resting .harmed')).toHaveAttribute('d', '');
+  expect(await faults(page)).toEqual([]);
+
+  await turnTo(page, link('~s~c'));
+  await expect(page.locator('.harm-legend')).toBeVisible();
+  const markers = (await page.locator('.resting .harmed').getAttribute('d'))?.match(/M/g);
+  await expect(page.locator('.harm-legend b')).toHaveText(`${markers?.length} in SUCCEEDED`);
+});
+
+test('an amount in baht starts with its sign, and another currency keeps its code', () => {
+  expect(['499.00 THB', '19.00 USD', ''].map(formatMoney)).toEqual(['฿499.00', '19.00 USD', '']);
+});

@@ -1,0 +1,46 @@
+// Which practice runs of a drill count as passed on a replay.
+import type { Page } from '@playwright/test';
+import { storageKeys } from '../../../web/src/core/storage.ts';
+import { referenceLink } from '../drill-reference.ts';
+import { expect, testOf } from '../lab.ts';
+
+const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
+
+const VARIANT = 'first-incident-v2-1';
+const PASS = 'passed.first-incident-v2';
+
+const stored = (page: Page) => page.evaluate(() => JSON.stringify(localStorage));
+const beforeLastDecision = async () => (await referenceLink(VARIANT)).replace(/~a[^~]+~z[^.]+/, '').replace('..p.', '...');
+
+async function press(page: Page, ...actions: string[]): Promise<void> {
+  for (const name of actions) await page.locator(`[data-action=${name}]`).click();
+}
+
+async function failReplayAndPass(page: Page, load: (link: string) => Promise<unknown>): Promise<void> {
+  await press(page, 'wait', 'close-incident', 'confirm', 'replay');
+  await expect(page).toHaveURL(/~w\.\.p\./);
+  await load(new URL(page.url()).hash.slice(1));
+  await press(page, 'archive');
+  expect(await stored(page)).not.toContain(PASS);
+  await page.evaluate(() => addEventListener('dlq-lab-level-passed', () => localStorage.setItem('event', 'level-passed')));
+  await page.locator('dialog [value=already_done]').check();
+  await press(page, 'confirm');
+  await expect(page.locator('.verdict.passed')).toBeVisible();
+  expect(await stored(page)).not.toMatch(/dlq1\.|level-passed/);
+}
+
+test('a replay of the learner’s own attempt counts after a reload, with no code or event', async ({ page, opened }) => {
+  await opened('missing-row-1');
+  const attempt = new URLSearchParams({ [`first.${VARIANT}`]: `open:${await beforeLastDecision()}` }).toString();
+  await page.evaluate((entries) => void Object.assign(localStorage, entries), { [storageKeys.drills(undefined)]: attempt });
+  await opened(VARIANT);
+  await failReplayAndPass(page, opened);
+  expect(await stored(page)).toContain(PASS);
+});
+
+test('a run from a link does not count, whether it is finished, continued, replayed or reloaded', async ({ page, opened }) => {
+  await opened(await referenceLink(VARIANT));
+  await opened(await beforeLastDecision());
+  await failReplayAndPass(page, opened);
+  expect(await stored(page)).not.toContain(PASS);
+});

@@ -1,0 +1,264 @@
+// Playing the incident drills: the reference's clicks, the dialogs, the keyboard, and what stays in view during a redrive.
+import type { Locator, Page } from '@playwright/test';
+import { words } from '../../../web/src/labs/incident/words.en.ts';
+import { texts } from '../../../web/src/ui/text/language.ts';
+import { faults } from '../axe.ts';
+import { DrillPlayer } from '../drill-player.ts';
+import { referenceLink } from '../drill-reference.ts';
+import { expect, Lab, testOf, turnTo } from '../lab.ts';
+import { expectStopFits, windows } from '../stop-window.ts';
+
+const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
+
+const action = (page: Page, name: string) => page.locator(`[data-action=${name}]`);
+const answer = (page: Page, value: string) => page.locator(`dialog [value=${value}]`);
+const result = (page: Page) => page.getByRole('status', { name: texts.en.answer.title });
+const clock = (page: Page) => page.locator('.clock time');
+const due = (page: Page) => page.locator('dlq-panel .due');
+const holdTime = (page: Page) => new Lab(page, 'en').holdTime();
+
+/** Operates a control by its key. The focus must stay in the lab or its panel afterwards. */
+async function press(control: Locator): Promise<void> {
+  await control.press(' ');
+  await expect(control.page().locator(':is(dlq-lab-incident, dlq-panel) :focus').first()).toBeVisible();
+}
+
+async function redriveEveryGroup(page: Page): Promise<void> {
+  await page.locator('.select-all input').check();
+  await action(page, 'redrive').click();
+  await answer(page, 'none').check();
+  await page.getByRole('radio', { name: /^All \d/ }).check();
+  await action(page, 'confirm').click();
+}
+
+/** The costliest variants of their kind, with the steps that make them so. */
+const COSTLIEST = [
+  { name: 'a second bug and idempotency keys', variant: 'payments-v2-43', steps: /~i.*~k.*~s~g-/ },
+  { name: 'a short TTL', variant: 'payments-v2-70', steps: /~e.*~i.*~k.*~e/ },
+];
+
+for (const { name, variant, steps } of COSTLIEST) {
+  test(`the reference passes payments-v2 with ${name} in at most 35 clicks`, async ({ page, opened }) => {
+    expect(await referenceLink(variant)).toMatch(steps);
+    await opened(variant);
+    await holdTime(page);
+    const player = new DrillPlayer(page);
+    await player.play(variant);
+    await expect(page.locator('.verdict.passed')).toBeVisible();
+    expect(player.presses).toBeLessThanOrEqual(35);
+    // The last drill leads on to no drill of version 1.
+    await expect(page.locator('[data-forward]')).not.toHaveAttribute('data-action', 'next-entry');
+  });
+}
+
+for (const drill of ['first-incident-v2', 'missing-row', 'expired-keys', 'agent-v2']) {
+  test(`${drill} is passed by keyboard`, async ({ page, opened }) => {
+    await opened(`${drill}-1`);
+    await holdTime(page);
+    const passed = page.evaluate(
+      () => new Promise((resolve) => addEventListener('dlq-lab-level-passed', (event) => resolve((event as CustomEvent).detail))),
+    );
+    await new DrillPlayer(page, press).play(`${drill}-1`);
+    expect(await passed).toEqual({ level: drill, code: expect.stringContaining(`dlq1.${drill}.2.`) });
+    await expect(page.locator('dlq-incident-debrief h2')).toBeFocused();
+  });
+}
+
+test('a drill of version 1 earns its code, with a reload in the middle', async ({ page, opened }) => {
+  await page.clock.install();
+  await opened('first-incident-1');
+  for (const name of ['read-logs', 'read-deploys', 'deploy_fix']) await press(action(page, name));
+  for (const tab of ['database', 'provider']) await press(page.locator(`#tab-${tab}`));
+  await expect(clock(page)).toHaveText('18:00');
+
+  await test.step('a reload resumes, and an earlier address is no undo', async () => {
+    await opened();
+    await expect(clock(page)).toHaveText('18:00');
+    await turnTo(page, '1.incident.l...first-incident-1');
+    await expect(clock(page)).toHaveText('18:00');
+  });
+
+  await press(page.getByRole('checkbox', { name: ': charged' }));
+  await press(action(page, 'archive'));
+  await expect(action(page, 'confirm')).toHaveAccessibleDescription(words.needsReason);
+  expect(await faults(page)).toEqual([]);
+  await press(answer(page, 'already_done'));
+  await press(action(page, 'confirm'));
+  await redriveEveryGroup(page);
+  await page.clock.runFor(8000);
+  await expect(page.locator('.verdict.passed')).toBeVisible();
+  expect(await page.evaluate(() => localStorage.getItem('dlq-lab-incident'))).toContain('dlq1.first-incident.1.');
+});
+
+test('the dialogs have no default answer, and gate 4 waits for one', async ({ page, opened }) => {
+  await opened('agent-v2-1');
+  const confirm = action(page, 'confirm');
+  await action(page, 'redrive').click();
+  await expect(page.locator('dialog .gates')).toBeHidden();
+  await page.getByText(words.gates.title).click();
+  await expect(page.locator('dialog .gate:visible')).toHaveCount(8);
+  await expect(page.locator('.gate.pending')).toHaveAttribute('data-gate', 'approval');
+  await press(confirm);
+  await expect(page.locator('.gate.unanswered')).toHaveAttribute('data-gate', 'known_effect');
+  expect(await faults(page)).toEqual([]);
+  await answer(page, 'none').check();
+  await expect(confirm).toHaveAccessibleDescription(words.redrive.needsRecovery);
+  await page.keyboard.press('Escape');
+  await expect(action(page, 'redrive')).toBeFocused();
+  await action(page, 'redrive').click();
+  await expect(page.locator('dialog .answers :checked')).toHaveCount(0);
+  await expect(confirm).toHaveAccessibleDescription(words.redrive.needsEffect);
+  await page.keyboard.press('Escape');
+
+  await test.step('a decision applies to the checked group while another is open', async () => {
+    await page.locator('.group input').nth(1).check();
+    await page.locator('.group button').nth(2).click();
+    await action(page, 'hold').click();
+    await expect(confirm).toBeDisabled();
+    await answer(page, 'no_fix').check();
+    await confirm.click();
+    await expect(page.locator('.group .decision')).toHaveText([words.table.noneYet, /^Hold/, words.table.noneYet]);
+  });
+});
+
+test('forward leads to the deploys until the cause is fixed, and the hint and the log explain a missing row', async ({ page, opened }) => {
+  await opened('payments-v2-7');
+  for (const name of ['read-logs', 'read-deploys']) await action(page, name).click();
+  await expect(due(page)).toHaveText(words.forward.fix);
+  for (const tab of ['database', 'provider']) await page.locator(`#tab-${tab}`).click();
+  for (const name of ['show-deploys', 'deploy_fix']) await action(page, name).click();
+  await expect(due(page)).toHaveText(words.forward.decide);
+  await action(page, 'hint').click();
+  await expect(page.locator('.drill-question')).toContainText(words.noRow.accountAndTime);
+  await page
+    .locator('.group', { hasText: /timeout/i })
+    .first()
+    .click();
+  await page.locator('#tab-logs').click();
+  await expect(page.locator('.token').first()).toContainText(/account=\w+ our/);
+});
+
+test('the stop limit is shown until it is met, and a complaint pauses the redrive', async ({ page, opened }) => {
+  await opened('first-incident-v2-1');
+  await holdTime(page);
+  await expect(page.locator('.rules')).toContainText(words.stopLimit(30));
+  await expect(page.locator('.clock b')).toHaveText(words.stopWithin(30));
+  for (const name of ['read-logs', 'read-deploys', 'deploy_fix']) await action(page, name).click();
+  await expect(page.locator('.clock b')).toHaveCount(0);
+  await redriveEveryGroup(page);
+  const complaint = page.locator('.post.complaint');
+  while ((await complaint.count()) === 0) await page.clock.fastForward(2000);
+  const time = (await clock(page).textContent()) ?? '';
+  await page.clock.fastForward(60_000);
+  await expect(clock(page)).toHaveText(time);
+  await expect(complaint).toBeInViewport();
+  await expect(page.locator('[data-forward]')).toHaveText(words.progress.stopSending);
+  await expect(page.getByRole('button', { name: /^Stop/ })).toHaveCount(1);
+  await page.locator('[data-forward]').click();
+  await expect(result(page)).toContainText(/\d+ not sent/);
+});
+
+test('a redrive comes into view at every width and pauses at its first failure, and closing early fails', async ({ page, opened }) => {
+  await page.setViewportSize(windows.phone);
+  await opened('payments-v2-70');
+  await action(page, 'switch-pane').click();
+  for (const tab of ['database', 'provider']) await page.locator(`#tab-${tab}`).click();
+  await action(page, 'switch-pane').click();
+  await page.getByLabel(words.table.bySegment('currency')).check();
+  const rows = page.locator('.group');
+  expect(await rows.count()).toBeGreaterThanOrEqual(12);
+  const dockLayout = () =>
+    Promise.all(
+      ['[data-forward]', '[data-action=switch-pane]', '.drill-controls > [role=group]'].map((part) => page.locator(part).boundingBox()),
+    );
+  const layout = await dockLayout();
+
+  await test.step('one tap leads from a row to its evidence, and one back', async () => {
+    await rows.last().click();
+    await expect(page.getByRole('tablist')).toBeInViewport({ ratio: 1 });
+    // Hovering fails if anything covers it.
+    await clock(page).hover();
+    expect(await dockLayout()).toEqual(layout);
+    expect(await faults(page)).toEqual([]);
+    await action(page, 'switch-pane').click();
+    await expect(rows.last().getByRole('button')).toBeFocused();
+    await expect(rows.last()).toBeInViewport({ ratio: 1 });
+  });
+
+  // The statement is false: the consumer is still broken.
+  await holdTime(page);
+  await redriveEveryGroup(page);
+  await page.clock.runFor(20_000);
+  await page.clock.resume();
+  await expect(result(page)).toContainText(/Paused: \d+ messages? failed again/);
+  await expect(action(page, 'stop')).toBeFocused();
+  expect(await dockLayout()).toEqual(layout);
+  for (const width of [1280, 768, 320, 390]) {
+    await page.setViewportSize({ width, height: 800 });
+    await rows.last().evaluate((row) => row.scrollIntoView());
+    // Any press in the panel returns to the redrive.
+    await action(page, 'hint').click();
+    for (const part of ['dlq-incident-diagram', '.clock time', 'dlq-incident-channel', '[data-action=stop]'])
+      await expect(page.locator(part), `${part} at ${width} px`).toBeInViewport({ ratio: 0.99 });
+  }
+  await press(action(page, 'stop'));
+  await expect(result(page)).toContainText(/\d+ failed, \d+ not sent/);
+  await expect(page.locator('[data-forward]')).toBeFocused();
+  await expect(page.getByText(words.table.failedAgain)).toBeVisible();
+  await expect(page.locator('.group.open')).toBeInViewport({ ratio: 1 });
+  expect(await faults(page)).toEqual([]);
+
+  await press(action(page, 'close-incident'));
+  await expect(page.getByRole('dialog')).toContainText(/\d+ messages are still undecided/);
+  await press(action(page, 'confirm'));
+  await expect(page.locator('dlq-incident-debrief').getByRole('heading').first()).toBeInViewport();
+  await expect(page.locator('dlq-incident-diagram')).toBeVisible();
+  await expect(action(page, 'wait')).toHaveCount(0);
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('dlq1.');
+});
+
+test('the task and the evidence have headings, before the terms and the rules', async ({ page, opened }) => {
+  await opened('first-incident-v2-1');
+  const headings = [words.task, words.table.title, words.panes.evidence, words.terms.title, words.rules.title];
+  await expect(page.locator('.drill-task h2, .drill h3:visible, .terms summary')).toHaveText(headings);
+});
+
+for (const [name, viewport] of Object.entries(windows)) {
+  test.describe(`in Thai, ${name}`, () => {
+    test.use({ language: 'th', viewport });
+
+    test('every dialog fits the window with its confirm button', async ({ page, opened }) => {
+      await opened('agent-v2-1');
+      for (const dialog of ['redrive', 'hold', 'archive', 'redrive-all', 'close-incident']) {
+        await action(page, dialog).click();
+        for (const part of ['dialog', 'dialog h2', '[data-action=confirm]'])
+          await expect(page.locator(part), `${part} of ${dialog}`).toBeInViewport({ ratio: 1 });
+        await page.keyboard.press('Escape');
+      }
+    });
+
+    test('the groups come into view when a redrive ends', async ({ page, opened }) => {
+      // A redrive of every message has started.
+      await opened('2.incident.l~f~a0~m0-1~e0-0~r0-60-20-0..p.first-incident-v2-1');
+      await action(page, 'next-minute').click();
+      await expect(page.locator('dlq-incident-diagram')).toBeInViewport({ ratio: 0.99 });
+      await expectStopFits(page);
+      await action(page, 'stop').click();
+      await expect(page.locator('.groups thead')).toBeInViewport();
+      await expect(page.locator('.group.open')).toBeInViewport({ ratio: 1 });
+      await expectStopFits(page);
+    });
+  });
+}
+
+test('a decision in a released drill emits the released step events', async ({ page, opened }) => {
+  await opened('1.incident.l~f..p.payments-7');
+  await holdTime(page);
+  const answers = await page.locator('dlq-lab').evaluateHandle((lab) => {
+    const heard: unknown[] = [];
+    lab.addEventListener('dlq-lab-step', (event) => heard.push((event as CustomEvent).detail.answer));
+    return heard;
+  });
+  await redriveEveryGroup(page);
+  await expect.poll(() => answers.jsonValue()).toEqual(['request_approval', 'state_remediation', 'state_effect', 'redrive']);
+});

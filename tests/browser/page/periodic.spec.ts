@@ -1,0 +1,318 @@
+// The periodic jobs: six failures, each day beside its twins, what goes wrong at a time of one's choice, and the way through it by keyboard.
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import type { Locator, Page } from '@playwright/test';
+import { type Scene, scenes } from '../../../web/src/core/types/periodic.ts';
+import { frozenLeader, replicas } from '../../../web/src/labs/periodic/decisions.ts';
+import { type GuidedScene, isGuided } from '../../../web/src/labs/periodic/lessons.ts';
+import { lettersOf } from '../../../web/src/labs/periodic/sight.ts';
+import { en } from '../../../web/src/ui/text/en.ts';
+import { causeFailure, choose as chooseOption, expectOptions } from '../decision.ts';
+import { expect, openExperiment, testOf, turnTo } from '../lab.ts';
+import { expectStopFits, windows } from '../stop-window.ts';
+import { periodicTexts } from '../words.ts';
+
+const test = testOf('periodic');
+
+const words = periodicTexts.en;
+
+/** The frozen leader, without the decision's crash. */
+const PAUSED = '1.periodic.p43210-0-120...lead-lost~1~d60';
+
+const happened = (page: Page) => page.getByRole('status', { name: words.happened });
+
+/** What the first view says. */
+const came = (page: Page) => page.getByRole('status', { name: en.answer.title, exact: true });
+
+/** The pictures of the days that are compared with the lab's own. */
+const pictures = (page: Page) => page.getByRole('region', { name: words.day, exact: true }).getByRole('img');
+
+const choose = (page: Page, scene: Scene) => page.getByRole('combobox', { name: en.picker.kinds.scenario, exact: true }).selectOption(scene);
+
+const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+
+/** The cells of a row of the figures: a world each. */
+const cells = (page: Page, figure: keyof typeof words.counts) =>
+  page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: words.counts[figure], exact: true }) }).getByRole('cell');
+
+const slider = (page: Page) => page.getByRole('slider', { name: words.move });
+
+/** Puts a value into a field as one does who ends it with Enter. */
+async function enter(field: Locator, value: string): Promise<void> {
+  await field.fill(value);
+  await field.press('Enter');
+}
+
+/** Checks the invoices that the customer receives for each slot in the picture, and the label of each period. */
+const shows = (page: Page, counts: string, outcomes: string[]) => async () => {
+  await expect(page.locator('.received b')).toHaveText([...counts.replaceAll(' ', '')]);
+  await expect(page.locator('.outcome')).toContainText(outcomes);
+};
+
+const { billing } = words;
+
+test('of three replicas that all bill, only a shared lease sends each invoice once', async ({ page, opened }) => {
+  await opened();
+  const duplicated = shows(page, '333222', [billing.allSend]);
+  await expectOptions(page, replicas, {
+    failure: { figure: '433', says: '433 duplicate invoices', more: duplicated },
+    single: { figure: '143', says: '143 invoices are never sent', result: '143 missing', more: shows(page, '111000', [billing.nobodyLeft]) },
+    delay: { figure: '433', says: '433 duplicates', result: '433 extra', more: duplicated },
+    lease: {
+      figure: '0',
+      says: 'This is leader election.',
+      more: async () => {
+        await shows(page, '111111', [billing.once])();
+        await expect(page.locator('.period .picture text')).toHaveText(['Leader', 'Leader', 'Crashed']);
+      },
+    },
+  });
+  await press(page, en.decision.next);
+  await expect(page).toHaveURL(/#lead-lost$/);
+  await causeFailure(page);
+  await expect(page).toHaveURL(({ hash }) => hash === `#${frozenLeader.failure}`);
+});
+
+test('only a fencing token stops a frozen leader’s duplicate without missing runs', async ({ page, opened }) => {
+  await opened('lead-lost');
+  const evening = '1'.repeat(18);
+  const duplicated = shows(page, `2 ${evening}`, [billing.sendsAgain, billing.once]);
+  await expectOptions(page, frozenLeader, {
+    failure: { figure: '1', says: 'sends 1 duplicate invoice.', more: duplicated },
+    longer: {
+      figure: '11',
+      says: 'miss 11 runs',
+      result: '11 missing',
+      more: shows(page, '1 1111 00000000000 111', [billing.once, 'No leader for 59 min 40 s: 11 never sent']),
+    },
+    renew: { figure: '1', says: 'still sends the invoice', result: '1 extra', more: duplicated },
+    fenced: {
+      figure: '0',
+      says: 'This is a fencing token.',
+      more: async () => {
+        await shows(page, `1 ${evening}`, [billing.rejected, billing.once])();
+        await expect(page.locator('.period').first().locator('.picture text')).toHaveText(['Leader #1', 'Leader #2', billing.frozen, billing.renews, billing.running, billing.leaseExpired]);
+      },
+    },
+  });
+});
+
+test('the standby replica keeps its row while a long lease outlasts the freeze', async ({ page, opened }) => {
+  await opened(frozenLeader.options['longer']);
+  const noon = page.locator('.period').first();
+  await expect(noon.locator('.names text')).toHaveText(['Replica 1', 'Replica 2']);
+  await expect(noon).toContainText(billing.leaseHeld);
+});
+
+test('an idempotent job removes the duplicate that fencing lets through', async ({ page, opened }) => {
+  await page.setViewportSize(windows.phone);
+  await opened('lead-lost');
+  await chooseOption(page, 'fenced');
+  await expectStopFits(page);
+  await page.locator('[data-point][data-tone=partial]').click();
+  await shows(page, `2 ${'1'.repeat(18)}`, [billing.retried, billing.once])();
+  await page.locator('[data-point]').last().click();
+  await shows(page, '1'.repeat(19), [words.legend.known, billing.once])();
+});
+
+test('a switch under Experiment keeps the focus when its change leaves the decision', async ({ page, opened }) => {
+  await opened();
+  await openExperiment(page);
+  const idempotent = page.getByRole('switch', { name: words.switches.idempotent });
+  await idempotent.press('Space');
+  await expect(page.locator('.headline')).toHaveCount(0);
+  await expect(idempotent).toBeChecked();
+  await expect(idempotent).toBeFocused();
+});
+
+test('the forward button shows four failures and their fixes, with the picture and the result in view', async ({ page, opened }) => {
+  const picture = page.getByRole('region', { name: words.stage, exact: true });
+  const rows = picture.getByRole('img');
+  const next = page.locator('[data-forward]');
+  const said = (text: string) => expect(came(page)).toContainText(text);
+  const inView = async (shown = rows) => {
+    await expectStopFits(page);
+    await expect(shown).toBeInViewport({ ratio: 0.99 });
+  };
+  await page.setViewportSize(windows.laptop);
+  await opened('1.periodic.');
+  await inView();
+  await expect(rows.locator('.run.doubled')).toHaveCount(12);
+  await said('576');
+  await picture.getByRole('switch', { name: words.switches.coordination }).press('Space');
+  await expect(rows.locator('.run.doubled')).toHaveCount(0);
+  await test.step('a replica crashes and restarts by pointer and by keyboard, and Undo reverts it', async () => {
+    const { width = 0, height = 0 } = (await rows.boundingBox()) ?? {};
+    // Half an hour from midnight on; the first row is the leader's.
+    await rows.click({ position: { x: width / 2, y: height / 6 } });
+    await said(`00:15 ${words.turn.die(1)}`);
+    await expect(page).toHaveURL(/#1\.periodic\.d900-0/);
+    await rows.click({ position: { x: width * 0.75, y: height / 6 } });
+    await said(words.turn.return(1));
+    await press(page, en.actions.undo);
+    await press(page, en.actions.undo);
+    await said(words.quiet);
+    const second = page.getByRole('slider', { name: words.stop(2) });
+    await second.press('Home');
+    await second.press('PageUp');
+    await expect(second).toHaveAttribute('aria-valuetext', '00:01:00');
+    await second.press('Enter');
+    await said(`00:01 ${words.turn.die(2)}`);
+    await press(page, en.actions.reset);
+    await causeFailure(page);
+    await said('433');
+  });
+  await page.setViewportSize(windows.phone);
+  const load = page.getByRole('region', { name: words.load.title });
+  const results: Record<GuidedScene, string[]> = {
+    'cut-off': ['Split brain', 'are rejected', 'steps down'],
+    retried: ['never recorded', 'skips the retry'],
+    overrun: ['144', 'Queue', 'Overlap'],
+    'on-the-hour': ['all 10 jobs', '6 concurrent'],
+  };
+  for (const scene of scenes.filter(isGuided)) {
+    await turnTo(page, scene);
+    for (const [step, result] of results[scene].entries()) {
+      if (step > 0) await next.click();
+      await said(result);
+      if (result === 'are rejected') await expect(picture.locator('.totals b').first()).toHaveText('0');
+      await inView(scene === 'on-the-hour' ? load.getByRole('img').last() : rows);
+    }
+    await expect(next).toHaveAttribute('data-action', /^next-/);
+  }
+  await test.step('the load before and after jitter is drawn on one scale', async () => {
+    const [before = 0, after = 0] = await load
+      .locator('.concurrency')
+      .evaluateAll((charts) => charts.map((chart) => Math.max(...[...chart.querySelectorAll('rect')].map((column) => column.getBBox().height))));
+    expect(after / before).toBeCloseTo(6 / 10);
+  });
+  // The paused-leader scenario without its pause has no duplicate to explain.
+  await turnTo(page, '1.periodic....lead-lost~1~d60');
+  await said(words.quiet);
+  await next.click();
+  await said('The leader freezes');
+});
+
+test('every scene has its days, each with its picture; by keyboard alone one comes to two leaders, and gives the job idempotence', async ({ page, opened }) => {
+  await page.addInitScript(() => {
+    addEventListener('dlq-lab-step', (event) => {
+      (window as unknown as { days: unknown }).days = ((event as CustomEvent).detail as { answer: unknown }).answer;
+    });
+  });
+  await opened();
+  await openExperiment(page);
+  await test.step('the days are those that there are natively, and none is wider than a screen', async () => {
+    const vectors = JSON.parse(readFileSync(fileURLToPath(new URL('../../vectors/periodic.json', import.meta.url)), 'utf8')) as { link: string; digest: string }[];
+    const widths = [768, 320];
+    // The first is there already, and is told when it is chosen again.
+    for (const scene of [...scenes.slice(1), ...scenes.slice(0, 1)]) {
+      // A decision adds a crash to its scenario, which the vectors do not have.
+      await (isGuided(scene) ? choose(page, scene) : turnTo(page, scene === 'lead-lost' ? PAUSED : '1.periodic.'));
+      const expected = vectors.filter(({ link }) => link.includes(`...${scene}~1`) && !link.includes('~ds1')).map(({ digest }) => digest);
+      expect(expected.length, scene).toBeGreaterThan(1);
+      await expect.poll(() => page.evaluate(() => (window as unknown as { days: unknown }).days), scene).toEqual(expected);
+      await expect(pictures(page)).toHaveCount(expected.length - 1);
+      await expect(page.locator('dlq-panel').getByText(words.scenes[scene].setup, { exact: true })).toBeVisible();
+      // Each scene begins at the width at which the one before ended.
+      for (const width of widths.reverse()) {
+        await page.setViewportSize({ width, height: 800 });
+        expect(await page.evaluate(() => document.documentElement.scrollWidth), `${scene} at ${width} px`).toBeLessThanOrEqual(width);
+      }
+    }
+  });
+  await test.step('two leaders are told moment by moment, and a link leads back to each', async () => {
+    await page.getByRole('combobox', { name: en.picker.kinds.scenario, exact: true }).press('ArrowDown');
+    await expect(page).toHaveURL(/#lead-lost$/);
+    await turnTo(page, PAUSED);
+    await expect(happened(page)).toContainText(words.turn.pause(1, '2 min'));
+    const later = page.getByRole('button', { name: words.later, exact: true });
+    await later.press('Enter');
+    await expect(happened(page)).toContainText(words.leadsBeside(2, 1));
+    await later.press('Enter');
+    await expect(happened(page)).toContainText(words.effects.again);
+    await expect(later).toBeDisabled();
+    const told = await happened(page).textContent();
+    // Ten minutes from 11:58 on, in which 12:03 is marked.
+    const link = `1.periodic.p43210-0-120..${lettersOf({ from: 43_080, span: 600 }, 43_380)}.lead-lost~1~d60`;
+    const itsAddress = new RegExp(`#${link.replaceAll('.', '\\.')}$`);
+    await expect(page).toHaveURL(itsAddress);
+    await press(page, words.first);
+    await expect(happened(page)).toContainText(words.turn.pause(1, '2 min'));
+    await expect(page).not.toHaveURL(itsAddress);
+    await turnTo(page, link);
+    await expect(happened(page)).toHaveText(told ?? '');
+    await turnTo(page, '1.periodic.d1-9');
+    await expect(page.getByRole('alert')).toContainText(en.errors.of.link_broken({}));
+    await expect(happened(page)).toHaveText(told ?? '');
+  });
+  await slider(page).press('ArrowRight');
+  await expect(slider(page)).toHaveAttribute('aria-valuetext', words.stretch('11:59', '12:09'));
+  await expect(page.getByRole('region', { name: words.stage, exact: true }).getByRole('img').first()).toHaveAccessibleName(new RegExp(words.short.effects_again));
+  await page.getByRole('combobox', { name: words.parameters.idempotent }).press('ArrowDown');
+  await expect(page.getByRole('region', { name: words.stage, exact: true }).getByRole('img').first()).not.toHaveAccessibleName(new RegExp(words.short.effects_again));
+});
+
+test('a replica dies when one says so, settings are one’s own within their bounds, and the day can be read instead', async ({ page, opened }) => {
+  await opened('1.periodic....cut-off~1');
+  await test.step('what goes wrong is kept by the link, and is taken back', async () => {
+    const faults = page.getByRole('region', { name: words.faults });
+    await expect(happened(page)).toContainText(words.quiet);
+    await faults.getByRole('combobox', { name: words.fault, exact: true }).selectOption('die');
+    const when = faults.getByRole('textbox', { name: words.when });
+    await when.fill('later');
+    await press(page, words.doIt);
+    await expect(faults.getByRole('alert')).toContainText(words.refusals.not_a_turn);
+    await expect(when).toHaveValue('later');
+    await when.fill('15:00:10');
+    await press(page, words.doIt);
+    await expect(faults.getByRole('alert')).toHaveCount(0);
+    await expect(happened(page)).toContainText(words.turn.die(1));
+    await expect(slider(page)).toHaveAttribute('aria-valuetext', /^14:/);
+    await expect(cells(page, 'doubled').first()).toHaveText('1');
+    await expect(page).toHaveURL(/\.d54010-0\./);
+    // Dead is dead.
+    await when.fill('15:00:20');
+    await press(page, words.doIt);
+    await expect(faults.getByRole('alert')).toContainText(words.refusals.dead);
+    await press(page, words.back);
+    await expect(happened(page)).toContainText(words.quiet);
+    await expect(faults.getByText(words.noFaults)).toBeVisible();
+    await press(page, words.forward);
+    await expect(cells(page, 'doubled').first()).toHaveText('1');
+  });
+  await test.step('ten jobs at :00 all run at once, and with jitter fewer do', async () => {
+    await choose(page, 'on-the-hour');
+    await expect(cells(page, 'most_at_once')).toHaveText(['10', '6']);
+    const picture = pictures(page).first();
+    const { width = 0 } = (await picture.boundingBox()) ?? {};
+    // Ten minutes from 11:58 on: what is pressed there is the time of the next fault.
+    await picture.click({ position: { x: width / 2, y: 10 } });
+    await expect(page.getByRole('textbox', { name: words.when })).toHaveValue(/^12:0(2:5\d|3:0\d)$/);
+    // The jitter of the twin, set by hand: the days are then the same.
+    await enter(page.getByRole('textbox', { name: words.parameters.jitter }), '300');
+    await expect(cells(page, 'most_at_once')).toHaveText(['6', '6']);
+  });
+  await test.step('a setting that cannot be is refused with its bounds, and what was typed stays', async () => {
+    await turnTo(page, '1.periodic.');
+    await page.locator('summary').filter({ hasText: words.settings }).click();
+    const settings = page.getByRole('region', { name: words.settings });
+    const replicas = settings.getByRole('textbox', { name: words.parameters.replicas });
+    await enter(replicas, '9');
+    await expect(settings.getByRole('alert')).toContainText(`${words.problems.too_large} ${words.bounds('1', '5')}`);
+    await expect(replicas).toHaveValue('9');
+    await expect(cells(page, 'effects_again').first()).toHaveText('576');
+    await enter(replicas, '2');
+    await expect(settings.getByRole('alert')).toHaveCount(0);
+    await expect(cells(page, 'effects_again').first()).toHaveText('288');
+  });
+  await test.step('the part of the day that is shown can be read instead', async () => {
+    await choose(page, 'overrun');
+    await page.locator('summary').filter({ hasText: words.inWords }).click();
+    const list = page.getByRole('region', { name: words.inWords });
+    await expect(list).toContainText(words.missed.overrun(words.slot('00:05', null)));
+    await slider(page).press('End');
+    await expect(list).toContainText(words.stretch('23:00', '24:00'));
+    await expect(list).not.toContainText(words.slot('00:05', null));
+    await expect(list).toContainText(words.late('6 h 50 min'));
+  });
+});

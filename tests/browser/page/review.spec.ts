@@ -1,0 +1,47 @@
+// The final review: its score, its misses, and what finishes its stop.
+import type { Page } from '@playwright/test';
+import { questions } from '../../../web/src/site/review/questions.ts';
+import { words } from '../../../web/src/site/review/words.en.ts';
+import { faults } from '../axe.ts';
+import { expect, test } from '../lab.ts';
+
+test.use({ isNew: true });
+
+async function answer(page: Page, option: string): Promise<void> {
+  await page.locator(`[data-option=${option}]`).press('Enter');
+  await expect(page.locator('[data-forward]')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(page.locator('.review h2')).toBeFocused();
+}
+
+test('a miss links to its stop, and is offered until it is answered correctly', async ({ page }) => {
+  await page.goto('./learn.html#end');
+  for (const { id, right } of questions) await answer(page, id === 'stock' ? 'nine' : right);
+  await expect(page.locator('.review a')).toHaveAttribute('href', './code.html#inbox');
+  const retry = page.getByRole('link', { name: words.retry(1) });
+  for (const option of ['eight', 'ten']) {
+    await page.goto('./learn.html');
+    await retry.click();
+    await answer(page, option);
+    await expect(page.locator('.review h2')).toHaveText(words.score(9, 10));
+  }
+  await page.goto('./learn.html');
+  await expect(page.locator('.path .done a')).toHaveText(['Final review']);
+  await expect(retry).toHaveCount(0);
+});
+
+test('a review that was left halfway resumes, unfinished', async ({ page }) => {
+  await page.goto('./learn.html#end');
+  await page.locator('[data-option=hold]').click();
+  await expect(page.locator('.explained p')).toHaveText(Object.values(words.questions.coupon.options).map(({ why }) => why));
+  expect(await faults(page)).toEqual([]);
+  await page.reload();
+  await expect(page.locator('.review h2')).toHaveText(words.number(2, 10));
+  await expect(page.locator('.finished .badge').last()).toHaveText('0 of 2');
+});
+
+test('a visit that an earlier release stored finishes the stop', async ({ page }) => {
+  await page.addInitScript(() => localStorage.setItem('dlq-lab-course-v1', 'last=end&page.end=1'));
+  await page.goto('./learn.html');
+  await expect(page.locator('.path .done a')).toHaveText(['Final review']);
+});

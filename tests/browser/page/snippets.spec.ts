@@ -1,0 +1,167 @@
+// The snippets that Teach writes, pasted unedited into Markdown on a host that has only the files that EMBEDDING.md says to copy.
+import { readdirSync, readFileSync } from 'node:fs';
+import type { Locator, Page } from '@playwright/test';
+import { marked } from 'marked';
+import { outline } from '../../../web/build/outline.ts';
+import { FRAME_SCRIPT_HASH } from '../../../web/src/labs/code/sandbox/policy.ts';
+import { words as debrief } from '../../../web/src/labs/incident/debrief/words.en.ts';
+import { path } from '../../../web/src/site/path.ts';
+import { type LabName, order } from '../../../web/src/site/structure.ts';
+import { type Embed, embedSnippet } from '../../../web/src/ui/embed/snippet.ts';
+import { words } from '../../../web/src/ui/embed/words.en.ts';
+import { built, dist, type Elsewhere, expect, page as hostPage, test } from '../elsewhere.ts';
+import { codeField, forward, solveFirstContact } from '../exercise.ts';
+import { whole } from '../lab.ts';
+
+const read = (file: string) => readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8');
+const filesIn = (page: string) => /copy (`dlq-lab.js`.*?) from/.exec(read(page))?.[1]?.match(/(?<=`)[\w./-]+(?=`)/g) ?? [];
+
+const FOLDER = '/course/lab/';
+const POLICY = `default-src 'none'; img-src data:; script-src 'self' 'wasm-unsafe-eval' ${FRAME_SCRIPT_HASH}; worker-src blob:`;
+
+function publish(elsewhere: Elsewhere, ...blocks: string[]): Promise<string> {
+  const files = filesIn('EMBEDDING.md').flatMap((name) =>
+    name.endsWith('/') ? readdirSync(`${dist}/${name}`).map((it) => name + it) : name,
+  );
+  return elsewhere.serve({
+    ...Object.fromEntries(files.map((file) => [FOLDER + file, { ...built(file), headers: {} }])),
+    '/': hostPage(marked.parse(blocks.join('\n\n'), { async: false }), { 'content-security-policy': POLICY }),
+  });
+}
+
+const snippet = (embed: Pick<Embed, 'lab' | 'level' | 'start'>) =>
+  embedSnippet('element', { ...embed, language: 'en', isCompact: true }, FOLDER);
+const entryOf = (lab: Locator) => lab.evaluate((element: HTMLElement & { entry?: string }) => element.entry);
+const heightOf = (element: Locator) => element.evaluate((element) => element.getBoundingClientRect().height);
+
+async function open(page: Page, url: string): Promise<void> {
+  await page.goto(url);
+  await whole(page);
+}
+
+async function fromTeach(page: Page, lab: LabName, index = 0): Promise<string> {
+  const card = page.locator('#embed');
+  await card.getByRole('combobox', { name: 'Lab', exact: true }).selectOption(lab);
+  if (index > 0) await card.getByRole('combobox', { name: 'Show' }).selectOption({ index });
+  return card.locator('textarea').inputValue();
+}
+
+test.use({ viewport: { width: 390, height: 664 } });
+
+test('every lab’s snippet loads without a warning, keeps its exercise, and shares a link that opens', async ({ page, elsewhere }) => {
+  await open(page, 'teach.html');
+  await page.locator('#embed input').fill(FOLDER);
+  // The second exercise, since a set opens its first by default.
+  const levelOf = (lab: LabName) => outline.en[lab]?.exercises[1]?.name;
+  const snippets: string[] = [];
+  for (const lab of order) snippets.push(await fromTeach(page, lab, levelOf(lab) ? 1 : 0));
+  await open(page, await publish(elsewhere, ...snippets));
+  await expect(page.getByRole('link', { name: words.fallback })).toHaveCount(0);
+  await expect(page.getByRole('alert').filter({ hasText: /./ })).toHaveCount(0);
+  const links = new Map<LabName, string>();
+  for (const name of order) {
+    const lab = page.locator(`dlq-lab[lab=${name}]`);
+    if (levelOf(name)) {
+      expect(await entryOf(lab)).toBe(levelOf(name));
+      await expect(lab.locator('select.picker')).toHaveCount(0);
+    }
+    const reserved = Number(await lab.locator('> svg').getAttribute('height'));
+    expect.soft(Math.abs(1 - reserved / (await heightOf(lab))), `${name} in ui/embed/heights.ts`).toBeLessThan(0.4);
+    await lab.locator('[data-action=share]').press('Enter');
+    links.set(name, await lab.locator('dlq-share .share input').inputValue());
+    await page.keyboard.press('Escape');
+  }
+  for (const [name, link] of links) {
+    await open(page, link);
+    await expect(page.locator(`dlq-lab-${name}`)).toBeVisible();
+    await expect(page.getByRole('alert').filter({ hasText: /./ })).toHaveCount(0);
+    if (levelOf(name)) expect(await entryOf(page.locator('dlq-lab'))).toBe(levelOf(name));
+  }
+  // The console also reports each failed request.
+  expect(elsewhere.said.filter((line) => !/GL Driver Message|software WebGL/.test(line))).toEqual([]);
+});
+
+test('Teach names the guide’s files, states each limit, and embeds every decision of the path', async ({ page, elsewhere }) => {
+  await open(page, 'teach.html');
+  const card = page.locator('#embed');
+  expect(filesIn('README.md')).toEqual(filesIn('EMBEDDING.md'));
+  for (const text of [...filesIn('README.md'), words.local]) await expect(card).toContainText(text);
+  for (const typed of ['https://lab.example', ' https://lab.example/teach.html#embed']) {
+    await card.locator('input').fill(typed);
+    expect(read('EMBEDDING.md')).toContain(await fromTeach(page, 'levels'));
+  }
+  await expect(card).not.toContainText(words.local);
+  await card.locator('input').fill(FOLDER);
+  const decisions = Object.values(path)
+    .flat()
+    .flatMap(({ page, entries = [], decisions }) => (decisions ? entries.map((entry) => ({ lab: page as LabName, entry })) : []));
+  const snippets: string[] = [];
+  for (const it of decisions) snippets.push(await fromTeach(page, it.lab, decisions.filter(({ lab }) => lab === it.lab).indexOf(it)));
+  await card.getByRole('combobox', { name: 'Format' }).selectOption({ index: 1 });
+  await expect(card.locator('textarea')).toHaveValue(/^<iframe/);
+  await expect(card).toContainText(words.formats.frame);
+  await open(page, await publish(elsewhere, ...snippets));
+  expect(await Promise.all((await page.locator('dlq-lab').all()).map(entryOf))).toEqual(decisions.map(({ entry }) => entry));
+  expect(elsewhere.said).toEqual([]);
+});
+
+test('a finished exercise or case stays, and a reload keeps the pass', async ({ page, elsewhere }) => {
+  const host = await publish(elsewhere, snippet({ lab: 'levels', level: 'first-contact' }), snippet({ lab: 'cases', level: 'retry-all' }));
+  await open(page, host);
+  const [exercise, triage] = [page.locator('[lab=levels]'), page.locator('[lab=cases]')];
+  await solveFirstContact(exercise);
+  await triage.locator('[data-action=redrive]').click();
+  for (const lab of [exercise, triage]) {
+    await forward(lab).press('Enter');
+    expect(await entryOf(lab)).toBe(await lab.getAttribute('level'));
+  }
+  await open(page, host);
+  await expect(codeField(exercise)).toHaveValue(/^dlq1\.first-contact\./);
+});
+
+test('each drill on a page resumes the variant that was started after a failure', async ({ page, elsewhere }) => {
+  const drills = [
+    { lab: 'incident-v2', level: 'missing-row' },
+    { lab: 'incident-v2', level: 'agent-v2' },
+    { lab: 'incident', level: 'agent' },
+  ];
+  const host = await publish(elsewhere, ...drills.map((drill) => snippet(drill)));
+  const variants = () => page.locator('.variant input').evaluateAll((fields: HTMLInputElement[]) => fields.map(({ value }) => value));
+  await open(page, host);
+  const failed = await variants();
+  for (const lab of await page.locator('dlq-lab').all()) {
+    for (const action of ['close-incident', 'confirm']) await lab.locator(`[data-action=${action}]`).press('Enter');
+    await lab.getByRole('button', { name: debrief.newVariant }).press('Enter');
+  }
+  const started = await variants();
+  expect(started.filter((variant, index) => variant !== failed[index])).toHaveLength(drills.length);
+  await open(page, host);
+  expect(await variants()).toEqual(started);
+});
+
+test('a snippet has a link and its height until the lab is ready, and leaves no gap', async ({ page, elsewhere }) => {
+  const tall = snippet({ lab: 'cases', level: 'retry-all' }).replace(/height="\d+"/, 'height="3000"');
+  const host = await publish(elsewhere, tall, tall.replace('"cases"', '"unknown"'));
+  const lab = page.locator('dlq-lab').first();
+  await page.route('**/dlq-lab.js', (route) => route.abort());
+  await page.goto(host);
+  expect(await heightOf(page.locator('body'))).toBeGreaterThan(6000);
+  await lab.getByRole('link', { name: words.fallback }).click();
+  await expect.poll(() => entryOf(lab)).toBe('retry-all');
+  await page.unrouteAll();
+
+  let heightWhileLoading = 0;
+  await page.route('**/labs/cases.js*', async (route) => {
+    heightWhileLoading = await heightOf(lab);
+    await route.continue();
+  });
+  await open(page, host);
+  expect(heightWhileLoading).toBe(3000);
+  for (const it of await page.locator('dlq-lab').all()) expect(await heightOf(it)).toBe(await heightOf(it.locator('> div')));
+});
+
+test('a coding task in Python names the runtime', () => {
+  const html = snippet({ lab: 'code', level: 'inbox', start: '2.code.inbox.python' });
+  expect(html).toContain(` python="${FOLDER}python/"`);
+  expect(html).toContain('&amp;python=python/');
+});

@@ -1,0 +1,112 @@
+// What a visit costs: all that a page asks for while it loads, brotli-compressed as a host would send it.
+import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
+import { expect, type Page, type Request, test } from '@playwright/test';
+import { locatedManifests } from '../../../web/build/manifests.ts';
+import { pageLab } from '../../../web/src/core/manifest.ts';
+import { PYTHON_FILES } from '../../../web/src/labs/code/sandbox/python-files.ts';
+import type { LabName } from '../../../web/src/site/registry.ts';
+import { tools } from '../../../web/src/site/structure.ts';
+import { answers } from '../lab.ts';
+
+const dist = fileURLToPath(new URL('../../../dist', import.meta.url));
+
+/** The table of sizes that the build writes: of each file its size by gzip and by brotli. */
+const sizes = new Map(
+  [...readFileSync(`${dist}/sizes.md`, 'utf8').matchAll(/^\| (\S+) \| [\d,]+ \| ([\d,]+) \| ([\d,]+) \|$/gm)].map(([, file = '', ...numbers]) => {
+    const [gzip = 0, brotli = 0] = numbers.map((number) => Number(number.replaceAll(',', '')));
+    return [`/${file}`, { gzip, brotli }];
+  }),
+);
+
+/** The size of a file of `dist/` as a host would send it. */
+function sizeOf(file: string): number {
+  const size = sizes.get(file);
+  if (!size) throw new Error(`${file} has no size`);
+  return size.brotli;
+}
+
+/** The files of `dist/` that a page loads until it is ready, in order, with their compressed sizes. */
+async function loaded(page: Page, path: string, name: LabName): Promise<Map<string, number>> {
+  const files = new Map<string, number>();
+  const hear = (request: Request) => {
+    const { pathname } = new URL(request.url());
+    const file = pathname === '/' ? '/index.html' : pathname;
+    files.set(file, sizeOf(file));
+  };
+  page.on('request', hear);
+  await page.goto(path);
+  await answers(page, name);
+  // A worker asks for its module when it has started.
+  await expect.poll(() => [...files.keys()].some((file) => file.endsWith('.wasm'))).toBe(true);
+  page.off('request', hear);
+  return files;
+}
+
+const filesIn = (folder: string): string[] =>
+  readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => `${parentPath.slice(folder.length)}/${name}`)
+    .sort();
+
+const sum = (sizes: Iterable<number>): number => [...sizes].reduce((all, size) => all + size, 0);
+
+/** A finished drill, which also loads whatever only the debrief needs. */
+const DEBRIEF = '2.incident.l~c..p.payments-v2-7';
+
+/** The first of what is asked for only when the picture stands. */
+const isLater = ([file]: [string, number]): boolean => file.startsWith('/assets/tools-');
+
+test('the first load of the main lab is at most 135 KB, a visit to a teaching page 300 KB, and a visit to a tool, its cases or the code editor 740 KB, or 890 KB with the source parsers', async ({ page }) => {
+  const all = await loaded(page, './', 'lifecycle');
+  console.table(Object.fromEntries(all));
+  const later = [...all].findIndex(isLater);
+  expect(later).toBeGreaterThan(0);
+  const first = new Map([...all].slice(0, later));
+  // All that the picture needs has been asked for by then.
+  expect([...first.keys()].some((file) => file.endsWith('.wasm'))).toBe(true);
+  console.log(`first load ${sum(first.values())} bytes; whole visit ${sum(all.values())} bytes`);
+  expect(sum(first.values())).toBeLessThanOrEqual(135_000);
+  const ofPages = ([file]: [string, number]) => !file.endsWith('.html');
+  for (const { id, wasm } of locatedManifests().slice(1)) {
+    if (pageLab(id) !== id) continue;
+    const name = id as LabName;
+    const visit = await loaded(page, `./${name}.html?lang=en${name === 'incident' ? `#${DEBRIEF}` : ''}`, name);
+    const own = [...visit].filter((file) => ofPages(file) && !all.has(file[0]));
+    console.log(`${name}: whole visit ${sum(visit.values())} bytes`);
+    console.table(Object.fromEntries(own));
+    expect(own.some(([file]) => file.startsWith(`/assets/${wasm}_bg`)), name).toBe(true);
+    const toolLimit = name === 'settings' ? 890_000 : 740_000;
+    expect(sum(visit.values()), name).toBeLessThanOrEqual([...tools, 'cases', 'code'].includes(name) ? toolLimit : 300_000);
+  }
+});
+
+test('the forms of one file are at most 530 KB by gzip, the whole course 3.6 MB, and the table of sizes names every file', () => {
+  for (const file of ['dlq-lab.html', 'embed.html', 'dlq-lab.js', 'dlq-lab-walls.js']) {
+    const size = sizes.get(`/${file}`);
+    expect(size?.gzip).toBe(gzipSync(readFileSync(`${dist}/${file}`), { level: 9 }).length);
+    expect(size?.gzip).toBeLessThanOrEqual(530_000);
+  }
+  expect(sizes.get('/dlq-lab-course.html')?.gzip).toBeLessThanOrEqual(3_600_000);
+  const page = readFileSync(`${dist}/index.html`);
+  expect(sizeOf('/index.html')).toBe(brotliCompressSync(page, { params: { [constants.BROTLI_PARAM_QUALITY]: 11 } }).length);
+  expect([...sizes.keys()].sort()).toEqual(filesIn(dist).filter((file) => file !== '/sizes.md' && !/^\/(site|release)\//.test(file)));
+});
+
+test('dist/site has every file that a host serves, and no Markdown or package', () => {
+  const files = filesIn(`${dist}/site`);
+  expect(files).toEqual([...sizes.keys()].filter((file) => !file.startsWith('/package/')).sort());
+  expect(files.filter((file) => file.endsWith('.md'))).toEqual([]);
+});
+
+test('the Python runtime is at most 6.5 MB, has its license notices, and is neither precached nor in the npm package', () => {
+  const runtime = [...sizes.keys()].filter((file) => /pyodide|python_stdlib/.test(file));
+  expect(runtime.sort()).toEqual(Object.values(PYTHON_FILES).map((name) => `/python/${name}`).sort());
+  console.log(`Python runtime ${sum(runtime.map(sizeOf))} bytes`);
+  expect(sum(runtime.map(sizeOf))).toBeLessThanOrEqual(6_500_000);
+  expect(readFileSync(`${dist}/offline.js`, 'utf8')).not.toMatch(/\.\/(python\/|dlq-lab-scorm)/);
+  const { version } = JSON.parse(readFileSync(`${dist}/../node_modules/pyodide/package.json`, 'utf8'));
+  expect(readFileSync(`${dist}/site/python/NOTICE.txt`, 'utf8')).toContain(`pyodide ${version}`);
+  expect(filesIn(`${dist}/site/python`)).toEqual(expect.arrayContaining(['/LICENSE-CPython.txt', '/LICENSE-Pyodide.txt']));
+});
