@@ -79,19 +79,22 @@ export async function leadToSuccess(place: Place, language: Language): Promise<v
   const told = place.getByRole('status', { name: answer.title });
   const move = (name: keyof typeof moves) => place.getByRole('button', { name: moves[name], exact: true }).press('Enter');
   const turnOn = async (name: string) => {
-    const box = place.getByRole('checkbox', { name, exact: true });
+    const box = place.getByLabel(name, { exact: true });
     await box.press(' ');
     await expect(box).toBeChecked();
   };
   await place.getByRole('button', { name: deliver, exact: true }).press('Enter');
   await expect(told).toContainText(answer.moved.QUARANTINED);
+  // A lab with cases asks for the fix, and a compact one shows gate 3's controls.
+  const fix = place.locator('[data-option=deploy]');
+  await expect(fix.or(place.getByLabel('v2', { exact: true }))).toBeVisible();
+  if (await fix.count()) await fix.press('Enter');
+  else for (const name of ['v2', inputs.fixed]) await turnOn(name);
   await turnOn(inputs.approved);
-  await turnOn('v2');
-  await turnOn(inputs.fixed);
   await move('redrive');
   await expect(told).toContainText(answer.moved.REDRIVEN);
   await move('consume');
-  await expect(told).toContainText(answer.moved.SUCCEEDED);
+  await expect(told).toContainText('SUCCEEDED');
 }
 
 /** Waits until the check of the course's rules has ended. */

@@ -143,8 +143,18 @@ export class Lab {
     return this.page.getByRole('combobox', { name: this.text.picker.kinds.case, exact: true });
   }
 
-  get customer(): Locator {
-    return this.page.locator('.customer');
+  /** The number above the picture. */
+  get outcome(): Locator {
+    return this.page.locator('.outcome b');
+  }
+
+  get coins(): Locator {
+    return this.page.locator('.money');
+  }
+
+  /** The name of the state that the picture marks. */
+  get state(): Locator {
+    return this.page.locator('.state.current .name');
   }
 
   get message(): Locator {
@@ -180,11 +190,21 @@ export class Lab {
     return this.page.locator(`:is(.control-bar, .stop-bar) [data-action=${name}]`);
   }
 
-  /** A gate's row in the list that is shown. With `panel`, only in that list. */
-  gate(gate: Gate, panel?: 'redrive' | 'final'): Locator {
-    const { title, finalTitle } = this.text.gates;
-    const list = panel ? this.page.getByRole('region', { name: panel === 'final' ? finalTitle : title, exact: true }) : this.page;
-    return list.locator(`li[data-gate=${gate}]`);
+  /** A gate's control and sentence. */
+  gate(gate: Gate): Locator {
+    return this.page.locator(`li[data-gate=${gate}]`);
+  }
+
+  /** Continues the current run in Free play, which has every control. */
+  async freePlay(): Promise<void> {
+    await this.picker.selectOption('story-free');
+  }
+
+  /** Leaves a case that does not show this control. */
+  async #reach(control: Locator): Promise<Locator> {
+    await whole(this.page);
+    if (!(await control.isVisible())) await this.freePlay();
+    return control;
   }
 
   checkbox(name: string): Locator {
@@ -208,7 +228,10 @@ export class Lab {
 
   /** Opens Experiment, which has the history, Predict first and the panels. It stays open from then on. */
   async experiment(): Promise<void> {
-    await expect(this.page.locator('dlq-lab-lifecycle details.experiment')).toBeVisible();
+    const experiment = this.page.locator('dlq-lab-lifecycle details.experiment');
+    // The first screen has none until something is pressed.
+    if (await this.page.locator('.gates.idle').count()) await this.key('n');
+    await expect(experiment).toBeVisible();
     await openExperiment(this.page);
   }
 
@@ -235,7 +258,7 @@ export class Lab {
 
   /** Opens the modal editor of body, candidate, operation ID and clock. */
   async editBodies(): Promise<void> {
-    await this.button(this.words.inputs.edit).click();
+    await (await this.#reach(this.button(this.words.inputs.edit))).click();
   }
 
   /** Makes a change in the editor, and leaves the editor open only if it was open before. */
@@ -276,12 +299,13 @@ export class Lab {
   /** Presses a shortcut with the focus in the lab. */
   async key(key: string): Promise<void> {
     await this.#showRunMenu();
-    await this.move('reset').press(key);
+    await this.move('share').or(this.move('reset')).first().press(key);
   }
 
   async restart(): Promise<void> {
     await this.#showRunMenu();
-    await this.move('reset').click();
+    // The first screen has no Reset.
+    await ((await this.move('reset').count()) ? this.move('reset').click() : this.key('n'));
     await this.expectState('READY');
   }
 
@@ -291,19 +315,26 @@ export class Lab {
   }
 
   async supports(schema: number, yes = true): Promise<void> {
-    await this.checkbox(`v${schema}`).setChecked(yes);
+    const gate = await this.#reach(this.gate('remediation'));
+    const choice = gate.getByRole('radio', { name: this.words.inputs.reads[Number(yes)] ?? '' });
+    if (schema === 2 && (await choice.isVisible())) await choice.check();
+    else await (await this.#reach(this.checkbox(`v${schema}`))).setChecked(yes);
   }
 
   async approve(yes = true): Promise<void> {
-    await this.checkbox(this.words.inputs.approved).setChecked(yes);
+    await this.#choose('approval', this.words.inputs[yes ? 'approved' : 'notYet']);
+  }
+
+  async #choose(gate: Gate, name: string): Promise<void> {
+    await (await this.#reach(this.gate(gate))).getByRole('radio', { name, exact: true }).check();
   }
 
   async fix(yes = true): Promise<void> {
-    await this.checkbox(this.words.inputs.fixed).setChecked(yes);
+    await (await this.#reach(this.checkbox(this.words.inputs.fixed))).setChecked(yes);
   }
 
   async effect(effect: SideEffect): Promise<void> {
-    await this.gate('known_effect').getByRole('radio', { name: this.words.inputs.effects[effect], exact: true }).check();
+    await this.#choose('known_effect', this.words.inputs.effects[effect]);
   }
 
   async effectUnknown(yes = true): Promise<void> {
@@ -312,12 +343,12 @@ export class Lab {
 
   /** Selects Changed or Original. */
   async change(gate: 'identity' | 'body', yes = true): Promise<void> {
-    await this.gate(gate).getByRole('radio', { name: this.words.inputs[yes ? 'changed' : 'original'], exact: true }).check();
+    await this.#choose(gate, this.words.inputs[yes ? 'changed' : 'original']);
   }
 
   /** A number moves the slider; a string is typed into the editor. */
   async clock(tick: number | string): Promise<void> {
-    if (typeof tick === 'number') await this.gate('age').getByRole('slider').fill(String(tick));
+    if (typeof tick === 'number') await (await this.#reach(this.gate('age'))).getByRole('slider').fill(String(tick));
     else await this.#enter(this.page.getByRole('textbox', { name: this.text.controls.clock }), tick);
   }
 
@@ -364,7 +395,7 @@ export class Lab {
   async expectVerdicts(panel: 'redrive' | 'final', gates: Gate[], verdicts: Verdict[]): Promise<void> {
     const [checkpoint, order] = panel === 'final' ? ['consume', finalGates] : ['redrive', redriveGates];
     const shown = async () => {
-      const all = await this.picture.locator(`.checkpoint.${checkpoint} circle`).evaluateAll((circles) => circles.map((circle) => circle.getAttribute('class')));
+      const all = await this.picture.locator(`.checkpoint.${checkpoint} > g`).evaluateAll((tiles) => tiles.map((tile) => tile.classList[0]));
       return gates.map((gate) => all[order.indexOf(gate)]);
     };
     await expect.poll(shown).toEqual(verdicts);

@@ -15,7 +15,7 @@ test('a quarantined message is refused without approval, and succeeds after the 
   await lab.restart();
   await lab.press('receive_cycle');
   await page.locator('[data-option=rewrite]').click();
-  await expect(page.locator('.state.current')).toHaveText('HELD');
+  await expect(page.locator('.state.current .name')).toHaveText('HELD');
   await page.locator('[data-option=deploy]').click();
   await lab.approve();
   await lab.press('redrive');

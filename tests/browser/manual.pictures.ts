@@ -4,7 +4,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { words as gradebookWords } from '../../web/src/teach/gradebook/words.en.ts';
 import { checkInPage } from './code-driver.ts';
-import { expect, moving, test, whole } from './lab.ts';
+import { expect, moving, test, turnTo, whole } from './lab.ts';
 import { windows } from './stop-window.ts';
 
 const FRAME_MILLISECONDS = 100;
@@ -63,7 +63,8 @@ test.describe('with motion', () => {
 
 test('the link preview', async ({ lab, page }) => {
   await page.setViewportSize({ width: 1200, height: 630 });
-  await lab.expectState('READY');
+  await turnTo(page, 'story4');
+  await lab.move('unchecked').click();
   await page.locator('.stop-bar .language').click();
   await page.screenshot({ path: file('web/preview.png') });
 });

@@ -5,9 +5,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { Marked, type Token, type Tokens } from 'marked';
 import { pageFile } from '../src/core/manifest.ts';
 import { type Addresses, names } from '../src/site/registry.ts';
-import { signs } from '../src/ui/gate-signs.ts';
-import { gates } from '../src/ui/gates.ts';
-import { type Language, languages } from '../src/ui/text/language.ts';
+import { gates, type StoryGate } from '../src/ui/gates.ts';
+import { type Language, languages, texts } from '../src/ui/text/language.ts';
 
 /** The lesson in a language, or in English as long as nobody has translated it. */
 function source(web: string, language: Language): string {
@@ -41,6 +40,14 @@ export function readLesson(web: string, language: Language, addresses: Addresses
   return render(own, language, addresses);
 }
 
+/** The row of eight gates, each a link to its paragraph. */
+function contents(language: Language): string {
+  const { names } = texts[language].gates;
+  const link = (gate: StoryGate, index: number) =>
+    gate === 'final' ? '' : `<li><a href="#gate-${index + 1}"><span>${index + 1}</span> ${names[gate]}</a></li>`;
+  return `<ol class="contents">${gates.map(link).join('')}</ol>`;
+}
+
 function render(markdown: string, language: Language, addresses: Addresses): string {
   const marked = new Marked({
     renderer: {
@@ -53,11 +60,12 @@ function render(markdown: string, language: Language, addresses: Addresses): str
         return `<a href="${address.replaceAll('&', '&amp;')}">${this.parser.parseInline(tokens)}</a>`;
       },
       image({ href }) {
-        const gate = gates.find((name) => name === href);
-        if (!gate) throw new Error(`the lesson shows the icon of ${href}, which is not a gate`);
-        return `<svg class="gate-icon" viewBox="-5 -5 34 34" aria-hidden="true"><path d="${signs[gate]}" /></svg>`;
+        const number = gates.indexOf(href as StoryGate) + 1;
+        if (!number) throw new Error(`the lesson shows the number of ${href}, which is not a gate`);
+        return `<span class="gate-icon" id="gate-${number}">${number}</span>`;
       },
       code({ text, lang }) {
+        if (lang === 'gates') return contents(language);
         if (lang === 'exercise') return `<dlq-lab lab="levels" level="${text}" bare compact><p>{{${language}.labHere}}</p></dlq-lab>`;
         return `<pre tabindex="0">${text.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</pre>`;
       },

@@ -19,6 +19,7 @@
 //! | `OPTIONS` | `a` | The message is an agent's tool call |
 //! | | `p` | Predict first |
 //! | | `h`, `s` | Hide the diagram; hide the forecast |
+//! | | `f`, `q` | Open in Free play; ask the timeout case of this message. A page that lacks them opens the same run. |
 //! | | `o` | The operator holds the message |
 //! | | `e` | The side effect already happened; use it with the step `u` |
 //! | `RULES`, joined by `~` | `p3-1-12` | Receive budget (1 to 255), redrive budget (0 to 255) and TTL |

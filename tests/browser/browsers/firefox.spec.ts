@@ -80,6 +80,7 @@ test('a link is opened, facts are turned, and the message goes the whole way; an
   await press(page, 'button', labWords.en.deliver);
   await answers(page, 'QUARANTINED');
   await press(page, 'button', cases.first.options.deploy);
+  await press(page, 'summary', en.experiment);
   await move(page, 'redrive');
   await answers(page, 'HELD:approval_required');
   await press(page, 'button', en.actions.undo);
@@ -88,7 +89,7 @@ test('a link is opened, facts are turned, and the message goes the whole way; an
   await move(page, 'redrive');
   await answers(page, en.answer.moved.REDRIVEN);
   await move(page, 'consume');
-  await answers(page, en.answer.moved.SUCCEEDED);
+  await answers(page, 'SUCCEEDED');
   await expect.poll(() => page.url()).toMatch(/#1\.lifecycle\.c.*~k$/);
   await press(page, 'button', toolsTexts.th.language);
   await seen(page, 'button', toolsTexts.th.actions.reset);

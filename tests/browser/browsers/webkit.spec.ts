@@ -42,7 +42,7 @@ const sees = (name: string, words: string) => expect.poll(() => run(FIND, '[role
 const move = (name: keyof typeof en.moves) => press('button', en.moves[name]);
 
 test('a link is opened, and the message goes the whole way', async () => {
-  await webkit.send('/url', { url: `${test.info().project.use.baseURL}?lang=en#1.lifecycle.c` });
+  await webkit.send('/url', { url: `${test.info().project.use.baseURL}?lang=en#1.lifecycle.c..f` });
   await sees(en.answer.title, 'QUARANTINED');
   for (const name of [labWords.en.inputs.approved, labWords.en.inputs.fixed, 'v2']) await press('input', name);
   await move('redrive');

@@ -42,11 +42,11 @@ test('the state machine: a broken invariant, then a difference, then a pass', as
   await expect(page.locator('.finding')).toBeFocused();
   // It plays to the end by itself, and shows what the learner's code did beside what the course does.
   await expect(page.locator('.state.goal')).toHaveText('HELD', { timeout: 30_000 });
-  await expect(page.locator('.diverged .state.current')).toHaveText('SUCCEEDED');
+  await expect(page.locator('.diverged .state.current .name')).toHaveText('SUCCEEDED');
   await expect(page.locator('li', { hasText: words.lifecycle.firstWrong })).toContainText('receiveCycle');
   await expect(page.getByRole('row', { name: /^state/ }).getByRole('cell')).toHaveText(['"HELD"', '"SUCCEEDED"']);
   await action(page, 'step').click();
-  await expect(page.locator('.state.current')).toHaveText('READY');
+  await expect(page.locator('.state.current .name')).toHaveText('READY');
 
   // The first TODO leaves the same invariants broken, so the verdict must say what it did fix.
   const starter = readFileSync(new URL('../../../crates/codecheck/starters/lifecycle.js', import.meta.url), 'utf8');

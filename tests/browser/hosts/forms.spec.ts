@@ -44,7 +44,7 @@ test('on a page of another origin: labs and a check of the module, beside sandbo
   const second = page.locator('#second');
   await second.getByRole('button', { name: labWords.th.deliver, exact: true }).press('r');
   await expect(second.getByRole('status', { name: th.answer.title })).toContainText(th.answer.moved.QUARANTINED);
-  await expect(page.locator('#first').getByRole('status', { name: en.answer.title })).toContainText(en.answer.moved.SUCCEEDED);
+  await expect(page.locator('#first').getByRole('status', { name: en.answer.title })).toContainText('SUCCEEDED');
   expect(overNetwork(elsewhere.asked).sort()).toEqual([`${course}/`, `${host}/dlq-lab.js`, `${host}/embed.html?lab=check&lang=en`, `${host}/embed.html?lab=lifecycle&lang=th`].sort());
   expect(elsewhere.said).toEqual([]);
 });

@@ -112,7 +112,7 @@ test('the frame has a name in its language, and takes codes that the page around
 
 test('in a high frame a sheet opens where the reader is', async ({ page, elsewhere }) => {
   const lab = await elsewhere.serve({ '/embed.html': built('embed.html') });
-  const course = await elsewhere.serve({ '/': written(`<div style="height: 300px"></div><iframe src="${lab}/embed.html?lang=en" style="width: 100%; height: 4000px"></iframe>`) });
+  const course = await elsewhere.serve({ '/': written(`<div style="height: 300px"></div><iframe src="${lab}/embed.html?lang=en#story-free" style="width: 100%; height: 4000px"></iframe>`) });
   const frame = page.frameLocator('iframe');
   const sheet = frame.getByRole('dialog', { name: labWords.inputs.edit });
   await page.goto(`${course}/`);

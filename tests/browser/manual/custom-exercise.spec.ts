@@ -50,7 +50,7 @@ const set = (lab: Locator, properties: object) =>
 
 async function solve(place: Place, name = 'email-redrive', version = 1): Promise<string> {
   for (const input of ['v2', labWords.en.inputs.approved, labWords.en.inputs.fixed])
-    await place.getByRole('checkbox', { name: input, exact: true }).press(' ');
+    await place.getByLabel(input, { exact: true }).press(' ');
   await press(place, 'redrive');
   await press(place, 'consume');
   await expect(codeField(place)).toHaveValue(new RegExp(`^dlq1\\.custom-${name}-[0-9a-f]{12}\\.${version}\\.s1-2~a~f~d~k\\.`));
@@ -268,7 +268,7 @@ test('an author’s hold note without controls still shows the gates as evidence
     (exercise) => document.body.replaceChildren(Object.assign(document.createElement('dlq-lab'), { exercise })),
     exercise,
   );
-  await expect(page.locator('li[data-gate=known_effect]')).toHaveClass(/fails/);
+  await expect(page.locator('li[data-gate=known_effect]')).toContainText(labWords.en.effects.unknown);
   await page.locator('[data-action=hold]').click();
   await expect(page.locator('.note-form')).toBeVisible();
 });

@@ -51,6 +51,7 @@ test("the frame's example has no inner scroll bar through a whole session, at an
   await fits();
   await frame.getByRole('button', { name: toolsTexts.en.tabs.names.source }).press('Enter');
   await fits();
+  await frame.getByRole('combobox', { name: texts.en.picker.kinds.case }).selectOption('story-free');
   await frame.getByRole('button', { name: labWords.en.inputs.edit }).press('Enter');
   await fits();
   expect(elsewhere.said).toEqual([]);

@@ -63,7 +63,7 @@ test('the README’s snippet embeds a working lab', async ({ page, elsewhere }) 
   expect(others).toEqual([]);
   const host = await elsewhere.serve({ '/': hostPage(snippet?.text ?? ''), '/dlq-lab.js': built('dlq-lab.js') });
   await page.goto(`${host}/`);
-  await expect(page.getByRole('button', { name: 'Deliver the message', exact: true })).toBeEnabled();
+  await expect(page.getByRole('button', { name: 'Send the order', exact: true })).toBeEnabled();
 });
 
 /** Saves a block that names a file, and runs any other. A `console` block's other lines, except `…`, must be lines of the output. */

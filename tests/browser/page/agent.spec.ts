@@ -27,8 +27,16 @@ test('a tool call has its own words, its own timeout case, and a link with its l
   await expect(lab.forward).toHaveText('Run the agent');
   await expect(operation).toContainText('refund-1042-1');
   for (let click = 0; click < 7; click++) await lab.forward.click();
+  await test.step('its question stays open after a reload', async () => {
+    await expect(page).toHaveURL(/~u\.\.aq$/);
+    const reloaded = await page.context().newPage();
+    await reloaded.goto(page.url());
+    await expect(reloaded.locator('.exhibit')).toBeVisible();
+    await expect(reloaded.locator('[data-forward], .gate')).toHaveCount(0);
+    await reloaded.close();
+  });
   await lab.move('unchecked').click();
-  await expect(lab.customer).toContainText('Refunded twice ฿200');
+  await expect(page.locator('.outcome')).toHaveText('2 refunds paid');
   await expect(operation).toContainText('refund-1042-1');
   await lab.picker.selectOption('story');
   await expect(operation).toContainText('video-review-17');

@@ -54,9 +54,9 @@ test('it starts with all gates on, says what it verified, and plays what each ga
     await expect(page.locator('.control-bar .primary')).toBeFocused();
     await button(page, words.toResult).click();
     await expect(verdict(page)).toContainText(words.chargedTwice);
-    await expect(page.locator('.customer')).toContainText('Paid twice ฿200');
+    await expect(page.locator('.outcome.bad b')).toHaveText('฿200');
     await button(page, words.restore).click();
-    await expect(page.locator('.state.current')).toHaveText('HELD');
+    await expect(page.locator('.state.current .name')).toHaveText('HELD');
     await expect(page.locator('[data-forward]')).toHaveAttribute('data-action', 'next-page');
   });
   await test.step('a row of the table sets the switches, the verdict and the diagram', async () => {

@@ -109,7 +109,7 @@ test('the screens that are longer in English fit a phone too', async ({ page }) 
 
 test('holding the first message of an embedded main lab keeps the diagram in view', async ({ page }) => {
   await embed(page, 'element', { lab: 'lifecycle', start: 'story', compact: '', lang: 'en' });
-  for (const name of ['Deliver the message', 'Hold in DLQ']) await page.getByRole('button', { name }).click();
+  for (const name of ['Send the order', 'Hold in DLQ']) await page.getByRole('button', { name }).click();
   await expect(page.locator('.task')).toBeFocused();
   await expect(page.locator('[data-in-view]').first()).toBeInViewport({ ratio: 0.99 });
 });

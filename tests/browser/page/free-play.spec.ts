@@ -50,7 +50,7 @@ const SCENARIOS: [steps: string, result: string, cycle: number, total: number, r
 ];
 
 test('Free play reproduces every scenario of the course’s tests without a question', async ({ lab, page }) => {
-  await page.getByRole('radio', { name: lab.words.modes.free }).check();
+  await lab.button(lab.words.modes.free).click();
   for (const [steps, result, cycle, total, redrives] of SCENARIOS) {
     await test.step(steps, async () => {
       for (const step of steps.split(' ')) await controls(lab)[step]?.();
@@ -65,11 +65,24 @@ test('Free play survives a reload', async ({ page }) => {
   const lab = new Lab(page, 'en');
   await page.goto('./#story-free');
   await lab.press('receive_cycle');
-  await expect(page).toHaveURL(/#1\.lifecycle\.c$/);
+  await expect(page).toHaveURL(/#1\.lifecycle\.c\.\.f$/);
   await page.reload();
   await whole(page);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(lab.words.modes.free);
   await expect(lab.due).toHaveCount(0);
+});
+
+test('Free play takes the run along, and has it again after another mode', async ({ lab, page }) => {
+  await lab.forward.click();
+  await lab.button(lab.words.modes.free).click();
+  await lab.expectState('QUARANTINED');
+  await lab.clock(5);
+  for (const mode of ['agent', 'cases'] as const) {
+    await lab.button(lab.words.modes[mode]).click();
+    await lab.expectState('READY');
+    await lab.button(lab.words.modes.free).click();
+    await expect(page).toHaveURL(/#1\.lifecycle\.c~n5\.\.f$/);
+  }
 });
 
 test('the message marks only the field that fails or changed', async ({ lab, page }) => {
@@ -85,7 +98,7 @@ test('the message marks only the field that fails or changed', async ({ lab, pag
   await expect(marks).toHaveText(['"z": [9007199254740993,{"<b>":",}"}]']);
 });
 
-test('an agent’s message is its tool and arguments', async ({ lab, page }) => {
-  await page.getByRole('radio', { name: lab.words.modes.agent }).check();
+test('an agent’s message is its tool and arguments', async ({ lab }) => {
+  await lab.button(lab.words.modes.agent).click();
   await expect(lab.message).toContainText('refund_order("amount": "100.00", "order": "1042", "schema_version": 2)');
 });

@@ -7,6 +7,7 @@ import { faults } from '../axe.ts';
 import { expectSolved, forward } from '../exercise.ts';
 import { expect, listen, speak, test, whole } from '../lab.ts';
 import { solveLessonExercise } from '../lesson.ts';
+import { windows } from '../stop-window.ts';
 import { briefTexts } from '../words.ts';
 
 test.use({ isNew: true });
@@ -24,26 +25,54 @@ async function expectCopyableBrief(page: Page, language: Language): Promise<void
   expect(copied).toContain('HOLD');
 }
 
+const BLOCKS = '.lesson > p, .lesson > ul > li';
+
+/** Presses Keep reading while it is offered, and collects the paragraphs that were wholly in view. */
+async function readSection(page: Page, seen: Set<string>): Promise<void> {
+  for (let presses = 0; presses < 10; presses++) {
+    await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
+    const inView = await page.locator(BLOCKS).evaluateAll((all) => {
+      const view = document.querySelector('.picture')?.getBoundingClientRect() as DOMRect;
+      const isWhole = ({ top, bottom }: DOMRect) => top >= view.top - 1 && bottom <= view.bottom + 1;
+      return all.filter((it) => isWhole(it.getBoundingClientRect())).map((it) => it.textContent);
+    });
+    for (const text of inView) seen.add(text);
+    if ((await forward(page).getAttribute('data-action')) !== 'read-on') return;
+    await forward(page).click();
+  }
+}
+
+async function toNextStep(page: Page, seen: Set<string>): Promise<void> {
+  await readSection(page, seen);
+  await forward(page).click();
+}
+
 test('the forward button leads through each section and exercise, and the exercises count as solved', async ({ page }) => {
+  await page.setViewportSize(windows.phone);
   const heard = listen(page);
   await page.goto(`./${lessonPage('en')}`);
   await whole(page);
   heard.isLoaded = true;
   const current = page.locator('.lesson > [aria-current]');
+  const seen = new Set<string>();
+  await expect(page.getByRole('heading', { level: 1 })).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.contents a')).toHaveCount(8);
   await expect(page.getByRole('paragraph').filter({ hasText: 'HELD' })).toContainText('calls both HOLD');
   for (const name of lessonExercises) {
     // The section before this one only links to its exercise.
-    await forward(page).click();
-    await forward(page).click();
+    await toNextStep(page, seen);
+    await toNextStep(page, seen);
     await expect(current).toBeFocused();
-    await forward(page).click();
+    await toNextStep(page, seen);
     await expect(current).toHaveAttribute('level', name);
     await expect(page.locator('dlq-panel .due')).toBeVisible();
     await expect(page.locator('[data-action=next-section]')).toHaveCount(0);
     await solveLessonExercise(page);
   }
-  await forward(page).click();
+  await toNextStep(page, seen);
+  await readSection(page, seen);
   await expect(forward(page)).toHaveAttribute('data-action', 'next-page');
+  expect([...seen].sort(), 'no paragraph was skipped').toEqual((await page.locator(BLOCKS).allTextContents()).sort());
   await test.step('the reference sections are collapsed', async () => {
     const brokerLink = page.getByRole('link', { name: 'StartMessageMoveTask' });
     await expect(brokerLink).toBeHidden();
@@ -80,7 +109,7 @@ test('a reader can scroll past the exercises, and a released anchor opens its st
   await Promise.all([page.waitForEvent('load'), page.evaluate(() => location.assign('#1.lifecycle.c~s1-2~a~f~n11'))]);
   await whole(page);
   const lab = page.locator('dlq-lab[addressed]');
-  await expect(lab.locator('.state.current')).toHaveText('QUARANTINED');
+  await expect(lab.locator('.state.current .name')).toHaveText('QUARANTINED');
   await expect(lab).toBeInViewport();
   await expect(forward(page)).toHaveCount(1);
   expect(await faults(page)).toEqual([]);

@@ -57,7 +57,7 @@ async function step(lab: Lab, step: string, foretold?: string): Promise<void> {
     k: lab.move('consume'),
     hold: lab.move('hold'),
     's1-2': lab.checkbox('v2'),
-    a: lab.checkbox(inputs.approved),
+    a: page.getByRole('radio', { name: inputs.approved }),
     f: lab.checkbox(inputs.fixed),
     u: page.getByRole('radio', { name: inputs.effects.unknown }),
     v: page.getByRole('radio', { name: inputs.effects.none }),
@@ -144,7 +144,7 @@ test('a wrong way is told why, hints help, and a level can be begun again', asyn
     await expect(lab.answer).toContainText('READY');
     // Only what the level allows is there.
     await expect(lab.move('redrive')).toBeHidden();
-    await expect(page.getByRole('checkbox', { name: lab.words.inputs.approved })).toBeHidden();
+    await expect(page.getByRole('radio', { name: lab.words.inputs.approved })).toBeHidden();
   });
   await test.step('a correct step gets guidance, and Reset returns to the start of the exercise', async () => {
     const lab = await level('way-back');
@@ -247,7 +247,6 @@ test('the panel names the open goal, and a hint comes into view when it is asked
   const lab = await level('hold-is-right');
   const story = stories.en['hold-is-right'];
   await expect(due(page)).toHaveText(levelsTexts.en.due(story?.goals[0] ?? ''));
-  await page.locator('.all-gates').click();
   for (const hint of story?.hints ?? []) {
     await lab.gate('body').scrollIntoViewIfNeeded();
     await page.locator('[data-action=hint]').click();

@@ -228,6 +228,6 @@ test('what cannot be is refused where it was typed, and starting over forgets it
     await expect(lab.counter('total')).toHaveText('0');
     await lab.editBodies();
     await expect(candidate).toHaveValue('');
-    await expect(lab.checkbox(lab.words.inputs.approved)).not.toBeChecked();
+    await expect(page.getByRole('radio', { name: lab.words.inputs.approved })).not.toBeChecked();
   });
 });

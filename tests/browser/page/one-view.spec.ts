@@ -1,4 +1,4 @@
-// What the main lab keeps in view: everything on a laptop, and on a phone the diagram, the customer and the gate in question.
+// What the main lab keeps in view: everything on a laptop, and on a phone the diagram, the outcome and the gate in question.
 import type { Locator } from '@playwright/test';
 import { expect, Lab, redriveGates, test, turnTo } from '../lab.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
@@ -18,15 +18,15 @@ for (const language of ['en', 'th'] as const) {
   test.describe(`on a laptop, in ${language}`, () => {
     test.use({ language, isNew: true, viewport: windows.laptop });
 
-    test('the diagram, the customer and every gate stay in view', async ({ lab, page }) => {
+    test('the diagram, the outcome and every gate stay in view', async ({ lab, page }) => {
       await expectInView(page.locator('dlq-panel').getByText(lab.words.title), lab.message);
-      await expectInView(page.getByRole('navigation').first(), lab.picture, lab.customer, ...redriveGates.map((gate) => lab.gate(gate)));
+      await expectInView(page.getByRole('navigation').first(), lab.picture, lab.outcome, ...redriveGates.map((gate) => lab.gate(gate)));
       for (const action of ACTIONS) {
         await page.locator(`[data-action=${action}], [data-option=${action}]`).click();
         await expectStopFits(page);
         const side = page.locator(action === 'next' ? '.exhibit' : 'li[data-gate]');
-        await expect(side).toHaveCount({ next: 1, redrive: 5, consume: 5 }[action] ?? 8);
-        await expectInView(lab.picture, lab.customer, lab.message, page.locator('.dock .messages'), ...(await side.all()));
+        await expect(side).toHaveCount({ next: 1, receive_cycle: 0, resend: 0, rewrite: 0 }[action] ?? 8);
+        await expectInView(lab.picture, lab.outcome, lab.message, page.locator('.dock .messages'), ...(await side.all()));
       }
     });
   });
@@ -34,16 +34,17 @@ for (const language of ['en', 'th'] as const) {
   test.describe(`on a phone, in ${language}`, () => {
     test.use({ language, viewport: windows.phone });
 
-    test('the diagram, the customer and the gate in question stay in view', async ({ lab, page }) => {
+    test('the diagram, the outcome and the gate in question stay in view', async ({ lab, page }) => {
       const shown = page.locator('li[data-gate]:visible');
-      const inQuestion = ['', '', '', '2', '2', '', '', '', '4', '4', '4'];
+      const inQuestion = ['', '', '', '2', '', '', '', '', '4', '4', '4'];
       for (const [index, action] of ACTIONS.entries()) {
         await page.locator(`[data-action=${action}], [data-option=${action}]`).click();
         await expectStopFits(page);
         await expect(shown).toContainText(inQuestion[index] ? [`${inQuestion[index]}. `] : []);
         await expect(shown).toHaveCount(inQuestion[index] ? 1 : 0);
         if (action === 'next') await expectInView(page.locator('.exhibit'));
-        else await expectInView(lab.picture, lab.customer, lab.message, ...(await shown.all()));
+        if (action === 'receive_cycle') await expectInView(lab.message);
+        await expectInView(lab.picture, lab.outcome, ...(await shown.all()));
       }
     });
   });
@@ -52,12 +53,10 @@ for (const language of ['en', 'th'] as const) {
 test.describe('on a phone', () => {
   test.use({ viewport: windows.phone });
 
-  test('the other gates are one tap away', async ({ lab, page }) => {
+  test('Free play lists every gate', async ({ lab, page }) => {
     await turnTo(page, '1.lifecycle.c~s1-2');
-    const toggle = lab.button(lab.words.allGates(8));
     await expect(lab.gate('body')).toBeHidden();
-    await toggle.click();
-    await expect(toggle).toHaveAttribute('aria-expanded', 'true');
+    await lab.freePlay();
     await expect(page.locator('li[data-gate]:visible')).toHaveCount(8);
     await lab.change('body');
     await expectStopFits(page);

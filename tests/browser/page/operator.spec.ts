@@ -52,7 +52,7 @@ test('Hold leaves the message in the DLQ, moves no counter and opens the note wi
     await expect(lab.answer).toContainText(lab.words.holding);
     await lab.expectState('QUARANTINED');
     await expect(counters).toHaveText(before);
-    await expect(lab.picture.locator('.edge.taken'), 'three arrows to the DLQ, and the hold').toHaveCount(4);
+    await expect(lab.picture.locator('.state.current')).toContainText(lab.words.diagram.heldByYou);
     for (const line of [text.note.onHold, text.answer.next.approval_required, text.answer.next.unfixed])
       await expect(lab.note).toContainText(line);
     await expect(lab.note).not.toContainText(text.answer.next.expired);
@@ -127,7 +127,7 @@ test('gate 4 explains its three outcomes, and passes only without a side effect'
     await lab.effect(effect);
     await expect(lab.answer).toContainText(words.effectAdvice[effect]);
     await expect(lab.gate('known_effect')).toContainText(words.effects[effect]);
-    await expect(lab.customer).toContainText(charged === null ? 'unknown' : `฿${charged * 100}`);
+    await expect(lab.outcome).toHaveText(charged === null ? '฿?' : `฿${charged * 100}`);
     if (effect === 'happened') await expect(lab.page.locator('[aria-current=step]')).toHaveText(words.effects.happened);
     await lab.press('hold');
     await expect(lab.note).toContainText(evidence);
@@ -180,6 +180,7 @@ test('each action is one call of the core', async ({ page }) => {
     hold: () => lab.press('hold'),
     redrive: () => lab.press('redrive'),
     approve: () => lab.approve(),
+    deploy: () => lab.supports(2),
     rewind: () => lab.move('rewind').click(),
     work: () => lab.move('work').click(),
     effect: () => lab.effect('happened'),

@@ -5,7 +5,7 @@ import { expect, type Lab, moving, readyLink, test, turnTo } from '../lab.ts';
 async function watch<Value>(lab: Lab, read: () => Promise<Value>): Promise<Value[]> {
   const seen = new Set([await read()]);
   while ((await lab.page.locator('.dock.pending').count()) > 0) {
-    await lab.let(200);
+    await lab.let(150);
     seen.add(await read());
   }
   return [...seen];
@@ -19,16 +19,15 @@ test.describe('with motion', () => {
     await lab.forward.click();
     await expect(lab.counter('total')).toHaveText('0');
     expect(await watch(lab, () => lab.picture.locator('.attempt.failed').count())).toEqual([0, 1, 2, 3]);
-    await expect(lab.picture.locator('.state.current')).toHaveText('QUARANTINED');
+    await expect(lab.picture.locator('.state.current .name')).toHaveText('QUARANTINED');
   });
 
-  test('the envelope names each evaluated gate, up to the one that refuses', async ({ lab, page }) => {
+  test('each evaluated gate gives its verdict in turn, up to the one that refuses', async ({ lab, page }) => {
     await turnTo(page, `${readyLink}~u`);
     await lab.holdTime();
     await lab.press('redrive');
-    const names = await watch(lab, () => lab.picture.locator('text:is(.reached, .refused)').textContent());
-    expect(names).toEqual(['1. Quarantined', '2. Approval', '3. Remediation', '4. Known effect']);
-    await expect(lab.picture.locator('.state.current')).toHaveText('HELD');
+    expect(await watch(lab, () => lab.picture.locator('.checkpoint > :is(.passed, .stopped)').count())).toEqual([0, 1, 2, 3, 4]);
+    await expect(lab.picture.locator('.state.current .name')).toHaveText('HELD');
   });
 
   test('the result waits for the envelope, unless the picture is tapped', async ({ lab, page }) => {
@@ -36,24 +35,32 @@ test.describe('with motion', () => {
     await lab.holdTime();
     await lab.forward.click();
     await expect(lab.answer).toHaveCSS('opacity', '0');
-    await expect(lab.customer).toContainText('฿0');
+    await expect(lab.outcome).toHaveText('฿0');
     await lab.picture.click();
     await expect(lab.answer).toHaveCSS('opacity', '1');
-    await expect(lab.customer).toContainText('฿100');
+    await expect(lab.outcome).toHaveText('฿100');
+  });
+
+  test('the coin appears only once the bank has been called', async ({ lab, page }) => {
+    await turnTo(page, `${readyLink}~d`);
+    await lab.holdTime();
+    await lab.forward.click();
+    const read = async () => `${await page.locator('.downstream').getAttribute('data-exchange')} ${await lab.coins.count()}`;
+    expect(await watch(lab, read)).toEqual(['readable 0', 'calling 0', 'accepted 1']);
   });
 
   test('the next action does not wait for the envelope', async ({ lab }) => {
     await lab.holdTime();
     await lab.forward.click();
     await lab.restart();
-    await expect(lab.picture.locator('.state.current')).toHaveText('READY');
-    await expect(lab.task).toHaveText(lab.words.opening);
+    await expect(lab.picture.locator('.state.current .name')).toHaveText('READY');
+    await expect(lab.task).toContainText(lab.words.opening[0] ?? '?');
   });
 });
 
 test('with reduced motion the message is at its new state at once', async ({ lab }) => {
   await lab.holdTime();
   await lab.forward.click();
-  await expect(lab.picture.locator('.state.current')).toHaveText('QUARANTINED');
+  await expect(lab.picture.locator('.state.current .name')).toHaveText('QUARANTINED');
   expect(await lab.picture.locator('.message').evaluate((message) => message.getAnimations().length)).toBe(0);
 });

@@ -87,15 +87,18 @@ test('an author starts their own scenario, and Reset returns to it', async ({ pa
 
   await test.step('its link has two cases, which never mention a payment', async () => {
     await expect(page).toHaveURL(/#4\.lifecycle/);
-    const shared = new URL(page.url()).hash.slice(1);
+    // Without its option, the link does not open in Free play.
+    const shared = new URL(page.url()).hash.slice(1).replace('..f.', '...');
     await lab.picker.selectOption('story');
     await turnTo(page, shared);
     await lab.press('receive_cycle');
     for (const action of ['work', 'work', 'work', 'redrive', 'consume', 'next', 'unchecked', 'show-gated', 'reset', 'hold']) {
       await page.locator(`[data-action=${action}]`).click();
       for (const part of ['.board', '.dock'])
-        await expect(page.locator(part)).not.toContainText(/charge|payment|provider|video|customer|฿|100/i, { useInnerText: true });
-      if (action === 'unchecked') await expect(lab.customer).toContainText(`${NAME} twice`);
+        await expect(page.locator(part)).not.toContainText(/charge|payment|provider|bank|order|video|customer|฿|100/i, {
+          useInnerText: true,
+        });
+      if (action === 'unchecked') await expect(page.locator('.outcome')).toHaveText(`2 × “${NAME}”`);
     }
     await expect(await lab.panel('note')).toContainText(`“${NAME}”: ALREADY HAPPENED`);
     await expect(page).toHaveURL(/#4\.lifecycle\.c~s1-2~f~a~u\.\.oe\.p5-2-30\./);
@@ -105,7 +108,7 @@ test('an author starts their own scenario, and Reset returns to it', async ({ pa
   await test.step('the site has a way back, and a link brings the scenario again', async () => {
     await lab.picker.selectOption('story');
     await expect(lab.operation).toHaveText('video-review-17');
-    await expect(lab.customer).toContainText('฿');
+    await expect(lab.outcome).toContainText('฿');
     await turnTo(page, link);
     await lab.restart();
     await expectBeginning();

@@ -19,55 +19,51 @@ async function press(page: Page, ...actions: string[]): Promise<void> {
 
 test('case 1 takes five presses, and two more cause the double charge', async ({ lab, page }) => {
   const { steps } = lab.guide;
-  const tasks = [[lab.words.opening], [en.first.question], steps.approve, steps.redrive, steps.consume, steps.done];
-  const coins = lab.customer.locator('.coin');
-  for (const task of tasks) {
-    await expect(lab.task).toHaveText(task.join(' '));
-    await expect(coins).toHaveCount(task === steps.done ? 1 : 0);
-    await (task[0] === en.first.question ? choose(page, deadLetter.right) : lab.forward.click());
+  await expect(page.locator('.experiment, .counters, [data-action=undo], [data-action=reset]')).toHaveCount(0);
+  const sentences = [lab.words.opening[0], en.first.question, en.first.right.words, steps.redrive[1], steps.consume[1], steps.done[1]];
+  for (const sentence of sentences) {
+    await expect(page.locator('.dock')).toContainText(sentence ?? '?');
+    await expect(lab.coins).toHaveCount(sentence === steps.done[1] ? 1 : 0);
+    await expect(page.locator('.dock .control-bar button')).toHaveCount(sentence === en.first.question ? 0 : 1);
+    await (sentence === en.first.question ? choose(page, deadLetter.right) : lab.forward.click());
   }
-  await expect(page.locator('.dock .control-bar button')).toHaveText(['Hold', 'Redrive']);
-  await expect(page.locator('.dock')).not.toContainText(en.noGates);
+  await expect(page.locator('.dock .control-bar button')).toHaveText([en.actions.hold, en.actions.unchecked]);
+  for (const words of [lab.words.noGates, lab.words.bank.noReply]) await expect(lab.picture).toContainText(words);
   await lab.button(en.actions.unchecked).click();
-  await expect(lab.answer).toContainText(en.noGates);
-  await expect(coins).toHaveText(['100', '100']);
-  await expect(lab.customer).toContainText('Paid twice ฿200');
-  await expect(lab.gate('known_effect')).toContainText(lab.words.wouldRefuse);
-  await expect(page.locator('.checkpoint .off')).toHaveCount(13);
+  await expect(lab.coins).toHaveText(['100', '100']);
+  await expect(lab.outcome).toHaveText('฿200');
+  await expect(lab.picture).toContainText(lab.words.wouldRefuse(4));
+  await expect(page.locator('.checkpoint .off')).toHaveCount(8);
 
   await lab.forward.click();
-  await expect(page.locator('.state.current')).toHaveText('HELD');
+  await expect(lab.state).toHaveText('HELD');
+  await lab.expectState('HELD:unknown_effect');
   await expect(page.locator('.checkpoint .off')).toHaveCount(0);
-  await expect(coins).toContainClass('unknown');
+  await expect(lab.coins).toContainClass('unknown');
 });
 
 test.describe('the decision of case 1', () => {
   test('each wrong option fails on a copy, and the right one is a step of the learner’s run', async ({ lab, page }) => {
-    const state = page.locator('.state.current');
     await expect(page.locator('.takeaway')).toHaveCount(0);
     await lab.press('receive_cycle');
     await page.evaluate(() => addEventListener('dlq-lab-step', () => document.body.classList.add('stepped')));
     await expect(page.locator('[data-forward], .takeaway')).toHaveCount(0);
 
     await choose(page, 'resend');
-    await expect(lab.answer).toContainText('It failed again.');
-    await expect(state).toHaveText('QUARANTINED');
-    await expect(lab.customer).toContainText('Back in the DLQ. Redrives used: 1/1');
-    await expect(lab.counter('total')).toHaveText('4');
-    await expect(lab.gate('redrive_budget')).toContainText('1 of 1 used');
+    await expect(lab.answer).toContainText(en.first.wrong.resend.why);
+    await expect(lab.state).toHaveText('HELD');
+    await expect(page.locator('.checkpoint .stopped')).toHaveAttribute('data-icon', 'remediation');
 
     await choose(page, 'rewrite');
-    await expect(lab.answer).toContainText('An edited body is no longer the order');
-    await expect(state).toHaveText('HELD');
-    await expect(lab.customer).toContainText('the body was changed (gate 7)');
-    await expect(page.locator('.gate.fails')).toHaveAttribute('data-gate', 'body');
-    await expect(page.locator('[data-option] .result')).toHaveText(['✕ DLQ again', '✕ Refused']);
-    await expect(page.locator('.gate .inputs > *')).toHaveCount(0);
+    await expect(lab.answer).toContainText(en.first.wrong.rewrite.why);
+    await expect(page.locator('.checkpoint .stopped')).toHaveAttribute('data-icon', 'body');
+    await expect(page.locator('[data-option] .result')).toHaveText(['✕ Gate 3', '✕ Gate 7']);
+    await expect(page.locator('.gate')).toHaveCount(0);
     await expect(page.locator('body')).not.toContainClass('stepped');
     expect(await faults(page)).toEqual([]);
 
     await choose(page, 'deploy');
-    await expect(lab.answer).toContainText('remediation');
+    await expect(lab.answer).toContainText(en.first.right.verdict);
     await expect(page).toHaveURL(new RegExp(`#${deadLetter.options[deadLetter.right]}$`));
     await expect(page.locator('body')).toContainClass('stepped');
     await expect(lab.counter('total')).toHaveText('3');
@@ -85,19 +81,33 @@ test.describe('the decision of case 1', () => {
     await expect(dialog.getByRole('link', { name: lab.text.poll.open })).toHaveAttribute('href', /\.1\.lifecycle\.c\.new$/);
     await lab.close();
     await lab.move('undo').click();
-    await expect(page.locator('.state.current')).toHaveText('QUARANTINED');
+    await expect(page.locator('.state.current .name')).toHaveText('QUARANTINED');
     await expect(lab.due).toHaveText(en.first.question);
   });
 
   test('nothing gives its answer away, before or after a wrong option', async ({ lab, page }) => {
-    const hints = page.locator(
-      '[data-forward], .gate .verdict, mark, .edge.ahead, .edge.refusal, .stopped, [data-gate=remediation] input, .takeaway',
-    );
+    const hints = page.locator('[data-forward], .gate, .edge.ahead, .edge.refusal, .takeaway');
+    // An approval is no answer.
+    await lab.approve();
     await lab.forward.click();
     await expect(lab.due).toHaveText(en.first.question);
     await expect(hints).toHaveCount(0);
     await choose(page, 'resend');
     await expect(hints).toHaveCount(0);
+  });
+
+  test('its first choice is scored, and Continue resumes the case until it is finished', async ({ lab, page }) => {
+    await lab.forward.click();
+    await choose(page, 'resend');
+    await turnTo(page, 'story-continue');
+    await expectCase(page, 'dead_letter');
+    await lab.forward.click();
+    await choose(page, 'deploy');
+    await press(page, 'work', 'redrive', 'consume', 'next');
+    await turnTo(page, 'story-recap');
+    await expect(lab.answer).toHaveText(en.score(0, 1, 0, 0));
+    await turnTo(page, 'story-continue');
+    await expectCase(page, 'known_effect');
   });
 
   test('it is not asked while the learner predicts', async ({ lab, page }) => {
@@ -113,7 +123,7 @@ test('a case hides its gates until the choice; then they are live, and Redrive r
   await page.goto('./?lang=en#story4');
   await expect(lab.due).toHaveText(en.prompt);
   await expect(lab.forward).toHaveCount(0);
-  await expect(page.locator('.gate, .coin, .counters, .edge.refusal, .toolbar')).toHaveCount(0);
+  await expect(page.locator('.gate, .money:not(.unknown), .counters, .edge.refusal, .toolbar')).toHaveCount(0);
   await lab.key('d');
   for (const size of [
     { width: 390, height: 844 },
@@ -139,16 +149,19 @@ test('a case hides its gates until the choice; then they are live, and Redrive r
   await turnTo(page, 'story-continue');
   await expectCase(page, 'no_effect');
   await press(page, 'hold');
-  await expect(lab.answer).toContainText(en.needless(12));
+  await expect(lab.answer).toContainText(en.needless);
   await lab.forward.click();
-  await expect(page.locator('.state.current')).toHaveText('SUCCEEDED');
+  await expect(page.locator('.state.current .name')).toHaveText('SUCCEEDED');
 });
 
 test('no case marks anything while its question is open', async ({ lab, page }) => {
   for (const { anchor } of cases) {
     await turnTo(page, anchor);
     await expect(lab.message).toBeVisible();
-    await expect(page.locator('[data-forward], .primary, .gate, .coin, mark, .edge.refusal, .edge.ahead, .stopped'), anchor).toHaveCount(0);
+    await expect(page.locator('[data-forward], .primary, .gate, .counters, mark, .edge.refusal, .edge.ahead'), anchor).toHaveCount(0);
+    await expect(page.locator('.stopped, .passed, .remark, .money:not(.unknown), [data-transition$=SUCCEEDED]'), anchor).toHaveCount(0);
+    await expect(lab.outcome).toHaveText('฿?');
+    await expect(lab.picture).toContainText(lab.words.noGates);
   }
 });
 
@@ -176,13 +189,14 @@ test.describe('in Thai, by keyboard', () => {
         await expectCase(page, name);
         if (name === 'known_effect') expect(await faults(page)).toEqual([]);
         await press(page, 'unchecked');
-        await expect(lab.answer).toContainText(correct === 'redrive' ? th.correct : th.unsafe);
+        await expect(lab.answer).toContainText(correct === 'redrive' ? th.correct : (th.cases[name].harm ?? '?'));
+        await expect(page.locator('.checkpoint .passed')).toHaveCount(correct === 'redrive' ? 13 : 0);
         await expect(page.locator('.gate.decides')).toHaveCount(correct === 'redrive' ? 0 : 1);
         if (name === 'known_effect') expect(await faults(page)).toEqual([]);
         if (correct === 'hold') await press(page, 'show-gated');
         if (links.recovered) {
           await press(page, 'show-recovered');
-          await expect(page.locator('.coin')).toHaveCount(1);
+          await expect(lab.coins).toHaveCount(1);
         }
         if (name !== cases.at(-1)?.name) await press(page, 'next');
       }

@@ -84,7 +84,7 @@ test('the line of time is gone along by keys, and what a move would do is told b
     await lab.expectState('QUARANTINED');
     await lab.press('redrive');
     await expect(lab.answer).toContainText('HELD:');
-    await expect(lab.page).toHaveURL(/~d$/);
+    await expect(lab.page).toHaveURL(/~d(\.\.f)?$/);
     await turnTo(lab.page, '1.lifecycle.c');
     await lab.expectState('QUARANTINED');
   });
@@ -93,8 +93,8 @@ test('the line of time is gone along by keys, and what a move would do is told b
     await turnTo(lab.page, readyLink);
     await lab.clock(12);
     await expect(lab.answer).toContainText(preview.held(moves.redrive, 'HELD:expired', gates.names.age));
-    await expect(lab.page.getByRole('img', { name: lab.words.verdicts.passes })).toHaveCount(7);
-    await expect(lab.gate('age').getByRole('img')).toHaveAccessibleName(lab.words.verdicts.fails);
+    await expect(lab.page.locator('.gate .verdict', { hasText: lab.words.verdicts.passes })).toHaveCount(7);
+    await expect(lab.page.locator('.gate.explained[data-gate=age]')).toContainText(lab.words.verdicts.fails);
     await lab.expectState('QUARANTINED');
     await lab.clock(11);
     await expect(lab.answer).toContainText(preview.moved(moves.redrive, 'REDRIVEN'));
@@ -137,7 +137,7 @@ test('a link that says nothing tells why and leaves the start', async ({ lab }) 
     await lab.page.evaluate((hash) => void (location.hash = hash), hash);
     await expect(lab.page.getByRole('alert')).toContainText(en.errors.of[code]({ limit: 8000 }));
     await lab.expectState('READY');
-    await expect(lab.counter('total')).toHaveText('0');
+    await expect(lab.picture.locator('.attempt.failed, .edge.taken')).toHaveCount(0);
     await lab.press('receive_cycle');
     await expect(lab.page.getByRole('alert')).toHaveCount(0);
     await lab.restart();
@@ -227,7 +227,8 @@ test.describe('without the picture, in Thai', () => {
     await page.keyboard.press('r');
     await expect(words).toContainText(text.twin.where('video-review-17', 'QUARANTINED', text.states.QUARANTINED));
     await expect(words).toContainText(text.twin.counted(3, 3, 3, 0, 1));
-    for (const name of [lab.words.inputs.approved, lab.words.inputs.fixed, 'v2']) await lab.checkbox(name).press('Space');
+    await lab.freePlay();
+    for (const name of [lab.words.inputs.approved, lab.words.inputs.fixed, 'v2']) await page.getByLabel(name, { exact: true }).press('Space');
     await expect(words).toContainText(text.twin.request(true, true));
     await page.keyboard.press('d');
     await expect(words).toContainText(text.twin.gate(8, text.gates.names.redrive_budget, text.gates.verdicts.passed));

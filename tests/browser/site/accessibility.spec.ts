@@ -78,16 +78,15 @@ test('the whole way goes by keyboard alone', async ({ lab }) => {
   await expect(lab.task, 'a repeated Enter cannot choose an option').toBeFocused();
   await key(page.locator('[data-option=resend]'), 'Enter');
   await key(page.locator('[data-option=deploy]'), 'Enter');
-  await expect(page.locator('.experiment [data-action=hold]')).toHaveCount(0);
+  await key(page.locator('.experiment > summary'), 'Enter');
   await key(lab.move('hold'), 'Enter');
   await expect(lab.note.getByRole('heading')).toBeFocused();
   await key(lab.button(lab.text.note.back), 'Enter');
-  await expect(lab.move('hold')).toBeFocused();
-  await key(lab.move('redrive'), 'Enter');
+  await key(lab.move('redrive'), 'Enter', 'Shift+Tab');
   await expect(lab.move('rewind')).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(lab.move('work')).toBeFocused();
-  await key(lab.checkbox(inputs.approved), 'Space');
+  await key(lab.gate('approval').getByRole('radio', { name: inputs.notYet }), 'ArrowDown');
   await key(lab.move('redrive'), 'Enter', 'Shift+Tab');
   await lab.expectState('REDRIVEN');
   await expect(lab.move('consume')).toBeFocused();
@@ -124,10 +123,10 @@ test('the evidence is announced when the case changes', async ({ lab, page }) =>
   const region = await page.locator('dlq-panel .guide[aria-live=polite]').elementHandle();
   const announced = () => region?.evaluate((element) => (element.isConnected ? element.textContent : 'replaced'));
   await lab.picker.selectOption('story4');
-  await expect.poll(announced).toMatch(/A payment timed out.*Evidence: Consumer log.*ERROR timeout: no response.*safe to redrive\?/s);
+  await expect.poll(announced).toMatch(/A payment timed out.*Evidence: Consumer log.*ERROR timeout: no response.*What do you do\?/s);
   await lab.picker.selectOption('story-recap');
   await lab.picker.selectOption('story5');
-  await expect.poll(announced).toMatch(/Evidence: DLQ dashboard; Message age: 12 ticks/);
+  await expect.poll(announced).toMatch(/Evidence: DLQ dashboard; Order’s age: 12 clock ticks/);
 });
 
 test('each action is announced once', async ({ lab }) => {

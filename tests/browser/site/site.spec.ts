@@ -169,11 +169,11 @@ test('on a phone, Undo is behind one button, whose sheet closes after a press an
   await whole(page);
   const [more, undo] = [page.locator('[data-action=more]'), page.locator('[data-action=undo]')];
   await forward(page).click();
-  await expect(page.locator('.state.current')).toHaveText('QUARANTINED');
+  await expect(page.locator('.state.current .name')).toHaveText('QUARANTINED');
   await expect(undo).toBeHidden();
   await more.click();
   await undo.click();
-  await expect(page.locator('.state.current')).toHaveText('READY');
+  await expect(page.locator('.state.current .name')).toHaveText('READY');
   await expect(undo).toBeHidden();
   await more.press('Enter');
   await undo.press('Escape');

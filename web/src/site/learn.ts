@@ -32,9 +32,9 @@ export function learnPage(site: SiteContext, completion: Completion | undefined)
   const target = isCourseDone(site, completion) ? undefined : (resume ?? coursePath(site)[0]);
   const start = resume ? `${navigationTexts[site.language].continue}: ${resume.name}` : words.start;
   const missed = misses().length;
-  const card = ({ id, label, title, summary, stops }: Part) => html`<section class="site-card chapter" id=${id}>
+  const card = ({ id, label, title, summary, intro, stops }: Part) => html`<section class="site-card chapter" id=${id}>
     <div class="opening">
-      <hgroup><p>${label} · ${overviewTexts[site.language].minutes(minutesOf(stops))}</p><h2 tabindex="-1">${title}</h2><p>${summary}</p></hgroup>
+      <hgroup><p>${label} · ${overviewTexts[site.language].minutes(minutesOf(stops))}</p><h2 tabindex="-1">${title}</h2><p>${id === 'dlq' ? intro : summary}</p></hgroup>
       ${id === 'project' ? nothing : storyboard(site, id, 'failure')}
     </div>
     ${stopList(site, stops, completion, target)}

@@ -57,7 +57,7 @@ export function stopBar(site: SiteContext, { position, title, menu, dock, langua
   const isHome = site.current === 'lifecycle';
   const sections = sectionLinks(site, stop && !isHome ? 'learn' : undefined);
   const entry = isHome && menu ? (menu.entries.find(({ id }) => id === menu.current)?.title ?? text.picker.custom) : undefined;
-  // A phone has room only for a case's number.
+  // The main lab's bar shows only a case's number.
   const name = entry?.split(/(?=: )/).map((part) => html`<span>${part}</span>`) ?? stop?.title ?? (position && title ? title : 'DLQ Lab');
   const { undo, reset, share } = dock?.controls ?? {};
   const standard = html`${toggle('more', words.more)}
@@ -66,14 +66,14 @@ export function stopBar(site: SiteContext, { position, title, menu, dock, langua
     stop &&
     html`<span class="counter" role="img" aria-label=${words.counter(stop.number, stop.total)}>${stop.number} / ${stop.total}</span>
       <progress aria-hidden="true" max=${stop.total} value=${stop.number}></progress>`;
-  return html`<div class="site-menu">${toggle('menu', words.menu)}<div class="sheet">${sections}${position?.links}${theme}</div></div>
+  return html`<div class="site-menu">${toggle('menu', words.menu)}<div class="sheet">${sections}${isHome ? counter : nothing}${position?.links}${theme}</div></div>
     <a class="brand" href=${site.href('lifecycle')}>${brand}</a>
     ${isHome ? sections : nothing}
     <div class="title">
       ${site.current === 'lesson' ? html`<p>${name}</p>` : html`<h1 tabindex="-1">${name}</h1>`}
       ${menu && menu.entries.length > 1 ? [icon(ICONS.open), picker(menu, text)] : nothing}
     </div>
-    ${counter}
+    ${isHome ? nothing : counter}
     <div class="run-menu">${undo || reset || share ? standard : nothing}</div>
     ${language}`;
 }

@@ -21,6 +21,9 @@ export const castStyles = css`
     --paper: var(--held-soft);
     stroke: var(--held);
   }
+  .cast[data-worried] {
+    --sky: var(--aside-soft);
+  }
   .cast-name {
     font-weight: 600;
     white-space: nowrap;
@@ -54,18 +57,21 @@ export const castStyles = css`
   }
 `;
 
-const face = (hasCrashed: boolean): SVGTemplateResult =>
-  hasCrashed
+/** True is a poison message or a crashed worker. A worried worker still runs, but its last attempt failed. */
+export type Mood = boolean | 'worried';
+
+const face = (mood: Mood): SVGTemplateResult =>
+  mood === true
     ? svg`<path d="m15 22 6 6m0-6-6 6m12-6 6 6m0-6-6 6M20 34q4-3 8 0" />`
-    : svg`<path stroke-width="4.4" d="M18 25h.01M30 25h.01" /><path d="M20 32q4 3 8 0" />`;
+    : svg`<path stroke-width="4.4" d="M18 25h.01M30 25h.01" /><path d=${mood ? 'M20 34q4-3 8 0' : 'M20 32q4 3 8 0'} />`;
 
 /** Each is drawn in a square of 48 units. */
 const SHAPES = {
-  message: (isPoison: boolean) =>
+  message: (isPoison: Mood) =>
     svg`<rect class="cast-paper" x="4" y="10" width="40" height="28" rx="4" /><path d=${isPoison ? 'm18 18 12 12m0-12L18 30' : 'm6 13 18 14 18-14'} />`,
-  worker: (hasCrashed: boolean) => svg`<rect class="cast-body" x="7" y="10" width="34" height="31" rx="9" />${face(hasCrashed)}`,
-  agent: (hasCrashed: boolean) =>
-    svg`<path d="M24 13V7M7 24H4v7h3m34-7h3v7h-3" /><circle class="cast-paper" cx="24" cy="5" r="2.6" /><rect class="cast-body" x="7" y="13" width="34" height="28" rx="9" />${face(hasCrashed)}`,
+  worker: (mood: Mood) => svg`<rect class="cast-body" x="7" y="10" width="34" height="31" rx="9" />${face(mood)}`,
+  agent: (mood: Mood) =>
+    svg`<path d="M24 13V7M7 24H4v7h3m34-7h3v7h-3" /><circle class="cast-paper" cx="24" cy="5" r="2.6" /><rect class="cast-body" x="7" y="13" width="34" height="28" rx="9" />${face(mood)}`,
   database: () =>
     svg`<path class="cast-paper" d="M8 12v24c0 8 32 8 32 0V12" /><ellipse class="cast-paper" cx="24" cy="12" rx="16" ry="6" /><path d="M8 24c0 8 32 8 32 0" />`,
   bank: () => svg`<path class="cast-paper" d="M5 18 24 6l19 12zM6 37h36v5H6z" /><path d="M12 22v11m8-11v11m8-11v11m8-11v11" />`,
@@ -75,9 +81,9 @@ const SHAPES = {
 
 export type CastName = keyof typeof SHAPES;
 
-/** Works in HTML and inside an SVG. `isHarmed` draws a poison message or a crashed worker, by shape as well as by colour. */
-export const cast = (name: CastName, size: number, isHarmed = false): TemplateResult =>
-  html`<svg class="cast" ?data-harmed=${isHarmed} width=${size} height=${size} viewBox="0 0 48 48" stroke-width=${Math.max(1.8, 66 / size)} aria-hidden="true">${SHAPES[name](isHarmed)}</svg>`;
+/** Works in HTML and inside an SVG. A mood shows by shape as well as by colour. */
+export const cast = (name: CastName, size: number, mood: Mood = false): TemplateResult =>
+  html`<svg class="cast" ?data-harmed=${mood === true} ?data-worried=${mood === 'worried'} width=${size} height=${size} viewBox="0 0 48 48" stroke-width=${Math.max(1.8, 66 / size)} aria-hidden="true">${SHAPES[name](mood)}</svg>`;
 
 /** A sentence of ours in which `[bank:the bank]` is drawn with its icon. */
 export const withCast = (sentence: string): unknown[] =>

@@ -82,6 +82,8 @@ export const slottedDock = (content: unknown): TemplateResult => html`<div slot=
 export interface DockOptions {
   /** Before the setup and the result. In the story column, it replaces the title. */
   header?: unknown;
+  /** After the buttons. */
+  footer?: unknown;
   /** Only the story column shows this, before the result: a decision's failure, or an exercise's story and goals. */
   story?: unknown;
   /** The picture is still on its way to the result, which is not shown until then. */
@@ -106,11 +108,11 @@ export interface Dock extends DockOptions {
 
 /** In the story column, the options are directly beneath their question, and scroll with it. */
 export function dockTemplate(dock: Dock, setup: unknown = nothing, column?: { takeaway: unknown }): TemplateResult {
-  const { header, story, result, count, controls, text, messages, inputs, isPending, onKey } = dock;
+  const { header, footer, story, result, count, controls, text, messages, inputs, isPending, onKey } = dock;
   const due = controls?.due ? html`<p class="due" tabindex="-1">${controls.due}</p>` : nothing;
   return html`<div class="dock ${isPending ? 'pending' : ''}" @keydown=${onKey}>
     <div class="messages">${header}${setup}${column && story}${answerLine(result, count, text.answer.title)}${messages}${due}${column && html`<div class="answers">${inputs}</div>${column.takeaway}`}</div>
-    ${column ? nothing : inputs}${controls ? controlBar(controls, text) : nothing}
+    ${column ? nothing : inputs}${controls ? controlBar(controls, text) : nothing}${footer}
   </div>`;
 }
 

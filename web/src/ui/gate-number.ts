@@ -5,7 +5,6 @@ export const gateNumber: Record<Gate, number> = {
   quarantined: 1,
   approval: 2,
   remediation: 3,
-  // The half of Remediation that can change after a redrive.
   schema: 3,
   known_effect: 4,
   age: 5,
@@ -13,3 +12,6 @@ export const gateNumber: Record<Gate, number> = {
   body: 7,
   redrive_budget: 8,
 };
+
+/** The final Schema gate is the half of Remediation that can change after a redrive. */
+export const redriveGateOf = (gate: Gate): Exclude<Gate, 'schema'> => (gate === 'schema' ? 'remediation' : gate);

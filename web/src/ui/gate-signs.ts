@@ -1,5 +1,4 @@
 // The signs of the gates, in a square of 24 by 24: each shows the accident that it prevents.
-import type { Gate } from '../core/view.ts';
 import type { StoryGate } from './gates.ts';
 
 export const signs: Record<StoryGate, string> = {
@@ -22,8 +21,3 @@ export const signs: Record<StoryGate, string> = {
   // A door.
   final: 'M6 20V4h12v16M3 20h18M14.5 12h.01',
 };
-
-/** The final Schema gate is the half of Remediation that can change after a redrive. */
-export const redriveGateOf = (gate: Gate): Exclude<Gate, 'schema'> => (gate === 'schema' ? 'remediation' : gate);
-
-export const gateIcon = (gate: Gate): string => signs[redriveGateOf(gate)];

@@ -7,6 +7,7 @@
 //!
 //! A link carries both for the step that it opens at, as the options `o` and `e`. Such a link has version 3 or later.
 
+mod fields;
 mod guide;
 mod progress;
 mod screen;

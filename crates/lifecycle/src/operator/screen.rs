@@ -1,5 +1,6 @@
 //! Everything that the main lab shows after a command.
 
+use super::fields::{self, BodyField};
 use super::{Challenge, Guide, InputKind, Operator, SideEffect, Task, before_refusal, can_hold};
 use crate::action::Move;
 use crate::answer::Answer;
@@ -68,6 +69,9 @@ pub struct LabScreen {
     pub solved: Option<Challenge>,
     /// The link to this step; null when it would be too long.
     pub link: Option<String>,
+    /// The stored body's top-level fields. Always present, but optional in TypeScript, like `guide`.
+    #[cfg_attr(feature = "types", ts(as = "Option<Vec<BodyField>>", optional))]
+    fields: Vec<BodyField>,
 }
 
 /// An arrow of the state diagram.
@@ -160,6 +164,7 @@ impl LabScreen {
             task: Task::Receive,
             solved: None,
             link: operator.link(session, options),
+            fields: fields::of(&session.state().record),
             view,
         };
         screen.guide = Guide::of(operator, session, &screen);

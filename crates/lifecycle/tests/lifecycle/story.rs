@@ -1,7 +1,9 @@
 //! The cases of the main lab and of `lifecycle::story`: each failure happens without its gate, and not with it.
 
 use lifecycle::operator::{Command, LabScreen, Operator};
-use lifecycle::{Checkpoint, LetterPlace, Lifecycle, Session, StateName, Try, Verdict, story};
+use lifecycle::{
+    Action, Body, Checkpoint, Fixture, LetterPlace, Lifecycle, Session, StateName, Try, Verdict, story,
+};
 use serde_json::Value;
 
 /// For each example, the number of charges before the redrive, and after a redrive without the gate. `None` means unknown.
@@ -111,5 +113,27 @@ fn a_redrive_without_checks_runs_no_gate() {
         let view = open(&case, "redrive").view;
         let mut gates = view.redrive_gates.iter().chain(&view.final_gates);
         assert!(gates.all(|row| row.verdict == Verdict::Off), "{case}");
+    }
+}
+
+#[test]
+fn the_message_cards_fields_agree_with_a_json_parser() {
+    let original = serde_json::json!({ "schema_version": 2, "video_id": "V-17" });
+    for body in [
+        "{}",
+        r#"{"video_id":"V-17","schema_version":2}"#,
+        r#"{"schema_version":2,"video_id":"V-1"}"#,
+        r#"{"":{},"a\\":[9007199254740993,{"<b>":",}"}],"b\":":"\\\"]","ก":[[],{"schema_version":2}]}"#,
+    ] {
+        let edit = Fixture::Body(Body::parse(body.as_bytes()).unwrap());
+        let mut session = Session::new(Lifecycle::course());
+        let screen = Operator::default().run(&mut session, &Command::Act(Action::Turn(edit)), "").unwrap();
+        let field = |(name, value): (String, Value)| {
+            let is_changed = original.get(&name) != Some(&value);
+            serde_json::json!({ "name": Value::from(name).to_string(), "value": value.to_string(), "is_changed": is_changed })
+        };
+        let parsed: serde_json::Map<_, _> = serde_json::from_str(body).unwrap();
+        let expected: Value = parsed.into_iter().map(field).collect();
+        assert_eq!(serde_json::to_value(screen).unwrap()["fields"], expected, "{body}");
     }
 }

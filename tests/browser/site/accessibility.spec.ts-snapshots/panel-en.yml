@@ -1,7 +1,18 @@
+- paragraph: Change any gate’s input, then press any action.
 - status "Result":
   - code: HELD:expired
   - text: Refused at gate 5 (Age). The message reached its time to live (TTL). A redrive does not reset its age.
-- group "Task":
-  - paragraph: The refusal is correct. The message has expired (gate 5), and no fix or approval changes its age. Write the hold note.
+- group "The message":
+  - text: /video-review-\d+/
+  - code: hash 29ccf5
+  - code: "/\\{ \"schema_version\": 2, \"video_id\": \"V-\\d+\"\\}/"
 - group "Actions":
   - button "Write the hold note"
+  - button "Receive"
+  - button "Receive cycle"
+  - button "Hold in DLQ" [disabled]
+  - button "Redrive"
+  - button "Consume"
+- group "Mode":
+  - button "Cases"
+  - button "Try it with an AI agent"

@@ -1,7 +1,18 @@
+- paragraph: ปรับค่าที่ gate ใดก็ได้ แล้วลองกดได้ทุกปุ่ม
 - status "ผลลัพธ์":
   - code: HELD:expired
   - text: "ไม่ผ่าน gate 5 (อายุ): อายุของข้อความถึง TTL แล้ว การ redrive ไม่ได้เริ่มนับอายุใหม่"
-- group "ภารกิจ":
-  - paragraph: gate ปฏิเสธถูกต้องแล้ว ข้อความหมดอายุแล้ว (gate 5) จะแก้โค้ดหรืออนุมัติอายุก็ไม่ลดลง ให้เขียน hold note
+- group "ข้อความนี้":
+  - text: /video-review-\d+/
+  - code: hash 29ccf5
+  - code: "/\\{ \"schema_version\": 2, \"video_id\": \"V-\\d+\"\\}/"
 - group "คำสั่ง":
   - button "เขียน hold note"
+  - button "รับข้อความ"
+  - button "รับจนครบรอบ"
+  - button "Hold ใน DLQ" [disabled]
+  - button "Redrive"
+  - button "Consume"
+- group "โหมด":
+  - button "กรณีศึกษา"
+  - button "ลองกับ AI agent"

@@ -1,95 +1,74 @@
 - region "Message lifecycle":
-  - 'group "State diagram. The message is HELD: refused by a gate."':
-    - text: Main queue Dead-letter queue fails attempts exhausted succeeds Hold a gate refuses consume 5. Age
-    - img "1. Quarantined"
-    - img "2. Approval"
-    - img "3. Remediation"
-    - img "4. Known effect"
-    - img "5. Age"
-    - img "6. Identity"
-    - img "7. Body"
-    - img "8. Redrive budget"
-    - text: READY RETRY SUCCEEDED QUARANTINED REDRIVEN HELD
-  - paragraph: Customer paid ฿0
+  - paragraph: /฿0 charged for a ฿\d+ order/
   - term: Receives this cycle
   - definition: 3 of 3
   - term: Total receives
   - definition: "3"
   - term: Redrives
   - definition: 0 of 1
-- region "Redrive gates":
-  - list:
-    - listitem:
-      - paragraph:
-        - text: 1. Quarantined
-        - img "Passes"
-        - text: State is QUARANTINED
-    - listitem:
-      - paragraph:
+  - 'group "State diagram. The message is HELD: refused by a gate."':
+    - text: Dead-letter queue (DLQ) fails retries Consumer Can read v2 Bank
+    - img "1. Quarantined"
+    - img "2. Approval"
+    - img "3. Remediation"
+    - img "4. Known effect"
+    - img "5. Age": 5 Age
+    - img "6. Identity"
+    - img "7. Body": 7 Body
+    - img "8. Redrive budget"
+    - text: READY in the queue RETRY QUARANTINED waits for you HELD held by a gate SUCCEEDED accepted REDRIVEN sent back
+  - region "Redrive gates":
+    - list:
+      - listitem: "1. Quarantined Passes: State is QUARANTINED"
+      - listitem:
         - text: 2. Approval
-        - img "Passes"
-        - text: An operator approved it
-      - group "Approval":
-        - checkbox "Approved" [checked]
-        - text: Approved
-    - listitem:
-      - paragraph:
+        - radiogroup "Approval":
+          - radio "Not yet"
+          - text: Not yet
+          - radio "Approved" [checked]
+          - text: Approved
+        - text: "Passes: An operator approved it"
+      - listitem:
         - text: 3. Remediation
-        - img "Passes"
-        - text: Consumer reads v2
-      - group "Schemas that the consumer supports":
-        - checkbox "v1" [checked]
-        - text: v1
-        - checkbox "v2" [checked]
-        - text: v2
-      - group "Remediation":
-        - checkbox "Fixed" [checked]
-        - text: Fixed
-    - listitem:
-      - paragraph:
+        - group "Schemas that the consumer supports":
+          - checkbox "v1" [checked]
+          - text: v1
+          - checkbox "v2" [checked]
+          - text: v2
+        - group "Remediation":
+          - checkbox "Fixed" [checked]
+          - text: Fixed
+        - text: "Passes: Consumer reads v2"
+      - listitem:
         - text: 4. Known effect
-        - img "Passes"
-        - text: No earlier side effect
-      - radiogroup "Known effect":
-        - radio "None" [checked]
-        - text: None
-        - radio "Unknown"
-        - text: Unknown
-        - radio "Happened"
-        - text: Happened
-    - listitem:
-      - paragraph:
+        - radiogroup "Known effect":
+          - radio "None" [checked]
+          - text: None
+          - radio "Unknown"
+          - text: Unknown
+          - radio "Happened"
+          - text: Happened
+        - text: "Passes: No earlier side effect"
+      - listitem:
         - text: 5. Age
-        - img "Fails"
-        - text: /\d+ ticks old, TTL \d+/
-      - slider "Clock": /\d+/
-      - button "Clock +1"
-    - listitem:
-      - paragraph:
+        - slider "Clock": /\d+/
+        - button "Clock +1"
+        - text: "/Fails: \\d+ ticks old, expires at \\d+/"
+      - listitem:
         - text: 6. Identity
-        - img "Passes"
-        - text: Same operation ID
-      - radiogroup "Identity":
-        - radio "Original" [checked]
-        - text: Original
-        - radio "Changed"
-        - text: Changed
-    - listitem:
-      - paragraph:
+        - radiogroup "Identity":
+          - radio "Original" [checked]
+          - text: Original
+          - radio "Changed"
+          - text: Changed
+        - text: "Passes: Same operation ID"
+      - listitem:
         - text: 7. Body
-        - img "Passes"
-        - text: Same body hash
-      - button "Edit the message"
-      - radiogroup "Body":
-        - radio "Original" [checked]
-        - text: Original
-        - radio "Changed"
-        - text: Changed
-    - listitem:
-      - paragraph:
-        - text: 8. Redrive budget
-        - img "Passes"
-        - text: 0 of 1 used
-  - text: "The first failing gate decides. Gates 2 and 3 take work, and 4 takes a lookup. Gates 5 to 8 are facts: changing one makes a new case."
-  - link "Turn gates off":
-    - /url: ./check.html#1.lifecycle.c~a~s1-2~f~n12~d
+        - radiogroup "Body":
+          - radio "Original" [checked]
+          - text: Original
+          - radio "Changed"
+          - text: Changed
+        - button "Edit the message"
+        - text: "Passes: Same body hash"
+      - listitem: "8. Redrive budget Passes: 0 of 1 used"

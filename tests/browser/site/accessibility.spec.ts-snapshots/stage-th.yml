@@ -1,95 +1,74 @@
 - region "วงจรชีวิตของข้อความ":
-  - 'group "แผนภาพสถานะ ข้อความอยู่ที่ HELD: ถูก gate ปฏิเสธ"':
-    - text: คิวหลัก Dead-letter queue ล้มเหลว retry ครบจำนวน สำเร็จ Hold gate ปฏิเสธ consume 5. อายุ
-    - img "1. อยู่ใน DLQ"
-    - img "2. การอนุมัติ"
-    - img "3. แก้ต้นเหตุ"
-    - img "4. Side effect"
-    - img "5. อายุ"
-    - img "6. ID ของงาน"
-    - img "7. เนื้อหา"
-    - img "8. โควตา redrive"
-    - text: READY RETRY SUCCEEDED QUARANTINED REDRIVEN HELD
-  - paragraph: ลูกค้าจ่ายไป ฿0
+  - paragraph: /฿0 ยอดที่ถูกตัด \(ออ⁠เด⁠อร์ ฿\d+\)/
   - term: รับในรอบนี้
   - definition: 3 จาก 3
   - term: รับรวม (ครั้ง)
   - definition: "3"
   - term: Redrive แล้ว
   - definition: 0 จาก 1
-- region "Gate ก่อน redrive":
-  - list:
-    - listitem:
-      - paragraph:
-        - text: 1. อยู่ใน DLQ
-        - img "ผ่าน"
-        - text: สถานะเป็น QUARANTINED
-    - listitem:
-      - paragraph:
+  - 'group "แผนภาพสถานะ ข้อความอยู่ที่ HELD: ถูก gate ปฏิเสธ"':
+    - text: Dead-letter queue (DLQ) ล้มเหลว ลองใหม่ Consumer อ่าน v2 ได้แล้ว ธนาคาร
+    - img "1. อยู่ใน DLQ"
+    - img "2. การอนุมัติ"
+    - img "3. แก้ต้นเหตุ"
+    - img "4. Side effect"
+    - img "5. อายุ": 5 อายุ
+    - img "6. ID ของงาน"
+    - img "7. เนื้อหา": 7 เนื้อหา
+    - img "8. โควตา redrive"
+    - text: READY รอคิว RETRY QUARANTINED รอคุณตรวจ HELD ติด gate SUCCEEDED สำเร็จ REDRIVEN ส่งกลับแล้ว
+  - region "Gate ก่อน redrive":
+    - list:
+      - listitem: "1. อยู่ใน DLQ ผ่าน: สถานะเป็น QUARANTINED"
+      - listitem:
         - text: 2. การอนุมัติ
-        - img "ผ่าน"
-        - text: ผู้ดูแลอนุมัติแล้ว
-      - group "การอนุมัติ":
-        - checkbox "อนุมัติ" [checked]
-        - text: ""
-    - listitem:
-      - paragraph:
+        - radiogroup "การอนุมัติ":
+          - radio "ยังไม่อนุมัติ"
+          - text: ยังไม่อนุมัติ
+          - radio "อนุมัติแล้ว" [checked]
+          - text: อนุมัติแล้ว
+        - text: "ผ่าน: ผู้ดูแลอนุมัติแล้ว"
+      - listitem:
         - text: 3. แก้ต้นเหตุ
-        - img "ผ่าน"
-        - text: consumer อ่าน v2 ได้
-      - group "schema ที่ consumer รองรับ":
-        - checkbox "v1" [checked]
-        - text: v1
-        - checkbox "v2" [checked]
-        - text: v2
-      - group "แก้ต้นเหตุ":
-        - checkbox "แก้แล้ว" [checked]
-        - text: แก้แล้ว
-    - listitem:
-      - paragraph:
+        - group "schema ที่ consumer รองรับ":
+          - checkbox "v1" [checked]
+          - text: v1
+          - checkbox "v2" [checked]
+          - text: v2
+        - group "แก้ต้นเหตุ":
+          - checkbox "แก้แล้ว" [checked]
+          - text: แก้แล้ว
+        - text: "ผ่าน: consumer อ่าน v2 ได้"
+      - listitem:
         - text: 4. Side effect
-        - img "ผ่าน"
-        - text: ครั้งก่อนไม่เกิด side effect
-      - radiogroup "Side effect":
-        - radio "ไม่เกิด" [checked]
-        - text: ไม่เกิด
-        - radio "ไม่ทราบ"
-        - text: ไม่ทราบ
-        - radio "เกิดแล้ว"
-        - text: เกิดแล้ว
-    - listitem:
-      - paragraph:
+        - radiogroup "Side effect":
+          - radio "ไม่เกิด" [checked]
+          - text: ไม่เกิด
+          - radio "ไม่ทราบ"
+          - text: ไม่ทราบ
+          - radio "เกิดแล้ว"
+          - text: เกิดแล้ว
+        - text: "ผ่าน: ครั้งก่อนไม่เกิด side effect"
+      - listitem:
         - text: 5. อายุ
-        - img "ไม่ผ่าน"
-        - text: /\d+ tick จาก TTL \d+/
-      - slider "เวลา": /\d+/
-      - button "เวลา +1"
-    - listitem:
-      - paragraph:
+        - slider "เวลา": /\d+/
+        - button "เวลา +1"
+        - text: "/ไม่ผ่าน: อายุ \\d+ tick หมดอายุเมื่อครบ \\d+/"
+      - listitem:
         - text: 6. ID ของงาน
-        - img "ผ่าน"
-        - text: operation ID เดิม
-      - radiogroup "ID ของงาน":
-        - radio "เดิม" [checked]
-        - text: เดิม
-        - radio "ถูกแก้"
-        - text: ถูกแก้
-    - listitem:
-      - paragraph:
+        - radiogroup "ID ของงาน":
+          - radio "เดิม" [checked]
+          - text: เดิม
+          - radio "ถูกแก้"
+          - text: ถูกแก้
+        - text: "ผ่าน: operation ID เดิม"
+      - listitem:
         - text: 7. เนื้อหา
-        - img "ผ่าน"
-        - text: body hash เดิม
-      - button "แก้ไขข้อความ"
-      - radiogroup "เนื้อหา":
-        - radio "เดิม" [checked]
-        - text: เดิม
-        - radio "ถูกแก้"
-        - text: ถูกแก้
-    - listitem:
-      - paragraph:
-        - text: 8. โควตา redrive
-        - img "ผ่าน"
-        - text: ใช้ไป 0 จาก 1
-  - text: การตรวจหยุดที่ gate แรกที่ไม่ผ่าน ข้อ 2 และ 3 คุณต้องลงมือ ข้อ 4 ต้องตรวจสอบ ส่วนข้อ 5 ถึง 8 เป็นข้อเท็จจริง ถ้าเปลี่ยนจะกลายเป็นอีกกรณี
-  - link "ลองข้าม gate":
-    - /url: ./check.html?lang=th#1.lifecycle.c~a~s1-2~f~n12~d
+        - radiogroup "เนื้อหา":
+          - radio "เดิม" [checked]
+          - text: เดิม
+          - radio "ถูกแก้"
+          - text: ถูกแก้
+        - button "แก้ไขข้อความ"
+        - text: "ผ่าน: body hash เดิม"
+      - listitem: "8. โควตา redrive ผ่าน: ใช้ไป 0 จาก 1"

@@ -64,6 +64,16 @@ export type Answer =
   | { refused: Refusal };
 
 /** SHA-256 of a canonical body. */
+/** One top-level field of the stored body, in canonical JSON. */
+export type BodyField = {
+  /** The key, with its quotes. */
+  name: string;
+  /** The value. */
+  value: string;
+  /** Whether the original body lacks this field, or has another value for it. */
+  is_changed: boolean;
+};
+
 export type BodyHash = string;
 
 /** The value of a body's `schema_version` field. */
@@ -309,6 +319,8 @@ export type LabScreen = {
   solved: Challenge | null;
   /** The link to this step; null when it would be too long. */
   link: string | null;
+  /** The stored body's top-level fields. Always present, but optional in TypeScript, like `guide`. */
+  fields?: Array<BodyField>;
 };
 
 /** The remaining budgets and time to live. */

@@ -9,6 +9,7 @@ import { loadLabFiles, MissingLabFile } from '../../core/lab-files.ts';
 import { type Fault, type LabElement, type NextPage, tell } from '../../ui/lab.ts';
 import { type Addresses, type LabName, manifests, names } from '../../site/registry.ts';
 import { choices, type Theme } from '../../ui/choices.ts';
+import { ignoreDoublePresses } from '../../ui/double-press.ts';
 import { scrollToOpenedFold } from '../../ui/fold-scroll.ts';
 import type { PageName } from '../../site/structure.ts';
 import type { StopLayout } from '../../ui/stop-layout.ts';
@@ -130,6 +131,7 @@ export class DlqLab extends LitElement {
 
   override connectedCallback(): void {
     super.connectedCallback();
+    ignoreDoublePresses(this);
     this.addEventListener('click', scrollToOpenedFold);
     for (let at: Element | null = this; at; at = hostOf(at)) {
       this.#around.observe(at.getRootNode(), { attributes: true, attributeFilter: ['lang'], subtree: true });

@@ -2,6 +2,7 @@
 import '../element/dlq-lab.ts';
 import type { DlqLab } from '../element/dlq-lab.ts';
 import type { Addresses } from '../../site/registry.ts';
+import { ignoreDoublePresses } from '../../ui/double-press.ts';
 import { writeFragment } from '../element/fragment.ts';
 import { type RenderContent, startNavigation } from './navigation.ts';
 
@@ -10,6 +11,7 @@ const addressed = () => document.querySelector<DlqLab>('dlq-lab[addressed]');
 
 /** Opens what the address names, and follows what is chosen; `addresses` tells where the other pages are. */
 export function begin(addresses: Addresses, renderContent?: RenderContent): void {
+  ignoreDoublePresses(window);
   startNavigation(addresses, renderContent);
   takeSolved();
   open(location);

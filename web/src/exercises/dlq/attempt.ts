@@ -13,7 +13,7 @@ import { Trace } from './trace.ts';
 
 /** A link whose lab does not tell beforehand what a move would do. */
 const foretelling = (link: string): string =>
-  withOptions(link, { isAgent: false, hidesDiagram: false, hidesForecast: false, ...optionsIn(link), isPredicting: true });
+  withOptions(link, { isAgent: false, hidesDiagram: false, hidesForecast: false, isFreePlay: false, ...optionsIn(link), isPredicting: true });
 
 export class Attempt {
   readonly name: string;

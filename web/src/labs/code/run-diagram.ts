@@ -2,9 +2,12 @@
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import type { CodeCounterexample, CodeStep } from '../../core/types/code.ts';
 import type { StateName } from '../../core/view.ts';
-import { arrow, background, type DiagramWords, envelope, stateBoxes } from '../../ui/diagram/diagram.ts';
-import { type Geometry, type Point, restOf, routeOf, wide } from '../../ui/diagram/geometry.ts';
+import { type Geometry, gateAt, type Point, restOf, wide } from '../../ui/diagram/geometry.ts';
 import { animateAlong } from '../../ui/diagram/motion.ts';
+import { arrowsOf } from '../../ui/diagram/routes.ts';
+import { background, consumer, type DiagramWords, envelope, stateBoxes } from '../../ui/diagram/scenery.ts';
+import { arrow, box, label } from '../../ui/diagram/shapes.ts';
+import { gateNumber } from '../../ui/gate-number.ts';
 
 export const MOVE_MILLISECONDS = 1000;
 
@@ -29,10 +32,14 @@ function shortcut(from: StateName, to: StateName, { states }: Geometry): string 
 function routes({ action }: CodeStep, from: StateName | undefined, to: StateName | undefined, geometry: Geometry): string[] {
   if (!from || !to || from === to) return [];
   const { edges } = geometry;
-  const route = (at: 'receive' | 'redrive' | 'consume') => [routeOf({ from, to, at, refused_by: null }, geometry)];
+  const route = (at: 'receive' | 'redrive' | 'consume') => {
+    // The trace does not say which gate refused, so the arrow leaves from the middle of the row.
+    const refused_by = to === 'HELD' ? 'age' : null;
+    return arrowsOf({ from, to, at, refused_by }, geometry).map(({ path }) => path);
+  };
   switch (`${action.kind} ${from} ${to}`) {
     case 'receive_cycle READY QUARANTINED':
-      return [edges.fails[0], edges.retries[0], edges.exhausted[0]];
+      return [edges.receive[0], edges.fails[0], edges.retries[0], edges.exhausted[0]];
     case 'receive_cycle READY RETRY':
     case 'receive_cycle READY SUCCEEDED':
     case 'receive_cycle READY HELD':
@@ -46,6 +53,15 @@ function routes({ action }: CodeStep, from: StateName | undefined, to: StateName
     default:
       return [shortcut(from, to, geometry)];
   }
+}
+
+function gates(geometry: Geometry): unknown {
+  const { radius } = geometry.gates.redrive;
+  const tile = (number: number) => {
+    const [x, y] = gateAt('redrive', number - 1, geometry);
+    return [box([x - radius, y - radius, 2 * radius, 2 * radius], radius / 2, 'tile'), label([x, y + 5], String(number), 'number')];
+  };
+  return svg`<g class="checkpoint">${[...new Set(Object.values(gateNumber))].map(tile)}</g>`;
 }
 
 export interface RunView {
@@ -67,7 +83,7 @@ export function runDiagram({ run, position, geometry }: RunView, description: st
   const content = svg`${background(geometry, words)}
     ${wrong ? routes(wrong, at(wrongIndex), missed, geometry).map((route) => arrow(route, 'ahead')) : nothing}
     ${taken.map((route) => arrow(route, 'taken'))}
-    ${stateBoxes(geometry, current, missed)}
+    ${consumer(geometry, words)}${gates(geometry)}${stateBoxes(geometry, { current, goal: missed }, words)}
     ${current ? envelope(current, geometry) : nothing}`;
   return html`<div class="figure ${geometry.name} ${wrong ? 'diverged' : ''}">
     <svg class="diagram ${geometry.name}" viewBox="0 0 ${geometry.size.join(' ')}" role="img" aria-label=${description}>${content}</svg>

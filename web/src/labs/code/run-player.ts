@@ -6,8 +6,8 @@ import type { CodeCounterexample, CodeStep, CodeStepAction } from '../../core/ty
 import { base } from '../../ui/base.ts';
 import { controlBar, controlBarStyles } from '../../ui/control-bar.ts';
 import { controlStyles } from '../../ui/controls.ts';
-import { diagramStyles } from '../../ui/diagram/diagram.ts';
 import { narrow, wide } from '../../ui/diagram/geometry.ts';
+import { diagramStyles } from '../../ui/diagram/styles.ts';
 import { fold, foldStyles } from '../../ui/fold.ts';
 import { Player } from '../../ui/player.ts';
 import { type Language, texts } from '../../ui/text/language.ts';
@@ -17,7 +17,7 @@ import { withCode } from './texts.ts';
 import { type CodeWords, codeWords } from './words.en.ts';
 
 const PAUSE_MILLISECONDS = 400;
-const WIDE_DIAGRAM_PIXELS = 540;
+const WIDE_DIAGRAM_PIXELS = 768;
 
 const layout = css`
   :host {
@@ -25,7 +25,7 @@ const layout = css`
     grid-template-columns: minmax(0, 1fr);
     gap: 0.4rem;
   }
-  .diagram .state.goal rect {
+  .diagram .state.goal:not(.current) rect {
     stroke: var(--focus);
   }
   .diverged .state.current {

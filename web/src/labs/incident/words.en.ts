@@ -173,7 +173,7 @@ export const words = {
   hold: {
     open: 'Hold…',
     title: 'Hold in DLQ',
-    lead: 'The messages stay in QUARANTINED, and you can still redrive or archive them. That differs from HELD, where a failed redrive ends.',
+    lead: 'The messages stay in QUARANTINED, and you can still redrive or archive them. You hold these; HELD means that a gate refused a message.',
     reason: 'Reason',
     reasons: {
       missing_evidence: ['Missing evidence', 'The provider cannot say whether the side effect happened.'],
@@ -263,7 +263,7 @@ export const words = {
       ['Side effect', 'What a call does outside our system, such as a charge. It must not happen twice.'],
       ['Redrive', 'Send a message to its consumer again: once per operation, before its TTL (expiry).'],
       ['Gates', 'Eight checks before a redrive. Five final gates check again just before the message runs.'],
-      ['Hold, Archive', 'Leave it in the DLQ with a reason, or remove it for good. HELD is where a failed redrive ends.'],
+      ['Hold, Archive', 'Leave it in the DLQ with a reason, or remove it for good. HELD means that a gate refused it.'],
     ],
   },
   timeline: 'Timeline',

@@ -159,7 +159,7 @@ export const words: IncidentWords = {
   hold: {
     open: 'Hold…',
     title: 'Hold ใน DLQ',
-    lead: 'ข้อความจะยังอยู่ใน QUARANTINED และยัง redrive หรือ archive ภายหลังได้ ต่างจาก HELD ซึ่งเป็นสถานะของข้อความที่ redrive แล้วไม่สำเร็จ',
+    lead: 'ข้อความจะยังอยู่ใน QUARANTINED และยัง redrive หรือ archive ภายหลังได้ ส่วน HELD คือข้อความที่ติด gate',
     reason: 'เหตุผล',
     reasons: {
       missing_evidence: ['ขาดหลักฐาน', 'ผู้ให้บริการบอกไม่ได้ว่าเกิด side effect แล้วหรือยัง'],
@@ -245,7 +245,7 @@ export const words: IncidentWords = {
       ['Side effect', 'ผลที่เกิดนอกระบบของเรา เช่น การตัดเงิน ซึ่งต้องไม่เกิดซ้ำ'],
       ['Redrive', 'ส่งข้อความให้ consumer (โปรแกรมที่ทำงานนั้น) อีกครั้ง แต่ละงาน redrive ได้ครั้งเดียว และต้องทำก่อนครบ TTL (หมดอายุ)'],
       ['Gate', 'การตรวจแปดข้อก่อน redrive และ final gate ตรวจซ้ำห้าข้อก่อนทำงานจริง'],
-      ['Hold, Archive', 'เก็บไว้ใน DLQ พร้อมเหตุผล หรือนำออกถาวร ส่วน HELD คือข้อความที่ redrive แล้วล้มเหลว'],
+      ['Hold, Archive', 'เก็บไว้ใน DLQ พร้อมเหตุผล หรือนำออกถาวร ส่วน HELD คือข้อความที่ติด gate'],
     ],
   },
   rules: {

@@ -8,8 +8,14 @@ import type { DockOptions } from '../../ui/dock.ts';
 export interface CaseStep {
   /** The title and the instruction. */
   task?: readonly string[] | undefined;
-  /** The task introduces the lab, and the result adds nothing to it. */
+  /** The task introduces the lab. */
   isOpening?: boolean;
+  /** The run follows a case, so the screen has only what the case needs: one button, and no result without a verdict. */
+  isStory?: boolean;
+  /** The gates are dashed, because nothing runs them. */
+  hasNoGates?: boolean;
+  /** The outcome is harm, even without a second side effect. */
+  isHarm?: boolean;
   forward?: LabAction;
   /** Asks for an answer, in place of a forward action. */
   due?: string;
@@ -21,16 +27,16 @@ export interface CaseStep {
   why?: string;
   /** Replaces the description of the last command. */
   result?: Announcement;
-  /** The document to decide on. It replaces the gates, and `spoken` is announced with the task. */
-  evidence?: { card: TemplateResult; spoken: string } | undefined;
+  /** The document to decide on. It replaces the gates' controls, and `spoken` is announced with the task. */
+  evidence?: { card: TemplateResult; spoken: string; isTimeout: boolean } | undefined;
   /** The outcome of a redrive without checks. The picture shows it, while the gates keep the inputs of the decision. */
   unchecked?: LabScreen | undefined;
-  /** The options that answer `due`. On the site, the lab's moves are then under Experiment. */
+  /** The options that answer `due`. They hide the gates' controls. */
   options?: Pick<DockOptions, 'inputs' | 'styles'>;
   /** The takeaway would give an answer away. */
   hidesTakeaway?: boolean;
-  /** A wrong option's run. The picture and the gates show it, while the link, polls and events keep the learner's run. */
-  copy?: { screen: LabScreen; title: string; harm: string };
+  /** A wrong option's run. The picture shows it, while the link, polls and events keep the learner's run. */
+  copy?: LabScreen;
   /** Replaces the picture and the gates. */
   recap?: TemplateResult;
 }

@@ -33,6 +33,11 @@ export interface LabContext {
   /** Whether this is the lab itself, and not a part of an exercise or another view. */
   isFree: boolean;
   isFreePlay: boolean;
+  mode: 'operate' | 'replay';
+  /** Nothing has happened yet to the course's message or the agent's call. */
+  isOpening: boolean;
+  /** The site's first screen, before any press. */
+  isUntouched: boolean;
   /** The open case or mode, without its number. */
   entryTitle: string | undefined;
   travel: Travel;
@@ -55,18 +60,16 @@ export interface LabContext {
   hasStoryColumn: boolean;
   /** The gates, or a replay's slot, are beside the diagram. */
   hasColumns: boolean;
-  /** The gate cards fit only one below the other. */
+  /** The gates' controls are rows below the picture. */
   isNarrow: boolean;
-  /** Whether a narrow picture lists every gate, and not only the one in question. */
-  allGates: Disclosure;
   experiment: Disclosure;
   geometry: Geometry;
   goal: StateName | undefined;
   panel: PanelName | undefined;
   way: ((lab: LabId) => string) | undefined;
-  /** The gate whose icon in the diagram is pointed at or focused. */
-  pointed: Gate | undefined;
-  point(gate: Gate | undefined): void;
+  /** The gate that is pointed at, pressed or focused; `final` is any of the five that are checked again. */
+  pointed: Gate | 'final' | undefined;
+  point(gate: Gate | 'final' | undefined): void;
   openEntry(id: string): void;
   reset(): void;
   share(): void;

@@ -1,24 +1,16 @@
-// The gates of the next checkpoint, each with its input, its control and its verdict.
+// The eight gates' inputs and controls. They keep their places at every checkpoint.
 import { html, nothing, type TemplateResult } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
-import { repeat } from 'lit/directives/repeat.js';
-import type { Gate, LiveGate } from '../../core/view.ts';
+import type { Gate, GateRow, LabScreen, LiveGate } from '../../core/view.ts';
 import { numberedName } from '../../ui/diagram/gate-row.ts';
-import { gateIcon, redriveGateOf } from '../../ui/gate-signs.ts';
-import { icon } from '../../ui/icon.ts';
+import { wide } from '../../ui/diagram/geometry.ts';
+import { redriveGateOf } from '../../ui/gate-number.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
 import type { CaseStep } from './case-step.ts';
 import type { LabContext } from './context.ts';
 import { fact } from './facts.ts';
-import { gateInput } from './gate-inputs.ts';
+import { gateInput, hasControl, showsWholeInput } from './gate-inputs.ts';
 import type { Last } from './result.ts';
-
-export const verdictIcons = { passes: 'M6 12.5l4 4L18 8', fails: 'M7 7l10 10M17 7 7 17', off: 'M7 12h10' };
-
-/** The inputs of these gates are the options of case 1's question. */
-const ASKED_GATES: Gate[] = ['remediation', 'body'];
-
-const CHEVRON = 'm7 10 5 5 5-5';
 
 /** By the action's name. The remaining actions change the body. */
 const GATE_OF_INPUT: Record<string, Gate> = {
@@ -39,32 +31,13 @@ export function changedGate(last: Last): Gate | undefined {
   return GATE_OF_INPUT[String(typeof turned === 'object' ? Object.keys(turned) : turned)] ?? 'body';
 }
 
-/** A prediction and a challenge need every gate's input. */
-const canFold = ({ isOnSite, isNarrow, showsNext }: LabContext, step: CaseStep | undefined): boolean =>
-  isOnSite && isNarrow && showsNext && (!step?.due || step.options !== undefined);
+/** On a phone, a case lists only the gate in question. */
+export const isFolded = ({ isOnSite, isNarrow }: LabContext, step: CaseStep | undefined): boolean =>
+  isOnSite && isNarrow && Boolean(step?.isStory);
 
-/** Whether only the gate in question is listed. */
-export const isFolded = (context: LabContext, step: CaseStep | undefined): boolean => canFold(context, step) && !context.allGates.isOpen;
-
-/** The gate that has refused the message. */
-const refusedBy = ({ screen }: LabContext) => (screen.can_rewind ? screen.path.at(-1)?.refused_by : undefined);
-
-/** The cards give no verdict before the message has reached the DLQ, while a question is open, or if the gates were skipped. */
-function isQuiet({ screen }: LabContext, step: CaseStep | undefined): boolean {
-  const hasOnlyReceived = screen.task === 'receive' || (screen.task === 'done' && screen.path.every(({ at }) => at === 'receive'));
-  return Boolean(step?.options ?? step?.unchecked) || hasOnlyReceived;
-}
-
-function verdictOf(
-  { gate, passes, is_off }: LiveGate,
-  context: LabContext,
-  step: CaseStep | undefined,
-): keyof typeof verdictIcons | 'hidden' {
-  if (is_off && !step?.options) return 'off';
-  if (step?.unchecked && gate === step.gate) return 'fails';
-  if ((!context.showsNext || isQuiet(context, step)) && gate !== refusedBy(context)) return 'hidden';
-  return passes ? 'passes' : 'fails';
-}
+/** After a redrive, the three gates that are not checked again keep the input that they passed with. */
+const liveGate = (row: GateRow, { gates }: LabScreen): LiveGate =>
+  gates.find(({ gate }) => redriveGateOf(gate) === row.gate) ?? { ...row, passes: row.verdict === 'passed', is_off: row.verdict === 'off' };
 
 /** Gate 3 names the first of its two inputs that fails, so that it fits one line. */
 function describeInput({ gate, fact: input }: LiveGate, { screen, text, words }: LabContext): string {
@@ -74,72 +47,61 @@ function describeInput({ gate, fact: input }: LiveGate, { screen, text, words }:
   return covered && !fixed ? words.notMarkedFixed : text.facts.schema(schema, covered);
 }
 
+/** Nothing has a verdict while the learner must find it, or before the message has reached the DLQ. */
+function hasVerdicts({ screen, showsNext, isFree }: LabContext, step: CaseStep | undefined): boolean {
+  const hasOnlyReceived = screen.task === 'receive' || (screen.task === 'done' && screen.path.every(({ at }) => at === 'receive'));
+  return isFree && showsNext && !step?.due && !hasOnlyReceived;
+}
+
+/** The gate that has refused the message, or else the one that would. */
+function decidingGate(context: LabContext, step: CaseStep | undefined): Gate | undefined {
+  const { screen } = context;
+  if (step?.unchecked && step.gate) return redriveGateOf(step.gate);
+  const refused = screen.can_rewind ? screen.path.at(-1)?.refused_by : undefined;
+  const blocking = step?.why ? screen.guide?.blocked_by : undefined;
+  const next = hasVerdicts(context, step) ? (step?.gate ?? blocking ?? screen.forecasts[0]?.transition.refused_by) : undefined;
+  const gate = next ?? refused;
+  return gate ? redriveGateOf(gate) : undefined;
+}
+
 interface Marks {
-  deciding: Gate | null | undefined;
+  deciding: Gate | undefined;
+  /** The gates whose sentence is visible. */
+  explained: unknown[];
   inView: Gate | undefined;
 }
 
-function card(live: LiveGate, { deciding, inView }: Marks, context: LabContext, step: CaseStep | undefined): TemplateResult {
-  const { text, words, pointed } = context;
-  const { gate, passes } = live;
-  const verdict = verdictOf(live, context, step);
-  const isConcealed = step?.options && ASKED_GATES.includes(gate) && verdict === 'hidden';
-  const input = isConcealed
-    ? words.answerFirst
-    : step?.unchecked || (step?.copy && live.is_off)
-      ? words.skipped
-      : describeInput(live, context);
-  const detail =
-    step?.unchecked && gate === step.gate
-      ? html`<small class="would-refuse">${passes ? words.wouldRefuseLater : words.wouldRefuse}</small>`
-      : html`<small>${verdict === 'off' ? `${words.verdicts.off} · ` : nothing}${input}</small>`;
-  const kinds = [verdict, gate === deciding && verdict === 'fails' ? 'decides' : '', redriveGateOf(gate) === pointed ? 'pointed' : ''];
-  return html`<li class="gate ${kinds.join(' ')}" data-gate=${gate} ${keepInView(inView !== undefined && redriveGateOf(inView) === redriveGateOf(gate))}>
-    <p>
-      ${icon(gateIcon(gate))}<b>${numberedName(gate, text.gates.names)}</b>
-      ${verdict === 'hidden' ? nothing : html`<span class="verdict" role="img" aria-label=${words.verdicts[verdict]}>${icon(verdictIcons[verdict])}</span>`}
-      ${detail}
-    </p>
-    <span class="inputs">${isConcealed ? nothing : gateInput(gate, context)}</span>
+function item(row: GateRow, { deciding, explained, inView }: Marks, context: LabContext, step: CaseStep | undefined): TemplateResult {
+  const { screen, text, words, point } = context;
+  const { gate } = row;
+  const live = liveGate(row, screen);
+  const isJudged = hasVerdicts(context, step) || gate === deciding;
+  const verdict = live.is_off ? 'off' : !isJudged || step?.hasNoGates ? undefined : live.passes ? 'passes' : 'fails';
+  const isSpelled = !showsWholeInput(gate, context);
+  const kinds = { decides: gate === deciding, explained: explained.includes(gate) && !isSpelled, spelled: isSpelled };
+  return html`<li class="gate ${classMap(kinds)}" data-gate=${gate} @click=${() => point(gate)} @keyup=${() => point(gate)} ${keepInView(gate === inView)}>
+    <b>${numberedName(gate, text.gates.names)}</b>
+    <span class="inputs">${gateInput(live, context, Boolean(step?.isStory))}</span>
+    <small class="status">${verdict ? html`<span class="verdict ${verdict}">${words.verdicts[verdict]}:</span> ` : nothing}${describeInput(live, context)}</small>
   </li>`;
 }
 
-function note({ screen, words, isFree, compact }: LabContext, step: CaseStep | undefined): string {
-  if (step?.unchecked) return words.gatesBefore;
-  if (screen.task === 'receive') return words.gatesLater;
-  if (screen.checkpoint === 'consume') return words.whyFinal;
-  return isFree && !compact && !step?.options ? words.kinds : words.checkedAgain;
-}
-
-/** Lists or folds the gates that are not in question, where the picture is narrow. */
-export function gatesToggle(context: LabContext, step: CaseStep | undefined): unknown {
-  if (!canFold(context, step)) return nothing;
-  const { screen, words, allGates } = context;
-  return html`<button class="all-gates" aria-expanded=${allGates.isOpen} @click=${() => allGates.onToggle(!allGates.isOpen)}>${words.allGates(screen.gates.length)}${icon(CHEVRON)}</button>`;
-}
-
-export function gateList(latest: LabContext, step?: CaseStep, footer?: unknown): TemplateResult {
-  const context = { ...latest, screen: latest.travel.before ?? latest.screen };
-  const { screen, run, text, allows } = context;
-  const canDecide = (['redrive', 'consume', 'hold'] as const).some(allows);
-  const blocking = step?.why ? screen.guide?.blocked_by : undefined;
-  const next = context.showsNext && canDecide ? (step?.gate ?? blocking ?? screen.forecasts[0]?.transition.refused_by) : undefined;
-  const deciding = next ?? refusedBy(context);
-  const isFinal = screen.checkpoint === 'consume';
+export function gateList(latest: LabContext, step?: CaseStep): TemplateResult {
+  // After an unchecked redrive, the inputs follow the picture, but gate 4 keeps what was known at the decision.
+  const result = step?.unchecked ? { ...step.unchecked, effect: latest.screen.effect, gates: latest.screen.gates } : latest.screen;
+  const context = { ...latest, screen: latest.travel.before ?? result };
+  const { screen, run, text, pointed, travel } = context;
+  const deciding = travel.leg ? undefined : decidingGate(context, step);
   const folded = isFolded(context, step);
   const changed = changedGate(run.last);
-  // An exercise about the TTL needs the clock again after the redrive.
-  const awaited = !step && isFinal && allows('clock') && !allows('approval') ? 'age' : undefined;
-  // Options leave no room for a gate.
-  const inView = step?.options || run.predictions.question ? undefined : folded ? (deciding ?? changed ?? awaited) : changed;
-  const cards = repeat(
-    screen.gates,
-    ({ gate }) => gate,
-    (gate) => card(gate, { deciding, inView }, context, step),
-  );
-  const kinds = { idle: context.isFree && isQuiet(context, step), folded, final: isFinal };
-  return html`<section class="side gates ${classMap(kinds)}" role=${context.sectionRole ?? nothing} aria-label=${isFinal ? text.gates.finalTitle : text.gates.title}>
-    <ol>${cards}</ol>
-    <div class="gate-notes"><span class="note">${note(context, step)}</span>${footer}</div>
+  const refusing = step?.isStory && !screen.can_rewind ? undefined : deciding;
+  // The wide picture has one line for a sentence. In rows, removing one would move the controls below it.
+  const explained = context.geometry === wide ? [pointed ?? refusing] : [pointed, refusing];
+  const awaited =
+    context.allowed && context.isNarrow ? screen.view.redrive_gates.find(({ gate }) => hasControl(gate, context))?.gate : undefined;
+  const marks = { deciding, explained, inView: run.predictions.question ? undefined : folded ? deciding : (changed ?? awaited) };
+  const kinds = { idle: context.isOpening, folded };
+  return html`<section class="side gates ${classMap(kinds)}" role=${context.sectionRole ?? nothing} aria-label=${text.gates.title}>
+    <ol>${screen.view.redrive_gates.map((row) => item(row, marks, context, step))}</ol>
   </section>`;
 }

@@ -1,199 +1,190 @@
-// The gate cards: rows in a narrow space, and a grid below the wide diagram.
+// The gates' controls: under their gates in the wide picture, and in rows below the narrow one.
 import { css } from 'lit';
 
 export const gateStyles = css`
-  .gates,
   .gates ol {
     display: grid;
-    gap: var(--space-2);
-    align-content: start;
+    column-gap: var(--space-4);
     margin: 0;
     padding: 0;
+    font-size: var(--text-sm);
     list-style: none;
   }
   .gate {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-1) var(--space-2);
-    align-items: center;
-    box-sizing: border-box;
-    padding: var(--space-1) var(--space-2);
-    background: var(--card);
-    border: 1.5px solid transparent;
-    border-radius: var(--radius-card);
-    box-shadow: var(--shadow);
-    contain: layout;
-  }
-  .gate p {
+    position: relative;
     display: grid;
-    flex: 1 1 8rem;
-    grid-template-columns: auto minmax(0, 1fr) auto;
+    grid-template-columns: 6.75rem minmax(0, 1fr);
     column-gap: var(--space-1);
-    align-content: start;
+    align-content: center;
     align-items: center;
-    margin: 0;
-    line-height: 1.6;
+    padding: var(--space-1);
+    border-block-start: 1px solid var(--line);
+    & b {
+      font-weight: 600;
+    }
   }
-  .gate b {
-    font-size: 0.875rem;
-  }
-  .gate small {
+  .gate .status {
     grid-column: 1 / -1;
-    font-size: var(--text-xs);
+    font-size: 1em;
     color: var(--ink-soft);
     overflow-wrap: anywhere;
   }
+  .gate.spelled:not(:has(.inputs > *)) {
+    & .inputs {
+      display: none;
+    }
+    & .status {
+      grid-column: -2;
+    }
+  }
+  .gate:not(.explained, .spelled) .status,
+  .gate.spelled .verdict:not(.off),
+  .wide-stage .gate b {
+    position: absolute;
+    width: 1px;
+    height: 1px;
+    overflow: hidden;
+    clip-path: inset(50%);
+  }
   .gate .verdict {
-    display: flex;
-    border-radius: 50%;
-  }
-  .gate.passes .verdict {
-    color: var(--pass);
-  }
-  .gate.fails .verdict {
-    color: var(--card);
-    background: var(--held);
-  }
-  .gate.fails small {
-    color: var(--held-ink);
-  }
-  .gate.decides {
-    border-color: var(--held);
-  }
-  .gate.pointed {
-    outline: 2px solid var(--focus);
-  }
-  .gate .would-refuse {
     font-weight: 600;
+    color: var(--ink);
   }
-  .idle .gate:not(:hover, :focus-within, .fails) {
+  .gate.decides .inputs {
+    outline: 2px solid var(--aside);
+    border-radius: var(--radius-control);
+  }
+  .idle .gate:not(:hover, :focus-within) {
     --hand: var(--ink-soft);
-    color: var(--ink-soft);
-    background: none;
-    border-color: var(--line);
-    box-shadow: none;
   }
   .inputs {
     display: flex;
-    gap: var(--space-1);
+    gap: 2px;
     align-items: center;
-    &:not(:has(*)) {
-      display: none;
+    & .versions {
+      display: contents;
     }
     & .segments {
       flex: auto;
-      font-size: var(--text-xs);
+      font-size: 1em;
     }
     & .segments label {
-      padding-inline: var(--space-1);
+      padding-inline: 2px;
     }
     & button {
       display: grid;
+      flex: none;
       place-items: center;
       padding: 0;
-      font-size: var(--text-sm);
       color: var(--hand);
       border: 1px solid var(--idle);
     }
     & [type='range'] {
-      flex: auto;
-      width: 5.5rem;
+      flex: 1 1 0;
+      min-width: 44px;
       height: 44px;
-      margin: 0;
+      margin: 0 var(--space-1);
       accent-color: var(--hand);
     }
   }
   .reading {
-    min-width: 2ch;
-    font-size: var(--text-sm);
-    color: var(--hand);
+    padding-inline: var(--space-1);
+    color: var(--ink-soft);
   }
-  .gate-notes {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2) var(--space-4);
-    align-items: center;
-    & .note {
-      flex: 1 1 12rem;
-      font-size: var(--text-sm);
-    }
-  }
-  /* The card with the focus stays, also when its gate is no longer in question. */
-  .folded :is(.gate:not([data-in-view], :focus-within), .gate-notes),
-  .full .folded:not(:has([data-in-view]), :focus-within) {
+  /* The row that is being used stays, also when its gate is no longer in question. */
+  .folded .gate:not(.decides, .explained, :focus-within, :hover),
+  .folded:not(:has(.decides, .explained), :focus-within, :hover) {
     display: none;
   }
-  /* An exercise keeps every gate that the learner can change. */
-  .run:not(.full) .folded .gate:has(.inputs > *) {
-    display: flex;
+  /* A low window has room only for the picture. */
+  @container picture (height < 20rem) {
+    .folded .gate:not(:focus-within) {
+      display: none;
+    }
   }
-  .all-gates {
-    display: flex;
-    flex: none;
-    align-items: center;
-    padding: 0 var(--space-1);
-    font-size: var(--text-sm);
-    font-weight: 600;
-    color: var(--focus);
-    background: none;
-    border: 0;
-    &[aria-expanded='true'] svg {
-      rotate: 180deg;
+  .board > .gates {
+    padding: 0 var(--space-2);
+    background: var(--card);
+    border-radius: var(--radius-card);
+    box-shadow: var(--shadow);
+    overflow: clip;
+    & ol {
+      margin-block-start: -1px;
     }
   }
   @container (width < 600px) {
-    .inputs:lang(th) .segments label {
-      padding-inline: 0.4rem;
-    }
     /* An exercise's few controls come first. */
-    .run:not(.full, .tiled) .gate:has(.inputs > *) {
+    .run:not(.full, .tiled) .gate:has(input, button) {
       order: -1;
     }
   }
-  @container (width >= 600px) {
-    .board:not(.columns) .gates {
-      grid-template-columns: repeat(3, minmax(0, 1fr));
-      & ol {
-        display: contents;
-      }
-      & .gate {
-        align-content: space-between;
-        padding: var(--space-2);
-      }
-      & .gate > * {
-        flex-basis: 100%;
-      }
-      & .gate-notes {
-        grid-column: 1 / -1;
-      }
+  @container (600px <= width < 800px) {
+    .board:not(.columns) .gates:not(.folded) ol {
+      grid-template-columns: minmax(0, 8fr) minmax(0, 7fr);
+      column-gap: var(--space-2);
     }
   }
-  @container (width >= 800px) {
-    .board:not(.columns) .gates {
-      grid-template-columns: repeat(4, minmax(0, 1fr));
-      /* The five final gates leave three places to their explanation. */
-      &.final .gate-notes {
-        order: -1;
-        grid-column: span 3;
-        padding-inline: var(--space-2);
-      }
-      &:not(.final) .gate-notes {
-        margin-block-start: var(--space-2);
-      }
+  /* The columns are the diagram's: 32 of its 896 units come before the first gate's. */
+  .wide-stage .gates {
+    min-height: 6.75rem;
+    & ol {
+      position: relative;
+      grid-template-columns: repeat(8, minmax(0, 1fr));
+      gap: 0;
+      padding: 0 3.57% 1.5em;
+      text-align: center;
     }
-    .full .gate {
-      min-height: 7rem;
+    & .gate {
+      position: static;
+      grid-template-columns: minmax(0, 1fr);
+      align-content: start;
+      padding: 2px var(--space-1);
+      border: 0;
+    }
+    & .explained .status {
+      position: absolute;
+      inset-block-end: 0;
+      grid-column: auto;
+      justify-self: center;
+      white-space: nowrap;
+    }
+    & .explained:first-child .status {
+      inset-inline-start: 0;
+      justify-self: start;
+    }
+    & .explained:last-child .status {
+      inset-inline-end: 0;
+      justify-self: end;
+    }
+    & :is(.reading, .spelled .status) {
+      padding: var(--space-1) 0;
+      line-height: 1.4;
+    }
+    & .inputs {
+      flex-direction: column;
+      gap: 0;
+      align-items: stretch;
+    }
+    & .inputs > .segments {
+      flex-flow: column;
+    }
+    & [type='range'] {
+      flex: none;
     }
   }
-  @container (width >= 900px) {
-    .board:not(.columns) .gates .gate {
-      padding-inline: var(--space-3);
-      & b {
-        font-size: var(--text-md);
-      }
-      & :is(small, .segments) {
-        font-size: var(--text-sm);
-      }
+  @media (pointer: fine) {
+    .wide-stage .inputs :is(label, button, [type='range']) {
+      min-width: 1.75rem;
+      height: 1.75rem;
+      min-height: 0;
+    }
+    .wide-stage .inputs label {
+      border-width: 2px;
+    }
+    .wide-stage .inputs [type='radio'] {
+      inset: -2px;
+      width: calc(100% + 4px);
+      height: calc(100% + 4px);
     }
   }
 `;

@@ -15,6 +15,7 @@ import type { CaseNavigator } from './cases/navigator.ts';
 import { isOver, RESUME, savedAnchor } from './cases/progress.ts';
 import type { LabContext, Tools } from './context.ts';
 import { LifecycleEngine } from './lifecycle-client.ts';
+import { asksTimeout, optionsIn } from './link-options.ts';
 import { entryOf, FORM, firstEntry, isCustom, modeEntries } from './menu.ts';
 import { exerciseMode, reachesGates } from './modes/exercise.ts';
 import { firstStep, mainMode } from './modes/main.ts';
@@ -29,7 +30,7 @@ import { Travel } from './travel.ts';
 import { labWords } from './words.en.ts';
 
 /** The widths in pixels from which the wide diagram fits, a side panel fits beside the narrow one, and beside the wide one. */
-const WIDTHS = { wide: 600, columns: 730, wideColumns: 1100 };
+const WIDTHS = { wide: 800, compactColumns: 600, columns: 730, wideColumns: 1320 };
 
 /** The next action. */
 const NEXT =
@@ -67,11 +68,10 @@ export class LifecycleLabElement extends LabShell {
 
   @state() private tools: Tools | undefined;
   @state() private cases: CaseNavigator | undefined;
-  @state() private pointed: Gate | undefined;
+  @state() private pointed: Gate | 'final' | undefined;
   /** Counts the picker's selections. One that only opens a dialog must not stay selected. */
   @state() private picks = 0;
   @state() private hasColumns = false;
-  @state() private showsAllGates = false;
   @state() private isExperimenting = false;
   @state() private geometry = wide;
   @state() private panel: PanelName | undefined;
@@ -106,7 +106,9 @@ export class LifecycleLabElement extends LabShell {
   }
 
   override focus(options?: FocusOptions): void {
-    const next = this.renderRoot.querySelector<HTMLElement>(NEXT);
+    // Hold under Experiment is used up by its press, which opens the note.
+    const note = this.screen?.is_holding ? this.renderRoot.querySelector<HTMLElement>('.stage .decision h3') : null;
+    const next = note ?? this.renderRoot.querySelector<HTMLElement>(NEXT);
     if (next) next.focus(options);
     else super.focus(options);
   }
@@ -132,7 +134,7 @@ export class LifecycleLabElement extends LabShell {
 
   #fit(width: number): void {
     const hasSide = this.mode === 'replay' || (this.compact && !this.#isFree && reachesGates(this.allowed));
-    this.hasColumns = hasSide && width >= (this.compact ? WIDTHS.wide : WIDTHS.columns);
+    this.hasColumns = hasSide && width >= (this.compact ? WIDTHS.compactColumns : WIDTHS.columns);
     const geometry = width >= (this.hasColumns ? WIDTHS.wideColumns : WIDTHS.wide) ? wide : narrow;
     if (geometry !== this.geometry) this.#travel.skip();
     this.geometry = geometry;
@@ -143,9 +145,8 @@ export class LifecycleLabElement extends LabShell {
     // The first update applies `subject` and `predicting`.
     await this.updateComplete;
     const resumed = this.story && this.subject !== 'agent' && !this.kept && !isOver() ? (savedAnchor() ?? RESUME) : '';
-    // A link has no mode, so the history entry keeps Free play across a reload.
-    this.#run.isFreePlay = Boolean(this.layout && history.state?.isFreePlay);
-    if (this.#run.isFreePlay || isTourLink(this.start.link || resumed)) await this.bootRest();
+    const link = this.start.link || resumed;
+    if (optionsIn(link)?.isFreePlay || isTourLink(link) || asksTimeout(link)) await this.bootRest();
     this.#run.begin(engine, this.kept);
     this.#openStart(this.start.link || resumed);
     this.#firstStep = this.#run.step;
@@ -153,7 +154,7 @@ export class LifecycleLabElement extends LabShell {
 
   #openStart(link = this.start.link): void {
     if (!this.screen) return;
-    if (this.#isFree && (link === FORM || isTourLink(link))) {
+    if (this.#isFree && (link === FORM || isTourLink(link) || asksTimeout(link))) {
       this.#openEntry(link);
       return;
     }
@@ -227,10 +228,10 @@ export class LifecycleLabElement extends LabShell {
   }
 
   #onResult(): void {
-    const { screen, predictions, last, count, isFreePlay } = this.#run;
+    const { screen, predictions, last, count } = this.#run;
     this.#shown = count;
+    this.pointed = undefined;
     this.#travel.start(this.#run, this.geometry);
-    if (this.layout && isFreePlay !== Boolean(history.state?.isFreePlay)) history.replaceState({ isFreePlay }, '');
     // The focus returns to what opened a panel only as long as no other step follows.
     if (!predictions.said && !screen?.is_holding) this.#focus.opener = undefined;
     // A case that presents a hold shows the gates instead of the note.
@@ -270,12 +271,7 @@ export class LifecycleLabElement extends LabShell {
     void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLDialogElement>(`dialog.${name}`)?.showModal());
   };
 
-  readonly #toggleGates = (isOpen: boolean): void => {
-    this.showsAllGates = isOpen;
-    if (isOpen) void this.updateComplete.then(() => this.renderRoot.querySelector('.all-gates')?.scrollIntoView({ block: 'start' }));
-  };
-
-  readonly #point = (gate: Gate | undefined): void => {
+  readonly #point = (gate: Gate | 'final' | undefined): void => {
     this.pointed = gate;
   };
 
@@ -297,6 +293,10 @@ export class LifecycleLabElement extends LabShell {
     const form = this.#form;
     const scenario = tools?.textsFor(language, options.isAgent, hasOwnMessage(run.home), name);
     if (!screen || ((options.isAgent || name) && !scenario)) return undefined;
+    const isFreePlay = this.#isFree && options.isFreePlay;
+    const showsNext = !options.isPredicting && !options.hidesForecast && this.mode === 'operate';
+    const isStart = !screen.can_undo && !run.anchor && !isCustom(run.home) && run.last !== 'not_in_dlq';
+    const isOpening = this.#hasCases && showsNext && !isFreePlay && isStart;
     const context: LabContext = {
       ...{ screen, run, allowed, compact, hasColumns, geometry, goal, way, panel, pointed, isNested },
       text: options.isAgent && scenario ? scenario.text : this.text,
@@ -304,18 +304,17 @@ export class LifecycleLabElement extends LabShell {
       hasCases: this.#hasCases,
       caseName: this.#hasCases ? this.cases?.caseName : undefined,
       isFree: this.#isFree,
-      isFreePlay: run.isFreePlay,
+      ...{ isFreePlay, isOpening, showsNext, mode: this.mode },
+      isUntouched: isOpening && run.last === 'start' && Boolean(layoutOf(this)),
       entryTitle: this.cases?.title,
       travel: this.#travel,
       hasStoryColumn: Boolean(layoutOf(this)?.hasColumn),
       isNarrow: geometry === narrow && !hasColumns,
       openEntry: this.#openEntry,
       isOnSite: Boolean(layoutOf(this)),
-      allGates: { isOpen: this.showsAllGates, onToggle: this.#toggleGates },
       experiment: { isOpen: this.isExperimenting, onToggle: (isOpen) => Object.assign(this, { isExperimenting: isOpen }) },
       sectionRole: compact && allowed ? 'group' : undefined,
       isPainting: this.#isPainting,
-      showsNext: !options.isPredicting && !options.hidesForecast && this.mode === 'operate',
       undo: this.#undo(screen),
       allows: (control) => this.mode === 'operate' && (allowed?.includes(control) ?? true),
       point: this.#point,

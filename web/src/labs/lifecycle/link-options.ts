@@ -1,11 +1,16 @@
 // The page's options in a lifecycle link, one letter each. Other letters belong to the core.
 import { fieldOf, withFields } from '../../core/links.ts';
 
-const LETTERS = { isAgent: 'a', isPredicting: 'p', hidesDiagram: 'h', hidesForecast: 's' } as const;
+const LETTERS = { isAgent: 'a', isPredicting: 'p', hidesDiagram: 'h', hidesForecast: 's', isFreePlay: 'f' } as const;
 
 export type LinkOptions = Record<keyof typeof LETTERS, boolean>;
 
 const entries = Object.entries(LETTERS) as [keyof LinkOptions, string][];
+
+/** Opens the timeout case of an agent's or an author's message. It is no lasting option, so the next action drops it. */
+export const TIMEOUT_QUESTION = 'q';
+
+export const asksTimeout = (link: string): boolean => fieldOf(link, 'options')?.includes(TIMEOUT_QUESTION) ?? false;
 
 export const writeOptions = (options: LinkOptions): string => entries.map(([name, letter]) => (options[name] ? letter : '')).join('');
 

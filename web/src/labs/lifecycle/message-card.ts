@@ -1,14 +1,12 @@
 // The message: its operation ID, short hash and body, with the field that fails or changed marked.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { LabScreen } from '../../core/view.ts';
-import { cast } from '../../ui/cast.ts';
-import { type BodyField, bodyFields } from './body-fields.ts';
+import type { BodyField, LabScreen } from '../../core/view.ts';
 import type { LabContext } from './context.ts';
 
 export const messageCardStyles = css`
   .message-card {
     display: grid;
-    grid-template-columns: auto minmax(0, 1fr) auto;
+    grid-template-columns: minmax(0, 1fr) auto;
     gap: 0 var(--space-2);
     align-items: center;
     padding: var(--verdict-padding, var(--space-1) var(--space-3));
@@ -16,7 +14,7 @@ export const messageCardStyles = css`
     line-height: 1.5;
     overflow-wrap: anywhere;
     background: var(--paper);
-    border: 1px solid var(--idle);
+    border: 1px solid var(--line);
     border-radius: var(--radius-control);
   }
   .message-card code {
@@ -39,10 +37,10 @@ export const messageCardStyles = css`
   }
   @container (width >= 600px) {
     .message-card {
-      grid-template-columns: auto fit-content(40%) minmax(0, 1fr) auto;
+      grid-template-columns: fit-content(40%) minmax(0, 1fr) auto;
     }
     .message-card .body-fields {
-      grid-area: 1 / 3;
+      grid-area: 1 / 2;
     }
   }
 `;
@@ -58,15 +56,18 @@ function shortened(text: string): string {
 const marked = (text: string, isMarked: boolean): unknown => (isMarked ? html`<mark>${text}</mark>` : text);
 
 /** `hasMarks` is false while a mark would give an answer away. */
-export function messageCard({ view, gates, path }: LabScreen, { run, words }: LabContext, hasMarks: boolean): TemplateResult {
-  const { operation_id, operation_id_same, body, difference } = view.record;
+export function messageCard(
+  { view, gates, path, fields: all = [] }: LabScreen,
+  { run, words }: LabContext,
+  hasMarks: boolean,
+): TemplateResult {
+  const { operation_id, operation_id_same, body } = view.record;
   const isUnreadable = gates.some(
     ({ fact }) =>
       ('schema' in fact && !fact.schema.covered) || ('remediation' in fact && !fact.remediation.covered && !fact.remediation.of_candidate),
   );
-  const isMarked = ({ name, isChanged }: BodyField) =>
-    hasMarks && (isChanged || (name === '"schema_version"' && isUnreadable && path.length > 0));
-  const all = bodyFields(body.canonical, difference);
+  const isMarked = ({ name, is_changed }: BodyField) =>
+    hasMarks && (is_changed || (name === '"schema_version"' && isUnreadable && path.length > 0));
   const tool = all.find(({ name, value }) => run.options.isAgent && name === '"tool"' && value.startsWith('"'));
   const fields = all.filter((it) => it !== tool);
   const kept = fields.toSorted((a, b) => Number(isMarked(b)) - Number(isMarked(a))).slice(0, LIMITS.fields);
@@ -75,7 +76,6 @@ export function messageCard({ view, gates, path }: LabScreen, { run, words }: La
   const [open, close] = tool ? ['(', ')'] : ['{', '}'];
   const field = (content: unknown, index: number) => html`<span>${content}${index < shown.length - 1 ? ',' : close}</span> `;
   return html`<div class="message-card" role="group" aria-label=${words.message}>
-    ${cast(run.options.isAgent ? 'agent' : 'message', 22)}
     <b><bdi>${marked(shortened(operation_id), hasMarks && !operation_id_same)}</bdi></b>
     <code class="short-hash">hash ${marked(body.hash.slice(0, LIMITS.hashDigits), hasMarks && !body.same_as_original)}</code>
     <code class="body-fields">${tool ? html`<b>${marked(shortened(tool.value.slice(1, -1)), isMarked(tool))}</b>` : nothing}${open}${shown.length > 0 ? shown.map(field) : close}</code>

@@ -72,13 +72,50 @@ export const panelStyles = css`
   .editor {
     width: 36rem;
   }
+  @container (600px <= width < 800px) {
+    /* A prediction takes the place of the diagram until it is answered, and the decision note that of the gates. */
+    .compact .stage:has(.question) .scene {
+      display: none;
+    }
+    .compact .question {
+      gap: 0.2rem;
+      padding: 0.4rem;
+      font-size: 0.8rem;
+      line-height: 1.4;
+    }
+    .compact .question .buttons {
+      display: flex;
+      gap: 0.2rem;
+      align-items: stretch;
+    }
+    .compact .question button {
+      flex: 1 1 auto;
+      padding: 0.1rem 0.3rem;
+    }
+    .compact .option code {
+      display: block;
+      font-size: 0.75rem;
+    }
+    .compact .tally {
+      font-size: 0.75rem;
+      line-height: 1.2;
+    }
+    @media screen {
+      .tiled .card.decision {
+        box-sizing: border-box;
+        height: 12rem;
+        overflow: auto;
+        scroll-padding-block: 2rem;
+      }
+    }
+  }
   @media (hover: none) {
     [aria-keyshortcuts='?'] {
       display: none;
     }
   }
   @media print {
-    :host([printing]) :is(.lab-heading, .stage, .message-card, .switches-row, .dock, .below, .decision > .buttons button) {
+    :host([printing]) :is(.lab-heading, .stage:not(:has(.decision)), .stage > :not(.decision), .message-card, .modes, .dock, .below, .decision > .buttons button) {
       display: none;
     }
     :host([printing]) .board {

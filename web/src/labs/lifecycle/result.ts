@@ -97,5 +97,5 @@ export function resultOf(last: Last, screen: LabScreen, next: Forecast | undefin
   const isError = record.hold !== null || duplicate(screen, words) !== '' || (typeof last === 'object' && 'refusal' in last);
   const isGood = !altered && screen.effect === 'none' && (screen.task === 'done' || (screen.task === 'consume' && next !== undefined));
   const sentence = describe(last, screen, next ? describeForecast(next, text) : '', text, words);
-  return { code: codeOf(record), words: sentence, tone: isError ? 'held' : isGood ? 'good' : '' };
+  return { code: codeOf(record), words: sentence, tone: isError ? 'held' : isGood ? 'good' : '', isPartial: record.hold !== null };
 }

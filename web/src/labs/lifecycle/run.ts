@@ -27,7 +27,7 @@ export interface Kept {
 export class LabRun {
   screen: LabScreen | undefined;
   desk: LifecycleDesk = this.#newDesk();
-  options: LinkOptions = { isAgent: false, isPredicting: false, hidesDiagram: false, hidesForecast: false };
+  options: LinkOptions = { isAgent: false, isPredicting: false, hidesDiagram: false, hidesForecast: false, isFreePlay: false };
   /** The beginning of the current scenario. It is kept while a run is too long for a link. */
   home = COURSE;
   last: Last = 'start';
@@ -43,8 +43,6 @@ export class LabRun {
   moved: Transition[] = [];
   /** The screen that those arrows lead to, if the picture shows another run than this one. */
   movedIn: LabScreen | undefined;
-  /** No question is asked, until a case or the agent is opened. */
-  isFreePlay = false;
   /** Another branch beside the current one. */
   compared: CompareView | undefined;
   /** A link that opens with the current note. */
@@ -167,6 +165,13 @@ export class LabRun {
     const screen = this.#call({ open: withOptions(this.link, this.options) });
     if (isRefused(screen)) this.reset(this.home);
     else if (screen) this.#arrive(screen);
+  }
+
+  /** Continues the current run in Free play. */
+  playFreely(): void {
+    this.#leaveCase();
+    this.setOptions({ isFreePlay: true });
+    this.announce('start');
   }
 
   #leaveCase(): void {

@@ -1,12 +1,13 @@
 // The layout of the lifecycle lab: the diagram above the gates. In a host page, the dock follows the diagram.
 import { type CSSResult, css } from 'lit';
-import { diagramStyles } from '../../ui/diagram/diagram.ts';
+import { diagramStyles } from '../../ui/diagram/styles.ts';
 import { labLinkStyles } from '../../ui/lab-link.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
+import { bankStyles } from './bank.ts';
 import { compactStyles } from './compact-styles.ts';
 import { counterStyles } from './counters.ts';
-import { customerStyles } from './customer.ts';
 import { gateStyles } from './gate-styles.ts';
+import { outcomeStyles } from './outcome.ts';
 import { taskStyles } from './task-line.ts';
 
 const layout = css`
@@ -33,38 +34,39 @@ const layout = css`
     gap: 0.5rem;
     margin-block-end: 0.5rem;
   }
+  .scene .top {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--space-4);
+    align-items: baseline;
+    margin-block-end: 2px;
+  }
   .narrow-stage .scene:has(.figure) {
     width: min(100%, 26rem);
     margin-inline: auto;
   }
-  .run > .link-button {
+  .card.wide-stage {
+    gap: 0;
+    padding: var(--space-3) var(--space-4) var(--space-1);
+  }
+  /* The diagram takes the height that its controls leave, as long as its labels have 12 px. */
+  .on-site .wide-stage > :is(.scene, .gates, .exhibit-place) {
+    width: min(100%, max(48rem, (100cqh - 12rem) * 2.25));
+    margin-inline: auto;
+  }
+  .stage > .decision {
+    border: 0;
+    box-shadow: none;
+  }
+  .experiment .link-button {
     width: fit-content;
-    margin-block-start: var(--space-2);
-  }
-  .switches-row {
-    display: flex;
-    gap: var(--space-2);
-    justify-content: center;
-    &:not(:has(*)) {
-      display: none;
-    }
-    & .segments {
-      flex: 0 1 24rem;
-    }
-  }
-  /* The gate in question directly follows the picture, and in the lab itself the message. */
-  .run:not(.full) .board:has(> .folded) .message-card,
-  .board:has(> .folded) .switches-row,
-  .run:not(.tight) .switches-row:has(.segments) {
-    order: 1;
-  }
-  .scene.harmless {
-    --held: var(--strong);
-    --held-ink: var(--ink);
   }
   /* Room for the result and the task, so that the buttons of an embedded lab do not move. */
   .dock .messages:has(.task) {
     min-height: 6.4em;
+  }
+  .dock .messages:has(.task.story) {
+    min-height: 4.8em;
   }
   .board.columns {
     --dock-column: 1 / -1;
@@ -74,7 +76,7 @@ const layout = css`
       grid-area: 1 / 2 / 3;
     }
     & .message-card {
-      grid-template-columns: auto minmax(0, 1fr) auto;
+      grid-template-columns: minmax(0, 1fr) auto;
       align-self: start;
     }
     & .body-fields {
@@ -84,41 +86,9 @@ const layout = css`
       grid-column: 1 / -1;
     }
   }
-  @container (width >= 800px) {
-    .board:not(.columns) .scene {
-      display: flex;
-      gap: var(--space-2);
-    }
-    .board:not(.columns) .card.stage {
-      padding: var(--space-3);
-    }
-    /* The wide diagram leaves its bottom right corner free. */
-    .run:not(.compact) .board:not(.columns) .scene:has(.figure) + .counters {
-      justify-content: end;
-      margin-block-start: calc(-1lh - var(--space-1));
-    }
-  }
-  /* The diagram takes the height that two rows of gate cards leave, as long as its labels have 12 px. */
-  .on-site:not(.compact) .wide-stage {
-    --figure-width: max(37rem, (100cqh - 16.75rem) * 2.35);
-  }
-  /* Without the story column's help, the picture also has the message, and an exercise's prompt. */
-  .on-site:not(.compact, .full.in-column) .wide-stage {
-    --figure-width: max(36.5rem, (100cqh - 22rem) * 2.35);
-  }
   /* What follows the board starts below the first screen, so that the window's edge does not cut it. */
-  .full:is(.in-column, .tight) .board {
+  .full.on-site .board {
     min-height: min(100cqh, 50rem);
-  }
-  @container picture (height < 23rem) {
-    .board:has(> .folded) .switches-row {
-      margin-block-start: 3rem;
-    }
-  }
-  @container picture (height < 26.5rem) {
-    .board:has(> .folded [data-in-view]) .switches-row {
-      margin-block-start: 3rem;
-    }
   }
   .opening-title {
     margin: 0;
@@ -128,14 +98,8 @@ const layout = css`
       line-height: 1.25;
     }
   }
-  .tight .board:has(> .evidence) .switches-row {
-    margin-block-start: 3rem;
-  }
   .lab-heading:not(:has(*)) {
     display: none;
-  }
-  .tight .narrow-stage.card {
-    padding: 0.375rem;
   }
   @media (height < 740px) {
     .on-site .board:not(.columns) .narrow-stage .scene {
@@ -150,7 +114,8 @@ export const styles: CSSResult[] = [
   diagramStyles,
   counterStyles,
   gateStyles,
-  customerStyles,
+  bankStyles,
+  outcomeStyles,
   taskStyles,
   layout,
   compactStyles,

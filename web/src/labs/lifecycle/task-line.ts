@@ -1,6 +1,7 @@
 // The current task in the dock, and the main lab's other styles there.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import { castStyles } from '../../ui/cast.ts';
+import { classMap } from 'lit/directives/class-map.js';
+import { castStyles, withCast } from '../../ui/cast.ts';
 import { segmentStyles } from '../../ui/segments.ts';
 import type { CaseStep } from './case-step.ts';
 import { messageCardStyles } from './message-card.ts';
@@ -10,13 +11,64 @@ export const taskStyles = css`
   ${castStyles}
   ${segmentStyles}
   ${messageCardStyles}
-  .lab-header {
-    display: grid;
-    gap: var(--space-3);
+  .dock .messages > .message-card {
+    padding: var(--verdict-padding, var(--space-1) var(--space-3));
+    background: var(--paper);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-control);
+  }
+  .modes {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--space-6);
+    justify-content: center;
+    & button {
+      padding: 0;
+      font-size: 0.875rem;
+      font-weight: 600;
+      color: var(--hand);
+      background: none;
+      border: 0;
+    }
+  }
+  /* In the story column, the button is directly beneath its sentences. */
+  :host([column]) .dock:has(.lab-header) {
+    max-height: none;
+    padding-block-end: var(--space-1);
+    & .messages {
+      flex-grow: 0;
+    }
+    & .hero {
+      font-size: var(--text-figure);
+      white-space: pre-line;
+      text-wrap: wrap;
+    }
+    & :is(.small-print, .modes) {
+      justify-content: start;
+      margin: auto var(--gutter) 0;
+    }
+    & .small-print {
+      margin-block-start: var(--space-1);
+      font-size: var(--text-sm);
+      color: var(--ink-soft);
+    }
+  }
+  .dock:has(.task.story) .control-bar .own:has(.option) {
+    flex-direction: column;
+    align-items: stretch;
+    & .option {
+      flex: none;
+      justify-content: start;
+      padding-inline: var(--space-3);
+    }
+  }
+  .dock:has(.task.story) .banner b:lang(th),
+  .task.story span:lang(th) {
+    display: block;
   }
   /* Screen readers still hear these. */
-  .dock .messages:has(.opening) > .banner,
-  .dock:has(.lab-header):has(.control-bar .option) .task b,
+  .dock .messages:has(.task.story) > .banner:not(:has(b)),
+  .dock .messages:has(.task.story:not(.coded)) > .banner code,
   .dock .guide:not(:has(.task > p:not(.unseen))) {
     position: absolute;
     width: 1px;
@@ -33,6 +85,18 @@ export const taskStyles = css`
   }
   .dock:not(:has(.lab-header)) .banner:is(.good, .held) + .guide .task {
     margin-block-start: var(--space-1);
+  }
+  .dock .messages:has(.task.coded) > .banner {
+    display: grid;
+    & code {
+      order: 1;
+      font-size: var(--text-sm);
+      font-weight: 400;
+    }
+  }
+  /* Its label would tell the verdict before the picture does. */
+  .dock.pending [data-action^='show-'] {
+    opacity: 0;
   }
   .task p {
     margin: 0;
@@ -71,10 +135,13 @@ export const taskStyles = css`
 `;
 
 /** The live region stays when there is no task, because a new one would not be announced. It takes the focus before any option. */
-export function taskLine({ task, why, isOpening, evidence, options, due }: CaseStep, words: LabWords): TemplateResult {
+export function taskLine({ task, why, isOpening, isStory, result, evidence, options, due }: CaseStep, words: LabWords): TemplateResult {
   const [title, ...sentences] = task ?? [];
-  const line = html`<div class="task ${isOpening ? 'opening' : ''}" role="group" tabindex="-1" ?data-refocus=${options} aria-label=${words.guide.title}>
-    ${task?.length ? html`<p><b>${title}</b> ${[...sentences, why].join(' ')}</p>` : nothing}
+  const kinds = { story: Boolean(isStory), coded: Boolean(isStory && result?.code.includes(':')) };
+  // Only our own opening has icons; another task can quote the user's text.
+  const sentence = (words: string | undefined) => (words ? html` <span>${isOpening ? withCast(words) : words}</span>` : nothing);
+  const line = html`<div class="task ${classMap(kinds)}" role="group" tabindex="-1" ?data-refocus=${options} aria-label=${words.guide.title}>
+    ${task?.length ? html`<p><b>${title}</b>${[...sentences, why].map(sentence)}</p>` : nothing}
     ${evidence ? html`<p class="unseen">${evidence.spoken}. ${due}</p>` : nothing}
     ${options ? html`<p class="unseen">${due}</p>` : nothing}
   </div>`;

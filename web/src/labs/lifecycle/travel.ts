@@ -4,7 +4,7 @@ import type { LabScreen } from '../../core/view.ts';
 import type { Geometry } from '../../ui/diagram/geometry.ts';
 import { animateAlong } from '../../ui/diagram/motion.ts';
 import { type Leg, travelOf } from '../../ui/diagram/travel.ts';
-import { Player } from '../../ui/player.ts';
+import { decisionPace, Player } from '../../ui/player.ts';
 import type { LabRun } from './run.ts';
 
 export class Travel implements ReactiveController {
@@ -28,7 +28,12 @@ export class Travel implements ReactiveController {
     return this.#legs[this.#player.position];
   }
 
-  /** What the customer, the counters and the gate cards show until the envelope arrives. */
+  /** Whether the consumer has finished an attempt on this way. */
+  get hasAttempted(): boolean {
+    return this.#legs.slice(0, this.#player.position + 1).some(({ attempt }) => attempt === 'ended');
+  }
+
+  /** What the counters and the gates' controls show until the envelope arrives. */
   get before(): LabScreen | undefined {
     return this.leg && this.#screens[0];
   }
@@ -36,7 +41,7 @@ export class Travel implements ReactiveController {
   start({ screen, moved, movedIn = screen, options }: LabRun, geometry: Geometry): void {
     this.#screens = [this.#screens[1], screen];
     this.#legs = movedIn && !options.hidesDiagram ? travelOf(moved, movedIn, geometry) : [];
-    this.#player.play(this.#legs.map(({ pause }) => pause));
+    this.#player.play(decisionPace(this.#legs.map(({ pause }) => pause)));
   }
 
   readonly skip = (): void => {
@@ -49,6 +54,6 @@ export class Travel implements ReactiveController {
     this.#animated = leg;
     this.#animation?.cancel();
     const message = this.#host.renderRoot.querySelector('.message');
-    if (leg && message) this.#animation = animateAlong(message, leg.from, leg.routes, leg.to, leg.pause);
+    if (leg && message) this.#animation = animateAlong(message, leg.from, leg.routes, leg.to, this.#player.duration);
   }
 }

@@ -17,6 +17,12 @@ const SCROLLED = 'onscrollend' in window ? 'scrollend' : 'scroll';
 /** A heading, or an exercise's `<dlq-lab>`. */
 type Step = HTMLElement & { layout?: StopLayout; noteInput?(): void };
 
+/** A very low window scrolls as a whole. */
+function visibleArea(): { top: number; bottom: number } {
+  const { top = 0, bottom = innerHeight } = pictureElement()?.getBoundingClientRect() ?? {};
+  return { top: Math.max(top, 0), bottom: Math.min(bottom, innerHeight) };
+}
+
 export function startSteps(article: HTMLElement): void {
   const language = languageFor([article.closest('[lang]')?.getAttribute('lang')]);
   const words = lessonTexts[language];
@@ -24,9 +30,17 @@ export function startSteps(article: HTMLElement): void {
   const layouts = steps.map((step) => (step.hasAttribute('level') ? new ExerciseLayout() : undefined));
   const solved = new Set<string>();
   let current = 0;
+  /** The button has scrolled within the current step, which must not select the next one unseen. */
+  let isReadingOn = false;
 
+  /** The text before the next step, or before the folds at the end, continues below the picture's edge. */
+  const hasUnreadText = (next: Element | undefined): boolean => {
+    const last = (next ?? article.querySelector('details'))?.previousElementSibling;
+    return !!last && !last.matches('dlq-lab') && last.getBoundingClientRect().bottom > visibleArea().bottom + 1;
+  };
   const onward = (): LabAction | undefined => {
     const next = steps[current + 1];
+    if (hasUnreadText(next)) return { name: 'read-on', label: words.readOn, run: readOn };
     if (!next) return undefined;
     const isExercise = next.hasAttribute('level');
     const run = (): void => {
@@ -34,8 +48,21 @@ export function startSteps(article: HTMLElement): void {
       if (!isExercise) next.tabIndex = -1;
       next.focus();
       next.scrollIntoView();
+      draw();
     };
     return { name: 'next-section', label: isExercise ? words.exercise : texts[language].actions.next(next.textContent), run };
+  };
+  /** Brings the first paragraph that is cut off to the top. */
+  const readOn = (): void => {
+    const { top, bottom } = visibleArea();
+    const blocks = [...article.querySelectorAll(':scope > :is(p, ol), :scope > ul > li')];
+    const cut = blocks.find((it) => it.getBoundingClientRect().bottom > bottom + 1);
+    // The heading is no longer what changed, and the picture must not return to it.
+    mark(false);
+    if (cut && cut.getBoundingClientRect().top > top + 8) cut.scrollIntoView();
+    else cut?.scrollIntoView({ block: 'end' });
+    isReadingOn = true;
+    draw();
   };
   const draw = (): void => {
     const exercise = steps[current]?.getAttribute('level');
@@ -65,8 +92,10 @@ export function startSteps(article: HTMLElement): void {
   // A very low window scrolls as a whole.
   for (const scroller of [pictureElement(), document]) {
     scroller?.addEventListener(SCROLLED, () => {
-      const index = stepInBand(scroller instanceof Element ? scroller : document.documentElement);
-      if (index !== current) select(index);
+      const index = isReadingOn ? current : stepInBand(scroller instanceof Element ? scroller : document.documentElement);
+      isReadingOn = false;
+      if (index === current) draw();
+      else select(index);
     });
   }
   stopWindow.onInput = () => steps[current]?.noteInput?.();
@@ -83,4 +112,5 @@ export function startSteps(article: HTMLElement): void {
     });
   }
   select(stepAt(READING_BAND.top));
+  new ResizeObserver(draw).observe(pictureElement() ?? article);
 }

@@ -1,19 +1,25 @@
-// A checkpoint's gates in the lifecycle diagram: their icons, with the verdicts of the last move there.
+// A checkpoint's gates in the lifecycle diagram: numbered tiles, with the verdicts of the last move there.
 import { nothing, svg } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import type { Gate, GateRow, LabScreen, Transition, Verdict } from '../../core/view.ts';
 import { gateNumber } from '../gate-number.ts';
-import { gateIcon, redriveGateOf } from '../gate-signs.ts';
 import { type GateRowName, type Geometry, gateAt } from './geometry.ts';
+import { box, label } from './shapes.ts';
+
+/** The size of a press on a gate. */
+const TARGET = 44;
+
+const CHECK_MARK = svg`<path d="m-4.500 0 3 3.500 6-7" />`;
 
 export interface GateRowInput {
   screen: LabScreen;
   geometry: Geometry;
-  /** The message was redriven without its gates. */
+  /** The gates are dashed, because nothing runs them. */
   skipped?: boolean | undefined;
-  highlighted?: Gate | undefined;
-  /** Reports the gate that is pointed at or focused, and undefined when it is left. It makes the icons focusable. */
-  onGate?: ((gate: Gate | undefined) => void) | undefined;
+  /** The skipped gate that would have refused. */
+  missed?: Gate | undefined;
+  /** Reports the gate that is pointed at, pressed or focused, and undefined when it is left. It makes the tiles focusable. */
+  onGate?: ((gate: Gate | 'final' | undefined) => void) | undefined;
   gateNames: Record<Gate, string>;
 }
 
@@ -27,37 +33,31 @@ export const numberedName = (gate: Gate, names: Record<Gate, string>): string =>
 
 /** Only the first `reached` gates show their verdict. */
 export function gateRow(row: GateRowName, input: GateRowInput, reached = Number.POSITIVE_INFINITY): unknown {
-  const { screen, geometry, skipped, highlighted, onGate, gateNames } = input;
+  const { screen, geometry, skipped, missed, onGate, gateNames } = input;
   const gates = gatesOf(row, screen);
   const verdicts = gates.map(({ verdict }, index): Verdict => {
     if (skipped || verdict === 'off') return 'off';
     return index < reached ? verdict : 'not_reached';
   });
-  const { first, pitch, radius } = geometry.gates[row];
-  const icon = ({ gate }: GateRow, index: number) => {
-    const tabIndex = row === 'redrive' && index === 0 ? 0 : -1;
+  const { pitch, radius } = geometry.gates[row];
+  const reach = Math.min(Math.abs(pitch) / 2, TARGET / 2);
+  const tile = ({ gate }: GateRow, index: number) => {
+    const number = row === 'redrive' || verdicts[index] === 'stopped' ? label([0, 5], String(gateNumber[gate]), 'number') : nothing;
+    const sign = row === 'consume' && verdicts[index] === 'passed' ? CHECK_MARK : number;
+    const name = row === 'redrive' && geometry.name === 'wide' ? label([0, radius + 18], gateNames[gate], 'actor') : nothing;
     return svg`<g
-      data-icon=${redriveGateOf(gate)}
-      class=${highlighted && redriveGateOf(highlighted) === redriveGateOf(gate) ? 'highlighted' : ''}
-      transform="translate(${gateAt(row, index, geometry).join(' ')}) scale(${radius / 18}) translate(-12 -12)"
+      data-icon=${row === 'redrive' ? gate : 'final'}
+      class="${verdicts[index]} ${gate === missed ? 'missed' : ''}"
+      transform="translate(${gateAt(row, index, geometry).join(' ')})"
       role=${onGate ? 'img' : nothing}
       aria-label=${onGate ? numberedName(gate, gateNames) : nothing}
-      tabindex=${onGate ? tabIndex : nothing}
-    ><circle class=${verdicts[index]} cx="12" cy="12" r="18" /><path d=${gateIcon(gate)} /></g>`;
+      tabindex=${onGate ? (row === 'redrive' && index === 0 ? 0 : -1) : nothing}
+    >${box([-reach, -TARGET / 2, 2 * reach, TARGET], 0, 'target')}${box([-radius, -radius, 2 * radius, 2 * radius], radius / 2, 'tile')}${sign}${name}</g>`;
   };
-  const number = ({ gate }: GateRow, index: number) =>
-    svg`<text aria-hidden="true" x=${gateAt(row, index, geometry)[0]} y=${first[1] - radius - 4}>${gateNumber[gate]}</text>`;
-  // The final gates cross their arrow, so an outline joins them.
-  const half = radius + 3;
-  const outline = () =>
-    svg`<rect x=${first[0] - half} y=${first[1] - half} width=${(gates.length - 1) * pitch + 2 * half} height=${2 * half} rx=${half} />`;
-  return guard(
-    [geometry, highlighted, onGate && gateNames, ...verdicts],
-    () => svg`<g class="checkpoint ${row}">${row === 'consume' ? outline() : gates.map(number)}${gates.map(icon)}</g>`,
-  );
+  return guard([geometry, missed, onGate, gateNames, ...verdicts], () => svg`<g class="checkpoint ${row}">${gates.map(tile)}</g>`);
 }
 
-/** The icons are one tab stop, and the arrow keys move between them. */
+/** The tiles are one tab stop, and the arrow keys move between them. */
 export function moveGateFocus(event: KeyboardEvent): void {
   const offset = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
   if (!offset || event.altKey || event.metaKey) return;

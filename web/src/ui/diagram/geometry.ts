@@ -1,11 +1,11 @@
-// Where the states, arrows and gates of the lifecycle diagram are, in a wide and a narrow layout.
-import type { StateName, Transition } from '../../core/view.ts';
+// Where the states, arrows, gates and actors of the lifecycle diagram are. The narrow layout has the shape of the wide one.
+import type { StateName } from '../../core/view.ts';
 
 export type Box = [x: number, y: number, width: number, height: number];
 
 export type Point = [x: number, y: number];
 
-export type EdgeName = 'fails' | 'retries' | 'exhausted' | 'succeeds' | 'recovers' | 'hold' | 'redrive' | 'refused' | 'consume';
+export type EdgeName = 'receive' | 'fails' | 'retries' | 'exhausted' | 'succeeds' | 'redrive' | 'consume';
 
 /** The checkpoints whose gates are drawn. */
 export type GateRowName = 'redrive' | 'consume';
@@ -22,132 +22,112 @@ export interface Geometry {
   name: 'wide' | 'narrow';
   size: Point;
   states: Record<StateName, Box>;
-  queues: Record<'main' | 'dlq', [area: Box, label: Point]>;
+  dlq: [area: Box, label: Point];
+  /** Each is a centre and a size. */
+  consumer: [at: Point, size: number];
+  bank: [at: Point, size: number];
   edges: Record<EdgeName, [path: string, label?: Point]>;
   gates: Record<GateRowName, GateRow>;
-  /** The centre of the dots that count failed attempts. */
-  attempts: Point;
+  /** Shows where a refusal would lead, until there is one. */
+  refusal: string;
+  /** The middle of the line about the gates. */
+  caption: Point;
   envelopeSize: number;
-  /** Where the message rests if its usual corner has no room. */
-  rests?: Partial<Record<StateName, Point>>;
-  /** Arrows that appear only when taken: a redrive from another state leads into the gates, and a receive can be refused. */
-  intoGates: Record<StateName, string>;
+  /** The arrows below appear only when taken. These lead a redrive from outside the DLQ to the gates. */
+  intoGates: Partial<Record<StateName, string>>;
+  /** A refused receive. */
   intoHeld: Partial<Record<StateName, string>>;
-  backToDlq: string;
+  /** A handler that fails after a redrive. */
+  fromConsumer: Partial<Record<StateName, string>>;
 }
 
 export const wide: Geometry = {
   name: 'wide',
-  size: [720, 306],
+  size: [896, 398],
   states: {
-    READY: [16, 42, 140, 38],
-    RETRY: [250, 42, 124, 38],
-    SUCCEEDED: [560, 42, 136, 38],
-    QUARANTINED: [16, 172, 140, 38],
-    REDRIVEN: [560, 172, 136, 38],
-    HELD: [16, 242, 140, 36],
+    READY: [2, 22, 188, 92],
+    RETRY: [170, 134, 132, 30],
+    QUARANTINED: [10, 208, 180, 90],
+    HELD: [202, 208, 160, 90],
+    SUCCEEDED: [460, 208, 180, 90],
+    REDRIVEN: [714, 208, 180, 90],
   },
-  queues: {
-    main: [
-      [0, 0, 396, 110],
-      [16, 100],
-    ],
-    dlq: [
-      [0, 148, 176, 158],
-      [16, 297],
-    ],
-  },
+  dlq: [
+    [0, 180, 372, 128],
+    [280, 199],
+  ],
+  consumer: [[390, 66], 76],
+  bank: [[720, 66], 70],
   edges: {
-    fails: ['M156 61H248', [206, 80]],
-    retries: ['M284 42C280 16 322 16 318 40'],
-    exhausted: ['M272 80V134H86V170', [184, 127]],
-    succeeds: ['M86 42V12H428V61H558', [494, 52]],
-    recovers: ['M374 61H558'],
-    hold: ['M34 210C30 240 68 240 64 212', [92, 231]],
-    redrive: ['M156 191H558', [388, 151]],
-    refused: ['M364 191V260H158', [264, 279]],
-    consume: ['M628 172V82', [668, 131]],
+    receive: ['M192 66H352'],
+    fails: ['M370 104V149H304', [336, 142]],
+    retries: ['M236 134V91H352', [296, 108]],
+    exhausted: ['M170 149H100V206'],
+    succeeds: ['M390 104V170H550V206', [470, 186]],
+    redrive: ['M28 298V356H868V300'],
+    consume: ['M804 208V149H410V105', [500, 142]],
   },
   gates: {
-    redrive: { first: [217, 191], pitch: 42, radius: 15, toHeld: 'V260H158' },
-    consume: { first: [570, 122], pitch: 29, radius: 12, toHeld: 'V148H714V260H158' },
+    redrive: { first: [84, 356], pitch: 104, radius: 18, toHeld: 'V320H292V300' },
+    consume: { first: [774, 149], pitch: -30, radius: 12, toHeld: 'V196H382V240H364' },
   },
-  attempts: [322, 95],
-  envelopeSize: 42,
+  refusal: 'M240 356V300',
+  caption: [560, 329],
+  envelopeSize: 48,
   intoGates: {
-    READY: 'M140 80V100H262V144H188V191',
-    RETRY: 'M262 80V144H188V191',
-    QUARANTINED: 'M156 191',
-    REDRIVEN: 'M628 210V228H188V191',
-    SUCCEEDED: 'M560 73H520V144H188V191',
-    HELD: 'M156 250H188V191',
+    READY: 'M2 68H-8V316H28',
+    RETRY: 'M170 149H-8V316H28',
+    HELD: 'M216 298V316H28',
+    SUCCEEDED: 'M476 298V314H28',
+    REDRIVEN: 'M730 298V314H28',
   },
-  intoHeld: { READY: 'M140 80V100H262V144H188V260H158', RETRY: 'M262 80V144H188V260H158' },
-  backToDlq: 'M628 210V228H188V202H158',
+  intoHeld: { READY: 'M40 114V172H382V240H364', RETRY: 'M236 164V172H382V240H364' },
+  fromConsumer: { HELD: 'M380 104V240H364', QUARANTINED: 'M380 104V172H140V206' },
 };
 
 export const narrow: Geometry = {
   name: 'narrow',
-  size: [344, 240],
+  size: [344, 268],
   states: {
-    READY: [6, 32, 62, 30],
-    RETRY: [128, 32, 68, 30],
-    SUCCEEDED: [240, 32, 98, 30],
-    QUARANTINED: [6, 149, 112, 30],
-    REDRIVEN: [260, 108, 82, 28],
-    HELD: [6, 206, 112, 28],
+    READY: [1, 12, 86, 64],
+    RETRY: [8, 86, 98, 22],
+    QUARANTINED: [3, 136, 94, 64],
+    HELD: [100, 136, 82, 64],
+    SUCCEEDED: [190, 136, 78, 64],
+    REDRIVEN: [273, 136, 70, 64],
   },
-  queues: {
-    main: [
-      [0, 0, 206, 87],
-      [8, 79],
-    ],
-    dlq: [
-      [0, 122, 124, 118],
-      [8, 140],
-    ],
-  },
+  dlq: [
+    [0, 118, 185, 86],
+    [84, 131],
+  ],
+  consumer: [[138, 38], 46],
+  bank: [[314, 36], 40],
   edges: {
-    fails: ['M68 47H126', [98, 65]],
-    retries: ['M140 32C137 11 166 11 163 30'],
-    exhausted: ['M138 62V96H62V147', [130, 113]],
-    succeeds: ['M30 32V7H218V47H238', [250, 20]],
-    recovers: ['M196 47H238'],
-    hold: ['M20 179C17 205 48 205 45 181', [70, 197]],
-    redrive: ['M118 164H332V138', [192, 134]],
-    refused: ['M225 164V186H140V220H120'],
-    consume: ['M284 108V64', [252, 93]],
+    receive: ['M89 38H116'],
+    fails: ['M126 61V97H108'],
+    retries: ['M96 86V51H116'],
+    exhausted: ['M50 108V134'],
+    succeeds: ['M138 61V112H229V134'],
+    redrive: ['M12 200V232H332V202'],
+    consume: ['M308 136V97H150V62'],
   },
   gates: {
-    redrive: { first: [141, 164], pitch: 24, radius: 11, toHeld: 'V186H140V220H120' },
-    consume: { first: [238, 86], pitch: 23, radius: 10, toHeld: 'V103H347V186H140V220H120' },
+    redrive: { first: [40, 232], pitch: 38, radius: 13, toHeld: 'V211H154V202' },
+    consume: { first: [280, 97], pitch: -22, radius: 9, toHeld: 'V123H160V134' },
   },
-  attempts: [170, 75],
+  refusal: 'M135 232V202',
+  caption: [172, 263],
   envelopeSize: 30,
-  rests: { REDRIVEN: [253, 113] },
   intoGates: {
-    READY: 'M68 56H78V91H204V124H128V164',
-    RETRY: 'M196 56H204V124H128V164',
-    QUARANTINED: 'M118 164',
-    REDRIVEN: 'M260 124H128V164',
-    SUCCEEDED: 'M240 56H212V124H128V164',
-    HELD: 'M118 212H128V164',
+    READY: 'M1 44H-4V211H12',
+    RETRY: 'M8 97H-4V211H12',
+    HELD: 'M112 200V211H12',
+    SUCCEEDED: 'M204 200V211H12',
+    REDRIVEN: 'M286 200V211H12',
   },
-  intoHeld: { READY: 'M6 47H-3V220H4', RETRY: 'M196 56H204V124H128V220H120' },
-  backToDlq: 'M260 124H80V147',
+  intoHeld: { READY: 'M4 76V113H116V134', RETRY: 'M92 108V113H116V134' },
+  fromConsumer: { HELD: 'M132 61V134', QUARANTINED: 'M132 61V113H28V134' },
 };
-
-const regular: Partial<Record<`${StateName} ${StateName} ${Transition['at']}`, EdgeName>> = {
-  'READY RETRY receive': 'fails',
-  'RETRY RETRY receive': 'retries',
-  'RETRY QUARANTINED receive': 'exhausted',
-  'READY SUCCEEDED receive': 'succeeds',
-  'RETRY SUCCEEDED receive': 'recovers',
-  'REDRIVEN SUCCEEDED consume': 'consume',
-};
-
-/** The drawn arrow that a transition takes, unless it passes the redrive gates or is refused. */
-export const edgeOf = ({ from, to, at }: Transition): EdgeName | undefined => regular[`${from} ${to} ${at}`];
 
 /** The centre of a gate. */
 export function gateAt(row: GateRowName, index: number, { gates }: Geometry): Point {
@@ -155,29 +135,15 @@ export function gateAt(row: GateRowName, index: number, { gates }: Geometry): Po
   return [first[0] + index * pitch, first[1]];
 }
 
-/** A path without its starting point. */
-export const afterStart = (path: string): string => path.replace(/^M[\d ]+/, '');
-
-/** The whole route of a transition, from state to state. A refusal leaves from the gate at `index`; by default, between the gates. */
-export function routeOf({ from, to, at }: Transition, geometry: Geometry, index = at === 'redrive' ? 3.5 : 2): string {
-  const { edges, gates, intoGates, intoHeld, backToDlq } = geometry;
-  const edge = regular[`${from} ${to} ${at}`];
-  if (edge) return edges[edge][0];
-  if (at === 'receive') return intoHeld[from] ?? '';
-  const [x, y] = gateAt(at, index, geometry);
-  const entry = at === 'redrive' ? intoGates[from] : edges.consume[0].replace(/\d+$/, String(y));
-  const ends: Partial<Record<StateName, string>> = {
-    HELD: `${entry}H${x}${gates[at].toHeld}`,
-    REDRIVEN: entry + afterStart(edges.redrive[0]),
-  };
-  return ends[to] ?? backToDlq;
+/** Where the message rests: in its state's box, or beside RETRY, which is too low for it. */
+export function restOf(state: StateName, { name, states, envelopeSize }: Geometry): Point {
+  const [x, y, width, height] = states[state];
+  if (state !== 'RETRY') return [x + width / 2, y + height - envelopeSize / 2];
+  return [name === 'wide' ? x - envelopeSize * 0.6 : x + width + envelopeSize * 0.6, y + height / 2];
 }
 
-/** Where the message rests: on the top right corner of its state. */
-export function restOf(state: StateName, { states, rests, envelopeSize }: Geometry): Point {
-  const [x, y, width] = states[state];
-  return rests?.[state] ?? [x + width - envelopeSize / 4, y - 3];
-}
+/** Where the message is while the consumer handles it. */
+export const atConsumer = ({ consumer: [[x, y], size] }: Geometry): Point => [x - size / 2 - 8, y + 8];
 
 const CORNER_RADIUS = 8;
 

@@ -3,19 +3,13 @@ import { css } from 'lit';
 import { castStyles } from '../cast.ts';
 import { narrow, wide } from './geometry.ts';
 
-export const diagramStyles = css`
-  ${castStyles}
+/** What the drill's diagram shares with it. */
+export const shapeStyles = css`
   /* With its own size, the diagram is not laid out again when a sentence beside it changes. */
   .figure {
     width: 100%;
-    max-width: var(--figure-width, 46rem);
     margin: auto;
-    aspect-ratio: ${wide.size[0]} / ${wide.size[1]};
     container: figure / size;
-  }
-  .figure.narrow {
-    max-width: 26rem;
-    aspect-ratio: ${narrow.size[0]} / ${narrow.size[1]};
   }
   .diagram {
     display: block;
@@ -24,23 +18,8 @@ export const diagramStyles = css`
     text-anchor: middle;
     fill: var(--ink-soft);
   }
-  @container figure (width < 640px) {
-    .figure.wide > .diagram {
-      font-size: 15px;
-    }
-  }
-  .diagram .queue-name {
-    font-weight: 600;
+  .diagram .start {
     text-anchor: start;
-  }
-  .diagram.narrow {
-    font-size: 12px;
-  }
-  .diagram .main {
-    fill: var(--page);
-  }
-  .diagram .dlq {
-    fill: var(--aside-soft);
   }
   .edge {
     fill: none;
@@ -52,117 +31,145 @@ export const diagramStyles = css`
     color: var(--line-strong);
     stroke-width: 1.2;
   }
+`;
+
+export const diagramStyles = css`
+  ${castStyles}
+  ${shapeStyles}
+  .figure.wide {
+    aspect-ratio: ${wide.size[0]} / ${wide.size[1]};
+  }
+  .figure.narrow {
+    max-width: 26rem;
+    aspect-ratio: ${narrow.size[0]} / ${narrow.size[1]};
+  }
+  .diagram.wide :is(.name, .number) {
+    font-size: 15px;
+  }
+  /* Labels keep 12 px where the drawing is scaled down. */
+  @container figure (width < 800px) {
+    .diagram.wide {
+      font-size: 14.2px;
+    }
+  }
+  .diagram.narrow {
+    font-size: 12px;
+    & .name,
+    & .state:lang(en) {
+      letter-spacing: -0.03em;
+    }
+  }
+  .diagram :is(.name, .number, .actor) {
+    font-weight: 700;
+    fill: var(--ink);
+  }
+  .diagram .actor {
+    font-weight: 600;
+  }
+  .diagram text:is(.aside, .bad, .good) {
+    font-weight: 700;
+    fill: color-mix(in srgb, var(--aside) 85%, var(--ink));
+  }
+  .diagram text.bad {
+    fill: var(--held);
+  }
+  .diagram text.good {
+    fill: var(--pass);
+  }
+  .diagram .dlq {
+    fill: var(--aside-soft);
+  }
+  .diagram .edge.idle {
+    opacity: 0.7;
+  }
   .diagram .taken {
-    color: var(--strong);
+    color: var(--ink);
+  }
+  .diagram .harm {
+    color: var(--held);
   }
   .diagram .ahead {
     color: var(--focus);
     stroke-dasharray: 7 4;
   }
   .diagram .refusal {
-    color: var(--held);
+    color: var(--aside);
     stroke-dasharray: 7 4;
   }
-  .diagram :is(.state, .checkpoint) rect {
+  .diagram .possible .edge {
+    stroke-dasharray: 4 4;
+  }
+  .state rect {
     fill: var(--card);
-    stroke: var(--line-strong);
+    stroke: var(--idle);
+    stroke-width: 1.5;
   }
-  .state text {
-    font-weight: 700;
-    fill: var(--ink);
+  .state.current rect {
+    fill: var(--tint, var(--card));
+    stroke: var(--tone, var(--ink));
+    stroke-width: 2.5;
   }
-  .diagram .state.goal rect {
+  .state.goal:not(.current) rect {
     stroke: var(--hand);
     stroke-width: 3;
     stroke-dasharray: 6 4;
   }
-  .diagram .state.current rect {
-    fill: var(--tone, var(--strong));
-    stroke: none;
-  }
-  .diagram .state.current text {
-    fill: var(--on-strong);
-  }
-  .diagram .state.current[data-state='QUARANTINED'] {
-    --tone: var(--strong);
-  }
-  .diagram.harmed .state.current[data-state] {
-    --tone: var(--held);
-  }
-  .attempt circle {
-    fill: var(--card);
-    stroke: var(--line-strong);
-  }
-  .attempt.failed circle {
-    fill: var(--held);
-    stroke: var(--held);
-  }
-  .attempt path {
-    stroke: var(--card);
-    stroke-width: 1.4;
-  }
-  [data-state='QUARANTINED'] {
-    --tone: var(--aside);
-  }
   [data-state='HELD'] {
-    --tone: var(--held);
-    --tint: var(--held-soft);
+    --tone: var(--aside);
   }
   [data-state='SUCCEEDED'] {
     --tone: var(--pass);
     --tint: var(--pass-soft);
   }
+  .diagram.harmed .state.current {
+    --tone: var(--held);
+    --tint: var(--held-soft);
+  }
+  .attempt,
+  .checkpoint .tile {
+    fill: var(--card);
+    stroke: var(--line-strong);
+    stroke-width: 1.5;
+  }
+  .attempt.failed {
+    fill: var(--held);
+    stroke: var(--held);
+  }
+  .checkpoint .target {
+    fill: transparent;
+  }
   .checkpoint path {
     fill: none;
-    stroke: var(--ink-soft);
+    stroke: var(--card);
     stroke-width: 2;
     stroke-linecap: round;
     stroke-linejoin: round;
   }
-  .checkpoint circle {
-    fill: var(--card);
-    stroke: var(--line-strong);
-    stroke-width: 1.4;
-  }
-  .checkpoint .passed {
-    fill: var(--pass);
-    stroke: var(--pass);
+  .checkpoint > :is(.passed, .stopped) {
+    --tone: var(--pass);
+    & .tile {
+      fill: var(--tone);
+      stroke: var(--tone);
+    }
+    & .number {
+      fill: var(--card);
+    }
   }
   /* Larger too, so that colour is not the only sign. */
-  .checkpoint .stopped {
-    fill: var(--held);
+  .checkpoint > .stopped {
+    --tone: color-mix(in srgb, var(--aside) 90%, var(--ink));
+    & .tile {
+      stroke-width: 5;
+    }
+  }
+  .checkpoint .off .tile {
+    stroke-dasharray: 3 4;
+  }
+  .checkpoint .missed .tile {
     stroke: var(--held);
-    stroke-width: 6;
+    stroke-width: 2.5;
   }
-  .checkpoint :is(.passed, .stopped) + path {
-    stroke: var(--on-strong);
-  }
-  .checkpoint .off {
-    stroke-dasharray: 4 3;
-  }
-  .checkpoint .highlighted circle {
-    stroke: var(--ink);
-    stroke-width: 3.5;
-    stroke-dasharray: none;
-  }
-  .skipped .checkpoint .highlighted circle {
-    stroke: var(--held);
-  }
-  .skipped .checkpoint rect {
-    stroke-dasharray: 4 3;
-  }
-  .diagram :is(.unchecked, .refused) {
-    color: var(--held);
-  }
-  .diagram text.reached {
-    font-weight: 700;
-    fill: var(--ink);
-  }
-  .diagram text:is(.unchecked, .refused) {
-    font-weight: 700;
-    fill: var(--held-ink);
-  }
-  .diagram .possible .edge {
-    stroke-dasharray: 4 4;
+  .checkpoint > :focus:not(:focus-visible) {
+    outline: none;
   }
 `;

@@ -1,7 +1,8 @@
-// The envelope's way to a result: along each arrow that it took, and through each gate that the core evaluated.
+// The envelope's way to a result: along each arrow that it took, through each gate that the core evaluated, and to the consumer.
 import type { Gate, LabScreen, Transition } from '../../core/view.ts';
 import { gatesOf, refusalIndex } from './gate-row.ts';
-import { afterStart, edgeOf, type Geometry, gateAt, type Point, restOf, routeOf } from './geometry.ts';
+import { atConsumer, type GateRowName, type Geometry, gateAt, type Point, restOf } from './geometry.ts';
+import { arrowsOf, reachesConsumer } from './routes.ts';
 
 export interface Leg {
   /** Its duration in milliseconds. */
@@ -15,43 +16,49 @@ export interface Leg {
   evaluated: number;
   /** The gate that the envelope is at. */
   gate?: Gate | undefined;
+  /** The consumer is calling the downstream system, or this attempt has its outcome. */
+  attempt?: 'calling' | 'ended' | undefined;
 }
 
-const MILLISECONDS = { arrow: 520, gate: 250, refusal: 650, skippedGates: 1000 };
+type Part = Omit<Leg, 'remaining' | 'from'>;
+
+const MILLISECONDS = { arrow: 420, gate: 190, finalGate: 110, refusal: 550, call: 550, skippedGates: 1200 };
 
 /** A long receive cycle shows its first transition and this many of its last. */
 const LAST_TRANSITIONS = 4;
 
-function legsOf(transition: Transition, screen: LabScreen, geometry: Geometry): Omit<Leg, 'remaining'>[] {
-  const { at } = transition;
-  const [from, to] = [restOf(transition.from, geometry), restOf(transition.to, geometry)];
-  if (at === 'receive' || gatesOf(at, screen).every(({ verdict }) => verdict === 'off')) {
-    const pause = at === 'redrive' ? MILLISECONDS.skippedGates : MILLISECONDS.arrow;
-    return [{ pause, from, routes: [routeOf(transition, geometry)], to, evaluated: 0 }];
-  }
+/** Stops just before each gate, so that the gate stays visible. */
+function throughGates(row: GateRowName, transition: Transition, screen: LabScreen, geometry: Geometry): Part[] {
   const refusal = refusalIndex(transition, screen);
-  const gates = gatesOf(at, screen).slice(0, refusal === undefined ? undefined : refusal + 1);
-  // Just below the gate, so that its icon stays visible.
-  const stop = (index: number): Point => {
-    const [x, y] = gateAt(at, index, geometry);
-    return [x, y + geometry.envelopeSize * 0.6];
-  };
-  const through = gates.map(({ gate }, index) => ({
-    ...{ pause: MILLISECONDS.gate, from: index === 0 ? from : stop(index - 1), routes: [], to: stop(index) },
-    ...{ evaluated: index, gate },
+  const gates = gatesOf(row, screen).slice(0, refusal === undefined ? undefined : refusal + 1);
+  if (gates.every(({ verdict }) => verdict === 'off')) return [];
+  const pause = row === 'redrive' ? MILLISECONDS.gate : MILLISECONDS.finalGate;
+  const entry = (arrowsOf(transition, geometry)[0]?.path ?? '').replace(new RegExp(`(V${geometry.gates[row].first[1]}).*`), '$1');
+  return gates.map(({ gate }, index) => ({
+    ...{ pause: index === 0 ? MILLISECONDS.arrow : pause, routes: index === 0 ? [entry] : [] },
+    ...{ to: gateAt(row, index - (row === 'redrive' ? 0.5 : 1), geometry), evaluated: index, gate },
   }));
-  const last = stop(gates.length - 1);
-  const leaving = { pause: MILLISECONDS.arrow, from: last, to, evaluated: gates.length };
-  if (refusal === undefined) {
-    const onward = at === 'redrive' ? [`M${last}${afterStart(geometry.edges.redrive[0])}`] : [];
-    return [...through, { ...leaving, routes: at === 'consume' && !edgeOf(transition) ? [routeOf(transition, geometry)] : onward }];
+}
+
+function partsOf(transition: Transition, screen: LabScreen, geometry: Geometry): Part[] {
+  const { at, refused_by } = transition;
+  const to = restOf(transition.to, geometry);
+  const [first = '', ...others] = arrowsOf(transition, geometry, refusalIndex(transition, screen)).map(({ path }) => path);
+  const through = at === 'receive' ? [] : throughGates(at, transition, screen, geometry);
+  const last = through.at(-1);
+  const leg = { pause: MILLISECONDS.arrow, evaluated: through.length };
+  // The rest of the first arrow, from the last gate on.
+  const onward = last ? `M${last.to}${first.slice(first.indexOf('H', first.indexOf(`V${last.to[1]}`)))}` : first;
+  if (last && refused_by) {
+    const refused = { ...leg, gate: refused_by };
+    return [...through, { ...refused, pause: MILLISECONDS.refusal, routes: [], to: last.to }, { ...refused, routes: [onward], to }];
   }
-  const refused = { ...leaving, gate: gates.at(-1)?.gate };
-  return [
-    ...through,
-    { ...refused, pause: MILLISECONDS.refusal, routes: [], to: last },
-    { ...refused, routes: [`M${last}${geometry.gates[at].toHeld}`] },
-  ];
+  if (!reachesConsumer(transition)) {
+    return [...through, { ...leg, ...(at === 'redrive' && !last && { pause: MILLISECONDS.skippedGates }), routes: [onward], to }];
+  }
+  const waiting = { ...leg, pause: MILLISECONDS.call, routes: [], to: atConsumer(geometry) };
+  const call = transition.to === 'SUCCEEDED' ? (['calling', 'ended'] as const).map((attempt) => ({ ...waiting, attempt })) : [];
+  return [...through, { ...leg, routes: [onward], to: waiting.to }, ...call, { ...leg, routes: others, to, attempt: 'ended' }];
 }
 
 /** `screen` is the result of the transitions `moved`. */
@@ -59,5 +66,9 @@ export const travelOf = (moved: Transition[], screen: LabScreen, geometry: Geome
   moved.flatMap((transition, index) =>
     index > 0 && index < moved.length - LAST_TRANSITIONS
       ? []
-      : legsOf(transition, screen, geometry).map((leg) => ({ ...leg, remaining: moved.slice(index) })),
+      : partsOf(transition, screen, geometry).map((part, at, parts) => ({
+          ...part,
+          from: parts[at - 1]?.to ?? restOf(transition.from, geometry),
+          remaining: moved.slice(index),
+        })),
   );

@@ -211,7 +211,7 @@ export const en = {
     schema: (schema: string | null, covered: boolean) => (schema === null ? 'No schema version' : `Consumer ${covered ? 'reads' : 'cannot read'} v${schema}`),
     ofCandidate: 'candidate',
     effect: (known: boolean) => (known ? 'No earlier side effect' : 'Side effect not ruled out'),
-    age: (age: number, ttl: number) => `${age} ${age === 1 ? 'tick' : 'ticks'} old, TTL ${ttl}`,
+    age: (age: number, ttl: number) => `${age} ${age === 1 ? 'tick' : 'ticks'} old, expires at ${ttl}`,
     identity: (same: boolean) => (same ? 'Same operation ID' : 'The operation ID changed'),
     stored: (same: boolean) => (same ? 'Same body hash' : 'The body hash changed'),
     candidate: (same: boolean) => (same ? 'candidate matches' : 'candidate differs'),

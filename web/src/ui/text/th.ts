@@ -193,7 +193,7 @@ export const th: Text = {
     schema: (schema, covered) => (schema === null ? 'ไม่ระบุ schema' : `consumer อ่าน v${schema} ${covered ? 'ได้' : 'ไม่ได้'}`),
     ofCandidate: 'candidate',
     effect: (known: boolean) => (known ? 'ครั้งก่อนไม่เกิด side effect' : 'เสี่ยงเกิด side effect ซ้ำ'),
-    age: (age, ttl) => `${age} tick จาก TTL ${ttl}`,
+    age: (age, ttl) => `อายุ ${age} tick หมดอายุเมื่อครบ ${ttl}`,
     identity: (same: boolean) => (same ? 'operation ID เดิม' : 'operation ID เปลี่ยนไป'),
     stored: (same: boolean) => (same ? 'body hash เดิม' : 'body hash เปลี่ยนไป'),
     candidate: (same: boolean) => (same ? 'candidate ตรงกัน' : 'candidate ไม่ตรงกัน'),

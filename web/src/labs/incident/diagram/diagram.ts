@@ -2,7 +2,7 @@
 import { html, LitElement, nothing, type PropertyValues, type SVGTemplateResult, svg, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import type { Dots, Screen } from '../../../core/types/drill.ts';
-import { diagramStyles } from '../../../ui/diagram/diagram.ts';
+import { shapeStyles } from '../../../ui/diagram/styles.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { frame } from './frame.ts';
 import { type Geometry, narrow, STATES, WIDE_FROM, wide } from './geometry.ts';
@@ -44,7 +44,7 @@ const continues = (before: Screen, after: Screen): boolean =>
 
 @customElement('dlq-incident-diagram')
 export class IncidentDiagramElement extends LitElement {
-  static override styles = [diagramStyles, styles];
+  static override styles = [shapeStyles, styles];
 
   @property({ attribute: false }) screen: Screen | undefined;
   @property({ attribute: false }) language: Language = 'en';

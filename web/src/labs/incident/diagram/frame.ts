@@ -2,8 +2,8 @@
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import type { Screen } from '../../../core/types/drill.ts';
-import { arrow } from '../../../ui/diagram/diagram.ts';
 import type { Box } from '../../../ui/diagram/geometry.ts';
+import { arrow } from '../../../ui/diagram/shapes.ts';
 import { centre, type Geometry, pathThrough, STATES, type State } from './geometry.ts';
 import type { DiagramText } from './words.en.ts';
 

@@ -39,11 +39,13 @@ export const styles = css`
   .diagram.narrow {
     font-size: 11.5px;
   }
-  .state text {
-    font-size: 1em;
+  .state rect {
+    fill: var(--card);
+    stroke: var(--line-strong);
   }
-  .start {
-    text-anchor: start;
+  .state text {
+    font-weight: 700;
+    fill: var(--ink);
   }
   .end {
     text-anchor: end;
@@ -58,8 +60,13 @@ export const styles = css`
   .queue text {
     font-weight: 700;
   }
-  .diagram [data-state='QUARANTINED'] {
-    --tint: var(--card);
+  [data-state='QUARANTINED'],
+  [data-state='HELD'] {
+    --tone: var(--aside);
+  }
+  [data-state='SUCCEEDED'] {
+    --tone: var(--pass);
+    --tint: var(--pass-soft);
   }
   .diagram .state.occupied rect {
     fill: var(--tint, var(--card));

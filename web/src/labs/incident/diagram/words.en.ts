@@ -5,7 +5,7 @@ export const words = {
   gates: '8 gates',
   finalGates: '5 final gates',
   onHold: 'on hold',
-  held: 'refused or failed',
+  held: 'held by a gate',
   archived: (count: number) => `Archived: ${count}`,
   archive: 'the archive',
   harmed: 'Duplicated, lost, or run when no longer wanted:',

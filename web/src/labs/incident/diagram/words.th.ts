@@ -5,7 +5,7 @@ export const words: DiagramText = {
   gates: '8 gate',
   finalGates: '5 final gate',
   onHold: 'Hold ไว้',
-  held: 'ไม่ผ่านหรือล้มเหลว',
+  held: 'ติด gate',
   archived: (count) => `Archive: ${count}`,
   archive: 'archive',
   harmed: 'ทำซ้ำ สูญหาย หรือทำทั้งที่ไม่ต้องการแล้ว:',

@@ -2,6 +2,18 @@
 import { en } from '../../../ui/text/en.ts';
 import type { AgentWords } from './texts.ts';
 
+/** In the bank's place, for any side effect but the course's charge. */
+export const downstream = {
+  name: 'Downstream',
+  amount: '',
+  total: 'side effects',
+  unrecorded: 'Our records show none',
+  request: 'Request',
+  again: 'Request again',
+  lookup: 'Did it happen?',
+  found: 'Yes',
+};
+
 export const words: AgentWords = {
   text: {
     lab: { title: 'Tool call lifecycle', picture: (state, meaning) => `State diagram. The tool call is ${state}: ${meaning}.` },
@@ -68,14 +80,12 @@ export const words: AgentWords = {
     },
   },
   lab: {
-    title: 'A tool call keeps failing. When is it safe to run again?',
-    diagram: { wide: { main: 'Agent run' } },
-    charged: 'Customer refunded',
-    opening: 'An AI agent calls a tool to refund ฿100. After three failures, the call moves to the dead-letter queue (DLQ). A wrong redrive can refund twice.',
+    title: 'A tool call keeps failing. Is it safe to run again?',
+    diagram: { consumer: 'Tool', states: { READY: 'from the agent' } },
+    opening: ['An [agent:AI agent] calls a tool to refund an order.', 'The [worker:tool] must refund it once.'],
     deliver: 'Run the agent',
     message: 'The tool call',
-    customer: { total: 'Refunded', twice: 'Refunded twice', unwanted: 'Refunded in error' },
-    whyFinal: 'An approved call can wait before it runs, and these inputs can change meanwhile. Gates 4 to 7 are checked again, then the schema from gate 3.',
+    bank: { ...downstream, total: 'refunds paid', request: 'Refund', again: 'Refund again', lookup: 'Was it refunded?' },
     inputs: { schemas: 'Argument schemas that the tool accepts', edit: 'Edit the tool call' },
     effects: { unknown: 'May have refunded already', happened: 'Already refunded' },
     effectAdvice: {
@@ -95,10 +105,12 @@ export const words: AgentWords = {
   },
   guide: {
     steps: {
-      deploy: ['Fix the cause.', 'A redrive runs the stored call again if eight checks (gates) pass. Gate 3 needs a tool that accepts these arguments.'],
+      deploy: ['The call is in the DLQ.', 'The tool does not accept its arguments yet, so fix that first.'],
       confirm_fix: ['Confirm the fix.', 'The new tool passes your test, so mark gate 3 as fixed.'],
-      consume: ['Consume.', 'Nothing has been refunded yet. Press Consume: five gates check again, then the tool runs.'],
-      done: ['Processed, and refunded once.', 'This time the evidence allowed it. In the next case, you decide.'],
+      approve: ['Get an approval.', 'Gate 2 needs a person to approve this very call.'],
+      redrive: ['It is fixed and approved.', 'A redrive runs the stored call, without asking the model again.'],
+      consume: ['Nothing is refunded yet.', 'Gates 3 to 7 check the call again before the tool runs.'],
+      done: ['Refunded once.', 'You fixed the tool, and left the call as it was.'],
       duplicated: ['Processed, but not safely.', 'An earlier refund was not ruled out. The next case shows what to do instead.'],
       holding: ['You chose not to redrive.', 'The call stays in the DLQ, and nothing rules out a later redrive.'],
       receiveRefused: ['This call has changed.', 'Every attempt checks gates 6 and 7, so it will be refused before the tool runs.'],
@@ -106,6 +118,7 @@ export const words: AgentWords = {
       notInDlq: ['Refused: it was not in the DLQ.', 'Only a quarantined call is redriven. Go back to where it was.'],
       stop: ['Stop: this call could refund twice.', 'Gate 4 guards only redrives. An ordinary call needs an idempotency key (chapter 2), and this tool uses none.'],
     },
+    closing: ['In real life, check SUCCEEDED against the provider’s records.', 'An agent has no gates until you build them.'],
     reasons: {
       unknown: 'Only the payment provider knows if it refunded (gate 4): look up the operation ID in its dashboard or API.',
       happened: 'The refund was already paid (gate 4), and no fix or approval undoes that.',

@@ -2,6 +2,17 @@
 import { th } from '../../../ui/text/th.ts';
 import type { AgentWords } from './texts.ts';
 
+export const downstream = {
+  name: 'ปลายทาง',
+  amount: '',
+  total: 'ครั้งที่เกิด side effect',
+  unrecorded: 'ระบบเราไม่มีบันทึกว่าเกิดแล้ว',
+  request: 'ส่ง request',
+  again: 'ส่ง request ซ้ำ',
+  lookup: 'เกิดไปหรือยัง?',
+  found: 'เกิดแล้ว',
+};
+
 export const words: AgentWords = {
   text: {
     lab: { title: 'วงจรชีวิตของ tool call', picture: (state, meaning) => `แผนภาพสถานะ tool call อยู่ที่ ${state}: ${meaning}` },
@@ -68,14 +79,12 @@ export const words: AgentWords = {
     },
   },
   lab: {
-    title: 'เรียก tool ที่ล้มเหลวซ้ำ เมื่อไรจึงปลอดภัย?',
-    diagram: { wide: { main: 'Agent run' } },
-    charged: 'คืนเงินลูกค้า',
-    opening: 'AI agent เรียก tool เพื่อคืนเงิน ฿100 เมื่อล้มเหลว 3 ครั้ง ตัว tool call จะย้ายไป dead-letter queue (DLQ) ถ้า redrive ทั้งที่ไม่ควร อาจคืนเงินซ้ำ',
+    title: 'Tool call ล้มเหลวซ้ำ เรียกใหม่ได้เลยไหม?',
+    diagram: { consumer: 'Tool', states: { READY: 'มาจาก agent' } },
+    opening: ['[agent:AI agent] เรียก tool เพื่อคืนเงินให้ลูกค้า', 'ตัว [worker:tool] ต้องคืนเงินแค่ครั้งเดียว'],
     deliver: 'ให้ agent ทำงาน',
     message: 'Tool call นี้',
-    customer: { total: 'คืนเงินไป', twice: 'คืนเงินซ้ำ', unwanted: 'คืนทั้งที่ไม่ควร' },
-    whyFinal: 'tool call ที่อนุมัติแล้วอาจต้องรอ และเงื่อนไขอาจเปลี่ยนระหว่างนั้น จึงตรวจ 4 ถึง 7 ซ้ำ แล้วตรวจ schema ของ gate 3',
+    bank: { ...downstream, total: 'ครั้งที่คืนเงินไป', request: 'คืนเงิน', again: 'คืนเงินอีกรอบ', lookup: 'คืนเงินไปหรือยัง?' },
     inputs: { schemas: 'schema ของ argument ที่ tool รองรับ', edit: 'แก้ไข tool call' },
     effects: { unknown: 'อาจคืนเงินไปแล้ว', happened: 'คืนเงินไปแล้ว' },
     effectAdvice: {
@@ -95,16 +104,19 @@ export const words: AgentWords = {
   },
   guide: {
     steps: {
-      deploy: ['แก้ต้นเหตุ:', 'redrive คือเรียก tool call เดิมอีกครั้ง ต้องผ่านด่านตรวจ (gate) 8 ด่าน เริ่มจาก deploy tool ที่รองรับ argument นี้'],
-      confirm_fix: ['ยืนยันการแก้:', 'tool รุ่นใหม่ทดสอบผ่านแล้ว ให้ยืนยันที่ gate 3 ว่าแก้แล้ว'],
-      consume: ['Consume:', 'ตอนนี้ยังไม่ได้คืนเงิน กด Consume เพื่อตรวจซ้ำ 5 gate แล้วเรียก tool'],
-      done: ['ประมวลผลแล้ว คืนเงินครั้งเดียว', 'ครั้งนี้หลักฐานบอกว่าทำได้อย่างปลอดภัย กรณีถัดไปคุณต้องตัดสินใจเอง'],
+      deploy: ['Tool call นี้ย้ายไป DLQ แล้ว', 'ตัว tool ยังไม่รองรับ argument นี้ ให้แก้ตรงนี้ก่อน'],
+      confirm_fix: ['ยืนยันการแก้', 'ตัว tool รุ่นใหม่ทดสอบผ่านแล้ว ให้ยืนยันที่ gate 3'],
+      approve: ['ขออนุมัติ', 'จะผ่าน gate 2 ได้ ต้องมีคนอนุมัติ tool call นี้'],
+      redrive: ['แก้และอนุมัติแล้ว', 'การ redrive จะเรียก tool call เดิม โดยไม่ถาม model ใหม่'],
+      consume: ['ตอนนี้ยังไม่ได้คืนเงิน', 'ก่อน tool ทำงาน จะตรวจ gate 3 ถึง 7 ซ้ำ'],
+      done: ['คืนเงินครั้งเดียว', 'คุณแก้ที่ tool โดยไม่แตะ tool call เลย'],
       duplicated: ['ประมวลผลแล้ว แต่ไม่ปลอดภัย', 'ครั้งก่อนอาจคืนเงินไปแล้ว กรณีถัดไปจะแสดงว่าควรทำอย่างไร'],
       holding: ['คุณเลือกที่จะยังไม่ redrive', 'tool call ยังอยู่ใน DLQ และ redrive ภายหลังได้'],
       receiveRefused: ['tool call นี้ถูกแก้ไข', 'การเรียกทุกครั้งจะตรวจ gate 6 และ 7 จึงถูกปฏิเสธก่อน tool ทำงาน ลองกดดูได้'],
       notInDlq: ['ถูกปฏิเสธเพราะไม่ได้อยู่ใน DLQ', 'redrive ได้เฉพาะ tool call ที่อยู่ใน DLQ ให้กลับไปที่สถานะก่อนหน้า'],
       stop: ['หยุดก่อน: เรียกตอนนี้อาจคืนเงินซ้ำ', 'gate 4 ป้องกันเฉพาะการ redrive ส่วนการเรียกตามปกติต้องใช้ idempotency key (บทที่ 2) ซึ่ง tool นี้ยังไม่มี'],
     },
+    closing: ['ในระบบจริง เห็น SUCCEEDED แล้วให้เช็กยอดด้วย', 'ตัว agent ไม่มี gate จนกว่าคุณจะสร้างเอง'],
     reasons: {
       unknown: 'มีแต่ผู้ให้บริการชำระเงินที่รู้ว่าคืนเงินหรือยัง (gate 4) ต้องค้น operation ID ใน dashboard หรือ API ของระบบนั้น',
       happened: 'คืนเงินไปแล้ว (gate 4) จะแก้โค้ดหรืออนุมัติก็ย้อนไม่ได้',

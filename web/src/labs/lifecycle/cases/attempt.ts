@@ -3,6 +3,7 @@ import type { LabScreen, Transition } from '../../../core/view.ts';
 import type { Announcement } from '../../../ui/answer.ts';
 import type { LabAction } from '../../../ui/control-bar.ts';
 import type { CaseStep } from '../case-step.ts';
+import { codeOf } from '../code.ts';
 import type { PanelContext } from '../context.ts';
 import { withOptions } from '../link-options.ts';
 import type { LabRun } from '../run.ts';
@@ -19,12 +20,10 @@ export function movedSince(count: number, { moments, path }: LabScreen): Transit
 }
 
 /** The timeout case in the words of an agent's or an author's scenario. */
-const timeoutWords = ({ words, guideWords }: PanelContext, { cases, timeout }: CasesText): CaseWords => ({
+const timeoutWords = ({ words }: PanelContext, { timeout }: CasesText): CaseWords => ({
   ...timeout,
-  hold: () => words.effectAdvice.happened,
-  redrive: () => words.duplicate.certain,
-  gated: () => `${timeout.refused} ${guideWords.reasons.unknown}`,
-  takeaway: cases.known_effect.takeaway,
+  hold: words.effectAdvice.happened,
+  harm: words.duplicate.certain,
 });
 
 export class Attempt {
@@ -65,14 +64,15 @@ export class Attempt {
   }
 
   #show(stages: Stage[]): void {
-    const { links, anchor } = this.case;
+    const { links, anchor, address, correct } = this.case;
     const run = this.#run;
     this.#stages = stages;
-    const stage = this.#stage;
+    // A right redrive runs with the gates on.
+    const stage = this.#stage === 'redrive' && correct === 'redrive' ? 'gated' : this.#stage;
     // The unchecked redrive runs in a lab of its own, so that the learner's lab never has a gate off.
     const open = withOptions(links.redrive, run.options);
     this.#unchecked = stage === 'redrive' ? trial(undefined, (engine) => engine.run({ open })) : undefined;
-    run.present((stage !== 'redrive' && links[stage]) || links.evidence, anchor);
+    run.present((stage !== 'redrive' && links[stage]) || links.evidence, anchor ?? (stage === 'evidence' ? address : undefined));
     const shown = this.#unchecked ?? run.screen;
     if (shown && stage !== 'evidence') run.announce('start', movedSince(this.#evidenceSteps, shown), shown);
     this.#shownAt = run.count;
@@ -86,17 +86,16 @@ export class Attempt {
     return stage === 'gated' && links.recovered ? 'recovered' : undefined;
   }
 
-  #result({ screen, words: lab }: PanelContext, own: CaseWords, words: CasesText): Announcement {
-    const times = lab.times((this.#unchecked ?? screen).charged);
+  #result({ screen }: PanelContext, own: CaseWords, words: CasesText): Announcement {
     const stage = this.#stage;
-    const say = (tone: Announcement['tone'], ...sentences: string[]) => ({ code: '', words: sentences.join(' '), tone });
+    const { record } = screen.view;
+    const say = (tone: Announcement['tone'], verdict = '', sentence = '') => ({ code: '', verdict, words: sentence, tone });
     if (stage === 'evidence') return say('');
-    if (stage === 'recovered') return say('good', words.recovered(times));
-    if (stage === 'gated') return own.gated ? say('good', own.gated(times)) : say('good', words.passed, own.redrive(times));
-    const outcome = stage === 'hold' ? [own.hold(times)] : [own.redrive(times), words.noGates];
-    if (stage === this.case.correct) return { ...say('good', ...outcome), verdict: words.correct };
-    if (stage === 'hold') return say('held', words.needless(screen.view.record.age), ...outcome);
-    return { ...say('held', ...outcome), verdict: this.#stages.includes('hold') ? words.avoided : words.unsafe };
+    if (stage === 'recovered') return say('good', ...words.recovered);
+    if (stage === 'gated' && own.gated) return { ...say('good', own.gated), code: record.hold ? codeOf(record) : '' };
+    if (stage === 'gated') return say('good', words.passed, own.redrive);
+    if (stage === this.case.correct) return say('good', words.correct, own[stage]);
+    return stage === 'hold' ? say('held', words.needless, own.hold) : say('held', own.harm, own.redrive);
   }
 
   /** `sentBody` is the body that the producer sent. */
@@ -111,7 +110,9 @@ export class Attempt {
     };
     if (this.#stage === 'evidence') {
       return {
-        task: [anchor ? `${words.cases[name].title}:` : '', own.setup],
+        task: ['', ...own.setup],
+        isStory: true,
+        hasNoGates: true,
         result,
         evidence: exhibit(anchor ? name : 'timeout', screen.view, sentBody, words),
         due: words.prompt,
@@ -129,7 +130,10 @@ export class Attempt {
     const unchecked = this.#unchecked;
     const gate = unchecked && [...screen.gates, ...unchecked.gates].find(({ passes }) => !passes)?.gate;
     // After an unsafe redrive, the takeaway follows with the gates.
-    const task = unchecked && next ? undefined : step.task;
-    return { ...step, task, result, unchecked, gate, actions: this.#stage === 'hold' && !next ? [action('redrive')] : [] };
+    const task = unchecked && next ? [] : step.task;
+    const isHeld = this.#stage === 'hold';
+    const isHarm = unchecked !== undefined || (isHeld && this.case.correct === 'redrive');
+    const shown = { isStory: true, hasNoGates: isHeld || unchecked !== undefined, isHarm, unchecked, gate };
+    return { ...step, ...shown, task, result, actions: isHeld && !next ? [action('redrive')] : [] };
   }
 }

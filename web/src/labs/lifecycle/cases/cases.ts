@@ -1,7 +1,8 @@
 // The cases that the learner decides. Each stage is a link that the core replays; `crates/lifecycle/tests/lifecycle/story.rs` checks every outcome.
-import { withFields } from '../../../core/links.ts';
+import { fieldOf, withFields } from '../../../core/links.ts';
 import type { View } from '../../../core/view.ts';
 import type { StoryGate } from '../../../ui/gates.ts';
+import { TIMEOUT_QUESTION } from '../link-options.ts';
 import { withSteps } from '../scenario/link.ts';
 import data from './cases.json' with { type: 'json' };
 import type { Choice } from './progress.ts';
@@ -16,6 +17,8 @@ export interface Case {
   name: CaseName;
   /** `storyN` for gate N, `story9` for the final gates, otherwise `story-NAME`. Only the course's own cases have one. */
   anchor?: string;
+  /** Reopens the question of a case that has no anchor. */
+  address?: string;
   correct: Choice;
   /** What a learner who rightly holds should still see. */
   afterHold?: 'redrive' | 'recovered';
@@ -32,5 +35,6 @@ export function timeoutCase(home: string, ready: string, policy: View['policy'])
   const after = (steps: string, options = '') => withSteps(home, `${ready}~u${steps}`, options);
   const rules = `p${policy.receive_budget}-${policy.redrive_budget}-${policy.ttl}~r12345678~f12345`;
   const links = { evidence: after(''), hold: after('', 'oe'), redrive: withFields(after('~d~k', 'e'), { rules }), gated: after('~d') };
-  return { name: 'known_effect', correct: 'hold', afterHold: 'redrive', links };
+  const address = after('', `${fieldOf(home, 'options') ?? ''}${TIMEOUT_QUESTION}`);
+  return { name: 'known_effect', address, correct: 'hold', afterHold: 'redrive', links };
 }

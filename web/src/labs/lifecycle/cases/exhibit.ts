@@ -7,55 +7,53 @@ import type { CaseName } from './cases.ts';
 import type { CasesText } from './words.en.ts';
 
 export const exhibitStyles: CSSResult = css`
-  .evidence {
-    display: grid;
-    gap: var(--space-2);
-  }
-  .run:is(.tight, .compact) .evidence .note {
-    display: none;
-  }
-  .in-column .exhibit {
-    font-size: 1rem;
-    line-height: 2;
-  }
   .exhibit {
-    font-size: clamp(0.875rem, 1.5cqi, 1.05rem);
+    padding: var(--space-1) var(--space-3);
+    font-size: var(--text-sm);
+    line-height: 1.5;
     background: var(--paper);
-    border: 1px solid var(--line-strong);
-    border-radius: var(--radius-card);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-control);
+    & h3 {
+      font-size: 1em;
+      font-weight: 600;
+    }
+    & dl {
+      display: grid;
+      grid-template-columns: fit-content(35%) minmax(0, 1fr);
+      column-gap: var(--space-4);
+      margin: 0;
+    }
+    & dt {
+      color: var(--ink-soft);
+    }
+    & dd {
+      margin: 0;
+      overflow-wrap: anywhere;
+    }
+    &.diff dd {
+      font-family: var(--mono);
+      font-size: var(--text-xs);
+    }
   }
-  .exhibit h3 {
-    padding: 0.25em 0.8em;
-    font-size: 0.9em;
-    border-block-end: 1px solid var(--line-strong);
+  .narrow-stage .exhibit.diff {
+    padding-inline: var(--space-2);
+    & dl {
+      column-gap: var(--space-2);
+      align-items: baseline;
+    }
   }
-  .exhibit dl {
-    display: grid;
-    grid-template-columns: fit-content(35%) minmax(0, 1fr);
-    gap: 0.15em 1em;
-    margin: 0;
-    padding: 0.4em 0.8em;
-  }
-  .exhibit dt {
-    color: var(--ink-soft);
-  }
-  .exhibit dd {
-    margin: 0;
-    overflow-wrap: anywhere;
-  }
-  .exhibit.log {
-    --ink-soft: #aeb9cc;
-    color: #e8edf6;
-    background: #101828;
-  }
-  .exhibit:is(.log, .diff) dd {
-    font-family: var(--mono);
-  }
-  .exhibit:is(.log, .diff) dl {
-    font-size: 0.9em;
-  }
-  .exhibit.diff dl {
-    display: block;
+  .wide-stage .exhibit-place {
+    min-height: 6.75rem;
+    align-content: center;
+    & .exhibit {
+      width: fit-content;
+      margin: 0 auto var(--space-1);
+      font-size: 0.875rem;
+    }
+    & dl {
+      grid-template-columns: auto auto;
+    }
   }
 `;
 
@@ -63,7 +61,7 @@ export const exhibitStyles: CSSResult = css`
 type ExhibitName = CaseName | 'timeout';
 
 interface Exhibit {
-  kind?: 'log' | 'diff';
+  kind?: 'diff';
   title: string;
   /** Each is a label and a value. */
   rows: string[][];
@@ -81,9 +79,9 @@ function exhibitOf(name: ExhibitName, { record, policy }: View, sentBody: string
   const { age } = exhibits;
   switch (name) {
     case 'known_effect':
-      return { kind: 'log', ...exhibits.log(record.total_receives, 'POST /charges') };
+      return exhibits.log(record.total_receives, 'POST /charges');
     case 'timeout':
-      return { kind: 'log', ...exhibits.log(record.total_receives, record.operation_id) };
+      return exhibits.log(record.total_receives, record.operation_id);
     case 'identity':
       return compared(exhibits.identity, record.original_operation_id, record.operation_id);
     case 'body':
@@ -108,12 +106,13 @@ function exhibitOf(name: ExhibitName, { record, policy }: View, sentBody: string
 /** `sentBody` is the canonical body that the producer sent. */
 export function exhibit(name: ExhibitName, view: View, sentBody: string, words: CasesText): CaseStep['evidence'] {
   const { kind = '', title, rows } = exhibitOf(name, view, sentBody, words);
-  const card = html`<div class="evidence">
+  const card = html`<div class="exhibit-place">
     <section class="exhibit ${kind}" aria-label=${words.evidence} ${keepInView()}>
-      <h3>${words.evidence} · ${title}</h3>
+      <h3>${title}</h3>
       <dl>${rows.map(([label, value]) => html`<dt>${label}</dt><dd>${value}</dd>`)}</dl>
     </section>
-    <p class="note">${words.gatesHidden}</p>
   </div>`;
-  return { card, spoken: [[words.evidence, title], ...rows].map((row) => row.join(': ')).join('; ') };
+  const heading = name === 'timeout' ? [] : [[words.cases[name].title]];
+  const isTimeout = ['known_effect', 'no_effect', 'timeout'].includes(name);
+  return { card, isTimeout, spoken: [...heading, [words.evidence, title], ...rows].map((row) => row.join(': ')).join('; ') };
 }

@@ -4,13 +4,16 @@ import type { LabScreen } from '../../../core/view.ts';
 import { optionButtons } from '../../../ui/decision/options.ts';
 import { decisionStyles } from '../../../ui/decision/styles.ts';
 import type { CaseStep } from '../case-step.ts';
+import { codeOf } from '../code.ts';
 import type { PanelContext } from '../context.ts';
+import { actionsTaken } from '../guide/advice.ts';
 import { entryOf, FIRST_CASE } from '../menu.ts';
 import type { LabRun } from '../run.ts';
 import { trial } from '../scenario/trial.ts';
 import { taskStyles } from '../task-line.ts';
 import { movedSince } from './attempt.ts';
 import { deadLetter } from './decisions.ts';
+import { saveFirstFix } from './progress.ts';
 import type { CasesText } from './words.en.ts';
 
 type WrongOption = keyof CasesText['first']['wrong'];
@@ -23,12 +26,11 @@ const dockStyles = css`
 /** The start and the receives, which every option's link begins with. */
 const SHARED_STEPS = 2;
 
-/** The learner has done nothing to the course's message but receive it. */
+/** The course's message is in the DLQ for the first time, and the learner has not yet tried to get it out. */
 function isUndecided({ screen, run, hasCases, isNested }: PanelContext): boolean {
-  const isOnlyReceived = screen.moments.every(
-    ({ place, action }) => place === 'ahead' || place === 'aside' || [null, 'receive_once', 'receive_cycle'].some((it) => it === action),
-  );
-  return hasCases && !isNested && entryOf(run) === FIRST_CASE && isOnlyReceived && !screen.is_holding;
+  const isOnlyReceived = screen.path.every(({ at }) => at === 'receive');
+  const hasDeployed = actionsTaken(screen).includes('supported');
+  return hasCases && !isNested && entryOf(run) === FIRST_CASE && isOnlyReceived && !hasDeployed && screen.holds.length === 0;
 }
 
 export class FirstDecision {
@@ -53,14 +55,14 @@ export class FirstDecision {
   readonly #choose = (option: string): void => {
     const run = this.#run;
     const open = deadLetter.options[option] ?? '';
+    saveFirstFix(option);
     const copy = option === deadLetter.right ? undefined : trial(undefined, (engine) => engine.run({ open }));
     if (copy) {
       this.#tried.add(option);
       run.announce(run.last, movedSince(SHARED_STEPS, copy), copy);
     } else {
       // The fix is two steps of the run: deploying it, and marking the cause as fixed.
-      run.followGuide();
-      run.followGuide();
+      for (const work of ['deploy', 'confirm_fix']) if (run.screen?.guide?.advice === work) run.followGuide();
     }
     this.#latest = { option, copy, count: run.count };
   };
@@ -70,7 +72,12 @@ export class FirstDecision {
     const { option, copy } = this.#shown ?? {};
     if (context.screen.task === 'receive') this.#tried.clear();
     if (!context.showsNext) return advised;
-    if (option === deadLetter.right) return { ...advised, why: '', result: { code: '', ...first.right, tone: 'good' } };
+    if (option === deadLetter.right) {
+      const { verdict, words } = first.right;
+      const needsApproval = context.screen.guide?.advice === 'approve';
+      const result = { code: codeOf(context.screen.view.record), verdict, words: needsApproval ? words : '', tone: 'good' } as const;
+      return { ...advised, ...(needsApproval && { task: [] }), why: '', result };
+    }
     if (!isUndecided(context)) return advised;
     if (context.screen.guide?.advice !== 'deploy') return { ...advised, hidesTakeaway: true };
     const buttons = Object.entries(first.options).map(([id, label]) => ({
@@ -79,14 +86,15 @@ export class FirstDecision {
       result: this.#tried.has(id) ? first.wrong[id as WrongOption].result : undefined,
     }));
     const inputs = optionButtons({ decision: deadLetter, option }, first.question, buttons, this.#choose);
-    const asked = { task: [], due: first.question, hidesTakeaway: true, options: { inputs, styles: dockStyles } };
-    if (!copy) return asked;
-    const { verdict, why, harm } = first.wrong[option as WrongOption];
-    const used = `${copy.view.record.redrives}/${copy.view.policy.redrive_budget}`;
-    return {
-      ...asked,
-      result: { code: '', verdict, words: why, tone: 'held' },
-      copy: { screen: copy, title: first.copy, harm: harm(used) },
+    const asked = {
+      task: ['', ...first.setup],
+      isStory: true,
+      due: first.question,
+      hidesTakeaway: true,
+      options: { inputs, styles: dockStyles },
     };
+    if (!copy) return asked;
+    const { verdict, why } = first.wrong[option as WrongOption];
+    return { ...asked, task: [], result: { code: '', verdict, words: why, tone: 'held' }, copy };
   }
 }

@@ -16,7 +16,7 @@ import type { CaseStep } from '../case-step.ts';
 import type { PanelContext } from '../context.ts';
 import { freePlayStep } from '../free-play.ts';
 import { advisedStep } from '../guide/advice.ts';
-import { withOptions } from '../link-options.ts';
+import { asksTimeout, optionsIn, withOptions } from '../link-options.ts';
 import { entryOf, FIRST_CASE, FREE_PLAY, firstEntry, isCustom, modeEntries } from '../menu.ts';
 import type { LabRun } from '../run.ts';
 import { COURSE, withSteps } from '../scenario/link.ts';
@@ -27,8 +27,8 @@ import { Attempt } from './attempt.ts';
 import { cases, mainCases, timeoutCase } from './cases.ts';
 import { exhibitStyles } from './exhibit.ts';
 import { FirstDecision } from './first-decision.ts';
-import { type Choice, markOver, RESUME, saveAnchor, saveAnswers, savedAnswers } from './progress.ts';
-import { firstCase, recap, recapStyles, score } from './recap.ts';
+import { type Choice, clearAnswers, markOver, RESUME, saveAnchor, saveAnswers, savedAnswers } from './progress.ts';
+import { firstCase, gradeOf, recap, recapStyles, score } from './recap.ts';
 import { type CasesText, casesTexts } from './words.en.ts';
 
 export const styles: CSSResult[] = [decisionStyles, exhibitStyles, recapStyles];
@@ -62,6 +62,8 @@ export class CaseNavigator {
   readonly #answers = savedAnswers();
   readonly #sentBody = trial(undefined, (engine) => engine.view().record.body.canonical);
   #last: Opened | undefined;
+  /** The run that the learner left in Free play. */
+  #freeRun = '';
   /** The steps after which the last scenario's message can be redriven, if it ever can. */
   #ready: { home: string; steps: string | undefined } | undefined;
 
@@ -82,14 +84,14 @@ export class CaseNavigator {
 
   get current(): string | undefined {
     const run = this.#run;
-    return this.#opened?.id ?? (run.isFreePlay && !isCustom(run.home) ? FREE_PLAY : entryOf(run));
+    return this.#opened?.id ?? (run.options.isFreePlay && !isCustom(run.home) ? FREE_PLAY : entryOf(run));
   }
 
   /** The open entry, without its number. */
   get title(): string | undefined {
     const { menu, modes } = labWords[this.#host.language];
     const { current, attempt } = this;
-    if (this.#run.isFreePlay) return modes.free;
+    if (this.#run.options.isFreePlay) return modes.free;
     if (attempt?.case.anchor) return this.#words.cases[attempt.case.name].title;
     return current === FIRST_CASE ? menu.first : this.entries().find(({ id }) => id === current)?.title;
   }
@@ -111,7 +113,7 @@ export class CaseNavigator {
     const words = this.#words;
     const lab = labWords[this.#host.language];
     const text = toolsTexts[this.#host.language];
-    const status = (name: string, correct: Choice) => (this.#answers.get(name) === correct ? '✓' : undefined);
+    const status = (name: string, correct: Choice) => (gradeOf({ name, correct }, this.#answers) === 'correct' ? '✓' : undefined);
     const all = cases.map(({ name, anchor, correct }) => ({ id: anchor, title: words.cases[name].title, status: status(name, correct) }));
     return [
       { ...firstEntry(lab), status: status(firstCase.name, firstCase.correct) },
@@ -130,25 +132,42 @@ export class CaseNavigator {
     const id = wanted === RESUME ? this.#firstUnanswered() : wanted;
     const decided = cases.find(({ anchor }) => anchor === id);
     const challenge = challenges.find(({ anchor }) => anchor === id);
-    run.isFreePlay = id === FREE_PLAY || examples.some(({ link }) => link === id);
+    if (run.options.isFreePlay) this.#freeRun = run.link;
     if (isTourLink(id) && id !== RECAP && id !== FREE_PLAY) saveAnchor(id);
     else markOver();
-    run.options = { ...run.options, isAgent: false };
+    if (id === FREE_PLAY) {
+      this.#playFreely();
+      return;
+    }
+    run.options = { ...run.options, isAgent: false, isFreePlay: examples.some(({ link }) => link === id) };
     if (decided) {
       this.#mark(id, new Attempt(decided, run, (choice) => this.#record(decided.name, choice)));
     } else if (challenge || id === RECAP) {
       run.present(challenge?.link ?? COURSE, id);
       this.#mark(id);
     } else if (isTourLink(id)) {
-      run.present(COURSE, run.isFreePlay ? FREE_PLAY : FIRST_CASE);
+      run.present(COURSE, FIRST_CASE);
       // From its first action, the run has the core's links.
       run.anchor = undefined;
       this.#last = undefined;
     } else {
+      const { opened } = run;
       run.open(id);
-      this.#mark(id);
+      this.#mark(asksTimeout(id) ? entryOf(run) : id);
+      if (asksTimeout(id) && run.opened !== opened) this.#timeout()?.run();
     }
   };
+
+  /** Returns to the run that was left there, or else takes the current one along. */
+  #playFreely(): void {
+    const run = this.#run;
+    this.#last = undefined;
+    if (this.#freeRun && !run.options.isFreePlay) {
+      run.options = optionsIn(this.#freeRun) ?? run.options;
+      run.present(this.#freeRun, undefined);
+    }
+    run.playFreely();
+  }
 
   /** Returns to the start of the case or challenge. In the recap it clears the answers. */
   reset(): void {
@@ -157,7 +176,7 @@ export class CaseNavigator {
       attempt.restart();
     } else if (id === RECAP) {
       this.#answers.clear();
-      saveAnswers(this.#answers, false);
+      clearAnswers();
       this.open(FIRST_CASE);
     } else if (id && isTourLink(id)) {
       this.open(id);
@@ -196,11 +215,11 @@ export class CaseNavigator {
     const again = {
       name: 'again',
       label: text.actions.again,
-      run: this.#run.anchor && current !== RECAP ? context.reset : this.#restartScenario,
+      run: isTourLink(this.#run.anchor ?? '') && current !== RECAP ? context.reset : this.#restartScenario,
     };
     const end = nextPage ? { name: 'next-page', label: nextPage.label, run: () => location.assign(nextPage.href) } : again;
     if (!hasCases) return again;
-    if (entryOf(this.#run) !== FIRST_CASE) return this.#timeout(context) ?? end;
+    if (entryOf(this.#run) !== FIRST_CASE) return this.#timeout(focusTask) ?? end;
     const entries = this.entries();
     const [here, next] = entries.slice(entries.findIndex(({ id }) => id === current));
     if (!next || next.group !== here?.group) return end;
@@ -213,13 +232,18 @@ export class CaseNavigator {
   }
 
   /** An agent's or an author's message has one more case, if it can be redriven at all. */
-  #timeout({ screen: { view }, run }: PanelContext): LabAction | undefined {
-    if (this.attempt || view.altered) return undefined;
+  #timeout(onOpened?: () => void): LabAction | undefined {
+    const run = this.#run;
+    const view = run.screen?.view;
+    if (this.attempt || !view || view.altered) return undefined;
     const home = withOptions(run.home, run.options);
     if (this.#ready?.home !== home) this.#ready = { home, steps: stepsToRedrive(home) };
     const { steps } = this.#ready;
     if (!steps) return undefined;
-    const open = () => this.#mark(this.current, new Attempt(timeoutCase(home, steps, view.policy), run, () => undefined));
+    const open = () => {
+      this.#mark(this.current, new Attempt(timeoutCase(home, steps, view.policy), run, () => undefined));
+      onOpened?.();
+    };
     return { name: 'next', label: this.#words.actions.next, run: open };
   }
 
@@ -240,7 +264,7 @@ export class CaseNavigator {
       const retry = { name: 'again', label: text.actions.again, run: context.reset };
       return { task: [words.challenge, goal], ...(screen.forecasts.length > 0 ? { due: words.solve } : { forward: retry }) };
     }
-    if (run.isFreePlay) return { ...freePlayStep(context), ...(results === run.count && { task: ['', text.situations.lead] }) };
+    if (run.options.isFreePlay) return { ...freePlayStep(context), ...(results === run.count && { task: ['', text.situations.lead] }) };
     return this.firstDecision.step(context, words, advisedStep(context, onward));
   }
 }

@@ -1,6 +1,7 @@
 // The cases' stored progress: the open case for this tab, and the first choice in each case for this browser.
 //
-// The choices are a query string, `version=1&CASE=hold&…&complete=true`. The position has no version. In `sessionStorage` it
+// The choices are a query string, `version=2&CASE=hold&…&complete=true&first_fix=OPTION`. Version 1 has no `first_fix`, the first
+// option chosen in case 1; that case's own choice says only that it was finished. The position has no version. In `sessionStorage` it
 // is the open case's anchor, or a number from an older release; in `localStorage` it is `seen`, once the cases were finished
 // or left.
 import { localStore, sessionStore, storageKeys } from '../../../core/storage.ts';
@@ -10,7 +11,7 @@ export type Choice = 'hold' | 'redrive';
 /** In sessionStorage an anchor, `OVER`, or the number of gates explained so far (older releases). In localStorage, `seen`. */
 const PLACE = storageKeys.tourPosition;
 
-/** In localStorage: `version=1`, then `CASE=hold` or `CASE=redrive`, and `complete=true` once every case is answered. */
+/** In localStorage: `complete` is true once every case is answered. */
 const ANSWERS = storageKeys.tourAnswers;
 
 const OVER = '10';
@@ -46,6 +47,15 @@ export const isComplete = (): boolean => ['known_effect', 'no_effect', 'age', 'b
 export const savedAnswers = (): Map<string, Choice> =>
   new Map([...stored()].filter((entry): entry is [string, Choice] => entry[1] === 'hold' || entry[1] === 'redrive'));
 
-export function saveAnswers(answers: Map<string, Choice>, complete: boolean): void {
-  localStore.write(ANSWERS, String(new URLSearchParams([['version', '1'], ...answers, ['complete', String(complete)]])));
+export const savedFirstFix = (): string | undefined => stored().get('first_fix') ?? undefined;
+
+function save(answers: Map<string, Choice>, complete: string, firstFix: string | undefined): void {
+  const fields = [['version', '2'], ...answers, ['complete', complete], ...(firstFix ? [['first_fix', firstFix]] : [])];
+  localStore.write(ANSWERS, String(new URLSearchParams(fields)));
 }
+
+export const saveAnswers = (answers: Map<string, Choice>, complete: boolean): void => save(answers, String(complete), savedFirstFix());
+
+export const saveFirstFix = (option: string): void => save(savedAnswers(), stored().get('complete') ?? 'false', savedFirstFix() ?? option);
+
+export const clearAnswers = (): void => save(new Map(), 'false', undefined);

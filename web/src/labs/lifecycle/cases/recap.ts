@@ -2,10 +2,10 @@
 import { type CSSResult, css, html, nothing, type TemplateResult } from 'lit';
 import { icon } from '../../../ui/icon.ts';
 import { keepInView } from '../../../ui/stop-layout.ts';
-import { verdictIcons } from '../gate-list.ts';
 import { FIRST_CASE } from '../menu.ts';
 import { cases, mainCases } from './cases.ts';
-import type { Choice } from './progress.ts';
+import { deadLetter } from './decisions.ts';
+import { type Choice, savedFirstFix } from './progress.ts';
 import type { CasesText } from './words.en.ts';
 
 export const recapStyles: CSSResult = css`
@@ -51,11 +51,13 @@ export const recapStyles: CSSResult = css`
     color: var(--pass);
     background: var(--pass-soft);
   }
-  button.case:is(.unsafe, .needless) {
+  button.case:is(.unsafe, .needless, .wrong) {
     color: var(--held-ink);
     background: var(--held-soft);
   }
 `;
+
+const SIGNS = { right: 'M6 12.5l4 4L18 8', wrong: 'M7 7l10 10M17 7 7 17' };
 
 type Answers = ReadonlyMap<string, Choice>;
 
@@ -64,7 +66,9 @@ type Grade = keyof CasesText['grades'];
 /** Case 1, as it is stored and listed. */
 export const firstCase = { name: 'dead_letter', anchor: FIRST_CASE, correct: 'redrive' } as const;
 
-function gradeOf({ name, correct }: { name: string; correct: Choice }, answers: Answers): Grade {
+export function gradeOf({ name, correct }: { name: string; correct: Choice }, answers: Answers): Grade {
+  const fix = name === firstCase.name ? savedFirstFix() : undefined;
+  if (fix) return fix === deadLetter.right ? 'correct' : 'wrong';
   const choice = answers.get(name);
   if (!choice) return 'open';
   if (choice === correct) return 'correct';
@@ -80,7 +84,7 @@ export function recap(answers: Answers, words: CasesText, open: (anchor: string)
     const label = `${index + 1}. ${topic} (${words.grades[grade]})`;
     return html`<li>
       <button class="case ${grade}" aria-label=${label} title=${label} @click=${() => open(it.anchor)}>
-        ${index + 1}${grade === 'open' ? nothing : icon(verdictIcons[grade === 'correct' ? 'passes' : 'fails'])}
+        ${index + 1}${grade === 'open' ? nothing : icon(SIGNS[grade === 'correct' ? 'right' : 'wrong'])}
       </button>
       <span><b>${topic}</b> ${rule}</span>
     </li>`;

@@ -2,203 +2,164 @@
 import { translated } from '../../../ui/text/language.ts';
 import type { CaseName } from './cases.ts';
 
-/** `times` says how often the customer was charged. */
-type Outcome = (times: string) => string;
-
 export interface CaseWords {
-  setup: string;
-  hold: Outcome;
-  redrive: Outcome;
-  /** The same redrive with the gate on; absent where redriving is correct. */
-  gated?: Outcome;
-  takeaway: [topic: string, rule: string];
+  setup: string[];
+  hold: string;
+  /** The verdict on a wrong redrive. */
+  harm?: string;
+  redrive: string;
+  /** The verdict on the same redrive with the gates on; absent where redriving is correct. */
+  gated?: string;
+  takeaway: string[];
 }
 
 const cases: Record<CaseName, CaseWords & { title: string }> = {
   known_effect: {
     title: 'A payment timed out',
-    setup:
-      'This time the order is in the DLQ after an outage at the payment provider. The provider is back up, the redrive is approved, and the customer is waiting.',
-    hold: () => 'You asked the provider: the payment went through, and only the response was lost.',
-    redrive: (times) => `The customer was charged ${times}. The call that timed out had gone through; only its response was lost.`,
-    gated: () => 'Gate 4 refuses, so there is no double charge. Next, ask the provider whether this operation ID was charged.',
-    takeaway: [
-      'Gate 4, Known effect:',
-      'a timeout hides what the call did (its side effect). If that is unknown, hold and check. If it happened, do not redrive.',
-    ],
+    setup: ['The bank was down for two attempts, and did not answer the third.', 'It is up again, and the redrive is approved.'],
+    hold: 'You asked the bank: the third call had gone through.',
+    harm: 'Charged twice.',
+    redrive: 'The third call had gone through; only its reply was lost.',
+    gated: 'Gate 4 refuses: it may have been charged.',
+    takeaway: ['A timeout means that you do not know.', 'Ask first. If it was charged, record that and finish the order by hand.'],
   },
   remediation: {
     title: 'The ticket says “fixed”',
-    setup: 'The schema fix is merged and the ticket is closed. The redrive is approved.',
-    hold: () => 'The fix was merged but never deployed. The redrive budget is still unused.',
-    redrive: () => 'The fix was never deployed. The message failed again and used up its redrive budget.',
-    gated: () => 'Gate 3 refuses, and the redrive budget stays unused.',
-    takeaway: [
-      'Gate 3, Remediation:',
-      'a poison message fails the same way every time. Redrive only when the running consumer can process it.',
-    ],
+    setup: ['The schema fix is merged, and the ticket is closed.', 'The redrive is approved.'],
+    hold: 'The fix was merged, but never deployed.',
+    harm: 'It failed again.',
+    redrive: 'The fix was never deployed, and the one redrive is used up.',
+    gated: 'Gate 3 refuses: the consumer still cannot read it.',
+    takeaway: ['A poison message fails the same way every time.', 'Redrive only when the running consumer can process it.'],
   },
   no_effect: {
     title: 'Another timeout',
-    setup: 'This payment call timed out too. This time a teammate has looked up its operation ID at the provider. The redrive is approved.',
-    hold: () => 'There was nothing left to check.',
-    redrive: (times) => `The earlier attempts had no side effect, so the customer was charged ${times}.`,
-    takeaway: [
-      'Ruled out:',
-      'once the downstream system confirms that there was no side effect, gate 4 passes. Holding any longer only delays the customer.',
-    ],
+    setup: ['This call timed out too.', 'A teammate has looked it up, and the redrive is approved.'],
+    hold: 'It waited until it was too old, with nothing left to check.',
+    redrive: 'Nothing had been charged, so it passes every gate too.',
+    takeaway: ['Once the bank confirms no charge, send it.', 'Holding any longer only delays the customer.'],
   },
   approval: {
     title: 'Another team’s queue',
-    setup:
-      'You find this message in the billing team’s DLQ. Their consumer is healthy again. You asked in their channel and have no reply yet.',
-    hold: () => 'Billing replies that the customer is disputing this order. The decision is theirs.',
-    redrive: () => 'You charged for an order that billing knew was in dispute, and nobody had authorized it.',
-    gated: () => 'Gate 2 refuses until someone who owns the queue approves the redrive.',
-    takeaway: [
-      'Gate 2, Approval:',
-      'a redrive changes production data. Someone who knows the context must authorize it and be accountable.',
-    ],
+    setup: ['This order is in the billing team’s DLQ, and their consumer is healthy again.', 'You have asked in their channel.'],
+    hold: 'Billing replies that the customer disputes this order.',
+    harm: 'Charged without approval.',
+    redrive: 'Billing knew that the customer disputes this order.',
+    gated: 'Gate 2 refuses: the owner has not approved.',
+    takeaway: ['A redrive changes production data.', 'Someone who knows the context must approve it.'],
   },
   quarantined: {
     title: 'An alert fires',
-    setup:
-      'A message is failing, and the consumer has just been fixed. A teammate suggests redriving a copy from the log. Check where the original is.',
-    hold: (times) => `You sent no copy. The queue retried the original by itself, and the customer was charged ${times}.`,
-    redrive: (times) => `Your copy succeeded, and so did the queue’s retry of the original. The customer was charged ${times}.`,
-    gated: (times) => `Gate 1 refuses the copy. The queue still retries the original, so the customer is charged ${times}.`,
-    takeaway: [
-      'Gate 1, Quarantined:',
-      'redrive only from the DLQ. While the queue is still retrying a message, a redrive creates a duplicate.',
-    ],
+    setup: ['An order is failing, and the consumer has just been fixed.', 'A teammate offers to send a copy from the log.'],
+    hold: 'The queue retried the original by itself.',
+    harm: 'Charged twice.',
+    redrive: 'Your copy succeeded, and so did the queue’s own retry.',
+    gated: 'Gate 1 refuses the copy, and the original goes through.',
+    takeaway: ['Redrive only from the DLQ.', 'While the queue is still retrying, a redrive makes a duplicate.'],
   },
   age: {
     title: 'After the weekend',
-    setup:
-      'This order waited for a fix all weekend. It is valid while its age is below its time to live (TTL). The lab measures time in ticks.',
-    hold: () => 'The order has expired. Ask the customer whether they still want it.',
-    redrive: () => 'The order had expired. The customer paid for something that they no longer need.',
-    gated: () => 'Gate 5 refuses because the age has reached the TTL. The customer is not charged.',
-    takeaway: [
-      'Gate 5, Age:',
-      'a request can go stale. Count its age from creation, not from the redrive. Some messages, such as accounting entries, must never expire.',
-    ],
+    setup: ['This order waited all weekend for a fix.', 'The fix is deployed, and the redrive is approved.'],
+    hold: 'It has expired, so ask the customer whether they still want it.',
+    harm: 'Charged for an expired order.',
+    redrive: 'The customer no longer needed it.',
+    gated: 'Gate 5 refuses: the order has expired.',
+    takeaway: ['A request can go stale.', 'Count its age from its creation, not from the redrive.'],
   },
   identity: {
     title: 'Exported and imported',
-    setup: 'A script exported the DLQ and imported it again. The consumer is fixed, and the redrive is approved.',
-    hold: () => 'The script replaced the operation ID. Restore the original before you redrive.',
-    redrive: () => 'The charge was recorded under another ID. The original order still looks unpaid and could be charged again.',
-    gated: () => 'Gate 6 refuses because the operation ID differs from the original.',
-    takeaway: [
-      'Gate 6, Identity:',
-      'the operation ID is the idempotency key. If it changes, downstream systems cannot detect a duplicate.',
-    ],
+    setup: ['A script exported the DLQ and imported it again.', 'The consumer is fixed, and the redrive is approved.'],
+    hold: 'The script replaced the operation ID, so restore that first.',
+    harm: 'Charged under another ID.',
+    redrive: 'The original order looks unpaid, and could be charged again.',
+    gated: 'Gate 6 refuses: the operation ID has changed.',
+    takeaway: ['The operation ID is the idempotency key.', 'If it changes, nobody can detect a duplicate.'],
   },
   near_expiry: {
     title: 'A slow fix',
-    setup: 'The fix took a long time, and this is the oldest message in the DLQ. The consumer is idle and would process it immediately.',
-    hold: () => 'There had been enough time to process it.',
-    redrive: (times) => `The order was processed within its TTL, and the customer was charged ${times}.`,
-    takeaway: [
-      'Holding has a cost:',
-      'an old message is still valid until it reaches its TTL. The clock keeps running during a hold, so every hold needs an owner and a deadline.',
-    ],
+    setup: ['The fix took a long time, and this is the oldest order in the DLQ.', 'The redrive is approved.'],
+    hold: 'There had been enough time to process it.',
+    redrive: 'It was processed before it expired.',
+    takeaway: ['Holding has a cost.', 'The clock keeps running, so give every hold an owner and a deadline.'],
   },
   body: {
     title: 'Opened in an editor',
-    setup:
-      'This message orders a video review. A teammate opened it while debugging. The consumer is now fixed, and the redrive is approved.',
-    hold: () => 'One character of the video ID was changed, so this would review the wrong video.',
-    redrive: () => 'One character of the video ID had changed. The customer paid for a review of the wrong video.',
-    gated: () => 'Gate 7 refuses because the body’s hash, a fingerprint of its content, differs from the original.',
-    takeaway: ['Gate 7, Body:', 'an edited body is a different request. Fix the consumer, or have the producer send a new message.'],
+    setup: ['A teammate opened this order while debugging.', 'The consumer is fixed, and the redrive is approved.'],
+    hold: 'The video ID was changed, so this would review the wrong video.',
+    harm: 'Charged for the wrong video.',
+    redrive: 'One character of the video ID had changed.',
+    gated: 'Gate 7 refuses: the body differs from the original.',
+    takeaway: ['An edited body is a different request.', 'Have the sender send a new message instead.'],
   },
   same_hash: {
     title: 'Restored from a log',
-    setup: 'A damaged body was restored from the producer’s log. Its JSON keys are now in a different order. Canonical JSON sorts them.',
-    hold: () => 'The hashes matched all along.',
-    redrive: (times) => `The hashes match, so it is the same request. The customer was charged ${times}.`,
-    takeaway: ['Same content:', 'the hash is computed from canonical JSON. Key order and spacing do not change it; a changed value does.'],
+    setup: ['A damaged body was restored from the sender’s log, with its keys in another order.', 'The redrive is approved.'],
+    hold: 'The contents matched all along.',
+    redrive: 'The hashes match, so it is the same request.',
+    takeaway: ['The hash is taken from canonical JSON.', 'Key order and spacing do not change it; a changed value does.'],
   },
   redrive_budget: {
     title: 'Back in the DLQ',
-    setup: 'The DLQ was restored from a backup, and this message looks familiar. Its side-effect check dates from before the backup.',
-    hold: () => 'This message was already redriven and processed. The backup brought it back.',
-    redrive: (times) => `It had already been redriven and processed. The customer was charged ${times}.`,
-    gated: (times) => `Gate 8 refuses because the budget is used up. The customer is charged only ${times}.`,
-    takeaway: [
-      'Gate 8, Redrive budget:',
-      'unlimited redrives are just a slower retry loop. The budget limits the damage when other evidence is wrong.',
-    ],
+    setup: ['The DLQ was restored from a backup, and this order looks familiar.', 'Its check at the bank is older than the backup.'],
+    hold: 'It was already redriven, and the backup brought it back.',
+    harm: 'Charged twice.',
+    redrive: 'It had already been redriven and processed.',
+    gated: 'Gate 8 refuses: its one redrive is used up.',
+    takeaway: ['Unlimited redrives are a slow retry loop.', 'The budget limits the harm when other evidence is wrong.'],
   },
   final: {
     title: 'A busy consumer',
-    setup: 'The fix is deployed, nothing was charged, and the redrive is approved. The consumer is working through a backlog.',
-    hold: () => 'All eight gates pass now, but the message would expire while it waits for the consumer.',
-    redrive: () => 'The order was valid when you sent it, but expired in the backlog. The customer was charged anyway.',
-    gated: () => 'The redrive passes, and then the final Age gate refuses at consume. The customer is not charged.',
-    takeaway: [
-      'Final gates:',
-      'inputs can change between check and use. The consumer checks side effect, age, identity, body and schema again. That narrows the gap, but cannot close it.',
-    ],
+    setup: ['This order is fixed and approved, but the consumer has a backlog.', 'Nothing will check it after you send it.'],
+    hold: 'It is valid now, but would expire while it waits.',
+    harm: 'Charged for an expired order.',
+    redrive: 'It was valid when you sent it, but expired in the backlog.',
+    gated: 'It passes all eight, then gate 5 refuses at its second check.',
+    takeaway: ['A check can go stale.', 'So the consumer checks gates 3 to 7 again, just before it acts.'],
   },
 };
 
 export const words = {
   cases,
   first: {
-    question: 'The consumer, the program that handles orders, reads only v1. This order is v2. How do you get the same order through?',
-    options: { resend: 'Retry, in case it passes', deploy: 'Add v2 to the consumer', rewrite: 'Rewrite the message as v1' },
-    right: { verdict: 'Right: that is remediation.', words: 'A redrive must now pass eight checks (gates).' },
+    setup: ['It failed three times, so it moved to the dead-letter queue (DLQ).'],
+    question: 'How do you get this order through?',
+    options: { resend: 'Send it again, unchanged', deploy: 'Add v2 to the consumer', rewrite: 'Rewrite the order as v1' },
+    right: { verdict: 'Right: fix the cause.', words: 'Gate 2 still needs the owner’s approval.' },
     wrong: {
-      resend: {
-        verdict: 'It failed again.',
-        why: 'That cures an outage, but a poison message fails every time.',
-        result: 'DLQ again',
-        harm: (used: string): string => `Back in the DLQ. Redrives used: ${used}`,
-      },
-      rewrite: {
-        verdict: 'Refused.',
-        why: 'An edited body is no longer the order that the customer placed.',
-        result: 'Refused',
-        harm: (): string => 'Not sent: the body was changed (gate 7)',
-      },
+      resend: { verdict: 'Gate 3 refuses.', why: 'Even if approved, it would only fail again.', result: 'Gate 3' },
+      rewrite: { verdict: 'Gate 7 refuses.', why: 'Even if approved, it is not what the customer sent.', result: 'Gate 7' },
     },
-    copy: 'If you did that:',
     notShared: 'The link opens the question, not the trial on a copy.',
   },
-  firstTakeaway: [
-    'Normal recovery:',
-    'fix the cause, get an approval, then redrive once. Brokers do not run the gates; your redrive tool and consumer must.',
-  ],
+  firstTakeaway: ['Fix the cause, get an approval, then redrive once.', 'A real queue has no gates until you build them.'],
   timeout: {
-    setup: 'This time the last attempt timed out. The downstream system is back up, and the redrive is approved.',
-    refused: 'The redrive is refused.',
+    setup: ['This time the last attempt timed out.', 'The downstream system is up again, and the redrive is approved.'],
+    redrive: 'The earlier call had gone through; only its reply was lost.',
+    gated: 'Gate 4 refuses: it may have happened already.',
+    takeaway: ['A timeout means that you do not know.', 'Ask first. If it happened, record that and finish the rest by hand.'],
   },
   groups: { more: 'More cases', challenges: 'Challenges' },
   evidence: 'Evidence',
-  gatesHidden: 'The gates return once you have decided.',
   exhibits: {
-    sent: 'From the sender (producer)',
-    now: 'In the DLQ now',
+    sent: 'Sent',
+    now: 'Now',
     identity: 'Operation ID',
-    body: 'Message body, as canonical JSON',
+    body: 'Message body',
     age: {
       title: 'DLQ dashboard',
-      label: 'Message age',
-      limit: 'Time to live (TTL)',
-      ticks: (count: number): string => `${count} ticks`,
+      label: 'Order’s age',
+      limit: 'Expires at',
+      ticks: (count: number): string => `${count} clock ticks`,
       consumer: 'Consumer',
-      idle: 'Idle: it would process the message now',
-      busy: 'Backlog: it would reach the message at the next tick',
+      idle: 'Idle: takes it at once',
+      busy: 'Gets to it in 1 tick',
     },
     log: (attempt: number, request: string): { title: string; rows: string[][] } => ({
       title: 'Consumer log',
       rows: [
+        ...(attempt > 1 ? [['Earlier', 'connection refused']] : []),
         [`Attempt ${attempt}`, `${request}: request sent`],
         [`Attempt ${attempt}`, 'ERROR timeout: no response'],
-        ['Queue', 'failed; moved to the DLQ'],
       ],
     }),
     remediation: {
@@ -210,10 +171,10 @@ export const words = {
       ],
     },
     no_effect: {
-      title: 'Payment provider’s dashboard',
+      title: 'The bank’s dashboard',
       rows: [
-        ['Search', 'This message’s operation ID'],
-        ['Status', 'Rejected, not charged'],
+        ['Search', 'video-review-17'],
+        ['Status', 'Failed before charging'],
         ['Pending', 'No requests'],
       ],
     },
@@ -242,19 +203,16 @@ export const words = {
       ],
     },
   },
-  prompt: 'Is this message safe to redrive?',
-  noGates: 'A broker (queue server) runs no gates.',
-  avoided: 'This is what you avoided.',
-  passed: 'Every gate passed.',
-  correct: 'Correct.',
-  unsafe: 'Unsafe redrive.',
-  needless: (age: number): string => `Needless hold. It was safe to redrive, but it stayed in the DLQ and expired at ${age} ticks.`,
-  recovered: (times: string): string => `The unchanged message was processed, and the customer was charged ${times}.`,
+  prompt: 'What do you do?',
+  passed: 'Charged once.',
+  correct: 'Right.',
+  needless: 'The order expired on hold.',
+  recovered: ['Charged once.', 'The unchanged order went through.'],
   actions: {
-    hold: 'Hold',
-    unchecked: 'Redrive',
-    redrive: 'What if you had redriven?',
-    gated: 'Try again with the gates',
+    hold: 'Leave it in the DLQ (hold)',
+    unchecked: 'Send it again (redrive)',
+    redrive: 'What if you had sent it again?',
+    gated: 'Rewind, with the gates on',
     recovered: 'Deploy the fix and redrive',
     next: 'Next case',
   },
@@ -278,7 +236,7 @@ export const words = {
       lesson: 'Retries fix transient failures. The DLQ is for poison messages.',
     },
   },
-  grades: { open: 'not answered', correct: 'correct', unsafe: 'unsafe redrive', needless: 'needless hold' },
+  grades: { open: 'not answered', correct: 'correct', wrong: 'wrong fix', unsafe: 'unsafe redrive', needless: 'needless hold' },
   recap: 'Recap',
   rule: 'Redrive when the evidence shows that it is safe, and hold when it does not',
   score: (correct: number, all: number, unsafe: number, needless: number): string =>

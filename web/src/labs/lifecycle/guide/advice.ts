@@ -3,6 +3,7 @@ import type { Gate, LabScreen, StateName } from '../../../core/view.ts';
 import type { LabAction } from '../../../ui/control-bar.ts';
 import { gateNumber } from '../../../ui/gate-number.ts';
 import type { CaseStep } from '../case-step.ts';
+import { codeOf } from '../code.ts';
 import type { PanelContext } from '../context.ts';
 import { isCustom } from '../menu.ts';
 import { afterRefusal, deliverAction, firstMove, moveAction } from '../move-buttons.ts';
@@ -88,6 +89,22 @@ function whyThisGate(advised: Gate | undefined, { screen, guideWords: { order } 
   return advised ? order.fixFirst : order.factFirst(gateNumber[first]);
 }
 
+/** The names of the actions that led to the current step. */
+export const actionsTaken = ({ moments }: LabScreen): string[] =>
+  moments.flatMap(({ place, action }) => {
+    if (!action || place === 'ahead' || place === 'aside') return [];
+    return typeof action === 'object' ? Object.keys(action) : action;
+  });
+
+const CASE_ACTIONS = ['receive_cycle', 'supported', 'remediation_fixed', 'approved', 'redrive', 'consume'];
+
+/** Whether the course's message or the agent's call has come only the way that case 1 leads. */
+function followsCase({ screen, run, hasCases }: PanelContext): boolean {
+  const isOnTrack = actionsTaken(screen).every((name) => CASE_ACTIONS.includes(name));
+  const isStray = run.last === 'not_in_dlq' || (typeof run.last === 'object' && ('unchanged' in run.last || 'refusal' in run.last));
+  return hasCases && !isCustom(run.home) && isOnTrack && !isStray && !screen.view.record.hold;
+}
+
 export function advisedStep(context: PanelContext, onward: () => LabAction): CaseStep {
   const { screen, guideWords, showsNext, form } = context;
   const missingSchema = missingSchemaStep(context);
@@ -100,5 +117,9 @@ export function advisedStep(context: PanelContext, onward: () => LabAction): Cas
   }
   // A hold that nothing forces leaves the next action open.
   if (screen.is_holding && !screen.guide?.blocked_by) return { task: guideWords.steps.holding, gate, forward };
-  return { task: form.shareTask(context) ?? task, gate, why: whyThisGate(gate, context), forward };
+  if (!followsCase(context)) return { task: form.shareTask(context) ?? task, gate, why: whyThisGate(gate, context), forward };
+  if (screen.task !== 'done') return { task, gate, forward, isStory: true, hidesTakeaway: screen.task === 'receive' };
+  const [verdict = '', words = ''] = task;
+  const result = { code: codeOf(screen.view.record), verdict, words, tone: 'good' } as const;
+  return { task: ['', ...guideWords.closing], result, forward, isStory: true };
 }

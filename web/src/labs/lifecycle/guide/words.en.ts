@@ -4,12 +4,12 @@ import { translated } from '../../../ui/text/language.ts';
 
 export const words = {
   steps: {
-    deploy: ['Fix the cause.', 'A redrive must pass eight checks (gates). Gate 3 needs a consumer that reads this schema.'],
+    deploy: ['Fix the cause.', 'Gate 3 needs a consumer that reads this schema.'],
     confirm_fix: ['Confirm the fix.', 'The new consumer passes your test, so mark gate 3 as fixed.'],
-    approve: ['Approve.', 'With the fix in place, approve the redrive. Gates 2 and 3 are the only ones that your work can satisfy.'],
-    redrive: ['Redrive.', 'Your work is done, and the evidence at gates 4 to 8 shows no risk. Press Redrive to allow one more attempt.'],
-    consume: ['Consume.', 'Press Consume: the consumer repeats five gates, then takes the message.'],
-    done: ['Processed, and charged once.', 'That is normal recovery: fix the cause, approve, redrive once. In the next case, you decide.'],
+    approve: ['Get an approval.', 'Gate 2 needs the owner to agree.'],
+    redrive: ['It is fixed and approved.', 'Now send it back through the gates: that is a redrive.'],
+    consume: ['It is sent, but not processed yet.', 'Gates 3 to 7 check it again before the consumer takes it.'],
+    done: ['Charged once.', 'You fixed the consumer, and left the order as it was.'],
     duplicated: ['Processed, but not safely.', 'An earlier charge was not ruled out. The next case shows what to do instead.'],
     noSchema: ['This message has no "schema_version".', 'The lab’s consumer needs that field. Add it to the scenario, and start again.'],
     holding: ['You chose not to redrive.', 'The message stays in the DLQ, and nothing rules out a later redrive.'],
@@ -29,6 +29,8 @@ export const words = {
       'Gate 4 guards only redrives. An ordinary delivery needs an idempotent consumer (chapter 2), and this one is not.',
     ],
   },
+  /** After case 1. */
+  closing: ['In real life, check SUCCEEDED against the bank’s records.', 'A real queue has no gates until you build them.'],
   /** The reason goes between the title and the instruction. */
   blocked: {
     hold: ['Do not redrive.'],
@@ -37,7 +39,7 @@ export const words = {
     consume: ['It is no longer safe.', 'Press Consume, and the final gates refuse it.'],
   },
   reasons: {
-    unknown: 'Only the payment provider knows if it charged (gate 4): look up the operation ID in its dashboard or API.',
+    unknown: 'Only the bank knows if it charged (gate 4), so ask it about this operation ID.',
     happened: 'The customer was already charged (gate 4), and no fix or approval undoes that.',
     gates: {
       remediation: 'The body has no valid "schema_version", so no consumer can read it (gate 3).',

@@ -2,6 +2,7 @@
 import { html, noChange, nothing, type TemplateResult } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
 import { type Controls, controlBar, type LabAction } from '../../../ui/control-bar.ts';
+import { wide } from '../../../ui/diagram/geometry.ts';
 import { dock, dockOutlet } from '../../../ui/dock.ts';
 import { experiment } from '../../../ui/experiment.ts';
 import type { CaseStep } from '../case-step.ts';
@@ -10,7 +11,7 @@ import type { LabContext } from '../context.ts';
 import { counters } from '../counters.ts';
 import { resultOf } from '../result.ts';
 import { taskStyles } from '../task-line.ts';
-import { isTight, shownMessage, shownScreen, stage } from './stage.ts';
+import { shownMessage, shownScreen, showsCounters, stage } from './stage.ts';
 
 /** What a mode puts into the layout. */
 interface Parts {
@@ -18,11 +19,14 @@ interface Parts {
   /** Below the diagram, or beside it in a replay and a compact exercise. */
   side: unknown;
   above?: unknown;
-  /** At the top of the story column. It includes the message. */
+  /** At the top and at the bottom of the story column. */
   header?: unknown;
-  /** A row of buttons before the gates. */
+  footer?: unknown;
+  /** Below the picture. */
   switches?: unknown;
-  /** A link below the gates. */
+  /** The mode shows the message elsewhere, or not at all. */
+  omitsMessage?: boolean;
+  /** A link under Experiment. */
   related?: unknown;
   /** After the result in the dock. */
   messages?: unknown;
@@ -36,27 +40,26 @@ interface Parts {
 
 /** Undo, Reset and Share. */
 export const standardControls = (context: LabContext): Controls => ({
-  undo: controlOf('back', context, context.undo !== undefined),
-  reset: controlOf('restart', context),
+  ...(!context.isUntouched && { undo: controlOf('back', context, context.undo !== undefined), reset: controlOf('restart', context) }),
   share: context.allowed ? undefined : { run: context.share },
 });
 
 /** A lab around this one adds to Experiment through the slot of that name. */
-function below(context: LabContext, { step, hasToolbar, moreActions }: Parts): unknown {
+function below(context: LabContext, { step, hasToolbar, moreActions, related }: Parts): unknown {
   return context.later((tools, loaded) => {
     const { text, compact, isFree } = context;
     const screen = shownScreen(context, step);
     const history = step?.unchecked ? nothing : tools.history(loaded);
     if (compact) return history;
     const content = html`${moreActions ? controlBar({ actions: moreActions }, text) : nothing}
-      ${isTight(context) ? counters(screen, text, undefined) : nothing}${history}
-      ${hasToolbar ? tools.toolbar(step?.copy ? loaded : { ...loaded, screen }) : nothing}<slot name="experiment"></slot>`;
+      ${showsCounters(context, step) ? nothing : counters(screen, text)}${history}
+      ${hasToolbar ? tools.toolbar(step?.copy ? loaded : { ...loaded, screen }) : nothing}${related}<slot name="experiment"></slot>`;
     return [experiment(content, text, context.experiment), isFree && !step?.hidesTakeaway ? tools.labTakeaway(loaded) : nothing];
   });
 }
 
 export function board(context: LabContext, parts: Parts): TemplateResult {
-  const { controls, side, above, header, switches, step, messages, caption } = parts;
+  const { controls, side, above, header, footer, switches, step, messages, caption } = parts;
   const { screen, run, text, words, compact, isFree, hasColumns, later } = context;
   const showsNext = context.showsNext && !screen.is_holding && !step?.result && !step?.options;
   const next = showsNext ? screen.forecasts.find(({ name }) => context.allows(name)) : undefined;
@@ -72,12 +75,14 @@ export function board(context: LabContext, parts: Parts): TemplateResult {
     full: !compact && isFree,
     'in-column': context.hasStoryColumn,
     'on-site': context.isOnSite,
-    tight: isTight(context),
   };
   const onKeydown = (event: KeyboardEvent) => isOperable && onKey(event, context);
-  const hasMessage = !step?.recap && !header;
+  // In a host page, the dock must directly follow a narrow picture.
+  const isSideInStage = !hasColumns && (context.geometry === wide || context.isOnSite || Boolean(step?.evidence));
+  const hasMessage = !step?.recap && !parts.omitsMessage;
   const options = {
     header,
+    footer,
     isPending: context.travel.leg !== undefined,
     messages,
     styles: messages ? taskStyles : undefined,
@@ -87,11 +92,10 @@ export function board(context: LabContext, parts: Parts): TemplateResult {
   return html`<div class="run ${classMap(kinds)}" data-case=${context.caseName ?? nothing} @keydown=${onKeydown}>
     ${above}
     <div class="board ${hasColumns && side && !step?.recap ? 'columns' : ''}">
-      ${step?.recap ?? stage(context, step, next, caption)} ${step?.evidence?.card}
-      ${hasMessage ? shownMessage(context, step) : nothing}<div class="switches-row">${switches}</div>
-      ${dock(graded ? { ...result, graded } : result, run.count, controls, text, options)} ${dockOutlet} ${step?.recap ? nothing : side}
+      ${step?.recap ?? stage(context, step, next, [caption, isSideInStage ? side : nothing])}
+      ${hasMessage ? shownMessage(context, step) : nothing}${switches}
+      ${dock(graded ? { ...result, graded } : result, run.count, controls, text, options)} ${dockOutlet} ${step?.recap || isSideInStage ? nothing : side}
     </div>
-    ${parts.related}
-    <div class="below">${context.isPainting ? noChange : isOperable ? below(context, parts) : nothing}</div>
+    <div class="below">${context.isPainting ? noChange : isOperable && !context.isUntouched ? below(context, parts) : nothing}</div>
   </div>`;
 }

@@ -3,7 +3,7 @@ import type { TemplateResult } from 'lit';
 import type { LabAction } from '../../../ui/control-bar.ts';
 import type { LabControl } from '../allowed.ts';
 import type { LabContext } from '../context.ts';
-import { gateList, gatesToggle } from '../gate-list.ts';
+import { gateList } from '../gate-list.ts';
 import { firstMove, moveButtons } from '../move-buttons.ts';
 import { board, standardControls } from './board.ts';
 
@@ -24,6 +24,5 @@ export const exerciseMode = (context: LabContext): TemplateResult =>
   board(context, {
     controls: context.allowed?.length ? { actions: actions(context), ...standardControls(context) } : undefined,
     side: reachesGates(context.allowed) ? gateList(context) : undefined,
-    switches: reachesGates(context.allowed) ? gatesToggle(context, undefined) : undefined,
     hasToolbar: true,
   });

@@ -3,11 +3,10 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Controls } from '../../../ui/control-bar.ts';
 import { labHeading } from '../../../ui/heading.ts';
 import { labLink } from '../../../ui/lab-link.ts';
-import { segments } from '../../../ui/segments.ts';
 import type { CaseStep } from '../case-step.ts';
 import type { LabContext } from '../context.ts';
-import { gateList, gatesToggle } from '../gate-list.ts';
-import { AGENT, FIRST_CASE, FREE_PLAY, isCustom } from '../menu.ts';
+import { gateList } from '../gate-list.ts';
+import { AGENT, FIRST_CASE, FREE_PLAY } from '../menu.ts';
 import { afterRefusal, deliverAction, firstMove, moveAction, moveButtons } from '../move-buttons.ts';
 import { taskLine } from '../task-line.ts';
 import { board, standardControls } from './board.ts';
@@ -18,16 +17,13 @@ export function firstStep(context: LabContext): CaseStep {
   const { screen, text, words, showsNext, reset } = context;
   const move = firstMove(context);
   const isAdvised = showsNext && !screen.view.altered;
-  if (isAdvised && screen.guide?.advice === 'receive') return { task: words.guide.start, forward: deliverAction(context) };
+  if (isAdvised && screen.guide?.advice === 'receive')
+    return { task: words.guide.start, forward: deliverAction(context), isStory: context.isOpening };
   return {
     task: isAdvised ? [] : undefined,
     forward: move ? moveAction(move, context) : { name: 'again', label: text.actions.again, run: reset },
   };
 }
-
-/** Nothing has happened yet to the course's message or the agent's call. */
-const isOpening = ({ screen, run, hasCases, isFreePlay, showsNext }: LabContext): boolean =>
-  hasCases && showsNext && !isFreePlay && !screen.can_undo && !run.anchor && !isCustom(run.home) && run.last !== 'not_in_dlq';
 
 function controls(context: LabContext, { forward, due, actions }: CaseStep): Controls {
   const all = actions ?? (context.screen.task === 'recover' ? afterRefusal(context) : moveButtons(context, undefined));
@@ -40,58 +36,57 @@ function controls(context: LabContext, { forward, due, actions }: CaseStep): Con
   return { forward, due, actions: others, ...standard };
 }
 
-function modeSwitch({ run, words, isFreePlay, openEntry }: LabContext): TemplateResult {
+/** The two modes that are not open. */
+function modes({ run, words, isFreePlay, openEntry }: LabContext): TemplateResult {
   const { title, cases, agent, free } = words.modes;
   const current = isFreePlay ? FREE_PLAY : run.options.isAgent ? AGENT : FIRST_CASE;
-  const mode = (label: string, id: string) => ({ label, isOn: id === current, select: () => openEntry(id) });
-  return segments('radio', title, [mode(cases, FIRST_CASE), mode(agent, AGENT), mode(free, FREE_PLAY)]);
+  const all = Object.entries({ [FIRST_CASE]: cases, [FREE_PLAY]: free, [AGENT]: agent }).filter(([id]) => id !== current);
+  return html`<div class="modes" role="group" aria-label=${title}>${all.map(([id, label]) => html`<button @click=${() => openEntry(id)}>${label}</button>`)}</div>`;
 }
 
 function heading(context: LabContext, picker: unknown): unknown {
-  const { screen, run, text, words, compact, isOnSite, isFreePlay, hasStoryColumn } = context;
+  const { screen, run, text, words, compact, isOnSite, isFreePlay, hasStoryColumn, isOpening } = context;
   const isStart = !screen.can_undo && !run.anchor;
-  const onSite = isFreePlay ? (isStart || hasStoryColumn) && words.freePlay : isStart && !isOpening(context) && words.setup;
+  const onSite = isFreePlay ? (isStart || hasStoryColumn) && words.freePlay : isStart && !isOpening && words.setup;
   return [
     compact
       ? html`<h2 class="unseen">${text.lab.title}</h2>${picker}`
       : labHeading(words.title, isOnSite ? onSite || '' : words.setup, picker),
-    isOnSite && !hasStoryColumn && isOpening(context) ? html`<p class="opening-title" aria-hidden="true">${words.title}</p>` : nothing,
+    isOnSite && !hasStoryColumn && isOpening ? html`<p class="opening-title" aria-hidden="true">${words.title}</p>` : nothing,
     screen.view.altered ? html`<p class="problem">${text.lab.altered}</p>` : nothing,
   ];
 }
 
 /** The picture has the heading for screen readers. */
-function columnHeader(context: LabContext, step: CaseStep): TemplateResult {
-  const title = (step.isOpening ? undefined : context.entryTitle) ?? context.words.title;
-  return html`<div class="lab-header">
-    ${modeSwitch(context)}<p class="story-title" aria-hidden="true">${title}</p>${step.recap ? nothing : shownMessage(context, step)}
-  </div>`;
+function columnHeader({ entryTitle, words }: LabContext, { isOpening }: CaseStep): TemplateResult {
+  return html`<p class="story-title lab-header ${isOpening ? 'hero' : ''}" aria-hidden="true">${isOpening ? words.title.replace('. ', '.\n') : (entryTitle ?? words.title)}</p>`;
 }
 
-export function mainMode(context: LabContext, step: CaseStep, picker: unknown): TemplateResult {
-  const { run, text, words, compact, hasCases, isOnSite, later } = context;
-  const note = context.panel === 'note' ? later((tools, loaded) => tools.decisionNote(loaded)) : undefined;
-  const footer = compact ? nothing : labLink('check', words.turnOff, run.link, context.way);
-  const exercise = run.options.isAgent && !compact ? labLink('code', words.codeTool, 'agent-tool', context.way) : nothing;
+export function mainMode(context: LabContext, given: CaseStep, picker: unknown): TemplateResult {
+  const { run, text, words, compact, hasCases, isOnSite, hasStoryColumn, later } = context;
+  const note = context.panel === 'note' && !given.copy ? later((tools, loaded) => tools.decisionNote(loaded)) : undefined;
   const { right, wrong } = run.predictions.tally;
-  const opening = isOnSite && isOpening(context) && { task: ['', words.opening], isOpening: true };
-  const shown = { ...step, ...(hasCases ? opening : { task: undefined }) };
-  const hasGates = !step.evidence && !step.recap && !note;
+  const opening = isOnSite && context.isOpening && { task: ['', ...words.opening], isOpening: true };
+  const step = { ...given, ...(hasCases ? opening : { task: undefined }) };
   const all = controls(context, step);
-  const isCrowded = step.options && context.isOnSite && !compact;
-  // The gates of a copy cannot be changed.
-  const gates = step.copy ? { ...context, screen: step.copy.screen, allows: () => false } : context;
+  // A case has one button, or its options. The lab's other moves are then under Experiment.
+  const isCrowded = isOnSite && !compact && Boolean(step.options || (step.isStory && !step.actions));
+  const isStoryOnSite = isOnSite && Boolean(step.isStory);
+  // A phone has room for the message only where case 1 asks about it.
+  const hasMessageInDock = !step.recap && (hasStoryColumn || (isStoryOnSite && step.options && !step.copy));
   return board(context, {
-    step: shown,
+    step,
     above: heading(context, picker),
-    header: context.hasStoryColumn ? columnHeader(context, shown) : undefined,
-    switches: [isOnSite && !context.hasStoryColumn ? modeSwitch(context) : nothing, hasGates ? gatesToggle(context, step) : nothing],
-    messages: taskLine(shown, words),
+    header: hasStoryColumn ? columnHeader(context, step) : undefined,
+    footer: hasStoryColumn ? [step.isOpening ? html`<p class="small-print">${words.simulation}</p>` : nothing, modes(context)] : undefined,
+    switches: step.isOpening && !hasStoryColumn ? modes(context) : nothing,
+    omitsMessage: hasStoryColumn || isStoryOnSite,
+    messages: [taskLine(step, words), hasMessageInDock ? shownMessage(context, step) : nothing],
     caption: run.options.isPredicting ? html`<p class="note tally">${text.predict.tally(right, wrong)}</p>` : nothing,
     controls: isCrowded ? { ...all, actions: [] } : all,
     moreActions: isCrowded ? all.actions : undefined,
-    side: step.evidence ? nothing : ((step.copy ? undefined : note) ?? gateList(gates, shown, footer)),
-    related: exercise,
+    side: step.evidence?.card ?? note ?? (step.options ? html`<div class="exhibit-place"></div>` : gateList(context, step)),
+    related: run.options.isAgent ? labLink('code', words.codeTool, 'agent-tool', context.way) : nothing,
     hasToolbar: true,
   });
 }

@@ -1,42 +1,72 @@
-// The picture of every mode: the diagram, the customer and the counters.
+// The picture of every mode: the outcome, the counters, and the diagram with the consumer and the bank.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Forecast, LabScreen } from '../../../core/view.ts';
 import { diagram } from '../../../ui/diagram/diagram.ts';
-import { narrow } from '../../../ui/diagram/geometry.ts';
+import { wide } from '../../../ui/diagram/geometry.ts';
+import { gateNumber } from '../../../ui/gate-number.ts';
 import { keepInView } from '../../../ui/stop-layout.ts';
+import { type Downstream, downstream, type Exchange, exchangeOf } from '../bank.ts';
 import type { CaseStep } from '../case-step.ts';
 import type { LabContext } from '../context.ts';
 import { counters } from '../counters.ts';
-import { coinsOf, concealedCustomer, copyOutcome, customer } from '../customer.ts';
 import { changedGate, isFolded } from '../gate-list.ts';
 import { messageCard } from '../message-card.ts';
+import { coinsOf, outcome } from '../outcome.ts';
 
-export const shownScreen = ({ screen }: LabContext, step: CaseStep | undefined): LabScreen =>
-  step?.copy?.screen ?? step?.unchecked ?? screen;
-
-/** On a phone, the picture of the site has no room for the counters. */
-export const isTight = ({ isOnSite, isFree, compact, isNarrow }: LabContext): boolean => isOnSite && (isFree || compact) && isNarrow;
-
-const isUnsafe = (step: CaseStep | undefined): boolean => Boolean(step?.unchecked && step.gate);
+export const shownScreen = ({ screen }: LabContext, step: CaseStep | undefined): LabScreen => step?.copy ?? step?.unchecked ?? screen;
 
 export function shownMessage(context: LabContext, step: CaseStep | undefined): TemplateResult {
   const screen = shownScreen(context, step);
-  const isAsked = !context.showsNext || step?.evidence || step?.options;
+  const isAsked = !context.showsNext || step?.evidence;
   return messageCard(screen, context, !isAsked || (screen.view.record.hold !== null && !context.run.predictions.question));
 }
 
-function picture(context: LabContext, step: CaseStep | undefined, next: Forecast | undefined): unknown {
-  const { run, text, words, geometry, goal, isFree, pointed, point, travel, later } = context;
+/** The consumer and the bank as far as the envelope has come. A case's question shows nothing that its evidence must tell. */
+function downstreamOf(context: LabContext, step: CaseStep | undefined): Downstream & { count: number | null } {
+  const { travel, allowed } = context;
+  if (step?.evidence) {
+    const { isTimeout } = step.evidence;
+    return { exchange: isTimeout ? 'timeout' : 'none', coins: isTimeout ? ['unknown'] : [], count: null, isHarm: false };
+  }
+  const result = shownScreen(context, step);
+  const screen = (!travel.hasAttempted && travel.before) || result;
+  const coins = coinsOf(screen);
+  const calling: Exchange = exchangeOf(result) === 'repeated' ? 'repeating' : 'calling';
+  const exchange = travel.leg?.attempt === 'calling' ? calling : exchangeOf(screen);
+  return {
+    // In the later cases, the fix is not what happened last.
+    exchange: exchange === 'readable' && context.run.anchor ? 'none' : exchange,
+    coins: !allowed || allowed.includes('effect') || screen.side_effect || screen.effect !== 'none' ? coins : undefined,
+    count: screen.charged,
+    isHarm: coins.length > 1 || Boolean(step?.isHarm && screen === result),
+  };
+}
+
+function caption(context: LabContext, step: CaseStep | undefined): string | undefined {
+  const { screen, text, words, pointed, travel } = context;
+  if (pointed === 'final') return screen.view.final_gates.map(({ gate }) => text.gates.names[gate]).join(' · ');
+  if (!step?.hasNoGates) return undefined;
+  if (!step.unchecked || !step.gate || travel.leg) return words.noGates;
+  const isLater = screen.gates.every(({ passes }) => passes);
+  return (isLater ? words.wouldRefuseLater : words.wouldRefuse)(gateNumber[step.gate]);
+}
+
+function picture(context: LabContext, step: CaseStep | undefined, next: Forecast | undefined, facts: Downstream): unknown {
+  const { run, text, words, geometry, goal, point, travel, later } = context;
   const screen = shownScreen(context, step);
   if (run.options.hidesDiagram) return step?.evidence ? nothing : later((tools, loaded) => tools.textView({ ...loaded, screen }));
   const { state } = screen.view.record;
   const input = {
-    ...{ screen, geometry, goal, leg: travel.leg, gateNames: text.gates.names },
+    ...{ screen, geometry, goal, leg: travel.leg, gateNames: text.gates.names, onGate: context.mode === 'replay' ? undefined : point },
+    path: step?.evidence ? screen.path.filter(({ at }) => at === 'receive') : screen.path,
     // A task says what comes next.
     next: step?.task ? undefined : next?.transition,
-    skipped: Boolean(step?.unchecked),
-    endsBadly: Boolean(step?.copy) || isUnsafe(step) || coinsOf(screen).length > 1,
-    ...(isFree && { highlighted: pointed ?? (step?.unchecked && step.gate), onGate: point }),
+    skipped: step?.hasNoGates,
+    missed: step?.unchecked && !travel.leg ? step.gate : undefined,
+    endsBadly: facts.isHarm,
+    isWorried: (facts.isHarm && !screen.is_holding) || facts.exchange === 'unreadable' || facts.exchange === 'timeout',
+    caption: caption(context, step),
+    downstream: downstream(facts, screen, geometry, words),
   };
   return diagram(input, text.lab.picture(state, text.states[state]), words);
 }
@@ -48,23 +78,22 @@ function isInView(context: LabContext, step: CaseStep | undefined): boolean {
   return hasColumns || !(step?.evidence || panel === 'note' || (changedGate(run.last) && !isFolded(context, step)));
 }
 
-function outcome(context: LabContext, step: CaseStep | undefined): TemplateResult {
-  const { words, travel } = context;
-  if (step?.evidence) return concealedCustomer(words);
-  if (travel.before) return customer(travel.before, false, words);
-  return step?.copy ? copyOutcome(step.copy) : customer(shownScreen(context, step), isUnsafe(step), words);
-}
+/** Where they are not in the picture, Experiment has them. */
+export const showsCounters = (context: LabContext, step: CaseStep | undefined): boolean =>
+  !step?.evidence && !context.isUntouched && !isFolded(context, step) && !(context.compact && step?.isStory);
 
-export function stage(context: LabContext, step: CaseStep | undefined, next: Forecast | undefined, caption: unknown): TemplateResult {
-  const { text, words, geometry, compact, travel, later } = context;
-  // The narrow diagram has a free corner for the customer.
-  const hasCustomer = !compact || geometry === narrow;
-  const counts = counters(travel.before ?? shownScreen(context, step), text, hasCustomer ? undefined : words);
+/** `below` is inside the card, under the diagram. */
+export function stage(context: LabContext, step: CaseStep | undefined, next: Forecast | undefined, below: unknown): TemplateResult {
+  const { text, words, geometry, travel, later } = context;
+  const facts = downstreamOf(context, step);
+  const counts = showsCounters(context, step) ? counters(travel.before ?? shownScreen(context, step), text) : nothing;
+  const total = facts.coins ? outcome(facts.count, facts.isHarm, facts.exchange === 'timeout', words) : nothing;
   return html`<section class="card stage ${geometry.name}-stage" role=${context.sectionRole ?? nothing} aria-label=${text.lab.title}>
     <slot name="task"></slot>
-    <div class="scene ${step?.unchecked && !isUnsafe(step) ? 'harmless' : ''}" @click=${travel.skip} ${keepInView(isInView(context, step))}>
-      ${picture(context, step, next)}${hasCustomer || step?.copy ? outcome(context, step) : nothing}
+    <div class="scene" @click=${travel.skip} ${keepInView(isInView(context, step))}>
+      <div class="top">${total}${geometry === wide ? counts : nothing}</div>
+      ${picture(context, step, next, facts)}
     </div>
-    ${step?.evidence || isTight(context) ? nothing : counts} ${later((tools, loaded) => tools.prediction(loaded))} ${caption}
+    ${geometry === wide ? nothing : counts} ${later((tools, loaded) => tools.prediction(loaded))} ${below}
   </section>`;
 }

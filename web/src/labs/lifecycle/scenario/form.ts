@@ -98,8 +98,7 @@ export class ScenarioForm {
     }
     close(event);
     // The link was written for a queue message.
-    run.options = { ...run.options, isAgent: false };
-    run.isFreePlay = true;
+    run.options = { ...run.options, isAgent: false, isFreePlay: true };
     run.open(link);
     this.#home = run.home;
     this.#startedAt = run.count;

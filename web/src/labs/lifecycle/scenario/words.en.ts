@@ -1,5 +1,7 @@
 // The scenario form, and the lab's text for an author's message, in English.
+
 import { counted } from '../../../ui/text/counted.ts';
+import { downstream } from '../agent/words.en.ts';
 import type { CustomWords } from './texts.ts';
 
 export const form = {
@@ -58,7 +60,9 @@ export const words: CustomWords = {
   form,
   message: {
     lab: {
-      customer: { amount: '' },
+      title: 'A message keeps failing. Is it safe to send it again?',
+      deliver: 'Send the message',
+      bank: downstream,
       guide: { start: [FIRST_STEP, 'The consumer cannot read this message’s schema.'] },
     },
   },
@@ -73,7 +77,7 @@ export const words: CustomWords = {
       },
     },
     lab: {
-      charged: name,
+      bank: { total: `× “${name}”` },
       effects: { unknown: `“${name}” may have happened`, happened: `“${name}” already happened` },
       effectAdvice: {
         none: `The downstream system confirms that the failed attempts did not cause “${name}”, so a redrive cannot duplicate it.`,

@@ -1,4 +1,5 @@
 // The scenario form, and the lab's text for an author's message, in Thai.
+import { downstream } from '../agent/words.th.ts';
 import type { CustomWords } from './texts.ts';
 
 const FIRST_STEP = 'ดูว่าข้อความล้มเหลวอย่างไร:';
@@ -48,7 +49,12 @@ export const words: CustomWords = {
     started: ['สถานการณ์ของคุณพร้อมแล้ว', 'กด "แชร์" เพื่อรับลิงก์ element สำหรับหน้าเว็บ หรือโพลในชั้นเรียน ถ้าจะแชร์สถานะอื่นให้เล่นไปถึงจุดนั้นก่อน'],
   },
   message: {
-    lab: { customer: { amount: '' }, guide: { start: [FIRST_STEP, 'ข้อความนี้ใช้ schema ที่ consumer ยังอ่านไม่ได้'] } },
+    lab: {
+      title: 'ข้อความล้มเหลวซ้ำ ส่งใหม่ได้เลยไหม?',
+      deliver: 'ส่งข้อความ',
+      bank: downstream,
+      guide: { start: [FIRST_STEP, 'ข้อความนี้ใช้ schema ที่ consumer ยังอ่านไม่ได้'] },
+    },
   },
   named: (name) => ({
     text: {
@@ -61,7 +67,7 @@ export const words: CustomWords = {
       },
     },
     lab: {
-      charged: name,
+      bank: { total: `× “${name}”` },
       effects: { unknown: `“${name}” อาจเกิดขึ้นแล้ว`, happened: `“${name}” เกิดขึ้นแล้ว` },
       effectAdvice: {
         none: `ระบบปลายทางยืนยันว่า “${name}” ไม่ได้เกิดขึ้นในครั้งที่ล้มเหลว การ redrive จึงไม่ทำให้เกิดซ้ำ`,

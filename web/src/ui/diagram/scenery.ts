@@ -1,0 +1,79 @@
+// The parts of the lifecycle diagram that every run has: the DLQ, the arrows, the consumer, the six states and the message.
+import { nothing, type SVGTemplateResult, svg } from 'lit';
+import type { StateName } from '../../core/view.ts';
+import { type Box, type EdgeName, type Geometry, type Point, restOf } from './geometry.ts';
+import { arrow, arrowHeads, box, centred, label } from './shapes.ts';
+
+export interface DiagramWords {
+  diagram: {
+    dlq: string;
+    consumer: string;
+    /** Below each state's name. */
+    states: Partial<Record<StateName, string>>;
+    heldByYou: string;
+    edges: Partial<Record<EdgeName, string>>;
+    gates: string;
+    finalGates: string;
+  };
+}
+
+/** The others are labelled once the run has used them. */
+const ALWAYS_LABELLED: EdgeName[] = ['fails', 'retries'];
+
+/** With a larger receive budget, only the counters show the attempts. */
+const MAX_ATTEMPT_DOTS = 3;
+
+export const edgeLabel = (edge: EdgeName, { edges }: Geometry, { diagram }: DiagramWords): unknown =>
+  label(edges[edge][1], diagram.edges[edge]);
+
+export function background(geometry: Geometry, words: DiagramWords): SVGTemplateResult {
+  const { name, dlq, edges } = geometry;
+  // The narrow diagram has no room for the loop until it is taken.
+  const idle = Object.entries(edges).filter(([edge]) => name === 'wide' || edge !== 'retries');
+  return svg`${arrowHeads}${box(dlq[0], 14, 'dlq')}${label(dlq[1], name === 'wide' ? words.diagram.dlq : 'DLQ', 'aside')}
+    ${idle.map(([, [path]]) => arrow(path, 'idle'))}${ALWAYS_LABELLED.map((edge) => edgeLabel(edge, geometry, words))}`;
+}
+
+export const usedLabels = (edges: (EdgeName | undefined)[], geometry: Geometry, words: DiagramWords): unknown[] =>
+  [...new Set(edges)].map((edge) => (edge && !ALWAYS_LABELLED.includes(edge) ? edgeLabel(edge, geometry, words) : nothing));
+
+export function consumer({ consumer: [[x, y], size] }: Geometry, { diagram }: DiagramWords, isWorried = false): SVGTemplateResult {
+  return svg`${label([x, y - size / 2 - 4], diagram.consumer, 'actor')}${centred('worker', [x, y], size, isWorried && 'worried')}`;
+}
+
+export interface States {
+  current: StateName | undefined;
+  /** The state that an exercise asks for. */
+  goal: StateName | undefined;
+  isHolding?: boolean;
+}
+
+export function stateBoxes({ name: layout, states }: Geometry, { current, goal, isHolding }: States, { diagram }: DiagramWords): unknown[] {
+  const line = layout === 'wide' ? 17 : 15;
+  const labels = (name: StateName, [x, y, width, height]: Box) => {
+    if (name === 'RETRY') return label([x + line / 2 + 1, y + height / 2 + 4.5], name, 'name start');
+    const isHeld = isHolding && name === current;
+    const top = y + (layout === 'wide' ? 22 : 16);
+    return [
+      label([x + width / 2, top], name, 'name'),
+      label([x + width / 2, top + line], isHeld ? diagram.heldByYou : diagram.states[name], isHeld ? 'aside' : ''),
+    ];
+  };
+  return (Object.entries(states) as [StateName, Box][]).map(
+    ([name, area]) =>
+      svg`<g class="state ${name === current ? 'current' : ''} ${name === goal ? 'goal' : ''}" data-state=${name}>${box(area, Math.min(12, area[3] / 2))}${labels(name, area)}</g>`,
+  );
+}
+
+/** One dot for each attempt of the receive cycle, filled once it has failed. */
+export function attempts(budget: number, failed: number, { name, states }: Geometry): unknown {
+  if (budget > MAX_ATTEMPT_DOTS) return nothing;
+  const [x, y, width, height] = states.RETRY;
+  const [pitch, radius] = name === 'wide' ? [16, 5.5] : [12, 4.2];
+  const dot = (_: unknown, index: number) =>
+    svg`<circle class="attempt ${index < failed ? 'failed' : ''}" cx=${x + width - (MAX_ATTEMPT_DOTS - index) * pitch} cy=${y + height / 2} r=${radius} />`;
+  return Array.from({ length: budget }, dot);
+}
+
+export const envelope = (current: StateName, geometry: Geometry, at: Point = restOf(current, geometry)): SVGTemplateResult =>
+  svg`<g class="message" transform="translate(${at.join(' ')})">${centred('message', [0, 0], geometry.envelopeSize)}</g>`;
