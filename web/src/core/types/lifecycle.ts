@@ -63,7 +63,6 @@ export type Answer =
   | 'turned'
   | { refused: Refusal };
 
-/** SHA-256 of a canonical body. */
 /** One top-level field of the stored body, in canonical JSON. */
 export type BodyField = {
   /** The key, with its quotes. */
@@ -74,6 +73,7 @@ export type BodyField = {
   is_changed: boolean;
 };
 
+/** SHA-256 of a canonical body. */
 export type BodyHash = string;
 
 /** The value of a body's `schema_version` field. */
