@@ -79,7 +79,9 @@ function item(row: GateRow, { deciding, explained, inView }: Marks, context: Lab
   const verdict = live.is_off ? 'off' : !isJudged || step?.hasNoGates ? undefined : live.passes ? 'passes' : 'fails';
   const isSpelled = !showsWholeInput(gate, context);
   const kinds = { decides: gate === deciding, explained: explained.includes(gate) && !isSpelled, spelled: isSpelled };
-  return html`<li class="gate ${classMap(kinds)}" data-gate=${gate} @click=${() => point(gate)} @keyup=${() => point(gate)} ${keepInView(gate === inView)}>
+  // Rendering during an input's click would restore its `checked`, and so cancel its change event.
+  const onClick = ({ target }: Event) => target instanceof HTMLInputElement || point(gate);
+  return html`<li class="gate ${classMap(kinds)}" data-gate=${gate} @click=${onClick} @keyup=${() => point(gate)} ${keepInView(gate === inView)}>
     <b>${numberedName(gate, text.gates.names)}</b>
     <span class="inputs">${gateInput(live, context, Boolean(step?.isStory))}</span>
     <small class="status">${verdict ? html`<span class="verdict ${verdict}">${words.verdicts[verdict]}:</span> ` : nothing}${describeInput(live, context)}</small>
