@@ -99,8 +99,9 @@ export function gateList(latest: LabContext, step?: CaseStep): TemplateResult {
   const refusing = step?.isStory && !screen.can_rewind ? undefined : deciding;
   // The wide picture has one line for a sentence. In rows, removing one would move the controls below it.
   const explained = context.geometry === wide ? [pointed ?? refusing] : [pointed, refusing];
-  const awaited =
-    context.allowed && context.isNarrow ? screen.view.redrive_gates.find(({ gate }) => hasControl(gate, context))?.gate : undefined;
+  // An outcome makes the panel taller, which leaves room for the picture alone.
+  const isWaiting = context.allowed && context.isNarrow && !screen.can_rewind && screen.task !== 'done';
+  const awaited = isWaiting ? screen.view.redrive_gates.find(({ gate }) => hasControl(gate, context))?.gate : undefined;
   const marks = { deciding, explained, inView: run.predictions.question ? undefined : folded ? deciding : (changed ?? awaited) };
   const kinds = { idle: context.isOpening, folded };
   return html`<section class="side gates ${classMap(kinds)}" role=${context.sectionRole ?? nothing} aria-label=${text.gates.title}>

@@ -32,6 +32,8 @@ export function startSteps(article: HTMLElement): void {
   let current = 0;
   /** The button has scrolled within the current step, which must not select the next one unseen. */
   let isReadingOn = false;
+  /** What that scroll brought into view. */
+  let paragraph: Element | undefined;
 
   /** The text before the next step, or before the folds at the end, continues below the picture's edge. */
   const hasUnreadText = (next: Element | undefined): boolean => {
@@ -58,9 +60,11 @@ export function startSteps(article: HTMLElement): void {
     const blocks = [...article.querySelectorAll(':scope > :is(p, ol), :scope > ul > li')];
     const cut = blocks.find((it) => it.getBoundingClientRect().bottom > bottom + 1);
     // The heading is no longer what changed, and the picture must not return to it.
-    mark(false);
+    follow(false);
     if (cut && cut.getBoundingClientRect().top > top + 8) cut.scrollIntoView();
     else cut?.scrollIntoView({ block: 'end' });
+    paragraph = cut;
+    if (cut) stopWindow.follow(cut, true);
     isReadingOn = true;
     draw();
   };
@@ -68,11 +72,16 @@ export function startSteps(article: HTMLElement): void {
     const exercise = steps[current]?.getAttribute('level');
     setForward(onward(), layouts[current]?.dock.dock, exercise && !solved.has(exercise) ? words.answer : undefined);
   };
-  const mark = (isCurrent: boolean): void => {
+  const follow = (isFollowed: boolean): void => {
     const [step, layout] = [steps[current], layouts[current]];
+    if (paragraph) stopWindow.follow(paragraph, false);
+    if (layout) layout.setCurrent(isFollowed);
+    else if (step && current > 0) stopWindow.follow(step, isFollowed);
+  };
+  const mark = (isCurrent: boolean): void => {
+    const step = steps[current];
     if (step) step.ariaCurrent = isCurrent ? 'step' : null;
-    if (layout) layout.setCurrent(isCurrent);
-    else if (step && current > 0) stopWindow.follow(step, isCurrent);
+    follow(isCurrent);
   };
   const select = (index: number): void => {
     mark(false);
