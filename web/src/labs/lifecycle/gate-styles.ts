@@ -172,19 +172,4 @@ export const gateStyles = css`
       flex: none;
     }
   }
-  @media (pointer: fine) {
-    .wide-stage .inputs :is(label, button, [type='range']) {
-      min-width: 1.75rem;
-      height: 1.75rem;
-      min-height: 0;
-    }
-    .wide-stage .inputs label {
-      border-width: 2px;
-    }
-    .wide-stage .inputs [type='radio'] {
-      inset: -2px;
-      width: calc(100% + 4px);
-      height: calc(100% + 4px);
-    }
-  }
 `;

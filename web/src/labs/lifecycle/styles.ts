@@ -51,7 +51,8 @@ const layout = css`
   }
   /* The diagram takes the height that its controls leave, as long as its labels have 12 px. */
   .on-site .wide-stage > :is(.scene, .gates, .exhibit-place) {
-    width: min(100%, max(48rem, (100cqh - 12rem) * 2.25));
+    width: min(100%, max(48rem, (100cqh - 13.75rem) * 2.25));
+    min-height: 9.75rem;
     margin-inline: auto;
   }
   .stage > .decision {
