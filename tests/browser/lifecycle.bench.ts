@@ -102,6 +102,8 @@ async function paintTimes(button: Locator, rounds: number): Promise<number[]> {
 
 test('from action to paint, on a processor slowed four times', async ({ lab }) => {
   const rounds = sized(60, 1);
+  await lab.freePlay();
+  await whole(lab.page);
   const times = await paintTimes(lab.button(lab.text.actions.tick), rounds);
   await expect(lab.page.getByRole('slider')).toHaveValue(String(rounds));
   console.log(`action to paint, CPU slowed 4x: ${spread(times)} ms (budget 33 / 50)`);

@@ -41,7 +41,7 @@ test('the state machine: a broken invariant, then a difference, then a pass', as
   await page.locator('.invariants li', { hasText: words.messages.invariants.success_is_intact }).getByRole('button').click();
   await expect(page.locator('.finding')).toBeFocused();
   // It plays to the end by itself, and shows what the learner's code did beside what the course does.
-  await expect(page.locator('.state.goal')).toHaveText('HELD', { timeout: 30_000 });
+  await expect(page.locator('.state.goal .name')).toHaveText('HELD', { timeout: 30_000 });
   await expect(page.locator('.diverged .state.current .name')).toHaveText('SUCCEEDED');
   await expect(page.locator('li', { hasText: words.lifecycle.firstWrong })).toContainText('receiveCycle');
   await expect(page.getByRole('row', { name: /^state/ }).getByRole('cell')).toHaveText(['"HELD"', '"SUCCEEDED"']);
@@ -82,6 +82,7 @@ test('the state machine: a broken invariant, then a difference, then a pass', as
 test('the agent labs lead to the tool exercise, whose runs show the rewording and then the refusal', async ({ page }) => {
   for (const address of ['./delivery.html?lang=en#agent', './?lang=en#1.lifecycle...a']) {
     await page.goto(address);
+    if (address.includes('lifecycle')) await page.locator('details.experiment > summary').click();
     await page.getByRole('link', { name: 'Code the agent’s tool' }).click();
     await expect(page).toHaveURL(/code\.html.*#agent-tool/);
   }

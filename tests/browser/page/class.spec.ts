@@ -119,6 +119,6 @@ testOf('lifecycle')('Share turns an author’s scenario into a poll in its own w
   await expect(tab.getByText(note)).toBeVisible();
   await expect(tab.getByRole('heading', { name: words.ask('Redrive') })).toBeVisible();
   const facts = tab.getByRole('region', { name: words.facts });
-  for (const fact of ['email-41', '“Email sent” may have happened', 'TTL 30', '0 of 2 used']) await expect(facts).toContainText(fact);
+  for (const fact of ['email-41', '“Email sent” may have happened', 'expires at 30', '0 of 2 used']) await expect(facts).toContainText(fact);
   await expect(facts).not.toContainText(/video|charge|payment/i);
 });

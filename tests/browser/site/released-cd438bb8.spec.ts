@@ -12,6 +12,7 @@ const storage = JSON.parse(fixture('storage.json')) as Record<'localStorage' | '
 /** That release narrated these runs in a guided sequence. Today's pages state the same results in other words. */
 const reworded: Record<string, string> = {
   'paid 200 baht instead of 100': '฿200 instead of ฿100',
+  'On hold': 'Held by you',
   'replica 2 reran the job': 'duplicated runs: 1, duplicate invoices: 1',
   'The timer fires late': 'Worker 1: marked timer 1 DONE. Each timer fired once.',
 };
