@@ -14,7 +14,7 @@ test.use({ isNew: true });
 const expectCase = (page: Page, name: string): Promise<void> => expect(page.locator('[data-case]')).toHaveAttribute('data-case', name);
 
 async function press(page: Page, ...actions: string[]): Promise<void> {
-  for (const action of actions) await page.locator(`dlq-panel [data-action=${action}]`).press('Enter');
+  for (const action of actions) await page.locator(`[data-action=${action}]`).filter({ visible: true }).press('Enter');
 }
 
 test('case 1 takes five presses, and two more cause the double charge', async ({ lab, page }) => {

@@ -32,11 +32,9 @@ function shortcut(from: StateName, to: StateName, { states }: Geometry): string 
 function routes({ action }: CodeStep, from: StateName | undefined, to: StateName | undefined, geometry: Geometry): string[] {
   if (!from || !to || from === to) return [];
   const { edges } = geometry;
-  const route = (at: 'receive' | 'redrive' | 'consume') => {
-    // The trace does not say which gate refused, so the arrow leaves from the middle of the row.
-    const refused_by = to === 'HELD' ? 'age' : null;
-    return arrowsOf({ from, to, at, refused_by }, geometry).map(({ path }) => path);
-  };
+  // The trace does not say which gate refused. Any gate will do, because the arrow leaves from the middle of the row.
+  const route = (at: 'receive' | 'redrive' | 'consume', isRefused = false) =>
+    arrowsOf({ from, to, at, refused_by: isRefused ? 'age' : null }, geometry).map(({ path }) => path);
   switch (`${action.kind} ${from} ${to}`) {
     case 'receive_cycle READY QUARANTINED':
       return [edges.receive[0], edges.fails[0], edges.retries[0], edges.exhausted[0]];
@@ -45,11 +43,13 @@ function routes({ action }: CodeStep, from: StateName | undefined, to: StateName
     case 'receive_cycle READY HELD':
       return route('receive');
     case `redrive ${from} REDRIVEN`:
-    case `redrive ${from} HELD`:
       return route('redrive');
+    case `redrive ${from} HELD`:
+      return route('redrive', true);
     case 'consume REDRIVEN SUCCEEDED':
-    case 'consume REDRIVEN HELD':
       return route('consume');
+    case 'consume REDRIVEN HELD':
+      return route('consume', true);
     default:
       return [shortcut(from, to, geometry)];
   }

@@ -1,7 +1,9 @@
 // What is to the right of the consumer: its remark or its call, and the bank with one coin for each side effect.
+
 import { css, nothing, type SVGTemplateResult, svg } from 'lit';
 import type { LabScreen } from '../../core/view.ts';
 import type { Geometry, Point } from '../../ui/diagram/geometry.ts';
+import { reachesConsumer } from '../../ui/diagram/routes.ts';
 import { arrow, box, centred, label } from '../../ui/diagram/shapes.ts';
 import { type Coin, coinsOf } from './outcome.ts';
 import type { LabWords } from './words.en.ts';
@@ -71,7 +73,7 @@ const canRead = ({ view }: LabScreen): boolean => view.final_gates.some(({ gate,
 export function exchangeOf(screen: LabScreen): Exchange {
   if (screen.task === 'done') return coinsOf(screen).length > 1 ? 'repeated' : 'accepted';
   if (screen.effect !== 'none') return screen.effect === 'unknown' ? 'timeout' : 'lookup';
-  if (screen.view.record.total_receives === 0) return 'none';
+  if (!screen.path.some(reachesConsumer)) return 'none';
   return canRead(screen) ? 'readable' : 'unreadable';
 }
 

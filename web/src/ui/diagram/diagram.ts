@@ -5,7 +5,7 @@ import type { Gate, StateName, Transition } from '../../core/view.ts';
 import { gateNumber } from '../gate-number.ts';
 import { type GateRowInput, gateRow, moveGateFocus, numberedName, refusalIndex } from './gate-row.ts';
 import { type GateRowName, gateAt } from './geometry.ts';
-import { arrowsOf, reachesConsumer } from './routes.ts';
+import { arrowsOf, takesEdge } from './routes.ts';
 import { attempts, background, consumer, type DiagramWords, envelope, stateBoxes, usedLabels } from './scenery.ts';
 import { arrow, label, type Tone } from './shapes.ts';
 import type { Leg } from './travel.ts';
@@ -29,11 +29,12 @@ export interface DiagramInput extends GateRowInput {
 }
 
 /** How many attempts of the receive cycle have failed, as far as the envelope has come. */
-function failedAttempts({ screen: { view }, path, leg }: DiagramInput): number {
-  if (path.some(({ at, to }) => at === 'redrive' && to !== 'HELD' && !leg?.remaining.some((it) => it.at === at))) return 0;
-  const isFailure = (it: Transition) => it.at === 'receive' && reachesConsumer(it) && it.to !== 'SUCCEEDED';
-  const isExhausted = path.some(({ at, to }) => at === 'receive' && to === 'QUARANTINED');
-  const total = isExhausted ? view.policy.receive_budget : view.record.total_receives - path.filter(({ to }) => to === 'SUCCEEDED').length;
+function failedAttempts({ screen: { view }, path, leg, geometry }: DiagramInput): number {
+  if (path.some(({ at, refused_by }) => at === 'redrive' && !refused_by && !leg?.remaining.some((it) => it.at === at))) return 0;
+  const isFailure = (it: Transition) => it.at === 'receive' && takesEdge('fails', it, geometry);
+  const isExhausted = path.some((it) => it.at === 'receive' && takesEdge('exhausted', it, geometry));
+  const successes = path.filter((it) => takesEdge('succeeds', it, geometry)).length;
+  const total = isExhausted ? view.policy.receive_budget : view.record.total_receives - successes;
   return total - (leg?.remaining.slice(leg.attempt ? 1 : 0).filter(isFailure).length ?? 0);
 }
 

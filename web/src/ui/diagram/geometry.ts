@@ -135,10 +135,13 @@ export function gateAt(row: GateRowName, index: number, { gates }: Geometry): Po
   return [first[0] + index * pitch, first[1]];
 }
 
-/** Where the message rests: in its state's box, or beside RETRY, which is too low for it. */
+/** Such a box has one line: no description, and no room for the message. */
+export const isLow = ([, , , height]: Box): boolean => height < 36;
+
+/** Where the message rests: in its state's box, or beside a low one. */
 export function restOf(state: StateName, { name, states, envelopeSize }: Geometry): Point {
   const [x, y, width, height] = states[state];
-  if (state !== 'RETRY') return [x + width / 2, y + height - envelopeSize / 2];
+  if (!isLow(states[state])) return [x + width / 2, y + height - envelopeSize / 2];
   return [name === 'wide' ? x - envelopeSize * 0.6 : x + width + envelopeSize * 0.6, y + height / 2];
 }
 
