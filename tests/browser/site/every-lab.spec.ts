@@ -35,6 +35,7 @@ const moments: Partial<Record<LabName, Moment[]>> = {
     {
       reach: async (page) => {
         const lab = new Lab(page, 'en');
+        await lab.freePlay();
         await lab.effectUnknown();
         await lab.press('redrive');
       },

@@ -118,7 +118,7 @@ export const taskStyles = css`
       flex: 1 0 100%;
       & button {
         display: inline-flex;
-        flex: 1 1 0;
+        flex: 1 0 44px;
         min-width: min-content;
         padding: 0 var(--space-1);
         font-size: var(--text-sm);
