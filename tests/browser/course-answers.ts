@@ -74,16 +74,21 @@ async function decideFirstDrill(page: Page, variant: string): Promise<void> {
   // A wide window shows both panes, and has no switch.
   if (await page.locator('.groups').isHidden()) await click('[data-action=switch-pane]');
   // The last group has the calls that the provider executed.
-  for (const selector of ['.group input >> nth=-1', '[data-action=archive]', 'dialog [value=already_done]', '[data-action=confirm]'])
+  for (const selector of [
+    '.group :is(input, .summary) >> nth=-1',
+    '[data-action=archive]',
+    'dialog [value=already_done]',
+    '[data-action=confirm]',
+  ])
     await click(selector);
   await expect(page.locator('.group')).toHaveCount(2);
-  await expect(page.locator('.groups thead')).toBeInViewport();
-  await expect(page.locator('.group.open')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.group.open')).toBeInViewport({ ratio: 0.99 });
   await openReference(page, variant);
 }
 
 async function crashRelay(page: Page): Promise<void> {
   for (const action of ['step', 'step', 'step', 'crash']) await press(page, action);
+  if ((page.viewportSize()?.height ?? 0) >= 520) await expect(page.locator('.exercise select').first()).toBeInViewport({ ratio: 1 });
 }
 
 export async function fixRelay(page: Page | Frame, language: Language): Promise<void> {

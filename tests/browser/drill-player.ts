@@ -15,18 +15,18 @@ function parse(step: string): { letter: string; keys: string[]; number: number; 
 }
 
 /** A group key starts with its state, type and error. */
-const causeOf = (key: string): string => key.slice(0, 3);
+export const causeOf = (key: string): string => key.slice(0, 3);
 
 export class DrillPlayer {
   presses = 0;
   /** The message types and errors whose log was shown. Rows that differ only in other columns have the same log. */
-  readonly #read = new Set<string>();
+  protected readonly read = new Set<string>();
   #hasLeftReference = false;
-  readonly #page: Page;
+  protected readonly page: Page;
   readonly #operate: (control: Locator) => Promise<void>;
 
   constructor(page: Page, operate = (control: Locator) => control.click()) {
-    this.#page = page;
+    this.page = page;
     this.#operate = operate;
   }
 
@@ -38,91 +38,108 @@ export class DrillPlayer {
     // The reference ends with one archive, which a link has as a step per reason.
     const archives = steps.filter(({ letter }) => letter === 'z');
     if (archives.length > 0) {
-      await this.#readOtherLogs(archives.flatMap(({ keys }) => keys));
+      await this.readOtherLogs(archives.flatMap(({ keys }) => keys));
       const reasons = archives.map(({ number }) => `dialog [value=${ARCHIVE_REASONS[number]}]`);
-      await this.#press('.select-all input', '[data-action=archive]', ...reasons, '[data-action=confirm]');
+      await this.selectAll();
+      await this.press('[data-action=archive]', ...reasons, '[data-action=confirm]');
     }
-    await this.#page.clock.resume();
-    if (!this.#hasLeftReference) await expect.poll(() => this.#page.url()).toContain(isReplay ? link : link.replace('..p.', '...'));
+    await this.page.clock.resume();
+    if (!this.#hasLeftReference) await expect.poll(() => this.page.url()).toContain(isReplay ? link : link.replace('..p.', '...'));
   }
 
   async #step({ letter, keys, number, rate }: ReturnType<typeof parse>): Promise<void> {
-    if (SOURCES[letter]) return this.#press(`#tab-${SOURCES[letter]}`);
+    if (SOURCES[letter]) return this.openTab(SOURCES[letter]);
     switch (letter) {
       case 'l':
-        return this.#press('[data-action=read-logs]');
+        return this.press('[data-action=read-logs]');
       case 'u':
-        return this.#press(`[data-action=roll_back] >> nth=${number}`);
+        return this.press(`[data-action=roll_back] >> nth=${number}`);
       case 'f':
-        return this.#press('[data-action=deploy_fix]');
+        return this.press('[data-action=deploy_fix]');
       case 'g':
-        await expect(this.#page.locator('[data-forward]')).toHaveAttribute('data-action', 'show-failure');
-        await expect(this.#page.locator('#tab-message')).toHaveAttribute('aria-selected', 'true');
-        return this.#press(`[data-action=fix_segment] >> nth=${number}`);
+        await expect(this.page.locator('[data-forward]')).toHaveAttribute('data-action', 'show-failure');
+        await this.showFailure();
+        await expect(this.page.locator('#tab-message')).toHaveAttribute('aria-selected', 'true');
+        return this.press(`[data-action=fix_segment] >> nth=${number}`);
       case 'k':
-        return this.#decide(keys, 'look-up');
+        return this.decide(keys, 'look-up');
       case 'e':
-        return this.#decide(keys, 'redrive', 'dialog [value=none]');
+        return this.decide(keys, 'redrive', 'dialog [value=none]');
       case 'i':
-        return this.#decide(keys, 'redrive', 'dialog [value=safe_to_repeat]');
+        return this.decide(keys, 'redrive', 'dialog [value=safe_to_repeat]');
       case 'o':
-        return this.#press('dialog [value=resume]');
+        return this.press('dialog [value=resume]');
       case 'r':
         return this.#send(rate);
       case 's':
-        return this.#press('[data-action=stop]');
+        return this.press('[data-action=stop]');
       case 'h':
-        return this.#decide(keys, 'hold', 'dialog [value=missing_evidence]', '[data-action=confirm]');
+        return this.decide(keys, 'hold', 'dialog [value=missing_evidence]', '[data-action=confirm]');
       case 't':
-        for (let minute = 0; minute < Number(keys[0] || 1); minute++) await this.#page.clock.fastForward(MINUTE_MS);
+        for (let minute = 0; minute < Number(keys[0] || 1); minute++) await this.page.clock.fastForward(MINUTE_MS);
     }
   }
 
   /** The page's slower rate would pass too, so choosing the reference's is not counted. */
   async #send(rate: string): Promise<void> {
-    if (await this.#page.getByRole('dialog').isVisible()) await this.#page.getByRole('radio', { name: rate, exact: true }).check();
-    else if (await this.#page.locator('[data-action=canary]').isVisible()) return this.#sendAfterFix();
-    else await this.#press('[data-forward]');
-    await this.#press('[data-action=confirm]');
+    if (await this.page.getByRole('dialog').isVisible()) await this.page.getByRole('radio', { name: rate, exact: true }).check();
+    else if (await this.page.locator('[data-action=canary]').isVisible()) return this.#sendAfterFix();
+    else await this.press('[data-forward]');
+    await this.press('[data-action=confirm]');
   }
 
   /** The reference sends the rest at once, but the page leads through a new canary. */
   async #sendAfterFix(): Promise<void> {
     this.#hasLeftReference = true;
     for (const actions of [['canary'], ['send-rest', 'confirm']]) {
-      await this.#press(...actions.map((action) => `[data-action=${action}]`));
-      while (await this.#page.locator('.playback').isVisible()) await this.#page.clock.fastForward(MINUTE_MS);
+      await this.press(...actions.map((action) => `[data-action=${action}]`));
+      while (await this.page.locator('.playback').isVisible()) await this.page.clock.fastForward(MINUTE_MS);
     }
   }
 
-  async #readLog(key: string): Promise<void> {
-    if (this.#read.has(causeOf(key))) return;
-    if ((await this.#page.locator('#tab-logs').getAttribute('aria-selected')) !== 'true') await this.#press('#tab-logs');
-    await expect(this.#page.locator('.group.open')).toHaveAttribute('data-key', key);
-    await expect(this.#page.getByRole('tabpanel').locator('.log')).toBeInViewport();
-    this.#read.add(causeOf(key));
+  protected openTab(name: string): Promise<void> {
+    return this.press(`#tab-${name}`);
   }
 
-  async #readOtherLogs(keys: string[]): Promise<void> {
+  protected selectAll(): Promise<void> {
+    return this.press('.select-all input');
+  }
+
+  /** Beside the table, the failed message is open already. */
+  protected async showFailure(): Promise<void> {}
+
+  protected async readLog(key: string): Promise<void> {
+    if (this.read.has(causeOf(key))) return;
+    if ((await this.page.locator('#tab-logs').getAttribute('aria-selected')) !== 'true') await this.press('#tab-logs');
+    await expect(this.page.locator('.group.open, .open-group')).toHaveAttribute('data-key', key);
+    await expect(this.page.getByRole('tabpanel').locator('.log')).toBeInViewport();
+    this.read.add(causeOf(key));
+  }
+
+  protected showEvidence(key: string): Promise<void> {
+    return this.press(`[data-key="${key}"] button`);
+  }
+
+  protected async readOtherLogs(keys: string[]): Promise<void> {
     for (const key of keys) {
-      if (this.#read.has(causeOf(key))) continue;
-      await this.#press(`[data-key="${key}"] button`);
-      await this.#readLog(key);
+      if (this.read.has(causeOf(key))) continue;
+      await this.showEvidence(key);
+      await this.readLog(key);
     }
   }
 
-  async #decide(keys: string[], action: string, ...answers: string[]): Promise<void> {
+  protected async decide(keys: string[], action: string, ...answers: string[]): Promise<void> {
     for (const key of keys) {
-      await this.#press(`[data-key="${key}"] input`);
-      await this.#readLog(key);
+      await this.press(`[data-key="${key}"] input`);
+      await this.readLog(key);
     }
-    await this.#press(`[data-action=${action}]`, ...answers);
+    await this.press(`[data-action=${action}]`, ...answers);
   }
 
-  async #press(...selectors: string[]): Promise<void> {
+  protected async press(...selectors: string[]): Promise<void> {
     for (const selector of selectors) {
       this.presses += 1;
-      await this.#operate(this.#page.locator(selector));
+      await this.#operate(this.page.locator(selector));
     }
   }
 }

@@ -1,8 +1,9 @@
 // Solution of the `agent-tool` exercise.
-export async function handler(msg, { db, payments, broker }) {
-  const { refundId } = msg.body;
-  await db.insert(refundId, msg.body);
-  const firstArgs = await db.get(refundId);
-  await payments.refund(firstArgs, { key: refundId });
+export async function handler(msg, api) {
+  const { db, payments, broker } = api;
+  const key = msg.body.refundId;
+  await db.insert(key, msg.body);
+  const firstArgs = await db.get(key);
+  await payments.refund(firstArgs, { key });
   await broker.ack();
 }

@@ -4,7 +4,9 @@ import json
 
 
 def handler(msg, api):
-    args = json.dumps(msg.body, sort_keys=True)
-    key = hashlib.sha256(args.encode()).hexdigest()
-    api.payments.refund(msg.body, key=key)
+    body = msg.body
+    args = json.dumps(body, sort_keys=True)
+    digest = hashlib.sha256(args.encode())
+    key = digest.hexdigest()
+    api.payments.refund(body, key=key)
     api.broker.ack()

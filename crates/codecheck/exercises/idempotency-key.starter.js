@@ -1,5 +1,6 @@
 // Starter of the `idempotency-key` exercise.
-export async function handler(msg, { db, payments, broker }) {
+export async function handler(msg, api) {
+  const { db, payments, broker } = api;
   const { refundId } = msg.body;
   if (!(await db.get(refundId))) {
     await payments.refund(msg.body);

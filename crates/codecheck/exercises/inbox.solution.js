@@ -1,9 +1,12 @@
 // Solution of the `inbox` exercise.
-export async function handler(msg, { db, broker }) {
-  const { refundId, account, amount } = msg.body;
+export async function handler(msg, api) {
+  const { db, broker } = api;
+  const { refundId, amount } = msg.body;
+  const row = `balance:${msg.body.account}`;
   await db.transaction(async (tx) => {
-    if (!(await tx.insert(refundId, true))) return;
-    await tx.add(`balance:${account}`, amount);
+    if (await tx.insert(refundId, true)) {
+      await tx.add(row, amount);
+    }
   });
   await broker.ack();
 }

@@ -1,8 +1,9 @@
 # Solution of the `inbox` exercise.
 def handler(msg, api):
     refund_id = msg.body["refundId"]
-    account, amount = msg.body["account"], msg.body["amount"]
+    amount = msg.body["amount"]
+    row = "balance:" + msg.body["account"]
     with api.db.transaction() as tx:
         if tx.insert(refund_id, True):
-            tx.add(f"balance:{account}", amount)
+            tx.add(row, amount)
     api.broker.ack()

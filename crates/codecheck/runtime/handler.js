@@ -97,7 +97,8 @@ export function createRuntime(load, lineOf, sha256) {
         if (!fresh.matches(await run(line, load, false))) fresh.problem = { kind: 'nondeterministic' };
       }
       const problem = fresh.problem ?? (verify || doubt?.kind !== 'shared_state' ? doubt : undefined);
-      return stringify({ calls: fresh.calls, pending: fresh.pending(), lines: fresh.lines, thrown: fresh.thrown, problem });
+      const sharesState = doubt?.kind === 'shared_state' || undefined;
+      return stringify({ calls: fresh.calls, pending: fresh.pending(), lines: fresh.lines, thrown: fresh.thrown, problem, sharesState });
     } finally {
       restore();
     }

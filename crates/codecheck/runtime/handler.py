@@ -71,7 +71,7 @@ def create_runtime(load: Callable[[Variables], Variables], filename: str) -> Cal
                     fresh.problem = {"kind": "nondeterministic"}
         remove_log_handlers()
         problem = fresh.problem or ({"kind": "shared_state"} if verify and shares_state else None)
-        reply = {"calls": fresh.calls, "pending": fresh.pending, "lines": fresh.lines}
+        reply = {"calls": fresh.calls, "pending": fresh.pending, "lines": fresh.lines, "sharesState": shares_state}
         return dumps({**reply, "thrown": fresh.thrown, "problem": problem}, separators=(",", ":"))
 
     return answer

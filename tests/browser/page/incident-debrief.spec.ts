@@ -63,13 +63,15 @@ test('a failed short incident shows its lesson and a harmed message, and calls o
   const debrief = page.locator('dlq-incident-debrief');
   await expect(debrief.getByRole('heading', { name: words.takeaways['expired-keys'].rule })).toBeInViewport();
   await expect(forward(page)).toHaveAttribute('data-action', 'replay');
+  await expect(debrief.locator('.criteria .met')).toHaveCount(0);
+  await debrief.getByText(words.analysis).click();
   await expect(debrief.locator('dlq-incident-diagram')).toBeVisible();
   await expect(debrief.locator('.example')).toContainText('Idempotency-Key=');
   await expect(debrief.locator('.example .harm li')).toHaveCount(2);
   await expect(debrief.locator('[data-kind=duplicated] .advice li')).toHaveText([words.advice.look_up, words.advice.archive_done]);
   await expect(debrief.locator('.cases > li', { hasText: words.findings.guess })).toContainText(words.bases.key_expired);
   await expect(debrief.locator('.cases > li', { hasText: words.bases.key_kept }).locator('.advice li')).toHaveText([words.advice.repeat]);
-  await expect(debrief.locator('.debrief')).not.toContainText(/checkpoint|dual write|superseded/i);
+  await expect(debrief.locator('.debrief').first()).not.toContainText(/checkpoint|dual write|superseded/i);
   expect(await faults(page)).toEqual([]);
 });
 

@@ -1,5 +1,6 @@
 // The incident drill's evidence tabs, its channel, and the harm that the diagram marks.
 import type { Locator, Page } from '@playwright/test';
+import { words as debriefWords } from '../../../web/src/labs/incident/debrief/words.en.ts';
 import { words } from '../../../web/src/labs/incident/evidence/words.en.ts';
 import { formatMoney } from '../../../web/src/labs/incident/money.ts';
 import { faults } from '../axe.ts';
@@ -76,6 +77,7 @@ test('a complaint comes into view on a phone without repeating a post, and harm 
   expect(await faults(page)).toEqual([]);
 
   await turnTo(page, link('~s~c'));
+  await page.getByText(debriefWords.analysis).click();
   await expect(page.locator('.harm-legend')).toBeVisible();
   const markers = (await page.locator('.resting .harmed').getAttribute('d'))?.match(/M/g);
   await expect(page.locator('.harm-legend b')).toHaveText(`${markers?.length} in SUCCEEDED`);

@@ -33,12 +33,23 @@ for (const language of ['en', 'th'] as const) {
       await expectAllGroups(page);
     });
 
+    test('Wait, Close, the headings and the latest post stay in view beside a long table', async ({ page, opened }) => {
+      await opened('2.incident.b~p..p.payments-v2-70');
+      await page.locator('.table-options input').first().check();
+      for (const row of [page.locator('.group').first(), page.locator('.group').last()]) {
+        await row.getByRole('button').click();
+        for (const part of ['[data-action=wait]', '[data-action=close-incident]', '.groups thead', '.post >> nth=0'])
+          await expect(page.locator(part), part).toBeInViewport({ ratio: 0.95 });
+      }
+    });
+
     test('the task is printed once in every window', async ({ page, opened }) => {
       await opened('payments-v2-7');
       for (const viewport of Object.values(windows)) {
         await page.setViewportSize(viewport);
-        await expect(page.locator(viewport === windows.laptop ? 'dlq-panel' : '.drill').getByText(words.goal)).toBeInViewport();
-        await expect(page.getByText(words.goal)).toHaveCount(1);
+        const task = viewport === windows.laptop ? words.goal : words.brief.time;
+        await expect(page.locator(viewport === windows.laptop ? 'dlq-panel' : '.drill').getByText(task)).toBeInViewport();
+        await expect(page.getByText(task)).toHaveCount(1);
       }
     });
 
@@ -53,9 +64,10 @@ for (const language of ['en', 'th'] as const) {
   });
 }
 
-test('a phone opens on the groups', async ({ page, opened }) => {
+test('a phone starts on the groups', async ({ page, opened }) => {
   await page.setViewportSize(windows.phone);
   await opened('payments-v2-7');
+  await page.locator('[data-action=start]').click();
   await expect(page.locator('.group').nth(2)).toBeInViewport({ ratio: 1 });
 });
 

@@ -135,8 +135,9 @@ test('the full drill asks whether the work is still wanted, until the database i
   await expect(page.getByRole('dialog')).not.toContainText(words.redrive.stillWanted);
 });
 
-base('looking everything up passes, and the debrief names the groups whose keys were valid', async () => {
-  for (let seed = 1; seed <= 20; seed++) {
+base('looking everything up passes, and the debrief advises against it only if the reference was quicker', async () => {
+  const advised = new Set<boolean>();
+  for (const seed of [8183, ...Array.from({ length: 20 }, (_, index) => index + 1)]) {
     const variant = `expired-keys-${seed}`;
     const run = await openRun(variant);
     const { groups, types, brief, undecided } = run.act({ type: 'read_logs' }, {}).screen;
@@ -145,10 +146,19 @@ base('looking everything up passes, and the debrief names the groups whose keys 
     const rows = run.act({ type: 'look_up', groups: groups.map(({ key }) => key) }, {}).screen.groups;
     const keys = (answer: string) => rows.filter(({ provider }) => provider === answer).map(({ key }) => key);
     run.act({ type: 'archive', groups: keys('executed'), reasons: ['already_done'] }, {});
-    run.act({ type: 'redrive', groups: keys('not_executed'), claim: 'none', is_resumed: false, count: 60, rate: 20, order: 'oldest' }, {});
+    const rate = seed % 2 ? 20 : 3;
+    run.act({ type: 'redrive', groups: keys('not_executed'), claim: 'none', is_resumed: false, count: 60, rate, order: 'oldest' }, {});
+    for (let wait = 0; wait < 6 && !run.screen({}).screen.debrief; wait++) run.act({ type: 'wait' }, {});
     const needed = valid.reduce((rest, { messages }) => rest - messages, undecided);
     const names = types.filter((_, index) => valid.some(({ kind }) => kind === index));
-    expect(extraLookups(run.act({ type: 'wait' }, {}).screen, debriefWords)).toBe(debriefWords.extraLookups(undecided, needed, names));
+    const { screen } = run.screen({});
+    const reference = screen.debrief?.comparisons.find(({ strategy }) => strategy === 'reference')?.score;
+    const advice = extraLookups(screen, debriefWords);
+    advised.add(advice !== undefined);
+    if (advice) expect(advice).toBe(debriefWords.extraLookups(undecided, needed, names));
+    if (advice) expect(reference?.elapsed, variant).toBeLessThan(screen.debrief?.score.elapsed ?? 0);
+    if (seed === 8183) expect(advice).toBeUndefined();
     expect(extraLookups((await openRun(await referenceLink(variant))).screen({}).screen, debriefWords)).toBeUndefined();
   }
+  expect(advised.size).toBe(2);
 });

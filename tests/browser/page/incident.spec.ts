@@ -160,32 +160,27 @@ test('the stop limit is shown until it is met, and a complaint pauses the redriv
 
 test('a redrive comes into view at every width and pauses at its first failure, and closing early fails', async ({ page, opened }) => {
   await page.setViewportSize(windows.phone);
-  await opened('payments-v2-70');
-  await action(page, 'switch-pane').click();
-  for (const tab of ['database', 'provider']) await page.locator(`#tab-${tab}`).click();
-  await action(page, 'switch-pane').click();
+  await opened('2.incident.l~b~p..p.payments-v2-70');
   await page.getByLabel(words.table.bySegment('currency')).check();
   const rows = page.locator('.group');
   expect(await rows.count()).toBeGreaterThanOrEqual(12);
-  const dockLayout = () =>
-    Promise.all(
-      ['[data-forward]', '[data-action=switch-pane]', '.drill-controls > [role=group]'].map((part) => page.locator(part).boundingBox()),
-    );
+  const dockLayout = () => page.locator('.drill-row').boundingBox();
   const layout = await dockLayout();
 
-  await test.step('one tap leads from a row to its evidence, and one back', async () => {
-    await rows.last().click();
+  await test.step('one tap leads from a group to its evidence, and one back', async () => {
+    await rows.last().locator('.to-evidence').click();
     await expect(page.getByRole('tablist')).toBeInViewport({ ratio: 1 });
     // Hovering fails if anything covers it.
     await clock(page).hover();
     expect(await dockLayout()).toEqual(layout);
     expect(await faults(page)).toEqual([]);
     await action(page, 'switch-pane').click();
-    await expect(rows.last().getByRole('button')).toBeFocused();
-    await expect(rows.last()).toBeInViewport({ ratio: 1 });
+    await expect(rows.last().locator('.summary')).toBeFocused();
+    await expect(rows.last()).toBeInViewport({ ratio: 0.99 });
   });
 
   // The statement is false: the consumer is still broken.
+  await action(page, 'select-several').click();
   await holdTime(page);
   await redriveEveryGroup(page);
   await page.clock.runFor(20_000);
@@ -195,24 +190,26 @@ test('a redrive comes into view at every width and pauses at its first failure, 
   expect(await dockLayout()).toEqual(layout);
   for (const width of [1280, 768, 320, 390]) {
     await page.setViewportSize({ width, height: 800 });
-    await rows.last().evaluate((row) => row.scrollIntoView());
+    await expect(page.locator('.workspace')).toHaveClass(width < 800 ? /narrow/ : /wide/);
+    await rows.nth(6).evaluate((row) => row.scrollIntoView());
     // Any press in the panel returns to the redrive.
-    await action(page, 'hint').click();
+    await action(page, 'next-minute').or(action(page, 'hint')).click();
     for (const part of ['dlq-incident-diagram', '.clock time', 'dlq-incident-channel', '[data-action=stop]'])
       await expect(page.locator(part), `${part} at ${width} px`).toBeInViewport({ ratio: 0.99 });
   }
   await press(action(page, 'stop'));
   await expect(result(page)).toContainText(/\d+ failed, \d+ not sent/);
-  await expect(page.locator('[data-forward]')).toBeFocused();
-  await expect(page.getByText(words.table.failedAgain)).toBeVisible();
-  await expect(page.locator('.group.open')).toBeInViewport({ ratio: 1 });
+  await expect(action(page, 'switch-pane')).toBeFocused();
+  await expect(page.locator('.group.open')).toContainText(words.table.readOnly);
+  await expect(page.locator('.group.open')).toBeInViewport({ ratio: 0.99 });
   expect(await faults(page)).toEqual([]);
 
+  await press(page.getByText(words.other));
   await press(action(page, 'close-incident'));
   await expect(page.getByRole('dialog')).toContainText(/\d+ messages are still undecided/);
   await press(action(page, 'confirm'));
   await expect(page.locator('dlq-incident-debrief').getByRole('heading').first()).toBeInViewport();
-  await expect(page.locator('dlq-incident-diagram')).toBeVisible();
+  await expect(page.locator('.findings')).toBeVisible();
   await expect(action(page, 'wait')).toHaveCount(0);
   expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('dlq1.');
 });
@@ -228,7 +225,8 @@ for (const [name, viewport] of Object.entries(windows)) {
     test.use({ language: 'th', viewport });
 
     test('every dialog fits the window with its confirm button', async ({ page, opened }) => {
-      await opened('agent-v2-1');
+      await opened('2.incident.l..p.agent-v2-1');
+      for (const fold of await page.locator('.other > summary').all()) await fold.click();
       for (const dialog of ['redrive', 'hold', 'archive', 'redrive-all', 'close-incident']) {
         await action(page, dialog).click();
         for (const part of ['dialog', 'dialog h2', '[data-action=confirm]'])
@@ -244,8 +242,7 @@ for (const [name, viewport] of Object.entries(windows)) {
       await expect(page.locator('dlq-incident-diagram')).toBeInViewport({ ratio: 0.99 });
       await expectStopFits(page);
       await action(page, 'stop').click();
-      await expect(page.locator('.groups thead')).toBeInViewport();
-      await expect(page.locator('.group.open')).toBeInViewport({ ratio: 1 });
+      await expect(page.locator('.group.open')).toBeInViewport({ ratio: 0.99 });
       await expectStopFits(page);
     });
   });

@@ -130,7 +130,8 @@ test('each drill on a page resumes the variant that was started after a failure'
   await open(page, host);
   const failed = await variants();
   for (const lab of await page.locator('dlq-lab').all()) {
-    for (const action of ['close-incident', 'confirm']) await lab.locator(`[data-action=${action}]`).press('Enter');
+    for (const control of ['[data-action=start]', '.other > summary', '[data-action=close-incident]', '[data-action=confirm]'])
+      await lab.locator(control).press('Enter');
     await lab.getByRole('button', { name: debrief.newVariant }).press('Enter');
   }
   const started = await variants();

@@ -52,5 +52,7 @@ function onPointerDown(event: Event): void {
 /** Guards every control inside `root`. */
 export function ignoreDoublePresses(root: EventTarget): void {
   root.addEventListener('pointerdown', onPointerDown, { capture: true, passive: true });
+  // Typing between two presses makes them separate.
+  root.addEventListener('keydown', () => (last = undefined), { capture: true });
   root.addEventListener('click', onClick, { capture: true });
 }

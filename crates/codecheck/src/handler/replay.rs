@@ -10,9 +10,10 @@
 //! - `outcomes` completes calls in order: `[call,"ok",value?]`, `[call,"timeout"]` or `[call,"not_an_integer"]`.
 //!   If the body has a `reason`, a refund reports its own, and can end in `[call,"refused"]`: an `IdempotencyError`.
 //!
-//! A reply is `{"calls","pending","lines","thrown"?,"problem"?}`, as in [`Replay`]. An uncaught exception is one of:
+//! A reply is `{"calls","pending","lines","thrown"?,"problem"?,"sharesState"?}`, as in [`Replay`]. An uncaught exception
+//! is one of:
 //!
-//! - An injected `TimeoutError` or `IdempotencyError`. The handler has ended, and the reply has neither optional field.
+//! - An injected `TimeoutError` or `IdempotencyError`. The handler has ended, and the reply has neither `thrown` nor `problem`.
 //! - One that the code created and threw on purpose, of any class. The handler has ended, and `thrown` is
 //!   `{"message":"Error: busy","line":7}`. Without an ack or a hold, the message is redelivered.
 //! - A mistake: an error from the language or its library, an invalid argument to the API, anything thrown while the
@@ -41,6 +42,9 @@ pub(super) struct Replay {
     pub(super) lines: Vec<Option<u32>>,
     pub(super) thrown: Option<HandlerThrow>,
     pub(super) problem: Option<HandlerProblem>,
+    /// By now, a variable from an earlier delivery has changed the handler's calls.
+    #[serde(default, rename = "sharesState")]
+    shares_state: bool,
 }
 
 impl Replay {
@@ -105,6 +109,10 @@ impl ReplayTree {
     /// The nodes whose replays together cover the whole tree.
     pub(super) fn leaves(&self) -> Vec<NodeId> {
         (0..self.len()).filter(|&node| self.nodes[node].children.is_empty()).collect()
+    }
+
+    pub(super) fn shares_state(&self) -> bool {
+        self.replays.iter().any(|replay| replay.shares_state)
     }
 
     pub(super) fn replay(&self, node: NodeId) -> &Replay {

@@ -153,7 +153,8 @@ pub struct HandlerCounterexample {
     #[cfg_attr(feature = "types", ts(optional))]
     pub unawaited_line: Option<u32>,
     /// The mistake in an agent's tool, if the run shows it: `no_key`, `key_from_call_id`, `key_from_wording`,
-    /// `key_changed`, `shared_key` or `arguments_changed`.
+    /// `key_changed`, `shared_key` or `arguments_changed`. In any exercise, `lost_variable` means that the code
+    /// relies on a variable from an earlier delivery.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub cause: Option<&'static str>,

@@ -165,7 +165,9 @@ impl HandlerCheck {
         }
         let mut counterexamples = std::mem::take(&mut self.counterexamples);
         for (run, cause) in counterexamples.iter_mut().zip(&self.causes) {
-            run.cause = cause.as_ref().map(|cause| cause.code(&self.tree));
+            // The author of such code expects other calls than the run shows, so any other cause would mislead.
+            let lost_variable = self.tree.shares_state().then_some("lost_variable");
+            run.cause = lost_variable.or_else(|| cause.as_ref().map(|cause| cause.code(&self.tree)));
         }
         self.report = Some(HandlerReport::Failed { counterexamples });
     }

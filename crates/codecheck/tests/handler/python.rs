@@ -1,7 +1,7 @@
 //! The Python runtime: the same verdicts as in JavaScript, and what is particular to Python.
 
 use super::node::Node;
-use codecheck::handler::HandlerWorld::{Provider, Transfer, Wallet};
+use codecheck::handler::HandlerWorld::{AgentTool, Provider, Transfer, Wallet};
 use codecheck::handler::{HandlerWorld, exercise};
 use serde_json::{Value, json};
 use std::fs::{read_dir, read_to_string};
@@ -83,6 +83,17 @@ fn translated_handlers_get_the_same_report_in_both_languages() {
     for file in pairs {
         let (id, _) = file.file_name().unwrap().to_str().unwrap().split_once('.').unwrap();
         assert_parity(&mut node, &mut python, exercise(id).unwrap().world, &file);
+    }
+}
+
+#[test]
+fn a_failing_run_names_the_variable_that_the_code_relies_on() {
+    let name = Path::new(INPUTS).join("agent-tool.in-memory.py");
+    let source = |extension| read_to_string(name.with_extension(extension)).unwrap();
+    let javascript = json!(Node::start().check(AgentTool, &source("js")));
+    for report in [Python::start().check(AgentTool, &source("py")), javascript] {
+        let runs = report["counterexamples"].as_array().expect("the tool fails");
+        assert!(runs.iter().all(|run| run["cause"] == "lost_variable"), "{report}");
     }
 }
 

@@ -44,7 +44,8 @@ export type HandlerCounterexample = {
   unawaited_line?: number;
   /**
    * The mistake in an agent's tool, if the run shows it: `no_key`, `key_from_call_id`, `key_from_wording`,
-   * `key_changed`, `shared_key` or `arguments_changed`.
+   * `key_changed`, `shared_key` or `arguments_changed`. In any exercise, `lost_variable` means that the code
+   * relies on a variable from an earlier delivery.
    */
   cause?: string;
 };

@@ -352,12 +352,21 @@ export class CodeLabElement extends ToolShell {
       ${details} ${passNote(this.check?.submission, this.#passWords)}`;
   }
 
+  /** Undo restores the draft. */
+  readonly #useSolution = (solution: string): void => {
+    const workspace = this.#workspace;
+    this.#passes.recordSolutionViewed(workspace.task);
+    if (workspace.shared !== undefined) workspace.chooseLanguage(workspace.language);
+    workspace.replaceDraft(solution);
+    this.#returnToCode();
+  };
+
   #hint(words: CodeWords): TemplateResult {
     const { task, language } = this.#workspace;
     // The event does not bubble.
     const onToggle = { capture: true, handleEvent: () => this.#passes.recordSolutionViewed(task) };
     return html`<div class="hint-panel" ${keepInView(this.isReading)} @toggle=${onToggle}>
-      ${hint(task, words, language)}
+      ${hint(task, words, language, this.#useSolution)}
       ${solutionOf(task, language) && !this.#passes.best(task) ? html`<p class="note">${this.#passWords.solutionWarning}</p>` : nothing}
     </div>`;
   }
@@ -390,10 +399,11 @@ export class CodeLabElement extends ToolShell {
     const editing = editingWords[this.language];
     const verdict = this.#verdict(words);
     const controls = choices(this.picker(), this.#view);
-    const heading = layout ? labHeading(words.tasks[task].title, editing.setup) : labHeading(words.title, editing.setup, controls);
+    const heading = layout ? labHeading(words.tasks[task].title, '') : labHeading(words.title, editing.setup, controls);
     return html`${compact ? html`<h2 class="unseen">${words.title}</h2>${controls}` : heading}
       <div class="workspace ${layout ? 'growing' : 'bounded'} ${compact ? 'compact' : ''}">
         <div class="work">
+          ${layout ? html`<p class="task-title" aria-hidden="true">${words.tasks[task].title}</p>` : nothing}
           <p class="task" tabindex="-1">${withCode(words.tasks[task].task)}</p>
           ${layout ? controls : nothing} ${notices(this.#view)}
           <span id="editor-label" hidden>${editing.editor(codeLanguages[language].name)}</span>

@@ -25,6 +25,20 @@ export const verdictStyles = css`
     flex: none;
     order: 0;
   }
+  /* In the site's panel on a laptop, the buttons are beside the verdict, which leaves the height to the failing run. */
+  @media (width >= 62rem) {
+    :host(dlq-panel) .dock:has(.verdict) {
+      flex-direction: row;
+      gap: var(--space-4);
+      align-items: center;
+      & .control-bar {
+        flex: none;
+      }
+      & [data-forward] {
+        min-width: 11rem;
+      }
+    }
+  }
 `;
 
 const TONES: Partial<Record<Verdict['kind'], string>> = { passed: 'good', failed: 'held', could_not_check: 'held' };

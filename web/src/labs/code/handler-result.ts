@@ -25,9 +25,14 @@ function failingRuns(runs: HandlerCounterexample[], context: ResultContext): unk
   const cause = causes[run.cause ?? ''];
   const label = ({ violation, faults, steps }: HandlerCounterexample) =>
     `${handler.violations[violation].name}: ${faults.map((fault) => faultName(fault, steps, words)).join(' + ') || handler.noFault}`;
-  return html`<label class="field">${handler.runs(runs.length)}${dropdown(handler.runs(runs.length), runs.map(label), selected, select)}</label>
+  // The verdict already says this, unless the runs fail in different ways.
+  const { name, meaning } = handler.violations[violation];
+  const isOnlyKind = runs.every((other) => other.violation === violation);
+  const amounts = money && handler.money(money.subject, money.expected, money.actual);
+  const headline = isOnlyKind ? (amounts ?? name) : `${meaning} ${amounts ?? ''}`;
+  return html`<label class="field runs"><span>${handler.runs(runs.length)}</span>${dropdown(handler.runs(runs.length), runs.map(label), selected, select)}</label>
     <div class="failing-run" ${keepInView(context.isInView)}>
-      <p class="changed" ${keepInView(context.isInView)}>${handler.violations[violation].meaning} ${money ? handler.money(money.subject, money.expected, money.actual) : nothing}</p>
+      <p class="changed" ${keepInView(context.isInView)}>${headline}</p>
       ${cause ? html`<p class="run-cause">${withCode(cause)}</p>` : nothing}
       ${variant ? html`<p class="note">${handler.variants[variant]}</p>` : nothing}
       ${run.outside_transaction === undefined ? nothing : html`<p class="note">${withCode(handler.outsideTransaction)}</p>`}

@@ -89,9 +89,9 @@ function apiReference(name: TaskName, words: CodeWords, language: CodeLanguage):
 export const instructions = (name: TaskName, words: CodeWords, language: CodeLanguage = 'javascript'): TemplateResult =>
   name === 'state-machine' ? specification(words, language) : apiReference(name, words, language);
 
-export function hint(name: TaskName, words: CodeWords, language: CodeLanguage = 'javascript'): TemplateResult {
+export function hint(name: TaskName, words: CodeWords, language: CodeLanguage, use: (solution: string) => void): TemplateResult {
   const solution = solutionOf(name, language);
   const reworded: Partial<Record<TaskName, string>> = language === 'python' ? words.python.hints : {};
   return html`<p>${withCode(reworded[name] ?? words.tasks[name].hint)}</p>
-    ${solution ? fold(words.solution, html`<pre><code>${solution}</code></pre>`) : nothing}`;
+    ${solution ? fold(words.solution, html`<button data-action="use-solution" @click=${() => use(solution)}>${words.useSolution}</button><pre><code>${solution}</code></pre>`) : nothing}`;
 }

@@ -109,6 +109,24 @@ const layout = css`
       display: none;
     }
   }
+  /* Handlers of 44 columns fit a phone. Unlike a smaller font size, this does not make iOS zoom in. */
+  @container (width < 480px) {
+    .editor {
+      font-size: 16px;
+      font-size-adjust: ch-width 0.45;
+    }
+    .editor .cm-editor .cm-scroller {
+      line-height: 1.35;
+    }
+  }
+  .task-title {
+    display: none;
+    font-size: var(--text-lg);
+    font-weight: 700;
+  }
+  [data-action='use-solution'] {
+    margin-block-end: var(--space-2);
+  }
   .shared,
   .code-notice p,
   .lesson {
@@ -259,6 +277,38 @@ const layout = css`
     }
     .bounded .panel {
       overflow-y: auto;
+    }
+    .task-title {
+      display: block;
+    }
+    /* A handler's failing run scrolls by itself, so that the title, the code and the explanation stay in view. */
+    @media screen and (height >= 520px) {
+      .growing .side:has(.failing-run .played-run) {
+        position: sticky;
+        top: 0;
+        box-sizing: border-box;
+        height: 100cqh;
+        & :is(.panel, .failing-run) {
+          display: flex;
+          flex: 1;
+          flex-direction: column;
+          gap: var(--space-1);
+          min-height: 0;
+        }
+        & .runs {
+          grid-template-columns: auto minmax(0, 1fr);
+          gap: var(--space-2);
+          align-items: center;
+        }
+        & .played-run {
+          position: relative;
+          min-height: 6rem;
+          overflow-y: auto;
+        }
+        & .seq-actors {
+          top: 0;
+        }
+      }
     }
   }
 `;

@@ -1,17 +1,19 @@
-// The dock: the result, the current task, the forward button, and the decisions or the controls of the running redrive.
+// A wide drill's dock: the result, the current task, the forward button, and the decisions or the controls of the running redrive.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Progress } from '../../core/types/incident.ts';
 import type { Announcement } from '../../ui/answer.ts';
-import { type Control, controlBar, type LabAction } from '../../ui/control-bar.ts';
+import { type Control, controlBar } from '../../ui/control-bar.ts';
 import { dock } from '../../ui/dock.ts';
-import type { Autoplay } from './autoplay.ts';
 import { type DrillContext, isFullDrill } from './context.ts';
+import { decisionStyles, decisions } from './group-actions.ts';
+import { playbackActions, progressLine, runningRedrive } from './playback.ts';
 import { redriveOffer } from './redrive-offer.ts';
 import { columnHeader, taskStyles } from './task-card.ts';
-import { type NextStep, nextStep, question } from './task-line.ts';
+import { type NextStep, nextStep, question, rowQuestions } from './task-line.ts';
 
 export const actionDockStyles = css`
   ${taskStyles}
+  ${decisionStyles}
   .messages .banner span {
     white-space: pre-line;
   }
@@ -37,21 +39,12 @@ export const actionDockStyles = css`
     gap: 0;
     align-items: stretch;
   }
-  .drill-controls > div > button {
+  .drill-controls > div:where(:not(.decisions)) > button {
     flex: 1;
     padding: 0 var(--space-1);
     font-size: clamp(0.8rem, 3.8cqi, 0.92rem);
     font-weight: 600;
     line-height: 1.3;
-  }
-  .drill-controls [data-action='look-up'] {
-    flex: 1.35;
-  }
-  .drill-controls small {
-    display: block;
-    font-size: var(--text-xs);
-    font-weight: 400;
-    white-space: nowrap;
   }
   /* A press that was on its way to the small Stop lands on this text, not on Continue. */
   .drill-controls .warned .progress {
@@ -77,24 +70,16 @@ export const actionDockStyles = css`
     display: block;
     white-space: nowrap;
   }
-  .drill-controls :is([data-action='switch-pane']:not(.primary), [aria-pressed='true']) {
+  .drill-controls [aria-pressed='true'] {
     color: var(--hand);
     border-color: var(--hand);
-  }
-  .drill-controls button.primary {
-    color: var(--on-strong);
-    background: var(--strong);
-    border-color: var(--strong);
   }
   /* Wider than the picture's own limit, because the picture can have a scrollbar. */
   @container (width >= 52rem) {
     .drill-controls {
       grid-template-columns: 28rem 22rem;
     }
-    .drill-controls [data-action='switch-pane'] {
-      display: none;
-    }
-    .drill-controls [data-action='hint'] {
+    .drill-controls > div > button[data-action='hint'] {
       flex: 0 0 5rem;
     }
   }
@@ -127,78 +112,45 @@ export const actionDockStyles = css`
       grid-column: 1 / -1;
       font-size: var(--text-sm);
     }
-    & [data-action='switch-pane'] {
-      display: none;
-    }
-    & [data-action='hint'] {
+    & > div > button[data-action='hint'] {
       flex: 0 0 4.5rem;
     }
   }
 `;
 
-/** When a redrive ends, a late press of Stop must not send the rest: its place and its focus go to buttons that only open a dialog. */
-function decisions({ screen: { selection }, words, act, openDialog, explain }: DrillContext): TemplateResult {
-  const isEnabled = Boolean(selection?.quarantined);
-  const ifEnabled = (run: () => void) => () => (isEnabled ? run() : explain(words.refusals.nothing_selected));
-  const decision = (name: 'redrive' | 'hold' | 'archive') =>
-    html`<button data-action=${name} ?data-refocus=${name === 'redrive'} aria-haspopup="dialog" aria-disabled=${!isEnabled} @click=${ifEnabled(() => openDialog(name))}>${words[name].open}</button>`;
-  const { groups = [], lookup_operations = 0, lookup_minutes = 0 } = selection ?? {};
-  return html`<div class="decisions" role="group" aria-label=${words.table.decision}>
-    <button data-action="look-up" title=${words.lookUp.note} aria-disabled=${!isEnabled} @click=${ifEnabled(() => act({ type: 'look_up', groups }))}>
-      ${words.lookUp.label} <small>${isEnabled ? words.lookUp.cost(lookup_operations, lookup_minutes) : nothing}</small>
-    </button>
-    ${decision('redrive')}${decision('hold')}${decision('archive')}
-  </div>`;
-}
-
-/** The progress is announced only while paused, because a minute is shorter than its sentence. */
-function playback({ sent, total, failed, latency_ms }: Progress, autoplay: Autoplay, context: DrillContext): TemplateResult {
-  const { isPlaying } = autoplay;
+function playback(progress: Progress, isWarned: boolean, context: DrillContext): TemplateResult {
+  const { play, stop } = playbackActions(context);
   const words = context.words.progress;
-  // After a warning, the forward button stops the redrive.
-  const isWarned = redriveOffer(context.screen) === 'stop';
   return html`<div class="playback ${isWarned ? 'warned' : ''}" role="group" aria-label=${words.title}>
-    <p class="progress" aria-live=${isPlaying ? 'off' : 'polite'}>
-      <span>${words.sent(sent, total, failed)}</span> <span>${latency_ms === null ? nothing : words.latency(latency_ms)}</span>
-    </p>
-    <button data-action="play" @click=${() => (isPlaying ? autoplay.pause() : autoplay.play())}>${isPlaying ? context.text.actions.pause : words.resume}</button>
-    ${isWarned ? nothing : html`<button data-action="stop" data-refocus @click=${() => context.act({ type: 'stop' })}>${words.stop}</button>`}
+    ${progressLine(progress, context)}
+    <button data-action="play" @click=${play.run}>${play.label}</button>
+    ${isWarned ? nothing : html`<button data-action="stop" data-refocus @click=${stop.run}>${words.stop}</button>`}
   </div>`;
 }
 
-interface Options {
+export interface DockView {
   result: Announcement;
   /** A new value announces the result again. */
   count: number;
-  autoplay: Autoplay;
   share: Control | undefined;
 }
 
-export function actionDock(context: DrillContext, { result, count, autoplay, share }: Options): unknown {
-  const { screen, pane, isHintShown, hasColumn, text, words, act, goTo, toggleHint } = context;
-  const running = screen.progress?.is_running ? screen.progress : undefined;
-  const otherPane = pane === 'groups' ? 'evidence' : 'groups';
-  const nextMinute: LabAction = {
-    name: 'next-minute',
-    label: words.progress.nextMinute,
-    run: () => {
-      autoplay.pause();
-      act({ type: 'tick' });
-    },
-  };
-  const stop: LabAction = { name: 'stop', label: words.progress.stopSending, run: () => act({ type: 'stop' }) };
+export function actionDock(context: DrillContext, { result, count, share }: DockView): unknown {
+  const { screen, isHintShown, hasColumn, text, words, toggleHint } = context;
+  const running = runningRedrive(context);
+  // After a warning, the forward button stops the redrive.
   const isWarned = redriveOffer(screen) === 'stop';
-  const { forward, due }: NextStep = running ? { forward: isWarned ? stop : nextMinute } : nextStep(context);
-  const needsGroups = pane === 'evidence' && due === words.forward.decide;
+  const { forward, due }: NextStep = running ? { forward: playbackActions(context)[isWarned ? 'stop' : 'nextMinute'] } : nextStep(context);
   const inputs = html`<div class="drill-controls">
-    ${running ? playback(running, autoplay, context) : decisions(context)}
+    ${running ? playback(running, isWarned, context) : decisions(context)}
     <div>
       ${forward ? controlBar({ forward }, text) : nothing}
-      <button data-action="switch-pane" class=${needsGroups ? 'primary' : ''} @click=${() => goTo(otherPane)}>${words.panes[otherPane]}</button>
       ${isFullDrill(screen) ? html`<button data-action="hint" aria-pressed=${isHintShown} @click=${toggleHint}>${words.hint}</button>` : nothing}
     </div>
   </div>`;
-  const messages = html`<p class="drill-question" aria-live="polite">${question(context)}</p>`;
+  const rows = rowQuestions(context);
+  const asked = rows && screen.task === 'decide' ? rows : `${question(context)} ${rows}`.trim();
+  const messages = html`<p class="drill-question" aria-live="polite">${asked}</p>`;
   const header = hasColumn ? columnHeader(context) : undefined;
   return dock(result, count, { due, share }, text, { header, messages, inputs, styles: actionDockStyles });
 }

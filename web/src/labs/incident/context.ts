@@ -3,6 +3,7 @@ import type { Action, FindingKind, Screen } from '../../core/types/drill.ts';
 import type { GroupKey, Query } from '../../core/types/incident.ts';
 import type { Text } from '../../ui/text/en.ts';
 import type { Language } from '../../ui/text/language.ts';
+import type { Autoplay } from './autoplay.ts';
 import type { IncidentWords } from './words.en.ts';
 
 /** A narrow screen shows one pane at a time. */
@@ -20,6 +21,9 @@ export const isFullDrill = ({ drill }: Screen): boolean => drill === 'payments-v
 
 /** The agent's calls carry no idempotency key, although its provider would keep one. */
 export const keyHours = ({ brief }: Screen): number | null => (brief.can_resume ? null : brief.key_hours);
+
+/** The learner has taken no step, and no time has passed. */
+export const isUntouched = ({ timeline, elapsed }: Screen): boolean => timeline.length === 1 && elapsed === 0;
 
 /** Work may have been cancelled or done by hand, and the learner has not checked. */
 export const needsDatabase = ({ brief, has_database }: Screen): boolean => brief.may_be_unwanted && !has_database;
@@ -44,6 +48,8 @@ export interface DrillContext {
   isHintShown: boolean;
   /** The dock is the site's story column. */
   hasColumn: boolean;
+  isNarrow: boolean;
+  autoplay: Autoplay;
   language: Language;
   text: Text;
   words: IncidentWords;

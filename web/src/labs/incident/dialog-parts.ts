@@ -51,7 +51,20 @@ export const decisionDialogStyles = css`
   .decide .pace {
     display: flex;
     flex-wrap: wrap;
-    gap: 0 var(--space-3);
+    gap: var(--space-1) var(--space-6);
+    margin-block: var(--space-2) var(--space-1);
+  }
+  .decide .setting {
+    display: flex;
+    flex: auto;
+    gap: var(--space-2);
+    align-items: center;
+    font-weight: 600;
+  }
+  .decide .setting .segments {
+    flex: 1;
+    flex-wrap: nowrap;
+    font-weight: 400;
   }
   .decide input[type] {
     accent-color: var(--hand);
@@ -90,6 +103,17 @@ export const decisionDialogStyles = css`
     padding-inline: var(--space-1);
     font-weight: 600;
   }
+  @media (width < 600px) {
+    dialog.decide {
+      padding-inline: var(--space-3);
+    }
+    .decide .setting {
+      font-size: var(--text-sm);
+    }
+    .decide .answers:has([value='resume']) {
+      grid-template-columns: 1fr 1fr;
+    }
+  }
   @media (width >= 600px) and (height < 520px) {
     dialog.decide {
       width: 52rem;
@@ -105,7 +129,7 @@ export const decisionDialogStyles = css`
 
 /** What the learner has chosen in a dialog so far. */
 export interface Choices {
-  effect?: Claim;
+  effect?: Claim | undefined;
   recovery?: 'restart' | 'resume';
   isCanary?: boolean;
   rate?: number | undefined;

@@ -2,10 +2,12 @@
 import { html, nothing } from 'lit';
 import type { ArchiveReason, Group, Selection } from '../../core/types/incident.ts';
 import { close } from '../../ui/dialog.ts';
+import { fold } from '../../ui/fold.ts';
 import { type DrillContext, redrivenGroups } from './context.ts';
 import { typeMarker } from './diagram/marker.ts';
 import { type DialogContent, type DialogState, question } from './dialog-parts.ts';
 import { describeGroup } from './group-text.ts';
+import { textWithMeanings } from './meaning.ts';
 import { redriveDialog } from './redrive-dialog.ts';
 import { isWaitDue } from './redrive-offer.ts';
 
@@ -31,17 +33,23 @@ function archive(selection: Selection, { choices, choose }: DialogState, { scree
   };
 }
 
-const groupList = (groups: Group[], context: DrillContext): unknown =>
-  html`<ul class="selection">
+/** On a narrow screen, several groups are folded, so that the questions fit. */
+function groupList(groups: Group[], context: DrillContext): unknown {
+  const list = html`<ul class="selection">
     ${groups.map((group) => html`<li>${typeMarker(group.kind)} <b>${group.messages} ×</b> ${describeGroup(group, context)}</li>`)}
   </ul>`;
+  return context.isNarrow && groups.length > 1 ? fold(context.words.table.selected(groups.length), list) : list;
+}
 
 function sendRest(context: DrillContext): DialogContent | undefined {
   const { screen, words } = context;
   const redriven = redrivenGroups(context);
   const { rest, progress } = screen;
   if (!rest || !progress) return undefined;
-  const groups = redriven.length > 0 ? groupList(redriven, context) : html`<p><b>${rest} ×</b> ${progress.types.join(', ')}</p>`;
+  const groups =
+    redriven.length > 0
+      ? groupList(redriven, context)
+      : html`<p><b>${rest} ×</b> ${textWithMeanings(progress.types, context.language)}</p>`;
   const body = html`${groups}<p>${words.sendRest.canary(progress.succeeded)}</p><p>${words.sendRest.lead}</p>`;
   const recommended = { label: words.sendRest.wait(screen.durations.wait), action: { type: 'wait' } } as const;
   return {

@@ -5,9 +5,9 @@ import type { Pane } from './context.ts';
 
 /** What to scroll to, least important first: a later part displaces an earlier one if both do not fit. Only a host page has `.dock`. */
 const PARTS = {
-  status: ['.stage', 'dlq-incident-channel', '.dock'],
-  groups: ['dlq-incident-channel', '.dock', '.groups', '.groups thead', '.group.open'],
-  evidence: ['.dock', '.evidence', '.selection-bar'],
+  status: ['.stage', '.detail dlq-incident-channel', '.embedded .status', '.dock'],
+  groups: ['.detail dlq-incident-channel', '.dock', '.group-table', '.groups thead', '.counts', '.group.open'],
+  evidence: ['.dock', '.evidence', '.evidence-title'],
 };
 
 /** After a warning, Stop is the forward button. */
@@ -60,7 +60,8 @@ export class DrillFocus implements ReactiveController {
     this.reveal(pane);
     this.#afterUpdate(() => {
       const isSinglePane = !this.#find('.groups') || !this.#find('.evidence');
-      if (isSinglePane) this.#find(pane === 'groups' ? '.group.open button' : '.evidence')?.focus({ preventScroll: true });
+      if (isSinglePane)
+        (this.#find(pane === 'groups' ? '.group.open .summary' : '.evidence') ?? this.#find('.groups'))?.focus({ preventScroll: true });
       else if (this.#focused && !this.#focused.isConnected) this.#recover();
     });
   }
@@ -77,7 +78,7 @@ export class DrillFocus implements ReactiveController {
   showStart(): void {
     cancelAnimationFrame(this.#frame);
     this.#afterUpdate(() => {
-      this.#find('dlq-incident-debrief, .workspace .groups')?.focus({ preventScroll: true });
+      this.#find('dlq-incident-debrief, .workspace .groups, .brief')?.focus({ preventScroll: true });
       if (layoutOf(this.#host)) this.#find('.drill')?.scrollIntoView({ block: 'start' });
       else this.#find('.lab-heading')?.scrollIntoView({ block: 'nearest' });
     });

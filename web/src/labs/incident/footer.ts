@@ -47,12 +47,10 @@ export function incidentActions({ screen, words, act, openDialog, explain }: Dri
   </div>`;
 }
 
-function ruleList({ screen, words }: DrillContext): TemplateResult {
+export function ruleList({ screen, words }: DrillContext, items: readonly string[] = words.rules.items): TemplateResult {
   const { stop_within, may_be_unwanted } = screen.brief;
-  const items = [stop_within && words.stopLimit(stop_within), ...words.rules.items, may_be_unwanted && words.rules.stillWanted].filter(
-    Boolean,
-  );
-  return html`<ul>${items.map((rule) => html`<li>${rule}</li>`)}</ul>`;
+  const rules = [stop_within && words.stopLimit(stop_within), ...items, may_be_unwanted && words.rules.stillWanted];
+  return html`<ul>${rules.filter(Boolean).map((rule) => html`<li>${rule}</li>`)}</ul>`;
 }
 
 export const passRules = (context: DrillContext): TemplateResult =>
@@ -62,7 +60,7 @@ export const passRules = (context: DrillContext): TemplateResult =>
     <p class="note">${context.words.invented}</p>
   </section>`;
 
-/** A compact drill opens with its rules, which give their room to the evidence after the first action. */
+/** A wide, compact drill opens with its rules, which give their room to the evidence after the first action. */
 export const foldedRules = (context: DrillContext): TemplateResult =>
   html`<details class="rules" ?open=${context.screen.timeline.length === 1}>
     <summary>${context.words.rules.title}</summary>${ruleList(context)}

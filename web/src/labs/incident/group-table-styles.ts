@@ -24,20 +24,20 @@ export const groupTableStyles = css`
     padding-block-start: var(--space-2);
     color: var(--held-ink);
   }
-  .group {
+  tr.group {
     border-block-start: 1px solid var(--line);
     cursor: pointer;
   }
-  .group:hover {
+  tr.group:hover {
     background: var(--page);
   }
-  .group.selected {
+  tr.group.selected {
     background: var(--hand-soft);
   }
-  .group.open {
+  tr.group.open {
     box-shadow: inset -4px 0 var(--hand);
   }
-  .group button {
+  tr.group button {
     padding: 0;
     font-weight: 600;
     text-align: start;
@@ -62,17 +62,28 @@ export const groupTableStyles = css`
     text-align: end;
     font-variant-numeric: tabular-nums;
   }
-  .group .undecided {
+  tr.group .undecided {
     color: var(--ink-soft);
   }
-  .group .ttl {
+  tr.group .ttl {
     display: block;
     font-weight: 600;
     color: var(--held-ink);
   }
-  .groups .label {
-    display: none;
+  .groups thead {
+    position: sticky;
+    top: calc(-1 * var(--pinned-inset, 0px));
+    z-index: 1;
+    background: var(--card);
+  }
+  .group code {
+    font-size: var(--text-xs);
+    font-weight: 400;
     color: var(--ink-soft);
+  }
+  .fact code {
+    display: block;
+    line-height: 1.2;
   }
   .table-options {
     display: flex;
@@ -86,7 +97,7 @@ export const groupTableStyles = css`
     gap: var(--space-2);
   }
   /* Beside the evidence, a row has two lines: the error is under the type, and more than two facts are stacked in pairs. */
-  @container (50rem <= width < 75rem) {
+  @container (width < 75rem) {
     .groups table {
       display: grid;
       grid-template-columns: 44px repeat(var(--columns, 5), auto);
@@ -127,68 +138,11 @@ export const groupTableStyles = css`
       grid-column: 1 / -1;
       padding-inline: var(--space-3);
     }
-    .group button {
+    tr.group button {
       position: relative;
       display: block;
       margin-block: -4px calc(1lh - 40px);
       padding-block: 4px calc(40px - 1lh);
-    }
-  }
-  /* Each row becomes a card of two or three lines, whose cells carry their own labels. */
-  @container (width < 600px) {
-    .groups :is(table, thead, tbody, tr, th) {
-      display: block;
-    }
-    .groups thead th:not(.select) {
-      display: none;
-    }
-    .groups .select-all {
-      width: fit-content;
-      padding-inline-start: 13px;
-    }
-    .groups .group {
-      position: relative;
-      display: flex;
-      flex-wrap: wrap;
-      gap: 0 var(--space-3);
-      padding: var(--space-2) var(--space-6) var(--space-2) 44px;
-    }
-    .groups .group > * {
-      order: 3;
-      padding: 0;
-    }
-    .groups .group > :is(th, .count, .decision) {
-      order: 1;
-    }
-    .group .select {
-      position: absolute;
-      inset: 0 auto 0 0;
-      display: grid;
-    }
-    .group button {
-      margin-block: -12px;
-    }
-    .group .decision {
-      flex: 1;
-      text-align: end;
-    }
-    .group::before {
-      content: '';
-      order: 2;
-      width: 100%;
-    }
-    /* A chevron: the row leads to its evidence. */
-    .group::after {
-      content: '';
-      position: absolute;
-      inset: calc(50% - 4px) 0.6rem auto auto;
-      padding: 3px;
-      border: solid var(--hand);
-      border-width: 2px 2px 0 0;
-      rotate: 45deg;
-    }
-    .groups .label {
-      display: inline;
     }
   }
 `;

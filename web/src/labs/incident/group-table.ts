@@ -8,7 +8,8 @@ import { checkbox } from '../../ui/controls.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
 import { type DrillContext, isFullDrill } from './context.ts';
 import { typeMarker } from './diagram/marker.ts';
-import { type Column, columns, decision, describeGroup } from './group-text.ts';
+import { type Column, columns, decision, describeGroup, timeToLive } from './group-text.ts';
+import { withMeaning } from './meaning.ts';
 
 /** Adds a group to the selection or removes it, and opens its evidence. A HELD group can only be read. */
 export function groupCheckbox(group: Group, context: DrillContext): unknown {
@@ -22,39 +23,39 @@ export function groupCheckbox(group: Group, context: DrillContext): unknown {
   </label>`;
 }
 
-function selectAll({ screen, checked, words, look }: DrillContext): TemplateResult {
+export function selectAll({ screen, checked, isNarrow, words, look }: DrillContext): TemplateResult {
   const keys = screen.groups.filter(({ undecided }) => undecided > 0).map(({ key }) => key);
   const isAll = checked.length > 0 && keys.every((key) => checked.includes(key));
   const label = words.table.selectAll;
   return html`<label class="check" title=${label}>
     <input type="checkbox" .checked=${live(isAll)} .indeterminate=${live(checked.length > 0 && !isAll)} @change=${() => look({}, isAll ? [] : keys)} />
-    <span class="unseen">${label}</span><span class="label" aria-hidden="true">${label}</span>
+    <span class=${isNarrow ? '' : 'unseen'}>${label}</span>
   </label>`;
 }
 
 const isFollowed = ({ subject, pane }: DrillContext): boolean => subject === 'pane' && pane === 'groups';
 
 function row(group: Group, shown: Column[], context: DrillContext): TemplateResult {
-  const { screen, query, words, look, goTo } = context;
-  const { key, kind, error, messages, undecided, expires_in, expired } = group;
+  const { screen, query, language, words, look, goTo } = context;
+  const { key, kind, error, messages, undecided } = group;
   const isOpen = query.groups.includes(key);
   const open = ({ target }: Event) => {
     if ((target as Element).closest('.check')) return;
     look({ groups: [key], position: 0 });
     goTo('evidence');
   };
-  const ttl = [expires_in && words.table.expiresIn(expires_in), expired && words.table.expired(expired)].filter(Boolean).join(', ');
+  const ttl = timeToLive(group, words);
   return html`<tr class="group ${screen.selection?.groups.includes(key) ? 'selected' : ''} ${isOpen ? 'open' : ''}" data-key=${key} @click=${open} ${keepInView(isOpen && isFollowed(context))}>
     <td class="select">${groupCheckbox(group, context)}</td>
-    <th scope="row" class="type"><button aria-current=${isOpen} title=${words.table.open}>${typeMarker(kind)} ${screen.types[kind]}</button></th>
+    <th scope="row" class="type"><button aria-current=${isOpen} title=${words.table.open}>${typeMarker(kind)} ${withMeaning(screen.types[kind] ?? '', language)}</button></th>
     <td class="error">${error}</td>
-    ${shown.map(({ title, value }) => html`<td class="fact"><span class="label">${title}: </span>${value(group)}</td>`)}
-    <td class="count"><span class="label" aria-hidden="true">×</span>${messages}</td>
+    ${shown.map(({ value }) => html`<td class="fact">${withMeaning(value(group), language)}</td>`)}
+    <td class="count">${messages}</td>
     <td class="decision ${undecided > 0 ? 'undecided' : ''}">${decision(group, words)}${ttl ? html`<span class="ttl">${ttl}</span>` : nothing}</td>
   </tr>`;
 }
 
-const grouping = ({ screen, query: { split }, words: { table }, look }: DrillContext): TemplateResult =>
+export const grouping = ({ screen, query: { split }, words: { table }, look }: DrillContext): TemplateResult =>
   html`<div class="table-options">
     ${checkbox(table.bySegment(screen.segment_field), split.segment, (segment) => look({ split: { ...split, segment } }))}
     ${checkbox(table.byRepeat, split.repeat, (repeat) => look({ split: { ...split, repeat } }))}
@@ -77,7 +78,7 @@ export function groupTable(context: DrillContext): TemplateResult {
     <tr class="failed-again"><th scope="rowgroup" colspan=${shown.length + 5}>${table.failedAgain}</th></tr>
     ${rows(failed)}
   </tbody>`;
-  return html`<section class="card groups" aria-label=${table.title} tabindex="-1" @change=${() => context.workIn('groups')}>
+  return html`<section class="card groups group-table" aria-label=${table.title} tabindex="-1" @change=${() => context.workIn('groups')}>
     <h3 class="unseen">${table.title}</h3>
     <table data-facts=${shown.length}>
       <thead ${keepInView(isAtStart || (isFollowed(context) && query.groups.length === 0))}>

@@ -1,6 +1,7 @@
 // A group in words: the evidence columns obtained so far, its decision, and its name.
 import type { Group } from '../../core/types/incident.ts';
 import type { DrillContext } from './context.ts';
+import { textWithMeanings } from './meaning.ts';
 import type { IncidentWords } from './words.en.ts';
 
 export interface Column {
@@ -33,8 +34,12 @@ export function decision({ has_failed_again, undecided, queued, on_hold, hold_re
   return [...decided, undecided > 0 && table.undecided(undecided)].filter(Boolean).join(', ');
 }
 
+export const timeToLive = ({ expires_in, expired }: Group, { table }: IncidentWords): string =>
+  [expires_in && table.expiresIn(expires_in), expired && table.expired(expired)].filter(Boolean).join(', ');
+
 /** A group, for where its row is out of sight. */
 export function describeGroup(group: Group, context: DrillContext): string {
-  const evidence = columns(context).map(({ title, value }) => `${title}: ${value(group)}`);
-  return [context.screen.types[group.kind], group.error, ...evidence].join(' · ');
+  const named = (code = '') => textWithMeanings([code], context.language);
+  const evidence = columns(context).map(({ title, value }) => `${title}: ${named(value(group))}`);
+  return [named(context.screen.types[group.kind]), group.error, ...evidence].join(' · ');
 }

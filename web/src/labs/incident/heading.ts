@@ -56,8 +56,8 @@ export function variantField({ screen, words, open, explain }: DrillContext): Te
 export const drillChoice = (context: DrillContext, picker: unknown, share: Control | undefined): TemplateResult =>
   html`<div class="drill-choice">${picker}${variantField(context)}${controlBar({ share }, context.text)}</div>`;
 
-export function drillHeading({ screen: { drill, debrief }, hasColumn, words }: DrillContext, choices: unknown): unknown {
-  // The column's header has the setup, above the task.
+export function drillHeading({ screen: { drill, debrief }, hasColumn, isNarrow, words }: DrillContext, choices: unknown): unknown {
+  // The column's header and a narrow drill's first screen have the setup.
   const setup = hasColumn ? '' : words.setup[drill];
-  return labHeading(words.drills[drill], debrief ? words.closedSetup : setup, choices);
+  return labHeading(words.drills[drill], isNarrow ? '' : debrief ? words.closedSetup : setup, choices);
 }

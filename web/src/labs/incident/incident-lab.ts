@@ -10,14 +10,15 @@ import { experiment } from '../../ui/experiment.ts';
 import { withHandIn } from '../../ui/hand-in.ts';
 import { tell } from '../../ui/lab.ts';
 import { LabShell } from '../../ui/lab-shell.ts';
+import { helpIcons } from '../../ui/level.ts';
 import type { Menu } from '../../ui/picker.ts';
 import { SetProgress } from '../../ui/set-progress.ts';
 import { levelsTexts } from '../../ui/text/levels.ts';
-import { actionDock } from './action-dock.ts';
+import { actionDock, type DockView } from './action-dock.ts';
 import { variantName } from './address.ts';
 import { announcement, type Outcome } from './announcement.ts';
 import { Autoplay } from './autoplay.ts';
-import type { DialogName, DrillContext, Pane, Subject, Tab } from './context.ts';
+import { type DialogName, type DrillContext, isUntouched, type Pane, type Subject, type Tab } from './context.ts';
 import './debrief/debrief.ts';
 import { columnTakeawayStyles, takeaway } from './debrief/takeaway.ts';
 import { debriefTexts } from './debrief/words.en.ts';
@@ -27,11 +28,15 @@ import { decisionDialog } from './dialogs.ts';
 import { DrillFocus } from './focus.ts';
 import { foldedRules, passRules, timeline } from './footer.ts';
 import { drillChoice, drillHeading, variantField } from './heading.ts';
+import { narrowDock } from './narrow/dock.ts';
+import { initialNarrowState, type NarrowState, needsWords } from './narrow/view.ts';
+import { narrowWorkspace, resultNote } from './narrow/workspace.ts';
 import { Session } from './session.ts';
 import { type DrillSet, loadProgress, setOf, version1, version2 } from './sets.ts';
 import { channel } from './status.ts';
 import { incidentStyles } from './styles.ts';
 import { termList } from './terms.ts';
+import { DrillWidth } from './width.ts';
 import { incidentWords } from './words.en.ts';
 import { workspace } from './workspace.ts';
 
@@ -66,6 +71,7 @@ export class IncidentLabElement extends LabShell {
   @state() private isHintShown = false;
   @state() private subject: Subject = 'task';
   @state() private outcome: Outcome = { type: 'opened' };
+  @state() private narrow = initialNarrowState;
 
   /** The only set that a host page gets. The site's page has both. */
   protected readonly ownSet: DrillSet = version1;
@@ -73,6 +79,7 @@ export class IncidentLabElement extends LabShell {
   #announcements = 0;
   readonly #completion = new Map<DrillSet, SetProgress>();
   readonly #focus = new DrillFocus(this);
+  readonly #width = new DrillWidth(this);
   readonly #autoplay = new Autoplay(this, () => this.#act({ type: 'tick' }));
   readonly #session: Session = new Session((error) =>
     tell.crashed(this, { error, link: this.#session.view?.screen.link ?? '', kept: undefined }),
@@ -88,6 +95,7 @@ export class IncidentLabElement extends LabShell {
       this.#completion.set(set, progress);
       await loadProgress(progress, set, engine);
     }
+    this.#width.measure();
     const address = this.start.link || this.level;
     const error = this.#session.open(address);
     // A broken address, or a broken stored run, still leaves a drill to play.
@@ -142,14 +150,20 @@ export class IncidentLabElement extends LabShell {
     this.choices = {};
     this.subject = 'task';
     this.#announce({ type: 'opened' });
-    const isUntouched = screen.timeline.length === 1 && screen.elapsed === 0;
-    this.setLink(isUntouched ? variantName(screen) : screen.link);
+    this.narrow = initialNarrowState;
+    this.setLink(isUntouched(screen) ? variantName(screen) : screen.link);
   }
 
   #announce(outcome: Outcome): void {
     this.outcome = outcome;
     this.#announcements += 1;
+    this.#setNarrow({ isResultNew: true });
+    if (outcome.type !== 'opened' && this.#width.isNarrow) this.#focus.reveal(this.pane);
   }
+
+  readonly #setNarrow = (change: Partial<NarrowState>): void => {
+    this.narrow = { ...this.narrow, ...change };
+  };
 
   #act(action: Action): void {
     const session = this.#session;
@@ -163,6 +177,7 @@ export class IncidentLabElement extends LabShell {
     }
     this.#autoplay.follow(before, screen);
     this.outcome = { type: 'acted', action, entries };
+    this.#setNarrow({ isResultNew: true, isFoldOpen: false, hasNewPost: screen.channel.length > before.channel.length });
     // The same words are not announced again after an uneventful minute.
     if (action.type !== 'tick' || entries.length > 0) this.#announcements += 1;
     if (screen.debrief) this.#focus.showStart();
@@ -183,13 +198,19 @@ export class IncidentLabElement extends LabShell {
     const isPaused = type === 'tick' && !this.#autoplay.isPlaying;
     // A minute can pass by itself, and must not scroll a host page.
     const canScroll = Boolean(this.layout) || type !== 'tick';
+    const { isNarrow } = this.#width;
     if (isDecided || (type === 'redrive' && !progress?.is_running)) {
       this.pane = 'groups';
       this.subject = 'pane';
       if (canScroll) this.#focus.reveal('groups');
       else this.#focus.scrollTable();
+    } else if (isNarrow && !progress?.is_running) {
+      // The diagram is folded, and a new post is pinned above the pane.
+      this.subject = 'pane';
+      this.#focus.reveal(this.pane);
     } else if (MOVES.includes(type) || isPaused || (hasPost && REPORTED.includes(type))) {
       this.subject = 'status';
+      if (isNarrow && MOVES.includes(type)) this.pane = 'groups';
       if (canScroll) this.#focus.reveal('status');
     } else if (type === 'request_report') this.#focus.reveal('evidence');
     const hasFailed = entries.some(({ event }) => event.type === 'redrive_ended' && event.failed > 0);
@@ -212,6 +233,7 @@ export class IncidentLabElement extends LabShell {
       this.pane = pane;
       this.subject = 'pane';
       this.tab = tab ?? this.tab;
+      this.#setNarrow({ isResultNew: false });
     };
     return {
       screen,
@@ -220,6 +242,8 @@ export class IncidentLabElement extends LabShell {
       subject,
       isHintShown,
       hasColumn: Boolean(this.layout?.hasColumn),
+      isNarrow: this.#width.isNarrow,
+      autoplay: this.#autoplay,
       query: this.#session.query,
       checked: this.#session.checked,
       lastRedrive: this.#session.lastRedrive,
@@ -231,7 +255,8 @@ export class IncidentLabElement extends LabShell {
       look: (change, checked) => {
         this.#session.look(change, checked);
         this.subject = 'pane';
-        this.requestUpdate();
+        this.#setNarrow({ isResultNew: false });
+        if (this.#width.isNarrow && this.pane === 'groups' && change.groups && !checked) this.#focus.reveal('groups');
       },
       open: (address) => this.#open(address),
       workIn,
@@ -245,20 +270,36 @@ export class IncidentLabElement extends LabShell {
     };
   }
 
-  #controls(context: DrillContext, share: Control | undefined): TemplateResult {
-    const { dialog: name, choices } = this;
-    const autoplay = this.#autoplay;
-    const result = announcement(this.outcome, autoplay.isPlaying, context);
-    const choose = (change: Choices) => (this.choices = { ...choices, ...change });
-    const onClose = () => (this.dialog = undefined);
-    const { evidence, run } = this.#session;
+  #reference(context: DrillContext): unknown {
     const { screen, words, text } = context;
+    const { run } = this.#session;
     const reference = () => html`<div class="reference">${termList(context)}${passRules(context)}</div>`;
     const more = [this.layout ? variantField(context) : nothing, guard([run, words, screen.timeline.length], () => timeline(context))];
-    const actions = actionDock(context, { result, count: this.#announcements, autoplay, share });
+    return [guard([run, words], reference), this.compact ? nothing : experiment(more, text)];
+  }
+
+  #narrowLayout(context: DrillContext, view: DockView): unknown {
+    const { narrow, layout } = this;
+    const dock = narrowDock(context, view);
+    const note = resultNote(narrow.isResultNew && needsWords(this.outcome) ? view.result : undefined, context);
+    const parts = { evidence: this.#session.evidence, dock: layout ? nothing : dock, reference: () => this.#reference(context) };
+    return [narrowWorkspace({ ...narrow, note, set: this.#setNarrow }, context, parts), layout ? dock : nothing];
+  }
+
+  #wideLayout(context: DrillContext, view: DockView): unknown {
+    const { evidence } = this.#session;
+    const dock = actionDock(context, view);
     return html`${this.compact ? foldedRules(context) : nothing}
-      ${this.layout ? [workspace(context, evidence), actions] : workspace(context, evidence, actions)}
-      ${this.compact ? html`<p class="note">${words.invented}</p>` : [guard([run, words], reference), experiment(more, text)]}
+      ${this.layout ? [workspace(context, evidence), dock] : workspace(context, evidence, dock)}
+      ${this.compact ? html`<p class="note">${context.words.invented}</p>` : this.#reference(context)}`;
+  }
+
+  #controls(context: DrillContext, share: Control | undefined): TemplateResult {
+    const { dialog: name, choices } = this;
+    const view = { result: announcement(this.outcome, this.#autoplay.isPlaying, context), count: this.#announcements, share };
+    const choose = (change: Choices) => (this.choices = { ...choices, ...change });
+    const onClose = () => (this.dialog = undefined);
+    return html`${context.isNarrow ? this.#narrowLayout(context, view) : this.#wideLayout(context, view)}
       ${name ? decisionDialog({ name, choices, choose, onClose }, context) : nothing}`;
   }
 
@@ -274,15 +315,16 @@ export class IncidentLabElement extends LabShell {
     const isPassed = screen.debrief?.is_passed;
     const replay = screen.debrief?.findings.find(({ is_remark }) => !is_remark)?.cases[0]?.replay ?? screen.debrief?.replay;
     const isInSet = (entry: string) => setOf(screen.drill).drills.some((drill) => drill === entry);
-    const onward =
-      isPassed || !replay ? this.onward(again, isInSet) : { name: 'replay', label: text.replay, run: () => this.#open(replay) };
-    const goOn = () => {
-      onward.run();
+    const next = this.onward(again, isInSet);
+    const onward = isPassed || !replay ? next : { name: 'replay', label: text.replay, run: () => this.#open(replay) };
+    const goOn = (action: Control) => () => {
+      action.run();
       this.#focus.showStart();
     };
+    const skip = { name: 'skip', label: levelsTexts[language].skip, icon: helpIcons.skip, run: goOn(next) };
     const verdict = text[isPassed ? 'passed' : 'notPassed'];
     const lesson = hasColumn ? { messages: takeaway(screen, text, 'column'), styles: columnTakeawayStyles } : {};
-    const own = { forward: { ...onward, run: goOn }, share };
+    const own = { forward: { ...onward, run: goOn(onward) }, help: onward === next || next.name === 'again' ? [] : [skip], share };
     const debriefRoot = () => this.renderRoot.querySelector('dlq-incident-debrief')?.shadowRoot;
     const controls = view?.code && !this.layout && this.learner === undefined ? withHandIn(own, debriefRoot, levelsTexts[language]) : own;
     return html`<div class="column">
@@ -293,6 +335,7 @@ export class IncidentLabElement extends LabShell {
           .hasColumn=${hasColumn}
           .isEmbedded=${!this.layout}
           .compact=${this.compact}
+          .isNarrow=${context.isNarrow}
           .way=${this.way}
           .codes=${[...this.#completion.values()].flatMap(({ codes }) => codes)}
           .isOnPlatform=${this.learner !== undefined}

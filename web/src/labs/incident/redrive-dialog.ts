@@ -16,7 +16,7 @@ function setting<Value>(
   choose: (value: Value) => void,
 ): TemplateResult {
   const options = values.map((value) => ({ label: label(value), isOn: value === chosen, select: () => choose(value) }));
-  return html`<fieldset><legend>${legend}</legend>${segments('radio', legend, options)}</fieldset>`;
+  return html`<div class="setting"><span aria-hidden="true">${legend}</span>${segments('radio', legend, options)}</div>`;
 }
 
 function claims({ choose }: DialogState, { screen, words: { redrive: text } }: DrillContext): unknown[] {
@@ -27,7 +27,9 @@ function claims({ choose }: DialogState, { screen, words: { redrive: text } }: D
     ...(hours ? { safe_to_repeat: [text.safeToRepeat, text.safeToRepeatNote(hours)] } : {}),
   };
   return [
-    question<Claim>('radio', text.effect, answers, (effect) => choose({ effect })),
+    question<Claim>(hours ? 'radio' : 'checkbox', text.effect, answers, (effect, isChecked) =>
+      choose({ effect: isChecked ? effect : undefined }),
+    ),
     can_resume ? question('radio', text.recovery, text.recoveries, (recovery) => choose({ recovery })) : nothing,
   ];
 }

@@ -38,17 +38,18 @@ function limits({ screen: { brief, stopped_after, elapsed, deadline }, words }: 
 }
 
 /** Version 1 has no channel. */
-export const channel = ({ screen, subject, language }: DrillContext): unknown =>
+export const channel = ({ screen, language }: DrillContext, isFollowed = false): unknown =>
   screen.channel.length > 0
-    ? html`<dlq-incident-channel .screen=${screen} .language=${language} ${keepInView(subject === 'status' && !screen.debrief)}></dlq-incident-channel>`
+    ? html`<dlq-incident-channel .screen=${screen} .language=${language} ${keepInView(isFollowed)}></dlq-incident-channel>`
     : nothing;
 
 export function clock(context: DrillContext): TemplateResult {
   const { screen, words } = context;
   const open = limits(context);
-  const elapsed = [words.elapsed(screen.elapsed), ...(screen.is_practice ? [words.practice] : [])].join(' · ');
+  const hasStopped = context.isNarrow && Boolean(screen.stopped_after) && screen.new_failures_per_minute === 0;
+  const elapsed = [hasStopped ? words.stopped : words.elapsed(screen.elapsed), ...(screen.is_practice ? [words.practice] : [])].join(' · ');
   return html`<div class="clock">
     <time>${screen.clock}</time>
-    <span>${open.map((limit) => html`<b>${limit}</b>`)}${open.length > 1 ? nothing : elapsed}</span>
+    <span class=${hasStopped ? 'same' : ''}>${open.map((limit) => html`<b>${limit}</b>`)}${open.length > 1 ? nothing : elapsed}</span>
   </div>`;
 }

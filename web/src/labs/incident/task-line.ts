@@ -8,6 +8,8 @@ import { redriveOffer } from './redrive-offer.ts';
 export interface NextStep extends Pick<Controls, 'forward' | 'due'> {
   /** The answer is given in the open evidence tab. */
   isInEvidence?: boolean;
+  /** Where there is room for one sentence, this replaces the task's question. */
+  instead?: string;
 }
 
 /** A full drill asks only on request, except whether the work is still wanted, which no short drill has practiced. */
@@ -16,17 +18,19 @@ const isAsked = ({ screen, isHintShown }: DrillContext): boolean =>
 
 export function question(context: DrillContext): string {
   const { screen, words } = context;
-  const { drill, task, brief, groups } = screen;
+  const { drill, task } = screen;
   if (!isAsked(context)) return '';
-  const hasMissingRows = groups.some(({ provider, undecided }) => provider === 'no_row' && undecided > 0);
-  if (isFullDrill(screen) && hasMissingRows && (task === 'decide' || task === 'meet_deadline')) {
-    const { call, time, accountAndTime, key } = words.noRow;
-    return [task === 'meet_deadline' && words.tasks[task], call, brief.account ? accountAndTime : time, keyHours(screen) && key]
-      .filter(Boolean)
-      .join(' ');
-  }
   const own: Record<string, string> = words.questions;
   return ((task === 'decide' || task === 'request_report') && own[drill]) || words.tasks[task];
+}
+
+/** The full drill's hint for the groups that have no row in the provider's report. */
+export function rowQuestions({ screen, isHintShown, words }: DrillContext): string {
+  const { task, brief, groups } = screen;
+  const hasMissingRows = groups.some(({ provider, undecided }) => provider === 'no_row' && undecided > 0);
+  if (!isFullDrill(screen) || !isHintShown || !hasMissingRows || (task !== 'decide' && task !== 'meet_deadline')) return '';
+  const { call, time, accountAndTime, key } = words.noRow;
+  return [call, brief.account ? accountAndTime : time, keyHours(screen) && key].filter(Boolean).join(' ');
 }
 
 /** Offers only what takes no judgment. Whom to ask, what to roll back and what to redrive are the learner's answers. */
@@ -34,7 +38,11 @@ export function nextStep(context: DrillContext): NextStep {
   const { screen, query, lastRedrive, pane, tab, subject, words, act, look, goTo, openDialog } = context;
   const { rest, task, durations } = screen;
   const labels = words.forward;
-  const offer = (name: string, label: string, run: LabAction['run']): NextStep => ({ forward: { name, label, run } });
+  const offer = (name: string, label: string, run: LabAction['run'], instead = ''): NextStep => ({
+    forward: { name, label, run },
+    instead,
+  });
+  const ask = (due: string): NextStep => ({ due, instead: due });
   // The provider's report is about the calls that timed out, and the deploys are about the exceptions, whichever group was open.
   const show = (source: Tab) => {
     const hasTimedOut = ({ error }: Group) => error.includes('Timeout');
@@ -55,19 +63,20 @@ export function nextStep(context: DrillContext): NextStep {
   const afterRedrive = redriveOffer(screen);
   const keys = redrivenGroups(context).map(({ key }) => key);
   // Its dialog also absorbs a late press of Next minute, whose place this button takes.
-  if (afterRedrive === 'rest' && rest) return offer('send-rest', labels.sendRest(rest), () => openDialog('send_rest'));
+  if (afterRedrive === 'rest' && rest) return offer('send-rest', labels.sendRest(rest), () => openDialog('send_rest'), labels.afterCanary);
   const complaint = afterRedrive === 'complaint' ? context.latestComplaint() : undefined;
   const harmed = complaint?.groups.find((key) => keys.includes(key)) ?? complaint?.groups[0];
   if (complaint && harmed) {
-    if (shownTab && complaint.groups.some((key) => query.groups.includes(key))) return { due: labels.afterComplaint };
-    return offer('show-evidence', labels.showEvidence, () => {
+    if (shownTab && complaint.groups.some((key) => query.groups.includes(key))) return ask(labels.afterComplaint);
+    const showEvidence = () => {
       look({ groups: [harmed], position: 0 });
       goTo('evidence', complaint.harm === 'ran_superseded' ? 'database' : 'logs');
-    });
+    };
+    return offer('show-evidence', labels.showEvidence, showEvidence, labels.afterComplaint);
   }
   if (afterRedrive === 'canary' && task !== 'remediate') {
-    if (!lastRedrive || !rest) return { due: labels.selectForCanary };
-    return offer('canary', labels.canary(Math.min(lastRedrive.count, rest)), () => act(lastRedrive));
+    if (!lastRedrive || !rest) return ask(labels.selectForCanary);
+    return offer('canary', labels.canary(Math.min(lastRedrive.count, rest)), () => act(lastRedrive), labels.testFix);
   }
   if (task === 'read_logs') return read('logs', labels[screen.drill.startsWith('agent') ? 'transcripts' : 'logs']);
   const failed = screen.groups.findLast((group) => group.has_failed_again);
@@ -75,11 +84,12 @@ export function nextStep(context: DrillContext): NextStep {
   const needsFix = ['read_deploys', 'remediate', 'fix_rest'].includes(task);
   if (failed && (needsNamedFix || (afterRedrive === 'failure' && !needsFix))) {
     if (shownTab === 'message' && query.groups.includes(failed.key))
-      return needsNamedFix ? { due: labels.nameFix(screen.segment_field), isInEvidence: true } : { due: labels.afterFailure };
-    return offer('show-failure', labels.showFailure, () => {
+      return needsNamedFix ? { ...ask(labels.nameFix(screen.segment_field)), isInEvidence: true } : ask(labels.afterFailure);
+    const showFailure = () => {
       look({ groups: [failed.key], position: 0 });
       goTo('evidence', 'message');
-    });
+    };
+    return offer('show-failure', labels.showFailure, showFailure, labels.afterFailure);
   }
   if (needsFix) return screen.deploys ? answerIn('deploys', labels.fix) : read('deploys', labels.deploys);
   // A button to the next source would give away a question that is not shown.

@@ -9,9 +9,8 @@ const are = (count: number) => `${messages(count)} ${count === 1 ? 'is' : 'are'}
 export const words = {
   closedSetup: 'The incident is closed.',
   setup: {
-    'first-incident-v2': 'You are on call for a shop, and its orders keep failing into the DLQ: recover them, and run none twice.',
-    'missing-row':
-      'The provider’s outage is over, and it offers a report of the calls. Recover the orders that timed out, and run none twice.',
+    'first-incident-v2': 'You are on call for a shop, and its orders keep failing into the DLQ.',
+    'missing-row': 'The provider’s outage is over, and it offers a report of the calls. The orders that timed out are still in the DLQ.',
     'expired-keys': 'Calls to the provider timed out in three waves today. This consumer sends an idempotency key with each call.',
     'agent-v2':
       'An AI agent makes several writes for each ticket, and an outage sent its runs to the DLQ. Finish them, and repeat no write.',
@@ -44,8 +43,18 @@ export const words = {
   /** Joins sentences. A timeline entry has no full stop of its own. */
   join: (sentences: string[]) => sentences.map((text) => (text.endsWith('.') ? text : `${text}.`)).join(' '),
   panes: { groups: 'All groups', evidence: 'Evidence' },
+  /** What each message type and status means. English needs none. */
+  meanings: {} as Record<string, string>,
+  brief: {
+    goals: ['Recover the work, and run nothing twice.', 'Decide from evidence only.'],
+    time: 'Time passes only when you act, so read at your own pace.',
+    start: 'Open the DLQ',
+  },
+  stopped: 'No new failures',
+  counts: { dlq: 'in the DLQ', succeeded: 'succeeded', archived: 'archived' },
+  other: 'Diagram, rules and other actions',
   task: 'Task',
-  goal: 'Gather evidence, fix the cause, then redrive, hold or archive every group.',
+  goal: 'Gather evidence, fix the cause, then redrive, hold or archive every group. Run nothing twice.',
   timeRule: 'Only actions and redrives take time.',
   practiceRule: 'Practice is not graded. For a completion code, choose “Try a new variant” in the debrief.',
   hint: 'Hint',
@@ -60,6 +69,9 @@ export const words = {
     query: 'Query our database in the Database tab.',
     nameFix: (field: string) => `Choose the ${field} to fix, with the buttons under the message.`,
     decide: 'Redrive, Hold or Archive the highlighted group, or tick several.',
+    whatNow: 'What will you do with each group?',
+    afterCanary: 'The canary has ended. Is it safe to send the rest?',
+    testFix: 'Does it work now? Test it before you send the rest.',
     sendRest: (count: number) => `Send the rest (${count})…`,
     canary: (count: number) => `Send a new canary (${count})`,
     selectForCanary: 'Select the group, and test the fix with a new canary.',
@@ -117,7 +129,10 @@ export const words = {
     open: 'Show its evidence',
     bySegment: (field: string) => `Group by ${field}`,
     byRepeat: 'Group by repeated operation ID',
-    position: (number: number, total: number) => `Group ${number} of ${total}:`,
+    position: (number: number, total: number) => `Group ${number}/${total}`,
+    selectSeveral: 'Select several groups',
+    selectOne: 'Stop selecting',
+    selected: (count: number) => `${counted(count, 'group')} selected`,
     previous: 'Previous group',
     next: 'Next group',
   },
@@ -146,6 +161,7 @@ export const words = {
   lastDecision: 'No other group is undecided. Once every message has a decision and new failures have stopped, the debrief opens.',
   redrive: {
     open: 'Redrive…',
+    gloss: 'send again',
     title: 'Redrive',
     stillWanted: 'The gates cannot know whether a customer cancelled, or support did it by hand. Check the Database tab first.',
     effect: 'Why is a redrive safe?',
@@ -172,6 +188,7 @@ export const words = {
   },
   hold: {
     open: 'Hold…',
+    gloss: 'keep here',
     title: 'Hold in DLQ',
     lead: 'The messages stay in QUARANTINED, and you can still redrive or archive them. You hold these; HELD means that a gate refused a message.',
     reason: 'Reason',
@@ -185,6 +202,7 @@ export const words = {
   },
   archive: {
     open: 'Archive…',
+    gloss: 'never send',
     title: 'Archive',
     lead: 'The messages leave the DLQ for good. Work that is still needed would be lost.',
     reason: 'Reasons (select all that apply)',

@@ -176,6 +176,14 @@ const own = css`
     .exercise:is(.fix, .checked) > .side {
       order: -2;
     }
+    /* The picture scrolls to the run's end, and the design to change stays in view. */
+    @container picture (height >= 24rem) {
+      .exercise.fix > .side {
+        position: sticky;
+        top: calc(-1 * var(--space-1));
+        z-index: 2;
+      }
+    }
     .exercise:is(.fix, .checked) .program {
       display: none;
     }

@@ -2,7 +2,7 @@
 import type { EditingWords } from './words.en.ts';
 
 export const words: EditingWords = {
-  setup: 'model checker จะหากรณีสั้นที่สุดที่ทำให้โค้ดผิด',
+  setup: 'ตัวตรวจจะหาสถานการณ์ที่ทำให้โค้ดของคุณพัง',
   language: 'ภาษาโปรแกรม',
   editor: (language) => `โค้ด ${language} ของคุณ`,
   keys: {

@@ -47,9 +47,11 @@ export const styles = css`
     color: var(--card);
     background: var(--held);
   }
-  /* Exactly three lines, whichever posts they belong to. */
+  /* One whole post at a time, of up to three lines. */
   @container (height < 5rem) {
     [role='log'] .post {
+      min-height: 100%;
+      align-content: center;
       padding-block: 0;
       font-size: min(1em, 0.78rem);
       line-height: calc((100cqb - 2px) / 3);

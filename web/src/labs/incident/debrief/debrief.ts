@@ -71,6 +71,8 @@ export class IncidentDebriefElement extends LitElement {
   @property({ attribute: false }) isEmbedded = false;
   /** Folds the analysis. */
   @property({ attribute: false }) compact = false;
+  /** Shows only the failed criteria and their findings, and folds the rest of the analysis. */
+  @property({ attribute: false }) isNarrow = false;
 
   @state() private noteCopied: Copied;
 
@@ -98,9 +100,10 @@ export class IncidentDebriefElement extends LitElement {
     const { screen, code } = this.view;
     const { is_passed } = debrief;
     const lookups = extraLookups(screen, words);
+    const criteria = criteriaOf(screen, debrief, words).filter(({ isMet }) => is_passed || !isMet || !this.isNarrow);
     const result = html`<h2 tabindex="-1" ${keepInView()}>${words.title(headline(screen, debrief, words))}</h2>
       <p><b class="badge">${is_passed ? words.passed : words.notPassed}</b> ${words.summary(variantName(screen), screen.elapsed)}</p>
-      <ul class="criteria" aria-label=${words.criteria.title} ${keepInView()}>${criteriaOf(screen, debrief, words).map((it) => criterion(it, words))}</ul>`;
+      <ul class="criteria" aria-label=${words.criteria.title} ${keepInView()}>${criteria.map((it) => criterion(it, words))}</ul>`;
     const lessons = html`${conduct(screen, debrief, words)}
       ${lookups ? html`<p class="lookups">${lookups}</p>` : nothing}
       ${this.hasColumn ? nothing : takeaway(screen, words, 'verdict')}
@@ -135,16 +138,18 @@ export class IncidentDebriefElement extends LitElement {
     const { debrief } = screen;
     if (!debrief) return nothing;
     const words = this.#words;
-    const analysis = html`<div class="outcome"><div class="card"><slot></slot></div>${debrief.example ? harmExample(debrief.example, words) : nothing}</div>
-      ${findingsPanel(debrief, { screen, language, way, open: this.#open })}
+    const findings = findingsPanel(debrief, { screen, language, way, open: this.#open });
+    const [first, later] = this.isNarrow && !this.compact && !debrief.is_passed ? [findings, nothing] : [nothing, findings];
+    const analysis = html`<div class="outcome"><div class="card"><slot></slot></div>${debrief.example ? harmExample(debrief.example, language) : nothing}</div>
+      ${later}
       ${comparisonPanel(debrief, language)}
       <section class="card appendix">
-        ${fold(words.truth.title, truthPanel(screen, debrief, words))}
+        ${fold(words.truth.title, truthPanel(screen, debrief, language))}
         ${fold(words.note.title, this.#note(debrief))}
         ${fold(handoffTexts[language].title, triageHandoff(run, language))}
       </section>`;
     const content = html`<div class="debrief">
-      ${this.#verdict(debrief)} ${this.compact ? fold(words.analysis, html`<div class="debrief">${analysis}</div>`) : analysis}
+      ${this.#verdict(debrief)} ${first} ${this.compact || this.isNarrow ? fold(words.analysis, html`<div class="debrief">${analysis}</div>`) : analysis}
     </div>`;
     // Another run starts with its own sections expanded.
     return keyed(run, content);

@@ -3,6 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Advice, Basis, Debrief, Finding, FindingCase, FindingKind, Screen } from '../../../core/types/drill.ts';
 import { fold } from '../../../ui/fold.ts';
 import type { Language } from '../../../ui/text/language.ts';
+import { textWithMeanings } from '../meaning.ts';
 import { eventTexts } from './events/words.en.ts';
 import { lessonLink, type Way } from './lessons.ts';
 import { type DebriefText, debriefTexts } from './words.en.ts';
@@ -39,7 +40,7 @@ const disputedClaim = (kind: FindingKind, { claim, basis }: FindingCase): Findin
 
 function describeAction(kind: FindingKind, found: FindingCase, language: Language): string {
   const { actions, findings } = debriefTexts[language];
-  const subject = findings.subject(found.operation_ids.length, found.message_types.join(', '));
+  const subject = findings.subject(found.operation_ids.length, textWithMeanings(found.message_types, language));
   if (found.archive_reason) return actions.archived(subject, eventTexts[language].archiveReasons[found.archive_reason]);
   if (found.skipped_gates) return actions.withoutGates(subject);
   if (found.basis === 'checkpoint_had_writes') return actions.restarted(subject);

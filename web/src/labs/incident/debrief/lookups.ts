@@ -8,7 +8,10 @@ const countLookups = (timeline: Entry[]): number =>
 /** Only in `expired-keys` is each message type one group, whose keys are all valid or all expired. */
 export function extraLookups({ drill, timeline, debrief }: Screen, words: DebriefText): string | undefined {
   if (drill !== 'expired-keys' || !debrief?.is_passed) return undefined;
-  const reference = debrief.comparisons.find(({ strategy }) => strategy === 'reference')?.timeline ?? [];
+  const { score, timeline: reference = [] } = debrief.comparisons.find(({ strategy }) => strategy === 'reference') ?? {};
+  // The table beside this advice must show that the reference was quicker.
+  if (!score || score.elapsed >= debrief.score.elapsed || (score.minutes_waited ?? 0) > (debrief.score.minutes_waited ?? 0))
+    return undefined;
   // The reference repeats every call with a valid key before its lookup.
   const lookup = reference.findIndex(({ event }) => event.type === 'looked_up');
   const repeat = reference.findLast(({ event }, index) => index < lookup && event.type === 'redrive_started')?.event;

@@ -38,7 +38,7 @@ export const words = {
     'first-incident-v2': {
       rule: 'a timeout is an unknown outcome, not a failure',
       reason:
-        'The provider may have executed the call. Check its records first (reconciliation), and redrive only what it did not execute.',
+        'The provider may have executed the call. Check its records first (reconciliation), and redrive only what it did not execute. A message whose log shows no call never reached it.',
     },
     'missing-row': {
       rule: 'a missing row proves nothing outside the report’s coverage',

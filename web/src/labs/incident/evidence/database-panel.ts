@@ -8,6 +8,6 @@ export function databasePanel(context: PanelContext): TemplateResult {
   if (!screen.has_database) return offer(context, words.database, 'database');
   if (!selection?.database_rows) return nothingSelected(context);
   return html`${pager(context, selection)}
-    ${block(words.tabs.database, rowTable(selection.database_rows, words))}
+    ${block(words.tabs.database, rowTable(selection.database_rows, context))}
     <p class="soft">${words.database.rows(selection.database_rows.length, selection.operations)}</p>`;
 }

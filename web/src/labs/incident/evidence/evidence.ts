@@ -78,6 +78,7 @@ export class IncidentEvidenceElement extends LitElement {
     if (!this.screen) return nothing;
     const context: PanelContext = {
       screen: this.screen,
+      language: this.language,
       words: evidenceTexts[this.language],
       act: (action) => this.#emit('incident-action', action),
       open: (position) => this.#emit('incident-position', position),

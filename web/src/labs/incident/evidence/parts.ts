@@ -3,12 +3,15 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Action, Screen } from '../../../core/types/drill.ts';
 import type { Row, Selection } from '../../../core/types/incident.ts';
 import { icon } from '../../../ui/icon.ts';
+import type { Language } from '../../../ui/text/language.ts';
+import { withMeaning } from '../meaning.ts';
 import { type SourceName, sources } from './sources.ts';
 import type { EvidenceText } from './words.en.ts';
 
 /** What a tab is drawn from, and how it reports the learner's input. */
 export interface PanelContext {
   screen: Screen;
+  language: Language;
   words: EvidenceText;
   act(action: Action): void;
   open(position: number): void;
@@ -67,11 +70,11 @@ export function pager({ screen, words, open }: PanelContext, { position, message
 export const block = (label: string, content: unknown, kind = ''): TemplateResult =>
   html`<div class="block ${kind}" role="group" tabindex="0" aria-label=${label}>${content}</div>`;
 
-export function rowTable(rows: Row[], { columns }: EvidenceText): TemplateResult {
+export function rowTable(rows: Row[], { language, words: { columns } }: PanelContext): TemplateResult {
   const hasAmounts = rows.some((row) => row.amount);
   const line = (row: Row) =>
     html`<tr lang="en">
-      <td>${row.operation_id}</td><td>${row.time}</td><td><b>${row.status}</b></td>${hasAmounts ? html`<td>${row.amount}</td>` : nothing}
+      <td>${row.operation_id}</td><td>${row.time}</td><td><b>${withMeaning(row.status, language)}</b></td>${hasAmounts ? html`<td>${row.amount}</td>` : nothing}
     </tr>`;
   const headers = [columns.operation, columns.time, columns.status, ...(hasAmounts ? [columns.amount] : [])];
   return html`<table>

@@ -20,10 +20,11 @@ function facts(context: PanelContext): TemplateResult {
   </dl>`;
 }
 
-function rows({ screen, words }: PanelContext, { provider_rows, with_provider_row, operations }: Selection): TemplateResult {
+function rows(context: PanelContext, { provider_rows, with_provider_row, operations }: Selection): TemplateResult {
+  const { screen, words } = context;
   const showing = provider_rows.length < with_provider_row ? words.provider.showing(provider_rows.length) : nothing;
   return html`<p>${words.provider.withRow(with_provider_row, operations)} ${showing} ${screen.brief.can_resume ? words.provider.lastWrite : nothing}</p>
-    ${provider_rows.length > 0 ? block(words.provider.rows, rowTable(provider_rows, words)) : nothing}`;
+    ${provider_rows.length > 0 ? block(words.provider.rows, rowTable(provider_rows, context)) : nothing}`;
 }
 
 export function providerPanel(context: PanelContext): TemplateResult {
@@ -32,7 +33,7 @@ export function providerPanel(context: PanelContext): TemplateResult {
   const hasReport = provider.report_cutoff !== null;
   const contents = provider.report_lists_failures ? words.listsAll : words.listsExecuted;
   return html`${facts(context)}
-    ${hasReport ? html`<p>${contents} ${brief.account ? words.lookupScope : nothing}</p>` : offer(context, words, 'provider')}
+    ${hasReport ? html`<p>${contents}</p>${brief.account ? html`<p>${words.lookupScope}</p>` : nothing}` : offer(context, words, 'provider')}
     ${provider.has_lookup_failed ? html`<p class="problem">${words.lookupFailed}</p>` : nothing}
     ${selection && (hasReport || selection.with_provider_row > 0) ? rows(context, selection) : nothing}
     <p><b>${words.rateLimit(provider.rate_limit)}</b> <span class="soft">${words.outage(provider.outage_from, provider.outage_until)}</span></p>`;

@@ -238,8 +238,15 @@ export const styles = css`
     font-weight: 400;
     text-align: start;
   }
-  th {
+  th,
+  td span {
     font-family: var(--font);
+  }
+  td code {
+    display: block;
+    font-size: inherit;
+    font-weight: 400;
+    color: var(--ink-soft);
   }
   :is(th, td):nth-child(4) {
     padding: 0;

@@ -1,0 +1,143 @@
+// The drills on a narrow screen: the panel's height, the presses, and where Stop and the dialogs' controls are.
+import type { Locator, Page } from '@playwright/test';
+import { drills } from '../../../web/src/core/types/drill.ts';
+import { drills as version1Drills } from '../../../web/src/core/types/incident.ts';
+import { words } from '../../../web/src/labs/incident/words.th.ts';
+import { faults } from '../axe.ts';
+import { openRun } from '../drill-reference.ts';
+import { embed, hosts } from '../embedded-view.ts';
+import { expect, Lab, testOf } from '../lab.ts';
+import { PhoneDrillPlayer } from '../phone-drill-player.ts';
+import { expectStopFits, windows } from '../stop-window.ts';
+
+const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
+
+const action = (page: Pick<Page, 'locator'>, name: string) => page.locator(`[data-action=${name}]`);
+const panelShare = async (page: Page) => ((await page.locator('dlq-panel').boundingBox())?.height ?? Number.NaN) / windows.phone.height;
+
+/** Every message is being redriven, and the next minute brings a complaint. */
+const BEFORE_COMPLAINT = '2.incident.l~f~a0~m0-1~e0-0~r0-300-20-1~t4..p.payments-v2-6';
+
+test.use({ language: 'th', viewport: windows.phone });
+
+/** With the table, whose buttons were in the panel, the same careful runs took one press fewer: there was none to start. */
+const PRESSES = { 'first-incident-v2-7': 17, 'missing-row-7': 18, 'expired-keys-7': 23, 'agent-v2-7': 19, 'payments-v2-7': 31 };
+
+for (const [variant, presses] of Object.entries(PRESSES)) {
+  test(`${variant} takes at most ${presses} presses, and the panel a quarter of the window`, async ({ page, opened }) => {
+    await opened(variant);
+    await new Lab(page, 'th').holdTime();
+    const press = async (control: Locator) => {
+      await control.click();
+      const isWarned = (await page.locator('.playback [data-forward][data-action=stop]').count()) > 0;
+      expect(await panelShare(page), `after ${control}`).toBeLessThanOrEqual(isWarned ? 1 / 3 : 1 / 4);
+    };
+    expect(await panelShare(page)).toBeLessThanOrEqual(1 / 4);
+    const player = new PhoneDrillPlayer(page, press);
+    await player.play(variant);
+    await expect(page.locator('.verdict.passed')).toBeVisible();
+    expect(player.presses).toBeLessThanOrEqual(presses);
+  });
+}
+
+test('the story leaves with the first press, which is no step, and a resumed drill skips it', async ({ page, opened }) => {
+  await opened('first-incident-v2-7');
+  await expect(page.locator('.brief')).toContainText(words.stopLimit(30));
+  expect(await faults(page)).toEqual([]);
+  await action(page, 'start').click();
+  await expect(page.locator('.counts b')).toHaveText(['34', '0', '0']);
+  await expect(page).toHaveURL(/#first-incident-v2-7$/);
+  await expect(action(page, 'redrive')).toHaveCount(0);
+  await page.locator('.group .summary').last().click();
+  await expect(page.locator('.group').last().locator('.decisions button')).toHaveCount(4);
+  expect(await faults(page)).toEqual([]);
+  await action(page, 'read-logs').click();
+  await expect(page).toHaveURL(/#2\.incident\.l\./);
+  await opened();
+  await expect(page.locator('.counts')).toBeVisible();
+});
+
+test('a result is beside the open group, and the panel announces it', async ({ page, opened }) => {
+  await opened('2.incident.l..p.missing-row-7');
+  await action(page, 'look-up').click();
+  await expect(page.locator('.group.open .result')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('dlq-panel').getByRole('status')).toHaveText(await page.locator('.group .result').innerText());
+  await expect(page.locator('.known').first()).toHaveText(/ตัดเงิน.* (not_)?charged$/);
+  await expectStopFits(page);
+});
+
+for (const [name, viewport] of Object.entries({ phone: windows.phone, sideways: windows.sideways })) {
+  test(`on a ${name} window, Stop keeps its place through a warning, and a late press sends nothing`, async ({ page, opened }) => {
+    await page.setViewportSize(viewport);
+    await opened(BEFORE_COMPLAINT.replace('~t4', ''));
+    const stop = action(page, 'stop');
+    const place = await stop.boundingBox();
+    while ((await page.locator('.post.complaint').count()) === 0) {
+      await action(page, 'next-minute').click();
+      expect(await stop.boundingBox()).toEqual(place);
+    }
+    await page.locator('.group').last().scrollIntoViewIfNeeded();
+    for (const part of [stop, action(page, 'play'), action(page, 'next-minute'), page.locator('.post').first()])
+      await expect(part).toBeInViewport({ ratio: 0.95 });
+    if (viewport === windows.phone) expect(await panelShare(page)).toBeLessThanOrEqual(1 / 3);
+    await stop.press('Enter');
+    await expect(action(page, 'switch-pane')).toBeFocused();
+    await page.mouse.click((place?.x ?? 0) + 20, (place?.y ?? 0) + 20);
+    await expect(page).toHaveURL(/~s\.\.p\./);
+    await expect(page.locator('.playback, dialog')).toHaveCount(0);
+  });
+}
+
+for (const host of hosts) {
+  test(`in a host page's ${host}, a warning does not move Stop`, async ({ page }) => {
+    const frame = await embed(page, host, { lab: 'incident-v2', start: BEFORE_COMPLAINT.replace('~t4', ''), lang: 'th' });
+    const place = await action(frame, 'stop').boundingBox();
+    while ((await frame.locator('.post.complaint').count()) === 0) await action(frame, 'next-minute').dispatchEvent('click');
+    const top = async (selector: string) => (await frame.locator(selector).boundingBox())?.y ?? Number.NaN;
+    await page.evaluate(() => scrollTo(0, 0));
+    expect(await action(frame, 'stop').boundingBox()).toEqual(place);
+    expect((await top('[data-action=stop]')) + 48 - (await top('.status'))).toBeLessThanOrEqual(windows.phone.height);
+  });
+}
+
+test('the lone claim is an unticked checkbox that Redrive requires, and the footer covers no setting', async ({ page, opened }) => {
+  for (const link of ['2.incident.l~f..p.payments-v2-7', '2.incident.l~p..p.agent-v2-7', '2.incident.l~p..p.missing-row-7']) {
+    await opened(link);
+    await action(page, 'redrive').click();
+    await page.locator('dialog [value=none]').check();
+    const [pace, footer] = await Promise.all(['.pace', '.confirmation'].map((part) => page.locator(part).boundingBox()));
+    expect((pace?.y ?? Number.NaN) + (pace?.height ?? 0), link).toBeLessThanOrEqual(footer?.y ?? 0);
+  }
+  await expect(action(page, 'confirm')).toBeEnabled();
+  await page.getByRole('checkbox', { name: words.redrive.noEffect.join(' ') }).uncheck();
+  await expect(action(page, 'confirm')).toBeDisabled();
+});
+
+test('every repair is in view, Wait and Close are in the fold, and a failed attempt can be skipped', async ({ page, opened }) => {
+  await opened('2.incident.l..p.first-incident-v2-7');
+  await action(page, 'read-deploys').click();
+  await expect(action(page, 'deploy_fix')).toBeInViewport({ ratio: 1 });
+  await page.getByText(words.other).click();
+  await expect(action(page, 'wait')).toBeInViewport({ ratio: 1 });
+  expect(await faults(page)).toEqual([]);
+  for (const name of ['close-incident', 'confirm']) await action(page, name).click();
+  await expect(page.locator('[data-forward]')).toHaveAttribute('data-action', 'replay');
+  await action(page, 'skip').click();
+  await expect(page).toHaveURL(/#missing-row/);
+});
+
+test('every message type and status has a Thai meaning', async () => {
+  const codes = new Set<string>();
+  for (const drill of [...drills, ...version1Drills]) {
+    for (let seed = 1; seed <= 12; seed++) {
+      const run = await openRun(`${drill}-${seed}`);
+      for (const type of ['read_database', 'request_report']) run.act({ type }, {});
+      const split = { provider: true, database: true, segment: false, repeat: false };
+      run.act({ type: 'look_up', groups: run.screen({ split }).screen.groups.map(({ key }) => key) }, {});
+      const { types, groups } = run.screen({ split }).screen;
+      for (const code of [...types, ...groups.flatMap((group) => [group.provider_text, group.database_text])]) codes.add(code);
+    }
+  }
+  expect(codes.size).toBeGreaterThan(30);
+  expect([...codes].filter((code) => code && !words.meanings[code])).toEqual([]);
+});
