@@ -96,6 +96,12 @@ export function nextStep(context: DrillContext): NextStep {
   if (!isAsked(context)) return { due: labels.decide };
   if (task === 'read_database') return answerIn('database', labels.query);
   if (task === 'request_report') return answerIn('provider', words.reportOrLookup);
+  // The first drill shows where to look when the report settles nothing.
+  const isUnreported = ({ key, provider, undecided }: Group) => provider === 'no_row' && undecided > 0 && query.groups.includes(key);
+  if (screen.drill.startsWith('first-incident') && screen.groups.some(isUnreported))
+    return shownTab === 'logs'
+      ? { due: labels.decide, instead: words.noRow.first }
+      : offer('show-logs', labels.showLog, () => goTo('evidence', 'logs'), words.noRow.first);
   // A hint takes the room of this sentence.
   return isFullDrill(screen) ? {} : { due: labels.decide };
 }

@@ -64,6 +64,7 @@ export const words = {
     transcripts: 'Read transcripts',
     deploys: 'List the deploys',
     show: { deploys: 'Open the deploys', database: 'Open the Database tab', provider: 'Open the Provider tab' },
+    showLog: 'Open its log',
     showFailure: 'Open a failed message',
     fix: 'Choose a rollback or a fix in the Deploys tab.',
     query: 'Query our database in the Database tab.',
@@ -98,6 +99,7 @@ export const words = {
   },
   /** The questions that separate the groups without a row in the provider's report. */
   noRow: {
+    first: 'This group is not in the report. Does its log show a call (->)?',
     call: '“No row”? Check the log: was a call made? Was it answered?',
     time: 'Does the report cover its time?',
     accountAndTime: 'Does the report cover its account and time?',

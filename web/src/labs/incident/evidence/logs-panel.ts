@@ -18,12 +18,11 @@ export function logsPanel(context: PanelContext): TemplateResult {
   if (!has_logs) return offer(context, words, 'logs');
   if (!selection?.log) return nothingSelected(context);
   const tokens = Object.entries(context.words.tokens).filter(([token]) => selection.log?.some(({ text }) => text.includes(token)));
-  const legend = html`<p class="legend soft">
-    <span><b class="mono">-&gt;</b> ${words.call}</span> <span><b class="mono">&lt;-</b> ${words.response}</span>
-  </p>`;
   return html`${pager(context, selection)}
     ${block(words.name, selection.log.map(logLine), 'log')}
-    ${selection.log.some(({ text }) => text.startsWith('->')) ? legend : nothing}
+    <p class="legend soft">
+      <span><b class="mono">-&gt;</b> ${words.call}</span> <span><b class="mono">&lt;-</b> ${words.response}</span>
+    </p>
     ${tokens.map(([token, meaning]) => html`<p class="legend token soft"><span><b class="mono" lang="en">${token}</b> ${meaning}</span></p>`)}
     <p class="legend soft">${words.sameStep}</p>`;
 }
