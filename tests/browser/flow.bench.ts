@@ -109,7 +109,7 @@ test('the flows in wasm beside the native core, a heap by hand and simjs; the pa
     // A link that differs only in its fragment would not reload the page.
     await page.goto('about:blank');
     await page.goto(`./flow.html?lang=en#${link}`);
-    await page.locator('details.experiment > summary').click();
+    await page.locator('details.experiment > summary').first().click();
     const button = page.getByRole('button', { name: words.run, exact: true });
     const runs = [];
     for (let round = 0; round < ROUNDS; round++) {

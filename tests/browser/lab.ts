@@ -66,7 +66,8 @@ export async function speak(page: Page, language: Language): Promise<void> {
 /** Opens every closed Experiment disclosure. */
 export async function openExperiment(page: Page | Frame): Promise<void> {
   const closed = page.locator('details.experiment:not([open]) > summary');
-  while ((await closed.count()) > 0) await closed.first().click();
+  // A fold inside another is rendered once that has opened.
+  for (; (await closed.count()) > 0; await whole(page)) await closed.first().click();
   await whole(page);
 }
 

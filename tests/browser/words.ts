@@ -1,6 +1,7 @@
 // The words of the labs as the page has them. Its own tables are filled by Vite, which Node does not have.
 import { existsSync, readFileSync } from 'node:fs';
 import { folderOf } from '../../web/build/manifests.ts';
+import { isJoined, joinWords } from '../../web/build/word-joiners.ts';
 import type { LabName } from '../../web/src/site/structure.ts';
 import type { BenchText } from '../../web/src/tools/triage/words.en.ts';
 import type { CheckText } from '../../web/src/labs/model-checker/words.en.ts';
@@ -28,8 +29,18 @@ import type { ToolsText, ToolsWords } from '../../web/src/ui/text/tools.ts';
 const files = (words: string, kind: string) =>
   languages.map((language) => new URL(`../../web/src/${words}.${language}.${kind}`, import.meta.url)).filter((file) => existsSync(file));
 
+/** A catalog with the word joiners that the build inserts. */
+export function displayed<Words>(words: Words): Words {
+  if (typeof words === 'string') return joinWords(words) as Words;
+  if (typeof words === 'function') return ((...values: unknown[]) => displayed(words(...values))) as Words;
+  if (Array.isArray(words)) return words.map(displayed) as Words;
+  return words && typeof words === 'object' ? (Object.fromEntries(Object.entries(words).map(([key, it]) => [key, displayed(it)])) as Words) : words;
+}
+
+const built = <Words>(file: string, words: Words): Words => (isJoined(file) ? displayed(words) : words);
+
 async function read<Words extends object, Others = unknown>(words: string, others?: Record<Language, Others>): Promise<Record<Language, Words & Others>> {
-  const found = files(words, 'ts').map(async ({ href }) => [href, ((await import(href)) as { words: Words }).words] as const);
+  const found = files(words, 'ts').map(async ({ href }) => [href, built(href, ((await import(href)) as { words: Words }).words)] as const);
   return byLanguage<Words, Others>(Object.fromEntries(await Promise.all(found)), others);
 }
 
@@ -55,4 +66,4 @@ export const toolsTexts: Record<Language, ToolsText> = await read<ToolsWords, Te
 
 /** What each level of a lab says. */
 export const storiesOf = <Said extends Story = Story>(lab: LabName): Record<Language, Record<string, Said>> =>
-  byLanguage(Object.fromEntries(files(`${folderOf(lab)}/stories`, 'json').map((file) => [file.href, JSON.parse(readFileSync(file, 'utf8')) as Record<string, Said>])));
+  byLanguage(Object.fromEntries(files(`${folderOf(lab)}/stories`, 'json').map((file) => [file.href, built(file.href, JSON.parse(readFileSync(file, 'utf8')) as Record<string, Said>)])));

@@ -7,6 +7,7 @@ import { pageFile } from '../src/core/manifest.ts';
 import { type Addresses, names } from '../src/site/registry.ts';
 import { gates, type StoryGate } from '../src/ui/gates.ts';
 import { type Language, languages, texts } from '../src/ui/text/language.ts';
+import { joinWords } from './word-joiners.ts';
 
 /** The lesson in a language, or in English as long as nobody has translated it. */
 function source(web: string, language: Language): string {
@@ -37,7 +38,7 @@ export function readLesson(web: string, language: Language, addresses: Addresses
       throw new Error(`lesson.${other}.md is not lesson.${language}.md in part ${at}: ${found[at]} for ${expected[at]}`);
     }
   }
-  return render(own, language, addresses);
+  return render(joinWords(own), language, addresses);
 }
 
 /** The row of eight gates, each a link to its paragraph. */

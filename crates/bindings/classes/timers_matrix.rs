@@ -3,7 +3,9 @@
 use crate::timers::TimersLab;
 use bindings::{error, to_js};
 use js_sys::Error;
-use schedule::timers::{Backlog, Index, IndexVisits, VariantRow, cells, points, variants, visits};
+use schedule::timers::{
+    Backlog, Index, IndexVisits, VariantRow, cells, points, recoveries, variants, visits,
+};
 use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]
@@ -14,6 +16,12 @@ impl TimersLab {
     /// Only if JavaScript cannot allocate the result.
     pub fn matrix() -> Result<JsValue, Error> {
         to_js(&variants().map(|variant| VariantRow(variant.name, cells(&variant), points(&variant))))
+    }
+
+    /// Returns a link for each crash point of a variant, after which only the worker `successor` continues.
+    pub fn recoveries(variant: &str, successor: u8) -> Vec<String> {
+        let named = variants().into_iter().filter(|it| it.name == variant);
+        named.flat_map(|it| recoveries(&it, successor)).map(|run| run.link).collect()
     }
 
     /// Returns each database index's queries, and how many rows successive claims visit while draining a backlog.

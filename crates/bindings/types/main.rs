@@ -103,6 +103,7 @@ fn periodic(to: &mut Declarations) {
     to.names("periodic", "Choice", choices.flatten().copied());
     to.add::<periodic::Catalogue>();
     to.add::<periodic::PeriodicView>();
+    to.add::<periodic::Timings>();
     to.add::<periodic::SettingFault>();
     to.add::<periodic::Refusal>();
     to.list("periodic", "scenes", "Scene");

@@ -45,10 +45,10 @@ test('only a version check loses no edit silently', async ({ page, opened }) => 
     await expect(page.locator('.seq-arrow')).toContainText(edits.map((edit, at) => `฿${at + 1}0 ${edit}`));
   };
   const byTimestamp = (second: string, fourth: string) => [
-    'timestamp 14.0 ✓ Saved',
-    `timestamp ${second} ✕ Silently lost: looks older`,
-    'timestamp 15.0 ✓ Saved',
-    `timestamp ${fourth} ✕ Silently lost: looks older`,
+    'timestamp 12:00:14.0 ✓ Saved',
+    `timestamp 12:00:${second} ✕ Silently lost: looks older`,
+    'timestamp 12:00:15.0 ✓ Saved',
+    `timestamp 12:00:${fourth} ✕ Silently lost: looks older`,
   ];
   await expectOptions(page, lostEdits, {
     failure: { figure: '2', says: 'yet 2 vanish', more: shows('3 s', '฿30', byTimestamp('11.5', '12.0')) },
@@ -107,8 +107,8 @@ test('the clocks show the skew, and the lost update stays beside its fix, all in
   await press(page, words.send('B', '฿20'));
   await expect(told(page)).toContainText(words.lost('฿20', false));
   await expect(page).toHaveURL(/#2\.clocks\..*o1-2~w1~a1$/);
-  await expect(scene.locator('.reading')).toHaveText(['11.5 in sync', '10.5 1 s behind']);
-  await expect(scene.locator('.seq-arrow .seq-label')).toHaveText(['฿10 timestamp 11.0', '฿20 timestamp 10.5']);
+  await expect(scene.locator('.reading')).toHaveText(['12:00:11.5 in sync', '12:00:10.5 1 s behind']);
+  await expect(scene.locator('.seq-arrow .seq-label')).toHaveText(['฿10 timestamp 12:00:11.0', '฿20 timestamp 12:00:10.5']);
   await expect(beside(page, 'newest-timestamp-wins')).toContainText(words.fates.newest_lost);
   await expect(beside(page, 'version-compare-and-set')).toContainText(words.fates.current);
   await expect(rows).toHaveText('฿10');

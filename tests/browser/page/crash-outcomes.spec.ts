@@ -13,17 +13,17 @@ async function offeredRuns() {
   return allRuns(new DeliveryLab());
 }
 
-const EARLY = '✓ ฿1.00 Nothing was paid or acked yet, so the redelivery pays once.';
-const ROLLED_BACK = '✓ ฿1.00 The crash rolls the transaction back, so the redelivery pays once.';
-const SKIPPED = '✓ ฿1.00 The redelivery finds the saved ID, and skips the payment.';
+const EARLY = '✓ ฿100 Nothing was paid or acked yet, so the redelivery pays once.';
+const ROLLED_BACK = '✓ ฿100 The crash rolls the transaction back, so the redelivery pays once.';
+const SKIPPED = '✓ ฿100 The redelivery finds the saved ID, and skips the payment.';
 
 const EXPECTED: Record<string, Record<string, string>> = {
-  unfixed: { 'After Receive': EARLY, 'After Pay': '✕ ฿2.00 It paid but did not ack, so the redelivery pays again.' },
-  ackFirst: { 'After Receive': EARLY, 'After Ack': '✕ ฿0.00 It acked before paying, so nothing is redelivered or paid.' },
+  unfixed: { 'After Receive': EARLY, 'After Pay': '✕ ฿200 It paid but did not ack, so the redelivery pays again.' },
+  ackFirst: { 'After Receive': EARLY, 'After Ack': '✕ ฿0 It acked before paying, so nothing is redelivered or paid.' },
   remember: {
     'After Receive': EARLY,
     'After Check ID': EARLY,
-    'After Pay': '✕ ฿2.00 It paid but did not save the ID, so the redelivery pays again.',
+    'After Pay': '✕ ฿200 It paid but did not save the ID, so the redelivery pays again.',
     'After Save ID': SKIPPED,
   },
   together: {

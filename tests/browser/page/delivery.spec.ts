@@ -51,10 +51,10 @@ test('each fix of the crash leaves the balance that its sentence says', async ({
   };
   await opened();
   await expectOptions(page, crash, {
-    failure: { figure: '฿2.00', says: 'Redelivery makes it ฿2.00', more: shows('at-least-once', 2, 'unacked') },
-    ackFirst: { figure: '฿0.00', says: 'leaves ฿0.00', result: '฿0.00', more: shows('at-most-once', 1, 'unpaid') },
-    remember: { figure: '฿2.00', says: 'still gives ฿2.00', result: '฿2.00', more: shows('apply-then-record', 2, 'unsaved') },
-    together: { figure: '฿1.00', says: 'This account is inside it', more: shows('one-transaction', 2, 'rolledBack') },
+    failure: { figure: '฿200', says: 'Redelivery makes it ฿200', more: shows('at-least-once', 2, 'unacked') },
+    ackFirst: { figure: '฿0', says: 'leaves ฿0', result: '฿0', more: shows('at-most-once', 1, 'unpaid') },
+    remember: { figure: '฿200', says: 'still gives ฿200', result: '฿200', more: shows('apply-then-record', 2, 'unsaved') },
+    together: { figure: '฿100', says: 'This account is inside it', more: shows('one-transaction', 2, 'rolledBack') },
   });
   await openExperiment(page);
   await page.getByText(words.otherWays(23)).click();
@@ -66,13 +66,12 @@ test('each fix of the crash leaves the balance that its sentence says', async ({
 test('only a crash after the payment leads to the question', async ({ page, opened }) => {
   await opened('crash');
   await expect(page).toHaveURL(/#crash$/);
-  const bolt = page.locator('[data-cause]');
-  await bolt.click();
+  const crashes = page.locator('[data-cause]');
+  await crashes.first().click();
   await expect(result(page)).toContainText('No harm: it had not paid yet');
   await expect(page.locator('[data-option]')).toHaveCount(0);
   await press(page, text.actions.reset);
-  await bolt.press('End');
-  await bolt.click();
+  await crashes.last().click();
   await expect(page.locator('[data-option]')).toHaveCount(3);
 });
 
@@ -131,16 +130,16 @@ test.describe('with motion', () => {
     await press(page, text.actions.crash);
     await expect(button(page, words.skip)).toBeVisible();
     await expect(twice).toContainText(words.ending.paid_twice);
-    await expect(twice).toContainText('2.00');
+    await expect(twice).toContainText('฿200');
     await expect(never).toContainText(words.ending.never_paid);
-    await expect(never).toContainText('0.00');
+    await expect(never).toContainText('฿0');
     await expect(result(page)).toContainText(words.beside['paid_twice never_paid'] as string);
     await openExperiment(page);
     await press(page, words.take);
     await expect(page.getByText(words.copied)).toBeVisible();
     const lines = (await page.evaluate(() => navigator.clipboard.readText())).split('\n');
     expect(lines[0]).toBe(words.beside['paid_twice never_paid']);
-    expect(lines[1]).toMatch(/2\.00.*#1\.delivery\.s2~x~s3\.\.\.at-least-once$/);
+    expect(lines[1]).toMatch(/200.*#1\.delivery\.s2~x~s3\.\.\.at-least-once$/);
     await test.step('without motion the end is there at once, even where no time passes', async () => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await page.clock.install();
@@ -157,7 +156,7 @@ test.describe('with motion', () => {
       await expectShared(page);
     });
     await press(page, text.actions.reset);
-    await expect(never).toContainText('0.00');
+    await expect(never).toContainText('฿0');
     await expect(result(page)).toContainText(words.drag);
     await test.step('a suffix is read exactly or rejected', async () => {
       const rejected = { 'v2~compare': 'link_newer', 'v1~compare~bolt9': 'link_broken', 'v1~compare~other': 'link_broken' } as const;
@@ -186,7 +185,7 @@ test('picture, bolt and result are the first view on a desk and on a phone, and 
     await turnTo(page, COMPARISON);
     await expectWhole();
     await press(page, text.actions.crash);
-    await expect(lane(page, 'at-least-once')).toContainText('2.00');
+    await expect(lane(page, 'at-least-once')).toContainText('฿200');
     await expect(button(page, text.decision.back)).toBeInViewport({ ratio: 1 });
     await turnTo(page, '1.delivery.s2...run-again');
     await expect(lane(page, 'run-again')).toBeVisible();
@@ -317,7 +316,7 @@ test('a link opens its moment, and from there a run is led step by step, by the 
     await expect(result(page)).toContainText(words.answer.crashed);
     await button(page, words.finish).press('Enter');
     await expect(verdict(page)).toContainText(words.verdict.doubled);
-    await expect(page.getByText(words.balance('2.00', '1.00'))).toBeVisible();
+    await expect(page.getByText(words.balance('200', '100'))).toBeVisible();
     await press(page, text.actions.reset);
     await press(page, words.crashBefore(words.step.apply));
     await press(page, words.finish);

@@ -1,6 +1,10 @@
 // How the flow lab's decisions sit beside Experiment and other links.
+import { decisions as flowDecisions } from '../../../web/src/labs/flow/decisions.ts';
+import type { Decision } from '../../../web/src/ui/decision/table.ts';
+import { en } from '../../../web/src/ui/text/en.ts';
 import { causeFailure, choose } from '../decision.ts';
-import { expect, openExperiment, testOf, whole } from '../lab.ts';
+import { expect, openExperiment, testOf, turnTo, whole } from '../lab.ts';
+import { flowTexts } from '../words.ts';
 
 const test = testOf('flow');
 
@@ -16,7 +20,7 @@ test('only the right option is reported as fixed', async ({ page, opened }) => {
 test('a link that is no option opens its own run with Experiment, and leads back to the question', async ({ page, opened }) => {
   await opened('1.flow....hot-key');
   await expect(page.locator('.world')).toHaveCount(2);
-  await expect(page.locator('details.experiment')).toHaveAttribute('open');
+  await expect(page.locator('details.experiment').first()).toHaveAttribute('open');
   await page.locator('[data-forward]').click();
   await expect(page.locator('.figure')).toContainText('287 s');
   await expect(page.locator('[data-option]')).toHaveCount(3);
@@ -38,3 +42,62 @@ test('Experiment plays the chosen run, and a fault there leaves the decision', a
   await causeFailure(page);
   await expect(page.locator('.figure')).toHaveText('5,827');
 });
+
+test('Undo and Reset stay on the stop that the forward button has led to', async ({ page, opened }) => {
+  const stops = ['second-reader', 'hot-key', 'poison', 'retry-storm', 'run-book'];
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+  await opened(stops[0]);
+  for (const stop of [...stops, 'useful-age']) {
+    // An exercise on another page comes before the last.
+    if (!stops.includes(stop)) await turnTo(page, stop);
+    const decision = flowDecisions.find(({ start }) => start === stop) as Decision;
+    const expectStart = async () => {
+      await expect(page).toHaveURL(({ hash }) => hash === `#${stop}`);
+      await expect(page.locator('[data-cause]')).toBeVisible();
+      await expect(page.getByRole('button', { name: en.actions.undo, exact: true })).toBeDisabled();
+    };
+    await expectStart();
+    await causeFailure(page);
+    await press(en.actions.undo);
+    await expectStart();
+    await choose(page, decision.right);
+    await press(en.actions.reset);
+    await expectStart();
+    await choose(page, decision.right);
+    if (stops.slice(0, -1).includes(stop)) await page.locator('[data-forward]').click();
+  }
+});
+
+test('the failure of an answered stop offers every option again', async ({ page, opened }) => {
+  await opened('second-reader');
+  await choose(page, 'log');
+  await turnTo(page, 'hot-key');
+  await turnTo(page, 'second-reader');
+  await causeFailure(page);
+  await expect(page.locator('[data-option]')).toHaveCount(3);
+  await expect(page.locator('[data-option] .result')).toHaveCount(0);
+});
+
+for (const decision of flowDecisions) {
+  test(`once ${decision.id} is answered, every value of its dials runs its own picture, unscored`, async ({ page, opened }) => {
+    await opened(decision.start);
+    await page.locator('.experiment > summary').click();
+    await expect(page.locator('.experiment.inner')).toBeVisible();
+    await expect(page.locator('.dials, .panels')).toHaveCount(0);
+    await choose(page, decision.right);
+    await expect(page.getByRole('radio', { checked: true })).toHaveCount(2);
+    const stored = () => page.evaluate(() => ({ ...localStorage }));
+    const before = await stored();
+    const pictures = new Set<string>();
+    for (const radio of await page.locator('.dials').getByRole('radio').all()) {
+      await radio.click();
+      await expect(radio.locator('..')).toHaveClass('selected');
+      pictures.add(await page.locator('.card.decision').ariaSnapshot());
+    }
+    expect(pictures.size).toBeGreaterThan(2);
+    await expect(page.locator('.dock .banner')).toHaveText(flowTexts.en.dialed);
+    await expect(page.locator('dlq-lab-flow-stage, .panels')).toHaveCount(0);
+    await expect(page).toHaveURL(({ hash }) => hash === `#${decision.options[decision.right]}`);
+    expect(await stored()).toEqual(before);
+  });
+}

@@ -11,7 +11,7 @@ import type { Language } from '../../../web/src/ui/text/language.ts';
 import { check, codeField, forward, handIn, labResult, stored } from '../exercise.ts';
 import { expect, firsts, testOf, turnTo, whole } from '../lab.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
-import { flowTexts, levelsTexts, storiesOf } from '../words.ts';
+import { displayed, flowTexts, levelsTexts, storiesOf } from '../words.ts';
 
 const path = (relative: string) => fileURLToPath(new URL(relative, import.meta.url));
 const json = <T>(relative: string): T => JSON.parse(readFileSync(path(relative), 'utf8')) as T;
@@ -215,7 +215,7 @@ test.describe('on a phone in Thai', () => {
     await take(page, 'th', 'r0-800');
     await check(page);
     await expect(state(page, 'th')).toContainText(stories.th['ten-thousand-letters']?.done ?? '');
-    await expect(slider(page)).toHaveAttribute('aria-valuetext', 'วินาทีละ 13.3');
+    await expect(slider(page)).toHaveAttribute('aria-valuetext', displayed('วินาทีละ 13.3'));
     await expect(page.locator('.headline .figure')).toHaveText('0');
     await expect(handIn(page), 'on the path, Practice has the code').toHaveCount(0);
   });

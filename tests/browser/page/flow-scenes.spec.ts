@@ -22,7 +22,7 @@ test('each retry policy leaves as many orders unconfirmed as its sentence says',
     expect([...bars.matchAll(/V-([\d.]+)/g)].filter(([, height]) => Number(height) > 50)).toHaveLength(waves);
   };
   await expectOptions(page, retryStorm, {
-    failure: { figure: '1,328', says: '2,125 orders at once to an API that takes 150 a second', more: showsWaves('1,038', '290', 8) },
+    failure: { figure: '1,328', says: 'about 2,100 orders at once to an API that takes 150 a second', more: showsWaves('1,038', '290', 8) },
     double: { figure: '1,696', says: 'fewer waves', result: '1,696', more: showsWaves('992', '704', 4) },
     immediate: { figure: '1,888', says: '1,888 orders use up all 8 attempts', result: '1,888', more: showsWaves('1,888', '0', 2) },
     randomize: { figure: '0', says: 'This is jitter', more: showsWaves('0', '0', 1) },
@@ -48,15 +48,14 @@ test('each way to watch the DLQ leaves an order unseen for as long as its senten
     any: {
       figure: '1 h',
       says: 'costs 49 pages',
-      more: shows(page, { pages: '49 pages' }, { '.waits [data-tone=good]': 1, '.silenced': 1 }),
+      more: shows(page, { pages: '49 pages' }, { '.waits [data-tone=good]': 1 }),
     },
   });
 });
 
 test('each broker still has the orders that its sentence says', async ({ page, opened }) => {
   await opened('second-reader');
-  const reports = (read: string, missing: string, cells: number) =>
-    shows(page, { read, missing, newer: '6' }, { '.kept': cells, '.read': cells });
+  const reports = (read: string, missing: string, cells: number) => shows(page, { read, missing }, { '.kept': cells, '.read': cells });
   await expectOptions(page, queueOrLog, {
     failure: { figure: '7,372', says: 'finds 0 of 7,372', more: reports('0', '7,372', 0) },
     queue: { figure: '7,372', says: 'No change', result: '7,372', more: reports('0', '7,372', 0) },

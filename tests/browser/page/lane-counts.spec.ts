@@ -46,14 +46,14 @@ function mismatches(frame: Frame, drawn: Record<string, number>): string[] {
   return wrong.map((name) => `${name} at ${frame.at} ms: drew ${drawn[name]}, not ${core[name]}`);
 }
 
-for (const { decision, times, look } of [poisonTopic, hotPartitionTopic, consumerLagTopic]) {
+for (const { decision, times } of [poisonTopic, hotPartitionTopic, consumerLagTopic]) {
   for (const [name, link] of Object.entries({ failure: decision.failure, ...decision.options })) {
     test(`every frame of ${decision.id} (${name}) draws the core's counts`, async () => {
       const lab = new (await coreModule('flow')).FlowLab();
       lab.open(link);
       const frames: Frame[] = lab.snapshots(Uint32Array.from(times));
       lab.free();
-      const run = lanesRun(frames, look);
+      const run = lanesRun(frames, { isAboutOrder: decision === hotPartitionTopic.decision });
       expect(frames.map(({ at }) => at)).toEqual(times);
       expect(frames.flatMap((frame, position) => mismatches(frame, drawnCounts(board(run, frameAt(run, position), words))))).toEqual([]);
     });

@@ -42,23 +42,23 @@ test('each fix of the hot partition has the wait and the order that its sentence
   await opened('hot-key');
   await expectOptions(page, hotPartition, {
     failure: {
-      figure: '287 s Out of order 0',
+      figure: '287 s',
       says: '5,574 payments wait',
       more: shows(page, 'Merchant A: 5,574 waiting', { '.consumer': 8, '.strained': 1 }),
     },
     double: {
-      figure: '267 s Out of order 0',
+      figure: '267 s',
       says: 'still has one consumer',
       result: '267 s',
       more: shows(page, 'Merchant A: 4,912 waiting', { '.consumer': 16, '.strained': 1 }),
     },
     shared: {
-      figure: '1 s Out of order 234',
+      figure: '234 Longest wait 1 s',
       says: 'the later one can finish first',
       result: '234 reordered',
       more: shows(page, 'payment 4 ran before payment 3'),
     },
-    account: { figure: '2 s Out of order 0', says: 'per account', more: shows(page, 'Done 24,225', { '.consumer': 8, '.strained': 0 }) },
+    account: { figure: '2 s', says: 'per account', more: shows(page, 'Done 24,225', { '.consumer': 8, '.strained': 0 }) },
   });
 });
 
@@ -66,22 +66,22 @@ test('each way to catch up has the lag and the loss that its sentence says', asy
   await opened('useful-age');
   await expectOptions(page, consumerLag, {
     failure: {
-      figure: '81 min Lost 0',
+      figure: '81 min',
       says: '81 minutes old',
       more: shows(page, /2,091 waiting.*2,889 waiting.*1,080 waiting.*1,404 waiting/s, { '.lane': 4, '.ledger.stale': 0 }),
     },
     retention: {
-      figure: '0 min Lost 13,351',
+      figure: /^\s*13,351\D+0 min\s*$/,
       says: '2,610 ledger events are gone',
       result: '13,351 lost',
       more: shows(page, /OTP 6,692.*Push 4,049.*Ledger 2,610/s),
     },
     consumers: {
-      figure: '81 min Lost 0',
+      figure: '81 min',
       says: '12 of them have nothing to read',
       result: '81 min',
       more: shows(page, /2,091 waiting.*2,889 waiting.*1,080 waiting.*1,404 waiting/s, { '.idle .cast': 12 }),
     },
-    expire: { figure: '0 min Lost 0', says: '37 minutes after the restart', more: shows(page, /Skipped 11,283.*Ledger 0/s) },
+    expire: { figure: '0 min', says: '37 minutes after the restart', more: shows(page, /Skipped 11,283.*Ledger 0/s) },
   });
 });

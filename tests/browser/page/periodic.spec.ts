@@ -43,28 +43,28 @@ async function enter(field: Locator, value: string): Promise<void> {
   await field.press('Enter');
 }
 
-/** Checks the invoices that the customer receives for each slot in the picture, and the label of each period. */
-const shows = (page: Page, counts: string, outcomes: string[]) => async () => {
-  await expect(page.locator('.received b')).toHaveText([...counts.replaceAll(' ', '')]);
-  await expect(page.locator('.outcome')).toContainText(outcomes);
+/** Checks each row of the picture: its time, and what each replica and the customer do. */
+const shows = (page: Page, rows: string[]) => async () => {
+  const cells = (row: Element) => [...row.children].map(({ textContent }) => textContent.trim().replaceAll(/\s+/g, ' ').replace('\u200b', '')).join('|');
+  await expect.poll(async () => Promise.all((await page.locator('.event-table tbody tr').all()).map((row) => row.evaluate(cells)))).toEqual(rows);
 };
-
-const { billing } = words;
 
 test('of three replicas that all bill, only a shared lease sends each invoice once', async ({ page, opened }) => {
   await opened();
-  const duplicated = shows(page, '333222', [billing.allSend]);
+  const tripled = (times: string[]) => shows(page, times.map((time) => `${time}|Sends|Sends|Sends|✕ 3 copies`));
   await expectOptions(page, replicas, {
-    failure: { figure: '433', says: '433 duplicate invoices', more: duplicated },
-    single: { figure: '143', says: '143 invoices are never sent', result: '143 missing', more: shows(page, '111000', [billing.nobodyLeft]) },
-    delay: { figure: '433', says: '433 duplicates', result: '433 extra', more: duplicated },
+    failure: { figure: '8', says: '8 duplicate invoices', more: tripled(['11:40', '11:45', '11:50', '11:55']) },
+    single: {
+      figure: '2',
+      says: '2 invoices are missing',
+      result: '2 missing',
+      more: shows(page, ['12:00|Sends|✓ 1 invoice', '12:01|Crash|', '12:05||✕ None', '12:10||✕ None']),
+    },
+    delay: { figure: '8', says: '8 duplicates', result: '8 extra' },
     lease: {
       figure: '0',
       says: 'This is leader election.',
-      more: async () => {
-        await shows(page, '111111', [billing.once])();
-        await expect(page.locator('.period .picture text')).toHaveText(['Leader', 'Leader', 'Crashed']);
-      },
+      more: shows(page, ['12:00|Leader|||', '12:00|Sends|||✓ 1 invoice', '12:01|Crash|||', '12:02||Leader||', '12:05||Sends||✓ 1 invoice', '12:10||Sends||✓ 1 invoice']),
     },
   });
   await press(page, en.decision.next);
@@ -75,33 +75,21 @@ test('of three replicas that all bill, only a shared lease sends each invoice on
 
 test('only a fencing token stops a frozen leader’s duplicate without missing runs', async ({ page, opened }) => {
   await opened('lead-lost');
-  const evening = '1'.repeat(18);
-  const duplicated = shows(page, `2 ${evening}`, [billing.sendsAgain, billing.once]);
   await expectOptions(page, frozenLeader, {
-    failure: { figure: '1', says: 'sends 1 duplicate invoice.', more: duplicated },
+    failure: {
+      figure: '1',
+      says: 'sends 1 duplicate invoice.',
+      more: shows(page, ['12:00:00|Leader Renews every 20 s||', '12:00:10|Frozen||', '12:01:00||Lease expired New leader|', '12:01:30||Sends|✓ 1 invoice', '12:02:30|Wakes, sends||✕ Duplicate']),
+    },
     longer: {
       figure: '11',
       says: 'miss 11 runs',
       result: '11 missing',
-      more: shows(page, '1 1111 00000000000 111', [billing.once, 'No leader for 59 min 40 s: 11 never sent']),
+      more: shows(page, ['12:00|Frozen: cannot renew||', '12:02|Wakes, sends||✓ 1 invoice', '18:01|Crash||', '18:05–18:55|||✕ 11 missing', '19:01||Lease expired New leader|', '19:01||Sends|✓ 1 invoice']),
     },
-    renew: { figure: '1', says: 'still sends the invoice', result: '1 extra', more: duplicated },
-    fenced: {
-      figure: '0',
-      says: 'This is a fencing token.',
-      more: async () => {
-        await shows(page, `1 ${evening}`, [billing.rejected, billing.once])();
-        await expect(page.locator('.period').first().locator('.picture text')).toHaveText(['Leader #1', 'Leader #2', billing.frozen, billing.renews, billing.running, billing.leaseExpired]);
-      },
-    },
+    renew: { figure: '1', says: 'still sends the invoice', result: '1 extra', more: () => expect(page.locator('.event-table')).toContainText('Renews every 5 s') },
+    fenced: { figure: '0', says: 'This is a fencing token.', more: () => expect(page.locator('.event').last()).toHaveText('✓ Billing rejects #1') },
   });
-});
-
-test('the standby replica keeps its row while a long lease outlasts the freeze', async ({ page, opened }) => {
-  await opened(frozenLeader.options['longer']);
-  const noon = page.locator('.period').first();
-  await expect(noon.locator('.names text')).toHaveText(['Replica 1', 'Replica 2']);
-  await expect(noon).toContainText(billing.leaseHeld);
 });
 
 test('an idempotent job removes the duplicate that fencing lets through', async ({ page, opened }) => {
@@ -110,9 +98,10 @@ test('an idempotent job removes the duplicate that fencing lets through', async 
   await chooseOption(page, 'fenced');
   await expectStopFits(page);
   await page.locator('[data-point][data-tone=partial]').click();
-  await shows(page, `2 ${'1'.repeat(18)}`, [billing.retried, billing.once])();
+  await shows(page, ['12:00:00|Leader #1 Renews every 20 s||', '12:00:30|Sends #1||✓ 1 invoice', '12:00:40|Frozen: cannot renew||', '12:01:20||Lease expired Leader #2|', '12:01:50||Sends #2|✕ Duplicate'])();
   await page.locator('[data-point]').last().click();
-  await shows(page, '1'.repeat(19), [words.legend.known, billing.once])();
+  await expect(page.locator('.event').last()).toHaveText(`✓ ${words.billing.skipped}`);
+  await expect(page.locator('.headline .figure')).toHaveText('0');
 });
 
 test('a switch under Experiment keeps the focus when its change leaves the decision', async ({ page, opened }) => {
@@ -160,7 +149,7 @@ test('the forward button shows four failures and their fixes, with the picture a
     await said(`00:01 ${words.turn.die(2)}`);
     await press(page, en.actions.reset);
     await causeFailure(page);
-    await said('433');
+    await said('8 duplicate');
   });
   await page.setViewportSize(windows.phone);
   const load = page.getByRole('region', { name: words.load.title });

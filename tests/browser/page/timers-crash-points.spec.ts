@@ -11,23 +11,23 @@ const words = timersTexts.en.crashPoint;
 
 async function offeredRuns(option: string | undefined) {
   const { TimersLab } = await coreModule('timers');
-  return runsOf(option, crashRuns(new TimersLab()));
+  return runsOf(option, crashRuns({ open: (link) => new TimersLab().open(link), recoveries: TimersLab.recoveries }));
 }
 
 const WITHOUT_LEASE = [
-  ['After poll', 'Before claim', '✓ 0 lost', words.early],
-  ['After claim', 'Before fire 1', '✕ 2 lost', words.stuck(2)],
-  ['After fire 1', 'Before DONE 1', '✕ 1 lost', words.stuck(1)],
-  ['After DONE 1', 'Before fire 2', '✕ 1 lost', words.stuck(1)],
-  ['After fire 2', 'Before DONE 2', '✓ 0 lost', words.late],
+  ['After polling', 'Before claiming', '✓ 0 lost', words.early],
+  ['After claiming', 'Before sending', '✕ 2 lost', words.stuck(2)],
+  ['After sending', 'Before DONE', '✕ 1 lost', words.stuck(1)],
+  ['After DONE', 'Before sending', '✕ 1 lost', words.stuck(1)],
+  ['After sending', 'Before DONE', '✓ 0 lost', words.late],
 ];
 
 const WITH_LEASE = [
-  ['After poll', 'Before claim', '✓ 0 lost', words.early],
-  ['After claim', 'Before fire 1', '✓ 0 lost', words.reclaimed],
-  ['After fire 1', 'Before DONE 1', '✓ deduped', words.rerun],
-  ['After DONE 1', 'Before fire 2', '✓ 0 lost', words.reclaimed],
-  ['After fire 2', 'Before DONE 2', '✓ deduped', words.rerun],
+  ['After polling', 'Before claiming', '✓ 0 lost', words.early],
+  ['After claiming', 'Before sending', '✓ 0 lost', words.reclaimed],
+  ['After sending', 'Before DONE', '△ ran twice', words.rerun],
+  ['After DONE', 'Before sending', '✓ 0 lost', words.reclaimed],
+  ['After sending', 'Before DONE', '△ ran twice', words.rerun],
 ];
 
 for (const option of [undefined, 'standby', 'reclaim']) {

@@ -32,32 +32,19 @@ const figure = (page: Page) => page.locator('.figure strong');
 test('only polling for expired claims fires both timers after a crash', async ({ page, opened }) => {
   await page.setViewportSize(windows.phone);
   await opened();
-  /** Each timer's status and result, the events of timer 2, the number of lease bars, and the SQL. */
-  const shows = (rows: string[], events: string, leases: number, sql: string) => async () => {
-    await expect(page.locator('.lane.timer :is(code, .remark)')).toHaveText(rows);
-    await expect(page.getByRole('img', { name: `Timer 2:${events}`, exact: true })).toBeVisible();
-    await expect(page.locator('.lane .lease')).toHaveCount(leases);
-    await expect(page.locator('.run .sql')).toContainText(sql);
+  /** What becomes of the two timers, and the SQL in the fold. */
+  const shows = (results: string[], sql: string) => async () => {
+    await expect(page.locator('.event-table td:nth-child(n + 3) [data-tone]')).toHaveText(results);
     await expectStopFits(page);
-    await expect(page.locator('.run .sql')).toBeInViewport({ ratio: 0.99 });
+    await expect(page.locator('.events .sql')).toContainText(sql);
+    await expect(page.locator('.events .sql')).toBeHidden();
   };
-  const lost = (status: string) => [status, '✕ never fires'];
-  const fired = ['DONE', '✓ fired once'];
-  const stuck = shows([...lost('CLAIMED'), ...lost('CLAIMED')], '', 0, "status = 'PENDING' ORDER BY");
+  const stuck = shows(['✕ Never sent', '✕ Never sent'], "status = 'PENDING' ORDER BY");
   await expectOptions(page, lostTimers, {
     failure: { figure: '0/2', says: '2 timers claimed but not fired', more: stuck },
     standby: { figure: '0/2', says: '2 timers stay CLAIMED', result: '2 lost', more: stuck },
-    done: {
-      figure: '1/2',
-      says: '1 timer marked DONE',
-      result: '1 lost',
-      more: shows([...fired, ...lost('DONE')], ' 12:01 DONE', 0, 'timer_id = :id;INSERT INTO effects'),
-    },
-    reclaim: {
-      figure: '2/2',
-      says: 'This is a lease',
-      more: shows([...fired, ...fired], ' 12:04 fired, 12:04 DONE', 4, "OR status = 'CLAIMED' AND lease_expires_at < now()"),
-    },
+    done: { figure: '1/2', says: '1 timer marked DONE', result: '1 lost', more: shows(['Sent', '✕ Never sent'], 'timer_id = :id;INSERT INTO effects') },
+    reclaim: { figure: '2/2', says: 'This is a lease', more: shows(['Sent', 'Sent'], "OR status = 'CLAIMED' AND lease_expires_at < now()") },
   });
 });
 
@@ -74,17 +61,18 @@ test('every option fits a phone in Thai', async ({ page, opened }) => {
 
 test('the failure is worded from the crash that the learner chose', async ({ page, opened }) => {
   await opened();
-  await press(page, 'After fire 1');
+  await press(page, 'After sending');
   await expect(told(page)).toContainText('1 timer claimed but not fired');
 });
 
-test('a crash point replays in the only picture', async ({ page, opened }) => {
+test('a job that runs twice is amber, in the only picture', async ({ page, opened }) => {
   await opened(lostTimers.options['reclaim']);
   await openExperiment(page);
   await page.locator('[data-point]').last().click();
   await expect(told(page)).toHaveText(words.crashPoint.rerun);
-  await expect(page.locator('.lanes')).toContainText([`✓ ${words.short.absorbed}`]);
-  await expect(page.locator('.lanes')).toHaveCount(1);
+  await expect(told(page)).toHaveClass(/partial/);
+  await expect(page.locator('.event[data-tone=partial]')).toHaveText(words.events.again);
+  await expect(page.locator('.headline [data-tone], .lanes')).toHaveCount(0);
 });
 
 test('a link that matches no option opens manual mode, which leads back to the question', async ({ page, opened }) => {

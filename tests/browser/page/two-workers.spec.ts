@@ -26,14 +26,14 @@ test('each fix of the race leaves the balance that its sentence says', async ({ 
     () =>
       expect(page.locator('.seq-label')).toHaveText(['Receive message 1', 'Same message', ...labels]);
   const checks = ['Check ID: not found', 'Check ID: not found'];
-  const totals = ['Set total to ฿1.00', 'Ack', 'Receive message 2', 'Set total to ฿2.50', 'Ack', 'Late: ฿1.00 overwrites ฿2.50', 'Ack'];
+  const totals = ['Set total to ฿100', 'Ack', 'Receive message 2', 'Set total to ฿250', 'Ack', 'Late: ฿100 overwrites ฿250', 'Ack'];
   await opened('two-workers');
   await expectOptions(page, twoWorkers, {
-    failure: { figure: '฿2.00', says: 'both pay: ฿2.00', more: shows(...checks, 'Pay', 'Pay again') },
-    recheck: { figure: '฿2.00', says: 'either writes: ฿2.00', result: '฿2.00', more: shows(...checks, ...checks, 'Pay', 'Pay again') },
-    total: { figure: '฿1.00', says: 'the newer ฿2.50 with ฿1.00', result: '฿1.00', more: shows(...totals) },
+    failure: { figure: '฿200', says: 'both pay: ฿200', more: shows(...checks, 'Pay', 'Pay again') },
+    recheck: { figure: '฿200', says: 'either writes: ฿200', result: '฿200', more: shows(...checks, ...checks, 'Pay', 'Pay again') },
+    total: { figure: '฿100', says: 'the newer ฿250 with ฿100', result: '฿100', more: shows(...totals) },
     insert: {
-      figure: '฿1.00',
+      figure: '฿100',
       says: 'A crash right after the insert still loses the payment',
       more: shows('Save ID', own.did.rejected, 'Pay', 'Ack', 'Ack'),
     },
@@ -47,7 +47,7 @@ test('each fix of the race leaves the balance that its sentence says', async ({ 
 test('a safe order explains why it paid once', async ({ page, opened }) => {
   await opened('two-workers');
   await step(page, 'BBBA');
-  await expect(balance(page)).toHaveText('฿1.00');
+  await expect(balance(page)).toHaveText('฿100');
   await expect(result(page)).toContainText(own.decision.cause.harmless());
 });
 
@@ -72,7 +72,7 @@ test('Experiment tells a lucky order from the worst one', async ({ page, opened 
   await expect(result(page)).toContainText(own.challenge);
   await press(page, own.showWorst);
   await expect(result(page)).toContainText(own.race);
-  await expect(balance(page)).toHaveText('฿2.00');
+  await expect(balance(page)).toHaveText('฿200');
   for (let undone = 0; undone < 3; undone += 1) await press(page, text.actions.undo);
   await step(page, 'AAABB');
   await expect(result(page)).toContainText(own.lucky);
@@ -87,7 +87,7 @@ test('the matrix opens the race of a strategy', async ({ page, opened }) => {
     .filter({ hasText: words.strategies['apply-then-record'] })
     .getByRole('button', { name: words.overlap })
     .click();
-  await expect(balance(page)).toHaveText('฿2.00');
+  await expect(balance(page)).toHaveText('฿200');
   await expect(page).toHaveURL(({ hash }) => hash === `#${twoWorkers.failure}`);
 });
 
@@ -108,7 +108,7 @@ test('a unique key blocks the second transaction until it must roll back', async
   await expect(result(page)).toContainText(own.result.rolled_back);
   await step(page, 'AB');
   await expect(result(page)).toContainText(own.uniqueKey);
-  await expect(balance(page)).toHaveText('฿1.00');
+  await expect(balance(page)).toHaveText('฿100');
 });
 
 test('every run of the stop fits a phone', async ({ page, opened }) => {

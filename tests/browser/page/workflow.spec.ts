@@ -46,9 +46,9 @@ test('only asking the bank is safe whichever message was lost', async ({ page, o
 });
 
 for (const [link, label] of [
-  [payoutTimeout.failure, 'Paid out, unconfirmed'],
-  [payoutTimeout.options.compensate, 'Paid out, none recorded'],
-  [payoutTimeout.options.reconcile, 'Paid out, 1 recorded'],
+  [payoutTimeout.failure, 'Bank transfers (we do not know yet)'],
+  [payoutTimeout.options.compensate, 'Bank transfers (our books show none)'],
+  [payoutTimeout.options.reconcile, 'Bank transfers (our books show one)'],
 ] as const) {
   test(`the headline of one payout says "${label}"`, async ({ page, opened }) => {
     await opened(link);

@@ -49,7 +49,7 @@ test('a stop on the same page opens at its top, and Back, Previous and a reload 
   };
   await page.goto('./flow.html#hot-key');
   await whole(page);
-  await page.locator('details.experiment > summary').click();
+  await page.locator('details.experiment > summary').first().click();
   await page.locator('.stop > .picture').evaluate((picture) => picture.scrollTo(0, picture.scrollHeight));
   await openMenu(page);
   await page.locator('.pager [rel=next]').click();

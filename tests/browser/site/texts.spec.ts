@@ -61,7 +61,7 @@ test('every language has the same members, none of them empty, and Thai is writt
 /** Each synonym, with the word to use. การรัน is not matched inside ต้องการรัน ("wants to run"). */
 const THAI_SYNONYMS: [RegExp, string][] = [
   [/คำสั่งซื้อ|ออร์เดอร์/, 'ออเดอร์'],
-  [/ออเดอร์/, 'ออ\u2060เด\u2060อร์, which has word joiners (U+2060)'],
+  [/\u2060/, 'nothing: the build inserts word joiners'],
   [/พักไว้/, 'Hold'],
   [/บันทึกการตัดสินใจ/, 'บันทึกการ Hold'],
   [/(?<!ต้อง)การรัน/, 'รอบ, กรณี or run'],

@@ -23,13 +23,13 @@ test.describe('in Thai', () => {
     const { otherWays, strategies: ways, ending } = deliveryTexts.th;
     const told = page.getByRole('status', { name: th.answer.title, exact: true });
     const lane = (way: keyof typeof ways) => page.getByRole('region', { name: ways[way], exact: true });
-    await expect(lane('run-again')).toContainText('100.00');
+    await expect(lane('run-again')).toContainText('10,000');
     await press(page, th.actions.crash);
     await expect(lane('run-again')).toContainText(said.ending.paid_twice);
-    await expect(lane('run-again')).toContainText('200.00');
+    await expect(lane('run-again')).toContainText('20,000');
     await expect(told).toContainText(seen.again);
     await press(page, next.hash);
-    await expect(lane('approved-by-arguments')).toContainText('200.00');
+    await expect(lane('approved-by-arguments')).toContainText('20,000');
     await expect(told).toContainText(seen.hash);
     // In both themes, with all that can be looked up.
     await openExperiment(page);
@@ -41,9 +41,9 @@ test.describe('in Thai', () => {
     }
     await press(page, next.once);
     await expect(lane('approved-once')).toContainText(ending.held);
-    await expect(lane('approved-once')).toContainText('100.00');
+    await expect(lane('approved-once')).toContainText('10,000');
     await press(page, next.wording);
-    await expect(lane('key-arguments')).toContainText('200.00');
+    await expect(lane('key-arguments')).toContainText('20,000');
     await expect(told).toContainText(seen.wording);
     await expectShared(page, 'th');
     await press(page, next.named);
@@ -70,7 +70,7 @@ test('the crash points lead to a run and back, and its questions are taken along
     await expect(query.locator('.held')).toHaveText(`${words.overlap} ${words.short.doubled}`);
     // This one goes wrong although nothing dies.
     await page.locator('.matrix .row').filter({ hasText: words.strategies['node-from-first-line'] }).getByRole('button', { name: words.turn.none }).click();
-    await expect(page.getByRole('region', { name: words.strategies['node-from-first-line'], exact: true })).toContainText('200.00');
+    await expect(page.getByRole('region', { name: words.strategies['node-from-first-line'], exact: true })).toContainText('20,000');
     await press(page, words.edit);
     const own = page.getByRole('region', { name: words.ownSteps });
     await expect(own.getByRole('button', { name: `+ ${words.column.save}`, exact: true })).toBeVisible();

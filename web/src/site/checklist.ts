@@ -8,6 +8,7 @@ import type { Scene } from '../core/types/flow.ts';
 import { type Copied, copy } from '../ui/clipboard.ts';
 import { download } from '../ui/download.ts';
 import { hasFailedWrite, keepTexts, keptTexts } from '../ui/kept-texts.ts';
+import { withoutJoiners } from '../ui/text/joiners.ts';
 import type { SiteContext } from './context.ts';
 import { termHref } from './glossary.ts';
 import { namesIn } from './lab-names.ts';
@@ -73,9 +74,9 @@ function markdown(site: SiteContext): string {
   const words = courseTexts[site.language].checklist;
   const lines = itemsOf(site).flatMap(({ row, answer, topic, href }) => [
     // An answer can be "not yet", so the design review checks the box.
-    `- [ ] ${words.rows[row]}`,
+    `- [ ] ${withoutJoiners(words.rows[row])}`,
     `  - ${words.answer}: ${plain(answer)}`,
-    ...(href ? [`  - [${words.review}: ${topic}](${new URL(href, location.href)})`] : []),
+    ...(href ? [`  - [${words.review}: ${withoutJoiners(topic)}](${new URL(href, location.href)})`] : []),
   ]);
   return [`# ${words.title}`, '', ...lines, ''].join('\n');
 }

@@ -66,6 +66,10 @@ export const dockStyles = css`
   .dock .messages:not(:has(.answers)) > :is(.held, .good, .partial) + .due {
     margin-block-start: 2px;
   }
+  /* Thai has no full stop, so its texts end a sentence with a line break. */
+  .dock :is(.setup, .banner > span, .due) {
+    white-space: pre-line;
+  }
   .dock .due {
     font-weight: 700;
     outline: none;

@@ -220,12 +220,17 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     addEventListener('click', () => (this.isHintNew = false), { capture: true, once: true });
   };
 
+  /** A run that plays has a Skip of its own. */
+  protected get isRunPlaying(): boolean {
+    return false;
+  }
+
   #help(story: Story, onward: LabAction): NonNullable<Controls['help']> {
     const words = levelsTexts[this.language];
     const count = story.hints.length;
     const hint = { name: 'hint', label: words.hint(Math.min(this.hints + 1, count), count), icon: helpIcons.hint, run: this.#showHint };
     const skip = { name: 'skip', label: words.skip, icon: helpIcons.skip, run: onward.run };
-    const canSkip = !this.compact && !this.isNested && onward.name !== 'again';
+    const canSkip = !this.compact && !this.isNested && !this.isRunPlaying && onward.name !== 'again';
     return [...(count > 0 ? [hint] : []), ...(canSkip ? [skip] : [])];
   }
 

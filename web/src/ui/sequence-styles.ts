@@ -136,6 +136,10 @@ export const sequenceStyles: CSSResult = css`
     padding: var(--sequence-gap, 0.5rem) 0 0.6rem;
     list-style: none;
   }
+  /* On a laptop, a decision's rows share the picture's height. */
+  .card:has(> .headline) .sequence > ol[role] {
+    gap: max(var(--sequence-gap, 0.5rem), min(2.75rem, (var(--picture-height, 0px) - 17rem) / max(4, var(--rows)) - 2.25rem));
+  }
   .sequence li {
     position: relative;
     display: grid;

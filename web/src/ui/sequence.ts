@@ -116,7 +116,7 @@ export function sequenceDiagram<Actor extends string>(
   return html`<div class="sequence" data-actors=${actors.length} .style=${`--margin: ${margin}%; --frame: ${player?.duration ?? 0}ms`} @click=${player?.onTap}>
     <div class="seq-actors">${actors.map((actor) => actorCard(actor, applied))}</div>
     <div class="seq-lifelines">${actors.map(() => html`<span></span>`)}</div>
-    <ol role="list" aria-label=${title}>${rows.map((row) => ('steps' in row ? transaction(row) : step(row)))}</ol>
+    <ol role="list" aria-label=${title} .style=${`--rows: ${rows.flatMap((row) => ('steps' in row ? [row, ...row.steps] : row)).length}`}>${rows.map((row) => ('steps' in row ? transaction(row) : step(row)))}</ol>
     ${outcome ? html`<div class="seq-outcome" ${keepInView(isCurrent && done === steps)} ?data-pending=${done !== steps} data-tone=${outcome.tone ?? nothing}>${outcome.label}</div>` : nothing}
   </div>`;
 }

@@ -15,6 +15,9 @@ export const takeawayStyles = css`
   .takeaway :is(p, dl) {
     margin: 0.25rem 0 0;
   }
+  .takeaway p {
+    white-space: pre-line;
+  }
   .takeaway dl {
     display: grid;
     grid-template-columns: auto minmax(0, 1fr);

@@ -4,6 +4,7 @@ use super::day::Day;
 use super::intervention::Intervention;
 use super::settings::SettingFault;
 use super::simulation::Simulation;
+use super::timings::Timings;
 use machine::Scenario as _;
 
 /// The inputs of a day other than the interventions: scene, settings and seed.
@@ -32,6 +33,18 @@ impl Periodic {
     /// # Errors
     /// The settings are invalid.
     pub fn run(&self, interventions: &[Intervention]) -> Result<Day, SettingFault> {
+        Ok(self.simulate(interventions)?.0)
+    }
+
+    /// When the side effects and lease renewals of the day that [`Periodic::run`] returns happened.
+    ///
+    /// # Errors
+    /// The settings are invalid.
+    pub fn timings(&self, interventions: &[Intervention]) -> Result<Timings, SettingFault> {
+        Ok(self.simulate(interventions)?.1)
+    }
+
+    fn simulate(&self, interventions: &[Intervention]) -> Result<(Day, Timings), SettingFault> {
         self.setting.settings.check()?;
         Ok(Simulation::new(&self.setting.settings, self.setting.seed, &self.kept(interventions)).run())
     }

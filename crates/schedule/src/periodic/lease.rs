@@ -51,6 +51,7 @@ impl Simulation<'_> {
             term if is_reachable && term == self.store.term => {
                 self.store.expires = expires;
                 self.replicas[number as usize].renewed = now;
+                self.timings.add_renewal(number, now, self.settings.get(Parameter::Renewal));
             }
             _ if is_reachable || now - renewed >= self.settings.get(Parameter::Belief) => {
                 self.step_down(number);

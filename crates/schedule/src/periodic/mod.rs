@@ -20,6 +20,7 @@
 mod settings;
 mod intervention;
 mod day;
+mod timings;
 mod lab;
 mod simulation;
 mod lease;
@@ -37,6 +38,7 @@ pub use link_codec::{Link, Session};
 pub use scenario::World;
 pub use scene::{SCENES, Scene, Twin};
 pub use settings::{PARAMETERS, Parameter, Problem, SettingFault, Settings, Unit};
+pub use timings::{Renewals, Timings};
 pub use view::{
     Catalogue, FaultName, InterventionView, ParameterView, PeriodicView, SetView, Views, WorldView,
     catalogue, parameter_views, scene_names,

@@ -5,6 +5,7 @@ use super::intervention::{Fault, Intervention};
 use super::lease::LeaseStore;
 use super::settings::{Parameter, Settings};
 use super::slots::{Job, Task};
+use super::timings::Timings;
 use machine::event_queue::Calendar;
 use machine::rng::{Chance, Purpose};
 
@@ -75,6 +76,7 @@ pub(super) struct Simulation<'a> {
     /// The number of runs in progress.
     pub(super) active: u32,
     pub(super) day: Day,
+    pub(super) timings: Timings,
 }
 
 impl<'a> Simulation<'a> {
@@ -94,6 +96,7 @@ impl<'a> Simulation<'a> {
             store: LeaseStore::default(),
             active: 0,
             day: Day::default(),
+            timings: Timings::default(),
         };
         for (number, intervention) in (0..).zip(interventions) {
             simulation.plan(intervention.at, Event::Fault, number);
@@ -114,7 +117,7 @@ impl<'a> Simulation<'a> {
     }
 
     /// Simulates the whole day.
-    pub(super) fn run(mut self) -> Day {
+    pub(super) fn run(mut self) -> (Day, Timings) {
         while let Some(next) = self.calendar.pop() {
             self.now = u32::try_from(next.time / u64::from(KINDS)).unwrap_or(DAY);
             if self.now >= DAY {
@@ -130,7 +133,8 @@ impl<'a> Simulation<'a> {
                 Event::Slot => self.slot(number),
             }
         }
-        self.close()
+        let timings = std::mem::take(&mut self.timings);
+        (self.close(), timings)
     }
 
     fn inject(&mut self, fault: Fault) {

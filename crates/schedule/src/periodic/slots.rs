@@ -146,6 +146,7 @@ impl Simulation<'_> {
             kind,
             effect: Effect::None,
         });
+        self.timings.effects.push(None);
         let replica = &mut self.replicas[number as usize];
         replica.tasks[job as usize].active += 1;
         replica.active.push(ActiveRun { run, effect, term });
@@ -179,6 +180,7 @@ impl Simulation<'_> {
         if active.effect != self.now {
             return;
         }
+        self.timings.effects[run as usize] = Some(self.now);
         let run = &mut self.day.runs[run as usize];
         let has_effect = &mut self.jobs[run.job as usize].slots[run.slot as usize].has_effect;
         run.effect = if self.settings.is(Parameter::Fenced) && active.term < self.store.term {

@@ -36,7 +36,7 @@ pub use crate::timeline::MomentView;
 pub use lab::{Action, Answer, Refusal, Timers};
 pub use link_codec::{Link, Session};
 pub use matrix::{Cell, FaultModel, Found, Run, VariantRow, Within, cells, every_run};
-pub use points::{Point, points};
+pub use points::{Point, points, recoveries};
 pub use scene::Scene;
 pub use sql::{DASHBOARD, Line};
 pub use table::{DUE_AT, MAX_TICKS, Row, State, Status, TIMERS};

@@ -36,7 +36,13 @@ pub struct Point {
 /// ```
 pub fn points(variant: &Variant) -> Vec<Point> {
     let lab = Timers { variant: *variant };
-    let mut points: Vec<Point> = Vec::new();
+    let point = |(before, timer, path)| Point { before, timer, run: after_crash(&lab, path) };
+    paths_to_crashes(&lab).into_iter().map(point).collect()
+}
+
+/// For each crash point: worker 0's next operation, its timer, and the actions that lead there.
+fn paths_to_crashes(lab: &Timers) -> Vec<(Next, u8, Vec<Action>)> {
+    let mut found: Vec<(Next, u8, Vec<Action>)> = Vec::new();
     let mut path = vec![Action::Pass];
     let mut state = lab.step(&lab.initial(), &Action::Pass, &mut |_| ()).0;
     while let Some(action) = lab.fair(&state).filter(|_| path.len() < MAX_ACTIONS) {
@@ -45,16 +51,16 @@ pub fn points(variant: &Variant) -> Vec<Point> {
         let worker = state.workers[0];
         let Some(timer) = worker.timer().and_then(|timer| u8::try_from(timer).ok()) else { continue };
         // A retry reaches crash points that are already listed.
-        if points.iter().all(|point| (point.before, point.timer) != (worker.next, timer)) {
-            points.push(Point { before: worker.next, timer, run: after_crash(&lab, state, path.clone()) });
+        if found.iter().all(|it| (it.0, it.1) != (worker.next, timer)) {
+            found.push((worker.next, timer, path.clone()));
         }
     }
-    points
+    found
 }
 
 /// Crashes worker 0, then continues without faults until no timer can fire any more.
-fn after_crash(lab: &Timers, state: State, mut path: Vec<Action>) -> Run {
-    let mut state = state;
+fn after_crash(lab: &Timers, mut path: Vec<Action>) -> Run {
+    let mut state = path.iter().fold(lab.initial(), |state, action| lab.apply(&state, action).state);
     let mut next = Some(Action::Die(0));
     while let Some(action) = next.filter(|_| path.len() < 2 * MAX_ACTIONS) {
         path.push(action);
@@ -62,4 +68,39 @@ fn after_crash(lab: &Timers, state: State, mut path: Vec<Action>) -> Run {
         next = lab.fair(&state);
     }
     Run::of::<Timers>(lab.variant, lab.verdict(&state), path)
+}
+
+/// The first tick at which a lease that was taken in tick 1 has expired.
+const RECOVERY_END: u8 = 4;
+
+/// For each of [`points()`], the run in which only the worker `successor` continues after the crash. Every run lasts until a lease
+/// would have expired, so that designs with and without one can be compared.
+///
+/// ```
+/// use schedule::timers::{Timers, Verdict, recoveries};
+/// let runs = |name, successor| recoveries(&Timers::named(name).unwrap().variant, successor);
+/// // A standby worker finds nothing to claim.
+/// assert_eq!(runs("claimed-without-lease", 1)[1].link, "1.timers.t~p0~s0~x0~t3...claimed-without-lease");
+/// assert_eq!(runs("lease", 0)[2].verdict, Verdict::Absorbed);
+/// ```
+pub fn recoveries(variant: &Variant, successor: u8) -> Vec<Run> {
+    let lab = Timers { variant: *variant };
+    let apply = |state: State, action: &Action| lab.apply(&state, action).state;
+    let next = |state: &State| {
+        let available = lab.actions(state);
+        let own = [Action::Return(successor), Action::Step(successor), Action::Poll(successor)];
+        own.into_iter()
+            .find(|it| available.contains(it))
+            .or((state.now < RECOVERY_END).then_some(Action::Pass))
+    };
+    let recover = |(_, _, mut path): (Next, u8, Vec<Action>)| {
+        path.push(Action::Die(0));
+        let mut state = path.iter().fold(lab.initial(), apply);
+        while let Some(action) = next(&state).filter(|_| path.len() < 2 * MAX_ACTIONS) {
+            path.push(action);
+            state = apply(state, &action);
+        }
+        Run::of::<Timers>(lab.variant, lab.verdict(&state), path)
+    };
+    paths_to_crashes(&lab).into_iter().map(recover).collect()
 }

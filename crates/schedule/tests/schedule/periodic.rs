@@ -442,3 +442,20 @@ proptest! {
         let _ = Session::new(Periodic::default()).open(&format!("1.periodic.{steps}...overrun~1~{rules}"));
     }
 }
+
+#[test]
+fn a_freeze_postpones_only_a_side_effect_that_is_still_to_come_and_stops_the_renewals() {
+    let lab = scene("lead-lost").lab;
+    let noon = |frozen_at| {
+        let turns = [Intervention { at: frozen_at, fault: Fault::Pause(0, 120) }];
+        let (day, timings) = (lab.run(&turns).unwrap(), lab.timings(&turns).unwrap());
+        assert_eq!(timings.effects.len(), day.runs.len());
+        let runs = day.runs.iter().zip(&timings.effects).filter(|(run, _)| run.due == NOON);
+        let sent: Vec<_> = runs.map(|(run, at)| (run.replica, at.unwrap() - NOON)).collect();
+        let renewed: Vec<_> = timings.renewals.iter().map(|it| (it.replica, it.first, it.last)).collect();
+        (sent, renewed)
+    };
+    // A run takes a minute, and sends halfway through. The lease lasts a minute, and is renewed every 20 s.
+    assert_eq!(noon(NOON + 10), (vec![(0, 150), (1, 90)], vec![(0, 20, NOON), (1, NOON + 80, DAY - 20)]));
+    assert_eq!(noon(NOON + 40).0, [(0, 30), (1, 110)]);
+}

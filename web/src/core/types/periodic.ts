@@ -157,6 +157,18 @@ export type Refusal =
   | 'no_lease_store'
   | 'too_many';
 
+/** Renewals of the lease by one replica, none of them late. */
+export type Renewals = {
+  /** The replica's index, from 0. */
+  replica: number;
+  /** The first renewal. */
+  first: number;
+  /** The last renewal. */
+  last: number;
+  /** The seconds between two of them. */
+  interval: number;
+};
+
 /** One execution of a job. Times are in seconds from midnight. */
 export type Run = {
   /** The job's index, from 0. */
@@ -202,6 +214,14 @@ export type SettingFault = {
   what: Problem;
   /** The code of the invalid setting. */
   knob: Parameter;
+};
+
+/** The times of a [`Day`](super::Day) that its runs and terms do not give, in seconds from midnight. */
+export type Timings = {
+  /** For each run of the day, when it attempted its side effect; null if it never did. */
+  effects: Array<number | null>;
+  /** The successful renewals, in order. */
+  renewals: Array<Renewals>;
 };
 
 export type TwinName = 'leader' | 'idempotent' | 'fenced' | 'awake' | 'doubts-in-time' | 'died-sooner' | 'queue' | 'overlap' | 'jitter';

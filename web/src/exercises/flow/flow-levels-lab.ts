@@ -45,6 +45,10 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
   @state() private isExperimenting = false;
 
   readonly #player = new Player(this);
+
+  protected override get isRunPlaying(): boolean {
+    return this.#player.isPlaying;
+  }
   /** One worker runs and judges, for every level: none asks for anything more. */
   #flows: FlowJudge | undefined;
   #limits: Limits = { settings: new Map(), deeds: new Map(), from: 0 };

@@ -3,7 +3,7 @@ import { html, type TemplateResult } from 'lit';
 import type { ClocksView, PathStepView, ScreenView, WriterView, WriteView } from '../../core/types/clocks.ts';
 import type { Sequence, SequenceActor, SequenceRow, SequenceStep } from '../../ui/sequence.ts';
 import { clockFace } from './clock-face.ts';
-import { actionWords, isLost, letterOf, priceOf, pricesOf, shortTime, skewWords, stampWords, writeOf, writerOf } from './wording.ts';
+import { actionWords, isLost, letterOf, priceOf, pricesOf, skewWords, stampWords, timeOf, writeOf, writerOf } from './wording.ts';
 import type { ClocksText } from './words.en.ts';
 
 const DATABASE = 'database';
@@ -23,7 +23,7 @@ function clock(server: WriterView, words: ClocksText): TemplateResult {
   const { wall, offset, course } = server;
   const fault = words.course[typeof course === 'string' ? course : 'smeared' in course ? 'smeared' : 'asleep'];
   return html`${clockFace(server)}
-    <span class="reading" ?data-skewed=${offset !== 0}><b>${shortTime(wall)}</b> ${skewWords(offset, words)} ${fault}</span>`;
+    <span class="reading" ?data-skewed=${offset !== 0}><b>${timeOf(wall)}</b> ${skewWords(offset, words)} ${fault}</span>`;
 }
 
 function actors({ writers, record }: ClocksView, words: ClocksText): SequenceActor[] {
@@ -45,7 +45,7 @@ function writeRow(step: PathStepView, path: PathStepView[], frame: ClocksView, w
   const write = writeOf(step);
   const { writer, stamp, fate: initial } = step.view.writes[write] as WriteView;
   const from = letterOf(writer);
-  const order = 'wall_clock' in stamp ? words.stamp.wall_clock(shortTime(stamp.wall_clock)) : stampWords(stamp, words);
+  const order = 'wall_clock' in stamp ? words.stamp.wall_clock(timeOf(stamp.wall_clock)) : stampWords(stamp, words);
   const label = html`<b>${priceOf(write, words)}</b> <small>${order}</small>`;
   if (initial === 'sent') return { from, label: html`${label} <small>(${words.fates.sent})</small>` };
   const current = frame.writes[write]?.fate ?? 'sent';
@@ -68,7 +68,7 @@ export function sequence({ path }: ScreenView, steps: PathStepView[], frame: Clo
     const { action, view } = step;
     const server = letterOf(writerOf(action));
     if (/^[aw]/.test(action)) return writeRow(step, path, frame, words);
-    if (action === 't') return { from: DATABASE, label: `${words.trueTime} ${shortTime(view.now)}` };
+    if (action === 't') return { from: DATABASE, label: `${words.trueTime} ${timeOf(view.now)}` };
     if (action.startsWith('r'))
       return { from: DATABASE, to: server, line: 'reply', label: `${words.read} ${pricesOf(view.record, words)}` };
     return { from: server, label: actionWords(action, words), isMinor: !isStepwise };

@@ -24,12 +24,12 @@ export const words = {
         why: ({ lost, skew }: Edits) => `The clocks now differ by only ${skew}\u00a0s, but edits can be closer than that, so ${lost} still vanish.`,
       },
       sequence: {
-        label: 'Let the higher sequence overwrite',
+        label: 'Number the writes; the higher number wins',
         verdict: 'Better.',
-        why: ({ lost }: Edits) => `A sequence does fix clock skew. But simultaneous edits still overwrite each other, so ${lost} is lost.`,
+        why: ({ lost }: Edits) => `That fixes clock skew, and suits one writer, as with the address. With two, one edit still overwrites the other: ${lost} is lost.`,
       },
       versions: {
-        label: 'Compare versions on each write',
+        label: 'Write only if unchanged since you read it',
         verdict: 'This is optimistic locking.',
         why: ({ rejected }: Edits) => `It uses no clock, so clock skew is harmless. It rejects ${rejected} stale edit with an error, so B can read again and retry.`,
       },
@@ -37,7 +37,7 @@ export const words = {
   },
   causes: {
     skew: {
-      setup: 'Two servers edit one price, and [database:the database] keeps the edit with the highest timestamp. A has saved its price, and B is next.',
+      setup: 'Two servers read and edit one price, and [database:the database] keeps the edit with the highest timestamp. A has saved its price, and B is next.',
       ask: 'What if B’s clock is behind?',
       label: 'Set B’s clock back',
     },

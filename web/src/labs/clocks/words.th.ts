@@ -4,7 +4,7 @@ import type { ClocksText } from './words.en.ts';
 export const words: ClocksText = {
   decision: {
     unfixed: 'เก็บค่าที่ timestamp สูงสุด',
-    failure: ({ lost }) => `เซิร์ฟเวอร์ 2 เครื่องแก้ราคาเดียวกัน โดยใช้เวลาจากนาฬิกาของตัวเอง ทุกครั้งได้ “OK” แต่การแก้ราคาสูญหายไป ${lost} ครั้ง`,
+    failure: ({ lost }) => `เซิร์ฟเวอร์ 2 เครื่องอ่านแล้วแก้ราคาเดียวกัน โดยใช้เวลาจากนาฬิกาของตัวเอง\nทุกครั้งได้ “OK” แต่ราคาที่แก้หายไป ${lost} ครั้ง`,
     question: 'ทำอย่างไรไม่ให้ค่าหายเงียบ ๆ ทั้งสองกรณี?',
     result: ({ lost }) => `หาย ${lost}`,
     options: {
@@ -14,20 +14,20 @@ export const words: ClocksText = {
         why: ({ lost, skew }) => `นาฬิกาต่างกันแค่ ${skew} วินาทีแล้ว แต่การแก้สองครั้งอาจห่างกันน้อยกว่านั้น ค่าจึงยังหาย ${lost} ครั้ง`,
       },
       sequence: {
-        label: 'ให้เลข sequence ที่สูงกว่าเขียนทับ',
+        label: 'ใส่เลขลำดับให้การแก้ เลขสูงกว่าชนะ',
         verdict: 'ดีขึ้น:',
-        why: ({ lost }) => `เลข sequence แก้ปัญหา clock skew ได้จริง แต่ค่าที่แก้พร้อมกันยังเขียนทับกัน จึงหาย ${lost} ครั้ง`,
+        why: ({ lost }) => `วิธีนี้แก้ clock skew และใช้ได้ถ้าเขียนจากเครื่องเดียว เหมือนตัวอย่างที่อยู่ลูกค้า แต่สองเครื่องยังเขียนทับกัน ค่าหาย ${lost} ครั้ง`,
       },
       versions: {
-        label: 'เทียบ version ตอนเขียน',
-        verdict: 'นี่คือ optimistic locking:',
-        why: ({ rejected }) => `วิธีนี้ไม่ใช้นาฬิกา จึงไม่มีปัญหา clock skew ส่วนการแก้ ${rejected} ครั้งที่อิงค่าเก่าจะได้ error ให้อ่านใหม่แล้ว retry`,
+        label: 'เขียนได้เฉพาะถ้าค่ายังเหมือนตอนที่อ่าน',
+        verdict: 'วิธีนี้เรียกว่า optimistic locking:',
+        why: ({ rejected }) => `เราไม่ได้ใช้นาฬิกา เลยไม่มีปัญหา clock skew\nการแก้ ${rejected} ครั้งที่อิงค่าเก่าจะได้ error ให้อ่านใหม่แล้ว retry`,
       },
     },
   },
   causes: {
     skew: {
-      setup: 'เซิร์ฟเวอร์ 2 เครื่องแก้ราคาเดียวกัน โดย [database:ฐานข้อมูล] เก็บค่าที่ timestamp สูงสุด ตอนนี้ A บันทึกแล้ว และ B กำลังจะแก้ต่อ',
+      setup: 'เซิร์ฟเวอร์ 2 เครื่องแก้ราคาเดียวกัน โดย [database:ฐานข้อมูล] เก็บค่าที่ timestamp สูงสุด\nตอนนี้ A บันทึกแล้ว และ B กำลังจะแก้ต่อ',
       ask: 'ถ้านาฬิกาของ B ช้า จะเกิดอะไรขึ้น?',
       label: 'ย้อนนาฬิกาของ B',
     },
@@ -44,7 +44,7 @@ export const words: ClocksText = {
     lost: (cause) => `ถูกทิ้ง เพราะ ${cause}`,
     looksOlder: 'timestamp เก่ากว่า',
     overwritten: (price) => `${price} เขียนทับ`,
-    rejected: 'ได้ error จึง retry ได้',
+    rejected: 'แจ้ง error ให้ลองใหม่',
     stepByStep: 'ดูรอบนี้ทีละขั้น',
   },
   title: 'Clock skew กับ last write wins',

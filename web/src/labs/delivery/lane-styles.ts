@@ -10,6 +10,9 @@ export const laneStyles = css`
   }
   .lane {
     --track: clamp(2rem, 6cqi, 3.5rem);
+    .stage:has(> .headline) > & {
+      --track: max(clamp(2rem, 6cqi, 3.5rem), var(--picture-height, 0px) * 0.13);
+    }
     --coin-size: clamp(1.375rem, 3.6cqi, 2rem);
     --column: calc(100% / var(--columns));
     display: grid;
@@ -66,6 +69,17 @@ export const laneStyles = css`
   }
   .ending {
     flex: none;
+  }
+  .consumer .causes {
+    display: grid;
+    grid-auto-columns: minmax(max-content, var(--column));
+    grid-auto-flow: column;
+    place-items: center;
+    justify-content: center;
+    & > * {
+      margin-inline: 2px;
+      padding-inline: var(--space-2);
+    }
   }
   .tracks {
     position: relative;

@@ -17,6 +17,8 @@ import type { DeliveryText } from './words.en.ts';
 interface LaneOptions {
   isPlaying: boolean;
   bolt: Bolt | undefined;
+  /** In step 1 of a decision, a crash button for each gap between two steps. */
+  causes?: TemplateResult[] | undefined;
   editor?: Arranging | undefined;
   /** In a decision, what the crash left behind. It replaces the strategy's name, which would give the answer away. */
   note?: string;
@@ -46,7 +48,7 @@ export function lanes(runs: RunView[], options: LaneOptions, words: DeliveryText
   });
 }
 
-function lane(run: RunView, slider: unknown, { isPlaying, bolt, editor, note }: LaneOptions, words: DeliveryText): TemplateResult {
+function lane(run: RunView, slider: unknown, { isPlaying, bolt, causes, editor, note }: LaneOptions, words: DeliveryText): TemplateResult {
   const { columns } = run;
   const scene = lastScene(run);
   const isAgent = isRun(run.name);
@@ -64,10 +66,11 @@ function lane(run: RunView, slider: unknown, { isPlaying, bolt, editor, note }: 
     ?data-crowded=${columns.length > MAX_COLUMNS} .style=${`--columns: ${columns.length}`}>
     <div class="consumer">
       <h3>${cast(isAgent ? 'agent' : 'worker', 26, scene.answer === 'crashed')}${heading}</h3>
-      ${slider}
+      ${causes ? html`<div class="causes" ${keepInView()}>${causes}</div>` : slider}
       <div class="tracks">
         ${transaction && html`<span class="transaction" .style=${`--at: ${transaction.begin}; --span: ${transaction.commit - transaction.begin + 1}`}></span>`}
         ${bolt && html`<span class="crash-line" .style=${`--at: ${bolt.before}`}></span>`}
+        ${causes?.map((_, index) => html`<span class="crash-line" .style=${`--at: ${index + 1}`}></span>`)}
         ${(attempts.length > 0 ? attempts : [{ number: 1, marks: [] }]).map((attempt) => track(attempt, run, words))}
         ${isDropped ? html`<p class="dropped">✕ ${words.picture.notRedelivered}</p>` : nothing}
       </div>

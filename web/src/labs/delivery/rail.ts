@@ -1,5 +1,5 @@
 // The bolt above a lane: a slider that chooses the crash point, and crashes there when it is pressed.
-import { css, html, nothing, type TemplateResult } from 'lit';
+import { css, html, type TemplateResult } from 'lit';
 import { bolt as boltSign } from '../../ui/signs.ts';
 
 export const railStyles = css`
@@ -38,9 +38,6 @@ export const railStyles = css`
       touch-action: none;
       background: var(--hand);
     }
-    & [data-hinted] {
-      box-shadow: 0 0 0 5px var(--hand-soft);
-    }
     & :focus-visible {
       outline: 3px solid var(--focus);
       outline-offset: 2px;
@@ -51,8 +48,6 @@ export const railStyles = css`
 export interface Bolt {
   /** The column before which the crash happens, counted from 0. */
   before: number;
-  /** In step 1 of a decision. */
-  cause?: { label: string; isHinted: boolean };
   move(before: number): void;
   crash(): void;
 }
@@ -60,7 +55,7 @@ export interface Bolt {
 /** A shorter movement is a press. */
 const MIN_DRAG_PIXELS = 5;
 
-export function rail({ before, cause, move, crash }: Bolt, columns: number, label: string, position: string): TemplateResult {
+export function rail({ before, move, crash }: Bolt, columns: number, label: string, position: string): TemplateResult {
   const last = columns - 1;
   let current = before;
   const moveTo = (column: number): void => {
@@ -84,10 +79,10 @@ export function rail({ before, cause, move, crash }: Bolt, columns: number, labe
   };
   return html`<div class="rail" @click=${onClick}>
     ${Array.from({ length: last }, (_, index) => html`<span .style=${`--at: ${index + 1}`}></span>`)}
-    <div role="slider" tabindex="0" aria-label=${cause?.label ?? label} aria-valuemin="1" aria-valuemax=${last} aria-valuenow=${before}
-      aria-valuetext=${position} data-cause=${cause ? before : nothing} ?data-hinted=${cause?.isHinted} .style=${`--at: ${before}`}
+    <div role="slider" tabindex="0" aria-label=${label} aria-valuemin="1" aria-valuemax=${last} aria-valuenow=${before}
+      aria-valuetext=${position} .style=${`--at: ${before}`}
       @keydown=${onKey} @pointerdown=${(event: PointerEvent) => drag(event, (fraction) => moveTo(Math.round(fraction * columns)))}>
-      ${boltSign(22)}${cause?.label}
+      ${boltSign(22)}
     </div>
   </div>`;
 }

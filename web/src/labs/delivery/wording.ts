@@ -15,7 +15,7 @@ export const rowNames = (words: DeliveryText): RowName[] => Object.keys(words.st
 export const titleOf = (strategy: string, words: DeliveryText): string => words.strategies[strategy as RowName] ?? words.own;
 
 /** Money in the smallest unit, as whole units with two places. */
-export const money = (amount: number): string => `${Math.trunc(amount / 100)}.${String(amount % 100).padStart(2, '0')}`;
+export const money = (amount: number): string => amount.toLocaleString('en');
 
 export const baht = (amount: number): string => `${BAHT}${money(amount)}`;
 

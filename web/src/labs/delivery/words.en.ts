@@ -6,7 +6,7 @@ import type { Group } from './groups.ts';
 
 export const words = {
   title: 'Delivery guarantees and idempotency',
-  setup: 'A consumer pays ฿1.00 and acknowledges (acks) the message. What if it crashes in between?',
+  setup: 'A consumer pays ฿100 and acknowledges (acks) the message. What if it crashes in between?',
   stepThrough: 'Run step by step',
   edit: 'Edit the steps',
   takeaway: {

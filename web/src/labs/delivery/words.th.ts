@@ -3,7 +3,7 @@ import type { DeliveryText } from './words.en.ts';
 
 export const words: DeliveryText = {
   title: 'Delivery guarantee และ idempotency',
-  setup: 'consumer ต้องจ่าย ฿1.00 เข้าบัญชีและตอบรับ (ack) ข้อความ แต่อาจ crash ระหว่างสองขั้นตอนนี้',
+  setup: 'consumer ต้องจ่าย ฿100 เข้าบัญชีและตอบรับ (ack) ข้อความ แต่อาจ crash ระหว่างสองขั้นตอนนี้',
   stepThrough: 'รันทีละขั้น',
   edit: 'แก้ลำดับขั้นตอน',
   takeaway: {

@@ -187,9 +187,10 @@ async function earlier(link: string, undone: number, world: number, span: Span):
 }
 
 /** For the decisions, whose runs are short enough for one slice. The page's lab stays where it is. */
-function record(link: string, times: number[]): Recording {
+function record(link: string, times: number[], settings: Record<string, number> = {}): Recording {
   const lab = new FlowLab();
   lab.open(link);
+  for (const [code, value] of Object.entries(settings)) lab.set(code, String(value));
   lab.prepare(true);
   while (!lab.run(0, SHARE));
   const recording = { settings: lab.view().settings, figures: lab.figures(0), snapshots: lab.snapshots(Uint32Array.from(times)) } as Recording;

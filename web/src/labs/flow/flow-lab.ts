@@ -47,6 +47,8 @@ export class FlowLabElement extends LabShell {
   @property({ type: Boolean }) dense = false;
 
   @state() private speed = 1;
+  /** A decision's Experiment is open. It has the dials, and a second fold with the panels. */
+  @state() private showsDials = false;
 
   readonly #session = new Session(this);
   #course: typeof import('./lesson-panel.ts') | undefined;
@@ -138,8 +140,11 @@ export class FlowLabElement extends LabShell {
   };
 
   protected override omitted(): string {
-    const { forms, isComplete, analysis } = this.#session;
-    return describeOmissions({ refused: forms.isInvalid, stopped: !isComplete, flowPanels: analysis.isOpen }, this.language);
+    const { forms, isComplete, analysis, decisions } = this.#session;
+    return describeOmissions(
+      { refused: forms.isInvalid, stopped: !isComplete, flowPanels: analysis.isOpen || decisions?.isDialed === true },
+      this.language,
+    );
   }
 
   protected override menu(): Menu | undefined {
@@ -159,14 +164,39 @@ export class FlowLabElement extends LabShell {
     const scene = decisions?.scene ?? shown.scene;
     const setup = shown.is_shipped ? lessons?.[scene].setup : this.#words.customized;
     const hasEnding = decisions?.scene ? decisions.isAnswered : timeline.shown || !isBusy;
+    const isStarting = !isExercise && !decisions?.scene && !timeline.shown && !session.isSlow;
+    const ending = lessons && hasEnding ? [this.#course?.lessonEnding(scene, lessons, this.text), this.#checklist()] : nothing;
     return html`<div class="flow ${isExercise ? 'limited' : ''}" aria-busy=${isBusy}>
       ${lessons ? labHeading(lessons[scene].title, decisions?.scene ? '' : (setup ?? ''), this.picker()) : nothing}
       ${forms.refusal && !isExercise && !analysis.isOpen ? html`<p class="problem" role="alert">${this.#words.refusals[forms.refusal]}</p>` : nothing}
-      ${this.#picture(view, scene)} ${timeline.shown ? nothing : dockOutlet}
+      ${isStarting ? this.#starting(scene) : this.#picture(view, scene)} ${timeline.shown ? nothing : dockOutlet}
       ${session.isSlow && !session.isDone ? runPanel(session, this.#words, this.#units) : nothing}
-      ${lessons && hasEnding ? [this.#course?.lessonEnding(scene, lessons, this.text), this.#checklist()] : nothing}
-      ${this.compact && !isExercise ? nothing : experiment(analysis.isOpen ? this.#panels(view) : nothing, this.text, analysis)}
+      ${decisions?.scene ? nothing : ending}
+      ${(this.compact && !isExercise) || (isStarting && !analysis.isOpen) ? nothing : this.#experiment(view)}
+      ${decisions?.scene ? ending : nothing}
     </div>`;
+  }
+
+  #starting(scene: Scene): TemplateResult {
+    return html`<p class="card starting" role="status"><b>${this.#lessons?.[scene].title}</b> ${this.text.chrome.loading}</p>`;
+  }
+
+  /** The panels keep their place when a change leaves the decision, and so their focus. Only the second fold's summary goes. */
+  #experiment(view: FlowView): TemplateResult {
+    const { analysis, decisions } = this.#session;
+    const isDecision = decisions?.scene !== undefined;
+    const onToggle = (isOpen: boolean): void => {
+      this.showsDials = isOpen;
+      if (!isOpen || !isDecision) analysis.onToggle(isOpen);
+    };
+    const isOpen = analysis.isOpen || (isDecision && this.showsDials);
+    const onInnerToggle = ({ target }: Event): void => analysis.onToggle((target as HTMLDetailsElement).open);
+    const content = html`${decisions?.dials()}
+      <details class="experiment inner" ?data-folds=${isDecision} ?open=${analysis.isOpen} @toggle=${onInnerToggle}>
+        <summary>${this.#words.details}</summary>
+        ${analysis.isOpen ? this.#panels(view) : nothing}
+      </details>`;
+    return experiment(isOpen ? content : nothing, this.text, { isOpen, onToggle });
   }
 
   #picture(view: FlowView, scene: Scene): unknown {

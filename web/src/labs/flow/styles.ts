@@ -6,6 +6,7 @@ import { headlineStyles } from '../../ui/decision/headline.ts';
 import { decisionStyles } from '../../ui/decision/styles.ts';
 import { factStyles } from '../../ui/facts.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
+import { dialStyles } from './decision/dials.ts';
 import { faultStyles } from './fault-controls.ts';
 import { snapshotStyles } from './snapshot-panel.ts';
 
@@ -25,6 +26,14 @@ const own = css`
     grid-template-columns: minmax(0, 1fr);
     gap: var(--space-1);
     padding: clamp(var(--space-1), 1.5cqi, var(--space-4)) clamp(var(--space-2), 2cqi, var(--space-4)) clamp(var(--space-2), 2cqi, var(--space-4));
+  }
+  .starting {
+    min-height: 8rem;
+    place-content: center;
+    text-align: center;
+  }
+  .experiment.inner:not([data-folds]) > summary {
+    display: none;
   }
   .release {
     padding-block-start: var(--space-1);
@@ -203,4 +212,4 @@ const own = css`
   }
 `;
 
-export const styles = [...shellStyles, cardStyles, decisionStyles, factStyles, headlineStyles, castStyles, faultStyles, snapshotStyles, own];
+export const styles = [...shellStyles, cardStyles, decisionStyles, factStyles, headlineStyles, castStyles, dialStyles, faultStyles, snapshotStyles, own];

@@ -1,8 +1,9 @@
 // A part of a day, large: a lane for each replica, its runs as bars, who believes to lead behind them, and what went wrong.
 import { html, nothing, svg, type SVGTemplateResult, type TemplateResult } from 'lit';
-import type { Day, Effect, InterventionView, Run, WorldView } from '../../core/types/periodic.ts';
+import type { Day, Effect, InterventionView, Run } from '../../core/types/periodic.ts';
 import type { PeriodicText } from './words.en.ts';
 import { ledTwice } from './day-events.ts';
+import type { TimedWorld } from './periodic-client.ts';
 import { rowsOf } from './rows.ts';
 import type { Sight } from './sight.ts';
 import { clock, DAY } from './units.ts';
@@ -17,7 +18,6 @@ interface Size {
 const plain: Size = { bar: 18, all: 84, pad: 4 };
 /** A lane that is pressed is as high as a finger. */
 const large: Size = { bar: 28, all: 60, pad: 4 };
-const dense: Size = { bar: 14, all: 28, pad: 1 };
 /** Room for a word above the bars. */
 const WORD = 14;
 /** Room above all lanes, for slots that are not run and for two leaders. */
@@ -39,17 +39,16 @@ export interface Lane {
   bar: number;
 }
 
-function lanesOf(day: Day, turns: InterventionView[], replicas: number, size: Size, shown?: number[]): { lanes: Lane[]; height: number } {
+function lanesOf(day: Day, turns: InterventionView[], replicas: number, size: Size): { lanes: Lane[]; height: number } {
   const hasTop = day.missed.length > 0 || day.counts.two_leaders > 0 || turns.some(({ replica }) => replica === null);
   const { bar: most, all, pad } = size;
-  let top = hasTop && !shown ? TOP : 0;
+  let top = hasTop ? TOP : 0;
   const { ofLane } = rowsOf(day, replicas);
   const barOf = (rows: number) => Math.min(most, Math.floor(all / rows));
   // The large picture shares out unused height, so that the controls stay in place between scenarios.
   const used = ofLane.reduce((sum, rows) => sum + rows * barOf(rows) - most, top);
-  const spare = size === large && !shown ? Math.max(0, all - most - used) / replicas : 0;
+  const spare = size === large ? Math.max(0, all - most - used) / replicas : 0;
   const lanes = ofLane.map((rows, number) => {
-    if (shown && !shown.includes(number)) return { top, height: 0, bars: top, bar: 0 };
     // A lane that is pressed stays as high as it is.
     const word = size !== plain || turns.some(({ replica }) => replica === number) ? WORD : 0;
     const bar = barOf(rows);
@@ -58,16 +57,6 @@ function lanesOf(day: Day, turns: InterventionView[], replicas: number, size: Si
     return lane;
   });
   return { lanes, height: top };
-}
-
-/** An invoice is drawn at the end of its run, or at the freeze if it was sent before a retry overtook that run. */
-export function sentAt(run: Run, { day, turns }: WorldView): number {
-  const freeze = turns.find(({ fault, replica, at }) => fault === 'pause' && replica === run.replica && at >= run.from && at < run.until);
-  if (!freeze || run.effect !== 'first') return run.until;
-  const isOvertaken = day.runs.some(
-    ({ job, slot, effect, until }) => job === run.job && slot === run.slot && (effect === 'again' || effect === 'known') && until <= freeze.at + (freeze.seconds ?? 0),
-  );
-  return isOvertaken ? freeze.at : run.until;
 }
 
 const ENVELOPE = 'M-8-6H8V6H-8zM8-6 0 1-8-6';
@@ -87,9 +76,6 @@ export const missedSign = svg`<path class="missed" d="M-4-4 4 4M-4 4 4-4" />`;
 /** A sign in the middle of a place whose x is a share of the picture. */
 const put = (x: string, y: number, sign: SVGTemplateResult | typeof nothing) => svg`<svg class="sign" aria-hidden="true" x=${x} y=${y}>${sign}</svg>`;
 
-/** Draws the further marks of a frame that is short enough to show how long a run takes. */
-type CloseUp = (lanes: Lane[]) => SVGTemplateResult;
-
 interface Showing {
   replicas: number;
   sight: Sight;
@@ -98,8 +84,6 @@ interface Showing {
   choose(at: number, replica: number): void;
   /** A large picture, whose replicas are pressed. */
   stage?: Stage;
-  /** A frame of a decision: the lanes of the `shown` replicas, drawn up to `time`. */
-  frame?: { time: number; shown: number[]; hasTokens: boolean; isDense: boolean; freezeLabel: string; closeUp: CloseUp | undefined };
 }
 
 export interface Stage {
@@ -109,36 +93,35 @@ export interface Stage {
 
 /** Its patterns are those of {@link patterns}, which stand once beside all such pictures. */
 export function lanesPicture(
-  world: WorldView,
+  world: TimedWorld,
   showing: Showing,
   words: PeriodicText,
 ): TemplateResult {
-  const { day, turns } = world;
-  const { replicas, sight, at, says, choose, stage, frame } = showing;
-  const end = frame?.time ?? Infinity;
+  const { day, turns, timings } = world;
+  const { replicas, sight, at, says, choose, stage } = showing;
   const { from, span } = sight;
-  const { lanes, height } = lanesOf(day, turns, replicas, frame?.isDense ? dense : stage || frame ? large : plain, frame?.shown);
+  const { lanes, height } = lanesOf(day, turns, replicas, stage ? large : plain);
   const rows = rowsOf(day, replicas);
-  const isSeen = (since: number, until: number) => until > from && since < from + span && Math.max(since, from) <= end;
+  const isSeen = (since: number, until: number) => until > from && since < from + span;
   const x = (time: number) => `${(((time - from) / span) * 100).toFixed(3)}%`;
   const stretch = (name: string, since: number, until: number, y: number, high: number) => {
-    const [left, right] = [Math.max(since, from - span), Math.min(until, end, from + 2 * span)];
+    const [left, right] = [Math.max(since, from - span), Math.min(until, from + 2 * span)];
     return svg`<rect class=${name} rx=${name.startsWith('run') ? 3 : 0} x=${x(left)} width=${`${(((right - left) / span) * 100).toFixed(3)}%`} y=${y} height=${high} />`;
   };
   const word = (since: number, y: number, name: string) => {
     const isLate = since > from + span * 0.7;
     return svg`<text x=${x(Math.max(since, from))} dx=${isLate ? -5 : 5} y=${y} text-anchor=${isLate ? 'end' : 'start'}>${name}</text>`;
   };
-  const bar = (run: Run) => {
+  const bar = (run: Run, index: number) => {
     const lane = lanes[run.replica];
-    if (!lane) return nothing;
+    if (!lane || !isSeen(run.from, run.until)) return nothing;
     const y = lane.bars + rows.of(run) * lane.bar;
     // A plain run is slimmer: shapes differ as well as colours.
     const inset = run.kind === 'ran' ? lane.bar * 0.2 : lane.bar * 0.08;
-    const sent = sentAt(run, world);
-    const transform = frame?.isDense && span > 3600 ? 'scale(0.75)' : `translate(${sent < run.until ? -10 : frame ? 0 : 10})`;
-    if (lane.bar >= 9 && sent <= end) said.push(put(x(sent), y + lane.bar / 2, svg`<g transform=${transform}>${effectSign[run.effect]}</g>`));
-    if (frame) return frame.closeUp ? stretch('run ran', run.from, run.until, y, lane.bar - 2) : nothing;
+    // A sign would cover a short run, so it follows it.
+    const sent = run.until - run.from < span / 8 ? undefined : timings.effects[index];
+    const sign = svg`<g transform=${`translate(${typeof sent === 'number' ? 0 : 10})`}>${effectSign[run.effect]}</g>`;
+    if (lane.bar >= 9) said.push(put(x(sent ?? run.until), y + lane.bar / 2, sign));
     return stretch(`run ${run.kind}`, run.from, run.until, y + inset, lane.bar - 2 * inset);
   };
   // The words lie above all else.
@@ -147,13 +130,13 @@ export function lanesPicture(
     const until = endOf(turn, turns);
     const lane = turn.replica === null ? { top: 0, height: TOP - 3 } : lanes[turn.replica];
     if (!lane || !isSeen(turn.at, Math.max(until, turn.at + 1))) return nothing;
-    said.push(word(turn.at, lane.top + 12, frame && turn.fault === 'pause' ? frame.freezeLabel : words.marks[turn.fault]));
+    said.push(word(turn.at, lane.top + 12, words.marks[turn.fault]));
     if (turn.fault === 'pause') return stretch('paused', turn.at, until, lane.top, lane.height - 3);
     const label = turn.replica === null ? 0 : WORD + 2;
     return stretch('gone', turn.at, until, lane.top + label, lane.height - label);
   };
   const twice = ([since, until]: [number, number]) => {
-    if (frame || !isSeen(since, until)) return nothing;
+    if (!isSeen(since, until)) return nothing;
     said.push(word(since, 12, words.legend.twice));
     return stretch('twice', since, until, TOP - 1, height - TOP - 2);
   };
@@ -166,16 +149,13 @@ export function lanesPicture(
     ${day.leads.filter((lead) => isSeen(lead.from, lead.until)).map((lead) => {
       const lane = lanes[lead.replica] ?? { top: 0, height: 0 };
       const hasFault = turns.some((turn) => turn.replica === lead.replica && isSeen(turn.at, endOf(turn, turns) + 1));
-      if (frame) said.push(word(lead.from > from + span * 0.7 ? from + span : lead.from, lane.top + 12, frame.hasTokens ? `${words.leader} #${lead.term}` : words.leader));
       if (stage && !hasFault && lead.until >= from + span && lead.from <= from + span * 0.7) said.push(word(lead.from, lane.top + 13, words.leader));
-      // A decision shows who holds the lease, not who believes so.
-      const until = Math.min(lead.until, (frame && day.leads.find(({ term }) => term > lead.term)?.from) ?? DAY);
-      return svg`${stretch('lead', lead.from, until, lane.top, lane.height)}${stretch('crown', lead.from, until, lane.top + lane.height - 3, 3)}`;
+      return svg`${stretch('lead', lead.from, lead.until, lane.top, lane.height)}${stretch('crown', lead.from, lead.until, lane.top + lane.height - 3, 3)}`;
     })}
     ${turns.map(fault)}
     ${ledTwice(day.leads).map(twice)}
-    ${day.runs.filter((run) => isSeen(run.from, run.until)).map(bar)}
-    ${day.missed.filter(({ due }) => !frame && isSeen(due, due + 1)).map(({ due }) => put(x(due), TOP / 2, missedSign))}`;
+    ${day.runs.map(bar)}
+    ${day.missed.filter(({ due }) => isSeen(due, due + 1)).map(({ due }) => put(x(due), TOP / 2, missedSign))}`;
   const now = at !== undefined && isSeen(at, at + 1) ? svg`<line class="now" x1=${x(at)} x2=${x(at)} y1="0" y2=${height} />` : nothing;
   const ground = (above: unknown) => html`<svg class="picture" role="img" aria-label=${says} height=${height} @click=${chosen}>
     ${lanes.map((lane) => svg`<rect class="lane" width="100%" y=${lane.top} height=${lane.height} />`)}
@@ -190,9 +170,9 @@ export function lanesPicture(
   }
   return html`<div class="lanes">
     <svg class="names" aria-hidden="true" height=${height}>
-      ${lanes.map((lane, number) => lane.height === 0 ? nothing : svg`<text x="0" y=${lane.top + lane.height / 2 + 4}>${frame ? words.replica(number + 1) : `R${number + 1}`}</text>`)}
+      ${lanes.map((lane, number) => svg`<text x="0" y=${lane.top + lane.height / 2 + 4}>R${number + 1}</text>`)}
     </svg>
-    ${ground(svg`${events()} ${now} ${said} ${frame?.closeUp?.(lanes)}`)}
+    ${ground(svg`${events()} ${now} ${said}`)}
   </div>`;
 }
 

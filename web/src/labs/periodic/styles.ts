@@ -1,10 +1,10 @@
 // How the periodic jobs look: the styles of their parts, and what is their own.
 import { css } from 'lit';
 import { cardStyles } from '../../ui/cards.ts';
+import { eventTableStyles } from '../../ui/decision/event-table.ts';
 import { headlineStyles } from '../../ui/decision/headline.ts';
 import { decisionStyles } from '../../ui/decision/styles.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
-import { billingStyles } from './billing-picture.ts';
 import { loadStyles } from './load-chart.ts';
 import { stageStyles } from './stage.ts';
 import { wholeDayStyles } from './whole-day.ts';
@@ -218,4 +218,4 @@ const own = css`
   }
 `;
 
-export const styles = [shellStyles, cardStyles, wholeDayStyles, lanes, own, stageStyles, loadStyles, decisionStyles, headlineStyles, billingStyles];
+export const styles = [shellStyles, cardStyles, wholeDayStyles, lanes, own, stageStyles, loadStyles, decisionStyles, headlineStyles, eventTableStyles];

@@ -16,12 +16,10 @@ interface Figures {
   split: string;
 }
 
-/** What a decision reads from a day. */
+/** The invoices in a decision's picture. */
 export interface Invoices {
   duplicated: number;
   missing: number;
-  /** The longest time without a leader. */
-  leaderless: string;
 }
 
 const result = ({ duplicated, missing }: Invoices) => (missing > 0 ? `${missing} missing` : `${duplicated} extra`);
@@ -32,19 +30,19 @@ export const words = {
     replicas: {
       cause: { setup: 'A billing job sends [customer:a customer] one invoice every 5 minutes. You deploy it on three replicas, in case one crashes.', ask: 'Start the replicas, and count the invoices.' },
       unfixed: 'Every replica runs the billing job',
-      failure: ({ duplicated }) => `A billing job runs every 5 minutes on all three replicas. Customers get ${duplicated} duplicate invoices in a day.`,
-      question: 'What runs each job on one replica, even if a server dies for good?',
+      failure: ({ duplicated }) => `All three replicas run the billing job. In 20 minutes, the customer gets ${duplicated} duplicate invoices.`,
+      question: 'What runs each job on one replica, even if a server crashes for good?',
       result,
       options: {
         single: {
           label: 'Pin the job to a chosen replica',
           verdict: 'Billing stops.',
-          why: ({ missing }) => `The duplicates are gone, but nothing takes over when that server dies: ${missing} invoices are never sent.`,
+          why: ({ missing }) => `The duplicates are gone, but nothing takes over after a crash: ${missing} invoices are missing so far.`,
         },
         lease: {
           label: 'Share one lock that expires',
           verdict: 'This is leader election.',
-          why: () => 'Only the replica that holds the lease, a lock that expires, runs the job. When it dies, another takes over.',
+          why: () => 'Only the replica that holds the lease, a lock that expires, runs the job. When it crashes, another takes over.',
         },
         delay: {
           label: 'Shift the schedule by a random delay',
@@ -57,7 +55,7 @@ export const words = {
       cause: { setup: 'Only the leader runs the job, and it keeps renewing its lease. It has just started the 12:00 run.', ask: 'Freeze it, as a long garbage collection (GC) pause would.' },
       unfixed: 'One leader, with a short lease',
       failure: ({ duplicated }) => `The leader freezes mid-run, and another takes over. Then it wakes and sends ${counted(duplicated, 'duplicate invoice')}.`,
-      question: 'What prevents the duplicate, and misses no run after a crash?',
+      question: 'What prevents this duplicate, and misses no run after a crash?',
       result,
       options: {
         longer: {
@@ -74,13 +72,12 @@ export const words = {
           label: 'Check a lease number on writes',
           verdict: 'This is a fencing token.',
           isPartial: true,
-          why: () => 'Each new leader gets a higher number, and billing rejects lower ones. It has a gap: replay “Late freeze”.',
+          why: () => 'Each new leader gets a higher number, and billing rejects a number below the newest. It has a gap: try “Late freeze”.',
         },
       },
     } satisfies DecisionWords<Invoices>,
   },
   replays: {
-    hint: 'Replay a freeze before or after the invoice is sent:',
     labels: { early: 'Early freeze', late: 'Late freeze', idempotent: '+ Idempotent' },
     sentences: {
       late: 'The leader sent the invoice, then froze before recording it. The new leader’s retry has a valid token, so it is sent again.',
@@ -88,24 +85,27 @@ export const words = {
     },
   },
   billing: {
-    headline: 'Duplicate or missing invoices a day',
-    noon: 'Noon',
-    evening: 'Evening',
-    renews: 'Renewals',
-    running: 'Job run',
-    frozen: 'Frozen: cannot renew',
-    leaseHeld: 'Waits for the lease to expire',
-    leaseExpired: 'Lease expired →',
-    received: 'Invoices',
+    headline: 'Duplicate or missing invoices',
+    table: 'Who sends each invoice',
+    customer: 'Customer',
     start: 'Start three replicas',
     freeze: 'Freeze the leader',
-    retried: 'The new leader sends it again',
-    once: 'Each invoice is sent once',
-    allSend: 'Every live replica sends the same invoice',
-    nobodyLeft: 'After the crash, no invoice is sent',
-    sendsAgain: 'The old leader wakes and sends it again',
-    noLeader: ({ leaderless, missing }: Invoices) => `No leader for ${leaderless}: ${missing} never sent`,
-    rejected: 'The old leader’s invoice is rejected',
+    leader: 'Leader',
+    newLeader: 'New leader',
+    renews: (seconds: number) => `Renews every ${seconds}\u00a0s`,
+    frozen: 'Frozen',
+    unrecorded: 'Frozen: not recorded',
+    cannotRenew: 'Frozen: cannot renew',
+    expired: 'Lease expired',
+    crash: 'Crash',
+    sends: 'Sends',
+    wakes: 'Wakes, sends',
+    copies: (count: number) => (count === 1 ? '1 invoice' : `${count} copies`),
+    duplicate: 'Duplicate',
+    missing: (count: number) => (count === 1 ? 'None' : `${count} missing`),
+    rejected: (token: number) => `Billing rejects #${token}`,
+    token: (token: number) => `#${token}`,
+    skipped: 'Same key: not sent',
   },
   /** For each guided scenario: the result at each step, and the action that leads to the next step. */
   lessons: {

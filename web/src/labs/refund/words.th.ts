@@ -2,7 +2,7 @@
 import type { RefundText } from './words.en.ts';
 
 export const words: RefundText = {
-  title: 'คืนเงินซ้ำสองครั้ง',
+  title: 'ได้เงินคืนสองรอบ',
   headline: (owed) => `ยอดที่จ่าย (ขอคืน ฿${owed})`,
   decision: {
     unfixed: 'เรียกธนาคาร แล้วบันทึกผล',
@@ -11,7 +11,7 @@ export const words: RefundText = {
       ask: 'ทำให้จ่ายซ้ำได้ไหม? เลือกจุดที่จะให้ crash',
       harmless: ({ paid }) => `จ่าย ฿${paid} ครั้งเดียว เพราะก่อน crash ยังไม่ได้จ่าย การ retry จึงปลอดภัย`,
     },
-    failure: ({ paid, owed }) => `Agent จ่ายแล้ว crash ก่อนบันทึก เมื่อ retry จึงจ่ายรวม ฿${paid} แทนที่จะเป็น ฿${owed}`,
+    failure: ({ paid, owed }) => `Agent จ่ายแล้ว crash ก่อนบันทึก\nพอ retry ลูกค้าเลยได้เงินรวม ฿${paid} แทนที่จะเป็น ฿${owed}`,
     question: 'แก้อย่างไรให้จ่ายครั้งเดียว ไม่ว่า crash ตอนไหน?',
     result: ({ paid }) => `฿${paid}`,
     options: {
@@ -22,13 +22,13 @@ export const words: RefundText = {
       },
       keyed: {
         label: 'ส่งเลขอ้างอิงเดิมให้ธนาคารทุกครั้ง',
-        verdict: 'นี่คือ idempotency key:',
-        why: ({ paid }) => `ธนาคารรู้ว่าเป็น retry จึงจ่าย ฿${paid} ครั้งเดียว วิธีนี้ใช้ได้ก็ต่อเมื่อส่ง key และ argument เดิมทุกครั้ง`,
+        verdict: 'เลขนี้เรียกว่า idempotency key:',
+        why: ({ paid }) => `ธนาคารรู้ว่าเป็น retry เลยจ่าย ฿${paid} ครั้งเดียว\nเราต้องส่ง key และ argument เดิมทุกครั้ง`,
       },
       marked: {
         label: 'บันทึกว่าคืนแล้ว ก่อนเรียกธนาคาร',
         verdict: 'เงินไม่ถึงลูกค้า:',
-        why: ({ paid }) => `บันทึกแล้ว crash ก่อนจ่าย รอบ retry จึงข้ามไป ลูกค้าได้ ฿${paid}`,
+        why: ({ paid }) => `agent บันทึกแล้ว crash ก่อนจ่าย รอบ retry เลยข้ามไป ลูกค้าได้ ฿${paid}`,
       },
     },
   },

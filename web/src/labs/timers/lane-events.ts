@@ -2,7 +2,7 @@
 import type { Answer, Scene } from '../../core/types/timers.ts';
 import { timerOf } from './wording.ts';
 
-export type MarkKind = 'due' | 'claimed' | 'rang' | 'again' | 'absorbed' | 'failed' | 'marked' | 'nothing' | 'died';
+export type MarkKind = 'due' | 'claimed' | 'rang' | 'again' | 'absorbed' | 'failed' | 'nothing' | 'died';
 
 /** `kept`: a worker holds the timer. `orphan`: its row is CLAIMED, but no worker holds it. */
 export type SpanKind = 'lease' | 'kept' | 'orphan' | 'alive';
@@ -18,11 +18,11 @@ interface TimedScene extends Scene {
   until: number;
 }
 
-/** Spreads the steps of `workers` over their minute, which has room for at least `minSteps`. */
-export function timedScenes(scenes: Scene[], workers: number[], minSteps: number): TimedScene[] {
+/** Spreads the steps of `workers` over their minute. */
+export function timedScenes(scenes: Scene[], workers: number[]): TimedScene[] {
   const stepsIn = (minute: number, end?: number) =>
     scenes.slice(0, end).filter(({ now, worker }) => now === minute && worker !== null && workers.includes(worker)).length;
-  const starts = scenes.map(({ now }, index) => now + stepsIn(now, index + 1) / (Math.max(minSteps, stepsIn(now)) + 1));
+  const starts = scenes.map(({ now }, index) => now + stepsIn(now, index + 1) / (stepsIn(now) + 1));
   return scenes.map((scene, index) => ({ ...scene, from: starts[index] ?? scene.now, until: starts[index + 1] ?? scene.now + 1 }));
 }
 
@@ -36,19 +36,21 @@ function extend(spans: Lane['spans'], kind: SpanKind, { from, until }: TimedScen
 
 const TIMER_EVENTS = ['rang', 'absorbed', 'failed', 'marked'] as const;
 
-export function timerLane(timer: number, due: number, scenes: TimedScene[], hasLeases: boolean): Lane {
+export function timerLane(timer: number, due: number, scenes: TimedScene[]): Lane {
   const marks: Lane['marks'] = [{ kind: 'due', at: due }];
   const spans: Lane['spans'] = [];
   const leases: Lane['spans'] = [];
   for (const scene of scenes) {
     const { answer, from } = scene;
     const event = answer && timerOf(answer) === timer && TIMER_EVENTS.find((it) => it === eventOf(answer));
-    if (event) marks.push({ kind: event === 'rang' && marks.some(({ kind }) => kind === 'rang') ? 'again' : event, at: from });
+    // A minute is too narrow for DONE beside an envelope.
+    if (event && event !== 'marked')
+      marks.push({ kind: event === 'rang' && marks.some(({ kind }) => kind === 'rang') ? 'again' : event, at: from });
     // A lease has no effect once its row is DONE.
     const lease = leases.at(-1);
     if (event === 'marked' && lease) lease.until = Math.min(lease.until, from);
     const expiry = answer && typeof answer === 'object' && 'claimed' in answer ? answer.claimed.leases[timer] : null;
-    if (hasLeases && typeof expiry === 'number') leases.push({ kind: 'lease', from, until: expiry + 1 });
+    if (typeof expiry === 'number') leases.push({ kind: 'lease', from, until: expiry + 1 });
     if (scene.status[timer] === 'CLAIMED') extend(spans, scene.holders[timer] === null ? 'orphan' : 'kept', scene);
   }
   return { marks, spans: [...leases, ...spans] };

@@ -1,4 +1,4 @@
-// The styles of the lanes. A decision and the walkthrough draw them larger.
+// The styles of the lanes. The walkthrough draws them larger.
 import { css } from 'lit';
 import { castStyles } from '../../ui/cast.ts';
 import { signStyles } from '../../ui/signs.ts';
@@ -63,28 +63,9 @@ export const laneStyles = css`
     width: var(--actor-size, 18px);
     height: var(--actor-size, 18px);
   }
-  .actor code {
-    display: block;
-    min-width: 7ch;
-    font-size: var(--text-xs);
-    font-weight: 400;
-    color: var(--ink-soft);
-  }
   .lane .track {
     width: 100%;
     height: 20px;
-  }
-  .lane .remark {
-    position: absolute;
-    inset: 0 var(--space-2) auto auto;
-    line-height: 1.2;
-    color: var(--ink-soft);
-  }
-  .remark[data-tone='good'] {
-    color: var(--pass);
-  }
-  .remark[data-tone='held'] {
-    color: var(--held-ink);
   }
   .chart .time {
     stroke: var(--line);
@@ -156,20 +137,11 @@ export const laneStyles = css`
     width: 16px;
     height: 16px;
   }
-  .guided, .annotated {
+  .guided {
     --lane-height: 36px;
     --actor-size: 24px;
   }
-  .annotated .lane:not(.timer) {
-    height: calc(var(--lane-height) - 6px);
-  }
-  .annotated .track {
-    align-self: end;
-  }
   @container (width < 700px) {
-    .annotated .legend [data-kind='kept'] {
-      display: none;
-    }
     .manual .legend {
       min-height: 2lh;
     }
@@ -182,37 +154,16 @@ export const laneStyles = css`
       --lane-height: 62px;
       --actor-size: 36px;
     }
-    .annotated {
-      --lane-height: 74px;
-      --actor-size: 40px;
-    }
-    .annotated .track {
-      align-self: center;
-    }
-    .annotated .timer .remark {
-      inset-inline-end: 31%;
-    }
-    .annotated .remark {
-      inset-block-start: var(--space-1);
-    }
-    :is(.guided, .annotated) .lanes .event {
+    .guided .lanes .event {
       display: block;
     }
-    :is(.guided, .annotated) .lane .mark {
+    .guided .lane .mark {
       scale: 1.4;
     }
   }
   @container (width < 700px) or (900px <= width < 1150px) {
     .minutes .minor text {
       display: none;
-    }
-  }
-  @media (prefers-reduced-motion: no-preference) {
-    [data-playing] .lane .mark {
-      transition: scale 0.25s ease-out;
-      @starting-style {
-        scale: 2.4;
-      }
     }
   }
 `;

@@ -1,22 +1,19 @@
-// The lab's one picture: a lane for each timer and each worker, on which a lease is a bar.
+// The picture of the walkthrough and of manual mode: a lane for each timer and each worker, on which a lease is a bar.
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import type { RowView, Scene } from '../../core/types/timers.ts';
 import { cast } from '../../ui/cast.ts';
 import { bolt } from '../../ui/signs.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
 import { type Lane, type MarkKind, type SpanKind, timedScenes, timerLane, workerLane } from './lane-events.ts';
-import { clock, signs, tones } from './wording.ts';
+import { clock } from './wording.ts';
 import type { TimersText } from './words.en.ts';
 
 const MIN_MINUTES = 8;
 const MAX_MINUTES = 12;
 
-export interface Axis {
+interface Axis {
   first: number;
-  /** The relative width of each minute. */
-  widths: number[];
-  /** With a minimum, a step has the same position in a short run as in a long one. */
-  stepsPerMinute?: number;
+  minutes: number;
 }
 
 export interface Pictured {
@@ -29,24 +26,16 @@ export interface Pictured {
   workers: number[];
   /** The minimum length of an axis that grows with the run. */
   minutes?: number | undefined;
-  /** A fixed axis instead. */
-  axis?: Axis;
-  /** Writes each row's status and result on its lane, where no table does. */
-  isAnnotated?: boolean;
-  hasLeases?: boolean;
 }
 
 function growingAxis(lanes: Lane[], now: number, minutes = MIN_MINUTES): Axis {
   const end = Math.max(minutes, now + 1, ...lanes.flatMap(({ spans }) => spans.map(({ until }) => Math.ceil(until))));
   const first = Math.max(0, end - MAX_MINUTES);
-  return { first, widths: Array(end - first).fill(1) };
+  return { first, minutes: end - first };
 }
 
 /** A time's distance from the left, in percent. */
-function position(time: number, { first, widths }: Axis): number {
-  const widthUntil = (end: number) => widths.reduce((sum, width, index) => sum + width * Math.max(0, Math.min(1, end - first - index)), 0);
-  return (100 * widthUntil(time)) / widthUntil(Infinity);
-}
+const position = (time: number, { first, minutes }: Axis): number => 100 * Math.max(0, Math.min(1, (time - first) / minutes));
 
 const centered = (drawing: unknown) => svg`<g transform="translate(-10 -10)">${drawing}</g>`;
 
@@ -58,7 +47,6 @@ const MARKS: Record<MarkKind, unknown> = {
   again: centered(cast('message', 20, true)),
   absorbed: centered(cast('message', 20)),
   failed: svg`<path d="m-4-4 8 8m0-8-8 8" />`,
-  marked: svg`<path d="m0-6 6 6-6 6-6-6z" />`,
   nothing: svg`<circle r="4" />`,
   died: centered(bolt(20)),
 };
@@ -80,9 +68,7 @@ function describe({ marks }: Lane, words: TimersText): string {
 
 function track(name: string, lane: Lane, axis: Axis, words: TimersText): TemplateResult {
   const label = (kind: MarkKind) =>
-    kind === 'nothing' || kind === 'due'
-      ? nothing
-      : svg`<text class="event" y=${kind === 'marked' ? 27 : -18}>${words.legend[kind]}</text>`;
+    kind === 'nothing' || kind === 'due' ? nothing : svg`<text class="event" y="-18">${words.legend[kind]}</text>`;
   return html`<svg class="track" role="img" aria-label="${name}: ${describe(lane, words)}">
     ${span('time', 0, 100)} ${lane.spans.map(({ kind, from, until }) => span(kind, position(from, axis), position(until, axis)))}
     ${lane.marks.map(({ kind, at }) => (at < axis.first ? nothing : svg`<svg x="${position(at, axis)}%" y="50%">${mark(kind)}${label(kind)}</svg>`))}
@@ -93,12 +79,12 @@ function track(name: string, lane: Lane, axis: Axis, words: TimersText): Templat
 function minuteColumns(axis: Axis, now: number): TemplateResult {
   const column = (minute: number) => {
     const [from, until] = [position(minute, axis), position(minute + 1, axis)];
-    const isMinor = axis.widths.length > 4 && (minute % 2 === 1 || Math.abs(minute - now) === 1);
+    const isMinor = axis.minutes > 4 && (minute % 2 === 1 || Math.abs(minute - now) === 1);
     return svg`<g class=${minute === now ? 'now' : isMinor ? 'minor' : ''}>
       <rect x="${from}%" width="${until - from}%" height="100%" rx="6" /><text x="${(from + until) / 2}%" y="15">${clock(minute)}</text>
     </g>`;
   };
-  return html`<svg class="minutes" aria-hidden="true">${axis.widths.map((_, index) => column(axis.first + index))}</svg>`;
+  return html`<svg class="minutes" aria-hidden="true">${Array.from({ length: axis.minutes }, (_, index) => column(axis.first + index))}</svg>`;
 }
 
 function legend(lanes: Lane[], words: TimersText): TemplateResult {
@@ -106,30 +92,22 @@ function legend(lanes: Lane[], words: TimersText): TemplateResult {
   const sample = (kind: string) =>
     kind in MARKS ? svg`<svg x="50%" y="50%">${mark(kind as MarkKind)}</svg>` : span(kind as SpanKind, 0, 100);
   const entries = Object.entries(words.legend).filter(([kind]) => shown.has(kind));
-  return html`<ul class="legend" aria-hidden="true">${entries.map(([kind, name]) => html`<li data-kind=${kind}><svg>${sample(kind)}</svg>${name}</li>`)}</ul>`;
+  return html`<ul class="legend" aria-hidden="true">${entries.map(([kind, name]) => html`<li><svg>${sample(kind)}</svg>${name}</li>`)}</ul>`;
 }
 
 export function lanesPicture(pictured: Pictured, isFollowed: boolean, words: TimersText): TemplateResult {
-  const { scenes, at, rows, timers, workers, isAnnotated, hasLeases = true } = pictured;
-  const { now, status, next } = scenes[at] as Scene;
-  const all = timedScenes(scenes, workers, pictured.axis?.stepsPerMinute ?? 0);
+  const { scenes, at, rows, timers, workers } = pictured;
+  const { now, next } = scenes[at] as Scene;
+  const all = timedScenes(scenes, workers);
   const played = all.slice(0, at + 1);
-  // An annotated run begins with every timer due. Elsewhere a minute is too narrow for DONE beside an envelope.
-  const omitted: MarkKind = isAnnotated ? 'due' : 'marked';
-  const laneOf = (timer: number, shown: typeof all): Lane => {
-    const { marks, spans } = timerLane(timer, rows[timer]?.due_at ?? 0, shown, hasLeases);
-    return { marks: marks.filter(({ kind }) => kind !== omitted), spans };
-  };
+  const laneOf = (timer: number, shown: typeof all): Lane => timerLane(timer, rows[timer]?.due_at ?? 0, shown);
   // The axis and the legend cover the whole run, so that they keep still while it plays.
   const whole = [...timers.map((it) => laneOf(it, all)), ...workers.map((it) => workerLane(it, all))];
-  const axis = pictured.axis ?? growingAxis(whole, now, pictured.minutes);
+  const axis = growingAxis(whole, now, pictured.minutes);
   const timerRow = (timer: number) => {
     const name = words.timer(timer + 1);
-    const verdict = isAnnotated && at === scenes.length - 1 ? rows[timer]?.verdict : undefined;
     return html`<div class="lane timer">
-      <span class="actor">${cast('database', 28)}<span>${name} ${isAnnotated ? html`<code>${status[timer]}</code>` : nothing}</span></span>
-      ${track(name, laneOf(timer, played), axis, words)}
-      ${verdict ? html`<b class="remark" data-tone=${tones[verdict]}>${signs[verdict]} ${words.short[verdict]}</b>` : nothing}
+      <span class="actor">${cast('database', 28)}${name}</span> ${track(name, laneOf(timer, played), axis, words)}
     </div>`;
   };
   const workerRow = (worker: number) => {
@@ -137,10 +115,9 @@ export function lanesPicture(pictured: Pictured, isFollowed: boolean, words: Tim
     const lane = workerLane(worker, played);
     return html`<div class="lane">
       <span class="actor">${cast('worker', 28, next[worker] === 'return')}${name}</span> ${track(name, lane, axis, words)}
-      ${isAnnotated && lane.marks.at(-1)?.kind === 'nothing' ? html`<span class="remark">${words.nonePending}</span>` : nothing}
     </div>`;
   };
-  return html`<div class="chart ${isAnnotated ? 'annotated' : ''}" ${keepInView(isFollowed)}>
+  return html`<div class="chart" ${keepInView(isFollowed)}>
     <div class="lanes">
       <span class="clock">${words.clock}<span class="unseen"> ${clock(now)}</span></span>
       ${minuteColumns(axis, now)} ${timers.map(timerRow)} ${workers.map(workerRow)}

@@ -3,10 +3,12 @@ import type { Answer, ScreenView, VariantName } from '../../core/types/timers.ts
 import type { CrashPoint } from '../../ui/decision/crash-points.ts';
 import { type Choice, startOf } from '../../ui/decision/table.ts';
 import { lostTimers } from './decisions.ts';
-import { timerOf } from './wording.ts';
 import type { Outcome, TimersText } from './words.en.ts';
 
-type Engine = Record<'open' | 'act', (text: string) => ScreenView>;
+interface Engine {
+  open(link: string): ScreenView;
+  recoveries(variant: VariantName, successor: number): string[];
+}
 
 export interface CrashRun {
   choice: Choice;
@@ -20,44 +22,31 @@ const DESIGNS: { option: string | undefined; variant: VariantName; successor: nu
   { option: 'standby', variant: 'claimed-without-lease', successor: 1 },
 ];
 
-/** The first minute in which a lease has expired. */
-const LAST_MINUTE = 4;
+/** The second timer's crash points repeat the first's, so only a link opens them. */
+export const OFFERED_CRASHES = 3;
 
 export const outcomeOf = ({ view: { rows }, scenes }: ScreenView): Outcome => ({
   lost: rows.filter(({ verdict }) => verdict === 'silent').length,
   hadClaimed: scenes.some(({ answer, status }) => answer === 'died' && status.includes('CLAIMED')),
 });
 
-function crashAndContinue(engine: Engine, successor: number): ScreenView {
-  const next = ({ view }: ScreenView) =>
-    [`r${successor}`, `s${successor}`, `p${successor}`].find((it) => view.actions.includes(it)) ??
-    (view.now < LAST_MINUTE ? 't' : undefined);
-  let screen = engine.act('x0');
-  for (let action = next(screen); action; action = next(screen)) screen = engine.act(action);
-  return screen;
-}
-
-/** Crashes each design after every step at which its worker holds a timer. This replaces the engine's session. */
-export function crashRuns(engine: Engine): CrashRun[] {
-  const runs: CrashRun[] = [];
-  for (const { option, variant, successor } of DESIGNS) {
-    const isBusyAfter = (steps: string) => engine.open(`1.timers.${steps}...${variant}`).view.workers[0].hand.length > 0;
-    for (let steps = 't~p0'; isBusyAfter(steps); steps += '~s0') {
-      const screen = crashAndContinue(engine, successor);
+/** Each design's run at each of its crash points. This replaces the engine's session. */
+export const crashRuns = (engine: Engine): CrashRun[] =>
+  DESIGNS.flatMap(({ option, variant, successor }) =>
+    engine.recoveries(variant, successor).map((link): CrashRun => {
+      const screen = engine.open(link);
       const phase = option || outcomeOf(screen).lost > 0 ? undefined : 'harmless';
-      runs.push({ screen, choice: { decision: lostTimers, option, phase, link: screen.link ?? '' } });
-    }
-  }
-  return runs;
-}
+      return { screen, choice: { decision: lostTimers, option, phase, link: screen.link ?? '' } };
+    }),
+  );
 
 /** Step 1, or one of the crashes. */
 export const choiceOf = (link: string, runs: readonly CrashRun[]): Choice | undefined =>
   link === lostTimers.start ? startOf(lostTimers) : runs.find(({ choice }) => choice.link === link)?.choice;
 
 function stepName(answer: Answer, { steps }: TimersText['crashPoint']): string {
-  if (typeof answer === 'string') return steps.poll();
-  return steps['claimed' in answer ? 'claim' : 'marked' in answer ? 'mark' : 'work'](timerOf(answer) + 1);
+  if (typeof answer === 'string') return steps.poll;
+  return steps['claimed' in answer ? 'claim' : 'marked' in answer ? 'mark' : 'work'];
 }
 
 export function crashPointOf({ screen }: CrashRun, words: TimersText['crashPoint']): CrashPoint {
@@ -65,14 +54,15 @@ export function crashPointOf({ screen }: CrashRun, words: TimersText['crashPoint
   const { lost, hadClaimed } = outcomeOf(screen);
   const last = scenes[scenes.findIndex(({ answer }) => answer === 'died') - 1];
   if (!last?.answer) throw new Error(`No step precedes a crash in ${link}`);
-  const isDeduplicated = view.verdict === 'absorbed';
-  const recovery = isDeduplicated ? words.rerun : view.rows.some(({ attempts }) => attempts > 1) ? words.reclaimed : words.late;
+  // This design has a unique constraint, but the learner did not add one, and it could not stop a send.
+  const hasRunTwice = view.verdict === 'absorbed';
+  const recovery = hasRunTwice ? words.rerun : view.rows.some(({ attempts }) => attempts > 1) ? words.reclaimed : words.late;
   return {
     link: link ?? '',
     after: words.after(stepName(last.answer, words)),
-    before: words.before(words.steps[last.next[0] as keyof typeof words.steps](last.holders.indexOf(0) + 1)),
-    result: isDeduplicated ? words.deduplicated : words.lost(lost),
-    tone: lost > 0 ? 'bad' : 'good',
+    before: words.before(words.steps[last.next[0] as keyof typeof words.steps]),
+    result: hasRunTwice ? words.ranTwice : words.lost(lost),
+    tone: lost > 0 ? 'bad' : hasRunTwice ? 'partial' : 'good',
     sentence: lost > 0 ? words.stuck(lost) : hadClaimed ? recovery : words.early,
   };
 }

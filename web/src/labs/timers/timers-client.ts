@@ -44,6 +44,11 @@ export class TimersEngine extends SteppedEngine<ScreenView, TimersLab> {
     return (this.#core.matrix?.() ?? []) as VariantRow[];
   }
 
+  /** The link to each crash point's run, in which `successor` continues. */
+  recoveries(variant: string, successor: number): string[] {
+    return this.#core.recoveries?.(variant, successor) ?? [];
+  }
+
   /** The end of any link's run, without affecting the session; throws {@link Refused} when the link is broken. */
   preview(link: string): TimersView {
     const known = this.#previews.get(link);

@@ -153,7 +153,7 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     const { mode, screen } = this;
     if (!screen || mode.name === 'manual') return [];
     if (mode.name === 'slow-job') return screen.scenes.slice(CLAIM_SCENE, -1).map(() => STEP_MS);
-    return mode.choice.phase === 'start' ? [] : decisionDurations(screen);
+    return mode.choice.phase === 'start' ? [] : decisionDurations(screen, mode.choice, this.#words);
   }
 
   #animate(link: string): void {

@@ -14,16 +14,16 @@ export interface Outcome {
 }
 
 const crashPoint = {
-  steps: { poll: () => 'poll', claim: () => 'claim', work: (timer: number) => `fire ${timer}`, mark: (timer: number) => `DONE ${timer}` },
+  steps: { poll: 'polling', claim: 'claiming', work: 'sending', mark: 'DONE' },
   after: (step: string) => `After ${step}`,
   before: (step: string) => `Before ${step}`,
   lost: (count: number) => `${count} lost`,
-  deduplicated: 'deduped',
+  ranTwice: 'ran twice',
   early: 'The claim was not committed, so the rows stay PENDING and the next poll takes them.',
   late: 'Every timer had already fired. The last row stays CLAIMED, but nothing is lost.',
   stuck: (count: number) => `No poll takes a CLAIMED row, so ${counted(count, 'timer')} will never fire.`,
   reclaimed: 'The lease expires, and the next poll claims what has not fired yet.',
-  rerun: 'A timer had fired but was not DONE, so its job runs again. Only a unique constraint prevents a second side effect.',
+  rerun: 'The crash came before DONE, so the job ran twice. To make that harmless, a send needs an idempotency key, and a write needs a unique constraint.',
 };
 
 export const words = {
@@ -34,7 +34,7 @@ export const words = {
   skip: 'Skip to the result',
   tryFix: 'Try the fixed strategy',
   decision: {
-    unfixed: 'Poll, claim, then fire each and mark it DONE',
+    unfixed: 'Poll, claim, send, then mark DONE',
     cause: {
       setup: 'A [worker:worker] polls a [database:table] for timers that are due, and claims them. It fires each one to send a [message:message], then marks it DONE.',
       ask: 'Can you lose a timer? Choose where the worker crashes.',
@@ -47,7 +47,7 @@ export const words = {
       reclaim: {
         label: 'Also poll for old claims',
         verdict: 'This is a lease:',
-        why: () => 'a claim that expires, so the poll takes the row back. A slow worker can lose it too, so make the job idempotent.',
+        why: () => 'a claim that expires, so the poll takes the row back. A job can now run twice: try “After sending”.',
       },
       standby: {
         label: 'Add a standby worker to claim timers',
@@ -55,7 +55,7 @@ export const words = {
         why: ({ lost }) => `The standby also polls only for PENDING rows, so ${lost} timers stay CLAIMED.`,
       },
       done: {
-        label: 'Mark each row DONE before firing',
+        label: 'Mark each row DONE before sending',
         verdict: 'Lost silently.',
         why: ({ lost }) => `A crash between the two steps leaves ${counted(lost, 'timer')} marked DONE that never fired.`,
       },
@@ -63,7 +63,25 @@ export const words = {
   } satisfies DecisionWords<Outcome>,
   crashPoint,
   headline: 'Timers fired',
-  nonePending: 'finds no PENDING row',
+  events: {
+    worker: 'Worker',
+    polls: 'Polls: both are due',
+    claims: 'Claims both',
+    restartClaims: 'Restarts, claims both',
+    standbyClaims: 'The standby claims both',
+    reclaims: 'Claim expired: claims again',
+    until: (time: string) => `until ${time}`,
+    sends: (timer: number) => `Sends message ${timer}`,
+    marks: (timer: number) => `Marks ${timer} DONE`,
+    sendsAndMarks: (timer: number) => `Sends ${timer}, marks DONE`,
+    marksAndSends: (timer: number) => `Marks DONE, sends ${timer}`,
+    crash: 'Crash',
+    sent: 'Sent',
+    again: 'Again',
+    lost: 'Never sent',
+    restartFinds: 'Restarts, but finds no PENDING row',
+    standbyFinds: 'The standby finds no PENDING row',
+  },
   advance: 'Make it idempotent',
   playing: 'The same slow job, now with a unique constraint on its side effect…',
   stages: {
@@ -78,7 +96,7 @@ export const words = {
   },
   takeaway: {
     summary:
-      'Claim work with a lease, and make the polling query reclaim expired leases. A slow worker looks like a crashed one, so renew the lease during long jobs and make each job idempotent.',
+      'Claim work with a lease, and make the polling query reclaim expired leases. A crash before DONE or a slow worker then runs a job twice, so make each job idempotent, and renew the lease during long ones.',
     more: 'A unique constraint covers a write to the same database, and an external call needs an idempotency key. Limit attempts, then move the job to a DLQ. When polling cannot keep up, partition the table by time bucket, or use a delay queue or a durable execution engine.',
     systems: {
       PostgreSQL: 'FOR UPDATE SKIP LOCKED lets workers claim different rows. The lock ends at commit, so save the lease’s expiry in the same transaction, and poll for expired leases too.',
@@ -114,7 +132,6 @@ export const words = {
     again: 'fired again',
     absorbed: 'duplicate skipped',
     failed: 'failed',
-    marked: 'DONE',
   },
   clock: 'Time',
   rows: 'The timers table',

@@ -3,16 +3,16 @@ import type { TimersText } from './words.en.ts';
 
 const crashPoint: TimersText['crashPoint'] = {
   // An English name brings the space that separates it from the Thai word before it.
-  steps: { poll: () => ' poll', claim: () => ' claim', work: (timer) => `รัน ${timer}`, mark: (timer) => ` DONE ${timer}` },
+  steps: { poll: ' poll', claim: ' claim', work: 'ส่ง', mark: ' DONE' },
   after: (step) => `หลัง${step}`,
   before: (step) => `ก่อน${step}`,
   lost: (count) => (count === 0 ? 'ไม่หาย' : `หาย ${count} ตัว`),
-  deduplicated: 'ข้ามงานซ้ำ',
-  early: 'การ claim ยังไม่ได้ commit แถวจึงยังเป็น PENDING และการ poll ครั้งถัดไปก็หยิบไปรันได้',
-  late: 'Timer ทำงานครบก่อน crash แล้ว แม้แถวสุดท้ายจะค้างเป็น CLAIMED แต่ไม่มีงานหาย',
-  stuck: (count) => `การ poll ไม่หยิบแถวที่เป็น CLAIMED จึงมี timer ${count} ตัวที่จะไม่ทำงานเลย`,
-  reclaimed: 'เมื่อ lease หมดอายุ การ poll ครั้งถัดไปจะ claim ตัวที่ยังไม่ได้รันมาทำต่อ',
-  rerun: 'Timer ทำงานแล้วแต่ยังไม่เป็น DONE จึงถูกรันอีกรอบ ที่ side effect ไม่ซ้ำก็เพราะมี unique constraint กันไว้',
+  ranTwice: 'รันสองรอบ',
+  early: 'Worker ล่มก่อนจองสำเร็จ แถวเลยยังเป็น PENDING\nพอ poll ครั้งถัดไปก็หยิบมารันได้',
+  late: 'Timer ทำงานครบก่อน crash แล้ว\nแถวสุดท้ายค้างเป็น CLAIMED แต่ไม่มีงานหาย',
+  stuck: (count) => `Worker ไม่ poll แถวที่เป็น CLAIMED\nทำให้มี timer ${count} ตัวที่จะไม่ทำงานเลย`,
+  reclaimed: 'พอ lease หมดอายุ worker จะ claim ตัวที่ยังไม่ได้รันมาทำต่อ',
+  rerun: 'Worker ล่มก่อนบันทึก DONE งานเลยรันสองรอบ\nถ้าเป็นการส่ง ต้องกันด้วย idempotency key\nถ้าเป็นการเขียนฐานข้อมูล ใช้ unique constraint',
 };
 
 export const words: TimersText = {
@@ -23,36 +23,54 @@ export const words: TimersText = {
   skip: 'ข้ามไปดูผล',
   tryFix: 'ลองวิธีที่แก้แล้ว',
   decision: {
-    unfixed: 'Poll แล้ว claim จากนั้นรันและบันทึก DONE',
+    unfixed: 'Poll แล้ว claim จากนั้นส่งและบันทึก DONE',
     cause: {
-      setup: '[worker:Worker] คอย poll [database:ตาราง] เพื่อจอง (claim) งานตั้งเวลา (timer) ที่ถึงกำหนด แล้วรันทีละตัวเพื่อส่ง [message:ข้อความ] และบันทึกเป็น DONE',
-      ask: 'ทำให้ timer หายได้ไหม? เลือกจุดที่ worker จะ crash',
+      setup: 'Timer คืองานตั้งเวลาที่เก็บไว้ใน [database:ตาราง]\n[worker:Worker] คอยหา (poll) ตัวที่ถึงเวลา แล้วจอง (claim) ไว้ จากนั้นส่ง [message:ข้อความ] และบันทึกเป็น DONE',
+      ask: 'ลองทำให้ timer หาย: จะให้ worker ล่มตอนไหน?',
       harmless: ({ hadClaimed }) => (hadClaimed ? crashPoint.late : crashPoint.early),
     },
-    failure: ({ lost }) => `Worker crash ขณะที่มี timer ${lost} ตัวซึ่ง claim ไว้แต่ยังไม่ได้รัน แม้ restart แล้วก็ไม่ถูกรันอีกเลย`,
-    question: 'แก้อย่างไรให้ทำงานครบ ไม่ว่า crash ตอนไหน?',
+    failure: ({ lost }) => `Worker ล่มตอนที่ claim ไว้แล้วแต่ยังไม่ได้ส่ง timer ${lost} ตัว\nถึงจะ restart ก็ไม่มีใครหยิบมาส่งอีกเลย`,
+    question: 'ทำอย่างไรให้ส่งครบ ไม่ว่าจะ crash ตอนไหน?',
     result: ({ lost }) => crashPoint.lost(lost),
     options: {
       reclaim: {
-        label: 'ให้ query ดึงแถวที่ค้างนานมาทำใหม่',
-        verdict: 'นี่คือ lease:',
-        why: () => 'เมื่อ claim หมดอายุ การ poll จะดึงแถวกลับมาทำใหม่ แต่ worker ที่แค่ช้าก็เสีย lease ได้ งานจึงต้อง idempotent',
+        label: 'ให้ poll หยิบแถวที่จองค้างนานมาทำใหม่',
+        verdict: 'Claim ที่หมดอายุได้เรียกว่า lease:',
+        why: () => 'พอหมดอายุ worker จะหยิบแถวนั้นมาทำใหม่\nแต่งานอาจรันสองรอบ ลองกด “หลังส่ง” ดู',
       },
       standby: {
         label: 'เพิ่ม worker สำรองมาช่วย claim timer',
         verdict: 'ไม่ช่วย:',
-        why: ({ lost }) => `ตัวสำรองก็ poll เฉพาะแถว PENDING เหมือนกัน ทั้ง ${lost} ตัวจึงค้างเป็น CLAIMED`,
+        why: ({ lost }) => `ตัวสำรองก็ poll เฉพาะแถว PENDING เหมือนกัน ทั้ง ${lost} ตัวเลยค้างเป็น CLAIMED`,
       },
       done: {
-        label: 'บันทึกแถวเป็น DONE ก่อนรัน',
+        label: 'บันทึกแถวเป็น DONE ก่อนส่ง',
         verdict: 'หายเงียบ:',
-        why: ({ lost }) => `ถ้า crash หลังบันทึก จะมี timer ${lost} ตัวที่เป็น DONE ทั้งที่ยังไม่ได้รัน`,
+        why: ({ lost }) => `พอ crash หลังบันทึก ก็มี timer ${lost} ตัวที่เป็น DONE ทั้งที่ยังไม่ได้ส่ง`,
       },
     },
   },
   crashPoint,
-  headline: 'Timer ที่ทำงานแล้ว',
-  nonePending: 'ไม่พบแถว PENDING',
+  headline: 'Timer ที่ส่งข้อความแล้ว',
+  events: {
+    worker: 'Worker',
+    polls: 'Poll: ถึงเวลาทั้งคู่',
+    claims: 'จอง (claim) ทั้งคู่',
+    restartClaims: 'Restart แล้วจองทั้งคู่',
+    standbyClaims: 'ตัวสำรองจองทั้งคู่',
+    reclaims: 'การจองหมดอายุ\nเลยจองใหม่',
+    until: (time) => `ถึง ${time}`,
+    sends: (timer) => `ส่งข้อความที่ ${timer}`,
+    marks: (timer) => `ตั้งตัวที่ ${timer} เป็น DONE`,
+    sendsAndMarks: (timer) => `ส่งตัวที่ ${timer} → DONE`,
+    marksAndSends: (timer) => `DONE → ส่งตัวที่ ${timer}`,
+    crash: 'Crash',
+    sent: 'ส่งแล้ว',
+    again: 'ส่งซ้ำ',
+    lost: 'ไม่ได้ส่ง',
+    restartFinds: 'Restart แล้ว poll\nไม่พบแถว PENDING',
+    standbyFinds: 'ตัวสำรอง poll\nไม่พบแถว PENDING',
+  },
   advance: 'ทำให้ idempotent',
   playing: 'งานช้าเท่าเดิม แต่คราวนี้ side effect มี unique constraint…',
   stages: {
@@ -67,7 +85,7 @@ export const words: TimersText = {
   },
   takeaway: {
     summary:
-      'claim งานพร้อม lease และเขียน query ให้ reclaim แถวที่ lease หมดอายุ ระบบแยกไม่ออกว่า worker ช้าหรือ crash จึงควรต่ออายุ lease ระหว่างรันงานที่ใช้เวลานาน และทำให้งาน idempotent',
+      'ให้ worker จองงานพร้อม lease และ poll แถวที่ lease หมดอายุด้วย\nถ้า worker ล่มก่อน DONE หรือแค่ทำงานช้า งานจะรันสองรอบ\nเราต้องทำให้งาน idempotent และต่ออายุ lease ระหว่างรันงานที่นาน',
     more: 'Unique constraint กันได้เฉพาะการเขียนในฐานข้อมูลเดียวกัน ถ้าเรียกระบบภายนอกต้องใช้ idempotency key นอกจากนี้ให้จำกัดจำนวน retry แล้วย้ายงานที่ retry ครบแล้วเข้า DLQ ส่วนกรณีที่ poll ตามไม่ทัน ให้แบ่งตารางตามช่วงเวลา (time bucket) หรือใช้ delay queue หรือ durable execution engine',
     systems: {
       PostgreSQL: 'FOR UPDATE SKIP LOCKED ทำให้ worker แต่ละตัวได้คนละแถว แต่ lock จะปลดเมื่อ commit จึงต้องบันทึกเวลาหมดอายุของ lease ใน transaction เดียวกัน และ poll หางานที่ lease หมดอายุด้วย',
@@ -103,7 +121,6 @@ export const words: TimersText = {
     again: 'ทำงานซ้ำ',
     absorbed: 'ข้ามงานซ้ำ',
     failed: 'ล้มเหลว',
-    marked: 'DONE',
   },
   clock: 'เวลา',
   rows: 'ตาราง timers',

@@ -61,7 +61,7 @@ export const words = {
   },
   scenarios: { timeout: 'A payout times out', crash: 'A loan paid twice' },
   timeout: {
-    headline: { unknown: 'Paid out, unconfirmed', done: 'Paid out, 1 recorded', undone: 'Paid out, none recorded' },
+    headline: { unknown: 'Bank transfers (we do not know yet)', done: 'Bank transfers (our books show one)', undone: 'Bank transfers (our books show none)' },
     lose: { request_lost: 'Lose the request', response_lost: 'Lose the response' },
     triedRequest: 'If lost, nothing is paid',
     losses: 'The result of each lost message',

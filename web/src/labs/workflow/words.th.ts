@@ -9,8 +9,8 @@ export const words: WorkflowText = {
       ask: 'ทำให้เงินออกโดยที่ workflow ไม่รู้ได้ไหม?',
       harmless: () => 'Request ไปไม่ถึงธนาคาร เงินจึงยังไม่ออก ส่วน workflow เห็นแค่ timeout',
     },
-    failure: () => 'ธนาคารโอนแล้วแต่ response หาย ฝั่ง workflow เห็นแค่ timeout เหมือนตอนที่ request หาย',
-    question: 'ธนาคารนี้ไม่รับ idempotency key ทำอย่างไรต่อ?',
+    failure: () => 'ธนาคารโอนแล้วแต่ response หาย\nฝั่ง workflow เห็นแค่ timeout เหมือนตอนที่ request หาย',
+    question: 'ธนาคารนี้ไม่รับ idempotency key เราควรทำอย่างไรต่อ?',
     result: ({ payouts, place }) => {
       if (place === 'undone') return payouts > 0 ? 'โอนแล้วแต่ยกเลิกสินเชื่อ' : 'ไม่ได้โอน และยกเลิก';
       return `โอน ${payouts} ครั้ง`;
@@ -22,9 +22,9 @@ export const words: WorkflowText = {
         why: () => 'ลูกค้าได้เงินไปแล้ว แต่ระบบไม่มีบันทึกหนี้',
       },
       reconcile: {
-        label: 'ระงับสินเชื่อ แล้วเทียบรายการ',
-        verdict: 'นี่คือการกระทบยอด (reconcile):',
-        why: () => 'ทำต่อตามบันทึกของธนาคาร ข้อมูลสองฝั่งจึงตรงกัน ไม่ว่า request หรือ response จะหาย',
+        label: 'รอไว้ก่อน แล้วเช็กยอดกับธนาคาร',
+        verdict: 'วิธีนี้เรียกว่ากระทบยอด (reconcile):',
+        why: () => 'เราทำต่อตามบันทึกของธนาคาร ข้อมูลสองฝั่งเลยตรงกัน ไม่ว่า request หรือ response จะหาย',
       },
       retry: {
         label: 'Retry โดยใช้ backoff',
@@ -50,7 +50,7 @@ export const words: WorkflowText = {
   },
   scenarios: { timeout: 'คำสั่งโอนเงิน timeout', crash: 'โอนเงินกู้ซ้ำ' },
   timeout: {
-    headline: { unknown: 'ครั้งที่โอนจริง (เรายังไม่รู้ผล)', done: 'ครั้งที่โอนจริง (เราบันทึก 1 ครั้ง)', undone: 'ครั้งที่โอนจริง (เราบันทึก 0 ครั้ง)' },
+    headline: { unknown: 'จำนวนครั้งที่ธนาคารโอน (เรายังไม่รู้ผล)', done: 'จำนวนครั้งที่ธนาคารโอน (เราบันทึก 1 ครั้ง)', undone: 'จำนวนครั้งที่ธนาคารโอน (เราบันทึก 0 ครั้ง)' },
     lose: { request_lost: 'ทำให้ request หาย', response_lost: 'ทำให้ response หาย' },
     triedRequest: 'ถ้าหาย เงินจะยังไม่ออก',
     losses: 'ผลเมื่อแต่ละข้อความหาย',

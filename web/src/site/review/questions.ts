@@ -15,6 +15,6 @@ export const questions: Question[] = [
   { id: 'booking', right: 'two', stop: 'outbox' },
   { id: 'parcel', right: 'packed', stop: 'upsert' },
   { id: 'photos', right: 'dlq', stop: 'flow' },
-  { id: 'backlog', right: 'points', stop: 'lag-in-time' },
+  { id: 'welcome-email', right: 'email', stop: 'exactly-once' },
   { id: 'birthday', right: 'key', stop: 'periodic' },
 ];

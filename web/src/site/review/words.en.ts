@@ -20,7 +20,7 @@ export const words = {
   questions: {
     coupon: {
       story:
-        'An AI agent’s tool call to issue a coupon is in the DLQ. Every attempt failed in your parser, before calling the coupon service. The parser is fixed, the owner has approved, and the other gates pass.',
+        'An AI agent’s tool call to issue a coupon is in the DLQ. The tool parses its arguments, then calls the coupon service. Each attempt’s log ends with a parse error. The parser is fixed, and the owner has approved a redrive.',
       question: 'The customer is still waiting. What do you do?',
       options: {
         hold: {
@@ -49,7 +49,7 @@ export const words = {
         consumer: { label: 'Fix the consumer, then redrive', why: 'The consumer was right to reject it, and cannot know the address.' },
         producer: { label: 'Fix the producer, then redrive', why: 'A redrive sends the same body, which still has no address.' },
         publish: {
-          label: 'Publish a corrected message',
+          label: 'Have the producer send a new message',
           why: 'A different body is a new request, so the producer sends it and you archive the old one.',
         },
       },
@@ -107,14 +107,14 @@ export const words = {
         },
       },
     },
-    backlog: {
+    'welcome-email': {
       story:
-        'After a six-hour outage, two kinds of message are hours old. One adds the points that a customer earned to their balance. The other sends an SMS with a login code that was valid for five minutes.',
-      question: 'Which must still be processed?',
+        'Inside one Kafka transaction, a consumer sends a welcome email, writes a “member added” event and commits its offset. It crashes just before the commit, restarts, and then succeeds. Readers use read_committed.',
+      question: 'What happens twice?',
       options: {
-        points: { label: 'Only the points', why: 'They record something that happened, so they never go stale.' },
-        sms: { label: 'Only the SMS', why: 'The codes have expired, and skipping the points leaves balances wrong.' },
-        both: { label: 'Both kinds', why: 'Expired codes help nobody, and they delay the new ones.' },
+        nothing: { label: 'Nothing', why: 'Aborting a Kafka transaction cannot take back an email that was sent.' },
+        email: { label: 'Only the email', why: 'The transaction covers only Kafka, so the email needs its own idempotency key.' },
+        both: { label: 'The email and the event', why: 'The first event was aborted, and read_committed hides it.' },
       },
     },
     birthday: {

@@ -20,7 +20,7 @@ export const words: ReviewText = {
   questions: {
     coupon: {
       story:
-        'tool call ที่ AI agent สั่งออกคูปองค้างอยู่ใน DLQ ทุกครั้งล้มเหลวที่ parser ของเราก่อนจะเรียกระบบคูปอง ตอนนี้แก้ parser แล้ว เจ้าของระบบอนุมัติแล้ว และ gate อื่นผ่านหมด',
+        'tool call ที่ AI agent สั่งออกคูปองค้างอยู่ใน DLQ ตัว tool จะ parse argument ก่อน แล้วค่อยเรียกระบบคูปอง ใน log ทุกครั้งจบที่ parse error ตอนนี้แก้ parser แล้ว และเจ้าของระบบอนุมัติให้ redrive แล้ว',
       question: 'ลูกค้ายังรออยู่ คุณจะทำอย่างไร?',
       options: {
         hold: { label: 'Hold จนกว่าระบบจะแจ้งว่าออกคูปองแล้ว', why: 'ระบบคูปองยังไม่ถูกเรียกเลย จึงไม่มีวันแจ้งกลับมา' },
@@ -44,7 +44,7 @@ export const words: ReviewText = {
       options: {
         consumer: { label: 'แก้ consumer แล้ว redrive', why: 'consumer ปฏิเสธถูกแล้ว และไม่มีทางรู้ที่อยู่' },
         producer: { label: 'แก้ producer แล้ว redrive', why: 'การ redrive ส่ง body เดิม ซึ่งยังไม่มีที่อยู่' },
-        publish: { label: 'Publish ข้อความใหม่ที่ถูกต้อง', why: 'body ที่ต่างไปถือเป็น request ใหม่ จึงให้ producer ส่งใหม่ แล้ว archive ข้อความเดิม' },
+        publish: { label: 'ให้ producer สร้างข้อความใหม่แล้วส่ง', why: 'body ที่ต่างไปถือเป็น request ใหม่ จึงให้ producer ส่งใหม่ แล้ว archive ข้อความเดิม' },
       },
     },
     gift: {
@@ -97,13 +97,14 @@ export const words: ReviewText = {
         backoff: { label: 'Retry แบบมี backoff และ jitter', why: 'วิธีนี้ช่วยเมื่อปลายทางรับงานไม่ไหว แต่รูปที่เสีย รอนานแค่ไหนก็ล้มเหลว' },
       },
     },
-    backlog: {
-      story: 'หลังระบบล่ม 6 ชั่วโมง มีข้อความสองแบบค้างมาหลายชั่วโมง แบบแรกเพิ่มแต้มที่ลูกค้าได้รับเข้าบัญชี อีกแบบส่ง SMS รหัสเข้าสู่ระบบซึ่งมีอายุ 5 นาที',
-      question: 'ข้อความแบบใดยังต้องประมวลผล?',
+    'welcome-email': {
+      story:
+        'ใน Kafka transaction เดียวกัน ตัว consumer ส่งอีเมลต้อนรับ เขียน event “เพิ่มสมาชิก” และ commit offset แต่เกิด crash ก่อน commit พอเริ่มใหม่ก็ทำสำเร็จ ฝั่งที่อ่าน event ใช้ read_committed',
+      question: 'อะไรเกิดขึ้นสองครั้ง?',
       options: {
-        points: { label: 'เฉพาะแต้ม', why: 'ข้อความแต้มบันทึกสิ่งที่เกิดขึ้นไปแล้ว จึงไม่มีวันหมดอายุ' },
-        sms: { label: 'เฉพาะ SMS', why: 'รหัสหมดอายุแล้ว และถ้าข้ามข้อความแต้ม ยอดแต้มจะผิด' },
-        both: { label: 'ทั้งสองแบบ', why: 'รหัสที่หมดอายุใช้ไม่ได้ และทำให้รหัสใหม่ต้องรอนานขึ้น' },
+        nothing: { label: 'ไม่มีอะไรซ้ำ', why: 'การ abort transaction ของ Kafka เรียกอีเมลที่ส่งไปแล้วคืนไม่ได้' },
+        email: { label: 'เฉพาะอีเมล', why: 'transaction ครอบคลุมแค่ Kafka อีเมลต้องมี idempotency key ของตัวเอง' },
+        both: { label: 'ทั้งอีเมลและ event', why: 'event แรกถูก abort และฝั่งที่ใช้ read_committed จะไม่เห็น' },
       },
     },
     birthday: {

@@ -47,7 +47,7 @@ export const words: typeof en = {
       choice: 'Kafka เพราะ billing ต้อง replay',
       idempotent: 'unique event ID (ที่ producer กำหนด ไม่ใช่ message ID ของ broker)',
       outbox: 'ตาราง outbox กับ polling relay',
-      exactlyOnce: 'ส่ง refund ID เป็น idempotency key ให้ธนาคาร (ออ⁠เด⁠อร์เดียวอาจคืนเงินหลายครั้ง)',
+      exactlyOnce: 'ส่ง refund ID เป็น idempotency key ให้ธนาคาร (ออเดอร์เดียวอาจคืนเงินหลายครั้ง)',
       upsert: 'เก็บ ID 30 วัน ส่วน DLQ เก็บ 14 วัน',
       rebalance: 'commit หลังจบ batch และ handler กันซ้ำ',
       dead: 'ผู้ดูแลคือทีม payments และเตือนตั้งแต่ข้อความแรก',

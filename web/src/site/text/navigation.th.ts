@@ -6,7 +6,7 @@ const incidents = {
   'missing-row': 'รายงานของผู้ให้บริการ',
   'expired-keys': 'Timeout ตลอดวัน',
   'agent-v2': 'Run ของ agent ที่ค้างกลางทาง',
-  'payments-v2': 'ระบบออ⁠เด⁠อร์ล่ม',
+  'payments-v2': 'ระบบออเดอร์ล่ม',
 };
 
 export const words: typeof en = {
@@ -47,7 +47,7 @@ export const words: typeof en = {
     lesson: 'Hold หรือ redrive (บทอ่าน)',
     ...incidents,
     'dlq-recap': 'สรุปบทที่ 1',
-    refund: 'คืนเงินซ้ำสองครั้ง',
+    refund: 'ได้เงินคืนสองรอบ',
     delivery: 'เมื่อ consumer crash',
     handlers: 'ใส่ idempotency key',
     'two-workers': 'Worker 2 ตัว ข้อความเดียว',

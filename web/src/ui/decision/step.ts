@@ -20,6 +20,8 @@ export interface DecisionView<Facts> {
   facts: Facts | undefined;
   /** Of the chosen option, where the stop is about crashes. */
   points?: readonly CrashPoint[] | undefined;
+  /** Replaces the verdict, while the picture shows a run that is no option. */
+  note?: string | undefined;
   /** The forward button after the last decision. */
   onward: LabAction;
   share: () => void;
@@ -111,6 +113,10 @@ export class DecisionStep {
     const { choice, words, points, share, reopenStart } = view;
     const { decision, option, phase } = choice;
     const host = this.#host;
+    // A lab can have several stops, and Undo stays on this one.
+    this.#history = this.#history.filter(
+      (it) => [it.decision, this.#followUp(it.decision)].includes(decision) || it.decision.id === decision.followUp,
+    );
     if (this.#isPending && view.facts !== undefined && (this.player.isAtEnd || phase === 'start')) this.#arrive();
     const facts = this.#isPending ? undefined : view.facts;
     if (facts !== undefined) this.#record(choice, facts);
@@ -121,7 +127,8 @@ export class DecisionStep {
       reset: { run: () => reopenStart?.() || this.restart(this.#decisions.find(({ followUp }) => followUp === decision.id) ?? decision) },
       share: { run: share },
     };
-    const result = facts === undefined ? undefined : announcement(choice, words, facts, points);
+    const verdict = facts === undefined ? undefined : announcement(choice, words, facts, points);
+    const result = view.note ? { code: '', words: view.note, tone: '' as const } : verdict;
     const setup = words.cause && html`<p class="setup">${withCast(words.cause.setup)}</p>`;
     const parts = isAsking
       ? { story: this.#story(choice, words), inputs: this.#inputs(choice, words) }
@@ -210,16 +217,16 @@ export class DecisionStep {
     });
   }
 
-  /** Once the right option has run, the forward button takes its place. */
+  /** Once the right option has run, the forward button takes its place, except beside the failure. */
   #inputs<Facts>(choice: Choice, words: DecisionWords<Facts>): TemplateResult {
     const { decision } = choice;
     const isSettled = this.#hasRunRight(choice);
     if (isSettled && isRight(choice) && !this.#isComparing) return this.#links(choice);
     const button = (id: string) => {
-      const facts = this.#runs.get(decision)?.get(id) as Facts | undefined;
+      const facts = id === decision.right ? undefined : (this.#runs.get(decision)?.get(id) as Facts | undefined);
       return { id, label: words.options[id]?.label, result: facts === undefined ? undefined : words.result(facts) };
     };
-    const ids = Object.keys(decision.options).filter((id) => !isSettled || id !== decision.right);
+    const ids = Object.keys(decision.options).filter((id) => !isSettled || !choice.option || id !== decision.right);
     return optionButtons(choice, words.question, ids.map(button), (option) => this.#choose({ decision, option }));
   }
 

@@ -107,7 +107,7 @@ export const th: Text = {
       approval_required: 'ขอการอนุมัติจากผู้มีสิทธิ์ พร้อมเวลาและเหตุผล',
       unfixed: 'deploy consumer ที่รองรับ schema นี้ และยืนยันว่าทำงานอยู่จริง',
       unknown_effect: 'ตรวจกับระบบปลายทางว่า operation ID นี้เกิดผลแล้วหรือยัง',
-      expired: 'ตรวจว่ายังต้องการให้ทำงานนี้อยู่หรือไม่',
+      expired: 'ถามลูกค้าว่ายังต้องการรายการนี้ไหม',
       operation_id_changed: 'ตรวจว่าใครเปลี่ยน ID และข้อความนี้เป็นของงานใด',
       body_changed: 'ตรวจว่า body เปลี่ยนที่จุดใด และขอต้นฉบับจาก producer',
       replay_limit: 'หาสาเหตุที่การ redrive ครั้งก่อนล้มเหลว',

@@ -53,7 +53,7 @@ export const words = {
   /** These replace the words of a consumer. */
   said: {
     title: 'Idempotency keys for AI agents',
-    setup: 'An agent refunds ฿100.00 through a payment provider, crashes before it finishes, and is retried.',
+    setup: 'An agent refunds ฿10,000 through a payment provider, crashes before it finishes, and is retried.',
     takeaway: {
       summary: 'A retried agent run is at-least-once delivery: any tool call can repeat. Assign an operation ID before calling the model and send it as the idempotency key.',
       more: 'Save the arguments with the ID, and resend them unchanged. Bind each approval to its arguments and make it single-use.',

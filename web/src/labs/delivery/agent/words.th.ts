@@ -48,7 +48,7 @@ export const words: AgentText = {
   copyChecks: 'คัดลอกเป็น Markdown',
   said: {
     title: 'Idempotency key สำหรับ AI agent',
-    setup: 'agent คืนเงิน ฿100.00 ผ่านผู้ให้บริการชำระเงิน แต่ crash ก่อนจบงาน ระบบจึง retry',
+    setup: 'agent คืนเงิน ฿10,000 ผ่านผู้ให้บริการชำระเงิน แต่ crash ก่อนจบงาน ระบบจึง retry',
     takeaway: {
       summary: 'การ retry งานของ agent ก็คือ at-least-once ทุก tool call จึงอาจเกิดซ้ำ ให้กำหนด operation ID ก่อนเรียก model แล้วส่งเป็น idempotency key',
       more: 'บันทึก argument ไว้คู่กับ ID และส่งชุดเดิมทุกครั้งที่ retry ส่วนการอนุมัติควรผูกกับ argument และใช้ได้ครั้งเดียว',

@@ -1,4 +1,4 @@
-// The crash decision: the learner moves the bolt until the consumer pays twice, and then chooses the fix.
+// The crash decision: the learner chooses the crash that makes the consumer pay twice, and then the fix.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { LabAction } from '../../../ui/control-bar.ts';
 import { headline } from '../../../ui/decision/headline.ts';
@@ -11,7 +11,6 @@ import { layoutOf } from '../../../ui/stop-layout.ts';
 import { crash, decisions } from '../decisions.ts';
 import { durationsOf, lastScene } from '../frames.ts';
 import { lanes } from '../lane.ts';
-import type { Bolt } from '../rail.ts';
 import type { Session } from '../session.ts';
 import { baht } from '../wording.ts';
 import { allRuns, type CrashRun, crashPointsOf, crashState } from './outcomes.ts';
@@ -49,9 +48,6 @@ export class CrashDecision {
     if (!found) return false;
     const choice = chosen ?? found.choice;
     const isStart = choice.phase === 'start';
-    // After a harmless crash, the bolt waits at the next point.
-    const wasHarmless = session.mode.name === 'decision' && session.mode.choice.phase === 'harmless';
-    session.bolt = wasHarmless ? (lastScene(session.screen.run).died_before ?? 0) + 1 : 1;
     session.screen = found.screen;
     session.enter({ name: 'decision', controls: 'options', choice }, [found.screen.run]);
     session.player[chosen && !isStart ? 'play' : 'show'](decisionPace(durationsOf(session.runs)));
@@ -79,22 +75,19 @@ export class CrashDecision {
     return html`<div class="simulation">
       <div class="card stage" @click=${player.onTap}>
         ${headline(figure, host.text, player)}
-        ${lanes(played, { isPlaying: player.isPlaying, bolt: isStart ? this.#bolt() : undefined, note: state ? `#1: ${own.crashed[state]}` : '' }, words)}
+        ${lanes(played, { isPlaying: player.isPlaying, bolt: undefined, causes: isStart ? this.#causes() : undefined, note: state ? `#1: ${own.crashed[state]}` : '' }, words)}
         ${this.step.crashPoints(choice, points)} ${layoutOf(host) ? fix : nothing}
       </div>
       ${this.step.dock({ choice, words: own.crash, facts, points, onward, share })} ${layoutOf(host) ? nothing : fix}
     </div>`;
   }
 
-  #bolt(): Bolt {
-    const session = this.#session;
-    const { crashHere } = session.host.text.decision;
-    const found = this.#runs.find(({ choice, screen }) => !choice.option && lastScene(screen.run).died_before === session.bolt);
-    return {
-      before: session.bolt,
-      cause: { label: crashHere, isHinted: !found?.choice.phase && this.step.isHinting(crash) },
-      move: (bolt) => session.update({ bolt }),
-      crash: () => found && this.step.cause(found.choice),
-    };
+  #causes(): TemplateResult[] {
+    const { host, words } = this.#session;
+    const crashes = this.#runs.filter(({ choice }) => !choice.option && choice.phase !== 'start');
+    const points = crashPointsOf(undefined, this.#runs, decisionTexts[host.language], words.column);
+    return crashes.map(({ choice }, index) =>
+      this.step.causeControl({ id: String(index + 1), label: host.text.decision.crashHere, where: points[index]?.after }, choice),
+    );
   }
 }

@@ -14,7 +14,7 @@ export const words = {
     cause: {
       setup:
         'A [worker:consumer] pays into an account in its own [database:database], then acknowledges (acks) the [message:message]. Without an ack, the [queue:broker] delivers it again.',
-      ask: 'Make it pay twice: move the bolt, then press it.',
+      ask: 'Can you make it pay twice? Choose where it crashes.',
       harmless: ({ balance }: Balance) => `No harm: it had not paid yet, so the redelivery paid ${balance} once.`,
     },
     failure: ({ balance }: Balance) =>

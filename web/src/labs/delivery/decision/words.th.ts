@@ -4,26 +4,26 @@ import type { DecisionText } from './words.en.ts';
 export const words: DecisionText = {
   headline: (expected) => `ยอดในบัญชี (ควรเป็น ${expected})`,
   crash: {
-    unfixed: 'จ่าย แล้วจึง ack',
+    unfixed: 'จ่ายก่อน แล้วค่อย ack',
     cause: {
       setup:
-        '[worker:Consumer] จ่ายเงินเข้าบัญชีใน [database:ฐานข้อมูล] ของตัวเอง แล้วตอบรับ (ack) [message:ข้อความ] ถ้าไม่มี ack ตัว [queue:broker] จะส่งข้อความนั้นซ้ำ',
-      ask: 'ลองทำให้จ่ายซ้ำ: เลื่อนสายฟ้า แล้วกดที่สายฟ้า',
-      harmless: ({ balance }) => `ไม่เสียหาย: ตอน crash ยังไม่ได้จ่าย เมื่อข้อความกลับมาจึงจ่าย ${balance} ครั้งเดียว`,
+        '[worker:Consumer] จ่ายเงินเข้าบัญชีใน [database:ฐานข้อมูล] ของตัวเอง แล้วตอบรับ (ack) [message:ข้อความ]\nถ้าไม่มี ack ตัว [queue:broker] จะส่งข้อความนั้นซ้ำ',
+      ask: 'ลองทำให้ consumer จ่ายซ้ำ: จะให้ crash ตรงไหน?',
+      harmless: ({ balance }) => `ไม่เสียหาย: ตอน crash ตัว consumer ยังไม่ได้จ่าย\nพอข้อความกลับมาก็จ่าย ${balance} ครั้งเดียว`,
     },
-    failure: ({ balance }) => `Consumer จ่ายเงินเข้าบัญชีในฐานข้อมูลของตัวเอง แต่ crash ก่อนตอบรับ (ack) ข้อความจึงถูกส่งซ้ำ และยอดกลายเป็น ${balance}`,
+    failure: ({ balance }) => `Consumer จ่ายเงินเข้าบัญชีในฐานข้อมูลของตัวเอง แต่ crash ก่อนตอบรับ (ack)\nBroker ส่งข้อความซ้ำ ยอดเลยกลายเป็น ${balance}`,
     question: 'แก้อย่างไรให้จ่ายครั้งเดียว ไม่ว่า crash ตอนไหน?',
     result: ({ balance }) => balance,
     options: {
       together: {
         label: 'Commit ยอดเงินพร้อมกับ ID',
-        verdict: 'นี่คือ idempotent consumer:',
-        why: () => 'ธนาคารภายนอกอยู่นอก transaction แต่บัญชีนี้อยู่ข้างใน ยอดเงินกับ ID จึง commit หรือ rollback ไปด้วยกัน',
+        verdict: 'แบบนี้เรียกว่า idempotent consumer:',
+        why: () => 'ธนาคารภายนอกอยู่นอก transaction แต่บัญชีนี้อยู่ข้างใน\nยอดเงินกับ ID เลย commit หรือ rollback ไปด้วยกัน',
       },
       ackFirst: {
         label: 'Ack ก่อน แล้วจึงจ่าย',
         verdict: 'เงินหาย:',
-        why: ({ balance }) => `นี่คือ at-most-once ซึ่งไม่จ่ายซ้ำ แต่ถ้า crash หลัง ack ยอดจะค้างที่ ${balance} ตลอดไป`,
+        why: ({ balance }) => `แบบ at-most-once ไม่จ่ายซ้ำ แต่ถ้า crash หลัง ack ยอดจะค้างที่ ${balance} ตลอดไป`,
       },
       remember: {
         label: 'จ่าย แล้วบันทึก ID ของข้อความไว้',

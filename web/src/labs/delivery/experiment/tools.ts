@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { address } from '../../../ui/address.ts';
 import { type Copied, copy, toldCopied } from '../../../ui/clipboard.ts';
+import { withoutJoiners } from '../../../ui/text/joiners.ts';
 import { agentTexts } from '../agent/words.en.ts';
 import { checksPanel } from '../checks-panel.ts';
 import { matrixPanel, type Row } from '../matrix-panel.ts';
@@ -58,7 +59,7 @@ export class ExperimentTools {
   }
 
   async #copy(what: Copyable, text: string): Promise<void> {
-    this.#copied = { what, revision: this.#session.revision, status: await copy(text) };
+    this.#copied = { what, revision: this.#session.revision, status: await copy(withoutJoiners(text)) };
     this.#session.host.requestUpdate();
   }
 

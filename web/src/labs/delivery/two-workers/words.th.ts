@@ -10,18 +10,18 @@ export const words: WorkersText = {
     unfixed: 'ตรวจ ID จ่าย แล้วจึงบันทึก ID',
     cause: {
       setup:
-        '[worker:Worker A] ตอบ ack ไม่ทันกำหนด (visibility timeout) ทำให้ [worker:worker B] ได้ข้อความเดียวกัน แต่ละตัวจะตรวจ ID ใน [database:ฐานข้อมูล] ก่อนจ่าย',
+        '[worker:Worker A] ตอบ ack ไม่ทันกำหนด (visibility timeout) ทำให้ [worker:worker B] ได้ข้อความเดียวกัน\nแต่ละตัวจะตรวจ ID ใน [database:ฐานข้อมูล] ก่อนจ่าย',
       ask: 'ลองสลับรัน A กับ B ให้เกิดการจ่ายซ้ำ',
       harmless: () => 'จ่ายครั้งเดียว: เพราะตัวหนึ่งบันทึก ID ทันก่อนที่อีกตัวจะตรวจ แล้วถ้าอีกตัวตรวจเร็วกว่านี้ล่ะ?',
     },
-    failure: ({ balance }) => `A กับ B ได้ข้อความเดียวกัน และตรวจก่อนมีใครบันทึก ID จึงจ่ายทั้งคู่ ยอดกลายเป็น ${balance}`,
+    failure: ({ balance }) => `A กับ B ได้ข้อความเดียวกัน และตรวจก่อนมีใครบันทึก ID\nทั้งคู่เลยจ่าย ยอดกลายเป็น ${balance}`,
     question: 'กัน race นี้อย่างไร โดยไม่ให้รายการอื่นหาย?',
     result: ({ balance }) => balance,
     options: {
       recheck: {
         label: 'ตรวจ ID อีกครั้งก่อนจ่าย',
         verdict: 'ไม่ช่วย:',
-        why: ({ balance }) => `ช่องว่างแคบลง แต่ทั้งคู่ยังตรวจผ่านก่อนมีใครเขียนได้ ยอดจึงเป็น ${balance} นี่คือ check-then-act race`,
+        why: ({ balance }) => `ช่องว่างแคบลง แต่ทั้งคู่ยังอาจตรวจผ่านก่อนที่อีกตัวจะเขียน ยอดเลยเป็น ${balance}\nปัญหานี้เรียกว่า check-then-act race`,
       },
       total: {
         label: 'เขียนยอดรวมใหม่แทนการบวก',
@@ -39,7 +39,7 @@ export const words: WorkersText = {
   completeFix: 'วิธีแก้ที่ครบต้องมี transaction ด้วย:',
   takeaway: {
     summary:
-      'ข้อความซ้ำเกิดได้แม้ไม่มี crash แค่ worker ช้าก็พอ คำสั่ง SELECT ไม่ถือ lock ดังนั้น worker 2 ตัวจึงตรวจผ่านพร้อมกันได้ ให้ฐานข้อมูลตัดสินด้วย unique constraint',
+      'ข้อความซ้ำเกิดได้แม้ไม่มี crash แค่ worker ช้าก็พอ\nคำสั่ง SELECT ไม่ถือ lock ทำให้ worker 2 ตัวตรวจผ่านพร้อมกันได้\nเราควรให้ฐานข้อมูลตัดสินด้วย unique constraint',
     more: 'เมื่ออยู่ใน transaction คำสั่ง INSERT ตัวที่สองจะรอให้ตัวแรก commit แล้วไม่เพิ่มแถว ส่วนการยืด visibility timeout แค่ทำให้ race เกิดน้อยลง',
   },
   systems: { database: 'ฐานข้อมูล', bank: 'ผู้ให้บริการ', queue: 'DLQ', customer: 'ลูกค้า' },
@@ -105,13 +105,13 @@ export const words: WorkersText = {
   start: 'รัน A เพื่อรับข้อความ แล้วรัน B เพื่อให้ข้อความถูกส่งซ้ำ',
   challenge: 'worker ทั้ง 2 ตัวถือข้อความเดียวกัน ลองสลับรัน A กับ B ดูว่ามีลำดับไหนที่ทำให้ผลผิดหรือไม่',
   outcome: (ending, why) => `${ending}: ${why}`,
-  race: 'worker ทั้ง 2 ตัวตรวจผ่านก่อนที่อีกฝ่ายจะบันทึกผล นี่คือ race แบบ check-then-act',
+  race: 'worker ทั้ง 2 ตัวตรวจผ่านก่อนที่อีกฝ่ายจะบันทึกผล เรียกว่า race แบบ check-then-act',
   explained: {
     paid_twice: 'ไม่มีอะไรหยุด worker ตัวที่สองก่อนเกิด side effect',
     old_value: 'worker ที่ช้าเขียนยอดเก่าทับยอดที่ใหม่กว่า',
     dead_letter_twice: 'worker ทั้ง 2 ตัวย้ายข้อความเข้า DLQ และ DLQ ไม่มีการกันซ้ำ',
   },
-  uniqueKey: 'unique key บน ID ยอมให้ commit ได้ transaction เดียว อีกตัวต้อง rollback นี่คือ idempotent consumer ที่ปลอดภัยทุกลำดับ',
+  uniqueKey: 'unique key บน ID ยอมให้ commit ได้ transaction เดียว อีกตัวต้อง rollback ทำให้ idempotent consumer ตัวนี้ปลอดภัยทุกลำดับ',
   safe: 'ลำดับอื่นทุกลำดับก็ปลอดภัยเช่นกัน',
   lucky: 'ลำดับนี้ปลอดภัย แต่ยังมีลำดับอื่นที่พลาด ย้อนกลับแล้วลองใหม่ หรือดูกรณีแย่ที่สุด',
   alone: 'worker A ทำเสร็จก่อนมีการส่งซ้ำ ย้อนกลับแล้วรัน B ตอนที่ A ยังถือข้อความอยู่',

@@ -1,6 +1,6 @@
 // Consumer lag: the age of the oldest message through an outage and the hour after it, and what is lost.
 
-import { consumerLag, RESTART } from '../decisions.ts';
+import { consumerLag, RESTART, USEFUL_FOR } from '../decisions.ts';
 import { lanesTopic, pacedTimes } from '../lanes/topics/topic.ts';
 import { count } from './count.ts';
 import { HOUR, MINUTE, toneOf } from './topic.ts';
@@ -18,7 +18,8 @@ export interface LagFacts {
 export const consumerLagTopic = lanesTopic<LagFacts>({
   scene: 'useful-age',
   decision: consumerLag,
-  look: {},
+  dials: { code_age: [0, USEFUL_FOR.code, HOUR], notice_age: [0, 10 * MINUTE, USEFUL_FOR.notification] },
+  look: () => ({}),
   times: pacedTimes([RESTART, 70], [RESTART + HOUR, 130]),
   factsOf: ({ partitions, lag, idle_consumers, census, lost }, { figures: { totals } }) => ({
     partitions: partitions.length,
@@ -29,10 +30,9 @@ export const consumerLagTopic = lanesTopic<LagFacts>({
     lostLedger: lost.ledger,
   }),
   words: (text) => text.lag,
-  headline: ({ lagMinutes, lost }, text) => ({
-    label: text.lag.headline,
-    value: text.minutes(lagMinutes),
-    tone: lost > 0 ? undefined : toneOf(lagMinutes > 0),
-    also: { label: text.lag.lost, value: count(lost), tone: lost > 0 ? 'bad' : undefined },
-  }),
+  headline({ lagMinutes, lost }, text, end) {
+    const lag = { label: text.lag.headline, value: text.minutes(lagMinutes) };
+    if (end.lost === 0) return { ...lag, tone: toneOf(lagMinutes > 0) };
+    return { label: text.lag.lost, value: count(lost), tone: 'bad', also: { ...lag, label: text.lag.lag } };
+  },
 });

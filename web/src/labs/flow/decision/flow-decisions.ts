@@ -1,7 +1,7 @@
 // Plays the flow lab's decisions: records each run once, and renders its picture at the player's position.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Scene } from '../../../core/types/flow.ts';
-import { headline } from '../../../ui/decision/headline.ts';
+import type { Parameter, Scene } from '../../../core/types/flow.ts';
+import { type Figure, headline } from '../../../ui/decision/headline.ts';
 import { captionOf, DecisionStep, type DecisionView } from '../../../ui/decision/step.ts';
 import { type Choice, type Decision, linkOf } from '../../../ui/decision/table.ts';
 import { decisionPace } from '../../../ui/player.ts';
@@ -14,6 +14,7 @@ import { Frames } from '../frames.ts';
 import type { Session } from '../session.ts';
 import { flowTexts } from '../words.en.ts';
 import { consumerLagTopic } from './consumer-lag.ts';
+import { dialsPanel } from './dials.ts';
 import { hotPartitionTopic } from './hot-partition.ts';
 import type { LiveTopic, TopicFrame, TopicRecording } from './live-topic.ts';
 import { monitoringTopic } from './monitoring.ts';
@@ -44,6 +45,9 @@ const failureOf = ({ decision }: Choice): Choice => ({ decision, option: undefin
 const revealPicture = ({ currentTarget }: Event): void =>
   (currentTarget as Element).previousElementSibling?.scrollIntoView({ block: 'nearest' });
 
+const durationsOf = ({ times, pausedAt = 0 }: LiveTopic<unknown>): number[] =>
+  decisionPace(times.slice(1 + pausedAt).fill(FRAME_MILLISECONDS));
+
 type RecordedRun = Pick<TopicFrame<unknown>, 'recording' | 'facts'>;
 
 export class FlowDecisions {
@@ -54,6 +58,10 @@ export class FlowDecisions {
   #requested: Choice | undefined;
   /** It stays until the requested run is recorded. */
   #shown: Choice | undefined;
+  /** What the learner has set with the dials, on top of the shown choice. */
+  #settings: Partial<Record<Parameter, number>> = {};
+  /** The run with those settings. It takes the choice's place in the picture. */
+  #dialed: RecordedRun | undefined;
 
   constructor(session: Session) {
     this.#session = session;
@@ -77,6 +85,10 @@ export class FlowDecisions {
     return this.#shown !== undefined && !this.#shown.phase && this.step.isAnswered(this.#shown);
   }
 
+  get isDialed(): boolean {
+    return this.#dialed !== undefined;
+  }
+
   of(scene: string): Decision | undefined {
     return topics.find((topic) => topic.scene === scene)?.decision;
   }
@@ -88,6 +100,8 @@ export class FlowDecisions {
     const { player } = this.step;
     if (!isPressed && choice === this.#shown && choice === this.#requested) return;
     this.#requested = choice;
+    this.#settings = {};
+    this.#dialed = undefined;
     player.pause();
     if (!choice) {
       this.#shown = undefined;
@@ -95,18 +109,42 @@ export class FlowDecisions {
     }
     const topic = topicOf(choice);
     const missing = [...new Set([runLink(choice), choice.decision.failure])].filter((link) => !this.#runs.has(link));
-    if (missing.length > 0) await Promise.all(missing.map((link) => this.#record(topic, link)));
+    const keep = async (link: string) => {
+      const run = await this.#record(topic, link);
+      if (run) this.#runs.set(link, run);
+    };
+    if (missing.length > 0) await Promise.all(missing.map(keep));
     if (choice !== this.#requested || !missing.every((link) => this.#runs.has(link))) return;
     this.#shown = choice;
-    const durations = decisionPace(topic.times.slice(1 + (topic.pausedAt ?? 0)).fill(FRAME_MILLISECONDS));
+    const durations = durationsOf(topic);
     if (choice.phase === 'start') player.show([]);
     else if (isPressed) player.play(durations);
     else player.show(durations);
   }
 
-  async #record(topic: LiveTopic<unknown>, link: string): Promise<void> {
-    const recording = (await this.#session.ask((worker) => worker.record(link, topic.times))) as TopicRecording | undefined;
-    if (recording) this.#runs.set(link, { recording, facts: topic.read(recording) });
+  async #record(topic: LiveTopic<unknown>, link: string, settings = {}): Promise<RecordedRun | undefined> {
+    const recording = (await this.#session.ask((worker) => worker.record(link, topic.times, settings))) as TopicRecording | undefined;
+    return recording && { recording, facts: topic.read(recording) };
+  }
+
+  /** Before the answer, a dial would give it away. */
+  dials(): unknown {
+    const shown = this.#shown;
+    if (!shown || !this.isAnswered) return nothing;
+    const { forms, host } = this.#session;
+    const { dials, implied } = topicOf(shown);
+    const { recording } = this.#frame(shown, 0, this.#dialed);
+    const set = (code: Parameter, value: number) => void this.#dial(shown, { ...this.#settings, ...implied?.[code], [code]: value });
+    return dialsPanel({ dials, parameters: forms.parameters, recording, language: host.language, set });
+  }
+
+  async #dial(shown: Choice, settings: Partial<Record<Parameter, number>>): Promise<void> {
+    this.#settings = settings;
+    const run = await this.#record(topicOf(shown), runLink(shown), settings);
+    if (settings !== this.#settings) return;
+    this.#dialed = run;
+    this.step.player.play(durationsOf(topicOf(shown)));
+    this.#session.host.renderRoot.querySelector('.card.decision')?.scrollIntoView({ block: 'nearest' });
   }
 
   #position(choice: Choice): number {
@@ -117,8 +155,8 @@ export class FlowDecisions {
     return Math.floor(topicOf(choice).times[this.#position(choice)] ?? 0);
   }
 
-  #frame(choice: Choice, position: number): TopicFrame<unknown> {
-    return { ...(this.#runs.get(runLink(choice)) as RecordedRun), position, language: this.#session.host.language, option: choice.option };
+  #frame(choice: Choice, position: number, run = this.#runs.get(runLink(choice))): TopicFrame<unknown> {
+    return { ...(run as RecordedRun), position, language: this.#session.host.language, option: choice.option };
   }
 
   render(actions: Pick<DecisionView<unknown>, 'onward' | 'share'>): unknown {
@@ -128,15 +166,18 @@ export class FlowDecisions {
     const { language, text } = this.#session.host;
     const topic = topicOf(shown);
     const words = topic.words(language);
-    const was = shown.option && topic.headline(this.#frame(failureOf(shown), topic.times.length - 1)).value;
+    const unfixed = shown.option && !this.#dialed ? topic.headline(this.#frame(failureOf(shown), topic.times.length - 1)) : undefined;
+    const note = this.#dialed && flowTexts[language].dialed;
+    const top = (figure: Figure) => {
+      const was = unfixed?.label === figure.label ? unfixed.value : undefined;
+      return headline({ ...figure, caption: note ? text.experiment : captionOf(shown, words), was }, text, step.player);
+    };
     const choice = this.#requested?.decision === shown.decision ? this.#requested : shown;
-    const picture = (
-      frame = this.#frame(shown, this.#position(shown)),
-    ) => html`${headline({ ...topic.headline(frame), caption: captionOf(shown, words), was }, text, step.player)}
+    const picture = (frame = this.#frame(shown, this.#position(shown), this.#dialed)) => html`${top(topic.headline(frame))}
         <div class="outcome" ${keepInView()}>${topic.picture(frame)}</div>
         ${shown.phase === 'start' ? this.#cause(shown, words.button) : this.#experimentControls(shown)}`;
     return html`<div class="card decision" @click=${step.player.onTap}>${playerFrames(step.player, picture)}</div>
-      ${step.dock({ ...actions, choice, words, facts: choice === shown ? this.#frame(shown, 0).facts : undefined })}`;
+      ${step.dock({ ...actions, choice, words, note, facts: choice === shown ? this.#frame(shown, 0).facts : undefined })}`;
   }
 
   #cause(start: Choice, label: string): TemplateResult {
@@ -146,7 +187,7 @@ export class FlowDecisions {
   #experimentControls(shown: Choice): unknown {
     const { analysis, timeline, host, view, length } = this.#session;
     const track = timeline.shown?.tracks[0];
-    if (!analysis.isOpen || !track || !view) return nothing;
+    if (!analysis.isOpen || !track || !view || this.#dialed) return nothing;
     const at = this.#time(shown);
     const inject: Inject = (fault, numbers) => timeline.inject(fault, faultTime(at, timeline.span, length, view), numbers);
     return html`<div class="playback" @click=${revealPicture}>${this.step.player.transport(host.text)}${faultControls(new Frames(track), at, inject, flowTexts[host.language])}</div>`;

@@ -1,9 +1,10 @@
 // What each of the flow lab's decisions supplies: when to record its run, how to read it, and how to draw a frame.
-import type { Scene, Snapshot } from '../../../core/types/flow.ts';
+import type { Parameter, Scene, Snapshot } from '../../../core/types/flow.ts';
 import type { Figure, Headline } from '../../../ui/decision/headline.ts';
 import type { Decision, DecisionWords } from '../../../ui/decision/table.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import type { Recording } from '../flow-answers.ts';
+import type { Dials } from './dials.ts';
 
 export type TopicRecording = Omit<Recording, 'snapshots'> & { snapshots: Required<Snapshot>[] };
 
@@ -24,6 +25,9 @@ export interface LiveTopic<Facts> {
   times: number[];
   /** The position at which step 1 is paused, and from which each run plays. The default is 0. */
   pausedAt?: number;
+  dials: Dials;
+  /** What a dial also sets, because it has no effect otherwise. */
+  implied?: Partial<Record<Parameter, Partial<Record<Parameter, number>>>>;
   read(recording: TopicRecording): Facts;
   /** `button` is the label of the cause button. */
   words(language: Language): DecisionWords<Facts> & { button: string };

@@ -17,7 +17,8 @@ export interface PoisonFacts {
 export const poisonTopic = lanesTopic<PoisonFacts>({
   scene: 'poison',
   decision: poison,
-  look: { isAboutPoison: true },
+  dials: { place: [0, 1], poison: [1000, 3000, 10_000, 30_000] },
+  look: () => ({ isAboutPoison: true }),
   // Slow while the first lane jams, and while the consumers restart.
   times: pacedTimes([15 * SECOND, 40], [2 * MINUTE, 70], [126 * SECOND, 20], [10 * MINUTE, 70]),
   factsOf: ({ partitions, census, lost }) => ({

@@ -18,6 +18,7 @@ export const queueOrLogTopic: LiveTopic<HistoryFacts> = {
   decision: queueOrLog,
   // Five days, then the five minutes in which the new service reads them.
   times: [...range(116).map((step) => (step + 4) * HOUR), ...range(61).map((step) => 5 * DAY + step * 5 * SECOND)],
+  dials: { broker: [0, 1], retention: [DAY, 3 * DAY, 7 * DAY, 14 * DAY] },
   read: ({ figures: { totals } }) => ({ orders: totals.past, read: totals.past_read, missing: totals.past - totals.past_read }),
   words: (language) => stopTexts[language].history,
   headline({ recording, position, language }) {

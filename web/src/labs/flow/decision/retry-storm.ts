@@ -8,7 +8,7 @@ import type { LiveTopic } from './live-topic.ts';
 import { range, SECOND, settingOf, toneOf } from './topic.ts';
 
 export interface StormFacts {
-  /** Orders in the second of the sale. */
+  /** Orders in the second of the sale, to the nearest hundred: a few are called only in the next. */
   burst: number;
   limit: number;
   maxAttempts: number;
@@ -23,11 +23,12 @@ export const retryStormTopic: LiveTopic<StormFacts> = {
   // The waves, then quickly on to the end of the run, when every order of the sale has an outcome.
   times: [...range(161).map((step) => (5 + step / 2) * SECOND), ...range(14).map((step) => (100 + step * 20) * SECOND)],
   pausedAt: 4,
+  dials: { jitter: [0, 1, 2], limit: [75, 150, 300] },
   read(recording) {
     const { census, totals } = recording.figures;
     const producedAt = (time: number) => recording.snapshots.find(({ at }) => at >= time)?.census.produced ?? 0;
     return {
-      burst: producedAt(settingOf(recording, 'burst_until')) - producedAt(settingOf(recording, 'burst_from')),
+      burst: Math.round((producedAt(settingOf(recording, 'burst_until')) - producedAt(settingOf(recording, 'burst_from'))) / 100) * 100,
       limit: settingOf(recording, 'limit'),
       maxAttempts: settingOf(recording, 'budget'),
       failed: census.dead,

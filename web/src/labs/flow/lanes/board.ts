@@ -37,7 +37,7 @@ function lane(run: LanesRun, frame: Frame, index: number, words: LanesText): Tem
   const labels =
     () => html`<span class="backlog">${isHot ? words.hotKey : nothing} ${words.waiting(figure(`waiting-${index}`, state.waiting))}</span>
     ${attempts === null ? nothing : html`<span class="attempts">↻ ${words.attempts(figure(`attempts-${index}`, attempts))}</span>`}`;
-  const isHot = run.hasHotKey && isJammed(laneAt(run.last, index));
+  const isHot = run.hotKey && isJammed(laneAt(run.last, index));
   return html`<div class="lane ${isJam ? 'jammed' : ''} ${isHot ? 'hot' : ''}">
     <div class="bed"><p class="labels">${isJam ? labels() : nothing}</p><div class="belt"></div></div>
     <div class="consumer">${isPool ? faces(frame.consumers) : isDown ? FACES.down : face}</div>
@@ -80,6 +80,7 @@ export function board(run: LanesRun, frame: Frame, words: LanesText): TemplateRe
     <div class="lanes ${run.lanes.length > MAX_TALL_LANES ? 'thin' : ''}">
       ${run.lanes.map((index) => lane(run, frame, index, words))}
       ${run.hasUnassigned ? html`<div class="idle" ?data-empty=${idle === 0}><p>${words.idle(figure('idle', idle))}</p><div>${faces(idle)}</div></div>` : nothing}
+      ${run.hotKey ? html`<p class="legend">${envelopeIcon({ kind: 'hot' })}<span>${words.hotPayment}</span></p>` : nothing}
       ${run.hasKinds ? html`<p class="legend">${envelopeIcon({ kind: 'code', tone: 'stale' })}<span>${words.stale(figure('done-stale', staleDone(frame)))}</span></p>` : nothing}
     </div>
     <div class="boxes">${run.boxes.map((box) => endBox(run, frame, box, words))}</div>`;

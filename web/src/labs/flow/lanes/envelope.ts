@@ -7,6 +7,7 @@ const WIDTH = 40;
 const MARKS = {
   other: 'M18-11 0 3-18-11',
   poison: 'M-6-6 6 6M6-6-6 6',
+  hot: 'M-8 9 0-9 8 9M-5 3H5',
   code: 'M-11-1h2v2h-2zM-1-1h2v2h-2zM9-1h2v2h-2z',
   notification: 'M-8 5q3-3 3-8c1-7 9-7 10 0q0 5 3 8zM-1 9h2',
   ledger: 'M-7 0a7 7 0 0 1 14 0a7 7 0 0 1-14 0M-14 0h1M13 0h1',

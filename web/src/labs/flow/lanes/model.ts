@@ -47,8 +47,8 @@ export interface Look {
   isAboutOrder?: boolean;
   /** Dead letters are drawn as poison messages. */
   isAboutPoison?: boolean;
-  /** The jammed lane is named as the hot merchant's. */
-  hasHotKey?: boolean;
+  /** Merchant A's messages are marked. They are this share of all, from 0 to 1, and in the busiest lane unless they are spread. */
+  hotKey?: { share: number; isSpread: boolean };
 }
 
 /** What stays the same in every frame of a run. */
@@ -78,6 +78,13 @@ export function lanesRun(frames: readonly Frame[], look: Look = {}): LanesRun {
     hasKinds: KINDS.some((kind) => last.done[kind] > 0),
     hasUnassigned: frames.some((frame) => unassigned(frame) > 0),
   };
+}
+
+/** The share of a lane's messages that are merchant A's. */
+export function hotShareIn({ hotKey, last }: LanesRun, lane: number): number {
+  if (!hotKey || hotKey.isSpread) return hotKey?.share ?? 0;
+  const { produced } = laneAt(last, lane);
+  return last.partitions.some((it) => it.produced > produced) ? 0 : (hotKey.share * last.census.produced) / produced;
 }
 
 export const frameAt = ({ frames, last }: LanesRun, position: number): Frame => frames[Math.max(0, position)] ?? last;

@@ -1,6 +1,6 @@
 // Where each envelope is in a frame. An envelope stands for many messages, and lands in a box when the core's count rises.
 import type { Envelope, Place, Stamp } from './envelope.ts';
-import { type Box, countIn, type Frame, frameAt, isJammed, KINDS, kindsIn, type LanesRun, laneAt } from './model.ts';
+import { type Box, countIn, type Frame, frameAt, hotShareIn, isJammed, KINDS, kindsIn, type LanesRun, laneAt } from './model.ts';
 
 export interface Area {
   x: number;
@@ -88,7 +88,7 @@ function backlog(run: LanesRun, position: number, lane: number, belt: Area): Env
   const length = scaled(state.waiting, run.last.census.produced * FULL_LANE, room - 1);
   const stamps = Array.from({ length }, (_, index): Stamp => {
     // Each place keeps its kind, because the sample changes in every frame and would flicker.
-    const kind = kindAt(run, index + lane);
+    const kind = kindAt(run, lane, index);
     const from = Math.floor((index / length) * state.sample.length);
     return { kind, tone: state.sample.find((it, at) => at >= from && it.kind === kind)?.is_stale ? 'stale' : undefined };
   });
@@ -98,7 +98,10 @@ function backlog(run: LanesRun, position: number, lane: number, belt: Area): Env
     .reverse();
 }
 
-const kindAt = ({ hasKinds }: LanesRun, index: number): Stamp['kind'] => (hasKinds && KINDS.at(index % KINDS.length)) || 'other';
+function kindAt(run: LanesRun, lane: number, index: number): Stamp['kind'] {
+  if (Math.abs(scatter(index + lane)) < hotShareIn(run, lane)) return 'hot';
+  return (run.hasKinds && KINDS.at((index + lane) % KINDS.length)) || 'other';
+}
 
 /** A busier lane's envelopes are closer together. The one that will block the lane is the poison message. */
 function arrivals(run: LanesRun, position: number, lane: number, belt: Area): Envelope[] {
@@ -109,7 +112,7 @@ function arrivals(run: LanesRun, position: number, lane: number, belt: Area): En
   const origin = blockedAt < 0 ? scatter(lane) * headway : blockedAt;
   const found: Envelope[] = [];
   for (let index = Math.ceil((position - origin) / headway); origin + index * headway < position + BELT_FRAMES; index++) {
-    const kind = index === 0 && blockedAt >= 0 && position > 0 ? 'poison' : kindAt(run, index + lane);
+    const kind = index === 0 && blockedAt >= 0 && position > 0 ? 'poison' : kindAt(run, lane, index);
     found.push({ kind, ...onBelt(belt, 1 - (origin + index * headway - position) / BELT_FRAMES) });
   }
   return found;

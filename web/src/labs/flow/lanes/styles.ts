@@ -12,7 +12,7 @@ const layout = css`
     display: grid;
     grid-template: auto 1fr / minmax(0, 1fr) clamp(7.75rem, 27%, 19rem);
     gap: 2px clamp(4px, 7cqi - 20px, 56px);
-    min-height: var(--lanes-height, clamp(16rem, 48cqi, 26rem));
+    min-height: var(--lanes-height, max(clamp(16rem, 48cqi, 26rem), var(--picture-height, 0px) - 15rem));
     font-size: clamp(var(--text-xs), 1.6cqi, var(--text-md));
     font-variant-numeric: tabular-nums;
     line-height: 1.6;
@@ -225,7 +225,7 @@ const envelopes = css`
     stroke: var(--card);
     stroke-width: 3;
   }
-  .envelope.code {
+  .envelope:is(.code, .hot) {
     fill: var(--sky);
     stroke: var(--focus);
   }

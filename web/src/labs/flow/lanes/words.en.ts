@@ -9,6 +9,7 @@ export const words = {
   down: 'Consumers down',
   minute: (minute: string) => `Minute ${minute}`,
   hotKey: 'Merchant A:',
+  hotPayment: 'A payment to merchant A',
   waiting: (figure: unknown) => [figure, ' waiting'],
   attempts: (figure: unknown) => [figure, '×'],
   idle: (figure: unknown) => [figure, ' idle, with no partition'],
@@ -25,7 +26,7 @@ export const words = {
   kinds: { code: 'OTP', notification: 'Push', ledger: 'Ledger' },
   valid: 'Valid',
   malformed: 'Malformed',
-  overtook: (account: number, later: number, earlier: number) => `Account ${account}: payment ${later} ran before payment ${earlier}`,
+  overtook: (customer: number, later: number, earlier: number) => `Customer ${customer}: payment ${later} ran before payment ${earlier}`,
 };
 
 export type LanesText = typeof words;

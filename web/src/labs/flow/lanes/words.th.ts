@@ -8,6 +8,7 @@ export const words: LanesText = {
   down: 'consumer หยุดอยู่',
   minute: (minute) => `นาทีที่ ${minute}`,
   hotKey: 'ร้าน A:',
+  hotPayment: 'รายการของร้าน A',
   waiting: (figure) => ['รออยู่ ', figure],
   attempts: (figure) => [figure, ' ครั้ง'],
   idle: (figure) => ['ว่าง ', figure, ' ตัว เพราะไม่มี partition'],
@@ -24,5 +25,5 @@ export const words: LanesText = {
   kinds: { code: 'OTP', notification: 'แจ้งเตือน', ledger: 'ledger' },
   valid: 'ปกติ',
   malformed: 'ผิดรูปแบบ',
-  overtook: (account, later, earlier) => `บัญชี ${account}: รายการที่ ${later} แซงรายการที่ ${earlier}`,
+  overtook: (customer, later, earlier) => `ลูกค้า ${customer}: รายการที่ ${later} แซงรายการที่ ${earlier}`,
 };

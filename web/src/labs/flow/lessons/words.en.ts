@@ -7,7 +7,7 @@ export const lessons: Lessons = {
     setup: 'A poison message fails on every attempt, so retrying it blocks the messages behind it in its partition.',
     worlds: ['Unlimited retries', 'Retry queue + DLQ'],
     summary:
-      'Retrying a poison message in place blocks its whole partition: head-of-line blocking. Retry from a separate delay queue with growing waits (backoff), and move the message to a dead-letter queue (DLQ) after a limit, here 6 attempts. The trade-off: later messages can overtake it.',
+      'Retrying a poison message in place without a limit blocks its whole partition: head-of-line blocking. Retry from a separate delay queue with growing waits (backoff), and move the message to a dead-letter queue (DLQ) after a limit, here 6 attempts. The trade-off: later messages can overtake it.',
     systems: {
       SQS: 'A RedrivePolicy moves a message to the DLQ after maxReceiveCount receives. Head-of-line blocking occurs only within a FIFO message group, not in standard queues.',
       Kafka:
@@ -129,12 +129,13 @@ export const lessons: Lessons = {
     setup: 'Messages are partitioned by merchant, and merchant A sends 40% of the traffic.',
     worlds: ['One hot key', 'Evenly spread keys'],
     summary:
-      'All messages with the same partition key go to one partition, so adding partitions does not relieve a hot key. Choose a finer key, such as the account ID. Order is then guaranteed only within that key.',
+      'All messages with the same partition key go to one partition, so adding partitions does not relieve a hot key. Choose a finer key, such as the customer ID. Order is then guaranteed only within that key.',
     systems: {
-      Kafka: 'The producer hashes the record’s key to choose a partition. Use the account ID as that key to spread one merchant’s traffic.',
-      SQS: 'A FIFO queue gives each MessageGroupId to one consumer at a time. Set it to the account ID, so that accounts are processed in parallel.',
+      Kafka:
+        'The producer hashes the record’s key to choose a partition. Use the customer ID as that key to spread one merchant’s traffic.',
+      SQS: 'A FIFO queue gives each MessageGroupId to one consumer at a time. Set it to the customer ID, so that customers are processed in parallel.',
       RabbitMQ:
-        'A consistent hash exchange sends each routing key to one queue, so a hot key stays hot. Use the account ID as the routing key.',
+        'A consistent hash exchange sends each routing key to one queue, so a hot key stays hot. Use the customer ID as the routing key.',
     },
   },
   'more-partitions': {
@@ -199,11 +200,11 @@ export const lessons: Lessons = {
     setup: 'Messages reach the DLQ every day, but the alert fires only when there are more than 100.',
     worlds: ['Alert above 100', 'Alert above 0'],
     summary:
-      'Alert above zero, not above 100. One held message silences an alarm on the message count (depth), so move held messages to another queue, or alert on growth.',
+      'Alert when the DLQ grows, not when it holds over 100. An alarm on the message count (depth) above zero also works, but only until one held message keeps it above zero.',
     more: 'A CloudWatch alarm notifies only when its state changes, and a held message keeps it in ALARM. An unmonitored DLQ is silent data loss, so give the queue an owner and a runbook. If the alert fires often, fix the cause instead of raising the threshold.',
     systems: {
-      SQS: 'Set a CloudWatch alarm that fires when the DLQ’s ApproximateNumberOfMessagesVisible is above 0.',
-      RabbitMQ: 'Alert when the DLQ’s messages_ready, its count of waiting messages, is above 0.',
+      SQS: 'Set a CloudWatch alarm on the metric math DIFF(m1) > 0, where m1 is the DLQ’s ApproximateNumberOfMessagesVisible. A removal in the same period can hide an arrival. Do not use NumberOfMessagesSent: it does not count automatic moves to a DLQ.',
+      RabbitMQ: 'With per-queue metrics in Prometheus, alert on delta(rabbitmq_queue_messages{queue="orders-dlq"}[5m]) > 0.',
     },
   },
   redrive: {

@@ -7,7 +7,7 @@ export const lessons: Lessons = {
     setup: 'poison message ล้มเหลวทุกครั้ง ระหว่างที่ consumer ยัง retry อยู่ ข้อความข้างหลังใน partition เดียวกันต้องรอทั้งหมด',
     worlds: ['Retry ไม่จำกัด', 'Retry queue + DLQ'],
     summary:
-      'การ retry poison message ใน partition เดิมจะบล็อกทั้ง partition เรียกว่า head-of-line blocking ให้แยกไป retry ใน delay queue โดยรอนานขึ้นทุกครั้ง (backoff) แล้วย้ายเข้า dead-letter queue (DLQ) เมื่อครบกำหนด ในที่นี้คือ 6 ครั้งรวมครั้งแรก ข้อเสียคือข้อความที่มาทีหลังอาจถูกประมวลผลก่อน',
+      'การ retry poison message ใน partition เดิมโดยไม่จำกัดครั้งจะบล็อกทั้ง partition เรียกว่า head-of-line blocking ให้แยกไป retry ใน delay queue โดยรอนานขึ้นทุกครั้ง (backoff) แล้วย้ายเข้า dead-letter queue (DLQ) เมื่อครบกำหนด ในที่นี้คือ 6 ครั้งรวมครั้งแรก ข้อเสียคือข้อความที่มาทีหลังอาจถูกประมวลผลก่อน',
     systems: {
       SQS: 'RedrivePolicy ย้ายข้อความเข้า DLQ เมื่อรับครบ maxReceiveCount ครั้งแล้วยังไม่สำเร็จ ส่วน head-of-line blocking เกิดเฉพาะใน message group ของคิว FIFO ไม่เกิดกับคิวแบบ standard',
       Kafka:
@@ -122,11 +122,11 @@ export const lessons: Lessons = {
     setup: 'แบ่ง partition ตามร้านค้า แต่ 40% ของข้อความมาจากร้าน A',
     worlds: ['มี hot key', 'Key กระจายเท่ากัน'],
     summary:
-      'ข้อความที่มี partition key เดียวกันไปลง partition เดียวกันเสมอ เพิ่ม partition จึงไม่ช่วยแก้ hot key ให้เลือก key ที่ละเอียดขึ้น เช่น account ID โดยจะรับประกันลำดับได้เฉพาะภายใน key นั้น',
+      'ข้อความที่มี partition key เดียวกันไปลง partition เดียวกันเสมอ เพิ่ม partition จึงไม่ช่วยแก้ hot key ให้เลือก key ที่ละเอียดขึ้น เช่น ID ของลูกค้า โดยจะรับประกันลำดับได้เฉพาะภายใน key นั้น',
     systems: {
-      Kafka: 'producer เลือก partition จาก hash ของ key ใน record จึงควรใช้ ID ของบัญชีเป็น key เพื่อกระจายข้อความของร้านเดียวไปหลาย partition',
-      SQS: 'คิว FIFO ส่งข้อความที่มี MessageGroupId เดียวกันให้ consumer ทีละตัว ให้ตั้งค่านี้เป็น ID ของบัญชี เพื่อประมวลผลหลายบัญชีพร้อมกัน',
-      RabbitMQ: 'consistent hash exchange ส่ง routing key เดียวกันเข้าคิวเดียวกัน จึงไม่ได้แก้ hot key ด้วยตัวเอง ให้ใช้ ID ของบัญชีเป็น routing key',
+      Kafka: 'producer เลือก partition จาก hash ของ key ใน record จึงควรใช้ ID ของลูกค้าเป็น key เพื่อกระจายข้อความของร้านเดียวไปหลาย partition',
+      SQS: 'คิว FIFO ส่งข้อความที่มี MessageGroupId เดียวกันให้ consumer ทีละตัว ให้ตั้งค่านี้เป็น ID ของลูกค้า เพื่อประมวลผลรายการของลูกค้าหลายคนพร้อมกัน',
+      RabbitMQ: 'consistent hash exchange ส่ง routing key เดียวกันเข้าคิวเดียวกัน จึงไม่ได้แก้ hot key ด้วยตัวเอง ให้ใช้ ID ของลูกค้าเป็น routing key',
     },
   },
   'more-partitions': {
@@ -188,11 +188,11 @@ export const lessons: Lessons = {
     setup: 'มีข้อความเข้า DLQ ทุกวัน แต่ alert เตือนเมื่อเกิน 100 ข้อความเท่านั้น',
     worlds: ['เตือนเมื่อเกิน 100', 'เตือนตั้งแต่ข้อความแรก'],
     summary:
-      'ให้ตั้ง alert ตั้งแต่ข้อความแรก ไม่ใช่รอให้เกิน 100 แต่ข้อความที่ Hold ไว้เพียงข้อความเดียวจะทำให้ alert ตามจำนวนที่ค้าง (depth alarm) ไม่เตือนอีก จึงต้องย้ายข้อความนั้นไปคิวอื่น หรือเตือนเมื่อจำนวนเพิ่มขึ้น',
+      'ให้ตั้ง alert เมื่อข้อความใน DLQ เพิ่มขึ้น ไม่ใช่รอให้เกิน 100\nจะเตือนเมื่อจำนวนที่ค้าง (depth) มากกว่า 0 ก็ได้ แต่ถ้ามีข้อความที่ Hold ค้างไว้แม้ข้อความเดียว alert แบบนั้นจะไม่เตือนอีก',
     more: 'CloudWatch alarm เตือนเฉพาะตอนที่สถานะเปลี่ยน และข้อความที่ Hold ไว้ทำให้สถานะค้างที่ ALARM ส่วน DLQ ที่ไม่มีใครดูเท่ากับข้อมูลหายโดยไม่รู้ตัว จึงต้องกำหนดผู้รับผิดชอบพร้อม runbook ถ้า alert เตือนบ่อย ให้แก้ต้นเหตุแทนการขยับเกณฑ์ขึ้น',
     systems: {
-      SQS: 'ตั้ง CloudWatch alarm ให้เตือนเมื่อ ApproximateNumberOfMessagesVisible ของ DLQ มากกว่า 0',
-      RabbitMQ: 'ตั้ง alert ให้เตือนเมื่อ messages_ready (จำนวนข้อความที่รออยู่) ของ DLQ มากกว่า 0',
+      SQS: 'ตั้ง CloudWatch alarm ด้วย metric math DIFF(m1) > 0 โดย m1 คือ ApproximateNumberOfMessagesVisible ของ DLQ ถ้ามีการลบข้อความในช่วงเดียวกัน อาจมองไม่เห็นข้อความที่เข้ามาใหม่ และอย่าใช้ NumberOfMessagesSent เพราะไม่นับข้อความที่ย้ายเข้า DLQ โดยอัตโนมัติ',
+      RabbitMQ: 'เปิด metric รายคิวใน Prometheus แล้วตั้ง alert ที่ delta(rabbitmq_queue_messages{queue="orders-dlq"}[5m]) > 0',
     },
   },
   redrive: {

@@ -9,7 +9,7 @@ export const callsChartStyles = css`
     grid-template-columns: 3em minmax(0, 1fr);
     & .plot {
       grid-column: 2;
-      height: calc(var(--unit) * 9);
+      height: calc(var(--unit) * 7.5);
     }
     & .ticks {
       grid-column: 2;
@@ -58,7 +58,7 @@ export function callsChart({ snapshots, first, now, last, setting, words: { stor
   const [limit, sale] = [setting('limit'), setting('burst_from')];
   const length = (all.at(-1)?.until ?? last.at) - first.at;
   // The scale follows the new orders, which no retry policy changes. On a linear one, the limit would be a few pixels high.
-  const top = Math.round(Math.max(1, 4 * limit, ...all.map(({ orders }) => orders)));
+  const top = Number(Math.max(1, 4 * limit, ...all.map(({ orders }) => orders)).toPrecision(2));
   const height = (calls: number) => Math.min(100, Math.sqrt(calls / top) * 85);
   const x = (time: number) => (((time - first.at) * 100) / length).toFixed(2);
   const path = (calls: (bar: Bar) => number) =>
@@ -66,9 +66,7 @@ export function callsChart({ snapshots, first, now, last, setting, words: { stor
   const total = ({ accepted, refused }: Bar) => accepted + refused;
   const deadline = sale + setting('promise');
   const hasSale = setting('burst_until') > sale && sale >= first.at && deadline <= first.at + length && deadline - sale > length / 2;
-  return html`<p class="ends">
-      <span>${storm.peak(units.count(Math.round(Math.max(0, ...bars.map(total)))))}</span> <b>${units.short(now.at)}</b>
-    </p>
+  return html`<p>${storm.peak(units.count(Math.round(Math.max(0, ...bars.map(total)))))}</p>
     <div class="calls" aria-hidden="true">
       <div class="plot">
         <svg viewBox="0 -100 100 100" preserveAspectRatio="none">

@@ -50,11 +50,6 @@ export const pagerStyles = css`
     & .waits {
       height: calc(var(--unit) * 3.8);
     }
-    & .silenced {
-      padding-inline: var(--space-2);
-      border: 1px dashed var(--held);
-      border-inline-start: 2px solid var(--aside);
-    }
   }
 `;
 
@@ -95,13 +90,6 @@ function onCall({ now, last, index, setting, words: { pager }, units }: SceneFra
   </p>`;
 }
 
-/** A depth alarm notifies only when its state changes, so it is silent for as long as the DLQ does not empty. */
-function depthAlarm(past: State[], { now, setting, words: { pager } }: SceneFrame): unknown {
-  if (!isPaging(setting) || setting('alert') > 0) return nothing;
-  const isSilenced = now.pages > 1 && past.every((it) => it.pages === 0 || it.census.dead > 0);
-  return isSilenced ? html`<span>${pager.depthAlarm}</span> <p class="silenced" data-tone="bad">${pager.silenced}</p>` : nothing;
-}
-
 function history(frame: SceneFrame): TemplateResult {
   const { snapshots, index, first, now, last, setting, words, units } = frame;
   const past = snapshots.slice(0, index + 1);
@@ -122,7 +110,6 @@ function history(frame: SceneFrame): TemplateResult {
     <span aria-hidden="true">${words.pager.marks[field]}</span> ${plot('marks', field === 'pages' ? 'aside' : 'good', marks.join(''))}
     <span></span>
     <p class="ticks" aria-hidden="true">${ticks.map((time) => html`<span .style=${`left: ${percent(time, length)}`}>${label(first.at + time)}</span>`)}</p>
-    ${depthAlarm(past, frame)}
   </div>`;
 }
 

@@ -18,6 +18,9 @@ export const stormStyles = css`
     gap: var(--space-1);
     min-height: calc(var(--unit) * 8);
   }
+  .storm .totals {
+    text-align: end;
+  }
   .storm .retries {
     display: grid;
     grid-template-rows: auto 1fr;
@@ -77,11 +80,12 @@ function results({ census, late }: State, { words: { storm }, units }: SceneFram
 }
 
 export function storm(frame: SceneFrame): TemplateResult {
-  const { snapshots, index, now, setting, words, units } = frame;
+  const { snapshots, index, now, last, setting, words, units } = frame;
   const { delayed } = now.census;
-  const isOverloaded = now.throttled > (snapshots[index - 4] ?? now).throttled;
+  const isOverloaded = now !== last && now.throttled > (snapshots[index - 4] ?? now).throttled;
   const heap = Math.min(COLUMNS * ROWS, Math.ceil((2 * delayed) / Math.max(2, setting('limit'))));
   return html`<div class="scene storm">
+    ${frame.hasChart ? html`<p class="totals">${words.storm.totals(units.short(now.at), units.count(setting('rate') / 60))}</p>` : nothing}
     <div class="system">
       <div class="box retries" data-tone=${delayed > 0 ? 'aside' : nothing}>
         <p class="ends">${words.storm.waiting} <b data-count="delayed">${units.count(delayed)}</b></p>

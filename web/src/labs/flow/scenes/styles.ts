@@ -3,7 +3,7 @@ import { css } from 'lit';
 
 export const sceneStyles = css`
   .scene {
-    --unit: clamp(10.5px, 2.3cqi, 22px);
+    --unit: max(clamp(10.5px, 2.3cqi, 22px), min(3.2cqi, var(--picture-height, 0px) / 19 - 12px));
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: calc(var(--unit) * 0.35);

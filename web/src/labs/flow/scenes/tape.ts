@@ -90,9 +90,16 @@ export const tapeStyles = css`
   }
 `;
 
-function reader(side: string, name: string, offset: number | undefined, { last, setting, words, units }: SceneFrame): TemplateResult {
-  const position =
-    offset === undefined ? words.tape.notStarted : words.tape[setting('broker') === 1 ? 'offset' : 'position'](units.count(offset));
+/** A decision counts only the orders from before the new service started, so that its picture has one total. */
+const counted = (offset: number, { last, hasChart }: SceneFrame): number =>
+  Math.min(offset, (hasChart && last.offsets.joined?.[0]) || offset);
+
+/** A queue has no offsets, so its reader says how many orders it has `read`. */
+function reader(side: string, name: string, offset: number | undefined, read: number, frame: SceneFrame): TemplateResult {
+  const { last, setting, words, units } = frame;
+  const started = (at: number) =>
+    setting('broker') === 1 ? words.tape.offset(units.count(counted(at, frame))) : words.tape.position(units.count(counted(read, frame)));
+  const position = offset === undefined ? words.tape.notStarted : started(offset);
   return html`<p class="reader ${side}" ?data-stopped=${offset === undefined} .style=${`--x: ${percent(offset ?? 0, last.offsets.end)}`}>
     <i></i><span>${cast('worker', 36)}<b>${name}</b> ${position}</span>
   </p>`;
@@ -108,8 +115,10 @@ function cells(total: number, cellAt: (offset: number) => { kind: string; rise?:
   </div>`;
 }
 
-function broker({ now, last, setting, words: { tape }, units }: SceneFrame): TemplateResult {
-  const { deleted, end } = now.offsets;
+function broker(frame: SceneFrame): TemplateResult {
+  const { now, last, setting, units } = frame;
+  const { tape } = frame.words;
+  const [deleted, end] = [counted(now.offsets.deleted, frame), counted(now.offsets.end, frame)];
   const retention = setting('retention');
   const age = retention > 0 && retention % DAY === 0 ? tape.days(retention / DAY) : units.time(retention);
   const isLog = setting('broker') === 1;
@@ -144,7 +153,6 @@ function report({ now, last, words: { tape }, units }: SceneFrame): TemplateResu
     <p class="ends">
       <span data-tone=${missed > 0 ? 'bad' : nothing}>${tape.missing} <b data-count="missing">${units.count(missed)}</b></span>
       <span data-tone=${read > 0 ? 'good' : nothing}>${tape.read} <b data-count="read">${units.count(read)}</b></span>
-      ${offsets.joined ? html`<span>${tape.newer} <b data-count="newer">${units.count(offsets.end - past)}</b></span>` : nothing}
     </p>
   </div>`;
 }
@@ -153,7 +161,7 @@ export function tape(frame: SceneFrame): TemplateResult {
   const { now, last, words, units } = frame;
   return html`<div class="scene tape">
     <p class="ends"><span>${words.tape.order}</span> <b>${last.at > DAY ? words.day(Math.floor(now.at / DAY) + 1) : units.short(now.at)}</b></p>
-    ${reader('above', words.tape.billing, now.offsets.offset, frame)} ${broker(frame)}
-    ${reader('below', words.tape.service, now.offsets.joined?.[1], frame)} ${report(frame)}
+    ${reader('above', words.tape.billing, now.offsets.offset, now.offsets.offset, frame)} ${broker(frame)}
+    ${reader('below', words.tape.service, now.offsets.joined?.[1], now.past_read, frame)} ${report(frame)}
   </div>`;
 }

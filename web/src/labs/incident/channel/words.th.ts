@@ -22,7 +22,7 @@ export const words: ChannelText = {
     ticket: () => 'ได้รับ ticket ',
     other: () => 'ได้รับบริการ',
   },
-  duplicated: (customer, effect) => `ลูกค้า ${customer} แจ้งว่า${effect}ซ้ำสองครั้งค่ะ!`,
+  duplicated: (customer, effect) => `ลูกค้า ${customer} แจ้งว่า${effect}สองรอบค่ะ!`,
   superseded: (customer, effect) => `ลูกค้า ${customer} ${effect}ทั้งที่รายการนี้ปิดไปแล้วค่ะ!`,
   expired: (customer, effect) => `ลูกค้า ${customer} ${effect}ทั้งที่รายการหมดอายุแล้วค่ะ!`,
   lost: (customer, effect) => `ลูกค้า ${customer} ยังไม่${effect}แต่รายการหายไปแล้วค่ะ!`,

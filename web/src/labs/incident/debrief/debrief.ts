@@ -12,6 +12,7 @@ import { fold, foldStyles } from '../../../ui/fold.ts';
 import { HandIn, handInStyles } from '../../../ui/hand-in.ts';
 import { icon } from '../../../ui/icon.ts';
 import { keepInView } from '../../../ui/stop-layout.ts';
+import { withoutJoiners } from '../../../ui/text/joiners.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { levelsTexts } from '../../../ui/text/levels.ts';
 import { variantName } from '../address.ts';
@@ -119,7 +120,7 @@ export class IncidentDebriefElement extends LitElement {
   #note(debrief: Debrief): TemplateResult {
     const words = this.#words.note;
     const { screen } = this.view;
-    const note = incidentNote(screen, debrief, this.language);
+    const note = withoutJoiners(incidentNote(screen, debrief, this.language));
     const copyNote = async () => {
       this.noteCopied = await copy(note);
     };

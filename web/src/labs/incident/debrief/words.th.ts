@@ -60,7 +60,7 @@ export const words: DebriefText = {
     title: 'ต้องผ่านครบทุกข้อ',
     met: 'ผ่าน:',
     notMet: 'ไม่ผ่าน:',
-    harm: 'ไม่มีงานซ้ำ สูญหาย หรือทำทั้งที่ไม่ต้องการ',
+    harm: 'ไม่มีงานซ้ำ ไม่มีงานหาย และไม่รันงานที่ยกเลิกไปแล้ว',
     harmCounts: (duplicated, unwanted, lost) =>
       [
         duplicated && `มีงานซ้ำ ${duplicated} รายการ`,

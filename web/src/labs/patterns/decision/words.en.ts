@@ -92,7 +92,7 @@ export const decisions = {
           verdict: 'This is read_committed.',
           isPartial: true,
           why: ({ payments }: Facts) =>
-            `It hides aborted records, which readers see by default. But the bank still made ${payments} payments.`,
+            `It hides aborted records, which the Java client reads by default. But the bank still made ${payments} payments.`,
         },
       },
     },

@@ -11,25 +11,25 @@ const paymentSentence = ({ payments, receipts }: Facts): string => `ธนาค
 export const decisions: Shape<typeof english> = {
   questions: {
     outbox: {
-      unfixed: 'บันทึกออ⁠เด⁠อร์ แล้วจึง publish',
+      unfixed: 'บันทึกออเดอร์ แล้วค่อย publish',
       cause: {
-        setup: '[worker:Service] บันทึกออ⁠เด⁠อร์ลง [database:ฐานข้อมูล] แล้ว publish [message:event] เพื่อสั่งจัดส่ง',
+        setup: '[worker:Service] บันทึกออเดอร์ลง [database:ฐานข้อมูล] แล้ว publish [message:event] เพื่อสั่งจัดส่ง',
         ask: 'ลองทำให้ service crash ระหว่างการเขียนสองแห่งนี้',
       },
-      failure: () => 'Service บันทึกออ⁠เด⁠อร์แล้ว แต่ crash ก่อน publish event ร้านจึงไม่ได้จัดส่ง นี่คือปัญหา dual write',
-      question: 'แก้อย่างไรให้จัดส่งครบ และเฉพาะออ⁠เด⁠อร์ที่บันทึก?',
-      result: ({ orders }) => (orders > 0 ? 'ไม่ได้ส่ง' : 'ไม่มีออ⁠เด⁠อร์'),
+      failure: () => 'Service บันทึกออเดอร์แล้ว แต่ crash ก่อนส่ง event\nร้านเลยไม่ได้จัดส่ง ปัญหานี้เรียกว่า dual write',
+      question: 'ทำอย่างไรให้ทุกออเดอร์ได้ส่ง และไม่ส่งของที่ไม่มีออเดอร์?',
+      result: ({ orders }) => (orders > 0 ? 'ไม่ได้ส่ง' : 'ไม่มีออเดอร์'),
       options: {
         outbox: {
-          label: 'บันทึก event คู่ออ⁠เด⁠อร์ แล้วค่อยส่ง',
-          verdict: 'นี่คือ transactional outbox:',
+          label: 'บันทึก event คู่ออเดอร์ แล้วค่อยส่ง',
+          verdict: 'วิธีนี้เรียกว่า transactional outbox:',
           isPartial: true,
-          why: () => 'ไม่มี event หายแล้ว แต่ตัวส่ง event (relay) อาจส่งซ้ำหลัง crash ฝั่ง consumer จึงต้องข้ามตัวซ้ำ',
+          why: () => 'ไม่มี event หายแล้ว แต่ตัวส่ง event (relay) อาจส่งซ้ำหลัง crash\nฝั่ง consumer ต้องข้ามตัวที่ซ้ำเอง',
         },
         publishFirst: {
           label: 'Publish ก่อน commit',
           verdict: 'แค่ย้ายช่องโหว่:',
-          why: ({ parcels }) => `คราวนี้ event ไม่หาย แต่ crash ที่จุดเดิมทำให้ร้านส่งพัสดุ ${parcels} ชิ้นโดยไม่มีออ⁠เด⁠อร์`,
+          why: ({ parcels }) => `คราวนี้ event ไม่หาย แต่ crash ที่จุดเดิมทำให้ร้านส่งพัสดุ ${parcels} ชิ้นโดยไม่มีออเดอร์`,
         },
         dedup: {
           label: 'ทำ consumer ให้ idempotent',
@@ -41,10 +41,10 @@ export const decisions: Shape<typeof english> = {
     upsert: {
       unfixed: 'Upsert: เพิ่มหรือเขียนทับแถว',
       cause: {
-        setup: `[customer:ลูกค้า] ย้ายไป${city(1)} แล้วย้ายไป${city(2)} แต่ละ [message:ข้อความ] จะเขียนทับที่อยู่ลูกค้าใน [database:ฐานข้อมูล]`,
+        setup: `[customer:ลูกค้า] ย้ายไป${city(1)} แล้วย้ายไป${city(2)}\nแต่ละ [message:ข้อความ] จะเขียนทับที่อยู่ลูกค้าใน [database:ฐานข้อมูล]`,
         ask: 'ลองทำให้ข้อความแรกมาช้า เหมือนไปค้างใน DLQ',
       },
-      failure: ({ version }) => `ลูกค้าย้ายบ้านสองครั้ง แต่ข้อความของครั้งแรกมาถึงทีหลัง ที่อยู่จึงกลับไปเป็น${city(version)}`,
+      failure: ({ version }) => `ลูกค้าย้ายบ้านสองครั้ง แต่ข้อความของครั้งแรกมาถึงทีหลัง\nที่อยู่เลยกลับไปเป็น${city(version)}`,
       question: 'แก้อย่างไรให้ที่อยู่ล่าสุดไม่ถูกทับ?',
       result: ({ version }) => city(version),
       options: {
@@ -60,8 +60,8 @@ export const decisions: Shape<typeof english> = {
         },
         guard: {
           label: 'เทียบ version ตอนเขียน',
-          verdict: 'นี่คือ version guard:',
-          why: ({ version }) => `เขียนเฉพาะ version ที่ใหม่กว่า ที่อยู่จึงยังเป็น${city(version)}โดยไม่ต้องมีตาราง เหมาะกับข้อความที่มีสถานะใหม่ครบทั้งก้อน`,
+          verdict: 'วิธีนี้เรียกว่า version guard:',
+          why: ({ version }) => `เราเขียนเฉพาะ version ที่ใหม่กว่า ที่อยู่เลยยังเป็น${city(version)} โดยไม่ต้องมีตาราง\nเหมาะกับข้อความที่มีสถานะใหม่ครบทั้งก้อน`,
         },
       },
     },
@@ -74,7 +74,7 @@ export const decisions: Shape<typeof english> = {
         harmless: (facts) => `${paymentSentence(facts)} เพราะตอน crash ยังไม่ได้เขียนใบเสร็จ ลองให้ crash ช้ากว่านี้`,
       },
       failure: ({ receipts, payments }) =>
-        `Worker crash หลังเขียนใบเสร็จแล้วเริ่มใหม่ แม้เปิด exactly-once ก็ยังได้ใบเสร็จ ${receipts} ใบ และจ่าย ${payments} ครั้ง`,
+        `Worker เขียนใบเสร็จแล้ว crash จากนั้นก็เริ่มใหม่\nแม้เปิด exactly-once ก็ยังได้ใบเสร็จ ${receipts} ใบ และจ่าย ${payments} ครั้ง`,
       question: 'ข้อแรก แก้อย่างไรให้ปลายทางเห็นใบเสร็จใบเดียว?',
       result: ({ receipts }) => `${receipts} ใบ`,
       options: {
@@ -85,9 +85,9 @@ export const decisions: Shape<typeof english> = {
         },
         isolation: {
           label: 'เปลี่ยน isolation level ฝั่งอ่าน',
-          verdict: 'นี่คือ read_committed:',
+          verdict: 'ตั้งเป็น read_committed:',
           isPartial: true,
-          why: ({ payments }) => `ค่านี้ซ่อน record ที่ถูก abort ซึ่งปกติฝั่งอ่านจะเห็น แต่ธนาคารยังจ่าย ${payments} ครั้ง`,
+          why: ({ payments }) => `ค่านี้ซ่อน record ที่ถูก abort ซึ่งปกติ Java client จะอ่านด้วย\nแต่ธนาคารยังจ่าย ${payments} ครั้ง`,
         },
       },
     },
@@ -99,8 +99,9 @@ export const decisions: Shape<typeof english> = {
       options: {
         key: {
           label: KEY,
-          verdict: 'นี่คือ effectively-once:',
-          why: ({ payments }) => `เรียกซ้ำแต่จ่าย ${payments} ครั้ง ส่วน exactly-once มีผลแค่ใน Kafka ทุก request ที่ออกไปข้างนอกจึงต้อง idempotent เอง`,
+          verdict: 'ผลแบบนี้เรียกว่า effectively-once:',
+          why: ({ payments }) =>
+            `worker เรียกซ้ำแต่ธนาคารจ่าย ${payments} ครั้ง\nExactly-once มีผลแค่ใน Kafka ทุก request ที่ออกไปข้างนอกต้อง idempotent เอง`,
         },
         idempotence: {
           label: 'ทำ Kafka producer ให้ idempotent',
@@ -127,11 +128,11 @@ export const decisions: Shape<typeof english> = {
       commit: 'จบ transaction',
     },
     outbox: {
-      result: ({ orders, parcels }) => `${orders} ออ⁠เด⁠อร์ พัสดุ ${parcels} ชิ้น`,
+      result: ({ orders, parcels }) => `${orders} ออเดอร์ พัสดุ ${parcels} ชิ้น`,
       sentence: ({ orders, parcels }) => {
         if (parcels > 1) return `แถวนี้ยังไม่ถูก mark ว่าส่งแล้ว ตัว relay จึง publish ซ้ำ และร้านส่งพัสดุ ${parcels} ชิ้น`;
         if (parcels === orders) return 'แถวที่รอส่งยังอยู่หลัง crash ตัว relay จึง publish ได้ และร้านจัดส่งครั้งเดียว';
-        return orders > 0 ? 'Event ไม่ถูก publish ร้านจึงไม่ได้จัดส่งออ⁠เด⁠อร์' : 'ร้านส่งพัสดุไปแล้ว แต่ไม่ได้บันทึกออ⁠เด⁠อร์';
+        return orders > 0 ? 'Event ไม่ถูก publish ร้านจึงไม่ได้จัดส่งออเดอร์' : 'ร้านส่งพัสดุไปแล้ว แต่ไม่ได้บันทึกออเดอร์';
       },
     },
     payment: { result: ({ receipts, payments }) => `${receipts} ใบ จ่าย ${payments} ครั้ง`, sentence: paymentSentence },

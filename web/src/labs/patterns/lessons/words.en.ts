@@ -54,7 +54,7 @@ export const lessons: Record<PatternName, Lesson> = {
       more: 'End to end, the honest promise is effectively-once: at-least-once delivery plus idempotent processing.',
       systems: {
         Kafka:
-          'Give the producer a transactional.id, and commit offsets with sendOffsetsToTransaction, not auto-commit. Set isolation.level=read_committed on consumers: by default, they read aborted records too.',
+          'Give the producer a transactional.id, and commit offsets with sendOffsetsToTransaction, not auto-commit. Set isolation.level=read_committed on consumers: the Java client reads aborted records by default. Clients built on librdkafka default to read_committed.',
         SQS: 'FIFO deduplication drops repeated sends for 5 minutes. It does not cover what a consumer does.',
         Stripe: 'A retry with the same Idempotency-Key and the same parameters returns the first result.',
       },

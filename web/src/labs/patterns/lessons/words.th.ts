@@ -37,7 +37,7 @@ export const lessons: Record<PatternName, Lesson> = {
       more: 'สิ่งที่รับประกันได้จริงแบบ end-to-end คือ effectively-once: การส่งแบบ at-least-once บวกการประมวลผลแบบ idempotent',
       systems: {
         Kafka:
-          'ตั้ง transactional.id ที่ producer และ commit offset ด้วย sendOffsetsToTransaction แทน auto-commit ส่วน consumer ต้องตั้ง isolation.level=read_committed เพราะค่าเริ่มต้นจะอ่าน record ที่ถูก abort ด้วย',
+          'ตั้ง transactional.id ที่ producer และ commit offset ด้วย sendOffsetsToTransaction แทน auto-commit ส่วน consumer ต้องตั้ง isolation.level=read_committed เพราะโดยค่าเริ่มต้น Java client จะอ่าน record ที่ถูก abort ด้วย ส่วน librdkafka ใช้ read_committed เป็นค่าเริ่มต้น',
         SQS: 'FIFO deduplication ทิ้งการส่งซ้ำภายใน 5 นาที แต่ไม่ครอบคลุมสิ่งที่ consumer ทำ',
         Stripe: 'retry ด้วย Idempotency-Key และพารามิเตอร์เดิมจะได้ผลของครั้งแรก',
       },

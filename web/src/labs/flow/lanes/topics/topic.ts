@@ -13,20 +13,22 @@ export function pacedTimes(...stretches: [until: number, frames: number][]): num
   return [0, ...times];
 }
 
-interface LanesTopic<Facts> extends Pick<LiveTopic<Facts>, 'scene' | 'decision' | 'times'> {
-  look: Look;
+interface LanesTopic<Facts> extends Pick<LiveTopic<Facts>, 'scene' | 'decision' | 'times' | 'dials' | 'implied'> {
+  look(recording: TopicRecording): Look;
   factsOf(frame: Frame, recording: TopicRecording): Facts;
   words(text: LaneTopicsText): ReturnType<LiveTopic<Facts>['words']>;
-  headline(facts: Facts, text: LaneTopicsText): ReturnType<LiveTopic<Facts>['headline']>;
+  /** A harm that the run has by its `end` is the headline from its start. */
+  headline(facts: Facts, text: LaneTopicsText, end: Facts): ReturnType<LiveTopic<Facts>['headline']>;
 }
 
-export function lanesTopic<Facts>({ factsOf, words, headline, ...topic }: LanesTopic<Facts>): LiveTopic<Facts> & { look: Look } {
+export function lanesTopic<Facts>({ factsOf, words, headline, look, ...topic }: LanesTopic<Facts>): LiveTopic<Facts> {
   const factsAt = (recording: TopicRecording, position: number) => factsOf(recording.snapshots.at(position) as Frame, recording);
   return {
     ...topic,
     read: (recording) => factsAt(recording, -1),
     words: (language) => words(laneTopicsTexts[language]),
-    headline: ({ recording, position, language }) => headline(factsAt(recording, position), laneTopicsTexts[language]),
-    picture: ({ recording: { snapshots }, position, language }) => lanesPicture({ snapshots, position, language, look: topic.look }),
+    headline: ({ recording, position, language, facts }) => headline(factsAt(recording, position), laneTopicsTexts[language], facts),
+    picture: ({ recording, position, language }) =>
+      lanesPicture({ snapshots: recording.snapshots, position, language, look: look(recording) }),
   };
 }

@@ -34,28 +34,30 @@ const poison: DecisionWords<PoisonFacts> & Record<'button' | 'headline', string>
     park: {
       label: 'Retry it from another queue',
       verdict: 'This is a retry queue with a DLQ.',
-      why: ({ parked }) => `Retries wait outside the partition, which ends head-of-line blocking. The DLQ keeps ${parked} poison messages.`,
+      why: ({ parked }) =>
+        `Retries wait outside the partition, which ends head-of-line blocking. So far, the DLQ keeps ${parked} poison messages.`,
     },
   },
 };
 
-const hot: DecisionWords<HotFacts> & Record<'button' | 'headline' | 'outOfOrder', string> = {
+const hot: DecisionWords<HotFacts> & Record<'button' | 'headline' | 'outOfOrder' | 'wait', string> = {
   cause: {
     setup: 'A merchant’s [message:payments] all go to one partition: a part of the log that one [worker:consumer] reads in order.',
     ask: 'What if one merchant gets very busy?',
   },
   button: 'Start merchant A’s sale',
   headline: 'Longest wait of a payment',
-  outOfOrder: 'Out of order',
+  outOfOrder: 'Payments out of order',
+  wait: 'Wait',
   unfixed: 'Partitioned by merchant',
   failure: ({ backlog }) => `All of merchant A’s customers share one partition, where ${count(backlog)} payments wait.`,
-  question: 'How do you cut the wait, so that no withdrawal overtakes its deposit?',
+  question: 'How do you cut the wait, and keep each customer’s payments in order?',
   result: ({ reordered, waitSeconds }) => (reordered > 0 ? `${count(reordered)} reordered` : `${waitSeconds} s`),
   options: {
     account: {
-      label: 'Partition by account ID',
+      label: 'Partition by customer ID',
       verdict: 'This is a finer partition key.',
-      why: () => 'It spreads the hot key out. Order now holds per account, and no longer per merchant.',
+      why: () => 'It spreads the hot key out. Order now holds per customer, and no longer per merchant.',
     },
     double: {
       label: 'Double partitions and consumers',
@@ -65,19 +67,20 @@ const hot: DecisionWords<HotFacts> & Record<'button' | 'headline' | 'outOfOrder'
     shared: {
       label: 'Use one shared queue',
       verdict: 'Fast, but out of order.',
-      why: () => 'Two consumers can take the same account’s payments, and the later one can finish first.',
+      why: () => 'Two consumers can take the same customer’s payments, and the later one can finish first.',
     },
   },
 };
 
-const lag: DecisionWords<LagFacts> & Record<'button' | 'headline' | 'lost', string> = {
+const lag: DecisionWords<LagFacts> & Record<'button' | 'headline' | 'lost' | 'lag', string> = {
   cause: {
     setup: `The [worker:consumers] handle three kinds of [message:message]. A login code (OTP) is useful for ${USEFUL_FOR.code / MINUTE} minutes, and a push notification for ${USEFUL_FOR.notification / MINUTE}. A ledger event records money.`,
     ask: 'What does an outage leave behind?',
   },
   button: 'Stop the consumers for two hours',
   headline: 'Oldest message (lag)',
-  lost: 'Lost',
+  lost: 'Messages lost',
+  lag: 'Lag',
   unfixed: 'Processing every message',
   failure: ({ lagMinutes, partitions }) =>
     `An hour after a two-hour outage, with a consumer on each of ${partitions} partitions, the oldest message is still ${lagMinutes} minutes old.`,

@@ -9,30 +9,30 @@ export const words: LaneTopicsText = {
   minutes: (value) => `${value} นาที`,
   poison: {
     cause: {
-      setup: '[worker:consumer] แต่ละตัวหยิบ [message:ออ⁠เด⁠อร์] จาก partition ของตัวเองทีละรายการ และ retry จนกว่าจะสำเร็จ',
-      ask: 'ถ้ามีออ⁠เด⁠อร์ที่ไม่มีวันสำเร็จ จะเกิดอะไรขึ้น?',
+      setup: '[worker:consumer] แต่ละตัวหยิบ [message:ออเดอร์] จาก partition ของตัวเองทีละรายการ และ retry จนกว่าจะสำเร็จ',
+      ask: 'ถ้ามีออเดอร์ที่ไม่มีวันสำเร็จ จะเกิดอะไรขึ้น?',
     },
-    button: 'ปล่อยออ⁠เด⁠อร์ผิดรูปแบบเข้ามา',
-    headline: 'ออ⁠เด⁠อร์ที่ติดค้างหรือหาย',
+    button: 'ปล่อยออเดอร์ผิดรูปแบบเข้ามา',
+    headline: 'ออเดอร์ที่ติดค้างหรือหาย',
     unfixed: 'Retry จนกว่าจะสำเร็จ',
-    failure: ({ blocked }) => `บางออ⁠เด⁠อร์ล้มเหลวชั่วคราว ส่วนที่ผิดรูปแบบล้มเหลวทุกครั้ง อีก ${count(blocked)} ออ⁠เด⁠อร์จึงติดอยู่ข้างหลัง`,
-    question: 'เมื่อออ⁠เด⁠อร์ล้มเหลว consumer ควรทำอะไร?',
+    failure: ({ blocked }) => `บางออเดอร์ล้มเหลวชั่วคราว แต่ที่ผิดรูปแบบล้มเหลวทุกครั้ง\nอีก ${count(blocked)} ออเดอร์เลยติดอยู่ข้างหลัง`,
+    question: 'เมื่อออเดอร์ล้มเหลว consumer ควรทำอะไร?',
     result: ({ blocked, lost }) => (lost > 0 ? `หาย ${count(lost)}` : `ติดค้าง ${count(blocked)}`),
     options: {
       restart: {
         label: 'Restart แล้วลองใหม่',
         verdict: 'ไม่ช่วย:',
-        why: () => 'หลัง restart ตัว consumer อ่านต่อจาก offset ที่บันทึก (commit) ไว้ จึงติดที่ออ⁠เด⁠อร์เดิม',
+        why: () => 'หลัง restart ตัว consumer อ่านต่อจาก offset ที่บันทึก (commit) ไว้ จึงติดที่ออเดอร์เดิม',
       },
       skip: {
-        label: 'บันทึก error แล้วทำออ⁠เด⁠อร์ถัดไป',
-        verdict: 'ออ⁠เด⁠อร์หาย:',
-        why: ({ lostValid }) => `คิวเดินต่อได้ แต่ออ⁠เด⁠อร์ปกติ ${count(lostValid)} รายการที่แค่ retry ก็สำเร็จ ถูกทิ้งไปด้วย`,
+        label: 'บันทึก error แล้วทำออเดอร์ถัดไป',
+        verdict: 'ออเดอร์หาย:',
+        why: ({ lostValid }) => `คิวเดินต่อได้ แต่ออเดอร์ปกติ ${count(lostValid)} รายการที่แค่ retry ก็สำเร็จ ถูกทิ้งไปด้วย`,
       },
       park: {
         label: 'ย้ายไปลองใหม่ในอีกคิวหนึ่ง',
-        verdict: 'นี่คือ retry queue กับ DLQ:',
-        why: ({ parked }) => `ข้อความรอ retry นอก partition จึงไม่เกิด head-of-line blocking ส่วน poison message ทั้ง ${parked} ข้อความอยู่ใน DLQ`,
+        verdict: 'ใช้ retry queue คู่กับ DLQ:',
+        why: ({ parked }) => `ข้อความรอ retry นอก partition เลยไม่เกิด head-of-line blocking\nตอนนี้ DLQ เก็บ poison message ไว้ ${parked} ข้อความ`,
       },
     },
   },
@@ -43,16 +43,17 @@ export const words: LaneTopicsText = {
     },
     button: 'เริ่มลดราคาร้าน A',
     headline: 'เวลารอชำระเงินนานสุด',
-    outOfOrder: 'ผิดลำดับ',
+    outOfOrder: 'รายการที่ผิดลำดับ',
+    wait: 'รอ',
     unfixed: 'แบ่ง partition ตามร้านค้า',
     failure: ({ backlog }) => `ลูกค้าทุกคนของร้าน A ลง partition เดียวกัน จนมีการชำระเงินรออยู่ ${count(backlog)} รายการ`,
-    question: 'จะลดเวลารออย่างไร โดยไม่ให้การถอนแซงการฝาก?',
+    question: 'ลดเวลารออย่างไร ให้รายการของลูกค้าแต่ละคนยังเรียงถูก?',
     result: ({ reordered, waitSeconds }) => (reordered > 0 ? `ผิดลำดับ ${count(reordered)}` : `${waitSeconds} วินาที`),
     options: {
       account: {
-        label: 'แบ่ง partition ตามบัญชี',
-        verdict: 'นี่คือ partition key ที่ละเอียดขึ้น:',
-        why: () => 'งานของ hot key กระจายไปหลาย partition แต่จะรับประกันลำดับได้แค่ในบัญชี ไม่ใช่ทั้งร้าน',
+        label: 'แบ่ง partition ตามลูกค้า',
+        verdict: 'ใช้ partition key ที่ละเอียดขึ้น:',
+        why: () => 'งานของ hot key กระจายไปหลาย partition\nลำดับจะถูกต้องเฉพาะในลูกค้าคนเดียวกัน ไม่ใช่ทั้งร้าน',
       },
       double: {
         label: 'เพิ่ม partition และ consumer เป็นสองเท่า',
@@ -62,22 +63,23 @@ export const words: LaneTopicsText = {
       shared: {
         label: 'ใช้คิวเดียวร่วมกันทั้งหมด',
         verdict: 'เร็วแต่ผิดลำดับ:',
-        why: () => 'consumer สองตัวอาจหยิบรายการของบัญชีเดียวกัน แล้วรายการที่มาทีหลังเสร็จก่อน',
+        why: () => 'consumer สองตัวอาจหยิบรายการของลูกค้าคนเดียวกัน แล้วรายการที่มาทีหลังเสร็จก่อน',
       },
     },
   },
   lag: {
     cause: {
-      setup: `[worker:consumer] รับ [message:ข้อความ] สามชนิด: รหัส OTP ใช้ได้ ${USEFUL_FOR.code / MINUTE} นาที แจ้งเตือนใช้ได้ ${USEFUL_FOR.notification / MINUTE} นาที ส่วน ledger event คือรายการเงิน`,
+      setup: `[worker:consumer] รับ [message:ข้อความ] สามชนิด\nรหัส OTP ใช้ได้ ${USEFUL_FOR.code / MINUTE} นาที การแจ้งเตือนใช้ได้ ${USEFUL_FOR.notification / MINUTE} นาที\nLedger event คือรายการเงิน`,
       ask: 'หลังระบบล่ม จะมีอะไรค้างอยู่?',
     },
     button: 'หยุด consumer สองชั่วโมง',
     headline: 'อายุข้อความเก่าสุด (lag)',
-    lost: 'หาย',
+    lost: 'ข้อความที่หาย',
+    lag: 'Lag',
     unfixed: 'ประมวลผลทุกข้อความ',
     failure: ({ lagMinutes, partitions }) =>
       `ระบบกลับมาได้หนึ่งชั่วโมงแล้ว ทั้ง ${partitions} partition มี consumer ครบ แต่ข้อความเก่าสุดยังรอมา ${lagMinutes} นาที`,
-    question: 'จะตามให้ทันอย่างไรจึงจะปลอดภัย?',
+    question: 'เราจะตามให้ทันอย่างปลอดภัยได้อย่างไร?',
     result: ({ lost, lagMinutes }) => (lost > 0 ? `หาย ${count(lost)}` : `${lagMinutes} นาที`),
     options: {
       retention: {
@@ -92,7 +94,7 @@ export const words: LaneTopicsText = {
       },
       expire: {
         label: 'ข้ามข้อความตามชนิดและอายุ',
-        verdict: 'นี่คือ TTL ตามชนิดข้อความ:',
+        verdict: 'ตั้ง TTL ตามชนิดข้อความ:',
         why: ({ catchUpMinutes }) => `ledger event ไม่มีวันหมดอายุ และ consumer ตามทันใน ${catchUpMinutes} นาทีนับจากระบบกลับมา`,
       },
     },

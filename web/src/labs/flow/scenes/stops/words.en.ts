@@ -21,7 +21,7 @@ const storm: StopWords<StormFacts> = {
   },
   unfixed: 'Retrying at a fixed interval',
   failure: ({ burst, limit, maxAttempts }) =>
-    `A sale sends ${count(burst)} orders at once to an API that takes ${limit} a second. The rest are refused, each with ${maxAttempts} attempts.`,
+    `A sale sends about ${count(burst)} orders at once to an API that takes ${limit} a second. The rest are refused, each with ${maxAttempts} attempts.`,
   question: 'How should they retry, to be confirmed within a minute?',
   result: ({ unconfirmed }) => count(unconfirmed),
   options: {
@@ -52,7 +52,7 @@ const monitoring: StopWords<MonitoringFacts> = {
   },
   unfixed: 'Nobody watches the DLQ',
   failure: ({ failed }) => `In three days ${failed} orders failed into the DLQ, and nobody noticed.`,
-  question: 'How do you notice a failed order within two hours?',
+  question: 'These orders ship the same day. How should the team find out?',
   result: ({ longestHours }) => `${longestHours} h`,
   options: {
     any: {
@@ -95,7 +95,8 @@ const history: StopWords<HistoryFacts> = {
     shortLog: {
       label: 'A log with 3-day retention',
       verdict: 'Only the last three days.',
-      why: ({ missing }) => `A log keeps orders after an ack, but only for its retention, so ${count(missing)} are gone.`,
+      why: ({ missing }) =>
+        `A log keeps orders after an ack, but only for its retention, so ${count(missing)} are gone when the new service starts.`,
     },
     log: {
       label: 'A log with 7-day retention',
