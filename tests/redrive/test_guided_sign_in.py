@@ -63,6 +63,19 @@ def test_an_mfa_code_is_asked_for_visibly_once_for_each_sign_in(shell, sqs, prof
     assert ("MFA" in terminal.finish(0), sqs.depth(sqs.source)) == (False, 5)
 
 
+def test_a_wrong_mfa_code_at_renewal_names_the_sign_in_and_is_asked_for_again(shell, sqs, profile):
+    fail(sqs, [order(name) for name in names(5)])
+    terminal = Terminal(shell, sqs, variables=profile(ROLE, EXPIRE))
+    screens = ""
+    for code in ("123456", "12", "123456"):
+        terminal.process.expect("Enter MFA code for .*phone: ")
+        screens += terminal.process.before
+        terminal.process.sendline(code)
+    assert (terminal.converse(), sqs.depth(sqs.source)) == (0, 5)
+    assert "refused the sign-in (attempt 1 of 3)" in screens
+    assert "ChangeMessageVisibility" not in screens + terminal.output
+
+
 def test_aws_login_names_its_package_which_uv_installs_itself(shell, sqs, profile, script):
     config = "[profile on-call]\nlogin_session = arn:aws:iam::123456789012:user/on-call\n"
     assert "-m pip install 'boto3[crt]'" in Terminal(shell, sqs, variables=profile(config)).finish(2)

@@ -18,11 +18,13 @@ from .console import Console, RedriveError
 from .export import export
 from .fifo_pass import FifoPass
 from .guided_pass import RabbitMqPass, SqsPass
+from .hidden import HiddenLog
 from .inspect_queue import inspect_queue
 from .ledger import Ledger
 from .plan import Plan
 from .publisher import NOT_FOUND
 from .rabbitmq import RabbitMq
+from .records import Json
 from .resolve import resolve
 from .restore import restore
 from .returns import ReturnWatch
@@ -65,9 +67,10 @@ def remove_unused_folder() -> None:
             script.parent.rmdir()
 
 
-def dispatch(options: argparse.Namespace, console: Console, draft: bytes, watch: ReturnWatch | None) -> int:
+def dispatch(options: argparse.Namespace, console: Console, request: Json, watch: ReturnWatch | None) -> int:
     is_rabbitmq = options.amqp_url is not None or options.management_url is not None
-    plan = Plan(options.plan, "rabbitmq" if is_rabbitmq else "sqs", draft) if "plan" in options else None
+    system = "rabbitmq" if is_rabbitmq else "sqs"
+    plan = Plan(options.plan, system, request.get("draft", "").encode()) if "plan" in options else None
     if options.command == "run" and plan and plan.manual and not plan.planned:
         raise RedriveError("unsupported", count=plan.manual)
     directory = options.state_dir or Path.home() / ".dlq-lab" / "ledgers"
@@ -89,6 +92,12 @@ def dispatch(options: argparse.Namespace, console: Console, draft: bytes, watch:
         if ledger.cluster != broker.cluster:
             console.warn("shared_ledger", recorded=ledger.cluster, cluster=broker.cluster)
         queue = Queue(broker, ledger, Archive(ledger, broker, files), console)
+        if isinstance(broker, Sqs):
+            path, is_export = ledger.path.with_suffix(".hidden"), options.command == "export"
+            queue.hidden = broker.hidden = HiddenLog(path, options.visibility_timeout, is_export)
+        rounds = {int(number): Path(path) for number, path in request.get("rounds", {}).items()}
+        queue.rounds = {number: Plan(path, system) for number, path in rounds.items() if path.is_file()}
+        queue.canaries = request.get("canaries", [])
         if options.command == "resolve":
             return resolve(queue, options)
         broker.check_readable()
@@ -108,19 +117,18 @@ def dispatch(options: argparse.Namespace, console: Console, draft: bytes, watch:
         return Redrive(plan, queue, options).run() if options.command == "run" else Archiver(plan, queue, options).run()
 
 
-def run_command(
-    arguments: list[str], is_driven: bool, delay: int = 0, draft: str = "", watch: ReturnWatch | None = None
-) -> int:
-    """A draft is a plan that is not approved yet, for a dry run."""
+def run_command(arguments: list[str], request: Json) -> int:
+    """Only `dlq-lab redrive` makes a `request`. Its draft is a plan that is not approved yet, for a dry run."""
+    is_driven, watch = bool(request), ReturnWatch(request["watch"]) if request.get("watch") else None
     language = argparse.ArgumentParser(add_help=False, allow_abbrev=False)
     language.add_argument("--lang", default="en")
     console = Console(language.parse_known_args(arguments)[0].lang, is_driven)
     options = parse_arguments(arguments, console)
     console.command = command_parts(options)
     try:
-        time.sleep(delay)
+        time.sleep(request.get("delay", 0))
         while True:
-            status = dispatch(options, console, draft.encode(), watch)
+            status = dispatch(options, console, request, watch)
             if not (watch and watch.needs_new_read):
                 return status
     except KeyboardInterrupt:
@@ -144,8 +152,7 @@ def serve() -> int:
             request = json.loads(line)
             # The incident's folder is known only after the first request.
             sys.argv[0] = request["script"]
-            watch = request["watch"] and ReturnWatch(request["watch"])
-            status = run_command(request["arguments"], True, request["delay"], request["draft"], watch)
+            status = run_command(request["arguments"], request)
             if status == INTERRUPTED:
                 return status
             Console("en", is_driven=True).event("done", status=status)
@@ -157,7 +164,7 @@ def main() -> int:
         if isinstance(stream, io.TextIOWrapper):
             stream.reconfigure(encoding="utf-8", errors="backslashreplace")
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    return serve() if sys.argv[1:] == ["--driven"] else run_command(sys.argv[1:], is_driven=False)
+    return serve() if sys.argv[1:] == ["--driven"] else run_command(sys.argv[1:], {})
 
 
 if __name__ == "__main__":

@@ -60,7 +60,8 @@ class Archiver:
                 continue
             try:
                 check_resolved(self.queue.ledger, entry, entry.fingerprint or entry.message_id)
-                self.report(entry, "not_found" if scan else "would_archive", cause=entry.cause or "redrive")
+                absence = "unread" if self.queue.broker.is_cut_short else "not_found"
+                self.report(entry, absence if scan else "would_archive", cause=entry.cause or "redrive")
             except RefusalError as refusal:
                 self.report(entry, refusal.code)
         done = sum(outcome in {"archived", "would_archive"} for outcome in self.outcomes.values())

@@ -59,8 +59,8 @@ class Broker(Protocol):
     description: str
     # Whether the broker gives each message its own ID.
     has_unique_ids: bool
-    # Whether `depth` can still count messages that were deleted.
-    has_lagging_depth: bool
+    # Whether the last `receive` ended while messages kept arriving, so that it may have missed any.
+    is_cut_short: bool
     # Identifies this connection, if a send can still arrive while it is open.
     connection_name: str | None
 
@@ -77,7 +77,13 @@ class Broker(Protocol):
         """Counts the messages in the DLQ, including those that other clients hold. Call it before `receive`."""
 
     def receive(self) -> Iterable[Message]:
-        """Receives each available message that this connection has not received yet."""
+        """Receives each available message that this connection has not received yet. It ends whatever arrives."""
+
+    def unread(self, depth: int, received: int) -> int:
+        """Returns how many messages a read has missed. An arrival makes up for none."""
+
+    def length_limit(self) -> str | None:
+        """Returns the setting by which the DLQ drops its oldest messages when it is full."""
 
     def delete(self, message: Message) -> None: ...
 

@@ -6,9 +6,10 @@ from pathlib import Path
 from .console import RedriveError
 from .destinations import doubts, reason_to_ask
 from .origin import Origin
-from .reconcile import explained_by_lag, say_retention
+from .reconcile import say_retention
 from .records import json_line
 from .scan import Queue
+from .stocktake import Stocktake
 
 
 def export(queue: Queue, output: Path | None) -> int:
@@ -40,12 +41,14 @@ def export(queue: Queue, output: Path | None) -> int:
         sys.stdout.buffer.writelines(lines)
         sys.stdout.buffer.flush()
     console.say("exported", count=len(messages))
-    say_retention(messages, console)
-    lag = explained_by_lag(queue, depth - len(messages), messages, queue.ledger.recent_deletes())
-    if lag:
-        console.say("count_lags", count=lag)
-    if len(messages) < depth - lag:
-        console.warn("incomplete", count=len(messages), depth=depth)
+    say_retention(messages, queue)
+    stock = Stocktake(queue, list(queue.rounds.values()), messages, broker.unread(depth, len(messages)))
+    stock.report_returns()
+    stock.say_missing()
+    if stock.is_cut_short:
+        console.warn("cut_short", count=len(messages))
+    elif stock.unseen > len(stock.hidden):
+        console.warn("incomplete", count=len(messages), depth=len(messages) + stock.unseen)
         console.say("incomplete_fifo" if any(it.fifo_group for it in messages) else "incomplete_in_flight")
-        return 1
-    return 0
+    console.event("read", count=len(messages), is_whole=stock.is_whole)
+    return int(not stock.is_whole)

@@ -21,9 +21,10 @@ def read_ahead_limit(options: argparse.Namespace) -> int:
 def blind_spot(broker: Broker, options: argparse.Namespace, sends: Counter[str], seconds: float) -> str | None:
     """Returns why failures may not show before the pass ends."""
     queues = [queue for queue in sends if queue != "--reroute"]
-    if not broker.has_unique_ids:
-        return "no_consumer" if any(broker.summarize(it, None)["consumers"] == 0 for it in queues) else None
-    if any((delay := broker.return_time(it)) and delay.total_seconds() > seconds for it in queues):
+    if not broker.has_unique_ids and any(broker.summarize(it, None)["consumers"] == 0 for it in queues):
+        return "no_consumer"
+    # Where the consumer decides when a failure returns, that can take any time.
+    if any(not (delay := broker.return_time(it)) or delay.total_seconds() > seconds for it in queues):
         return "slow"
     return "behind" if broker.identity.endswith(".fifo") or sends.total() > read_ahead_limit(options) else None
 

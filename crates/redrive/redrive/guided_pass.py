@@ -131,6 +131,8 @@ class SqsPass(GuidedPass):
         self.unmatched = {entry.message_id: entry for entry in unsettled_entries(plan, queue)}
         self.unread: Iterator[Message] = self.broker.poll(wait=0)
         self.limit = read_ahead_limit(options)
+        # The number of sends when the last whole read began.
+        self.sends_at_read: int | None = None
 
     def receive(self, scan: Scan, messages: Iterable[Message]) -> None:
         self.take(scan.match_by_id(messages, self.unmatched), self.options.visibility_timeout * 0.9)
@@ -150,8 +152,9 @@ class SqsPass(GuidedPass):
                 self.receive(scan, islice(self.unread, Sqs.BATCH))
         if not self.waiting:
             self.find_next(scan)
-        if not self.waiting:
-            # A short poll can miss messages.
+        # A short poll can miss messages. Without a send since, another whole read would find only arrivals.
+        if not self.waiting and self.sends_at_read != self.sends:
+            self.sends_at_read = self.sends
             self.unread = self.broker.receive()
             self.find_next(scan)
 

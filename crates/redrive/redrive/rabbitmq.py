@@ -33,7 +33,7 @@ class RabbitMq:
     """A connection to one RabbitMQ queue."""
 
     has_unique_ids = False
-    has_lagging_depth = False
+    is_cut_short = False
 
     def __init__(self, options: argparse.Namespace, console: Console, stack: ExitStack) -> None:
         import pika
@@ -73,6 +73,7 @@ class RabbitMq:
         self.originals: dict[tuple[str, object], Delivery] = {}
         self.reader = Reader(self.channel, self.queue, self.ready)
         self.is_quorum = False
+        self.held_elsewhere = 0
         self.next_alarm_check = 0.0
         # In a dry run, the number and size of the messages that each queue would have received.
         self.previewed: dict[str, tuple[int, int]] = {}
@@ -129,7 +130,20 @@ class RabbitMq:
             return not totals.get("messages_unacknowledged") and totals.get("messages", 0) <= self.ready()
 
         queue = self.management.describe(self.queue, is_current, TOTALS)
-        return self.ready() + int(queue.get("messages_unacknowledged", 0))
+        self.held_elsewhere = int(queue.get("messages_unacknowledged", 0))
+        return self.ready() + self.held_elsewhere
+
+    def unread(self, depth: int, received: int) -> int:
+        return max(depth - received, self.held_elsewhere)
+
+    def length_limit(self) -> str | None:
+        with suppress(RedriveError):
+            queue = self.management.queue(self.queue)
+            for name in ("max-length", "max-length-bytes"):
+                limit = queue_limit(queue, name)
+                if limit is not None and queue_setting(queue, "overflow") in {None, "drop-head"}:
+                    return f"{name} {limit}"
+        return None
 
     def receive(self) -> list[Message]:
         messages: list[Message] = []

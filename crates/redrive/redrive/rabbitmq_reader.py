@@ -24,8 +24,10 @@ class Reader:
 
     def get(self) -> list[Frames]:
         """For a classic queue, which a departing consumer would delete if it is auto-delete."""
-        frames = []
-        while (message := self.channel.basic_get(self.queue))[0] is not None:
+        frames: list[Frames] = []
+        # Arrivals queue behind these, and could keep the read going for ever.
+        expected = self.ready()
+        while len(frames) < expected and (message := self.channel.basic_get(self.queue))[0] is not None:
             frames.append(message)
         return frames
 

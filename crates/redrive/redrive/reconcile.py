@@ -7,15 +7,16 @@ from datetime import UTC, datetime, timedelta
 
 from .archive_file import Archived
 from .broker import Message
-from .console import Console, printable
+from .console import printable
 from .history import fates
 from .identity import Identity
 from .ledger import Attempt
-from .plan import NOT_HELD, Entry, Plan
-from .records import rfc3339
+from .plan import NOT_HELD, Entry, Plan, Planned
+from .records import Json, rfc3339
 from .scan import Queue, Scan
+from .stocktake import Stocktake
 
-STATES = ("sent", "archived", "held", "unresolved", "failed_again", "not_found", "pending")
+STATES = ("sent", "archived", "held", "unresolved", "failed_again", "not_found", "pending", "unread")
 # How far back the note lists what other plans did, since an incident can take several rounds.
 RECENT_DAYS = 7
 FINAL_NOTE = "incident-final.md"
@@ -45,21 +46,17 @@ def archive_reason(archived: Archived) -> str:
     return f"{code_span(archived.who)}: {code_span(archived.reason)}"
 
 
-def say_retention(messages: list[Message], console: Console) -> list[str]:
+def say_retention(messages: list[Message], queue: Queue) -> list[str]:
     """Prints and returns the lines on when the broker deletes the first of these messages, if it does."""
-    lines = []
+    console, lines = queue.console, []
     if first := min((it.retention for it in messages if isinstance(it.retention, datetime)), default=None):
         hours = max(0, int((first - datetime.now(UTC)).total_seconds() // 3600))
         lines.append(console.say("retention", at=rfc3339(first), hours=hours))
     if ttls := [it.retention for it in messages if isinstance(it.retention, timedelta)]:
         lines.append(console.say("retention_unknown", count=len(ttls), seconds=round(min(ttls).total_seconds())))
+    if messages and (limit := queue.broker.length_limit()):
+        lines.append(console.say("retention_length", setting=limit))
     return lines
-
-
-def explained_by_lag(queue: Queue, unread: int, remaining: list[Message], recent_deletes: int) -> int:
-    """Returns how many of the counted but unread messages may be deleted ones. A FIFO message can hide real ones."""
-    can_lag = queue.broker.has_lagging_depth and not any(message.fifo_group for message in remaining)
-    return max(0, min(unread, recent_deletes)) if can_lag else 0
 
 
 class Reconciliation:
@@ -72,6 +69,8 @@ class Reconciliation:
         strangers = [message for message, match in scan.remaining.items() if match.entry is None]
         returned = {identity.parent(message) for message in strangers}
         self.fates = fates(plan, queue, live)
+        plans = [*(it for it in queue.rounds.values() if it.id != plan.id), plan]
+        self.stock = Stocktake(queue, plans, list(scan.remaining), scan.unseen)
         self.accounts: dict[Entry, Account] = {}
         for entry in plan.entries:
             fate = self.fates.get(entry)
@@ -84,6 +83,8 @@ class Reconciliation:
                 reason = reasons.get(entry, entry.cause)
                 state = "unresolved" if reason == "unknown_effect" else "held" if reason else "pending"
                 account = Account(state, code_span(reason))
+            elif self.stock.is_cut_short or entry.message_id in self.stock.hidden:
+                account = Account("unread")
             else:
                 account = Account("not_found")
             self.accounts[entry] = account
@@ -94,27 +95,29 @@ class Reconciliation:
     def report(self) -> None:
         console, scan = self.queue.console, self.scan
         counts = {state: self.counts[state] for state in STATES}
-        lag = explained_by_lag(self.queue, scan.unseen, list(scan.remaining), scan.recent_deletes)
-        unseen = scan.unseen - lag
+        unseen = self.stock.unseen
         left, others = len(scan.remaining) + unseen, len(self.strangers) + unseen
+        counts["pending"] += counts["unread"]
         summary = [
             console.say("reconciled", total=len(self.accounts), **counts),
-            console.say("queue_left" if left else "queue_empty", count=left, others=others),
-            *([console.say("queue_unseen", count=unseen)] if unseen else []),
-            *([console.say("count_lags", count=lag)] if lag else []),
+            *filter(None, [self.say_left(others)]),
+            *([console.say("queue_unseen", count=unseen)] if unseen and not self.queue.hidden else []),
+            *self.stock.say_missing(self.plan.entries),
+            *([console.say("bodies_exported")] if counts["not_found"] else []),
             *self.say_return_time(),
-            *say_retention(list(scan.remaining), console),
+            *say_retention(list(scan.remaining), self.queue),
         ]
         held = sum(
             account.state == "held" and entry.cause not in NOT_HELD and not entry.is_unanswered
             for entry, account in self.accounts.items()
         )
         states = {entry.number: account.state for entry, account in self.accounts.items()}
-        console.event("states", states=states, left=left, others=others, unseen=unseen)
+        console.event("states", states=states, left=left, others=others, unseen=unseen, **self.facts())
+        self.stock.report_returns()
         for advice, count in (
             ("next_run", counts["pending"]),
             ("next_archive", held),
-            ("next_round", others + counts["failed_again"]),
+            ("next_round", max(0, others - max(len(self.stock.hidden), counts["unread"])) + counts["failed_again"]),
         ):
             if count:
                 console.say(advice, count=count)
@@ -126,6 +129,29 @@ class Reconciliation:
             scan.warn("no_note", path=path, detail=error)
         else:
             console.say("note", path=path)
+
+    def say_left(self, others: int) -> str | None:
+        """Prints and returns the one line on what is in the DLQ, unless the line on hidden messages says it."""
+        say, stock, count = self.queue.console.say, self.stock, len(self.scan.remaining)
+        if stock.is_cut_short:
+            return say("queue_cut_short", count=count)
+        if stock.hidden and stock.unseen <= len(stock.hidden):
+            return say("queue_at_least", count=count) if count else None
+        if stock.unseen and self.queue.hidden:
+            return say("queue_about", count=count, depth=count + stock.unseen)
+        if count or stock.unseen:
+            return say("queue_left", count=count + stock.unseen, others=others)
+        return say("queue_empty")
+
+    def facts(self) -> Json:
+        """What else `dlq-lab redrive` needs: whether the read was whole, and how to recognize each canary."""
+        sends = {}
+        for entry, fate in self.fates.items():
+            if entry.number in self.queue.canaries and isinstance(entry, Planned) and isinstance(fate, Attempt):
+                message_id = fate.sent_id or fate.message_id or "-"
+                facts = {"at": rfc3339(fate.at), "id": message_id, "size": entry.size, "sha256": fate.sha256}
+                sends[entry.number] = self.queue.console.text("send_facts", **facts)
+        return {"is_cut_short": self.stock.is_cut_short, "is_whole": self.stock.is_whole, "sends": sends}
 
     def say_return_time(self) -> list[str]:
         """Prints and returns the line on until when a failure can still come back, if the broker decides that."""

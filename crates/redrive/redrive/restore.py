@@ -85,7 +85,7 @@ def send_back(queue: Queue, archived: Archived, copies: int, scan: Scan, options
     """`copies` counts the equal messages in the DLQ, so that a later run can tell whether this one arrived."""
     archive = queue.archive
     # A FIFO queue hides messages behind others, and discards a repeated send by itself.
-    may_be_in_flight = archived.event == "restoring" and scan.unseen and not archived.message.fifo_group
+    may_be_in_flight = archived.event == "restoring" and scan.is_partial and not archived.message.fifo_group
     if archived.event == "archived" or may_be_in_flight:
         raise RefusalError("in_flight")
     if archived.event == "restoring":

@@ -79,7 +79,8 @@ class Redrive:
             self.summarize("summary", held=len(held))
         reconciliation = Reconciliation(self.plan, self.queue, scan, self.outcomes)
         reconciliation.report()
-        return int(self.needs_attention or scan.needs_attention or reconciliation.counts["failed_again"] > 0)
+        is_open = reconciliation.counts["failed_again"] > 0 or bool(reconciliation.stock.hidden)
+        return int(self.needs_attention or scan.needs_attention or is_open)
 
     def pending(self) -> list[Planned]:
         return [entry for entry in self.selected if entry not in self.outcomes]
@@ -172,7 +173,7 @@ class Redrive:
         self.report_fates(fates(self.plan, self.queue, live))
         missing = [entry for entry in self.pending() if entry not in live and not self.is_stopped]
         for entry in missing:
-            self.report(entry, "not_found")
+            self.report(entry, "unread" if self.broker.is_cut_short else "not_found")
         for group, blocker in self.blockers.items() if missing and scan.unseen else ():
             self.warn_blocker(blocker.entry, blocker.message.message_id, group)
 
@@ -233,6 +234,9 @@ class Redrive:
     def warn_blocker(self, entry: Entry | None, message_id: str | None, group: str | None) -> None:
         if entry is None:
             self.warn("blocks_group_unexported", blocker=message_id, group=group)
+        elif self.outcomes.get(entry) in {"send_failed", "unconfirmed", "behind_return"}:
+            # Nothing is wrong with the message, so it must not be archived.
+            self.warn("blocks_group_unsent", blocker=message_id, group=group)
         elif self.outcomes.get(entry) != "out_of_order":
             self.warn("blocks_group", blocker=message_id, group=group, number=entry.number)
 
@@ -247,5 +251,5 @@ class Redrive:
         counts = Counter(self.outcomes.values())
         sent, earlier = counts["sent"] + counts["would_send"], counts["already_sent"]
         self.needs_attention |= counts.total() > sent + earlier
-        refused = counts.total() - sent - earlier - counts["was_archived"] - counts["not_found"]
+        refused = counts.total() - sent - earlier - counts["was_archived"] - counts["not_found"] - counts["unread"]
         self.console.say(code, sent=sent, earlier=earlier, held=held + refused, remaining=len(self.pending()))

@@ -3,14 +3,15 @@
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from .archive_file import Archive
 from .broker import Broker, Message
 from .console import Console, RedriveError
+from .hidden import HiddenLog
 from .ledger import Ledger
 from .matching import Match, Matcher
-from .plan import Entry
+from .plan import Entry, Plan
 
 
 @dataclass
@@ -21,6 +22,11 @@ class Queue:
     ledger: Ledger
     archive: Archive
     console: Console
+    # Only SQS hides messages after their reader has gone.
+    hidden: HiddenLog | None = None
+    # The plans in the folder of `dlq-lab redrive` by round, and the numbers of the canaries that it will ask about.
+    rounds: dict[int, Plan] = field(default_factory=dict)
+    canaries: list[int] = field(default_factory=list)
 
 
 class Scan:
@@ -29,7 +35,6 @@ class Scan:
     def __init__(self, queue: Queue) -> None:
         self.broker, self.ledger, self.archive, self.console = queue.broker, queue.ledger, queue.archive, queue.console
         self.depth = self.broker.depth()
-        self.recent_deletes = self.ledger.recent_deletes()
         self.received = 0
         # Those that are still in the DLQ, and their number by fingerprint.
         self.remaining: dict[Message, Match] = {}
@@ -39,7 +44,12 @@ class Scan:
     @property
     def unseen(self) -> int:
         """How many messages were in flight elsewhere, or behind others in a FIFO group."""
-        return max(0, self.depth - self.received)
+        return self.broker.unread(self.depth, self.received)
+
+    @property
+    def is_partial(self) -> bool:
+        """Whether a message that was not received can still be in the DLQ."""
+        return self.unseen > 0 or self.broker.is_cut_short
 
     def match(self, entries: list[Entry], unsettled: list[Entry]) -> Iterator[Match]:
         """Yields each live message with its entry: in the plan's order, or on SQS as each is received."""
@@ -51,7 +61,7 @@ class Scan:
         messages = [message for message in messages if not self.finish_delete(message)]
         self.close_records()
         if self.unseen:
-            self.warn("incomplete", count=self.received, depth=self.depth)
+            self.warn("incomplete", count=self.received, depth=self.received + self.unseen)
         matches = Matcher(messages, entries, self.ledger).match(unsettled)
         matches.sort(key=lambda match: match.entry.number if match.entry else 0)
         self.remaining.update((match.message, match) for match in matches)
@@ -126,9 +136,9 @@ class Scan:
     def is_gone(self, fingerprint: str, copies: int, name: str) -> bool:
         if self.copies[fingerprint] >= copies:
             return False
-        if self.unseen:
+        if self.is_partial:
             self.warn("delete_pending", operation=name)
-        return not self.unseen
+        return not self.is_partial
 
     def warn(self, code: str, **values: object) -> None:
         self.needs_attention = True

@@ -9,15 +9,19 @@ from collections.abc import Iterator
 from contextlib import ExitStack, closing, suppress
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
+from email.utils import parsedate_to_datetime
 from typing import Any
 from urllib.parse import urlsplit
 
 from .aws_session import aws_session
 from .broker import TIMEOUT_SECONDS, Message, NotSentError
 from .console import Console, RedriveError, RefusalError
+from .hidden import HiddenLog
+from .ledger import CLOCK_SKEW
 from .origin import UNNAMED_KINDS, Origin, only
 from .records import Json, digest, rfc3339, to_json
 from .sqs_origin import FAILURE_ATTRIBUTES, sqs_origin
+from .sqs_read import Batch, SqsRead
 
 
 def sent_at(record: Json) -> datetime:
@@ -28,15 +32,24 @@ def message_count(attributes: Json) -> int:
     return sum(int(attributes.get(f"ApproximateNumberOfMessages{state}", 0)) for state in ("", "NotVisible", "Delayed"))
 
 
+def broker_time(response: Json) -> datetime:
+    """The broker's clock, which its response gives to the second. This machine's supplies the fraction."""
+    now = datetime.now(UTC)
+    try:
+        date = parsedate_to_datetime(response["ResponseMetadata"]["HTTPHeaders"]["date"][:29]).astimezone(UTC)
+    except (KeyError, ValueError):
+        return now + CLOCK_SKEW
+    return now if date <= now < date + timedelta(seconds=1) else date + timedelta(seconds=1)
+
+
 class Sqs:
     """A connection to one SQS queue."""
 
     BATCH = 10
-    # Even a long poll can be empty while the queue is not.
-    MAX_EMPTY_POLLS = 3
     has_unique_ids = True
-    has_lagging_depth = True
     connection_name: str | None = None
+    is_cut_short = False
+    is_receiving = False
 
     def __init__(self, options: argparse.Namespace, console: Console, stack: ExitStack) -> None:
         from botocore.config import Config
@@ -45,7 +58,9 @@ class Sqs:
         url = urlsplit(options.queue)
         endpoint = options.endpoint_url or (f"{url.scheme}://{url.netloc}" if url.netloc else None)
         region = re.search(r"(?:sqs(?:-fips)?[.:]|//)([a-z]+(?:-[a-z]+)+-\d+)[.:]", options.queue)
-        self.session = aws_session(options.region or (region[1] if region else None), console.is_driven)
+        self.session = aws_session(
+            options.region or (region[1] if region else None), console.language, console.is_driven
+        )
 
         def client(attempts: int) -> Any:
             config = Config(
@@ -60,6 +75,10 @@ class Sqs:
         self.sender = client(attempts=1)
         self.queues: dict[str, Json] = {}
         self.url = self.describe(options.queue)
+        # A message that was sent after the first count is no part of it.
+        self.counted_at = self.described_at
+        self.arrivals = self.latest_count = 0
+        self.hidden: HiddenLog | None = None
         self.attributes = self.queues[self.url]
         self.identity: str = self.attributes["QueueArn"]
         self.cluster: str | None = None
@@ -81,7 +100,8 @@ class Sqs:
             url = queue.rstrip("/")
         else:
             url = self.client.get_queue_url(QueueName=queue)["QueueUrl"]
-        attributes = self.client.get_queue_attributes(QueueUrl=url, AttributeNames=["All"])["Attributes"]
+        response = self.client.get_queue_attributes(QueueUrl=url, AttributeNames=["All"])
+        attributes, self.described_at = response["Attributes"], broker_time(response)
         if arn and attributes["QueueArn"] != queue:
             raise RedriveError("wrong_region", queue=queue, found=attributes["QueueArn"])
         self.queues[url] = attributes
@@ -112,23 +132,34 @@ class Sqs:
     def current_depth(self) -> int:
         return message_count(self.client.get_queue_attributes(QueueUrl=self.url, AttributeNames=["All"])["Attributes"])
 
-    def receive(self) -> Iterator[Message]:
-        return self.poll(self.options.wait, self.depth())
+    def unread(self, depth: int, received: int) -> int:
+        return max(0, depth + self.arrivals - received, self.latest_count - received)
 
-    def poll(self, wait: int, expected: int = 0) -> Iterator[Message]:
-        """Receives until a poll is empty, or several are while fewer than `expected` messages have been seen."""
-        repeats = empty_polls = 0
-        # Held messages reappear after their visibility timeout, so the queue may never look empty.
-        while repeats <= 2 * len(self.seen):
-            size, new = self.receive_batch(wait)
-            empty_polls = 0 if size else empty_polls + 1
-            if empty_polls > (self.MAX_EMPTY_POLLS if len(self.seen) < expected else 0):
-                return
-            repeats = 0 if new else repeats + size
+    def recount(self) -> int:
+        self.latest_count = self.current_depth()
+        return self.latest_count
+
+    def receive(self) -> Iterator[Message]:
+        read = SqsRead(self.depth(), self.recount)
+        yield from self.poll(self.options.wait, read)
+        self.is_cut_short = read.is_cut_short
+
+    def poll(self, wait: int, read: SqsRead | None = None) -> Iterator[Message]:
+        """Without a whole `read`, it ends at the first empty poll, and may miss messages."""
+        is_whole, is_over = read is not None, False
+        read = read or SqsRead(self.depth(), self.current_depth)
+        while not is_over:
+            started, arrivals = time.monotonic(), self.arrivals
+            size, new = self.receive_batch(read.wait(wait))
+            batch = Batch(size, len(new), self.arrivals - arrivals, time.monotonic() - started)
+            is_over = not (size or is_whole) or read.is_over(batch, len(self.seen), self.arrivals)
             yield from new
 
     def receive_batch(self, wait: int) -> tuple[int, list[Message]]:
         """Returns the size of one batch, and those of its messages that this connection had not seen."""
+        if self.hidden:
+            self.hidden.note_receive(wait)
+        self.is_receiving = True
         batch = self.client.receive_message(
             QueueUrl=self.url,
             MaxNumberOfMessages=self.BATCH,
@@ -137,12 +168,14 @@ class Sqs:
             VisibilityTimeout=self.options.visibility_timeout,
             WaitTimeSeconds=wait,
         ).get("Messages", [])
+        self.is_receiving = False
         self.handles.update((raw["MessageId"], raw.pop("ReceiptHandle")) for raw in batch)
         new = []
         for raw in batch:
             if raw["MessageId"] not in self.seen:
                 self.seen.add(raw["MessageId"])
                 new.append(self.received(to_json(raw)))
+                self.arrivals += sent_at(raw) > self.counted_at
                 self.ids_by_group.setdefault(new[-1].fifo_group, []).append(raw["MessageId"])
         return len(batch), new
 
@@ -172,6 +205,9 @@ class Sqs:
             sent_at=sent_at(saved),
             fifo_group=system["MessageGroupId"] if self.identity.endswith(".fifo") else None,
         )
+
+    def length_limit(self) -> str | None:
+        return None
 
     def delete(self, message: Message) -> None:
         self.client.delete_message(QueueUrl=self.url, ReceiptHandle=self.handles[message.receipt])
@@ -267,6 +303,7 @@ class Sqs:
             exceptions.ConnectTimeoutError,
             exceptions.EndpointConnectionError,
             exceptions.ParamValidationError,
+            RedriveError,
         ) as error:
             raise NotSentError(error) from error
 
@@ -300,6 +337,11 @@ class Sqs:
             for start in range(0, len(entries), self.BATCH):
                 batch = entries[start : start + self.BATCH]
                 self.client.change_message_visibility_batch(QueueUrl=self.url, Entries=batch)
-        except (BotoCoreError, ClientError) as error:
-            code = "release_denied" if "AccessDenied" in str(error) else "release_failed"
+        except (BotoCoreError, ClientError, RedriveError) as error:
+            is_denied = "AccessDenied" in str(error) and "ChangeMessageVisibility" in str(error)
+            code = "release_denied" if is_denied else "release_failed"
             self.console.warn(code, seconds=self.options.visibility_timeout, detail=error)
+        else:
+            # An interrupted receive may have hidden a batch that never arrived here.
+            if self.hidden and not fifo_group and not self.is_receiving:
+                self.hidden.note_release()

@@ -207,10 +207,59 @@ TEXT: dict[str, tuple[str, str]] = {
         "ข้อความที่ส่งแล้วและล้มเหลวยังกลับมาได้จนถึง {at} (visibility timeout คูณจำนวนครั้งที่รับ) "
         "หรือช้ากว่านั้นหาก consumer ตามไม่ทัน ให้ตรวจ DLQ อีกครั้งหลังเวลานั้น",
     ),
-    "count_lags": (
-        "SQS still counts {count} that could not be read. Its counts lag, and the deletes of the last two minutes "
-        "explain them.",
-        "SQS ยังนับอีก {count} ข้อความที่อ่านไม่ได้ ตัวเลขนี้อัปเดตช้า และอธิบายได้ด้วยการลบในสองนาทีที่ผ่านมา",
+    "hidden": (
+        "Unsent messages that may be hidden until about {at}: {count}. Run this again then.",
+        "มี {count} ข้อความที่ยังไม่ได้ส่ง และอาจถูกซ่อนอยู่จนถึงประมาณ {at} ให้รันอีกครั้งหลังเวลานั้น",
+    ),
+    "gone": (
+        "Not found: {count} that an earlier round planned and never sent ({names}). Its export has their bodies.",
+        "ไม่พบ {count} ข้อความที่อยู่ในแผนของรอบก่อนและยังไม่ได้ส่ง ({names}) โดย body ยังอยู่ใน export ของรอบนั้น",
+    ),
+    "bodies_exported": (
+        "The export still has the bodies of the messages that were not found.",
+        "body ของข้อความที่ไม่พบยังอยู่ในไฟล์ export",
+    ),
+    "cut_short": (
+        "Messages kept arriving, so the read stopped at {count} and may have missed some.",
+        "มีข้อความเข้ามาเรื่อย ๆ จึงหยุดอ่านที่ {count} ข้อความ และอาจอ่านได้ไม่ครบ",
+    ),
+    "unread": (
+        "Messages kept arriving, so the read stopped before it received this one. Run again.",
+        "มีข้อความเข้ามาเรื่อย ๆ จึงหยุดอ่านก่อนจะพบข้อความนี้ ให้รันอีกครั้ง",
+    ),
+    "queue_cut_short": (
+        "Still in the DLQ: at least {count}. Messages kept arriving, so the read stopped and may have missed some, "
+        "including any that came back.",
+        "ยังอยู่ใน DLQ อย่างน้อย {count} ข้อความ มีข้อความเข้ามาเรื่อย ๆ จึงหยุดอ่านก่อน และอาจไม่เห็นบางข้อความ รวมถึงข้อความที่กลับมา",
+    ),
+    "queue_at_least": ("Still in the DLQ: at least {count}.", "ยังอยู่ใน DLQ อย่างน้อย {count} ข้อความ"),
+    "queue_about": (
+        "Still in the DLQ: at least {count}. SQS's approximate count is {depth}; the others are in flight, behind a "
+        "FIFO message, or deleted and still counted.",
+        "ยังอยู่ใน DLQ อย่างน้อย {count} ข้อความ ตัวเลขโดยประมาณของ SQS คือ {depth} ส่วนที่เกินมาอาจยัง in flight "
+        "อยู่หลังข้อความ FIFO หรือถูกลบแล้วแต่ยังนับอยู่",
+    ),
+    "retention_length": (
+        "This DLQ has {setting}. When it is full, the broker drops its oldest messages, also held ones. Redrive or "
+        "archive them soon, or raise the limit.",
+        "DLQ นี้ตั้งค่า {setting} เมื่อคิวเต็ม broker จะทิ้งข้อความที่เก่าที่สุด รวมถึงข้อความที่ Hold ไว้ ให้รีบ redrive หรือ archive "
+        "หรือเพิ่ม limit",
+    ),
+    "send_facts": (
+        "It was sent at {at}, with message ID {id}. Its body has {size} bytes, and SHA-256 {sha256}.",
+        "ส่งเมื่อ {at} ด้วย message ID {id} โดย body มีขนาด {size} ไบต์ และมี SHA-256 เป็น {sha256}",
+    ),
+    "blocks_group_unsent": (
+        "Message {blocker} was not sent, so the rest of FIFO group {group} waits. Run it again.",
+        "ข้อความ {blocker} ยังไม่ได้ส่ง ข้อความที่เหลือใน FIFO group {group} จึงต้องรอ ให้รันอีกครั้ง",
+    ),
+    "sign_in_refused": (
+        "AWS refused the sign-in (attempt {attempt} of {limit}). Check the MFA code. {detail}",
+        "AWS ปฏิเสธการลงชื่อเข้าใช้ (ครั้งที่ {attempt} จาก {limit}) ให้ตรวจรหัส MFA: {detail}",
+    ),
+    "sign_in_failed": (
+        "The AWS sign-in failed. Check the MFA device and the profile's role, and run again.",
+        "ลงชื่อเข้าใช้ AWS ไม่สำเร็จ ให้ตรวจอุปกรณ์ MFA และ role ของ profile แล้วรันอีกครั้ง",
     ),
     "lift_limit": (
         "This policy lifts the limit, and keeps the queue's other policy settings: {command}",
@@ -548,6 +597,7 @@ TEXT: dict[str, tuple[str, str]] = {
         "Planned, but not sent yet",
         "อยู่ในแผนแต่ยังไม่ได้ส่ง",
     ),
+    "state unread": ("Not read, and possibly hidden in the DLQ", "อ่านไม่ได้ และอาจถูกซ่อนอยู่ใน DLQ"),
     "state other": ("In the DLQ, but not in this export", "อยู่ใน DLQ แต่ไม่อยู่ใน export นี้"),
     "state other_sent": (
         "Sent under other plans in the last {days} days",

@@ -6,10 +6,11 @@ use super::part::MAX_EXCERPT;
 use super::round::EXPORT_NAME;
 use super::send::Comparison;
 use super::step::Step;
-use super::terminal::{Answer, YES_NO_UNKNOWN};
+use super::terminal::{Answer, YES_NO_UNKNOWN, wrap};
 use crate::command::Error;
 use intake::{Input, Options};
 use report::markdown::code;
+use report::printable;
 use report::triage::describe_body;
 use std::collections::BTreeSet;
 
@@ -53,7 +54,9 @@ impl Incident<'_> {
         mut waited: u32,
     ) -> Result<&'static str, Error> {
         while !comparison.has_returned(canary.number) {
-            let key = if canary.fifo_group.is_some() && comparison.unseen > 0 {
+            let key = if comparison.is_cut_short {
+                "canary.cut_short"
+            } else if canary.fifo_group.is_some() && comparison.unseen > 0 {
                 "canary.hidden"
             } else if waited > 0 {
                 "canary.not_back"
@@ -68,7 +71,13 @@ impl Incident<'_> {
             };
             let question = self.text(key, &[("state", &state), ("operation", &canary.operation)]);
             self.print_question(&question)?;
-            self.show_body(canary)?;
+            if !self.show_body(canary)? && canary.operation.starts_with(LABEL_PREFIX) {
+                comparison
+                    .sends
+                    .get(&canary.number)
+                    .iter()
+                    .try_for_each(|it| self.print(&wrap(&format!("  {}", printable(it)))))?;
+            }
             match self.read_choice(&[Answer::Yes, Answer::No, Answer::Unknown, Answer::Wait])? {
                 Answer::Wait => {
                     *comparison = self.look(canary.round, self.canary_seconds)?.one("states")?;
@@ -80,7 +89,8 @@ impl Incident<'_> {
         Ok(RETURNED)
     }
 
-    fn show_body(&self, canary: &Canary) -> Result<(), Error> {
+    /// Returns false if the body is no text.
+    fn show_body(&self, canary: &Canary) -> Result<bool, Error> {
         let export =
             self.context.read_file(&self.folder.file(&Folder::in_round(canary.round, EXPORT_NAME))).ok();
         let body = export.and_then(|export| {
@@ -88,7 +98,7 @@ impl Incident<'_> {
             let analysis = intake::analyze(&[Input::new("", line)], &Options::default()).ok()?;
             describe_body(&analysis.message(0)?.message, &self.context.options, MAX_EXCERPT)
         });
-        body.iter().try_for_each(|body| self.print(&format!("  {body}")))
+        body.iter().try_for_each(|body| self.print(&format!("  {body}"))).map(|()| body.is_some())
     }
 
     /// Records a canary's result, and decides whether its group goes on.
@@ -104,6 +114,7 @@ impl Incident<'_> {
             self.deferred.extend(is_regrouped.then(|| canary.queue.clone()));
         } else {
             self.folder.progress.held_groups.extend(canary.fifo_group.clone());
+            self.folder.progress.reported_returns.insert((canary.round, canary.number));
             // A later round has stated a new fix, and gets its own canary.
             if canary.round == self.folder.progress.round
                 && !self.tries_another(key, canary, result, waiting)?

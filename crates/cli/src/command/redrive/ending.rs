@@ -10,26 +10,28 @@ use report::printable;
 use report::triage::plan::NOTE_NAME;
 
 /// The states of exported messages, in the order of the summary.
-const STATES: [&str; 7] = ["sent", "archived", "held", "unresolved", "failed_again", "not_found", "pending"];
+const STATES: [&str; 8] =
+    ["sent", "archived", "held", "unresolved", "failed_again", "not_found", "pending", "unread"];
 
 impl Incident<'_> {
     /// Compares the export with the queue. Returns the exit status, or `None` if the user wants another round.
     pub(super) fn finish(&mut self, planned: &[Step], sent: usize) -> Result<Option<Status>, Error> {
         let output = self.look(self.folder.progress.round, if sent > 0 { self.canary_seconds } else { 0 })?;
         let comparison: Comparison = output.one("states")?;
-        let Comparison { states, left, others, unseen } = &comparison;
-        let count = |state: &str| states.values().filter(|it| *it == state).count();
+        let Comparison { states, left, others, unseen, is_whole, .. } = &comparison;
+        let count = |state: &str| comparison.count(state);
+        let has = |code: &str| output.events.iter().any(|it| it.code == code);
+        self.note_returns(&output)?;
         let progress = &mut self.folder.progress;
-        let returned = planned.iter().filter(|it| comparison.has_returned(it.number));
-        progress.held_groups.extend(returned.filter_map(|it| it.fifo_group.clone()));
         // A canary may have been wrong, so the next round needs new ones.
         if count("failed_again") > 0 {
             progress.verified.clear();
         }
         let is_done = |state: &String| matches!(state.as_str(), "sent" | "failed_again" | "archived");
-        let is_complete = count("pending") + count("unresolved") == 0
+        let is_complete = count("pending") + count("unresolved") + count("unread") == 0
             && planned.iter().all(|it| states.get(&it.number).is_some_and(is_done));
-        let is_finished = is_complete && *left == 0 && progress.unverified.is_empty();
+        let is_empty = *left == 0 && *is_whole;
+        let is_finished = is_complete && is_empty && progress.unverified.is_empty();
         self.end_plan(is_finished)?;
 
         let counts = STATES.into_iter().map(|state| (state, count(state))).filter(|(_, count)| *count > 0);
@@ -37,7 +39,7 @@ impl Incident<'_> {
         let counts =
             counts.map(|(state, count)| self.text(&format!("ending.counts.{state}"), &[("count", &count)]));
         self.print(&format!("\n{}", wrap(&counts.collect::<Vec<_>>().join(" "))))?;
-        if *left > 0 {
+        if has("queue_left") {
             self.say("ending.left", &[("count", left)])?;
         }
         let results = output.events.iter().filter(|it| RESULT.contains(&it.code.as_str()));
@@ -45,21 +47,24 @@ impl Incident<'_> {
             let text = printable(&event.text);
             self.print(&if event.code == "next_archive" { text.into_owned() } else { wrap(&text) })?;
         }
-        if sent > 0 && !output.events.iter().any(|it| it.code == "may_return") {
+        if sent > 0 && !has("may_return") {
             self.say("ending.may_return", &[])?;
         }
         // Unread messages come into view only after others have left.
         let has_more = is_complete && *others > if sent > 0 { 0 } else { *unseen };
-        if has_more && self.choose(&self.text("next_round", &[("count", others)]), YES_NO)? == Answer::Yes {
+        let question = if has("queue_left") { "next_round" } else { "next_round_about" };
+        if has_more && self.choose(&self.text(question, &[("count", others)]), YES_NO)? == Answer::Yes {
             return Ok(None);
         }
         if !is_complete {
-            self.say("ending.unfinished", &[])?;
+            let is_explained =
+                count("pending") + count("unresolved") > 0 || has("hidden") || comparison.is_cut_short;
+            self.say(if is_explained { "ending.unfinished" } else { "ending.taken" }, &[])?;
         } else if count("held") > 0 {
             self.say("ending.held", &[])?;
         }
         self.say_note()?;
-        Ok(Some(Status::findings_if(!is_complete || *left > 0)))
+        Ok(Some(Status::findings_if(!is_complete || !is_empty)))
     }
 
     /// From now on, the same command exports and asks again.

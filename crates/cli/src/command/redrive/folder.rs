@@ -2,7 +2,7 @@
 
 use super::step::Step;
 use crate::command::{Context, Error};
-use report::triage::plan::SCRIPT_NAME;
+use report::triage::plan::{PLAN_NAME, SCRIPT_NAME};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -10,7 +10,8 @@ use std::io::ErrorKind;
 
 const STATE_NAME: &str = "answers.json";
 /// Version 1 kept canaries with their round, and resumed any plan that was not sent whole. Version 2 had no splits by kind.
-const STATE_VERSION: u32 = 3;
+/// Version 3 did not record which returns were reported.
+const STATE_VERSION: u32 = 4;
 
 /// How many characters of the queue's name a folder's name has.
 const MAX_NAME: usize = 60;
@@ -122,6 +123,9 @@ pub(super) struct Progress {
     /// The FIFO message groups of which a message came back, until the operator accepts their new order.
     #[serde(default)]
     pub(super) held_groups: BTreeSet<String>,
+    /// The round and number of each sent message whose return the operator was told of.
+    #[serde(default)]
+    pub(super) reported_returns: BTreeSet<(u32, u32)>,
     /// The confirmed field that identifies an operation.
     pub(super) operation: Option<String>,
     /// Whether the operator said that this is a DLQ, although it has a dead-letter route.
@@ -223,6 +227,11 @@ impl<'a> Folder<'a> {
     /// The path of the current round's folder.
     pub(super) fn plan(&self) -> String {
         self.file(Self::in_round(self.progress.round, "").trim_end_matches('/'))
+    }
+
+    /// The path that each round's plan has, or would have.
+    pub(super) fn plan_files(&self) -> BTreeMap<u32, String> {
+        (1..=self.progress.round).map(|round| (round, self.file(&Self::in_round(round, PLAN_NAME)))).collect()
     }
 
     pub(super) fn write(&self, name: &str, bytes: &[u8]) -> Result<(), Error> {

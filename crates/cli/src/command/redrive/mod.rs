@@ -15,6 +15,7 @@ mod operation;
 mod part;
 mod pass;
 mod resolve;
+mod returns;
 mod round;
 mod script;
 mod send;

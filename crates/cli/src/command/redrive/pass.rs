@@ -87,7 +87,7 @@ impl Incident<'_> {
         selection.extend(batch.iter().map(|step| step.number.to_string()));
         let command = self.plan_command(self.folder.progress.round, &selection);
         let watch = tally.watch(batch, if is_canary { &[] } else { steps }, self.pause_seconds());
-        let output = self.script.run_pass(&command, &watch, &mut |event| {
+        let output = self.script.run_with(&command, 0, &json!({"watch": watch}), &mut |event| {
             tally.sent += usize::from(event.is_some_and(|it| it.values["outcome"] == "sent"));
             let filled = BAR_WIDTH * tally.sent / total;
             let bar = format!("{}{}", "#".repeat(filled), "-".repeat(BAR_WIDTH.saturating_sub(filled)));

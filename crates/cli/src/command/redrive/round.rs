@@ -5,6 +5,7 @@ use super::approval::ByNumber;
 use super::folder::Group;
 use super::groups::is_ready;
 use super::part::MAX_EXCERPT;
+use super::script::RESULT;
 use super::send::Resumed;
 use super::step::Step;
 use super::terminal::{BACK, REPLAY, wrap};
@@ -12,7 +13,7 @@ use super::triage::Triage;
 use crate::command::context::Source;
 use crate::command::{Error, Status};
 use jiff::Timestamp;
-use serde_json::json;
+use serde_json::{Value, json};
 
 pub(super) const EXPORT_NAME: &str = "export.json";
 pub(super) const TERMS_NAME: &str = "terms.json";
@@ -83,20 +84,23 @@ impl Incident<'_> {
             .map_err(|error| Error::io("cannot_write", &folder, &error))?;
         self.script.forget_lines();
         let command = ["export".to_owned(), format!("--output={folder}/{EXPORT_NAME}")];
-        let output = self.script.run(&command, 0, &mut |event| {
-            event.map_or_else(|| self.text("progress.exporting", &[]), |it| it.text.clone())
-        })?;
-        for event in
-            output.events.iter().filter(|it| it.code.starts_with("retention") || it.code == "count_lags")
-        {
+        let output = self.script.run_with(
+            &command,
+            0,
+            &json!({"rounds": self.folder.plan_files()}),
+            &mut |event| event.map_or_else(|| self.text("progress.exporting", &[]), |it| it.text.clone()),
+        )?;
+        for event in output.events.iter().filter(|it| RESULT.contains(&it.code.as_str())) {
             self.print(&wrap(&event.text))?;
         }
         let now = Timestamp::from_second(self.context.host.now() / 1_000_000).unwrap_or_default();
         self.folder.state.exported_at = now.to_string();
         self.folder.state.doubts = output.all("doubt")?;
+        self.note_returns(&output)?;
         self.folder.save()?;
-        let is_empty = output.events.iter().any(|it| it.code == "incomplete" && it.values["count"] == 0);
-        Ok(!is_empty && output.events.iter().all(|it| it.code != "release_denied"))
+        let read: Value = output.one("read")?;
+        let is_unreadable = read["count"] == 0 && read["is_whole"] == false;
+        Ok(!is_unreadable && output.events.iter().all(|it| it.code != "release_denied"))
     }
 
     fn decide(&mut self, triage: &mut Triage<'_>) -> Result<Vec<Step>, Error> {

@@ -48,10 +48,16 @@ const HAS_COMMAND: &[&str] = &["blocks_group", "restore_pending", "lift_limit", 
 pub(super) const RESULT: &[&str] = &[
     "queue_empty",
     "queue_unseen",
-    "count_lags",
+    "queue_about",
+    "queue_at_least",
+    "queue_cut_short",
+    "hidden",
+    "gone",
+    "bodies_exported",
     "may_return",
     "retention",
     "retention_unknown",
+    "retention_length",
     "next_archive",
 ];
 
@@ -202,18 +208,19 @@ impl<'a> Script<'a> {
         draft: &str,
         progress: &mut dyn FnMut(Option<&Event>) -> String,
     ) -> Result<Output, Error> {
-        Self::wait_for_lock(0, &mut |delay| self.request(command, delay, draft, None, progress))?.complete()
+        Self::wait_for_lock(0, &mut |delay| self.request(command, delay, &json!({"draft": draft}), progress))?
+            .complete()
     }
 
-    /// Like [`Script::run`], for a pass that watches for returns.
-    pub(super) fn run_pass(
+    /// Like [`Script::run`], with more fields for the request: a pass's `watch`, or the `rounds` that a read accounts for.
+    pub(super) fn run_with(
         &self,
         command: &[String],
-        watch: &Value,
+        delay: u32,
+        fields: &Value,
         progress: &mut dyn FnMut(Option<&Event>) -> String,
     ) -> Result<Output, Error> {
-        Self::wait_for_lock(0, &mut |delay| self.request(command, delay, "", Some(watch), progress))?
-            .complete()
+        Self::wait_for_lock(delay, &mut |delay| self.request(command, delay, fields, progress))?.complete()
     }
 
     /// Like [`Script::run`], for a command that the user can correct if it fails.
@@ -223,7 +230,7 @@ impl<'a> Script<'a> {
         delay: u32,
         progress: &mut dyn FnMut(Option<&Event>) -> String,
     ) -> Result<Output, Error> {
-        Self::wait_for_lock(delay, &mut |delay| self.request(command, delay, "", None, progress))
+        Self::wait_for_lock(delay, &mut |delay| self.request(command, delay, &json!({}), progress))
     }
 
     fn wait_for_lock(
@@ -251,8 +258,7 @@ impl<'a> Script<'a> {
         &self,
         command: &[String],
         delay: u32,
-        draft: &str,
-        watch: Option<&Value>,
+        fields: &Value,
         progress: &mut dyn FnMut(Option<&Event>) -> String,
     ) -> Result<Output, Error> {
         let (host, program) = (self.context.host, self.interpreter[0]);
@@ -261,8 +267,9 @@ impl<'a> Script<'a> {
         let mut child =
             self.child.take().map_or_else(|| Child::spawn(host, program, &arguments), Ok).map_err(failed)?;
         let words = [&command[..1], &self.options, &command[1..]].concat();
-        let request =
-            json!({"script": self.path, "arguments": words, "delay": delay, "draft": draft, "watch": watch});
+        let mut request = fields.clone();
+        (request["script"], request["arguments"], request["delay"]) =
+            (json!(self.path), json!(words), json!(delay));
         child.send(&[request.to_string()]);
         let (mut events, mut line) = (Vec::new(), progress(None));
         let mut is_prompting = false;

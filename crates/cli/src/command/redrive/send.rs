@@ -8,6 +8,7 @@ use super::terminal::{Answer, YES_NO};
 use super::{Incident, script_flags};
 use crate::command::Error;
 use serde::Deserialize;
+use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The script's comparison of the export with the live queue.
@@ -18,9 +19,24 @@ pub(super) struct Comparison {
     pub(super) left: usize,
     pub(super) others: usize,
     pub(super) unseen: usize,
+    /// Messages kept arriving, so a message's absence means nothing.
+    pub(super) is_cut_short: bool,
+    /// Nothing is known or suspected to be in the DLQ besides what was read.
+    pub(super) is_whole: bool,
+    /// A sentence that identifies each canary, by its number.
+    pub(super) sends: BTreeMap<u32, String>,
 }
 
 impl Comparison {
+    pub(super) fn count(&self, state: &str) -> usize {
+        self.states.values().filter(|it| *it == state).count()
+    }
+
+    /// Whether an unsent message was not received.
+    pub(super) fn is_missing(&self, number: u32) -> bool {
+        self.states.get(&number).is_some_and(|it| it == "not_found" || it == "unread")
+    }
+
     pub(super) fn has_returned(&self, number: u32) -> bool {
         self.states.get(&number).is_some_and(|it| it == "failed_again")
     }
@@ -40,7 +56,8 @@ impl Incident<'_> {
             return self.say("plan.expired", &[]).map(|()| Resumed::ExportAgain);
         }
         self.refusal_lines(&outcomes).iter().try_for_each(|line| self.print(line))?;
-        let steps = steps_of(&outcomes, self.folder.state.groups.as_deref().unwrap_or_default());
+        let mut steps = steps_of(&outcomes, self.folder.state.groups.as_deref().unwrap_or_default());
+        self.look_before_resuming(&mut steps)?;
         self.check_canaries(0, &steps)?;
         let mut sendable = steps.clone();
         self.remove_stopped(&mut sendable, false);
@@ -103,6 +120,8 @@ impl Incident<'_> {
                     has_sent = true;
                     self.say("canary.sent", &[("number", &canary.number), ("queue", &canary.queue)])?;
                 }
+                // The ledger has this send from another run, which may have sent more.
+                None if !end.is_halted => has_missing = true,
                 Some("not_found") if !self.connection.is_ordered => has_missing = true,
                 // Any later message to that queue would overtake this one.
                 _ if self.connection.is_ordered => steps.retain(|it| it.queue != canary.queue),
@@ -119,11 +138,19 @@ impl Incident<'_> {
         Ok(end)
     }
 
-    /// Finds every missing message with one read, so that none of them becomes the next canary.
+    /// Finds with one read every message that is missing or was sent by another run, so that none of them becomes the next canary.
     fn remove_missing(&self, steps: &mut Vec<Step>) -> Result<(), Error> {
-        let Comparison { states, .. } = self.look(self.folder.progress.round, 0)?.one("states")?;
+        let comparison: Comparison = self.look(self.folder.progress.round, 0)?.one("states")?;
+        let is_sent = |it: &mut Step| {
+            comparison.states.get(&it.number).is_some_and(|it| it == "sent" || it == "failed_again")
+        };
+        if steps.extract_if(.., is_sent).count() > 0 {
+            self.say("send.sent_by_another", &[])?;
+        }
+        // In an ordered queue, the later messages would overtake a missing one.
+        let can_skip = !self.connection.is_ordered && !comparison.is_cut_short;
         let missing: Vec<_> =
-            steps.extract_if(.., |it| states.get(&it.number).is_some_and(|it| it == "not_found")).collect();
+            steps.extract_if(.., |it| can_skip && comparison.is_missing(it.number)).collect();
         self.name_missing(missing.iter())
     }
 
@@ -141,7 +168,10 @@ impl Incident<'_> {
                 "send.returns",
                 &[("returned", &tally.returned), ("sent", &tally.sent), ("count", &count)],
             );
-            if self.choose(&question, YES_NO)? == Answer::Yes {
+            let answer = self.choose(&question, YES_NO)?;
+            let progress = &mut self.folder.progress;
+            progress.reported_returns.extend(end.returned.iter().map(|number| (progress.round, *number)));
+            if answer == Answer::Yes {
                 for key in returned {
                     *tally.accepted.entry(key).or_default() += 1;
                 }
@@ -171,6 +201,9 @@ impl Incident<'_> {
     pub(super) fn look(&self, round: u32, seconds: u32) -> Result<Output, Error> {
         let command = self.plan_command(round, &["--execute".to_owned(), "--max=0".to_owned()]);
         let key = if seconds > 0 { "progress.watching" } else { "progress.checking" };
-        self.script.run(&command, seconds, &mut |_| self.text(key, &[("seconds", &seconds)]))
+        let canaries = self.folder.progress.unverified.values().filter(|it| it.round == round);
+        let canaries: Vec<_> = canaries.map(|it| it.number).collect();
+        let fields = json!({"rounds": self.folder.plan_files(), "canaries": canaries});
+        self.script.run_with(&command, seconds, &fields, &mut |_| self.text(key, &[("seconds", &seconds)]))
     }
 }

@@ -1,0 +1,93 @@
+# Generated SQS incidents with arrivals, hidden messages and expiring credentials. DLQ_LAB_INCIDENTS sets their number.
+
+import os
+import random
+import re
+from collections import Counter
+
+import pytest
+from disturbance import Disturbance, consume, end_visibility_timeouts, hide, in_dlq
+from test_guided import fail, names
+from test_guided_pass import APPROVE, NEXT_ROUND, with_patch
+
+from brokers import SqsQueues, order
+from operator_shell import EXECUTE
+from terminal import Terminal
+
+
+class Judge:
+    """Compares what a run says with what the broker holds."""
+
+    def __init__(self, disturbance, planned):
+        self.disturbance, self.sqs, self.planned = disturbance, disturbance.sqs, set(planned)
+        self.delivered, self.sent_in_round = Counter(), 0
+
+    def check(self, status, output, is_guided):
+        sqs, said = self.sqs, " ".join(output.split())
+        delivered, self.disturbance.processed = self.disturbance.processed, []
+        for queue in filter(None, (sqs.source, self.disturbance.source)):
+            delivered += consume(sqs, queue)
+        self.delivered.update(delivered)
+        self.sent_in_round = len(delivered) + (0 if "Messages exported" in said else self.sent_in_round)
+        left = in_dlq(sqs)
+
+        def stated(pattern):
+            return [int(it) for it in re.findall(pattern, said)]
+
+        assert (status in (0, 1, 2), "Traceback" in said) == (True, False), output
+        assert max(self.delivered.values(), default=1) == 1, output
+        assert "The DLQ is empty" not in said or left == 0, output
+        assert status != 0 or (left == 0 if is_guided else self.planned <= set(self.delivered)), output
+        assert status == 0 or left > 0, output
+        assert all(it == left for it in stated(r"Still in the DLQ: (\d+)")), output
+        assert all(it <= left for it in stated(r"(?:Still in the DLQ: at least|hidden until about \S+) (\d+)")), output
+        assert all(it == self.sent_in_round for it in stated(r"(?:Exported: \d+\. Sent:|Sent) (\d+)[.;]")), output
+        # Nothing here deletes a message.
+        assert not any(stated(r"[Nn]ot found:? (\d+)")), output
+
+
+@pytest.mark.parametrize("seed", range(int(os.environ.get("DLQ_LAB_INCIDENTS", "6"))))
+def test_every_run_ends_and_says_what_the_broker_holds(shell, moto_port, seed):
+    rng, is_guided = random.Random(seed), seed % 2 == 0
+    is_fifo = rng.random() < 0.25
+    sqs, planned = SqsQueues(moto_port, is_fifo), names(rng.randint(3, 10 if is_fifo else 14))
+    groups = [{"MessageGroupId": rng.choice("abc"), "MessageDeduplicationId": it} if is_fifo else {} for it in planned]
+    messages = [order(name, **group) for name, group in zip(planned, groups, strict=True)]
+    if is_guided:
+        fail(sqs, messages)
+    else:
+        shell.plan(sqs, sqs.seed(messages))
+    # Where nothing but time can end a read, a second will do.
+    variables = with_patch(shell, "MAX_SURPLUS_SECONDS = 1")
+    source = shell.script.read_text(encoding="utf-8").replace("MAX_SURPLUS_SECONDS = 15", "MAX_SURPLUS_SECONDS = 1")
+    shell.script = shell.folder / "redrive.py"
+    shell.script.write_text(source, encoding="utf-8")
+    disturbance = Disturbance(sqs, is_arrival_old=rng.random() < 0.7, is_lagging=rng.random() < 0.3)
+    judge, hidden = Judge(disturbance, planned), [rng.choice([0, 1, 2])]
+
+    def approve(_=None):
+        if hidden and (count := hidden.pop()):
+            hide(sqs, count)
+        return "y"
+
+    def run():
+        with disturbance.port() as port:
+            if is_guided:
+                terminal = Terminal(shell, sqs, port=port, variables=variables)
+                status, output = terminal.converse({APPROVE: approve, NEXT_ROUND: "n"}), terminal.output
+            else:
+                approve()
+                status, output = shell.start(sqs.options(port), *EXECUTE).wait()
+        judge.check(status, output, is_guided)
+        return status
+
+    disturbance.sends_until_expiry = rng.choice([None, rng.randrange(len(planned))])
+    for _ in range(2):
+        disturbance.arrival_period = rng.choice([None, 1, 1, 2, 5])
+        if run() == 0:
+            return
+        disturbance.sends_until_expiry = None
+    disturbance.arrival_period = None
+    end_visibility_timeouts(sqs)
+    assert any(run() == 0 for _ in range(3))
+    assert set(planned) <= set(judge.delivered)
