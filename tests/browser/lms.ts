@@ -45,7 +45,11 @@ interface LaunchOptions {
 
 type Launch = (learnerId: string, suspendData?: string, options?: LaunchOptions) => Promise<FrameLocator>;
 
-export const recordIn = (page: Page) => page.evaluate<{ suspend_data: string }>('lms.renderCMIToJSONObject().cmi');
+/** The record, without the random marker of its suspend data. */
+export async function recordIn(page: Page): Promise<{ suspend_data: string }> {
+  const record = await page.evaluate<{ suspend_data: string }>('lms.renderCMIToJSONObject().cmi');
+  return { ...record, suspend_data: record.suspend_data.replace(/[\r\n]dlqm1\.\d+/, '') };
+}
 
 /** Serves a package inside an LMS page, which takes the learner's record from its query string. Without a set, the five-part package. */
 export async function serveCourse(

@@ -20,8 +20,13 @@ export const players = {
   'all quirks': { reads: 'no-results', sends: 'changes' },
 } satisfies Record<string, Player>;
 
-/** The player in one tab. `deliver` decides each commit: its request may be lost, or only its reply. */
-export function openPlayer(version: Version, { reads, sends }: Player, server: Values, deliver: () => 'ok' | 'lost' | 'no-reply') {
+/** The player in one tab. `deliver` decides each commit: its request may be lost, or only its reply. A `silent` loss is reported as a success, as Moodle does once it has queued a beacon. */
+export function openPlayer(
+  version: Version,
+  { reads, sends }: Player,
+  server: Values,
+  deliver: () => 'ok' | 'lost' | 'silent' | 'no-reply',
+) {
   const { methods } = version;
   const lms = new (version.api === 'API' ? Scorm12API : Scorm2004API)({ logLevel: 'NONE' }) as unknown as Record<string, Method>;
   const call = (method: keyof typeof methods, ...values: string[]) => String(lms[methods[method]]?.(...values));
@@ -34,11 +39,12 @@ export function openPlayer(version: Version, { reads, sends }: Player, server: V
   const commit = (): string => {
     const outcome = deliver();
     const changes = Object.entries(copy).filter(([element, value]) => value !== lastSent[element]);
-    if (outcome !== 'lost') Object.assign(server, sends === 'changes' ? Object.fromEntries(changes) : queue);
-    if (outcome === 'ok') queue = {};
+    if (outcome === 'ok' || outcome === 'no-reply') Object.assign(server, sends === 'changes' ? Object.fromEntries(changes) : queue);
+    const isConfirmed = outcome === 'ok' || outcome === 'silent';
+    if (isConfirmed) queue = {};
     lastSent = { ...copy };
-    error = outcome === 'ok' ? '0' : '101';
-    return String(outcome === 'ok');
+    error = isConfirmed ? '0' : '101';
+    return String(isConfirmed);
   };
   const api: Record<string, Method> = {
     [methods.initialize]: () => {

@@ -90,6 +90,7 @@ function spellings(): Record<keyof typeof storageKeys, string | string[]> {
     drills: learners.map(storageKeys.drills),
     replayPasses: learners.map(storageKeys.replayPasses),
     learnerPreferences: storageKeys.learnerPreferences('LEARNER'),
+    scormBackup: storageKeys.scormBackup('LEARNER', 'SET'),
     note: learners.map((learner) => storageKeys.note('EXERCISE', learner)),
   };
 }

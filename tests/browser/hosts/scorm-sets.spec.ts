@@ -1,5 +1,6 @@
 // The SCORM package of each exercise set in the scorm-again runtime: its score, a failed save, and its language.
 import AxeBuilder from '@axe-core/playwright';
+import type { Frame } from '@playwright/test';
 import { folders } from '../../../web/build/labs.ts';
 import { words as editing } from '../../../web/src/labs/code/editing/words.en.ts';
 import { words as codeWords } from '../../../web/src/labs/code/words.en.ts';
@@ -10,6 +11,7 @@ import { checkInPage, solutionOf } from '../code-driver.ts';
 import { referenceCode } from '../drill-reference.ts';
 import { expect, test } from '../elsewhere.ts';
 import { completionCodes, solveFirstContact } from '../exercise.ts';
+import { whole } from '../lab.ts';
 import { recordIn, serveCourse, versions } from '../lms.ts';
 
 const words = scormWords.en;
@@ -83,6 +85,43 @@ test.describe('in a Thai browser', () => {
     await expect((await launch('learner-a')).locator('.language select')).toHaveValue('th');
     await expect((await launch('learner-a', '', { record: scorm12.language('English') })).locator('.language select')).toHaveValue('en');
   });
+});
+
+test('work that the platform lacks is offered, nothing is called saved offline, and no name is asked for', async ({ page, elsewhere }) => {
+  const launch = await serveCourse(page, elsewhere, scorm12, 'levels');
+  await solveFirstContact(await launch('learner-a'));
+  await expect((await launch('learner-b')).locator('.offer')).toHaveCount(0);
+  const sco = await launch('learner-a');
+  await expect(sco.locator('.offer')).toContainText(words.offer.question(1));
+  expect((await new AxeBuilder({ page }).include(['iframe', '.notices']).analyze()).violations).toEqual([]);
+  await sco.getByRole('button', { name: words.offer.accept }).click();
+  await expect.poll(() => recordIn(page)).toMatchObject({ ...scorm12.grade(8), suspend_data: completionCodes[0] });
+  await expect(sco.locator('.offer')).toHaveCount(0);
+  await sco.locator('.hand-in summary').click();
+  await expect(sco.locator('.hand-in input')).toHaveValue(completionCodes[0] ?? '');
+  for (const isOffline of [true, false]) {
+    await page.context().setOffline(isOffline);
+    await expect(sco.getByText(words.saved)).toHaveCount(isOffline ? 0 : 1);
+  }
+});
+
+test('in Moodle’s player, each DLQ exercise opens with an input in view if it has any', async ({ page, elsewhere }) => {
+  const launch = await serveCourse(page, elsewhere, scorm12, 'levels');
+  for (const width of [714, 366]) {
+    const sco = await launch('learner-a', '', { parameters: '?lang=th' });
+    await page.locator('iframe').evaluate((frame, width) => frame.setAttribute('style', `width: ${width}px; height: 666px`), width);
+    for (const name of completionCodes.map((code) => code.split('.')[1] ?? '')) {
+      await sco.locator('dlq-lab').evaluate((lab, name) => lab.setAttribute('level', name), name);
+      await expect(sco.locator('.brief select')).toHaveValue(name);
+      await whole(page.frames()[1] as Frame);
+      const [first] = await sco
+        .locator('.played :is(.gate, .note-form, .prompt) :is(input, select, textarea, button.say)')
+        .filter({ visible: true })
+        .all();
+      const [input, dock] = [await first?.boundingBox(), await sco.locator('.dock').boundingBox()];
+      expect(input ? input.y + input.height / 2 : 0, `${name} at ${width}`).toBeLessThan(dock?.y ?? 0);
+    }
+  }
 });
 
 test('the coding package checks Python, and scores only passes without the solution', async ({ page, elsewhere }) => {

@@ -45,7 +45,7 @@ const platform = ({ name, prefix, end, elements }: Omit<(typeof runtimes)['1.2']
     };
   </script><iframe src="${part}" style="width: 100%; height: 900px"></iframe>`;
 
-const list = (frame: FrameLocator) => frame.locator('summary').filter({ hasText: levelsTexts.en.handIn });
+const list = (frame: FrameLocator) => frame.locator('summary').filter({ hasText: levelsTexts.en.code });
 
 for (const [version, runtime] of Object.entries(runtimes)) {
   test(`SCORM ${version}: a solved level is scored, and is there when the learner comes back`, async ({ page, elsewhere }) => {

@@ -13,10 +13,14 @@ const LAST_TICK = released.levels.find((code) => code.includes('.last-tick.')) ?
 
 /** Every key, for a learner without a course platform and for one with. */
 function everyKey(learner: string | undefined): string[] {
-  const { customExercise, learnerPreferences, note, ...others } = storageKeys;
+  const { customExercise, learnerPreferences, note, scormBackup, ...others } = storageKeys;
   const own = Object.values(others).flatMap((key) => (typeof key === 'function' ? [key(learner)] : learner ? [] : [key]));
   const sets = Object.values(manifests).flatMap(({ storageKey }) => storageKey ?? []);
-  return [...own, note('hold-note', learner), ...(learner ? [learnerPreferences(learner)] : [customExercise('custom-a-1'), ...sets])];
+  return [
+    ...own,
+    note('hold-note', learner),
+    ...(learner ? [learnerPreferences(learner), scormBackup(learner, 'levels')] : [customExercise('custom-a-1'), ...sets]),
+  ];
 }
 
 test('Next student clears every key of both storages, except those that it deliberately keeps', async ({ page }) => {

@@ -56,7 +56,7 @@ test('every lab’s snippet loads without a warning, keeps its exercise, and sha
   const snippets: string[] = [];
   for (const lab of order) snippets.push(await fromTeach(page, lab, levelOf(lab) ? 1 : 0));
   await open(page, await publish(elsewhere, ...snippets));
-  await expect(page.getByRole('link', { name: words.fallback })).toHaveCount(0);
+  await expect(page.getByRole('link', { name: words.fallback })).toHaveCount(order.length);
   await expect(page.getByRole('alert').filter({ hasText: /./ })).toHaveCount(0);
   const links = new Map<LabName, string>();
   for (const name of order) {
@@ -147,7 +147,7 @@ test('a snippet has a link and its height until the lab is ready, and leaves no 
   await page.route('**/dlq-lab.js', (route) => route.abort());
   await page.goto(host);
   expect(await heightOf(page.locator('body'))).toBeGreaterThan(6000);
-  await lab.getByRole('link', { name: words.fallback }).click();
+  await page.getByRole('link', { name: words.fallback }).first().click();
   await expect.poll(() => entryOf(lab)).toBe('retry-all');
   await page.unrouteAll();
 
@@ -165,4 +165,35 @@ test('a coding task in Python names the runtime', () => {
   const html = snippet({ lab: 'code', level: 'inbox', start: '2.code.inbox.python' });
   expect(html).toContain(` python="${FOLDER}python/"`);
   expect(html).toContain('&amp;python=python/');
+});
+
+test('each snippet gives one lab after Moodle’s editor', async ({ page, elsewhere }) => {
+  const released = read('node_modules/tinymce/tinymce.js');
+  // Moodle 4.2 patches TinyMCE 6.3 so that `xss_sanitization: false` skips the sanitizer, which is also what removes unknown elements.
+  const patched = released.replace('purify.sanitize(body, getPurifyConfig(defaultedSettings, mimeType));', '');
+  expect(patched).not.toBe(released);
+  const edit = async (source: string, html: string): Promise<string> => {
+    const parts = ['themes/silver/theme.js', 'models/dom/model.js', 'icons/default/icons.js'].map((it) =>
+      read(`node_modules/tinymce/${it}`),
+    );
+    const editor = { type: 'text/javascript', body: Buffer.from([source, ...parts].join('\n')) };
+    await page.goto(
+      await elsewhere.serve({ '/': hostPage('<textarea></textarea><script src="tinymce.js"></script>'), '/tinymce.js': editor }),
+    );
+    const options = { convert_urls: false, extended_valid_elements: 'script[*],p[*],i[*]', xss_sanitization: false };
+    const init = JSON.stringify({ selector: 'textarea', skin: false, content_css: false, ...options });
+    return page.evaluate(`tinymce.init(${init}).then(([editor]) => (editor.setContent(${JSON.stringify(html)}), editor.getContent()))`);
+  };
+  const embed = { lab: 'levels', level: 'first-contact', language: 'en', isCompact: true } as const;
+  const [element, frame] = [embedSnippet('element', embed, FOLDER), embedSnippet('frame', embed, FOLDER)];
+  const withLinkInside = element.replace(/\n<\/dlq-lab>(.*)/s, '$1\n</dlq-lab>').replace('<svg', 'Lab <a href="/">link</a> <svg');
+  expect((await edit(patched, withLinkInside)).match(/<dlq-lab/g)?.length).toBeGreaterThan(1);
+
+  await open(page, await publish(elsewhere, await edit(patched, element)));
+  await expect(page.locator('dlq-lab')).toHaveCount(1);
+  await expect.poll(() => entryOf(page.locator('dlq-lab'))).toBe('first-contact');
+  // Unpatched, it removes the element, and leaves the link to that lab.
+  expect((await edit(released, element)).match(/<a href="[^"]*embed\.html|<dlq-lab/g)).toHaveLength(1);
+  for (const source of [patched, released])
+    expect((await edit(source, frame)).match(/<iframe [^>]*sandbox="allow-scripts/g)).toHaveLength(1);
 });

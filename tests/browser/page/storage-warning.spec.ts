@@ -41,7 +41,7 @@ test('a note that does not fit is reported', async ({ page }) => {
   await expect(page.getByRole('alert')).toHaveText(words.draftNotKept);
 });
 
-test('blocked storage is reported before anything is solved', async ({ page }) => {
+test('blocked storage is reported once there is a code to lose', async ({ page }) => {
   await page.addInitScript(() => {
     Object.defineProperty(window, 'localStorage', {
       get: () => {
@@ -49,6 +49,9 @@ test('blocked storage is reported before anything is solved', async ({ page }) =
       },
     });
   });
-  await page.goto('./crash-levels.html?lang=en');
+  await page.goto('./levels.html?lang=en#first-contact');
+  await expectSolved(page, 0);
+  await expect(page.getByRole('alert')).toHaveCount(0);
+  await solveFirstContact(page);
   await expect(page.getByRole('alert')).toHaveText(words.notKept);
 });

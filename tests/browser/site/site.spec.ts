@@ -305,12 +305,11 @@ test('Teach grades a class in every exercise set, exports it as text, and writes
   }
   await expect(link(page, 'Download SCORM 1.2')).toHaveAttribute('href', './dlq-lab-scorm-levels-1.2.zip');
   await page.getByRole('combobox', { name: 'SCORM version' }).selectOption('2004');
-  for (const set of ['code', 'incident', 'incident-v2']) {
+  for (const set of ['code', 'incident-v2']) {
     await page.locator('#scorm').getByRole('combobox', { name: 'Exercise set' }).selectOption(set);
     await expect(link(page, 'Download SCORM 2004')).toHaveAttribute('href', `./dlq-lab-scorm-${set}-2004.zip`);
   }
-  await page.locator('#scorm').getByRole('combobox', { name: 'Exercise set' }).selectOption({ label: 'Five sets in one package' });
-  await expect(link(page, 'Download SCORM 2004')).toHaveAttribute('href', './dlq-lab-scorm-2004.zip');
+  await expect(page.locator('#scorm option[value=incident], #scorm option[value=""]')).toHaveCount(0);
   await expect(link(page, 'Download the whole course')).toHaveAttribute('href', './dlq-lab-course.html');
   heard.check();
 });

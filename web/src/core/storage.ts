@@ -45,6 +45,8 @@ export const storageKeys = {
   replayPasses: perLearner('dlq-lab-replay-passes-v1'),
   /** The answers to the course's final review. They are not handed in. */
   review: 'dlq-lab-review-v1',
+  /** A copy of a SCORM learner's codes, in case the LMS loses a save. */
+  scormBackup: (learner: string, set: string) => `dlq-lab-scorm-backup-v1:${set}:${encodeURIComponent(learner)}`,
   /** The first answer to each case of the lifecycle lab. */
   tourAnswers: 'dlq-lab-tour',
   /** Whether the lifecycle lab's cases were finished or left. In `sessionStorage`: the open case. */

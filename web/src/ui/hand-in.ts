@@ -102,12 +102,16 @@ export class HandIn {
   render({ code, note, count, codes, isOnPlatform, language, footer }: HandInView, words: LevelsText): TemplateResult | typeof nothing {
     if (!code && !count) return nothing;
     const loaded = this.#form;
-    const entries = () => [...(isOnPlatform ? [] : (loaded?.storedEntries() ?? [])), ...codes];
+    const entries = () => [...(loaded?.storedEntries() ?? []), ...codes];
+    // A course platform knows the learner and has the score, so there is nothing to hand in.
+    const title = isOnPlatform ? words.code : words.handIn;
+    const form = () => (this.#hasFailed ? html`<p class="problem">${words.formFailed}</p>` : loaded?.form.render({ language, entries }));
+    const shown = isOnPlatform ? [...new Set([code, ...codes])].filter(Boolean).join(' ') : code;
     return html`<details class="hand-in">
-      <summary>${count ? `${words.handIn} · ${count}` : words.handIn}</summary>
-      ${loaded?.form.render({ language, entries, isOnPlatform })}${this.#hasFailed ? html`<p class="problem">${words.formFailed}</p>` : nothing}
+      <summary>${count ? `${title} · ${count}` : title}</summary>
+      ${isOnPlatform ? nothing : form()}
       <div class="buttons">
-        ${code ? this.#field(code, words) : nothing}
+        ${shown ? this.#field(shown, words) : nothing}
         <p class="note">${code ? note : words.noCode}</p>
         ${footer}
       </div>

@@ -10,8 +10,9 @@ export const storageNote = (progress: Progress | undefined, forget: () => void, 
     ? html`<p class="note">${words.savedOnPlatform}</p>`
     : html`<p class="note">${progress?.kept ? words.kept : nothing}</p><button @click=${forget}>${words.forget}</button>`;
 
-/** Then Practice does not have the codes either. */
-export const isUnsaved = (progress: Progress | undefined): boolean => Boolean(progress && !progress.isOnPlatform && !progress.kept);
+/** Whether there are codes to lose. Practice does not have them either. */
+export const isUnsaved = (progress: Progress | undefined): boolean =>
+  Boolean(progress && !progress.isOnPlatform && !progress.kept && progress.solved.size > 0);
 
 /** Warns that progress or a draft could not be written to browser storage. */
 export function storageWarning(

@@ -4,7 +4,9 @@
 
 import { scormWords } from '../../site/scorm/texts.ts';
 import type { DlqLab } from '../element/dlq-lab.ts';
+import { Backup } from './backup.ts';
 import { preferredLanguage, rememberLanguage } from './language.ts';
+import { offerNotice } from './offer.ts';
 import { Platform, type SaveState } from './platform.ts';
 import { findRuntime } from './runtime.ts';
 import { SaveStatus } from './status.ts';
@@ -30,6 +32,11 @@ const note = document.createElement('p');
 if (!runtime) note.setAttribute('role', 'note');
 notices.append(note);
 const status = new SaveStatus(notices, () => platform?.retry());
+const showOffer = offerNotice(notices, (isAccepted) => {
+  platform?.answerOffer(isAccepted);
+  render();
+  lab.focus();
+});
 let state: SaveState = { kind: 'loading' };
 
 function render(): void {
@@ -39,29 +46,39 @@ function render(): void {
   document.documentElement.lang = language;
   note.textContent = runtime ? (set === 'code' ? words.selfReported : '') : words.noPlatform;
   status.show(state, words);
+  showOffer(platform?.offered.length ?? 0, words);
 }
 
 const ready = new Promise((resolve) => lab.addEventListener('dlq-lab-ready', resolve, { once: true }));
 const platform: Platform | undefined =
   runtime &&
-  new Platform(runtime, set, {
-    async restore(lines) {
-      // A lab that is starting may have read the property already.
-      if (lab.isConnected) await ready;
-      lab.solved = lines.join('\n');
+  new Platform(
+    runtime,
+    set,
+    {
+      async restore(lines) {
+        // A lab that is starting may have read the property already.
+        if (lab.isConnected) await ready;
+        lab.solved = lines.join('\n');
+      },
+      show(latest) {
+        state = latest;
+        render();
+      },
     },
-    show(latest) {
-      state = latest;
-      render();
-    },
-  });
+    Backup.open(learner, set),
+  );
 
 lab.addEventListener('dlq-lab-progress', (event) => platform?.report((event as CustomEvent<Progress>).detail));
 lab.addEventListener('dlq-lab-language', () => {
   rememberLanguage(runtime, learner ?? '', lab.language);
   render();
 });
-addEventListener('online', () => platform?.retry());
+addEventListener('online', () => {
+  platform?.retry();
+  render();
+});
+addEventListener('offline', render);
 // Browsers block a platform's synchronous request once the page is unloading, and a phone may close a hidden page without notice.
 document.addEventListener('visibilitychange', () => platform?.retry());
 addEventListener('pagehide', () => platform?.end());

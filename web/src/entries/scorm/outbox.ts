@@ -1,6 +1,6 @@
 // Commits the session's values, and sends them again after a failed commit.
 //
-// Some players, such as Moodle's, send only the values that differ from the last commit, even if that commit failed. A plain retry
+// Some players, such as Moodle's, send only the values that differ from the last commit, even if that commit was lost. A plain retry
 // then succeeds with nothing in it. So a retry first commits a slightly different value, and then the real one.
 import type { Runtime } from './runtime.ts';
 import { NOTE_PREFIX } from './score.ts';
@@ -29,12 +29,13 @@ export class Outbox {
     const runtime = this.#runtime;
     const { sessionTime, formatTime, exit } = runtime.version;
     const lost = runtime.unconfirmed(this.#set);
+    const isIdle = lost.size + this.#pending.size === 0;
     const isResent = this.#change(lost);
     const seconds = Math.round((performance.now() - this.#startedAt) / 1000);
     runtime.set(sessionTime, formatTime(Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60));
     // Without `suspend`, an LMS may start the next session with an empty record, even if the lab never loaded in this one.
     const isSuspended = runtime.set(exit, 'suspend');
-    const isConfirmed = runtime.commit() && isSuspended && isResent && isReachable;
+    const isConfirmed = runtime.commit() && isSuspended && isResent && (isReachable || isIdle);
     if (isConfirmed) lost.clear();
     else for (const [element, value] of this.#pending) lost.set(element, value);
     this.#pending.clear();

@@ -1,6 +1,7 @@
 // Saves the learner's progress on the course platform, and retries with backoff until the platform confirms it.
 //
 // A player may answer reads from a copy that another tab has outdated, so only what this session adds is ever written.
+import type { Backup } from './backup.ts';
 import { Outbox } from './outbox.ts';
 import type { Runtime } from './runtime.ts';
 import { Score } from './score.ts';
@@ -28,12 +29,18 @@ export class Platform {
   readonly #listener: Listener;
   readonly #outbox: Outbox;
   readonly #score: Score;
+  readonly #backup: Backup | undefined;
+  /** The record at the first read. */
+  #initial: string[] = [];
+  /** The backup's codes that the lab was given. */
+  #recovered: string[] = [];
   /** The stored lines that the lab was given; undefined until a read succeeds. */
   #restored: Set<string> | undefined;
   #failures = 0;
   #retry: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(runtime: Runtime, set: string, listener: Listener) {
+  constructor(runtime: Runtime, set: string, listener: Listener, backup?: Backup) {
+    this.#backup = backup;
     this.#runtime = runtime;
     this.#work = new SolvedWork(set);
     this.#listener = listener;
@@ -48,7 +55,23 @@ export class Platform {
 
   report(progress: Progress): void {
     this.#work.add(progress);
+    this.#backup?.keep(this.#work.lacking(this.#work.codes, this.#initial));
     this.#save();
+  }
+
+  /** The learner's codes in this browser that the record lacks, but that may be of another course or attempt. */
+  get offered(): string[] {
+    const known = this.#restored && [...this.#restored, ...this.#recovered, ...this.#work.codes];
+    return known ? this.#work.lacking(this.#backup?.unanswered ?? [], known) : [];
+  }
+
+  answerOffer(isAccepted: boolean): void {
+    const { offered } = this;
+    this.#backup?.noteAnswer();
+    if (!isAccepted) return;
+    this.#backup?.keep(offered);
+    this.#recovered.push(...offered);
+    this.#listener.restore([...(this.#restored ?? []), ...this.#recovered]);
   }
 
   /** Repeats a failed save now. */
@@ -70,9 +93,8 @@ export class Platform {
     const packed = stored && count && this.#write(stored);
     const hasAdded = stored !== undefined && packed?.lines !== stored;
     const score = count && this.#score.report(count, { isEmpty: stored?.length === 0, hasAdded });
-    // Open edX's player, which hides the score, also confirms every commit without waiting for its server.
-    const isReachable = !this.#score.isHidden || globalThis.navigator?.onLine !== false;
-    const isCommitted = this.#outbox.commit(isReachable);
+    // Moodle and Open edX confirm a commit that never reaches their server.
+    const isCommitted = this.#outbox.commit(globalThis.navigator?.onLine !== false);
     if (stored && !count) this.#finish({ kind: 'loading' });
     else if (stored && packed && score !== undefined && isCommitted) {
       this.#finish({ kind: 'saved', score, omitted: packed.omitted, receipts: this.#work.receipted(stored).length });
@@ -85,9 +107,14 @@ export class Platform {
     if (text === undefined) return undefined;
     // This package never empties the value, so an empty read after a full one is a failure without an error code.
     const lines = text ? linesOf(text) : [...(this.#restored ?? [])];
-    const hasNewLines = lines.some((line) => !this.#restored?.has(line) && !this.#work.has(line));
+    if (!this.#restored) {
+      this.#initial = lines;
+      this.#recovered = this.#work.lacking(this.#backup?.codesOf(lines) ?? [], lines);
+    }
+    const all = [...lines, ...this.#recovered];
+    const hasNewLines = (this.#restored ? lines : all).some((line) => !this.#restored?.has(line) && !this.#work.has(line));
     this.#restored = new Set([...(this.#restored ?? []), ...lines]);
-    if (hasNewLines) this.#listener.restore(lines);
+    if (hasNewLines) this.#listener.restore(all);
     return lines;
   }
 
@@ -100,7 +127,7 @@ export class Platform {
     for (const limit of limits) {
       const packed = this.#work.pack(stored, Math.max(limit, before.length));
       if (packed.lines.every((line) => stored.includes(line))) return { ...packed, lines: stored };
-      const text = packed.lines.join('\n');
+      const text = (this.#backup?.marked(packed.lines, limit) ?? packed.lines).join('\n');
       if (!this.#outbox.set(SUSPEND_DATA, text)) continue;
       const written = this.#runtime.get(SUSPEND_DATA);
       if (written === undefined) return undefined;

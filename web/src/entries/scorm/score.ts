@@ -15,8 +15,6 @@ export const NOTE_PREFIX = 'dlqg1.';
 const numberIn = (text = ''): number | undefined => (Number.isNaN(Number.parseFloat(text)) ? undefined : Number.parseFloat(text));
 
 export class Score {
-  /** Whether the platform has accepted a score and then not returned it. */
-  isHidden = false;
   readonly #runtime: Runtime;
   readonly #outbox: Outbox;
   /** The status says that no score was ever reported, so an empty score is zero. */
@@ -67,7 +65,6 @@ export class Score {
       (!hasScaledScore || this.#outbox.set(`${score}.scaled`, String(points / 100))) && this.#outbox.set(`${score}.raw`, String(points));
     const isUnread = numberIn(this.#runtime.get(`${score}.raw`)) === undefined;
     if (isUnread) this.#outbox.set(location, NOTE_PREFIX + (isAccepted ? points : (known ?? 0)));
-    this.isHidden = isAccepted && isUnread;
     if (isAccepted) this.#isUnscored = false;
     return isAccepted;
   }

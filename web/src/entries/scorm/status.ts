@@ -2,16 +2,8 @@
 
 import type { ScormWords } from '../../site/scorm/texts.ts';
 import { copy } from '../../ui/clipboard.ts';
+import { create, setText } from './elements.ts';
 import type { SaveState } from './platform.ts';
-
-function create<Tag extends keyof HTMLElementTagNameMap>(
-  tag: Tag,
-  properties: Partial<HTMLElementTagNameMap[Tag]> = {},
-): HTMLElementTagNameMap[Tag] {
-  const element = document.createElement(tag);
-  Object.assign(element, properties);
-  return element;
-}
 
 function warningOf(state: SaveState, words: ScormWords): { message: string; codes: string[] } | undefined {
   if (state.kind === 'loading') return undefined;
@@ -22,13 +14,8 @@ function warningOf(state: SaveState, words: ScormWords): { message: string; code
 
 function summaryOf(state: SaveState, words: ScormWords): string {
   if (state.kind !== 'saved') return '';
-  const saved = state.omitted.length > 0 ? '' : words.saved;
+  const saved = state.omitted.length > 0 || !navigator.onLine ? '' : words.saved;
   return [saved, words.score(state.score), state.receipts > 0 ? words.receipts(state.receipts) : ''].join(' ').trim();
-}
-
-/** An unchanged text is left alone, or a screen reader would announce it at every retry. */
-function setText(element: HTMLElement, text: string): void {
-  if (element.textContent !== text) element.textContent = text;
 }
 
 export class SaveStatus {

@@ -1,4 +1,4 @@
-// The contents of `cmi.suspend_data`: completion codes, coding pass tokens and receipts, one per line.
+// The contents of `cmi.suspend_data`: completion codes, coding pass tokens, receipts and a marker (`backup.ts`), one per line.
 //
 // A receipt, `dlqr1.SET.EXERCISE`, replaces a verified code that does not fit, so that the exercise still scores after a relaunch.
 // Any line that the lab has not accepted is written back unchanged: it may belong to another set or to a later version.
@@ -69,6 +69,13 @@ export class SolvedWork {
     // Another tab may have replaced the line since, with a code that the lab has yet to verify.
     const keys = new Set(stored.map(keyOf));
     return this.codes.map(keyOf).some((key) => !verified.has(key) || !keys.has(key));
+  }
+
+  /** One of these codes for each exercise or token that has neither a line nor a receipt among the stored ones. */
+  lacking(codes: string[], stored: string[]): string[] {
+    const keys = new Set(stored.map(keyOf));
+    const isLacking = (code: string) => !keys.has(keyOf(code)) && !keys.has(this.#receiptPrefix + keyOf(code));
+    return [...new Map(codes.filter(isLacking).map((code) => [keyOf(code), code])).values()];
   }
 
   /** The exercises that count only by a receipt. */

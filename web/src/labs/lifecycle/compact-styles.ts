@@ -22,17 +22,17 @@ export const compactStyles = css`
       max-width: 22.5rem;
     }
     /* An exercise or a replay has less height, so its gates are beside the diagram. */
-    .compact .board.columns {
+    .paired .board.columns {
       grid-template-columns: minmax(0, 1fr) 42%;
       column-gap: 0.4rem;
     }
-    .compact .columns :is(.stage, .dock) {
+    .paired .columns :is(.stage, .dock) {
       padding-inline: 0.4rem;
     }
-    .compact .columns .gate:has(input) {
+    .paired .columns .gate:has(input) {
       grid-template-columns: minmax(0, 1fr);
     }
-    .compact .columns :is(.stage, .dock) {
+    .paired .columns :is(.stage, .dock) {
       gap: 0.25rem;
       padding-block: 0.3rem;
     }

@@ -17,7 +17,7 @@ import type { LabContext, Tools } from './context.ts';
 import { LifecycleEngine } from './lifecycle-client.ts';
 import { asksTimeout, optionsIn } from './link-options.ts';
 import { entryOf, FORM, firstEntry, isCustom, modeEntries } from './menu.ts';
-import { exerciseMode, reachesGates } from './modes/exercise.ts';
+import { exerciseMode, reachesGates, usesGateControls } from './modes/exercise.ts';
 import { firstStep, mainMode } from './modes/main.ts';
 import { replayMode } from './modes/replay.ts';
 import type { DialogName, PanelName } from './panels.ts';
@@ -134,7 +134,8 @@ export class LifecycleLabElement extends LabShell {
 
   #fit(width: number): void {
     const hasSide = this.mode === 'replay' || (this.compact && !this.#isFree && reachesGates(this.allowed));
-    this.hasColumns = hasSide && width >= (this.compact ? WIDTHS.compactColumns : WIDTHS.columns);
+    const isHostedExercise = !layoutOf(this) && usesGateControls(this.allowed) && width >= WIDTHS.compactColumns && width < WIDTHS.wide;
+    this.hasColumns = isHostedExercise || (hasSide && width >= (this.compact ? WIDTHS.compactColumns : WIDTHS.columns));
     const geometry = width >= (this.hasColumns ? WIDTHS.wideColumns : WIDTHS.wide) ? wide : narrow;
     if (geometry !== this.geometry) this.#travel.skip();
     this.geometry = geometry;

@@ -4,9 +4,11 @@ import { customElement, property, state } from 'lit/decorators.js';
 import type { Language } from '../../ui/text/language.ts';
 import type { SiteContext } from '../context.ts';
 import { namesIn } from '../lab-names.ts';
-import { overviewTexts } from '../text/overview.ts';
-import { type PackagedSet, packagedSets, packageFile, type ScormVersion, scormSets, scormVersions } from './sets.ts';
+import { type PackagedSet, packagedSets, packageFile, type ScormVersion, scormVersions } from './sets.ts';
 import { scormWords } from './texts.ts';
+
+/** The earlier drills, like the five-part package, are still built for the courses that have them. */
+const offeredSets = packagedSets.filter((set) => set !== 'incident');
 
 const valueIn = ({ target }: Event): string => (target as HTMLSelectElement).value;
 
@@ -14,8 +16,7 @@ const valueIn = ({ target }: Event): string => (target as HTMLSelectElement).val
 export class ScormDownloadElement extends LitElement {
   @property({ attribute: false }) language: Language = 'en';
 
-  /** Undefined is the five-part package. */
-  @state() private chosenSet: PackagedSet | undefined = 'levels';
+  @state() private chosenSet: PackagedSet = 'levels';
   @state() private version: ScormVersion = '1.2';
 
   /** The page's styles apply. */
@@ -26,14 +27,13 @@ export class ScormDownloadElement extends LitElement {
   protected override render(): TemplateResult {
     const { chosenSet, version } = this;
     const { card, selfReportedTitle } = scormWords[this.language];
-    const names = { ...namesIn(this.language), incident: overviewTexts[this.language].drills.earlier.name };
+    const names = namesIn(this.language);
     const title = (set: PackagedSet) => (set === 'code' ? selfReportedTitle(names[set]) : names[set]);
-    const note = chosenSet ? (chosenSet === 'code' ? card.codeNote : '') : card.combinedNote(scormSets.map(title));
+    const note = chosenSet === 'code' ? card.codeNote : '';
     return html`<div class="buttons">
         <label class="field"><span>${card.set}</span>
-          <select @change=${(event: Event) => (this.chosenSet = packagedSets.find((set) => set === valueIn(event)))}>
-            ${packagedSets.map((set) => html`<option value=${set} ?selected=${set === chosenSet}>${title(set)}</option>`)}
-            <option value="">${card.combined}</option>
+          <select @change=${(event: Event) => (this.chosenSet = valueIn(event) as PackagedSet)}>
+            ${offeredSets.map((set) => html`<option value=${set} ?selected=${set === chosenSet}>${title(set)}</option>`)}
           </select>
         </label>
         <label class="field"><span>${card.version}</span>

@@ -16,26 +16,28 @@ export const words = {
   copied: 'Copied.',
   notCopied: 'Copying is blocked. The codes are selected, so you can copy them manually.',
   retry: 'Retry now',
+  offer: {
+    question: (count: number) =>
+      `This browser has ${count} ${count === 1 ? 'exercise' : 'exercises'} that you solved, but that this activity has not recorded. Add ${count === 1 ? 'it' : 'them'} only if you did that work for this activity.`,
+    accept: 'Add to my score',
+    refuse: 'Do not add',
+  },
   selfReported: 'This score is self-reported: your code is checked in your browser. A pass after viewing the solution does not score.',
   selfReportedTitle: (name: string) => `${name} (self-reported)`,
   card: {
     title: 'SCORM packages',
-    lead: 'Upload a package to your learning management system (LMS). Each exercise set is one activity with one score: the share of solved exercises.',
+    lead: 'Upload a package to your learning management system (LMS). Each exercise set is one activity with one score: the share of solved exercises. No package has the main lab or the course’s decisions.',
     set: 'Exercise set',
     version: 'SCORM version',
-    combined: 'Five sets in one package',
-    combinedNote: (sets: string[]) =>
-      `It has one part for each of these sets: ${sets.join(' · ')}. Prefer one package per set: by default, Moodle and Open edX grade only the best part.`,
     codeNote:
       'Coding passes are self-reported, and a pass after viewing the solution does not score. The package includes Python, and is about 7 MB.',
     moodle: {
-      settings:
-        'Use SCORM 1.2 and one package per set. Keep “Grading method” at its default, “Highest grade”. With five sets in one package, that gives 100 for one finished set, and “Average grade” leaves out the sets without a score.',
-      evidence: 'Read in Moodle’s source and documentation, but not run.',
+      settings: 'Use SCORM 1.2 and one package per set. Keep “Grading method” at its default, “Highest grade”.',
+      evidence: 'Run in Moodle 4.2. If a save is lost, the learner’s next launch in that browser recovers it.',
     },
     openEdx: {
       settings:
-        'Use SCORM 2004 and one package per set. With SCORM 1.2, no grade is published until the whole set is solved. Set “Display height” to 900 px. Five sets in one package need “Display navigation menu”, and share one score.',
+        'Use SCORM 2004 and one package per set. With SCORM 1.2, no grade is published until the whole set is solved. Set “Display height” to 900 px.',
       evidence: 'Run in Open edX’s SCORM XBlock 19.0.5, without the rest of the platform.',
     },
     oneTab: 'Ask learners to work in one tab. If they solve exercises in two, the LMS may keep only the work of the last one.',

@@ -49,6 +49,7 @@ export const linkSnippet = (href: string, text: string): string => `<a ${attribu
  *
  * A strict Content Security Policy blocks `style`, so an empty `svg` reserves the height. For Markdown, the opening tag has its own line,
  * and the content has no blank line and no block element, which would close the paragraph that some parsers put around it.
+ * The link comes after the element, because Moodle's editor splits an unknown element around a link, which gives two labs.
  */
 export function embedSnippet(format: EmbedFormat, embed: Embed, folder: string): string {
   const { lab, level, start, language, isCompact } = embed;
@@ -62,8 +63,8 @@ export function embedSnippet(format: EmbedFormat, embed: Embed, folder: string):
   return [
     `<script ${attributes({ type: 'module', src: `${folder}dlq-lab.js` })}></script>`,
     `<dlq-lab ${attributes({ lab, level, lang: language, start, python, compact: isCompact, bare: true })}>`,
-    `  ${linkSnippet(address, embedTexts[language].fallback)}`,
     `  <svg width="1" height="${height}" display="block" aria-hidden="true"></svg>`,
     '</dlq-lab>',
+    linkSnippet(address, embedTexts[language].fallback),
   ].join('\n');
 }

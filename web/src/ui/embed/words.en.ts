@@ -6,7 +6,8 @@ import { words as th } from './words.th.ts';
 export const words = {
   fallback: 'Open this lab in DLQ Lab',
   formats: {
-    element: 'The web component fits your page and remembers solved exercises and drills. If your LMS removes scripts, use the iframe.',
+    element:
+      'The web component fits your page and remembers solved exercises and drills. An LMS’s editor, such as Moodle’s, can remove it: use the iframe or SCORM there.',
     frame:
       'Use the iframe in an LMS that removes scripts. It is sandboxed, so it cannot store progress: exercises show a warning, and students must hand in before they reload or leave.',
   },

@@ -4,7 +4,8 @@ import type { EmbedText } from './words.en.ts';
 export const words: EmbedText = {
   fallback: 'เปิดแล็บนี้ใน DLQ Lab',
   formats: {
-    element: 'Web component ปรับขนาดตามหน้าเว็บ และจำแบบฝึกหัดกับการซ้อมที่ผ่านแล้วได้ หาก LMS ของคุณลบ script ออก ให้ใช้ iframe',
+    element:
+      'Web component ปรับขนาดตามหน้าเว็บ และจำแบบฝึกหัดกับการซ้อมที่ผ่านแล้วได้ editor ของ LMS เช่น Moodle อาจลบแท็กนี้ออก ในกรณีนั้นให้ใช้ iframe หรือ SCORM',
     frame:
       'ใช้ iframe กับ LMS ที่ลบ script ออก แต่ iframe นี้อยู่ใน sandbox จึงเก็บความคืบหน้าไม่ได้ แบบฝึกหัดจะแสดงคำเตือน และผู้เรียนต้องส่งงานก่อนโหลดหน้าใหม่หรือออกจากหน้า',
   },

@@ -20,8 +20,6 @@ const MAX_LENGTH: Record<keyof Student, number> = { name: 60, id: 24 };
 export interface HandInFormView {
   language: Language;
   entries(): string[];
-  /** Under a course platform, which keeps learners apart, nothing is remembered or cleared. */
-  isOnPlatform?: boolean;
   /** Only Practice can write a progress link. */
   copyLink?(): void;
 }
@@ -39,9 +37,9 @@ export const storedEntries = (): string[] => [
 
 const label = ({ name, id }: Student): string => `${name} ${id}`.trim();
 
-function lastStudent({ isOnPlatform }: HandInFormView): Student {
-  const kept = isOnPlatform ? undefined : keptTexts(storageKeys.handIn);
-  return { name: kept?.get('name') ?? '', id: kept?.get('id') ?? '' };
+function lastStudent(): Student {
+  const kept = keptTexts(storageKeys.handIn);
+  return { name: kept.get('name') ?? '', id: kept.get('id') ?? '' };
 }
 
 export class HandInForm {
@@ -73,7 +71,7 @@ export class HandInForm {
 
   async #handIn(view: HandInFormView, isOwnWork = false): Promise<void> {
     const [name = '', id = ''] = ['name', 'id'].map((key) => this.#find<HTMLInputElement>(`[name=${key}]`)?.value.trim());
-    const [entries, last] = [[...new Set(view.entries())], lastStudent(view)];
+    const [entries, last] = [[...new Set(view.entries())], lastStudent()];
     this.#lines = undefined;
     if (entries.length === 0) return this.#show((words) => words.empty);
     const missing = name ? !id && 'id' : 'name';
@@ -83,7 +81,7 @@ export class HandInForm {
       const { writeHandIn } = await import('./client.ts');
       const lines = await writeHandIn(name, id, entries, this.#seed);
       if (!lines) return await this.#show((words) => (lines === undefined ? words.needs.name : words.empty));
-      if (!view.isOnPlatform) keepTexts(storageKeys.handIn, { name: [name], id: [id] });
+      keepTexts(storageKeys.handIn, { name: [name], id: [id] });
       const isCopied = (await copy(lines)) === 'copied';
       const copied = (words: HandInText) => words.handedIn(entries.length, label({ name, id }), lines.split('\n').length);
       this.#lines = lines;
@@ -100,7 +98,7 @@ export class HandInForm {
 
   #whose(view: HandInFormView, words: HandInText): TemplateResult {
     return html`<div class="hand-in-question" role="group" aria-labelledby="hand-in-question">
-      <p><b id="hand-in-question" tabindex="-1">${words.whose(label(lastStudent(view)))}</b></p>
+      <p><b id="hand-in-question" tabindex="-1">${words.whose(label(lastStudent()))}</b></p>
       <div class="buttons">
         <button @click=${() => this.#handIn(view, true)}>${words.mine}</button><button @click=${this.#askToClear}>${words.theirs}</button>
       </div>
@@ -126,7 +124,7 @@ export class HandInForm {
 
   render(view: HandInFormView): TemplateResult {
     const words = handInTexts[view.language];
-    const last = lastStudent(view);
+    const last = lastStudent();
     const field = (key: keyof Student) => html`<label class="field">${words.student[key]}
       <input type="text" name=${key} required maxlength=${MAX_LENGTH[key]} autocomplete="off" dir="auto" value=${last[key]} />
     </label>`;
@@ -136,7 +134,7 @@ export class HandInForm {
     return html`<div class="hand-in-form" ${ref(this.#root)}>
       <div class="buttons student" role="group" aria-label=${words.handIn} @keydown=${enter}>
         ${field('name')}${field('id')}<button class="primary" @click=${() => this.#handIn(view)}>${words.handIn}</button>
-        ${view.isOnPlatform ? nothing : html`<button data-action="next-student" @click=${this.#askToClear}>${words.nextStudent}</button>`}
+        <button data-action="next-student" @click=${this.#askToClear}>${words.nextStudent}</button>
       </div>
       <p class="note">${words.idNote}</p>
       <div aria-live="polite" class="hand-in-result">${this.#message?.(words)}</div>

@@ -15,6 +15,8 @@ import { shownMessage, shownScreen, showsCounters, stage } from './stage.ts';
 
 /** What a mode puts into the layout. */
 interface Parts {
+  /** In a host page's short frame, the dock would cover what comes after the picture. */
+  isSideFirst?: boolean;
   controls: Controls | undefined;
   /** Below the diagram, or beside it in a replay and a compact exercise. */
   side: unknown;
@@ -71,6 +73,7 @@ export function board(context: LabContext, parts: Parts): TemplateResult {
   const isOperable = !step?.evidence && !step?.recap;
   const kinds = {
     compact,
+    paired: compact || (Boolean(context.allowed) && !context.isOnSite),
     tiled: compact && isFree,
     full: !compact && isFree,
     'in-column': context.hasStoryColumn,
@@ -92,9 +95,9 @@ export function board(context: LabContext, parts: Parts): TemplateResult {
   return html`<div class="run ${classMap(kinds)}" data-case=${context.caseName ?? nothing} @keydown=${onKeydown}>
     ${above}
     <div class="board ${hasColumns && side && !step?.recap ? 'columns' : ''}">
-      ${step?.recap ?? stage(context, step, next, [caption, isSideInStage ? side : nothing])}
+      ${parts.isSideFirst ? side : nothing}${step?.recap ?? stage(context, step, next, [caption, isSideInStage ? side : nothing])}
       ${hasMessage ? shownMessage(context, step) : nothing}${switches}
-      ${dock(graded ? { ...result, graded } : result, run.count, controls, text, options)} ${dockOutlet} ${step?.recap || isSideInStage ? nothing : side}
+      ${dock(graded ? { ...result, graded } : result, run.count, controls, text, options)} ${dockOutlet} ${step?.recap || isSideInStage || parts.isSideFirst ? nothing : side}
     </div>
     <div class="below">${context.isPainting ? noChange : isOperable && !context.isUntouched ? below(context, parts) : nothing}</div>
   </div>`;

@@ -11,6 +11,10 @@ import { board, standardControls } from './board.ts';
 export const reachesGates = (allowed: readonly LabControl[] | undefined): boolean =>
   !allowed?.length || allowed.some((control) => !control.startsWith('receive'));
 
+/** Whether solving it takes a gate's control, which must then be in view. */
+export const usesGateControls = (allowed: readonly LabControl[] | undefined): boolean =>
+  Boolean(allowed?.some((control) => !/^(receive|redrive|consume|hold)/.test(control)));
+
 function actions(context: LabContext): LabAction[] {
   const { screen, run, words, allows } = context;
   // Trying again is offered only where work is missing; otherwise the learner takes back a decision.
@@ -25,4 +29,5 @@ export const exerciseMode = (context: LabContext): TemplateResult =>
     controls: context.allowed?.length ? { actions: actions(context), ...standardControls(context) } : undefined,
     side: reachesGates(context.allowed) ? gateList(context) : undefined,
     hasToolbar: true,
+    isSideFirst: context.isNarrow && !context.isOnSite && !context.compact && usesGateControls(context.allowed),
   });
