@@ -3,7 +3,7 @@
 import json
 import time
 from contextlib import contextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
 from sqs_gateway import gateway_to
 
@@ -27,9 +27,6 @@ class Disturbance:
     receives: int = 0
     arrivals: int = 0
     highest_count: int = 0
-    source: str | None = None
-    # The redriven arrivals.
-    processed: list = field(default_factory=list)
 
     def before(self, action, _request):
         if action == "SendMessage" and self.sends_until_expiry is not None:
@@ -44,16 +41,16 @@ class Disturbance:
 
     def arrive(self):
         self.arrivals += 1
-        self.source = self.source or self.sqs.add_source()
-        self.processed += consume(self.sqs, self.source)
         name = f"new-{self.arrivals}"
-        fifo = {"MessageGroupId": name, "MessageDeduplicationId": name} if self.source.endswith(".fifo") else {}
-        self.sqs.client.send_message(QueueUrl=self.source, MessageBody=order(name).body.decode(), **fifo)
-        self.sqs.reject(self.source)
+        fifo = {"MessageGroupId": name, "MessageDeduplicationId": name} if self.sqs.dlq.endswith(".fifo") else {}
+        self.sqs.seed([order(name, **fifo)])
 
     def after(self, _action, reply):
-        for message in reply.get("Messages", []):
-            if self.is_arrival_old and "new-" in message["Body"] and not self.sqs.dlq.endswith(".fifo"):
+        # An arrival is sent straight to the DLQ, which is quicker, and then given the attributes of a dead letter.
+        for message in (it for it in reply.get("Messages", []) if "new-" in it["Body"]):
+            account = self.sqs.source_id.rpartition(":")[0]
+            message["Attributes"]["DeadLetterQueueSourceArn"] = f"{account}:{self.sqs.source.rpartition('/')[2]}"
+            if self.is_arrival_old and not self.sqs.dlq.endswith(".fifo"):
                 message["Attributes"]["SentTimestamp"] = str(int(time.time() // 3600 - 1) * 3_600_000)
         attributes = reply.get("Attributes", {})
         if self.is_lagging and "-dlq" in attributes.get("QueueArn", ""):

@@ -18,15 +18,13 @@ from terminal import Terminal
 class Judge:
     """Compares what a run says with what the broker holds."""
 
-    def __init__(self, disturbance, planned):
-        self.disturbance, self.sqs, self.planned = disturbance, disturbance.sqs, set(planned)
+    def __init__(self, sqs, planned):
+        self.sqs, self.planned = sqs, set(planned)
         self.delivered, self.sent_in_round = Counter(), 0
 
     def check(self, status, output, is_guided):
         sqs, said = self.sqs, " ".join(output.split())
-        delivered, self.disturbance.processed = self.disturbance.processed, []
-        for queue in filter(None, (sqs.source, self.disturbance.source)):
-            delivered += consume(sqs, queue)
+        delivered = consume(sqs, sqs.source)
         self.delivered.update(delivered)
         self.sent_in_round = len(delivered) + (0 if "Messages exported" in said else self.sent_in_round)
         left = in_dlq(sqs)
@@ -63,7 +61,7 @@ def test_every_run_ends_and_says_what_the_broker_holds(shell, moto_port, seed):
     shell.script = shell.folder / "redrive.py"
     shell.script.write_text(source, encoding="utf-8")
     disturbance = Disturbance(sqs, is_arrival_old=rng.random() < 0.7, is_lagging=rng.random() < 0.3)
-    judge, hidden = Judge(disturbance, planned), [rng.choice([0, 1, 2])]
+    judge, hidden = Judge(sqs, planned), [rng.choice([0, 1, 2])]
 
     def approve(_=None):
         if hidden and (count := hidden.pop()):

@@ -36,7 +36,7 @@ def test_a_busy_dlq_is_redriven_and_no_look_concludes_anything(shell, sqs):
     with Disturbance(sqs, arrival_period=1).port() as port:
         terminal = Terminal(shell, sqs, port=port, variables=with_patch(shell, "MAX_SURPLUS_SECONDS = 1"))
         assert terminal.converse({NEXT_ROUND: "n"}) == 1
-    assert operations(sqs.drain(sqs.source)) == names(12)
+    assert [it for it in operations(sqs.drain(sqs.source)) if it.startswith("op-")] == names(12)
     assert "cannot see whether canary #1 is back" in terminal.output
     assert "Still in the DLQ: at least" in terminal.output
     assert ("is not back" in terminal.output, sqs.depth(sqs.dlq)) == (False, in_dlq(sqs))
