@@ -1,7 +1,7 @@
 // The reference answers of the path's stops, in order, each with the time that the course allows a learner for it.
 import type { Frame, Page } from '@playwright/test';
 import { words as patternsEn } from '../../web/src/labs/patterns/words.en.ts';
-import { words as patternsTh } from '../../web/src/labs/patterns/words.th.ts';
+import { words as patternsThSource } from '../../web/src/labs/patterns/words.th.ts';
 import { lessonExercises, type StopId } from '../../web/src/site/path.ts';
 import { questions } from '../../web/src/site/review/questions.ts';
 import type { Language } from '../../web/src/ui/text/language.ts';
@@ -11,6 +11,9 @@ import { referenceLink } from './drill-reference.ts';
 import { expect, turnTo } from './lab.ts';
 import { solveLessonExercise } from './lesson.ts';
 import { expectStopFits } from './stop-window.ts';
+import { displayed } from './words.ts';
+
+const patternsTh = displayed(patternsThSource);
 
 interface Answer {
   /** Thinking, and the answer's own clicks and typing. */

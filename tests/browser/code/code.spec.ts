@@ -2,14 +2,18 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { words as editing } from '../../../web/src/labs/code/editing/words.en.ts';
-import { words as thaiEditing } from '../../../web/src/labs/code/editing/words.th.ts';
+import { words as thaiEditingSource } from '../../../web/src/labs/code/editing/words.th.ts';
 import { words } from '../../../web/src/labs/code/words.en.ts';
-import { words as thai } from '../../../web/src/labs/code/words.th.ts';
+import { words as thaiSource } from '../../../web/src/labs/code/words.th.ts';
 import { texts } from '../../../web/src/ui/text/language.ts';
 import { solutionOf } from '../code-driver.ts';
 import { forward, pick } from '../exercise.ts';
 import { expect, speak, testOf, turnTo } from '../lab.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
+import { displayed } from '../words.ts';
+
+const thaiEditing = displayed(thaiEditingSource);
+const thai = displayed(thaiSource);
 
 const test = testOf('code', (page) => expect(editor(page)).toBeVisible());
 

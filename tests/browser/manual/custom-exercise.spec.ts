@@ -5,7 +5,7 @@ import type { Locator, Page } from '@playwright/test';
 import { isExerciseLink } from '../../../web/src/core/links.ts';
 import { readExerciseLink, writeExerciseLink } from '../../../web/src/exercises/dlq/custom/link.ts';
 import { words as en } from '../../../web/src/exercises/dlq/custom/words.en.ts';
-import { words as th } from '../../../web/src/exercises/dlq/custom/words.th.ts';
+import { words as thSource } from '../../../web/src/exercises/dlq/custom/words.th.ts';
 import { words as authoring } from '../../../web/src/teach/authoring/words.en.ts';
 import { words as authoringTh } from '../../../web/src/teach/authoring/words.th.ts';
 import { words as gradebook } from '../../../web/src/teach/gradebook/words.en.ts';
@@ -13,7 +13,9 @@ import { faults } from '../axe.ts';
 import { built, type Elsewhere, expect, type Place, test, page as written } from '../elsewhere.ts';
 import { codeField, completionCodes, expectSolved, feedback, handIn, openHandIn } from '../exercise.ts';
 import { speak } from '../lab.ts';
-import { labWords, levelsTexts } from '../words.ts';
+import { displayed, labWords, levelsTexts } from '../words.ts';
+
+const th = displayed(thSource);
 
 const manual = readFileSync(new URL('../../../EMBEDDING.md', import.meta.url), 'utf8');
 

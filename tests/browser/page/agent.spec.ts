@@ -2,11 +2,13 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { words as callEn } from '../../../web/src/labs/lifecycle/agent/words.en.ts';
-import { words as callTh } from '../../../web/src/labs/lifecycle/agent/words.th.ts';
+import { words as callThSource } from '../../../web/src/labs/lifecycle/agent/words.th.ts';
 import { answerCode } from '../../../web/src/labs/lifecycle/code.ts';
 import { codeField } from '../exercise.ts';
 import { expect, Lab, replace, speak, test, testOf, turnTo } from '../lab.ts';
-import { benchTexts } from '../words.ts';
+import { displayed, benchTexts } from '../words.ts';
+
+const callTh = displayed(callThSource);
 
 const call = { en: callEn, th: callTh };
 

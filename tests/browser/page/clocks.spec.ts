@@ -55,7 +55,7 @@ test('only a version check loses no edit silently', async ({ page, opened }) => 
     sync: { figure: '2', says: /only 1\ss.*2 still vanish/, result: '2 lost', more: shows('1 s', '฿30', byTimestamp('13.5', '14.0')) },
     sequence: {
       figure: '1',
-      says: /does fix clock skew.*1 is lost/,
+      says: /fixes clock skew.*1 is lost/,
       result: '1 lost',
       more: shows('3 s', '฿40', ['sequence 1 ✓ Saved', 'sequence 2 ✓ Saved', 'sequence 3 ✕ Silently lost: ฿40 overwrote it', 'sequence 4 ✓ Saved']),
     },

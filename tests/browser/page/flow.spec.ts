@@ -5,12 +5,15 @@ import type { Page } from '@playwright/test';
 import { type Scene, scenes } from '../../../web/src/core/types/flow.ts';
 import { about } from '../../../web/src/labs/flow/figures.ts';
 import { lessons } from '../../../web/src/labs/flow/lessons/words.en.ts';
-import { lessons as lessonsTh } from '../../../web/src/labs/flow/lessons/words.th.ts';
+import { lessons as lessonsThSource } from '../../../web/src/labs/flow/lessons/words.th.ts';
 import type { Language } from '../../../web/src/ui/text/language.ts';
 import { en } from '../../../web/src/ui/text/en.ts';
 import { th } from '../../../web/src/ui/text/th.ts';
+import { withoutJoiners } from '../../../web/src/ui/text/joiners.ts';
 import { expect, firsts, openExperiment, testOf, turnTo, whole } from '../lab.ts';
-import { flowTexts } from '../words.ts';
+import { displayed, flowTexts } from '../words.ts';
+
+const lessonsTh = displayed(lessonsThSource);
 
 const test = testOf('flow', (page) => ran(page));
 
@@ -335,6 +338,6 @@ test.describe('in Thai', () => {
     await tabTo('button', said.csv, 'Shift+Tab');
     const [file] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')]);
     expect(file.suggestedFilename()).toBe('dlq-lab-redrive-lag.csv');
-    expect(readFileSync(await file.path(), 'utf8')).toContain(said.csvColumns.twins.canary);
+    expect(readFileSync(await file.path(), 'utf8')).toContain(withoutJoiners(said.csvColumns.twins.canary));
   });
 });

@@ -2,10 +2,13 @@
 import type { Page } from '@playwright/test';
 import { words as debriefWords } from '../../../web/src/labs/incident/debrief/words.en.ts';
 import { words as en } from '../../../web/src/labs/incident/words.en.ts';
-import { words as th } from '../../../web/src/labs/incident/words.th.ts';
+import { words as thSource } from '../../../web/src/labs/incident/words.th.ts';
 import { referenceLink } from '../drill-reference.ts';
 import { expect, testOf } from '../lab.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
+import { displayed } from '../words.ts';
+
+const th = displayed(thSource);
 
 const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
 

@@ -2,13 +2,16 @@
 import type { Locator, Page } from '@playwright/test';
 import { drills } from '../../../web/src/core/types/drill.ts';
 import { drills as version1Drills } from '../../../web/src/core/types/incident.ts';
-import { words } from '../../../web/src/labs/incident/words.th.ts';
+import { words as wordsSource } from '../../../web/src/labs/incident/words.th.ts';
 import { faults } from '../axe.ts';
 import { openRun } from '../drill-reference.ts';
 import { embed, hosts } from '../embedded-view.ts';
 import { expect, Lab, testOf } from '../lab.ts';
 import { PhoneDrillPlayer } from '../phone-drill-player.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
+import { displayed } from '../words.ts';
+
+const words = displayed(wordsSource);
 
 const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
 

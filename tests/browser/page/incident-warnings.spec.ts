@@ -5,11 +5,14 @@ import { extraLookups } from '../../../web/src/labs/incident/debrief/lookups.ts'
 import { describeRemarks } from '../../../web/src/labs/incident/debrief/remarks.ts';
 import { headline } from '../../../web/src/labs/incident/debrief/verdict.ts';
 import { words as debriefWords } from '../../../web/src/labs/incident/debrief/words.en.ts';
-import { words as thaiEvidence } from '../../../web/src/labs/incident/evidence/words.th.ts';
+import { words as thaiEvidenceSource } from '../../../web/src/labs/incident/evidence/words.th.ts';
 import { cautiousRate, redriveOffer } from '../../../web/src/labs/incident/redrive-offer.ts';
 import { words } from '../../../web/src/labs/incident/words.en.ts';
 import { openRun, referenceLink } from '../drill-reference.ts';
 import { expect, Lab, testOf } from '../lab.ts';
+import { displayed } from '../words.ts';
+
+const thaiEvidence = displayed(thaiEvidenceSource);
 
 const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
 const action = (page: Page, name: string) => page.locator(`[data-action=${name}]`);

@@ -53,7 +53,7 @@ test('each fix of the hot partition has the wait and the order that its sentence
       more: shows(page, 'Merchant A: 4,912 waiting', { '.consumer': 16, '.strained': 1 }),
     },
     shared: {
-      figure: '234 Longest wait 1 s',
+      figure: '234 Wait 1 s',
       says: 'the later one can finish first',
       result: '234 reordered',
       more: shows(page, 'payment 4 ran before payment 3'),

@@ -98,7 +98,7 @@ test('an idempotent job removes the duplicate that fencing lets through', async 
   await chooseOption(page, 'fenced');
   await expectStopFits(page);
   await page.locator('[data-point][data-tone=partial]').click();
-  await shows(page, ['12:00:00|Leader #1 Renews every 20 s||', '12:00:30|Sends #1||✓ 1 invoice', '12:00:40|Frozen: cannot renew||', '12:01:20||Lease expired Leader #2|', '12:01:50||Sends #2|✕ Duplicate'])();
+  await shows(page, ['12:00:00|Leader #1 Renews every 20 s||', '12:00:30|Sends #1||✓ 1 invoice', '12:00:40|Frozen: not recorded||', '12:01:20||Lease expired Leader #2|', '12:01:50||Sends #2|✕ Duplicate'])();
   await page.locator('[data-point]').last().click();
   await expect(page.locator('.event').last()).toHaveText(`✓ ${words.billing.skipped}`);
   await expect(page.locator('.headline .figure')).toHaveText('0');

@@ -3,11 +3,14 @@ import { refund } from '../../../web/src/labs/refund/decisions.ts';
 import { allRuns, crashPointsOf } from '../../../web/src/labs/refund/outcomes.ts';
 import { HOLD_MOMENT, moments } from '../../../web/src/labs/refund/runs.ts';
 import { words } from '../../../web/src/labs/refund/words.en.ts';
-import { words as thai } from '../../../web/src/labs/refund/words.th.ts';
+import { words as thaiSource } from '../../../web/src/labs/refund/words.th.ts';
 import { words as navigation } from '../../../web/src/site/text/navigation.en.ts';
 import { coreModule } from '../core-module.ts';
 import { causeFailure, choose, expectOptions } from '../decision.ts';
 import { expect, openExperiment, speak, testOf, whole } from '../lab.ts';
+import { displayed } from '../words.ts';
+
+const thai = displayed(thaiSource);
 
 const test = testOf('refund');
 

@@ -3,11 +3,14 @@ import type { Page } from '@playwright/test';
 import { cases, mainCases } from '../../../web/src/labs/lifecycle/cases/cases.ts';
 import { deadLetter } from '../../../web/src/labs/lifecycle/cases/decisions.ts';
 import { words as en } from '../../../web/src/labs/lifecycle/cases/words.en.ts';
-import { words as th } from '../../../web/src/labs/lifecycle/cases/words.th.ts';
+import { words as thSource } from '../../../web/src/labs/lifecycle/cases/words.th.ts';
 import { gates } from '../../../web/src/ui/gates.ts';
 import { faults } from '../axe.ts';
 import { choose } from '../decision.ts';
 import { expect, Lab, test, turnTo } from '../lab.ts';
+import { displayed } from '../words.ts';
+
+const th = displayed(thSource);
 
 test.use({ isNew: true });
 

@@ -1,9 +1,11 @@
 // What the pages say of real brokers, where a wrong sentence would cost an engineer messages; each in both languages.
 import { lessons as lessonsEn } from '../../../web/src/labs/flow/lessons/words.en.ts';
-import { lessons as lessonsTh } from '../../../web/src/labs/flow/lessons/words.th.ts';
+import { lessons as lessonsThSource } from '../../../web/src/labs/flow/lessons/words.th.ts';
 import { type Language, languages, texts } from '../../../web/src/ui/text/language.ts';
 import { expect, openExperiment, speak, testOf } from '../lab.ts';
-import { benchTexts, deliveryTexts, flowTexts } from '../words.ts';
+import { displayed, benchTexts, deliveryTexts, flowTexts } from '../words.ts';
+
+const lessonsTh = displayed(lessonsThSource);
 
 const crash = testOf('delivery');
 const queues = testOf('flow');
