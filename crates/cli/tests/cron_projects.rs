@@ -11,7 +11,7 @@ const NIGHTLY: &str = include_str!("../../../tests/schedules/projects/workflow-g
 const BROKEN_CRON_JOB: &str = "kind: CronJob\nspec:\n  schedule: [\n";
 
 #[track_caller]
-fn assert_prints(directory: &impl AsRef<Path>, line: &str, status: i32, phrase: &str) -> String {
+pub(crate) fn assert_prints(directory: &impl AsRef<Path>, line: &str, status: i32, phrase: &str) -> String {
     let mut command = Command::new(env!("CARGO_BIN_EXE_dlq-lab"));
     command.current_dir(directory).args(["cron", "--zone", "UTC", "--now", "2026-06-03T12:00:00Z"]);
     let output = command.args(line.split_whitespace()).output().unwrap();
@@ -24,7 +24,7 @@ fn assert_prints(directory: &impl AsRef<Path>, line: &str, status: i32, phrase: 
     text
 }
 
-fn project(files: &[(&str, &str)]) -> TempDir {
+pub(crate) fn project(files: &[(&str, &str)]) -> TempDir {
     let directory = TempDir::new().unwrap();
     for (name, text) in files {
         let path = directory.path().join(name);

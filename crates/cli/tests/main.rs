@@ -3,6 +3,7 @@
 mod check;
 mod config;
 mod cron;
+mod cron_certainty;
 mod cron_projects;
 mod durations;
 mod framework;

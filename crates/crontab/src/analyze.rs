@@ -96,7 +96,7 @@ pub fn analyze(inputs: &[Input<'_>], options: &Options, zones: ZoneLookup<'_>) -
         unmet_dependencies,
         proposal,
         option_errors,
-        unread_files: Vec::new(),
+        unread_files: options.unread_files.clone(),
         crontabs,
         clocks,
         plan,
@@ -112,6 +112,7 @@ fn parse(inputs: &[Input<'_>], options: &Options) -> Result<Vec<Crontab>, (usize
             has_user: options.has_user || is_system_crontab(input.name),
             is_snippet: options.typed,
             cron: options.cron(),
+            chart: options.charts.get(input.name).copied(),
             unit: units.iter().find(|unit| unit.contains(index)).map(|unit| (unit, index)),
         };
         Crontab::parse(input.bytes, &options).map_err(|refusal| (index, refusal))
@@ -132,7 +133,8 @@ fn read(inputs: &[Input<'_>], options: &Options) -> Result<Vec<Crontab>, Error> 
     let crontabs = parse(inputs, options)
         .map_err(|(index, refusal)| Error::from(refusal).at(inputs[index].name, None))?;
     // Blank input is an error, so that a failed `crontab -l` piped into the check does not pass.
-    if crontabs.iter().all(|crontab| crontab.bytes.trim_ascii().is_empty()) {
+    if options.unread_files.is_empty() && crontabs.iter().all(|crontab| crontab.bytes.trim_ascii().is_empty())
+    {
         return Err(Error::new("empty").at(inputs.first().map_or("", |input| input.name), None));
     }
     Ok(crontabs)

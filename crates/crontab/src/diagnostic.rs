@@ -37,11 +37,22 @@ pub struct Diagnostic {
     /// The equivalent field and code in the released [`Fault`] API.
     #[serde(skip)]
     fault: Option<(Field, FaultCode)>,
+    /// It holds for an assumed scheduler, but may not for another.
+    #[serde(skip)]
+    pub(crate) is_doubtful: bool,
 }
 
 impl Diagnostic {
     pub(crate) fn new(severity: Severity, code: &'static str) -> Self {
-        Diagnostic { code, severity, line: 1, column: 1, arguments: BTreeMap::new(), fault: None }
+        Diagnostic {
+            code,
+            severity,
+            line: 1,
+            column: 1,
+            arguments: BTreeMap::new(),
+            fault: None,
+            is_doubtful: false,
+        }
     }
 
     pub(crate) fn error(code: &'static str) -> Self {

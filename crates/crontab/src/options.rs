@@ -2,6 +2,7 @@
 
 use crate::cron::Cron;
 use serde::Deserialize;
+use std::collections::BTreeMap;
 
 /// The analysis settings, including facts that the files do not contain.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Deserialize)]
@@ -42,6 +43,22 @@ pub struct Options {
     pub jobs: Vec<JobOptions>,
     /// For editors: skip invalid limits, job settings and dependencies, and list them in `Analysis::option_errors`.
     pub lenient: bool,
+    /// For the inputs that are a Helm chart's values, by name: what the chart does with a schedule.
+    #[serde(skip)]
+    pub charts: BTreeMap<String, Chart>,
+    /// Files that may have a schedule but are not among the inputs. With any, there need be no input.
+    #[serde(skip)]
+    pub unread_files: Vec<String>,
+}
+
+/// What the templates of a Helm chart give a schedule to.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Chart {
+    /// Only `CronJob` objects.
+    CronJobs,
+    /// Another kind, whose scheduler is unknown.
+    Other,
 }
 
 impl Options {

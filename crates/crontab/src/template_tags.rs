@@ -1,6 +1,6 @@
 //! Tells what a template's tags cause from the mistakes in its literal text.
 
-use crate::{Diagnostic, File, Severity};
+use crate::{Diagnostic, Severity};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
@@ -73,30 +73,13 @@ fn is_caused_by_tag(diagnostic: &Diagnostic, line: &[u8]) -> bool {
     }
 }
 
-/// Whether a tag starts a line or a YAML value, so that the text may not parse until it is rendered.
-fn is_template(text: &str) -> bool {
-    let starts_with_tag =
-        |text: &str| DELIMITERS.iter().any(|(open, _)| text.trim_start_matches([' ', '-']).starts_with(open));
-    let mut lines = text.lines().filter(|line| !line.trim_start().starts_with('#'));
-    lines.any(|line| {
-        starts_with_tag(line) || line.split_once(": ").is_some_and(|(_, value)| starts_with_tag(value))
-    })
-}
-
-impl File {
-    /// Whether one of this file's diagnostics says that a template, an unresolved value or a missing schedule was not
-    /// evaluated, rather than that something is wrong.
-    pub fn is_unevaluated(&self, diagnostic: &Diagnostic) -> bool {
-        match diagnostic.code {
-            "unresolved" | "missing_schedule" | "empty_schedule" | "template" | "template_line"
-            | "systemd_template" => true,
-            "yaml_syntax" | "unrecognized_format" | "no_schedule" => is_template(&self.text),
-            // It is probably a value that the unresolved schedule refers to, unless a job has it under a misspelled key.
-            "unread_schedule" => {
-                let has = |code| self.diagnostics.iter().any(|it| it.code == code);
-                has("unresolved") && !has("missing_schedule")
-            }
-            _ => false,
-        }
-    }
+/// Whether the text has a tag, so that it may not parse until it is rendered. A workflow's `${{` is none.
+pub(crate) fn is_template(text: &str) -> bool {
+    let has_tag = |line: &str| {
+        let line = line.replace("${{", "");
+        DELIMITERS.iter().any(|(open, _)| line.contains(open)) || line.contains("%{") || line.starts_with('$')
+    };
+    text.lines()
+        .map(str::trim_start)
+        .any(|line| line.starts_with("#@") || (!line.starts_with('#') && has_tag(line)))
 }

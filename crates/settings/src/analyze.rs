@@ -173,6 +173,12 @@ impl<'a> Engine<'a> {
         };
         let mut deferred = BTreeMap::new();
         for file in sources.files() {
+            if self.options.discovered.contains(&file.name)
+                && crate::relevance::rendered_name(&file.name).is_some()
+            {
+                analysis.errors.extend((!is_test).then(|| Error::new(ErrorKind::UnreadQueue, &file.name)));
+                continue;
+            }
             let readers = detect(file, &sources).unwrap_or_else(|mut error| {
                 let is_silent =
                     error.kind == ErrorKind::NotRecognized && self.options.discovered.contains(&file.name);

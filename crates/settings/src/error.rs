@@ -29,6 +29,10 @@ pub struct Error {
     /// and examples.
     #[serde(skip)]
     pub hides_queue: bool,
+    /// Whether the file appears to declare a queue in a form that is not read, which makes a check incomplete. Always false for
+    /// tests and examples.
+    #[serde(skip)]
+    pub is_unread: bool,
 }
 
 /// The cause of an [`Error`].
@@ -174,6 +178,7 @@ impl Error {
             subject: None,
             source_line: String::new(),
             hides_queue: false,
+            is_unread: false,
         }
     }
 
@@ -227,6 +232,7 @@ impl SyntaxError {
             subject: None,
             source_line: text.chars().take(1000).collect(),
             hides_queue: false,
+            is_unread: false,
         }
     }
 }

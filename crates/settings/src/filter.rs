@@ -71,6 +71,11 @@ impl<'a> Samples<'a> {
                 .warnings
                 .extend(analysis.errors.extract_if(.., |it| self.is_discovered(&it.file)));
         }
+        for error in analysis.errors.iter_mut().chain(&mut analysis.warnings) {
+            error.is_unread =
+                matches!(error.kind, ErrorKind::CdkSource | ErrorKind::AmqpSource | ErrorKind::UnreadQueue)
+                    && !(self.is_discovered(&error.file) && self.is_in_sample_directory(&error.file));
+        }
         for error in
             analysis.errors.iter_mut().filter(|it| it.kind.is_syntax() || it.kind == ErrorKind::TooLarge)
         {

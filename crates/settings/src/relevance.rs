@@ -134,6 +134,13 @@ pub(crate) fn base_name(path: &str) -> &str {
     path.rsplit(['/', '\\']).next().unwrap_or(path)
 }
 
+/// The name that a template such as `stack.yaml.j2` has once it is rendered.
+pub(crate) fn rendered_name(name: &str) -> Option<&str> {
+    let (stem, extension) = name.rsplit_once('.')?;
+    let is_template = matches!(extension, "j2" | "jinja" | "jinja2" | "tpl" | "tmpl" | "tftpl" | "erb");
+    (is_template && !is_launcher(name) && FileType::of(stem).is_some_and(|it| !it.is_code())).then_some(stem)
+}
+
 /// Whether a file of this name is worth reading when a directory is checked.
 pub fn is_candidate(name: &str) -> bool {
     const UNRELATED: [&str; 9] = [
@@ -147,13 +154,17 @@ pub fn is_candidate(name: &str) -> bool {
         ".env.template",
         ".sh.template",
     ];
-    (FileType::of(name).is_some() || is_launcher(name)) && !UNRELATED.iter().any(|it| name.ends_with(it))
+    (FileType::of(name).is_some() || is_launcher(name) || rendered_name(name).is_some())
+        && !UNRELATED.iter().any(|it| name.ends_with(it))
 }
 
 /// Whether a file found in a directory should be passed to [`analyze`](crate::analyze()).
 ///
 /// Binary and oversized candidates are relevant, so that they are reported as skipped.
 pub fn is_relevant(input: &Input) -> bool {
+    if let Some(name) = rendered_name(input.name) {
+        return declares_queue(&Input::new(name, input.bytes));
+    }
     // Any file of a Terraform module may define a variable that a queue uses.
     is_candidate(input.name)
         && (input.bytes.len() > MAX_FILE_SIZE || FileType::of(input.name) == Some(FileType::Terraform) || {

@@ -19,7 +19,7 @@ pub(crate) fn read(text: &str, options: &ReadOptions) -> Output {
         unit.read(input, text.len(), &mut out);
         return out;
     }
-    out.system = chosen;
+    (out.system, out.chart) = (chosen, options.chart.filter(|_| chosen.is_none()));
     match (chosen, detect::format(text)) {
         (Some(System::Systemd), _) | (None, Format::Systemd) => {
             out.system = Some(System::Systemd);
@@ -61,13 +61,14 @@ fn read_lines(text: &str, options: &ReadOptions, out: &mut Output) {
         return;
     }
     let system = *out.system.get_or_insert_with(|| detect::dialect(text));
-    if options.system.is_none() && matches!(system, System::Spring | System::Quartz | System::Kubernetes) {
+    let is_assumed = options.system.is_none();
+    if is_assumed && matches!(system, System::Spring | System::Quartz | System::Kubernetes) {
         out.assume(0, system);
     }
     if system == System::Cron {
         cron::read(text, options, out);
     } else {
-        list::read(text, system, out);
+        list::read(text, system, is_assumed, out);
     }
 }
 
@@ -121,7 +122,7 @@ fn read_remaining(values: &[Node], out: &mut Output) {
     if out.is_full() {
         return;
     }
-    let is_unread_file = out.claimed.is_empty();
+    let is_unread_file = out.claimed.is_empty() && !out.is_foreign;
     let (claimed, referenced) = (out.claimed.clone(), out.referenced.clone());
     for node in
         values.iter().filter(|node| !claimed.contains(&node.offset) && !referenced.contains(&node.text))
@@ -134,7 +135,9 @@ fn read_remaining(values: &[Node], out: &mut Output) {
         };
         if is_unread_file && eventbridge::call(&node.text).is_some() {
             out.report(node.offset, Diagnostic::note("expression_in_code"));
+            let first = out.diagnostics.len();
             eventbridge::read_schedule(node, Settings::default(), out);
+            out.doubt(first, &node.text);
         } else if let Some(line) =
             node.text.lines().map(str::trim).filter(|line| !line.starts_with('#')).find(is_schedule)
         {

@@ -40,6 +40,21 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
         *key == "aws_cloudwatch_event_rule"
             || node.get("type").is_some_and(|it| matches!(it.text.as_str(), "AWS::Events::Rule" | "Schedule"))
     });
+    let provider = path[0].1.get("provider").map(|it| it.get("name").unwrap_or(it));
+    if is_within(&["functions"]) && provider.and_then(Node::literal).is_some_and(|name| name != "aws") {
+        out.is_foreign = true;
+        return;
+    }
+    // Systems Manager, Auto Scaling and modules have the same keys, and their own rules.
+    let is_known = is_rule
+        || (is_within(&["functions"]) && provider.is_some_and(|it| it.text == "aws"))
+        || path.iter().any(|(key, node)| {
+            *key == "aws_scheduler_schedule"
+                || node
+                    .get("type")
+                    .is_some_and(|it| matches!(it.text.as_str(), "AWS::Scheduler::Schedule" | "ScheduleV2"))
+        });
+    let mut first = out.diagnostics.len();
     let mut zone = ["scheduleexpressiontimezone", "scheduletimezone", "timezone"]
         .iter()
         .find_map(|key| scope.text(key, out));
@@ -71,6 +86,10 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
             out.report(node.offset, Diagnostic::error("rule_expression").with("value", &node.text));
         } else {
             read_schedule(&node, settings.clone(), out);
+        }
+        if !is_known {
+            out.doubt(first, &node.text);
+            first = out.diagnostics.len();
         }
     }
 }

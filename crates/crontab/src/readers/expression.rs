@@ -2,8 +2,8 @@
 
 use super::settings::Settings;
 use super::tree::{Kind, Node};
-use super::{Output, from_yaml, pitfalls};
-use crate::diagnostic::Diagnostic;
+use super::{Output, eventbridge, from_yaml, pitfalls};
+use crate::diagnostic::{Diagnostic, Severity};
 use crate::entry::{Entry, NICKNAMES, word};
 use crate::fault::{FaultCode, Field};
 use crate::syntax::Syntax;
@@ -64,6 +64,34 @@ pub(super) fn read_as(
     }
     out.job(node.offset, settings.zone.as_deref(), entry);
     times
+}
+
+/// The fields of a schedule, without `cron(…)` around them or a time zone before them.
+fn fields_of(schedule: &str) -> Vec<&str> {
+    let text = eventbridge::call(schedule).map_or(schedule, |(_, argument)| argument);
+    text.split_whitespace().skip_while(|word| word.contains("TZ=")).collect()
+}
+
+/// Whether a scheduler does not reject a schedule.
+pub(super) fn is_valid_for(schedule: &str, system: System) -> bool {
+    Syntax::of(system).is_some_and(|it| {
+        !parse(&fields_of(schedule), system, it).is_err_and(|(_, it)| it.severity == Severity::Error)
+    })
+}
+
+/// Whether any scheduler that has a reader may accept a schedule.
+pub(super) fn is_valid_somewhere(schedule: &str) -> bool {
+    let is_for_cron = match fields_of(schedule)[..] {
+        [name] => NICKNAMES.iter().any(|(known, _)| *known == name),
+        // Jenkins hashes `H`, and cronie picks a value in a range with `~`.
+        [minute, hour, day, month, weekday] => {
+            let fields = [minute, hour, day, month, weekday];
+            Times::read(fields).is_ok() || fields.iter().any(|it| it.starts_with('H') || it.contains('~'))
+        }
+        _ => false,
+    };
+    let others = [System::Kubernetes, System::Spring, System::Quartz, System::Eventbridge];
+    is_for_cron || others.into_iter().any(|system| is_valid_for(schedule, system))
 }
 
 /// Parses a nickname or a list of fields. An error includes the index of its field.

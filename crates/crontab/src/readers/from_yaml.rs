@@ -1,6 +1,6 @@
 //! Converts parsed YAML and JSON to the readers' values, and decides which of them can be edited in place.
 
-use super::tree::{Kind, Node};
+use super::tree::{Kind, Node, is_key};
 use super::{Output, template};
 use crate::diagnostic::Diagnostic;
 use crate::fault::{FaultCode, Field};
@@ -86,6 +86,25 @@ fn scalar(text: &str, span: Range<usize>, value: &str, style: Style, is_shared: 
     Node::new(offset, value.trim_end(), kind)
 }
 
+/// Whether a value that a later one overrides has a schedule, or is a setting of the schedule beside it.
+fn affects_schedule(key: &Node, value: &Node, siblings: &[[Node; 2]]) -> bool {
+    const SETTINGS: [&str; 8] = [
+        "timezone",
+        "suspend",
+        "concurrencypolicy",
+        "startingdeadlineseconds",
+        "enabled",
+        "state",
+        "scheduleexpressiontimezone",
+        "rate",
+    ];
+    let is_schedule = |key: &str| ["schedule", "cron", "scheduleexpression"].iter().any(|it| is_key(key, it));
+    let mut has_schedule = is_schedule(&key.text);
+    value.walk(&mut |path| has_schedule |= path.last().is_some_and(|(key, _)| is_schedule(key)));
+    let is_setting = SETTINGS.iter().any(|it| is_key(&key.text, it));
+    has_schedule || (is_setting && siblings.iter().any(|[key, _]| is_schedule(&key.text)))
+}
+
 /// Pairs keys with values and applies merge keys. A CloudFormation function becomes a dynamic value.
 fn mapping(offset: usize, pairs: &[[Node; 2]], usage: Usage, out: &mut Output) -> Node {
     if let [[key, value]] = pairs
@@ -103,8 +122,10 @@ fn mapping(offset: usize, pairs: &[[Node; 2]], usage: Usage, out: &mut Output) -
                 out.diagnostics.first().is_some_and(|it| matches!(it.code, "template" | "template_line"));
             let diagnostic = if is_template {
                 Diagnostic::note("template_branch")
-            } else {
+            } else if affects_schedule(key, value, pairs) {
                 Diagnostic::warning("duplicate_key")
+            } else {
+                Diagnostic::note("duplicate_key")
             };
             out.report(key.offset, diagnostic.with("setting", &key.text));
         }

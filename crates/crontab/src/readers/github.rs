@@ -47,7 +47,11 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
         }
         settings.zone = map.lookup(&["timezone"]).and_then(|_| Scope { root, map }.text("timezone", out));
         if let Some(cron) = map.get("cron") {
+            let first = out.diagnostics.len();
             read_schedule(cron, settings.clone(), out);
+            if !is_workflow {
+                out.doubt(first, &cron.text);
+            }
         }
     }
 }

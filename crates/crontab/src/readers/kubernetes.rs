@@ -3,6 +3,7 @@
 use super::settings::{Scope, Settings, boolean};
 use super::tree::{self, Kind, Node, Path};
 use super::{Output, detect, expression};
+use crate::Chart;
 use crate::diagnostic::Diagnostic;
 use crate::job::ConcurrencyPolicy;
 use crate::system::System;
@@ -10,29 +11,61 @@ use crate::system::System;
 const SPEC_KEYS: [&str; 5] =
     ["schedule", "timeZone", "suspend", "concurrencyPolicy", "startingDeadlineSeconds"];
 
+/// Other API groups have a kind of that name too.
+fn is_cron_job(node: &Node) -> bool {
+    let is_batch = |version: &Node| version.literal().is_none_or(|it| it.starts_with("batch/"));
+    node.get("kind").is_some_and(|kind| kind.text == "CronJob") && node.get("apiversion").is_none_or(is_batch)
+}
+
+/// Whether a `schedule` outside a `CronJob` is read by Kubernetes's rules. Otherwise it is only named.
+fn may_be_cron_job(schedule: &Node, ancestors: &Path, chart: Option<Chart>) -> bool {
+    let text = &schedule.text;
+    let is_foreign = ancestors.iter().any(|(key, _)| matches!(*key, "resource" | "functions"));
+    let is_for_another = schedule.literal().is_some()
+        && !expression::is_valid_for(text, System::Kubernetes)
+        && expression::is_valid_somewhere(text);
+    !is_foreign
+        && (detect::is_expression(text) || detect::lacks_field(text))
+        && (chart == Some(Chart::CronJobs) || !is_for_another)
+}
+
 pub(super) fn visit(path: &Path, out: &mut Output) {
     let [ancestors @ .., (key, map)] = path else { return };
     let scope = Scope { root: path[0].1, map };
-    let is_cron_job = |node: &Node| node.get("kind").is_some_and(|kind| kind.text == "CronJob");
     if is_cron_job(map) && map.get("metadata").is_some() {
         scope.skip(&["timezone", "suspend", "concurrencypolicy"], out);
         if map.get("spec").and_then(|spec| spec.get("schedule")).is_none() {
             out.system.get_or_insert(System::Kubernetes);
             out.report(map.offset, Diagnostic::warning("missing_schedule").unread());
+            let members = map.get("spec").map_or(&[][..], Node::children);
+            for (key, value) in members.iter().filter(|(_, value)| detect::is_expression(&value.text)) {
+                out.report(
+                    value.offset,
+                    Diagnostic::error("unknown_key").with("fix", "schedule").with("setting", key),
+                );
+            }
         }
     }
     let Some(schedule) = map.get("schedule") else { return };
     let is_manifest = *key == "spec" && ancestors.last().is_some_and(|(_, parent)| is_cron_job(parent));
     let is_known = is_manifest || map.get("jobtemplate").is_some();
-    if !is_known {
-        let is_foreign =
-            ancestors.iter().any(|(key, node)| matches!(*key, "resource" | "functions") || is_cron_job(node));
-        if is_foreign || !(detect::is_expression(&schedule.text) || detect::lacks_field(&schedule.text)) {
-            return;
-        }
+    // A resource of another kind has its own scheduler, whatever its keys are called.
+    let is_resource =
+        |node: &Node| is_cron_job(node) || (node.get("kind").is_some() && node.get("apiversion").is_some());
+    let is_in_resource =
+        ancestors.iter().any(|(_, node)| is_resource(node)) || (is_resource(map) && !is_cron_job(map));
+    if !is_manifest && (is_in_resource || out.chart == Some(Chart::Other)) {
+        return;
+    }
+    if !is_known && !may_be_cron_job(schedule, ancestors, out.chart) {
+        return;
+    }
+    let (first, is_assumed) = (out.diagnostics.len(), !is_known && out.chart != Some(Chart::CronJobs));
+    if is_assumed {
         out.assume(schedule.offset, System::Kubernetes);
     }
-    let spec = if is_manifest { without_misspelled_keys(map, out) } else { (*map).clone() };
+
+    let spec = if is_manifest { without_misspelled_keys(map, out) } else { without_unset_values(map) };
     let scope = Scope { map: &spec, ..scope };
     let mut settings =
         Settings { name: tree::name(path), zone: scope.text("timezone", out), ..Settings::default() };
@@ -51,7 +84,12 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
                 ("disabled", true),
                 ("paused", true),
             ] {
-                settings.policy.is_suspended |= scope.read(key, out, boolean) == Some(stops);
+                // Only the chart's templates say what another value means.
+                match map.get(key).and_then(Node::literal) {
+                    Some("") => {}
+                    Some(text) if boolean(text).is_none() => scope.skip(&[key], out),
+                    _ => settings.policy.is_suspended |= scope.read(key, out, boolean) == Some(stops),
+                }
             }
         }
     }
@@ -74,7 +112,19 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
             out.report(node.offset, Diagnostic::not_applied("parallelism", &node.text));
         }
     }
-    read_schedule(&scope.resolve(schedule, out), settings, out);
+    let schedule = scope.resolve(schedule, out);
+    read_schedule(&schedule, settings, out);
+    if is_assumed {
+        out.doubt(first, &schedule.text);
+    }
+}
+
+/// In Helm values, an empty string means that a setting is not set.
+fn without_unset_values(values: &Node) -> Node {
+    Node::map(
+        values.offset,
+        values.children().iter().filter(|(_, it)| it.literal() != Some("")).cloned().collect(),
+    )
 }
 
 /// Reports ancestors' settings as not applied, because only a chart's templates show whether the job inherits them.

@@ -8,7 +8,7 @@ use crate::syntax::Syntax;
 use crate::system::System;
 use crate::table::Variable;
 
-pub(super) fn read(text: &str, system: System, out: &mut Output) {
+pub(super) fn read(text: &str, system: System, is_assumed: bool, out: &mut Output) {
     let mut zone = None;
     for (offset, line) in content_lines(text) {
         if let Some(name) = line.strip_prefix("TZ=").filter(|_| system == System::Jenkins) {
@@ -26,12 +26,16 @@ pub(super) fn read(text: &str, system: System, out: &mut Output) {
         let (schedule, name) = line.split_at(expression_length(line, system));
         let node = Node::new(offset, schedule, Kind::Editable);
         let settings = Settings { name: name.trim().to_owned(), zone: zone.clone(), ..Settings::default() };
+        let first = out.diagnostics.len();
         match system {
             System::Eventbridge => eventbridge::read_schedule(&node, settings, out),
             System::Github => github::read_schedule(&node, settings, out),
             System::Jenkins => jenkins::read_schedule(&node, settings, out),
             System::Kubernetes => kubernetes::read_schedule(&node, settings, out),
             _ => _ = expression::read(&node, system, &settings, out),
+        }
+        if is_assumed {
+            out.doubt(first, schedule);
         }
     }
 }

@@ -27,6 +27,7 @@ pub(crate) use cron::is_bare;
 pub(crate) use dispatch::read;
 pub(crate) use systemd::UnitFiles;
 
+use crate::Chart;
 use crate::cron::Cron;
 use crate::diagnostic::Diagnostic;
 use crate::entry::Entry;
@@ -53,6 +54,8 @@ pub(crate) struct ReadOptions<'a> {
     pub(crate) is_snippet: bool,
     /// The cron implementation that runs the file.
     pub(crate) cron: Option<Cron>,
+    /// If the file is a Helm chart's values.
+    pub(crate) chart: Option<Chart>,
     /// The systemd unit that the file is a part of, and the file's index among the inputs.
     pub(crate) unit: Option<(&'a UnitFiles<'a>, usize)>,
 }
@@ -69,6 +72,9 @@ pub(crate) struct Output {
     pub(crate) system: Option<System>,
     /// Whether the file has one statement per line, unlike a template or source code.
     is_line_based: bool,
+    chart: Option<Chart>,
+    /// Whether the file is for another cloud, whose `cron(…)` is not read as AWS does.
+    is_foreign: bool,
     pub(crate) entries: Vec<Entry>,
     pub(crate) diagnostics: Vec<Diagnostic>,
     pub(crate) variables: Vec<Variable>,
@@ -114,6 +120,18 @@ impl Output {
     /// Reports that the file does not say which scheduler runs it.
     fn assume(&mut self, offset: usize, system: System) {
         self.report_once(offset, Diagnostic::note("assumed_system").with("system", system.id()));
+    }
+
+    /// Marks the diagnostics since the `first` as depending on an assumed scheduler, unless every scheduler finds `schedule` wrong.
+    fn doubt(&mut self, first: usize, schedule: &str) {
+        let is_wrong_anywhere = !expression::is_valid_somewhere(schedule);
+        for it in self.diagnostics.iter_mut().skip(first) {
+            let is_about_expression =
+                it.arguments.contains_key("field") || matches!(it.code, "field_count" | "aws_expression");
+            let is_certain = matches!(it.code, "every_minute" | "every_second" | "needs_quotes")
+                || (is_about_expression && is_wrong_anywhere);
+            it.is_doubtful = !is_certain;
+        }
     }
 
     /// Records that the reader of `system` handles a value.

@@ -166,7 +166,13 @@ impl<'a> File<'a> {
             Some(cron) if cron.text == "-" || cron.text.ends_with("CRON_DISABLED") => {
                 out.report(cron.offset, Diagnostic::note("suspended"));
             }
-            Some(cron) => _ = expression::read(&cron, system, &settings, out),
+            Some(cron) => {
+                let first = out.diagnostics.len();
+                expression::read(&cron, system, &settings, out);
+                if framework.is_some() {
+                    out.doubt(first, &cron.text);
+                }
+            }
             None => {}
         }
     }

@@ -80,8 +80,9 @@ pub(super) fn summary(analysis: &Analysis, language: Language) -> String {
     let others =
         counts(&[("note", totals.notes), ("ignored", totals.ignored), ("baselined", totals.baselined)]);
     let others = if others.is_empty() { others } else { format!(" ({others})") };
+    let has_unread = analysis.warnings.iter().any(|it| it.is_unread);
     let key = match totals.with_findings {
-        0 if totals.undecidable > 0 || !analysis.is_complete() => "report.incomplete",
+        0 if totals.undecidable > 0 || has_unread || !analysis.is_complete() => "report.incomplete",
         0 => "report.clean",
         _ => "report.found",
     };

@@ -17,6 +17,8 @@ struct Report<'a> {
     first_day: String,
     zone: Option<&'a str>,
     files: Vec<FileReport<'a>>,
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    unread_files: &'a [String],
     jobs: Vec<JobReport<'a>>,
     unmet_dependencies: &'a [Pair],
     clock_change: Option<&'a ClockChange>,
@@ -66,6 +68,7 @@ pub(super) fn write_json(analysis: &Analysis, language: Language, output: &mut d
         first_day: first_day(analysis),
         zone: (!analysis.zone.is_empty()).then_some(&analysis.zone),
         files: files.collect(),
+        unread_files: &analysis.unread_files,
         jobs: analysis
             .jobs
             .iter()

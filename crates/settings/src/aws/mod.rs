@@ -224,6 +224,9 @@ impl Stack {
             let mut model =
                 pushed::model(function, index.spare.for_function(function), editor, sources, answers);
             model.aws.trigger = trigger;
+            if trigger == Trigger::Schedule {
+                model.note(&crate::rules::one_try::RULE, crate::rules::push_drops::NEXT_RUN);
+            }
             models.push(model);
         }
         for model in &mut models[consumed..] {

@@ -38,7 +38,7 @@ const ATTEMPTS: Text = Text {
     th: "event แบบ asynchronous จะถูกทิ้งหลังล้มเหลว {attempts} ครั้ง",
 };
 
-const NEXT_RUN: Assumption = Assumption::new(
+pub(crate) const NEXT_RUN: Assumption = Assumption::new(
     "next_run",
     Text {
         en: "Only a schedule invokes this function. Assumes that the next run makes up for a failed one.",

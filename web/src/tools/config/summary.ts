@@ -4,10 +4,11 @@ import type { Announcement } from '../../ui/answer.ts';
 import type { View } from './view.ts';
 
 /** Notes are not issues, and a check with gaps is never reported as clean. */
-export function headline({ words, session }: View, { errors }: ConfigResult): Pick<Announcement, 'words' | 'tone'> {
+export function headline({ words, session }: View, { errors, warnings }: ConfigResult): Pick<Announcement, 'words' | 'tone'> {
   const totals = session.screen?.totals;
   if (totals?.with_findings) return { words: words.result.found(totals.errors + totals.warnings), tone: 'held' };
-  const hasGaps = totals?.undecidable || errors.length + session.project.unreadable.length > 0;
+  const hasUnreadQueue = warnings.some(({ code }) => ['cdk_source', 'amqp_source', 'unread_queue'].includes(code));
+  const hasGaps = totals?.undecidable || hasUnreadQueue || errors.length + session.project.unreadable.length > 0;
   return hasGaps ? { words: words.result.incomplete, tone: '' } : { words: words.result.clean, tone: 'good' };
 }
 

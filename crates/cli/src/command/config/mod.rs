@@ -88,6 +88,7 @@ impl Check<'_> {
     fn fails(&self, analysis: &Analysis) -> bool {
         let is_incomplete = self.project.has_unreadable
             || !analysis.is_complete()
+            || analysis.warnings.iter().any(|it| it.is_unread)
             || analysis.queues.iter().flat_map(|it| &it.questions).any(|it| it.missing.is_some());
         let threshold = options::fail_on(self.arguments);
         analysis.diagnostics().any(|(_, it)| it.severity >= threshold)
@@ -95,19 +96,20 @@ impl Check<'_> {
             || (self.arguments.has("strict") && is_incomplete)
     }
 
-    /// For each file that fails the run because it cannot be parsed, how to skip it.
+    /// For each file that was not checked and can fail the run, how to skip it.
     fn exclude_hints(&self, analysis: &Analysis) -> String {
-        let files = analysis
-            .errors
-            .iter()
-            .filter(|it| it.hides_queue)
-            .filter_map(|it| self.project.files.get(&it.file));
-        let hint = |file: &project::File| {
+        let hint = |error: &settings::Error| {
+            let key = if error.hides_queue { "unparsed" } else { "unread" };
+            let file = self.project.files.get(&error.file)?;
             let pattern = excludes::pattern_for(&file.absolute, &self.project.working_directory);
             let [path, pattern] = [&file.source.name, &pattern].map(|it| report::printable(it));
-            self.context.message("unparsed", &[("path", &path), ("pattern", &pattern)]) + "\n"
+            Some(self.context.message(key, &[("path", &path), ("pattern", &pattern)]) + "\n")
         };
-        files.map(hint).collect()
+        let is_listed = |it: &&settings::Error| {
+            let is_unread = it.is_unread || it.kind == ErrorKind::UnrenderedTemplate;
+            it.hides_queue || (is_unread && self.project.discovered.contains(&it.file))
+        };
+        analysis.errors.iter().chain(&analysis.warnings).filter(is_listed).filter_map(hint).collect()
     }
 
     fn print(&self, analysis: &Analysis) -> Result<(), Error> {

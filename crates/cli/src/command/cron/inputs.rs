@@ -1,11 +1,12 @@
 //! Reads the files to analyze: those that the user names, and the schedules that are recognized in directories.
 
+use super::chart;
 use crate::command::context::{MIB, Source};
 use crate::command::directory::{self, DirectoryEntry};
 use crate::command::excludes::{self, Excludes};
 use crate::command::{Arguments, Context, Error, paths};
 use crate::host::FileKind;
-use crontab::{Input, Options, Severity};
+use crontab::{Input, Options, Severity, declares_schedule};
 use report::printable;
 use std::collections::BTreeSet;
 use std::io::{self, ErrorKind};
@@ -27,8 +28,8 @@ pub(super) struct Inputs {
     pub(super) named: usize,
     /// The files in a directory that may define a schedule but are not among the sources.
     pub(super) unread: Vec<String>,
-    /// Whether a file in a directory may define a schedule but could not be read.
-    pub(super) is_incomplete: bool,
+    /// Whether one of them certainly defines one, and is unreadable or too large.
+    pub(super) hides_schedule: bool,
 }
 
 /// What a file in a directory is.
@@ -36,8 +37,10 @@ enum Content {
     Schedule(Vec<u8>),
     /// It has text that resembles a schedule, in a place that no reader knows.
     Unsupported,
-    /// It declares a schedule, but exceeds a limit of the analyzer.
-    TooLarge,
+    /// It appears to declare a schedule, but exceeds a limit of the analyzer.
+    TooLarge {
+        is_certain: bool,
+    },
     Link,
     Unrelated,
 }
@@ -67,7 +70,7 @@ impl Inputs {
         for entry in entries.into_iter().filter(|it| seen.insert(it.absolute.clone())) {
             inputs.add(entry, &working_directory, context)?;
         }
-        if inputs.sources.is_empty() {
+        if inputs.sources.is_empty() && inputs.unread.is_empty() {
             return Err(Error::new("refused", directories.join(", ")).explained_by("no_schedules"));
         }
         Ok(inputs)
@@ -100,14 +103,15 @@ impl Inputs {
                 self.unread.push(name);
             }
             Ok(Content::Link) => notify("skipped.link"),
-            Ok(Content::TooLarge) => {
-                self.is_incomplete = true;
+            Ok(Content::TooLarge { is_certain }) => {
+                self.hides_schedule |= is_certain;
                 notify("skipped.large");
                 self.unread.push(name);
             }
             Err(cause) => {
-                self.is_incomplete = true;
+                self.hides_schedule |= kind_of(&absolute) == Some(Kind::Schedule);
                 context.report(&Error::io("cannot_read", &name, &cause));
+                notify("skipped.unreadable");
                 self.unread.push(name);
             }
         }
@@ -129,6 +133,8 @@ enum Kind {
     Structured,
     /// Text, which may be a crontab.
     Text,
+    /// Code or a template that no reader takes. It is searched only to name it.
+    Unread,
 }
 
 fn kind_of(path: &str) -> Option<Kind> {
@@ -146,7 +152,10 @@ fn kind_of(path: &str) -> Option<Kind> {
         }
         _ if name.starts_with("Jenkinsfile") => Some(Kind::Structured),
         "" | "txt" | "conf" | "tab" => Some(Kind::Text),
-        _ => name.starts_with("crontab.").then_some(Kind::Text),
+        _ if name.starts_with("crontab.") => Some(Kind::Text),
+        "ts" | "js" | "mjs" | "cjs" | "py" | "go" | "cs" | "j2" | "jinja" | "jinja2" | "tpl" | "tmpl"
+        | "tftpl" | "erb" => Some(Kind::Unread),
+        _ => None,
     }
 }
 
@@ -158,13 +167,37 @@ fn load(name: &str, absolute: &str, file_kind: FileKind, context: &Context<'_>) 
         _ => return Ok(Content::Unrelated),
     }
     match context.host.read(Some(name), MAX_FILE_BYTES) {
-        Ok(bytes) => Ok(classify(name, kind, bytes)),
+        Ok(bytes) => Ok(classify(name, kind, bytes, context)),
+        Err(cause) if cause.kind() == ErrorKind::FileTooLarge && kind == Kind::Schedule => {
+            Ok(Content::TooLarge { is_certain: true })
+        }
         Err(cause) if cause.kind() == ErrorKind::FileTooLarge => Ok(Content::Unrelated),
         Err(cause) => Err(cause),
     }
 }
 
-fn classify(name: &str, kind: Kind, bytes: Vec<u8>) -> Content {
+/// Whether code for the AWS CDK or the Serverless Framework, or a template, appears to declare a schedule.
+fn is_unread_schedule(name: &str, has: &dyn Fn(&[&str]) -> bool) -> bool {
+    let is_cdk = has(&["aws-cdk-lib", "@aws-cdk/", "aws_cdk", "awscdk", "Amazon.CDK"]);
+    let is_template = [".yml.", ".yaml.", ".json.", ".tf."].iter().any(|it| name.contains(it));
+    let is_service = name.rsplit('/').next().is_some_and(|it| it.starts_with("serverless."));
+    (is_cdk
+        && has(&[
+            "Schedule.",
+            "Schedule_",
+            "ScheduleExpression",
+            "scheduleExpression",
+            "schedule_expression",
+        ]))
+        || (is_template && has(&DECLARATIONS))
+        || (is_service && has(&["cron(", "rate("]))
+        || (name.contains(".timer.") && has(&["OnCalendar="]))
+        || (name.contains("cron")
+            && name.rsplit('.').next().is_some_and(|it| matches!(it, "j2" | "erb" | "tpl"))
+            && has(&[" * "]))
+}
+
+fn classify(name: &str, kind: Kind, bytes: Vec<u8>, context: &Context<'_>) -> Content {
     let text = scanner::decode(&bytes).text;
     let code =
         || text.lines().map(str::trim_start).filter(|it| !it.starts_with('#') && !it.starts_with("//"));
@@ -173,20 +206,25 @@ fn classify(name: &str, kind: Kind, bytes: Vec<u8>) -> Content {
         Kind::Schedule => !text.trim().is_empty(),
         Kind::Structured => has(&["cron", "Cron", "schedul", "Schedul", "pollSCM"]),
         Kind::Text => name.contains("cron") || has(&[" * ", "\t*\t"]),
+        Kind::Unread if is_unread_schedule(name, &has) => return Content::Unsupported,
+        Kind::Unread => false,
     };
     if !is_candidate || text.contains('\0') {
         return Content::Unrelated;
     }
     let is_declared = kind == Kind::Schedule || (kind == Kind::Structured && has(&DECLARATIONS));
-    let Ok(analysis) = crontab::analyze(&[Input::new(name, &bytes)], &Options::default(), &|_, _, _| None)
-    else {
-        return if is_declared { Content::TooLarge } else { Content::Unrelated };
+    let mut options = Options::default();
+    options.charts.extend(chart::of_values(name, context).map(|it| (name.to_owned(), it)));
+    let Ok(analysis) = crontab::analyze(&[Input::new(name, &bytes)], &options, &|_, _, _| None) else {
+        let is_certain = kind == Kind::Schedule || declares_schedule(&text);
+        let may_have_schedule = is_declared || has(&["schedule: ", "Schedule: "]) && has(&[" * *"]);
+        return if may_have_schedule { Content::TooLarge { is_certain } } else { Content::Unrelated };
     };
     let file = &analysis.files[0];
     let has_code = |code: &str| file.diagnostics.iter().any(|it| it.code == code);
     let is_broken =
         file.diagnostics.iter().any(|it| it.severity == Severity::Error && it.code != "unrecognized_format");
-    let is_template = || file.diagnostics.iter().any(|it| file.is_unevaluated(it));
+    let is_template = || has_code("template") || has_code("template_line") || has(&["{{", "{%", "<%"]);
     let is_schedule = match kind {
         Kind::Schedule => true,
         Kind::Structured if file.system == "unknown" => is_declared && (is_broken || is_template()),

@@ -1,5 +1,6 @@
 //! `dlq-lab cron`: converts the flags for [`crontab::analyze`] and prints its report.
 
+mod chart;
 mod inputs;
 
 use super::context::Source;
@@ -48,20 +49,22 @@ fn flags() -> Vec<clap::Arg> {
 
 fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error> {
     let mut options = options(arguments, context)?;
-    let Inputs { sources, named, unread, is_incomplete } = Inputs::read(arguments, context)?;
+    let Inputs { sources, named, unread, hides_schedule } = Inputs::read(arguments, context)?;
     // The analyzer sees only the names, which lack `cron.d` when that is the working directory.
     options.has_user |= context.host.canonicalize(".").is_ok_and(|it| it.ends_with("/cron.d"))
         && sources.iter().all(|it| !it.name.is_empty() && !it.name.trim_start_matches("./").contains('/'));
+    options.unread_files = unread;
+    let chart_of = |it: &Source| Some((it.name.clone(), chart::of_values(&it.name, context)?));
+    options.charts = sources.iter().filter_map(chart_of).collect();
     let inputs: Vec<_> = sources.iter().map(Source::input).collect();
     // A host that has no local zone runs on UTC.
     let zones = |name: &str, from, to| {
         context.host.zone_offsets(name, from, to).or_else(|| (name == LOCAL_ZONE).then(|| vec![(from, 0)]))
     };
-    let mut analysis =
+    let analysis =
         crontab::analyze(&inputs, &options, &zones).map_err(|error| convert(&error, &inputs, context))?;
-    analysis.unread_files = unread;
     print(&analysis, arguments.format(), context)?;
-    Ok(Status::findings_if(is_incomplete || fails(analysis, named, arguments.has("strict"))))
+    Ok(Status::findings_if(hides_schedule || fails(analysis, named, arguments.has("strict"))))
 }
 
 /// The first `named` files are from the command line, and the others from a directory.

@@ -1,0 +1,3 @@
+import { Rule, Schedule } from 'aws-cdk-lib/aws-events';
+
+new Rule(this, 'Report', { schedule: Schedule.expression('cron(0 2 * * * *)') });
