@@ -31,13 +31,17 @@ function samples(page: string) {
     // A block in a list or a quote has no marker.
     const index = blocks.indexOf(token);
     const testedBy = /^<!-- tested: (\S+) -->/.exec(blocks[index - 1]?.raw ?? '')?.[1];
-    const isMarkedNotRun = index >= 0 && blocks[index + 1]?.raw.startsWith('*Not run by the tests: ');
+    const isMarkedNotRun = index >= 0 && blocks[index + 1]?.raw.startsWith('<!-- untested: ');
     return [{ info: String(token.lang), text: String(token.text), testedBy, isMarkedNotRun }];
   });
 }
 
 test('the README has at most 900 words', () => {
   expect(wordsIn('README.md')).toBeLessThanOrEqual(900);
+});
+
+test('the manual has under 27,000 words', () => {
+  expect(pages.reduce((sum, page) => sum + wordsIn(page), 0)).toBeLessThan(27_000);
 });
 
 test('every link leads to a file and a heading', () => {

@@ -110,9 +110,15 @@ test('in Node the example of docs/library.md writes the link of a scenario', () 
   expect(printed('scenario.js')).toEqual([/\/\/ (4\.\S+)/.exec(example)?.[1]]);
 });
 
-test('in Node the example of docs/library.md decides on dead letters, and a code is replayed', () => {
-  const [, example] = /```js triage\n(.*?)```/s.exec(contract) ?? [];
-  writeFileSync(`${project}/letters.js`, example as string);
+test('in Node the example of docs/library.md replays a code, and the adapter decides on dead letters', () => {
+  const [, example] = /```js codes\n(.*?)```/s.exec(contract) ?? [];
+  const adapter = `import { readFileSync } from 'node:fs';
+    import { readDeadLetters } from 'dlq-lab/engine';
+    const messages = await readDeadLetters(readFileSync('export.json'));
+    for (const { record, decision } of messages.decide({ policy: { operation: 'body.operation_id', ttl_seconds: 864_000 } })) {
+      console.log(record.place.number, decision.operation, decision.reason);
+    }`;
+  writeFileSync(`${project}/letters.js`, `${adapter}\n${example}`);
   writeFileSync(`${project}/export.json`, sample('sqs-1-standard.json'));
   expect(printed('letters.js')).toEqual(['1 pay-7f31 approval_required', 'student right']);
 });
