@@ -9,8 +9,8 @@ from sqs_gateway import gateway_to
 
 from brokers import SqsQueues, order
 
-# A read that never ends fails its test here.
-MAX_RECEIVES = 300
+# A run that never ends fails its test here. A pass reads up to ten arrivals for each send.
+MAX_RECEIVES = 1000
 
 
 @dataclass

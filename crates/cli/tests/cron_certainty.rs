@@ -63,6 +63,7 @@ fn what_cannot_be_evaluated_is_incomplete() {
             "serverless.yml",
             "service: s\nprovider: {name: openwhisk}\nfunctions:\n  f:\n    events:\n      - schedule: cron(0 * * * *)\n",
         ),
+        ("backup.yaml", "kind: Backup\nspec:\n  schedule: 0 2 * * *\n"),
         ("job.yaml.j2", "kind: CronJob\nspec:\n  schedule: {{ when }}\n"),
     ] {
         assert_incomplete(&project(&[file]), file.0);

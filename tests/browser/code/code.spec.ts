@@ -125,7 +125,7 @@ test('from the chapter, each handler fails as its task says and passes with the 
     await page.getByText(words.solution).press('Enter');
     await write(page, await page.locator('.panel pre').innerText());
     await check(page, 'passed');
-    await expect(page.locator('.lesson')).toContainText(words.tasks[task].takeaway);
+    await expect(page.locator('.lesson')).toContainText(words.tasks[task].takeaway.replaceAll('`', ''));
     await expect(page.locator('.lesson')).toBeInViewport({ ratio: 0.99 });
     await expect(forward(page)).toHaveAttribute('data-action', /^next-/);
     await expect(page.locator('.bounds + p')).toHaveText(words.handler.teachingTool);

@@ -85,8 +85,7 @@ test('storage that is forbidden: the levels work, and say that nothing is kept',
   const course = await elsewhere.serve({ '/': written(`<iframe src="${host}/embed.html?lab=levels&lang=en" sandbox="allow-scripts" style="width: 100%; height: 900px"></iframe>`) });
   await page.goto(`${course}/`);
   const frame = page.frameLocator('iframe');
-  await expect(frame.locator('[data-action=receive_cycle]')).toBeVisible();
-  await frame.locator('details > summary').first().press('Enter');
+  await frame.locator('[data-action=receive_cycle]').press('Enter');
   await expect(frame.getByText('Browser storage is blocked')).toBeVisible();
   expect(elsewhere.said).toEqual([]);
 });

@@ -9,7 +9,7 @@ import { type Effort, walkStop } from '../course-walk.ts';
 import { allDecisions } from '../decision.ts';
 import { expect, listen, test, whole } from '../lab.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
-import { labWords } from '../words.ts';
+import { displayed, labWords } from '../words.ts';
 
 const WORDS_PER_MINUTE = 150;
 const SECONDS_PER_CLICK = 10;
@@ -74,7 +74,7 @@ for (const [language, window] of [
           await expect(page.locator('.stop-bar .counter')).toHaveText(`${index + 1} / ${stops.length}`);
           const { menu } = labWords[language];
           const title = stop.id === 'lifecycle' ? menu.numbered(1, menu.first) : navigationTexts[language].stops[stop.id];
-          await expect(page.locator('.stop-bar .title > :first-child')).toHaveText(title);
+          await expect(page.locator('.stop-bar .title > :first-child')).toHaveText(displayed(title));
           expect(page.url()).toContain(stop.page === 'lesson' ? lessonPage(language) : pageFile(stop.page));
           rows.push({ ...stop, ...(await walkStop(page, stop, language, (isUnchanged) => expectStopFits(page, isUnchanged))) });
         });

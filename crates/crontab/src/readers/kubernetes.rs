@@ -50,8 +50,10 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     let is_manifest = *key == "spec" && ancestors.last().is_some_and(|(_, parent)| is_cron_job(parent));
     let is_known = is_manifest || map.get("jobtemplate").is_some();
     // A resource of another kind has its own scheduler, whatever its keys are called.
-    let is_resource =
-        |node: &Node| is_cron_job(node) || (node.get("kind").is_some() && node.get("apiversion").is_some());
+    let is_resource = |node: &Node| {
+        is_cron_job(node)
+            || (node.get("kind").is_some() && node.get("apiversion").or(node.get("spec")).is_some())
+    };
     let is_in_resource =
         ancestors.iter().any(|(_, node)| is_resource(node)) || (is_resource(map) && !is_cron_job(map));
     if !is_manifest && (is_in_resource || out.chart == Some(Chart::Other)) {

@@ -26,7 +26,7 @@ export const words = {
       sequence: {
         label: 'Number the writes; the higher number wins',
         verdict: 'Better.',
-        why: ({ lost }: Edits) => `That fixes clock skew, and suits one writer, as with the address. With two, one edit still overwrites the other: ${lost} is lost.`,
+        why: ({ lost }: Edits) => `That fixes clock skew, and suits one writer, as with the address. With two, one edit overwrites the other: ${lost} is lost.`,
       },
       versions: {
         label: 'Write only if unchanged since you read it',
@@ -37,7 +37,7 @@ export const words = {
   },
   causes: {
     skew: {
-      setup: 'Two servers read and edit one price, and [database:the database] keeps the edit with the highest timestamp. A has saved its price, and B is next.',
+      setup: 'Two servers read and edit one price, and [database:the database] keeps the edit with the highest timestamp. A has saved, and B is next.',
       ask: 'What if B’s clock is behind?',
       label: 'Set B’s clock back',
     },
