@@ -58,7 +58,7 @@ test('each fix of the hot partition has the wait and the order that its sentence
       result: '234 reordered',
       more: shows(page, 'payment 4 ran before payment 3'),
     },
-    account: { figure: '2 s', says: 'per account', more: shows(page, 'Done 24,225', { '.consumer': 8, '.strained': 0 }) },
+    account: { figure: '2 s', says: 'per customer', more: shows(page, 'Done 24,225', { '.consumer': 8, '.strained': 0 }) },
   });
 });
 

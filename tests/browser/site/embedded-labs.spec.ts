@@ -51,6 +51,9 @@ const policy = (source: string) => ({
 
 const OTHER_OPTION = '[data-cause], [data-action=retry], [data-option]:not([aria-current=true]), [data-action=others]';
 
+/** A narrow drill opens on its story. */
+const DRILL_CONTROL = '[data-action=start], .control-bar :is([data-forward], .own *)[aria-disabled=false]';
+
 /** The main control of labs that do not start with an action in their control bar. */
 const controls: Partial<Record<LabName, string>> = {
   check: 'input[type=checkbox]:checked',
@@ -61,6 +64,8 @@ const controls: Partial<Record<LabName, string>> = {
   timers: OTHER_OPTION,
   clocks: OTHER_OPTION,
   workflow: OTHER_OPTION,
+  incident: DRILL_CONTROL,
+  'incident-v2': DRILL_CONTROL,
   bench: '[data-action=sample]',
   // The shared link has the fix applied, so only its questions are left.
   settings: '[data-action=apply], .results:not(:has(.findings)) summary',

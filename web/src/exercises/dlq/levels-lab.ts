@@ -193,6 +193,7 @@ export class LevelsLabElement extends LevelsElement<Level> {
         .start=${begin}
         .kept=${this.#kept}
         .compact=${this.compact}
+        .hasPinnedDock=${this.learner !== undefined}
         .allowed=${controlsOf(level)}
         .goal=${goalState(level)}
         @dlq-lab-step=${({ detail }: CustomEvent<Step>) => this.#onStep(detail)}

@@ -53,6 +53,7 @@ export interface LabContext {
   /** True until the result of an action is painted; history and panels follow it. */
   isPainting: boolean;
   compact: boolean;
+  hasPinnedDock: boolean;
   /** A page can have several compact exercises, whose sections must not be landmarks with equal names. */
   sectionRole: 'group' | undefined;
   /** The lab is in the picture of a stop, and its dock in the panel. */

@@ -61,6 +61,8 @@ export class LifecycleLabElement extends LabShell {
   @property({ attribute: false }) verdict: unknown;
   /** The page around the lab has the forward button. */
   @property({ attribute: false }) isNested = false;
+  /** The host keeps the dock at the bottom of its window, as a SCORM package does. */
+  @property({ attribute: false }) hasPinnedDock = false;
   /** Resumes the cases, and offers them in a compact lab too. */
   @property({ attribute: false }) story = false;
   /** Replaces Share where this is a part of another lab. */
@@ -312,6 +314,7 @@ export class LifecycleLabElement extends LabShell {
       hasStoryColumn: Boolean(layoutOf(this)?.hasColumn),
       isNarrow: geometry === narrow && !hasColumns,
       openEntry: this.#openEntry,
+      hasPinnedDock: this.hasPinnedDock,
       isOnSite: Boolean(layoutOf(this)),
       experiment: { isOpen: this.isExperimenting, onToggle: (isOpen) => Object.assign(this, { isExperimenting: isOpen }) },
       sectionRole: compact && allowed ? 'group' : undefined,

@@ -15,7 +15,7 @@ const HEIGHTS: Record<LabId, { compact: number; full: number }> = {
   walls: { compact: 650, full: 1050 },
   code: { compact: 750, full: 2050 },
   cases: { compact: 500, full: 1450 },
-  incident: { compact: 850, full: 1400 },
+  incident: { compact: 500, full: 1400 },
   levels: { compact: 800, full: 1050 },
   'crash-levels': { compact: 500, full: 700 },
   'pattern-exercises': { compact: 850, full: 1000 },
@@ -26,7 +26,7 @@ const HEIGHTS: Record<LabId, { compact: number; full: number }> = {
   settings: { compact: 750, full: 2250 },
   crontab: { compact: 700, full: 3050 },
   class: { compact: 750, full: 1600 },
-  'incident-v2': { compact: 850, full: 1400 },
+  'incident-v2': { compact: 500, full: 1400 },
 };
 
 const DEFAULT_HEIGHT = 650;

@@ -15,7 +15,7 @@ import { shownMessage, shownScreen, showsCounters, stage } from './stage.ts';
 
 /** What a mode puts into the layout. */
 interface Parts {
-  /** In a host page's short frame, the dock would cover what comes after the picture. */
+  /** A pinned dock would cover what comes after the picture. */
   isSideFirst?: boolean;
   controls: Controls | undefined;
   /** Below the diagram, or beside it in a replay and a compact exercise. */

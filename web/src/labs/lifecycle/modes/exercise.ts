@@ -29,5 +29,5 @@ export const exerciseMode = (context: LabContext): TemplateResult =>
     controls: context.allowed?.length ? { actions: actions(context), ...standardControls(context) } : undefined,
     side: reachesGates(context.allowed) ? gateList(context) : undefined,
     hasToolbar: true,
-    isSideFirst: context.isNarrow && !context.isOnSite && !context.compact && usesGateControls(context.allowed),
+    isSideFirst: context.isNarrow && context.hasPinnedDock && usesGateControls(context.allowed),
   });
