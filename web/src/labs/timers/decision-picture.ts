@@ -20,7 +20,7 @@ export const decisionPictureStyles = css`
     padding-inline: var(--space-2);
     font-size: clamp(var(--text-sm), 2cqi, 0.875rem);
   }
-  .events > details summary {
+  .events > details > summary {
     width: fit-content;
     font-size: var(--text-sm);
     font-weight: 600;
