@@ -10,7 +10,7 @@
     - text: Dead-letter queue (DLQ) ล้ม⁠เหลว ลองใหม่ Consumer อ่าน v2 ได้แล้ว ธนาคาร
     - img "1. อยู่ใน DLQ"
     - img "2. การอนุมัติ"
-    - img "3. แก้ต้น⁠เหตุ"
+    - img "3. แก้ต้นเหตุ"
     - img "4. Side effect"
     - img "5. อายุ": 5 อายุ
     - img "6. ID ของงาน"
@@ -29,13 +29,13 @@
           - text: อนุมัติแล้ว
         - text: "ผ่าน: ผู้ดูแลอนุมัติแล้ว"
       - listitem:
-        - text: 3. แก้ต้น⁠เหตุ
+        - text: 3. แก้ต้นเหตุ
         - group "schema ที่ consumer รองรับ":
           - checkbox "v1" [checked]
           - text: v1
           - checkbox "v2" [checked]
           - text: v2
-        - group "แก้ต้น⁠เหตุ":
+        - group "แก้ต้นเหตุ":
           - checkbox "แก้แล้ว" [checked]
           - text: แก้แล้ว
         - text: "ผ่าน: consumer อ่าน v2 ได้"
@@ -53,7 +53,7 @@
         - text: 5. อายุ
         - slider "เวลา": /\d+/
         - button "เวลา +1"
-        - text: "/ไม่ผ่าน: อายุ \\d+ tick หมด⁠อายุเมื่อครบ \\d+/"
+        - text: "/ไม่ผ่าน: อายุ \\d+ tick หมดอายุเมื่อครบ \\d+/"
       - listitem:
         - text: 6. ID ของงาน
         - radiogroup "ID ของงาน":
