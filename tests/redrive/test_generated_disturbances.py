@@ -80,8 +80,9 @@ def test_every_run_ends_and_says_what_the_broker_holds(shell, moto_port, seed):
         return status
 
     disturbance.sends_until_expiry = rng.choice([None, rng.randrange(len(planned))])
-    for _ in range(2):
-        disturbance.arrival_period = rng.choice([None, 1, 1, 2, 5])
+    # An arrival at every poll can multiply the DLQ by ten, so only one run has that.
+    for period in rng.sample([None, None, 1, 2, 3, 5], 2):
+        disturbance.arrival_period = period
         if run() == 0:
             return
         disturbance.sends_until_expiry = None

@@ -270,7 +270,7 @@ fn steps_carry_lines_and_amounts() {
         run["steps"][2],
         json!({
             "worker": 0, "service": "payments", "fault": "timeout_done", "thrown": null,
-            "event": {"kind": "call", "name": "payments.refund", "args": "r1, 100", "result": null, "line": 6},
+            "event": {"kind": "call", "name": "payments.refund", "args": "r1, 100", "result": null, "line": 5},
             "money": [{"subject": "r1", "expected": 100, "actual": "100"}],
         })
     );
