@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { nativeNumbers, sized } from './benchmark.ts';
 import { byHand, bySimJs, type Counted, type SimJs } from './flow-peers.ts';
-import { expect, test, turnTo, whole } from './lab.ts';
+import { expect, openExperiment, test, turnTo, whole } from './lab.ts';
 import { flowTexts } from './words.ts';
 import { decisions } from '../../web/src/labs/flow/decisions.ts';
 import { countRedraws } from './redraws.ts';
@@ -109,7 +109,8 @@ test('the flows in wasm beside the native core, a heap by hand and simjs; the pa
     // A link that differs only in its fragment would not reload the page.
     await page.goto('about:blank');
     await page.goto(`./flow.html?lang=en#${link}`);
-    await page.locator('details.experiment > summary').first().click();
+    await whole(page);
+    await openExperiment(page);
     const button = page.getByRole('button', { name: words.run, exact: true });
     const runs = [];
     for (let round = 0; round < ROUNDS; round++) {
