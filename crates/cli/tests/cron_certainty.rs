@@ -64,6 +64,11 @@ fn what_cannot_be_evaluated_is_incomplete() {
             "service: s\nprovider: {name: openwhisk}\nfunctions:\n  f:\n    events:\n      - schedule: cron(0 * * * *)\n",
         ),
         ("backup.yaml", "kind: Backup\nspec:\n  schedule: 0 2 * * *\n"),
+        (
+            "Stack.java",
+            "import software.amazon.awscdk.Stack;\nclass S { Object s = Schedule.cron(options); }\n",
+        ),
+        ("stack.mts", "import { Schedule } from 'aws-cdk-lib/aws-events';\nSchedule.cron({ hour: '2' });\n"),
         ("job.yaml.j2", "kind: CronJob\nspec:\n  schedule: {{ when }}\n"),
     ] {
         assert_incomplete(&project(&[file]), file.0);

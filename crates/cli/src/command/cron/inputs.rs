@@ -153,8 +153,8 @@ fn kind_of(path: &str) -> Option<Kind> {
         _ if name.starts_with("Jenkinsfile") => Some(Kind::Structured),
         "" | "txt" | "conf" | "tab" => Some(Kind::Text),
         _ if name.starts_with("crontab.") => Some(Kind::Text),
-        "ts" | "js" | "mjs" | "cjs" | "py" | "go" | "cs" | "j2" | "jinja" | "jinja2" | "tpl" | "tmpl"
-        | "tftpl" | "erb" => Some(Kind::Unread),
+        "ts" | "mts" | "cts" | "js" | "mjs" | "cjs" | "py" | "go" | "cs" | "j2" | "jinja" | "jinja2"
+        | "tpl" | "tmpl" | "tftpl" | "erb" => Some(Kind::Unread),
         _ => None,
     }
 }
@@ -234,7 +234,8 @@ fn classify(name: &str, kind: Kind, bytes: Vec<u8>, context: &Context<'_>) -> Co
         Kind::Text if name.contains("crontab.") && is_template() => true,
         _ => file.system == "cron" && !analysis.jobs.is_empty() && !has_code("no_command"),
     };
-    let may_have_schedule = has_code("unread_schedule") || (is_broken && has(&["cron: "]));
+    let may_have_schedule =
+        has_code("unread_schedule") || is_unread_schedule(name, &has) || (is_broken && has(&["cron: "]));
     match is_schedule {
         true => Content::Schedule(bytes),
         false if kind == Kind::Structured && may_have_schedule => Content::Unsupported,
