@@ -2,6 +2,7 @@
 //
 // The modules share much code, which gzip, applied to each alone, cannot exploit.
 import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import type { Chunks } from './chunks.ts';
 import { bindings, wasmName } from './core.ts';
 
@@ -23,8 +24,8 @@ export async function registerArchived(chunks: Chunks, names: string[]): Promise
     modules.push(bytes);
     start += bytes.length;
   }
-  // The development server starts before this package is installed.
-  const zstd = await import('@bokuweb/zstd-wasm');
+  // The development server starts before this package is installed, and Vite would try to resolve an `import`.
+  const zstd: typeof import('@bokuweb/zstd-wasm') = createRequire(import.meta.url)('@bokuweb/zstd-wasm');
   await zstd.init();
   const packed = Buffer.from(zstd.compress(Buffer.concat(modules), 19)).toString('base64');
   code['wasm-archive'] = `exports.read = require('${chunks.of(archiveReader)}').openArchive('${packed}');`;
