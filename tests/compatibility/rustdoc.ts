@@ -97,10 +97,16 @@ function namedIds(node: unknown): number[] {
   return Object.entries(node).flatMap(([key, value]) => (key === 'id' ? value : namedIds(value)));
 }
 
+/** A hidden module named `internal` has what only our other crates use. It is not released. */
+const isInternal = ({ name, inner, attrs }: Item): boolean =>
+  name === 'internal' && Boolean(inner.module) && JSON.stringify(attrs).includes('#[doc(hidden)]');
+
+const isPrivate = (item: Item): boolean => (item.visibility !== 'public' && item.visibility !== 'default') || isInternal(item);
+
 /** Undoes `--document-private-items`: removes private items, and impls that name an item without a public path. */
 function removePrivateItems({ index, root }: Crate): void {
   const items = Object.values(index);
-  const privateIds = new Set(items.filter(({ visibility }) => visibility !== 'public' && visibility !== 'default').map(({ id }) => id));
+  const privateIds = new Set(items.filter(isPrivate).map(({ id }) => id));
   const exported = new Set([root]);
   for (const id of exported) {
     const { module, use } = index[id]?.inner ?? {};
@@ -110,8 +116,8 @@ function removePrivateItems({ index, root }: Crate): void {
   const unexported = new Set(items.filter(({ id, crate_id }) => crate_id === 0 && !exported.has(id)).map(({ id }) => id));
   for (const { id, inner } of items) {
     // A private module stays, because a glob can re-export its items.
-    const isPrivate = privateIds.has(id) && !inner.module;
-    if (isPrivate || namedIds([inner.impl?.for, inner.impl?.trait]).some((named) => unexported.has(named))) delete index[id];
+    const isRemoved = privateIds.has(id) && !inner.module;
+    if (isRemoved || namedIds([inner.impl?.for, inner.impl?.trait]).some((named) => unexported.has(named))) delete index[id];
   }
 }
 
