@@ -46,9 +46,22 @@ class Judge:
 
 @pytest.mark.parametrize("seed", range(int(os.environ.get("DLQ_LAB_INCIDENTS", "6"))))
 def test_every_run_ends_and_says_what_the_broker_holds(shell, moto_port, seed):
-    rng, is_guided = random.Random(seed), seed % 2 == 0
+    rng = random.Random(seed)
     is_fifo = rng.random() < 0.25
-    sqs, planned = SqsQueues(moto_port, is_fifo), names(rng.randint(3, 10 if is_fifo else 14))
+    count = rng.randint(3, 10 if is_fifo else 14)
+    check_incident(shell, SqsQueues(moto_port, is_fifo), rng, count, is_guided=seed % 2 == 0)
+
+
+@pytest.mark.parametrize("is_guided", [False, True], ids=["script", "guided"])
+@pytest.mark.parametrize("is_fifo", [False, True], ids=["standard", "fifo"])
+def test_a_run_ends_although_a_message_arrives_at_every_poll(shell, moto_port, is_fifo, is_guided):
+    disturbance = check_incident(shell, SqsQueues(moto_port, is_fifo), random.Random(1), 3, is_guided, periods=[1])
+    assert disturbance.arrivals > 0
+
+
+def check_incident(shell, sqs, rng, count, is_guided, periods=None):
+    """Runs the redrive once with each period of arrivals, then undisturbed until it ends. Returns the disturbance."""
+    is_fifo, planned = sqs.dlq.endswith(".fifo"), names(count)
     groups = [{"MessageGroupId": rng.choice("abc"), "MessageDeduplicationId": it} if is_fifo else {} for it in planned]
     messages = [order(name, **group) for name, group in zip(planned, groups, strict=True)]
     if is_guided:
@@ -81,12 +94,13 @@ def test_every_run_ends_and_says_what_the_broker_holds(shell, moto_port, seed):
 
     disturbance.sends_until_expiry = rng.choice([None, rng.randrange(len(planned))])
     # An arrival at every poll can multiply the DLQ by ten, so only one run has that.
-    for period in rng.sample([None, None, 1, 2, 3, 5], 2):
+    for period in periods or rng.sample([None, None, 1, 2, 3, 5], 2):
         disturbance.arrival_period = period
         if run() == 0:
-            return
+            return disturbance
         disturbance.sends_until_expiry = None
     disturbance.arrival_period = None
     end_visibility_timeouts(sqs)
     assert any(run() == 0 for _ in range(3))
     assert set(planned) <= set(judge.delivered)
+    return disturbance

@@ -1,4 +1,4 @@
-# `dlq-lab redrive` resumes from version 4 of `answers.json` and from the `.hidden` file, as release 643d27d3 wrote them.
+# `dlq-lab redrive` resumes from version 4 of `answers.json` and the `.hidden` file, as release 643d27d3 wrote them.
 
 import os
 import shutil
