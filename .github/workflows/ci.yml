@@ -1,4 +1,4 @@
-# Runs every check and test on pushes and pull requests: the stages of `cargo xtask ci`, as parallel jobs.
+# Runs every check and test on pushes and pull requests: the stages of `cargo xtask ci --full`, as parallel jobs.
 name: CI
 on:
   push:
@@ -33,7 +33,7 @@ jobs:
           micromamba-binary-path: ${{ runner.temp }}/bin/micromamba
       - run: echo "$RUNNER_TEMP/bin" >> "$GITHUB_PATH"
       - run: cargo xtask setup
-      - run: cargo xtask ci ${{ matrix.stages }}
+      - run: cargo xtask ci --full ${{ matrix.stages }}
       # Has the trace of each page test that was retried.
       - if: failure()
         uses: actions/upload-artifact@v4

@@ -19,7 +19,7 @@ export default defineConfig({
   failOnFlakyTests: Boolean(process.env['GITHUB_ACTIONS']),
   // One more than there are cores: a test often waits.
   workers: availableParallelism() + 1,
-  reporter: [['list', { printSteps: false }], ['./retry-reporter.ts']],
+  reporter: [['list', { printSteps: false }], ['./retry-reporter.ts'], ['./duration-reporter.ts']],
   // Far beyond what a slow machine needs: a test waits for what a user would see, and only a fault uses all of it.
   timeout: 240_000,
   // A single wait that fails costs seconds. One that needs longer, such as for Python to start, says so.

@@ -23,6 +23,18 @@ def require(is_available: object, instruction: str) -> None:
         pytest.skip(instruction)
 
 
+def pytest_collection_modifyitems(items: list[pytest.Function]) -> None:
+    """An idle RabbitMQ takes a fifth of a core, so it starts only when the other tests are done."""
+    items.sort(key=lambda item: "rabbitmq_node" in item.fixturenames or "rabbitmq" in item.name)
+
+
+def pytest_runtest_logreport(report: pytest.TestReport) -> None:
+    """Appends each test's duration to the file that `cargo xtask ci` names."""
+    if (path := os.environ.get("DLQ_LAB_DURATIONS")) and report.when == "call":
+        with Path(path).open("a", encoding="utf-8") as file:
+            file.write(f"{report.duration:.3f}\t{report.nodeid}\n")
+
+
 def free_ports(count: int) -> list[int]:
     with ExitStack() as stack:
         return [stack.enter_context(socket.create_server(("127.0.0.1", 0))).getsockname()[1] for _ in range(count)]

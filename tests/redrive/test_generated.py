@@ -2,13 +2,14 @@
 
 import os
 
+import pytest
 from hypothesis import HealthCheck, Phase, seed, settings
 from hypothesis.stateful import run_state_machine_as_test
 
+from generated.counts import incident_counts
 from generated.incident import Incident, Release
 
 SETTINGS = settings(
-    max_examples=int(os.environ.get("DLQ_LAB_INCIDENTS", "20")),
     stateful_step_count=7,
     deadline=None,
     database=None,
@@ -18,13 +19,15 @@ SETTINGS = settings(
 )
 
 
-def test_generated_incidents(cli, script, rabbitmq_ports, moto_port, tmp_path):
+@pytest.mark.parametrize("count", incident_counts(5, 20))
+def test_generated_incidents(cli, script, rabbitmq_ports, moto_port, tmp_path, count):
     release = Release(cli, script, rabbitmq_ports, moto_port)
     run_state_machine_as_test(
-        seed(int(os.environ.get("DLQ_LAB_SEED", "1")))(lambda: Incident(release)), settings=SETTINGS
+        seed(int(os.environ.get("DLQ_LAB_SEED", "1")))(lambda: Incident(release)),
+        settings=settings(SETTINGS, max_examples=count),
     )
-    print(*(f"{count:6} {name}" for name, count in sorted(release.tally.items())), sep="\n")
+    print(*(f"{times:6} {name}" for name, times in sorted(release.tally.items())), sep="\n")
     for number, log in enumerate(release.failures):
         (tmp_path / f"failure-{number}.log").write_text(log, encoding="utf-8")
     assert not release.failures, f"Logs are in {tmp_path}. The shortest:\n{min(release.failures, key=len)}"
-    assert release.tally["incidents"] >= SETTINGS.max_examples
+    assert release.tally["incidents"] >= count

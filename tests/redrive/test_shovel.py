@@ -4,15 +4,17 @@ import os
 from collections import Counter
 from random import Random
 
+import pytest
+
+from generated.counts import incident_counts
 from generated.twins import Case, Comparison
 from operator_shell import Shell
 
-INCIDENTS = int(os.environ.get("DLQ_LAB_INCIDENTS", "12"))
 
-
-def test_the_redrive_gets_done_what_a_shovel_does(cli, script, rabbitmq_node, tmp_path):
+@pytest.mark.parametrize("count", incident_counts(4, 12))
+def test_the_redrive_gets_done_what_a_shovel_does(cli, script, rabbitmq_node, tmp_path, count):
     random, tally, failures = Random(int(os.environ.get("DLQ_LAB_SEED", "1"))), Counter(), []
-    for number in range(INCIDENTS):
+    for number in range(count):
         folder = tmp_path / str(number)
         folder.mkdir()
         comparison = Comparison(Case.draw(random), rabbitmq_node, Shell(folder, script, cli))
@@ -23,6 +25,6 @@ def test_the_redrive_gets_done_what_a_shovel_does(cli, script, rabbitmq_node, tm
         if comparison.violations:
             failures.append("\n".join([*comparison.log, *comparison.violations]))
             print(comparison.case, comparison.violations)
-    print(*(f"{count:6} {name}" for name, count in sorted(tally.items())), sep="\n")
+    print(*(f"{times:6} {name}" for name, times in sorted(tally.items())), sep="\n")
     assert not failures, min(failures, key=len)
-    assert tally["finished"] >= 0.9 * INCIDENTS
+    assert tally["finished"] >= 0.9 * count

@@ -3,7 +3,7 @@
 use crate::failure::Outcome;
 use crate::process::{is_ci, run};
 use crate::test::READ;
-use crate::{conda, python, root, target};
+use crate::{conda, durations, full_only, python, root, scope, target};
 use std::path::PathBuf;
 
 const RABBITMQ_PACKAGE: &str = "rabbitmq-server=4.2.5";
@@ -36,6 +36,10 @@ pub(crate) fn test() -> Outcome {
     }
     python::install()?;
     let mut command = python::module(&["pytest", "--quiet", "tests/redrive"]);
+    command.env(durations::VARIABLE, durations::file());
+    if scope::get().skips_repeats {
+        command.args(full_only::broker_tests().flat_map(|test| ["--deselect", test]));
+    }
     // Dummy credentials keep the AWS clients away from the developer's own account.
     command.env_remove("AWS_PROFILE").env_remove("AWS_SESSION_TOKEN").envs([
         ("AWS_ACCESS_KEY_ID", "testing"),

@@ -2,22 +2,47 @@
 
 use crate::failure::Outcome;
 use crate::process::{output, program};
-use crate::{specs, stages};
+use crate::stages::Lane;
+use crate::{labs, specs, stages};
 
 const PAGE_SOURCE: &str = "lint types site manual";
 /// Every stage that opens the page, and the static checks of its TypeScript.
 const EVERY_PAGE: &str = "lint types journey site page code tools hosts browsers manual bench";
-const TOOL_CRATE: &str = "lint native api types tools site manual bench";
+/// A change in one group of labs. Of the page stages, only that group's tests run.
+const LAB: &str = "lint types site page code tools hosts browsers manual";
+/// The crates that the CLI is made of: `report`, its dependencies, and the CLI's own source.
+const TOOL_CRATE: &str = "lint native judges api types brokers tools site manual bench";
+/// The CLI only re-exports these, so they need no broker.
+const TEACHING_CRATE: &str = "native judges api wasm";
 
 /// Stage lists by path prefix. The first matching prefix decides. A path without a rule selects every stage.
 ///
 /// Under `web/src`, `native` is listed where a Rust test reads a file, and `api` where the package's declarations may come from.
-const RULES: [(&str, &[&str]); 23] = [
-    ("crates/intake/", &[TOOL_CRATE, "brokers"]),
+const RULES: [(&str, &[&str]); 37] = [
+    // Every lab and every tool is built on these.
+    ("crates/canonical/", &[EVERY_PAGE, TOOL_CRATE, "databases wasm"]),
+    ("crates/machine/", &[EVERY_PAGE, TOOL_CRATE, "databases wasm"]),
+    ("crates/lifecycle/", &[EVERY_PAGE, TOOL_CRATE, "databases wasm"]),
+    // `levels` reads exercises and gradebooks with this crate.
+    ("crates/scanner/", &[EVERY_PAGE, TOOL_CRATE, "wasm"]),
+    // The periodic jobs lab parses its schedules with these two.
+    ("crates/syntax/", &[TOOL_CRATE, "page wasm"]),
+    ("crates/crontab/", &[TOOL_CRATE, "page wasm"]),
+    ("crates/codecheck/", &[TOOL_CRATE, "code page hosts"]),
+    ("crates/intake/", &[TOOL_CRATE]),
     ("crates/settings/", &[TOOL_CRATE]),
-    // The periodic jobs lab parses its schedules with this crate.
-    ("crates/crontab/", &[TOOL_CRATE, "judges page wasm"]),
+    ("crates/report/", &[TOOL_CRATE, "code"]),
+    ("crates/cli/", &[TOOL_CRATE, "code"]),
     ("crates/redrive/", &["lint native api brokers tools site manual"]),
+    ("crates/delivery/", &[LAB, TEACHING_CRATE, "databases"]),
+    ("crates/patterns/", &[LAB, TEACHING_CRATE, "databases"]),
+    ("crates/schedule/", &[LAB, TEACHING_CRATE, "databases bench"]),
+    ("crates/flow/", &[LAB, TEACHING_CRATE, "databases bench"]),
+    ("crates/incident/", &[LAB, TEACHING_CRATE, "bench"]),
+    ("crates/stage/", &[LAB, "native bench"]),
+    ("crates/levels/", &[EVERY_PAGE, TEACHING_CRATE]),
+    ("crates/bindings/", &[EVERY_PAGE, "api wasm"]),
+    ("crates/glue/", &[EVERY_PAGE, "api wasm"]),
     ("tests/redrive/", &["lint brokers"]),
     ("tests/databases/", &["lint databases"]),
     ("tests/compatibility/", &["lint api"]),
@@ -27,18 +52,14 @@ const RULES: [(&str, &[&str]); 23] = [
     ("tests/browser/", &[EVERY_PAGE]),
     ("web/src/tools/cron/", &[PAGE_SOURCE, "api tools"]),
     ("web/src/tools/", &[PAGE_SOURCE, "tools"]),
-    ("web/src/labs/code/", &[PAGE_SOURCE, "code page browsers"]),
     // Most other labs and every host import from these two folders.
     ("web/src/labs/lifecycle/", &[EVERY_PAGE, "native api"]),
     ("web/src/exercises/dlq/", &[EVERY_PAGE, "native"]),
-    // The single-file bundles contain these three folders.
-    ("web/src/labs/delivery/", &[PAGE_SOURCE, "page hosts browsers"]),
-    ("web/src/labs/model-checker/", &[PAGE_SOURCE, "page hosts browsers bench"]),
-    ("web/src/exercises/crash/", &[PAGE_SOURCE, "page hosts browsers"]),
-    ("web/src/labs/incident/client.ts", &[PAGE_SOURCE, "api page"]),
-    ("web/src/labs/periodic/periodic-client.ts", &[PAGE_SOURCE, "api page"]),
-    ("web/src/labs/", &[PAGE_SOURCE, "page"]),
-    ("web/src/exercises/", &[PAGE_SOURCE, "page"]),
+    ("web/src/labs/model-checker/", &[LAB, "bench"]),
+    ("web/src/labs/incident/client.ts", &[LAB, "api"]),
+    ("web/src/labs/periodic/periodic-client.ts", &[LAB, "api"]),
+    ("web/src/labs/", &[LAB]),
+    ("web/src/exercises/", &[LAB]),
     ("web/src/", &[EVERY_PAGE, "api"]),
 ];
 
@@ -64,36 +85,37 @@ pub(crate) fn stages(paths: &[String]) -> Vec<&'static str> {
     stages::names().filter(is_selected).collect()
 }
 
-/// Groups of labs and exercises that share code, each with the file prefixes of the browser tests that cover only that group.
-const FAMILIES: [(&str, &str); 6] = [
-    ("labs/incident exercises/incidents", "incident"),
-    ("labs/flow exercises/flow", "flow"),
-    (
-        "labs/delivery labs/patterns labs/refund exercises/crash exercises/patterns",
-        "delivery patterns refund crash-levels",
-    ),
-    (
-        "labs/clocks labs/timers labs/workflow labs/periodic exercises/schedule",
-        "clocks timers workflow periodic schedule-levels",
-    ),
-    ("labs/view-3d exercises/view-3d", "walls"),
-    ("labs/lifecycle exercises/dlq", "lifecycle diagram one-view"),
-];
+/// The folders whose native tests the changes need; `None` for all.
+pub(crate) fn crates(paths: &[String]) -> Option<Vec<&'static str>> {
+    let is_native = |path: &&String| affected(path).is_none_or(|stages| stages.contains(&"native"));
+    let teaching_crate = |path: &String| affected(path).and(labs::teaching_crate_of(path));
+    let mut crates: Vec<_> = paths.iter().filter(is_native).map(teaching_crate).collect::<Option<_>>()?;
+    crates.first()?;
+    // Only these depend on a teaching crate.
+    crates.extend(["levels", "tests"]);
+    crates.sort_unstable();
+    crates.dedup();
+    Some(crates)
+}
 
-/// The prefixes of the browser tests of unchanged groups. Empty unless every change that selects `page` is inside a group.
-pub(crate) fn unaffected_specs(paths: &[String]) -> Vec<&'static str> {
-    let selects_page = |path: &&String| affected(path).is_none_or(|stages| stages.contains(&"page"));
-    let family = |path: &String| {
-        // A path that affects every page belongs to no group, whichever folder it is in.
-        affected(path).filter(|stages| !EVERY_PAGE.split(' ').all(|name| stages.contains(&name)))?;
-        let is_inside = |folder: &str| path.starts_with(&format!("web/src/{folder}/"));
-        FAMILIES.iter().find(|(folders, _)| folders.split(' ').any(is_inside))
-    };
-    let changed: Option<Vec<_>> = paths.iter().filter(selects_page).map(family).collect();
-    let is_unaffected = |it: &&(&str, &str)| {
-        changed.as_ref().is_some_and(|changed| !changed.is_empty() && !changed.contains(it))
-    };
-    FAMILIES.iter().filter(is_unaffected).flat_map(|(_, prefixes)| prefixes.split(' ')).collect()
+/// A regular expression for the file or title of the page tests that the changes need; `None` for all.
+pub(crate) fn page_tests(paths: &[String]) -> Option<String> {
+    let mut patterns = Vec::new();
+    for path in paths {
+        let selected = affected(path)?;
+        let is_everywhere = EVERY_PAGE.split(' ').all(|name| selected.contains(&name));
+        if let Some(group) = labs::group_of(path).filter(|_| !is_everywhere) {
+            patterns.extend([group.tests, labs::SHARED_TESTS].map(str::to_owned));
+        } else if is_everywhere {
+            return None;
+        } else {
+            let own = stages::ALL.iter().filter(|it| it.lane == Lane::Pages && selected.contains(&it.name));
+            patterns.extend(own.map(|stage| format!(r"\b{}/\S+\.spec", stage.name)));
+        }
+    }
+    patterns.sort();
+    patterns.dedup();
+    (!patterns.is_empty()).then(|| patterns.join("|"))
 }
 
 /// The stages that a change to `path` affects. `None` means every stage.
@@ -112,6 +134,10 @@ fn affected(path: &str) -> Option<Vec<&'static str>> {
     if path.ends_with("/Cargo.toml") {
         return None;
     }
+    // Other labs import the main lab's code, but its words reach few of them.
+    if path.starts_with("web/src/labs/lifecycle/") && path.contains("/words.") {
+        return Some(LAB.split(' ').collect());
+    }
     let (_, lists) = RULES.iter().find(|(prefix, _)| path.starts_with(prefix))?;
     // The tests of `levels` check that every exercise has its text.
     let is_exercise_text = path.starts_with("web/src/exercises/") && path.contains("/stories.");
@@ -120,12 +146,16 @@ fn affected(path: &str) -> Option<Vec<&'static str>> {
 
 #[cfg(test)]
 mod tests {
-    use super::{RULES, stages, unaffected_specs};
+    use super::{RULES, crates, page_tests, stages};
     use crate::root;
     use crate::stages::names;
 
+    fn owned(paths: &[&str]) -> Vec<String> {
+        paths.iter().map(ToString::to_string).collect()
+    }
+
     fn selected(paths: &[&str]) -> String {
-        stages(&paths.iter().map(ToString::to_string).collect::<Vec<_>>()).join(" ")
+        stages(&owned(paths)).join(" ")
     }
 
     #[test]
@@ -135,6 +165,7 @@ mod tests {
             "crates/machine/src/link.rs",
             "crates/lifecycle/src/gates.rs",
             "crates/intake/Cargo.toml",
+            "crates/xtask/src/ci.rs",
             "new-folder/file.md",
             "rust-toolchain.toml",
         ] {
@@ -175,17 +206,56 @@ mod tests {
     }
 
     #[test]
+    fn the_brokers_start_for_the_cli_and_for_each_crate_that_its_reports_are_made_of() {
+        let manifest =
+            |name: &str| std::fs::read_to_string(root().join(format!("crates/{name}/Cargo.toml"))).unwrap();
+        let folders = std::fs::read_dir(root().join("crates")).unwrap();
+        let all: Vec<_> = folders.map(|it| it.unwrap().file_name().into_string().unwrap()).collect();
+        let mut used = vec!["report"];
+        for index in 0.. {
+            let Some(manifest) = used.get(index).map(|name| manifest(name)) else { break };
+            let is_dependency =
+                |name: &&String| manifest.lines().any(|it| it.split([' ', '.']).next() == Some(name));
+            let new: Vec<_> =
+                all.iter().filter(is_dependency).filter(|it| !used.contains(&it.as_str())).collect();
+            used.extend(new.into_iter().map(String::as_str));
+        }
+        assert!(["redrive", "intake", "lifecycle"].iter().all(|name| used.contains(name)));
+        for name in all.iter().filter(|name| *name != "xtask") {
+            let folder = format!("crates/{name}/");
+            assert!(RULES.iter().any(|(prefix, _)| *prefix == folder), "{name} has no rule");
+            let has_brokers = stages(&[folder + "src/lib.rs"]).contains(&"brokers");
+            assert_eq!(has_brokers, name == "cli" || used.contains(&name.as_str()), "{name}");
+        }
+    }
+
+    #[test]
     fn only_a_change_within_labs_skips_the_page_tests_of_other_labs() {
-        let drill = "web/src/labs/incident/gates.ts";
-        let skipped = unaffected_specs(&[drill.to_owned(), "README.md".to_owned()]);
-        assert!(skipped.contains(&"flow") && !skipped.contains(&"incident"));
+        let is_selected = |paths: &[&str], test: &str| {
+            page_tests(&owned(paths)).is_none_or(|it| regex_lite::Regex::new(&it).unwrap().is_match(test))
+        };
+        let (flow, workflow) = ("crates/flow/src/lib.rs", "page/workflow.spec.ts a crash");
+        assert!(is_selected(&[flow], "site/every-lab.spec.ts flow: at every width"));
+        assert!(is_selected(&[flow, "README.md"], "manual/manual.spec.ts the links"));
+        assert!(!is_selected(&[flow, "README.md", "web/src/labs/lifecycle/words.th.ts"], workflow));
         for other in [
             "web/src/ui/lab.ts",
             "web/src/labs/lifecycle/gates.ts",
             "web/src/labs/flow/manifest.json",
+            "crates/flow/Cargo.toml",
+            "crates/levels/src/lib.rs",
             "tests/browser/page/flow.spec.ts",
         ] {
-            assert!(unaffected_specs(&[drill.to_owned(), other.to_owned()]).is_empty(), "{other}");
+            assert!(is_selected(&[flow, other], workflow), "{other}");
+        }
+    }
+
+    #[test]
+    fn only_a_change_within_teaching_crates_skips_the_native_tests_of_other_crates() {
+        let flow = "crates/flow/src/lib.rs";
+        assert_eq!(crates(&owned(&[flow, "README.md"])), Some(vec!["flow", "levels", "tests"]));
+        for other in ["crates/machine/src/lib.rs", "crates/flow/Cargo.toml", "tests/vectors/lifecycle.json"] {
+            assert_eq!(crates(&owned(&[flow, other])), None, "{other}");
         }
     }
 

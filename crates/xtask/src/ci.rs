@@ -2,9 +2,11 @@
 
 use crate::failure::{Failure, Outcome};
 use crate::progress::{Progress, with_heartbeat};
+use crate::scope::{self, Scope};
 use crate::stages::{self, Build, CHECKS, Lane, QUICK, Stage};
 use crate::{
-    changes, concurrently, for_each_parallel, playwright, prerequisites, remarks, retries, say, setup, specs,
+    changes, concurrently, durations, for_each_parallel, full_only, playwright, prerequisites, remarks,
+    retries, say, setup,
 };
 use std::fmt::Write as _;
 use std::sync::{Mutex, OnceLock};
@@ -17,35 +19,49 @@ const PAGES: &str = "pages";
 
 /// Runs the stages that the arguments select; without any, all of them.
 pub(crate) fn command(arguments: &[String]) -> Outcome {
-    let arguments: Vec<&str> = arguments.iter().map(String::as_str).collect();
+    let (full, arguments): (Vec<&str>, Vec<&str>) =
+        arguments.iter().map(String::as_str).partition(|it| *it == "--full");
+    let mut scope = Scope { skips_repeats: full.is_empty(), ..Scope::default() };
     let selected = match arguments.as_slice() {
         [] => stages::names().collect(),
         ["--rest"] => stages::names().filter(|name| !QUICK.contains(name)).collect(),
-        ["--changed"] => changed("HEAD")?,
-        ["--changed", base] => changed(base)?,
+        ["--changed"] => changed("HEAD", &mut scope)?,
+        ["--changed", base] => changed(base, &mut scope)?,
         names => names.to_vec(),
     };
-    run(&selected)
+    scope::set(scope);
+    // `--rest` continues the record of `cargo xtask test`.
+    if arguments == ["--rest"] { run_stages(&selected) } else { run(&selected) }
 }
 
-fn changed(base: &str) -> Outcome<Vec<&'static str>> {
+fn changed(base: &str, scope: &mut Scope) -> Outcome<Vec<&'static str>> {
     let paths = changes::paths(base)?;
     let selected = changes::stages(&paths);
     let skipped: Vec<_> = stages::names().filter(|name| !selected.contains(name)).collect();
     let skipped = if skipped.is_empty() { "none".to_owned() } else { skipped.join(", ") };
     let mut line = format!("files that differ from {base}: {}. Skipped stages: {skipped}", paths.len());
-    let other_labs = specs::SKIPPED.get_or_init(|| changes::unaffected_specs(&paths));
-    if !other_labs.is_empty() {
-        let _ = write!(line, ". Skipped page tests of other labs: {}", other_labs.join(", "));
+    (scope.crates, scope.pages) = (changes::crates(&paths), changes::page_tests(&paths));
+    if let Some(crates) = &scope.crates {
+        let _ = write!(line, ". Native tests only of: {}", crates.join(", "));
+    }
+    if let Some(pattern) = &scope.pages {
+        let _ = write!(line, ". Page tests only if they match: {pattern}");
     }
     say(&line);
     remarks::add(line);
     Ok(selected)
 }
 
-/// Runs these stages. A failure stops only what depends on it, so that one run reports every failure.
+/// Runs these stages, with a new record of the tests' durations.
 pub(crate) fn run(names: &[&str]) -> Outcome {
+    durations::clear();
+    run_stages(names)
+}
+
+/// A failure stops only what depends on it, so that one run reports every failure.
+fn run_stages(names: &[&str]) -> Outcome {
     let selected = select(names)?;
+    durations::prepare()?;
     setup::wasm_target()?;
     // The quick stages install them in the journey's build, while the native tests compile.
     if names.iter().any(|name| !QUICK.contains(name)) {
@@ -56,7 +72,14 @@ pub(crate) fn run(names: &[&str]) -> Outcome {
     }
     let run = Run::new(Build::run);
     run.stages(&selected)?;
-    run.report()
+    let tests = durations::read();
+    print!("{}", durations::table(&tests));
+    run.report()?;
+    let Scope { skips_repeats, pages, .. } = scope::get();
+    if *skips_repeats || pages.is_some() {
+        return Ok(());
+    }
+    full_only::check(&tests.iter().map(|(_, name)| name.as_str()).collect::<Vec<_>>())
 }
 
 fn select(names: &[&str]) -> Outcome<Vec<&'static Stage>> {

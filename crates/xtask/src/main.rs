@@ -11,6 +11,9 @@ mod prerequisites;
 mod browsers;
 mod playwright;
 mod retries;
+mod durations;
+mod full_only;
+mod scope;
 mod python;
 mod conda;
 mod brokers;
@@ -33,6 +36,7 @@ mod bench;
 mod commands;
 mod stages;
 mod specs;
+mod labs;
 mod changes;
 mod ci;
 
@@ -52,8 +56,9 @@ usage: cargo xtask COMMAND
   test --page NAME      only the tests of the page whose file or title has NAME
   test --soak N         the tests of the page N times, with every core kept busy
   ci [STAGE...]         these stages of CI, or all of them; `setup` installs what they need
+  ci --full [STAGE...]  the same, and the tests that repeat one in another language, window or browser, or with more seeds
   ci --rest             every stage that `test` leaves out
-  ci --changed [BASE]   the stages that the changes since BASE (default HEAD) can affect
+  ci --changed [BASE]   the stages and tests for what has changed since BASE (default HEAD)
   setup                 list, then install, the browsers, brokers and other programs for `ci`
   check                 the stages lint, types and api
   check --python        only Ruff and mypy

@@ -4,7 +4,7 @@ use crate::failure::{Failure, Outcome};
 use crate::process::{cargo, program, run};
 use crate::setup::{self, WASM};
 use crate::stamp::Stamp;
-use crate::{concurrently, for_each_parallel, root, say, target, wasm_opt};
+use crate::{changes, concurrently, for_each_parallel, labs, root, say, scope, target, wasm_opt};
 use std::cmp::Reverse;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -40,6 +40,9 @@ fn group(module: &str) -> &'static Group {
         _ => &LABS,
     }
 }
+
+/// The name of the build stamp of [`TOOLS`], which only `ci --changed` relies on.
+const TOOLS_STAMP: &str = "tool-modules";
 
 /// The Cargo profile of the release modules.
 const SHIPPED: &str = "wasm-small";
@@ -86,9 +89,22 @@ fn declare(name: &str, declarations: &Path) -> Outcome {
 
 fn compile_all() -> Outcome {
     let names = names()?;
-    [&TOOLS, &LABS, &FAST].into_iter().try_for_each(|settings| {
+    let compile_group = |settings: &Group| {
         compile(settings, names.iter().map(String::as_str).filter(|name| group(name) == settings))
-    })
+    };
+    // Cargo would link the tools again after any change in a teaching crate, which they reach only by the CLI's re-exports.
+    let tools = Stamp::of_checkout(TOOLS_STAMP, is_read_by_tools, &[])?;
+    if scope::get().crates.is_none() || !tools.is_fresh(&compiled(SHIPPED, "command")) {
+        Stamp::forget(TOOLS_STAMP);
+        compile_group(&TOOLS)?;
+        tools.remember();
+    }
+    [&LABS, &FAST].into_iter().try_for_each(compile_group)
+}
+
+fn is_read_by_tools(path: &str) -> bool {
+    let is_elsewhere = path.starts_with("web/") || path.starts_with("tests/") || changes::is_guide(path);
+    !is_elsewhere && labs::teaching_crate_of(path).is_none()
 }
 
 /// The output files of every module: wasm, glue and type declarations.
@@ -114,6 +130,7 @@ pub(crate) fn one(name: &str) -> Outcome {
     }
     setup::wasm_target()?;
     setup::npm_packages()?;
+    Stamp::forget(TOOLS_STAMP);
     compile(group(found), [found].into_iter())?;
     glue_program()?;
     finish(found)

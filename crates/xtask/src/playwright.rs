@@ -5,7 +5,7 @@ use crate::failure::{Failure, Outcome};
 use crate::process::{is_ci, npm_tool, output, run};
 use crate::serve::free_port;
 use crate::test::READ;
-use crate::{build, python, say, specs};
+use crate::{build, durations, full_only, python, say, scope, specs};
 use std::hint;
 use std::num::NonZero;
 use std::process::Command;
@@ -54,12 +54,19 @@ fn page_tests(chromium: &Chromium) -> Outcome<Command> {
 /// Runs these stages' page tests. A missing Chromium has already been reported, or has failed the run in CI.
 pub(crate) fn stages(names: &[&str]) -> Outcome {
     let files = specs::of_stages(names)?;
-    Chromium::find().map_or(Ok(()), |chromium| {
-        run(page_tests(&chromium)?.args(&files), READ).or_else(|failure| {
-            // The run prints thousands of lines, so the final report names the tests.
-            let failed = output(page_tests(&chromium)?.args(["--last-failed", "--list"]).args(&files), READ);
-            Err(failed.map_or(failure, |tests| Failure::new(tests.trim_end(), READ)))
-        })
+    let Some(chromium) = Chromium::find() else { return Ok(()) };
+    let mut tests = page_tests(&chromium)?;
+    tests.args(&files).env(durations::VARIABLE, durations::file());
+    if scope::get().skips_repeats {
+        tests.args(["--test-list-invert", full_only::FILE]);
+    }
+    if let Some(pattern) = &scope::get().pages {
+        tests.args(["--grep", pattern]);
+    }
+    run(&mut tests, READ).or_else(|failure| {
+        // The run prints thousands of lines, so the final report names the tests.
+        let failed = output(page_tests(&chromium)?.args(["--last-failed", "--list"]).args(&files), READ);
+        Err(failed.map_or(failure, |tests| Failure::new(tests.trim_end(), READ)))
     })
 }
 

@@ -2,10 +2,6 @@
 
 use crate::failure::Outcome;
 use crate::files::files;
-use std::sync::OnceLock;
-
-/// The prefixes of the file names that this run leaves out. Only `--changed` sets them.
-pub(crate) static SKIPPED: OnceLock<Vec<&str>> = OnceLock::new();
 
 /// The stage and the file name of a page test.
 pub(crate) fn split(path: &str) -> Option<(&str, &str)> {
@@ -14,9 +10,7 @@ pub(crate) fn split(path: &str) -> Option<(&str, &str)> {
 
 /// The paths of these stages' page tests.
 pub(crate) fn of_stages(stages: &[&str]) -> Outcome<Vec<String>> {
-    let is_skipped = |file: &str| SKIPPED.get().into_iter().flatten().any(|it| file.starts_with(it));
-    let belongs =
-        |path: &String| split(path).is_some_and(|(stage, file)| stages.contains(&stage) && !is_skipped(file));
+    let belongs = |path: &String| split(path).is_some_and(|(stage, _)| stages.contains(&stage));
     Ok(files()?.into_iter().filter(belongs).collect())
 }
 

@@ -3,7 +3,7 @@
 use crate::failure::{Failure, Outcome};
 use crate::process::{cargo, output, program};
 use crate::test::{COMPILE, READ};
-use crate::{for_each_parallel, uncompiled};
+use crate::{durations, for_each_parallel, scope, uncompiled};
 use regex_lite::Regex;
 use std::path::Path;
 use std::process::Command;
@@ -39,6 +39,7 @@ pub(crate) fn quick() -> Outcome {
     uncompiled::check(&suites.iter().filter_map(|it| it.executable()).collect::<Vec<_>>())?;
     // They need Cargo, which another build may still be using at first.
     suites.insert(LONGEST_SUITES.len(), &Suite::Doctests);
+    suites.retain(|suite| scope::has_suite(suite.command(&[]).0));
     for_each_parallel(&suites, |suite| {
         let name = suite.command(&[]).0;
         let slow = slow_selections(false).into_iter().filter(|(program, _)| program == name);
@@ -50,9 +51,9 @@ pub(crate) fn quick() -> Outcome {
 /// Runs only [`SLOW_TESTS`], and the comparison with systemd if that is installed.
 pub(crate) fn slow(has_systemd: bool) -> Outcome {
     let programs = programs()?;
-    for_each_parallel(&slow_selections(has_systemd), |(name, arguments)| {
-        select(programs, name, arguments, &[])
-    })
+    let mut selections = slow_selections(has_systemd);
+    selections.retain(|(name, _)| scope::has_suite(name));
+    for_each_parallel(&selections, |(name, arguments)| select(programs, name, arguments, &[]))
 }
 
 /// The systemd test is selected with `--ignored` instead of a Cargo feature, because a feature would recompile most crates.
@@ -103,6 +104,8 @@ impl Suite {
             Suite::Program { name, folder, executable } => {
                 let mut command = program(executable, filters);
                 command.current_dir(folder).env("CARGO_MANIFEST_DIR", folder);
+                // The stable test harness reports each test's time only with this variable.
+                command.args(["-Zunstable-options", "--report-time"]).env("RUSTC_BOOTSTRAP", "1");
                 (name, command)
             }
         }
@@ -118,6 +121,7 @@ impl Suite {
             println!("{printed}{}", String::from_utf8_lossy(&result.stderr));
             return Err(Failure::new(format!("the suite {name} ended with {}", result.status), READ));
         }
+        durations::add_native(name, &printed);
         let count = |end| printed.lines().filter(|it| it.starts_with("test ") && it.contains(end)).count();
         let (passed, ignored) = (count("... ok"), count("... ignored"));
         if passed + ignored > 0 {

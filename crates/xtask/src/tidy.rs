@@ -4,6 +4,7 @@ use crate::failure::{Failure, Outcome};
 use crate::files::{files, first_line};
 use crate::{root, say};
 use regex_lite::Regex;
+use std::sync::LazyLock;
 
 /// A pattern that is forbidden in some files.
 struct Rule {
@@ -65,6 +66,10 @@ const RULES: &[Rule] = &[
     },
 ];
 
+static PATTERNS: LazyLock<Vec<Regex>> = LazyLock::new(|| {
+    RULES.iter().map(|rule| Regex::new(rule.pattern).expect("the patterns above are well formed")).collect()
+});
+
 fn rust(file: &str) -> bool {
     file.starts_with("crates/") && (file.ends_with(".rs") || file.ends_with(".toml"))
 }
@@ -120,8 +125,7 @@ fn check_name(file: &str, violations: &mut Vec<String>) {
 }
 
 fn check_rules(file: &str, text: &str, violations: &mut Vec<String>) {
-    for rule in RULES.iter().filter(|rule| (rule.applies_to)(file)) {
-        let pattern = Regex::new(rule.pattern).expect("the patterns above are well formed");
+    for (rule, pattern) in RULES.iter().zip(&*PATTERNS).filter(|(rule, _)| (rule.applies_to)(file)) {
         for (index, line) in text.lines().enumerate() {
             let comment = line.trim_start().starts_with("//");
             if !comment && pattern.is_match(line) {

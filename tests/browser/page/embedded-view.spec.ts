@@ -88,20 +88,22 @@ function embedsOf({ page: lab, entries = [''], decisions }: Stop): Attributes[] 
 }
 
 for (const host of hosts) {
-  for (const attributes of Object.values(path).flat().flatMap(embedsOf)) {
-    const name = `${Object.values(attributes).join(' ')} (${host})`;
-    test(`on the path, ${name} fits a phone after every press`, async ({ page }) => {
-      const frame = await embed(page, host, { ...attributes, lang: 'th' });
-      await expect(frame.getByRole('alert').filter({ hasText: /\S/ })).toHaveCount(0);
-      const steps = stepsOf(attributes);
-      await walk(frame, name, steps ? 0 : MAX_PRESSES);
-      for (const [index, step] of steps?.entries() ?? []) {
-        await (typeof step === 'string' ? frame.locator(step).dispatchEvent('click') : step(frame));
-        await expectOneView(frame, `${name} after step ${index + 1}`);
-      }
-      await expect(forward(frame.locator('dlq-lab'))).toHaveAttribute('data-action', /again|next-entry|replay|open-hand-in/);
-    });
-  }
+  test.describe(host, () => {
+    for (const attributes of Object.values(path).flat().flatMap(embedsOf)) {
+      const name = Object.values(attributes).join(' ');
+      test(`on the path, ${name} fits a phone after every press`, async ({ page }) => {
+        const frame = await embed(page, host, { ...attributes, lang: 'th' });
+        await expect(frame.getByRole('alert').filter({ hasText: /\S/ })).toHaveCount(0);
+        const steps = stepsOf(attributes);
+        await walk(frame, name, steps ? 0 : MAX_PRESSES);
+        for (const [index, step] of steps?.entries() ?? []) {
+          await (typeof step === 'string' ? frame.locator(step).dispatchEvent('click') : step(frame));
+          await expectOneView(frame, `${name} after step ${index + 1}`);
+        }
+        await expect(forward(frame.locator('dlq-lab'))).toHaveAttribute('data-action', /again|next-entry|replay|open-hand-in/);
+      });
+    }
+  });
 }
 
 test('the screens that are longer in English fit a phone too', async ({ page }) => {

@@ -1,0 +1,33 @@
+//! Which of its tests each stage runs in this command.
+
+use std::sync::OnceLock;
+
+/// By default, a stage runs all of its tests.
+#[derive(Default)]
+pub(crate) struct Scope {
+    /// Leaves out the tests of [`crate::full_only`].
+    pub(crate) skips_repeats: bool,
+    /// A regular expression for the file or title of the page tests to run.
+    pub(crate) pages: Option<String>,
+    /// The folders whose native tests run. It is set only if every changed crate is a teaching crate.
+    pub(crate) crates: Option<Vec<&'static str>>,
+}
+
+static SCOPE: OnceLock<Scope> = OnceLock::new();
+
+/// Only `cargo xtask ci` calls this, before its first stage.
+pub(crate) fn set(scope: Scope) {
+    SCOPE.get_or_init(|| scope);
+}
+
+pub(crate) fn get() -> &'static Scope {
+    SCOPE.get_or_init(Scope::default)
+}
+
+/// Whether the native suite `FOLDER/TARGET` runs.
+pub(crate) fn has_suite(name: &str) -> bool {
+    get()
+        .crates
+        .as_ref()
+        .is_none_or(|crates| name.split_once('/').is_none_or(|(folder, _)| crates.contains(&folder)))
+}
