@@ -2,7 +2,7 @@
 
 use crate::failure::Outcome;
 use crate::process::{cargo, output, run};
-use crate::{build, playwright, say, test};
+use crate::{build, playwright, say, scope, test};
 use std::process::Command;
 
 const BENCHES: [&str; 4] = ["--bench=speed", "--bench=config", "--bench=triage_csv", "--bench=check_code"];
@@ -45,6 +45,10 @@ fn run_all(native: &mut Command, size: &str) -> Outcome {
     let workers = if size == "smoke" { "100%" } else { "1" };
     let mut browser = playwright::command(&playwright::chromium()?, "bench")?;
     browser.args(["--workers", workers]);
+    // A teaching crate's benchmarks are named after its lab, like its page tests.
+    if let (Some(_), Some(pattern)) = (&scope::get().crates, &scope::get().pages) {
+        browser.args(["--pass-with-no-tests", "--grep", pattern]);
+    }
     run(browser.env("DLQ_LAB_BENCH_SIZE", size).env("DLQ_LAB_BENCH_NATIVE", report), next)
 }
 

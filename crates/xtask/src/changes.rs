@@ -9,7 +9,7 @@ const PAGE_SOURCE: &str = "lint types site manual";
 /// Every stage that opens the page, and the static checks of its TypeScript.
 const EVERY_PAGE: &str = "lint types journey site page code tools hosts browsers manual bench";
 /// A change in one group of labs. Of the page stages, only that group's tests run.
-const LAB: &str = "lint types site page code tools hosts browsers manual";
+const LAB: &str = "lint types site page code tools hosts browsers";
 /// The crates that the CLI is made of: `report`, its dependencies, and the CLI's own source.
 const TOOL_CRATE: &str = "lint native judges api types brokers tools site manual bench";
 /// The CLI only re-exports these, so they need no broker.
@@ -55,11 +55,11 @@ const RULES: [(&str, &[&str]); 37] = [
     // Most other labs and every host import from these two folders.
     ("web/src/labs/lifecycle/", &[EVERY_PAGE, "native api"]),
     ("web/src/exercises/dlq/", &[EVERY_PAGE, "native"]),
-    ("web/src/labs/model-checker/", &[LAB, "bench"]),
-    ("web/src/labs/incident/client.ts", &[LAB, "api"]),
-    ("web/src/labs/periodic/periodic-client.ts", &[LAB, "api"]),
-    ("web/src/labs/", &[LAB]),
-    ("web/src/exercises/", &[LAB]),
+    ("web/src/labs/model-checker/", &[LAB, "manual bench"]),
+    ("web/src/labs/incident/client.ts", &[LAB, "manual api"]),
+    ("web/src/labs/periodic/periodic-client.ts", &[LAB, "manual api"]),
+    ("web/src/labs/", &[LAB, "manual"]),
+    ("web/src/exercises/", &[LAB, "manual"]),
     ("web/src/", &[EVERY_PAGE, "api"]),
 ];
 
@@ -105,7 +105,8 @@ pub(crate) fn page_tests(paths: &[String]) -> Option<String> {
         let selected = affected(path)?;
         let is_everywhere = EVERY_PAGE.split(' ').all(|name| selected.contains(&name));
         if let Some(group) = labs::group_of(path).filter(|_| !is_everywhere) {
-            patterns.extend([group.tests, labs::SHARED_TESTS].map(str::to_owned));
+            let shared = if labs::crate_of(path).is_some() { labs::MODEL_TESTS } else { labs::PAGE_TESTS };
+            patterns.extend([group.tests, shared].map(str::to_owned));
         } else if is_everywhere {
             return None;
         } else {
@@ -136,7 +137,7 @@ fn affected(path: &str) -> Option<Vec<&'static str>> {
     }
     // Other labs import the main lab's code, but its words reach few of them.
     if path.starts_with("web/src/labs/lifecycle/") && path.contains("/words.") {
-        return Some(LAB.split(' ').collect());
+        return Some(LAB.split(' ').chain(["manual"]).collect());
     }
     let (_, lists) = RULES.iter().find(|(prefix, _)| path.starts_with(prefix))?;
     // The tests of `levels` check that every exercise has its text.

@@ -12,8 +12,11 @@ pub(crate) struct Group {
 pub(crate) const TEACHING_CRATES: [&str; 7] =
     ["delivery", "flow", "incident", "levels", "patterns", "schedule", "stage"];
 
-/// The page tests that every group needs: the walks of the whole course, the size limits and the checks of the text.
-pub(crate) const SHARED_TESTS: &str = r"page/course\.spec|sizes\.spec|texts\.spec";
+/// The page tests that a change in any group's crate needs: one walk of the whole course, and the size limits.
+pub(crate) const MODEL_TESTS: &str = r"course\.spec\.ts th, phone|sizes\.spec";
+
+/// Those that a change in any group's page needs: every walk, the size limits, and the checks of the text and of its quotes.
+pub(crate) const PAGE_TESTS: &str = r"course\.spec|sizes\.spec|texts\.spec|manual-quotes\.spec";
 
 const GROUPS: [Group; 9] = [
     Group {

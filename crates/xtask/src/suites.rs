@@ -66,6 +66,9 @@ fn slow_selections(has_systemd: bool) -> Vec<(String, Vec<&'static str>)> {
 
 /// Replays the CLI commands that were recorded for each release.
 pub(crate) fn released_cli() -> Outcome {
+    if !scope::has_suite(CLI) {
+        return Ok(());
+    }
     select(programs()?, CLI, &[RELEASED_CLI], &[])
 }
 
@@ -100,7 +103,12 @@ impl Suite {
 
     fn command(&self, filters: &[&str]) -> (&str, Command) {
         match self {
-            Suite::Doctests => ("doctests", cargo(&["test", "--doc"])),
+            Suite::Doctests => {
+                let mut command = cargo(&["test", "--doc"]);
+                let crates = scope::get().crates.iter().flatten().filter(|folder| **folder != "tests");
+                command.args(crates.flat_map(|name| ["--package", name]));
+                ("doctests", command)
+            }
             Suite::Program { name, folder, executable } => {
                 let mut command = program(executable, filters);
                 command.current_dir(folder).env("CARGO_MANIFEST_DIR", folder);
