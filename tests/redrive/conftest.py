@@ -9,6 +9,7 @@ import sys
 from collections.abc import Iterator
 from contextlib import ExitStack, closing, contextmanager, suppress
 from pathlib import Path
+from urllib.error import HTTPError
 
 import pytest
 
@@ -104,6 +105,13 @@ def moto_port(tmp_path_factory: pytest.TempPathFactory) -> Iterator[int]:
         yield port
 
 
+def has_started(url: str) -> bool:
+    """RabbitMQ opens its ports before it has finished starting, and answers this request with 500 until then."""
+    with suppress(HTTPError):
+        return bool(management_api(url, "overview"))
+    return False
+
+
 @pytest.fixture(scope="session")
 def rabbitmq_node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Node]:
     require(importlib.util.find_spec("pika"), "Install tests/redrive/requirements.txt")
@@ -143,8 +151,9 @@ def rabbitmq_node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Node]:
         server([str(prefix / "bin/epmd")], home / "epmd.log", [epmd], env),
         server([str(prefix / "lib/rabbitmq/sbin/rabbitmq-server")], home / "server.log", [amqp, management], env),
     ):
-        # This user may use queues and the default exchange, but none of the script's exchanges.
         url, others = f"http://127.0.0.1:{management}", r"^(?!dlq-lab\.).*"
+        wait_until(lambda: has_started(url))
+        # This user may use queues and the default exchange, but none of the script's exchanges.
         management_api(url, "users/restricted", {"password": "restricted", "tags": "management"})
         management_api(url, "permissions/%2F/restricted", {"configure": "^$", "write": "^amq.default$", "read": others})
         yield Node((amqp, management), prefix / "lib/rabbitmq/sbin/rabbitmqctl", env)
