@@ -28,6 +28,10 @@ export async function open(page: Page, address: string): Promise<void> {
   await whole(page);
 }
 
+/** Adds these entries to the local storage of the open page. */
+export const restore = (page: Page, entries: object): Promise<void> =>
+  page.evaluate((all) => void Object.assign(localStorage, all), entries);
+
 /** `read` must return `expected` at `address`, and something else on the same page without the fragment. */
 export async function expectRestored<Facts>(page: Page, address: string, read: () => Promise<Facts>, expected: Facts): Promise<void> {
   await open(page, address.replace(/#.*/, ''));

@@ -103,12 +103,12 @@ pub(crate) fn page_tests(paths: &[String]) -> Option<String> {
     let mut patterns = Vec::new();
     for path in paths {
         let selected = affected(path)?;
-        let is_everywhere = EVERY_PAGE.split(' ').all(|name| selected.contains(&name));
-        if let Some(group) = labs::group_of(path).filter(|_| !is_everywhere) {
+        if EVERY_PAGE.split(' ').all(|name| selected.contains(&name)) {
+            return None;
+        }
+        if let Some(group) = labs::group_of(path) {
             let shared = if labs::crate_of(path).is_some() { labs::MODEL_TESTS } else { labs::PAGE_TESTS };
             patterns.extend([group.tests, shared].map(str::to_owned));
-        } else if is_everywhere {
-            return None;
         } else {
             let own = stages::ALL.iter().filter(|it| it.lane == Lane::Pages && selected.contains(&it.name));
             patterns.extend(own.map(|stage| format!(r"\b{}/\S+\.spec", stage.name)));

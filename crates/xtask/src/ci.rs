@@ -21,7 +21,8 @@ const PAGES: &str = "pages";
 pub(crate) fn command(arguments: &[String]) -> Outcome {
     let (full, arguments): (Vec<&str>, Vec<&str>) =
         arguments.iter().map(String::as_str).partition(|it| *it == "--full");
-    let mut scope = Scope { skips_repeats: full.is_empty(), ..Scope::default() };
+    let has_every_stage = matches!(arguments.as_slice(), [] | ["--rest"]);
+    let mut scope = Scope { skips_repeats: full.is_empty(), has_every_stage, ..Scope::default() };
     let selected = match arguments.as_slice() {
         [] => stages::names().collect(),
         ["--rest"] => stages::names().filter(|name| !QUICK.contains(name)).collect(),
@@ -76,7 +77,8 @@ fn run_stages(names: &[&str]) -> Outcome {
     print!("{}", durations::table(&tests));
     run.report()?;
     let Scope { skips_repeats, pages, .. } = scope::get();
-    if *skips_repeats || pages.is_some() {
+    // That variable changes the names of the generated tests.
+    if *skips_repeats || pages.is_some() || std::env::var_os("DLQ_LAB_INCIDENTS").is_some() {
         return Ok(());
     }
     full_only::check(&tests.iter().map(|(_, name)| name.as_str()).collect::<Vec<_>>())

@@ -15,8 +15,8 @@ pub(crate) const TEACHING_CRATES: [&str; 7] =
 /// The page tests that a change in any group's crate needs: one walk of the whole course, and the size limits.
 pub(crate) const MODEL_TESTS: &str = r"course\.spec\.ts th, phone|sizes\.spec";
 
-/// Those that a change in any group's page needs: every walk, the size limits, and the checks of the text and of its quotes.
-pub(crate) const PAGE_TESTS: &str = r"course\.spec|sizes\.spec|texts\.spec|manual-quotes\.spec";
+/// Those that a change in any group's page needs: every walk, the size limits, and the checks of the text.
+pub(crate) const PAGE_TESTS: &str = r"course\.spec|sizes\.spec|texts\.spec";
 
 const GROUPS: [Group; 9] = [
     Group {

@@ -11,6 +11,8 @@ pub(crate) struct Scope {
     pub(crate) pages: Option<String>,
     /// The folders whose native tests run. It is set only if every changed crate is a teaching crate.
     pub(crate) crates: Option<Vec<&'static str>>,
+    /// Whether every stage runs, so that none needs to repeat a part of another.
+    pub(crate) has_every_stage: bool,
 }
 
 static SCOPE: OnceLock<Scope> = OnceLock::new();

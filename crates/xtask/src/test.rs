@@ -3,7 +3,7 @@
 use crate::browsers::{self, Chromium};
 use crate::failure::Outcome;
 use crate::process::{cargo, run};
-use crate::{modules, playwright, prerequisites, remarks, say, setup, suites, tidy};
+use crate::{modules, playwright, prerequisites, remarks, say, scope, setup, suites, tidy};
 use std::path::Path;
 use std::process::Command;
 
@@ -56,8 +56,11 @@ fn database_tests(postgres: Option<&Path>) -> Command {
     tests
 }
 
-/// Runs the checks that read the manual and need no browser.
+/// Runs the checks that read the manual and need no browser. The stages `lint`, `native` and `judges` have them too.
 pub(crate) fn manual() -> Outcome {
+    if scope::get().has_every_stage {
+        return Ok(());
+    }
     tidy::tidy()?;
     suites::manual()
 }

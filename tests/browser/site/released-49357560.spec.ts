@@ -6,7 +6,7 @@ import { words as gradebook } from '../../../web/src/teach/gradebook/words.en.ts
 import { words as transfer } from '../../../web/src/ui/hand-in-form/words.en.ts';
 import { expect, test } from '../elsewhere.ts';
 import { recordIn, serveCourse, versions } from '../lms.ts';
-import { open } from '../released-links.ts';
+import { open, restore } from '../released-links.ts';
 
 type Stored = Record<string, string>;
 
@@ -20,8 +20,6 @@ const handIns = fixture<{ name: string; id: string; lines: string[] }[]>('hand-i
 const scorm = fixture<{ version: string; score: string; location: string; suspend_data: string; localStorage: Stored }[]>('scorm.json');
 
 test.use({ isNew: true });
-
-const restore = (page: Page, stored: Stored) => page.evaluate((stored) => void Object.assign(localStorage, stored), stored);
 
 async function openWithStorage(page: Page, address: string): Promise<void> {
   await open(page, 'tools.html');

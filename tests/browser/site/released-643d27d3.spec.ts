@@ -1,14 +1,11 @@
 // The browser storage and the SCORM data of release 643d27d3 open with the same facts.
-import type { Page } from '@playwright/test';
 import scorm from '../../released/643d27d3/scorm.json' with { type: 'json' };
 import stored from '../../released/643d27d3/storage.json' with { type: 'json' };
 import { expect, test } from '../elsewhere.ts';
 import { serveCourse, versions } from '../lms.ts';
-import { open } from '../released-links.ts';
+import { open, restore } from '../released-links.ts';
 
 test.use({ isNew: true });
-
-const restore = (page: Page, entries: object): Promise<void> => page.evaluate((all) => void Object.assign(localStorage, all), entries);
 
 test('the cases’ answers of 643d27d3 keep the first fix and each first choice', async ({ page }) => {
   await open(page, 'tools.html');
