@@ -63,6 +63,11 @@ export async function speak(page: Page, language: Language): Promise<void> {
   await expect(page.locator('html')).toHaveAttribute('lang', language);
 }
 
+/** The main lab in a host page has Reset and Share in its menu; another lab has no such menu. */
+export async function openLabMenu(place: Pick<Locator, 'locator'>): Promise<void> {
+  for (const more of await place.locator('.lab-bar:not(:has(:popover-open)) [data-action=more]').all()) await more.press('Enter');
+}
+
 /** Opens every closed Experiment disclosure. */
 export async function openExperiment(page: Page | Frame): Promise<void> {
   const closed = page.locator('details.experiment:not([open]) > summary');
@@ -188,7 +193,7 @@ export class Lab {
 
   /** A button of the control bar, in any scenario. */
   move(name: Move | 'hold' | 'unchecked' | 'work' | 'note' | 'next' | 'rewind' | 'undo' | 'reset' | 'share' | 'play' | 'pause' | 'step'): Locator {
-    return this.page.locator(`:is(.control-bar, .stop-bar) [data-action=${name}]`);
+    return this.page.locator(`:is(.control-bar, .stop-bar, .lab-bar) [data-action=${name}]`);
   }
 
   /** A gate's control and sentence. */
@@ -199,13 +204,6 @@ export class Lab {
   /** Continues the current run in Free play, which has every control. */
   async freePlay(): Promise<void> {
     await this.picker.selectOption('story-free');
-  }
-
-  /** Leaves a case that does not show this control. */
-  async #reach(control: Locator): Promise<Locator> {
-    await whole(this.page);
-    if (!(await control.isVisible())) await this.freePlay();
-    return control;
   }
 
   checkbox(name: string): Locator {
@@ -236,10 +234,11 @@ export class Lab {
     await openExperiment(this.page);
   }
 
-  /** On a phone, Undo, Reset and Share are behind one button of the bar. */
+  /** On a phone and in a host page, Reset and Share are behind one button of the bar. */
   async #showRunMenu(): Promise<void> {
     const more = this.page.locator('.stop-bar [data-action=more][aria-expanded=false]');
     if (await more.isVisible()) await more.click();
+    await openLabMenu(this.page);
   }
 
   /** Closes the open dialog. */
@@ -259,7 +258,7 @@ export class Lab {
 
   /** Opens the modal editor of body, candidate, operation ID and clock. */
   async editBodies(): Promise<void> {
-    await (await this.#reach(this.button(this.words.inputs.edit))).click();
+    await this.button(this.words.inputs.edit).click();
   }
 
   /** Makes a change in the editor, and leaves the editor open only if it was open before. */
@@ -316,10 +315,11 @@ export class Lab {
   }
 
   async supports(schema: number, yes = true): Promise<void> {
-    const gate = await this.#reach(this.gate('remediation'));
+    const gate = this.gate('remediation');
+    await expect(gate).toBeVisible();
     const choice = gate.getByRole('radio', { name: this.words.inputs.reads[Number(yes)] ?? '' });
     if (schema === 2 && (await choice.isVisible())) await choice.check();
-    else await (await this.#reach(this.checkbox(`v${schema}`))).setChecked(yes);
+    else await this.checkbox(`v${schema}`).setChecked(yes);
   }
 
   async approve(yes = true): Promise<void> {
@@ -327,11 +327,11 @@ export class Lab {
   }
 
   async #choose(gate: Gate, name: string): Promise<void> {
-    await (await this.#reach(this.gate(gate))).getByRole('radio', { name, exact: true }).check();
+    await this.gate(gate).getByRole('radio', { name, exact: true }).check();
   }
 
   async fix(yes = true): Promise<void> {
-    await (await this.#reach(this.checkbox(this.words.inputs.fixed))).setChecked(yes);
+    await this.checkbox(this.words.inputs.fixed).setChecked(yes);
   }
 
   async effect(effect: SideEffect): Promise<void> {
@@ -349,7 +349,7 @@ export class Lab {
 
   /** A number moves the slider; a string is typed into the editor. */
   async clock(tick: number | string): Promise<void> {
-    if (typeof tick === 'number') await (await this.#reach(this.gate('age'))).getByRole('slider').fill(String(tick));
+    if (typeof tick === 'number') await this.gate('age').getByRole('slider').fill(String(tick));
     else await this.#enter(this.page.getByRole('textbox', { name: this.text.controls.clock }), tick);
   }
 

@@ -51,12 +51,12 @@ const RULES: &[Rule] = &[
     },
     Rule {
         pattern: r"[=!]==? '(READY|RETRY|QUARANTINED|HELD|REDRIVEN|SUCCEEDED)'",
-        applies_to: |file| page(file),
+        applies_to: |file| page(file) && !is_diagram(file),
         reason: "the page asks the core and does not decide by a state",
     },
     Rule {
         pattern: r"\b(ttl|age|\w*budget|\w*redrives|\w*receives|receives_this_cycle)\b\)? *(<|>|[=!]==)|(<|>|[=!]==)=? *(\w+\.)+(ttl|age|\w*budget|\w*receives)\b",
-        applies_to: |file| page(file),
+        applies_to: |file| page(file) && !is_diagram(file),
         reason: "the page asks the core and does not compare ages, budgets or counters",
     },
     Rule {
@@ -90,6 +90,11 @@ fn page(file: &str) -> bool {
         && file.ends_with(".ts")
         && !file.contains("/text/")
         && !file.contains("/words.")
+}
+
+/// The diagram draws each state in its own way, and one dot for each attempt of a budget.
+fn is_diagram(file: &str) -> bool {
+    file.starts_with("web/src/ui/diagram/")
 }
 
 /// Checks every file, and reports all violations.
@@ -178,6 +183,7 @@ mod tests {
             ("web/src/ui/text/th.ts", "'ประตู'"),
             ("web/src/labs/model-checker/words.th.ts", "'ประตู'"),
             ("web/src/labs/lifecycle/lifecycle-lab.ts", "// Press redrive when state === 'HELD'"),
+            ("web/src/ui/diagram/routes.ts", "if (to === 'HELD') {"),
             ("web/src/labs/lifecycle/lifecycle-lab.ts", "html`<p>${text.gates.title}</p>`"),
         ] {
             assert!(!refused(file, line), "{file}: {line}");

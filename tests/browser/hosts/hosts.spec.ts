@@ -10,7 +10,7 @@ import type { Locator, Page } from '@playwright/test';
 import handler from 'serve-handler';
 import { order } from '../../../web/src/site/structure.ts';
 import { dist } from '../elsewhere.ts';
-import { test as base, expect, whole } from '../lab.ts';
+import { test as base, expect, openLabMenu, whole } from '../lab.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const mkdocs = process.env['MKDOCS'];
@@ -230,6 +230,7 @@ test('in reveal.js a lab fits its slide, and the presenter keeps the keys that i
       const lab = await show('lifecycle');
       await lab.locator('[data-action=receive_cycle]').press(' ');
       await expect(lab.getByRole('status').first()).toContainText('QUARANTINED');
+      await lab.locator('[data-action=more]').press(' ');
       await lab.locator('[data-action=reset]').press(' ');
       expect(await slideNumber()).toBe(0);
       await page.keyboard.press(key);
@@ -239,6 +240,7 @@ test('in reveal.js a lab fits its slide, and the presenter keeps the keys that i
 
   await test.step('shortcuts and inputs keep their keys, and a dialog keeps all but the global ones', async () => {
     const lab = await show('lifecycle');
+    await openLabMenu(lab);
     const share = lab.locator('[data-action=share]');
     const shortcut = (await lab.locator('[data-action=receive_cycle]').getAttribute('aria-keyshortcuts')) ?? '';
     expect(await leaked(share, [shortcut, 'ArrowDown'])).toEqual(['ArrowDown']);
@@ -247,6 +249,7 @@ test('in reveal.js a lab fits its slide, and the presenter keeps the keys that i
     expect(await leaked(lab.getByRole('slider').first(), ['ArrowRight', 'PageDown', 'Escape'])).toEqual(['Escape']);
     expect(await leaked(lab.getByRole('radio').first(), ['ArrowRight', ' ', 'PageDown'])).toEqual(['PageDown']);
     await expect.poll(() => lab.evaluate(misfits)).toEqual([]);
+    await openLabMenu(lab);
     await share.click();
     const dialog = lab.getByRole('dialog');
     await expect(dialog).toBeInViewport({ ratio: 1 });

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 import { texts } from '../../../web/src/ui/text/language.ts';
 import { built, dist, type Elsewhere, expect, leadToSuccess, listen, page as written, test } from '../elsewhere.ts';
-import { Lab, test as labTest, whole } from '../lab.ts';
+import { Lab, test as labTest, whole, openLabMenu } from '../lab.ts';
 import { labWords, toolsTexts } from '../words.ts';
 
 const read = (file: string) => readFileSync(fileURLToPath(new URL(`../../../${file}`, import.meta.url)), 'utf8');
@@ -40,9 +40,10 @@ test("the frame's example has no inner scroll bar through a whole session, at an
       await expect.poll(spare, `at ${width} px`).toBe(0);
     }
   };
-  await expect(frame.getByRole('button', { name: texts.en.moves.redrive, exact: true })).toBeVisible();
+  await expect(frame.locator('[data-option=deploy]')).toBeVisible();
   await fits();
   // The example begins in quarantine.
+  await openLabMenu(frame);
   await frame.getByRole('button', { name: texts.en.actions.reset }).press('Enter');
   await leadToSuccess(frame, 'en');
   await fits();

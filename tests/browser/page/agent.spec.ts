@@ -20,7 +20,7 @@ test('a tool call has its own words, its own timeout case, and a link with its l
   await lab.press('receive_cycle');
   await expect(operation).toContainText('refund-1042-1');
   await expect(page).toHaveURL(/#1\.lifecycle\.c\.\.a$/);
-  await expect(lab.task).toContainText(call.en.guide.steps?.deploy?.join(' ') ?? '?');
+  await expect(lab.due).toHaveText('How do you get this refund through?');
   await lab.press('redrive');
   await expect(lab.answer).toContainText(answerCode({ held: { at: 'redrive', reason: 'approval_required' } }));
   await expect(lab.answer).toContainText(answer?.why?.approval_required ?? '?');
@@ -28,7 +28,9 @@ test('a tool call has its own words, its own timeout case, and a link with its l
   await lab.restart();
   await expect(lab.forward).toHaveText('Run the agent');
   await expect(operation).toContainText('refund-1042-1');
-  for (let click = 0; click < 7; click++) await lab.forward.click();
+  await lab.forward.click();
+  await page.locator('[data-option=deploy]').click();
+  for (let click = 0; click < 4; click++) await lab.forward.click();
   await test.step('its question stays open after a reload', async () => {
     await expect(page).toHaveURL(/~u\.\.aq$/);
     const reloaded = await page.context().newPage();
@@ -38,7 +40,7 @@ test('a tool call has its own words, its own timeout case, and a link with its l
     await reloaded.close();
   });
   await lab.move('unchecked').click();
-  await expect(page.locator('.outcome')).toHaveText('2 refunds paid');
+  await expect(page.locator('.outcome')).toHaveText('฿200 refunded for a ฿100 order');
   await expect(operation).toContainText('refund-1042-1');
   await lab.picker.selectOption('story');
   await expect(operation).toContainText('video-review-17');
@@ -47,6 +49,20 @@ test('a tool call has its own words, its own timeout case, and a link with its l
   await expect(page.getByRole('region', { name: called?.title ?? '?' })).toBeVisible();
   await speak(page, 'th');
   await expect(page.getByRole('region', { name: call.th.text.lab?.title ?? '?' })).toBeVisible();
+});
+
+test('asked again, the model writes another amount, which gate 7 refuses; no answer is stored', async ({ lab, page }) => {
+  await turnTo(page, '1.lifecycle.c..a');
+  await expect(lab.picture.locator('.agent')).toBeVisible();
+  await expect(lab.picture).toContainText('Payment provider');
+  await page.locator('[data-option=rewrite]').click();
+  await expect(lab.message.locator('.candidate mark')).toHaveText(['"amount": "1000.00"', '"schema_version": 1']);
+  await lab.expectVerdicts('redrive', ['body'], ['stopped']);
+  await page.locator('[data-option=deploy]').click();
+  for (let click = 0; click < 3; click++) await lab.forward.click();
+  await expect(lab.coins).toHaveText(['100']);
+  await lab.forward.click();
+  expect(await page.evaluate(() => localStorage.getItem('dlq-lab-tour'))).toBeNull();
 });
 
 test.describe('in Thai', () => {

@@ -73,7 +73,7 @@ for (const [language, window] of [
         await test.step(stop.id, async () => {
           await expect(page.locator('.stop-bar .counter')).toHaveText(`${index + 1} / ${stops.length}`);
           const { menu } = labWords[language];
-          const title = stop.id === 'lifecycle' ? menu.numbered(1, menu.first) : navigationTexts[language].stops[stop.id];
+          const title = stop.id === 'lifecycle' ? `${menu.number(1)}: ${menu.first}` : navigationTexts[language].stops[stop.id];
           await expect(page.locator('.stop-bar .title > :first-child')).toHaveText(displayed(title));
           expect(page.url()).toContain(stop.page === 'lesson' ? lessonPage(language) : pageFile(stop.page));
           rows.push({ ...stop, ...(await walkStop(page, stop, language, (isUnchanged) => expectStopFits(page, isUnchanged))) });

@@ -1,6 +1,7 @@
 // Every transition that the core reports in generated runs has a drawing that joins its two states.
 import { expect, test } from '@playwright/test';
 import type { LabScreen, StateName, Transition } from '../../../web/src/core/view.ts';
+import { COLUMN_SIZES, column } from '../../../web/src/ui/diagram/column.ts';
 import { refusalIndex } from '../../../web/src/ui/diagram/gate-row.ts';
 import { type Geometry, narrow, type Point, restOf, wide } from '../../../web/src/ui/diagram/geometry.ts';
 import { arrowsOf } from '../../../web/src/ui/diagram/routes.ts';
@@ -60,9 +61,11 @@ test('every state and transition of generated runs is drawn, also with gates off
     for (let step = 0; step < 10; step++) {
       const screen: LabScreen = lab.run({ act: below(2) ? MOVES[below(MOVES.length)] : INPUTS[below(INPUTS.length)] }, '');
       states.add(screen.view.record.state);
-      for (const transition of screen.moved.filter((it) => !seen.has(JSON.stringify(it)))) {
+      for (const transition of [...screen.moved, ...(screen.refusal ? [screen.refusal] : [])].filter(
+        (it) => !seen.has(JSON.stringify(it)),
+      )) {
         seen.add(JSON.stringify(transition));
-        for (const geometry of [wide, narrow]) expectDrawing(transition, screen, geometry);
+        for (const geometry of [wide, narrow, column(568), column(896, COLUMN_SIZES.low)]) expectDrawing(transition, screen, geometry);
       }
     }
   }

@@ -113,7 +113,8 @@ test('the screens that are longer in English fit a phone too', async ({ page }) 
 
 test('holding the first message of an embedded main lab keeps the diagram in view', async ({ page }) => {
   await embed(page, 'element', { lab: 'lifecycle', start: 'story', compact: '', lang: 'en' });
-  for (const name of ['Send the order', 'Hold in DLQ']) await page.getByRole('button', { name }).click();
+  await page.getByRole('button', { name: 'Send the order' }).click();
+  await page.locator('[data-option=resend]').press('h');
   await expect(page.locator('.task')).toBeFocused();
   await expect(page.locator('[data-in-view]').first()).toBeInViewport({ ratio: 0.99 });
 });

@@ -59,6 +59,7 @@ test('a core that traps is told with the link to the moment before it, and a fre
     await id.press('Enter');
     await expect(alert).toContainText(lab.text.chrome.crashed);
     await lab.expectState('READY');
+    await lab.freePlay();
     await lab.editBodies();
     await expect(id).toHaveValue('video-review-18');
     await expect(page.getByRole('textbox', { name: controls.candidate })).toHaveValue(typed);

@@ -35,6 +35,7 @@ test("the course's way: READY to QUARANTINED to REDRIVEN to SUCCEEDED, with tota
   await expect(lab.counter('total')).toHaveText('3');
   const depth = (await lab.panel('record')).locator('dl > div').filter({ hasText: lab.text.record.depth }).getByRole('definition');
   await expect(depth).toHaveText('1');
+  await lab.freePlay();
   await lab.approve();
   await lab.supports(2);
   await lab.fix();
@@ -64,7 +65,7 @@ const stops: [HoldReason, number, (lab: Lab) => Promise<void>, string?][] = [
   ['expired', 4, (lab) => lab.clock(12)],
   ['operation_id_changed', 5, (lab) => lab.operationId('other-operation')],
   ['body_changed', 6, (lab) => lab.change('body')],
-  ['body_changed', 6, (lab) => lab.candidate('{"schema_version":2,"video_id":"OTHER"}')],
+  ['body_changed', 6, (lab) => lab.candidate('{"schema_version":2,"video_id":"OTHER"}'), 'The candidate body differs from the original.'],
 ];
 
 test('a redrive is HELD by each gate that does not pass, with its reason', async ({ lab }) => {
@@ -75,6 +76,7 @@ test('a redrive is HELD by each gate that does not pass, with its reason', async
     await expectHeld(lab, 'not_quarantined');
     await expectStop(lab, 'redrive', redriveGates, 0);
   });
+  await lab.freePlay();
   for (const [reason, gate, turn, why] of stops) {
     await after(lab, ready);
     await turn(lab);
@@ -130,6 +132,7 @@ const finalStops: [HoldReason, (lab: Lab) => Promise<void>][] = [
 ];
 
 test('a consume is HELD by each final gate that does not pass, before anything is counted', async ({ lab }) => {
+  await lab.freePlay();
   for (const [gate, [reason, turn]] of finalStops.entries()) {
     await after(lab, redriven);
     await turn(lab);
@@ -152,6 +155,7 @@ test('a consume is HELD by each final gate that does not pass, before anything i
 
 test('a changed body is seen, held wherever it goes, and can be restored', async ({ lab }) => {
   const { controls, facts } = lab.text;
+  await lab.freePlay();
   await test.step('one byte changes the hash, and restoring brings it back', async () => {
     await lab.change('body');
     await expect(lab.gate('body')).toContainText(facts.stored(false));
@@ -184,6 +188,7 @@ test('a changed body is seen, held wherever it goes, and can be restored', async
 test('what cannot be is refused where it was typed, and starting over forgets it', async ({ lab }) => {
   const { page, text } = lab;
   const alert = page.getByRole('alert');
+  await lab.freePlay();
   await lab.editBodies();
   await test.step('a refused text stays as it was typed, says what and where, and changes nothing', async () => {
     const body = page.getByRole('textbox', { name: text.controls.body });

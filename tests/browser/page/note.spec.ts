@@ -119,6 +119,7 @@ test('a typed body is told by nothing but a consent, and the record shows what d
   await test.step('a body that was typed is told neither by the schema nor by the link, and a consent is for one decision', async () => {
     const { note } = lab.text;
     const secret = { schema_version: { card: '4111  1111' }, note: '` x'.repeat(50_000) };
+    await lab.freePlay();
     await lab.press('receive_cycle');
     await lab.approve();
     await lab.body(JSON.stringify(secret));

@@ -11,7 +11,7 @@ import { type Embed, embedSnippet } from '../../../web/src/ui/embed/snippet.ts';
 import { words } from '../../../web/src/ui/embed/words.en.ts';
 import { built, dist, type Elsewhere, expect, page as hostPage, test } from '../elsewhere.ts';
 import { codeField, forward, solveFirstContact } from '../exercise.ts';
-import { whole } from '../lab.ts';
+import { openLabMenu, whole } from '../lab.ts';
 
 const read = (file: string) => readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8');
 const filesIn = (page: string) => /copy (`dlq-lab.js`.*?) from/.exec(read(page))?.[1]?.match(/(?<=`)[\w./-]+(?=`)/g) ?? [];
@@ -67,6 +67,7 @@ test('every lab’s snippet loads without a warning, keeps its exercise, and sha
     }
     const reserved = Number(await lab.locator('> svg').getAttribute('height'));
     expect.soft(Math.abs(1 - reserved / (await heightOf(lab))), `${name} in ui/embed/heights.ts`).toBeLessThan(0.4);
+    await openLabMenu(lab);
     await lab.locator('[data-action=share]').press('Enter');
     links.set(name, await lab.locator('dlq-share .share input').inputValue());
     await page.keyboard.press('Escape');

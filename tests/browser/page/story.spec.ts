@@ -120,7 +120,7 @@ test.describe('the decision of case 1', () => {
   });
 });
 
-test('a case hides its gates until the choice; then they are live, and Redrive runs them', async ({ page }) => {
+test('a case hides its gates until the choice; then they are readings, and Redrive runs them', async ({ page }) => {
   const lab = new Lab(page, 'en');
   await page.addInitScript(() => addEventListener('dlq-lab-step', () => document.body.classList.add('stepped')));
   await page.goto('./?lang=en#story4');
@@ -141,7 +141,8 @@ test('a case hides its gates until the choice; then they are live, and Redrive r
   await press(page, 'undo', 'unchecked');
   await expect(page.locator('body'), 'deciding a case emits no step').not.toContainClass('stepped');
 
-  await lab.clock(3);
+  await expect(lab.gate('age').locator('.reading')).toHaveText('2 of 12 ticks');
+  await expect(page.locator('.gate input')).toHaveCount(0);
   await lab.press('redrive');
   await lab.expectState('HELD:unknown_effect');
   await expect(page.locator('body')).toContainClass('stepped');

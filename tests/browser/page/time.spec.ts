@@ -55,6 +55,7 @@ test('whoever goes back and does something else keeps the branch that was left, 
 });
 
 test('the line of time is gone along by keys, and what a move would do is told before it is pressed', async ({ lab }) => {
+  await lab.freePlay();
   await lab.experiment();
   await test.step('the arrow keys move in the line, which has one stop for the Tab key', async () => {
     await lab.readyToRedrive();
@@ -170,6 +171,7 @@ test('each letter does its action, and each prepared situation is one move befor
     await lab.page.keyboard.press('f');
     await expect(lab.counter('total')).toHaveText('3');
     await lab.page.locator('[data-option=deploy]').click();
+    await lab.freePlay();
     await lab.editBodies();
     const id = lab.page.getByRole('textbox', { name: lab.text.controls.operationId });
     await id.focus();

@@ -102,6 +102,7 @@ test('the whole way goes by keyboard alone', async ({ lab }) => {
 /** What a screen reader is given of the stage and the note, at the moment an engineer needs them. */
 test('a hold reads as a whole, in each language', async ({ lab }) => {
   const { page } = lab;
+  await lab.freePlay();
   await lab.readyToRedrive();
   await lab.clock(12);
   await lab.press('redrive');

@@ -6,7 +6,7 @@ import { FRAME_SCRIPT_HASH } from '../../../web/src/labs/code/sandbox/policy.ts'
 import { isExerciseSet, type LabName, names, sectionOf } from '../../../web/src/site/registry.ts';
 import { type Language, texts } from '../../../web/src/ui/text/language.ts';
 import { type Answer, built, dist, expect, test, page as written } from '../elsewhere.ts';
-import { whole } from '../lab.ts';
+import { openLabMenu, whole } from '../lab.ts';
 import { benchTexts, settingsTexts, toolsTexts } from '../words.ts';
 
 /** An element's event or a frame's message. */
@@ -100,6 +100,7 @@ async function operate(lab: Locator, name: LabName): Promise<void> {
 
 async function share(lab: Locator, language: Language): Promise<{ url: string; frame: string; element: string; text: string }> {
   const { actions, embed } = toolsTexts[language];
+  await openLabMenu(lab);
   await lab.getByRole('button', { name: actions.share, exact: true }).press('Enter');
   const dialog = lab.locator('dlq-share dialog');
   const url = await dialog.locator('.share input').inputValue();

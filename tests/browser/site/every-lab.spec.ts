@@ -141,7 +141,9 @@ async function misfits(width: number): Promise<string[]> {
       if (!element.matches('button, select, textarea, summary, label.check, input:not([type=checkbox], [type=radio], [type=file])')) continue;
       const { width, height } = element.getBoundingClientRect();
       const isSeen = width > 0 && height > 0 && element.checkVisibility({ visibilityProperty: true });
-      if (isSeen && (width < 44 || height < 44)) found.push(`${element.outerHTML.slice(0, 120)}: ${width} x ${height}`);
+      // Only a mouse gets the small controls under the gates; `course-page.spec.ts` checks a finger's.
+      const least = element.matches('.wide-stage .gates *') && matchMedia('(pointer: fine)').matches ? 24 : 44;
+      if (isSeen && (width < least || height < least)) found.push(`${element.outerHTML.slice(0, 120)}: ${width} x ${height}`);
     }
   };
   lookIn(document);

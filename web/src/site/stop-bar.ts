@@ -1,5 +1,6 @@
 // The bar of a stop: the site's menu, the title that opens the picker, the counter, Undo, Reset and Share, and the language.
 import { html, nothing, type TemplateResult } from 'lit';
+import { guard } from 'lit/directives/guard.js';
 import { standardButtons } from '../ui/control-bar.ts';
 import type { Dock } from '../ui/dock.ts';
 import { icon } from '../ui/icon.ts';
@@ -55,7 +56,10 @@ export function stopBar(site: SiteContext, { position, title, menu, dock, langua
   const [words, text] = [headerTexts[site.language], texts[site.language]];
   const stop = position?.stop;
   const isHome = site.current === 'lifecycle';
-  const sections = sectionLinks(site, stop && !isHome ? 'learn' : undefined);
+  // The bar is drawn after every press, which seldom changes its links.
+  const sections = guard([site.current, site.language, site.href('lifecycle'), stop], () =>
+    sectionLinks(site, stop && !isHome ? 'learn' : undefined),
+  );
   const entry = isHome && menu ? (menu.entries.find(({ id }) => id === menu.current)?.title ?? text.picker.custom) : undefined;
   // The main lab's bar shows only a case's number.
   const name = entry?.split(/(?=: )/).map((part) => html`<span>${part}</span>`) ?? stop?.title ?? (position && title ? title : 'DLQ Lab');

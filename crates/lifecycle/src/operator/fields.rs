@@ -1,10 +1,11 @@
 //! The top-level fields of a message's body, for its card.
 
+use crate::body::Body;
 use crate::record::Record;
 use serde::Serialize;
 use std::collections::BinaryHeap;
 
-/// One top-level field of the stored body, in canonical JSON.
+/// One top-level field of a body, in canonical JSON.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub(super) struct BodyField {
@@ -16,7 +17,7 @@ pub(super) struct BodyField {
     is_changed: bool,
 }
 
-pub(super) fn of(record: &Record) -> Vec<BodyField> {
+pub(super) fn of(body: &Body, record: &Record) -> Vec<BodyField> {
     // `sort_unstable` would add about 4 KB to the first page.
     let original = BinaryHeap::from(members(record.original_body.canonical())).into_sorted_vec();
     let field = |member @ (name, value): (&str, &str)| BodyField {
@@ -24,7 +25,7 @@ pub(super) fn of(record: &Record) -> Vec<BodyField> {
         value: value.to_owned(),
         is_changed: original.binary_search(&member).is_err(),
     };
-    members(record.body.canonical()).into_iter().map(field).collect()
+    members(body.canonical()).into_iter().map(field).collect()
 }
 
 /// The keys and values of a canonical object, which is valid JSON without whitespace.

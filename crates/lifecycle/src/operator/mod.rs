@@ -11,6 +11,7 @@ mod fields;
 mod guide;
 mod progress;
 mod screen;
+mod trail;
 
 pub use guide::{Advice, Guide, InputKind};
 pub use progress::{Challenge, Task};

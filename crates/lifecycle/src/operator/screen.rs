@@ -1,6 +1,7 @@
 //! Everything that the main lab shows after a command.
 
 use super::fields::{self, BodyField};
+use super::trail::{AcceptedAttempt, Trail};
 use super::{Challenge, Guide, InputKind, Operator, SideEffect, Task, before_refusal, can_hold};
 use crate::action::Move;
 use crate::answer::Answer;
@@ -12,7 +13,7 @@ use crate::lab::{Lifecycle, Session};
 use crate::life::Handler;
 use crate::screen::{MomentView, NoteView, SessionViews as _, View, note};
 use crate::state::{State, StateName};
-use machine::{Machine as _, StepOf};
+use machine::StepOf;
 use serde::Serialize;
 
 /// The main lab after a command.
@@ -72,6 +73,15 @@ pub struct LabScreen {
     /// The stored body's top-level fields. Always present, but optional in TypeScript, like `guide`.
     #[cfg_attr(feature = "types", ts(as = "Option<Vec<BodyField>>", optional))]
     fields: Vec<BodyField>,
+    /// Those of the candidate body; null if none is offered.
+    #[cfg_attr(feature = "types", ts(optional = nullable))]
+    candidate_fields: Option<Vec<BodyField>>,
+    /// The latest refusal, unless a later move has passed its gates. Unlike `path`, it can lead from HELD to HELD.
+    #[cfg_attr(feature = "types", ts(optional = nullable))]
+    refusal: Option<Transition>,
+    /// Each attempt that ran the side effect, in order. Always present, but optional in TypeScript, like `guide`.
+    #[cfg_attr(feature = "types", ts(as = "Option<Vec<AcceptedAttempt>>", optional))]
+    accepted: Vec<AcceptedAttempt>,
 }
 
 /// An arrow of the state diagram.
@@ -130,7 +140,9 @@ impl LabScreen {
         let history = session.history();
         let view = session.lab().view(session.state());
         let (checkpoint, gates) = live_gates(session);
-        let (path, successes) = path(session);
+        let Trail { path, refusal, accepted } = Trail::of(session);
+        let successes = u32::try_from(accepted.len()).unwrap_or(u32::MAX);
+        let world = session.state();
         let effect = operator.effect(session, history.here());
         let note = last_note(operator, session);
         let decided = note.as_ref().and_then(|note| history.find(note.moment));
@@ -164,7 +176,10 @@ impl LabScreen {
             task: Task::Receive,
             solved: None,
             link: operator.link(session, options),
-            fields: fields::of(&session.state().record),
+            fields: fields::of(&world.record.body, &world.record),
+            candidate_fields: world.request.candidate.as_ref().map(|body| fields::of(body, &world.record)),
+            refusal,
+            accepted,
             view,
         };
         screen.guide = Guide::of(operator, session, &screen);
@@ -213,26 +228,7 @@ fn live_gates(session: &Session) -> (Checkpoint, Vec<LiveGate>) {
     (at, at.gates().iter().map(live).collect())
 }
 
-/// The distinct transitions from the start to here, and how often the handler succeeded.
-fn path(session: &Session) -> (Vec<Transition>, u32) {
-    let history = session.history();
-    let (mut taken, mut successes) = (Vec::new(), 0);
-    for id in history.path() {
-        let Some((before, action)) = history.moment(id).from.as_ref().filter(|(_, action)| action.is_move())
-        else {
-            continue;
-        };
-        for transition in transitions(&session.lab().apply(&history.moment(*before).state, action).events) {
-            successes += u32::from(transition.to == StateName::Succeeded);
-            if !taken.contains(&transition) {
-                taken.push(transition);
-            }
-        }
-    }
-    (taken, successes)
-}
-
-fn transitions(events: &[Event]) -> Vec<Transition> {
+pub(super) fn transitions(events: &[Event]) -> Vec<Transition> {
     let (mut checkpoint, mut refused_by) = (Checkpoint::Receive, None);
     let mut transitions = Vec::new();
     for event in events {

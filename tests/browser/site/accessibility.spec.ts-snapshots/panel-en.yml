@@ -1,3 +1,9 @@
+- group "Actions":
+  - button "Receive"
+  - button "Receive cycle"
+  - button "Hold in DLQ" [disabled]
+  - button "Redrive"
+  - button "Consume"
 - paragraph: Change any gate’s input, then press any action.
 - status "Result":
   - code: HELD:expired
@@ -8,11 +14,6 @@
   - code: "/\\{ \"schema_version\": 2, \"video_id\": \"V-\\d+\"\\}/"
 - group "Actions":
   - button "Write the hold note"
-  - button "Receive"
-  - button "Receive cycle"
-  - button "Hold in DLQ" [disabled]
-  - button "Redrive"
-  - button "Consume"
 - group "Mode":
   - button "Cases"
   - button "Try it with an AI agent"

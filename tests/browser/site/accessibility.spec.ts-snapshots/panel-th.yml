@@ -1,3 +1,9 @@
+- group "คำสั่ง":
+  - button "รับข้อความ"
+  - button "รับจนครบรอบ"
+  - button "Hold ใน DLQ" [disabled]
+  - button "Redrive"
+  - button "Consume"
 - paragraph: ปรับค่าที่ gate ใดก็ได้ แล้วลองกดได้ทุกปุ่ม
 - status "ผลลัพธ์":
   - code: HELD:expired
@@ -8,11 +14,6 @@
   - code: "/\\{ \"schema_version\": 2, \"video_id\": \"V-\\d+\"\\}/"
 - group "คำสั่ง":
   - button "เขียน hold note"
-  - button "รับข้อความ"
-  - button "รับจนครบรอบ"
-  - button "Hold ใน DLQ" [disabled]
-  - button "Redrive"
-  - button "Consume"
 - group "โหมด":
   - button "กรณีศึกษา"
   - button "ลองกับ AI agent"

@@ -19,7 +19,7 @@
     - text: READY in the queue RETRY QUARANTINED waits for you HELD held by a gate SUCCEEDED accepted REDRIVEN sent back
   - region "Redrive gates":
     - list:
-      - listitem: "1. Quarantined Passes: State is QUARANTINED"
+      - listitem: 1. Quarantined In the DLQ
       - listitem:
         - text: 2. Approval
         - radiogroup "Approval":
@@ -40,7 +40,7 @@
           - text: Fixed
         - text: "Passes: Consumer reads v2"
       - listitem:
-        - text: 4. Known effect
+        - text: "4. Known effect Earlier:"
         - radiogroup "Known effect":
           - radio "None" [checked]
           - text: None

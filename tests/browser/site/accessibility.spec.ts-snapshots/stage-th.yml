@@ -16,10 +16,10 @@
     - img "6. ID ของงาน"
     - img "7. เนื้อหา": 7 เนื้อหา
     - img "8. โควตา redrive"
-    - text: READY รอคิว RETRY QUARANTINED รอคุณตรวจ HELD ติด gate SUCCEEDED สำเร็จ REDRIVEN ส่งกลับแล้ว
+    - text: READY รอคิว RETRY QUARANTINED รอคุณตรวจ HELD ติด gate SUCCEEDED ประมวลผลแล้ว REDRIVEN ส่งกลับแล้ว
   - region "Gate ก่อน redrive":
     - list:
-      - listitem: "1. อยู่ใน DLQ ผ่าน: สถานะเป็น QUARANTINED"
+      - listitem: 1. อยู่ใน DLQ อยู่ใน DLQ
       - listitem:
         - text: 2. การอนุมัติ
         - radiogroup "การอนุมัติ":
@@ -40,7 +40,7 @@
           - text: แก้แล้ว
         - text: "ผ่าน: consumer อ่าน v2 ได้"
       - listitem:
-        - text: 4. Side effect
+        - text: "4. Side effect ครั้งก่อน:"
         - radiogroup "Side effect":
           - radio "ไม่เกิด" [checked]
           - text: ไม่เกิด

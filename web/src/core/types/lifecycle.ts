@@ -1,6 +1,14 @@
 // What the core sends of `lifecycle`. `cargo xtask types` writes this file from the Rust types.
 import type { MomentPlace } from './machine.ts';
 
+/** An attempt that the consumer accepted, so that the side effect ran. */
+export type AcceptedAttempt = {
+  /** `receive` for an ordinary delivery, and `consume` after a redrive. */
+  at: Checkpoint;
+  /** The final gates whose input failed at that time, but which nothing checked. */
+  unchecked: Array<Gate>;
+};
+
 /** An action's outcome, with everything that the UI shows next. */
 export type ActedView = {
   /** The action's outcome. */
@@ -63,7 +71,7 @@ export type Answer =
   | 'turned'
   | { refused: Refusal };
 
-/** One top-level field of the stored body, in canonical JSON. */
+/** One top-level field of a body, in canonical JSON. */
 export type BodyField = {
   /** The key, with its quotes. */
   name: string;
@@ -321,6 +329,12 @@ export type LabScreen = {
   link: string | null;
   /** The stored body's top-level fields. Always present, but optional in TypeScript, like `guide`. */
   fields?: Array<BodyField>;
+  /** Those of the candidate body; null if none is offered. */
+  candidate_fields?: Array<BodyField> | null;
+  /** The latest refusal, unless a later move has passed its gates. Unlike `path`, it can lead from HELD to HELD. */
+  refusal?: Transition | null;
+  /** Each attempt that ran the side effect, in order. Always present, but optional in TypeScript, like `guide`. */
+  accepted?: Array<AcceptedAttempt>;
 };
 
 /** The remaining budgets and time to live. */

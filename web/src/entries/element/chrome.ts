@@ -17,6 +17,16 @@ export const chromeStyles = css`
     justify-content: space-between;
     margin-block-end: 0.5rem;
   }
+  header:has(~ [has-bar]) {
+    position: absolute;
+    width: 1px;
+    height: 1px;
+    overflow: hidden;
+    clip-path: inset(50%);
+    & .choices {
+      display: none;
+    }
+  }
   h1 {
     font-size: 1.25rem;
     line-height: 44px;

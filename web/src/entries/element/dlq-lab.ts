@@ -1,6 +1,6 @@
 // The element <dlq-lab lab lang theme level exercise solved predict bare compact subject python start addressed story>: sets language and theme, loads a lab, and shows errors.
 import elements from 'virtual:elements';
-import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { html, LitElement, nothing, type PropertyValues, render, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { chromeStyles } from './chrome.ts';
 import { isExerciseLink } from '../../core/links.ts';
@@ -254,12 +254,22 @@ export class DlqLab extends LitElement {
     this.dispatchEvent(new CustomEvent('dlq-lab-error', { detail, bubbles: true, composed: true }));
   }
 
+  /** Undefined where the page has its own header, or wants none. */
+  get #choices(): TemplateResult | undefined {
+    return this.bare || this.addresses ? undefined : choices(this.language, this.theme, this.#chooseLanguage, this.#chooseTheme);
+  }
+
+  /** The main lab has a bar of its own, whose menu shows the choices in place of the header. */
+  protected override updated(): void {
+    if (this.within && this.#known === 'lifecycle') render(html`<div slot="choices">${this.#choices}</div>`, this.within);
+  }
+
   protected override render(): TemplateResult {
     const { language } = this;
     const text = texts[language];
     const { chrome } = text;
     return html`<div lang=${language} aria-busy=${Boolean(this.beforeReady) && !this.isComplete}>
-      ${this.bare || this.addresses ? nothing : html`<header><h1>DLQ Lab</h1>${choices(language, this.theme, this.#chooseLanguage, this.#chooseTheme)}</header>`}
+      ${this.#choices ? html`<header><h1>DLQ Lab</h1>${this.#choices}</header>` : nothing}
       ${this.trouble
         ? html`<div class="trouble" role="alert">
             <p>${this.trouble.kind === 'failed' ? chrome.failed : chrome.crashed}</p>

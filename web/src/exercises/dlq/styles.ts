@@ -57,6 +57,27 @@ const own = css`
     font-size: 0.85rem;
   }
   @container (width >= 590px) {
+    @media (pointer: fine) {
+      .compact .dock .control-bar button {
+        min-height: 1.75rem;
+        padding-block: 0;
+        & svg {
+          display: none;
+        }
+      }
+    }
+    /* The picker is beside the title, which leaves a row more for the picture. */
+    .brief .lab-heading:has(select) {
+      display: grid;
+      grid-template-columns: minmax(0, 1fr) 16rem;
+      row-gap: 0;
+      & hgroup {
+        display: contents;
+      }
+      & p {
+        grid-area: 2 / 1 / 3 / -1;
+      }
+    }
     .switches fieldset {
       flex-basis: auto;
     }

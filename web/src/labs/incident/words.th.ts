@@ -85,7 +85,7 @@ export const words: IncidentWords = {
     start: 'เปิดดู DLQ',
   },
   stopped: 'ไม่มี error ใหม่แล้ว',
-  counts: { dlq: 'อยู่ใน DLQ', succeeded: 'สำเร็จ', archived: 'Archive แล้ว' },
+  counts: { dlq: 'อยู่ใน DLQ', succeeded: 'ประมวลผลแล้ว', archived: 'Archive แล้ว' },
   other: 'แผนภาพ กติกา และคำสั่งอื่น',
   task: 'ภารกิจ',
   goal: 'หาหลักฐาน แก้ต้นเหตุ แล้วเลือก Redrive, Hold หรือ Archive ให้ครบทุกกลุ่ม โดยไม่ให้มีรายการซ้ำ',

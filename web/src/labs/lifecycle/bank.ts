@@ -3,9 +3,9 @@
 import { css, nothing, type SVGTemplateResult, svg } from 'lit';
 import type { LabScreen } from '../../core/view.ts';
 import type { Geometry, Point } from '../../ui/diagram/geometry.ts';
+import type { Coin } from '../../ui/diagram/marks.ts';
 import { reachesConsumer } from '../../ui/diagram/routes.ts';
 import { arrow, box, centred, label } from '../../ui/diagram/shapes.ts';
-import { type Coin, coinsOf } from './outcome.ts';
 import type { LabWords } from './words.en.ts';
 
 export const bankStyles = css`
@@ -44,6 +44,12 @@ export const bankStyles = css`
   .wide .request {
     --distance: 235px;
   }
+  .column .request {
+    --distance: calc(37cqi - 80px);
+  }
+  .narrow .downstream > .actor {
+    text-anchor: end;
+  }
   @media (prefers-reduced-motion: no-preference) {
     .money:not(.unknown) {
       animation: drop 0.45s;
@@ -70,22 +76,22 @@ export type Exchange = 'none' | 'unreadable' | 'readable' | 'timeout' | 'lookup'
 
 const canRead = ({ view }: LabScreen): boolean => view.final_gates.some(({ gate, passes_now }) => gate === 'schema' && passes_now);
 
-export function exchangeOf(screen: LabScreen): Exchange {
-  if (screen.task === 'done') return coinsOf(screen).length > 1 ? 'repeated' : 'accepted';
+export function exchangeOf(screen: LabScreen, coins: Coin[]): Exchange {
+  if (screen.accepted?.length && (screen.task === 'done' || screen.effect !== 'none')) return coins.length > 1 ? 'repeated' : 'accepted';
   if (screen.effect !== 'none') return screen.effect === 'unknown' ? 'timeout' : 'lookup';
   if (!screen.path.some(reachesConsumer)) return 'none';
   return canRead(screen) ? 'readable' : 'unreadable';
 }
 
-function remark(words: string, tone: string, { name, consumer: [[x, y], size] }: Geometry): SVGTemplateResult {
-  const [left, width] = [x + size / 2 + 10, name === 'wide' ? 170 : 120];
+function remark(words: string, tone: string, { name, scale, consumer: [[x, y], size] }: Geometry): SVGTemplateResult {
+  const [left, width] = [x + size / 2 + 10, name === 'wide' ? Math.round(170 * scale) : 120];
   return svg`<path class="remark" d="M${left - 8} ${y}l9-6v12z" />${box([left, y - 15, width, 30], 8, 'remark')}${label([left + width / 2, y + 4.5], words, tone)}`;
 }
 
-function call(exchange: Exchange, { name, consumer, bank: [[bankX], bankSize] }: Geometry, { bank }: LabWords): unknown {
+function call(exchange: Exchange, { name, scale, consumer, bank: [[bankX], bankSize] }: Geometry, { bank }: LabWords): unknown {
   const [[x, y], size] = consumer;
   const [left, right] = [x + size / 2 + 8, bankX - bankSize / 2 - 6];
-  const [middle, up, down] = [(left + right) / 2, y - (name === 'wide' ? 14 : 9), y + (name === 'wide' ? 20 : 18)];
+  const [middle, up, down] = [(left + right) / 2, y - (name === 'wide' ? 14 * scale : 9), y + (name === 'wide' ? 20 : 18)];
   if (exchange === 'none') return arrow(`M${left} ${y}H${right}`, 'idle');
   const isRepeat = exchange === 'repeating' || exchange === 'repeated';
   const request = exchange === 'lookup' ? bank.lookup : isRepeat ? bank.again : bank.request;
@@ -96,15 +102,17 @@ function call(exchange: Exchange, { name, consumer, bank: [[bankX], bankSize] }:
 }
 
 /** There is room for two, and the number above the picture counts them all. */
-function money(coins: Coin[], isHarm: boolean, { name, bank: [[x, y]] }: Geometry, { bank }: LabWords): unknown[] {
+function money(coins: Coin[], isHarm: boolean, { name, scale, bank: [[x, y]] }: Geometry, { bank }: LabWords): unknown[] {
   const shown = coins.slice(-2);
-  return shown.map((kind, index) => {
-    const at: Point = name === 'wide' ? [x + 72 + index * 62, y + 4] : [x + (index - (shown.length - 1) / 2) * 29, y + 36];
+  const radius = name === 'wide' ? Math.max(16, 18 * scale) : 13;
+  return shown.map(({ cause, isUnknown }, index) => {
+    const at: Point = name === 'wide' ? [x + (72 + index * 68) * scale, y + 4] : [x + (index - (shown.length - 1) / 2) * 29, y + 36];
     const isExtra = isHarm && index === shown.length - 1;
-    const caption = name === 'wide' && (coins.length > 1 || kind === 'happened') ? bank.coins[kind] : '';
-    return svg`<g transform="translate(${at.join(' ')})"><g class="money ${kind === 'unknown' ? kind : isExtra ? 'extra' : ''}">
-      <circle r=${name === 'wide' ? 18 : 13} />${label([0, 4.5], kind === 'unknown' ? '?' : bank.amount)}
-    </g>${label([0, 36], caption)}</g>`;
+    const isEarlier = cause === 'earlier' || (cause === 'timeout' && !isUnknown);
+    const caption = name === 'wide' && (coins.length > 1 || isEarlier) ? bank.coins[cause] : '';
+    return svg`<g data-coin=${cause} transform="translate(${at.join(' ')})"><g class="money ${isUnknown ? 'unknown' : isExtra ? 'extra' : ''}">
+      <circle r=${radius} />${label([0, 4.5], isUnknown ? '?' : bank.amount)}
+    </g>${label([0, radius * 2], caption)}</g>`;
   });
 }
 
@@ -125,7 +133,7 @@ export function downstream({ exchange, coins, isHarm }: Downstream, { view }: La
   if (!coins) return remarked || nothing;
   const [[, top], height] = geometry.consumer;
   // The narrow picture ends right after the bank.
-  const name: Point = [geometry.name === 'wide' || bank.amount ? x : x - 10, top - height / 2 - 4];
+  const name: Point = [geometry.name === 'wide' ? x : x + size / 2, top - height / 2 - 4];
   return svg`<g class="downstream" data-exchange=${exchange}>
     ${remarked || call(exchange, geometry, words)}${label(name, bank.name, 'actor')}
     ${centred(bank.amount ? 'bank' : 'database', [x, y], size)}${money(coins, isHarm, geometry, words)}

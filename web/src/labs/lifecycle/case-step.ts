@@ -3,17 +3,22 @@ import type { TemplateResult } from 'lit';
 import type { Gate, LabScreen } from '../../core/view.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
+import type { Staging } from '../../ui/diagram/marks.ts';
 import type { DockOptions } from '../../ui/dock.ts';
 
-export interface CaseStep {
+export interface CaseStep extends Staging {
   /** The title and the instruction. */
   task?: readonly string[] | undefined;
   /** The task introduces the lab. */
   isOpening?: boolean;
   /** The run follows a case, so the screen has only what the case needs: one button, and no result without a verdict. */
   isStory?: boolean;
-  /** The gates are dashed, because nothing runs them. */
-  hasNoGates?: boolean;
+  /** The gates' inputs belong to the case, so they are readings and not controls. */
+  hasReadings?: boolean;
+  /** The learner was told that there are no gates, but a right redrive plays with them. */
+  checksChoice?: boolean;
+  /** The redrive sends a copy, while the original stays in RETRY. */
+  sendsCopy?: boolean;
   /** The outcome is harm, even without a second side effect. */
   isHarm?: boolean;
   forward?: LabAction;
@@ -28,7 +33,7 @@ export interface CaseStep {
   /** Replaces the description of the last command. */
   result?: Announcement;
   /** The document to decide on. It replaces the gates' controls, and `spoken` is announced with the task. */
-  evidence?: { card: TemplateResult; spoken: string; isTimeout: boolean } | undefined;
+  evidence?: { card: TemplateResult; spoken: string } | undefined;
   /** The outcome of a redrive without checks. The picture shows it, while the gates keep the inputs of the decision. */
   unchecked?: LabScreen | undefined;
   /** The options that answer `due`. They hide the gates' controls. */

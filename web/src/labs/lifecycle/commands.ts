@@ -20,10 +20,10 @@ const commands: Record<Command, (context: LabContext) => void> = {
   receive_cycle: (context) => move('receive_cycle', context),
   redrive: (context) => move('redrive', context),
   consume: (context) => move('consume', context),
-  hold: ({ run, allows, focusOn, caseName, isOnSite }) => {
+  hold: ({ run, allows, focusOn, caseName, isOnSite, hasControlsInPicture }) => {
     if (allows('hold')) run.hold();
     // An embedded case goes on above the note, and scrolling to that would hide the diagram.
-    focusOn(caseName && !isOnSite ? '.task' : '.decision h3');
+    focusOn(caseName && !isOnSite && !hasControlsInPicture ? '.task' : '.decision h3');
   },
   tick: ({ run, allows }) => allows('clock') && run.desk.act('tick'),
   back: ({ undo }) => undo?.(),

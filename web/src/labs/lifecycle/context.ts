@@ -40,6 +40,10 @@ export interface LabContext {
   isUntouched: boolean;
   /** The open case or mode, without its number. */
   entryTitle: string | undefined;
+  /** "Case 2 of 6"; undefined outside those six. */
+  caseNumber: string | undefined;
+  /** The anchor of the case that was open last. */
+  lastCase: string;
   travel: Travel;
   /** False while the next outcome must not be given away. */
   showsNext: boolean;
@@ -53,13 +57,18 @@ export interface LabContext {
   /** True until the result of an action is painted; history and panels follow it. */
   isPainting: boolean;
   compact: boolean;
-  hasPinnedDock: boolean;
+  /** In a host page, the lab has its own bar, with Undo, Reset and Share. */
+  hasBar: boolean;
+  /** In a host page's text column, the wide diagram is fitted to the column. */
+  isColumn: boolean;
+  /** Each gate's control is under that gate, and not in a list. */
+  hasControlsInPicture: boolean;
   /** A page can have several compact exercises, whose sections must not be landmarks with equal names. */
   sectionRole: 'group' | undefined;
   /** The lab is in the picture of a stop, and its dock in the panel. */
   isOnSite: boolean;
   hasStoryColumn: boolean;
-  /** The gates, or a replay's slot, are beside the diagram. */
+  /** A replay's slot is beside the diagram. */
   hasColumns: boolean;
   /** The gates' controls are rows below the picture. */
   isNarrow: boolean;

@@ -1,12 +1,12 @@
 // The control that changes each gate's input.
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
-import type { Action, Gate, LiveGate } from '../../core/view.ts';
-import { redriveGateOf } from '../../ui/gate-number.ts';
+import type { Action, Gate } from '../../core/view.ts';
 import { icon } from '../../ui/icon.ts';
 import { segments } from '../../ui/segments.ts';
 import type { LabControl } from './allowed.ts';
 import type { LabContext } from './context.ts';
+import { readingOf } from './gate-readings.ts';
 import { keyOf } from './keys.ts';
 
 const PENCIL = 'M4 20l1-4L16 5l3 3L8 19zM14 7l3 3';
@@ -69,13 +69,15 @@ function clock({ screen: { view }, run: { desk }, text, words }: LabContext, isS
     /><span class="reading" aria-hidden="true">${words.inputs.age(Math.max(0, Number(shown) - born), view.policy.ttl)}</span>${isStory ? nothing : tick}`;
 }
 
+/** The gate's sentence has the same for screen readers. */
+export const reading = (gate: Gate, context: LabContext): unknown =>
+  html`<span class="reading" aria-hidden="true">${readingOf(gate, context).map((line) => html`<span>${line}</span> `)}</span>`;
+
 /** A case has no +1 and no editor. */
-export function gateInput({ gate: checked, passes }: LiveGate, context: LabContext, isStory: boolean): unknown {
+export function gateInput(gate: Gate, context: LabContext, isStory: boolean): unknown {
   const { screen, run, allows, text, openDialog } = context;
   const { inputs } = context.words;
   const { record, request } = screen.view;
-  const gate = redriveGateOf(checked);
-  const reading = (words: string) => html`<span class="reading" aria-hidden="true">${words}</span>`;
   const name = text.gates.names[gate];
   const option = (label: string, isOn: boolean, action: Action) => ({ label, isOn, select: () => run.desk.act(action) });
   const original = (isSame: boolean, restore: Action, change: Action) =>
@@ -93,11 +95,14 @@ export function gateInput({ gate: checked, passes }: LiveGate, context: LabConte
     }
     case 'known_effect':
       if (!allows('effect')) return nothing;
-      return segments('radio', name, [
-        option(inputs.effects.none, screen.effect === 'none', { effect_unknown: false }),
-        option(inputs.effects.unknown, screen.effect === 'unknown', { effect_unknown: true }),
-        { label: inputs.effects.happened, isOn: screen.effect === 'happened', select: run.effectHappened },
-      ]);
+      return [
+        html`<span class="caption">${inputs.earlier}</span>`,
+        segments('radio', name, [
+          option(inputs.effects.none, screen.effect === 'none', { effect_unknown: false }),
+          option(inputs.effects.unknown, screen.effect === 'unknown', { effect_unknown: true }),
+          { label: inputs.effects.happened, isOn: screen.effect === 'happened', select: run.effectHappened },
+        ]),
+      ];
     case 'age':
       return allows('clock') ? clock(context, isStory) : nothing;
     case 'identity': {
@@ -111,12 +116,7 @@ export function gateInput({ gate: checked, passes }: LiveGate, context: LabConte
           ? html`<button aria-label=${inputs.edit} title=${inputs.edit} @click=${() => openDialog('editor')}>${icon(PENCIL)}</button>`
           : nothing,
       ];
-    case 'quarantined': {
-      const hasLeft =
-        screen.path.some(({ at, refused_by }) => at === 'redrive' && !refused_by) && (!passes || screen.checkpoint === 'consume');
-      return reading(inputs.dlq[hasLeft ? 'left' : passes ? 'inside' : 'notYet']);
-    }
-    case 'redrive_budget':
-      return reading(text.facts.redrives(record.redrives, screen.view.policy.redrive_budget));
+    default:
+      return reading(gate, context);
   }
 }

@@ -1,15 +1,16 @@
 // The eight gates' inputs and controls. They keep their places at every checkpoint.
 import { html, nothing, type TemplateResult } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
-import type { Gate, GateRow, LabScreen, LiveGate } from '../../core/view.ts';
+import type { Gate, GateRow, LiveGate } from '../../core/view.ts';
 import { numberedName } from '../../ui/diagram/gate-row.ts';
-import { wide } from '../../ui/diagram/geometry.ts';
+import { marksOf } from '../../ui/diagram/marks.ts';
 import { redriveGateOf } from '../../ui/gate-number.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
 import type { CaseStep } from './case-step.ts';
 import type { LabContext } from './context.ts';
 import { fact } from './facts.ts';
-import { gateInput, hasControl, showsWholeInput } from './gate-inputs.ts';
+import { gateInput, hasControl, reading, showsWholeInput } from './gate-inputs.ts';
+import { readingOf } from './gate-readings.ts';
 import type { Last } from './result.ts';
 
 /** By the action's name. The remaining actions change the body. */
@@ -35,16 +36,35 @@ export function changedGate(last: Last): Gate | undefined {
 export const isFolded = ({ isOnSite, isNarrow }: LabContext, step: CaseStep | undefined): boolean =>
   isOnSite && isNarrow && Boolean(step?.isStory);
 
-/** After a redrive, the three gates that are not checked again keep the input that they passed with. */
-const liveGate = (row: GateRow, { gates }: LabScreen): LiveGate =>
-  gates.find(({ gate }) => redriveGateOf(gate) === row.gate) ?? { ...row, passes: row.verdict === 'passed', is_off: row.verdict === 'off' };
-
 /** Gate 3 names the first of its two inputs that fails, so that it fits one line. */
 function describeInput({ gate, fact: input }: LiveGate, { screen, text, words }: LabContext): string {
   if (gate === 'known_effect') return words.effects[screen.effect];
+  if ('body' in input && input.body.stored && input.body.candidate === false) return words.candidateDiffers;
   if (!('remediation' in input) || input.remediation.of_candidate) return fact(input, text);
   const { schema, covered, fixed } = input.remediation;
   return covered && !fixed ? words.notMarkedFixed : text.facts.schema(schema, covered);
+}
+
+type Status = [verdict: keyof LabContext['words']['verdicts'] | undefined, sentence: string];
+
+function statusOf(row: GateRow, context: LabContext): Status {
+  const { screen, words } = context;
+  const live = screen.gates.find(({ gate }) => redriveGateOf(gate) === row.gate);
+  const isOff = live?.is_off ?? row.verdict === 'off';
+  const own = readingOf(row.gate, context).join(row.gate === 'remediation' ? '\n' : ' ');
+  // After a redrive, three gates are not checked again, so their inputs may have changed since.
+  if (!live)
+    return isOff ? ['off', own] : [undefined, row.verdict === 'passed' && showsWholeInput(row.gate, context) ? words.passedBefore : own];
+  // Whether the consumer can read the message is gate 3's verdict.
+  if (row.gate === 'remediation' && !context.showsNext)
+    return [isOff ? 'off' : undefined, `${words.inputs.version(screen.view.record.body.schema)}\n${own}`];
+  const passes = live.gate === screen.refusal?.refused_by ? 'wouldPass' : 'passes';
+  // The gate's own mark is then still that of the redrive.
+  const fails = screen.checkpoint === 'consume' ? 'failsAgain' : 'fails';
+  if (row.gate !== 'quarantined') return [isOff ? 'off' : live.passes ? passes : fails, describeInput(live, context)];
+  // The core judges the gates as they would be after going back, but this one is about where the message is now.
+  const { is } = marksOf(screen).quarantine;
+  return [isOff ? 'off' : is === 'inside' ? 'passes' : is === 'held' ? undefined : 'fails', own];
 }
 
 /** Nothing has a verdict while the learner must find it, or before the message has reached the DLQ. */
@@ -57,54 +77,56 @@ function hasVerdicts({ screen, showsNext, isFree }: LabContext, step: CaseStep |
 function decidingGate(context: LabContext, step: CaseStep | undefined): Gate | undefined {
   const { screen } = context;
   if (step?.unchecked && step.gate) return redriveGateOf(step.gate);
-  const refused = screen.can_rewind ? screen.path.at(-1)?.refused_by : undefined;
+  const { refused_by } = screen.refusal ?? {};
+  if (refused_by) return redriveGateOf(refused_by);
   const blocking = step?.why ? screen.guide?.blocked_by : undefined;
-  const next = hasVerdicts(context, step) ? (step?.gate ?? blocking ?? screen.forecasts[0]?.transition.refused_by) : undefined;
-  const gate = next ?? refused;
+  const gate = hasVerdicts(context, step) ? (step?.gate ?? blocking ?? screen.forecasts[0]?.transition.refused_by) : undefined;
   return gate ? redriveGateOf(gate) : undefined;
 }
 
-interface Marks {
+interface Emphasis {
   deciding: Gate | undefined;
   /** The gates whose sentence is visible. */
   explained: unknown[];
   inView: Gate | undefined;
 }
 
-function item(row: GateRow, { deciding, explained, inView }: Marks, context: LabContext, step: CaseStep | undefined): TemplateResult {
-  const { screen, text, words, point } = context;
+function item(row: GateRow, { deciding, explained, inView }: Emphasis, context: LabContext, step: CaseStep | undefined): TemplateResult {
+  const { text, words, point } = context;
   const { gate } = row;
-  const live = liveGate(row, screen);
+  const [judged, sentence] = statusOf(row, context);
   const isJudged = hasVerdicts(context, step) || gate === deciding;
-  const verdict = live.is_off ? 'off' : !isJudged || step?.hasNoGates ? undefined : live.passes ? 'passes' : 'fails';
+  const verdict = judged === 'off' || (isJudged && !step?.hasNoGates) ? judged : undefined;
   const isSpelled = !showsWholeInput(gate, context);
   const kinds = { decides: gate === deciding, explained: explained.includes(gate) && !isSpelled, spelled: isSpelled };
   // Rendering during an input's click would restore its `checked`, and so cancel its change event.
   const onClick = ({ target }: Event) => target instanceof HTMLInputElement || point(gate);
   return html`<li class="gate ${classMap(kinds)}" data-gate=${gate} @click=${onClick} @keyup=${() => point(gate)} ${keepInView(gate === inView)}>
     <b>${numberedName(gate, text.gates.names)}</b>
-    <span class="inputs">${gateInput(live, context, Boolean(step?.isStory))}</span>
-    <small class="status">${verdict ? html`<span class="verdict ${verdict}">${words.verdicts[verdict]}:</span> ` : nothing}${describeInput(live, context)}</small>
+    <span class="inputs">${step?.hasReadings ? reading(gate, context) : gateInput(gate, context, Boolean(step?.isStory))}</span>
+    <small class="status">${verdict ? html`<span class="verdict ${verdict}">${words.verdicts[verdict]}:</span> ` : nothing}${sentence}</small>
   </li>`;
 }
 
-export function gateList(latest: LabContext, step?: CaseStep): TemplateResult {
+/** `isListed` selects some of the gates, where the list is in two parts. */
+export function gateList(latest: LabContext, step?: CaseStep, isListed?: (gate: Gate) => boolean): TemplateResult {
   // After an unchecked redrive, the inputs follow the picture, but gate 4 keeps what was known at the decision.
-  const result = step?.unchecked ? { ...step.unchecked, effect: latest.screen.effect, gates: latest.screen.gates } : latest.screen;
+  const result = step?.unchecked ? { ...step.unchecked, effect: latest.screen.effect } : latest.screen;
   const context = { ...latest, screen: latest.travel.before ?? result };
   const { screen, run, text, pointed, travel } = context;
   const deciding = travel.leg ? undefined : decidingGate(context, step);
   const folded = isFolded(context, step);
   const changed = changedGate(run.last);
-  const refusing = step?.isStory && !screen.can_rewind ? undefined : deciding;
+  const refusing = step?.isStory && !screen.refusal ? undefined : deciding;
   // The wide picture has one line for a sentence. In rows, removing one would move the controls below it.
-  const explained = context.geometry === wide ? [pointed ?? refusing] : [pointed, refusing];
+  const explained = context.hasControlsInPicture ? [pointed ?? refusing] : [pointed, refusing];
   // An outcome makes the panel taller, which leaves room for the picture alone.
   const isWaiting = context.allowed && context.isNarrow && !screen.can_rewind && screen.task !== 'done';
   const awaited = isWaiting ? screen.view.redrive_gates.find(({ gate }) => hasControl(gate, context))?.gate : undefined;
-  const marks = { deciding, explained, inView: run.predictions.question ? undefined : folded ? deciding : (changed ?? awaited) };
+  const emphasis = { deciding, explained, inView: run.predictions.question ? undefined : folded ? deciding : (changed ?? awaited) };
+  const rows = screen.view.redrive_gates.filter(({ gate }) => isListed?.(gate) ?? true);
   const kinds = { idle: context.isOpening, folded };
-  return html`<section class="side gates ${classMap(kinds)}" role=${context.sectionRole ?? nothing} aria-label=${text.gates.title}>
-    <ol>${screen.view.redrive_gates.map((row) => item(row, marks, context, step))}</ol>
+  return html`<section class="side gates ${classMap(kinds)}" role=${isListed ? 'group' : (context.sectionRole ?? nothing)} aria-label=${text.gates.title}>
+    <ol>${rows.map((row) => item(row, emphasis, context, step))}</ol>
   </section>`;
 }

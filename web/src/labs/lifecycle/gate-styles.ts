@@ -28,6 +28,7 @@ export const gateStyles = css`
     font-size: 1em;
     color: var(--ink-soft);
     overflow-wrap: anywhere;
+    white-space: pre-line;
   }
   .gate.spelled:not(:has(.inputs > *)) {
     & .inputs {
@@ -88,8 +89,30 @@ export const gateStyles = css`
     }
   }
   .reading {
+    display: flex;
+    flex-wrap: wrap;
+    column-gap: var(--space-2);
     padding-inline: var(--space-1);
     color: var(--ink-soft);
+  }
+  /* In a row, it is below the gate's name. */
+  .gate .caption {
+    position: absolute;
+    inset: 1.625rem auto auto 1.125rem;
+    font-size: var(--text-xs);
+    color: var(--ink-soft);
+  }
+  .gate:has(.caption) b {
+    align-self: start;
+  }
+  .board > .gates:first-child .gate {
+    padding-block: 0;
+  }
+  @container (width < 600px) {
+    /* An exercise's few controls come first. */
+    .run.on-site:not(.full) .gate:has(input, button) {
+      order: -1;
+    }
   }
   /* The row that is being used stays, also when its gate is no longer in question. */
   .folded .gate:not(.decides, .explained, :focus-within, :hover),
@@ -112,21 +135,15 @@ export const gateStyles = css`
       margin-block-start: -1px;
     }
   }
-  @container (width < 600px) {
-    /* An exercise's few controls come first. */
-    .run:not(.full, .tiled) .gate:has(input, button) {
-      order: -1;
-    }
-  }
-  @container (600px <= width < 800px) {
-    .board:not(.columns) .gates:not(.folded) ol {
+  @container (width >= 600px) {
+    .board:not(.columns) .gates:not(.folded, .wide-stage *) ol {
       grid-template-columns: minmax(0, 8fr) minmax(0, 7fr);
       column-gap: var(--space-2);
     }
   }
   /* The columns are the diagram's: 32 of its 896 units come before the first gate's. */
   .wide-stage .gates {
-    min-height: 6.75rem;
+    min-height: var(--controls-height);
     & ol {
       position: relative;
       grid-template-columns: repeat(8, minmax(0, 1fr));
@@ -160,6 +177,13 @@ export const gateStyles = css`
       padding: var(--space-1) 0;
       line-height: 1.4;
     }
+    & .reading {
+      flex-direction: column;
+    }
+    & .caption {
+      position: static;
+      line-height: 1.35;
+    }
     & .inputs {
       flex-direction: column;
       gap: 0;
@@ -170,6 +194,30 @@ export const gateStyles = css`
     }
     & [type='range'] {
       flex: none;
+    }
+  }
+  /* A mouse needs only 24 px, which leaves the height to the picture. */
+  @media (pointer: fine) {
+    .wide-stage .gates .inputs {
+      & :is(label, button, [type='range']) {
+        height: 24px;
+        min-height: 0;
+      }
+      & label {
+        border-width: 1px;
+      }
+      & [type='radio'] {
+        inset: -1px;
+        width: calc(100% + 2px);
+        height: calc(100% + 2px);
+      }
+      & .selected:where(:not(:focus-visible)) {
+        outline-offset: -2px;
+      }
+      & button {
+        margin-block-start: 2px;
+        line-height: 1;
+      }
     }
   }
 `;

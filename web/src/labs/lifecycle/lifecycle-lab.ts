@@ -5,7 +5,8 @@ import { guard } from 'lit/directives/guard.js';
 import { isTourLink } from '../../core/links.ts';
 import type { Gate, LabScreen, StateName } from '../../core/view.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
-import { narrow, wide } from '../../ui/diagram/geometry.ts';
+import { COLUMN_SIZES, column } from '../../ui/diagram/column.ts';
+import { type Geometry, narrow, wide } from '../../ui/diagram/geometry.ts';
 import { FocusReturn } from '../../ui/focus-return.ts';
 import { LabShell } from '../../ui/lab-shell.ts';
 import type { Menu } from '../../ui/picker.ts';
@@ -16,8 +17,8 @@ import { isOver, RESUME, savedAnchor } from './cases/progress.ts';
 import type { LabContext, Tools } from './context.ts';
 import { LifecycleEngine } from './lifecycle-client.ts';
 import { asksTimeout, optionsIn } from './link-options.ts';
-import { entryOf, FORM, firstEntry, isCustom, modeEntries } from './menu.ts';
-import { exerciseMode, reachesGates, usesGateControls } from './modes/exercise.ts';
+import { entryOf, FIRST_CASE, FORM, firstEntry, isCustom, modeEntries } from './menu.ts';
+import { exerciseMode } from './modes/exercise.ts';
 import { firstStep, mainMode } from './modes/main.ts';
 import { replayMode } from './modes/replay.ts';
 import type { DialogName, PanelName } from './panels.ts';
@@ -31,6 +32,9 @@ import { labWords } from './words.en.ts';
 
 /** The widths in pixels from which the wide diagram fits, a side panel fits beside the narrow one, and beside the wide one. */
 const WIDTHS = { wide: 800, compactColumns: 600, columns: 730, wideColumns: 1320 };
+
+/** In pixels: the lab's width in a frame of 600, which has a text column's layout, and the border and padding around the diagram there. */
+const COLUMN = { width: 584, frame: 32 };
 
 /** The next action. */
 const NEXT =
@@ -134,12 +138,32 @@ export class LifecycleLabElement extends LabShell {
     return this.#isFree && (!this.compact || this.story || isTourLink(this.start.link) || this.#run.anchor !== undefined);
   }
 
+  get #isColumn(): boolean {
+    return this.geometry.scale < 1;
+  }
+
+  /** A compact lab without cases has no height to spare on a phone. */
+  get #hasBar(): boolean {
+    return this.#isFree && !layoutOf(this) && !this.isNested && (this.#isColumn || this.#hasCases);
+  }
+
+  /** In a text column, a finger needs larger controls than fit under the gates, and a pinned dock would cover them. */
+  get #hasControlsInPicture(): boolean {
+    if (this.#isColumn) return !this.hasPinnedDock && !matchMedia('(pointer: coarse)').matches;
+    return this.geometry === wide && !this.hasColumns;
+  }
+
+  #geometryFor(width: number): Geometry {
+    const size = COLUMN_SIZES[this.compact && this.allowed ? 'low' : 'usual'];
+    if (this.mode === 'operate' && !layoutOf(this)) return width >= COLUMN.width ? column(width - COLUMN.frame, size) : narrow;
+    return width >= (this.hasColumns ? WIDTHS.wideColumns : WIDTHS.wide) ? wide : narrow;
+  }
+
   #fit(width: number): void {
-    const hasSide = this.mode === 'replay' || (this.compact && !this.#isFree && reachesGates(this.allowed));
-    const isHostedExercise = !layoutOf(this) && usesGateControls(this.allowed) && width >= WIDTHS.compactColumns && width < WIDTHS.wide;
-    this.hasColumns = isHostedExercise || (hasSide && width >= (this.compact ? WIDTHS.compactColumns : WIDTHS.columns));
-    const geometry = width >= (this.hasColumns ? WIDTHS.wideColumns : WIDTHS.wide) ? wide : narrow;
-    if (geometry !== this.geometry) this.#travel.skip();
+    this.hasColumns = this.mode === 'replay' && width >= (this.compact ? WIDTHS.compactColumns : WIDTHS.columns);
+    const geometry = this.#geometryFor(width);
+    if (geometry.size.join() === this.geometry.size.join()) return;
+    this.#travel.skip();
     this.geometry = geometry;
   }
 
@@ -228,6 +252,8 @@ export class LifecycleLabElement extends LabShell {
     if (changed.has('subject')) run.setOptions({ isAgent: this.subject === 'agent' });
     if (changed.has('start')) this.#openStart();
     if (run.screen && run.count !== this.#shown) this.#onResult();
+    // The element around the lab then leaves out its own header, unless the lab has failed to load.
+    this.toggleAttribute('has-bar', this.#hasBar && (Boolean(run.screen) || !this.hasLoaded));
   }
 
   #onResult(): void {
@@ -310,11 +336,15 @@ export class LifecycleLabElement extends LabShell {
       ...{ isFreePlay, isOpening, showsNext, mode: this.mode },
       isUntouched: isOpening && run.last === 'start' && Boolean(layoutOf(this)),
       entryTitle: this.cases?.title,
+      caseNumber: this.cases ? this.cases.number : isOpening && !options.isAgent ? labWords[language].menu.number(1) : undefined,
+      lastCase: this.cases?.lastCase ?? FIRST_CASE,
       travel: this.#travel,
       hasStoryColumn: Boolean(layoutOf(this)?.hasColumn),
       isNarrow: geometry === narrow && !hasColumns,
       openEntry: this.#openEntry,
-      hasPinnedDock: this.hasPinnedDock,
+      hasBar: this.#hasBar,
+      isColumn: this.#isColumn,
+      hasControlsInPicture: this.#hasControlsInPicture,
       isOnSite: Boolean(layoutOf(this)),
       experiment: { isOpen: this.isExperimenting, onToggle: (isOpen) => Object.assign(this, { isExperimenting: isOpen }) },
       sectionRole: compact && allowed ? 'group' : undefined,

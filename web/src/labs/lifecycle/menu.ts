@@ -21,7 +21,7 @@ export function entryOf({ home, options }: LabRun): string | undefined {
   return options.isAgent ? AGENT : FIRST_CASE;
 }
 
-export const firstEntry = ({ menu }: LabWords): MenuEntry => ({ id: FIRST_CASE, title: menu.numbered(1, menu.first) });
+export const firstEntry = ({ menu }: LabWords): MenuEntry => ({ id: FIRST_CASE, title: `${menu.number(1)}: ${menu.first}` });
 
 export const modeEntries = ({ home }: LabRun, { menu, modes }: LabWords): MenuEntry[] => [
   { id: AGENT, title: menu.agent, group: modes.agent },

@@ -1,7 +1,6 @@
 // Receive, Hold in DLQ, Redrive and Consume in the control bar: which are shown and enabled.
 import type { Move, MoveView } from '../../core/view.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
-import { narrow } from '../../ui/diagram/geometry.ts';
 import { controlOf } from './commands.ts';
 import type { LabContext } from './context.ts';
 
@@ -40,7 +39,7 @@ export function moveButtons(context: LabContext, primary: Move | 'hold' | undefi
       ...moveAction(name, context),
       isPrimary: name === primary,
       // In a narrow bar, Redrive would appear under the finger that is tapping Receive.
-      isEnabled: allowed ? starts_here : is_offered && (name === first || geometry !== narrow),
+      isEnabled: allowed ? starts_here : is_offered && (name === first || geometry.name !== 'narrow'),
     }),
   );
   const hold = { ...moveAction('hold', context), isPrimary: primary === 'hold', isEnabled: screen.can_hold };

@@ -1,6 +1,5 @@
 // The number above the picture: what the customer has paid, or how often the side effect ran.
 import { css, html, type TemplateResult } from 'lit';
-import type { LabScreen } from '../../core/view.ts';
 import { BAHT } from '../../ui/text/money.ts';
 import type { LabWords } from './words.en.ts';
 
@@ -23,6 +22,9 @@ export const outcomeStyles = css`
     &.bad b {
       color: var(--held);
     }
+    &.doubtful b {
+      color: var(--aside);
+    }
     &.good b {
       color: var(--pass);
     }
@@ -35,18 +37,18 @@ export const outcomeStyles = css`
   }
 `;
 
-export type Coin = keyof LabWords['bank']['coins'];
-
-/** One for each time that the side effect ran or may have, the earlier attempt's first. The core has no total while that one is unknown. */
-export function coinsOf({ effect, charged, task, view }: LabScreen): Coin[] {
-  const earlier = effect === 'none' ? [] : [effect];
-  const processed = charged === null ? Number(task === 'done') : charged - earlier.length;
-  return [...earlier, ...Array<Coin>(processed).fill('delivery').fill('redrive', 0, view.record.redrives)];
+interface Total {
+  /** Null while it is unknown, or must not be shown. */
+  count: number | null;
+  isHarm: boolean;
+  /** The side effect ran although an input that nothing checked had failed. */
+  isDoubtful: boolean;
+  /** The only call so far has had no reply. */
+  isUnrecorded: boolean;
 }
 
-/** `count` is null while it is unknown, or must not be shown. */
-export function outcome(count: number | null, isHarm: boolean, isTimeout: boolean, { bank }: LabWords): TemplateResult {
+export function outcome({ count, isHarm, isDoubtful, isUnrecorded }: Total, { bank }: LabWords): TemplateResult {
   const value = count === null ? '?' : count * Number(bank.amount || 1);
-  const tone = count === null ? '' : isHarm || count > 1 ? 'bad' : count === 1 ? 'good' : '';
-  return html`<p class="outcome ${tone}"><b>${bank.amount && BAHT}${value}</b> <span>${isTimeout ? bank.unrecorded : bank.total}</span></p>`;
+  const tone = count === null ? '' : isHarm || count > 1 ? 'bad' : isDoubtful ? 'doubtful' : count === 1 ? 'good' : '';
+  return html`<p class="outcome ${tone}"><b>${bank.amount && BAHT}${value}</b> <span>${isUnrecorded ? bank.unrecorded : bank.total}</span></p>`;
 }

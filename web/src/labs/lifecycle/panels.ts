@@ -72,7 +72,7 @@ export const panelStyles = css`
   .editor {
     width: 36rem;
   }
-  @container (600px <= width < 800px) {
+  @container (width >= 584px) {
     /* A prediction takes the place of the diagram until it is answered, and the decision note that of the gates. */
     .compact .stage:has(.question) .scene {
       display: none;
@@ -103,7 +103,7 @@ export const panelStyles = css`
     @media screen {
       .tiled .card.decision {
         box-sizing: border-box;
-        height: 12rem;
+        height: 10.5rem;
         overflow: auto;
         scroll-padding-block: 2rem;
       }
@@ -115,7 +115,7 @@ export const panelStyles = css`
     }
   }
   @media print {
-    :host([printing]) :is(.lab-heading, .stage:not(:has(.decision)), .stage > :not(.decision), .message-card, .modes, .dock, .below, .decision > .buttons button) {
+    :host([printing]) :is(.lab-heading, .lab-bar, .stage:not(:has(.decision)), .stage > :not(.decision), .message-card, .modes, .dock, .below, .decision > .buttons button) {
       display: none;
     }
     :host([printing]) .board {

@@ -2,6 +2,7 @@
 import type { Refused } from '../../core/refused.ts';
 import type { Action, Answer, Forecast, HoldView, LabScreen, MomentView } from '../../core/view.ts';
 import type { Announcement } from '../../ui/answer.ts';
+import { marksOf } from '../../ui/diagram/marks.ts';
 import type { Text } from '../../ui/text/en.ts';
 import { answerCode, codeOf } from './code.ts';
 import { stepName } from './steps.ts';
@@ -39,15 +40,27 @@ function sinceRefusal({ guide }: LabScreen, words: LabWords): string {
 }
 
 /** Names a side effect that ran twice, or may have; empty otherwise. */
-function duplicate({ charged, task, path }: LabScreen, words: LabWords): string {
-  if (task !== 'done' || charged === 1) return '';
-  const what = charged === null ? words.duplicate.possible : words.duplicate.certain;
-  return path.some(({ at }) => at === 'consume') ? what : `${what} ${words.duplicate.atReceive}`;
+function duplicate({ charged, effect, accepted }: LabScreen, words: LabWords): string {
+  const last = accepted?.at(-1);
+  if (charged === 1 || !last) return '';
+  const { possible, certain, atReceive, foundLater } = words.duplicate;
+  const what = charged === null ? possible : certain;
+  if (last.at === 'receive') return `${what} ${atReceive}`;
+  return effect === 'none' || last.unchecked.includes('known_effect') ? what : `${what} ${foundLater}`;
+}
+
+/** Says that the message was processed after it had expired; empty otherwise. */
+function expiry(screen: LabScreen, { expired }: LabWords): string {
+  if (screen.task !== 'done' || !marksOf(screen).unchecked.includes('age')) return '';
+  return screen.accepted?.at(-1)?.at === 'receive' ? `${expired.processed} ${expired.atReceive}` : expired.processed;
 }
 
 /** Gate 3 has two inputs. Like its card, this names the schema first, because only a deployed fix can be confirmed. */
 function causeOf({ at, reason }: HoldView, screen: LabScreen, { answer }: Text, words: LabWords): string {
   if (reason === 'unknown_effect' && screen.note_effect === 'happened') return words.effectAdvice.happened;
+  if (reason === 'not_quarantined' && screen.refusal) return words.notQuarantined(screen.refusal.from, answer.why[reason]);
+  if (rowsAt(at, screen.view).some(({ fact, verdict }) => verdict === 'stopped' && 'body' in fact && fact.body.stored))
+    return words.candidateRefused;
   const isSupported = rowsAt(at, screen.view).some(({ fact }) => 'remediation' in fact && fact.remediation.covered);
   return reason === 'unfixed' && isSupported ? answer.unconfirmed : answer.why[reason];
 }
@@ -55,7 +68,7 @@ function causeOf({ at, reason }: HoldView, screen: LabScreen, { answer }: Text, 
 function describeRefusal(hold: HoldView, screen: LabScreen, text: Text, words: LabWords): string {
   const { at, reason } = hold;
   const why = causeOf(hold, screen, text, words);
-  const refusing = screen.path.at(-1)?.refused_by;
+  const refusing = screen.refusal?.refused_by;
   if (!refusing) return `${words.handlerFailed} ${why}`;
   const passesNow = screen.gates.some(({ gate, passes }) => gate === refusing && passes) && reason !== 'not_quarantined';
   return `${words.refusedAt(at, stopped(screen.view, text))} ${(passesNow && sinceRefusal(screen, words)) || why}`;
@@ -65,9 +78,17 @@ function describeChange(action: Action, screen: LabScreen, next: string, text: T
   const isEffect = typeof action === 'object' && 'effect_unknown' in action;
   const isFinding = isEffect && screen.guide?.advice !== 'different_case';
   const change = isFinding ? words.effectAdvice[screen.effect] : text.answer.turned(text.timeline.done(action));
-  if (screen.can_rewind) return `${change} ${sinceRefusal(screen, words)}`;
   if (isEffect && duplicate(screen, words)) return duplicate(screen, words);
-  return isEffect ? change : `${change} ${next}`;
+  if (screen.can_rewind) return `${change} ${sinceRefusal(screen, words)}`;
+  if (isEffect) return screen.effect !== 'none' && screen.path.length === 0 ? `${change} ${words.supposed}` : change;
+  return `${change} ${duplicate(screen, words) || expiry(screen, words) || next}`;
+}
+
+/** Whether a link has set the state, and no move has followed. */
+function isPlaced({ moments, view }: LabScreen): boolean {
+  const taken = moments.filter(({ place }) => place === 'behind' || place === 'here').map(({ action }) => action);
+  const latest = taken.findLast((action) => view.moves.some(({ name }) => name === action) || Object.hasOwn(Object(action), 'state'));
+  return typeof latest === 'object';
 }
 
 function describe(last: Last, screen: LabScreen, next: string, text: Text, words: LabWords): string {
@@ -81,11 +102,13 @@ function describe(last: Last, screen: LabScreen, next: string, text: Text, words
   if (last === 'not_in_dlq') return words.notInDlq;
   if (screen.is_holding) return screen.effect === 'happened' ? `${words.holding} ${words.effectAdvice.happened}` : words.holding;
   if (record.hold) return describeRefusal(record.hold, screen, text, words);
-  if (duplicate(screen, words)) return duplicate(screen, words);
+  const harm = duplicate(screen, words) || expiry(screen, words);
+  if (harm) return harm;
   // A class predicts from a link, whose last action would give the outcome away; a replay must name each step.
   if (typeof last === 'object' && 'arrived' in last && last.arrived.action && (screen.answer === 'turned' || (next && !screen.answer))) {
     return `${text.timeline.at(stepLabel(last.arrived, screen, text, words))} ${next}`;
   }
+  if (isPlaced(screen)) return words.placed(record.state);
   if (screen.task === 'receive' && record.receives_this_cycle)
     return words.attemptFailed(record.receives_this_cycle, policy.receive_budget);
   return screen.view.altered && screen.checkpoint === 'consume' ? words.passedAltered : text.answer.moved[record.state];
@@ -95,7 +118,14 @@ function describe(last: Last, screen: LabScreen, next: string, text: Text, words
 export function resultOf(last: Last, screen: LabScreen, next: Forecast | undefined, text: Text, words: LabWords): Announcement {
   const { record, altered } = screen.view;
   const isError = record.hold !== null || duplicate(screen, words) !== '' || (typeof last === 'object' && 'refusal' in last);
-  const isGood = !altered && screen.effect === 'none' && (screen.task === 'done' || (screen.task === 'consume' && next !== undefined));
+  const isDoubtful = !isError && screen.task === 'done' && marksOf(screen).unchecked.length > 0;
+  const isGood =
+    !altered && !isDoubtful && screen.effect === 'none' && (screen.task === 'done' || (screen.task === 'consume' && next !== undefined));
   const sentence = describe(last, screen, next ? describeForecast(next, text) : '', text, words);
-  return { code: codeOf(record), words: sentence, tone: isError ? 'held' : isGood ? 'good' : '', isPartial: record.hold !== null };
+  return {
+    code: codeOf(record),
+    words: sentence,
+    tone: isError ? 'held' : isGood ? 'good' : '',
+    isPartial: record.hold !== null || isDoubtful,
+  };
 }

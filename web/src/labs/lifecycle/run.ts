@@ -24,6 +24,15 @@ export interface Kept {
   home?: string;
 }
 
+/** Moves that the picture plays. */
+export interface Playback {
+  /** Where they lead. */
+  screen: LabScreen;
+  moved: Transition[];
+  /** The screen before each. It is empty for the learner's own action, which starts from the previous result. */
+  before: LabScreen[];
+}
+
 export class LabRun {
   screen: LabScreen | undefined;
   desk: LifecycleDesk = this.#newDesk();
@@ -39,10 +48,8 @@ export class LabRun {
   opened = 0;
   /** The address of the current case, which the lab reports in place of the core's link. */
   anchor: string | undefined;
-  /** The arrows that the message took for the last result. */
-  moved: Transition[] = [];
-  /** The screen that those arrows lead to, if the picture shows another run than this one. */
-  movedIn: LabScreen | undefined;
+  /** The way to the last result, which can be that of another run than this one. */
+  playback: Playback | undefined;
   /** Another branch beside the current one. */
   compared: CompareView | undefined;
   /** A link that opens with the current note. */
@@ -223,13 +230,12 @@ export class LabRun {
     this.predictions.arrive();
     this.#show(screen);
     const here = screen.moments.find(({ place }) => place === 'here');
-    this.announce(last ?? (here ? { arrived: here } : 'start'), screen.moved);
+    this.announce(last ?? (here ? { arrived: here } : 'start'), { screen, moved: screen.moved, before: [] });
     tell.step(this.#host, { answer: this.last, link: this.link, predicted: this.predictions.said });
   }
 
-  announce(last: Last, moved: Transition[] = [], movedIn?: LabScreen): void {
-    this.moved = moved;
-    this.movedIn = movedIn;
+  announce(last: Last, playback?: Playback): void {
+    this.playback = playback;
     this.last = last;
     this.count += 1;
     this.#host.requestUpdate();

@@ -4,8 +4,9 @@ import { diagramStyles } from '../../ui/diagram/styles.ts';
 import { labLinkStyles } from '../../ui/lab-link.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
 import { bankStyles } from './bank.ts';
-import { compactStyles } from './compact-styles.ts';
+import { barStyles } from './bar.ts';
 import { counterStyles } from './counters.ts';
+import { embeddedStyles } from './embedded-styles.ts';
 import { gateStyles } from './gate-styles.ts';
 import { outcomeStyles } from './outcome.ts';
 import { taskStyles } from './task-line.ts';
@@ -18,6 +19,9 @@ const layout = css`
     display: flex;
     flex-direction: column;
     gap: var(--space-2);
+  }
+  .run:not(.framed) > .frame {
+    display: contents;
   }
   .below {
     contain: layout;
@@ -46,14 +50,21 @@ const layout = css`
     margin-inline: auto;
   }
   .card.wide-stage {
+    --controls-height: 11rem;
     gap: 0;
     padding: var(--space-3) var(--space-4) var(--space-1);
+    @media (pointer: fine) {
+      --controls-height: 7.25rem;
+    }
   }
   /* The diagram takes the height that its controls leave, as long as its labels have 12 px. */
   .on-site .wide-stage > :is(.scene, .gates, .exhibit-place) {
-    width: min(100%, max(48rem, (100cqh - 13.75rem) * 2.25));
-    min-height: 9.75rem;
+    width: min(100%, max(48rem, (100cqh - var(--around, 4rem) - var(--controls-height)) * 2.25));
     margin-inline: auto;
+  }
+  /* An exercise has its message below the picture. */
+  .on-site:not(.full) {
+    --around: 8.5rem;
   }
   .stage > .decision {
     border: 0;
@@ -119,5 +130,6 @@ export const styles: CSSResult[] = [
   outcomeStyles,
   taskStyles,
   layout,
-  compactStyles,
+  barStyles,
+  embeddedStyles,
 ];

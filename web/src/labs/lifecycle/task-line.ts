@@ -17,6 +17,15 @@ export const taskStyles = css`
     border: 1px solid var(--line);
     border-radius: var(--radius-control);
   }
+  /* A phone has room only for the new call, whose changes are marked. */
+  :host(:not([column])) .dock .message-card:has(.candidate) {
+    & > :not(.candidate) {
+      display: none;
+    }
+    & .candidate {
+      border: 0;
+    }
+  }
   .modes {
     display: flex;
     flex-wrap: wrap;
@@ -75,6 +84,13 @@ export const taskStyles = css`
     height: 1px;
     overflow: hidden;
     clip-path: inset(50%);
+  }
+  /* Free play's moves come first, so that no sentence moves them. */
+  .dock .messages:has(> .control-bar) {
+    align-content: start;
+  }
+  :host(:not([column])) .dock .messages > .control-bar {
+    margin-block-end: var(--space-2);
   }
   .dock .messages:lang(en) {
     line-height: 1.45;

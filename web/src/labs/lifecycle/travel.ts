@@ -5,12 +5,13 @@ import type { Geometry } from '../../ui/diagram/geometry.ts';
 import { animateAlong } from '../../ui/diagram/motion.ts';
 import { type Leg, travelOf } from '../../ui/diagram/travel.ts';
 import { decisionPace, Player } from '../../ui/player.ts';
-import type { LabRun } from './run.ts';
+import type { LabRun, Playback } from './run.ts';
 
 export class Travel implements ReactiveController {
   readonly #host: LitElement;
   readonly #player: Player;
   #legs: Leg[] = [];
+  #playback: Playback | undefined;
   #animated: Leg | undefined;
   #animation: Animation | undefined;
 
@@ -28,19 +29,27 @@ export class Travel implements ReactiveController {
     return this.#legs[this.#player.position];
   }
 
-  /** Whether the consumer has finished an attempt on this way. */
-  get hasAttempted(): boolean {
-    return this.#legs.slice(0, this.#player.position + 1).some(({ attempt }) => attempt === 'ended');
-  }
-
-  /** What the counters and the gates' controls show until the envelope arrives. */
+  /** What the counters and the gates' inputs show during the current move. */
   get before(): LabScreen | undefined {
-    return this.leg && this.#screens[0];
+    return this.leg && (this.#screenBefore(0) ?? this.#screens[0]);
   }
 
-  start({ screen, moved, movedIn = screen, options }: LabRun, geometry: Geometry): void {
+  /** What the consumer and the bank show, until that is the result. */
+  get downstream(): LabScreen | undefined {
+    if (this.#screenBefore(0)) return this.#screenBefore(this.leg?.attempt === 'ended' ? 1 : 0);
+    return this.#legs.slice(0, this.#player.position + 1).some(({ attempt }) => attempt === 'ended') ? undefined : this.before;
+  }
+
+  /** In a prepared run, the screen before the current move or a later one. */
+  #screenBefore(ahead: number): LabScreen | undefined {
+    const { before = [] } = this.#playback ?? {};
+    return this.leg && before[before.length - this.leg.remaining.length + ahead];
+  }
+
+  start({ screen, playback, options }: LabRun, geometry: Geometry): void {
     this.#screens = [this.#screens[1], screen];
-    this.#legs = movedIn && !options.hidesDiagram ? travelOf(moved, movedIn, geometry) : [];
+    this.#playback = playback;
+    this.#legs = playback && !options.hidesDiagram ? travelOf(playback.moved, playback.screen, geometry) : [];
     this.#player.play(decisionPace(this.#legs.map(({ pause }) => pause)));
   }
 

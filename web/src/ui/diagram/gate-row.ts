@@ -4,6 +4,7 @@ import { guard } from 'lit/directives/guard.js';
 import type { Gate, GateRow, LabScreen, Transition, Verdict } from '../../core/view.ts';
 import { gateNumber } from '../gate-number.ts';
 import { type GateRowName, type Geometry, gateAt } from './geometry.ts';
+import type { Marks } from './marks.ts';
 import { box, label } from './shapes.ts';
 
 /** The size of a press on a gate. */
@@ -14,8 +15,7 @@ const CHECK_MARK = svg`<path d="m-4.500 0 3 3.500 6-7" />`;
 export interface GateRowInput {
   screen: LabScreen;
   geometry: Geometry;
-  /** The gates are dashed, because nothing runs them. */
-  skipped?: boolean | undefined;
+  marks: Marks;
   /** The skipped gate that would have refused. */
   missed?: Gate | undefined;
   /** Reports the gate that is pointed at, pressed or focused, and undefined when it is left. It makes the tiles focusable. */
@@ -32,19 +32,18 @@ export const refusalIndex = ({ at, refused_by }: Transition, screen: LabScreen):
 export const numberedName = (gate: Gate, names: Record<Gate, string>): string => `${gateNumber[gate]}. ${names[gate]}`;
 
 /** Only the first `reached` gates show their verdict. */
-export function gateRow(row: GateRowName, input: GateRowInput, reached = Number.POSITIVE_INFINITY): unknown {
-  const { screen, geometry, skipped, missed, onGate, gateNames } = input;
+export function gateRow(row: GateRowName, input: GateRowInput, budgetName: string, reached = Number.POSITIVE_INFINITY): unknown {
+  const { screen, geometry, marks, missed, onGate, gateNames } = input;
   const gates = gatesOf(row, screen);
-  const verdicts = gates.map(({ verdict }, index): Verdict => {
-    if (skipped || verdict === 'off') return 'off';
-    return index < reached ? verdict : 'not_reached';
-  });
+  const verdicts = marks.verdicts[row].map((verdict, index): Verdict => (verdict === 'off' || index < reached ? verdict : 'not_reached'));
+  const isColumn = geometry.scale < 1;
   const { pitch, radius } = geometry.gates[row];
   const reach = Math.min(Math.abs(pitch) / 2, TARGET / 2);
   const tile = ({ gate }: GateRow, index: number) => {
     const number = row === 'redrive' || verdicts[index] === 'stopped' ? label([0, 5], String(gateNumber[gate]), 'number') : nothing;
     const sign = row === 'consume' && verdicts[index] === 'passed' ? CHECK_MARK : number;
-    const name = row === 'redrive' && geometry.name === 'wide' ? label([0, radius + 18], gateNames[gate], 'actor') : nothing;
+    const words = isColumn && gate === 'redrive_budget' ? budgetName : gateNames[gate];
+    const name = row === 'redrive' && geometry.name === 'wide' ? label([0, radius + (isColumn ? 16 : 18)], words, 'actor') : nothing;
     return svg`<g
       data-icon=${row === 'redrive' ? gate : 'final'}
       class="${verdicts[index]} ${gate === missed ? 'missed' : ''}"

@@ -20,6 +20,8 @@ interface GateRow {
 
 export interface Geometry {
   name: 'wide' | 'narrow';
+  /** Below 1 in a text column, where the drawing is smaller but its labels are not. */
+  scale: number;
   size: Point;
   states: Record<StateName, Box>;
   dlq: [area: Box, label: Point];
@@ -43,6 +45,7 @@ export interface Geometry {
 
 export const wide: Geometry = {
   name: 'wide',
+  scale: 1,
   size: [896, 398],
   states: {
     READY: [2, 22, 188, 92],
@@ -87,6 +90,7 @@ export const wide: Geometry = {
 
 export const narrow: Geometry = {
   name: 'narrow',
+  scale: 1,
   size: [344, 268],
   states: {
     READY: [1, 12, 86, 64],
@@ -135,13 +139,10 @@ export function gateAt(row: GateRowName, index: number, { gates }: Geometry): Po
   return [first[0] + index * pitch, first[1]];
 }
 
-/** Such a box has one line: no description, and no room for the message. */
-export const isLow = ([, , , height]: Box): boolean => height < 36;
-
-/** Where the message rests: in its state's box, or beside a low one. */
+/** Where the message rests: in its state's box, or beside RETRY, which is too low for it. */
 export function restOf(state: StateName, { name, states, envelopeSize }: Geometry): Point {
   const [x, y, width, height] = states[state];
-  if (!isLow(states[state])) return [x + width / 2, y + height - envelopeSize / 2];
+  if (state !== 'RETRY') return [x + width / 2, y + height - envelopeSize / 2];
   return [name === 'wide' ? x - envelopeSize * 0.6 : x + width + envelopeSize * 0.6, y + height / 2];
 }
 

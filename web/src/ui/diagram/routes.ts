@@ -17,17 +17,11 @@ const OUT_OF_CONSUMER: Partial<Record<StateName, EdgeName[]>> = {
   SUCCEEDED: ['succeeds'],
 };
 
-/** The arrows of a receive that bypass the consumer: by the state that they lead to, the states that they leave. */
-const PAST_CONSUMER: Partial<Record<StateName, StateName[]>> = {
-  QUARANTINED: ['RETRY'],
-  HELD: ['READY', 'RETRY', 'QUARANTINED', 'HELD', 'REDRIVEN', 'SUCCEEDED'],
-};
-
 const named = (edge: EdgeName, { edges }: Geometry): Arrow => ({ path: edges[edge][0], edge });
 
 /** Whether the transition is an attempt, and not a move between queues or a refusal. */
 export const reachesConsumer = ({ from, to, at, refused_by }: Transition): boolean =>
-  at !== 'redrive' && !refused_by && !(at === 'receive' && PAST_CONSUMER[to]?.includes(from));
+  at !== 'redrive' && !refused_by && !(at === 'receive' && (to === 'HELD' || (from === 'RETRY' && to === 'QUARANTINED')));
 
 /** From a state to the gate at `index` of a row. */
 function toGate(row: GateRowName, from: StateName, index: number, geometry: Geometry): string {
@@ -45,17 +39,8 @@ export function arrowsOf(transition: Transition, geometry: Geometry, index = tra
     const failure = at === 'consume' ? geometry.fromConsumer[to] : undefined;
     return [into, ...(failure ? drawn(failure) : (OUT_OF_CONSUMER[to] ?? []).map((edge) => named(edge, geometry)))];
   }
-  if (at === 'receive') {
-    const direct: Partial<Record<StateName, Arrow[]>> = {
-      QUARANTINED: [named('exhausted', geometry)],
-      HELD: drawn(geometry.intoHeld[from]),
-    };
-    return direct[to] ?? [];
-  }
+  if (at === 'receive') return to === 'QUARANTINED' ? [named('exhausted', geometry)] : drawn(geometry.intoHeld[from]);
   if (refused_by) return drawn(toGate(at, from, index, geometry) + geometry.gates[at].toHeld);
   const into = geometry.intoGates[from];
   return into ? drawn(into + geometry.edges.redrive[0].replace(/^M[\d ]+/, '')) : [named('redrive', geometry)];
 }
-
-export const takesEdge = (edge: EdgeName, transition: Transition, geometry: Geometry): boolean =>
-  arrowsOf(transition, geometry).some((arrow) => arrow.edge === edge);

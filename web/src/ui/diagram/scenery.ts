@@ -1,7 +1,7 @@
 // The parts of the lifecycle diagram that every run has: the DLQ, the arrows, the consumer, the six states and the message.
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { StateName } from '../../core/view.ts';
-import { type Box, type EdgeName, type Geometry, isLow, type Point, restOf } from './geometry.ts';
+import { type Box, type EdgeName, type Geometry, type Point, restOf } from './geometry.ts';
 import { arrow, arrowHeads, box, centred, label } from './shapes.ts';
 
 export interface DiagramWords {
@@ -11,6 +11,9 @@ export interface DiagramWords {
     /** Below each state's name. */
     states: Partial<Record<StateName, string>>;
     heldByYou: string;
+    failedAgain: string;
+    /** Gate 8's name in a text column. */
+    budget: string;
     edges: Partial<Record<EdgeName, string>>;
     gates: string;
     finalGates: string;
@@ -45,20 +48,22 @@ export interface States {
   current: StateName | undefined;
   /** The state that an exercise asks for. */
   goal: StateName | undefined;
-  isHolding?: boolean;
+  /** Replaces the description of the current state. */
+  note?: string | undefined;
 }
 
-export function stateBoxes({ name: layout, states }: Geometry, { current, goal, isHolding }: States, { diagram }: DiagramWords): unknown[] {
-  const line = layout === 'wide' ? 17 : 15;
-  const labels = (name: StateName, area: Box) => {
-    const [x, y, width, height] = area;
-    if (isLow(area)) return label([x + line / 2 + 1, y + height / 2 + 4.5], name, 'name start');
-    const isHeld = isHolding && name === current;
-    const top = y + (layout === 'wide' ? 22 : 16);
-    return [
-      label([x + width / 2, top], name, 'name'),
-      label([x + width / 2, top + line], isHeld ? diagram.heldByYou : diagram.states[name], isHeld ? 'aside' : ''),
-    ];
+export function stateBoxes(
+  { name: layout, scale, states }: Geometry,
+  { current, goal, note }: States,
+  { diagram }: DiagramWords,
+): unknown[] {
+  const isLarge = layout === 'wide' && scale === 1;
+  const line = isLarge ? 17 : 15;
+  const labels = (name: StateName, [x, y, width, height]: Box) => {
+    if (name === 'RETRY') return label([x + line / 2 + 1, y + height / 2 + 4.5], name, 'name start');
+    const own = name === current ? note : undefined;
+    const top = y + (isLarge ? 22 : 16);
+    return [label([x + width / 2, top], name, 'name'), label([x + width / 2, top + line], own ?? diagram.states[name], own ? 'aside' : '')];
   };
   return (Object.entries(states) as [StateName, Box][]).map(
     ([name, area]) =>
@@ -67,13 +72,19 @@ export function stateBoxes({ name: layout, states }: Geometry, { current, goal, 
 }
 
 /** One dot for each attempt of the receive cycle, filled once it has failed. */
-export function attempts(dots: number, failed: number, { name, states }: Geometry): unknown {
-  if (dots > MAX_ATTEMPT_DOTS) return nothing;
+export function attempts(budget: number, failed: number, { name, states }: Geometry): unknown {
+  if (budget > MAX_ATTEMPT_DOTS) return nothing;
   const [x, y, width, height] = states.RETRY;
   const [pitch, radius] = name === 'wide' ? [16, 5.5] : [12, 4.2];
   const dot = (_: unknown, index: number) =>
     svg`<circle class="attempt ${index < failed ? 'failed' : ''}" cx=${x + width - (MAX_ATTEMPT_DOTS - index) * pitch} cy=${y + height / 2} r=${radius} />`;
-  return Array.from({ length: dots }, dot);
+  return Array.from({ length: budget }, dot);
+}
+
+/** The agent stands in READY, beside its call. */
+export function agent({ states, envelopeSize }: Geometry): SVGTemplateResult {
+  const [x, y, , height] = states.READY;
+  return svg`<g class="agent">${centred('agent', [x + envelopeSize * 0.55, y + height - envelopeSize * 0.55], envelopeSize * 0.85)}</g>`;
 }
 
 export const envelope = (current: StateName, geometry: Geometry, at: Point = restOf(current, geometry)): SVGTemplateResult =>

@@ -1,5 +1,6 @@
 // The boxes, labels and arrows that the lifecycle diagrams are made of.
 import { nothing, type SVGTemplateResult, svg } from 'lit';
+import { guard } from 'lit/directives/guard.js';
 import { type CastName, cast, type Mood } from '../cast.ts';
 import { type Box, type Point, rounded } from './geometry.ts';
 
@@ -14,7 +15,7 @@ export const label = (at: Point | undefined, words: string | undefined, kind = '
   at && words ? svg`<text class=${kind} x=${at[0]} y=${at[1]}>${words}</text>` : nothing;
 
 export const arrow = (path: string, tone: Tone): SVGTemplateResult =>
-  svg`<path class="edge ${tone}" d=${rounded(path)} marker-end="url(#head-${tone})" />`;
+  svg`<path class="edge ${tone}" d=${guard([path], () => rounded(path))} marker-end="url(#head-${tone})" />`;
 
 export const arrowHeads: SVGTemplateResult[] = TONES.map(
   (tone) =>

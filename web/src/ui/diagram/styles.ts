@@ -1,6 +1,7 @@
 // The styles of the lifecycle diagram.
 import { css } from 'lit';
 import { castStyles } from '../cast.ts';
+import { COLUMN_SIZES } from './column.ts';
 import { narrow, wide } from './geometry.ts';
 
 /** What the drill's diagram shares with it. */
@@ -50,6 +51,26 @@ export const diagramStyles = css`
   @container figure (width < 800px) {
     .diagram.wide {
       font-size: 14.2px;
+    }
+  }
+  .figure.column {
+    height: var(--column-height, ${COLUMN_SIZES.usual.height}px);
+    aspect-ratio: auto;
+  }
+  .diagram.wide.column {
+    width: 100%;
+    height: 100%;
+    font-size: 12px;
+    & :is(.name, .number) {
+      font-size: 13px;
+    }
+    & .checkpoint .actor {
+      letter-spacing: -0.04em;
+    }
+  }
+  @container figure (width < 620px) {
+    .diagram.column .checkpoint .actor {
+      font-weight: 400;
     }
   }
   .diagram.narrow {
@@ -124,6 +145,10 @@ export const diagramStyles = css`
   .diagram.harmed .state.current {
     --tone: var(--held);
     --tint: var(--held-soft);
+  }
+  .diagram.doubtful .state.current {
+    --tone: var(--aside);
+    --tint: var(--aside-soft);
   }
   .attempt,
   .checkpoint .tile {

@@ -2,7 +2,7 @@
 import type { Gate, LabScreen, Transition } from '../../core/view.ts';
 import { gatesOf, refusalIndex } from './gate-row.ts';
 import { atConsumer, type GateRowName, type Geometry, gateAt, type Point, restOf } from './geometry.ts';
-import { arrowsOf, reachesConsumer, takesEdge } from './routes.ts';
+import { arrowsOf, reachesConsumer } from './routes.ts';
 
 export interface Leg {
   /** Its duration in milliseconds. */
@@ -57,9 +57,7 @@ function partsOf(transition: Transition, screen: LabScreen, geometry: Geometry):
     return [...through, { ...leg, ...(at === 'redrive' && !last && { pause: MILLISECONDS.skippedGates }), routes: [onward], to }];
   }
   const waiting = { ...leg, pause: MILLISECONDS.call, routes: [], to: atConsumer(geometry) };
-  const call = takesEdge('succeeds', transition, geometry)
-    ? (['calling', 'ended'] as const).map((attempt) => ({ ...waiting, attempt }))
-    : [];
+  const call = transition.to === 'SUCCEEDED' ? (['calling', 'ended'] as const).map((attempt) => ({ ...waiting, attempt })) : [];
   return [...through, { ...leg, routes: [onward], to: waiting.to }, ...call, { ...leg, routes: others, to, attempt: 'ended' }];
 }
 

@@ -111,7 +111,7 @@ export const en = {
     where: (at: string, gate: string) => `${at}, ${gate}`,
     unconfirmed: 'The cause is not marked as fixed.',
     why: {
-      not_quarantined: 'Only a message in the DLQ can be redriven.',
+      not_quarantined: 'Only a QUARANTINED message can be redriven.',
       approval_required: 'Nobody has approved this redrive.',
       unfixed: 'The consumer does not support this schema.',
       unknown_effect: 'An earlier attempt may already have had a side effect.',
@@ -123,12 +123,12 @@ export const en = {
     next: {
       not_quarantined: 'Find out where the message is and who moved it.',
       approval_required: 'Get an approval from someone authorized, with the time and reason.',
-      unfixed: 'Deploy a consumer that supports this schema, and confirm that it is running.',
+      unfixed: 'Confirm that the running consumer supports this schema, or deploy a fix.',
       unknown_effect: 'Ask the downstream system whether this operation ID took effect.',
       expired: 'Find out whether the operation is still wanted.',
       operation_id_changed: 'Find out who changed the ID and which operation the message is for.',
       body_changed: 'Find out where the body changed, and get the producer’s original.',
-      replay_limit: 'Find out why the previous redrive failed.',
+      replay_limit: 'Find out what came of the previous redrive.',
     } satisfies Record<HoldReason, string>,
     refused: {
       no_byte_to_change: 'This body has no character that can be changed automatically. Edit it instead.',

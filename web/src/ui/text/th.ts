@@ -93,7 +93,7 @@ export const th: Text = {
     where: (at: string, gate: string) => `${at} ที่ ${gate}`,
     unconfirmed: 'ยังไม่ได้ยืนยันว่าแก้ต้นเหตุแล้ว',
     why: {
-      not_quarantined: 'redrive ได้เฉพาะข้อความที่อยู่ใน DLQ',
+      not_quarantined: 'redrive ได้เฉพาะข้อความที่เป็น QUARANTINED',
       approval_required: 'ยังไม่มีใครอนุมัติการ redrive ครั้งนี้',
       unfixed: 'ตัว consumer ไม่รองรับ schema นี้',
       unknown_effect: 'การลองครั้งก่อนอาจเกิด side effect ไปแล้ว',
@@ -105,12 +105,12 @@ export const th: Text = {
     next: {
       not_quarantined: 'ตรวจว่าข้อความอยู่ที่ไหนและใครเป็นผู้ย้าย',
       approval_required: 'ขอการอนุมัติจากผู้มีสิทธิ์ พร้อมเวลาและเหตุผล',
-      unfixed: 'deploy consumer ที่รองรับ schema นี้ และยืนยันว่าทำงานอยู่จริง',
+      unfixed: 'ยืนยันว่า consumer ที่รันอยู่รองรับ schema นี้ หรือ deploy โค้ดที่แก้',
       unknown_effect: 'ตรวจกับระบบปลายทางว่า operation ID นี้เกิดผลแล้วหรือยัง',
       expired: 'ถามลูกค้าว่ายังต้องการรายการนี้ไหม',
       operation_id_changed: 'ตรวจว่าใครเปลี่ยน ID และข้อความนี้เป็นของงานใด',
       body_changed: 'ตรวจว่า body เปลี่ยนที่จุดใด และขอต้นฉบับจาก producer',
-      replay_limit: 'หาสาเหตุที่การ redrive ครั้งก่อนล้มเหลว',
+      replay_limit: 'ตรวจว่าการ redrive ครั้งก่อนได้ผลอย่างไร',
     },
     refused: {
       no_byte_to_change: 'body นี้ไม่มีตัวอักษรที่เปลี่ยนให้อัตโนมัติได้ ให้แก้ไขเองแทน',

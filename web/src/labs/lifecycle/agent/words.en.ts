@@ -2,18 +2,6 @@
 import { en } from '../../../ui/text/en.ts';
 import type { AgentWords } from './texts.ts';
 
-/** In the bank's place, for any side effect but the course's charge. */
-export const downstream = {
-  name: 'Downstream',
-  amount: '',
-  total: 'side effects',
-  unrecorded: 'Our records show none',
-  request: 'Request',
-  again: 'Request again',
-  lookup: 'Did it happen?',
-  found: 'Yes',
-};
-
 export const words: AgentWords = {
   text: {
     lab: { title: 'Tool call lifecycle', picture: (state, meaning) => `State diagram. The tool call is ${state}: ${meaning}.` },
@@ -27,13 +15,13 @@ export const words: AgentWords = {
         SUCCEEDED: 'The tool accepted the call. That alone does not prove that the customer has the money.',
       },
       why: {
-        not_quarantined: 'Only a call in the DLQ can be redriven.',
+        not_quarantined: 'Only a QUARANTINED call can be redriven.',
         approval_required: 'Nobody has approved this call.',
         unfixed: 'The tool does not accept these arguments.',
         unknown_effect: 'The call timed out after the tool started, so the refund may have been paid.',
         expired: 'The request has expired, and its approval with it.',
         operation_id_changed: 'The operation ID changed, so the provider would treat it as a new refund.',
-        body_changed: 'These are not the arguments that were approved.',
+        body_changed: 'This is not the call that was approved.',
       },
       next: {
         not_quarantined: 'Find out where the call is and what started it.',
@@ -46,12 +34,12 @@ export const words: AgentWords = {
       },
     },
     timeline: {
-      done: (action) => en.timeline.done(action).replace(/^Consumer/, 'Tool').replace(/^Body/, 'Arguments').replace(/^Receive cycle$/, 'Run all attempts').replace(/^Receive$/, 'Call tool'),
+      done: (action) => en.timeline.done(action).replace(/^Consumer/, 'Tool').replace(/^Body/, 'Call').replace(/^Receive cycle$/, 'Run all attempts').replace(/^Receive$/, 'Call tool'),
     },
     predict: { ask: (move) => `${move}: in which state will the call end up?` },
     facts: {
       schema: (schema, covered) => (schema === null ? 'No schema version' : `Tool ${covered ? 'accepts' : 'rejects'} v${schema} arguments`),
-      stored: (same) => (same ? 'Same arguments' : 'The arguments changed'),
+      stored: (same) => (same ? 'Same call' : 'The call changed'),
     },
     controls: { body: 'Stored arguments (JSON)', useBody: 'Use these arguments', restoreBody: 'Restore the arguments', candidate: 'Candidate arguments (JSON)' },
     note: {
@@ -82,16 +70,20 @@ export const words: AgentWords = {
   lab: {
     title: 'A tool call keeps failing. Is it safe to run again?',
     diagram: { consumer: 'Tool', states: { READY: 'from the agent' } },
-    opening: ['An [agent:AI agent] calls a tool to refund an order.', 'The [worker:tool] must refund it once.'],
+    opening: ['An [agent:AI agent] calls a tool to refund a ฿100 order.', 'The [worker:tool] must refund it once.'],
     deliver: 'Run the agent',
     message: 'The tool call',
-    bank: { ...downstream, total: 'refunds paid', request: 'Refund', again: 'Refund again', lookup: 'Was it refunded?' },
-    inputs: { schemas: 'Argument schemas that the tool accepts', edit: 'Edit the tool call' },
+    bank: { name: 'Payment provider', total: 'refunded for a ฿100 order', unrecorded: 'Our records show no refund', request: 'Refund ฿100', again: 'Refund ฿100 again', lookup: 'Was it refunded?' },
+    candidate: 'New call:',
+    candidateDiffers: 'The new call differs',
+    candidateRefused: 'The new arguments differ from the stored call. Run the stored call instead.',
+    expired: { atReceive: 'Gate 5 guards only redrives; an ordinary call needs its own age check.' },
+    inputs: { supports: (versions) => `Accepts ${versions || 'none'}`, schemas: 'Argument schemas that the tool accepts', edit: 'Edit the tool call' },
     effects: { unknown: 'May have refunded already', happened: 'Already refunded' },
     effectAdvice: {
       none: 'The payment provider confirms that it has no such refund, so a redrive cannot duplicate it.',
-      unknown: 'The call timed out, so the refund may have been paid. Look up the operation ID at the payment provider.',
-      happened: 'The refund was already paid. Running the call again would pay it twice.',
+      unknown: 'An earlier call timed out, so the refund may have been paid. Look up the operation ID at the payment provider.',
+      happened: 'An earlier call already paid the refund. Running the call again would pay it twice.',
     },
     attemptFailed: (attempt, budget) => `Attempt ${attempt} of ${budget} failed: the tool rejects these arguments. The agent will retry.`,
     duplicate: {
@@ -115,7 +107,6 @@ export const words: AgentWords = {
       holding: ['You chose not to redrive.', 'The call stays in the DLQ, and nothing rules out a later redrive.'],
       receiveRefused: ['This call has changed.', 'Every attempt checks gates 6 and 7, so it will be refused before the tool runs.'],
       rewind: ['Refused until your part is done.', 'No fact rules this call out. Go back, and finish any fix or approval that is missing.'],
-      notInDlq: ['Refused: it was not in the DLQ.', 'Only a quarantined call is redriven. Go back to where it was.'],
       stop: ['Stop: this call could refund twice.', 'Gate 4 guards only redrives. An ordinary call needs an idempotency key (chapter 2), and this tool uses none.'],
     },
     closing: ['In real life, check SUCCEEDED against the provider’s records.', 'An agent has no gates until you build them.'],
@@ -125,7 +116,7 @@ export const words: AgentWords = {
       gates: {
         remediation: 'No tool can accept these arguments (gate 3), so the agent must make a valid call.',
         age: 'The request has expired (gate 5), and no fix or approval changes its age.',
-        body: 'The arguments differ from the original (gate 7), so this is no longer what was requested.',
+        body: 'The call differs from the original (gate 7), so this is no longer what was requested.',
       },
     },
   },

@@ -2,17 +2,6 @@
 import { th } from '../../../ui/text/th.ts';
 import type { AgentWords } from './texts.ts';
 
-export const downstream = {
-  name: 'ปลายทาง',
-  amount: '',
-  total: 'ครั้งที่เกิด side effect',
-  unrecorded: 'ระบบเราไม่มีบันทึกว่าเกิดแล้ว',
-  request: 'ส่ง request',
-  again: 'ส่ง request ซ้ำ',
-  lookup: 'เกิดไปหรือยัง?',
-  found: 'เกิดแล้ว',
-};
-
 export const words: AgentWords = {
   text: {
     lab: { title: 'วงจรชีวิตของ tool call', picture: (state, meaning) => `แผนภาพสถานะ tool call อยู่ที่ ${state}: ${meaning}` },
@@ -26,13 +15,13 @@ export const words: AgentWords = {
         SUCCEEDED: 'tool รับคำสั่งแล้ว แต่ยังไม่ได้พิสูจน์ว่าเงินถึงลูกค้า',
       },
       why: {
-        not_quarantined: 'redrive ได้เฉพาะ tool call ที่อยู่ใน DLQ',
+        not_quarantined: 'redrive ได้เฉพาะ tool call ที่เป็น QUARANTINED',
         approval_required: 'ยังไม่มีใครอนุมัติ tool call นี้',
         unfixed: 'ตัว tool ไม่รองรับ argument นี้',
         unknown_effect: 'timeout หลัง tool เริ่มทำงาน จึงอาจคืนเงินไปแล้ว',
         expired: 'คำขอหมดอายุแล้ว การอนุมัติจึงใช้ไม่ได้',
         operation_id_changed: 'operation ID เปลี่ยน ผู้ให้บริการชำระเงินจะถือว่าเป็นการคืนเงินรายการใหม่',
-        body_changed: 'argument ไม่ตรงกับที่อนุมัติไว้',
+        body_changed: 'ไม่ใช่ call ที่ได้รับอนุมัติ',
       },
       next: {
         not_quarantined: 'ตรวจว่า tool call อยู่ที่ไหนและใครเป็นผู้เรียก',
@@ -45,12 +34,12 @@ export const words: AgentWords = {
       },
     },
     timeline: {
-      done: (action) => th.timeline.done(action).replace(/^consumer/, 'tool').replace(/^body/, 'argument').replace(/^รับจนครบรอบ$/, 'เรียกจนครบรอบ').replace(/^รับข้อความ$/, 'เรียก tool'),
+      done: (action) => th.timeline.done(action).replace(/^consumer/, 'tool').replace(/^body/, 'call').replace(/^รับจนครบรอบ$/, 'เรียกจนครบรอบ').replace(/^รับข้อความ$/, 'เรียก tool'),
     },
     predict: { ask: (move) => `${move}: tool call จะจบที่สถานะใด` },
     facts: {
       schema: (schema, covered) => (schema === null ? 'ไม่ระบุ schema' : `tool ${covered ? 'รองรับ' : 'ไม่รองรับ'} v${schema}`),
-      stored: (same) => (same ? 'argument เดิม' : 'argument เปลี่ยนไป'),
+      stored: (same) => (same ? 'call เดิม' : 'call เปลี่ยนไป'),
     },
     controls: { body: 'argument ที่เก็บไว้ (JSON)', useBody: 'ใช้ argument นี้', restoreBody: 'คืนค่า argument เดิม', candidate: 'candidate argument (JSON)' },
     note: {
@@ -81,16 +70,20 @@ export const words: AgentWords = {
   lab: {
     title: 'Tool call ล้มเหลวซ้ำ เรียกใหม่ได้เลยไหม?',
     diagram: { consumer: 'Tool', states: { READY: 'มาจาก agent' } },
-    opening: ['[agent:AI agent] เรียก tool เพื่อคืนเงินให้ลูกค้า', 'ตัว [worker:tool] ต้องคืนเงินแค่ครั้งเดียว'],
+    opening: ['[agent:AI agent] เรียก tool เพื่อคืนเงิน ฿100 ให้ลูกค้า', 'ตัว [worker:tool] ต้องคืนเงินแค่ครั้งเดียว'],
     deliver: 'ให้ agent ทำงาน',
     message: 'Tool call นี้',
-    bank: { ...downstream, total: 'ครั้งที่คืนเงินไป', request: 'คืนเงิน', again: 'คืนเงินอีกรอบ', lookup: 'คืนเงินไปหรือยัง?' },
+    bank: { name: 'ระบบชำระเงิน', total: 'ยอดที่คืนไป (ออเดอร์ ฿100)', unrecorded: 'ระบบเราไม่มีบันทึกว่าคืนแล้ว', request: 'คืนเงิน ฿100', again: 'คืนเงินอีก ฿100', lookup: 'คืนเงินไปหรือยัง?', found: 'คืนแล้ว ฿100' },
+    candidate: 'Call ใหม่:',
+    candidateDiffers: 'call ใหม่ไม่ตรงกับ call เดิม',
+    candidateRefused: 'argument ใหม่ไม่ตรงกับ call ที่เก็บไว้ ให้เรียก call เดิมแทน',
+    expired: { atReceive: 'gate 5 ป้องกันเฉพาะการ redrive ส่วนการเรียกตามปกติต้องตรวจอายุเอง' },
     inputs: { schemas: 'schema ของ argument ที่ tool รองรับ', edit: 'แก้ไข tool call' },
     effects: { unknown: 'อาจคืนเงินไปแล้ว', happened: 'คืนเงินไปแล้ว' },
     effectAdvice: {
       none: 'ผู้ให้บริการชำระเงินยืนยันว่าไม่มีการคืนเงินรายการนี้ การ redrive จึงไม่ทำให้คืนเงินซ้ำ',
-      unknown: 'การเรียก timeout จึงอาจคืนเงินไปแล้ว ให้ค้น operation ID นี้ในผู้ให้บริการชำระเงิน',
-      happened: 'คืนเงินไปแล้ว ถ้าเรียกอีกจะจ่ายซ้ำ',
+      unknown: 'ครั้งก่อน timeout จึงอาจคืนเงินไปแล้ว ให้ค้น operation ID นี้ในผู้ให้บริการชำระเงิน',
+      happened: 'ครั้งก่อนคืนเงินไปแล้ว ถ้าเรียกอีกจะจ่ายซ้ำ',
     },
     attemptFailed: (attempt, budget) => `ครั้งที่ ${attempt} จาก ${budget} ล้มเหลว เพราะ tool ไม่รองรับ argument นี้ agent จะ retry`,
     duplicate: {
@@ -113,7 +106,6 @@ export const words: AgentWords = {
       duplicated: ['ประมวลผลแล้ว แต่ไม่ปลอดภัย', 'ครั้งก่อนอาจคืนเงินไปแล้ว กรณีถัดไปจะแสดงว่าควรทำอย่างไร'],
       holding: ['คุณเลือกที่จะยังไม่ redrive', 'tool call ยังอยู่ใน DLQ และ redrive ภายหลังได้'],
       receiveRefused: ['tool call นี้ถูกแก้ไข', 'การเรียกทุกครั้งจะตรวจ gate 6 และ 7 จึงถูกปฏิเสธก่อน tool ทำงาน ลองกดดูได้'],
-      notInDlq: ['ถูกปฏิเสธเพราะไม่ได้อยู่ใน DLQ', 'redrive ได้เฉพาะ tool call ที่อยู่ใน DLQ ให้กลับไปที่สถานะก่อนหน้า'],
       stop: ['หยุดก่อน: เรียกตอนนี้อาจคืนเงินซ้ำ', 'gate 4 ป้องกันเฉพาะการ redrive ส่วนการเรียกตามปกติต้องใช้ idempotency key (บทที่ 2) ซึ่ง tool นี้ยังไม่มี'],
     },
     closing: ['ในระบบจริง เห็น SUCCEEDED แล้วให้เช็กยอดด้วย', 'ตัว agent ไม่มี gate จนกว่าคุณจะสร้างเอง'],
@@ -123,7 +115,7 @@ export const words: AgentWords = {
       gates: {
         remediation: 'ไม่มี tool รุ่นใดรองรับ argument นี้ได้ (gate 3) agent ต้องเรียกใหม่ให้ถูกต้อง',
         age: 'คำขอหมดอายุแล้ว (gate 5) จะแก้โค้ดหรืออนุมัติอายุก็ไม่ลดลง',
-        body: 'argument ไม่ตรงกับต้นฉบับ (gate 7) จึงไม่ใช่คำขอเดิมแล้ว',
+        body: 'call นี้ไม่ตรงกับต้นฉบับ (gate 7) จึงไม่ใช่คำขอเดิมแล้ว',
       },
     },
   },

@@ -1,23 +1,17 @@
 // One attempt at a case: the learner reads the evidence, holds or redrives, and sees the outcome without and with the gates.
-import type { LabScreen, Transition } from '../../../core/view.ts';
+import type { LabScreen } from '../../../core/view.ts';
 import type { Announcement } from '../../../ui/answer.ts';
 import type { LabAction } from '../../../ui/control-bar.ts';
 import type { CaseStep } from '../case-step.ts';
 import { codeOf } from '../code.ts';
 import type { PanelContext } from '../context.ts';
 import { withOptions } from '../link-options.ts';
+import { playback } from '../playback.ts';
 import type { LabRun } from '../run.ts';
-import { trial } from '../scenario/trial.ts';
-import type { Case, Stage } from './cases.ts';
+import { type Case, restoredBody, type Stage } from './cases.ts';
 import { exhibit } from './exhibit.ts';
 import type { Choice } from './progress.ts';
 import type { CasesText, CaseWords } from './words.en.ts';
-
-/** The arrows of the steps that a screen has after its first `count`. */
-export function movedSince(count: number, { moments, path }: LabScreen): Transition[] {
-  const states = moments.slice(count - 1).map(({ state }) => state);
-  return states.flatMap((state, index) => path.find(({ from, to }) => from === state && to === states[index + 1]) ?? []);
-}
 
 /** The timeout case in the words of an agent's or an author's scenario. */
 const timeoutWords = ({ words }: PanelContext, { timeout }: CasesText): CaseWords => ({
@@ -69,12 +63,12 @@ export class Attempt {
     this.#stages = stages;
     // A right redrive runs with the gates on.
     const stage = this.#stage === 'redrive' && correct === 'redrive' ? 'gated' : this.#stage;
-    // The unchecked redrive runs in a lab of its own, so that the learner's lab never has a gate off.
-    const open = withOptions(links.redrive, run.options);
-    this.#unchecked = stage === 'redrive' ? trial(undefined, (engine) => engine.run({ open })) : undefined;
-    run.present((stage !== 'redrive' && links[stage]) || links.evidence, anchor ?? (stage === 'evidence' ? address : undefined));
-    const shown = this.#unchecked ?? run.screen;
-    if (shown && stage !== 'evidence') run.announce('start', movedSince(this.#evidenceSteps, shown), shown);
+    const link = links[stage] ?? links.evidence;
+    const played = stage === 'evidence' ? undefined : playback(withOptions(link, run.options), this.#evidenceSteps);
+    // The unchecked redrive is only played, so that the learner's lab never has a gate off.
+    this.#unchecked = stage === 'redrive' ? played?.screen : undefined;
+    run.present(stage === 'redrive' ? links.evidence : link, anchor ?? (stage === 'evidence' ? address : undefined));
+    if (played) run.announce('start', played);
     this.#shownAt = run.count;
   }
 
@@ -100,8 +94,9 @@ export class Attempt {
 
   /** `sentBody` is the body that the producer sent. */
   step(context: PanelContext, words: CasesText, onward: LabAction, sentBody: string): CaseStep {
-    const { name, anchor } = this.case;
+    const { name, anchor, links } = this.case;
     const { screen } = context;
+    const isTimeout = name === 'known_effect' || name === 'no_effect';
     const own = anchor ? words.cases[name] : timeoutWords(context, words);
     const result = this.#result(context, own, words);
     const to = (stage: Stage) => () => {
@@ -113,17 +108,27 @@ export class Attempt {
         task: ['', ...own.setup],
         isStory: true,
         hasNoGates: true,
+        isTimeout,
         result,
-        evidence: exhibit(anchor ? name : 'timeout', screen.view, sentBody, words),
+        evidence: exhibit(
+          anchor ? name : 'timeout',
+          screen.view,
+          { sentBody, restored: restoredBody(links.evidence), actor: context.words.diagram.consumer },
+          words,
+        ),
         due: words.prompt,
         hidesTakeaway: true,
         actions: [
-          { name: 'hold', label: words.actions.hold, isOption: true, run: to('hold') },
+          { name: 'hold', label: own.wait ?? words.actions.hold, isOption: true, run: to('hold') },
           { name: 'unchecked', label: words.actions.unchecked, isOption: true, run: to('redrive') },
         ],
       };
     }
-    const action = (stage: 'redrive' | 'gated' | 'recovered') => ({ name: `show-${stage}`, label: words.actions[stage], run: to(stage) });
+    const action = (stage: 'redrive' | 'gated' | 'recovered') => ({
+      name: `show-${stage}`,
+      label: words.actions[stage === 'gated' && this.#stage === 'hold' ? 'resend' : stage],
+      run: to(stage),
+    });
     const next = this.#nextStage;
     const step = { task: own.takeaway, forward: next ? action(next) : onward, hidesTakeaway: next !== undefined };
     if (this.isExploring) return step;
@@ -133,7 +138,8 @@ export class Attempt {
     const task = unchecked && next ? [] : step.task;
     const isHeld = this.#stage === 'hold';
     const isHarm = unchecked !== undefined || (isHeld && this.case.correct === 'redrive');
-    const shown = { isStory: true, hasNoGates: isHeld || unchecked !== undefined, isHarm, unchecked, gate };
-    return { ...step, ...shown, task, result, actions: isHeld && !next ? [action('redrive')] : [] };
+    const shown = { isStory: true, hasReadings: true, hasNoGates: isHeld || unchecked !== undefined, isTimeout, isHarm, unchecked, gate };
+    const played = { checksChoice: this.#stage === 'redrive', sendsCopy: name === 'quarantined' };
+    return { ...step, ...shown, ...played, task, result, actions: isHeld && !next ? [action('redrive')] : [] };
   }
 }

@@ -30,6 +30,12 @@ export const cases = data as (Case & { anchor: string })[];
 /** Cases 2 to 6. */
 export const mainCases: typeof cases = cases.slice(0, 5);
 
+/** The body that a case's link stores, as it was written; the core keeps only its canonical form. */
+export function restoredBody(link: string): string | undefined {
+  const encoded = fieldOf(link, 'steps')?.match(/~b([\w-]+)/)?.[1];
+  return encoded && atob(encoded.replaceAll('-', '+').replaceAll('_', '/'));
+}
+
 /** The timeout case for an agent's or an author's message, which can be redriven after the steps `ready`. */
 export function timeoutCase(home: string, ready: string, policy: View['policy']): Case {
   const after = (steps: string, options = '') => withSteps(home, `${ready}~u${steps}`, options);

@@ -15,4 +15,19 @@ export const deadLetter: Decision = {
   right: 'deploy',
 };
 
+/** `{"amount":"1000.00","order":"1042","schema_version":1,"tool":"refund_order"}` */
+const NEW_CALL = 'eyJhbW91bnQiOiIxMDAwLjAwIiwib3JkZXIiOiIxMDQyIiwic2NoZW1hX3ZlcnNpb24iOjEsInRvb2wiOiJyZWZ1bmRfb3JkZXIifQ';
+
+/** The same decision for the agent's call. It is no stop of the course, and no answer is stored for it. */
+export const toolCall: Decision = {
+  id: 'tool-call',
+  failure: '1.lifecycle.c..a',
+  options: {
+    resend: '1.lifecycle.c~a~d..a',
+    deploy: '1.lifecycle.c~s1-2~f..a',
+    rewrite: `1.lifecycle.c~a~f~e${NEW_CALL}~d..a`,
+  },
+  right: 'deploy',
+};
+
 export const decisions: Decision[] = [deadLetter];

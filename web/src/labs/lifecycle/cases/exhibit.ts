@@ -44,7 +44,7 @@ export const exhibitStyles: CSSResult = css`
     }
   }
   .wide-stage .exhibit-place {
-    min-height: 6.75rem;
+    min-height: var(--controls-height);
     align-content: center;
     & .exhibit {
       width: fit-content;
@@ -67,7 +67,17 @@ interface Exhibit {
   rows: string[][];
 }
 
-function exhibitOf(name: ExhibitName, { record, policy }: View, sentBody: string, { exhibits }: CasesText): Exhibit {
+/** What the core's view lacks. */
+interface Setting {
+  /** The canonical body that the producer sent. */
+  sentBody: string;
+  /** The text that has replaced it, if any. */
+  restored: string | undefined;
+  /** Whose log it is. */
+  actor: string;
+}
+
+function exhibitOf(name: ExhibitName, { record, policy }: View, { sentBody, restored, actor }: Setting, { exhibits }: CasesText): Exhibit {
   const compared = (title: string, sent: string, now: string): Exhibit => ({
     kind: 'diff',
     title,
@@ -79,14 +89,14 @@ function exhibitOf(name: ExhibitName, { record, policy }: View, sentBody: string
   const { age } = exhibits;
   switch (name) {
     case 'known_effect':
-      return exhibits.log(record.total_receives, 'POST /charges');
+      return exhibits.log(actor, record.total_receives, 'POST /charges');
     case 'timeout':
-      return exhibits.log(record.total_receives, record.operation_id);
+      return exhibits.log(actor, record.total_receives, record.operation_id);
     case 'identity':
       return compared(exhibits.identity, record.original_operation_id, record.operation_id);
     case 'body':
     case 'same_hash':
-      return compared(exhibits.body, sentBody, record.body.canonical);
+      return compared(exhibits.body, sentBody, restored ?? record.body.canonical);
     case 'age':
     case 'near_expiry':
     case 'final':
@@ -103,9 +113,8 @@ function exhibitOf(name: ExhibitName, { record, policy }: View, sentBody: string
   }
 }
 
-/** `sentBody` is the canonical body that the producer sent. */
-export function exhibit(name: ExhibitName, view: View, sentBody: string, words: CasesText): CaseStep['evidence'] {
-  const { kind = '', title, rows } = exhibitOf(name, view, sentBody, words);
+export function exhibit(name: ExhibitName, view: View, setting: Setting, words: CasesText): CaseStep['evidence'] {
+  const { kind = '', title, rows } = exhibitOf(name, view, setting, words);
   const card = html`<div class="exhibit-place">
     <section class="exhibit ${kind}" aria-label=${words.evidence} ${keepInView()}>
       <h3>${title}</h3>
@@ -113,6 +122,5 @@ export function exhibit(name: ExhibitName, view: View, sentBody: string, words: 
     </section>
   </div>`;
   const heading = name === 'timeout' ? [] : [[words.cases[name].title]];
-  const isTimeout = ['known_effect', 'no_effect', 'timeout'].includes(name);
-  return { card, isTimeout, spoken: [...heading, [words.evidence, title], ...rows].map((row) => row.join(': ')).join('; ') };
+  return { card, spoken: [...heading, [words.evidence, title], ...rows].map((row) => row.join(': ')).join('; ') };
 }

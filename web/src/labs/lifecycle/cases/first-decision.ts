@@ -1,18 +1,18 @@
-// Case 1 once its message is in the DLQ: asks for the fix, and shows what a wrong one does to a copy of the run.
+// Case 1, or the agent's first case, once its message is in the DLQ: asks for the fix, and shows what a wrong one does to a copy of the run.
 import { css } from 'lit';
-import type { LabScreen } from '../../../core/view.ts';
+import type { Gate, LabScreen } from '../../../core/view.ts';
 import { optionButtons } from '../../../ui/decision/options.ts';
 import { decisionStyles } from '../../../ui/decision/styles.ts';
+import type { Decision } from '../../../ui/decision/table.ts';
 import type { CaseStep } from '../case-step.ts';
 import { codeOf } from '../code.ts';
 import type { PanelContext } from '../context.ts';
 import { actionsTaken } from '../guide/advice.ts';
-import { entryOf, FIRST_CASE } from '../menu.ts';
+import { entryOf } from '../menu.ts';
+import { playback } from '../playback.ts';
 import type { LabRun } from '../run.ts';
-import { trial } from '../scenario/trial.ts';
 import { taskStyles } from '../task-line.ts';
-import { movedSince } from './attempt.ts';
-import { deadLetter } from './decisions.ts';
+import { deadLetter, toolCall } from './decisions.ts';
 import { saveFirstFix } from './progress.ts';
 import type { CasesText } from './words.en.ts';
 
@@ -26,11 +26,11 @@ const dockStyles = css`
 /** The start and the receives, which every option's link begins with. */
 const SHARED_STEPS = 2;
 
-/** The course's message is in the DLQ for the first time, and the learner has not yet tried to get it out. */
+/** The course's message or the agent's call is in the DLQ for the first time, and the learner has not yet tried to get it out. */
 function isUndecided({ screen, run, hasCases, isNested }: PanelContext): boolean {
   const isOnlyReceived = screen.path.every(({ at }) => at === 'receive');
   const hasDeployed = actionsTaken(screen).includes('supported');
-  return hasCases && !isNested && entryOf(run) === FIRST_CASE && isOnlyReceived && !hasDeployed && screen.holds.length === 0;
+  return hasCases && !isNested && entryOf(run) !== undefined && isOnlyReceived && !hasDeployed && screen.holds.length === 0;
 }
 
 export class FirstDecision {
@@ -47,6 +47,10 @@ export class FirstDecision {
     return this.#latest?.count === this.#run.count ? this.#latest : undefined;
   }
 
+  get #decision(): Decision {
+    return this.#run.options.isAgent ? toolCall : deadLetter;
+  }
+
   /** Returns from a copy to the learner's run; undefined while no copy is shown. */
   get closeCopy(): (() => void) | undefined {
     return this.#shown?.copy && (() => this.#run.announce(this.#run.last));
@@ -54,25 +58,27 @@ export class FirstDecision {
 
   readonly #choose = (option: string): void => {
     const run = this.#run;
-    const open = deadLetter.options[option] ?? '';
-    saveFirstFix(option);
-    const copy = option === deadLetter.right ? undefined : trial(undefined, (engine) => engine.run({ open }));
-    if (copy) {
-      this.#tried.add(option);
-      run.announce(run.last, movedSince(SHARED_STEPS, copy), copy);
+    const decision = this.#decision;
+    if (decision === deadLetter) saveFirstFix(option);
+    const played = option === decision.right ? undefined : playback(decision.options[option] ?? '', SHARED_STEPS);
+    if (played) {
+      this.#tried.add(`${decision.id} ${option}`);
+      run.announce(run.last, played);
     } else {
       // The fix is two steps of the run: deploying it, and marking the cause as fixed.
       for (const work of ['deploy', 'confirm_fix']) if (run.screen?.guide?.advice === work) run.followGuide();
     }
-    this.#latest = { option, copy, count: run.count };
+    this.#latest = { option, copy: played?.screen, count: run.count };
   };
 
   /** Replaces the advice while the question is open, and names the idea after the right answer. */
-  step(context: PanelContext, { first }: CasesText, advised: CaseStep): CaseStep {
+  step(context: PanelContext, cases: CasesText, advised: CaseStep): CaseStep {
+    const decision = this.#decision;
+    const first = decision === toolCall ? { ...cases.first, ...cases.agent } : cases.first;
     const { option, copy } = this.#shown ?? {};
     if (context.screen.task === 'receive') this.#tried.clear();
     if (!context.showsNext) return advised;
-    if (option === deadLetter.right) {
+    if (option === decision.right) {
       const { verdict, words } = first.right;
       const needsApproval = context.screen.guide?.advice === 'approve';
       const result = { code: codeOf(context.screen.view.record), verdict, words: needsApproval ? words : '', tone: 'good' } as const;
@@ -83,9 +89,9 @@ export class FirstDecision {
     const buttons = Object.entries(first.options).map(([id, label]) => ({
       id,
       label,
-      result: this.#tried.has(id) ? first.wrong[id as WrongOption].result : undefined,
+      result: this.#tried.has(`${decision.id} ${id}`) ? first.wrong[id as WrongOption].result : undefined,
     }));
-    const inputs = optionButtons({ decision: deadLetter, option }, first.question, buttons, this.#choose);
+    const inputs = optionButtons({ decision, option }, first.question, buttons, this.#choose);
     const asked = {
       task: ['', ...first.setup],
       isStory: true,
@@ -95,6 +101,8 @@ export class FirstDecision {
     };
     if (!copy) return asked;
     const { verdict, why } = first.wrong[option as WrongOption];
-    return { ...asked, task: [], result: { code: '', verdict, words: why, tone: 'held' }, copy };
+    const { approved, remediation_fixed } = context.screen.view.request;
+    const assumed: Gate[] = [...(approved ? [] : ['approval' as const]), ...(remediation_fixed ? [] : ['remediation' as const])];
+    return { ...asked, task: [], result: { code: '', verdict, words: why, tone: 'held' }, copy, assumed };
   }
 }

@@ -62,6 +62,8 @@ export class CaseNavigator {
   readonly #answers = savedAnswers();
   readonly #sentBody = trial(undefined, (engine) => engine.view().record.body.canonical);
   #last: Opened | undefined;
+  /** The anchor that *Cases* returns to from another mode. */
+  lastCase: string = FIRST_CASE;
   /** The run that the learner left in Free play. */
   #freeRun = '';
   /** The steps after which the last scenario's message can be redriven, if it ever can. */
@@ -96,6 +98,12 @@ export class CaseNavigator {
     return current === FIRST_CASE ? menu.first : this.entries().find(({ id }) => id === current)?.title;
   }
 
+  /** Undefined outside the six cases. */
+  get number(): string | undefined {
+    const index = [firstCase, ...mainCases].findIndex(({ anchor }) => anchor === this.current);
+    return index < 0 ? undefined : labWords[this.#host.language].menu.number(index + 1);
+  }
+
   get attempt(): Attempt | undefined {
     return this.#opened?.attempt;
   }
@@ -117,7 +125,7 @@ export class CaseNavigator {
     const all = cases.map(({ name, anchor, correct }) => ({ id: anchor, title: words.cases[name].title, status: status(name, correct) }));
     return [
       { ...firstEntry(lab), status: status(firstCase.name, firstCase.correct) },
-      ...all.slice(0, mainCases.length).map((entry, index) => ({ ...entry, title: lab.menu.numbered(index + 2, entry.title) })),
+      ...all.slice(0, mainCases.length).map((entry, index) => ({ ...entry, title: `${lab.menu.number(index + 2)}: ${entry.title}` })),
       { id: RECAP, title: words.recap },
       ...modeEntries(this.#run, lab),
       ...examples.map(({ link }) => ({ id: link, title: text.situations.names.budget_used, group: lab.modes.free })),
@@ -135,6 +143,7 @@ export class CaseNavigator {
     if (run.options.isFreePlay) this.#freeRun = run.link;
     if (isTourLink(id) && id !== RECAP && id !== FREE_PLAY) saveAnchor(id);
     else markOver();
+    if (isTourLink(id) && id !== FREE_PLAY) this.lastCase = id;
     if (id === FREE_PLAY) {
       this.#playFreely();
       return;

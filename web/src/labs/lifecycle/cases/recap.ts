@@ -52,12 +52,17 @@ export const recapStyles: CSSResult = css`
     background: var(--pass-soft);
   }
   button.case:is(.unsafe, .needless, .wrong) {
-    color: var(--held-ink);
-    background: var(--held-soft);
+    background: var(--aside-soft);
+    border-color: var(--aside);
+  }
+  .recap .missed {
+    margin-inline-end: var(--space-2);
+    font-weight: 700;
+    color: color-mix(in srgb, var(--aside) 75%, var(--ink));
   }
 `;
 
-const SIGNS = { right: 'M6 12.5l4 4L18 8', wrong: 'M7 7l10 10M17 7 7 17' };
+const TICK = 'M6 12.5l4 4L18 8';
 
 type Answers = ReadonlyMap<string, Choice>;
 
@@ -84,9 +89,9 @@ export function recap(answers: Answers, words: CasesText, open: (anchor: string)
     const label = `${index + 1}. ${topic} (${words.grades[grade]})`;
     return html`<li>
       <button class="case ${grade}" aria-label=${label} title=${label} @click=${() => open(it.anchor)}>
-        ${index + 1}${grade === 'open' ? nothing : icon(SIGNS[grade === 'correct' ? 'right' : 'wrong'])}
+        ${index + 1}${grade === 'correct' ? icon(TICK) : nothing}
       </button>
-      <span><b>${topic}</b> ${rule}</span>
+      <span>${grade === 'open' || grade === 'correct' ? nothing : html`<span class="missed">${words.missed}</span> `}<b>${topic}</b> ${rule}</span>
     </li>`;
   });
   return html`<section class="card recap"><h3 ${keepInView()}>${words.rule}</h3><ol>${rows}</ol></section>`;

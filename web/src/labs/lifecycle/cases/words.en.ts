@@ -4,6 +4,8 @@ import type { CaseName } from './cases.ts';
 
 export interface CaseWords {
   setup: string[];
+  /** Replaces the label of Hold, where the message is not in the DLQ. */
+  wait?: string;
   hold: string;
   /** The verdict on a wrong redrive. */
   harm?: string;
@@ -50,7 +52,8 @@ const cases: Record<CaseName, CaseWords & { title: string }> = {
   },
   quarantined: {
     title: 'An alert fires',
-    setup: ['An order is failing, and the consumer has just been fixed.', 'A teammate offers to send a copy from the log.'],
+    setup: ['An order is failing, and the consumer has just been fixed.', 'A teammate has approval to send a copy from the log.'],
+    wait: 'Let the queue retry',
     hold: 'The queue retried the original by itself.',
     harm: 'Charged twice.',
     redrive: 'Your copy succeeded, and so did the queue’s own retry.',
@@ -93,14 +96,17 @@ const cases: Record<CaseName, CaseWords & { title: string }> = {
   },
   same_hash: {
     title: 'Restored from a log',
-    setup: ['A damaged body was restored from the sender’s log, with its keys in another order.', 'The redrive is approved.'],
+    setup: ['A damaged body was restored from the sender’s log, with its keys in another order.', 'The fix is deployed and approved.'],
     hold: 'The contents matched all along.',
     redrive: 'The hashes match, so it is the same request.',
     takeaway: ['The hash is taken from canonical JSON.', 'Key order and spacing do not change it; a changed value does.'],
   },
   redrive_budget: {
     title: 'Back in the DLQ',
-    setup: ['The DLQ was restored from a backup, and this order looks familiar.', 'Its check at the bank is older than the backup.'],
+    setup: [
+      'The DLQ was restored from a backup, and this order looks familiar.',
+      'Its note says “not charged”, but that note is from the backup too.',
+    ],
     hold: 'It was already redriven, and the backup brought it back.',
     harm: 'Charged twice.',
     redrive: 'It had already been redriven and processed.',
@@ -114,7 +120,7 @@ const cases: Record<CaseName, CaseWords & { title: string }> = {
     harm: 'Charged for an expired order.',
     redrive: 'It was valid when you sent it, but expired in the backlog.',
     gated: 'It passes all eight, then gate 5 refuses at its second check.',
-    takeaway: ['A check can go stale.', 'So the consumer checks gates 3 to 7 again, just before it acts.'],
+    takeaway: ['A check can go stale.', 'It is safe to send if the consumer checks gates 3 to 7 again, just before it acts.'],
   },
 };
 
@@ -130,6 +136,20 @@ export const words = {
       rewrite: { verdict: 'Gate 7 refuses.', why: 'Even if approved, it is not what the customer sent.', result: 'Gate 7' },
     },
     notShared: 'The link opens the question, not the trial on a copy.',
+  },
+  agent: {
+    setup: ['The tool rejected its v2 arguments three times, so the call moved to the DLQ.'],
+    question: 'How do you get this refund through?',
+    options: { resend: 'Run the call again, unchanged', deploy: 'Fix the tool, run the stored call', rewrite: 'Ask the model again' },
+    right: { verdict: 'Right: fix the tool.', words: 'Gate 2 still needs a person to approve this call.' },
+    wrong: {
+      resend: { verdict: 'Gate 3 refuses.', why: 'Even if approved, the tool would reject it again.', result: 'Gate 3' },
+      rewrite: {
+        verdict: 'Gate 7 refuses.',
+        why: 'The model wrote v1, but for ฿1,000. Even if approved, that is not the stored call.',
+        result: 'Gate 7',
+      },
+    },
   },
   firstTakeaway: ['Fix the cause, get an approval, then redrive once.', 'A real queue has no gates until you build them.'],
   timeout: {
@@ -154,8 +174,8 @@ export const words = {
       idle: 'Idle: takes it at once',
       busy: 'Gets to it in 1 tick',
     },
-    log: (attempt: number, request: string): { title: string; rows: string[][] } => ({
-      title: 'Consumer log',
+    log: (actor: string, attempt: number, request: string): { title: string; rows: string[][] } => ({
+      title: `${actor} log`,
       rows: [
         ...(attempt > 1 ? [['Earlier', 'connection refused']] : []),
         [`Attempt ${attempt}`, `${request}: request sent`],
@@ -213,6 +233,7 @@ export const words = {
     unchecked: 'Send it again (redrive)',
     redrive: 'What if you had sent it again?',
     gated: 'Rewind, with the gates on',
+    resend: 'Rewind, and send it again',
     recovered: 'Deploy the fix and redrive',
     next: 'Next case',
   },
@@ -237,6 +258,7 @@ export const words = {
     },
   },
   grades: { open: 'not answered', correct: 'correct', wrong: 'wrong fix', unsafe: 'unsafe redrive', needless: 'needless hold' },
+  missed: 'Missed',
   recap: 'Recap',
   rule: 'Redrive when the evidence shows that it is safe, and hold when it does not',
   score: (correct: number, all: number, unsafe: number, needless: number): string =>

@@ -38,7 +38,8 @@ const cases: CasesText['cases'] = {
   },
   quarantined: {
     title: 'มี alert เข้ามา',
-    setup: ['ออเดอร์หนึ่งล้มเหลว และทีมเพิ่งแก้ consumer เสร็จ', 'เพื่อนเสนอให้ส่งสำเนาจาก log'],
+    setup: ['ออเดอร์หนึ่งล้มเหลว และทีมเพิ่งแก้ consumer เสร็จ', 'เพื่อนขออนุมัติส่งสำเนาจาก log ไว้แล้ว'],
+    wait: 'ปล่อยให้คิว retry เอง',
     hold: 'คิว retry ต้นฉบับเองจนสำเร็จ',
     harm: 'ลูกค้าโดนตัดเงิน 2 ครั้ง รวม ฿200',
     redrive: 'สำเนาของคุณสำเร็จ ต้นฉบับที่คิว retry ก็สำเร็จด้วย',
@@ -81,14 +82,14 @@ const cases: CasesText['cases'] = {
   },
   same_hash: {
     title: 'กู้คืนจาก log',
-    setup: ['ทีมกู้เนื้อหาที่เสียคืนจาก log แต่ลำดับ key ต่างจากเดิม', 'มีคนอนุมัติให้ redrive แล้ว'],
+    setup: ['ทีมกู้เนื้อหาที่เสียคืนจาก log แต่ลำดับ key ต่างจากเดิม', 'ตอนนี้แก้ consumer และอนุมัติแล้ว'],
     hold: 'ทั้งที่เนื้อหาตรงกันอยู่แล้ว',
     redrive: 'ค่า hash ตรงกัน จึงเป็นคำขอเดิม',
     takeaway: ['ค่า hash คำนวณจาก canonical JSON', 'ลำดับ key และช่องว่างไม่มีผล แต่ถ้าค่าเปลี่ยน hash จะเปลี่ยน'],
   },
   redrive_budget: {
     title: 'กลับมาอยู่ใน DLQ อีก',
-    setup: ['ทีมเพิ่งกู้ DLQ จาก backup และออเดอร์นี้ดูคุ้น ๆ', 'ผลเช็กกับธนาคารที่เห็นเก่ากว่า backup'],
+    setup: ['ทีมเพิ่งกู้ DLQ จาก backup และออเดอร์นี้ดูคุ้น ๆ', 'บันทึกบอกว่ายังไม่ตัดเงิน แต่บันทึกนั้นก็มาจาก backup'],
     hold: 'ออเดอร์นี้เคย redrive แล้ว แต่ติดกลับมากับ backup',
     harm: 'ลูกค้าโดนตัดเงิน 2 ครั้ง รวม ฿200',
     redrive: 'ออเดอร์นี้เคย redrive และสำเร็จไปแล้ว',
@@ -102,7 +103,7 @@ const cases: CasesText['cases'] = {
     harm: 'ตัดเงินออเดอร์ที่หมดอายุแล้ว',
     redrive: 'ตอนส่งยังใช้ได้ แต่หมดอายุระหว่างรอคิว',
     gated: 'gate สุดท้ายพบว่าออเดอร์หมดอายุแล้ว',
-    takeaway: ['ผลตรวจที่ผ่านแล้วอาจเปลี่ยนได้', 'ก่อนลงมือ consumer จึงตรวจ gate 3 ถึง 7 ซ้ำ'],
+    takeaway: ['ผลตรวจที่ผ่านแล้วอาจเปลี่ยนได้', 'ถ้า consumer ตรวจ gate 3 ถึง 7 ซ้ำก่อนลงมือ ก็ส่งได้'],
   },
 };
 
@@ -118,6 +119,16 @@ export const words: CasesText = {
       rewrite: { verdict: 'ติด gate 7', why: 'ต่อให้อนุมัติแล้ว ก็ไม่ใช่ออเดอร์เดิมของลูกค้า', result: 'Gate 7' },
     },
     notShared: 'ลิงก์นี้เปิดที่คำถาม ไม่ใช่ผลที่ลองกับสำเนา',
+  },
+  agent: {
+    setup: ['Tool ปฏิเสธ argument v2 ครบ 3 ครั้ง call นี้เลยย้ายไป DLQ'],
+    question: 'ทำอย่างไรให้คืนเงินรายการนี้ได้?',
+    options: { resend: 'เรียกอีกครั้งแบบเดิม', deploy: 'แก้ tool แล้วเรียก call เดิม', rewrite: 'ให้ model เขียน call ใหม่' },
+    right: { verdict: 'ถูกต้อง ต้องแก้ที่ tool', words: 'เหลือ gate 2 ที่ต้องมีคนอนุมัติ call นี้' },
+    wrong: {
+      resend: { verdict: 'ติด gate 3', why: 'ต่อให้อนุมัติแล้ว tool ก็ปฏิเสธอีก', result: 'Gate 3' },
+      rewrite: { verdict: 'ติด gate 7', why: 'ยอดกลายเป็น ฿1,000 ต่อให้อนุมัติก็ไม่ใช่ call เดิม', result: 'Gate 7' },
+    },
   },
   firstTakeaway: ['แก้ต้นเหตุ ขออนุมัติ แล้ว redrive ครั้งเดียว', 'คิวในระบบจริงไม่มี gate จนกว่าคุณจะสร้างเอง'],
   timeout: {
@@ -142,8 +153,8 @@ export const words: CasesText = {
       idle: 'ว่างอยู่ ประมวลผลได้ทันที',
       busy: 'จะถึงออเดอร์นี้ในอีก 1 tick',
     },
-    log: (attempt, request) => ({
-      title: 'Log ของ consumer',
+    log: (actor, attempt, request) => ({
+      title: `Log ของ ${actor.toLowerCase()}`,
       rows: [
         ...(attempt > 1 ? [['ก่อนหน้านั้น', 'connection refused']] : []),
         [`ครั้งที่ ${attempt}`, `${request}: ส่ง request แล้ว`],
@@ -201,6 +212,7 @@ export const words: CasesText = {
     unchecked: 'ส่งอีกครั้ง (redrive)',
     redrive: 'ถ้าส่งอีกครั้งจะเป็นอย่างไร?',
     gated: 'ย้อนเวลา แล้วใช้ด่านตรวจ',
+    resend: 'ย้อนเวลา แล้วส่งอีกครั้ง',
     recovered: 'Deploy โค้ดที่แก้ แล้ว redrive',
     next: 'กรณีถัดไป',
   },
@@ -225,6 +237,7 @@ export const words: CasesText = {
     },
   },
   grades: { open: 'ยังไม่ได้ตอบ', correct: 'ถูกต้อง', wrong: 'แก้ผิดวิธี', unsafe: 'redrive ที่ไม่ปลอดภัย', needless: 'Hold โดยไม่จำเป็น' },
+  missed: 'พลาดข้อนี้',
   recap: 'สรุป',
   rule: 'Redrive เมื่อหลักฐานยืนยันว่าปลอดภัย ถ้ายังยืนยันไม่ได้ให้ Hold',
   score: (correct, all, unsafe, needless) =>

@@ -1,6 +1,7 @@
 // The core's advice as a task and a forward action. Following it from the start is case 1.
 import type { Gate, LabScreen, StateName } from '../../../core/view.ts';
 import type { LabAction } from '../../../ui/control-bar.ts';
+import { marksOf } from '../../../ui/diagram/marks.ts';
 import { gateNumber } from '../../../ui/gate-number.ts';
 import type { CaseStep } from '../case-step.ts';
 import { codeOf } from '../code.ts';
@@ -78,7 +79,9 @@ function stepOf(context: PanelContext): { task: readonly string[]; gate?: Gate; 
     case 'stop':
       return { task: steps.stop };
     case 'done':
-      return { task: screen.charged === 1 ? steps.done : steps.duplicated };
+      if (screen.charged !== 1) return { task: steps.duplicated };
+      // The closing words hold only for an unchanged message that passed every check.
+      return { task: marksOf(screen).unchecked.length > 0 || !screen.view.record.body.same_as_original ? [] : steps.done };
   }
 }
 

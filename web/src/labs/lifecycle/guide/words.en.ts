@@ -19,7 +19,7 @@ export const words = {
       'Refused until your part is done.',
       'No fact rules this message out. Go back, and finish any fix or approval that is missing.',
     ],
-    notInDlq: ['Refused: it was not in the DLQ.', 'Only a quarantined message is redriven. Go back to where it was.'],
+    notInDlq: ['Refused: it was not waiting for a redrive.', 'Go back to where it was before any refusal.'],
     different_case: [
       'The refusal was correct.',
       'By changing a fact you made a different case, which you can explore. In production the fact stays, and you write the hold note.',

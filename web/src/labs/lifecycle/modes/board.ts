@@ -2,7 +2,6 @@
 import { html, noChange, nothing, type TemplateResult } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
 import { type Controls, controlBar, type LabAction } from '../../../ui/control-bar.ts';
-import { wide } from '../../../ui/diagram/geometry.ts';
 import { dock, dockOutlet } from '../../../ui/dock.ts';
 import { experiment } from '../../../ui/experiment.ts';
 import type { CaseStep } from '../case-step.ts';
@@ -15,10 +14,10 @@ import { shownMessage, shownScreen, showsCounters, stage } from './stage.ts';
 
 /** What a mode puts into the layout. */
 interface Parts {
-  /** A pinned dock would cover what comes after the picture. */
-  isSideFirst?: boolean;
+  /** Before the picture. The message then follows the dock, which must stay within one window of this. */
+  first?: unknown;
   controls: Controls | undefined;
-  /** Below the diagram, or beside it in a replay and a compact exercise. */
+  /** Below the diagram, or beside it in a replay. */
   side: unknown;
   above?: unknown;
   /** At the top and at the bottom of the story column. */
@@ -73,16 +72,18 @@ export function board(context: LabContext, parts: Parts): TemplateResult {
   const isOperable = !step?.evidence && !step?.recap;
   const kinds = {
     compact,
-    paired: compact || (Boolean(context.allowed) && !context.isOnSite),
+    column: context.isColumn,
+    framed: context.hasBar,
     tiled: compact && isFree,
     full: !compact && isFree,
     'in-column': context.hasStoryColumn,
     'on-site': context.isOnSite,
   };
   const onKeydown = (event: KeyboardEvent) => isOperable && onKey(event, context);
-  // In a host page, the dock must directly follow a narrow picture.
-  const isSideInStage = !hasColumns && (context.geometry === wide || context.isOnSite || Boolean(step?.evidence));
-  const hasMessage = !step?.recap && !parts.omitsMessage;
+  // In a host page, a list of controls must not come between the picture and the dock.
+  const isText = context.isColumn && (step?.options || step?.hasReadings);
+  const isSideInStage = !hasColumns && Boolean(context.hasControlsInPicture || context.isOnSite || step?.evidence || isText);
+  const message = step?.recap || parts.omitsMessage ? nothing : shownMessage(context, step);
   const options = {
     header,
     footer,
@@ -92,13 +93,15 @@ export function board(context: LabContext, parts: Parts): TemplateResult {
     onKey: onKeydown,
     ...step?.options,
   };
-  return html`<div class="run ${classMap(kinds)}" data-case=${context.caseName ?? nothing} @keydown=${onKeydown}>
-    ${above}
+  const main = html`${above}
     <div class="board ${hasColumns && side && !step?.recap ? 'columns' : ''}">
-      ${parts.isSideFirst ? side : nothing}${step?.recap ?? stage(context, step, next, [caption, isSideInStage ? side : nothing])}
-      ${hasMessage ? shownMessage(context, step) : nothing}${switches}
-      ${dock(graded ? { ...result, graded } : result, run.count, controls, text, options)} ${dockOutlet} ${step?.recap || isSideInStage || parts.isSideFirst ? nothing : side}
-    </div>
+      ${parts.first}${step?.recap ?? stage(context, step, next, [caption, isSideInStage ? side : nothing])}
+      ${parts.first ? nothing : message}${switches}
+      ${dock(graded ? { ...result, graded } : result, run.count, controls, text, options)} ${dockOutlet}
+      ${parts.first ? message : nothing}${step?.recap || isSideInStage ? nothing : side}
+    </div>`;
+  return html`<div class="run ${classMap(kinds)}" data-case=${context.caseName ?? nothing} @keydown=${onKeydown}>
+    <div class="frame">${main}</div>
     <div class="below">${context.isPainting ? noChange : isOperable && !context.isUntouched ? below(context, parts) : nothing}</div>
   </div>`;
 }

@@ -1,19 +1,17 @@
 // The lab inside an exercise or a poll: only the allowed controls, and no advice.
 import type { TemplateResult } from 'lit';
+import type { Gate } from '../../../core/view.ts';
 import type { LabAction } from '../../../ui/control-bar.ts';
 import type { LabControl } from '../allowed.ts';
 import type { LabContext } from '../context.ts';
+import { hasControl } from '../gate-inputs.ts';
 import { gateList } from '../gate-list.ts';
 import { firstMove, moveButtons } from '../move-buttons.ts';
 import { board, standardControls } from './board.ts';
 
 /** An exercise that only receives never reaches the gates. */
-export const reachesGates = (allowed: readonly LabControl[] | undefined): boolean =>
+const reachesGates = (allowed: readonly LabControl[] | undefined): boolean =>
   !allowed?.length || allowed.some((control) => !control.startsWith('receive'));
-
-/** Whether solving it takes a gate's control, which must then be in view. */
-export const usesGateControls = (allowed: readonly LabControl[] | undefined): boolean =>
-  Boolean(allowed?.some((control) => !/^(receive|redrive|consume|hold)/.test(control)));
 
 function actions(context: LabContext): LabAction[] {
   const { screen, run, words, allows } = context;
@@ -24,10 +22,19 @@ function actions(context: LabContext): LabAction[] {
   return moveButtons(context, screen.can_hold && allows('hold') ? undefined : firstMove(context));
 }
 
+/** In a host page, listed controls come before the picture, because the exercise would look complete without them. */
+function gates(context: LabContext): { first?: unknown; side: unknown } {
+  const { screen, allowed, isOnSite, hasControlsInPicture } = context;
+  if (!reachesGates(allowed)) return { side: undefined };
+  const isControl = (gate: Gate): boolean => hasControl(gate, context);
+  if (isOnSite || hasControlsInPicture || !screen.view.redrive_gates.some(({ gate }) => isControl(gate)))
+    return { side: gateList(context) };
+  return { first: gateList(context, undefined, isControl), side: gateList(context, undefined, (gate) => !isControl(gate)) };
+}
+
 export const exerciseMode = (context: LabContext): TemplateResult =>
   board(context, {
     controls: context.allowed?.length ? { actions: actions(context), ...standardControls(context) } : undefined,
-    side: reachesGates(context.allowed) ? gateList(context) : undefined,
+    ...gates(context),
     hasToolbar: true,
-    isSideFirst: context.isNarrow && context.hasPinnedDock && usesGateControls(context.allowed),
   });

@@ -1,12 +1,13 @@
 // The lab itself: its headline and modes, the current case's task, every control, and the forward button.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Controls } from '../../../ui/control-bar.ts';
+import { type Controls, controlBar } from '../../../ui/control-bar.ts';
 import { labHeading } from '../../../ui/heading.ts';
 import { labLink } from '../../../ui/lab-link.ts';
+import { bar } from '../bar.ts';
 import type { CaseStep } from '../case-step.ts';
 import type { LabContext } from '../context.ts';
 import { gateList } from '../gate-list.ts';
-import { AGENT, FIRST_CASE, FREE_PLAY } from '../menu.ts';
+import { AGENT, FREE_PLAY } from '../menu.ts';
 import { afterRefusal, deliverAction, firstMove, moveAction, moveButtons } from '../move-buttons.ts';
 import { taskLine } from '../task-line.ts';
 import { board, standardControls } from './board.ts';
@@ -30,17 +31,17 @@ function controls(context: LabContext, { forward, due, actions }: CaseStep): Con
   const isReplaced = (name: string) => name === forward?.name || (name === 'receive_once' && forward?.name === 'receive_cycle');
   const others = context.isFreePlay ? all : all.filter(({ name, isEnabled = true }) => isEnabled && !isReplaced(name));
   const { question } = context.run.predictions;
-  const standard = standardControls(context);
+  const standard = context.hasBar ? {} : standardControls(context);
   if (context.isNested) return { due, actions: forward ? [forward, ...others] : others, ...standard };
   if (question) return { due: context.text.predict.ask(context.text.moves[question.move]), actions: others, ...standard };
   return { forward, due, actions: others, ...standard };
 }
 
 /** The two modes that are not open. */
-function modes({ run, words, isFreePlay, openEntry }: LabContext): TemplateResult {
+function modes({ run, words, isFreePlay, lastCase, openEntry }: LabContext): TemplateResult {
   const { title, cases, agent, free } = words.modes;
-  const current = isFreePlay ? FREE_PLAY : run.options.isAgent ? AGENT : FIRST_CASE;
-  const all = Object.entries({ [FIRST_CASE]: cases, [FREE_PLAY]: free, [AGENT]: agent }).filter(([id]) => id !== current);
+  const current = isFreePlay ? FREE_PLAY : run.options.isAgent ? AGENT : lastCase;
+  const all = Object.entries({ [lastCase]: cases, [FREE_PLAY]: free, [AGENT]: agent }).filter(([id]) => id !== current);
   return html`<div class="modes" role="group" aria-label=${title}>${all.map(([id, label]) => html`<button @click=${() => openEntry(id)}>${label}</button>`)}</div>`;
 }
 
@@ -48,10 +49,13 @@ function heading(context: LabContext, picker: unknown): unknown {
   const { screen, run, text, words, compact, isOnSite, isFreePlay, hasStoryColumn, isOpening } = context;
   const isStart = !screen.can_undo && !run.anchor;
   const onSite = isFreePlay ? (isStart || hasStoryColumn) && words.freePlay : isStart && !isOpening && words.setup;
-  return [
+  const title = (!isOpening && context.hasCases && context.entryTitle) || words.title;
+  const plain = () =>
     compact
       ? html`<h2 class="unseen">${text.lab.title}</h2>${picker}`
-      : labHeading(words.title, isOnSite ? onSite || '' : words.setup, picker),
+      : labHeading(words.title, isOnSite ? onSite || '' : words.setup, picker);
+  return [
+    context.hasBar ? bar({ title, picker, controls: standardControls(context) }, context) : plain(),
     isOnSite && !hasStoryColumn && isOpening ? html`<p class="opening-title" aria-hidden="true">${words.title}</p>` : nothing,
     screen.view.altered ? html`<p class="problem">${text.lab.altered}</p>` : nothing,
   ];
@@ -62,30 +66,44 @@ function columnHeader({ entryTitle, words }: LabContext, { isOpening }: CaseStep
   return html`<p class="story-title lab-header ${isOpening ? 'hero' : ''}" aria-hidden="true">${isOpening ? words.title.replace('. ', '.\n') : (entryTitle ?? words.title)}</p>`;
 }
 
+/** What is under the gates. A question has its document there, or in a text column its message. */
+function side(context: LabContext, step: CaseStep): unknown {
+  const { panel, isColumn, later } = context;
+  const note = panel === 'note' && !step.copy ? later((tools, loaded) => tools.decisionNote(loaded)) : undefined;
+  const place = () => html`<div class="exhibit-place">${isColumn ? shownMessage(context, step) : nothing}</div>`;
+  return step.evidence?.card ?? note ?? (step.options ? place() : gateList(context, step));
+}
+
 export function mainMode(context: LabContext, given: CaseStep, picker: unknown): TemplateResult {
-  const { run, text, words, compact, hasCases, isOnSite, hasStoryColumn, later } = context;
-  const note = context.panel === 'note' && !given.copy ? later((tools, loaded) => tools.decisionNote(loaded)) : undefined;
+  const { run, text, words, compact, hasCases, hasBar, isOnSite, isColumn, hasStoryColumn } = context;
   const { right, wrong } = run.predictions.tally;
-  const opening = isOnSite && context.isOpening && { task: ['', ...words.opening], isOpening: true };
+  const isStaged = isOnSite || hasBar;
+  const opening = isStaged && context.isOpening && { task: ['', ...words.opening], isOpening: true };
   const step = { ...given, ...(hasCases ? opening : { task: undefined }) };
   const all = controls(context, step);
   // A case has one button, or its options. The lab's other moves are then under Experiment.
-  const isCrowded = isOnSite && !compact && Boolean(step.options || (step.isStory && !step.actions));
-  const isStoryOnSite = isOnSite && Boolean(step.isStory);
-  // A phone has room for the message only where case 1 asks about it.
-  const hasMessageInDock = !step.recap && (hasStoryColumn || (isStoryOnSite && step.options && !step.copy));
+  const isCrowded = (hasBar || (isOnSite && !compact)) && hasCases && Boolean(step.options || (step.isStory && !step.actions));
+  // Only a phone's panel on the site grows upwards. Elsewhere, a longer result would move the buttons below it.
+  const areMovesFirst = context.isFreePlay && (hasStoryColumn || !isOnSite);
+  const isStory = isStaged && Boolean(step.isStory);
+  // A phone has room for the message only where a question is about it, or the model has written another.
+  const isAboutMessage = step.options && (!step.copy || (run.options.isAgent && step.copy.candidate_fields));
+  const hasMessageInDock = !step.recap && (hasStoryColumn || (isStory && isAboutMessage && !isColumn));
   return board(context, {
     step,
     above: heading(context, picker),
-    header: hasStoryColumn ? columnHeader(context, step) : undefined,
+    header: [
+      hasStoryColumn ? columnHeader(context, step) : nothing,
+      areMovesFirst ? controlBar({ actions: all.actions ?? [] }, text) : nothing,
+    ],
     footer: hasStoryColumn ? [step.isOpening ? html`<p class="small-print">${words.simulation}</p>` : nothing, modes(context)] : undefined,
-    switches: step.isOpening && !hasStoryColumn ? modes(context) : nothing,
-    omitsMessage: hasStoryColumn || isStoryOnSite,
+    switches: step.isOpening && isOnSite && !hasStoryColumn ? modes(context) : nothing,
+    omitsMessage: hasStoryColumn || isStory,
     messages: [taskLine(step, words), hasMessageInDock ? shownMessage(context, step) : nothing],
     caption: run.options.isPredicting ? html`<p class="note tally">${text.predict.tally(right, wrong)}</p>` : nothing,
-    controls: isCrowded ? { ...all, actions: [] } : all,
+    controls: isCrowded || areMovesFirst ? { ...all, actions: [] } : all,
     moreActions: isCrowded ? all.actions : undefined,
-    side: step.evidence?.card ?? note ?? (step.options ? html`<div class="exhibit-place"></div>` : gateList(context, step)),
+    side: side(context, step),
     related: run.options.isAgent ? labLink('code', words.codeTool, 'agent-tool', context.way) : nothing,
     hasToolbar: true,
   });

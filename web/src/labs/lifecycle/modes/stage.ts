@@ -1,8 +1,8 @@
 // The picture of every mode: the outcome, the counters, and the diagram with the consumer and the bank.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Forecast, LabScreen } from '../../../core/view.ts';
-import { diagram } from '../../../ui/diagram/diagram.ts';
-import { wide } from '../../../ui/diagram/geometry.ts';
+import { type DiagramInput, diagram } from '../../../ui/diagram/diagram.ts';
+import { type Marks, marksOf } from '../../../ui/diagram/marks.ts';
 import { gateNumber } from '../../../ui/gate-number.ts';
 import { keepInView } from '../../../ui/stop-layout.ts';
 import { type Downstream, downstream, type Exchange, exchangeOf } from '../bank.ts';
@@ -11,7 +11,7 @@ import type { LabContext } from '../context.ts';
 import { counters } from '../counters.ts';
 import { changedGate, isFolded } from '../gate-list.ts';
 import { messageCard } from '../message-card.ts';
-import { coinsOf, outcome } from '../outcome.ts';
+import { outcome } from '../outcome.ts';
 
 export const shownScreen = ({ screen }: LabContext, step: CaseStep | undefined): LabScreen => step?.copy ?? step?.unchecked ?? screen;
 
@@ -21,54 +21,70 @@ export function shownMessage(context: LabContext, step: CaseStep | undefined): T
   return messageCard(screen, context, !isAsked || (screen.view.record.hold !== null && !context.run.predictions.question));
 }
 
+type Facts = Downstream & Parameters<typeof outcome>[0];
+
 /** The consumer and the bank as far as the envelope has come. A case's question shows nothing that its evidence must tell. */
-function downstreamOf(context: LabContext, step: CaseStep | undefined): Downstream & { count: number | null } {
-  const { travel, allowed } = context;
+function downstreamOf(context: LabContext, step: CaseStep | undefined, resultMarks: Marks): Facts {
+  const { travel, allowed, run, mode, showsNext } = context;
   if (step?.evidence) {
-    const { isTimeout } = step.evidence;
-    return { exchange: isTimeout ? 'timeout' : 'none', coins: isTimeout ? ['unknown'] : [], count: null, isHarm: false };
+    const isUnrecorded = Boolean(step.isTimeout);
+    const coins = isUnrecorded ? [{ cause: 'timeout', isUnknown: true } as const] : [];
+    return { exchange: isUnrecorded ? 'timeout' : 'none', coins, count: null, isHarm: false, isDoubtful: false, isUnrecorded };
   }
   const result = shownScreen(context, step);
-  const screen = (!travel.hasAttempted && travel.before) || result;
-  const coins = coinsOf(screen);
-  const calling: Exchange = exchangeOf(result) === 'repeated' ? 'repeating' : 'calling';
-  const exchange = travel.leg?.attempt === 'calling' ? calling : exchangeOf(screen);
+  const screen = travel.downstream ?? result;
+  const { coins, unchecked } = screen === result ? resultMarks : marksOf(screen, step);
+  const calling: Exchange = coins.length > 0 ? 'repeating' : 'calling';
+  const exchange = travel.leg?.attempt === 'calling' ? calling : exchangeOf(screen, coins);
+  // In the later cases, the fix is not what happened last. Where the verdicts are hidden, a remark would give gate 3's away.
+  const isSilent = (exchange === 'readable' && run.anchor) || (exchange.endsWith('readable') && !showsNext && mode === 'operate');
   return {
-    // In the later cases, the fix is not what happened last.
-    exchange: exchange === 'readable' && context.run.anchor ? 'none' : exchange,
+    exchange: isSilent ? 'none' : exchange,
     coins: !allowed || allowed.includes('effect') || screen.side_effect || screen.effect !== 'none' ? coins : undefined,
     count: screen.charged,
     isHarm: coins.length > 1 || Boolean(step?.isHarm && screen === result),
+    isDoubtful: unchecked.length > 0,
+    isUnrecorded: exchange === 'timeout' && coins.length === 1,
   };
 }
 
 function caption(context: LabContext, step: CaseStep | undefined): string | undefined {
   const { screen, text, words, pointed, travel } = context;
   if (pointed === 'final') return screen.view.final_gates.map(({ gate }) => text.gates.names[gate]).join(' · ');
-  if (!step?.hasNoGates) return undefined;
+  if (!step?.hasNoGates) return step?.checksChoice ? words.gatesOn : undefined;
   if (!step.unchecked || !step.gate || travel.leg) return words.noGates;
   const isLater = screen.gates.every(({ passes }) => passes);
   return (isLater ? words.wouldRefuseLater : words.wouldRefuse)(gateNumber[step.gate]);
 }
 
-function picture(context: LabContext, step: CaseStep | undefined, next: Forecast | undefined, facts: Downstream): unknown {
+function picture(context: LabContext, step: CaseStep | undefined, next: Forecast | undefined, facts: Facts, marks: Marks): unknown {
   const { run, text, words, geometry, goal, point, travel, later } = context;
   const screen = shownScreen(context, step);
   if (run.options.hidesDiagram) return step?.evidence ? nothing : later((tools, loaded) => tools.textView({ ...loaded, screen }));
   const { state } = screen.view.record;
-  const input = {
-    ...{ screen, geometry, goal, leg: travel.leg, gateNames: text.gates.names, onGate: context.mode === 'replay' ? undefined : point },
-    path: step?.evidence ? screen.path.filter(({ at }) => at === 'receive') : screen.path,
+  const input: DiagramInput = {
+    ...{
+      screen,
+      geometry,
+      marks,
+      goal,
+      leg: travel.leg,
+      gateNames: text.gates.names,
+      onGate: context.mode === 'replay' ? undefined : point,
+    },
+    path: step?.evidence ? marks.path.filter(({ at }) => at === 'receive') : marks.path,
     // A task says what comes next.
     next: step?.task ? undefined : next?.transition,
     skipped: step?.hasNoGates,
+    sendsCopy: step?.sendsCopy,
     missed: step?.unchecked && !travel.leg ? step.gate : undefined,
-    endsBadly: facts.isHarm,
+    ending: facts.isHarm ? 'harmed' : facts.isDoubtful && screen.task === 'done' ? 'doubtful' : '',
+    hasAgent: run.options.isAgent && !screen.side_effect,
     isWorried: (facts.isHarm && !screen.is_holding) || facts.exchange === 'unreadable' || facts.exchange === 'timeout',
     caption: caption(context, step),
     downstream: downstream(facts, screen, geometry, words),
   };
-  return diagram(input, text.lab.picture(state, text.states[state]), words);
+  return diagram(input, text.lab.picture(state, marks.hasFailedAgain ? words.diagram.failedAgain : text.states[state]), words);
 }
 
 /** False where something else has changed, which may not fit into the picture together with the diagram. */
@@ -80,20 +96,28 @@ function isInView(context: LabContext, step: CaseStep | undefined): boolean {
 
 /** Where they are not in the picture, Experiment has them. */
 export const showsCounters = (context: LabContext, step: CaseStep | undefined): boolean =>
-  !step?.evidence && !context.isUntouched && !isFolded(context, step) && !(context.compact && step?.isStory);
+  !(
+    step?.evidence ||
+    step?.sendsCopy ||
+    context.isUntouched ||
+    isFolded(context, step) ||
+    (context.hasBar && (context.isNarrow ? step?.isStory : step?.isOpening))
+  );
 
 /** `below` is inside the card, under the diagram. */
 export function stage(context: LabContext, step: CaseStep | undefined, next: Forecast | undefined, below: unknown): TemplateResult {
   const { text, words, geometry, travel, later } = context;
-  const facts = downstreamOf(context, step);
+  const marks = marksOf(shownScreen(context, step), step);
+  const facts = downstreamOf(context, step, marks);
+  const isWide = geometry.name === 'wide';
   const counts = showsCounters(context, step) ? counters(travel.before ?? shownScreen(context, step), text) : nothing;
-  const total = facts.coins ? outcome(facts.count, facts.isHarm, facts.exchange === 'timeout', words) : nothing;
+  const total = facts.coins ? outcome(facts, words) : nothing;
   return html`<section class="card stage ${geometry.name}-stage" role=${context.sectionRole ?? nothing} aria-label=${text.lab.title}>
     <slot name="task"></slot>
     <div class="scene" @click=${travel.skip} ${keepInView(isInView(context, step))}>
-      <div class="top">${total}${geometry === wide ? counts : nothing}</div>
-      ${picture(context, step, next, facts)}
+      <div class="top">${total}${isWide ? counts : nothing}</div>
+      ${picture(context, step, next, facts, marks)}
     </div>
-    ${geometry === wide ? nothing : counts} ${later((tools, loaded) => tools.prediction(loaded))} ${below}
+    ${isWide ? nothing : counts} ${later((tools, loaded) => tools.prediction(loaded))} ${below}
   </section>`;
 }

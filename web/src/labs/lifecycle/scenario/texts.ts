@@ -22,7 +22,8 @@ export const customWords = byLanguage(import.meta.glob<CustomWords>('./words.*.t
 /** The lab's text for a scenario. The agent's vocabulary is about a refund, so a named side effect has the message's. */
 export function textsFor(language: Language, isAgent: boolean, isCustom: boolean, name: string | null | undefined): ScenarioWords {
   const agent = scenarioTexts.agent[language];
-  if (isAgent && !name) return agent;
+  // An author's call is not about the example's amount.
+  if (isAgent && !name) return isCustom ? over({ ...agent }, { lab: { bank: customWords[language].message.lab?.bank } }) : agent;
   const usual = scenarioTexts.message[language];
   if (!isCustom) return usual;
   const { message, named } = customWords[language];

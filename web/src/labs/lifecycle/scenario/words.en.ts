@@ -1,7 +1,6 @@
 // The scenario form, and the lab's text for an author's message, in English.
 
 import { counted } from '../../../ui/text/counted.ts';
-import { downstream } from '../agent/words.en.ts';
 import type { CustomWords } from './texts.ts';
 
 export const form = {
@@ -52,6 +51,18 @@ export const form = {
     'Your scenario is ready.',
     'Press Share for a link, an element for your page or a class poll. To share a later state, go there first.',
   ],
+};
+
+/** In the bank's place, for an author's side effect, which is counted without money. */
+const downstream = {
+  name: 'Downstream',
+  amount: '',
+  total: 'side effects',
+  unrecorded: 'Our records show none',
+  request: 'Request',
+  again: 'Request again',
+  lookup: 'Did it happen?',
+  found: 'Yes',
 };
 
 const FIRST_STEP = 'Watch it fail.';

@@ -1,6 +1,16 @@
 // The scenario form, and the lab's text for an author's message, in Thai.
-import { downstream } from '../agent/words.th.ts';
 import type { CustomWords } from './texts.ts';
+
+const downstream = {
+  name: 'ปลายทาง',
+  amount: '',
+  total: 'ครั้งที่เกิด side effect',
+  unrecorded: 'ระบบเราไม่มีบันทึกว่าเกิดแล้ว',
+  request: 'ส่ง request',
+  again: 'ส่ง request ซ้ำ',
+  lookup: 'เกิดไปหรือยัง?',
+  found: 'เกิดแล้ว',
+};
 
 const FIRST_STEP = 'ดูว่าข้อความล้มเหลวอย่างไร:';
 

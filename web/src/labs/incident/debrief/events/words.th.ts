@@ -20,7 +20,7 @@ export const words: EventsText = {
   redrive_started: (count, types, rate) => `เริ่ม redrive แล้ว ${count} ข้อความ (${types}) นาทีละ ${rate}`,
   redriveWithoutGates: (count) => `เริ่ม redrive แล้ว ${count} ข้อความโดยข้าม gate`,
   redrive_ended: (succeeded, failed, unsent) =>
-    `Redrive จบแล้ว: สำเร็จ ${succeeded} ล้มเหลว ${failed}${unsent > 0 ? ` ไม่ได้ส่ง ${unsent}` : ''}`,
+    `Redrive จบแล้ว: ประมวลผลแล้ว ${succeeded} ล้มเหลว ${failed}${unsent > 0 ? ` ไม่ได้ส่ง ${unsent}` : ''}`,
   held: (count, types, reason) => `Hold แล้ว ${count} ข้อความ (${types}): ${reason}`,
   archived: (count, types, reason) => `Archive แล้ว ${count} ข้อความ (${types}): ${reason}`,
   expired: (count) => `${count} ข้อความหมดอายุตาม TTL`,
