@@ -44,7 +44,8 @@ test('Teach checks a folder of submissions, and a bad file affects only its own 
   const button = (name: string) => section.getByRole('button', { name, exact: true });
   const expectSummary = (total: number, counts: Partial<Record<keyof typeof verdicts, number>>) => {
     const parts = Object.entries(counts).map(([verdict, count]) => `${verdicts[verdict as keyof typeof verdicts]}: ${count}`);
-    return expect(section.getByRole('status')).toHaveText(words.summary(total, parts));
+    // Checking a whole folder takes over 20 seconds on a busy machine.
+    return expect(section.getByRole('status')).toHaveText(words.summary(total, parts), { timeout: 120_000 });
   };
   expect(requests.filter((url) => /code-worker|class-check/.test(url))).toEqual([]);
 
