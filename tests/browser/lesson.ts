@@ -19,7 +19,7 @@ const answers: Record<string, (lab: Locator) => Promise<void>> = {
 
 /** Solves the exercise that the forward button is waiting for. */
 export async function solveLessonExercise(page: Page): Promise<void> {
-  const name = (await page.locator('dlq-lab[aria-current]').getAttribute('level')) ?? '';
+  const name = (await page.locator('.step[aria-current] > dlq-lab').getAttribute('level')) ?? '';
   const lab = page.locator(`dlq-lab[level=${name}]`);
   await answers[name]?.(lab);
   await expect.poll(() => page.evaluate(() => localStorage.getItem('dlq-lab-levels'))).toContain(`dlq1.${name}.`);

@@ -8,7 +8,7 @@ import { type Page, pageOf } from './labs.ts';
 
 interface PageWords {
   site: { noScript: string; readLesson: string; labHere: string; notStarted: string; missingFiles: string; close: string };
-  course: { title: string; description: string };
+  course: { title: string; description: string; dlq: string; inDlq: string };
   labs: Record<LabName, Omit<Page, 'name'>>;
 }
 

@@ -75,7 +75,7 @@ test('the one file, opened from a disk at a link: its moment, every lab and the 
   await whole(page);
   await expect(page.locator('.gate-icon')).toHaveCount(8);
   await page.locator('[data-forward]').click();
-  await expect(page.getByRole('heading', { name: 'Is it ready to send?' })).toBeFocused();
+  await expect(page.getByRole('heading', { name: 'Time to live' })).toBeFocused();
   expect(overNetwork(elsewhere.asked).filter((url) => !url.startsWith('file:'))).toEqual([]);
   expect(elsewhere.said).toEqual([]);
 });

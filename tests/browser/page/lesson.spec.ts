@@ -1,5 +1,5 @@
 // The lesson: its forward button and exercises, its released anchors, and reading it on paper or without a script.
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { lessonExercises } from '../../../web/src/site/path.ts';
 import { lessonPage } from '../../../web/src/site/registry.ts';
 import { type Language, languages } from '../../../web/src/ui/text/language.ts';
@@ -25,58 +25,39 @@ async function expectCopyableBrief(page: Page, language: Language): Promise<void
   expect(copied).toContain('HOLD');
 }
 
-const BLOCKS = '.lesson > p, .lesson > ul > li';
+const current = (page: Page): Locator => page.locator('.lesson .step:visible');
 
-/** Presses Keep reading while it is offered, and collects the paragraphs that were wholly in view. */
-async function readSection(page: Page, seen: Set<string>): Promise<void> {
-  for (let presses = 0; presses < 10; presses++) {
-    await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));
-    const inView = await page.locator(BLOCKS).evaluateAll((all) => {
-      const view = document.querySelector('.picture')?.getBoundingClientRect() as DOMRect;
-      const isWhole = ({ top, bottom }: DOMRect) => top >= view.top - 1 && bottom <= view.bottom + 1;
-      return all.filter((it) => isWhole(it.getBoundingClientRect())).map((it) => it.textContent);
-    });
-    for (const text of inView) seen.add(text);
-    if ((await forward(page).getAttribute('data-action')) !== 'read-on') return;
-    await forward(page).click();
-  }
-}
-
-async function toNextStep(page: Page, seen: Set<string>): Promise<void> {
-  await readSection(page, seen);
-  await forward(page).click();
-}
-
-test('the forward button leads through each section and exercise, and the exercises count as solved', async ({ page }) => {
+test('the forward button leads through four steps, and the exercises count as solved', async ({ page }) => {
   await page.setViewportSize(windows.phone);
   const heard = listen(page);
   await page.goto(`./${lessonPage('en')}`);
   await whole(page);
   heard.isLoaded = true;
-  const current = page.locator('.lesson > [aria-current]');
-  const seen = new Set<string>();
-  await expect(page.getByRole('heading', { level: 1 })).toBeInViewport({ ratio: 1 });
-  await expect(page.locator('.contents a')).toHaveCount(8);
-  await expect(page.getByRole('paragraph').filter({ hasText: 'HELD' })).toContainText('calls both HOLD');
+  await expect(current(page).getByRole('heading', { level: 1 })).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.checklist summary').last()).toBeInViewport({ ratio: 1 });
+  expect(await faults(page)).toEqual([]);
+  let read = '';
   for (const name of lessonExercises) {
-    // The section before this one only links to its exercise.
-    await toNextStep(page, seen);
-    await toNextStep(page, seen);
-    await expect(current).toBeFocused();
-    await toNextStep(page, seen);
-    await expect(current).toHaveAttribute('level', name);
+    await expect(page.locator('.optional:visible')).toHaveCount(0);
+    read += ` ${await current(page).innerText()} ${await page.locator('dlq-panel .messages').innerText()}`;
+    await forward(page).click();
+    await expect(current(page)).toHaveId(name);
+    await expect(current(page).locator('dlq-lab')).toBeFocused();
     await expect(page.locator('dlq-panel .due')).toBeVisible();
-    await expect(page.locator('[data-action=next-section]')).toHaveCount(0);
+    await expect(forward(page)).toHaveCount(0);
     await solveLessonExercise(page);
+    if (name === lessonExercises.at(-1)) break;
+    await forward(page).click();
+    await expect(current(page).getByRole('heading', { level: 2 })).toBeFocused();
+    expect(await faults(page)).toEqual([]);
   }
-  await toNextStep(page, seen);
-  await readSection(page, seen);
+  expect(read.match(/\p{L}\S*/gu)?.length).toBeLessThanOrEqual(200);
   await expect(forward(page)).toHaveAttribute('data-action', 'next-page');
-  expect([...seen].sort(), 'no paragraph was skipped').toEqual((await page.locator(BLOCKS).allTextContents()).sort());
-  await test.step('the reference sections are collapsed', async () => {
+  await test.step('the folds follow the last step', async () => {
     const brokerLink = page.getByRole('link', { name: 'StartMessageMoveTask' });
+    await expect(page.locator('.optional:visible')).toHaveCount(4);
     await expect(brokerLink).toBeHidden();
-    await page.locator('.optional > summary', { hasText: 'Amazon SQS' }).press('Enter');
+    await page.locator('.optional > summary', { hasText: 'SQS' }).press('Enter');
     await expect(brokerLink).toBeVisible();
     await expect(page.locator('article a[href^="https://docs.aws.amazon.com/"]')).toHaveCount(3);
     await expect(page.locator('article a[href^="https://www.rabbitmq.com/"]')).toHaveCount(2);
@@ -87,9 +68,9 @@ test('the forward button leads through each section and exercise, and the exerci
     await expectCopyableBrief(page, 'en');
   });
   expect(await faults(page)).toEqual([]);
-  await test.step('on paper there is the text and no lab', async () => {
+  await test.step('on paper there is all the text and no lab', async () => {
     await page.emulateMedia({ media: 'print' });
-    await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
+    for (const block of await page.locator('.lesson :is(h1, h2, h3, li, .story p, details p)').all()) await expect(block).toBeVisible();
     await expect(page.locator('dlq-lab:visible, [data-forward]:visible')).toHaveCount(0);
     await expect(page.getByRole('navigation')).toHaveCount(0);
     await page.emulateMedia({ media: 'screen' });
@@ -100,11 +81,61 @@ test('the forward button leads through each section and exercise, and the exerci
   await expectSolved(page, lessonExercises.length);
 });
 
-test('a reader can scroll past the exercises, and a released anchor opens its state above the text', async ({ page }) => {
+test('on a laptop, the story column opens a fold in place of the step, and leads back', async ({ page }) => {
+  await page.setViewportSize(windows.laptop);
+  await page.goto(`./${lessonPage('en')}#two-holds`);
+  await whole(page);
+  const link = page.locator('dlq-panel').getByRole('button', { name: 'The six states' });
+  await link.press('Enter');
+  await expect(link).toHaveAttribute('aria-expanded', 'true');
+  await expect(current(page)).toHaveCount(0);
+  await expect(page.locator('.optional:visible li')).toHaveCount(6);
+  await expect(page.locator('.optional:visible')).toContainText('calls both HOLD');
+  expect(await faults(page)).toEqual([]);
+  await forward(page).click();
+  await expect(current(page)).toHaveId('two-holds');
+  await expect(page.locator('.optional:visible')).toHaveCount(0);
+});
+
+test('a gate’s released anchor opens its row, with its reason code and its case', async ({ page }) => {
+  await page.setViewportSize(windows.phone);
+  await page.goto(`./${lessonPage('th')}#hold-note`);
+  await whole(page);
+  const codes = 'not_quarantined approval_required unfixed unknown_effect expired operation_id_changed body_changed replay_limit';
+  for (const [index, code] of codes.split(' ').entries()) {
+    await page.evaluate((number) => location.assign(`#gate-${number}`), index + 1);
+    const row = page.locator('.checklist details[open]');
+    await expect(row.locator('.gate-icon')).toHaveText(`${index + 1}`);
+    await expect(row.locator('summary')).toBeInViewport();
+    await expect(row.locator('code')).toHaveText(`HELD:${code}`);
+    await expect(row.getByRole('link').first()).toHaveAttribute('href', new RegExp(`#story${index + 1}$`));
+  }
+});
+
+test('a redrive before the last valid tick is a mistake at once', async ({ page }) => {
+  await page.goto(`./${lessonPage('en')}#last-tick`);
+  await whole(page);
+  const panel = page.locator('dlq-panel');
+  for (const tick of ['0', '10']) {
+    await page.getByRole('slider').fill(tick);
+    await panel.locator('[data-action=redrive]').click();
+    await expect(panel.locator('.banner.held')).toContainText('You could have redriven it later');
+    await expect(panel.locator('.banner.good, .due')).toHaveCount(0);
+    await expect(panel.locator('.primary')).toHaveAttribute('data-action', 'try-again');
+    await panel.locator('.primary').click();
+    await whole(page);
+  }
+  await page.getByRole('slider').fill('11');
+  await panel.locator('[data-action=redrive]').click();
+  await expect(panel.locator('.banner.good')).toContainText('REDRIVEN');
+  await expect(panel.locator('.banner.held')).toHaveCount(0);
+});
+
+test('the picker leads past the exercises, and a released anchor opens its state above the text', async ({ page }) => {
   await page.goto(`./${lessonPage('th')}`);
   await whole(page);
-  await page.keyboard.press('End');
-  await expect(forward(page)).toHaveAttribute('data-action', 'next-page');
+  await page.locator('.stop-bar .picker').selectOption('hold-note');
+  await expect(page).toHaveURL(/#hold-note$/);
   await expectCopyableBrief(page, 'th');
   await Promise.all([page.waitForEvent('load'), page.evaluate(() => location.assign('#1.lifecycle.c~s1-2~a~f~n11'))]);
   await whole(page);
@@ -117,7 +148,7 @@ test('a reader can scroll past the exercises, and a released anchor opens its st
   await expect(page).toHaveURL(/~n11~d$/);
   await speak(page, 'en');
   await whole(page);
-  await page.getByText('Common questions').click();
+  await page.getByRole('button', { name: 'Common questions' }).click();
   await page.getByRole('link', { name: 'in the lab', exact: true }).click();
   await expect(page.locator('dlq-lab-lifecycle [data-gate]')).toHaveCount(8);
   await expect(page.locator('html')).toHaveAttribute('lang', 'en');
@@ -131,6 +162,10 @@ test.describe('without a script', () => {
       await page.goto(`./${lesson}`);
       await expect(page.getByRole('navigation').first().getByRole('link')).toHaveCount(5);
       await expect(page.locator('.gate-icon:visible')).toHaveCount(8);
+      await expect(page.locator('.story:visible')).toHaveCount(2);
+      await expect(page.locator('.optional:visible')).toHaveCount(4);
+      await page.locator('#gate-4 summary').click();
+      await expect(page.getByText('HELD:unknown_effect')).toBeVisible();
       await expect(page.getByRole('article').getByRole('button')).toHaveCount(0);
       await expect(page.getByText(/JavaScript/)).toHaveCount(lessonExercises.length);
     }

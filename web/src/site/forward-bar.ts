@@ -7,23 +7,24 @@ import { stopWindow } from './stop-window.ts';
 
 let own: LabAction | undefined;
 let onward: LabAction | undefined;
-let exercise: Dock | undefined;
+let content: Partial<Dock> | undefined;
 let task: string | undefined;
 
 function draw(): void {
   const text = texts[languageFor([document.documentElement.lang])];
-  const given = exercise?.controls;
-  const isAsked = given?.forward || given?.due;
+  const given = content?.controls;
+  // A highlighted action, such as Reset after a mistake, already says what to do.
+  const isAsked = given?.forward || given?.due || given?.actions?.some(({ isPrimary }) => isPrimary);
   const controls = task ? { ...given, due: isAsked ? given.due : task } : { ...given, forward: own ?? onward, due: undefined };
-  stopWindow.dock.offer(draw, { result: undefined, count: 0, text, ...exercise, controls });
+  stopWindow.dock.offer(draw, { result: undefined, count: 0, text, ...content, controls });
 }
 
 /**
  * The page's own next action. Without one, the button leads to the next stop.
- * `dock` is that of the exercise that the reader is at, and `due` asks for its solution in place of the button.
+ * `dock` is the rest of the panel, and `due` asks for an exercise's solution in place of the button.
  */
-export function setForward(action: LabAction | undefined, dock?: Dock, due?: string): void {
-  [own, exercise, task] = [action, dock, due];
+export function setForward(action: LabAction | undefined, dock?: Partial<Dock>, due?: string): void {
+  [own, content, task] = [action, dock, due];
   draw();
 }
 

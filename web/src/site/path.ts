@@ -26,7 +26,7 @@ export interface Stop extends Place {
 export const path: Record<PartId, Stop[]> = {
   dlq: [
     { id: 'lifecycle', page: 'lifecycle', minutes: 11 },
-    { id: 'lesson', page: 'lesson', minutes: 10 },
+    { id: 'lesson', page: 'lesson', minutes: 6 },
     { id: 'first-incident-v2', page: 'incident', entries: ['first-incident-v2'], minutes: 8 },
     { id: 'missing-row', page: 'incident', entries: ['missing-row'], minutes: 8 },
   ],

@@ -42,6 +42,8 @@ export interface Standing {
   due?: string | undefined;
   /** Whether `due` asks for an input before any button, so that none is highlighted. */
   isInputDue?: boolean | undefined;
+  /** Whether the lab's own result would contradict the task or the feedback. */
+  hidesResult?: boolean;
   /** Buttons beside the forward button. */
   actions?: LabAction[] | undefined;
   /** Why what was done counts for nothing. */
@@ -242,10 +244,14 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     const plain = <Button extends Control>(button: Button): Button =>
       check || isPassed || standing.isInputDue ? { ...button, isPrimary: false } : button;
     const actions = [...(lab.forward ? [{ ...lab.forward, isPrimary: true }] : []), ...(lab.actions ?? []), ...(standing.actions ?? [])];
+    const remedy = standing.actions?.find(({ isPrimary }) => isPrimary);
     const controls = {
       forward: this.isNested ? undefined : isPassed ? onward : check,
       due: lab.due ?? dueOf(standing, levelsTexts[this.language]),
-      actions: [...(this.isNested && check ? [{ ...check, isPrimary: true }] : []), ...actions.map(plain)],
+      actions: [
+        ...(this.isNested && check ? [{ ...check, isPrimary: true }] : []),
+        ...actions.map((action) => plain(remedy && action !== remedy ? { ...action, isPrimary: false } : action)),
+      ],
       play: lab.play && plain(lab.play),
       step: lab.step && plain(lab.step),
       help: isPassed ? [] : this.#help(story, onward),
@@ -289,8 +295,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     return {
       ...lab,
       story: standing.dock ? standing.dock.story : [setup, this.#goals(standing, story, dueGoal)],
-      // The lab's first line forecasts a press that should wait for the input.
-      result: standing.isInputDue && standing.isUntried ? undefined : lab?.result,
+      result: standing.hidesResult ? undefined : lab?.result,
       count: lab?.count ?? 0,
       text: this.text,
       messages: [lab?.messages, feedbackLine(result, words), hints],

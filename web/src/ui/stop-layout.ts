@@ -20,7 +20,7 @@ export interface StopLayout {
   readonly hasColumn?: boolean;
   /**
    * The panel shows the setup until the learner acts, and the story column until the takeaway.
-   * The bar and the column show the title only off the course's path. An exercise inside the lesson keeps both in place.
+   * The bar and the column show the title only off the course's path.
    */
   setHeading?(title: string, setup: string): void;
   setMenu?(menu: Menu | undefined): void;

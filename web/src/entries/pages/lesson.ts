@@ -1,12 +1,12 @@
 // Starts the lesson, if the page has it: its labs, its forward button and its copyable brief.
 import '../../site/lesson/whole-lab.ts';
 import './brief.ts';
-import { startSteps } from '../../site/lesson/steps.ts';
+import { LessonSteps } from '../../site/lesson/steps.ts';
 import type { DlqLab } from '../element/dlq-lab.ts';
 
 const article = document.querySelector<HTMLElement>('article.lesson');
 
 if (article) {
   for (const lab of article.querySelectorAll<DlqLab>('dlq-lab')) lab.isNested = true;
-  startSteps(article);
+  new LessonSteps(article).start();
 }

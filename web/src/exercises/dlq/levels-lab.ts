@@ -20,7 +20,7 @@ import { controlsOf, goalState, isNoteOnly } from './lab-setup.ts';
 import { noteForm } from './note-form.ts';
 import { counterexamples, ruleSwitches } from './rules-task.ts';
 import { styles } from './styles.ts';
-import { clockTask, noteTask } from './task.ts';
+import { clockGrade, clockTask, noteTask } from './task.ts';
 import { tracePanel } from './trace.ts';
 import { storageKey } from './manifest.json';
 
@@ -100,7 +100,8 @@ export class LevelsLabElement extends LevelsElement<Level> {
 
   protected standing(chosen: NamedLevel): Standing {
     const { name, level } = chosen;
-    const { grade, note, draft, trace, isChecked } = this.attempt;
+    const { note, draft, trace, isChecked } = this.attempt;
+    const grade = name === 'last-tick' ? clockGrade(this.attempt) : this.attempt.grade;
     const words = levelsTexts[this.language];
     const outside = grade?.outside ?? 'not_replayed';
     const canCheck = level.kind === 'rules' || (note && draft.isComplete);

@@ -1,12 +1,21 @@
-// The layout of an exercise inside the lesson: it has the panel, and moves the picture, only while the reader is at it.
+// The layout of an exercise inside the lesson: it has the panel, and moves the picture, only while it is the current step.
 import { DockSlot } from '../../ui/dock.ts';
 import type { StopLayout } from '../../ui/stop-layout.ts';
 import { stopWindow } from '../stop-window.ts';
 
 export class ExerciseLayout implements StopLayout {
   readonly dock = new DockSlot();
+  title = '';
   readonly #followed = new Set<Element>();
   #isCurrent = false;
+
+  get hasColumn(): boolean {
+    return stopWindow.hasColumn;
+  }
+
+  setHeading(title: string): void {
+    this.title = title;
+  }
 
   setCurrent(isCurrent: boolean): void {
     this.#isCurrent = isCurrent;

@@ -6,7 +6,7 @@ const needsLab = (): boolean => location.hash.includes('.lifecycle.') && !docume
 if (article && needsLab()) {
   const lab = document.createElement('dlq-lab');
   for (const [name, value] of Object.entries({ lab: 'lifecycle', addressed: '', bare: '', compact: '' })) lab.setAttribute(name, value);
-  article.prepend(lab);
+  article.querySelector('.step')?.prepend(lab);
 }
 
 // A page makes no request once it is ready, so the lab needs a new page load.

@@ -42,7 +42,7 @@ export const words = {
   drills: { ...incidents, 'first-incident': 'Your first incident', payments: 'Payments incident', agent: 'AI agent incident' },
   stops: {
     lifecycle: 'Six dead letters',
-    lesson: 'Hold or redrive (lesson)',
+    lesson: 'Hold or redrive',
     ...incidents,
     'dlq-recap': 'Chapter 1 recap',
     refund: 'The double refund',

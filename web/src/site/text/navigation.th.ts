@@ -44,7 +44,7 @@ export const words: typeof en = {
   drills: { ...incidents, 'first-incident': 'Incident แรกของคุณ', payments: 'Incident ผู้ให้บริการชำระเงิน', agent: 'Incident ของ AI agent' },
   stops: {
     lifecycle: 'Dead letter หกกรณี',
-    lesson: 'Hold หรือ redrive (บทอ่าน)',
+    lesson: 'Hold หรือ redrive',
     ...incidents,
     'dlq-recap': 'สรุปบทที่ 1',
     refund: 'ได้เงินคืนสองรอบ',

@@ -52,8 +52,8 @@ export const words = {
   reason: 'Reason (first failing gate)',
   choose: 'Choose…',
   evidence: 'Missing evidence (select all that apply)',
-  completeNote: 'In the note above, choose the reason and select the missing evidence. Then press Check.',
-  completeEvidence: 'In the note above, select the missing evidence. Then press Check.',
+  completeNote: 'In the note, choose the reason and select the missing evidence. Then press Check.',
+  completeEvidence: 'In the note, select the missing evidence. Then press Check.',
   checkNote: 'When you have selected all the missing evidence, press Check.',
   incomplete: 'The note is incomplete.',
   clock: {
