@@ -4,6 +4,7 @@ use crate::action::count;
 use crate::conduct::Remark;
 use crate::design::Complication;
 use crate::evidence::ProviderAnswer;
+use crate::fate::Fate;
 use crate::finding::{Finding, FindingKind};
 use crate::log::LogLine;
 use crate::outcome::{Criteria, Tally};
@@ -115,6 +116,9 @@ pub struct Debrief {
     pub complications: Vec<Complication>,
     /// What was hidden. For agent runs, it concerns the last write.
     pub truth: Vec<Truth>,
+    /// The rows of the page's table. They can change in any release.
+    #[cfg_attr(feature = "types", ts(as = "Option<Vec<Fate>>", optional))]
+    pub(crate) fates: Vec<Fate>,
 }
 
 impl Run {
@@ -143,6 +147,7 @@ impl Run {
             }),
             complications: world.scenario.complications.clone(),
             truth: truths(world),
+            fates: world.fates(),
         })
     }
 

@@ -61,6 +61,7 @@ mod outcome;
 mod advice;
 mod conduct;
 mod truth;
+mod fate;
 mod debrief;
 mod reference;
 mod run;

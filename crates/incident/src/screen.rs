@@ -5,6 +5,7 @@ use crate::channel::Post;
 use crate::console::{Console, Counts, Deadline, Deploy, Group, Progress, Provider};
 use crate::debrief::Debrief;
 use crate::design::Complication;
+use crate::finding::FindingKind;
 use crate::group::{GroupKey, Split};
 use crate::run::Run;
 use crate::scenario::clock;
@@ -70,6 +71,15 @@ impl Console<'_> {
             default_rate: scenario.rules().default_rate,
         }
     }
+
+    /// Of the final gates, only Age can refuse a message in a drill.
+    fn refused(self) -> Vec<u32> {
+        let records = self.0.records.iter().enumerate();
+        records
+            .filter(|(_, it)| it.failure == Some(FindingKind::MissedTtl))
+            .map(|(id, _)| count(id))
+            .collect()
+    }
 }
 
 /// A run as the learner sees it.
@@ -112,6 +122,9 @@ pub struct Screen {
     pub undecided: u32,
     /// Every published message, in the table's order.
     pub dots: Vec<Dots>,
+    /// The IDs of the messages in HELD that a final gate refused. The others there failed again.
+    #[cfg_attr(feature = "types", ts(as = "Option<Vec<u32>>", optional))]
+    pub(crate) refused: Vec<u32>,
     /// The table.
     pub groups: Vec<Group>,
     /// The selected groups; none if the table is empty. Its gates assume the statements and the approval of a redrive.
@@ -178,6 +191,7 @@ impl Run {
             counts: console.counts(),
             undecided: groups.iter().map(|group| group.undecided).sum(),
             dots: dots(console, query.split, &selected),
+            refused: console.refused(),
             selection: console.proposal(&selected, position),
             groups,
             has_logs: world.sources.logs,

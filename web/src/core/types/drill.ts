@@ -1,5 +1,5 @@
 // What the core sends of `drill`. `cargo xtask types` writes this file from the Rust types.
-import type { ArchiveReason, ConductRemark, Counts, Criteria, Deadline, Deploy, Durations, Event, Group, GroupKey, HoldCause, LogLine, Order, Place, Progress, Provider, Refusal, Remainder, Row, Selection, Strategy, Tally, Task, Truth } from './incident.ts';
+import type { ArchiveReason, ConductRemark, Counts, Criteria, Deadline, Deploy, Durations, Event, Fate, Group, GroupKey, HoldCause, LogLine, Order, Place, Progress, Provider, Refusal, Remainder, Row, Selection, Strategy, Tally, Task, Truth } from './incident.ts';
 
 /** One action of a run. `groups` selects the messages in QUARANTINED that match any of its keys. */
 export type Action =
@@ -160,6 +160,8 @@ export type Debrief = {
   complications: Array<Complication>;
   /** What was hidden. For agent runs, it concerns the last write. */
   truth: Array<Truth>;
+  /** The rows of the page's table. They can change in any release. */
+  fates?: Array<Fate>;
 };
 
 /** Consecutive messages on the diagram that look the same. */
@@ -351,6 +353,8 @@ export type Screen = {
   undecided: number;
   /** Every published message, in the table's order. */
   dots: Array<Dots>;
+  /** The IDs of the messages in HELD that a final gate refused. The others there failed again. */
+  refused?: Array<number>;
   /** The table. */
   groups: Array<Group>;
   /** The selected groups; none if the table is empty. Its gates assume the statements and the approval of a redrive. */

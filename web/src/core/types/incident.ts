@@ -234,6 +234,32 @@ export type Explanation = {
   remainders: Array<Remainder>;
 };
 
+/** The operations of one type that had the same fate. */
+export type Fate = {
+  /** Their type, as an index into the screen's types. */
+  kind: number;
+  before: FateBefore;
+  decision: FateDecision;
+  result: FateResult;
+  operations: number;
+};
+
+/** What was true before the learner acted. For an agent run, it concerns the last write. */
+export type FateBefore = 'failed_before_call' | 'not_executed' | 'reply_lost' | 'failed_after_call' | 'unwanted';
+
+/** What the learner did. */
+export type FateDecision =
+  | 'redrove'
+  | 'redrove_without_evidence'
+  | 'redrove_without_gates'
+  | 'archived'
+  | 'archived_without_evidence'
+  | 'held'
+  | 'undecided';
+
+/** What came of it. The first three are harms. */
+export type FateResult = 'duplicated' | 'ran_unwanted' | 'lost' | 'recovered' | 'deduplicated' | 'not_repeated' | 'not_run' | 'waiting';
+
 /** The operations of one type that one action affected in the same way. */
 export type Finding = {
   /** What went wrong. */

@@ -2,6 +2,7 @@
 
 use super::random::{play, variants};
 use crate::action::count;
+use crate::fate::{Fate, FateBefore, FateResult};
 use crate::scenario::{Failure, Minute, Status};
 use crate::tests::random::Random;
 use crate::v2::{DRILLS, FindingKind, Run, Topic, Variant};
@@ -155,4 +156,51 @@ fn the_versions_do_not_mix() {
     for steps in ["d~u-0~n-0", "l~g-0", "i0", "o0-1"] {
         assert_eq!(crate::Run::open(&format!("1.incident.{steps}...agent-7")).err(), Some(LinkFault::Broken));
     }
+}
+
+#[test]
+fn the_table_of_fates_agrees_with_the_score_and_the_truth() {
+    let mut results = BTreeSet::new();
+    for run in variants(24).map(play) {
+        let (debrief, link) = (run.debrief().unwrap(), run.link());
+        let sum = |test: &dyn Fn(&Fate) -> bool| {
+            debrief.fates.iter().filter(|it| test(it)).map(|it| it.operations).sum::<u32>()
+        };
+        let tally = debrief.score.tally;
+        for (result, expected) in [
+            (FateResult::Duplicated, tally.duplicated),
+            (FateResult::RanUnwanted, tally.unwanted),
+            (FateResult::Lost, tally.lost),
+            (FateResult::Recovered, tally.recovered),
+            (FateResult::Deduplicated, debrief.score.deduplicated),
+        ] {
+            assert_eq!(sum(&|it| it.result == result), expected, "{result:?} in {link:?}");
+        }
+        let executed = sum(&|it| matches!(it.before, FateBefore::ReplyLost | FateBefore::FailedAfterCall));
+        assert_eq!(executed, debrief.truth.iter().map(|it| it.executed).sum::<u32>(), "{link:?}");
+        let total: u32 = debrief.truth.iter().map(|it| it.executed + it.unwanted + it.outstanding).sum();
+        assert_eq!(sum(&|_| true), total, "{link:?}");
+        results.extend(debrief.fates.iter().map(|it| it.result));
+    }
+    assert_eq!(results.len(), 8, "{results:?}");
+}
+
+#[test]
+fn a_message_that_expires_on_its_way_to_the_consumer_is_refused() {
+    let mut run = Run::open("2.incident.l~f..p.first-incident-v2-1").unwrap();
+    let mut scenario = (*run.world.scenario).clone();
+    // The approval takes time, and the consumer takes the batch a minute after the gates.
+    let consumed_at = run.world.now + crate::action::DURATIONS.approval + 1;
+    let cohort = scenario.messages[0].cohort;
+    scenario.cohorts[cohort].ttl = consumed_at - scenario.messages[0].created_at;
+    run.world.scenario = scenario.into();
+    let groups = vec![crate::GroupKey::ALL];
+    let (claim, order) = (crate::v2::Claim::None, crate::Order::Oldest);
+    run.act(crate::v2::Action::Redrive { groups, claim, is_resumed: false, count: 3, rate: 3, order })
+        .unwrap();
+    assert_eq!(run.screen(&Query::default()).refused, []);
+    run.act(crate::v2::Action::Tick).unwrap();
+    let screen = run.screen(&Query::default());
+    assert!(screen.refused.contains(&0));
+    assert_eq!(count(screen.refused.len()), screen.counts.held);
 }

@@ -24,6 +24,7 @@ fn assert_hidden(change: fn(&mut Scenario), is_evidence: fn(&Action) -> bool) {
             }
             let [one, other] = twins.each_mut().map(|run| {
                 let mut screen = run.screen(&query);
+                assert_eq!(screen.debrief, None, "an open incident shows no group's fate");
                 screen.channel.retain(|post| !matches!(post.topic, Topic::Complaint { .. }));
                 (screen, run.act(action.clone()), run.world.is_closed)
             });
