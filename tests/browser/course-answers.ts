@@ -6,7 +6,7 @@ import { lessonExercises, type StopId } from '../../web/src/site/path.ts';
 import { questions } from '../../web/src/site/review/questions.ts';
 import type { Language } from '../../web/src/ui/text/language.ts';
 import { solutionOf } from './code-driver.ts';
-import { DrillPlayer } from './drill-player.ts';
+import { DrillPlayer, leaveBrief } from './drill-player.ts';
 import { referenceLink } from './drill-reference.ts';
 import { expect, turnTo } from './lab.ts';
 import { solveLessonExercise } from './lesson.ts';
@@ -43,6 +43,7 @@ async function playDrill(page: Page, variant: string, isReplay = false): Promise
 }
 
 async function passOnReplay(page: Page, variant: string): Promise<void> {
+  await leaveBrief(page);
   for (const action of ['close-incident', 'confirm']) await press(page, action);
   await page.locator('[data-forward][data-action=replay]').click();
   await playDrill(page, variant, true);
@@ -77,12 +78,7 @@ async function decideFirstDrill(page: Page, variant: string): Promise<void> {
   // A wide window shows both panes, and has no switch.
   if (await page.locator('.groups').isHidden()) await click('[data-action=switch-pane]');
   // The last group has the calls that the provider executed.
-  for (const selector of [
-    '.group :is(input, .summary) >> nth=-1',
-    '[data-action=archive]',
-    'dialog [value=already_done]',
-    '[data-action=confirm]',
-  ])
+  for (const selector of ['.group .lane >> nth=-1', '[data-action=archive]', 'dialog [value=already_done]', '[data-action=confirm]'])
     await click(selector);
   await expect(page.locator('.group')).toHaveCount(2);
   await expect(page.locator('.group.open')).toBeInViewport({ ratio: 0.99 });

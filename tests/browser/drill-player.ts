@@ -1,5 +1,6 @@
 // Plays the reference's decisions on the drill's page, and counts every press. The page's clock must be paused.
 import type { Locator, Page } from '@playwright/test';
+import type { IncidentEvidenceElement } from '../../web/src/labs/incident/evidence/evidence.ts';
 import { referenceLink } from './drill-reference.ts';
 import { expect } from './lab.ts';
 
@@ -15,18 +16,34 @@ function parse(step: string): { letter: string; keys: string[]; number: number; 
 }
 
 /** A group key starts with its state, type and error. */
-export const causeOf = (key: string): string => key.slice(0, 3);
+const causeOf = (key: string): string => key.slice(0, 3);
+
+const action = (name: string): string => `[data-action=${name}]`;
+
+/** Leaves the brief, which has no links, without taking a step. */
+export async function leaveBrief(page: Pick<Page, 'locator'>): Promise<void> {
+  await page
+    .locator(`${action('start')}, #tab-message`)
+    .first()
+    .click();
+}
+
+/** Ticks every undecided group. */
+export async function selectEveryGroup(page: Page): Promise<void> {
+  for (const name of ['more-options', 'select-several']) await page.locator(action(name)).click();
+  await page.locator('.select-all input').check();
+}
 
 export class DrillPlayer {
   presses = 0;
   /** The message types and errors whose log was shown. Rows that differ only in other columns have the same log. */
-  protected readonly read = new Set<string>();
+  readonly #read = new Set<string>();
   #hasLeftReference = false;
-  protected readonly page: Page;
+  readonly #page: Page;
   readonly #operate: (control: Locator) => Promise<void>;
 
   constructor(page: Page, operate = (control: Locator) => control.click()) {
-    this.page = page;
+    this.#page = page;
     this.#operate = operate;
   }
 
@@ -34,112 +51,154 @@ export class DrillPlayer {
   async play(variant: string, isReplay = false): Promise<void> {
     const link = await referenceLink(variant);
     const steps = (link.split('.')[2] ?? '').split('~').map(parse);
+    if (await this.#isShown(action('start'))) await this.#press(action('start'));
     for (const step of steps) await this.#step(step);
     // The reference ends with one archive, which a link has as a step per reason.
     const archives = steps.filter(({ letter }) => letter === 'z');
     if (archives.length > 0) {
-      await this.readOtherLogs(archives.flatMap(({ keys }) => keys));
+      await this.#readLogs(archives.flatMap(({ keys }) => keys));
       const reasons = archives.map(({ number }) => `dialog [value=${ARCHIVE_REASONS[number]}]`);
-      await this.selectAll();
-      await this.press('[data-action=archive]', ...reasons, '[data-action=confirm]');
+      await this.#selectAll();
+      await this.#press('[data-action=archive]', ...reasons, '[data-action=confirm]');
     }
-    await this.page.clock.resume();
-    if (!this.#hasLeftReference) await expect.poll(() => this.page.url()).toContain(isReplay ? link : link.replace('..p.', '...'));
+    await this.#page.clock.resume();
+    if (!this.#hasLeftReference) await expect.poll(() => this.#page.url()).toContain(isReplay ? link : link.replace('..p.', '...'));
   }
 
   async #step({ letter, keys, number, rate }: ReturnType<typeof parse>): Promise<void> {
-    if (SOURCES[letter]) return this.openTab(SOURCES[letter]);
+    if (SOURCES[letter]) return this.#openTab(SOURCES[letter]);
     switch (letter) {
       case 'l':
-        return this.press('[data-action=read-logs]');
+        return this.#press('[data-action=read-logs]');
       case 'u':
-        return this.press(`[data-action=roll_back] >> nth=${number}`);
+        return this.#press(`[data-action=roll_back] >> nth=${number}`);
       case 'f':
-        return this.press('[data-action=deploy_fix]');
+        return this.#press('[data-action=deploy_fix]');
       case 'g':
-        await expect(this.page.locator('[data-forward]')).toHaveAttribute('data-action', 'show-failure');
-        await this.showFailure();
-        await expect(this.page.locator('#tab-message')).toHaveAttribute('aria-selected', 'true');
-        return this.press(`[data-action=fix_segment] >> nth=${number}`);
+        // Beside the lanes, the failed message is open already.
+        if (!(await this.#isShown(action('fix_segment')))) await this.#press('[data-forward][data-action=show-failure]');
+        await expect(this.#page.locator('#tab-message')).toHaveAttribute('aria-selected', 'true');
+        return this.#press(`[data-action=fix_segment] >> nth=${number}`);
       case 'k':
-        return this.decide(keys, 'look-up');
+        return this.#decide(keys, 'look-up');
       case 'e':
-        return this.decide(keys, 'redrive', 'dialog [value=none]');
+        return this.#decide(keys, 'redrive', 'dialog [value=none]');
       case 'i':
-        return this.decide(keys, 'redrive', 'dialog [value=safe_to_repeat]');
+        return this.#decide(keys, 'redrive', 'dialog [value=safe_to_repeat]');
       case 'o':
-        return this.press('dialog [value=resume]');
+        return this.#press('dialog [value=resume]');
       case 'r':
         return this.#send(rate);
       case 's':
-        return this.press('[data-action=stop]');
+        return this.#press('[data-action=stop]');
       case 'h':
-        return this.decide(keys, 'hold', 'dialog [value=missing_evidence]', '[data-action=confirm]');
+        return this.#decide(keys, 'hold', 'dialog [value=missing_evidence]', '[data-action=confirm]');
       case 't':
-        for (let minute = 0; minute < Number(keys[0] || 1); minute++) await this.page.clock.fastForward(MINUTE_MS);
+        for (let minute = 0; minute < Number(keys[0] || 1); minute++) await this.#page.clock.fastForward(MINUTE_MS);
     }
   }
 
   /** The page's slower rate would pass too, so choosing the reference's is not counted. */
   async #send(rate: string): Promise<void> {
-    if (await this.page.getByRole('dialog').isVisible()) await this.page.getByRole('radio', { name: rate, exact: true }).check();
-    else if (await this.page.locator('[data-action=canary]').isVisible()) return this.#sendAfterFix();
-    else await this.press('[data-forward]');
-    await this.press('[data-action=confirm]');
+    if (await this.#page.getByRole('dialog').isVisible()) await this.#page.getByRole('radio', { name: rate, exact: true }).check();
+    else if (await this.#page.locator('[data-action=canary]').isVisible()) return this.#sendAfterFix();
+    else await this.#press('[data-forward]');
+    await this.#press('[data-action=confirm]');
   }
 
   /** The reference sends the rest at once, but the page leads through a new canary. */
   async #sendAfterFix(): Promise<void> {
     this.#hasLeftReference = true;
     for (const actions of [['canary'], ['send-rest', 'confirm']]) {
-      await this.press(...actions.map((action) => `[data-action=${action}]`));
-      while (await this.page.locator('.playback').isVisible()) await this.page.clock.fastForward(MINUTE_MS);
+      await this.#press(...actions.map((action) => `[data-action=${action}]`));
+      while (await this.#page.locator('.playback').isVisible()) await this.#page.clock.fastForward(MINUTE_MS);
     }
   }
 
-  protected openTab(name: string): Promise<void> {
-    return this.press(`#tab-${name}`);
+  #isShown(selector: string): Promise<boolean> {
+    return this.#page.locator(selector).first().isVisible();
   }
 
-  protected selectAll(): Promise<void> {
-    return this.press('.select-all input');
+  /** The open group, and the groups in the order in which the evidence steps through them. */
+  async #groups(): Promise<{ open: string; keys: string[] }> {
+    if (await this.#isShown('.groups')) return { open: (await this.#page.locator('.group.open').getAttribute('data-key')) ?? '', keys: [] };
+    return this.#page.locator('dlq-incident-evidence').evaluate(({ screen }: IncidentEvidenceElement) => ({
+      open: screen?.selection?.groups[0] ?? '',
+      keys: screen?.groups.map(({ key }) => key) ?? [],
+    }));
   }
 
-  /** Beside the table, the failed message is open already. */
-  protected async showFailure(): Promise<void> {}
-
-  protected async readLog(key: string): Promise<void> {
-    if (this.read.has(causeOf(key))) return;
-    if ((await this.page.locator('#tab-logs').getAttribute('aria-selected')) !== 'true') await this.press('#tab-logs');
-    await expect(this.page.locator('.group.open, .open-group')).toHaveAttribute('data-key', key);
-    await expect(this.page.getByRole('tabpanel').locator('.log')).toBeInViewport();
-    this.read.add(causeOf(key));
+  /** A wide screen shows both. */
+  async #goTo(pane: 'groups' | 'evidence'): Promise<void> {
+    if (!(await this.#isShown(`.${pane}`))) await this.#press(action('switch-pane'));
   }
 
-  protected showEvidence(key: string): Promise<void> {
-    return this.press(`[data-key="${key}"] button`);
+  async #openTab(name: string): Promise<void> {
+    if (await this.#isShown(action(`read-${name}`))) return this.#press(action(`read-${name}`));
+    await this.#goTo('evidence');
+    await this.#press(`#tab-${name}`);
   }
 
-  protected async readOtherLogs(keys: string[]): Promise<void> {
+  async #showEvidence(key: string): Promise<void> {
+    const { open, keys } = await this.#groups();
+    if (open === key && (await this.#isShown('.evidence'))) return;
+    const distance = (keys.indexOf(key) - keys.indexOf(open) + keys.length) % keys.length;
+    if ((distance === 1 || distance === keys.length - 1) && (await this.#isShown(action('next-group'))))
+      return this.#press(action(distance === 1 ? 'next-group' : 'previous-group'));
+    await this.#goTo('groups');
+    await this.#press(`[data-key="${key}"] .lane`);
+  }
+
+  async #readLogs(keys: string[]): Promise<void> {
     for (const key of keys) {
-      if (this.read.has(causeOf(key))) continue;
-      await this.showEvidence(key);
-      await this.readLog(key);
+      if (this.#read.has(causeOf(key))) continue;
+      await this.#showEvidence(key);
+      if ((await this.#page.locator('#tab-logs').getAttribute('aria-selected')) !== 'true') await this.#press('#tab-logs');
+      await expect(this.#page.locator('.group.open, .open-group')).toHaveAttribute('data-key', key);
+      await expect(this.#page.getByRole('tabpanel').locator('.log')).toBeInViewport();
+      this.#read.add(causeOf(key));
     }
   }
 
-  protected async decide(keys: string[], action: string, ...answers: string[]): Promise<void> {
-    for (const key of keys) {
-      await this.press(`[data-key="${key}"] input`);
-      await this.readLog(key);
-    }
-    await this.press(`[data-action=${action}]`, ...answers);
+  async #selectAll(): Promise<void> {
+    await this.#goTo('groups');
+    const undecided = await this.#page
+      .locator('.group:not(:has(.decision))')
+      .evaluateAll((groups) => groups.map((group) => group.getAttribute('data-key') ?? ''));
+    if (undecided.length > 1 && (await this.#isShown('.select-all'))) await this.#press('.select-all input');
+    else await this.#select(undecided);
   }
 
-  protected async press(...selectors: string[]): Promise<void> {
+  async #select(keys: string[]): Promise<void> {
+    const { open } = await this.#groups();
+    // The open group needs no press, and a log that is still unread opens its group anyway.
+    const cost = (key: string) => (key === open ? 0 : this.#read.has(causeOf(key)) ? 2 : 1);
+    for (const key of keys.toSorted((a, b) => cost(a) - cost(b))) {
+      await this.#readLogs([key]);
+      const isOpen = (await this.#groups()).open === key;
+      if (keys.length > 1 && (await this.#isShown('.check [aria-label]'))) {
+        if (!isOpen) await this.#goTo('groups');
+        await this.#press(`[data-key="${key}"] input`);
+        continue;
+      }
+      if (!isOpen) await this.#showEvidence(key);
+      if (keys.length === 1) continue;
+      // Opening More is not counted.
+      await this.#operate(this.#page.locator(action('more-options')));
+      await this.#press(action('select-several'));
+    }
+  }
+
+  async #decide(keys: string[], name: string, ...answers: string[]): Promise<void> {
+    await this.#select(keys);
+    if (!(await this.#isShown(action(name)))) await this.#goTo('groups');
+    await this.#press(action(name), ...answers);
+  }
+
+  async #press(...selectors: string[]): Promise<void> {
     for (const selector of selectors) {
       this.presses += 1;
-      await this.#operate(this.page.locator(selector));
+      await this.#operate(this.#page.locator(selector));
     }
   }
 }

@@ -67,9 +67,8 @@ const answers: Record<string, Step[]> = {
 /** Reads the evidence, redrives everything, and gets the debrief. */
 const drillSteps: Step[] = [
   ...['start', 'read-logs', 'switch-pane'].map(action),
-  ...['.other > summary', action('wait'), '.other > summary', action('redrive-all'), action('confirm')],
+  ...['wait', 'more-options', 'redrive-all', 'confirm'].map(action),
   (frame) => press(frame, action('stop')),
-  (frame) => press(frame, '.other > summary'),
   (frame) => press(frame, action('close-incident')),
   (frame) => press(frame, action('confirm')),
 ];
@@ -137,10 +136,9 @@ test('a compact drill opens on its rules, and its debrief is not cut off', async
   for (const viewport of [windows.phone, windows.laptop]) {
     await page.setViewportSize(viewport);
     await embed(page, 'element', { lab: 'incident-v2', start: 'first-incident-v2-7', compact: '', lang: 'th' });
-    const parts = viewport === windows.phone ? ['.brief', action('start')] : ['.rules ul', '.group >> nth=-1'];
-    for (const part of parts) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+    for (const part of ['.brief', action('start')]) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
     await page.locator('dlq-lab').evaluate((lab, link) => lab.setAttribute('start', link), await referenceLink('first-incident-v2-7'));
-    for (const part of ['.criteria', '[data-forward]']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+    for (const part of ['.verdict', '[data-forward]']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
   }
 });
 

@@ -1,23 +1,29 @@
 // The drill's debrief: what it explains, and which passes earn a completion code.
 import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
 import type { IncidentDebriefElement } from '../../../web/src/labs/incident/debrief/debrief.ts';
 import { words } from '../../../web/src/labs/incident/debrief/words.en.ts';
 import { faults } from '../axe.ts';
-import { forward, openHandIn } from '../exercise.ts';
+import { forward } from '../exercise.ts';
 import { expect, testOf, turnTo } from '../lab.ts';
 
 const test = testOf('incident');
+
+const showFull = (page: Page) => page.getByRole('button', { name: words.analysis }).click();
 
 test('the debrief explains a harm, and only a first attempt earns a code', async ({ page, opened }) => {
   // The learner deploys a fix, redrives everything without gates and waits.
   await opened('1.incident.l~f~x~w...first-incident-1');
   const debrief = page.locator('dlq-incident-debrief');
-  await expect(debrief.getByRole('heading', { level: 2 })).toHaveText(/^Debrief: \d+ \w+ were \w+ twice$/);
+  await expect(page.locator('.verdict')).toHaveText(/^\d+ \w+ were \w+ twice$/);
+  expect(await faults(page)).toEqual([]);
+  await showFull(page);
+  await expect(debrief).toBeFocused();
   await expect(debrief.locator('.criteria .notMet b')).toHaveText(['5 operations duplicated', /^\d+ operations without gates/]);
   await expect(debrief.locator('[data-complication]')).toHaveCount(2);
   await expect(debrief.locator('.criteria li')).toHaveCount(4);
   const duplicated = debrief.locator('[data-kind=duplicated]');
-  await expect(duplicated).toContainText(/17:52: you redrove \d+ of them .* without gates/);
+  await expect(duplicated).toContainText(/17:52: you redrove \d+ operations .* without gates/);
   await expect(duplicated).toContainText(words.bases.timeout);
   await expect(duplicated.locator('.advice li')).toHaveText([words.advice.request_report, words.advice.archive_done]);
   await expect(debrief.locator('[data-kind=no_gates] .advice').first()).toContainText(words.advice.query_database);
@@ -33,7 +39,7 @@ test('the debrief explains a harm, and only a first attempt earns a code', async
   );
 
   const reference = await debrief.evaluate(
-    ({ view }: IncidentDebriefElement) => view.screen.debrief?.comparisons.find(({ strategy }) => strategy === 'reference')?.link ?? '',
+    ({ screen }: IncidentDebriefElement) => screen.debrief?.comparisons.find(({ strategy }) => strategy === 'reference')?.link ?? '',
   );
   await duplicated.getByRole('button', { name: words.findings.replay('17:52') }).click();
   await expect(debrief).toHaveCount(0);
@@ -41,7 +47,7 @@ test('the debrief explains a harm, and only a first attempt earns a code', async
   // Winning steps earn nothing at a variant whose debrief was seen, even without the link's practice option.
   const graded = reference.replace('..p.', '...');
   await turnTo(page, graded);
-  await expect(debrief.getByText(words.noCode.practice)).toBeVisible();
+  await expect(page.getByText(words.noCode.practice)).toBeVisible();
 
   // The same link keeps its code after a reload if it is this browser's first attempt.
   const stored = new URLSearchParams({ 'first.first-incident-1': `ended:${graded}` }).toString();
@@ -49,10 +55,10 @@ test('the debrief explains a harm, and only a first attempt earns a code', async
   await opened(graded);
   await expect(page.locator('.picker')).toHaveValue('first-incident');
   await expect(forward(page)).toHaveAttribute('data-action', 'next-entry');
-  await openHandIn(page);
-  await expect(debrief.locator('input[readonly]')).toHaveValue(/^dlq1\.first-incident\./);
+  await expect(page.locator('.hand-in input[readonly]')).toBeVisible();
+  await expect(page.locator('.hand-in input[readonly]')).toHaveValue(/^dlq1\.first-incident\./);
 
-  await debrief.getByRole('button', { name: words.newVariant }).click();
+  await page.getByRole('button', { name: words.newVariant }).click();
   await expect(page).toHaveURL(/[#.]first-incident-(?!1$)\d+$/);
 });
 
@@ -61,11 +67,10 @@ test('a failed short incident shows its lesson and a harmed message, and calls o
   await page.setViewportSize({ width: 390, height: 844 });
   await opened('2.incident.l~a0~m0-1~e0-0~r0-60-20-0~w...expired-keys-1');
   const debrief = page.locator('dlq-incident-debrief');
-  await expect(debrief.getByRole('heading', { name: words.takeaways['expired-keys'].rule })).toBeInViewport();
+  await expect(page.getByText(words.takeaways['expired-keys'].rule)).toBeInViewport();
   await expect(forward(page)).toHaveAttribute('data-action', 'replay');
-  await expect(debrief.locator('.criteria .met')).toHaveCount(0);
-  await debrief.getByText(words.analysis).click();
-  await expect(debrief.locator('dlq-incident-diagram')).toBeVisible();
+  await expect(page.locator('.fates')).toContainText(words.fates.lucky);
+  await showFull(page);
   await expect(debrief.locator('.example')).toContainText('Idempotency-Key=');
   await expect(debrief.locator('.example .harm li')).toHaveCount(2);
   await expect(debrief.locator('[data-kind=duplicated] .advice li')).toHaveText([words.advice.look_up, words.advice.archive_done]);
@@ -79,6 +84,7 @@ test('stopping the failures late fails version 2, and the follow-up ignores arch
   // The learner waits half an hour, deploys a fix, and archives everything as expired.
   await opened('2.incident.w6~l~f~a0~z0-3...first-incident-v2-1');
   const debrief = page.locator('dlq-incident-debrief');
+  await showFull(page);
   await expect(debrief.locator('.criteria .notMet').last()).toContainText(words.criteria.stopCounts(42));
   await expect(debrief.locator('.example .harm')).toHaveText(words.example.neverExecuted);
   await expect(debrief.locator('pre')).toContainText(/\d+ archived operations took effect/);

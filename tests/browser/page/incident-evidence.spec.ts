@@ -1,6 +1,5 @@
-// The incident drill's evidence tabs, its channel, and the harm that the diagram marks.
+// The incident drill's evidence tabs, its channel, and the harm that the picture marks.
 import type { Locator, Page } from '@playwright/test';
-import { words as debriefWords } from '../../../web/src/labs/incident/debrief/words.en.ts';
 import { words } from '../../../web/src/labs/incident/evidence/words.en.ts';
 import { formatMoney } from '../../../web/src/labs/incident/money.ts';
 import { faults } from '../axe.ts';
@@ -41,46 +40,49 @@ test('a wrong rollback is reported in the channel, and can be undone in version 
   await expect(action(page, 'undo_rollback')).toHaveCount(0);
 });
 
-test('a second bug is fixed by naming the currency in the failed message', async ({ page, opened }) => {
+test('a second bug is fixed by naming a currency, and any named fix asks for a canary', async ({ page, opened }) => {
   const [, before, fix] = /(.*?)(~g-\d)/.exec(await referenceLink('payments-v2-2')) ?? [];
   expect(fix, 'the variant has a second bug').toBeDefined();
-  await opened(`${before}..p.payments-v2-2`);
-  await page.locator('.group', { hasText: 'no FX rate' }).first().getByRole('button').click();
-  await page.locator('#tab-message').click();
-  const { currency } = JSON.parse(await page.getByRole('group', { name: words.message.body }).innerText());
-  await page.getByRole('button', { name: words.deploys.fixFor(currency) }).click();
-  await expect(page).toHaveURL(new RegExp(`${fix}\\.`));
-  await expect(action(page, 'fix_segment')).toHaveCount(0);
+  for (const isRight of [false, true]) {
+    await opened(`${before}..p.payments-v2-2`);
+    await action(page, 'show-failure').click();
+    const { currency } = JSON.parse(await page.getByRole('group', { name: words.message.body }).innerText());
+    await action(page, 'fix_segment')
+      .filter(isRight ? { hasText: currency } : { hasNotText: currency })
+      .first()
+      .click();
+    await expect(page).toHaveURL(new RegExp(isRight ? `${fix}\\.` : '~g-'));
+    await expect(action(page, 'fix_segment')).toHaveCount(0);
+    await expect(page.locator('dlq-panel .due')).toContainText('Send a canary to test it');
+  }
 });
 
-test('a complaint comes into view on a phone without repeating a post, and harm is marked only once closed', async ({ page, opened }) => {
+test('a complaint comes into view on a phone, More has the earlier posts, and harm is marked only once closed', async ({
+  page,
+  opened,
+}) => {
   // Every message is being redriven, including the calls that were executed.
   const link = (ending: string): string => `2.incident.l~f~a0~m0-1~e0-0~r0-300-20-1~t4${ending}..p.payments-v2-6`;
   await page.setViewportSize({ width: 390, height: 844 });
   await opened(link(''));
-  const [log, newest] = [page.getByRole('log'), page.locator('.post').first()];
-  const [box, earlier] = [await log.boundingBox(), await newest.elementHandle()];
-  const text = String(await newest.textContent());
-  await log.press('End');
-  await expect(log.locator('[data-type=alert]')).toBeInViewport({ ratio: 0.9 });
+  const log = page.getByRole('log');
   await page.clock.install();
   await action(page, 'play').click();
   await page.clock.fastForward(2000);
-  await expect(newest).not.toHaveText(text);
-  await expect(newest).toContainText(/Support: Customer cus-\d+/);
-  await expect(newest).toBeInViewport({ ratio: 0.95 });
+  await expect(log).toContainText(/Support: Customer cus-\d+/);
+  await expect(log).toBeInViewport({ ratio: 0.95 });
   await expect(log).toContainText(/฿\d+\.00|\d\.00 (USD|SGD)/);
-  expect((await log.boundingBox())?.height).toBe(box?.height);
-  // A live region announces the nodes that are added or rewritten.
-  expect(await earlier?.evaluate((post: HTMLElement) => post.isConnected && post.textContent)).toBe(text);
-  await expect(page.locator('.resting .harmed')).toHaveAttribute('d', '');
   expect(await faults(page)).toEqual([]);
+  await action(page, 'more-options').click();
+  await expect(page.locator('dialog .post').last()).toHaveAttribute('data-type', 'alert');
+  expect(await faults(page)).toEqual([]);
+  await page.keyboard.press('Escape');
 
+  await page.setViewportSize({ width: 1366, height: 657 });
+  await expect(page.locator('.succeeded .envelope').first()).toBeVisible();
+  await expect(page.locator('.harmed, .envelope.poison')).toHaveCount(0);
   await turnTo(page, link('~s~c'));
-  await page.getByText(debriefWords.analysis).click();
-  await expect(page.locator('.harm-legend')).toBeVisible();
-  const markers = (await page.locator('.resting .harmed').getAttribute('d'))?.match(/M/g);
-  await expect(page.locator('.harm-legend b')).toHaveText(`${markers?.length} in SUCCEEDED`);
+  await expect(page.locator('.succeeded.harmed .envelope.poison').first()).toBeVisible();
 });
 
 test('an amount in baht starts with its sign, and another currency keeps its code', () => {

@@ -14,6 +14,7 @@ const VARIANT = 'payments-3';
 test('the debrief opens its incident in triage, whose controls reach the same decisions', async ({ page }) => {
   // The learner reads no evidence, redrives everything and closes the incident.
   await page.goto(`./incident.html?lang=en#1.incident.x~c...${VARIANT}`);
+  await page.locator('[data-action=full-debrief]').click();
   await page.getByText(words.title).click();
   await page.getByText(words.files, { exact: true }).click();
   const started = page.waitForEvent('download');

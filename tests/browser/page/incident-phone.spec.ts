@@ -1,13 +1,12 @@
-// The drills on a narrow screen: the panel's height, the presses, and where Stop and the dialogs' controls are.
-import type { Locator, Page } from '@playwright/test';
+// The drills on a narrow screen: the brief, the results, and where Stop and the dialogs' controls are.
+import type { Page } from '@playwright/test';
 import { drills } from '../../../web/src/core/types/drill.ts';
 import { drills as version1Drills } from '../../../web/src/core/types/incident.ts';
 import { words as wordsSource } from '../../../web/src/labs/incident/words.th.ts';
 import { faults } from '../axe.ts';
 import { openRun } from '../drill-reference.ts';
 import { embed, hosts } from '../embedded-view.ts';
-import { expect, Lab, testOf } from '../lab.ts';
-import { PhoneDrillPlayer } from '../phone-drill-player.ts';
+import { expect, testOf } from '../lab.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
 import { displayed } from '../words.ts';
 
@@ -23,49 +22,31 @@ const BEFORE_COMPLAINT = '2.incident.l~f~a0~m0-1~e0-0~r0-300-20-1~t4..p.payments
 
 test.use({ language: 'th', viewport: windows.phone });
 
-/** With the table, whose buttons were in the panel, the same careful runs took one press fewer: there was none to start. */
-const PRESSES = { 'first-incident-v2-7': 17, 'missing-row-7': 18, 'expired-keys-7': 23, 'agent-v2-7': 19, 'payments-v2-7': 31 };
-
-for (const [variant, presses] of Object.entries(PRESSES)) {
-  test(`${variant} takes at most ${presses} presses, and the panel a quarter of the window`, async ({ page, opened }) => {
-    await opened(variant);
-    await new Lab(page, 'th').holdTime();
-    const press = async (control: Locator) => {
-      await control.click();
-      const isWarned = (await page.locator('.playback [data-forward][data-action=stop]').count()) > 0;
-      expect(await panelShare(page), `after ${control}`).toBeLessThanOrEqual(isWarned ? 1 / 3 : 1 / 4);
-    };
-    expect(await panelShare(page)).toBeLessThanOrEqual(1 / 4);
-    const player = new PhoneDrillPlayer(page, press);
-    await player.play(variant);
-    await expect(page.locator('.verdict.passed')).toBeVisible();
-    expect(player.presses).toBeLessThanOrEqual(presses);
-  });
-}
-
 test('the story leaves with the first press, which is no step, and a resumed drill skips it', async ({ page, opened }) => {
   await opened('first-incident-v2-7');
   await expect(page.locator('.brief')).toContainText(words.stopLimit(30));
   expect(await faults(page)).toEqual([]);
   await action(page, 'start').click();
-  await expect(page.locator('.counts b')).toHaveText(['34', '0', '0']);
+  await expect(page.locator('.tray b')).toHaveText(['34', '0', '0']);
   await expect(page).toHaveURL(/#first-incident-v2-7$/);
   await expect(action(page, 'redrive')).toHaveCount(0);
-  await page.locator('.group .summary').last().click();
+  await page.locator('.lane').last().click();
+  await expect(page.locator('.evidence')).toBeFocused();
+  await action(page, 'switch-pane').click();
   await expect(page.locator('.group').last().locator('.decisions button')).toHaveCount(4);
   expect(await faults(page)).toEqual([]);
   await action(page, 'read-logs').click();
   await expect(page).toHaveURL(/#2\.incident\.l\./);
   await opened();
-  await expect(page.locator('.counts')).toBeVisible();
+  await expect(page.locator('.scene')).toBeVisible();
 });
 
-test('a result is beside the open group, and the panel announces it', async ({ page, opened }) => {
+test('a result is below the groups, and the panel announces it', async ({ page, opened }) => {
   await opened('2.incident.l..p.missing-row-7');
   await action(page, 'look-up').click();
-  await expect(page.locator('.group.open .result')).toBeInViewport({ ratio: 1 });
-  await expect(page.locator('dlq-panel').getByRole('status')).toHaveText(await page.locator('.group .result').innerText());
-  await expect(page.locator('.known').first()).toHaveText(/ตัดเงิน.* (not_)?charged$/);
+  await expect(page.locator('.result')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('dlq-panel').getByRole('status')).toHaveText(await page.locator('.result').innerText());
+  await expect(page.locator('.known').first()).toHaveText(/ตัดเงิน/);
   await expectStopFits(page);
 });
 
@@ -82,7 +63,7 @@ for (const [name, viewport] of Object.entries({ phone: windows.phone, sideways: 
     await page.locator('.group').last().scrollIntoViewIfNeeded();
     for (const part of [stop, action(page, 'play'), action(page, 'next-minute'), page.locator('.post').first()])
       await expect(part).toBeInViewport({ ratio: 0.95 });
-    if (viewport === windows.phone) expect(await panelShare(page)).toBeLessThanOrEqual(1 / 3);
+    if (viewport === windows.phone) expect(await panelShare(page)).toBeLessThanOrEqual(1 / 4);
     await stop.press('Enter');
     await expect(action(page, 'switch-pane')).toBeFocused();
     await page.mouse.click((place?.x ?? 0) + 20, (place?.y ?? 0) + 20);
@@ -99,7 +80,7 @@ for (const host of hosts) {
     const top = async (selector: string) => (await frame.locator(selector).boundingBox())?.y ?? Number.NaN;
     await page.evaluate(() => scrollTo(0, 0));
     expect(await action(frame, 'stop').boundingBox()).toEqual(place);
-    expect((await top('[data-action=stop]')) + 48 - (await top('.status'))).toBeLessThanOrEqual(windows.phone.height);
+    expect((await top('[data-action=stop]')) + 48 - (await top('.clock'))).toBeLessThanOrEqual(windows.phone.height);
   });
 }
 
@@ -116,11 +97,10 @@ test('the lone claim is an unticked checkbox that Redrive requires, and the foot
   await expect(action(page, 'confirm')).toBeDisabled();
 });
 
-test('every repair is in view, Wait and Close are in the fold, and a failed attempt can be skipped', async ({ page, opened }) => {
+test('every repair is in view, as are Wait and Close, and a failed attempt can be skipped', async ({ page, opened }) => {
   await opened('2.incident.l..p.first-incident-v2-7');
   await action(page, 'read-deploys').click();
   await expect(action(page, 'deploy_fix')).toBeInViewport({ ratio: 1 });
-  await page.getByText(words.other).click();
   await expect(action(page, 'wait')).toBeInViewport({ ratio: 1 });
   expect(await faults(page)).toEqual([]);
   for (const name of ['close-incident', 'confirm']) await action(page, name).click();

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { words as gradebook } from '../../../web/src/teach/gradebook/words.en.ts';
+import { leaveBrief } from '../drill-player.ts';
 import { referenceCode, referenceLink } from '../drill-reference.ts';
 import { expect, test, whole } from '../lab.ts';
 
@@ -32,6 +33,7 @@ test('the page opens the first incident, tells a drill from a variant, and resum
     await expect(page).toHaveURL(new RegExp(`#${drill}-\\d+$`));
   }
   await open(page, 'incident.html#payments-v2-7');
+  await leaveBrief(page);
   await page.locator('[data-action=wait]').click();
   for (const address of ['', '#payments-v2', '#payments-v2-7', '#2.incident....payments-v2-7']) {
     await open(page, `incident.html${address}`);

@@ -89,7 +89,7 @@ for (const drill of drills) {
 test('a complaint after a canary replaces "Send the rest" with the evidence', async ({ page, opened }) => {
   await opened('agent-v2-6473');
   await new Lab(page, 'en').holdTime();
-  await page.locator('.group', { hasText: '503' }).last().getByRole('checkbox').check();
+  await page.locator('.group', { hasText: '503' }).last().getByRole('button').click();
   await action(page, 'redrive').click();
   await expect(page.locator('dialog [value=safe_to_repeat]')).toHaveCount(0);
   for (const answer of ['none', 'restart']) await page.locator(`dialog [value=${answer}]`).check();
@@ -106,9 +106,23 @@ test('a pass after a wrong rollback and a long wait lists both, in the note too'
   // The rollback is undone at once, so the few messages that it broke can be held.
   await opened(`2.incident.d~u-0~n-0~w7~${steps}~h0-3..p.missing-row-3`);
   const debrief = page.locator('dlq-incident-debrief');
-  await expect(debrief.locator('h2')).toContainText(debriefWords.headlines.passedWith(2));
+  await expect(page.locator('.verdict')).toContainText(debriefWords.headlines.passedWith(2));
+  await action(page, 'full-debrief').click();
   await expect(debrief.locator('.conduct li b')).toHaveText([/not at fault\. That sent \d+ healthy message/, /You waited 35 minutes/]);
   await expect(debrief.locator('pre')).toContainText(/## To do differently\s+- .*not at fault/);
+});
+
+test('after a wrong rollback, the debrief and its replay are about the redrive that did the harm', async ({ page, opened }) => {
+  await opened('2.incident.l~d~u-0~x~w~c..p.first-incident-v2-7');
+  const result = page.locator('dlq-panel').getByRole('status');
+  await expect(page.locator('.verdict')).toHaveText('8 refunds were paid twice');
+  await expect(result).toContainText('At 17:46 you redrove 8 operations (refund.pay) without gates.');
+  await expect(page.locator('.fates tbody tr').first()).toHaveText(/× 8\s+Done; the reply was lost\s+Redrove, without gates\s+Done twice/);
+  await expect(page.getByText(/roll(ed)? ?back/i).filter({ visible: true })).toHaveCount(0);
+  await forward(page).click();
+  await expect(page).toHaveURL(/#2\.incident\.l~d~u-0\.\.p\./);
+  await expect(result).toContainText('before you redrove 8 operations (refund.pay) without gates');
+  await expect(result).toBeInViewport({ ratio: 1 });
 });
 
 test('a clean canary offers the wait once', async ({ page, opened }) => {

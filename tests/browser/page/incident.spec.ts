@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { words } from '../../../web/src/labs/incident/words.en.ts';
 import { texts } from '../../../web/src/ui/text/language.ts';
 import { faults } from '../axe.ts';
-import { DrillPlayer } from '../drill-player.ts';
+import { DrillPlayer, selectEveryGroup } from '../drill-player.ts';
 import { referenceLink } from '../drill-reference.ts';
 import { expect, Lab, testOf, turnTo } from '../lab.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
@@ -24,7 +24,7 @@ async function press(control: Locator): Promise<void> {
 }
 
 async function redriveEveryGroup(page: Page): Promise<void> {
-  await page.locator('.select-all input').check();
+  await selectEveryGroup(page);
   await action(page, 'redrive').click();
   await answer(page, 'none').check();
   await page.getByRole('radio', { name: /^All \d/ }).check();
@@ -38,20 +38,20 @@ const COSTLIEST = [
 ];
 
 for (const { name, variant, steps } of COSTLIEST) {
-  test(`the reference passes payments-v2 with ${name} in at most 35 clicks`, async ({ page, opened }) => {
+  test(`the reference passes payments-v2 with ${name} in at most 36 clicks`, async ({ page, opened }) => {
     expect(await referenceLink(variant)).toMatch(steps);
     await opened(variant);
     await holdTime(page);
     const player = new DrillPlayer(page);
     await player.play(variant);
     await expect(page.locator('.verdict.passed')).toBeVisible();
-    expect(player.presses).toBeLessThanOrEqual(35);
+    expect(player.presses).toBeLessThanOrEqual(36);
     // The last drill leads on to no drill of version 1.
     await expect(page.locator('[data-forward]')).not.toHaveAttribute('data-action', 'next-entry');
   });
 }
 
-for (const drill of ['first-incident-v2', 'missing-row', 'expired-keys', 'agent-v2']) {
+for (const drill of ['first-incident-v2', 'missing-row', 'expired-keys', 'agent-v2', 'payments-v2']) {
   test(`${drill} is passed by keyboard`, async ({ page, opened }) => {
     await opened(`${drill}-1`);
     await holdTime(page);
@@ -60,7 +60,7 @@ for (const drill of ['first-incident-v2', 'missing-row', 'expired-keys', 'agent-
     );
     await new DrillPlayer(page, press).play(`${drill}-1`);
     expect(await passed).toEqual({ level: drill, code: expect.stringContaining(`dlq1.${drill}.2.`) });
-    await expect(page.locator('dlq-incident-debrief h2')).toBeFocused();
+    await expect(page.locator('.verdict')).toBeFocused();
   });
 }
 
@@ -78,7 +78,7 @@ test('a drill of version 1 earns its code, with a reload in the middle', async (
     await expect(clock(page)).toHaveText('18:00');
   });
 
-  await press(page.getByRole('checkbox', { name: ': charged' }));
+  await press(page.getByRole('button', { name: /Provider: charged/ }));
   await press(action(page, 'archive'));
   await expect(action(page, 'confirm')).toHaveAccessibleDescription(words.needsReason);
   expect(await faults(page)).toEqual([]);
@@ -93,6 +93,7 @@ test('a drill of version 1 earns its code, with a reload in the middle', async (
 test('the dialogs have no default answer, and gate 4 waits for one', async ({ page, opened }) => {
   await opened('agent-v2-1');
   const confirm = action(page, 'confirm');
+  await page.locator('.lane').first().click();
   await action(page, 'redrive').click();
   await expect(page.locator('dialog .gates')).toBeHidden();
   await page.getByText(words.gates.title).click();
@@ -111,13 +112,15 @@ test('the dialogs have no default answer, and gate 4 waits for one', async ({ pa
   await page.keyboard.press('Escape');
 
   await test.step('a decision applies to the checked group while another is open', async () => {
-    await page.locator('.group input').nth(1).check();
+    await page.locator('.lane').nth(1).click();
+    for (const name of ['more-options', 'select-several']) await action(page, name).click();
     await page.locator('.group button').nth(2).click();
     await action(page, 'hold').click();
     await expect(confirm).toBeDisabled();
     await answer(page, 'no_fix').check();
     await confirm.click();
-    await expect(page.locator('.group .decision')).toHaveText([words.table.noneYet, /^Hold/, words.table.noneYet]);
+    await expect(page.locator('.group .decision')).toHaveCount(1);
+    await expect(page.locator('.group').nth(1)).toContainText('held by you');
   });
 });
 
@@ -127,9 +130,9 @@ test('forward leads to the deploys until the cause is fixed, and the hint and th
   await expect(due(page)).toHaveText(words.forward.fix);
   for (const tab of ['database', 'provider']) await page.locator(`#tab-${tab}`).click();
   for (const name of ['show-deploys', 'deploy_fix']) await action(page, name).click();
-  await expect(due(page)).toHaveText(words.forward.decide);
+  await expect(due(page)).toHaveText(words.forward.whatNow);
   await action(page, 'hint').click();
-  await expect(page.locator('.drill-question')).toContainText(words.noRow.accountAndTime);
+  await expect(page.getByRole('note')).toContainText(words.noRow.accountAndTime);
   await page
     .locator('.group', { hasText: /timeout/i })
     .first()
@@ -141,10 +144,10 @@ test('forward leads to the deploys until the cause is fixed, and the hint and th
 test('the stop limit is shown until it is met, and a complaint pauses the redrive', async ({ page, opened }) => {
   await opened('first-incident-v2-1');
   await holdTime(page);
-  await expect(page.locator('.rules')).toContainText(words.stopLimit(30));
-  await expect(page.locator('.clock b')).toHaveText(words.stopWithin(30));
+  await expect(page.locator('.brief')).toContainText(words.stopLimit(30));
+  await expect(page.locator('.clock .limit')).toHaveText(words.stopWithin(30));
   for (const name of ['read-logs', 'read-deploys', 'deploy_fix']) await action(page, name).click();
-  await expect(page.locator('.clock b')).toHaveCount(0);
+  await expect(page.locator('.clock .limit')).toHaveCount(0);
   await redriveEveryGroup(page);
   const complaint = page.locator('.post.complaint');
   while ((await complaint.count()) === 0) await page.clock.fastForward(2000);
@@ -158,29 +161,30 @@ test('the stop limit is shown until it is met, and a complaint pauses the redriv
   await expect(result(page)).toContainText(/\d+ not sent/);
 });
 
-test('a redrive comes into view at every width and pauses at its first failure, and closing early fails', async ({ page, opened }) => {
+test('a redrive stays in view at every width and pauses at its first failure, and closing early fails', async ({ page, opened }) => {
   await page.setViewportSize(windows.phone);
   await opened('2.incident.l~b~p..p.payments-v2-70');
+  await action(page, 'more-options').click();
   await page.getByLabel(words.table.bySegment('currency')).check();
+  await action(page, 'close-sheet').click();
   const rows = page.locator('.group');
   expect(await rows.count()).toBeGreaterThanOrEqual(12);
   const dockLayout = () => page.locator('.drill-row').boundingBox();
   const layout = await dockLayout();
 
   await test.step('one tap leads from a group to its evidence, and one back', async () => {
-    await rows.last().locator('.to-evidence').click();
+    await rows.last().locator('.lane').click();
     await expect(page.getByRole('tablist')).toBeInViewport({ ratio: 1 });
     // Hovering fails if anything covers it.
     await clock(page).hover();
     expect(await dockLayout()).toEqual(layout);
     expect(await faults(page)).toEqual([]);
     await action(page, 'switch-pane').click();
-    await expect(rows.last().locator('.summary')).toBeFocused();
+    await expect(rows.last().locator('.lane')).toBeFocused();
     await expect(rows.last()).toBeInViewport({ ratio: 0.99 });
   });
 
   // The statement is false: the consumer is still broken.
-  await action(page, 'select-several').click();
   await holdTime(page);
   await redriveEveryGroup(page);
   await page.clock.runFor(20_000);
@@ -190,34 +194,41 @@ test('a redrive comes into view at every width and pauses at its first failure, 
   expect(await dockLayout()).toEqual(layout);
   for (const width of [1280, 768, 320, 390]) {
     await page.setViewportSize({ width, height: 800 });
-    await expect(page.locator('.workspace')).toHaveClass(width < 800 ? /narrow/ : /wide/);
+    await expect(page.locator('.drill')).toHaveClass(width < 800 ? /narrow/ : /wide/);
     await rows.nth(6).evaluate((row) => row.scrollIntoView());
-    // Any press in the panel returns to the redrive.
-    await action(page, 'next-minute').or(action(page, 'hint')).click();
-    for (const part of ['dlq-incident-diagram', '.clock time', 'dlq-incident-channel', '[data-action=stop]'])
+    for (const part of ['.road', '.clock time', '.post', '[data-action=stop]'])
       await expect(page.locator(part), `${part} at ${width} px`).toBeInViewport({ ratio: 0.99 });
   }
   await press(action(page, 'stop'));
   await expect(result(page)).toContainText(/\d+ failed, \d+ not sent/);
   await expect(action(page, 'switch-pane')).toBeFocused();
-  await expect(page.locator('.group.open')).toContainText(words.table.readOnly);
+  await expect(page.locator('.group.open')).toContainText(words.table.failedAgain);
   await expect(page.locator('.group.open')).toBeInViewport({ ratio: 0.99 });
   expect(await faults(page)).toEqual([]);
 
-  await press(page.getByText(words.other));
   await press(action(page, 'close-incident'));
   await expect(page.getByRole('dialog')).toContainText(/\d+ messages are still undecided/);
   await press(action(page, 'confirm'));
-  await expect(page.locator('dlq-incident-debrief').getByRole('heading').first()).toBeInViewport();
+  await expect(page.locator('.verdict')).toBeInViewport();
+  await press(action(page, 'full-debrief'));
   await expect(page.locator('.findings')).toBeVisible();
   await expect(action(page, 'wait')).toHaveCount(0);
   expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('dlq1.');
 });
 
-test('the task and the evidence have headings, before the terms and the rules', async ({ page, opened }) => {
+test('the groups and the evidence have headings', async ({ page, opened }) => {
   await opened('first-incident-v2-1');
-  const headings = [words.task, words.table.title, words.panes.evidence, words.terms.title, words.rules.title];
-  await expect(page.locator('.drill-task h2, .drill h3:visible, .terms summary')).toHaveText(headings);
+  await expect(page.locator('.drill h3')).toHaveText([words.table.title, words.panes.evidence]);
+});
+
+test('a drill that offers the idempotency key says so for every group, before gate 4 is answered', async ({ page, opened }) => {
+  await opened('2.incident.l..p.expired-keys-7');
+  for (const lane of await page.locator('.lane').all()) {
+    await lane.click();
+    await action(page, 'redrive').click();
+    await expect(action(page, 'confirm')).toHaveAccessibleDescription(/Redrive only if it did not happen, or is safe to repeat/);
+    await page.keyboard.press('Escape');
+  }
 });
 
 for (const [name, viewport] of Object.entries(windows)) {
@@ -226,8 +237,8 @@ for (const [name, viewport] of Object.entries(windows)) {
 
     test('every dialog fits the window with its confirm button', async ({ page, opened }) => {
       await opened('2.incident.l..p.agent-v2-1');
-      for (const fold of await page.locator('.other > summary').all()) await fold.click();
       for (const dialog of ['redrive', 'hold', 'archive', 'redrive-all', 'close-incident']) {
+        if (dialog === 'redrive-all') await action(page, 'more-options').click();
         await action(page, dialog).click();
         for (const part of ['dialog', 'dialog h2', '[data-action=confirm]'])
           await expect(page.locator(part), `${part} of ${dialog}`).toBeInViewport({ ratio: 1 });
@@ -239,7 +250,7 @@ for (const [name, viewport] of Object.entries(windows)) {
       // A redrive of every message has started.
       await opened('2.incident.l~f~a0~m0-1~e0-0~r0-60-20-0..p.first-incident-v2-1');
       await action(page, 'next-minute').click();
-      await expect(page.locator('dlq-incident-diagram')).toBeInViewport({ ratio: 0.99 });
+      await expect(page.locator('.road')).toBeInViewport({ ratio: 0.99 });
       await expectStopFits(page);
       await action(page, 'stop').click();
       await expect(page.locator('.group.open')).toBeInViewport({ ratio: 0.99 });

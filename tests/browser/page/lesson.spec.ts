@@ -70,7 +70,10 @@ test('the forward button leads through four steps, and the exercises count as so
   expect(await faults(page)).toEqual([]);
   await test.step('on paper there is all the text and no lab', async () => {
     await page.emulateMedia({ media: 'print' });
-    for (const block of await page.locator('.lesson :is(h1, h2, h3, li, .story p, details p)').all()) await expect(block).toBeVisible();
+    const printed = await page.evaluate(() =>
+      [...document.querySelectorAll('.lesson :is(h1, h2, h3, li, .story p, details p)')].map((block) => block.checkVisibility()),
+    );
+    expect(new Set(printed)).toEqual(new Set([true]));
     await expect(page.locator('dlq-lab:visible, [data-forward]:visible')).toHaveCount(0);
     await expect(page.getByRole('navigation')).toHaveCount(0);
     await page.emulateMedia({ media: 'screen' });

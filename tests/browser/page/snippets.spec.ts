@@ -127,12 +127,20 @@ test('each drill on a page resumes the variant that was started after a failure'
     { lab: 'incident', level: 'agent' },
   ];
   const host = await publish(elsewhere, ...drills.map((drill) => snippet(drill)));
-  const variants = () => page.locator('.variant input').evaluateAll((fields: HTMLInputElement[]) => fields.map(({ value }) => value));
+  const variants = async () => {
+    const found = [];
+    for (const lab of await page.locator('dlq-lab').all()) {
+      for (const start of await lab.locator('[data-action=start]').all()) await start.press('Enter');
+      await lab.locator('[data-action=more-options]').press('Enter');
+      found.push(await lab.locator('.variant input').inputValue());
+      await page.keyboard.press('Escape');
+    }
+    return found;
+  };
   await open(page, host);
   const failed = await variants();
   for (const lab of await page.locator('dlq-lab').all()) {
-    for (const control of ['[data-action=start]', '.other > summary', '[data-action=close-incident]', '[data-action=confirm]'])
-      await lab.locator(control).press('Enter');
+    for (const control of ['[data-action=close-incident]', '[data-action=confirm]']) await lab.locator(control).press('Enter');
     await lab.getByRole('button', { name: debrief.newVariant }).press('Enter');
   }
   const started = await variants();

@@ -51,7 +51,7 @@ const policy = (source: string) => ({
 
 const OTHER_OPTION = '[data-cause], [data-action=retry], [data-option]:not([aria-current=true]), [data-action=others]';
 
-/** A narrow drill opens on its story. */
+/** A drill opens on its story. */
 const DRILL_CONTROL = '[data-action=start], .control-bar :is([data-forward], .own *)[aria-disabled=false]';
 
 /** The main control of labs that do not start with an action in their control bar. */

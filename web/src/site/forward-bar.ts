@@ -15,7 +15,7 @@ function draw(): void {
   const given = content?.controls;
   // A highlighted action, such as Reset after a mistake, already says what to do.
   const isAsked = given?.forward || given?.due || given?.actions?.some(({ isPrimary }) => isPrimary);
-  const controls = task ? { ...given, due: isAsked ? given.due : task } : { ...given, forward: own ?? onward, due: undefined };
+  const controls = task ? { ...given, due: isAsked ? given?.due : task } : { ...given, forward: own ?? onward, due: undefined };
   stopWindow.dock.offer(draw, { result: undefined, count: 0, text, ...content, controls });
 }
 

@@ -61,6 +61,7 @@ interface HandInView {
   isOnPlatform: boolean;
   language: Language;
   footer?: unknown;
+  isOpen?: boolean;
 }
 
 export class HandIn {
@@ -99,7 +100,10 @@ export class HandIn {
       <span role="status">${toldCopied(copied, words.copied, words.notCopied)}</span>`;
   }
 
-  render({ code, note, count, codes, isOnPlatform, language, footer }: HandInView, words: LevelsText): TemplateResult | typeof nothing {
+  render(
+    { code, note, count, codes, isOnPlatform, language, footer, isOpen }: HandInView,
+    words: LevelsText,
+  ): TemplateResult | typeof nothing {
     if (!code && !count) return nothing;
     const loaded = this.#form;
     const entries = () => [...(loaded?.storedEntries() ?? []), ...codes];
@@ -107,7 +111,7 @@ export class HandIn {
     const title = isOnPlatform ? words.code : words.handIn;
     const form = () => (this.#hasFailed ? html`<p class="problem">${words.formFailed}</p>` : loaded?.form.render({ language, entries }));
     const shown = isOnPlatform ? [...new Set([code, ...codes])].filter(Boolean).join(' ') : code;
-    return html`<details class="hand-in">
+    return html`<details class="hand-in" ?open=${isOpen}>
       <summary>${count ? `${title} · ${count}` : title}</summary>
       ${isOnPlatform ? nothing : form()}
       <div class="buttons">

@@ -3,12 +3,14 @@ import type { Action, Entry } from '../../core/types/drill.ts';
 import type { Refusal } from '../../core/types/incident.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import type { DrillContext } from './context.ts';
+import { describeAction as describeMistake, type Mistake } from './debrief/findings.ts';
 import { describeEvent } from './debrief/timeline.ts';
 import { redriveOffer } from './redrive-offer.ts';
 
 /** What happened last. It is put into words when it is shown, so it follows a change of language. */
 export type Outcome =
   | { type: 'opened' }
+  | { type: 'replayed'; mistake: Mistake }
   | { type: 'explained'; reason: string }
   | { type: 'refused'; refusal: Refusal }
   | { type: 'acted'; action: Action; entries: Entry[] };
@@ -38,6 +40,8 @@ export function announcement(outcome: Outcome, isPlaying: boolean, context: Dril
   const { progress } = screen;
   if (outcome.type === 'explained') return { code: '', words: outcome.reason, tone: 'held' };
   if (outcome.type === 'refused') return { code: '', words: words.refusals[outcome.refusal], tone: 'held' };
+  if (outcome.type === 'replayed')
+    return { code: '', words: words.result.replayed(describeMistake(outcome.mistake, context.language)), tone: '' };
   if (outcome.type === 'opened') {
     const state =
       screen.timeline.length > 1 ? words.result.resumed(screen.undecided) : words.result.alert(screen.counts.quarantined, screen.queue);
@@ -53,4 +57,13 @@ export function announcement(outcome: Outcome, isPlaying: boolean, context: Dril
     sentences.push(hasFailures ? words.progress.failing(progress.failed) : words.progress.paused);
   if (progress?.is_running && sentences.length === 0) sentences.push(words.progress.playing);
   return { code: '', words: words.join(sentences), tone: hasFailures || hasComplaint ? 'held' : '' };
+}
+
+/** The open tab shows their result. */
+const SELF_EVIDENT: Action['type'][] = ['read_logs', 'read_deploys', ...DEPLOYS];
+
+/** Whether to show the result as well as announce it. While a redrive runs, only a warning is shown. */
+export function needsWords(outcome: Outcome, { tone }: Announcement, { screen, view }: DrillContext): boolean {
+  if (screen.progress?.is_running) return tone === 'held';
+  return view.isResultNew && outcome.type !== 'opened' && !(outcome.type === 'acted' && SELF_EVIDENT.includes(outcome.action.type));
 }

@@ -9,12 +9,38 @@ import type { IncidentWords } from './words.en.ts';
 /** A narrow screen shows one pane at a time. */
 export type Pane = 'groups' | 'evidence';
 
-/** What the picture keeps in view: the task, the diagram with the channel, or the pane. */
-export type Subject = 'task' | 'status' | 'pane';
-
 export type Tab = 'message' | 'logs' | 'deploys' | 'database' | 'provider';
 
 export type DialogName = 'redrive' | 'send_rest' | 'hold' | 'archive' | 'redrive_all' | 'close';
+
+/** What the learner is looking at, and has seen. None of it is part of the run. */
+export interface ViewState {
+  pane: Pane;
+  tab: Tab;
+  /** The learner has left the brief. */
+  hasStarted: boolean;
+  hasOpenedGroup: boolean;
+  /** Every lane has a checkbox. */
+  isSelecting: boolean;
+  isHintShown: boolean;
+  /** The latest action brought a post to the channel. */
+  hasNewPost: boolean;
+  /** The learner has not moved on since the latest result. */
+  isResultNew: boolean;
+  showsFullDebrief: boolean;
+}
+
+export const INITIAL_VIEW: ViewState = {
+  pane: 'groups',
+  tab: 'message',
+  hasStarted: false,
+  hasOpenedGroup: false,
+  isSelecting: false,
+  isHintShown: false,
+  hasNewPost: false,
+  isResultNew: true,
+  showsFullDebrief: false,
+};
 
 /** A full drill has about 300 messages, more ways to group them, and its task only on request. */
 export const isFullDrill = ({ drill }: Screen): boolean => drill === 'payments-v2' || drill === 'payments' || drill === 'agent';
@@ -30,7 +56,7 @@ export const needsDatabase = ({ brief, has_database }: Screen): boolean => brief
 
 export type Redrive = Extract<Action, { type: 'redrive' }>;
 
-/** The groups of the latest redrive that are still in the table. */
+/** The groups of the latest redrive that are still in the DLQ. */
 export const redrivenGroups = ({ screen, lastRedrive }: DrillContext): Screen['groups'] =>
   screen.groups.filter(({ key }) => lastRedrive?.groups.includes(key));
 
@@ -42,18 +68,17 @@ export interface DrillContext {
   checked: GroupKey[];
   /** With the size of a canary. Unknown after a reload. */
   lastRedrive: Redrive | undefined;
-  pane: Pane;
-  tab: Tab;
-  subject: Subject;
-  isHintShown: boolean;
+  view: ViewState;
   /** The dock is the site's story column. */
   hasColumn: boolean;
   isNarrow: boolean;
+  /** In a host page or a SCORM package. */
+  isEmbedded: boolean;
   autoplay: Autoplay;
   language: Language;
   text: Text;
   words: IncidentWords;
-  /** With the rows that are left of its group. */
+  /** With the lanes that are left of its group. */
   latestComplaint(): { harm: FindingKind; groups: GroupKey[] } | undefined;
   act(action: Action): void;
   look(change: Partial<Query>, checked?: GroupKey[]): void;
@@ -61,10 +86,8 @@ export interface DrillContext {
   open(address: string): void;
   /** Shows a pane. On a narrow screen, the focus moves to it. */
   goTo(pane: Pane, tab?: Tab): void;
-  /** Notes the pane that the learner is working in. Nothing moves. */
-  workIn(pane: Pane, tab?: Tab): void;
-  toggleHint(): void;
-  openDialog(name: DialogName): void;
+  setView(change: Partial<ViewState>): void;
+  openDialog(name: DialogName | 'goals' | 'more'): void;
   /** Says why a control is unavailable. */
   explain(reason: string): void;
 }

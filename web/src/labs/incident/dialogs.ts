@@ -4,7 +4,6 @@ import type { ArchiveReason, Group, Selection } from '../../core/types/incident.
 import { close } from '../../ui/dialog.ts';
 import { fold } from '../../ui/fold.ts';
 import { type DrillContext, redrivenGroups } from './context.ts';
-import { typeMarker } from './diagram/marker.ts';
 import { type DialogContent, type DialogState, question } from './dialog-parts.ts';
 import { describeGroup } from './group-text.ts';
 import { textWithMeanings } from './meaning.ts';
@@ -36,7 +35,7 @@ function archive(selection: Selection, { choices, choose }: DialogState, { scree
 /** On a narrow screen, several groups are folded, so that the questions fit. */
 function groupList(groups: Group[], context: DrillContext): unknown {
   const list = html`<ul class="selection">
-    ${groups.map((group) => html`<li>${typeMarker(group.kind)} <b>${group.messages} ×</b> ${describeGroup(group, context)}</li>`)}
+    ${groups.map((group) => html`<li><b>${group.messages} ×</b> ${describeGroup(group, context)}</li>`)}
   </ul>`;
   return context.isNarrow && groups.length > 1 ? fold(context.words.table.selected(groups.length), list) : list;
 }

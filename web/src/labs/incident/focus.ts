@@ -1,17 +1,9 @@
-// Keeps the focus and the scroll position useful when the drill replaces a control, switches panes or ends.
+// Keeps the focus and the scroll positions useful when the drill replaces a control, switches panes or ends.
 import type { LitElement, ReactiveController } from 'lit';
 import { layoutOf } from '../../ui/stop-layout.ts';
 import type { Pane } from './context.ts';
 
-/** What to scroll to, least important first: a later part displaces an earlier one if both do not fit. Only a host page has `.dock`. */
-const PARTS = {
-  status: ['.stage', '.detail dlq-incident-channel', '.embedded .status', '.dock'],
-  groups: ['.detail dlq-incident-channel', '.dock', '.group-table', '.groups thead', '.counts', '.group.open'],
-  evidence: ['.dock', '.evidence', '.evidence-title'],
-};
-
-/** After a warning, Stop is the forward button. */
-const REFOCUS = '[data-refocus], [data-action=stop]';
+const REFOCUS = '[data-refocus]';
 
 export class DrillFocus implements ReactiveController {
   readonly #host: LitElement;
@@ -32,37 +24,37 @@ export class DrillFocus implements ReactiveController {
   hostUpdated(): void {
     const pending = this.#pending;
     this.#pending = undefined;
-    if (pending) pending();
-    else if (this.#focused && !this.#focused.isConnected) this.#recover();
+    pending?.();
+    if (this.#focused && !this.#focused.isConnected && !this.#host.shadowRoot?.activeElement) this.#recover();
   }
 
-  /** Scrolls in the next frame, when the panel has its new height. Unlike `keepInView`, it follows a press in the picture or a dialog too. */
-  reveal(part: keyof typeof PARTS): void {
+  /** Scrolls the pane to the open lane or the answer, and leaves a host page where it is. In the next frame, the panel has its new height. */
+  reveal(): void {
     cancelAnimationFrame(this.#frame);
     this.#frame = requestAnimationFrame(() => {
-      const answer = part === 'evidence' && this.#find('dlq-incident-evidence')?.shadowRoot?.querySelector('[data-in-view]');
-      for (const element of [...PARTS[part].map((selector) => this.#find(selector)), answer || undefined])
-        element?.scrollIntoView({ block: 'nearest' });
+      this.#revealAnswer();
+      const [list, lane] = [this.#find('.groups'), this.#find('.group.open')];
+      if (!list || !lane) return;
+      const room = list.clientHeight - (this.#find('.groups > .selection-decisions')?.offsetHeight ?? 0);
+      list.scrollTop = Math.max(Math.min(list.scrollTop, lane.offsetTop), lane.offsetTop + lane.offsetHeight - room);
     });
   }
 
-  /** Scrolls the table to its open group, and leaves the host page where it is. */
-  scrollTable(): void {
-    cancelAnimationFrame(this.#frame);
-    this.#frame = requestAnimationFrame(() => {
-      const [table, row] = [this.#find('.groups'), this.#find('.group.open')];
-      if (table && row) table.scrollTop += row.getBoundingClientRect().bottom - table.getBoundingClientRect().bottom;
-    });
+  /** On a narrow screen, scrolls the evidence to the button that answers the task. */
+  #revealAnswer(): void {
+    const card = this.#find('.narrow .evidence');
+    const answer = card?.querySelector('dlq-incident-evidence')?.shadowRoot?.querySelector('.offer, .action-row');
+    if (!card || !answer) return;
+    const edge = card.querySelector('.selection-decisions')?.getBoundingClientRect().top ?? card.getBoundingClientRect().bottom;
+    card.scrollTop += Math.max(0, answer.getBoundingClientRect().bottom - edge);
   }
 
-  /** Where both panes are in view, the focus stays, unless its button is used up. */
+  /** Where both panes are in view, the focus stays. */
   showPane(pane: Pane): void {
-    this.reveal(pane);
+    this.reveal();
     this.#afterUpdate(() => {
-      const isSinglePane = !this.#find('.groups') || !this.#find('.evidence');
-      if (isSinglePane)
-        (this.#find(pane === 'groups' ? '.group.open .summary' : '.evidence') ?? this.#find('.groups'))?.focus({ preventScroll: true });
-      else if (this.#focused && !this.#focused.isConnected) this.#recover();
+      if (this.#find('.groups') && this.#find('.evidence')) return;
+      (this.#find(pane === 'groups' ? '.group.open .lane' : '.evidence') ?? this.#find('.groups'))?.focus({ preventScroll: true });
     });
   }
 
@@ -76,11 +68,20 @@ export class DrillFocus implements ReactiveController {
 
   /** Goes to the top of a debrief, or of another run. */
   showStart(): void {
-    cancelAnimationFrame(this.#frame);
     this.#afterUpdate(() => {
-      this.#find('dlq-incident-debrief, .workspace .groups, .brief')?.focus({ preventScroll: true });
+      this.#find('.verdict, .groups, .brief')?.focus({ preventScroll: true });
       if (layoutOf(this.#host)) this.#find('.drill')?.scrollIntoView({ block: 'start' });
       else this.#find('.lab-heading')?.scrollIntoView({ block: 'nearest' });
+    });
+  }
+
+  /** Scrolls to a part of the debrief, and focuses it. */
+  showPart(selector: string): void {
+    this.#afterUpdate(() => {
+      const part = this.#find(selector);
+      part?.focus({ preventScroll: true });
+      // It has its height once it has rendered.
+      requestAnimationFrame(() => part?.scrollIntoView({ block: 'start' }));
     });
   }
 
@@ -91,11 +92,10 @@ export class DrillFocus implements ReactiveController {
 
   #recover(): void {
     layoutOf(this.#host)?.focusPanel(REFOCUS);
-    this.#find(REFOCUS)?.focus({ preventScroll: true });
+    (this.#find(REFOCUS) ?? this.#find('.dock button'))?.focus({ preventScroll: true });
   }
 
-  /** The first visible match. */
   #find(selector: string): HTMLElement | undefined {
-    return [...this.#host.renderRoot.querySelectorAll<HTMLElement>(selector)].find((element) => element.checkVisibility());
+    return this.#host.renderRoot.querySelector<HTMLElement>(selector) ?? undefined;
   }
 }

@@ -1,16 +1,17 @@
-// A group in words: the evidence columns obtained so far, its decision, and its name.
+// A group in words: its name, the evidence obtained so far, and its decision.
+import { html, nothing, type TemplateResult } from 'lit';
 import type { Group } from '../../core/types/incident.ts';
 import type { DrillContext } from './context.ts';
 import { textWithMeanings } from './meaning.ts';
-import type { IncidentWords } from './words.en.ts';
+import { spotsOf } from './scene/trips.ts';
 
-export interface Column {
+interface Column {
   title: string;
   value(group: Group): string;
 }
 
 /** The optional columns that at least one group has. */
-export function columns({ screen, words: { table } }: DrillContext): Column[] {
+function columns({ screen, words: { table } }: DrillContext): Column[] {
   const all: [keyof Group, Column][] = [
     [
       'provider',
@@ -26,18 +27,48 @@ export function columns({ screen, words: { table } }: DrillContext): Column[] {
   return all.filter(([field]) => screen.groups.some((group) => group[field] !== null)).map(([, column]) => column);
 }
 
-export function decision({ has_failed_again, undecided, queued, on_hold, hold_reason }: Group, { table, hold }: IncidentWords): string {
-  if (has_failed_again) return table.readOnly;
-  const [reason] = on_hold > 0 && hold_reason ? hold.reasons[hold_reason] : [];
-  const decided = [queued > 0 && table.redriving, reason && table.onHold(reason)];
-  if (!decided.some(Boolean)) return table.noneYet;
-  return [...decided, undecided > 0 && table.undecided(undecided)].filter(Boolean).join(', ');
+/** Says how many of a HELD group a final gate refused, and how many failed again. */
+function held({ key, messages }: Group, { screen, words: { table } }: DrillContext): string {
+  const spots = screen.refused?.length ? spotsOf(screen) : undefined;
+  const refused = screen.refused?.filter((id) => spots?.get(id) === key).length ?? 0;
+  return refused === 0 ? table.failedAgain : refused === messages ? table.refused : table.partlyRefused(refused, messages - refused);
 }
 
-export const timeToLive = ({ expires_in, expired }: Group, { table }: IncidentWords): string =>
-  [expires_in && table.expiresIn(expires_in), expired && table.expired(expired)].filter(Boolean).join(', ');
+function decision(group: Group, context: DrillContext): string {
+  const { table, hold } = context.words;
+  const { has_failed_again, undecided, queued, on_hold, hold_reason } = group;
+  if (has_failed_again) return held(group, context);
+  const [reason] = on_hold > 0 && hold_reason ? hold.reasons[hold_reason] : [];
+  const decided = [queued > 0 && table.queued(queued), reason && table.onHold(reason)].filter(Boolean);
+  return decided.length > 0 ? [...decided, ...(undecided > 0 ? [table.undecided(undecided)] : [])].join(', ') : '';
+}
 
-/** A group, for where its row is out of sight. */
+export function typeName(kind: number, { screen, words }: Pick<DrillContext, 'screen' | 'words'>): TemplateResult {
+  const code = screen.types[kind] ?? '';
+  return html`<b>${words.typeNames[code] ?? words.meanings[code] ?? code}</b>`;
+}
+
+/** `isShort` leaves the type's code and the error's details to the evidence. */
+export function groupSummary(group: Group, context: DrillContext, isShort = false): TemplateResult {
+  const { screen, words } = context;
+  const { kind, error, expires_in, expired } = group;
+  const shown = columns(context);
+  const fact = ({ title, value }: Column): TemplateResult => {
+    const known = value(group);
+    // The provider's answers say whose they are.
+    return html` · <span class=${[words.table.provider, words.table.lastWrite].includes(title) ? 'unseen' : ''}>${title}: </span><b class="known">${words.meanings[known] ?? known.replaceAll('_', ' ')}</b>`;
+  };
+  const decided = decision(group, context);
+  const ttl = [expires_in && words.table.expiresIn(expires_in), expired && words.table.expired(expired)].filter(Boolean).join(', ');
+  return html`<span class="summary">
+    ${typeName(kind, context)} ${isShort ? nothing : html`<code lang="en">${screen.types[kind]}</code>`}
+    <small>
+      <span lang="en">${isShort ? error.split(':')[0] : error}</span>${shown.map(fact)}${decided ? html` · <b class="decision">${decided}</b>` : nothing}${ttl ? html` · <b class="urgent">${ttl}</b>` : nothing}
+    </small>
+  </span>`;
+}
+
+/** A group, for where its lane is out of sight. */
 export function describeGroup(group: Group, context: DrillContext): string {
   const named = (code = '') => textWithMeanings([code], context.language);
   const evidence = columns(context).map(({ title, value }) => `${title}: ${named(value(group))}`);

@@ -1,50 +1,42 @@
 // The incident drill: the learner is on call, and decides what to do with a full DLQ.
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { guard } from 'lit/directives/guard.js';
+import { keyed } from 'lit/directives/keyed.js';
 import type { LabId } from '../../core/manifest.ts';
-import type { Action, Entry, Screen } from '../../core/types/drill.ts';
-import type { Control } from '../../ui/control-bar.ts';
-import { dock, slottedDock } from '../../ui/dock.ts';
-import { experiment } from '../../ui/experiment.ts';
-import { withHandIn } from '../../ui/hand-in.ts';
+import type { Action, Debrief, Entry, Screen } from '../../core/types/drill.ts';
+import { type Control, controlBar, type LabAction } from '../../ui/control-bar.ts';
+import { dock } from '../../ui/dock.ts';
+import { HandIn, withHandIn } from '../../ui/hand-in.ts';
+import { labHeading } from '../../ui/heading.ts';
 import { tell } from '../../ui/lab.ts';
 import { LabShell } from '../../ui/lab-shell.ts';
-import { helpIcons } from '../../ui/level.ts';
 import type { Menu } from '../../ui/picker.ts';
 import { SetProgress } from '../../ui/set-progress.ts';
 import { levelsTexts } from '../../ui/text/levels.ts';
-import { actionDock, type DockView } from './action-dock.ts';
 import { variantName } from './address.ts';
-import { announcement, type Outcome } from './announcement.ts';
+import { announcement, needsWords, type Outcome } from './announcement.ts';
 import { Autoplay } from './autoplay.ts';
-import { type DialogName, type DrillContext, isUntouched, type Pane, type Subject, type Tab } from './context.ts';
+import { type DialogName, type DrillContext, INITIAL_VIEW, isUntouched, type ViewState } from './context.ts';
 import './debrief/debrief.ts';
-import { columnTakeawayStyles, takeaway } from './debrief/takeaway.ts';
+import { fateTable, summaryDockStyles, takeaway, verdictLine, verdictScene } from './debrief/summary.ts';
+import { mistakeOf } from './debrief/verdict.ts';
 import { debriefTexts } from './debrief/words.en.ts';
-import './diagram/diagram.ts';
 import type { Choices } from './dialog-parts.ts';
 import { decisionDialog } from './dialogs.ts';
+import { drillDock } from './dock.ts';
 import { DrillFocus } from './focus.ts';
-import { foldedRules, passRules, timeline } from './footer.ts';
-import { drillChoice, drillHeading, variantField } from './heading.ts';
-import { narrowDock } from './narrow/dock.ts';
-import { initialNarrowState, type NarrowState, needsWords } from './narrow/view.ts';
-import { narrowWorkspace, resultNote } from './narrow/workspace.ts';
+import { links } from './links.ts';
+import { SceneMotion } from './scene/motion.ts';
 import { Session } from './session.ts';
 import { type DrillSet, loadProgress, setOf, version1, version2 } from './sets.ts';
-import { channel } from './status.ts';
+import { sheet } from './sheets.ts';
 import { incidentStyles } from './styles.ts';
-import { termList } from './terms.ts';
 import { DrillWidth } from './width.ts';
 import { incidentWords } from './words.en.ts';
 import { workspace } from './workspace.ts';
 
-/** The actions that move messages, which the learner then watches. */
-const MOVES: Action['type'][] = ['redrive', 'send_rest', 'redrive_all', 'wait'];
-
-/** The actions whose effect the channel reports. */
-const REPORTED: Action['type'][] = ['roll_back', 'undo_rollback', 'deploy_fix', 'fix_segment', 'tick'];
+/** The actions after which a narrow screen shows the picture: they move messages or decide about them. */
+const MOVES: Action['type'][] = ['redrive', 'send_rest', 'redrive_all', 'stop', 'hold', 'archive', 'look_up'];
 
 /** Hosts of version 1 get a step event for each part of a decision. */
 const VERSION_1_STEPS: Partial<Record<Action['type'], string[]>> = {
@@ -64,14 +56,10 @@ export class IncidentLabElement extends LabShell {
   /** The learner's ID under a course platform, which then stores the codes. */
   @property({ attribute: false }) learner: string | undefined;
 
-  @state() private pane: Pane = 'groups';
-  @state() private tab: Tab = 'message';
-  @state() private dialog: DialogName | undefined;
+  @state() private view = INITIAL_VIEW;
+  @state() private dialog: DialogName | 'goals' | 'more' | undefined;
   @state() private choices: Choices = {};
-  @state() private isHintShown = false;
-  @state() private subject: Subject = 'task';
   @state() private outcome: Outcome = { type: 'opened' };
-  @state() private narrow = initialNarrowState;
 
   /** The only set that a host page gets. The site's page has both. */
   protected readonly ownSet: DrillSet = version1;
@@ -79,6 +67,8 @@ export class IncidentLabElement extends LabShell {
   #announcements = 0;
   readonly #completion = new Map<DrillSet, SetProgress>();
   readonly #focus = new DrillFocus(this);
+  readonly #motion = new SceneMotion(this, () => this.#session.view?.screen);
+  readonly #handIn = new HandIn(this);
   readonly #width = new DrillWidth(this);
   readonly #autoplay = new Autoplay(this, () => this.#act({ type: 'tick' }));
   readonly #session: Session = new Session((error) =>
@@ -88,8 +78,7 @@ export class IncidentLabElement extends LabShell {
   protected async boot(): Promise<void> {
     const sets = this.way ? [version2, version1] : [this.ownSet];
     const drills = sets.flatMap((set) => set.drills);
-    // The debrief's Hand in form loads now, so that a run needs no network.
-    const [engine] = await Promise.all([this.#session.load(this.learner, drills), import('../../ui/hand-in-form/form.ts')]);
+    const engine = await this.#session.load(this.learner, drills);
     for (const set of sets) {
       const progress = new SetProgress(this);
       this.#completion.set(set, progress);
@@ -144,25 +133,23 @@ export class IncidentLabElement extends LabShell {
     const screen = this.#session.view?.screen;
     if (!screen) return;
     this.#autoplay.pause();
-    this.pane = 'groups';
-    this.tab = 'message';
+    this.#motion.reset();
+    this.view = { ...INITIAL_VIEW, isHintShown: this.view.isHintShown };
     this.dialog = undefined;
     this.choices = {};
-    this.subject = 'task';
     this.#announce({ type: 'opened' });
-    this.narrow = initialNarrowState;
     this.setLink(isUntouched(screen) ? variantName(screen) : screen.link);
   }
 
   #announce(outcome: Outcome): void {
     this.outcome = outcome;
     this.#announcements += 1;
-    this.#setNarrow({ isResultNew: true });
-    if (outcome.type !== 'opened' && this.#width.isNarrow) this.#focus.reveal(this.pane);
+    this.#setView({ isResultNew: true });
+    this.#focus.reveal();
   }
 
-  readonly #setNarrow = (change: Partial<NarrowState>): void => {
-    this.narrow = { ...this.narrow, ...change };
+  readonly #setView = (change: Partial<ViewState>): void => {
+    this.view = { ...this.view, ...change };
   };
 
   #act(action: Action): void {
@@ -177,50 +164,32 @@ export class IncidentLabElement extends LabShell {
     }
     this.#autoplay.follow(before, screen);
     this.outcome = { type: 'acted', action, entries };
-    this.#setNarrow({ isResultNew: true, isFoldOpen: false, hasNewPost: screen.channel.length > before.channel.length });
+    this.#setView({ isResultNew: true, hasStarted: true, hasNewPost: screen.channel.length > before.channel.length });
     // The same words are not announced again after an uneventful minute.
     if (action.type !== 'tick' || entries.length > 0) this.#announcements += 1;
     if (screen.debrief) this.#focus.showStart();
-    else this.#showResult(action, entries, before, screen);
+    else this.#showResult(action, entries, screen);
     this.setLink(screen.link);
     const answers = (screen.brief.version === 1 && VERSION_1_STEPS[action.type]) || [action.type];
     for (const answer of answers) tell.step(this, { answer, link: screen.link ?? '' });
     if (code) this.#completion.get(setOf(screen.drill))?.pass(screen.drill, code);
   }
 
-  /** Shows the diagram and the channel while messages move, and then the table, open at a message that failed again. */
-  #showResult(action: Action, entries: Entry[], before: Screen, { groups, progress, channel }: Screen): void {
-    const { type } = action;
+  /** Shows the picture when messages move, and opens a message that failed again. */
+  #showResult({ type }: Action, entries: Entry[], { groups }: Screen): void {
     const hasEnded = entries.some(({ event }) => event.type === 'redrive_ended');
-    const isDecided =
-      ('groups' in action && type !== 'redrive') || type === 'stop' || (hasEnded && (type === 'tick' || MOVES.includes(type)));
-    const hasPost = channel.length > before.channel.length;
-    const isPaused = type === 'tick' && !this.#autoplay.isPlaying;
-    // A minute can pass by itself, and must not scroll a host page.
-    const canScroll = Boolean(this.layout) || type !== 'tick';
-    const { isNarrow } = this.#width;
-    if (isDecided || (type === 'redrive' && !progress?.is_running)) {
-      this.pane = 'groups';
-      this.subject = 'pane';
-      if (canScroll) this.#focus.reveal('groups');
-      else this.#focus.scrollTable();
-    } else if (isNarrow && !progress?.is_running) {
-      // The diagram is folded, and a new post is pinned above the pane.
-      this.subject = 'pane';
-      this.#focus.reveal(this.pane);
-    } else if (MOVES.includes(type) || isPaused || (hasPost && REPORTED.includes(type))) {
-      this.subject = 'status';
-      if (isNarrow && MOVES.includes(type)) this.pane = 'groups';
-      if (canScroll) this.#focus.reveal('status');
-    } else if (type === 'request_report') this.#focus.reveal('evidence');
+    const isWatched = type === 'wait' || type === 'tick';
+    if (MOVES.includes(type) || (isWatched && hasEnded)) this.#setView({ pane: 'groups' });
+    // A playing redrive leaves the lanes where the learner has scrolled them.
+    if (!isWatched || !this.#autoplay.isPlaying) this.#focus.reveal();
     const hasFailed = entries.some(({ event }) => event.type === 'redrive_ended' && event.failed > 0);
     const failed = hasFailed && groups.findLast((group) => group.has_failed_again);
     if (!failed) return;
     this.#session.look({ groups: [failed.key], position: 0 });
-    this.tab = 'message';
+    this.#setView({ tab: 'message' });
   }
 
-  #openDialog(name: DialogName): void {
+  #openDialog(name: DialogName | 'goals' | 'more'): void {
     this.#autoplay.pause();
     this.choices = { rate: this.choices.rate };
     this.dialog = name;
@@ -228,21 +197,13 @@ export class IncidentLabElement extends LabShell {
   }
 
   #context(screen: Screen): DrillContext {
-    const { language, text, pane, tab, subject, isHintShown } = this;
-    const workIn: DrillContext['workIn'] = (pane, tab) => {
-      this.pane = pane;
-      this.subject = 'pane';
-      this.tab = tab ?? this.tab;
-      this.#setNarrow({ isResultNew: false });
-    };
+    const { language, text, view, layout } = this;
     return {
       screen,
-      pane,
-      tab,
-      subject,
-      isHintShown,
-      hasColumn: Boolean(this.layout?.hasColumn),
+      view,
+      hasColumn: Boolean(layout?.hasColumn),
       isNarrow: this.#width.isNarrow,
+      isEmbedded: !layout,
       autoplay: this.#autoplay,
       query: this.#session.query,
       checked: this.#session.checked,
@@ -254,99 +215,99 @@ export class IncidentLabElement extends LabShell {
       act: (action) => this.#act(action),
       look: (change, checked) => {
         this.#session.look(change, checked);
-        this.subject = 'pane';
-        this.#setNarrow({ isResultNew: false });
-        if (this.#width.isNarrow && this.pane === 'groups' && change.groups && !checked) this.#focus.reveal('groups');
+        this.#setView({ isResultNew: false });
       },
       open: (address) => this.#open(address),
-      workIn,
-      goTo: (pane, tab) => {
-        workIn(pane, tab);
+      goTo: (pane, tab = this.view.tab) => {
+        this.#setView({ pane, tab, hasStarted: true, isResultNew: false, hasNewPost: false });
         this.#focus.showPane(pane);
       },
-      toggleHint: () => (this.isHintShown = !isHintShown),
+      setView: this.#setView,
       openDialog: (name) => this.#openDialog(name),
       explain: (reason) => this.#announce({ type: 'explained', reason }),
     };
   }
 
-  #reference(context: DrillContext): unknown {
-    const { screen, words, text } = context;
-    const { run } = this.#session;
-    const reference = () => html`<div class="reference">${termList(context)}${passRules(context)}</div>`;
-    const more = [this.layout ? variantField(context) : nothing, guard([run, words, screen.timeline.length], () => timeline(context))];
-    return [guard([run, words], reference), this.compact ? nothing : experiment(more, text)];
-  }
-
-  #narrowLayout(context: DrillContext, view: DockView): unknown {
-    const { narrow, layout } = this;
-    const dock = narrowDock(context, view);
-    const note = resultNote(narrow.isResultNew && needsWords(this.outcome) ? view.result : undefined, context);
-    const parts = { evidence: this.#session.evidence, dock: layout ? nothing : dock, reference: () => this.#reference(context) };
-    return [narrowWorkspace({ ...narrow, note, set: this.#setNarrow }, context, parts), layout ? dock : nothing];
-  }
-
-  #wideLayout(context: DrillContext, view: DockView): unknown {
-    const { evidence } = this.#session;
-    const dock = actionDock(context, view);
-    return html`${this.compact ? foldedRules(context) : nothing}
-      ${this.layout ? [workspace(context, evidence), dock] : workspace(context, evidence, dock)}
-      ${this.compact ? html`<p class="note">${context.words.invented}</p>` : this.#reference(context)}`;
-  }
-
-  #controls(context: DrillContext, share: Control | undefined): TemplateResult {
+  #dialog(context: DrillContext): unknown {
     const { dialog: name, choices } = this;
-    const view = { result: announcement(this.outcome, this.#autoplay.isPlaying, context), count: this.#announcements, share };
     const choose = (change: Choices) => (this.choices = { ...choices, ...change });
-    const onClose = () => (this.dialog = undefined);
-    return html`${context.isNarrow ? this.#narrowLayout(context, view) : this.#wideLayout(context, view)}
-      ${name ? decisionDialog({ name, choices, choose, onClose }, context) : nothing}`;
+    // More can close after it has opened another dialog.
+    const onClose = (): void => {
+      if (this.dialog === name) this.dialog = undefined;
+    };
+    if (name === 'goals' || name === 'more') return sheet(name, onClose, context);
+    return name ? decisionDialog({ name, choices, choose, onClose }, context) : nothing;
   }
 
-  #debrief(context: DrillContext, share: Control | undefined): TemplateResult {
-    const { screen, language, hasColumn } = context;
-    const { view, run } = this.#session;
-    const open = (address: string) => {
-      this.#open(address);
-      this.#focus.showStart();
-    };
+  #incident(context: DrillContext, share: Control | undefined): TemplateResult {
+    const result = announcement(this.outcome, this.#autoplay.isPlaying, context);
+    const isResultShown = needsWords(this.outcome, result, context);
+    return html`${workspace(context, this.#session.evidence, isResultShown ? result : undefined)}
+      ${drillDock(context, { result, isResultShown, count: this.#announcements, share })}${this.#dialog(context)}`;
+  }
+
+  /** After a failure, the forward button replays from before the action that caused it, and the way onward is Skip. */
+  #waysOn({ screen, language }: DrillContext, debrief: Debrief): { forward: LabAction; others: LabAction[] } {
+    const words = debriefTexts[language];
     const again = () => this.#open(this.#session.newVariant());
-    const text = debriefTexts[language];
-    const isPassed = screen.debrief?.is_passed;
-    const replay = screen.debrief?.findings.find(({ is_remark }) => !is_remark)?.cases[0]?.replay ?? screen.debrief?.replay;
-    const isInSet = (entry: string) => setOf(screen.drill).drills.some((drill) => drill === entry);
-    const next = this.onward(again, isInSet);
-    const onward = isPassed || !replay ? next : { name: 'replay', label: text.replay, run: () => this.#open(replay) };
-    const goOn = (action: Control) => () => {
-      action.run();
+    const next = this.onward(again, (entry) => setOf(screen.drill).drills.some((drill) => drill === entry));
+    const mistake = mistakeOf(debrief);
+    const link = debrief.is_passed ? null : (mistake?.found.replay ?? debrief.replay);
+    const replay = (link: string): void => {
+      this.#open(link);
+      if (mistake && link !== debrief.replay) this.#announce({ type: 'replayed', mistake });
+    };
+    const leave = (name: string, label: string, run: () => void): LabAction => ({
+      name,
+      label,
+      run: () => {
+        run();
+        this.#focus.showStart();
+      },
+    });
+    const showFull = (): void => {
+      this.#setView({ showsFullDebrief: true });
+      this.#focus.showPart('dlq-incident-debrief');
+    };
+    const skip = link && next.name !== 'again' ? [leave('skip', levelsTexts[language].skip, next.run)] : [];
+    return {
+      forward: link ? leave('replay', words.replay, () => replay(link)) : leave(next.name, next.label, next.run),
+      others: [{ name: 'full-debrief', label: words.analysis, run: showFull }, leave('new-variant', words.newVariant, again), ...skip],
+    };
+  }
+
+  #completionCode({ screen, language }: DrillContext): unknown {
+    const words = debriefTexts[language];
+    const code = this.#session.view?.code;
+    if (!code) return html`<p class="note no-code">${words.noCode[screen.is_practice ? 'practice' : 'tooLong']}</p>`;
+    const codes = [...this.#completion.values()].flatMap(({ codes }) => codes);
+    const view = {
+      code,
+      codes,
+      note: words.codeNote(variantName(screen)),
+      isOnPlatform: this.learner !== undefined,
+      language,
+      isOpen: true,
+    };
+    return html`<div class="card">${this.#handIn.render(view, levelsTexts[language])}</div>`;
+  }
+
+  #debrief(context: DrillContext, debrief: Debrief, share: Control | undefined): TemplateResult {
+    const { screen, language, view, hasColumn, isEmbedded } = context;
+    const { run } = this.#session;
+    const { forward, others } = this.#waysOn(context, debrief);
+    const canHandIn = this.#session.view?.code && isEmbedded && this.learner === undefined;
+    const controls = canHandIn ? withHandIn({ forward }, () => this.renderRoot, levelsTexts[language]) : { forward, share };
+    const lesson = takeaway(context, debrief);
+    const options = { messages: hasColumn ? lesson : undefined, footer: links(others), styles: summaryDockStyles };
+    const open = ({ detail }: CustomEvent<{ link: string }>): void => {
+      this.#open(detail.link);
       this.#focus.showStart();
     };
-    const skip = { name: 'skip', label: levelsTexts[language].skip, icon: helpIcons.skip, run: goOn(next) };
-    const verdict = text[isPassed ? 'passed' : 'notPassed'];
-    const lesson = hasColumn ? { messages: takeaway(screen, text, 'column'), styles: columnTakeawayStyles } : {};
-    const own = { forward: { ...onward, run: goOn(onward) }, help: onward === next || next.name === 'again' ? [] : [skip], share };
-    const debriefRoot = () => this.renderRoot.querySelector('dlq-incident-debrief')?.shadowRoot;
-    const controls = view?.code && !this.layout && this.learner === undefined ? withHandIn(own, debriefRoot, levelsTexts[language]) : own;
-    return html`<div class="column">
-        <dlq-incident-debrief
-          .view=${view}
-          .language=${language}
-          .run=${run}
-          .hasColumn=${hasColumn}
-          .isEmbedded=${!this.layout}
-          .compact=${this.compact}
-          .isNarrow=${context.isNarrow}
-          .way=${this.way}
-          .codes=${[...this.#completion.values()].flatMap(({ codes }) => codes)}
-          .isOnPlatform=${this.learner !== undefined}
-          @incident-open=${({ detail }: CustomEvent<{ link: string }>) => open(detail.link)}
-          @incident-new-variant=${() => open(this.#session.newVariant())}
-        >
-          ${isPassed ? nothing : html`<dlq-incident-diagram .screen=${screen} .language=${language}></dlq-incident-diagram>`}${channel(context)}
-          ${slottedDock(dock({ code: '', words: verdict, tone: isPassed ? 'good' : 'held' }, 0, controls, this.text, lesson))}
-        </dlq-incident-debrief>
-      </div>
-      ${this.layout ? experiment(variantField(context), this.text) : nothing}`;
+    const full = html`<dlq-incident-debrief tabindex="-1" .screen=${screen} .language=${language} .run=${run} .way=${this.way} @incident-open=${open}></dlq-incident-debrief>`;
+    return html`${verdictScene(context, debrief)}${dock(verdictLine(context, debrief), 0, controls, this.text, options)}
+      ${hasColumn || lesson === nothing ? nothing : html`<div class="card">${lesson}</div>`}${fateTable(context, debrief)}
+      ${debrief.is_passed ? this.#completionCode(context) : nothing}${view.showsFullDebrief ? keyed(run, full) : nothing}`;
   }
 
   protected content(): TemplateResult | undefined {
@@ -355,10 +316,12 @@ export class IncidentLabElement extends LabShell {
     const context = this.#context(screen);
     // A SCORM package has no page that a link could open.
     const share = this.learner === undefined ? { run: this.share } : undefined;
-    const [choices, barShare] = this.layout ? [nothing, share] : [drillChoice(context, this.picker(), share), undefined];
-    return html`<div class="drill ${this.compact ? 'compact' : ''} ${this.layout ? 'on-site' : 'embedded'}">
-      ${drillHeading(context, choices)}
-      ${screen.debrief ? this.#debrief(context, barShare) : this.#controls(context, barShare)}
+    // On the site, the bar has the picker and Share.
+    const choices = this.layout ? nothing : html`<div class="drill-choice">${this.picker()}${controlBar({ share }, this.text)}</div>`;
+    const barShare = this.layout && share;
+    return html`<div class="drill ${context.isNarrow ? 'narrow' : 'wide'} ${context.isEmbedded ? 'embedded' : ''}">
+      ${labHeading(context.words.drills[screen.drill], '', choices)}
+      ${screen.debrief ? this.#debrief(context, screen.debrief, barShare) : this.#incident(context, barShare)}
     </div>`;
   }
 }

@@ -43,7 +43,7 @@ export function redriveDialog(selection: Selection, state: DialogState, context:
   const count = (isCanary && canary) || eligible;
   const action = (): DialogContent['action'] => {
     if (eligible === 0) return words.refusals.none_eligible;
-    if (!effect) return text.needsEffect;
+    if (!effect) return keyHours(screen) ? text.needsEffectOrKey : text.needsEffect;
     if (screen.brief.can_resume && !recovery) return text.needsRecovery;
     return { type: 'redrive', groups, claim: effect, is_resumed: recovery === 'resume', count, rate, order: 'random' };
   };

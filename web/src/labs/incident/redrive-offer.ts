@@ -39,6 +39,11 @@ export function redriveOffer(screen: Screen): RedriveOffer | undefined {
   return progress.failed > 0 && !hasFollowed([...DEPLOYS, ...DECISIONS]) ? 'failure' : undefined;
 }
 
+/** The learner has named a fix, right or wrong, and has sent nothing since, although messages are left to send. */
+export const hasUntestedFix = ({ timeline, undecided }: Screen): boolean =>
+  undecided > 0 &&
+  timeline.findLast(({ event }) => ['segment_fix_deployed', 'redrive_started'].includes(event.type))?.event.type === 'segment_fix_deployed';
+
 /** Whether to offer a wait for complaints after a canary: once, and not against a time limit. Version 1 has no complaints. */
 export function isWaitDue({ brief, timeline, clock, durations, deadline, stopped_after }: Screen): boolean {
   const ends = timeline.filter(({ event }) => event.type === 'redrive_ended');

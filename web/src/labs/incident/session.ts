@@ -84,7 +84,7 @@ export class Session {
   act(action: Action): Entry[] {
     const known = this.view?.screen.timeline.length;
     const canary = this.view?.screen.selection?.canary;
-    // A group on hold stays in the table, so ask the core for the next one without a decision.
+    // A group on hold stays in the DLQ, so ask the core for the next one without a decision.
     const query = action.type === 'hold' ? { ...this.query, groups: [] } : this.query;
     this.#show(query, 'groups' in action ? [] : this.checked, (run) => run.act(action, query));
     if (!this.view || this.view.refusal) return [];

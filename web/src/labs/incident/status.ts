@@ -1,31 +1,38 @@
-// The incident's clock, the time limits that are still open, and the incident channel.
+// The incident's clock, with the time limits that are still open and a running redrive's progress.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import { keepInView } from '../../ui/stop-layout.ts';
-import './channel/channel.ts';
 import type { DrillContext } from './context.ts';
+import { runningRedrive } from './playback.ts';
 
 export const statusStyles = css`
   .clock {
     display: flex;
-    gap: var(--space-2);
+    gap: var(--space-3);
     align-items: center;
-    height: 2.4rem;
-    background: var(--page);
-    contain: strict;
-    font-size: clamp(0.75rem, 3.3cqi, 0.8rem);
+    min-height: 2.4rem;
+    font-size: var(--text-xs);
     line-height: 1.2rem;
     color: var(--ink-soft);
+    & time {
+      font-size: var(--text-title);
+      font-weight: 700;
+      font-variant-numeric: tabular-nums;
+      color: var(--ink);
+    }
+    & > div {
+      display: flex;
+      flex-wrap: wrap;
+      gap: 0 var(--space-3);
+    }
+    & b {
+      font-size: var(--text-sm);
+      font-weight: 600;
+    }
+    & .limit {
+      color: var(--held-ink);
+    }
   }
-  .clock time {
-    font-size: var(--text-title);
-    font-weight: 700;
-    font-variant-numeric: tabular-nums;
-    color: var(--ink);
-  }
-  .clock b {
-    display: block;
-    font-weight: 600;
-    color: var(--held-ink);
+  .wide .clock b {
+    font-size: var(--text-md);
   }
 `;
 
@@ -37,19 +44,25 @@ function limits({ screen: { brief, stopped_after, elapsed, deadline }, words }: 
   ];
 }
 
-/** Version 1 has no channel. */
-export const channel = ({ screen, language }: DrillContext, isFollowed = false): unknown =>
-  screen.channel.length > 0
-    ? html`<dlq-incident-channel .screen=${screen} .language=${language} ${keepInView(isFollowed)}></dlq-incident-channel>`
-    : nothing;
+/** It is announced only while paused, because a minute is shorter than its sentence. */
+function progress(context: DrillContext): unknown {
+  const running = runningRedrive(context);
+  if (!running) return nothing;
+  const { sent, total, failed, latency_ms } = running;
+  const words = context.words.progress;
+  return html`<b class="progress" aria-live=${context.autoplay.isPlaying ? 'off' : 'polite'}>${words.sent(sent, total, failed)}</b>
+    <span>${latency_ms === null ? nothing : words.latency(latency_ms)}</span>`;
+}
 
 export function clock(context: DrillContext): TemplateResult {
   const { screen, words } = context;
-  const open = limits(context);
-  const hasStopped = context.isNarrow && Boolean(screen.stopped_after) && screen.new_failures_per_minute === 0;
-  const elapsed = [hasStopped ? words.stopped : words.elapsed(screen.elapsed), ...(screen.is_practice ? [words.practice] : [])].join(' · ');
+  const hasStopped = Boolean(screen.stopped_after) && !runningRedrive(context) && screen.new_failures_per_minute === 0;
+  const notes = [screen.elapsed > 0 && !runningRedrive(context) && words.elapsed(screen.elapsed), screen.is_practice && words.practice];
   return html`<div class="clock">
     <time>${screen.clock}</time>
-    <span class=${hasStopped ? 'same' : ''}>${open.map((limit) => html`<b>${limit}</b>`)}${open.length > 1 ? nothing : elapsed}</span>
+    <div>
+      ${limits(context).map((limit) => html`<b class="limit">${limit}</b>`)}${hasStopped ? html`<b class="same">${words.stopped}</b>` : nothing}
+      ${progress(context)}<span>${notes.filter(Boolean).join(' · ')}</span>
+    </div>
   </div>`;
 }

@@ -1,53 +1,168 @@
-// The drill's styles, and its layout in two columns.
+// The drill's styles, and its layout: the workspace has a fixed height, and its panes scroll inside it.
 import { type CSSResult, css } from 'lit';
 import { dialogStyles } from '../../ui/dialog.ts';
+import { foldStyles } from '../../ui/fold.ts';
+import { handInStyles } from '../../ui/hand-in.ts';
 import { segmentStyles } from '../../ui/segments.ts';
 import { shellStyles } from '../../ui/shell-styles.ts';
-import { actionDockStyles } from './action-dock.ts';
+import { summaryStyles } from './debrief/summary.ts';
 import { decisionDialogStyles } from './dialog-parts.ts';
-import { footerStyles } from './footer.ts';
+import { drillDockStyles } from './dock.ts';
 import { gateStyles } from './gates.ts';
-import { groupTableStyles } from './group-table-styles.ts';
-import { drillHeadingStyles } from './heading.ts';
-import { narrowDockStyles } from './narrow/dock.ts';
-import { narrowStyles } from './narrow/styles.ts';
+import { sceneStyles } from './scene/styles.ts';
+import { sheetStyles } from './sheets.ts';
 import { statusStyles } from './status.ts';
-import { termStyles } from './terms.ts';
 
 const layout = css`
   .lab,
-  .drill,
-  .column {
+  .drill {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: var(--space-2);
     align-content: start;
   }
-  .workspace.wide {
+  .drill-choice {
+    display: flex;
+    flex: 1 1 20rem;
+    gap: var(--space-2);
+    min-width: 0;
+    & select.picker {
+      flex: 1;
+      width: 0;
+    }
+  }
+  /* The picker has the title too. */
+  .lab-heading:has(.picker) h2,
+  .embedded .brief-title {
+    position: absolute;
+    clip-path: inset(50%);
+  }
+  .lab-heading:has(.picker) hgroup {
+    display: contents;
+  }
+  .workspace {
+    display: flex;
+    flex-direction: column;
+    gap: var(--space-2);
+    height: max(17rem, 100cqh);
+    & > .card {
+      flex: 1 1 0;
+      min-height: 0;
+    }
+    & > :not(.card) {
+      flex: none;
+    }
+    & > .latest-post:not(:has(p)) {
+      position: absolute;
+    }
+    /* The complaint says the same. */
+    &:has(.progress) > .latest-post:has(.complaint) + .result.held {
+      display: none;
+    }
+    & > .links {
+      margin-block: calc(-1 * var(--space-2));
+    }
+  }
+  .embedded .workspace {
+    height: 29rem;
+  }
+  .wide .workspace > .scene {
+    flex: 0 0 54%;
+  }
+  .wide .workspace.full > .scene {
+    flex-basis: 60%;
+  }
+  /* In a low window the open lane stays whole, and the notes below it scroll. */
+  .narrow .workspace > .scene:not(:has(.progress)) {
+    min-height: 15.5rem;
+  }
+  .card.scene {
+    box-sizing: border-box;
+    padding: var(--space-1) var(--space-2) var(--space-2);
+  }
+  .wide .card.scene {
+    padding: var(--space-2) var(--space-4) var(--space-3);
+  }
+  .card:is(.evidence, .opening) {
+    display: flex;
+    flex-direction: column;
+    overflow-y: auto;
+    scrollbar-width: thin;
+  }
+  .card.evidence {
+    padding: 0 var(--space-2);
+    & > * {
+      flex: none;
+    }
+    & > dlq-incident-evidence {
+      flex: 1 0 auto;
+    }
+  }
+  .wide .card.evidence {
+    padding-inline: var(--space-4);
+    & > dlq-incident-evidence {
+      flex: 1 1 0;
+      min-height: 0;
+    }
+  }
+  .brief-title {
+    margin: 0 0 var(--space-3);
+    font-size: var(--text-title);
+    font-weight: 700;
+  }
+  .open-group,
+  .selection-tools {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    & > p {
+      flex: 1;
+      margin: var(--space-1);
+    }
+  }
+  :is(.group, .open-group) > .check {
+    justify-content: center;
+  }
+  .select-all {
+    padding-inline-start: 13px;
+  }
+  .group-steps {
     display: grid;
-    grid-template-columns: minmax(0, 1fr) max(19.5rem, 35%);
-    gap: var(--space-2) var(--space-3);
-    align-items: start;
+    grid-template-columns: 44px 44px;
+    font-size: var(--text-xs);
+    color: var(--ink-soft);
+    text-align: center;
+    & > span {
+      grid-column: 1 / -1;
+      margin-block: var(--space-1) -0.5rem;
+    }
   }
-  .reference {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(100%, 24rem), 1fr));
-    gap: var(--space-2) var(--space-3);
-  }
-  :is(.workspace, .reference) .card {
-    padding: var(--space-2) var(--space-3);
-  }
-  .workspace .card.group-table {
+  .selection-decisions {
+    box-sizing: border-box;
+    width: 100%;
     padding: 0 var(--space-1) var(--space-1);
+    & > p {
+      margin: 0;
+      font-size: var(--text-sm);
+      font-weight: 600;
+    }
   }
-  .workspace .card:is(.stage, .evidence) {
-    padding: var(--space-2);
+  :is(.groups, .evidence) > .selection-decisions {
+    position: sticky;
+    bottom: 0;
+    padding: var(--space-1) 0 var(--space-2);
+    background: var(--card);
   }
-  .evidence-title {
-    font-size: inherit;
-  }
-  .workspace :is(.card, tr, button, input, [data-in-view], dlq-incident-channel, .evidence-title) {
-    scroll-margin-block-start: var(--sticky-top);
+  .result {
+    margin: 0;
+    padding: var(--space-1) var(--space-3);
+    font-size: var(--text-sm);
+    white-space: pre-line;
+    background: color-mix(in srgb, var(--focus) 10%, var(--card));
+    border-radius: var(--radius-control);
+    &.held {
+      background: var(--held-soft);
+    }
   }
   [tabindex='-1'] {
     outline: none;
@@ -62,81 +177,20 @@ const layout = css`
     background: var(--strong);
     border-color: var(--strong);
   }
-  /* A long pane scrolls by itself, so that the dock stays near. A shadow shows that there is more. */
-  .embedded :is(.groups, .card.evidence) {
-    box-sizing: border-box;
-    max-height: var(--pane-height, 28rem);
-    overflow-y: auto;
-    background:
-      linear-gradient(transparent, var(--card) 50%) bottom / 100% 2rem no-repeat local,
-      linear-gradient(transparent, var(--line-strong) 350%) bottom / 100% 1rem no-repeat,
-      var(--card);
-  }
-  .embedded .groups {
-    --pane-height: 22rem;
-  }
-  .drill.compact {
-    gap: var(--space-1);
-  }
-  /* The picker has the title too. */
-  .compact .lab-heading:has(.picker) h2 {
-    position: absolute;
-    clip-path: inset(50%);
-  }
-  /* The task folds with the rules. */
-  .compact .rules:not([open]) ~ .workspace .drill-task {
-    display: none;
-  }
-  .compact > .note {
-    font-size: var(--text-xs);
-  }
-  /* A compact drill has room for the diagram only while that is what changes. */
-  .compact .wide:not([data-subject='status'], :has(.playback)) .stage {
-    display: none;
-  }
-  /* The clock comes into view with it. */
-  .detail dlq-incident-channel {
-    --sticky-top: 3rem;
-  }
-  /* The table's headings, the evidence and the incident's actions stay in view while a long table scrolls. */
-  @media screen and (height >= 340px) {
-    .on-site .detail {
-      position: sticky;
-      top: 0;
-      grid-auto-rows: max-content;
-      max-height: 100cqh;
-      overflow-y: auto;
-    }
-  }
-  @media screen and (height >= 520px) {
-    .on-site .overview {
-      --pinned-inset: var(--space-3);
-      & :is(.group, .stage) {
-        scroll-margin-block: 3rem 4rem;
-      }
-      & .incident-actions {
-        position: sticky;
-        bottom: calc(-1 * var(--pinned-inset));
-        padding-block: var(--space-1) var(--pinned-inset);
-        background: var(--page);
-      }
-    }
-  }
 `;
 
 export const incidentStyles: CSSResult[] = [
   ...shellStyles,
   dialogStyles,
+  foldStyles,
+  handInStyles,
   segmentStyles,
-  drillHeadingStyles,
   statusStyles,
-  termStyles,
-  groupTableStyles,
+  ...sceneStyles,
   gateStyles,
-  actionDockStyles,
+  drillDockStyles,
   decisionDialogStyles,
-  footerStyles,
+  sheetStyles,
+  summaryStyles,
   layout,
-  narrowDockStyles,
-  narrowStyles,
 ];

@@ -1,20 +1,21 @@
 // The learner's next step: the question, which is never answered for them, and the forward button between redrives.
 import type { Group } from '../../core/types/incident.ts';
-import type { Controls, LabAction } from '../../ui/control-bar.ts';
+import type { LabAction } from '../../ui/control-bar.ts';
 import { type DrillContext, isFullDrill, keyHours, needsDatabase, redrivenGroups, type Tab } from './context.ts';
-import { redriveOffer } from './redrive-offer.ts';
+import { hasUntestedFix, redriveOffer } from './redrive-offer.ts';
 
 /** What the task needs next: a press of the forward button, or an answer. */
-export interface NextStep extends Pick<Controls, 'forward' | 'due'> {
-  /** The answer is given in the open evidence tab. */
-  isInEvidence?: boolean;
-  /** Where there is room for one sentence, this replaces the task's question. */
+export interface NextStep {
+  forward?: LabAction;
+  /** Asks for an answer in the open evidence tab, where the task's question is not shown. */
+  due?: string;
+  /** Replaces the task's question. */
   instead?: string;
 }
 
 /** A full drill asks only on request, except whether the work is still wanted, which no short drill has practiced. */
-const isAsked = ({ screen, isHintShown }: DrillContext): boolean =>
-  !isFullDrill(screen) || isHintShown || (screen.task === 'read_database' && needsDatabase(screen));
+const isAsked = ({ screen, view }: DrillContext): boolean =>
+  !isFullDrill(screen) || view.isHintShown || (screen.task === 'read_database' && needsDatabase(screen));
 
 export function question(context: DrillContext): string {
   const { screen, words } = context;
@@ -25,7 +26,7 @@ export function question(context: DrillContext): string {
 }
 
 /** The full drill's hint for the groups that have no row in the provider's report. */
-export function rowQuestions({ screen, isHintShown, words }: DrillContext): string {
+export function rowQuestions({ screen, view: { isHintShown }, words }: DrillContext): string {
   const { task, brief, groups } = screen;
   const hasMissingRows = groups.some(({ provider, undecided }) => provider === 'no_row' && undecided > 0);
   if (!isFullDrill(screen) || !isHintShown || !hasMissingRows || (task !== 'decide' && task !== 'meet_deadline')) return '';
@@ -35,14 +36,14 @@ export function rowQuestions({ screen, isHintShown, words }: DrillContext): stri
 
 /** Offers only what takes no judgment. Whom to ask, what to roll back and what to redrive are the learner's answers. */
 export function nextStep(context: DrillContext): NextStep {
-  const { screen, query, lastRedrive, pane, tab, subject, words, act, look, goTo, openDialog } = context;
+  const { screen, query, lastRedrive, view, isNarrow, words, act, look, goTo, openDialog } = context;
   const { rest, task, durations } = screen;
   const labels = words.forward;
   const offer = (name: string, label: string, run: LabAction['run'], instead = ''): NextStep => ({
     forward: { name, label, run },
     instead,
   });
-  const ask = (due: string): NextStep => ({ due, instead: due });
+  const ask = (due: string): NextStep => ({ instead: due });
   // The provider's report is about the calls that timed out, and the deploys are about the exceptions, whichever group was open.
   const show = (source: Tab) => {
     const hasTimedOut = ({ error }: Group) => error.includes('Timeout');
@@ -56,9 +57,9 @@ export function nextStep(context: DrillContext): NextStep {
       show(source);
       act({ type: `read_${source}` });
     });
-  const shownTab = subject === 'pane' && pane === 'evidence' && tab;
+  const shownTab = (!isNarrow || view.pane === 'evidence') && view.tab;
   const answerIn = (source: keyof typeof labels.show, due: string): NextStep =>
-    shownTab === source ? { due, isInEvidence: true } : offer(`show-${source}`, labels.show[source], () => show(source));
+    shownTab === source ? { due } : offer(`show-${source}`, labels.show[source], () => show(source));
 
   const afterRedrive = redriveOffer(screen);
   const keys = redrivenGroups(context).map(({ key }) => key);
@@ -67,14 +68,14 @@ export function nextStep(context: DrillContext): NextStep {
   const complaint = afterRedrive === 'complaint' ? context.latestComplaint() : undefined;
   const harmed = complaint?.groups.find((key) => keys.includes(key)) ?? complaint?.groups[0];
   if (complaint && harmed) {
-    if (shownTab && complaint.groups.some((key) => query.groups.includes(key))) return ask(labels.afterComplaint);
+    if (shownTab && shownTab !== 'message' && complaint.groups.some((key) => query.groups.includes(key))) return ask(labels.afterComplaint);
     const showEvidence = () => {
       look({ groups: [harmed], position: 0 });
       goTo('evidence', complaint.harm === 'ran_superseded' ? 'database' : 'logs');
     };
     return offer('show-evidence', labels.showEvidence, showEvidence, labels.afterComplaint);
   }
-  if (afterRedrive === 'canary' && task !== 'remediate') {
+  if ((afterRedrive === 'canary' || hasUntestedFix(screen)) && task !== 'remediate') {
     if (!lastRedrive || !rest) return ask(labels.selectForCanary);
     return offer('canary', labels.canary(Math.min(lastRedrive.count, rest)), () => act(lastRedrive), labels.testFix);
   }
@@ -84,7 +85,7 @@ export function nextStep(context: DrillContext): NextStep {
   const needsFix = ['read_deploys', 'remediate', 'fix_rest'].includes(task);
   if (failed && (needsNamedFix || (afterRedrive === 'failure' && !needsFix))) {
     if (shownTab === 'message' && query.groups.includes(failed.key))
-      return needsNamedFix ? { ...ask(labels.nameFix(screen.segment_field)), isInEvidence: true } : ask(labels.afterFailure);
+      return ask(needsNamedFix ? labels.nameFix(screen.segment_field) : labels.afterFailure);
     const showFailure = () => {
       look({ groups: [failed.key], position: 0 });
       goTo('evidence', 'message');
@@ -93,15 +94,14 @@ export function nextStep(context: DrillContext): NextStep {
   }
   if (needsFix) return screen.deploys ? answerIn('deploys', labels.fix) : read('deploys', labels.deploys);
   // A button to the next source would give away a question that is not shown.
-  if (!isAsked(context)) return { due: labels.decide };
+  if (!isAsked(context)) return {};
   if (task === 'read_database') return answerIn('database', labels.query);
   if (task === 'request_report') return answerIn('provider', words.reportOrLookup);
   // The first drill shows where to look when the report settles nothing.
   const isUnreported = ({ key, provider, undecided }: Group) => provider === 'no_row' && undecided > 0 && query.groups.includes(key);
   if (screen.drill.startsWith('first-incident') && screen.groups.some(isUnreported))
     return shownTab === 'logs'
-      ? { due: labels.decide, instead: words.noRow.first }
+      ? ask(words.noRow.first)
       : offer('show-logs', labels.showLog, () => goTo('evidence', 'logs'), words.noRow.first);
-  // A hint takes the room of this sentence.
-  return isFullDrill(screen) ? {} : { due: labels.decide };
+  return {};
 }

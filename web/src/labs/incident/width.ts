@@ -1,4 +1,4 @@
-// Whether the drill is too narrow for the table beside the evidence.
+// Whether the drill is too narrow for the picture and the evidence together.
 import type { LitElement, ReactiveController } from 'lit';
 
 const WIDE_FROM_PIXELS = 800;

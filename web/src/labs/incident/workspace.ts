@@ -1,49 +1,76 @@
-// A wide drill: the task, the table and the diagram, beside the clock, the channel and the open group's evidence.
+// An open incident: the picture and the open group's evidence. A narrow screen shows one of them at a time.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Action, Screen } from '../../core/types/drill.ts';
+import type { Announcement } from '../../ui/answer.ts';
+import { icon } from '../../ui/icon.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
-import type { DrillContext, Tab } from './context.ts';
-import './diagram/diagram.ts';
+import { latestPost } from './channel/channel.ts';
+import { type DrillContext, isFullDrill, type Tab } from './context.ts';
 import './evidence/evidence.ts';
-import { incidentActions } from './footer.ts';
-import { groupTable } from './group-table.ts';
-import { channel, clock } from './status.ts';
-import { taskCard } from './task-card.ts';
-import { nextStep } from './task-line.ts';
+import { brief, showsBrief } from './goals.ts';
+import { groupCheckbox, selectionDecisions } from './group-actions.ts';
+import { groupSummary } from './group-text.ts';
+import { incidentLinks } from './links.ts';
+import { runningRedrive } from './playback.ts';
+import { scene } from './scene/scene.ts';
+import { clock } from './status.ts';
+import { nextStep, rowQuestions } from './task-line.ts';
 
-export const diagramCard = ({ screen, subject, language }: DrillContext): TemplateResult =>
-  html`<div class="card stage" ${keepInView(subject === 'status')}><dlq-incident-diagram .screen=${screen} .language=${language}></dlq-incident-diagram></div>`;
+const CHEVRONS = { previous: 'M15 5l-7 7 7 7', next: 'M9 5l7 7-7 7' };
+
+/** Stands in for the open group's lane, and steps to the other groups. */
+function openGroup(context: DrillContext): unknown {
+  const { screen, query, words, look, goTo } = context;
+  const { groups } = screen;
+  const index = groups.findIndex(({ key }) => query.groups.includes(key));
+  const group = groups[index];
+  const isRunning = runningRedrive(context);
+  const back =
+    isRunning && html`<button class="link" data-action="switch-pane" @click=${() => goTo('groups')}>${words.panes.groups}</button>`;
+  if (!group) return back;
+  const step = (name: keyof typeof CHEVRONS, by: number): TemplateResult => {
+    const { key } = groups.at((index + by) % groups.length) ?? group;
+    return html`<button class="link" data-action="${name}-group" aria-label=${words.table[name]} @click=${() => look({ groups: [key], position: 0 })}>${icon(CHEVRONS[name])}</button>`;
+  };
+  const steps = html`<div class="group-steps"><span>${words.table.position(index + 1, groups.length)}</span>${step('previous', -1)}${step('next', 1)}</div>`;
+  return html`${back}<div class="open-group" data-key=${group.key}>
+    ${groupCheckbox(group, context)}<p aria-live=${isRunning ? 'off' : 'polite'}>${groupSummary(group, context)}</p>${groups.length > 1 ? steps : nothing}
+  </div>`;
+}
 
 /** `evidence` is the screen with only the open group selected. */
-export const evidenceTabs = (
-  { language, tab, look, act, workIn }: DrillContext,
-  evidence: Screen | undefined,
-  isAnswerDue: boolean,
-): TemplateResult =>
-  html`<dlq-incident-evidence
-    .screen=${evidence}
-    .language=${language}
-    .tab=${tab}
-    .isAnswerDue=${isAnswerDue}
-    @incident-action=${({ detail }: CustomEvent<Action>) => act(detail)}
-    @incident-position=${({ detail }: CustomEvent<number>) => look({ position: detail })}
-    @incident-tab=${({ detail }: CustomEvent<Tab>) => workIn('evidence', detail)}
-  ></dlq-incident-evidence>`;
+function evidenceCard(context: DrillContext, evidence: Screen | undefined): TemplateResult {
+  const { language, view, isNarrow, words, look, act, setView } = context;
+  const { forward, due } = nextStep(context);
+  const isDeciding = isNarrow && (view.hasOpenedGroup || (!forward && !due));
+  return html`<section class="card evidence" aria-label=${words.panes.evidence} tabindex="-1">
+    <h3 class="unseen">${words.panes.evidence}</h3>
+    ${isNarrow && (view.tab !== 'deploys' || runningRedrive(context)) ? openGroup(context) : nothing}
+    <dlq-incident-evidence
+      ?wide=${!isNarrow}
+      .screen=${evidence}
+      .language=${language}
+      .tab=${view.tab}
+      @incident-action=${({ detail }: CustomEvent<Action>) => act(detail)}
+      @incident-position=${({ detail }: CustomEvent<number>) => look({ position: detail })}
+      @incident-tab=${({ detail }: CustomEvent<Tab>) => setView({ tab: detail, hasStarted: true, isResultNew: false })}
+    ></dlq-incident-evidence>
+    ${isDeciding ? selectionDecisions(context) : nothing}
+  </section>`;
+}
 
-/** In a host page, `dock` goes between the table and the diagram, so that it is beside whichever changes. */
-export function workspace(context: DrillContext, evidence: Screen | undefined, dock?: unknown): TemplateResult {
-  const { pane, subject, hasColumn, words } = context;
-  const { isInEvidence = false } = nextStep(context);
-  return html`<div class="workspace wide" data-subject=${subject}>
-    <div class="column overview">
-      ${hasColumn ? nothing : taskCard(context)} ${groupTable(context)} ${dock} ${diagramCard(context)} ${incidentActions(context)}
-    </div>
-    <div class="column detail">
-      ${clock(context)}${channel(context, subject === 'status')}
-      <section class="card evidence" aria-label=${words.panes.evidence} tabindex="-1">
-        <h3 class="evidence-title" ${keepInView(subject === 'pane' && pane === 'evidence' && !isInEvidence)}>${words.panes.evidence}</h3>
-        ${evidenceTabs(context, evidence, isInEvidence)}
-      </section>
-    </div>
-  </div>`;
+/** What the story column would show. The dock announces the result, so this copy is only for the eye. */
+function notes(context: DrillContext, result: Announcement | undefined): TemplateResult {
+  const hint = rowQuestions(context);
+  return html`${latestPost(context)}${result ? html`<p class="result ${result.tone}" aria-hidden="true">${result.words}</p>` : nothing}
+    ${hint ? html`<p class="result" role="note">${hint}</p>` : nothing}${context.isEmbedded ? nothing : incidentLinks(context)}`;
+}
+
+export function workspace(context: DrillContext, evidence: Screen | undefined, result: Announcement | undefined): TemplateResult {
+  const { screen, view, isNarrow, hasColumn, words } = context;
+  const panes = () => html`${!isNarrow || view.pane === 'groups' ? scene(context, clock(context)) : clock(context)}
+    ${!isNarrow || view.pane === 'evidence' ? evidenceCard(context, evidence) : nothing}${hasColumn ? nothing : notes(context, result)}`;
+  const opening = () =>
+    html`<div class="card opening"><p class="brief-title" aria-hidden="true">${words.drills[screen.drill]}</p>${brief(context)}</div>`;
+  return html`<div class="workspace ${isFullDrill(screen) ? 'full' : ''}" ${keepInView()}>${showsBrief(context) && !hasColumn ? opening() : panes()}</div>`;
 }

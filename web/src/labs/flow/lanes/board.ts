@@ -2,8 +2,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { cast } from '../../../ui/cast.ts';
+import { envelopeIcon, type Stamp } from '../../../ui/envelope.ts';
 import { count } from '../decision/count.ts';
-import { envelopeIcon, type Stamp } from './envelope.ts';
 import { type Box, countIn, type Frame, isJammed, KINDS, kindsIn, type LanesRun, laneAt, staleDone, unassigned } from './model.ts';
 import { TONES } from './motion.ts';
 import type { LanesText } from './words.en.ts';

@@ -1,13 +1,7 @@
 // Where each envelope is in a frame. An envelope stands for many messages, and lands in a box when the core's count rises.
-import type { Envelope, Place, Stamp } from './envelope.ts';
+import { type Envelope, type Place, type Stamp, scatter } from '../../../ui/envelope.ts';
+import { type Area, onPile, PILE_SIZE } from '../../../ui/pile.ts';
 import { type Box, countIn, type Frame, frameAt, hotShareIn, isJammed, KINDS, kindsIn, type LanesRun, laneAt } from './model.ts';
-
-export interface Area {
-  x: number;
-  y: number;
-  width: number;
-  height: number;
-}
 
 /** In the order of the run's lanes and boxes. */
 export interface Geometry {
@@ -25,17 +19,6 @@ const HEADWAY = 20;
 /** A lane is full when this share of the run's messages waits in it. A decision's options have the same traffic, and so the same scale. */
 const FULL_LANE = 0.3;
 
-const PILE = { columns: 7, rows: 7 };
-
-/** The places of a pile, in an order that grows a mound. */
-const SLOTS = Array.from({ length: PILE.rows }, (_, row) => {
-  const length = PILE.columns - (row % 2);
-  return Array.from({ length }, (_, index) => ({ row, column: index - (length - 1) / 2 }));
-})
-  .flat()
-  .sort((a, b) => a.row + Math.abs(a.column) - b.row - Math.abs(b.column))
-  .slice(0, -PILE.columns);
-
 export const TONES = {
   done: 'good',
   reordered: 'bad',
@@ -46,26 +29,16 @@ export const TONES = {
   lost: 'bad',
 } as const satisfies Record<Box, Stamp['tone']>;
 
-/** Evenly scattered from 0 to 1, by the golden ratio. */
-const scatter = (index: number): number => (index * 0.618034 + 0.3) % 1;
-
 /** A compressed scale keeps a few dead letters visible beside thousands of finished messages. */
 const scaled = (count: number, full: number, room: number): number =>
   Math.min(count, Math.ceil(room * Math.min(1, count / Math.max(1, full)) ** 0.4));
 
-const pileSize = (run: LanesRun, box: Box, frame: Frame): number => scaled(countIn(box, frame), run.last.census.produced, SLOTS.length);
+const pileSize = (run: LanesRun, box: Box, frame: Frame): number => scaled(countIn(box, frame), run.last.census.produced, PILE_SIZE);
 
 /** `along` is 0 at the belt's entrance and 1 at its head. */
 function onBelt({ x, y, width, height }: Area, along: number): Place {
   const size = Math.max(8, Math.min(height * 1.05, 14 + width / 20, 42));
   return { x: x + size / 2 + along * (width - size), y: y + height / 2, size, tilt: 0 };
-}
-
-function onPile({ x, y, width, height }: Area, index: number): Place {
-  const { row, column } = SLOTS[index] ?? { row: 0, column: 0 };
-  const size = width / PILE.columns;
-  const rise = Math.max(0, Math.min(size * 0.62, (height - size * 0.8) / (PILE.rows - 1)));
-  return { x: x + width / 2 + column * size, y: y + height - size * 0.4 - row * rise, size, tilt: (scatter(index) - 0.5) * 26 };
 }
 
 /** Picks kinds in proportion to their counts in the box. */
@@ -154,7 +127,7 @@ function flights(run: LanesRun, position: number, box: Box, { belts, piles }: Ge
     const frame = frameAt(run, landing);
     const progress = 1 - (landing - position) / HOP_FRAMES;
     for (const [index, row] of sources(run, box, landing).entries()) {
-      const from = onBelt(belts[row] as Area, 1 - index / SLOTS.length);
+      const from = onBelt(belts[row] as Area, 1 - index / PILE_SIZE);
       const gutter = pile.x - from.size / 2;
       const stop = via ? onPile(via, 0) : from;
       const place =

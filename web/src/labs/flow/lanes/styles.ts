@@ -1,5 +1,6 @@
 // The lanes picture's styles. Sizes follow its width, and `--lanes-height` sets its height.
 import { css } from 'lit';
+import { envelopeStyles } from '../../../ui/envelope.ts';
 
 const layout = css`
   :host {
@@ -210,21 +211,6 @@ const envelopes = css`
     flex: none;
     width: 1.4em;
   }
-  .envelope {
-    fill: var(--paper);
-    stroke: var(--ink);
-    stroke-width: 2.2;
-    stroke-linecap: round;
-    stroke-linejoin: round;
-  }
-  .envelope:is(.good, .aside, .bad) {
-    stroke: var(--tone);
-  }
-  .envelope.poison {
-    fill: var(--held);
-    stroke: var(--card);
-    stroke-width: 3;
-  }
   .envelope:is(.code, .hot) {
     fill: var(--sky);
     stroke: var(--focus);
@@ -239,4 +225,4 @@ const envelopes = css`
   }
 `;
 
-export const styles = [layout, lanes, boxes, envelopes];
+export const styles = [layout, lanes, boxes, envelopeStyles, envelopes];

@@ -1,63 +1,54 @@
-// The incident channel: posts from monitoring, support and a manager, newest first.
-import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
-import { customElement, property } from 'lit/decorators.js';
-import { guard } from 'lit/directives/guard.js';
+// The incident channel: posts from monitoring, support and a manager.
+import { css, html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import { repeat } from 'lit/directives/repeat.js';
 import type { Post, Screen } from '../../../core/types/drill.ts';
 import type { Language } from '../../../ui/text/language.ts';
+import type { DrillContext } from '../context.ts';
+import { runningRedrive } from '../playback.ts';
+import { complaints, redriveOffer } from '../redrive-offer.ts';
+import { minutesAgo } from '../time-of-day.ts';
 import { describePost } from './post.ts';
-import { styles } from './styles.ts';
 import { channelTexts } from './words.en.ts';
 
-function postLine({ time, topic }: Post, queue: string, language: Language): TemplateResult {
+export const postStyles = css`
+  p.post {
+    margin: 0;
+    padding: 0 var(--space-2);
+    font-size: var(--text-sm);
+    color: var(--ink-soft);
+    border-inline-start: 3px solid var(--line-strong);
+    & b {
+      color: var(--ink);
+    }
+    &.complaint {
+      padding-block: var(--space-1);
+      color: var(--held-ink);
+      background: var(--held-soft);
+      border-color: var(--held);
+    }
+  }
+`;
+
+function postLine({ time, topic }: Post, { queue }: Screen, language: Language): TemplateResult {
   const [role, text] = describePost(topic, queue, language);
-  const isComplaint = topic.type === 'complaint';
-  return html`<p class="post ${isComplaint ? 'complaint' : ''}" data-type=${topic.type}><b>${`${time} ${role}: `}</b>${text}</p>`;
+  return html`<p class="post ${topic.type === 'complaint' ? 'complaint' : ''}" data-type=${topic.type}><b>${`${time} ${role}: `}</b>${text}</p>`;
 }
 
-const continues = (before: Screen, after: Screen): boolean =>
-  before.drill === after.drill && JSON.stringify(before.channel) === JSON.stringify(after.channel.slice(0, before.channel.length));
-
-@customElement('dlq-incident-channel')
-export class IncidentChannelElement extends LitElement {
-  static override styles = styles;
-
-  @property({ attribute: false }) screen: Screen | undefined;
-  @property({ attribute: false }) language: Language = 'en';
-
-  /** Another run or language gets a new live region, so that a screen reader announces only posts that arrive later. */
-  #region = 0;
-  /** The log, once it has been scrolled. Scrolling it back after every post would force a layout. */
-  #scrolled: Element | undefined;
-
-  protected override shouldUpdate(changed: PropertyValues<this>): boolean {
-    const [before, after] = [changed.get('screen'), this.screen];
-    if (before && after && !changed.has('language') && continues(before, after)) return after.channel.length > before.channel.length;
-    this.#region += 1;
-    return true;
-  }
-
-  #onScroll({ target }: Event): void {
-    this.#scrolled = target as Element;
-  }
-
-  protected override render() {
-    const { screen, language } = this;
-    if (!screen) return nothing;
-    const posts = repeat(
-      [...screen.channel.entries()].reverse(),
-      ([index]) => index,
-      ([, post]) => guard([], () => postLine(post, screen.queue, language)),
-    );
-    return keyed(
-      this.#region,
-      html`<div role="log" aria-live="polite" aria-label=${channelTexts[language].title} lang=${language} tabindex="0" @scroll=${this.#onScroll}>${posts}</div>`,
-    );
-  }
-
-  protected override updated(): void {
-    this.#scrolled?.scrollTo(0, 0);
-    this.#scrolled = undefined;
-  }
+/** It is shown while it is news. A complaint that is still unanswered comes before any later post. */
+export function latestPost(context: DrillContext): TemplateResult {
+  const { screen, language, view } = context;
+  const offer = redriveOffer(screen);
+  const isAboutComplaint = offer === 'complaint' || (offer === 'stop' && !screen.progress?.failed);
+  const post = (isAboutComplaint && complaints(screen).at(-1)) || screen.channel.at(-1);
+  const started = screen.timeline.findLast(({ event }) => event.type === 'redrive_started');
+  const isDuringRedrive =
+    runningRedrive(context) && started && post && minutesAgo(post.time, screen.clock) < minutesAgo(started.time, screen.clock);
+  const isShown = post && (isAboutComplaint || view.hasNewPost || isDuringRedrive);
+  return html`<div class="latest-post" role="log" aria-label=${channelTexts[language].title}>${isShown ? keyed(screen.channel.indexOf(post), postLine(post, screen, language)) : nothing}</div>`;
 }
+
+/** Newest first. Version 1 has no channel. */
+export const allPosts = (screen: Screen, language: Language): unknown =>
+  screen.channel.length > 0
+    ? html`<section class="posts"><h3>${channelTexts[language].title}</h3>${screen.channel.toReversed().map((post) => postLine(post, screen, language))}</section>`
+    : nothing;

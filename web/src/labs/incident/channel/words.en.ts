@@ -2,7 +2,7 @@
 import { translated } from '../../../ui/text/language.ts';
 
 export const words = {
-  title: 'Incident channel, newest post first',
+  title: 'Incident channel',
   roles: { monitoring: 'Monitoring', manager: 'Manager', support: 'Support' },
   alert: (queue: string, messages: number, isGrowing: boolean) =>
     `The ${queue} DLQ has ${messages} messages${isGrowing ? ' and is growing.' : '. No more are arriving.'}`,

@@ -2,7 +2,7 @@
 import type { ChannelText } from './words.en.ts';
 
 export const words: ChannelText = {
-  title: 'ห้องแชต incident เรียงจากโพสต์ล่าสุด',
+  title: 'แชตของ incident',
   roles: { monitoring: 'Monitoring', manager: 'ผู้จัดการ', support: 'Support' },
   alert: (queue, messages, isGrowing) => `DLQ ของ ${queue} มี ${messages} ข้อความ ${isGrowing ? 'และยังเพิ่มขึ้นเรื่อย ๆ' : 'ตอนนี้ไม่เพิ่มแล้ว'}`,
   failuresStopped: 'ข้อความใหม่กลับมาประมวลผลสำเร็จแล้ว',

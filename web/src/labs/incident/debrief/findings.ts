@@ -38,7 +38,13 @@ function sentence(id: Basis | Advice, { screen: { drill, brief }, language }: Fi
 const disputedClaim = (kind: FindingKind, { claim, basis }: FindingCase): FindingCase['claim'] =>
   (kind === 'duplicated' || kind === 'unsupported_redrive') && !basis.startsWith('database') ? claim : null;
 
-function describeAction(kind: FindingKind, found: FindingCase, language: Language): string {
+/** One action that a finding is about. */
+export interface Mistake {
+  kind: FindingKind;
+  found: FindingCase;
+}
+
+export function describeAction({ kind, found }: Mistake, language: Language): string {
   const { actions, findings } = debriefTexts[language];
   const subject = findings.subject(found.operation_ids.length, textWithMeanings(found.message_types, language));
   if (found.archive_reason) return actions.archived(subject, eventTexts[language].archiveReasons[found.archive_reason]);
@@ -55,7 +61,7 @@ function findingCase(kind: FindingKind, found: FindingCase, context: FindingsCon
   const words = text.findings;
   const { provider, brief } = context.screen;
   return html`<li>
-    <p><b>${found.time}: ${describeAction(kind, found, context.language)}</b></p>
+    <p><b>${found.time}: ${describeAction({ kind, found }, context.language)}</b></p>
     <p>
       ${sentence(found.basis, context)}
       ${found.basis === 'after_cutoff' && provider.report_cutoff ? words.cutoff(provider.report_cutoff) : nothing}

@@ -39,29 +39,6 @@ export const debriefStyles = css`
     font-weight: 600;
     color: var(--ink-soft);
   }
-  .verdict {
-    border-inline-start: 6px solid var(--held);
-  }
-  .verdict.passed {
-    border-inline-start-color: var(--pass);
-  }
-  h2 {
-    font-size: clamp(1.2rem, 3.5cqi, 1.6rem);
-  }
-  h2:focus {
-    outline: none;
-  }
-  .badge {
-    margin-inline-end: var(--space-1);
-    padding: 0.1rem var(--space-2);
-    color: var(--held-ink);
-    background: var(--held-soft);
-    border-radius: 1rem;
-  }
-  .passed .badge {
-    color: var(--pass);
-    background: var(--pass-soft);
-  }
   .criteria {
     display: flex;
     flex-wrap: wrap;
@@ -79,34 +56,6 @@ export const debriefStyles = css`
   }
   .criteria .met svg {
     color: var(--pass);
-  }
-  .conduct ul {
-    margin: 0;
-    padding-inline-start: var(--space-4);
-  }
-  .conduct {
-    border-inline-start: 4px solid var(--held);
-  }
-  .conduct,
-  .drill-takeaway {
-    padding: var(--space-2) var(--space-3);
-    background: var(--page);
-    border-radius: var(--radius-control);
-  }
-  :is(.conduct, .drill-takeaway) h3 {
-    font-size: var(--text-lg);
-  }
-  .outcome {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-3);
-  }
-  .outcome > * {
-    flex: 1 1 42rem;
-    min-width: 0;
-  }
-  .outcome > .example {
-    flex-basis: 24rem;
   }
   dd {
     margin-block-end: var(--space-2);

@@ -3,16 +3,15 @@ import { html, type TemplateResult } from 'lit';
 import type { Complication, Debrief, Screen } from '../../../core/types/drill.ts';
 import type { Truth } from '../../../core/types/incident.ts';
 import type { Language } from '../../../ui/text/language.ts';
-import { typeMarker } from '../diagram/marker.ts';
 import { textWithMeanings } from '../meaning.ts';
 import { debriefTexts } from './words.en.ts';
 
-export function truthPanel({ types, brief }: Screen, { truth, complications }: Debrief, language: Language): TemplateResult {
+export function truthPanel({ brief }: Screen, { truth, complications }: Debrief, language: Language): TemplateResult {
   const text = debriefTexts[language];
   const words = text.truth;
   const columns = (['executed', 'unwanted', 'outstanding'] as const).filter((column) => truth.some((group) => group[column] > 0));
   const row = (group: Truth) => html`<tr>
-    <th scope="row">${typeMarker(types.indexOf(group.message_type))} ${textWithMeanings([group.message_type], language)} <code>${group.error}</code></th>
+    <th scope="row">${textWithMeanings([group.message_type], language)} <code>${group.error}</code></th>
     ${columns.map((column) => html`<td>${group[column]}</td>`)}
   </tr>`;
   const item = (complication: Complication) => {

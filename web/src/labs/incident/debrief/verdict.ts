@@ -1,5 +1,6 @@
 // The result in words: the headline and the criteria. The page and the incident note both use them.
 import type { Debrief, Finding, Screen } from '../../../core/types/drill.ts';
+import type { Mistake } from './findings.ts';
 import type { DebriefText } from './words.en.ts';
 
 function harmHeadline({ kind, cases, operations }: Finding, { complications }: Debrief, { headlines, kinds }: DebriefText): string {
@@ -24,6 +25,15 @@ export function headline({ undecided }: Screen, debrief: Debrief, words: Debrief
   if (!criteria.decided_all) return words.criteria.decidedCounts(undecided);
   if (!criteria.recovered_enough) return harmless(headlines.tooFew(score.tally.recovered, criteria.recoverable));
   return headlines.notStopped;
+}
+
+/** The first action behind a failure's headline. A late stop has none, whatever else went less than perfectly. */
+export function mistakeOf({ criteria, findings }: Debrief): Mistake | undefined {
+  const { did_no_harm, acted_on_evidence, decided_all, recovered_enough } = criteria;
+  const finding = findings.find(({ is_remark }) => !is_remark);
+  const found = finding?.cases[0];
+  const isLateOnly = did_no_harm && acted_on_evidence && decided_all && recovered_enough;
+  return finding && found && !isLateOnly ? { kind: finding.kind, found } : undefined;
 }
 
 export interface Criterion {

@@ -7,9 +7,10 @@ const operations = (count: number) => counted(count, 'operation');
 const were = (count: number, noun = 'operation') => `${counted(count, noun)} ${count === 1 ? 'was' : 'were'}`;
 
 export const words = {
-  title: (headline: string) => `Debrief: ${headline}`,
   passed: 'Passed',
   notPassed: 'Not passed',
+  verdicts: { passed: 'Passed.', notPassed: 'Not passed.' },
+  cause: (time: string, action: string) => `At ${time} ${action}.`,
   replay: 'Replay from before the mistake',
   summary: (variant: string, minutes: number) => `${variant}, closed ${counted(minutes, 'minute')} after the alert.`,
   headlines: {
@@ -33,12 +34,11 @@ export const words = {
       grant_credit: (count: number) => `${were(count, 'credit')} granted twice`,
     },
   },
-  lesson: (rule: string) => `Lesson: ${rule}`,
   takeaways: {
     'first-incident-v2': {
       rule: 'a timeout is an unknown outcome, not a failure',
       reason:
-        'The provider may have executed the call. Check its records first (reconciliation), and redrive only what it did not execute. A message whose log shows no call never reached it.',
+        'Ask the provider, and redrive only what it did not do. A crash can lose log lines, so a log is proof only if it shows a failure before the call.',
     },
     'missing-row': {
       rule: 'a missing row proves nothing outside the report’s coverage',
@@ -143,7 +143,7 @@ export const words = {
     replayFromAlert: 'Replay from the alert',
     replayNote: 'A replay is practice, and earns no completion code.',
     brokerNote: 'This model shows a failed redrive as HELD. A real broker would dead-letter it again.',
-    subject: (count: number, types: string) => `${count} of them (${types})`,
+    subject: (count: number, types: string) => `${operations(count)} (${types})`,
     guess: 'These came to no harm, but you could not have known that. A lucky guess fails too.',
     cutoff: (time: string) => `Its cutoff was ${time}.`,
     retention: (hours: number) => `It keeps them for ${hours} hours.`,
@@ -334,8 +334,40 @@ export const words = {
     short_ttl: ['Message expiry', 'One group was close to its TTL at the alert.'],
     rate_limit: ['Rate limit', 'Calls above the provider’s low limit time out.'],
   },
-  analysis: 'What happened, in detail',
-  newVariant: 'Try a new variant',
+  analysis: 'Full debrief',
+  fates: {
+    title: 'What had really happened',
+    lastWrites: 'What had really happened to each run’s last write',
+    columns: ['Group', 'Before you acted', 'You', 'Result'],
+    before: {
+      failed_before_call: 'Failed before the call',
+      not_executed: 'Timed out; not done',
+      reply_lost: 'Done; the reply was lost',
+      failed_after_call: 'Done; failed after the call',
+      unwanted: 'No longer wanted',
+    },
+    decisions: {
+      redrove: 'Redrove',
+      redrove_without_evidence: 'Redrove, with no evidence',
+      redrove_without_gates: 'Redrove, without gates',
+      archived: 'Archived',
+      archived_without_evidence: 'Archived, with no evidence',
+      held: 'Held',
+      undecided: 'Did not decide',
+    },
+    results: {
+      duplicated: 'Done twice',
+      ran_unwanted: 'Done, although unwanted',
+      lost: 'Lost',
+      recovered: 'Done once',
+      deduplicated: 'Done once, thanks to its key',
+      not_repeated: 'Not repeated',
+      not_run: 'Never done',
+      waiting: 'Still waiting',
+    },
+    lucky: 'Done once, by luck',
+  },
+  newVariant: 'New variant',
   codeNote: (variant: string) =>
     `A teacher can verify this code on the Teach page. It shows that these steps solve ${variant}; it cannot prove who played, or how often.`,
   noCode: {

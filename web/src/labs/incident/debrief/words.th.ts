@@ -2,9 +2,10 @@
 import type { DebriefText } from './words.en.ts';
 
 export const words: DebriefText = {
-  title: (headline) => `สรุปผล: ${headline}`,
   passed: 'ผ่าน',
   notPassed: 'ยังไม่ผ่าน',
+  verdicts: { passed: 'ผ่าน', notPassed: 'ยังไม่ผ่าน:' },
+  cause: (time, action) => `ตอน ${time} ${action}`,
   replay: 'เล่นใหม่จากก่อนจุดที่พลาด',
   summary: (variant, minutes) => `${variant} ปิด incident หลังเกิด alert ${minutes} นาที`,
   headlines: {
@@ -27,12 +28,10 @@ export const words: DebriefText = {
       grant_credit: (count) => `ให้เครดิตซ้ำ ${count} รายการ`,
     },
   },
-  lesson: (rule) => `บทเรียน: ${rule}`,
   takeaways: {
     'first-incident-v2': {
       rule: 'timeout แปลว่าไม่รู้ผล ไม่ได้แปลว่าล้มเหลว',
-      reason:
-        'ผู้ให้บริการอาจทำรายการไปแล้ว ให้เช็กกับเขาก่อน (กระทบยอด หรือ reconciliation) แล้ว redrive เฉพาะที่ยังไม่ได้ทำ ถ้าใน log ไม่มี request ออกไปเลย แปลว่ายังไม่ได้ทำแน่นอน',
+      reason: 'ให้ถามผู้ให้บริการ แล้ว redrive เฉพาะที่ยังไม่ได้ทำ\nการ crash อาจทำให้ log หายได้ จึงใช้ log เป็นหลักฐานได้เฉพาะเมื่อเห็นว่าล้มเหลวก่อนเรียกปลายทาง',
     },
     'missing-row': {
       rule: 'ถ้ารายงานไม่ครอบคลุม การไม่พบในรายงานก็พิสูจน์อะไรไม่ได้',
@@ -129,7 +128,7 @@ export const words: DebriefText = {
     replayFromAlert: 'เล่นใหม่ตั้งแต่เกิด alert',
     replayNote: 'การเล่นใหม่นับเป็นรอบฝึก จึงไม่ได้รหัสยืนยันการผ่าน',
     brokerNote: 'แบบจำลองนี้แสดงข้อความที่ redrive แล้วล้มเหลวเป็น HELD ส่วน broker จริงจะย้ายกลับเข้า DLQ อีกรอบ',
-    subject: (count, types) => `${count} รายการในจำนวนนี้ (${types})`,
+    subject: (count, types) => `${count} รายการ (${types})`,
     guess: 'งานกลุ่มนี้ไม่เสียหาย แต่หลักฐานที่คุณมีตอนนั้นบอกไม่ได้ เดาถูกจึงไม่ผ่านเช่นกัน',
     cutoff: (time) => `(ตัดยอดเวลา ${time})`,
     retention: (hours) => `(${hours} ชั่วโมง)`,
@@ -312,7 +311,39 @@ export const words: DebriefText = {
     short_ttl: ['ข้อความหมดอายุ', 'มีกลุ่มหนึ่งใกล้พ้น TTL ตอนเกิด alert'],
     rate_limit: ['Rate limit', 'ผู้ให้บริการกำหนด limit ไว้ต่ำ ทำให้ request ส่วนที่เกินจะ timeout'],
   },
-  analysis: 'รายละเอียดของสิ่งที่เกิดขึ้น',
+  analysis: 'สรุปผลฉบับเต็ม',
+  fates: {
+    title: 'ความจริงของแต่ละกลุ่ม',
+    lastWrites: 'ความจริงของ write สุดท้ายในแต่ละ run',
+    columns: ['กลุ่ม', 'ก่อนคุณลงมือ', 'สิ่งที่คุณทำ', 'ผล'],
+    before: {
+      failed_before_call: 'ล้มเหลวก่อนเรียกปลายทาง',
+      not_executed: 'Timeout และยังไม่ได้ทำ',
+      reply_lost: 'ทำไปแล้ว แต่คำตอบหาย',
+      failed_after_call: 'ทำไปแล้ว แล้วจึงล้มเหลว',
+      unwanted: 'ไม่ต้องทำแล้ว',
+    },
+    decisions: {
+      redrove: 'คุณ redrive',
+      redrove_without_evidence: 'คุณ redrive โดยไม่มีหลักฐาน',
+      redrove_without_gates: 'คุณ redrive โดยข้าม gate',
+      archived: 'คุณ archive',
+      archived_without_evidence: 'คุณ archive โดยไม่มีหลักฐาน',
+      held: 'คุณ Hold ไว้',
+      undecided: 'คุณยังไม่ได้ตัดสินใจ',
+    },
+    results: {
+      duplicated: 'ทำซ้ำ',
+      ran_unwanted: 'ทำทั้งที่ไม่ต้องการแล้ว',
+      lost: 'สูญหาย',
+      recovered: 'ทำครั้งเดียว',
+      deduplicated: 'ไม่ซ้ำ เพราะมี key',
+      not_repeated: 'ไม่ถูกทำซ้ำ',
+      not_run: 'ไม่ได้ทำ',
+      waiting: 'ลูกค้ายังรออยู่',
+    },
+    lucky: 'ทำครั้งเดียว เพราะโชคดี',
+  },
   newVariant: 'โจทย์ชุดใหม่',
   codeNote: (variant) => `ผู้สอนตรวจรหัสนี้ได้ที่หน้าสำหรับผู้สอน รหัสยืนยันว่าขั้นตอนเหล่านี้ผ่าน ${variant} แต่พิสูจน์ไม่ได้ว่าใครเล่นหรือเล่นมากี่ครั้ง`,
   noCode: {

@@ -5,7 +5,6 @@ import type { Screen } from '../../../core/types/drill.ts';
 import { base } from '../../../ui/base.ts';
 import { controlStyles } from '../../../ui/controls.ts';
 import { FocusReturn } from '../../../ui/focus-return.ts';
-import { keepInView } from '../../../ui/stop-layout.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { databasePanel } from './database-panel.ts';
 import { deploysPanel } from './deploys-panel.ts';
@@ -31,8 +30,6 @@ export class IncidentEvidenceElement extends LitElement {
   @property({ attribute: false }) language: Language = 'en';
   /** The host owns it, and sets it after `incident-tab`. */
   @property({ attribute: false }) tab: EvidenceTab = 'message';
-  /** The task is answered with a button in the open tab. */
-  @property({ attribute: false }) isAnswerDue = false;
 
   constructor() {
     super();
@@ -86,6 +83,6 @@ export class IncidentEvidenceElement extends LitElement {
     return html`<div role="tablist" lang=${this.language} aria-label=${context.words.title} @keydown=${this.#onTabKey}>
         ${TABS.map((tab) => this.#tabButton(tab, context))}
       </div>
-      <div role="tabpanel" id="panel" lang=${this.language} tabindex="0" aria-labelledby="tab-${this.tab}" ${keepInView(this.isAnswerDue)}>${PANELS[this.tab](context)}</div>`;
+      <div role="tabpanel" id="panel" lang=${this.language} tabindex="0" aria-labelledby="tab-${this.tab}">${PANELS[this.tab](context)}</div>`;
   }
 }

@@ -30,21 +30,20 @@ export const styles = css`
     font-size: var(--text-xs);
     font-variant-ligatures: none;
   }
-  button,
-  [tabindex] {
-    scroll-margin-block-start: var(--sticky-top);
-  }
   [tabindex]:focus-visible {
     outline: 3px solid var(--focus);
     outline-offset: -1px;
   }
   [role='tabpanel']:focus-visible {
-    outline-offset: 3px;
-    border-radius: var(--radius-small);
+    outline-offset: -3px;
   }
   [role='tablist'] {
+    position: sticky;
+    top: 0;
+    z-index: 1;
     display: flex;
     flex-wrap: wrap;
+    background: var(--card);
     border-bottom: 1px solid var(--line);
   }
   button[role='tab'] {
@@ -53,7 +52,8 @@ export const styles = css`
     padding: 0 0.1rem;
     font-size: clamp(0.75rem, 3.6cqi, 0.92rem);
     font-weight: 600;
-    color: var(--ink-soft);
+    line-height: 1.3;
+    color: var(--hand);
     background: none;
     border: 0;
     border-bottom: 3px solid transparent;
@@ -78,8 +78,7 @@ export const styles = css`
     flex-direction: column;
     gap: var(--space-1);
     box-sizing: border-box;
-    min-height: 14.5rem;
-    padding-top: var(--space-1);
+    padding-block: var(--space-1) var(--space-2);
   }
   button {
     flex: none;
@@ -157,6 +156,7 @@ export const styles = css`
     flex: 1;
   }
   .block {
+    flex: none;
     padding: var(--space-1) var(--space-2);
     overflow: auto;
     overflow-wrap: anywhere;
@@ -264,5 +264,50 @@ export const styles = css`
   .rolled-back {
     white-space: nowrap;
     color: var(--hand);
+  }
+  /* Under the picture there is width, but little height: the pager joins the tabs, and lists take two columns. */
+  :host([wide]) {
+    position: relative;
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+  }
+  :host([wide]) {
+    & button[role='tab'] {
+      flex: 0 0 5.5rem;
+    }
+    & [role='tabpanel'] {
+      overflow-y: auto;
+      scrollbar-width: thin;
+    }
+    & .pager {
+      position: absolute;
+      top: 1px;
+      right: 0;
+      z-index: 1;
+      gap: 0;
+      & button {
+        color: var(--hand);
+        background: none;
+        border: 0;
+      }
+    }
+    & dl {
+      grid-template-columns: auto minmax(0, 1fr) auto minmax(0, 1fr);
+    }
+    & .facts {
+      grid-template-columns: none;
+      grid-auto-flow: column;
+    }
+    & .deploys {
+      display: grid;
+      grid-template-columns: 1fr 1fr;
+      column-gap: var(--space-6);
+    }
+    & li:nth-child(-n + 2) {
+      border: 0;
+    }
+    & .named-fix > #what-fails {
+      flex-basis: 30%;
+    }
   }
 `;

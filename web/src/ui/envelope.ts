@@ -1,5 +1,29 @@
 // The cast's envelope as one path, which is cheap to move. A mark in place of its flap shows its kind.
-import { html, type SVGTemplateResult, svg, type TemplateResult } from 'lit';
+import { css, html, type SVGTemplateResult, svg, type TemplateResult } from 'lit';
+
+export const envelopeStyles = css`
+  .envelope {
+    fill: var(--paper);
+    stroke: var(--ink);
+    stroke-width: 2.2;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+  }
+  .envelope.good {
+    stroke: var(--pass);
+  }
+  .envelope.aside {
+    stroke: var(--aside);
+  }
+  .envelope.bad {
+    stroke: var(--held);
+  }
+  .envelope.poison {
+    fill: var(--held);
+    stroke: var(--card);
+    stroke-width: 3;
+  }
+`;
 
 const OUTLINE = 'M-16-14h32q4 0 4 4v20q0 4-4 4h-32q-4 0-4-4v-20q0-4 4-4z';
 const WIDTH = 40;
@@ -27,6 +51,9 @@ export interface Place {
 }
 
 export type Envelope = Stamp & Place;
+
+/** Evenly scattered from 0 to 1, by the golden ratio. */
+export const scatter = (index: number): number => (index * 0.618034 + 0.3) % 1;
 
 export const envelope = ({ kind, tone, x, y, size, tilt }: Envelope): SVGTemplateResult =>
   svg`<path class="envelope ${kind} ${tone ?? ''}" d=${OUTLINE + MARKS[kind]} transform=${`translate(${x.toFixed(1)} ${y.toFixed(1)}) rotate(${Math.round(tilt)}) scale(${(size / WIDTH).toFixed(2)})`} />`;

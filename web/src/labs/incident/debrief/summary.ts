@@ -1,0 +1,140 @@
+// The debrief's first screen: the harm, the action that caused it, and each group's truth.
+import { css, html, nothing, type TemplateResult } from 'lit';
+import type { Debrief } from '../../../core/types/drill.ts';
+import type { Fate } from '../../../core/types/incident.ts';
+import type { Announcement } from '../../../ui/answer.ts';
+import { keepInView } from '../../../ui/stop-layout.ts';
+import type { DrillContext } from '../context.ts';
+import { typeName } from '../group-text.ts';
+import { linkStyles } from '../links.ts';
+import { scene } from '../scene/scene.ts';
+import { describeAction } from './findings.ts';
+import { headline, mistakeOf } from './verdict.ts';
+import { debriefTexts } from './words.en.ts';
+
+export const summaryDockStyles = css`
+  ${linkStyles}
+  :host([column]) .links {
+    padding-inline: calc(var(--gutter) - var(--space-1));
+  }
+  .drill-takeaway {
+    margin: 0;
+    white-space: pre-line;
+    & b {
+      display: block;
+    }
+  }
+  :is(.verdict, .drill-takeaway b)::first-letter {
+    text-transform: uppercase;
+  }
+`;
+
+export const summaryStyles = css`
+  ${summaryDockStyles}
+  .drill > .scene {
+    grid-template-rows: auto 4.75rem auto;
+  }
+  .narrow > .scene .groups {
+    display: none;
+  }
+  .drill.wide > .card.scene {
+    grid-template-rows: auto minmax(0, 1fr);
+    height: 18rem;
+  }
+  .verdict {
+    padding-block: var(--space-1);
+    font-size: clamp(1.1rem, 2.6cqi, var(--text-title));
+    color: var(--held-ink);
+    &.passed {
+      color: var(--pass);
+    }
+  }
+  .drill > .card:not(.scene) {
+    padding: var(--space-2) var(--space-4);
+  }
+  .fates {
+    width: 100%;
+    font-size: var(--text-sm);
+    border-collapse: collapse;
+    & caption {
+      font-size: 1rem;
+      font-weight: 700;
+      text-align: start;
+    }
+    & :is(th, td) {
+      padding: 2px var(--space-3) 2px 0;
+      font-weight: 400;
+      text-align: start;
+    }
+    & thead {
+      color: var(--ink-soft);
+    }
+    & .harm {
+      color: var(--held-ink);
+    }
+  }
+  /* Four columns do not fit a phone: the group and its result take the first line. */
+  .narrow .fates {
+    & thead {
+      position: absolute;
+      clip-path: inset(50%);
+    }
+    & tbody tr {
+      display: grid;
+      grid-template-columns: 1fr 1fr;
+      padding-block: var(--space-1);
+      border-block-start: 1px solid var(--line);
+    }
+    & td {
+      color: var(--ink-soft);
+    }
+    & td:last-child {
+      grid-area: 1 / 2;
+      color: inherit;
+    }
+  }
+`;
+
+const HARMS: Fate['result'][] = ['duplicated', 'ran_unwanted', 'lost'];
+
+export function verdictScene(context: DrillContext, debrief: Debrief): TemplateResult {
+  const text = headline(context.screen, debrief, debriefTexts[context.language]);
+  return scene(context, html`<h2 class="verdict ${debrief.is_passed ? 'passed' : ''}" tabindex="-1" ${keepInView()}>${text}</h2>`);
+}
+
+export function verdictLine({ language }: DrillContext, debrief: Debrief): Announcement {
+  const words = debriefTexts[language];
+  const mistake = mistakeOf(debrief);
+  const cause = mistake ? words.cause(mistake.found.time, describeAction(mistake, language)) : '';
+  const late = debrief.stopped_in_time === false ? words.findings.lateStop : '';
+  const { is_passed } = debrief;
+  return { code: '', verdict: words.verdicts[is_passed ? 'passed' : 'notPassed'], words: cause || late, tone: is_passed ? 'good' : 'held' };
+}
+
+export function takeaway({ screen, language }: DrillContext, { score }: Debrief): unknown {
+  const words = debriefTexts[language];
+  const takeaways: Partial<Record<typeof screen.drill, { rule: string; reason: string }>> = words.takeaways;
+  const lesson = takeaways[screen.drill];
+  if (!lesson) return nothing;
+  return html`<p class="drill-takeaway"><b>${lesson.rule}</b> ${lesson.reason} ${score.deduplicated > 0 ? words.deduplicated(score.deduplicated) : nothing}</p>`;
+}
+
+/** The harms come first. */
+export function fateTable(context: DrillContext, { fates = [] }: Debrief): TemplateResult {
+  const words = debriefTexts[context.language].fates;
+  const isHarm = ({ result }: Fate): boolean => HARMS.includes(result);
+  const row = (fate: Fate): TemplateResult => {
+    const isLucky = fate.result === 'recovered' && fate.decision === 'redrove_without_evidence';
+    return html`<tr>
+      <th scope="row">${typeName(fate.kind, context)} × ${fate.operations}</th>
+      <td>${words.before[fate.before]}</td>
+      <td>${words.decisions[fate.decision]}</td>
+      <td><b class=${isHarm(fate) ? 'harm' : ''}>${isLucky ? words.lucky : words.results[fate.result]}</b></td>
+    </tr>`;
+  };
+  return html`<div class="card"><table class="fates">
+    <caption>${context.screen.brief.can_resume ? words.lastWrites : words.title}</caption>
+    <thead><tr>${words.columns.map((column) => html`<th scope="col">${column}</th>`)}</tr></thead>
+    <tbody>${fates.toSorted((a, b) => Number(isHarm(b)) - Number(isHarm(a))).map(row)}</tbody>
+  </table></div>`;
+}

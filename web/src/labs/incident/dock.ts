@@ -1,0 +1,186 @@
+// The drill's dock: one question and its buttons. The story column adds the title, the latest post and the result.
+import { css, html, nothing, type TemplateResult } from 'lit';
+import type { Announcement } from '../../ui/answer.ts';
+import type { Control, LabAction } from '../../ui/control-bar.ts';
+import { dock } from '../../ui/dock.ts';
+import { latestPost, postStyles } from './channel/channel.ts';
+import { type DrillContext, isFullDrill } from './context.ts';
+import { brief, goalStyles, showsBrief } from './goals.ts';
+import { decisionStyles, decisions, offersDecisions } from './group-actions.ts';
+import { incidentLinks, linkStyles } from './links.ts';
+import { playbackActions, runningRedrive } from './playback.ts';
+import { redriveOffer } from './redrive-offer.ts';
+import { nextStep, question, rowQuestions } from './task-line.ts';
+
+export const drillDockStyles = css`
+  ${decisionStyles}
+  ${goalStyles}
+  ${linkStyles}
+  ${postStyles}
+  /* The result is announced here, and shown only where the story column has room for it. */
+  .dock:has(.drill-controls) .messages {
+    position: relative;
+    min-height: 1px;
+    & > .banner span {
+      white-space: pre-line;
+    }
+    &:not(:has(.with-result)) > .banner,
+    & > :is(.drill-question:empty, .latest-post:not(:has(p))) {
+      position: absolute;
+      top: 0;
+      width: 1px;
+      height: 1px;
+      padding: 0;
+      overflow: hidden;
+      clip-path: inset(50%);
+    }
+  }
+  /* In a host page the buttons follow the question, which must not move them. */
+  .embedded .dock:has(.drill-question.due) .messages {
+    min-height: 2lh;
+  }
+  .drill-controls {
+    display: flex;
+    flex: none;
+    flex-wrap: wrap;
+    gap: 0 var(--space-4);
+    align-items: center;
+    & > :is(.drill-row, .choice) {
+      flex: 1 1 20rem;
+      min-height: 3rem;
+    }
+    & > .choice {
+      display: grid;
+    }
+  }
+  .drill-row {
+    display: flex;
+    gap: var(--space-2);
+    & button {
+      flex: 0 0 6.5rem;
+      height: 3rem;
+      padding: 0 var(--space-1);
+      font-size: var(--text-md);
+      font-weight: 600;
+      line-height: 1.3;
+      color: var(--hand);
+      border-color: var(--hand);
+    }
+    & [data-action='hint'] {
+      flex-basis: 3.5rem;
+    }
+    & [aria-pressed='true'] {
+      background: var(--hand-soft);
+    }
+    & [data-forward],
+    &:not(:has([data-forward])) > [data-action='switch-pane'],
+    &.playback button {
+      flex: 1;
+    }
+    & [data-action='stop'] {
+      color: var(--held-ink);
+      background: var(--held-soft);
+      border-color: var(--held);
+    }
+    & button.primary {
+      color: var(--on-strong);
+      background: var(--strong);
+      border-color: var(--strong);
+    }
+  }
+  /* It stays clear of Look up, which takes time without a dialog. */
+  :host(:not([column])) .choice > .playback {
+    width: 70%;
+  }
+  /* The controls are at the bottom and keep their room, so that no text moves them. */
+  :host([column]) .drill-controls {
+    gap: var(--space-2);
+    padding-inline: var(--gutter);
+    & > .drill-row {
+      justify-content: end;
+    }
+    & > .choice {
+      min-height: 6.5rem;
+      align-content: start;
+    }
+    & > .links {
+      flex-basis: 100%;
+      margin: 0 calc(-1 * var(--space-1)) calc(-1 * var(--space-2));
+    }
+    &.at-brief > .links {
+      visibility: hidden;
+    }
+    & .decisions {
+      grid-template: 3rem 3rem / 1fr 1fr;
+      gap: var(--space-2);
+    }
+    & .decisions button {
+      padding-inline: var(--space-3);
+      text-align: start;
+    }
+  }
+`;
+
+const button = ({ name, label, run, isPrimary }: LabAction, isForward = false, isRefocused = false): TemplateResult =>
+  html`<button data-action=${name} class=${isForward || isPrimary ? 'primary' : ''} ?data-forward=${isForward} ?data-refocus=${isRefocused} @click=${run}>${label}</button>`;
+
+/** Stop is last whether or not there is a warning. */
+function playback(context: DrillContext): TemplateResult {
+  const { nextMinute, play, stop } = playbackActions(context);
+  const isWarned = redriveOffer(context.screen) === 'stop';
+  return html`<div class="drill-row playback" role="group" aria-label=${context.words.progress.title}>
+    ${button(nextMinute, !isWarned)}${button(play)}${button(stop, isWarned, true)}
+  </div>`;
+}
+
+/** On a narrow screen, Stop's place and focus go to the button that switches panes. */
+function mainRow(context: DrillContext): TemplateResult {
+  const { screen, view, isNarrow, hasColumn, words, goTo, setView } = context;
+  if (showsBrief(context) && !hasColumn)
+    return html`<div class="drill-row">${button({ name: 'start', label: words.brief.start, run: () => goTo('groups') }, true)}</div>`;
+  if (runningRedrive(context)) return isNarrow ? playback(context) : html`<div class="drill-row"></div>`;
+  const { forward, instead, due } = nextStep(context);
+  const otherPane = view.pane === 'groups' ? 'evidence' : 'groups';
+  const isPrimary = view.pane === 'evidence' && !forward && !due && !instead;
+  const toggleHint = () => setView({ isHintShown: !view.isHintShown, hasStarted: true });
+  return html`<div class="drill-row">
+    ${forward ? button(forward, true) : nothing}
+    ${isFullDrill(screen) ? html`<button data-action="hint" aria-pressed=${view.isHintShown} @click=${toggleHint}>${words.hint}</button>` : nothing}
+    ${isNarrow ? button({ name: 'switch-pane', label: words.panes[otherPane], run: () => goTo(otherPane), isPrimary }, false, true) : nothing}
+  </div>`;
+}
+
+function asked(context: DrillContext): string {
+  const { screen, autoplay, words } = context;
+  if (showsBrief(context)) return '';
+  if (runningRedrive(context)) return autoplay.isPlaying ? words.tasks.watch : words.progress.paused;
+  const { forward, instead, due } = nextStep(context);
+  return instead || question(context) || due || (forward ? words.tasks[screen.task] : words.forward.whatNow);
+}
+
+export interface DockView {
+  result: Announcement;
+  isResultShown: boolean;
+  /** A new value announces the result again. */
+  count: number;
+  share: Control | undefined;
+}
+
+export function drillDock(context: DrillContext, { result, isResultShown, count, share }: DockView): unknown {
+  const { screen, hasColumn, isNarrow, isEmbedded, text, words } = context;
+  const isBrief = showsBrief(context);
+  const sentence = asked(context);
+  // Beside the decisions, the question alone would not say that its answer is in the open tab.
+  const where = isBrief || runningRedrive(context) ? undefined : nextStep(context).due;
+  const hint = hasColumn && (rowQuestions(context) || (where !== sentence && where));
+  const title = html`<p class="story-title" aria-hidden="true">${words.drills[screen.drill]}</p>`;
+  const messages = html`<p class="drill-question ${sentence ? 'due' : ''} ${hasColumn && isResultShown ? 'with-result' : ''}" aria-live="polite">${sentence || nothing}</p>
+    ${hint ? html`<p class="note" role="note">${hint}</p>` : nothing}`;
+  const choice = () => (runningRedrive(context) ? playback(context) : offersDecisions(context) ? decisions(context) : nothing);
+  const footer = html`<div class="drill-controls ${isBrief ? 'at-brief' : ''}">
+    ${mainRow(context)}${isNarrow ? nothing : html`<div class="choice">${choice()}</div>`}
+    ${hasColumn || (isEmbedded && !isBrief) ? incidentLinks(context) : nothing}
+  </div>`;
+  const header = hasColumn ? [title, isBrief ? brief(context) : nothing, latestPost(context)] : undefined;
+  return dock(result, count, { share }, text, { header, messages, footer, styles: drillDockStyles });
+}

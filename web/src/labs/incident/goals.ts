@@ -1,0 +1,64 @@
+// What the learner is asked to do: the brief that a drill opens on, and Goals, which adds the rules and the terms.
+import { css, html, nothing, type TemplateResult } from 'lit';
+import { type DrillContext, isUntouched, keyHours } from './context.ts';
+
+export const goalStyles = css`
+  .brief,
+  .goals-sheet {
+    display: grid;
+    gap: var(--space-3);
+    align-content: start;
+    & > * {
+      margin: 0;
+    }
+    & p {
+      white-space: pre-line;
+    }
+    & ul {
+      padding-inline-start: 1.25rem;
+    }
+    & dt {
+      font-weight: 600;
+    }
+    & dd {
+      margin: 0 0 var(--space-1);
+      color: var(--ink-soft);
+    }
+  }
+`;
+
+/** It leaves with the first press. A resumed drill has none. */
+export const showsBrief = ({ screen, view }: DrillContext): boolean => !view.hasStarted && isUntouched(screen);
+
+function ruleList({ screen, words }: DrillContext, items: readonly string[]): TemplateResult {
+  const { stop_within, may_be_unwanted } = screen.brief;
+  const rules = [stop_within && words.stopLimit(stop_within), ...items, may_be_unwanted && words.rules.stillWanted];
+  return html`<ul>${rules.filter(Boolean).map((rule) => html`<li>${rule}</li>`)}</ul>`;
+}
+
+const practiceRule = ({ screen, words }: DrillContext): unknown =>
+  screen.is_practice ? html`<p class="note">${words.practiceRule}</p>` : nothing;
+
+export function brief(context: DrillContext): TemplateResult {
+  const { screen, words } = context;
+  return html`<section class="brief" aria-label=${words.task} tabindex="-1">
+    <p>${words.setup[screen.drill]}</p>
+    ${ruleList(context, words.brief.goals)}
+    <p class="note">${words.brief.time}</p>
+    ${practiceRule(context)}
+  </section>`;
+}
+
+export function goals(context: DrillContext): TemplateResult {
+  const { screen, words } = context;
+  const { terms } = words;
+  const items = [...(keyHours(screen) ? [terms.key] : []), ...(screen.brief.can_resume ? [terms.checkpoint] : []), ...terms.items];
+  return html`<div class="goals-sheet">
+    <p>${words.setup[screen.drill]}</p>
+    <h3>${words.rules.title}</h3>
+    ${ruleList(context, words.rules.items)}${practiceRule(context)}
+    <h3>${terms.title}</h3>
+    <dl>${items.map(([term, meaning]) => html`<dt>${term}</dt><dd>${meaning}</dd>`)}</dl>
+    <p class="note">${words.invented}</p>
+  </div>`;
+}

@@ -1,0 +1,34 @@
+// The row of small links that leads to everything that is not the next step.
+import { css, html, type TemplateResult } from 'lit';
+import type { LabAction } from '../../ui/control-bar.ts';
+import type { DrillContext } from './context.ts';
+
+export const linkStyles = css`
+  .links {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--space-2);
+  }
+  button.link {
+    padding: 0 var(--space-1);
+    font-size: 0.875rem;
+    font-weight: 600;
+    color: var(--hand);
+    background: none;
+    border: 0;
+    @media (width >= 600px) and (not (any-pointer: coarse)) {
+      min-height: 2rem;
+    }
+  }
+`;
+
+export const links = (actions: LabAction[]): TemplateResult =>
+  html`<div class="links">${actions.map(({ name, label, run }) => html`<button class="link" data-action=${name} @click=${run}>${label}</button>`)}</div>`;
+
+export const incidentLinks = ({ screen, words, act, openDialog }: DrillContext): TemplateResult =>
+  links([
+    { name: 'goals', label: words.goals, run: () => openDialog('goals') },
+    { name: 'wait', label: words.wait(screen.durations.wait), run: () => act({ type: 'wait' }) },
+    { name: 'close-incident', label: words.close.link, run: () => openDialog('close') },
+    { name: 'more-options', label: words.more, run: () => openDialog('more') },
+  ]);

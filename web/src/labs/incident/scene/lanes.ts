@@ -1,0 +1,97 @@
+// The DLQ's groups, each as a lane of envelopes that opens its evidence.
+import { html, nothing, type TemplateResult } from 'lit';
+import { guard } from 'lit/directives/guard.js';
+import { repeat } from 'lit/directives/repeat.js';
+import type { Group } from '../../../core/types/incident.ts';
+import { envelope, scatter } from '../../../ui/envelope.ts';
+import type { DrillContext } from '../context.ts';
+import { groupCheckbox, selectionDecisions, selectionTools } from '../group-actions.ts';
+import { groupSummary, typeName } from '../group-text.ts';
+
+/** More lanes take one line each on a wide screen. */
+const MAX_TALL_LANES = { site: 3, embedded: 2 };
+
+const CELL = { width: 40, height: 28 };
+const BELTS = { narrow: { columns: 13, rows: 1 }, tall: { columns: 10, rows: 2 }, thin: { columns: 7, rows: 1 } };
+
+interface Belt {
+  columns: number;
+  rows: number;
+  /** Envelopes for each message. */
+  scale: number;
+}
+
+export const hasThinLanes = ({ screen, isNarrow, isEmbedded }: DrillContext): boolean =>
+  !isNarrow && screen.groups.length > MAX_TALL_LANES[isEmbedded ? 'embedded' : 'site'];
+
+/** The scale follows the largest group as it was before any split or redrive, so that a lane visibly drains. */
+function beltOf(context: DrillContext): Belt {
+  const { columns, rows } = BELTS[context.isNarrow ? 'narrow' : hasThinLanes(context) ? 'thin' : 'tall'];
+  const { groups, dots } = context.screen;
+  const gone = dots.filter(({ place }) => ['redriven', 'succeeded', 'archived'].includes(place));
+  const sizeOf = ({ kind, error }: Group): number =>
+    groups.reduce((sum, it) => sum + (it.kind === kind && it.error === error ? it.messages : 0), 0) +
+    gone.reduce((sum, it) => sum + (it.kind === kind ? it.ids.length : 0), 0);
+  return { columns, rows, scale: Math.min(1, (columns * rows) / Math.max(1, ...groups.map(sizeOf))) };
+}
+
+function belt(messages: number, { columns, rows, scale }: Belt): unknown {
+  const length = Math.min(Math.ceil(messages * scale), columns * rows);
+  const place = (index: number) => ({
+    x: ((index % columns) + 0.6) * CELL.width,
+    y: (rows - Math.floor(index / columns) - 0.35) * CELL.height,
+    size: CELL.width,
+    tilt: (scatter(index) - 0.5) * 16,
+  });
+  return guard(
+    [length, rows],
+    () => html`<svg class="envelopes" viewBox="0 0 ${(columns + 0.2) * CELL.width} ${(rows + 0.3) * CELL.height}" aria-hidden="true">
+      ${Array.from({ length }, (_, index) => envelope({ kind: 'other', ...place(index) }))}
+    </svg>`,
+  );
+}
+
+function lane(group: Group, shape: Belt, context: DrillContext): TemplateResult {
+  const { screen, query, checked, view, isNarrow, words, look, goTo, setView } = context;
+  const { key, messages } = group;
+  const content = html`${groupSummary(group, context, hasThinLanes(context))}${belt(messages, shape)}
+    <b class="count"><span class="unseen">${words.table.messages}</span> ${messages}</b>`;
+  if (screen.debrief) return html`<li class="group" data-key=${key}><div class="lane">${content}</div></li>`;
+  // A phone's first screen has no evidence, and so no open lane.
+  const isOpen = query.groups.includes(key) && (!isNarrow || view.hasOpenedGroup || screen.has_logs);
+  const open = (): void => {
+    setView({ hasOpenedGroup: true });
+    look({ groups: [key], position: 0 });
+    goTo('evidence');
+  };
+  return html`<li class="group ${isOpen ? 'open' : ''}" data-key=${key}>
+    ${groupCheckbox(group, context)}
+    <button class="lane" aria-current=${isOpen} aria-description=${words.table.open} @click=${open}>${content}</button>
+    ${isNarrow && isOpen && checked.length === 0 ? selectionDecisions(context) : nothing}
+  </li>`;
+}
+
+/** The debrief keeps a lane for each type that has left the DLQ. */
+function emptyLanes(context: DrillContext): unknown {
+  const { screen, words } = context;
+  const kinds = new Set(screen.debrief?.fates?.map(({ kind }) => kind));
+  const lane = (kind: number): TemplateResult =>
+    html`<li class="group"><div class="lane"><span class="summary">${typeName(kind, context)} <small>${words.table.noneLeft}</small></span><b class="count">0</b></div></li>`;
+  return screen.groups.length === 0 ? [...kinds].map(lane) : nothing;
+}
+
+export function lanes(context: DrillContext): TemplateResult {
+  const { screen, checked, isNarrow, words } = context;
+  const shape = beltOf(context);
+  const items = repeat(
+    screen.groups,
+    ({ key }) => key,
+    (group) => lane(group, shape, context),
+  );
+  return html`<section class="groups" aria-label=${words.table.title} tabindex=${screen.debrief ? 0 : -1}>
+    <h3 class="unseen">${words.table.title}</h3>
+    ${selectionTools(context)}
+    <ul role="list">${items}${emptyLanes(context)}</ul>
+    ${isNarrow && checked.length > 0 ? selectionDecisions(context) : nothing}
+  </section>`;
+}

@@ -1,0 +1,328 @@
+// The styles of the drill's picture. On a narrow screen the lanes are below the road; on a wide one they are inside the DLQ.
+import { type CSSResult, css } from 'lit';
+import { castStyles } from '../../../ui/cast.ts';
+import { envelopeStyles } from '../../../ui/envelope.ts';
+
+const places = css`
+  .scene {
+    --amber: color-mix(in srgb, var(--aside) 75%, var(--ink));
+    position: relative;
+    display: grid;
+    grid-template: auto clamp(3.25rem, 15cqh, 4.75rem) minmax(0, 1fr) / minmax(0, 1fr) 8.25rem minmax(0, 1fr);
+    gap: var(--space-1) 0;
+    font-size: var(--text-sm);
+    & > :first-child {
+      grid-column: 1 / -1;
+    }
+    & p {
+      margin: 0;
+    }
+  }
+  .tray {
+    display: grid;
+    place-content: center;
+    font-weight: 700;
+    line-height: 1.3;
+    text-align: center;
+    & b {
+      font-size: 1.5rem;
+      font-variant-numeric: tabular-nums;
+    }
+  }
+  .dlq,
+  .ends {
+    display: contents;
+  }
+  .dlq > .tray {
+    color: var(--amber);
+    background: var(--aside-soft);
+    border-radius: var(--radius-control);
+  }
+  .succeeded {
+    display: grid;
+    color: var(--pass);
+    background: var(--pass-soft);
+    border-radius: var(--radius-control);
+  }
+  .ends > div.harmed {
+    color: var(--held-ink);
+    background: var(--held-soft);
+  }
+  .narrow :is(.archived, .road .label, .failing span) {
+    position: absolute;
+    width: 1px;
+    height: 1px;
+    overflow: hidden;
+    clip-path: inset(50%);
+  }
+  .key {
+    width: 1.75rem;
+  }
+  .flyers > * {
+    position: absolute;
+    top: -0.625rem;
+    left: -0.875rem;
+    z-index: 2;
+    opacity: 0;
+    pointer-events: none;
+  }
+  .wide .scene {
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr) 10rem clamp(9rem, 19%, 15rem);
+    & .tray {
+      display: flex;
+      gap: var(--space-2);
+      align-items: baseline;
+      justify-content: space-between;
+      padding: var(--space-1) var(--space-3);
+    }
+    & .tray b {
+      font-size: var(--text-lg);
+    }
+    & :is(.dlq, .ends, .succeeded) {
+      display: grid;
+      grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+      border-radius: var(--radius-card);
+    }
+    & .dlq {
+      padding-block-end: var(--space-1);
+      background: var(--aside-soft);
+    }
+    & .ends {
+      grid-template-rows: minmax(0, 1fr) auto;
+      gap: var(--space-2);
+    }
+    & .succeeded .envelopes {
+      width: 100%;
+      height: calc(100% - var(--space-1));
+    }
+  }
+  .archived {
+    color: var(--ink-soft);
+    background: var(--page);
+    border-radius: var(--radius-control);
+  }
+`;
+
+const road = css`
+  .road {
+    --actor: 2.75rem;
+    display: grid;
+    grid-template: minmax(0, 1fr) var(--actor) minmax(0, 0.3fr) / 1fr 1fr;
+    place-items: center;
+    padding-inline: var(--space-1);
+    font-weight: 600;
+    /* The line from the DLQ to the pile, and its arrowhead. */
+    &::before,
+    &::after {
+      content: '';
+      grid-area: 2 / 1 / 3 / 3;
+      justify-self: stretch;
+      border-block-start: 2px solid var(--line-strong);
+    }
+    &::after {
+      justify-self: end;
+      width: 6px;
+      height: 6px;
+      border-inline-end: 2px solid var(--line-strong);
+      rotate: 45deg;
+    }
+    & .gate-sign {
+      display: grid;
+      grid-area: 2 / 1;
+      place-content: center;
+      width: 1.875rem;
+      height: 1.875rem;
+      background: var(--card);
+      border: 1.5px solid var(--line-strong);
+      border-radius: 8px;
+    }
+    & .gate-sign.passing {
+      color: var(--card);
+      background: var(--pass);
+      border-color: var(--pass);
+    }
+    & .gate-sign.skipped {
+      color: var(--idle);
+      border-style: dashed;
+    }
+    & .consumer {
+      grid-area: 2 / 2;
+    }
+    & .cast {
+      display: block;
+      width: var(--actor);
+      height: var(--actor);
+    }
+  }
+  .in-flight {
+    z-index: 1;
+    display: flex;
+    grid-area: 1 / 1 / 2 / 3;
+    align-self: end;
+    height: 1.25rem;
+    margin-block-end: -0.25rem !important;
+    & :nth-child(odd) {
+      rotate: -8deg;
+    }
+  }
+  /* The arrow on which new failures leave the consumer. */
+  .failing:has(span) {
+    position: relative;
+    grid-area: 1 / 1 / 2 / 3;
+    place-self: end start;
+    width: 75%;
+    height: min(1.75rem, 70%);
+    color: var(--held-ink);
+    border: solid var(--held);
+    border-width: 2px 2px 0 0;
+    border-start-end-radius: 10px;
+    &::before {
+      content: '';
+      position: absolute;
+      top: -5px;
+      width: 6px;
+      height: 6px;
+      border: solid var(--held);
+      border-width: 0 0 2px 2px;
+      rotate: 45deg;
+    }
+  }
+  .wide .road {
+    --actor: 3.75rem;
+    grid-template-rows: 1fr var(--actor) auto 0.8fr;
+    & .failing span {
+      position: absolute;
+      inset: auto -33% 100% 0;
+      padding-block-end: var(--space-1);
+      text-align: center;
+    }
+    & .label {
+      grid-row: 3;
+      white-space: nowrap;
+    }
+    & .redriven {
+      grid-area: 4 / 1 / 5 / 3;
+      align-self: start;
+      height: 1lh;
+    }
+  }
+`;
+
+const lanes = css`
+  .groups,
+  .groups ul {
+    display: flex;
+    flex-direction: column;
+    gap: var(--lane-gap, 6px);
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+  .groups {
+    position: relative;
+    overflow-y: auto;
+    scrollbar-width: thin;
+  }
+  .narrow .groups {
+    grid-area: 3 / 1 / 4 / 4;
+    margin-block-start: var(--space-1);
+  }
+  .group {
+    display: flex;
+    flex-wrap: wrap;
+    background: var(--aside-soft);
+    border: 2px solid transparent;
+    border-radius: var(--radius-control);
+    &.open {
+      border-color: var(--hand);
+    }
+  }
+  .group .lane {
+    position: relative;
+    display: grid;
+    flex: 1;
+    grid-template-columns: minmax(0, 1fr) auto;
+    gap: 0 var(--space-2);
+    align-items: center;
+    padding: var(--space-1) var(--space-2);
+    text-align: start;
+    background: none;
+    border: 0;
+    outline-offset: -3px;
+    & .envelopes {
+      grid-area: 2 / 1 / 3 / 3;
+      width: min(100%, 19rem);
+    }
+    & .count {
+      grid-area: 1 / -2;
+      font-size: var(--text-md);
+      text-align: end;
+    }
+  }
+  .narrow button.lane .count::after {
+    content: ' ›' / '';
+    color: var(--hand);
+  }
+  .summary {
+    min-width: 0;
+    font-size: var(--text-md);
+    line-height: 1.45;
+    overflow-wrap: anywhere;
+    & code {
+      color: inherit;
+    }
+    & small {
+      display: block;
+      font-size: var(--text-sm);
+      color: var(--ink-soft);
+    }
+    & small b {
+      color: var(--ink);
+    }
+    & small .urgent {
+      color: var(--held-ink);
+    }
+  }
+  .wide .groups {
+    padding: 0 var(--space-2) var(--space-1);
+    & ul {
+      flex: 1 0 auto;
+    }
+    & .group {
+      flex: 1 0 auto;
+      max-height: 12rem;
+      background: var(--card);
+    }
+    & .lane {
+      grid-template-columns: minmax(0, 1fr) var(--belt, 46%) 1.75rem;
+      padding-block: 0;
+    }
+    & .lane .envelopes {
+      grid-area: 1 / 2;
+      width: 100%;
+      scale: -1 1;
+    }
+    & .group:has(:checked),
+    & .group:has(button:hover) {
+      background: var(--hand-soft);
+    }
+  }
+  .wide .thin {
+    --belt: 20%;
+    --lane-gap: 2px;
+    & .summary {
+      font-size: var(--text-sm);
+      line-height: 1.35;
+    }
+    & .summary small {
+      display: inline;
+    }
+    @media not (any-pointer: coarse) {
+      & :is(.lane, .group .check) {
+        min-height: 25px;
+      }
+    }
+  }
+`;
+
+export const sceneStyles: CSSResult[] = [castStyles, envelopeStyles, places, road, lanes];

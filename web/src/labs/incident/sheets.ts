@@ -1,0 +1,93 @@
+// The two dialogs that decide nothing: Goals, and More, which has the rarer controls and the incident's history.
+import { css, html, nothing, type TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
+import { checkbox } from '../../ui/controls.ts';
+import { close } from '../../ui/dialog.ts';
+import { plainDigits } from '../../ui/typed-number.ts';
+import { allPosts } from './channel/channel.ts';
+import { type DrillContext, isFullDrill } from './context.ts';
+import { describeEvent } from './debrief/timeline.ts';
+import { goals } from './goals.ts';
+import { toggleSelecting } from './group-actions.ts';
+import { runningRedrive } from './playback.ts';
+
+export const sheetStyles = css`
+  .sheet header {
+    position: sticky;
+    top: calc(-1 * var(--space-3));
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    padding-block: var(--space-1);
+    background: var(--card);
+  }
+  .sheet > div {
+    display: grid;
+    gap: var(--space-2);
+    justify-items: start;
+    padding-block-end: var(--space-4);
+  }
+  .variant input {
+    box-sizing: border-box;
+    width: 7rem;
+    min-height: 44px;
+    font: inherit;
+    color: inherit;
+    text-align: center;
+    background: var(--card);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius-control);
+  }
+  .timeline ol {
+    margin: 0;
+    padding: 0;
+    font-size: var(--text-sm);
+    list-style: none;
+  }
+`;
+
+function variantField({ screen, words, open }: DrillContext): TemplateResult {
+  const openVariant = (event: Event): void => {
+    const field = event.target as HTMLInputElement;
+    const number = plainDigits(field.value);
+    field.setCustomValidity(/^\d{1,9}$/.test(number) ? '' : words.badVariant);
+    if (!field.reportValidity()) return;
+    close(event);
+    open(`${screen.drill}-${Number(number)}`);
+  };
+  return html`<label class="variant">${words.variant} <input inputmode="numeric" autocomplete="off" .value=${live(String(screen.variant))} @change=${openVariant} /></label>`;
+}
+
+const grouping = ({ screen, query: { split }, words: { table }, look }: DrillContext): TemplateResult[] => [
+  checkbox(table.bySegment(screen.segment_field), split.segment, (segment) => look({ split: { ...split, segment } })),
+  checkbox(table.byRepeat, split.repeat, (repeat) => look({ split: { ...split, repeat } })),
+];
+
+function more(context: DrillContext): TemplateResult {
+  const { screen, language, view, words, openDialog, explain } = context;
+  const isRunning = Boolean(runningRedrive(context));
+  const leave = (run: () => void) => (event: Event) => {
+    close(event);
+    run();
+  };
+  const redriveAll = () => (isRunning ? explain(words.refusals.redrive_running) : openDialog('redrive_all'));
+  return html`<div>
+    <button data-action="select-several" @click=${leave(() => toggleSelecting(context))}>${view.isSelecting ? words.table.selectOne : words.table.selectSeveral}</button>
+    ${isFullDrill(screen) ? grouping(context) : nothing}
+    <button data-action="redrive-all" aria-haspopup="dialog" aria-disabled=${isRunning} @click=${leave(redriveAll)}>${words.redriveAll.title}</button>
+    ${variantField(context)}${allPosts(screen, language)}
+    <section class="timeline">
+      <h3>${words.timeline}</h3>
+      <ol>${screen.timeline.map(({ time, event }) => html`<li><time>${time}</time> ${describeEvent(event, language)}</li>`)}</ol>
+    </section>
+  </div>`;
+}
+
+export const sheet = (name: 'goals' | 'more', onClose: () => void, context: DrillContext): TemplateResult =>
+  html`<dialog class="decide sheet" aria-labelledby="decide-title" @close=${onClose}>
+    <header>
+      <h2 id="decide-title" tabindex="-1">${context.words[name]}</h2>
+      <button data-action="close-sheet" @click=${close}>${context.text.actions.close}</button>
+    </header>
+    ${name === 'goals' ? goals(context) : more(context)}
+  </dialog>`;
