@@ -148,6 +148,12 @@ test.describe('on a laptop', () => {
     expect(await played.jsonValue()).toEqual([]);
   });
 
+  test('messages that expire after the gates return to a HELD lane that names the final gate', async ({ page, opened }) => {
+    await opened('2.incident.l~f~w7~a132~m132-1~e132-0~r132-200-10-1~t9..p.payments-v2-1');
+    await expect(page.locator('.group', { hasText: words.table.refused }).locator('.count')).toHaveText('Messages 5');
+    await expect(page.locator('.group', { hasText: words.table.failedAgain })).toHaveCount(0);
+  });
+
   test('the place and the focus of Stop go to a button that only opens a dialog', async ({ page, opened }) => {
     await opened('2.incident.l~f~a0~m0-1~e0-0~r0-60-3-0..p.first-incident-v2-1');
     const stop = action(page, 'stop');

@@ -16,9 +16,6 @@ export const linkStyles = css`
     color: var(--hand);
     background: none;
     border: 0;
-    @media (width >= 600px) and (not (any-pointer: coarse)) {
-      min-height: 2rem;
-    }
   }
 `;
 

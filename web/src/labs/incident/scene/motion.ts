@@ -35,7 +35,11 @@ function pointOf(scene: Element, spot: Spot): Point {
 function route(scene: Element, { from, to }: Trip): Point[] {
   const [start, end] = [pointOf(scene, from), pointOf(scene, to)];
   if (to === 'archived') return [start, end];
-  if (from === 'consumer') return isLane(to) ? [start, [start[0], start[1] - FALL], [end[0], end[1] - FALL], end] : [start, end];
+  if (from === 'consumer') {
+    // On a narrow screen, the straight way to a lane would cross SUCCEEDED.
+    const above: Point = scene.closest('.narrow') ? pointOf(scene, 'dlq') : [end[0], end[1] - FALL];
+    return isLane(to) ? [start, [start[0], start[1] - FALL], above, end] : [start, end];
+  }
   const via = [...(isLane(from) ? ['gates'] : []), ...(to === 'redriven' ? [] : ['consumer'])];
   return [start, ...via.map((spot) => pointOf(scene, spot)), end];
 }
