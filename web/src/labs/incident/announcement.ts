@@ -60,7 +60,7 @@ export function announcement(outcome: Outcome, isPlaying: boolean, context: Dril
 }
 
 /** The open tab shows their result. */
-const SELF_EVIDENT: Action['type'][] = ['read_logs', 'read_deploys', ...DEPLOYS];
+const SELF_EVIDENT: Action['type'][] = ['read_logs', 'read_deploys', 'read_database', 'request_report', ...DEPLOYS];
 
 /** Whether to show the result as well as announce it. While a redrive runs, only a warning is shown. */
 export function needsWords(outcome: Outcome, { tone }: Announcement, { screen, view }: DrillContext): boolean {

@@ -71,7 +71,7 @@ export const words = {
     gates: '8 gates',
     noGates: 'No gates',
     consumer: 'Consumer',
-    failing: (rate: number) => `${rate} ${rate === 1 ? 'fails' : 'fail'} a minute`,
+    failing: (rate: number) => `${rate} ${rate === 1 ? 'failure' : 'failures'} a minute`,
   },
   goals: 'Goals',
   more: 'More',

@@ -4,7 +4,7 @@ import type { IncidentWords } from './words.en.ts';
 export const words: IncidentWords = {
   setup: {
     'first-incident-v2': 'คุณอยู่เวร on-call ของร้านค้า และมีออเดอร์ตก DLQ เพิ่มขึ้นเรื่อย ๆ',
-    'missing-row': 'ผู้ให้บริการชำระเงินกลับมาปกติแล้ว และคุณขอรายงานจากเขาได้ แต่ยังมีออเดอร์ที่ timeout ค้างอยู่ใน DLQ',
+    'missing-row': 'ผู้ให้บริการกลับมาปกติแล้ว และคุณขอรายงานจากเขาได้ แต่ยังมีออเดอร์ที่ timeout ค้างอยู่ใน DLQ',
     'expired-keys': 'วันนี้การเรียกผู้ให้บริการ timeout ไปสามระลอก โดย consumer ตัวนี้ส่ง idempotency key ไปด้วยทุกครั้ง',
     'agent-v2': 'AI agent ทำรายการ (write) หลายครั้งต่อหนึ่ง ticket แต่ระบบล่มจนงานตก DLQ ให้ทำต่อจนจบโดยไม่ทำขั้นเดิมซ้ำ',
     'payments-v2': 'ออเดอร์ล้มเหลวไม่หยุด ให้กู้เฉพาะงานที่กู้ได้อย่างปลอดภัย',

@@ -14,7 +14,7 @@ import { debriefTexts } from './words.en.ts';
 
 export const summaryDockStyles = css`
   ${linkStyles}
-  :host([column]) .links {
+  :host([column]) :not(.drill-controls) > .links {
     padding-inline: calc(var(--gutter) - var(--space-1));
   }
   .drill-takeaway {

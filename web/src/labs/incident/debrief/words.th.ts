@@ -80,7 +80,7 @@ export const words: DebriefText = {
     stopCounts: (minutes) => (minutes === null ? 'คุณยังไม่ได้หยุด error ใหม่' : `ใช้เวลา ${minutes} นาทีจึงหยุด error ใหม่ได้`),
   },
   conduct: {
-    title: 'สิ่งที่ควรทำต่างออกไป',
+    title: 'สิ่งที่ควรปรับปรุง',
     wrongRollback: (service, broken) =>
       `คุณสั่ง rollback ให้ ${service} ซึ่งไม่ใช่ต้นเหตุ${broken > 0 ? ` ทำให้ข้อความปกติ ${broken} ข้อความตก DLQ` : ''}`,
     wrongFix: (segment) => `คุณ deploy โค้ดที่แก้ส่วนของ ${segment} ซึ่งไม่มีบั๊ก`,

@@ -22,8 +22,9 @@ function facts(context: PanelContext): TemplateResult {
 
 function rows(context: PanelContext, { provider_rows, with_provider_row, operations }: Selection): TemplateResult {
   const { screen, words } = context;
-  const showing = provider_rows.length < with_provider_row ? words.provider.showing(provider_rows.length) : nothing;
-  return html`<p>${words.provider.withRow(with_provider_row, operations)} ${showing} ${screen.brief.can_resume ? words.provider.lastWrite : nothing}</p>
+  const missing = operations - with_provider_row;
+  const showing = provider_rows.length < with_provider_row ? words.provider.showing(provider_rows.length, with_provider_row) : nothing;
+  return html`<p>${missing > 0 ? words.provider.withoutRow(missing, operations) : nothing} ${showing} ${screen.brief.can_resume ? words.provider.lastWrite : nothing}</p>
     ${provider_rows.length > 0 ? block(words.provider.rows, rowTable(provider_rows, context)) : nothing}`;
 }
 
@@ -32,9 +33,13 @@ export function providerPanel(context: PanelContext): TemplateResult {
   const words = context.words.provider;
   const hasReport = provider.report_cutoff !== null;
   const contents = provider.report_lists_failures ? words.listsAll : words.listsExecuted;
+  // These sentences tell what a missing row means.
+  const limits = html`<p>${contents}</p>${brief.account ? html`<p>${words.lookupScope}</p>` : nothing}`;
+  const isComplete = selection && selection.with_provider_row === selection.operations;
   return html`${facts(context)}
-    ${hasReport ? html`<p>${contents}</p>${brief.account ? html`<p>${words.lookupScope}</p>` : nothing}` : offer(context, words, 'provider')}
+    ${hasReport ? nothing : offer(context, words, 'provider')}
     ${provider.has_lookup_failed ? html`<p class="problem">${words.lookupFailed}</p>` : nothing}
     ${selection && (hasReport || selection.with_provider_row > 0) ? rows(context, selection) : nothing}
+    ${hasReport && !isComplete ? limits : nothing}
     <p><b>${words.rateLimit(provider.rate_limit)}</b> <span class="soft">${words.outage(provider.outage_from, provider.outage_until)}</span></p>`;
 }

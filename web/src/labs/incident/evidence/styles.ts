@@ -197,9 +197,6 @@ export const styles = css`
     color: var(--held-ink);
   }
   .legend {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--space-4);
     font-size: var(--text-sm);
   }
   dl {

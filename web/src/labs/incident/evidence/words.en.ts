@@ -30,8 +30,7 @@ export const words = {
     offer: 'The consumer’s logs show, line by line, how far each message got before it failed.',
     obtain: 'Read the logs',
     sameStep: 'Messages with the same type and error failed at the same line.',
-    call: 'request to the provider',
-    response: 'its response',
+    arrows: 'If the provider was called, a line starts with “->”, and its response with “<-”.',
   },
   tokens: {
     '201 Created': 'the provider’s response to a call that it executed',
@@ -45,8 +44,7 @@ export const words = {
     offer: 'The transcripts show, step by step, which tools the agent called before each run failed.',
     obtain: 'Read the transcripts',
     sameStep: 'Runs with the same type and error failed at the same step.',
-    call: 'tool call to the provider',
-    response: 'its result',
+    arrows: 'If a tool called the provider, a line starts with “->”, and its result with “<-”.',
   },
   deploys: {
     offer: 'The deploy list shows what changed today, and when. From there you can roll back or deploy a fix.',
@@ -86,8 +84,9 @@ export const words = {
     listsExecuted: 'The report lists only executed calls.',
     lookupScope: 'A lookup searches all accounts, up to now.',
     rows: 'The provider’s rows for this group',
-    withRow: (rows: number, operations: number) => `Operations in this group with a row: ${rows} of ${operations}.`,
-    showing: (rows: number) => `Showing ${rows}.`,
+    withoutRow: (missing: number, operations: number): string =>
+      missing === operations ? 'This group has no row.' : `Operations without a row: ${missing} of ${operations}.`,
+    showing: (shown: number, rows: number) => `Showing ${shown} of ${rows} rows from the report or a lookup.`,
     lastWrite: 'A row concerns only the last write in a run’s plan.',
     lookupFailed: 'The lookup failed with 503: the provider’s lookup service is down.',
   },
