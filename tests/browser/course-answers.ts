@@ -123,3 +123,38 @@ export const referenceAnswers: Partial<Record<StopId, Answer[]>> = {
   'payments-v2': [drill('payments-v2-7', SECONDS.drill)],
   end: questions.map(() => ({ seconds: SECONDS.decision, give: (page: Page) => page.locator('.review button').first().click() })),
 };
+
+const pressing = (...actions: string[]): Answer => ({
+  seconds: 0,
+  async give(page) {
+    for (const action of actions) await press(page, action);
+  },
+});
+
+const after = (mistake: Answer, stop: StopId): Answer[] => [mistake, ...(referenceAnswers[stop] ?? [])];
+
+const giveUp = (variant: string): Answer[] => [pressing('close-incident', 'confirm'), drill(variant, 0)];
+
+/** The stops without a decision, each with a wrong answer first. Every run is played to its end. */
+export const answersWithMistakes: Partial<Record<StopId, Answer[]>> = {
+  lifecycle: ['unchecked', 'hold', 'unchecked', 'unchecked', 'unchecked'].map(decision),
+  lesson: after(pressing('redrive', 'try-again'), 'lesson').toSpliced(2, 0, pressing('check')),
+  'first-incident-v2': giveUp('first-incident-v2-7'),
+  'missing-row': giveUp('missing-row-7'),
+  handlers: after(pressing('check'), 'handlers'),
+  inbox: after(pressing('check'), 'inbox'),
+  'pattern-exercises': after(pressing('step', 'step', 'step', 'step', 'step', 'again'), 'pattern-exercises').toSpliced(
+    2,
+    0,
+    pressing('check'),
+  ),
+  'expired-keys': giveUp('expired-keys-7'),
+  'agent-tool': after(pressing('check'), 'agent-tool'),
+  'agent-v2': giveUp('agent-v2-7'),
+  'flow-levels': referenceAnswers['flow-levels'] ?? [],
+  'payments-v2': giveUp('payments-v2-7'),
+  end: questions.map(({ right }) => ({
+    seconds: 0,
+    give: (page: Page) => page.locator(`.review button:not([data-option=${right}])`).first().click(),
+  })),
+};

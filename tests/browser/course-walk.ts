@@ -9,6 +9,11 @@ import { expect, whole } from './lab.ts';
 const SECONDS_PER_DECISION = 30;
 const MAX_CLICKS = 40;
 
+const NO_WAY_ON = ['hint', 'skip', 'undo', 'reset', 'share', 'others', 'systems'].map((name) => `[data-action=${name}]`).join(', ');
+
+/** A button of the panel, or one of the picture's controls that answer a question. */
+const WAYS_ON = `:is(.dock button, [data-forward], [data-cause], .rate input, .review button):not(${NO_WAY_ON}, [aria-disabled=true], :disabled)`;
+
 export interface Effort {
   words: number;
   clicks: number;
@@ -53,14 +58,16 @@ export async function walkStop(
   stop: Stop,
   language: Language,
   inspect: (isUnchanged: boolean) => Promise<void>,
+  given = referenceAnswers[stop.id] ?? [],
 ): Promise<Effort> {
   const forward = page.locator('[data-forward]');
-  const answers = [...(referenceAnswers[stop.id] ?? [])];
+  const answers = [...given];
   const effort: Effort = { words: 0, clicks: 0, answerSeconds: answers.reduce((sum, { seconds }) => sum + seconds, 0), questions: [] };
   const seen = new Set<string>();
   for (let action: string | undefined = ''; action !== 'next-page'; ) {
     await whole(page);
     await expect(forward.or(page.locator('dlq-panel .due')).first()).toBeVisible();
+    await expect(page.locator(WAYS_ON).locator('visible=true').first(), 'a control that leads on').toBeVisible();
     await inspect(action === '');
     [action] = await forward.evaluateAll((buttons) => buttons.map((button) => button.dataset['action']));
     for (const text of await page.evaluate(visibleTexts)) seen.add(text);

@@ -116,6 +116,7 @@ test('from the chapter, each handler fails as its task says and passes with the 
     await check(page, 'failed');
     await expect(verdict(page)).toContainText(words.handler.violations[violation].meaning);
     await expect(page.locator('.sequence')).toContainText('Broker to Worker 1: Deliver');
+    if (task === 'idempotency-key') await expect(page.locator('.sequence li[data-tone=bad] .money')).toHaveText([/: 200$/]);
     if (task === 'ack-order') {
       await expect(page.locator('.panel select')).toContainText(`Lost: ${words.handler.ackTimedOut}`);
       await page.locator('.panel select').selectOption('Lost: worker crash');

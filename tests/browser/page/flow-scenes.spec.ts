@@ -16,15 +16,23 @@ const shows = (page: Page, counts: Record<string, string>, drawn: Record<string,
 test('each retry policy leaves as many orders unconfirmed as its sentence says', async ({ page, opened }) => {
   await opened('retry-storm');
   /** A wave is a second whose refused calls reach above the middle of the chart. */
-  const showsWaves = (dead: string, late: string, waves: number) => async () => {
-    await shows(page, { dead, late })();
-    const bars = (await page.locator('.calls [data-tone=bad]').getAttribute('d')) ?? '';
-    expect([...bars.matchAll(/V-([\d.]+)/g)].filter(([, height]) => Number(height) > 50)).toHaveLength(waves);
-  };
+  const showsWaves =
+    (dead: string, late: string, waves: number, cut: string[] = []) =>
+    async () => {
+      await expect(page.locator('.calls .cut')).toHaveText(cut);
+      await shows(page, { dead, late })();
+      const bars = (await page.locator('.calls [data-tone=bad]').getAttribute('d')) ?? '';
+      expect([...bars.matchAll(/V-([\d.]+)/g)].filter(([, height]) => Number(height) > 50)).toHaveLength(waves);
+    };
   await expectOptions(page, retryStorm, {
     failure: { figure: '1,328', says: 'about 2,100 orders at once to an API that takes 150 a second', more: showsWaves('1,038', '290', 8) },
     double: { figure: '1,696', says: 'fewer waves', result: '1,696', more: showsWaves('992', '704', 4) },
-    immediate: { figure: '1,888', says: '1,888 orders use up all 8 attempts', result: '1,888', more: showsWaves('1,888', '0', 2) },
+    immediate: {
+      figure: '1,888',
+      says: '1,888 orders use up all 8 attempts',
+      result: '1,888',
+      more: showsWaves('1,888', '0', 2, ['↑ 8,790: off the chart']),
+    },
     randomize: { figure: '0', says: 'This is jitter', more: showsWaves('0', '0', 1) },
   });
 });
@@ -32,23 +40,23 @@ test('each retry policy leaves as many orders unconfirmed as its sentence says',
 test('each way to watch the DLQ leaves an order unseen for as long as its sentence says', async ({ page, opened }) => {
   await opened('run-book');
   await expectOptions(page, monitoring, {
-    failure: { figure: '72 h', says: '131 orders failed', more: shows(page, { seen: '0', unseen: '131', pages: '0 pages' }) },
-    hundred: {
-      figure: '60 h',
-      says: 'The first one waited 60 hours',
-      result: '60 h',
+    failure: { figure: '71 h', says: '11 orders failed', more: shows(page, { seen: '0', unseen: '11', pages: '0 pages' }) },
+    threshold: {
+      figure: '66 h',
+      says: 'The first one waited 66 hours',
+      result: '66 h',
       more: shows(page, {}, { '.waits [data-tone=bad]': 1 }),
     },
     daily: {
-      figure: '22 h',
-      says: 'up to 22 hours',
-      result: '22 h',
+      figure: '21 h',
+      says: 'up to 21 hours',
+      result: '21 h',
       more: shows(page, {}, { '.waits [data-tone=bad]': 1, '[data-count=pages]': 0 }),
     },
     any: {
       figure: '1 h',
-      says: 'costs 49 pages',
-      more: shows(page, { pages: '49 pages' }, { '.waits [data-tone=good]': 1 }),
+      says: 'costs 11 pages',
+      more: shows(page, { pages: '11 pages' }, { '.waits [data-tone=good]': 1 }),
     },
   });
 });
@@ -59,7 +67,15 @@ test('each broker still has the orders that its sentence says', async ({ page, o
   await expectOptions(page, queueOrLog, {
     failure: { figure: '7,372', says: 'finds 0 of 7,372', more: reports('0', '7,372', 0) },
     queue: { figure: '7,372', says: 'No change', result: '7,372', more: reports('0', '7,372', 0) },
-    shortLog: { figure: '3,011', says: '3,011 are gone', result: '3,011', more: reports('4,361', '3,011', 18) },
+    shortLog: {
+      figure: '3,011',
+      says: '3,011 are gone',
+      result: '3,011',
+      more: async () => {
+        await reports('4,361', '3,011', 18)();
+        await shows(page, { deleted: '3,011', stored: '4,361' })();
+      },
+    },
     log: { figure: '0', says: 'can read everything', more: reports('7,372', '0', 30) },
   });
 });

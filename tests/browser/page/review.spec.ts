@@ -11,12 +11,13 @@ async function answer(page: Page, option: string): Promise<void> {
   await page.locator(`[data-option=${option}]`).press('Enter');
   await expect(page.locator('[data-forward]')).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.locator('.review h2')).toBeFocused();
+  await expect(page.locator('.overview h2').first()).toBeFocused();
 }
 
 test('a miss links to its stop, and is offered until it is answered correctly', async ({ page }) => {
   await page.goto('./learn.html#end');
   for (const { id, right } of questions) await answer(page, id === 'stock' ? 'nine' : right);
+  await expect(page.locator('.finished + .checklist-fold + .review.result')).toHaveCount(1);
   await expect(page.locator('.review a')).toHaveAttribute('href', './code.html#inbox');
   const retry = page.getByRole('link', { name: words.retry(1) });
   for (const option of ['eight', 'ten']) {

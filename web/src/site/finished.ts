@@ -20,12 +20,12 @@ export function pathMeter(site: SiteContext, completion: Completion | undefined)
   return html`<label>${courseTexts[site.language].progress(done, stops.length, minutesOf(open))}<progress max=${stops.length} value=${done}></progress></label>`;
 }
 
-export function finishedParts(site: SiteContext, completion: Completion | undefined): TemplateResult | typeof nothing {
+export function finishedParts(site: SiteContext, completion: Completion | undefined, isFirst: boolean): TemplateResult | typeof nothing {
   if (!completion) return nothing;
   const words = courseTexts[site.language].finished;
   const item = ({ id, label, stops }: Part) => {
     const done = stops.filter((stop) => isStopDone(site, stop, completion)).length;
     return html`<li><a href="${site.href('learn')}#${id}">${label}</a> <span class="badge ${done === stops.length ? 'solved' : ''}">${words.count(done, stops.length)}</span></li>`;
   };
-  return html`<section class="site-card optional finished"><h2>${isCourseDone(site, completion) ? words.all : words.title}</h2><ul>${partsOf(site).map(item)}</ul></section>`;
+  return html`<section class="site-card optional finished"><h2 tabindex="-1" ?data-in-view=${isFirst}>${isCourseDone(site, completion) ? words.all : words.title}</h2><ul>${partsOf(site).map(item)}</ul></section>`;
 }

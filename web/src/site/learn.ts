@@ -10,6 +10,7 @@ import { optionalLists, stopList } from './page-list.ts';
 import { resumeStop } from './progress.ts';
 import { recap } from './recap.ts';
 import { misses } from './review/answers.ts';
+import { resultCard } from './review/cards.ts';
 import { reviewTexts } from './review/words.en.ts';
 import { storyboard } from './storyboard.ts';
 import { tools } from './structure.ts';
@@ -73,15 +74,16 @@ export function learnView(
   return fragment === 'checklist' ? { title, lead, content: html`<div class="site-card">${checklist(site, redraw)}</div>` } : undefined;
 }
 
-/** What the last stop has below the review. */
+/** The last stop. An open question of the review comes first, and its result follows the checklist. */
 export function courseEnd(
   site: SiteContext,
   completion: Completion | undefined,
   redraw: () => void,
+  question: TemplateResult | undefined,
   handIn: TemplateResult,
 ): TemplateResult {
   const { title, lead } = courseTexts[site.language].checklist;
-  return html`${finishedParts(site, completion)}
+  return html`${question}${finishedParts(site, completion, !question)}
     <details class="site-card checklist-fold"><summary>${title}</summary><p class="note">${lead}</p>${checklist(site, redraw)}</details>
-    ${handIn} ${toolsLink(site)}`;
+    ${question ? nothing : resultCard(site)} ${handIn} ${toolsLink(site)}`;
 }

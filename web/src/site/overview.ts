@@ -126,7 +126,7 @@ class OverviewPage implements TeachActions {
       : nothing;
     const lead = view?.lead ?? (site.labs.length < order.length ? words.singleFile : words.leads[this.#page]);
     const body = this.#review
-      ? html`${this.#review.card(site)}${error}${courseEnd(site, this.#completion, () => this.show(), handIn())}`
+      ? html`${error}${courseEnd(site, this.#completion, () => this.show(), this.#review.card(site), handIn())}`
       : html`<p class="lead">${lead}</p>${error}${view?.content ?? content[this.#page]()}`;
     const stop = this.#stop;
     this.#main.className = stop ? 'stop' : 'overview';

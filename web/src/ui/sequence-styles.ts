@@ -40,6 +40,14 @@ export const sequenceStyles: CSSResult = css`
     justify-content: space-around;
     background: var(--card);
   }
+  @media (height < 420px) {
+    .headline ~ .sequence .seq-actors {
+      top: calc(44px - var(--space-2));
+    }
+    .headline ~ .sequence:not([data-actors='2'], [data-actors='3']) .seq-actor > .cast {
+      display: none;
+    }
+  }
   .seq-actor {
     --coin-size: 1.375rem;
     display: flex;
@@ -136,9 +144,34 @@ export const sequenceStyles: CSSResult = css`
     padding: var(--sequence-gap, 0.5rem) 0 0.6rem;
     list-style: none;
   }
-  /* On a laptop, a decision's rows share the picture's height. */
-  .card:has(> .headline) .sequence > ol[role] {
-    gap: max(var(--sequence-gap, 0.5rem), min(2.75rem, (var(--picture-height, 0px) - 17rem) / max(4, var(--rows)) - 2.25rem));
+  /* On a laptop, a decision's rows share its drawing's height equally with those that are still to come. */
+  .card:has(> .headline) > .sequence {
+    --row-gap: min(var(--sequence-gap, 0.5rem), 0.75rem);
+    min-height: var(--drawing-height);
+    & ol[role] {
+      display: flex;
+      flex-direction: column;
+      gap: 0;
+      padding-block-start: 0;
+    }
+    & > ol::after {
+      content: '';
+      flex: var(--spare-rows) 1 min(var(--spare-rows) * var(--row-gap), var(--drawing-height));
+    }
+    & li {
+      flex: var(--rows, 1) 1 calc((var(--rows, 1) - 1) * var(--row-gap));
+      align-content: end;
+      margin-block-start: var(--row-gap);
+    }
+    & .seq-transaction {
+      grid-template-rows: auto 1fr;
+    }
+    & .seq-transaction li {
+      --rows: 1;
+    }
+    & .seq-transaction li:first-child {
+      margin-block-start: 0;
+    }
   }
   .sequence li {
     position: relative;

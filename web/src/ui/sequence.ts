@@ -57,6 +57,8 @@ export interface Sequence<Actor extends string = string> {
   /** Two to five, from left to right. */
   actors: readonly SequenceActor<Actor>[];
   rows: readonly SequenceRow<Actor>[];
+  /** Room for a run that grows, so that its earlier rows stay in place. A transaction's label counts as a row. */
+  minRows?: number | undefined;
   outcome?: { label: unknown; tone?: SequenceTone } | undefined;
 }
 
@@ -80,7 +82,7 @@ function actorCard<Actor extends string>({ id, name, icon, state }: SequenceActo
 
 /** With `isCurrent`, the picture scrolls to its latest step and its outcome. Without a player, the whole run is drawn. */
 export function sequenceDiagram<Actor extends string>(
-  { title, actors, rows, outcome }: Sequence<Actor>,
+  { title, actors, rows, minRows = 0, outcome }: Sequence<Actor>,
   text: Text,
   isCurrent = false,
   player?: Player,
@@ -92,6 +94,7 @@ export function sequenceDiagram<Actor extends string>(
   const applied = moving && !moving.to ? [...done, moving] : done;
   const isShown = (row: SequenceStep<Actor>) => row === moving || done.includes(row);
   const latest = isCurrent ? steps.findLast((row) => isShown(row) && !row.isMinor) : undefined;
+  const spareRows = Math.max(0, minRows - steps.length - rows.filter((row) => 'steps' in row).length);
   const margin = 50 / actors.length;
   const indexOf = (actor: Actor) => actors.findIndex(({ id }) => id === actor);
   const nameOf = (actor: Actor) => actors[indexOf(actor)]?.name ?? '';
@@ -109,14 +112,14 @@ export function sequenceDiagram<Actor extends string>(
     </li>`;
   };
   const transaction = ({ label, openLabel = label, covers, tone, steps }: SequenceTransaction<Actor>) =>
-    html`<li class="seq-transaction" ?data-pending=${steps.length > 0 ? !steps.some(isShown) : player?.isAtEnd === false} data-tone=${tone ?? nothing} .style=${span(...covers)}>
+    html`<li class="seq-transaction" ?data-pending=${steps.length > 0 ? !steps.some(isShown) : player?.isAtEnd === false} data-tone=${tone ?? nothing} .style=${`${span(...covers)}; --rows: ${steps.length + 1}`}>
       <div class="seq-label"><div>${steps.every((it) => applied.includes(it)) ? label : openLabel}</div></div>
       <ol role="list">${steps.map(step)}</ol>
     </li>`;
   return html`<div class="sequence" data-actors=${actors.length} .style=${`--margin: ${margin}%; --frame: ${player?.duration ?? 0}ms`} @click=${player?.onTap}>
     <div class="seq-actors">${actors.map((actor) => actorCard(actor, applied))}</div>
     <div class="seq-lifelines">${actors.map(() => html`<span></span>`)}</div>
-    <ol role="list" aria-label=${title} .style=${`--rows: ${rows.flatMap((row) => ('steps' in row ? [row, ...row.steps] : row)).length}`}>${rows.map((row) => ('steps' in row ? transaction(row) : step(row)))}</ol>
+    <ol role="list" aria-label=${title} .style=${`--spare-rows: ${spareRows}`}>${rows.map((row) => ('steps' in row ? transaction(row) : step(row)))}</ol>
     ${outcome ? html`<div class="seq-outcome" ${keepInView(isCurrent && done === steps)} ?data-pending=${done !== steps} data-tone=${outcome.tone ?? nothing}>${outcome.label}</div>` : nothing}
   </div>`;
 }

@@ -47,6 +47,9 @@ const opensStepwise = (link: string): boolean => !link.startsWith(beforeAccident
 const durationsOf = (screen: ScreenView): number[] =>
   screen.link === scenarios.skew ? [] : decisionPace(drawnSteps(screen, false).map(({ changes }) => (changes.some(({ fate }) => isLost(fate)) ? 1200 : 800)));
 
+/** The rows of the decision's failure, which the learner causes in two presses. */
+const FAILURE_ROWS = 6;
+
 @customElement('dlq-lab-clocks')
 export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
   static override styles = styles;
@@ -193,7 +196,7 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
     const onward = this.onward(() => this.#decision.restart(lostEdits));
     const stage = html`<div class="stage">
       <div class="card picture">
-        ${headline(figure, this.text, player)} ${sequenceDiagram(sequence(screen, steps, frame, false, words), this.text, true, player)}
+        ${headline(figure, this.text, player)} ${sequenceDiagram({ ...sequence(screen, steps, frame, false, words), minRows: choice.phase && FAILURE_ROWS }, this.text, true, player)}
         ${choice.phase ? html`<p class="cause-row" ${keepInView()}>${this.#decision.causeControl({ id, label: words.causes[id].label, isCrash: false }, next)}</p>` : nothing}
         <p class="unseen" aria-live="polite">${isExplained ? lostWords(steps.at(-1)?.changes ?? [], words) : nothing}</p>
       </div>

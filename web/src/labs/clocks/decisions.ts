@@ -13,7 +13,7 @@ export const lostEdits: Decision = {
   start: START,
   failure: edits(6, 1),
   options: {
-    sync: edits(2, 1),
+    sync: `${START}~w1~a1~t~r0~w0~w1~a0~a1`,
     sequence: `${edits(6, 0)}...database-sequence`,
     versions: `${edits(6, 0)}...version-compare-and-set`,
   },

@@ -63,10 +63,9 @@ export const measuredWords = ({ stopwatch: { wall, monotonic, boottime } }: Writ
 /** The write that a step sends or that arrives by it: while one is on its way, its writer makes no other. */
 export const writeOf = ({ action, view }: PathStepView): number => view.writes.findLastIndex(({ writer }) => writer === writerOf(action));
 
-export const editsOf = ({ writes, writers }: ClocksView): Edits => ({
+export const editsOf = ({ writes }: ClocksView): Edits => ({
   lost: writes.filter(({ fate }) => isLost(fate)).length,
   rejected: writes.filter(({ fate }) => fate === 'refused').length,
-  skew: secondsOf(Math.max(...writers.map(({ offset }) => Math.abs(offset)))),
 });
 
 /** What would become of a writer's next write. */

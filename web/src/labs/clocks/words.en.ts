@@ -7,8 +7,6 @@ import { translated } from '../../ui/text/language.ts';
 export interface Edits {
   lost: number;
   rejected: number;
-  /** In seconds. */
-  skew: string;
 }
 
 export const words = {
@@ -20,8 +18,8 @@ export const words = {
     options: {
       sync: {
         label: 'Sync the clocks more tightly',
-        verdict: 'No change.',
-        why: ({ lost, skew }: Edits) => `The clocks now differ by only ${skew}\u00a0s, but edits can be closer than that, so ${lost} still vanish.`,
+        verdict: 'Better.',
+        why: ({ lost }: Edits) => `B’s first edit is saved, but only because it came later than any remaining skew. Of the two edits at once, ${lost} is still lost.`,
       },
       sequence: {
         label: 'Number the writes; the higher number wins',

@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { HandlerBounds, HandlerCounterexample, HandlerFault, HandlerReport, HandlerStep } from '../../core/types/code-handler.ts';
 import { fold } from '../../ui/fold.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
-import { handlerSequence } from './handler-sequence.ts';
+import { handlerSequence, harmfulSteps } from './handler-sequence.ts';
 import { dropdown, type ResultContext } from './result-context.ts';
 import { withCode } from './texts.ts';
 import type { CodeWords } from './words.en.ts';
@@ -38,7 +38,7 @@ function failingRuns(runs: HandlerCounterexample[], context: ResultContext): unk
       ${run.outside_transaction === undefined ? nothing : html`<p class="note">${withCode(handler.outsideTransaction)}</p>`}
       ${run.unawaited_line === undefined ? nothing : html`<p class="note">${withCode(handler.unawaited(run.unawaited_line))}</p>`}
       ${run.keyed_by_broker_id ? html`<p class="note">${withCode(handler.brokerId)}</p>` : nothing}
-      ${handlerSequence(steps, context)}
+      ${handlerSequence(steps, context, harmfulSteps(run))}
     </div>`;
 }
 

@@ -1,6 +1,6 @@
 // Turns a handler's run into the rows of a sequence diagram.
 import { html, nothing } from 'lit';
-import type { HandlerService, HandlerStep } from '../../core/types/code-handler.ts';
+import type { HandlerCounterexample, HandlerMoney, HandlerService, HandlerStep } from '../../core/types/code-handler.ts';
 import { type CastName, cast } from '../../ui/cast.ts';
 import type { SequenceStep } from '../../ui/sequence.ts';
 import { texts } from '../../ui/text/language.ts';
@@ -52,7 +52,14 @@ function describe({ event, fault }: HandlerStep, words: CodeWords): unknown {
   }
 }
 
-function row(step: HandlerStep, words: CodeWords): SequenceStep {
+/** The steps that pay too much. Any other harm shows only when the run ends. */
+export function harmfulSteps({ steps, money: owed }: HandlerCounterexample): HandlerStep[] {
+  const isTooMuch = ({ subject, actual }: HandlerMoney): boolean => subject === owed?.subject && Number(actual) > owed.expected;
+  const overpaying = steps.filter(({ money }) => money.some(isTooMuch));
+  return overpaying.length > 0 ? overpaying : steps.slice(-1);
+}
+
+function row(step: HandlerStep, isHarmful: boolean, words: CodeWords): SequenceStep {
   const { handler } = words;
   const { event, fault, money, thrown, reason, refused } = step;
   const [from = 'broker', to] = participantsOf(step).map(String);
@@ -73,17 +80,21 @@ function row(step: HandlerStep, words: CodeWords): SequenceStep {
     token: money.length > 0 ? 'coin' : 'message',
     isCrash: event.kind === 'crash',
     line: isLost ? 'lost' : undefined,
-    tone: fault || refused ? 'bad' : undefined,
+    tone: isHarmful ? 'bad' : undefined,
     detail: details.length > 0 && details,
   };
 }
 
-export function handlerSequence(steps: HandlerStep[], { words, language }: ResultContext): unknown {
+export function handlerSequence(steps: HandlerStep[], { words, language }: ResultContext, harmful: HandlerStep[] = []): unknown {
   const involved = new Set(steps.flatMap(participantsOf));
   const actors = ORDER.filter((it) => involved.has(it)).map((it) => ({
     id: String(it),
     icon: typeof it === 'number' ? ('worker' as const) : ICONS[it],
     name: typeof it === 'number' ? words.handler.worker(it + 1) : words.handler.services[it],
   }));
-  return playedSequence(steps, { title: words.steps, actors, rows: steps.map((step) => row(step, words)) }, texts[language]);
+  return playedSequence(
+    steps,
+    { title: words.steps, actors, rows: steps.map((step) => row(step, harmful.includes(step), words)) },
+    texts[language],
+  );
 }

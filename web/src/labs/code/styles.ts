@@ -160,6 +160,9 @@ const layout = css`
     background: var(--aside-soft);
     border-radius: var(--radius-control);
   }
+  .fault {
+    color: color-mix(in srgb, var(--aside) 70%, var(--ink));
+  }
   .money {
     font-weight: 700;
   }

@@ -6,7 +6,7 @@ export const crash: Decision = {
   start: '1.delivery.s3...at-least-once',
   failure: '1.delivery.s2~x~s3...at-least-once',
   options: {
-    together: '1.delivery.s4~x~s6...one-transaction',
+    together: '1.delivery.s5~x~s4...one-transaction',
     // At-most-once is the default strategy, which a link leaves out.
     ackFirst: '1.delivery.s2~x',
     remember: '1.delivery.s3~x~s5...apply-then-record',

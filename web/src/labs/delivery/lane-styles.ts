@@ -5,13 +5,18 @@ export const laneStyles = css`
   .card.stage {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    gap: clamp(var(--space-1), 1.2cqi, var(--space-3));
     padding: clamp(var(--space-2), 1.5cqi, var(--space-4));
+    &:not(:has(> .headline)) {
+      gap: clamp(var(--space-1), 1.2cqi, var(--space-3));
+    }
   }
   .lane {
     --track: clamp(2rem, 6cqi, 3.5rem);
     .stage:has(> .headline) > & {
-      --track: max(clamp(2rem, 6cqi, 3.5rem), var(--picture-height, 0px) * 0.13);
+      --track: max(clamp(2rem, 6cqi, 3.5rem), var(--drawing-height) / 2 - 6.25rem);
+      grid-template-rows: 1fr auto;
+      gap: clamp(var(--space-1), 1.2cqi, var(--space-3));
+      min-height: var(--drawing-height);
     }
     --coin-size: clamp(1.375rem, 3.6cqi, 2rem);
     --column: calc(100% / var(--columns));

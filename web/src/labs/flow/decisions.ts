@@ -28,13 +28,13 @@ export const retryStorm: Decision = {
   right: 'randomize',
 };
 
-const UNMONITORED = '1.flow....run-book~1~l259200000~r6~n6~t1000~fp5000';
+const UNMONITORED = '1.flow....run-book~1~l259200000~r6~n6~t1000~fp500';
 
 export const monitoring: Decision = {
   id: 'dlq-monitoring',
   start: 'run-book',
   failure: UNMONITORED,
-  options: { any: `${UNMONITORED}~xr3600000`, hundred: `${UNMONITORED}~x100~xr3600000`, daily: `${UNMONITORED}~xr1~xf9~xu10` },
+  options: { any: `${UNMONITORED}~xr3600000`, threshold: `${UNMONITORED}~x10~xr3600000`, daily: `${UNMONITORED}~xr1~xf9~xu10` },
   right: 'any',
 };
 

@@ -54,7 +54,11 @@ export const sources: Record<Scene, Sources> = {
     Kafka: kafka('configuration/topic-configs/#topicconfigs_retention.ms'),
     RabbitMQ: rabbit('streams#retention'),
   },
-  'useful-age': { RabbitMQ: rabbit('ttl#per-message-ttl-in-publishers'), SQS: sqs('sqs-configure-dead-letter-queue-redrive.html') },
+  'useful-age': {
+    Kafka: kafka('design/design/#the-share-consumer'),
+    RabbitMQ: rabbit('ttl#per-message-ttl-in-publishers'),
+    SQS: sqs('sqs-configure-dead-letter-queue-redrive.html'),
+  },
   drain: { Kafka: operations('adding-and-removing-topics'), RabbitMQ: rabbit('streams#super-streams') },
   'run-book': { SQS: sqsMetrics, RabbitMQ: queueMetrics },
   redrive: { SQS: aws('APIReference/API_StartMessageMoveTask.html'), Kafka: operations('setting-quotas') },

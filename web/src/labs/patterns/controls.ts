@@ -30,10 +30,18 @@ export function forward(screen: Screen, { play, finish }: Commands, words: Patte
   return isGuided && isBroken(screen) ? show(words.showFix, FIXED_REBALANCE) : undefined;
 }
 
-export function stepControls(screen: Screen, exercise: ExercisePhase | undefined, commands: Commands, words: PatternsText): Controls {
+export function stepControls(
+  screen: Screen,
+  exercise: ExercisePhase | undefined,
+  commands: Commands,
+  words: PatternsText,
+  text: Text,
+): Controls {
   const hasStarted = screen.log.length > 0;
   const isRunning = !screen.is_finished;
+  const hasMissedFailure = exercise === 'reproduce' && !isRunning;
   return {
+    forward: hasMissedFailure ? { name: 'again', label: text.actions.again, run: commands.reset } : undefined,
     actions: screen.faults
       .filter(({ fault }) => fault !== 'crash')
       .map(({ fault, action, is_enabled }) => ({
@@ -43,7 +51,7 @@ export function stepControls(screen: Screen, exercise: ExercisePhase | undefined
         run: () => commands.act(action),
       })),
     play: exercise && { run: commands.finish, isPlaying: false, isEnabled: isRunning && hasStarted },
-    step: { run: () => commands.act('s'), isEnabled: isRunning, isPrimary: exercise === 'reproduce' },
+    step: { run: () => commands.act('s'), isEnabled: isRunning, isPrimary: exercise === 'reproduce' && isRunning },
     undo: { run: commands.undo, isEnabled: hasStarted },
     reset: { run: commands.reset },
   };

@@ -197,7 +197,7 @@ export class PatternsElement extends LabShell {
     const stage = mode.kind === 'experiment' && pattern === 'rebalance' && guide ? words.guide.stages[guide.stage] : undefined;
     const control = (count: number) => count === log.length && crashButton(screen, crash, text);
     const card = picture(context, { caption: stage?.title ?? words.ownRun, isAboutPayments: true, control });
-    const controls = stepControls(screen, exercise, commands, words);
+    const controls = stepControls(screen, exercise, commands, words, text);
     const said = player.isPlaying ? undefined : result(screen, exercise, words);
     if (mode.kind === 'experiment')
       return html`${card} ${dock(said, this.resultCount, { ...controls, forward: forward(screen, commands, words) ?? onward, share: { run: this.share } }, text)}`;

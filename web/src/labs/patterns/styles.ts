@@ -30,8 +30,7 @@ const own = css`
   .card.run {
     --sequence-gap: clamp(0.375rem, 1.8cqi, 1.25rem);
     display: grid;
-    grid-template: auto 1fr / minmax(0, 1fr);
-    gap: clamp(var(--space-1), 1cqi, var(--space-3));
+    grid-template-columns: minmax(0, 1fr);
     padding: clamp(var(--space-2), 1.5cqi, var(--space-4));
     container-type: inline-size;
   }
@@ -42,7 +41,7 @@ const own = css`
     --sequence-gap: 2px;
   }
   /* The outbox's code does not fit into a compact lab's height. */
-  [data-compact] [data-actors='5'] ~ .snippet {
+  [data-compact] .run:has([data-actors='5']) ~ .snippet {
     display: none;
   }
   .seq-lifelines {

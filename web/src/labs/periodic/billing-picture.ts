@@ -6,6 +6,7 @@ import type { Choice } from '../../ui/decision/table.ts';
 import { decisionPace, type Player } from '../../ui/player.ts';
 import type { Text } from '../../ui/text/en.ts';
 import { type BillingEvents, invoicesIn } from './billing-events.ts';
+import { frozenLeader } from './decisions.ts';
 import type { PeriodicText } from './words.en.ts';
 
 const ROW_MILLISECONDS = 900;
@@ -46,9 +47,11 @@ export function billingPicture({ choice, events, caption, player, controls }: Bi
     const state = played.at(-1)?.states?.[replica];
     return { name: words.replica(replica + 1), cast: 'worker', mood: state === 'frozen' ? 'worried' : state === 'crashed' };
   });
-  actors.push({ name: words.billing.customer, cast: 'customer' });
-  // Step 1 has no use for the room of the later rows.
-  const rows = isStart ? [...played, ...events.rows.slice(before, before + 2).map(({ time }) => ({ time, cells: [] }))] : events.rows;
+  // Only the billing service can check a fencing token.
+  actors.push(
+    choice.decision === frozenLeader ? { name: words.billing.service, cast: 'bank' } : { name: words.billing.customer, cast: 'customer' },
+  );
+  const rows = isStart ? [...played, ...events.rows.slice(before).map(({ time }) => ({ time, cells: [] }))] : events.rows;
   return html`<div class="card events" ?data-playing=${player.isPlaying} @click=${player.onTap}>
     ${headline(top, text, player)} ${eventTable(words.billing.table, actors, rows, isStart ? rows.length : shown)} ${controls}
   </div>`;

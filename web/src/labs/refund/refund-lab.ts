@@ -110,8 +110,8 @@ export class RefundLabElement extends LabShell {
     return html`<div class="card run">
       ${headline(figure, this.text, player)} ${sequenceDiagram(diagram, this.text, true, player)}
       ${choice ? this.#decision.crashPoints(choice, crashPointsOf(run.variant, this.#runs, words)) : nothing}
-      ${choice && isRight(choice) && this.#decision.isAnswered(choice) ? snippet(KEYED_CALL) : nothing}
-    </div>`;
+    </div>
+    ${choice && isRight(choice) && this.#decision.isAnswered(choice) ? snippet(KEYED_CALL) : nothing}`;
   }
 
   #dock(run: RefundRun, choice: Choice | undefined, words: RefundText): unknown {

@@ -11,7 +11,6 @@ const own = css`
     --sequence-gap: clamp(0.25rem, 1.3cqi, 1.25rem);
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    gap: clamp(var(--space-1), 1cqi, var(--space-3));
     padding: clamp(var(--space-2), 1.5cqi, var(--space-4));
   }
   .run:not(:has(.seq-transaction)) {

@@ -80,10 +80,11 @@ export function decisionPicture(
     ...view.rows.map((_, timer): Actor => ({ name: words.timer(timer + 1), cast: 'database' })),
   ];
   const query = () =>
-    html`<details><summary>${words.sql}</summary>${decisionQuery(view, unfixed[0]?.screen.view ?? view, words)}</details>`;
+    html`<div class="card"><details><summary>${words.sql}</summary>${decisionQuery(view, unfixed[0]?.screen.view ?? view, words)}</details></div>`;
   return html`<div class="card events" ?data-playing=${player.isPlaying} @click=${player.onTap}>
     ${headline(figure, text, player)} ${eventTable(words.picture, actors, rows, played.length)}
     ${points.length > 0 ? step.crashPoints(choice, points.slice(0, OFFERED_CRASHES)) : nothing}
-    ${choice.phase === 'start' ? causes(unfixed, step, words) : query()}
-  </div>`;
+    ${choice.phase === 'start' ? causes(unfixed, step, words) : nothing}
+  </div>
+  ${choice.phase === 'start' ? nothing : query()}`;
 }

@@ -36,7 +36,7 @@ export const words = {
   decision: {
     unfixed: 'Poll, claim, send, then mark DONE',
     cause: {
-      setup: 'A [worker:worker] polls a [database:table] for timers that are due, and claims them. It fires each one to send a [message:message], then marks it DONE.',
+      setup: 'A [worker:worker] polls a [database:table] for timers that are due, and claims them. It fires each one to send a [message:payment reminder], then marks it DONE.',
       ask: 'Can you lose a timer? Choose where the worker crashes.',
       harmless: ({ hadClaimed }) => (hadClaimed ? crashPoint.late : crashPoint.early),
     },

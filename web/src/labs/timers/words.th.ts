@@ -25,7 +25,7 @@ export const words: TimersText = {
   decision: {
     unfixed: 'Poll แล้ว claim จากนั้นส่งและบันทึก DONE',
     cause: {
-      setup: 'Timer คืองานตั้งเวลาที่เก็บไว้ใน [database:ตาราง]\n[worker:Worker] คอยหา (poll) ตัวที่ถึงเวลา แล้วจอง (claim) ไว้ จากนั้นส่ง [message:ข้อความ] และบันทึกเป็น DONE',
+      setup: 'Timer คืองานตั้งเวลาที่เก็บไว้ใน [database:ตาราง]\n[worker:Worker] คอยหา (poll) ตัวที่ถึงเวลา แล้วจอง (claim) ไว้ จากนั้นส่ง [message:ข้อความเตือนชำระเงิน] และบันทึกเป็น DONE',
       ask: 'ลองทำให้ timer หาย: จะให้ worker ล่มตอนไหน?',
       harmless: ({ hadClaimed }) => (hadClaimed ? crashPoint.late : crashPoint.early),
     },

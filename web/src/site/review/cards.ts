@@ -51,7 +51,7 @@ export function resultCard(site: SiteContext): TemplateResult {
     </li>`;
   };
   return html`<section class="site-card review result">
-    <h2 tabindex="-1" data-in-view>${words.score(score(), questions.length)}</h2>
+    <h2 tabindex="-1">${words.score(score(), questions.length)}</h2>
     <progress aria-hidden="true" max=${questions.length} value=${score()}></progress>
     <ul>${misses().map(miss)}</ul>
   </section>`;

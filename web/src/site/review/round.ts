@@ -6,7 +6,7 @@ import type { SiteContext } from '../context.ts';
 import { stopWindow } from '../stop-window.ts';
 import { recordVisit } from '../visits.ts';
 import { misses, recordAnswer, unanswered } from './answers.ts';
-import { optionsOf, questionCard, resultCard } from './cards.ts';
+import { optionsOf, questionCard } from './cards.ts';
 import { type Question, questions } from './questions.ts';
 import { reviewTexts } from './words.en.ts';
 
@@ -28,9 +28,10 @@ export class ReviewRound {
     return this.#retries[this.#retried] ?? unanswered()[0];
   }
 
-  card(site: SiteContext): TemplateResult {
+  /** Undefined once the round has ended. */
+  card(site: SiteContext): TemplateResult | undefined {
     const question = this.#answer?.question ?? this.#upcoming;
-    if (!question) return resultCard(site);
+    if (!question) return undefined;
     const round = this.#retries.includes(question) ? this.#retries : questions;
     return questionCard(site, question, round, this.#answer?.option, (option) => this.#choose(question, option));
   }
@@ -66,6 +67,6 @@ export class ReviewRound {
     this.#answer = undefined;
     this.#redraw();
     stopWindow.showStart();
-    document.querySelector<HTMLElement>('.review h2')?.focus({ preventScroll: true });
+    document.querySelector<HTMLElement>('.overview h2')?.focus({ preventScroll: true });
   }
 }

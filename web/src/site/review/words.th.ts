@@ -39,7 +39,7 @@ export const words: ReviewText = {
       },
     },
     label: {
-      story: 'บั๊กของ producer ทำให้ข้อความสั่งพิมพ์ใบปะหน้าพัสดุไม่มีที่อยู่ ตัว consumer จึงปฏิเสธ และข้อความเข้า DLQ มีแต่ producer ที่อ่านข้อมูลที่อยู่ได้',
+      story: 'บั๊กของ producer ทำให้ข้อความสั่งพิมพ์ใบปะหน้าพัสดุไม่มีที่อยู่ ตัว consumer จึงปฏิเสธ และข้อความเข้า DLQ มีเพียง producer ที่รู้ที่อยู่ผู้รับ',
       question: 'ทำอย่างไรจึงจะพิมพ์ใบปะหน้าได้?',
       options: {
         consumer: { label: 'แก้ consumer แล้ว redrive', why: 'consumer ปฏิเสธถูกแล้ว และไม่มีทางรู้ที่อยู่' },

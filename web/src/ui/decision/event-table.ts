@@ -9,14 +9,13 @@ export const eventTableStyles = css`
   ${castStyles}
   ${signStyles}
   .card.events {
-    gap: var(--space-1);
     padding: clamp(var(--space-2), 1.5cqi, var(--space-4));
   }
   .event-table {
-    --row: clamp(30px, var(--picture-height, 0px) * 0.1, 84px);
-    --sign: clamp(18px, var(--row) * 0.45, 30px);
+    --row: clamp(30px, var(--picture-height, 0px) * 0.09, 84px);
+    --sign: clamp(18px, var(--row) * 0.5, 30px);
     width: 100%;
-    margin-block-end: var(--space-1);
+    height: var(--drawing-height);
     font-size: clamp(var(--text-xs), 1.8cqi, var(--text-md));
     line-height: 1.3;
     table-layout: fixed;
@@ -29,6 +28,10 @@ export const eventTableStyles = css`
       text-align: center;
       vertical-align: middle;
       border: 0;
+    }
+    /* The last event stays at the bottom. */
+    & tbody tr:not(:last-child) > * {
+      height: max(var(--row), (var(--drawing-height) - 2.5 * var(--row)) / (var(--rows) - 1));
     }
     & tr > :first-child {
       width: var(--time-width);
@@ -136,7 +139,6 @@ export const eventTableStyles = css`
     flex-wrap: wrap;
     gap: var(--space-1);
     justify-content: center;
-    margin-block-start: var(--space-1);
   }
   @container (width >= 700px) {
     .event-table .event {
@@ -199,7 +201,7 @@ export function eventTable(label: string, actors: Actor[], rows: EventRow[], sho
       return html`<td data-arrow=${arrowPart(column, arrow) ?? nothing} data-state=${states?.[column] ?? nothing}>${cell && event(cell)}</td>`;
     })}
   </tr>`;
-  return html`<table class="event-table" aria-label=${label} .style=${`--time-width: ${timeWidth}ch`} ${keepInView()}>
+  return html`<table class="event-table" aria-label=${label} .style=${`--time-width: ${timeWidth}ch; --rows: ${rows.length}`} ${keepInView()}>
     <thead>
       <tr>
         <td></td>

@@ -10,6 +10,14 @@ export const headlineStyles = css`
   ${snippetStyles}
   ${playerStyles}
   ${causeStyles}
+  /* On a laptop the card fills the stage from its first frame: the headline, the drawing, and one row of controls. */
+  .card:has(> .headline) {
+    --drawing-height: calc(var(--picture-height, 0px) - 10.375rem);
+    box-sizing: border-box;
+    align-content: start;
+    min-height: calc(var(--picture-height, 0px) - 2rem);
+    row-gap: var(--space-1);
+  }
   .headline {
     display: grid;
     grid-template-columns: auto minmax(0, 1fr) auto;
@@ -18,6 +26,15 @@ export const headlineStyles = css`
     min-height: 44px;
     line-height: 1.45;
     scroll-margin-top: 2rem;
+  }
+  /* A low window scrolls the drawing beneath its number. */
+  @media (height < 420px) {
+    .card > .headline {
+      position: sticky;
+      top: calc(-1 * var(--space-2));
+      z-index: 3;
+      background: var(--card);
+    }
   }
   .headline :is(h3, p) {
     margin: 0;

@@ -3,7 +3,7 @@ import { css, html, type TemplateResult } from 'lit';
 
 export const snippetStyles = css`
   .snippet {
-    margin: 0.25rem 0 0;
+    margin: 0;
     padding: 0.4rem 0.6rem;
     font-size: clamp(0.75rem, 1.6cqi, 0.9rem);
     line-height: 1.4;

@@ -88,7 +88,7 @@ export const en = {
   picker: { kinds: { case: 'Case', scenario: 'Scenario', topic: 'Topic', exercise: 'Exercise' }, custom: 'Your own run' },
   direction: (from: string, to: string) => `${from} to ${to}`,
   experiment: 'Experiment',
-  decision: { retry: 'Try another way', harmless: 'No harm here', tryThis: 'try this', crashHere: 'Crash here', anyPoint: 'A crash at any point', crashPoints: 'Result at each crash point', others: 'Try the others', next: 'Next question', back: 'Back to the question', was: (value: string) => `no fix: ${value}` },
+  decision: { retry: 'Try another way', harmless: 'No harm here', tryThis: 'try this', crashHere: 'Crash here', anyPoint: 'A crash at any point', crashPoints: 'Result at each crash point', others: 'Try the others', next: 'Next question', back: 'Back to the question', was: (value: string) => `was ${value}` },
   takeaway: { title: 'Takeaway', systems: 'In real systems' },
   answer: {
     title: 'Result',

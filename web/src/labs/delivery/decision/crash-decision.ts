@@ -76,8 +76,9 @@ export class CrashDecision {
       <div class="card stage" @click=${player.onTap}>
         ${headline(figure, host.text, player)}
         ${lanes(played, { isPlaying: player.isPlaying, bolt: undefined, causes: isStart ? this.#causes() : undefined, note: state ? `#1: ${own.crashed[state]}` : '' }, words)}
-        ${this.step.crashPoints(choice, points)} ${layoutOf(host) ? fix : nothing}
+        ${this.step.crashPoints(choice, points)}
       </div>
+      ${layoutOf(host) ? fix : nothing}
       ${this.step.dock({ choice, words: own.crash, facts, points, onward, share })} ${layoutOf(host) ? nothing : fix}
     </div>`;
   }

@@ -26,7 +26,7 @@ export const words = {
         label: 'Commit payment and ID together',
         verdict: 'This is an idempotent consumer.',
         why: () =>
-          'An external bank is outside the transaction. This account is inside it, so payment and ID commit or roll back together.',
+          'The redelivery finds the saved ID, and skips the payment. That works because this account is inside the transaction, unlike an external bank.',
       },
       ackFirst: {
         label: 'Ack first, then pay',

@@ -18,7 +18,7 @@ export const words: DecisionText = {
       together: {
         label: 'Commit ยอดเงินพร้อมกับ ID',
         verdict: 'แบบนี้เรียกว่า idempotent consumer:',
-        why: () => 'ธนาคารภายนอกอยู่นอก transaction แต่บัญชีนี้อยู่ข้างใน\nยอดเงินกับ ID เลย commit หรือ rollback ไปด้วยกัน',
+        why: () => 'ข้อความที่กลับมาเจอ ID เดิม จึงไม่จ่ายซ้ำ\nทำได้เพราะบัญชีนี้อยู่ใน transaction ต่างจากธนาคารภายนอก',
       },
       ackFirst: {
         label: 'Ack ก่อน แล้วจึงจ่าย',

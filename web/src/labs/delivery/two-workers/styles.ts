@@ -6,7 +6,6 @@ export const workerStyles = css`
     --sequence-gap: clamp(0.25rem, 1cqi, 0.75rem);
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    gap: clamp(var(--space-1), 1cqi, var(--space-3));
     padding: clamp(var(--space-2), 1.5cqi, var(--space-4));
   }
   /* Room for the longest attempt, so that the buttons stay under the finger. */

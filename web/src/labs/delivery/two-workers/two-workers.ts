@@ -41,6 +41,9 @@ interface RenderOptions {
   tools?: unknown;
 }
 
+/** The rows of the learner's longest attempt. */
+const LONGEST_ATTEMPT = 7;
+
 export class TwoWorkers {
   readonly #host: LabShell;
   readonly #replay: Replay;
@@ -195,12 +198,12 @@ export class TwoWorkers {
       tone: isSafe ? 'good' : tones[verdict] === 'held' && balance !== expected ? 'bad' : undefined,
       caption: choice ? captionOf(choice, own.decision) : titleOf(view.strategy, words),
     } as const;
-    const diagram = sequenceDiagram(this.#diagram, text, true, player);
+    const diagram = sequenceDiagram({ ...this.#diagram, minRows: choice && !choice.option ? LONGEST_ATTEMPT : 0 }, text, true, player);
     return html`<div class="card workers">
       ${headline(figure, text, isCausing ? undefined : player)} ${choice ? diagram : html`<div class="worker-trace" role="group" tabindex="0" aria-label=${own.diagram}>${diagram}</div>`}
       ${isCausing ? this.#causeControls(view) : nothing}
-      ${layoutOf(this.#host) ? this.#completeFix() : nothing}
-    </div>`;
+    </div>
+    ${layoutOf(this.#host) ? this.#completeFix() : nothing}`;
   }
 
   /** In a host page it follows the dock, which it would push away from the diagram. */

@@ -20,7 +20,7 @@ export const monitoringTopic: LiveTopic<MonitoringFacts> = {
   scene: 'run-book',
   decision: monitoring,
   times: range(STEPS + 1).map((step) => (step * 3 * DAY) / STEPS),
-  dials: { alert: [0, 10, 100], response: [HOUR / 4, HOUR, 8 * HOUR] },
+  dials: { alert: [0, 5, 10], response: [HOUR / 4, HOUR, 8 * HOUR] },
   read(recording) {
     const { census, longest_unseen, pages } = stateAt(recording, -1);
     return { failed: census.dead, longestHours: Math.round(longest_unseen / HOUR), pages };

@@ -13,7 +13,7 @@ const layout = css`
     display: grid;
     grid-template: auto 1fr / minmax(0, 1fr) clamp(7.75rem, 27%, 19rem);
     gap: 2px clamp(4px, 7cqi - 20px, 56px);
-    min-height: var(--lanes-height, max(clamp(16rem, 48cqi, 26rem), var(--picture-height, 0px) - 15rem));
+    min-height: var(--lanes-height, max(clamp(16rem, 48cqi, 26rem), var(--drawing-height, 0px)));
     font-size: clamp(var(--text-xs), 1.6cqi, var(--text-md));
     font-variant-numeric: tabular-nums;
     line-height: 1.6;

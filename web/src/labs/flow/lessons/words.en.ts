@@ -172,6 +172,8 @@ export const lessons: Lessons = {
     summary:
       'Kafka counts consumer lag in messages, but alert on the age of the oldest waiting one. To catch up, give each message type a time to live (TTL). Acknowledge and count expired messages without processing them, so that useful work catches up sooner. A payment request can go stale too: hold it and ask the customer again. A ledger event records money that has already moved, so it must be processed however late it is.',
     systems: {
+      Kafka:
+        'In a share group (Kafka 4.2), several consumers can read one partition. Adding consumers then helps, but messages are no longer processed in order.',
       RabbitMQ:
         'Set expiration on each message that can go stale, or use one queue per message type. Do not set message-ttl on a shared queue: it would expire the ledger events too.',
       SQS: 'Lag is ApproximateAgeOfOldestMessage. For a TTL, have the producer put a timestamp in the message, and check it in the consumer. Do not use SentTimestamp: a redrive resets it.',
@@ -200,8 +202,8 @@ export const lessons: Lessons = {
     setup: 'Messages reach the DLQ every day, but the alert fires only when there are more than 100.',
     worlds: ['Alert above 100', 'Alert above 0'],
     summary:
-      'Alert when the DLQ grows, not when it holds over 100. An alarm on the message count (depth) above zero also works, but only until one held message keeps it above zero.',
-    more: 'A CloudWatch alarm notifies only when its state changes, and a held message keeps it in ALARM. An unmonitored DLQ is silent data loss, so give the queue an owner and a runbook. If the alert fires often, fix the cause instead of raising the threshold.',
+      'Alert when a quiet DLQ grows; do not wait for a threshold. A busier DLQ should open a ticket instead, and page on the age of its oldest message.',
+    more: 'An alarm on the message count (depth) above zero also works, but only until you hold a message. A CloudWatch alarm notifies only when its state changes, and a held message keeps it in ALARM. An unmonitored DLQ is silent data loss, so give the queue an owner and a runbook. If the alert fires often, fix the cause instead of raising the threshold.',
     systems: {
       SQS: 'Set a CloudWatch alarm on the metric math DIFF(m1) > 0, where m1 is the DLQ’s ApproximateNumberOfMessagesVisible. A removal in the same period can hide an arrival. Do not use NumberOfMessagesSent: it does not count automatic moves to a DLQ.',
       RabbitMQ: 'With per-queue metrics in Prometheus, alert on delta(rabbitmq_queue_messages{queue="orders-dlq"}[5m]) > 0.',

@@ -14,6 +14,12 @@ export const callsChartStyles = css`
     & .ticks {
       grid-column: 2;
     }
+    & .cut {
+      position: absolute;
+      top: 0;
+      margin-inline-start: 1.25em;
+      white-space: nowrap;
+    }
     & .level {
       position: absolute;
       right: calc(100% + var(--space-1));
@@ -66,7 +72,10 @@ export function callsChart({ snapshots, first, now, last, setting, words: { stor
   const total = ({ accepted, refused }: Bar) => accepted + refused;
   const deadline = sale + setting('promise');
   const hasSale = setting('burst_until') > sale && sale >= first.at && deadline <= first.at + length && deadline - sale > length / 2;
-  return html`<p>${storm.peak(units.count(Math.round(Math.max(0, ...bars.map(total)))))}</p>
+  const peak = Math.max(0, ...bars.map(total));
+  const highest = bars.find((bar) => total(bar) === peak);
+  const cut = highest && height(peak) === 100 ? highest : undefined;
+  return html`<p>${storm.peak(units.count(Math.round(peak)))}</p>
     <div class="calls" aria-hidden="true">
       <div class="plot">
         <svg viewBox="0 -100 100 100" preserveAspectRatio="none">
@@ -74,6 +83,7 @@ export function callsChart({ snapshots, first, now, last, setting, words: { stor
           <path class="limit" d="M0 ${-height(limit)}H100" />
         </svg>
         ${[top, limit].map((calls) => html`<span class="level" .style=${`bottom: ${height(calls)}%`}>${units.count(calls)}</span>`)}
+        ${cut ? html`<b class="cut" data-tone="bad" .style=${`left: ${x(cut.until)}%`}>↑ ${storm.cut(units.count(Math.round(peak)))}</b>` : nothing}
       </div>
       <p class="ticks">
         <span .style=${`left: ${hasSale ? x(sale) : 0}%`}>${hasSale ? storm.sale : units.short(first.at)}</span>

@@ -6,8 +6,9 @@ import { percent } from '../mechanisms/picture.ts';
 import { envelope, pile, pileViewBox } from './envelopes.ts';
 import type { SceneFrame, State } from './frame.ts';
 
-const COLUMNS = 19;
-const ROWS = 7;
+/** The pile's columns and rows: larger envelopes, if the whole run fits them. */
+const SMALL_PILE = [6, 4] as const;
+const LARGE_PILE = [19, 7] as const;
 
 /** An envelope falls for this many frames before it is counted. */
 const FALL = 5;
@@ -25,8 +26,16 @@ export const pagerStyles = css`
     grid-template-columns: minmax(0, 1fr) max(6.5em, var(--unit) * 8);
     gap: var(--space-2);
   }
+  .scene.pager {
+    grid-template-rows: 1fr;
+  }
+  .pager .dlq {
+    display: grid;
+    grid-template-rows: auto minmax(calc(var(--unit) * 7.5), 1fr);
+  }
   .pager .envelopes {
-    height: calc(var(--unit) * 7.5);
+    height: 0;
+    min-height: 100%;
   }
   .pager .on-call {
     display: grid;
@@ -54,23 +63,25 @@ export const pagerStyles = css`
 `;
 
 function dlq({ snapshots, index, now, words: { pager }, units }: SceneFrame): TemplateResult {
-  const each = Math.ceil(Math.max(1, ...snapshots.map((it) => it.census.dead)) / (COLUMNS * ROWS));
+  const most = Math.max(1, ...snapshots.map((it) => it.census.dead));
+  const [columns, rows] = most <= SMALL_PILE[0] * SMALL_PILE[1] ? SMALL_PILE : LARGE_PILE;
+  const each = Math.ceil(most / (columns * rows));
   const depth = (frame: number) => Math.ceil((snapshots[frame] ?? now).census.dead / each);
   const seen = Math.max(0, depth(index) - Math.ceil(now.unseen / each));
   const tone = now.oldest_unseen > MAX_UNSEEN ? 'bad' : nothing;
   const falling = Array.from({ length: Math.min(index, FALL) }, (_, ahead) => {
     const place = depth(index + ahead);
-    const y = (Math.floor(place / COLUMNS) + 1) * -18 - (ahead + 1) * 20;
-    return depth(index + ahead + 1) > place ? envelope((place % COLUMNS) * 24, y) : '';
+    const y = (Math.floor(place / columns) + 1) * -18 - (ahead + 1) * 20;
+    return depth(index + ahead + 1) > place ? envelope((place % columns) * 24, y) : '';
   });
-  return html`<div class="box">
+  return html`<div class="box dlq">
     <p class="ends">
       <b>DLQ</b>
       <span data-tone=${seen > 0 ? 'good' : nothing}>${pager.seen} <b data-count="seen">${units.count(now.reviewed)}</b></span>
       <span data-tone=${tone}>${pager.unseen} <b data-count="unseen">${units.count(now.unseen)}</b></span>
     </p>
-    <svg class="envelopes" viewBox=${pileViewBox(COLUMNS, ROWS)} preserveAspectRatio="xMidYMax" aria-hidden="true">
-      <path data-tone="good" d=${pile(0, seen, COLUMNS, 'check')} /><path data-tone=${tone} d=${pile(seen, depth(index), COLUMNS)} />
+    <svg class="envelopes" viewBox=${pileViewBox(columns, rows)} preserveAspectRatio="xMidYMax" aria-hidden="true">
+      <path data-tone="good" d=${pile(0, seen, columns, 'check')} /><path data-tone=${tone} d=${pile(seen, depth(index), columns)} />
       <path d=${falling.join('')} />
     </svg>
   </div>`;

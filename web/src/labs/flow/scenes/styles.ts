@@ -3,7 +3,8 @@ import { css } from 'lit';
 
 export const sceneStyles = css`
   .scene {
-    --unit: max(clamp(10.5px, 2.3cqi, 22px), min(3.2cqi, var(--picture-height, 0px) / 19 - 12px));
+    --unit: max(clamp(10.5px, 2.3cqi, 17px), min(3.2cqi, var(--picture-height, 0px) / 17.6 - 15.5px));
+    min-height: var(--drawing-height, 0px);
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: calc(var(--unit) * 0.35);

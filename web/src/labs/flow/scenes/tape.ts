@@ -11,11 +11,16 @@ const MESSAGE = cast('message', 36);
 
 export const tapeStyles = css`
   .scene.tape {
+    grid-template-rows: auto auto 1fr auto 1fr;
     gap: 0;
+  }
+  .tape .box {
+    display: grid;
+    grid-template-rows: 1fr auto;
   }
   .tape .cells {
     display: grid;
-    grid-template-rows: repeat(${ROWS}, calc(var(--unit) * 1.9));
+    grid-template-rows: repeat(${ROWS}, minmax(calc(var(--unit) * 1.9), 1fr));
     grid-auto-columns: minmax(0, 1fr);
     grid-auto-flow: column;
     & i {
@@ -116,9 +121,11 @@ function cells(total: number, cellAt: (offset: number) => { kind: string; rise?:
 }
 
 function broker(frame: SceneFrame): TemplateResult {
-  const { now, last, setting, units } = frame;
+  const { now, last, hasChart, setting, units } = frame;
   const { tape } = frame.words;
-  const [deleted, end] = [counted(now.offsets.deleted, frame), counted(now.offsets.end, frame)];
+  // A decision leaves out what retention deletes after the new service has read it, so that both tapes agree.
+  const deleted = hasChart && last.offsets.joined ? Math.min(now.offsets.deleted, last.past_missed) : now.offsets.deleted;
+  const end = counted(now.offsets.end, frame);
   const retention = setting('retention');
   const age = retention > 0 && retention % DAY === 0 ? tape.days(retention / DAY) : units.time(retention);
   const isLog = setting('broker') === 1;

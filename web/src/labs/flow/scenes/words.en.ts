@@ -29,6 +29,7 @@ export const words = {
     dead: 'Gave up',
     peak: (calls: string) => `Calls per second, peaking at ${calls}`,
     totals: (time: string, usual: string) => `All orders in ${time}, including the usual ${usual} a second`,
+    cut: (calls: string) => `${calls}: off the chart`,
     sale: 'sale starts',
     later: (time: string) => `${time} later`,
     accepted: 'accepted',

@@ -19,7 +19,7 @@ const cases: Record<CaseName, CaseWords & { title: string }> = {
   known_effect: {
     title: 'A payment timed out',
     setup: ['The bank was down for two attempts, and did not answer the third.', 'It is up again, and the redrive is approved.'],
-    hold: 'You asked the bank: the third call had gone through.',
+    hold: 'The bank later confirms that the third call had gone through.',
     harm: 'Charged twice.',
     redrive: 'The third call had gone through; only its reply was lost.',
     gated: 'Gate 4 refuses: it may have been charged.',

@@ -9,6 +9,7 @@ export interface Facts {
   version: number;
   /** The size of the deduplication table after a year. */
   gigabytes: number;
+  messagesPerSecond: number;
   receipts: number;
   payments: number;
 }
@@ -24,6 +25,7 @@ export function factsOf(screen: Screen): Facts {
     parcels: count('shipments'),
     version: itemsOf(screen, 'customers')[0]?.number ?? 0,
     gigabytes: Math.round(megabytes / 1000),
+    messagesPerSecond: growth?.messages_per_second ?? 0,
     receipts: count('downstream'),
     payments: count('bank'),
   };

@@ -31,10 +31,8 @@ export function decisionView(
     const where = points.find(({ link }) => link === end.link)?.after;
     return step.causeControl({ id: String(count), label, where, isCrash }, attemptOf(decision, end), decisions.oneReceipt);
   };
-  const footer = [
-    points.length > 0 ? step.crashPoints(choice, points) : nothing,
-    isRight(choice) && step.player.isAtEnd ? snippet(snippets[decision.id] ?? '') : nothing,
-  ];
+  const footer = points.length > 0 ? step.crashPoints(choice, points) : nothing;
   return html`${picture(context, { caption: captionOf(choice, words), isAboutPayments: decision === payments, control, footer })}
+    ${isRight(choice) && step.player.isAtEnd ? snippet(snippets[decision.id] ?? '') : nothing}
     ${step.dock({ choice, words, points, facts: factsOf(endOf(context.run)), ...actions })}`;
 }

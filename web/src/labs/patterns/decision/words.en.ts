@@ -58,7 +58,8 @@ export const decisions = {
         forever: {
           label: 'Remember each ID forever',
           verdict: 'An ID says nothing about order.',
-          why: ({ gigabytes, version }: Facts) => `The table gains ${gigabytes} GB a year, and ${city(version)} still returns.`,
+          why: ({ gigabytes, messagesPerSecond, version }: Facts) =>
+            `At ${messagesPerSecond} messages a second, the table gains ${gigabytes} GB a year, and ${city(version)} still returns.`,
         },
         guard: {
           label: 'Compare versions on write',

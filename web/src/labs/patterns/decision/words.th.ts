@@ -56,12 +56,13 @@ export const decisions: Shape<typeof english> = {
         forever: {
           label: 'จำ ID ของทุกข้อความไว้ตลอดไป',
           verdict: 'ID ไม่ได้บอกลำดับ:',
-          why: ({ gigabytes, version }) => `ตารางโตปีละ ${gigabytes} GB แต่ที่อยู่ก็ยังกลับเป็น${city(version)}`,
+          why: ({ gigabytes, messagesPerSecond, version }) =>
+            `ถ้ามีวินาทีละ ${messagesPerSecond} ข้อความ ตารางจะโตปีละ ${gigabytes} GB แต่ที่อยู่ก็ยังกลับเป็น${city(version)}`,
         },
         guard: {
           label: 'เทียบ version ตอนเขียน',
           verdict: 'วิธีนี้เรียกว่า version guard:',
-          why: ({ version }) => `เราเขียนเฉพาะ version ที่ใหม่กว่า ที่อยู่เลยยังเป็น${city(version)} โดยไม่ต้องมีตาราง\nเหมาะกับข้อความที่มีสถานะใหม่ครบทั้งก้อน`,
+          why: ({ version }) => `เราเขียนเฉพาะ version ที่ใหม่กว่า ที่อยู่เลยยังเป็น${city(version)} โดยไม่ต้องมีตาราง\nเหมาะกับข้อความที่มีข้อมูลล่าสุดครบทุกฟิลด์`,
         },
       },
     },

@@ -20,7 +20,7 @@ export const lessons: Record<PatternName, Lesson> = {
     title: 'ข้อความเก่ามาถึงช้า',
     takeaway: {
       summary:
-        'หลัง retry หรือ redrive ข้อความเก่าอาจเพิ่งมาถึงเป็นครั้งแรก ซึ่งตาราง ID กันไม่ได้ ถ้าแต่ละข้อความมีสถานะใหม่ครบทั้งก้อน ให้เขียนเฉพาะเมื่อ version ใหม่กว่า',
+        'หลัง retry หรือ redrive ข้อความเก่าอาจเพิ่งมาถึงเป็นครั้งแรก ซึ่งตาราง ID กันไม่ได้ ถ้าแต่ละข้อความมีข้อมูลล่าสุดครบทุกฟิลด์ ให้เขียนเฉพาะเมื่อ version ใหม่กว่า',
       more: 'ตาราง deduplication ใช้ได้กับการเขียนทุกแบบ รวมถึง “เพิ่ม ฿100” แต่ตารางจะโต และ ID ที่ลบไปแล้วป้องกันอะไรไม่ได้ ทั้งตารางและ version guard ไม่ครอบคลุมการเรียกระบบภายนอก ซึ่งต้องใช้ idempotency key ที่ผู้ให้บริการรองรับ',
       systems: {
         PostgreSQL: 'INSERT INTO t … ON CONFLICT (id) DO UPDATE … WHERE t.version < EXCLUDED.version จะแก้แถวก็ต่อเมื่อข้อความมี version ใหม่กว่า',

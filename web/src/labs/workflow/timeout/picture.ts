@@ -14,7 +14,6 @@ export const timeoutStyles = css`
     --sequence-gap: clamp(0.5rem, 1.6cqi, 1.25rem);
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    gap: clamp(var(--space-1), 1cqi, var(--space-3));
     padding: clamp(var(--space-2), 1.5cqi, var(--space-4));
   }
   .seq-record[data-wrong] {

@@ -84,7 +84,7 @@ const lag: DecisionWords<LagFacts> & Record<'button' | 'headline' | 'lost' | 'la
   unfixed: 'Processing every message',
   failure: ({ lagMinutes, partitions }) =>
     `An hour after a two-hour outage, with a consumer on each of ${partitions} partitions, the oldest message is still ${lagMinutes} minutes old.`,
-  question: 'How do you catch up safely?',
+  question: 'How do you catch up, and keep each partition in order?',
   result: ({ lost, lagMinutes }) => (lost > 0 ? `${count(lost)} lost` : `${lagMinutes} min`),
   options: {
     retention: {
@@ -95,7 +95,7 @@ const lag: DecisionWords<LagFacts> & Record<'button' | 'headline' | 'lost' | 'la
     consumers: {
       label: 'Add twelve more consumers',
       verdict: 'No change.',
-      why: ({ idle }) => `A partition has only one consumer in its group, so ${idle} of them have nothing to read.`,
+      why: ({ idle }) => `To keep the order, a partition has only one consumer in its group, so ${idle} of them have nothing to read.`,
     },
     expire: {
       label: 'Skip messages by type and age',

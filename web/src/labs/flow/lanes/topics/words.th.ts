@@ -79,18 +79,18 @@ export const words: LaneTopicsText = {
     unfixed: 'ประมวลผลทุกข้อความ',
     failure: ({ lagMinutes, partitions }) =>
       `ระบบกลับมาได้หนึ่งชั่วโมงแล้ว ทั้ง ${partitions} partition มี consumer ครบ แต่ข้อความเก่าสุดยังรอมา ${lagMinutes} นาที`,
-    question: 'เราจะตามให้ทันอย่างปลอดภัยได้อย่างไร?',
+    question: 'จะตามให้ทันอย่างไร โดยลำดับใน partition ไม่เสีย?',
     result: ({ lost, lagMinutes }) => (lost > 0 ? `หาย ${count(lost)}` : `${lagMinutes} นาที`),
     options: {
       retention: {
         label: 'ให้ broker ลบข้อความเก่าทิ้ง',
-        verdict: 'ทันแต่ข้อมูลหาย:',
+        verdict: 'ตามทัน แต่ข้อมูลหาย:',
         why: ({ lostLedger }) => `retention ลบตามอายุโดยไม่ดูชนิด ทำให้ ledger event หายถาวร ${count(lostLedger)} รายการ`,
       },
       consumers: {
         label: 'เพิ่ม consumer อีก 12 ตัว',
         verdict: 'ไม่ช่วย:',
-        why: ({ idle }) => `แต่ละ partition มี consumer ใน group อ่านได้ตัวเดียว อีก ${idle} ตัวจึงไม่มีอะไรให้อ่าน`,
+        why: ({ idle }) => `เพื่อรักษาลำดับ แต่ละ partition มี consumer ใน group อ่านได้ตัวเดียว อีก ${idle} ตัวจึงไม่มีอะไรให้อ่าน`,
       },
       expire: {
         label: 'ข้ามข้อความตามชนิดและอายุ',

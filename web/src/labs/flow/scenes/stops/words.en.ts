@@ -58,10 +58,10 @@ const monitoring: StopWords<MonitoringFacts> = {
     any: {
       label: 'Page on each new dead letter',
       verdict: 'This is alerting on DLQ growth.',
-      why: ({ pages }) => `It costs ${pages} pages in three days, so fix the cause. Failures during an open page share that page.`,
+      why: ({ pages }) => `Failures are rare here, so it costs ${pages} pages in three days. Each page is a reason to fix the cause.`,
     },
-    hundred: {
-      label: 'Page once the DLQ holds over 100',
+    threshold: {
+      label: 'Page once the DLQ holds over 10',
       verdict: 'Too late.',
       why: ({ longestHours }) => `A threshold catches a flood, but these failures trickle in. The first one waited ${longestHours} hours.`,
     },
