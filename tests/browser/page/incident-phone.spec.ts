@@ -116,6 +116,17 @@ test('every repair is in view, as are Wait and Close, and a failed attempt can b
   await expect(page).toHaveURL(/#missing-row/);
 });
 
+test.describe('on a wide touch screen', () => {
+  test.use({ viewport: { width: 1280, height: 800 }, hasTouch: true, isMobile: true });
+
+  test('thin lanes keep a finger’s size', async ({ page, opened }) => {
+    await opened('2.incident.l~d~b~p..p.payments-v2-7');
+    const heights = await page.locator('.wide .thin .lane').evaluateAll((lanes) => lanes.map((lane) => lane.clientHeight));
+    expect(heights).not.toEqual([]);
+    expect(Math.min(...heights)).toBeGreaterThanOrEqual(44);
+  });
+});
+
 test('every message type and status has a Thai meaning', async () => {
   const codes = new Set<string>();
   for (const drill of [...drills, ...version1Drills]) {

@@ -141,8 +141,8 @@ async function misfits(width: number): Promise<string[]> {
       if (!element.matches('button, select, textarea, summary, label.check, input:not([type=checkbox], [type=radio], [type=file])')) continue;
       const { width, height } = element.getBoundingClientRect();
       const isSeen = width > 0 && height > 0 && element.checkVisibility({ visibilityProperty: true });
-      // Only a mouse gets the small controls under the gates; `course-page.spec.ts` checks a finger's.
-      const least = element.matches('.wide-stage .gates *') && matchMedia('(pointer: fine)').matches ? 24 : 44;
+      // Only a mouse gets the small controls under the gates, and a drill's thin lanes. `course-page.spec.ts` and `incident-phone.spec.ts` check a finger's.
+      const least = element.matches('.wide-stage .gates *, .wide .thin *') && matchMedia('(pointer: fine)').matches ? 24 : 44;
       if (isSeen && (width < least || height < least)) found.push(`${element.outerHTML.slice(0, 120)}: ${width} x ${height}`);
     }
   };
