@@ -87,6 +87,9 @@ test('the whole way goes by keyboard alone', async ({ lab }) => {
   await page.keyboard.press('Enter');
   await expect(lab.move('work')).toBeFocused();
   await key(lab.gate('approval').getByRole('radio', { name: inputs.notYet }), 'ArrowDown');
+  // Redrive moves from Experiment to the panel.
+  await expect(lab.forward).toHaveAttribute('data-action', 'redrive');
+  await expect(lab.move('redrive')).toHaveCount(1);
   await key(lab.move('redrive'), 'Enter', 'Shift+Tab');
   await lab.expectState('REDRIVEN');
   await expect(lab.move('consume')).toBeFocused();
