@@ -38,31 +38,32 @@ const changeClock = async (page: Page) => {
 
 test('only a version check loses no edit silently', async ({ page, opened }) => {
   await opened();
-  const shows = (skew: string, kept: string, edits: string[]) => async () => {
-    await expect(page.locator('.reading')).toContainText(['in sync', `${skew} behind`]);
+  const shows = (clock: string, kept: string, edits: string[]) => async () => {
+    await expect(page.locator('.reading')).toContainText(['in sync', clock]);
     await expect(page.locator('.seq-transaction > .seq-label')).toHaveText(words.edits.together);
     await expect(page.locator('.seq-record')).toHaveText(kept);
     await expect(page.locator('.seq-arrow')).toContainText(edits.map((edit, at) => `฿${at + 1}0 ${edit}`));
   };
-  const byTimestamp = (second: string, fourth: string) => [
-    'timestamp 12:00:14.0 ✓ Saved',
-    `timestamp 12:00:${second} ✕ Silently lost: looks older`,
-    'timestamp 12:00:15.0 ✓ Saved',
-    `timestamp 12:00:${fourth} ✕ Silently lost: looks older`,
-  ];
+  const byTimestamp = (...edits: string[]) => edits.map((edit) => `timestamp 12:00:${edit}`);
+  const OLDER = '✕ Silently lost: looks older';
   await expectOptions(page, lostEdits, {
-    failure: { figure: '2', says: 'yet 2 vanish', more: shows('3 s', '฿30', byTimestamp('11.5', '12.0')) },
-    sync: { figure: '2', says: /only 1\ss.*2 still vanish/, result: '2 lost', more: shows('1 s', '฿30', byTimestamp('13.5', '14.0')) },
+    failure: { figure: '2', says: 'yet 2 vanish', more: shows('3 s behind', '฿30', byTimestamp('14.0 ✓ Saved', `11.5 ${OLDER}`, '15.0 ✓ Saved', `12.0 ${OLDER}`)) },
+    sync: {
+      figure: '1',
+      says: /longer than any remaining skew.*1 is still lost/,
+      result: '1 lost',
+      more: shows('in sync', '฿40', byTimestamp('14.0 ✓ Saved', '14.5 ✓ Saved', '15.0 ✕ Silently lost: ฿40 overwrote it', '15.0 ✓ Saved')),
+    },
     sequence: {
       figure: '1',
       says: /fixes clock skew.*1 is lost/,
       result: '1 lost',
-      more: shows('3 s', '฿40', ['sequence 1 ✓ Saved', 'sequence 2 ✓ Saved', 'sequence 3 ✕ Silently lost: ฿40 overwrote it', 'sequence 4 ✓ Saved']),
+      more: shows('3 s behind', '฿40', ['sequence 1 ✓ Saved', 'sequence 2 ✓ Saved', 'sequence 3 ✕ Silently lost: ฿40 overwrote it', 'sequence 4 ✓ Saved']),
     },
     versions: {
       figure: '0',
       says: /optimistic locking.*rejects 1 stale edit/,
-      more: shows('3 s', '฿30', [0, 1, 2].map((version) => `based on version ${version} ✓ Saved`).concat(`based on version 2 ${words.edits.rejected}`)),
+      more: shows('3 s behind', '฿30', [0, 1, 2].map((version) => `based on version ${version} ✓ Saved`).concat(`based on version 2 ${words.edits.rejected}`)),
     },
   });
 });

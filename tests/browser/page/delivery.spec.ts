@@ -54,7 +54,7 @@ test('each fix of the crash leaves the balance that its sentence says', async ({
     failure: { figure: '฿200', says: 'Redelivery makes it ฿200', more: shows('at-least-once', 2, 'unacked') },
     ackFirst: { figure: '฿0', says: 'leaves ฿0', result: '฿0', more: shows('at-most-once', 1, 'unpaid') },
     remember: { figure: '฿200', says: 'still gives ฿200', result: '฿200', more: shows('apply-then-record', 2, 'unsaved') },
-    together: { figure: '฿100', says: 'This account is inside it', more: shows('one-transaction', 2, 'rolledBack') },
+    together: { figure: '฿100', says: 'finds the saved ID, and skips the payment', more: shows('one-transaction', 2, 'saved') },
   });
   await openExperiment(page);
   await page.getByText(words.otherWays(23)).click();

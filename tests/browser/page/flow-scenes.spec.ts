@@ -20,8 +20,10 @@ test('each retry policy leaves as many orders unconfirmed as its sentence says',
     (dead: string, late: string, waves: number, cut: string[] = []) =>
     async () => {
       await expect(page.locator('.calls .cut')).toHaveText(cut);
-      await shows(page, { dead, late })();
-      const bars = (await page.locator('.calls [data-tone=bad]').getAttribute('d')) ?? '';
+      // Every policy gets the same 12,993 orders, and each is counted once.
+      const done = (12_993 - Number(dead.replace(',', '')) - Number(late)).toLocaleString('en');
+      await shows(page, { done, dead, late })();
+      const bars = (await page.locator('.calls path[data-tone=bad]').getAttribute('d')) ?? '';
       expect([...bars.matchAll(/V-([\d.]+)/g)].filter(([, height]) => Number(height) > 50)).toHaveLength(waves);
     };
   await expectOptions(page, retryStorm, {

@@ -88,7 +88,7 @@ test('only a fencing token stops a frozen leader’s duplicate without missing r
       more: shows(page, ['12:00|Frozen: cannot renew||', '12:02|Wakes, sends||✓ 1 invoice', '18:01|Crash||', '18:05–18:55|||✕ 11 missing', '19:01||Lease expired New leader|', '19:01||Sends|✓ 1 invoice']),
     },
     renew: { figure: '1', says: 'still sends the invoice', result: '1 extra', more: () => expect(page.locator('.event-table')).toContainText('Renews every 5 s') },
-    fenced: { figure: '0', says: 'This is a fencing token.', more: () => expect(page.locator('.event').last()).toHaveText('✓ Billing rejects #1') },
+    fenced: { figure: '0', says: 'This is a fencing token.', more: () => expect(page.locator('.event').last()).toHaveText('✓ Rejects #1') },
   });
 });
 

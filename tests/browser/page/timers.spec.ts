@@ -36,14 +36,14 @@ test('only polling for expired claims fires both timers after a crash', async ({
   const shows = (results: string[], sql: string) => async () => {
     await expect(page.locator('.event-table td:nth-child(n + 3) [data-tone]')).toHaveText(results);
     await expectStopFits(page);
-    await expect(page.locator('.events .sql')).toContainText(sql);
-    await expect(page.locator('.events .sql')).toBeHidden();
+    await expect(page.locator('.query .sql')).toContainText(sql);
+    await expect(page.locator('.query .sql')).toBeHidden();
   };
   const stuck = shows(['✕ Never sent', '✕ Never sent'], "status = 'PENDING' ORDER BY");
   await expectOptions(page, lostTimers, {
-    failure: { figure: '0/2', says: '2 timers claimed but not fired', more: stuck },
-    standby: { figure: '0/2', says: '2 timers stay CLAIMED', result: '2 lost', more: stuck },
-    done: { figure: '1/2', says: '1 timer marked DONE', result: '1 lost', more: shows(['Sent', '✕ Never sent'], 'timer_id = :id;INSERT INTO effects') },
+    failure: { figure: '0/2', says: 'between claiming a timer and firing it', more: stuck },
+    standby: { figure: '0/2', says: '2 timers stay CLAIMED', result: 'Still lost', more: stuck },
+    done: { figure: '1/2', says: '1 timer marked DONE', result: 'Still lost', more: shows(['Sent', '✕ Never sent'], 'timer_id = :id;INSERT INTO effects') },
     reclaim: { figure: '2/2', says: 'This is a lease', more: shows(['Sent', 'Sent'], "OR status = 'CLAIMED' AND lease_expires_at < now()") },
   });
 });
@@ -59,10 +59,13 @@ test('every option fits a phone in Thai', async ({ page, opened }) => {
   }
 });
 
-test('the failure is worded from the crash that the learner chose', async ({ page, opened }) => {
+test('the failure is the learner’s crash, and its sentence also fits an option that crashes earlier', async ({ page, opened }) => {
   await opened();
   await press(page, 'After sending');
-  await expect(told(page)).toContainText('1 timer claimed but not fired');
+  await expect(page.locator('.headline .figure')).toHaveText('1/2');
+  await chooseOption(page, 'standby');
+  await expect(page.locator('.headline .figure')).toHaveText('0/2');
+  await expect(page.locator('dlq-panel .setup')).toHaveText(/^\D+$/);
 });
 
 test('a job that runs twice is amber, in the only picture', async ({ page, opened }) => {

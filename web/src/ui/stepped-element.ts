@@ -134,8 +134,9 @@ export abstract class SteppedElement<Engine extends SteppedEngine<Screen>, Scree
 
   /** Brings the present moment into sight. */
   protected face(): void {
-    this.scrollIntoView();
     this.focus();
+    // After the update, because the browser would keep Experiment in place while the picture above it changes.
+    void this.updateComplete.then(() => this.scrollIntoView());
   }
 
   /** Does one action, as a link writes it. */

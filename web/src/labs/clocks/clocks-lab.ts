@@ -22,7 +22,7 @@ import { takeaway } from '../../ui/takeaway.ts';
 import { SteppedElement } from '../../ui/stepped-element.ts';
 import { type ClocksText, clocksTexts } from './words.en.ts';
 import { besidePanel } from './beside-panel.ts';
-import { choiceOf, clockSetBack, decisions, lostEdits } from './decisions.ts';
+import { choiceOf, clockSetBack, decisions, lostEdits, oneSecondBehind } from './decisions.ts';
 import { durationsPanel } from './durations-panel.ts';
 import { matrixPanel } from './matrix-panel.ts';
 import { movesPanel } from './moves-panel.ts';
@@ -41,7 +41,7 @@ type Scenario = keyof typeof scenarios;
 const FIX: Policy = 'version-compare-and-set';
 
 /** Only the decision's runs, and those that continue the scene with the slider, open in the overview. */
-const opensStepwise = (link: string): boolean => !link.startsWith(beforeAccident) && !choiceOf(link);
+const opensStepwise = (link: string): boolean => !link.startsWith(beforeAccident) && link !== oneSecondBehind && !choiceOf(link);
 
 /** A loss is shown for longer. Step 1 has nothing to replay. */
 const durationsOf = (screen: ScreenView): number[] =>

@@ -19,7 +19,7 @@ export const words = {
       sync: {
         label: 'Sync the clocks more tightly',
         verdict: 'Better.',
-        why: ({ lost }: Edits) => `B’s first edit is saved, but only because it came later than any remaining skew. Of the two edits at once, ${lost} is still lost.`,
+        why: ({ lost }: Edits) => `B’s first edit is saved, but only because the gap since A’s is longer than any remaining skew. Of the two edits at once, ${lost} is still lost.`,
       },
       sequence: {
         label: 'Number the writes; the higher number wins',
@@ -47,7 +47,7 @@ export const words = {
   },
   edits: {
     headline: 'Edits silently lost',
-    together: 'Both edit at once',
+    together: 'Both read the same price, and edit at once',
     saved: 'Saved',
     lost: (cause: string) => `Silently lost: ${cause}`,
     looksOlder: 'looks older',

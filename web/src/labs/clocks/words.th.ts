@@ -39,7 +39,7 @@ export const words: ClocksText = {
   },
   edits: {
     headline: 'ค่าที่หายเงียบ ๆ',
-    together: 'ทั้งคู่แก้พร้อมกัน',
+    together: 'ทั้งคู่อ่านราคาเดียวกัน แล้วแก้พร้อมกัน',
     saved: 'บันทึกแล้ว',
     lost: (cause) => `ถูกทิ้ง เพราะ ${cause}`,
     looksOlder: 'timestamp เก่ากว่า',

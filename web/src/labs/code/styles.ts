@@ -141,7 +141,7 @@ const layout = css`
   }
   .growing .seq-actors {
     position: sticky;
-    top: -0.5rem;
+    top: var(--actors-top, -0.5rem);
     z-index: 1;
   }
   .sequence small {
@@ -304,12 +304,11 @@ const layout = css`
           align-items: center;
         }
         & .played-run {
+          /* Inherited, because the trace is a container of its own, where this query does not hold. */
+          --actors-top: 0;
           position: relative;
           min-height: 6rem;
           overflow-y: auto;
-        }
-        & .seq-actors {
-          top: 0;
         }
       }
     }

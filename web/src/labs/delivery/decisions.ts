@@ -15,3 +15,6 @@ export const crash: Decision = {
 };
 
 export const decisions = [crash];
+
+/** Released as the link of `together`. It is one of that option's crash points, so it still opens in the decision. */
+export const crashBeforeCommit = '1.delivery.s4~x~s6...one-transaction';

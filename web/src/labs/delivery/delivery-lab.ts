@@ -14,7 +14,7 @@ import { describeOmissions, isRefusal } from '../../ui/omitted/omitted.ts';
 import type { Menu } from '../../ui/picker.ts';
 import { takeaway } from '../../ui/takeaway.ts';
 import { CrashDecision } from './decision/crash-decision.ts';
-import { crash, decisions } from './decisions.ts';
+import { crash, crashBeforeCommit, decisions } from './decisions.ts';
 import { DeliveryEngine, fresh } from './delivery-client.ts';
 import { comparisonGuidance, FIRST_STRATEGY, openComparison } from './experiment/comparison.ts';
 import { type Guidance, guidedDock, runGuidance } from './experiment/guided-run.ts';
@@ -85,7 +85,7 @@ export class DeliveryLabElement extends LabShell {
     if ((!this.limits && this.#topics.open(link)) || !core.engine) return;
     if (link === '' || link === 'crash') this.#decision.begin(link);
     else if (link === 'two-workers') workers.begin();
-    else if (!this.limits && !this.predicting && choiceAt(decisions, link)) this.#decision.open(link);
+    else if (!this.limits && !this.predicting && (choiceAt(decisions, link) || link === crashBeforeCommit)) this.#decision.open(link);
     else this.#openLink(link === 'agent' ? beforeAccident : link);
     if (mode.name !== 'decision' && this.#session.mode.name === 'decision') this.isExperimentOpen = false;
   }

@@ -143,7 +143,7 @@ export const words = {
   } satisfies Record<GuidedScene, { seen: ((figures: Figures) => string)[]; presses: string[] }>,
   takeaway: {
     summary:
-      'Leader election picks one replica to run the job, and a fencing token rejects an old leader that resumes after its lease expires. Neither stops a new leader from repeating work that was done but not recorded, so make the job idempotent too.',
+      'Leader election picks one replica to run the job, and a fencing token rejects an old leader once the new one has written. Neither stops a new leader from repeating work that was done but not recorded, so make the job idempotent too.',
     more: 'An idempotent email job needs a provider that honors an idempotency key; without one, a crash can duplicate or lose the email. Then choose an overrun policy for slow runs, and add jitter to spread the load.',
     systems: {
       PostgreSQL: 'pg_try_advisory_lock admits one replica at a time, but a late one can take the released lock and repeat the job, so record finished runs and skip them. Unlike a lease, the lock lasts until it is released or the session ends. A UNIQUE constraint deduplicates only writes in the same transaction, not an external call.',

@@ -121,7 +121,7 @@ export const words: PeriodicText = {
   },
   takeaway: {
     summary:
-      'Leader election เลือก replica ตัวเดียวให้รัน job ส่วน fencing token ใช้ปฏิเสธ leader ตัวเก่าที่กลับมาหลัง lease หมดอายุ แต่ตัวใหม่ยังอาจทำซ้ำงานที่ทำแล้วแต่ยังไม่ได้บันทึก จึงต้องทำให้ job idempotent ด้วย',
+      'Leader election เลือก replica ตัวเดียวให้รัน job ส่วน fencing token ใช้ปฏิเสธ leader ตัวเก่าที่กลับมาหลังจากตัวใหม่เขียนไปแล้ว แต่ตัวใหม่ยังอาจทำซ้ำงานที่ทำแล้วแต่ยังไม่ได้บันทึก จึงต้องทำให้ job idempotent ด้วย',
     more: 'ถ้าจะให้งานอีเมล idempotent ผู้ให้บริการต้องรองรับ idempotency key ไม่เช่นนั้น crash อาจทำให้อีเมลซ้ำหรือหาย จากนั้นกำหนด overrun policy สำหรับรอบที่รันนาน และเพิ่ม jitter เพื่อกระจายโหลด',
     systems: {
       PostgreSQL: 'pg_try_advisory_lock ให้ replica รันได้ทีละตัว แต่ตัวที่มาช้าอาจได้ lock ที่ปลดแล้วและรันซ้ำ จึงต้องบันทึกและข้ามรอบที่เสร็จแล้ว ตัว lock ไม่หมดอายุเองแบบ lease แต่อยู่จนกว่าจะปลดหรือจบ session ส่วน UNIQUE constraint กันซ้ำได้เฉพาะการเขียนใน transaction เดียวกัน ไม่ครอบคลุมการเรียกระบบภายนอก',

@@ -20,13 +20,13 @@ export const decisionPictureStyles = css`
     padding-inline: var(--space-2);
     font-size: clamp(var(--text-sm), 2cqi, 0.875rem);
   }
-  .events > details > summary {
+  .query summary {
     width: fit-content;
     font-size: var(--text-sm);
     font-weight: 600;
     color: var(--focus);
   }
-  .events .sql {
+  .query .sql {
     padding: var(--space-1) var(--space-2);
     background: var(--page);
     border-radius: var(--radius-control);
@@ -80,7 +80,7 @@ export function decisionPicture(
     ...view.rows.map((_, timer): Actor => ({ name: words.timer(timer + 1), cast: 'database' })),
   ];
   const query = () =>
-    html`<div class="card"><details><summary>${words.sql}</summary>${decisionQuery(view, unfixed[0]?.screen.view ?? view, words)}</details></div>`;
+    html`<div class="card query"><details><summary>${words.sql}</summary>${decisionQuery(view, unfixed[0]?.screen.view ?? view, words)}</details></div>`;
   return html`<div class="card events" ?data-playing=${player.isPlaying} @click=${player.onTap}>
     ${headline(figure, text, player)} ${eventTable(words.picture, actors, rows, played.length)}
     ${points.length > 0 ? step.crashPoints(choice, points.slice(0, OFFERED_CRASHES)) : nothing}

@@ -40,9 +40,10 @@ export const words = {
       ask: 'Can you lose a timer? Choose where the worker crashes.',
       harmless: ({ hadClaimed }) => (hadClaimed ? crashPoint.late : crashPoint.early),
     },
-    failure: ({ lost }) => `The worker crashed with ${counted(lost, 'timer')} claimed but not fired. After the restart, nothing fires ${lost === 1 ? 'it' : 'them'}.`,
+    failure: () => 'The worker crashed between claiming a timer and firing it. After the restart, nothing fires that timer.',
     question: 'What fires them all, wherever it crashes?',
-    result: ({ lost }) => crashPoint.lost(lost),
+    // The options crash at different points, so their counts cannot be compared.
+    result: ({ lost }) => (lost > 0 ? 'Still lost' : 'None lost'),
     options: {
       reclaim: {
         label: 'Also poll for old claims',
@@ -96,7 +97,7 @@ export const words = {
   },
   takeaway: {
     summary:
-      'Claim work with a lease, and make the polling query reclaim expired leases. A crash before DONE or a slow worker then runs a job twice, so make each job idempotent, and renew the lease during long ones.',
+      'Claim work with a lease, and make the polling query reclaim expired leases. A crash before DONE or a slow worker can then run a job twice, so make each job idempotent, and renew the lease during long ones.',
     more: 'A unique constraint covers a write to the same database, and an external call needs an idempotency key. Limit attempts, then move the job to a DLQ. When polling cannot keep up, partition the table by time bucket, or use a delay queue or a durable execution engine.',
     systems: {
       PostgreSQL: 'FOR UPDATE SKIP LOCKED lets workers claim different rows. The lock ends at commit, so save the lease’s expiry in the same transaction, and poll for expired leases too.',

@@ -29,9 +29,9 @@ export const words: TimersText = {
       ask: 'ลองทำให้ timer หาย: จะให้ worker ล่มตอนไหน?',
       harmless: ({ hadClaimed }) => (hadClaimed ? crashPoint.late : crashPoint.early),
     },
-    failure: ({ lost }) => `Worker ล่มตอนที่ claim ไว้แล้วแต่ยังไม่ได้ส่ง timer ${lost} ตัว\nถึงจะ restart ก็ไม่มีใครหยิบมาส่งอีกเลย`,
+    failure: () => 'Worker ล่มหลังจอง timer ไว้ แต่ยังไม่ทันได้ส่ง\nถึงจะ restart ก็ไม่มีใครหยิบมาส่งอีกเลย',
     question: 'ทำอย่างไรให้ส่งครบ ไม่ว่าจะ crash ตอนไหน?',
-    result: ({ lost }) => crashPoint.lost(lost),
+    result: ({ lost }) => (lost > 0 ? 'ยังหาย' : 'ไม่หาย'),
     options: {
       reclaim: {
         label: 'ให้ poll หยิบแถวที่จองค้างนานมาทำใหม่',
@@ -85,7 +85,7 @@ export const words: TimersText = {
   },
   takeaway: {
     summary:
-      'ให้ worker จองงานพร้อม lease และ poll แถวที่ lease หมดอายุด้วย\nถ้า worker ล่มก่อน DONE หรือแค่ทำงานช้า งานจะรันสองรอบ\nเราต้องทำให้งาน idempotent และต่ออายุ lease ระหว่างรันงานที่นาน',
+      'ให้ worker จองงานพร้อม lease และ poll แถวที่ lease หมดอายุด้วย\nถ้า worker ล่มก่อน DONE หรือแค่ทำงานช้า งานอาจรันสองรอบ\nเราต้องทำให้งาน idempotent และต่ออายุ lease ระหว่างรันงานที่นาน',
     more: 'Unique constraint กันได้เฉพาะการเขียนในฐานข้อมูลเดียวกัน ถ้าเรียกระบบภายนอกต้องใช้ idempotency key นอกจากนี้ให้จำกัดจำนวน retry แล้วย้ายงานที่ retry ครบแล้วเข้า DLQ ส่วนกรณีที่ poll ตามไม่ทัน ให้แบ่งตารางตามช่วงเวลา (time bucket) หรือใช้ delay queue หรือ durable execution engine',
     systems: {
       PostgreSQL: 'FOR UPDATE SKIP LOCKED ทำให้ worker แต่ละตัวได้คนละแถว แต่ lock จะปลดเมื่อ commit จึงต้องบันทึกเวลาหมดอายุของ lease ใน transaction เดียวกัน และ poll หางานที่ lease หมดอายุด้วย',

@@ -50,7 +50,7 @@ export const words = {
         producer: { label: 'Fix the producer, then redrive', why: 'A redrive sends the same body, which still has no address.' },
         publish: {
           label: 'Have the producer send a new message',
-          why: 'A different body is a new request, so the producer sends it and you archive the old one.',
+          why: 'A different body is a new request, so the fixed producer sends it and you archive the old one.',
         },
       },
     },
@@ -110,7 +110,7 @@ export const words = {
     'welcome-email': {
       story:
         'Inside one Kafka transaction, a consumer sends a welcome email, writes a “member added” event and commits its offset. It crashes just before the commit, restarts, and then succeeds. Readers use read_committed.',
-      question: 'What happens twice?',
+      question: 'What arrives twice?',
       options: {
         nothing: { label: 'Nothing', why: 'Aborting a Kafka transaction cannot take back an email that was sent.' },
         email: { label: 'Only the email', why: 'The transaction covers only Kafka, so the email needs its own idempotency key.' },

@@ -44,7 +44,10 @@ export const words: ReviewText = {
       options: {
         consumer: { label: 'แก้ consumer แล้ว redrive', why: 'consumer ปฏิเสธถูกแล้ว และไม่มีทางรู้ที่อยู่' },
         producer: { label: 'แก้ producer แล้ว redrive', why: 'การ redrive ส่ง body เดิม ซึ่งยังไม่มีที่อยู่' },
-        publish: { label: 'ให้ producer สร้างข้อความใหม่แล้วส่ง', why: 'body ที่ต่างไปถือเป็น request ใหม่ จึงให้ producer ส่งใหม่ แล้ว archive ข้อความเดิม' },
+        publish: {
+          label: 'ให้ producer สร้างข้อความใหม่แล้วส่ง',
+          why: 'body ที่ต่างไปถือเป็น request ใหม่ จึงให้ producer ที่แก้แล้วส่งใหม่ แล้ว archive ข้อความเดิม',
+        },
       },
     },
     gift: {
@@ -100,7 +103,7 @@ export const words: ReviewText = {
     'welcome-email': {
       story:
         'ใน Kafka transaction เดียวกัน ตัว consumer ส่งอีเมลต้อนรับ เขียน event “เพิ่มสมาชิก” และ commit offset แต่เกิด crash ก่อน commit พอเริ่มใหม่ก็ทำสำเร็จ ฝั่งที่อ่าน event ใช้ read_committed',
-      question: 'อะไรเกิดขึ้นสองครั้ง?',
+      question: 'อะไรไปถึงผู้รับสองครั้ง?',
       options: {
         nothing: { label: 'ไม่มีอะไรซ้ำ', why: 'การ abort transaction ของ Kafka เรียกอีเมลที่ส่งไปแล้วคืนไม่ได้' },
         email: { label: 'เฉพาะอีเมล', why: 'transaction ครอบคลุมแค่ Kafka อีเมลต้องมี idempotency key ของตัวเอง' },

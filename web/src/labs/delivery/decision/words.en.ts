@@ -34,7 +34,7 @@ export const words = {
         why: ({ balance }: Balance) => `This is at-most-once: no duplicates, but a crash after the ack leaves ${balance} for good.`,
       },
       remember: {
-        label: 'Pay, then remember the message ID',
+        label: 'Pay, then remember the payment’s ID',
         verdict: 'A gap remains.',
         why: ({ balance }: Balance) => `It skips most duplicates, but a crash between the two writes still gives ${balance}.`,
       },

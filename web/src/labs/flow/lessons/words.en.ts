@@ -170,7 +170,7 @@ export const lessons: Lessons = {
     setup: 'After a two-hour outage, most of the backlog is stale one-time codes and notifications.',
     worlds: ['Process everything', 'Skip expired messages'],
     summary:
-      'Kafka counts consumer lag in messages, but alert on the age of the oldest waiting one. To catch up, give each message type a time to live (TTL). Acknowledge and count expired messages without processing them, so that useful work catches up sooner. A payment request can go stale too: hold it and ask the customer again. A ledger event records money that has already moved, so it must be processed however late it is.',
+      'Kafka counts consumer lag in messages. Alert on the age of the oldest waiting one instead. To catch up, give each message type a time to live (TTL). Acknowledge and count expired messages without processing them, so that useful work catches up sooner. A payment request can go stale too: hold it and ask the customer again. A ledger event records money that has already moved, so it must be processed however late it is.',
     systems: {
       Kafka:
         'In a share group (Kafka 4.2), several consumers can read one partition. Adding consumers then helps, but messages are no longer processed in order.',

@@ -69,7 +69,7 @@ function traffic({ snapshots, index, setting }: SceneFrame, field: 'attempts' | 
 
 function results({ census, late }: State, { words: { storm }, units }: SceneFrame): TemplateResult[] {
   const rows = [
-    ['done', census.done, 'good'],
+    ['done', census.done - late, 'good'],
     ['late', late, 'bad'],
     ['dead', census.dead, 'bad'],
   ] as const;

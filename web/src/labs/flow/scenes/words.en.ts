@@ -24,7 +24,7 @@ export const words = {
     waiting: 'To retry',
     overloaded: 'refusing',
     normal: 'accepting',
-    done: 'Done',
+    done: 'On time',
     late: 'Done late',
     dead: 'Gave up',
     peak: (calls: string) => `Calls per second, peaking at ${calls}`,

@@ -23,7 +23,7 @@ export const words: SceneText = {
     waiting: 'รอ retry',
     overloaded: 'เกินลิมิต',
     normal: 'รับไหว',
-    done: 'สำเร็จ',
+    done: 'เสร็จทัน',
     late: 'เสร็จแต่ช้า',
     dead: 'ล้มเหลว',
     peak: (calls) => `จำนวน request ต่อวินาที พุ่งถึง ${calls}`,

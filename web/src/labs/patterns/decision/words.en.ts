@@ -65,7 +65,7 @@ export const decisions = {
           label: 'Compare versions on write',
           verdict: 'This is a version guard.',
           why: ({ version }: Facts) =>
-            `Only a newer version is written, so ${city(version)} stays, with no table. It suits messages that carry the whole new state.`,
+            `Only a newer version is written, so ${city(version)} stays, with no table of IDs. It suits messages that carry the whole new state.`,
         },
       },
     },

@@ -62,7 +62,8 @@ export const decisions: Shape<typeof english> = {
         guard: {
           label: 'เทียบ version ตอนเขียน',
           verdict: 'วิธีนี้เรียกว่า version guard:',
-          why: ({ version }) => `เราเขียนเฉพาะ version ที่ใหม่กว่า ที่อยู่เลยยังเป็น${city(version)} โดยไม่ต้องมีตาราง\nเหมาะกับข้อความที่มีข้อมูลล่าสุดครบทุกฟิลด์`,
+          why: ({ version }) =>
+            `เราเขียนเฉพาะ version ที่ใหม่กว่า ที่อยู่เลยยังเป็น${city(version)} โดยไม่ต้องมีตาราง ID\nเหมาะกับข้อความที่มีข้อมูลล่าสุดครบทุกฟิลด์`,
         },
       },
     },

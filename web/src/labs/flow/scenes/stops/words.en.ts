@@ -26,9 +26,9 @@ const storm: StopWords<StormFacts> = {
   result: ({ unconfirmed }) => count(unconfirmed),
   options: {
     double: {
-      label: 'Exactly double each wait',
+      label: 'Double each wait, up to a minute',
       verdict: 'Worse.',
-      why: () => 'The API gets fewer waves, but the orders still retry together, and it is almost idle in between.',
+      why: () => 'The API gets fewer waves, but the orders still retry together, and its spare capacity between the waves goes unused.',
     },
     randomize: {
       label: 'Randomize each wait',

@@ -17,9 +17,9 @@ export const words: StopText = {
     result: ({ unconfirmed }) => count(unconfirmed),
     options: {
       double: {
-        label: 'รอนานขึ้นสองเท่าพอดีทุกครั้ง',
+        label: 'รอนานขึ้นทีละสองเท่า สูงสุด 1 นาที',
         verdict: 'แย่ลง:',
-        why: () => 'ทุกออเดอร์ยัง retry พร้อมกันเป็นระลอก\nระหว่างระลอก API กลับแทบไม่มีงาน',
+        why: () => 'ทุกออเดอร์ยัง retry พร้อมกันเป็นระลอก\nระหว่างระลอก API ยังรับได้อีก แต่ไม่มีใคร retry',
       },
       randomize: {
         label: 'สุ่มเวลารอทุกครั้ง',
