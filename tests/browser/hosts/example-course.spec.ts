@@ -129,7 +129,7 @@ async function takeCourse(page: Evaluate, frame: Evaluate): Promise<void> {
   await test.step('the sandboxed frame loads its lab and fits it', async () => {
     await page(`document.querySelector('iframe').scrollIntoView()`);
     await timers.click('[data-cause="2"]');
-    await timers.shows(timersTexts.en.decision.failure({ lost: 2, hadClaimed: true }));
+    await timers.shows(timersTexts.en.decision.failure());
     await timers.click('[data-option=standby]');
     await timers.shows(timersTexts.en.decision.options.standby.verdict);
     expect(await frame('origin')).toBe('null');
