@@ -16,7 +16,7 @@ for (const language of ['th', 'en'] as const) {
         await opened(task);
         await action(page, 'check').click();
         await expect(page.locator('.verdict')).toHaveAttribute('data-verdict', 'failed');
-        for (const part of ['.task-title', '.editor', '.verdict', '.failing-run > .changed', '.sequence li >> nth=-1'])
+        for (const part of ['.task-title', '.editor', '.verdict', '.failing-run > .changed', '.seq-actors', '.sequence li >> nth=-1'])
           await expect(page.locator(part), `${part} of ${task}`).toBeInViewport({ ratio: 0.99 });
       }
     });

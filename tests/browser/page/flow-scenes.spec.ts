@@ -28,7 +28,7 @@ test('each retry policy leaves as many orders unconfirmed as its sentence says',
     };
   await expectOptions(page, retryStorm, {
     failure: { figure: '1,328', says: 'about 2,100 orders at once to an API that takes 150 a second', more: showsWaves('1,038', '290', 8) },
-    double: { figure: '1,696', says: 'fewer waves', result: '1,696', more: showsWaves('992', '704', 4) },
+    double: { figure: '1,696', says: 'waves are further apart', result: '1,696', more: showsWaves('992', '704', 4) },
     immediate: {
       figure: '1,888',
       says: '1,888 orders use up all 8 attempts',
@@ -51,7 +51,7 @@ test('each way to watch the DLQ leaves an order unseen for as long as its senten
     },
     daily: {
       figure: '21 h',
-      says: 'up to 21 hours',
+      says: 'longest wait is 21 hours',
       result: '21 h',
       more: shows(page, {}, { '.waits [data-tone=bad]': 1, '[data-count=pages]': 0 }),
     },
@@ -68,11 +68,11 @@ test('each broker still has the orders that its sentence says', async ({ page, o
   const reports = (read: string, missing: string, cells: number) => shows(page, { read, missing }, { '.kept': cells, '.read': cells });
   await expectOptions(page, queueOrLog, {
     failure: { figure: '7,372', says: 'finds 0 of 7,372', more: reports('0', '7,372', 0) },
-    queue: { figure: '7,372', says: 'No change', result: '7,372', more: reports('0', '7,372', 0) },
+    queue: { figure: '7,372', says: 'No change', result: '7,372 missing', more: reports('0', '7,372', 0) },
     shortLog: {
       figure: '3,011',
       says: '3,011 are gone',
-      result: '3,011',
+      result: '3,011 missing',
       more: async () => {
         await reports('4,361', '3,011', 18)();
         await shows(page, { deleted: '3,011', stored: '4,361' })();

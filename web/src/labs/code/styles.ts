@@ -143,6 +143,8 @@ const layout = css`
     position: sticky;
     top: var(--actors-top, -0.5rem);
     z-index: 1;
+    /* Shows that earlier steps scroll beneath. */
+    box-shadow: 0 6px 5px -5px var(--ink-soft);
   }
   .sequence small {
     color: var(--ink-soft);

@@ -23,7 +23,7 @@ export const words = {
   checks: 'Guarantees',
   next: 'next',
   ran: (times: number) => (times === 1 ? 'ran once' : `ran ${times} times`),
-  holds: 'Holds in every run',
+  holds: 'Holds in this model',
   broken: 'Broken in this run',
   canFail: 'Can fail: show how',
   showFailure: 'Show the failure',

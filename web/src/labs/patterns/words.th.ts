@@ -20,7 +20,7 @@ export const words: PatternsText = {
   checks: 'การรับประกัน',
   next: 'ถัดไป',
   ran: (times) => `ทำแล้ว ${times} ครั้ง`,
-  holds: 'ถูกต้องทุกกรณี',
+  holds: 'ถูกต้องในแบบจำลองนี้',
   broken: 'พลาดในรอบนี้',
   canFail: 'ยังพลาดได้: ดูว่าพลาดอย่างไร',
   showFailure: 'ดูปัญหา',

@@ -72,7 +72,7 @@ export const words = {
           label: 'Check a lease number on writes',
           verdict: 'This is a fencing token.',
           isPartial: true,
-          why: () => 'Each new leader gets a higher number, and billing rejects a number below the newest. It has a gap: try “Late freeze”.',
+          why: () => 'Each new leader gets a higher number, and billing rejects a number below the highest it has seen. It has a gap: try “Late freeze”.',
         },
       },
     } satisfies DecisionWords<Invoices>,

@@ -53,7 +53,7 @@ export const words = {
       standby: {
         label: 'Add a standby worker to claim timers',
         verdict: 'No help.',
-        why: ({ lost }) => `The standby also polls only for PENDING rows, so ${lost} timers stay CLAIMED.`,
+        why: ({ lost }) => `With a crash right after the claim, ${lost} timers stay CLAIMED: the standby also polls only for PENDING rows.`,
       },
       done: {
         label: 'Mark each row DONE before sending',

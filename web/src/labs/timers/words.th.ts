@@ -41,7 +41,7 @@ export const words: TimersText = {
       standby: {
         label: 'เพิ่ม worker สำรองมาช่วย claim timer',
         verdict: 'ไม่ช่วย:',
-        why: ({ lost }) => `ตัวสำรองก็ poll เฉพาะแถว PENDING เหมือนกัน ทั้ง ${lost} ตัวเลยค้างเป็น CLAIMED`,
+        why: ({ lost }) => `ถ้าล่มทันทีหลังจอง ทั้ง ${lost} ตัวจะค้างเป็น CLAIMED เพราะตัวสำรองก็ poll เฉพาะแถว PENDING`,
       },
       done: {
         label: 'บันทึกแถวเป็น DONE ก่อนส่ง',

@@ -14,7 +14,7 @@ export const words = {
   showResult: 'See your result',
   score: (right: number, total: number) => `${right} of ${total} right on the first attempt`,
   noMisses: 'You have no questions left to retry.',
-  later: 'Revisit the stops of your misses. The Learn page offers these questions again when you come back.',
+  later: 'Revisit the stops for the questions that you missed. The Learn page offers these questions again when you come back.',
   revisit: 'Revisit',
   retry: (count: number) => (count === 1 ? 'Retry the question that you missed' : `Retry the ${count} questions that you missed`),
   questions: {
@@ -50,7 +50,7 @@ export const words = {
         producer: { label: 'Fix the producer, then redrive', why: 'A redrive sends the same body, which still has no address.' },
         publish: {
           label: 'Have the producer send a new message',
-          why: 'A different body is a new request, so the fixed producer sends it and you archive the old one.',
+          why: 'A redrive cannot add the address, so the fixed producer sends a new message, and you archive the old one.',
         },
       },
     },
@@ -109,7 +109,7 @@ export const words = {
     },
     'welcome-email': {
       story:
-        'Inside one Kafka transaction, a consumer sends a welcome email, writes a “member added” event and commits its offset. It crashes just before the commit, restarts, and then succeeds. Readers use read_committed.',
+        'Inside one Kafka transaction, a consumer sends a welcome email, writes a “member added” event and commits its offset. It crashes just before the commit, restarts, and then succeeds. Downstream consumers use read_committed.',
       question: 'What arrives twice?',
       options: {
         nothing: { label: 'Nothing', why: 'Aborting a Kafka transaction cannot take back an email that was sent.' },

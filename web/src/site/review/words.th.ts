@@ -46,7 +46,7 @@ export const words: ReviewText = {
         producer: { label: 'แก้ producer แล้ว redrive', why: 'การ redrive ส่ง body เดิม ซึ่งยังไม่มีที่อยู่' },
         publish: {
           label: 'ให้ producer สร้างข้อความใหม่แล้วส่ง',
-          why: 'body ที่ต่างไปถือเป็น request ใหม่ จึงให้ producer ที่แก้แล้วส่งใหม่ แล้ว archive ข้อความเดิม',
+          why: 'การ redrive เติมที่อยู่ให้ไม่ได้ จึงให้ producer ที่แก้แล้วส่งใหม่ แล้ว archive ข้อความเดิม',
         },
       },
     },

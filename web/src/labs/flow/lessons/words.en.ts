@@ -205,7 +205,7 @@ export const lessons: Lessons = {
       'Alert when a quiet DLQ grows; do not wait for a threshold. A busier DLQ should open a ticket instead, and page on the age of its oldest message.',
     more: 'An alarm on the message count (depth) above zero also works, but only until you hold a message. A CloudWatch alarm notifies only when its state changes, and a held message keeps it in ALARM. An unmonitored DLQ is silent data loss, so give the queue an owner and a runbook. If the alert fires often, fix the cause instead of raising the threshold.',
     systems: {
-      SQS: 'Set a CloudWatch alarm on the metric math DIFF(m1) > 0, where m1 is the DLQ’s ApproximateNumberOfMessagesVisible. A removal in the same period can hide an arrival. Do not use NumberOfMessagesSent: it does not count automatic moves to a DLQ.',
+      SQS: 'Set a CloudWatch alarm on the metric math DIFF(m1) > 0, where m1 is the DLQ’s ApproximateNumberOfMessagesVisible. A removal in the same period can hide an arrival. An empty, unused queue stops reporting after six hours, and DIFF then has no earlier value, so also alarm on m1 > 0. Do not use NumberOfMessagesSent: it does not count automatic moves to a DLQ.',
       RabbitMQ: 'With per-queue metrics in Prometheus, alert on delta(rabbitmq_queue_messages{queue="orders-dlq"}[5m]) > 0.',
     },
   },

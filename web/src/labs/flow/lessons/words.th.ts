@@ -193,7 +193,7 @@ export const lessons: Lessons = {
       'ถ้านาน ๆ ครั้งจึงมีข้อความเข้า DLQ ให้ตั้ง alert ตั้งแต่ข้อความแรก\nถ้าเข้าบ่อยกว่านี้ ให้เปิด ticket แทน และเรียก on-call เมื่อข้อความเก่าสุดรอนานเกินกำหนด',
     more: 'จะเตือนเมื่อจำนวนที่ค้าง (depth) มากกว่า 0 ก็ได้ แต่พอมีข้อความที่ Hold ค้างไว้ จะไม่เตือนอีก เพราะ CloudWatch alarm เตือนเฉพาะตอนที่สถานะเปลี่ยน และข้อความที่ Hold ไว้ทำให้สถานะค้างที่ ALARM ส่วน DLQ ที่ไม่มีใครดูเท่ากับข้อมูลหายโดยไม่รู้ตัว จึงต้องกำหนดผู้รับผิดชอบพร้อม runbook ถ้า alert เตือนบ่อย ให้แก้ต้นเหตุแทนการขยับเกณฑ์ขึ้น',
     systems: {
-      SQS: 'ตั้ง CloudWatch alarm ด้วย metric math DIFF(m1) > 0 โดย m1 คือ ApproximateNumberOfMessagesVisible ของ DLQ ถ้ามีการลบข้อความในช่วงเดียวกัน อาจมองไม่เห็นข้อความที่เข้ามาใหม่ และอย่าใช้ NumberOfMessagesSent เพราะไม่นับข้อความที่ย้ายเข้า DLQ โดยอัตโนมัติ',
+      SQS: 'ตั้ง CloudWatch alarm ด้วย metric math DIFF(m1) > 0 โดย m1 คือ ApproximateNumberOfMessagesVisible ของ DLQ ถ้ามีการลบข้อความในช่วงเดียวกัน อาจมองไม่เห็นข้อความที่เข้ามาใหม่ ส่วนคิวที่ว่างและไม่มีใครใช้เกิน 6 ชั่วโมงจะหยุดส่ง metric ทำให้ DIFF ไม่มีค่าก่อนหน้าให้เทียบ จึงควรตั้ง alarm ที่ m1 > 0 ไว้ด้วย และอย่าใช้ NumberOfMessagesSent เพราะไม่นับข้อความที่ย้ายเข้า DLQ โดยอัตโนมัติ',
       RabbitMQ: 'เปิด metric รายคิวใน Prometheus แล้วตั้ง alert ที่ delta(rabbitmq_queue_messages{queue="orders-dlq"}[5m]) > 0',
     },
   },

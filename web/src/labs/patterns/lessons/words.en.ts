@@ -37,7 +37,7 @@ export const lessons: Record<PatternName, Lesson> = {
     takeaway: {
       summary:
         'After a retry or a redrive, an old message can arrive late for the first time, and no table of IDs stops it. If each message carries the whole new state, write it only when its version is newer.',
-      more: 'A deduplication table suits any write, including “add ฿100”, but it grows, and a pruned ID protects nothing. Neither a table nor a version guard covers an external call: that needs an idempotency key that the provider honors.',
+      more: 'A deduplication table stops duplicates of any write, including “add ฿100”, but it grows, and a pruned ID protects nothing. Neither a table nor a version guard covers an external call: that needs an idempotency key that the provider honors.',
       systems: {
         PostgreSQL:
           'INSERT INTO t … ON CONFLICT (id) DO UPDATE … WHERE t.version < EXCLUDED.version updates the row only if the message is newer.',

@@ -21,7 +21,7 @@ export const lessons: Record<PatternName, Lesson> = {
     takeaway: {
       summary:
         'หลัง retry หรือ redrive ข้อความเก่าอาจเพิ่งมาถึงเป็นครั้งแรก ซึ่งตาราง ID กันไม่ได้ ถ้าแต่ละข้อความมีข้อมูลล่าสุดครบทุกฟิลด์ ให้เขียนเฉพาะเมื่อ version ใหม่กว่า',
-      more: 'ตาราง deduplication ใช้ได้กับการเขียนทุกแบบ รวมถึง “เพิ่ม ฿100” แต่ตารางจะโต และ ID ที่ลบไปแล้วป้องกันอะไรไม่ได้ ทั้งตารางและ version guard ไม่ครอบคลุมการเรียกระบบภายนอก ซึ่งต้องใช้ idempotency key ที่ผู้ให้บริการรองรับ',
+      more: 'ตาราง deduplication กันข้อความซ้ำได้กับการเขียนทุกแบบ รวมถึง “เพิ่ม ฿100” แต่ตารางจะโต และ ID ที่ลบไปแล้วป้องกันอะไรไม่ได้ ทั้งตารางและ version guard ไม่ครอบคลุมการเรียกระบบภายนอก ซึ่งต้องใช้ idempotency key ที่ผู้ให้บริการรองรับ',
       systems: {
         PostgreSQL: 'INSERT INTO t … ON CONFLICT (id) DO UPDATE … WHERE t.version < EXCLUDED.version จะแก้แถวก็ต่อเมื่อข้อความมี version ใหม่กว่า',
         Stripe: 'idempotency key อาจถูกลบเมื่ออายุครบ 24 ชั่วโมง จึงกันข้อความซ้ำที่มาช้ากว่านั้นไม่ได้',

@@ -28,7 +28,7 @@ const storm: StopWords<StormFacts> = {
     double: {
       label: 'Double each wait, up to a minute',
       verdict: 'Worse.',
-      why: () => 'The API gets fewer waves, but the orders still retry together, and its spare capacity between the waves goes unused.',
+      why: () => 'The orders still retry together. The waves are further apart, and the API’s spare capacity between them goes unused.',
     },
     randomize: {
       label: 'Randomize each wait',
@@ -68,7 +68,8 @@ const monitoring: StopWords<MonitoringFacts> = {
     daily: {
       label: 'Review the DLQ every morning',
       verdict: 'Better, but too slow.',
-      why: ({ longestHours }) => `An order that fails after the review waits for the next one, up to ${longestHours} hours.`,
+      why: ({ longestHours }) =>
+        `An order that fails after the review waits for the next one. Here the longest wait is ${longestHours} hours.`,
     },
   },
 };
@@ -85,7 +86,7 @@ const history: StopWords<HistoryFacts> = {
   failure: ({ read, orders }) =>
     `The new service finds ${count(read)} of ${count(orders)} orders. A broker offers queues or logs (append-only lists), each with a time limit (retention).`,
   question: 'Which setup would have kept all five days?',
-  result: ({ missing }) => count(missing),
+  result: ({ missing }) => `${count(missing)} missing`,
   options: {
     queue: {
       label: 'The same queue, with 14-day retention',

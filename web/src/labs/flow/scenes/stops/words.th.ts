@@ -58,7 +58,7 @@ export const words: StopText = {
       daily: {
         label: 'ให้ทีมตรวจ DLQ ทุกเช้า',
         verdict: 'ดีขึ้นแต่ยังช้า:',
-        why: ({ longestHours }) => `ออเดอร์ที่ล้มเหลวหลังรอบตรวจต้องรอเช้าวันถัดไป นานสุด ${longestHours} ชั่วโมง`,
+        why: ({ longestHours }) => `ออเดอร์ที่ล้มเหลวหลังรอบตรวจต้องรอเช้าวันถัดไป รอบนี้นานสุด ${longestHours} ชั่วโมง`,
       },
     },
   },
@@ -74,7 +74,7 @@ export const words: StopText = {
     failure: ({ read, orders }) =>
       `service ใหม่อ่านได้ ${count(read)} จาก ${count(orders)} ออเดอร์\nเราเลือกใช้ queue หรือ log (รายการที่เขียนต่อท้าย) และตั้งเวลาเก็บ (retention) ได้`,
     question: 'ถ้าใช้แบบไหนแต่แรก ออเดอร์จะอยู่ครบห้าวัน?',
-    result: ({ missing }) => count(missing),
+    result: ({ missing }) => `ขาด ${count(missing)}`,
     options: {
       queue: {
         label: 'Queue เดิม แต่ retention 14 วัน',
