@@ -119,7 +119,7 @@ export function takeaway({ screen, language }: DrillContext, { score }: Debrief)
   return html`<p class="drill-takeaway"><b>${lesson.rule}</b> ${lesson.reason} ${score.deduplicated > 0 ? words.deduplicated(score.deduplicated) : nothing}</p>`;
 }
 
-/** The harms come first. */
+/** The harms come first. The table takes the focus, so that a keyboard can scroll a debrief that has no other control. */
 export function fateTable(context: DrillContext, { fates = [] }: Debrief): TemplateResult {
   const words = debriefTexts[context.language].fates;
   const isHarm = ({ result }: Fate): boolean => HARMS.includes(result);
@@ -132,7 +132,7 @@ export function fateTable(context: DrillContext, { fates = [] }: Debrief): Templ
       <td><b class=${isHarm(fate) ? 'harm' : ''}>${isLucky ? words.lucky : words.results[fate.result]}</b></td>
     </tr>`;
   };
-  return html`<div class="card"><table class="fates">
+  return html`<div class="card"><table class="fates" tabindex="0">
     <caption>${context.screen.brief.can_resume ? words.lastWrites : words.title}</caption>
     <thead><tr>${words.columns.map((column) => html`<th scope="col">${column}</th>`)}</tr></thead>
     <tbody>${fates.toSorted((a, b) => Number(isHarm(b)) - Number(isHarm(a))).map(row)}</tbody>
