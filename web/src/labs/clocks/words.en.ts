@@ -19,7 +19,7 @@ export const words = {
       sync: {
         label: 'Sync the clocks more tightly',
         verdict: 'Better.',
-        why: ({ lost }: Edits) => `B’s first edit is saved, but only because the gap since A’s is longer than any remaining skew. Of the two edits at once, ${lost} is still lost.`,
+        why: ({ lost }: Edits) => `B’s first edit is saved only because the gap is longer than any remaining skew. Of two at once, ${lost} is still lost.`,
       },
       sequence: {
         label: 'Number the writes; the higher number wins',

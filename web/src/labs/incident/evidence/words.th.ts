@@ -114,7 +114,7 @@ export const words: EvidenceText = {
     lookupScope: 'ปุ่ม “เช็กสถานะ” ค้นได้ทุก account และทุกเวลา',
     rows: 'ข้อมูลจากผู้ให้บริการของกลุ่มนี้',
     withoutRow: (missing, operations) => (missing === operations ? 'ไม่พบรายการของกลุ่มนี้' : `ไม่พบ ${missing} จาก ${operations} รายการ`),
-    showing: (shown, rows) => `รู้ผลแล้ว ${rows} รายการ (แสดง ${shown} แถว)`,
+    showing: (shown, rows) => `มีข้อมูล ${rows} รายการ (แสดง ${shown} แถว)`,
     lastWrite: 'แต่ละแถวบอกเฉพาะ write สุดท้ายในแผนของ run',
     lookupFailed: 'เช็กสถานะไม่สำเร็จ (503): API เช็กสถานะของผู้ให้บริการล่มอยู่',
   },
