@@ -151,6 +151,7 @@ export const answersWithMistakes: Partial<Record<StopId, Answer[]>> = {
   'expired-keys': giveUp('expired-keys-7'),
   'agent-tool': after(pressing('check'), 'agent-tool'),
   'agent-v2': giveUp('agent-v2-7'),
+  // Its reference answers begin with two wrong rates.
   'flow-levels': referenceAnswers['flow-levels'] ?? [],
   'payments-v2': giveUp('payments-v2-7'),
   end: questions.map(({ right }) => ({

@@ -1,6 +1,8 @@
 // Takes a learner through one stop with the forward button and the reference answers, and counts the effort.
 import type { Page } from '@playwright/test';
+import { pageFile } from '../../web/src/core/manifest.ts';
 import type { Stop } from '../../web/src/site/path.ts';
+import { lessonPage } from '../../web/src/site/registry.ts';
 import type { Language } from '../../web/src/ui/text/language.ts';
 import { referenceAnswers } from './course-answers.ts';
 import { allDecisions, nextCause } from './decision.ts';
@@ -13,6 +15,10 @@ const NO_WAY_ON = ['hint', 'skip', 'undo', 'reset', 'share', 'others', 'systems'
 
 /** A button of the panel, or one of the picture's controls that answer a question. */
 const WAYS_ON = `:is(.dock button, [data-forward], [data-cause], .rate input, .review button):not(${NO_WAY_ON}, [aria-disabled=true], :disabled)`;
+
+export const fileOf = ({ page }: Stop, language: Language): string => (page === 'lesson' ? lessonPage(language) : pageFile(page));
+
+export const addressOf = (stop: Stop, language: Language): string => `./${fileOf(stop, language)}#${stop.entries?.[0] ?? ''}`;
 
 export interface Effort {
   words: number;

@@ -1,11 +1,9 @@
 // The whole path in the windows that learners have, and the minutes that Learn states for it.
-import { pageFile } from '../../../web/src/core/manifest.ts';
 import { path, type Stop } from '../../../web/src/site/path.ts';
-import { lessonPage } from '../../../web/src/site/registry.ts';
 import { courseTexts } from '../../../web/src/site/text/course.ts';
 import { navigationTexts } from '../../../web/src/site/text/navigation.ts';
 import { words as overview } from '../../../web/src/site/text/overview.en.ts';
-import { type Effort, walkStop } from '../course-walk.ts';
+import { type Effort, fileOf, walkStop } from '../course-walk.ts';
 import { allDecisions } from '../decision.ts';
 import { expect, listen, test, whole } from '../lab.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
@@ -75,7 +73,7 @@ for (const [language, window] of [
           const { menu } = labWords[language];
           const title = stop.id === 'lifecycle' ? `${menu.number(1)}: ${menu.first}` : navigationTexts[language].stops[stop.id];
           await expect(page.locator('.stop-bar .title > :first-child')).toHaveText(displayed(title));
-          expect(page.url()).toContain(stop.page === 'lesson' ? lessonPage(language) : pageFile(stop.page));
+          expect(page.url()).toContain(fileOf(stop, language));
           rows.push({ ...stop, ...(await walkStop(page, stop, language, (isUnchanged) => expectStopFits(page, isUnchanged))) });
         });
       }

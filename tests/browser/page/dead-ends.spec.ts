@@ -1,9 +1,7 @@
 // On a phone, a wrong answer leaves a way on in every stop. `course.spec.ts` runs the decisions' wrong options in the same way.
-import { pageFile } from '../../../web/src/core/manifest.ts';
 import { path } from '../../../web/src/site/path.ts';
-import { lessonPage } from '../../../web/src/site/registry.ts';
 import { answersWithMistakes } from '../course-answers.ts';
-import { walkStop } from '../course-walk.ts';
+import { addressOf, walkStop } from '../course-walk.ts';
 import { expect, test, whole } from '../lab.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
 
@@ -15,7 +13,7 @@ for (const stop of Object.values(path)
   test(`${stop.id} leads on after a wrong answer`, async ({ page }) => {
     const answers = answersWithMistakes[stop.id];
     expect(answers).toBeDefined();
-    await page.goto(`./${stop.page === 'lesson' ? lessonPage('th') : pageFile(stop.page)}#${stop.entries?.[0] ?? ''}`);
+    await page.goto(addressOf(stop, 'th'));
     await walkStop(page, stop, 'th', () => expectStopFits(page, true), answers);
   });
 }

@@ -1,8 +1,7 @@
 // A decision's picture keeps one size, which fills a laptop's stage, and its number stays in view in a low window.
 import type { Page } from '@playwright/test';
-import { pageFile } from '../../../web/src/core/manifest.ts';
 import { path } from '../../../web/src/site/path.ts';
-import { walkStop } from '../course-walk.ts';
+import { addressOf, walkStop } from '../course-walk.ts';
 import { expect, test, whole } from '../lab.ts';
 import { windows } from '../stop-window.ts';
 
@@ -19,8 +18,8 @@ const lowestMark = (page: Page): Promise<number> =>
 test.use({ isNew: true });
 
 for (const stop of Object.values(path).flat()) {
-  if (!stop.decisions || stop.page === 'lesson') continue;
-  const address = `./${pageFile(stop.page)}#${stop.entries?.[0] ?? ''}`;
+  if (!stop.decisions) continue;
+  const address = addressOf(stop, 'en');
 
   test(`${stop.id}: every run has the size of the first frame, and each option's fills the stage`, async ({ page }) => {
     await page.setViewportSize(windows.laptop);

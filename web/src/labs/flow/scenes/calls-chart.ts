@@ -73,9 +73,9 @@ export function callsChart({ snapshots, first, now, last, setting, words: { stor
   const deadline = sale + setting('promise');
   const hasSale = setting('burst_until') > sale && sale >= first.at && deadline <= first.at + length && deadline - sale > length / 2;
   const peak = Math.max(0, ...bars.map(total));
-  const highest = bars.find((bar) => total(bar) === peak);
-  const cut = highest && height(peak) === 100 ? highest : undefined;
-  return html`<p>${storm.peak(units.count(Math.round(peak)))}</p>
+  const peakText = units.count(Math.round(peak));
+  const cut = height(peak) === 100 ? bars.find((bar) => total(bar) === peak) : undefined;
+  return html`<p>${storm.peak(peakText)}</p>
     <div class="calls" aria-hidden="true">
       <div class="plot">
         <svg viewBox="0 -100 100 100" preserveAspectRatio="none">
@@ -83,7 +83,7 @@ export function callsChart({ snapshots, first, now, last, setting, words: { stor
           <path class="limit" d="M0 ${-height(limit)}H100" />
         </svg>
         ${[top, limit].map((calls) => html`<span class="level" .style=${`bottom: ${height(calls)}%`}>${units.count(calls)}</span>`)}
-        ${cut ? html`<b class="cut" data-tone="bad" .style=${`left: ${x(cut.until)}%`}>↑ ${storm.cut(units.count(Math.round(peak)))}</b>` : nothing}
+        ${cut ? html`<b class="cut" data-tone="bad" .style=${`left: ${x(cut.until)}%`}>↑ ${storm.cut(peakText)}</b>` : nothing}
       </div>
       <p class="ticks">
         <span .style=${`left: ${hasSale ? x(sale) : 0}%`}>${hasSale ? storm.sale : units.short(first.at)}</span>
