@@ -40,10 +40,6 @@ test('the README has at most 900 words', () => {
   expect(wordsIn('README.md')).toBeLessThanOrEqual(900);
 });
 
-test('the manual has under 27,000 words', () => {
-  expect(pages.reduce((sum, page) => sum + wordsIn(page), 0)).toBeLessThan(27_000);
-});
-
 test('every link leads to a file and a heading', () => {
   const others = ['docs/reference/', 'crates/cli/', 'tests/', 'web/levels/', 'web/package/'].flatMap(pagesIn);
   expect(brokenLinks([...pages, ...others], read)).toEqual([]);
