@@ -121,18 +121,41 @@ test.describe('with a finger', () => {
   });
 });
 
-test('a compact lab in a column of 700 px is no taller than in release 643d27d3', async ({ page }) => {
-  await page.setViewportSize(COLUMN);
-  const released = [
-    { height: 700, attributes: { lab: 'lifecycle', lang: 'th' } },
-    { height: 593, attributes: { lab: 'levels', lang: 'th', level: 'way-back' } },
-    { height: 584, attributes: { lab: 'levels', lang: 'en', level: 'passing-fault' } },
-  ];
-  for (const { height, attributes } of released) {
-    await embed(page, 'element', { ...attributes, compact: '' } as Attributes);
-    expect((await page.locator('dlq-lab').boundingBox())?.height, attributes.level).toBeLessThanOrEqual(height);
-  }
-});
+/** The heights in release 643d27d3, in Thai and English: of the main lab without and with its cases, and of each exercise. */
+const RELEASED_HEIGHTS = {
+  lifecycle: [700, 700],
+  story: [752, 752],
+  'first-contact': [557, 572],
+  'passing-fault': [569, 584],
+  'way-back': [593, 608],
+  'too-early': [569, 608],
+  'schema-three': [569, 584],
+  'last-tick': [568, 583],
+  'changed-later': [569, 608],
+  'two-gates': [618, 612],
+  'hold-is-right': [597, 612],
+  'hold-note': [501, 501],
+  foretell: [654, 669],
+  'repair-rules': [669, 663],
+  'no-answer': [660, 654],
+};
+
+for (const pointer of ['mouse', 'finger']) {
+  test.describe(`with a ${pointer}, in a column of 700 px`, () => {
+    test.use({ hasTouch: pointer === 'finger', isMobile: pointer === 'finger', viewport: COLUMN });
+
+    test('a compact lab is no taller than in release 643d27d3', async ({ page }) => {
+      for (const [name, heights] of Object.entries(RELEASED_HEIGHTS)) {
+        const lab = { lifecycle: { lab: 'lifecycle' }, story: { lab: 'lifecycle', story: '' } }[name] ?? { lab: 'levels', level: name };
+        for (const [index, lang] of ['th', 'en'].entries()) {
+          await embed(page, 'element', { ...lab, lang, compact: '', style: 'width: 700px' } as Attributes);
+          const height = Math.round((await page.locator('dlq-lab').boundingBox())?.height ?? Number.NaN);
+          expect.soft(height, `${name} ${lang}`).toBeLessThanOrEqual(heights[index] ?? 0);
+        }
+      }
+    });
+  });
+}
 
 test('on a phone, each DLQ exercise opens with its controls in view', async ({ page }) => {
   await page.setViewportSize(windows.phone);

@@ -95,7 +95,10 @@ function call(exchange: Exchange, { name, scale, consumer, bank: [[bankX], bankS
   if (exchange === 'none') return arrow(`M${left} ${y}H${right}`, 'idle');
   const isRepeat = exchange === 'repeating' || exchange === 'repeated';
   const request = exchange === 'lookup' ? bank.lookup : isRepeat ? bank.again : bank.request;
-  const sent = [arrow(`M${left} ${up}H${right}`, isRepeat ? 'harm' : 'taken'), label([middle, up - 7], request, isRepeat ? 'bad' : '')];
+  const sent = [
+    arrow(`M${left} ${up}H${right}`, isRepeat ? 'harm' : 'taken'),
+    label([middle, up - (name === 'wide' ? 7 : 4)], request, isRepeat ? 'bad' : ''),
+  ];
   if (exchange === 'calling' || exchange === 'repeating') return [sent, svg`<circle class="request" cx=${left} cy=${up} r="5" />`];
   if (exchange === 'timeout') return [sent, label([middle, down - 3], bank.noReply, 'bad')];
   return [sent, arrow(`M${right} ${down}H${left}`, 'taken'), label([middle, down - 7], exchange === 'lookup' ? bank.found : 'OK', 'good')];

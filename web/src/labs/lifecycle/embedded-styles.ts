@@ -203,7 +203,15 @@ export const embeddedStyles = css`
       --inset: 0px;
     }
   }
-  /* A compact replay has its slot beside the diagram. */
+  @media (pointer: coarse) {
+    .run.compact {
+      --column-height: ${COLUMN_SIZES.low.height}px;
+    }
+    .compact:is(.column, :has(.columns)) .gate {
+      padding-block: 1px;
+    }
+  }
+  /* A compact replay has its slot beside the diagram, and so has an exercise its gates for a finger. */
   @container (600px <= width < 800px) {
     .compact .narrow-stage .scene:has(.figure) {
       max-width: 22.5rem;
@@ -211,6 +219,15 @@ export const embeddedStyles = css`
     .compact .board.columns {
       grid-template-columns: minmax(0, 1fr) 42%;
       column-gap: 0.4rem;
+    }
+    .compact .columns .gate {
+      line-height: 1.3;
+      &:has(input) {
+        grid-template-columns: minmax(0, 1fr);
+      }
+      & .caption {
+        inset: 1px var(--space-1) auto auto;
+      }
     }
     .compact .columns :is(.stage, .dock) {
       gap: 0.25rem;

@@ -18,7 +18,7 @@ import type { LabContext, Tools } from './context.ts';
 import { LifecycleEngine } from './lifecycle-client.ts';
 import { asksTimeout, optionsIn } from './link-options.ts';
 import { entryOf, FIRST_CASE, FORM, firstEntry, isCustom, modeEntries } from './menu.ts';
-import { exerciseMode } from './modes/exercise.ts';
+import { exerciseMode, reachesGates } from './modes/exercise.ts';
 import { firstStep, mainMode } from './modes/main.ts';
 import { replayMode } from './modes/replay.ts';
 import type { DialogName, PanelName } from './panels.ts';
@@ -35,6 +35,8 @@ const WIDTHS = { wide: 800, compactColumns: 600, columns: 730, wideColumns: 1320
 
 /** In pixels: the lab's width in a frame of 600, which has a text column's layout, and the border and padding around the diagram there. */
 const COLUMN = { width: 584, frame: 32 };
+
+const isTouched = (): boolean => matchMedia('(pointer: coarse)').matches;
 
 /** The next action. */
 const NEXT =
@@ -149,18 +151,21 @@ export class LifecycleLabElement extends LabShell {
 
   /** In a text column, a finger needs larger controls than fit under the gates, and a pinned dock would cover them. */
   get #hasControlsInPicture(): boolean {
-    if (this.#isColumn) return !this.hasPinnedDock && !matchMedia('(pointer: coarse)').matches;
+    if (this.#isColumn) return !this.hasPinnedDock && !isTouched();
     return this.geometry === wide && !this.hasColumns;
   }
 
   #geometryFor(width: number): Geometry {
-    const size = COLUMN_SIZES[this.compact && this.allowed ? 'low' : 'usual'];
-    if (this.mode === 'operate' && !layoutOf(this)) return width >= COLUMN.width ? column(width - COLUMN.frame, size) : narrow;
+    const size = COLUMN_SIZES[this.compact && (this.allowed || isTouched()) ? 'low' : 'usual'];
+    if (this.mode === 'operate' && !layoutOf(this) && !this.hasColumns)
+      return width >= COLUMN.width ? column(width - COLUMN.frame, size) : narrow;
     return width >= (this.hasColumns ? WIDTHS.wideColumns : WIDTHS.wide) ? wide : narrow;
   }
 
   #fit(width: number): void {
-    this.hasColumns = this.mode === 'replay' && width >= (this.compact ? WIDTHS.compactColumns : WIDTHS.columns);
+    // A compact exercise has no height for a finger's controls below the picture.
+    const hasSide = this.mode === 'replay' || (this.compact && isTouched() && !this.#isFree && reachesGates(this.allowed));
+    this.hasColumns = hasSide && width >= (this.compact ? WIDTHS.compactColumns : WIDTHS.columns);
     const geometry = this.#geometryFor(width);
     if (geometry.size.join() === this.geometry.size.join()) return;
     this.#travel.skip();

@@ -1,7 +1,7 @@
 // The wide diagram, fitted to a text column. One unit is one pixel, so its labels keep their size at any width.
 import { type Box, type Geometry, type Point, wide } from './geometry.ts';
 
-/** The gates' names need more room below the road than the scale leaves. A compact exercise has its story above it, and is `low`. */
+/** The gates' names need more room below the road than the scale leaves. A compact lab is `low` if it has a story above it, or a finger's controls below. */
 export const COLUMN_SIZES = { usual: { scale: 0.735, height: 296 }, low: { scale: 0.66, height: 268 } };
 
 /** What RETRY's name and dots, the DLQ's name, and the bank's two coins need, in pixels. */

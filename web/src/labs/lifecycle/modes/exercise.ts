@@ -10,7 +10,7 @@ import { firstMove, moveButtons } from '../move-buttons.ts';
 import { board, standardControls } from './board.ts';
 
 /** An exercise that only receives never reaches the gates. */
-const reachesGates = (allowed: readonly LabControl[] | undefined): boolean =>
+export const reachesGates = (allowed: readonly LabControl[] | undefined): boolean =>
   !allowed?.length || allowed.some((control) => !control.startsWith('receive'));
 
 function actions(context: LabContext): LabAction[] {
@@ -24,10 +24,10 @@ function actions(context: LabContext): LabAction[] {
 
 /** In a host page, listed controls come before the picture, because the exercise would look complete without them. */
 function gates(context: LabContext): { first?: unknown; side: unknown } {
-  const { screen, allowed, isOnSite, hasControlsInPicture } = context;
+  const { screen, allowed, isOnSite, hasColumns, hasControlsInPicture } = context;
   if (!reachesGates(allowed)) return { side: undefined };
   const isControl = (gate: Gate): boolean => hasControl(gate, context);
-  if (isOnSite || hasControlsInPicture || !screen.view.redrive_gates.some(({ gate }) => isControl(gate)))
+  if (isOnSite || hasColumns || hasControlsInPicture || !screen.view.redrive_gates.some(({ gate }) => isControl(gate)))
     return { side: gateList(context) };
   return { first: gateList(context, undefined, isControl), side: gateList(context, undefined, (gate) => !isControl(gate)) };
 }
