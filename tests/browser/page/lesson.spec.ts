@@ -84,6 +84,18 @@ test('the forward button leads through four steps, and the exercises count as so
   await expectSolved(page, lessonExercises.length);
 });
 
+test('the TTL exercise can be skipped, and stays unsolved', async ({ page }) => {
+  await page.setViewportSize(windows.phone);
+  await page.goto(`./${lessonPage('th')}#last-tick`);
+  await whole(page);
+  await page.locator('dlq-panel [data-action=skip]').press('Enter');
+  await expect(current(page)).toHaveId('two-holds');
+  await expect(current(page).getByRole('heading', { level: 2 })).toBeFocused();
+  await page.goto(`./${lessonPage('th')}#last-tick`);
+  await expect(page.locator('dlq-panel .due')).toBeVisible();
+  await expect(forward(page)).toHaveCount(0);
+});
+
 test('on a laptop, the story column opens a fold in place of the step, and leads back', async ({ page }) => {
   await page.setViewportSize(windows.laptop);
   await page.goto(`./${lessonPage('en')}#two-holds`);
