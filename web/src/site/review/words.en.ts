@@ -49,7 +49,7 @@ export const words = {
         consumer: { label: 'Fix the consumer, then redrive', why: 'The consumer was right to reject it, and cannot know the address.' },
         producer: { label: 'Fix the producer, then redrive', why: 'A redrive sends the same body, which still has no address.' },
         publish: {
-          label: 'Have the producer send a new message',
+          label: 'Fix the producer, then send a new message',
           why: 'A redrive cannot add the address, so the fixed producer sends a new message, and you archive the old one.',
         },
       },

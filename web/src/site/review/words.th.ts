@@ -45,7 +45,7 @@ export const words: ReviewText = {
         consumer: { label: 'แก้ consumer แล้ว redrive', why: 'consumer ปฏิเสธถูกแล้ว และไม่มีทางรู้ที่อยู่' },
         producer: { label: 'แก้ producer แล้ว redrive', why: 'การ redrive ส่ง body เดิม ซึ่งยังไม่มีที่อยู่' },
         publish: {
-          label: 'ให้ producer สร้างข้อความใหม่แล้วส่ง',
+          label: 'แก้ producer แล้วส่งข้อความใหม่',
           why: 'การ redrive เติมที่อยู่ให้ไม่ได้ จึงให้ producer ที่แก้แล้วส่งใหม่ แล้ว archive ข้อความเดิม',
         },
       },

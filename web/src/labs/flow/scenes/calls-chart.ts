@@ -58,10 +58,22 @@ function barsOf(snapshots: State[]): Bar[] {
   return bars;
 }
 
+/** A call is counted when it ends. Those beyond a second's limit began in the second before, which accepted them. */
+function withinLimit(bars: Bar[], limit: number): Bar[] {
+  let earlier = 0;
+  const move = (bar: Bar): Bar => {
+    const width = bar.until - bar.from;
+    const ended = bar.accepted + earlier / width;
+    earlier = Math.max(0, ended - limit) * width;
+    return { ...bar, accepted: Math.min(ended, limit) };
+  };
+  return limit > 0 ? bars.toReversed().map(move).toReversed() : bars;
+}
+
 export function callsChart({ snapshots, first, now, last, setting, words: { storm }, units }: SceneFrame): TemplateResult {
-  const all = barsOf(snapshots);
-  const bars = all.filter(({ until }) => until <= now.at);
   const [limit, sale] = [setting('limit'), setting('burst_from')];
+  const all = withinLimit(barsOf(snapshots), limit);
+  const bars = all.filter(({ until }) => until <= now.at);
   const length = (all.at(-1)?.until ?? last.at) - first.at;
   // The scale follows the new orders, which no retry policy changes. On a linear one, the limit would be a few pixels high.
   const top = Number(Math.max(1, 4 * limit, ...all.map(({ orders }) => orders)).toPrecision(2));
@@ -75,7 +87,7 @@ export function callsChart({ snapshots, first, now, last, setting, words: { stor
   const peak = Math.max(0, ...bars.map(total));
   const peakText = units.count(Math.round(peak));
   const cut = height(peak) === 100 ? bars.find((bar) => total(bar) === peak) : undefined;
-  return html`<p>${storm.peak(peakText)}</p>
+  return html`<p>${storm.peak(units.short(first.at), units.short(first.at + length), peakText)}</p>
     <div class="calls" aria-hidden="true">
       <div class="plot">
         <svg viewBox="0 -100 100 100" preserveAspectRatio="none">

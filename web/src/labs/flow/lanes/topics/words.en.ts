@@ -84,7 +84,7 @@ const lag: DecisionWords<LagFacts> & Record<'button' | 'headline' | 'lost' | 'la
   unfixed: 'Processing every message',
   failure: ({ lagMinutes, partitions }) =>
     `An hour after a two-hour outage, with a consumer on each of ${partitions} partitions, the oldest message is still ${lagMinutes} minutes old.`,
-  question: 'How do you catch up, and keep each partition in order?',
+  question: 'How do you catch up, in order, without losing a ledger event?',
   result: ({ lost, lagMinutes }) => (lost > 0 ? `${count(lost)} lost` : `${lagMinutes} min`),
   options: {
     retention: {
