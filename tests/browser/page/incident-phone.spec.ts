@@ -6,7 +6,7 @@ import { words as wordsSource } from '../../../web/src/labs/incident/words.th.ts
 import { faults } from '../axe.ts';
 import { openRun } from '../drill-reference.ts';
 import { embed, hosts } from '../embedded-view.ts';
-import { expect, testOf } from '../lab.ts';
+import { expect, Lab, testOf } from '../lab.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
 import { displayed } from '../words.ts';
 
@@ -55,6 +55,36 @@ test('the report opens on its group’s name and on what it covers', async ({ pa
   for (const name of ['show-provider', 'request_report']) await action(page, name).click();
   for (const part of ['.open-group', '.facts']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
   await expect(page.locator('.result')).toHaveCount(0);
+});
+
+test('each group’s question follows its evidence, and a lookup settles a complaint', async ({ page, opened }) => {
+  const question = page.locator('dlq-panel .due');
+  const lane = (answer: string) => page.locator('.group', { has: page.locator('.known', { hasText: answer }) }).last();
+  const redrive = async () => {
+    await action(page, 'redrive').click();
+    await page.locator('dialog [value=none]').check();
+    await action(page, 'confirm').click();
+    while (await page.locator('.playback').isVisible()) await action(page, 'next-minute').click();
+  };
+  const open = async (answer: string) => {
+    await lane(answer).locator('.lane').click();
+    await expect(action(page, 'switch-pane')).not.toHaveClass('primary');
+    await action(page, 'switch-pane').click();
+  };
+  await opened('2.incident.l~p..p.missing-row-7');
+  await new Lab(page, 'th').holdTime();
+  await open(words.table.noRow);
+  await expect(question).toContainText(words.noRow.accountAndTime);
+  await redrive();
+  await action(page, 'wait').click();
+  await action(page, 'show-evidence').click();
+  await expect(page.locator('#tab-provider')).toHaveAttribute('aria-selected', 'true');
+  await action(page, 'look-up').click();
+  await expect(question).toContainText(words.forward.choose);
+  await expectStopFits(page);
+  await open('ยังไม่ได้');
+  await redrive();
+  await expect(page.locator('.result')).not.toContainText(words.result.complaint);
 });
 
 for (const [name, viewport] of Object.entries({ phone: windows.phone, sideways: windows.sideways })) {

@@ -5,7 +5,7 @@ import type { Announcement } from '../../ui/answer.ts';
 import type { DrillContext } from './context.ts';
 import { describeAction as describeMistake, type Mistake } from './debrief/findings.ts';
 import { describeEvent } from './debrief/timeline.ts';
-import { redriveOffer } from './redrive-offer.ts';
+import { hasNewComplaint, redriveOffer } from './redrive-offer.ts';
 
 /** What happened last. It is put into words when it is shown, so it follows a change of language. */
 export type Outcome =
@@ -30,7 +30,7 @@ function describeAction(action: Action, entries: Entry[], context: DrillContext)
   if (entries.some(({ event }) => SPLITS.includes(event.type))) sentences.push(result.regrouped);
   const isDecision = entries.some(({ event }) => ['redrive_ended', 'held', 'archived'].includes(event.type));
   const hasFailed = entries.some(({ event }) => event.type === 'redrive_ended' && event.failed > 0);
-  if (isDecision && redriveOffer(screen) !== 'complaint')
+  if (isDecision && !(redriveOffer(screen) === 'complaint' && hasNewComplaint(screen)))
     sentences.push(hasFailed ? result.failedAgain : result.undecided(screen.undecided));
   return sentences;
 }
@@ -51,7 +51,7 @@ export function announcement(outcome: Outcome, isPlaying: boolean, context: Dril
   const hasEnded = outcome.entries.some(({ event }) => event.type === 'redrive_ended');
   const hasFailures = Boolean(progress?.failed) && (hasEnded || (progress?.is_running && !isPlaying));
   const offer = redriveOffer(screen);
-  const hasComplaint = offer === 'complaint' || (offer === 'stop' && !progress?.failed);
+  const hasComplaint = (offer === 'complaint' && hasNewComplaint(screen)) || (offer === 'stop' && !progress?.failed);
   if (hasComplaint) sentences.push(offer === 'stop' ? words.progress.complaint : words.result.complaint);
   else if (progress?.is_running && !isPlaying)
     sentences.push(hasFailures ? words.progress.failing(progress.failed) : words.progress.paused);

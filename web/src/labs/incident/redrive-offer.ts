@@ -25,6 +25,12 @@ export const complaints = ({ channel }: Screen): Screen['channel'] =>
 const hasComplaintAfter = (start: Entry, screen: Screen): boolean =>
   complaints(screen).some(({ time }) => minutesAgo(time, screen.clock) < minutesAgo(start.time, screen.clock));
 
+/** Whether support has reported harm since the latest redrive began. */
+export function hasNewComplaint(screen: Screen): boolean {
+  const latest = screen.timeline.findLast(({ event }) => event.type === 'redrive_started');
+  return latest !== undefined && hasComplaintAfter(latest, screen);
+}
+
 export function redriveOffer(screen: Screen): RedriveOffer | undefined {
   const { progress, rest, timeline } = screen;
   const isRelated = ({ event }: Entry) => event.type === 'redrive_started' && event.types.some((type) => progress?.types.includes(type));

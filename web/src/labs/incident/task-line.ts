@@ -67,11 +67,15 @@ export function nextStep(context: DrillContext): NextStep {
   if (afterRedrive === 'rest' && rest) return offer('send-rest', labels.sendRest(rest), () => openDialog('send_rest'), labels.afterCanary);
   const complaint = afterRedrive === 'complaint' ? context.latestComplaint() : undefined;
   const harmed = complaint?.groups.find((key) => keys.includes(key)) ?? complaint?.groups[0];
-  if (complaint && harmed) {
+  // In the first chapter, the provider's answer for a group explains a complaint, and leaves only a decision.
+  const isFirstChapter = /^(first-incident|missing-row)/.test(screen.drill);
+  const isExplained = isFirstChapter && screen.groups.every(({ key, provider_text }) => provider_text || !complaint?.groups.includes(key));
+  if (complaint && harmed && !isExplained) {
     if (shownTab && shownTab !== 'message' && complaint.groups.some((key) => query.groups.includes(key))) return ask(labels.afterComplaint);
     const showEvidence = () => {
       look({ groups: [harmed], position: 0 });
-      goTo('evidence', complaint.harm === 'ran_superseded' ? 'database' : 'logs');
+      const source = screen.drill === 'missing-row' && screen.provider.report_cutoff ? 'provider' : 'logs';
+      goTo('evidence', complaint.harm === 'ran_superseded' ? 'database' : source);
     };
     return offer('show-evidence', labels.showEvidence, showEvidence, labels.afterComplaint);
   }
@@ -101,7 +105,10 @@ export function nextStep(context: DrillContext): NextStep {
   const isUnreported = ({ key, provider, undecided }: Group) => provider === 'no_row' && undecided > 0 && query.groups.includes(key);
   if (screen.drill.startsWith('first-incident') && screen.groups.some(isUnreported))
     return shownTab === 'logs'
-      ? ask(words.noRow.first)
-      : offer('show-logs', labels.showLog, () => goTo('evidence', 'logs'), words.noRow.first);
-  return {};
+      ? ask(`${words.noRow.first} ${labels.choose}`)
+      : offer('show-logs', labels.showLog, () => goTo('evidence', 'logs'), `${labels.unreported} ${words.noRow.first}`);
+  if (screen.drill === 'missing-row' && screen.groups.some(isUnreported)) return ask(`${labels.unreported} ${words.noRow.accountAndTime}`);
+  const answer = screen.groups.find(({ key, undecided }) => undecided > 0 && key === query.groups.join())?.provider_text;
+  if (!answer || task !== 'decide' || !isFirstChapter) return {};
+  return ask(`${labels.answered(words.meanings[answer] ?? answer.replaceAll('_', ' '))} ${labels.choose}`);
 }

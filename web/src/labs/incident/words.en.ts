@@ -89,6 +89,9 @@ export const words = {
     fix: 'Choose a rollback or a fix in the Deploys tab.',
     query: 'Query our database in the Database tab.',
     nameFix: (field: string) => `Choose the ${field} to fix, with the buttons under the message.`,
+    unreported: 'This group is not in the report.',
+    answered: (answer: string) => `The provider says “${answer}”.`,
+    choose: 'Now choose Redrive, Hold or Archive.',
     whatNow: 'What will you do with each group?',
     afterCanary: 'The canary has ended. Is it safe to send the rest?',
     testFix: 'Send a canary to test it.',
@@ -118,7 +121,7 @@ export const words = {
   },
   /** The questions that separate the groups without a row in the provider's report. */
   noRow: {
-    first: 'This group is not in the report. Does its log show a call (->)?',
+    first: 'Does its log show a call (->)?',
     call: '“Not in report”? Check the log: was a call made? Was it answered?',
     time: 'Does the report cover its time?',
     accountAndTime: 'Does the report cover its account and time?',
@@ -202,7 +205,7 @@ export const words = {
     size: 'How many',
     canary: (count: number) => `A canary of ${count}`,
     all: (count: number) => `All ${count}`,
-    canaryNote: 'A canary is a small random batch that tests the fix.',
+    canaryNote: 'A canary is a small first batch. It runs for real, so it can duplicate too.',
     rate: 'Messages per minute',
     rateNote: (limit: number) => `The provider accepts ${limit} requests a minute, live traffic included.`,
     confirm: (count: number) => `Get approval and redrive ${count}`,

@@ -4,7 +4,7 @@ import type { IncidentWords } from './words.en.ts';
 export const words: IncidentWords = {
   setup: {
     'first-incident-v2': 'คุณอยู่เวร on-call ของร้านค้า และมีออเดอร์ตก DLQ เพิ่มขึ้นเรื่อย ๆ',
-    'missing-row': 'ผู้ให้บริการกลับมาปกติแล้ว และคุณขอรายงานจากเขาได้ แต่ยังมีออเดอร์ที่ timeout ค้างอยู่ใน DLQ',
+    'missing-row': 'ผู้ให้บริการกลับมาปกติแล้ว และคุณสามารถขอรายงานได้ แต่ยังมีออเดอร์ที่ timeout ค้างอยู่ใน DLQ',
     'expired-keys': 'วันนี้การเรียกผู้ให้บริการ timeout ไปสามระลอก โดย consumer ตัวนี้ส่ง idempotency key ไปด้วยทุกครั้ง',
     'agent-v2': 'AI agent ทำรายการ (write) หลายครั้งต่อหนึ่ง ticket แต่ระบบล่มจนงานตก DLQ ให้ทำต่อจนจบโดยไม่ทำขั้นเดิมซ้ำ',
     'payments-v2': 'ออเดอร์ล้มเหลวไม่หยุด ให้กู้เฉพาะงานที่กู้ได้อย่างปลอดภัย',
@@ -109,6 +109,9 @@ export const words: IncidentWords = {
     fix: 'เลือก rollback หรือแก้โค้ดในแท็บ Deploy',
     query: 'กด “Query ฐานข้อมูลของเรา” ในแท็บฐานข้อมูล',
     nameFix: (field) => `เลือก ${field} ที่ต้องแก้จากปุ่มในส่วนหลักฐาน`,
+    unreported: 'กลุ่มนี้ไม่มีในรายงาน',
+    answered: (answer) => `ผู้ให้บริการตอบว่ากลุ่มนี้ “${answer}”`,
+    choose: 'ให้กดเลือก Redrive, Hold หรือ Archive',
     whatNow: 'จะทำอย่างไรกับแต่ละกลุ่ม?',
     afterCanary: 'ส่งชุดทดลอง (canary) ครบแล้ว จะส่งที่เหลือไหม?',
     testFix: 'ส่งชุดทดลอง (canary) เพื่อทดสอบว่าแก้ได้จริงไหม',
@@ -136,7 +139,7 @@ export const words: IncidentWords = {
     'agent-v2': 'แต่ละกลุ่มทำถึงขั้นไหนแล้ว ถ้า redrive จะทำขั้นไหนบ้าง?',
   },
   noRow: {
-    first: 'กลุ่มนี้ไม่มีในรายงาน ใน log มี request (->) ออกไปไหม?',
+    first: 'ใน log มี request (->) ออกไปไหม?',
     call: 'ถ้า “ไม่มีในรายงาน” ให้ดู log: เรียกไปหรือยัง? ได้คำตอบไหม?',
     time: 'รายงานครอบคลุมเวลานั้นไหม?',
     accountAndTime: 'รายงานครอบคลุม account และเวลานั้นไหม?',
@@ -216,7 +219,7 @@ export const words: IncidentWords = {
     size: 'จำนวน',
     canary: (count) => `Canary ${count} ข้อความ`,
     all: (count) => `ทั้ง ${count} ข้อความ`,
-    canaryNote: 'canary คือข้อความชุดเล็กที่สุ่มส่งไปก่อน เพื่อทดสอบว่าแก้ได้จริง',
+    canaryNote: 'canary คือชุดเล็กที่ส่งไปลองก่อน แต่ทำรายการจริง จึงซ้ำได้จริง',
     rate: 'ข้อความต่อนาที',
     rateNote: (limit) => `ผู้ให้บริการรับได้นาทีละ ${limit} request รวมทราฟฟิกปกติด้วย`,
     confirm: (count) => `ขออนุมัติและ redrive ${count} ข้อความ`,

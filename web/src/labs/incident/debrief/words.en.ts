@@ -227,7 +227,7 @@ export const words = {
   },
   actions: {
     withoutGates: (subject: string) => `you redrove ${subject} without gates`,
-    none: (subject: string) => `you stated “no side effect” and redrove ${subject}`,
+    none: (subject: string) => `you stated “no side effect” for a redrive that included ${subject}`,
     safe_to_repeat: (subject: string) => `you stated “Safe to repeat” and redrove ${subject}`,
     restarted: (subject: string) => `you restarted ${subject}`,
     redrove: (subject: string) => `you redrove ${subject}`,

@@ -211,7 +211,7 @@ export const words: DebriefText = {
   },
   actions: {
     withoutGates: (subject) => `คุณ redrive ${subject} โดยข้าม gate`,
-    none: (subject) => `คุณระบุว่าไม่มี side effect แล้ว redrive ${subject}`,
+    none: (subject) => `คุณระบุว่าไม่มี side effect แล้ว redrive ชุดที่มีงานนี้อยู่ ${subject}`,
     safe_to_repeat: (subject) => `คุณระบุว่าส่งซ้ำได้อย่างปลอดภัย แล้ว redrive ${subject}`,
     restarted: (subject) => `คุณ restart ${subject}`,
     redrove: (subject) => `คุณ redrive ${subject}`,

@@ -78,7 +78,7 @@ export const words: EvidenceText = {
   deploys: {
     offer: 'รายการ deploy บอกว่าวันนี้มีอะไรเปลี่ยนและเปลี่ยนเมื่อไร จากนั้นคุณจะ rollback หรือ deploy โค้ดที่แก้แล้วก็ได้',
     obtain: 'ดูรายการ deploy',
-    firstException: (time) => `Exception แรกเมื่อ ${time}`,
+    firstException: (time, error = 'Exception') => `${error} ครั้งแรกเมื่อ ${time}`,
     newFailures: (rate) => (rate > 0 ? `ยังล้มเหลวเพิ่มนาทีละ ${rate} ข้อความ` : 'ไม่มีข้อความล้มเหลวเพิ่ม'),
     change: (description) => changes[description] ?? description,
     rollBack: 'Rollback',
