@@ -62,7 +62,7 @@ const cases: Record<CaseName, CaseWords & { title: string }> = {
   },
   age: {
     title: 'After the weekend',
-    setup: ['This order waited all weekend for a fix.', 'The fix is deployed, and the redrive is approved.'],
+    setup: ['This order had a deadline, and waited all weekend for a fix.', 'The fix is deployed, and the redrive is approved.'],
     hold: 'It has expired, so ask the customer whether they still want it.',
     harm: 'Charged for an expired order.',
     redrive: 'The customer no longer needed it.',
