@@ -13,7 +13,7 @@ export const words = {
   decision: {
     unfixed: 'The highest timestamp wins',
     failure: ({ lost }: Edits) => `Two servers edit one price, each stamping edits with its own clock. Every edit gets “OK”, yet ${lost} vanish.`,
-    question: 'What prevents both silent losses?',
+    question: 'What stops any edit from being lost silently?',
     result: ({ lost }: Edits) => `${lost} lost`,
     options: {
       sync: {

@@ -58,21 +58,23 @@ function barsOf(snapshots: State[]): Bar[] {
   return bars;
 }
 
-/** A call is counted when it ends. Those beyond a second's limit began in the second before, which accepted them. */
-function withinLimit(bars: Bar[], limit: number): Bar[] {
-  let earlier = 0;
+/** A call is counted when it ends. So one that is accepted beyond the limit, or refused below it, began in the second before. */
+function byStart(bars: Bar[], limit: number): Bar[] {
+  let earlier = { accepted: 0, refused: 0 };
   const move = (bar: Bar): Bar => {
     const width = bar.until - bar.from;
-    const ended = bar.accepted + earlier / width;
-    earlier = Math.max(0, ended - limit) * width;
-    return { ...bar, accepted: Math.min(ended, limit) };
+    const ended = { accepted: bar.accepted + earlier.accepted / width, refused: bar.refused + earlier.refused / width };
+    const accepted = Math.min(ended.accepted, limit);
+    const refused = accepted + ended.refused > limit ? ended.refused : 0;
+    earlier = { accepted: (ended.accepted - accepted) * width, refused: (ended.refused - refused) * width };
+    return { ...bar, accepted, refused };
   };
   return limit > 0 ? bars.toReversed().map(move).toReversed() : bars;
 }
 
 export function callsChart({ snapshots, first, now, last, setting, words: { storm }, units }: SceneFrame): TemplateResult {
   const [limit, sale] = [setting('limit'), setting('burst_from')];
-  const all = withinLimit(barsOf(snapshots), limit);
+  const all = byStart(barsOf(snapshots), limit);
   const bars = all.filter(({ until }) => until <= now.at);
   const length = (all.at(-1)?.until ?? last.at) - first.at;
   // The scale follows the new orders, which no retry policy changes. On a linear one, the limit would be a few pixels high.

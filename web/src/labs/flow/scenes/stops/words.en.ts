@@ -21,7 +21,7 @@ const storm: StopWords<StormFacts> = {
   },
   unfixed: 'Retrying at a fixed interval',
   failure: ({ burst, limit, maxAttempts }) =>
-    `A sale sends about ${count(burst)} orders at once to an API that takes ${limit} a second. It refuses the rest, and each order has ${maxAttempts} attempts.`,
+    `A sale sends about ${count(burst)} orders at once to an API that takes at most ${limit} a second. Each order has ${maxAttempts} attempts.`,
   question: 'How should they retry, to be confirmed within a minute?',
   result: ({ unconfirmed }) => count(unconfirmed),
   options: {
