@@ -15,7 +15,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         action = self.headers["X-Amz-Target"].removeprefix("AmazonSQS.")
         gateway.calls.append(action)
         if error := gateway.before(action, json.loads(data)):
-            status, reply = error[0], {"__type": error[1]}
+            status, reply = error[0], {"__type": error[1]} if isinstance(error[1], str) else error[1]
         else:
             with urllib.request.urlopen(urllib.request.Request(gateway.upstream, data, headers)) as response:
                 status, reply = 200, json.loads(response.read() or "{}")
@@ -32,7 +32,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
 @contextmanager
 def gateway_to(sqs, before=lambda *_: None, after=lambda *_: None):
-    """`before` can return a status and an error code, and `after` can edit the reply."""
+    """`before` can return a status and an error code or a reply, and `after` can edit the reply."""
     with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
         server.upstream, server.before, server.after = f"http://127.0.0.1:{sqs.port}", before, after
         server.calls, server.received, server.idle_seconds = [], 0, 0

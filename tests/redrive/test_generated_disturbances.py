@@ -1,5 +1,7 @@
 # Generated SQS incidents with arrivals, hidden messages and expiring credentials. DLQ_LAB_INCIDENTS sets their number.
 
+import itertools
+import json
 import os
 import random
 import re
@@ -7,7 +9,9 @@ from collections import Counter
 
 import pytest
 from disturbance import Disturbance, consume, end_visibility_timeouts, hide, in_dlq
-from test_guided import fail, names
+from sqs_gateway import gateway_to
+from test_guided import fail, folder_of, names
+from test_guided_claims import fail_again
 from test_guided_pass import APPROVE, NEXT_ROUND, with_patch
 
 from brokers import SqsQueues, order
@@ -57,6 +61,42 @@ def test_every_run_ends_and_says_what_the_broker_holds(shell, moto_port, seed):
 def test_a_run_ends_although_a_message_arrives_at_every_poll(shell, moto_port, is_fifo, is_guided):
     disturbance = check_incident(shell, SqsQueues(moto_port, is_fifo), random.Random(1), 3, is_guided, periods=[1])
     assert disturbance.arrivals > 0
+
+
+@pytest.mark.parametrize("seed", range(int(os.environ.get("DLQ_LAB_INCIDENTS", "4"))))
+def test_no_run_ends_an_incident_whose_returns_are_hidden(shell, moto_port, seed):
+    rng, is_guided = random.Random(f"returns {seed}"), seed % 2 == 0
+    sqs, planned = SqsQueues(moto_port, rng.random() < 0.25), names(rng.randint(1, 9))
+    groups = [{"MessageGroupId": it, "MessageDeduplicationId": it} if ".fifo" in sqs.dlq else {} for it in planned]
+    fail(sqs, [order(name, **group) for name, group in zip(planned, groups, strict=True)])
+    if not is_guided:
+        shell.triage(sqs)
+    disturbance, deletes = Disturbance(sqs, is_lagging=rng.random() < 0.3), itertools.count(1)
+    returns_at, held_at_read = rng.choice([len(planned), rng.randint(1, len(planned))]), [0]
+
+    def after(action, reply):
+        disturbance.after(action, reply)
+        if action == "ReceiveMessage":
+            held_at_read[0] = in_dlq(sqs)
+        elif action == "DeleteMessage" and next(deletes) == returns_at:
+            fail_again(sqs, rng.randint(0, returns_at))
+            hide(sqs, rng.choice([1, 10, 10]))
+
+    for _ in range(2):
+        with gateway_to(sqs, after=after) as gateway:
+            if is_guided:
+                terminal = Terminal(shell, sqs, port=gateway.server_port)
+                answers = {NEXT_ROUND: "n", "keep coming back": "y", "Is this one message bad": "y"}
+                status, output = terminal.converse(answers), terminal.output
+            else:
+                status, output = shell.start(sqs.options(gateway.server_port), *EXECUTE).wait()
+        is_finished = is_guided and json.loads((folder_of(shell) / "answers.json").read_bytes())["is_finished"]
+        is_called_empty = "The DLQ is empty" in output
+        assert status in (0, 1), output
+        assert held_at_read[0] == 0 or not (is_called_empty or is_finished), output
+        assert is_called_empty or in_dlq(sqs) > 0 or disturbance.is_lagging, output
+        if is_finished:
+            break
 
 
 def check_incident(shell, sqs, rng, count, is_guided, periods=None):

@@ -105,10 +105,7 @@ def test_a_lagging_count_gives_one_statement(shell, sqs):
     with gateway_to(sqs, after=lagging_at(5)) as gateway:
         terminal = Terminal(shell, sqs, port=gateway.server_port)
         assert terminal.converse() == 0
-    assert ("The DLQ is empty." in terminal.output, "count" in terminal.output.partition("Exported: 5")[2]) == (
-        True,
-        False,
-    )
+    assert ("is empty" in terminal.output, terminal.output.count("SQS still counts about 5.")) == (False, 1)
 
 
 def test_a_count_that_nothing_explains_is_called_approximate(shell, sqs):

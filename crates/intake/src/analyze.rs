@@ -193,8 +193,13 @@ impl<'a> Analysis<'a> {
 
     /// The candidate paths of the operation ID with their counts, the most common first.
     pub fn operation_paths(&self) -> Vec<(String, usize)> {
-        let mut paths: Vec<_> =
-            self.results.operation_paths.iter().map(|(path, it)| (path.clone(), it.messages)).collect();
+        let mut paths: Vec<_> = self
+            .results
+            .operation_paths
+            .iter()
+            .filter(|(path, _)| !self.results.is_failure_attribute(path))
+            .map(|(path, it)| (path.clone(), it.messages))
+            .collect();
         paths.sort_by_key(|(_, count)| Reverse(*count));
         paths
     }

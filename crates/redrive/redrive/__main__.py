@@ -80,7 +80,8 @@ def dispatch(options: argparse.Namespace, console: Console, request: Json, watch
         ledger = Ledger(directory.expanduser().absolute(), broker, files)
         console.say("ledger", path=ledger.path)
         dlq = [broker.identity, broker.cluster]
-        is_ordered = is_rabbitmq or broker.identity.endswith(".fifo")
+        console.is_fifo = not is_rabbitmq and broker.identity.endswith(".fifo")
+        is_ordered = is_rabbitmq or console.is_fifo
         console.event(
             "connected",
             ledger=ledger.path,
@@ -164,7 +165,11 @@ def main() -> int:
         if isinstance(stream, io.TextIOWrapper):
             stream.reconfigure(encoding="utf-8", errors="backslashreplace")
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    return serve() if sys.argv[1:] == ["--driven"] else run_command(sys.argv[1:], {})
+    is_driven = sys.argv[1:] == ["--driven"]
+    # Where `dlq-lab redrive` leads its terminal session, its end is a hangup, which must not stop the release.
+    if sys.platform != "win32" and signal.getsignal(signal.SIGHUP) == signal.SIG_DFL:
+        signal.signal(signal.SIGHUP, signal.SIG_IGN if is_driven else signal.default_int_handler)
+    return serve() if is_driven else run_command(sys.argv[1:], {})
 
 
 if __name__ == "__main__":

@@ -49,6 +49,17 @@ class Message:
         self.sha256 = hashlib.sha256(self.body).hexdigest()
 
 
+@dataclass(frozen=True)
+class LengthLimit:
+    """A limit on the DLQ's length."""
+
+    setting: str
+    # Whether a full DLQ rejects new messages. Otherwise it drops its oldest.
+    is_rejecting: bool
+    # Whether what this connection has received fills it.
+    is_reached: bool
+
+
 class Broker(Protocol):
     """A connection to one DLQ. Closing it returns every message that was not deleted."""
 
@@ -82,8 +93,10 @@ class Broker(Protocol):
     def unread(self, depth: int, received: int) -> int:
         """Returns how many messages a read has missed. An arrival makes up for none."""
 
-    def length_limit(self) -> str | None:
-        """Returns the setting by which the DLQ drops its oldest messages when it is full."""
+    def length_limit(self) -> LengthLimit | None: ...
+
+    def await_returns(self) -> bool:
+        """Call it after the last send. Returns false if a message that fails from now on may find the DLQ full."""
 
     def delete(self, message: Message) -> None: ...
 

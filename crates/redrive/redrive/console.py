@@ -36,8 +36,11 @@ class Console:
     said: set[str] = field(default_factory=set)
     # Whether `dlq-lab redrive` has stopped reading.
     is_closed: bool = False
+    # A FIFO queue has its own version of some sentences.
+    is_fifo: bool = False
 
     def text(self, code: str, **values: object) -> str:
+        code = f"{code} fifo" if self.is_fifo and f"{code} fifo" in TEXT else code
         english, thai = GUIDED_TEXT[code] if self.is_driven and code in GUIDED_TEXT else TEXT[code]
         template = thai if self.language == "th" else english
         return template.format_map({name: printable(value) for name, value in (self.command | values).items()})

@@ -45,10 +45,13 @@ def export(queue: Queue, output: Path | None) -> int:
     stock = Stocktake(queue, list(queue.rounds.values()), messages, broker.unread(depth, len(messages)))
     stock.report_returns()
     stock.say_missing()
+    stock.say_return_time()
+    if not messages:
+        stock.say_counted()
     if stock.is_cut_short:
         console.warn("cut_short", count=len(messages))
     elif stock.unseen > len(stock.hidden):
         console.warn("incomplete", count=len(messages), depth=len(messages) + stock.unseen)
         console.say("incomplete_fifo" if any(it.fifo_group for it in messages) else "incomplete_in_flight")
-    console.event("read", count=len(messages), is_whole=stock.is_whole)
+    console.event("read", count=len(messages), is_whole=stock.is_whole, lagging=stock.lagging)
     return int(not stock.is_whole)

@@ -6,6 +6,7 @@ from collections import Counter
 
 from .broker import Broker
 from .console import Console
+from .records import Json
 
 # This machine's own work for one message: to match it, and to sync its three ledger lines.
 READ_SECONDS, SEND_SECONDS = 0.0004, 0.002
@@ -18,15 +19,20 @@ def read_ahead_limit(options: argparse.Namespace) -> int:
     return max(1, int(min(options.rate, SURE_RATE) * options.visibility_timeout / 2))
 
 
-def blind_spot(broker: Broker, options: argparse.Namespace, sends: Counter[str], seconds: float) -> str | None:
-    """Returns why failures may not show before the pass ends."""
+def blind_spots(broker: Broker, options: argparse.Namespace, sends: Counter[str]) -> Json:
+    """Returns why failures may not stop the pass, how long one takes to return, and how many are sent by then."""
     queues = [queue for queue in sends if queue != "--reroute"]
     if not broker.has_unique_ids and any(broker.summarize(it, None)["consumers"] == 0 for it in queues):
-        return "no_consumer"
+        return {"blind_spots": ["no_consumer"]}
+    delays = [broker.return_time(it) for it in queues]
     # Where the consumer decides when a failure returns, that can take any time.
-    if any(not (delay := broker.return_time(it)) or delay.total_seconds() > seconds for it in queues):
-        return "slow"
-    return "behind" if broker.identity.endswith(".fifo") or sends.total() > read_ahead_limit(options) else None
+    if None in delays:
+        return {"blind_spots": ["slow"]}
+    seconds = max((int(it.total_seconds()) for it in delays if it), default=0)
+    count = min(sends.total(), int(seconds * options.rate) + 1)
+    is_behind = broker.identity.endswith(".fifo") or sends.total() > read_ahead_limit(options)
+    found = {"late": count > 1, "behind": is_behind and count < sends.total()}
+    return {"blind_spots": [name for name in found if found[name]], "return_seconds": seconds, "blind_sends": count}
 
 
 def report_forecast(broker: Broker, console: Console, options: argparse.Namespace, sends: Counter[str]) -> None:
@@ -39,5 +45,5 @@ def report_forecast(broker: Broker, console: Console, options: argparse.Namespac
         poll_seconds=wait,
         read_seconds=read_requests * latency + READ_SECONDS,
         send_seconds=send_seconds,
-        blind_spot=blind_spot(broker, options, sends, send_seconds * sends.total()),
+        **blind_spots(broker, options, sends),
     )

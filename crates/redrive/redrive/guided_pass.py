@@ -51,6 +51,7 @@ class GuidedPass(Redrive, ABC):
                 self.report_missing(scan)
                 break
             self.handle(self.waiting.popleft()[0], scan)
+        self.await_returns()
         self.options.message = [entry.number for entry in self.pending()]
         watch.needs_new_read &= not watch.keeps_failing
         self.destinations.ask(self.doubts)

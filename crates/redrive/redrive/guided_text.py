@@ -7,6 +7,10 @@ GUIDED_TEXT: dict[str, tuple[str, str]] = {
     "body_changed": (f"The live body differs from the export. {AGAIN[0]}", f"body ในคิวไม่ตรงกับ export {AGAIN[1]}"),
     "stale_plan": (f"It was redriven since the export. {AGAIN[0]}", f"ข้อความนี้ถูก redrive หลังจาก export {AGAIN[1]}"),
     "not_found": (
+        "It is gone, or another client holds it. Wait, and run the command again.",
+        "ข้อความนี้ไม่อยู่แล้ว หรือมี client อื่นถืออยู่ ให้รอแล้วรันคำสั่งอีกครั้ง",
+    ),
+    "not_found fifo": (
         "It is gone, in flight, or behind a held FIFO message. Wait, and run the command again.",
         "ข้อความนี้ไม่อยู่แล้ว ยัง in flight หรืออยู่หลังข้อความ FIFO ที่ Hold ไว้ ให้รอแล้วรันคำสั่งอีกครั้ง",
     ),

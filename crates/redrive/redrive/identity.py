@@ -6,6 +6,7 @@ from .broker import Broker, Message
 from .console import RefusalError
 from .ledger import CLOCK_SKEW, Attempt, Ledger
 from .plan import LABEL_PREFIX, Planned
+from .sqs_origin import request_id
 
 
 class Identity:
@@ -75,6 +76,14 @@ class Identity:
         redrives = max((it.redrive for it in (*own, parent) if it), default=0)
         if redrives > entry.redrives:
             raise RefusalError("stale_plan" if message else "duplicate", redrives=redrives)
+
+    def has_failure_id(self, entry: Planned, message: Message) -> bool:
+        return self.broker.has_unique_ids and request_id(message.record) == entry.operation_id
+
+    def check_body(self, entry: Planned, destination: str | None, message: Message) -> None:
+        """For a message whose ID cannot show duplicates: raises if an equal body was sent."""
+        if any(self.counts_for(it, entry.source, destination) for it in self.ledger.by_body[message.sha256]):
+            raise RefusalError("duplicate")
 
     def came_back(self, message: Message, attempt: Attempt) -> bool:
         if parent := self.parent(message):

@@ -36,6 +36,15 @@ class Publisher:
             self.open_channel.confirm_delivery()
         return self.open_channel
 
+    def declare(self, name: str) -> Any:
+        """Returns a queue's `message_count` and `consumer_count`."""
+        from pika.exceptions import ChannelClosedByBroker
+
+        try:
+            return self.channel.queue_declare(name, passive=True).method
+        except ChannelClosedByBroker as error:
+            raise RefusalError("send_failed", detail=error.reply_text) from error
+
     def check_bindings(self, queue: str) -> None:
         name = exchange_name(queue)
         bindings = self.management.cached("exchanges", name, "bindings", "source") or []
@@ -70,16 +79,11 @@ class Publisher:
         `held` is the number and size of the messages that this connection will return to it, or would have sent.
         `keeps_expired` says that a message that expires there reaches a DLQ.
         """
-        from pika.exceptions import ChannelClosedByBroker
-
         queue = self.management.queue(name)
         limits = {it: queue_limit(queue, it) for it in ("max-length", "max-length-bytes", "message-ttl", "expires")}
         if all(limit is None for limit in limits.values()):
             return
-        try:
-            state = self.channel.queue_declare(name, passive=True).method
-        except ChannelClosedByBroker as error:
-            raise RefusalError("send_failed", detail=error.reply_text) from error
+        state = self.declare(name)
         if not state.consumer_count and name != self.dlq:
             if (ttl := limits["message-ttl"]) is not None and (ttl == 0 or not keeps_expired):
                 raise RefusalError("no_consumer", queue=name, setting=f"message-ttl={ttl}")

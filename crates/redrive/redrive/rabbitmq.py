@@ -14,7 +14,7 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from urllib.parse import quote, unquote, urlsplit
 
-from .broker import TIMEOUT_SECONDS, Message
+from .broker import TIMEOUT_SECONDS, LengthLimit, Message
 from .console import Console, RedriveError, RefusalError, listed
 from .management import REFRESH_SECONDS, STATISTICS, TOTALS, Management, delivery_limit, queue_limit, queue_setting
 from .origin import Origin
@@ -23,6 +23,7 @@ from .rabbitmq_message import EXCHANGE_PREFIX, RESTORED_HEADER, Delivery, deaths
 from .rabbitmq_origin import Origins
 from .rabbitmq_reader import Reader
 from .records import Json, digest, rfc3339, to_json
+from .return_room import ReturnRoom
 from .routing import Router
 
 # How often a run asks for alarms.
@@ -72,7 +73,8 @@ class RabbitMq:
         self.held: dict[int, int] = {}
         self.originals: dict[tuple[str, object], Delivery] = {}
         self.reader = Reader(self.channel, self.queue, self.ready)
-        self.is_quorum = False
+        # From the first send, if the DLQ rejects messages when it is full.
+        self.room: ReturnRoom | None = None
         self.held_elsewhere = 0
         self.next_alarm_check = 0.0
         # In a dry run, the number and size of the messages that each queue would have received.
@@ -97,14 +99,16 @@ class RabbitMq:
             raise RedriveError("limit_unknown", queue=self.queue, detail=f"type={queue.get('type')}")
         if limit != "unlimited":
             if not self.version.startswith("3.") and "x-delivery-limit" not in dict(queue.get("arguments") or {}):
-                self.console.warn("lift_limit", command=self.lift_limit_command(queue))
+                self.console.warn("lift_limit", command=self.policy_command(queue, {"delivery-limit": -1}))
             raise RedriveError("delivery_limit", queue=self.queue, limit=limit)
-        self.is_quorum = queue.get("type") == "quorum"
+        self.reader.is_quorum = queue.get("type") == "quorum"
 
-    def lift_limit_command(self, queue: Json) -> str:
+    def policy_command(self, queue: Json, changes: Json) -> str:
         """Only the policy with the highest priority applies to a queue, so this one repeats its present settings."""
-        definition = json.dumps(dict(queue.get("effective_policy_definition") or {}) | {"delivery-limit": -1})
-        scope = ["--vhost", self.management.vhost, "--apply-to", "quorum_queues", "--priority", "1000"]
+        settings = dict(queue.get("effective_policy_definition") or {}) | changes
+        definition = json.dumps({name: value for name, value in settings.items() if value is not None})
+        kind = "quorum_queues" if queue.get("type") == "quorum" else "queues"
+        scope = ["--vhost", self.management.vhost, "--apply-to", kind, "--priority", "1000"]
         names = [f"{self.queue}-unlimited", f"^{re.escape(self.queue)}$"]
         return shlex.join(["rabbitmqctl", "set_policy", *scope, *names, definition])
 
@@ -136,18 +140,51 @@ class RabbitMq:
     def unread(self, depth: int, received: int) -> int:
         return max(depth - received, self.held_elsewhere)
 
-    def length_limit(self) -> str | None:
+    def length_limit(self) -> LengthLimit | None:
         with suppress(RedriveError):
             queue = self.management.queue(self.queue)
-            for name in ("max-length", "max-length-bytes"):
-                limit = queue_limit(queue, name)
-                if limit is not None and queue_setting(queue, "overflow") in {None, "drop-head"}:
-                    return f"{name} {limit}"
+            used = {"max-length": self.reader.count, "max-length-bytes": self.reader.size + self.reader.largest}
+            if limits := {name: limit for name in used if (limit := queue_limit(queue, name)) is not None}:
+                return LengthLimit(
+                    ", ".join(f"{name} {limit}" for name, limit in limits.items()),
+                    is_rejecting=queue_setting(queue, "overflow") not in {None, "drop-head"},
+                    is_reached=any(used[name] >= limit for name, limit in limits.items()),
+                )
         return None
+
+    def check_room_for_return(self, destination: str, size: int, is_dry_run: bool) -> None:
+        if self.room is None and (limit := self.length_limit()) and limit.is_rejecting:
+            self.room = ReturnRoom(self.reader, self.management, self.console, self.publisher.declare)
+        try:
+            if self.room and is_dry_run:
+                self.room.check_preview(destination)
+            elif self.room:
+                self.room.check(destination, size)
+        except RefusalError as refusal:
+            if refusal.code == "dlq_full":
+                self.say_how_to_lift()
+            raise
+
+    def say_how_to_lift(self) -> None:
+        queue, names = self.management.queue(self.queue), ("max-length", "max-length-bytes")
+        if any(f"x-{name}" in dict(queue.get("arguments") or {}) for name in names):
+            self.console.warn("limit_is_argument", queue=self.queue)
+            return
+        # A policy needs at least one setting.
+        changes = dict.fromkeys(names) | {"overflow": queue_setting(queue, "overflow")}
+        self.console.warn("lift_limit", command=self.policy_command(queue, changes))
+        if queue.get("operator_policy"):
+            self.console.warn("operator_policy", name=queue["operator_policy"])
+
+    def await_returns(self) -> bool:
+        if self.room is None or self.room.await_returns():
+            return True
+        self.say_how_to_lift()
+        return False
 
     def receive(self) -> list[Message]:
         messages: list[Message] = []
-        for method, properties, body in self.reader.consume() if self.is_quorum else self.reader.get():
+        for method, properties, body in self.reader.read():
             delivery = Delivery(method.exchange or "", method.routing_key or "", vars(properties)["wire"])
             message = delivery.to_message(body or b"", bool(method.redelivered))
             if self.originals and (not method.exchange or str(method.exchange).startswith(EXCHANGE_PREFIX)):
@@ -227,6 +264,7 @@ class RabbitMq:
             self.publisher.check_room(destination, size, (count, total), keeps_expired=has_route)
         else:
             self.check_route(destination, origin, size, message)
+        self.check_room_for_return(destination, size, is_dry_run=message is None)
         if message is None:
             self.previewed[destination] = count + 1, total + size
 
@@ -262,6 +300,8 @@ class RabbitMq:
         route = self.route(destination, self.origin(message), message)
         properties = redriven(message, self.user, destination, route, redrive_id)
         self.publisher.publish(destination, route[1], message.body, properties)
+        if self.room:
+            self.room.open.append((destination, len(message.body)))
         return None
 
     def check_settled(self, connection_name: str | None) -> None:
@@ -319,7 +359,10 @@ class RabbitMq:
         deadline = time.monotonic() + seconds
         while True:
             try:
-                self.connection.sleep(max(0, deadline - time.monotonic()))  # Keeps heartbeats going.
+                # Either keeps heartbeats going.
+                (self.room.hold if self.room and self.held else self.connection.sleep)(
+                    max(0, deadline - time.monotonic())
+                )
                 return
             except ChannelClosedByBroker:
                 # pika raises a refusal on the publisher's channel here a second time.

@@ -19,36 +19,50 @@ class Reader:
     def __init__(self, channel: Any, queue: str, ready: Callable[[], int]) -> None:
         self.channel, self.queue, self.ready = channel, queue, ready
         self.consumers = 0
-        self.delivered = 0
         self.unread: list[Frames] = []
+        self.is_quorum = False
+        # The number of messages that were received, the size of their bodies, and that of the largest.
+        self.count = self.size = self.largest = 0
 
-    def get(self) -> list[Frames]:
-        """For a classic queue, which a departing consumer would delete if it is auto-delete."""
-        frames: list[Frames] = []
-        # Arrivals queue behind these, and could keep the read going for ever.
-        expected = self.ready()
-        while len(frames) < expected and (message := self.channel.basic_get(self.queue))[0] is not None:
-            frames.append(message)
-        return frames
-
-    def consume(self) -> list[Frames]:
-        """For a quorum queue. It returns each `basic.get` separately, in the order of their tags as text."""
-        expected = self.delivered + self.ready()
-        deadline = time.monotonic() + STALL_SECONDS
-        while self.delivered < expected and time.monotonic() < deadline:
-            if self.delivered >= self.consumers * PREFETCH:
-                self.add_consumer()
-            before = self.delivered
-            self.channel.connection.process_data_events(0.01)
-            if self.delivered > before:
-                deadline = time.monotonic() + STALL_SECONDS
+    def read(self) -> list[Frames]:
+        self.keep()
         frames, self.unread = self.unread, []
         return frames
 
+    def keep(self) -> None:
+        """Receives the ready messages, which the next `read` returns."""
+        if self.is_quorum:
+            self.consume()
+        else:
+            self.get()
+
+    def add(self, frames: Frames) -> None:
+        size = len(frames[2] or b"")
+        self.count, self.size, self.largest = self.count + 1, self.size + size, max(self.largest, size)
+        self.unread.append(frames)
+
+    def get(self) -> None:
+        """For a classic queue, which a departing consumer would delete if it is auto-delete."""
+        # Arrivals queue behind these, and could keep the read going for ever.
+        expected = self.count + self.ready()
+        while self.count < expected and (message := self.channel.basic_get(self.queue))[0] is not None:
+            self.add(message)
+
+    def consume(self) -> None:
+        """For a quorum queue. It returns each `basic.get` separately, in the order of their tags as text."""
+        expected = self.count + self.ready()
+        deadline = time.monotonic() + STALL_SECONDS
+        while self.count < expected and time.monotonic() < deadline:
+            if self.count >= self.consumers * PREFETCH:
+                self.add_consumer()
+            before = self.count
+            self.channel.connection.process_data_events(0.01)
+            if self.count > before:
+                deadline = time.monotonic() + STALL_SECONDS
+
     def add_consumer(self) -> None:
         def on_message(_channel: object, method: Any, properties: Any, body: bytes) -> None:
-            self.delivered += 1
-            self.unread.append((method, properties, body))
+            self.add((method, properties, body))
 
         self.channel.basic_qos(prefetch_count=PREFETCH)
         # pika's public method would reject late arrivals when the channel closes, which puts them ahead of the rest.

@@ -55,7 +55,9 @@ def say_retention(messages: list[Message], queue: Queue) -> list[str]:
     if ttls := [it.retention for it in messages if isinstance(it.retention, timedelta)]:
         lines.append(console.say("retention_unknown", count=len(ttls), seconds=round(min(ttls).total_seconds())))
     if messages and (limit := queue.broker.length_limit()):
-        lines.append(console.say("retention_length", setting=limit))
+        lines.append(
+            console.say("retention_reject" if limit.is_rejecting else "retention_length", setting=limit.setting)
+        )
     return lines
 
 
@@ -104,7 +106,7 @@ class Reconciliation:
             *([console.say("queue_unseen", count=unseen)] if unseen and not self.queue.hidden else []),
             *self.stock.say_missing(self.plan.entries),
             *([console.say("bodies_exported")] if counts["not_found"] else []),
-            *self.say_return_time(),
+            *self.stock.say_return_time(),
             *say_retention(list(scan.remaining), self.queue),
         ]
         held = sum(
@@ -115,7 +117,7 @@ class Reconciliation:
         console.event("states", states=states, left=left, others=others, unseen=unseen, **self.facts())
         self.stock.report_returns()
         for advice, count in (
-            ("next_run", counts["pending"]),
+            ("next_run", self.counts["pending"] + self.count_unread_planned()),
             ("next_archive", held),
             ("next_round", max(0, others - max(len(self.stock.hidden), counts["unread"])) + counts["failed_again"]),
         ):
@@ -130,38 +132,39 @@ class Reconciliation:
         else:
             console.say("note", path=path)
 
+    def count_unread_planned(self) -> int:
+        return sum(it.state == "unread" and isinstance(entry, Planned) for entry, it in self.accounts.items())
+
     def say_left(self, others: int) -> str | None:
         """Prints and returns the one line on what is in the DLQ, unless the line on hidden messages says it."""
         say, stock, count = self.queue.console.say, self.stock, len(self.scan.remaining)
         if stock.is_cut_short:
             return say("queue_cut_short", count=count)
-        if stock.hidden and stock.unseen <= len(stock.hidden):
+        if line := stock.say_counted():
+            return line
+        if stock.hidden:
             return say("queue_at_least", count=count) if count else None
-        if stock.unseen and self.queue.hidden:
-            return say("queue_about", count=count, depth=count + stock.unseen)
         if count or stock.unseen:
             return say("queue_left", count=count + stock.unseen, others=others)
         return say("queue_empty")
 
     def facts(self) -> Json:
         """What else `dlq-lab redrive` needs: whether the read was whole, and how to recognize each canary."""
-        sends = {}
+        sends, text = {}, self.queue.console.text
         for entry, fate in self.fates.items():
             if entry.number in self.queue.canaries and isinstance(entry, Planned) and isinstance(fate, Attempt):
-                message_id = fate.sent_id or fate.message_id or "-"
-                facts = {"at": rfc3339(fate.at), "id": message_id, "size": entry.size, "sha256": fate.sha256}
-                sends[entry.number] = self.queue.console.text("send_facts", **facts)
-        return {"is_cut_short": self.stock.is_cut_short, "is_whole": self.stock.is_whole, "sends": sends}
-
-    def say_return_time(self) -> list[str]:
-        """Prints and returns the line on until when a failure can still come back, if the broker decides that."""
-        latest: dict[str, datetime] = {}
-        for entry, fate in self.fates.items():
-            if isinstance(fate, Attempt) and fate.destination and self.accounts[entry].state == "sent":
-                latest[fate.destination] = max(fate.at, latest.get(fate.destination, fate.at))
-        ends = [at + time for queue, at in latest.items() if (time := self.queue.broker.return_time(queue))]
-        is_open = ends and max(ends) > datetime.now(UTC)
-        return [self.queue.console.say("may_return", at=rfc3339(max(ends)))] if is_open else []
+                sends[entry.number] = text("send_facts", at=rfc3339(fate.at), size=entry.size, sha256=fate.sha256)
+                if message_id := fate.sent_id or fate.message_id:
+                    sends[entry.number] += " " + text("send_id", id=message_id)
+        limit = self.queue.broker.length_limit()
+        return {
+            "is_cut_short": self.stock.is_cut_short,
+            "is_whole": self.stock.is_whole,
+            "lagging": self.stock.lagging,
+            "is_full": bool(limit and limit.is_rejecting and limit.is_reached),
+            "unread_planned": self.count_unread_planned(),
+            "sends": sends,
+        }
 
     def note(self, summary: list[str]) -> str:
         text, queue = self.queue.console.text, self.queue

@@ -79,7 +79,9 @@ class Redrive:
             self.summarize("summary", held=len(held))
         reconciliation = Reconciliation(self.plan, self.queue, scan, self.outcomes)
         reconciliation.report()
-        is_open = reconciliation.counts["failed_again"] > 0 or bool(reconciliation.stock.hidden)
+        stock = reconciliation.stock
+        is_unreadable = self.broker.has_unique_ids and stock.unseen > 0 and not scan.remaining
+        is_open = reconciliation.counts["failed_again"] > 0 or bool(stock.hidden) or is_unreadable
         return int(self.needs_attention or scan.needs_attention or is_open)
 
     def pending(self) -> list[Planned]:
@@ -102,6 +104,9 @@ class Redrive:
         try:
             destination = self.destinations.choose(entry, origin)
             self.identity.check(entry, destination, message)
+            if message and self.identity.has_failure_id(entry, message):
+                self.console.warn("failure_id")
+                self.identity.check_body(entry, destination, message)
             self.order.check(entry, destination)
             if destination:
                 self.broker.check_send(destination, origin, len(message.body) if message else entry.size, message)
@@ -152,8 +157,14 @@ class Redrive:
     def execute(self, scan: Scan) -> None:
         for match in self.matches(scan):
             self.handle(match, scan)
+        self.await_returns()
         scan.add_arrivals()
         self.report_missing(scan)
+
+    def await_returns(self) -> None:
+        # An unconfirmed send may have closed the connection.
+        if "unconfirmed" not in self.outcomes.values():
+            self.needs_attention |= not self.broker.await_returns()
 
     def handle(self, match: Match, scan: Scan) -> None:
         message, entry = match.message, match.entry

@@ -14,14 +14,16 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from .aws_session import aws_session
-from .broker import TIMEOUT_SECONDS, Message, NotSentError
-from .console import Console, RedriveError, RefusalError
+from .broker import TIMEOUT_SECONDS, LengthLimit, Message, NotSentError
+from .console import Console, RedriveError, RefusalError, listed
 from .hidden import HiddenLog
 from .ledger import CLOCK_SKEW
 from .origin import UNNAMED_KINDS, Origin, only
 from .records import Json, digest, rfc3339, to_json
 from .sqs_origin import FAILURE_ATTRIBUTES, sqs_origin
 from .sqs_read import Batch, SqsRead
+
+RELEASE_ATTEMPTS = 3
 
 
 def sent_at(record: Json) -> datetime:
@@ -50,6 +52,7 @@ class Sqs:
     connection_name: str | None = None
     is_cut_short = False
     is_receiving = False
+    has_unreleased = False
 
     def __init__(self, options: argparse.Namespace, console: Console, stack: ExitStack) -> None:
         from botocore.config import Config
@@ -80,6 +83,7 @@ class Sqs:
         self.arrivals = self.latest_count = 0
         self.hidden: HiddenLog | None = None
         self.attributes = self.queues[self.url]
+        self.retention_period = timedelta(seconds=int(self.attributes["MessageRetentionPeriod"]))
         self.identity: str = self.attributes["QueueArn"]
         self.cluster: str | None = None
         self.description = f"SQS {self.identity} ({urlsplit(self.client.meta.endpoint_url).hostname})"
@@ -89,6 +93,8 @@ class Sqs:
         self.ids_by_group: dict[str | None, list[str]] = {}
         self.originals: dict[str | None, Json] = {}
         self.sources: list[str] | None = None
+        # If Ctrl+C interrupts one release, the other finishes it.
+        stack.callback(self.release)
         stack.callback(self.release)
 
     def describe(self, queue: str) -> str:
@@ -181,7 +187,7 @@ class Sqs:
 
     def received(self, record: Json) -> Message:
         live_id = record["MessageId"]
-        ends = sent_at(record) + timedelta(seconds=int(self.attributes["MessageRetentionPeriod"]))
+        ends = sent_at(record) + self.retention_period
         if original := self.originals.get(live_id):
             record |= {"MessageId": original["MessageId"], "Attributes": original["Attributes"]}
         message = self.deserialize(record | {"dlq_lab": {"retention_ends": rfc3339(ends)}})
@@ -206,8 +212,11 @@ class Sqs:
             fifo_group=system["MessageGroupId"] if self.identity.endswith(".fifo") else None,
         )
 
-    def length_limit(self) -> str | None:
+    def length_limit(self) -> LengthLimit | None:
         return None
+
+    def await_returns(self) -> bool:
+        return True
 
     def delete(self, message: Message) -> None:
         self.client.delete_message(QueueUrl=self.url, ReceiptHandle=self.handles[message.receipt])
@@ -328,20 +337,34 @@ class Sqs:
         """Makes held messages visible now. If this fails, the visibility timeout does it later."""
         from botocore.exceptions import BotoCoreError, ClientError
 
-        ids = self.ids_by_group[fifo_group] if fifo_group else list(self.handles)
-        handles = [self.handles.pop(it) for it in ids if it in self.handles]
-        entries = [
-            {"Id": str(index), "ReceiptHandle": handle, "VisibilityTimeout": 0} for index, handle in enumerate(handles)
-        ]
+        ids = [it for it in (self.ids_by_group[fifo_group] if fifo_group else self.handles) if it in self.handles]
         try:
-            for start in range(0, len(entries), self.BATCH):
-                batch = entries[start : start + self.BATCH]
-                self.client.change_message_visibility_batch(QueueUrl=self.url, Entries=batch)
+            for start in range(0, len(ids), self.BATCH):
+                self.release_batch(ids[start : start + self.BATCH])
         except (BotoCoreError, ClientError, RedriveError) as error:
             is_denied = "AccessDenied" in str(error) and "ChangeMessageVisibility" in str(error)
-            code = "release_denied" if is_denied else "release_failed"
-            self.console.warn(code, seconds=self.options.visibility_timeout, detail=error)
+            self.note_unreleased("release_denied" if is_denied else "release_failed", error)
+            for message_id in ids:
+                self.handles.pop(message_id, None)
+        # An interrupted receive may have hidden a batch that never arrived here.
+        if self.hidden and not (fifo_group or self.is_receiving or self.has_unreleased):
+            self.hidden.note_release()
+
+    def release_batch(self, ids: list[str]) -> None:
+        """SQS answers 200 although single entries have failed."""
+        entries = [
+            {"Id": str(at), "ReceiptHandle": self.handles[it], "VisibilityTimeout": 0} for at, it in enumerate(ids)
+        ]
+        for _ in range(RELEASE_ATTEMPTS):
+            reply = self.client.change_message_visibility_batch(QueueUrl=self.url, Entries=entries)
+            failed = {it["Id"]: it["Code"] for it in reply.get("Failed", []) if not it["Code"].endswith("NotInflight")}
+            if not (entries := [it for it in entries if it["Id"] in failed]):
+                break
         else:
-            # An interrupted receive may have hidden a batch that never arrived here.
-            if self.hidden and not fifo_group and not self.is_receiving:
-                self.hidden.note_release()
+            self.note_unreleased("release_failed", listed(failed.values()))
+        for message_id in ids:
+            del self.handles[message_id]
+
+    def note_unreleased(self, code: str, detail: object) -> None:
+        self.has_unreleased = True
+        self.console.warn(code, seconds=self.options.visibility_timeout, detail=detail)

@@ -27,6 +27,13 @@ def sqs_origin(record: Json) -> Origin:
     return Origin("subscription", "sns") if {"RequestID", "ErrorCode"} <= set(attributes) else Origin("unknown")
 
 
+def request_id(record: Json) -> str | None:
+    """Returns the ID that SNS gave to a failed delivery. Each copy of an operation has another."""
+    attributes = record.get("MessageAttributes", {})
+    is_failure = "RequestID" in attributes and ("ErrorCode" in attributes or envelope_topic(record["Body"]))
+    return attributes["RequestID"].get("StringValue") if is_failure else None
+
+
 def envelope_topic(body: str) -> str | None:
     if '"TopicArn"' in body:
         with suppress(ValueError, RecursionError):

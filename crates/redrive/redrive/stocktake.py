@@ -7,24 +7,34 @@ from .broker import Message
 from .console import listed
 from .history import fates
 from .identity import Identity
+from .ledger import COUNT_LAG, Attempt
 from .plan import Entry, Plan, Planned
 from .records import rfc3339
+from .retention import past_retention
 from .scan import Queue
+from .sqs import Sqs
 
 
 class Stocktake:
     """`remaining` are the messages that the read found and left. `unread` is how many more the broker counts."""
 
     def __init__(self, queue: Queue, plans: list[Plan], remaining: list[Message], unread: int) -> None:
-        self.queue, self.remaining = queue, remaining
+        self.queue, self.plans, self.remaining = queue, plans, remaining
         self.is_cut_short = queue.broker.is_cut_short
-        # The planned messages that are neither sent nor found, by ID: until when each may be hidden, or else its name.
+        # The exported messages that are neither sent nor found, by ID: until when each may be hidden, or else its name.
         self.hidden: dict[str | None, datetime] = {}
         self.gone: dict[str | None, str] = {}
-        absent = self.find_absent(plans) if queue.hidden else 0
-        self.unseen = unread - self.explained_by_lag(unread - absent, bool(plans))
+        # Of the messages that are counted but were not read: those that our deletes could explain, and the others.
+        self.lagging, self.unseen = 0, unread
+        if isinstance(queue.broker, Sqs):
+            # The first count has none of the messages that came back during the read.
+            counted = max(0, queue.broker.latest_count - len(remaining))
+            unread = max(unread, counted)
+            lag = self.explained_by_lag(unread - self.find_absent(queue.broker, unread))
+            self.unseen = unread - lag
+            self.lagging = min(lag, max(0, counted - self.unseen))
 
-    def find_absent(self, plans: list[Plan]) -> int:
+    def find_absent(self, sqs: Sqs, unread: int) -> int:
         """Returns how many known messages may be in the DLQ although they were not received."""
         queue, found = self.queue, {message.message_id for message in self.remaining}
         assert queue.hidden is not None
@@ -32,37 +42,67 @@ class Stocktake:
         # A FIFO message hides those behind it for as long as it stays.
         blocked = {message.fifo_group for message in self.remaining} - {None}
         absent: set[str | None] = {it.message_id for it in queue.ledger.attempts() if it.event == "sent"} - found
-        for plan in plans:
+        for plan in self.plans:
             settled = fates(plan, queue, live=())
             planned_at = datetime.fromtimestamp(plan.path.stat().st_mtime, UTC)
-            for entry in (it for it in plan.entries if it not in settled and it.message_id not in found):
+            missing = [it for it in plan.entries if it not in settled and it.message_id not in found]
+            expired = past_retention(plan, missing, planned_at, sqs.retention_period)
+            for entry in missing:
+                if entry in expired:
+                    self.note_missing(entry, planned_at)
+                    continue
                 absent.add(entry.message_id)
-                if isinstance(entry, Planned) and entry.fifo_group not in blocked and not self.is_cut_short:
+                # Anyone may remove a held message, so only the count suggests that it is still there.
+                if (isinstance(entry, Planned) or unread) and entry.fifo_group not in blocked and not self.is_cut_short:
                     self.note_missing(entry, queue.hidden.reappears_by(entry.message_id or entry.key, planned_at))
         queue.hidden.save()
         return len(absent)
 
     def note_missing(self, entry: Entry, until: datetime) -> None:
         self.hidden.pop(entry.message_id, None)
-        self.gone.pop(entry.message_id, None)
         if until > datetime.now(UTC):
+            self.gone.pop(entry.message_id, None)
             self.hidden[entry.message_id] = until
-        else:
+        elif isinstance(entry, Planned):
             self.gone[entry.message_id] = entry.name
 
-    def explained_by_lag(self, unread: int, has_plans: bool) -> int:
+    def explained_by_lag(self, unread: int) -> int:
         """Returns how many counted messages may be deleted ones, if nothing else can explain them."""
-        hidden = self.queue.hidden
-        if hidden is None or any(message.fifo_group for message in self.remaining):
+        queue, since = self.queue, datetime.now(UTC) - COUNT_LAG
+        if (queue.hidden and queue.hidden.is_hiding) or any(message.fifo_group for message in self.remaining):
             return 0
-        # No plan lists what an interrupted export hid.
-        if hidden.is_hiding and (hidden.was_export or not has_plans):
-            return 0
-        return max(0, min(unread, self.queue.ledger.recent_deletes()))
+        archived = sum(it.at >= since for it in queue.archive.having("removed"))
+        return max(0, min(unread, queue.ledger.recent_deletes() + archived))
 
     @property
     def is_whole(self) -> bool:
+        """Whether nothing suggests a message that was not read. SQS may still count some that are `lagging`."""
         return not (self.unseen or self.hidden or self.is_cut_short)
+
+    def say_counted(self) -> str | None:
+        """Prints and returns the line on what SQS counts beyond the messages that were read or named as hidden."""
+        broker, hidden, count = self.queue.broker, self.queue.hidden, len(self.remaining)
+        counted = self.unseen + self.lagging
+        if not isinstance(broker, Sqs) or counted <= len(self.hidden):
+            return None
+        # Another reader probably has the queue's own visibility timeout.
+        until = datetime.now(UTC) + max(COUNT_LAG, timedelta(seconds=int(broker.attributes["VisibilityTimeout"])))
+        at = rfc3339(max(until, (hidden and hidden.until) or until) + timedelta(seconds=1))
+        if count:
+            return self.queue.console.say("queue_about", count=count, depth=count + counted, at=at)
+        return self.queue.console.say("queue_counted", count=counted, at=at)
+
+    def say_return_time(self) -> list[str]:
+        """Prints and returns the line on until when a failure can still come back, if the broker decides that."""
+        queue, identity = self.queue, Identity(self.queue.ledger, self.queue.broker)
+        returned = {identity.parent(message) for message in self.remaining}
+        latest: dict[str, datetime] = {}
+        for fate in (it for plan in self.plans for it in fates(plan, queue, live=()).values()):
+            if isinstance(fate, Attempt) and fate.destination and fate.event != "intent" and fate not in returned:
+                latest[fate.destination] = max(fate.at, latest.get(fate.destination, fate.at))
+        ends = [at + time for name, at in latest.items() if (time := queue.broker.return_time(name))]
+        is_open = ends and max(ends) > datetime.now(UTC)
+        return [queue.console.say("may_return", at=rfc3339(max(ends)))] if is_open else []
 
     def say_missing(self, own: Iterable[Entry] = ()) -> list[str]:
         """Prints and returns the lines on missing messages. The caller itself counts those of its `own` plan."""

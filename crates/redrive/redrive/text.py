@@ -36,6 +36,12 @@ TEXT: dict[str, tuple[str, str]] = {
         "สำเนาอื่นของ operation นี้ถูก redrive ไปยังคิวเดียวกันแล้ว สำเนานี้จึงไม่ถูกส่ง ให้ archive ข้อความนี้",
     ),
     "not_found": (
+        "Not received: it is gone, or another client holds it. Check --queue. After a crash on SQS, "
+        "wait for the visibility timeout and run again.",
+        "ไม่พบข้อความ อาจถูกลบแล้ว หรือมี client อื่นถืออยู่ ให้ตรวจ --queue หากเพิ่ง crash บน SQS "
+        "ให้รอจนพ้น visibility timeout แล้วรันอีกครั้ง",
+    ),
+    "not_found fifo": (
         "Not received: it is gone, in flight, or behind a held FIFO message. Check --queue. After a crash on SQS, "
         "wait for the visibility timeout and run again.",
         "ไม่พบข้อความ อาจถูกลบแล้ว อยู่ในสถานะ in flight หรือติดอยู่หลังข้อความ FIFO ที่ Hold ไว้ ให้ตรวจ --queue หากเพิ่ง crash บน SQS "
@@ -233,7 +239,18 @@ TEXT: dict[str, tuple[str, str]] = {
         "ยังอยู่ใน DLQ อย่างน้อย {count} ข้อความ มีข้อความเข้ามาเรื่อย ๆ จึงหยุดอ่านก่อน และอาจไม่เห็นบางข้อความ รวมถึงข้อความที่กลับมา",
     ),
     "queue_at_least": ("Still in the DLQ: at least {count}.", "ยังอยู่ใน DLQ อย่างน้อย {count} ข้อความ"),
+    "queue_counted": (
+        "No message could be read, but SQS still counts about {count}. They may be hidden, or deleted and still "
+        "counted. Check again after {at}.",
+        "อ่านไม่พบข้อความใด แต่ SQS ยังนับได้ประมาณ {count} ข้อความ ซึ่งอาจถูกซ่อนอยู่ หรือถูกลบแล้วแต่ยังนับอยู่ ให้ตรวจอีกครั้งหลัง {at}",
+    ),
     "queue_about": (
+        "Still in the DLQ: at least {count}. SQS's approximate count is {depth}; the others are hidden, or deleted "
+        "and still counted. Check again after {at}.",
+        "ยังอยู่ใน DLQ อย่างน้อย {count} ข้อความ ตัวเลขโดยประมาณของ SQS คือ {depth} ส่วนที่เกินมาอาจถูกซ่อนอยู่ "
+        "หรือถูกลบแล้วแต่ยังนับอยู่ ให้ตรวจอีกครั้งหลัง {at}",
+    ),
+    "queue_about fifo": (
         "Still in the DLQ: at least {count}. SQS's approximate count is {depth}; the others are in flight, behind a "
         "FIFO message, or deleted and still counted.",
         "ยังอยู่ใน DLQ อย่างน้อย {count} ข้อความ ตัวเลขโดยประมาณของ SQS คือ {depth} ส่วนที่เกินมาอาจยัง in flight "
@@ -245,9 +262,47 @@ TEXT: dict[str, tuple[str, str]] = {
         "DLQ นี้ตั้งค่า {setting} เมื่อคิวเต็ม broker จะทิ้งข้อความที่เก่าที่สุด รวมถึงข้อความที่ Hold ไว้ ให้รีบ redrive หรือ archive "
         "หรือเพิ่ม limit",
     ),
+    "retention_reject": (
+        "This DLQ has {setting}. When it is full, it rejects new dead letters, also a redriven message that fails "
+        "again. Raise the limit if messages keep failing.",
+        "DLQ นี้ตั้งค่า {setting} เมื่อคิวเต็มจะปฏิเสธข้อความใหม่ รวมถึงข้อความที่ redrive แล้วล้มเหลวอีก "
+        "หากยังมีข้อความล้มเหลวเรื่อย ๆ ให้เพิ่ม limit",
+    ),
+    "dlq_full": (
+        "If it failed again, the DLQ would have no room for it. Start the destination's consumer and let it catch "
+        "up, or lift the DLQ's length limit. Then run again.",
+        "หากข้อความนี้ล้มเหลวอีก DLQ จะไม่มีที่รับ ให้เริ่ม consumer ของคิวปลายทางและรอให้ตามทัน หรือยกเลิก limit "
+        "ความยาวของ DLQ แล้วรันอีกครั้ง",
+    ),
+    "return_at_risk": (
+        "Sent messages that the consumer may not have finished: {count}. If one fails now, the full DLQ can reject "
+        "it. Check the consumer's log; the export has their bodies.",
+        "มี {count} ข้อความที่ส่งแล้วและ consumer อาจยังทำไม่เสร็จ หากล้มเหลวตอนนี้ DLQ ที่เต็มอยู่อาจไม่รับ "
+        "ให้ตรวจ log ของ consumer ส่วน body ยังอยู่ใน export",
+    ),
+    "limit_is_argument": (
+        "The length limit of {queue} is a queue argument, which no policy can lift. To do without it, dead-letter "
+        "to a new queue, and shovel these messages there.",
+        "limit ความยาวของ {queue} เป็น argument ของคิว จึงยกเลิกด้วย policy ไม่ได้ หากไม่ต้องการ limit "
+        "ให้เปลี่ยนไปใช้ DLQ ใหม่ แล้วใช้ shovel ย้ายข้อความเหล่านี้ไป",
+    ),
+    "operator_policy": (
+        "The operator policy {name} also applies. Remove any length limit from it too.",
+        "คิวนี้ใช้ operator policy ชื่อ {name} ด้วย หากมี limit ความยาวอยู่ในนั้น ให้ลบออกเช่นกัน",
+    ),
+    "failure_id": (
+        "The plan's operation IDs are RequestID attributes, which SNS adds to each failure. They cannot show "
+        "duplicates, so only one copy of each body is sent.",
+        "operation ID ในแผนนี้คือ attribute RequestID ซึ่ง SNS เพิ่มให้ทุกครั้งที่ส่งล้มเหลว "
+        "จึงใช้หาข้อความซ้ำไม่ได้ และจะส่งข้อความที่ body เหมือนกันเพียงฉบับเดียว",
+    ),
     "send_facts": (
-        "It was sent at {at}, with message ID {id}. Its body has {size} bytes, and SHA-256 {sha256}.",
-        "ส่งเมื่อ {at} ด้วย message ID {id} โดย body มีขนาด {size} ไบต์ และมี SHA-256 เป็น {sha256}",
+        "It was sent at {at}. Its body has {size} bytes, and SHA-256 {sha256}.",
+        "ส่งเมื่อ {at} โดย body มีขนาด {size} ไบต์ และมี SHA-256 เป็น {sha256}",
+    ),
+    "send_id": (
+        "Its message ID is {id}.",
+        "ข้อความนี้มี message ID เป็น {id}",
     ),
     "blocks_group_unsent": (
         "Message {blocker} was not sent, so the rest of FIFO group {group} waits. Run it again.",
@@ -425,8 +480,8 @@ TEXT: dict[str, tuple[str, str]] = {
         "ยังอยู่ใน DLQ: {count} ในจำนวนนี้จับคู่กับ export นี้ไม่ได้: {others}",
     ),
     "queue_unseen": (
-        "Could not be read, because they are in flight or behind others in a FIFO group: {count}.",
-        "อ่านไม่ได้เพราะยัง in flight หรือติดอยู่หลังข้อความอื่นใน FIFO group: {count}",
+        "Could not be read, because another client holds them: {count}.",
+        "มี {count} ข้อความที่อ่านไม่ได้ เพราะ client อื่นถืออยู่",
     ),
     "next_archive": (
         "Held messages ({count}) can stay. Archive them only if they must not be redriven: {script} archive {plan} "

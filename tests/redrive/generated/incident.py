@@ -5,7 +5,7 @@ import re
 import subprocess
 import tempfile
 from collections import Counter
-from contextlib import ExitStack
+from contextlib import ExitStack, nullcontext
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from pathlib import Path
@@ -37,6 +37,8 @@ events = st.builds(
 kills = st.none() | st.tuples(
     st.sampled_from(["SEND", "DELETE", "RECEIVE"]), st.sampled_from(["request", "response"]), st.integers(1, 2)
 )
+# The DLQ's overflow mode during one run, and by how many messages its length limit exceeds its length.
+dlq_limits = st.sampled_from([None] * 3 + [("drop-head", 0), *(("reject-publish", room) for room in (-2, -1, 0, 1))])
 
 
 @dataclass
@@ -132,6 +134,7 @@ class Incident(RuleBasedStateMachine):
         self.judge.log.append(f"$ {' '.join(arguments)} (kill: {kill}, status: {status})\n{output}")
         self.judge.require("Traceback" not in output and " stopped: " not in output, "script crashed", output)
         if not proxy.paused.is_set():
+            self.judge.check_empty(output, self.world.in_dlq)
             return status, output
         self.release.tally[f"kills in {arguments[0]}"] += 1
         self.world.recover()
@@ -169,11 +172,32 @@ class Incident(RuleBasedStateMachine):
     def choose(self, age):
         return [plan for plan in self.plans if plan.exported][::-1][:age][-1]
 
-    @rule(age=st.integers(1, 3), kill=kills, limit=st.none() | st.integers(1, 2), busy=st.none() | st.integers(0, 2))
-    def run_a_plan(self, age, kill, limit, busy):
+    @rule(
+        age=st.integers(1, 3),
+        kill=kills,
+        limit=st.none() | st.integers(1, 2),
+        busy=st.none() | st.integers(0, 2),
+        dlq_limit=dlq_limits,
+    )
+    def run_a_plan(self, age, kill, limit, busy, dlq_limit):
         if busy is not None:
             self.judge.live_messages += self.world.add_live_messages(busy % len(self.world.queues))
-        self.run(self.choose(age), kill, limit)
+        is_limited = dlq_limit and self.release.is_current and isinstance(self.world, RabbitWorld)
+        if is_limited:
+            self.release.tally[f"runs with a DLQ limit {dlq_limit}"] += 1
+            self.judge.log.append(f"DLQ limit: {dlq_limit}")
+        with self.world.dlq_limit(*dlq_limit) if is_limited else nullcontext():
+            self.run(self.choose(age), kill, limit)
+
+    @precondition(lambda self: self.release.is_current and isinstance(self.world, SqsWorld))
+    @rule(age=st.integers(1, 2))
+    def hide_the_returns(self, age):
+        """Another reader holds whatever a run has left or brought back."""
+        plan = self.choose(age)
+        self.run(plan)
+        self.release.tally["hidden messages"] += self.world.hide_all()
+        self.command("run", plan.folder, "--execute", "--max", "0")
+        self.world.recover()
 
     def run(self, plan, kill=None, limit=None):
         arguments = ["run", plan.folder, "--execute", "--rate", "10000", *(["--max", str(limit)] if limit else [])]

@@ -104,6 +104,11 @@ class Judge:
             has_arrived = self.arrivals[pair] - arrivals_at_export[pair] >= count
             self.require(has_arrived, f"exit 0, but a planned message did not arrive ({case})", pair)
 
+    def check_empty(self, output, count_dlq):
+        """No consumer runs during a command, so the DLQ still has what it had at the last read."""
+        if "The DLQ is empty" in output:
+            self.require(count_dlq() == 0, "called empty", output)
+
     def check_order(self, planned, arrived):
         """What one run sent to a queue must be in the plan's order."""
         for queue in {seen.queue for seen in arrived}:

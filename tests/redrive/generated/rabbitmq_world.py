@@ -4,6 +4,7 @@ import json
 import struct
 import time
 import uuid
+from contextlib import contextmanager
 from dataclasses import dataclass
 from unittest.mock import patch
 
@@ -143,6 +144,22 @@ class RabbitWorld:
 
     def count(self, queue):
         return self.channel.queue_declare(queue, passive=True).method.message_count
+
+    def in_dlq(self):
+        return self.count(self.dlq)
+
+    def set_dlq_policy(self, definition):
+        policy = {"pattern": f"^{self.dlq}$", "definition": definition}
+        self.api(f"policies/%2F/{self.dlq}", definition and policy, "PUT" if definition else "DELETE")
+        wait_until(lambda: (self.api(f"queues/%2F/{self.dlq}").get("effective_policy_definition") or {}) == definition)
+
+    @contextmanager
+    def dlq_limit(self, overflow, room):
+        """The mode comes first, or a classic queue would drop what is over the limit."""
+        self.set_dlq_policy({"overflow": overflow})
+        self.set_dlq_policy({"overflow": overflow, "max-length": max(1, self.in_dlq() + room)})
+        yield
+        self.set_dlq_policy({})
 
     def seen(self, queue, method, properties, body):
         headers = {name: value for name, value in properties.headers.items() if not name.startswith(("x-", "CC"))}

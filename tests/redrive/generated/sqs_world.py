@@ -75,6 +75,13 @@ class SqsWorld:
                     # The next receive moves it to the DLQ.
                     self.client.tag_queue(QueueUrl=queue, Tags={"visibility": "ended"})
 
+    def in_dlq(self):
+        counts = self.client.get_queue_attributes(QueueUrl=self.dlq, AttributeNames=["All"])["Attributes"]
+        return int(counts["ApproximateNumberOfMessages"]) + int(counts["ApproximateNumberOfMessagesNotVisible"])
+
+    def hide_all(self):
+        return sum(1 for _ in iter(lambda: self.receive(self.dlq), None))
+
     def recover(self):
         self.client.tag_queue(QueueUrl=self.dlq, Tags={"visibility": "ended"})
 

@@ -106,11 +106,20 @@ impl Results {
         pass.finish(results)
     }
 
+    /// Whether the path is the attribute that SNS adds to a failure. It is never offered as the operation ID.
+    pub(crate) fn is_failure_attribute(&self, path: &str) -> bool {
+        path.contains(".RequestID.")
+            && self.operation_paths.get(path).is_some_and(|it| it.doubt == Some(Doubt::NamesOneJob))
+    }
+
     /// The likeliest operation ID path whose value survives a redrive, preferring paths that most messages have.
     pub(crate) fn likely_operation_path(&self) -> Option<&str> {
         let stable = self.operation_paths.iter().filter(|(path, it)| {
             // Every call of a conversation has the same thread.
-            !path.ends_with(THREAD) && !changes_on_redrive(it.doubt) && !is_deduplication_id(path)
+            !path.ends_with(THREAD)
+                && !changes_on_redrive(it.doubt)
+                && !is_deduplication_id(path)
+                && !self.is_failure_attribute(path)
         });
         let best = stable.min_by_key(|(_, it)| {
             (

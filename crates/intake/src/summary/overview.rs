@@ -187,8 +187,10 @@ impl Analysis<'_> {
         let rules = self.terms().rules().iter().zip(&results.rule_matches).filter(|(_, count)| **count == 0);
         let joins = results.joins.iter();
         let replaced_id = self.policy().operation.iter().filter(|path| is_deduplication_id(path));
+        let failure_id = self.policy().operation.iter().filter(|path| results.is_failure_attribute(path));
         let others = (paths.into_iter().map(|path| ("unknown_path", path.to_owned())))
             .chain(replaced_id.map(|path| ("deduplication_id", path.clone())))
+            .chain(failure_id.map(|path| ("failure_attribute", path.clone())))
             .chain(rules.map(|(rule, _)| ("unmatched_rule", rule.selector.to_string())))
             .chain(
                 joins.clone().filter(|it| it.matched_rows == 0).map(|it| ("unmatched_join", it.file.clone())),

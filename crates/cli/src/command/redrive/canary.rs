@@ -23,6 +23,9 @@ const MAX_FAILURES: u32 = 3;
 /// How the ID of a message without an operation ID starts. No consumer has seen it.
 const LABEL_PREFIX: &str = "message:";
 
+/// The attribute that SNS adds to a failure. A redrive removes it, so no consumer sees it either.
+const REQUEST_ID: &str = "MessageAttributes.RequestID.";
+
 impl Incident<'_> {
     /// Asks about each unverified canary of the incident, after waiting for these seconds. `waiting` are the unsent messages.
     pub(super) fn check_canaries(&mut self, seconds: u32, waiting: &[Step]) -> Result<(), Error> {
@@ -58,20 +61,22 @@ impl Incident<'_> {
                 "canary.cut_short"
             } else if canary.fifo_group.is_some() && comparison.unseen > 0 {
                 "canary.hidden"
+            } else if comparison.is_full {
+                "canary.full"
+            } else if !comparison.is_all_read() {
+                "canary.unread"
             } else if waited > 0 {
                 "canary.not_back"
             } else {
                 "canary.earlier"
             };
             let state = self.text(key, &[("number", &canary.number), ("seconds", &waited)]);
-            let key = if canary.operation.starts_with(LABEL_PREFIX) {
-                "canary.question"
-            } else {
-                "canary.question_with_id"
-            };
+            let is_named = !canary.operation.starts_with(LABEL_PREFIX)
+                && !self.folder.progress.operation.as_deref().is_some_and(|it| it.contains(REQUEST_ID));
+            let key = if is_named { "canary.question_with_id" } else { "canary.question" };
             let question = self.text(key, &[("state", &state), ("operation", &canary.operation)]);
             self.print_question(&question)?;
-            if !self.show_body(canary)? && canary.operation.starts_with(LABEL_PREFIX) {
+            if !self.show_body(canary)? && !is_named {
                 comparison
                     .sends
                     .get(&canary.number)

@@ -28,10 +28,11 @@ impl Incident<'_> {
             progress.verified.clear();
         }
         let is_done = |state: &String| matches!(state.as_str(), "sent" | "failed_again" | "archived");
-        let is_complete = count("pending") + count("unresolved") + count("unread") == 0
+        let is_complete = count("pending") + count("unresolved") + comparison.unread_planned == 0
             && planned.iter().all(|it| states.get(&it.number).is_some_and(is_done));
         let is_empty = *left == 0 && *is_whole;
-        let is_finished = is_complete && is_empty && progress.unverified.is_empty();
+        let is_finished =
+            is_complete && is_empty && comparison.is_all_read() && progress.unverified.is_empty();
         self.end_plan(is_finished)?;
 
         let counts = STATES.into_iter().map(|state| (state, count(state))).filter(|(_, count)| *count > 0);

@@ -104,6 +104,9 @@ impl Incident<'_> {
         if count > 0 {
             self.say("facts.no_id", &[("count", &count)])?;
         }
+        for notice in analysis.notices().iter().filter(|it| it.code == "failure_attribute") {
+            self.say("facts.failure_id", &[("path", &options.display(&notice.subject))])?;
+        }
         let joins = triage.options.joins.iter().zip(analysis.overview().joins);
         for (join, _) in joins.filter(|(_, summary)| summary.matched_rows == 0) {
             let paths = self.list_paths(&join.matching_paths(analysis));

@@ -21,7 +21,12 @@ pub(super) struct Forecast {
     read_seconds: f64,
     send_seconds: f64,
     /// Why failures may not show before the pass ends.
-    blind_spot: Option<String>,
+    blind_spots: Vec<String>,
+    /// How long a failure takes to return, where the broker decides that, and how many messages are sent in that time.
+    #[serde(default)]
+    return_seconds: u64,
+    #[serde(default)]
+    blind_sends: usize,
 }
 
 fn float(count: usize) -> f64 {
@@ -43,8 +48,12 @@ impl Incident<'_> {
             ("plan.minutes", (seconds / 60.0).round())
         };
         self.say("plan.duration", &[("duration", &self.text(key, &[("count", &count)])), ("rate", &rate)])?;
-        if let Some(why) = forecast.blind_spot.as_ref().filter(|_| steps.len() > 1) {
-            self.say(&format!("plan.blind.{why}"), &[])?;
+        for why in forecast.blind_spots.iter().filter(|_| steps.len() > 1) {
+            let count = forecast.blind_sends.min(steps.len());
+            self.say(
+                &format!("plan.blind.{why}"),
+                &[("seconds", &forecast.return_seconds), ("count", &count)],
+            )?;
         }
         if steps.iter().any(|it| it.fifo_group.is_some()) {
             self.say("plan.rounds", &[])?;

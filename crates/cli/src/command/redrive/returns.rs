@@ -4,6 +4,7 @@ use super::Incident;
 use super::script::Output;
 use super::send::Comparison;
 use super::step::Step;
+use super::terminal::wrap;
 use crate::command::Error;
 use serde::Deserialize;
 use std::collections::BTreeSet;
@@ -47,8 +48,15 @@ impl Incident<'_> {
         let returned = comparison.count("failed_again");
         let sent = comparison.count("sent") + returned;
         if sent > 0 {
-            let key = if comparison.is_whole { "returns.resumed" } else { "returns.resumed_partly" };
+            let key = match returned {
+                _ if comparison.is_all_read() && !comparison.is_full => "returns.resumed",
+                0 => "returns.resumed_unknown",
+                _ => "returns.resumed_partly",
+            };
             self.say(key, &[("sent", &sent), ("returned", &returned)])?;
+        }
+        for event in output.events.iter().filter(|it| it.code == "may_return") {
+            self.print(&wrap(&event.text))?;
         }
         let groups = self.folder.state.groups.iter().flatten();
         let failing: Vec<_> =

@@ -13,26 +13,32 @@ use super::triage::Triage;
 use crate::command::context::Source;
 use crate::command::{Error, Status};
 use jiff::Timestamp;
-use serde_json::{Value, json};
+use serde::Deserialize;
+use serde_json::json;
 
 pub(super) const EXPORT_NAME: &str = "export.json";
 pub(super) const TERMS_NAME: &str = "terms.json";
 
+/// What an export read. The fields are those of [`Comparison`](super::send::Comparison).
+#[derive(Deserialize)]
+struct Read {
+    count: usize,
+    is_whole: bool,
+    lagging: usize,
+}
+
 impl Incident<'_> {
     /// Returns the exit status, or `None` if the user wants another round.
     pub(super) fn round(&mut self) -> Result<Option<Status>, Error> {
-        if !self.folder.state.is_exported() && !self.export()? {
-            return Ok(Some(Status::Findings));
+        if !self.folder.state.is_exported()
+            && let Some(status) = self.export()?
+        {
+            return Ok(Some(status));
         }
         let is_resumed = self.folder.state.groups.is_some();
         let mut steps = Vec::new();
         if !is_resumed {
             let export = self.context.read_file(&format!("{}/{EXPORT_NAME}", self.folder.plan()))?;
-            if export.bytes.is_empty() {
-                self.folder.progress.is_finished = self.folder.progress.round > 1;
-                self.folder.save()?;
-                return self.say("empty", &[]).map(|()| Some(Status::Success));
-            }
             steps = self.interview(&export)?;
         }
         if self.folder.state.is_manual {
@@ -71,8 +77,8 @@ impl Incident<'_> {
         }
     }
 
-    /// Returns false if the DLQ has messages but none could be read, or if they stay hidden.
-    fn export(&mut self) -> Result<bool, Error> {
+    /// Returns the exit status if no message was read, or if they stay hidden.
+    fn export(&mut self) -> Result<Option<Status>, Error> {
         // An interrupted export may have left a partial file.
         while self.context.host.read_dir(&self.folder.plan()).is_ok_and(|files| !files.is_empty()) {
             self.folder.start_round()?;
@@ -97,10 +103,15 @@ impl Incident<'_> {
         self.folder.state.exported_at = now.to_string();
         self.folder.state.doubts = output.all("doubt")?;
         self.note_returns(&output)?;
+        let Read { count, is_whole, lagging } = output.one("read")?;
+        let is_empty = count == 0 && is_whole && lagging == 0;
+        self.folder.progress.is_finished = is_empty && self.folder.progress.round > 1;
         self.folder.save()?;
-        let read: Value = output.one("read")?;
-        let is_unreadable = read["count"] == 0 && read["is_whole"] == false;
-        Ok(!is_unreadable && output.events.iter().all(|it| it.code != "release_denied"))
+        if is_empty {
+            self.say("empty", &[])?;
+        }
+        let stay_hidden = output.events.iter().any(|it| it.code == "release_denied");
+        Ok((count == 0 || stay_hidden).then(|| Status::findings_if(stay_hidden || !is_whole)))
     }
 
     fn decide(&mut self, triage: &mut Triage<'_>) -> Result<Vec<Step>, Error> {

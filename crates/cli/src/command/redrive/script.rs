@@ -49,6 +49,7 @@ pub(super) const RESULT: &[&str] = &[
     "queue_empty",
     "queue_unseen",
     "queue_about",
+    "queue_counted",
     "queue_at_least",
     "queue_cut_short",
     "hidden",
@@ -58,6 +59,7 @@ pub(super) const RESULT: &[&str] = &[
     "retention",
     "retention_unknown",
     "retention_length",
+    "retention_reject",
     "next_archive",
 ];
 

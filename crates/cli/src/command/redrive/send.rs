@@ -23,6 +23,12 @@ pub(super) struct Comparison {
     pub(super) is_cut_short: bool,
     /// Nothing is known or suspected to be in the DLQ besides what was read.
     pub(super) is_whole: bool,
+    /// How many more SQS counts, which may be the messages that were just deleted.
+    pub(super) lagging: usize,
+    /// The DLQ rejects new messages, so a return may have been lost.
+    pub(super) is_full: bool,
+    /// The planned messages that may be hidden.
+    pub(super) unread_planned: usize,
     /// A sentence that identifies each canary, by its number.
     pub(super) sends: BTreeMap<u32, String>,
 }
@@ -30,6 +36,11 @@ pub(super) struct Comparison {
 impl Comparison {
     pub(super) fn count(&self, state: &str) -> usize {
         self.states.values().filter(|it| *it == state).count()
+    }
+
+    /// Whether the broker counts only the messages that were read.
+    pub(super) fn is_all_read(&self) -> bool {
+        self.is_whole && self.lagging == 0
     }
 
     /// Whether an unsent message was not received.

@@ -166,7 +166,12 @@ pub(super) fn read_common(item: &Item<'_>, wire: &Body, record: &mut Message, re
     for (name, node) in attributes.members() {
         let value = node.object(attributes.path_of(name)).map(Object::ignoring_case);
         let found = value.and_then(|it| it.found("StringValue"));
-        if let Some(found) = found {
+        // SNS gives each failed delivery an ID, so two copies of an operation have different ones.
+        let is_sns =
+            record.system == System::SNS || (record.system == System::SQS && attributes.has("ErrorCode"));
+        if is_sns && name == "RequestID" {
+            record.operation(found, FoundIn::Header, Some(Doubt::NamesOneJob));
+        } else if let Some(found) = found {
             read_producer_header(record, name, found);
         }
     }
