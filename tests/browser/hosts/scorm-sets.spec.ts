@@ -4,6 +4,8 @@ import type { Frame } from '@playwright/test';
 import { folders } from '../../../web/build/labs.ts';
 import { words as editing } from '../../../web/src/labs/code/editing/words.en.ts';
 import { words as codeWords } from '../../../web/src/labs/code/words.en.ts';
+import { words as casesEn } from '../../../web/src/labs/triage-cases/words.en.ts';
+import { words as casesTh } from '../../../web/src/labs/triage-cases/words.th.ts';
 import { packagedSets } from '../../../web/src/site/scorm/sets.ts';
 import { scormWords } from '../../../web/src/site/scorm/texts.ts';
 import released from '../../released/level-codes.json' with { type: 'json' };
@@ -121,6 +123,26 @@ test('in Moodle’s player, each DLQ exercise opens with an input in view if it 
       const [input, dock] = [await first?.boundingBox(), await sco.locator('.dock').boundingBox()];
       expect(input ? input.y + input.height / 2 : 0, `${name} at ${width}`).toBeLessThan(dock?.y ?? 0);
     }
+  }
+});
+
+test('the triage package says that every case counts, and calls none optional', async ({ page, elsewhere }) => {
+  const launch = await serveCourse(page, elsewhere, scorm12, 'cases');
+  const sco = await launch('learner-a');
+  await expect(sco.getByText(casesEn.onPlatform.setup(22))).toBeVisible();
+  await expect(sco.locator('.picker optgroup')).toHaveCount(0);
+  const gates = ['Known effect', '', 'Approval', 'Quarantined', '', 'Remediation', 'Known effect', 'Age'];
+  for (const [index, gate] of gates.entries()) {
+    if (index > 0) await sco.locator('[data-forward]').press('Enter');
+    await sco.locator(`[data-action=${gate ? 'hold' : 'redrive'}]`).press('Enter');
+    if (gate) await sco.locator('.which-gate').getByRole('button', { name: gate }).press('Enter');
+    await expect(sco.locator('.dock')).toContainText(casesEn.earned);
+  }
+  expect(await recordIn(page)).toMatchObject(scorm12.grade(36));
+  for (const [language, { onPlatform, coreFinished }] of Object.entries({ en: casesEn, th: casesTh })) {
+    await sco.locator('.language select').selectOption(language);
+    await expect(sco.locator('.dock')).toContainText(onPlatform.coreFinished(22));
+    await expect(sco.locator('.dock')).not.toContainText(coreFinished);
   }
 });
 

@@ -68,6 +68,11 @@ export class CasesLabElement extends ToolShell {
     return casesTexts[this.language];
   }
 
+  /** A course platform scores every case, so none is optional there. */
+  get #isOnPlatform(): boolean {
+    return this.learner !== undefined;
+  }
+
   get #correctCount(): number {
     return [...this.answers.values()].filter(({ isCorrect }) => isCorrect).length;
   }
@@ -179,7 +184,8 @@ export class CasesLabElement extends ToolShell {
   #ending(): string {
     const { answers } = this;
     if (answers.size === cases.length) return this.#words.finished(this.#correctCount, cases.length);
-    return answers.size === CORE_CASES && cases.slice(0, CORE_CASES).every((it) => answers.has(it)) ? this.#words.coreFinished : '';
+    if (answers.size !== CORE_CASES || !cases.slice(0, CORE_CASES).every((it) => answers.has(it))) return '';
+    return this.#isOnPlatform ? this.#words.onPlatform.coreFinished(cases.length) : this.#words.coreFinished;
   }
 
   #result(answer: GradedAnswer | undefined): Announcement {
@@ -213,7 +219,7 @@ export class CasesLabElement extends ToolShell {
       actions: isAnswered ? [] : decisions,
       reset: { isEnabled: answers.size > 0, run: () => this.#reset() },
       // A course platform's package has no page that a link could open.
-      share: this.learner === undefined ? { run: this.share } : undefined,
+      share: this.#isOnPlatform ? undefined : { run: this.share },
     };
   }
 
@@ -226,7 +232,7 @@ export class CasesLabElement extends ToolShell {
     const entries = cases.map((it, index) => ({
       id: it.name,
       title: this.#titleOf(it),
-      group: index < CORE_CASES ? groups.core : groups.more,
+      group: this.#isOnPlatform ? undefined : groups[index < CORE_CASES ? 'core' : 'more'],
       status: { open: undefined, solved: '✓', missed: `(${reviewed})` }[this.#statusOf(it)],
     }));
     return { kind: 'case', entries, current: this.current.name, open: (name) => this.openLink(name) };
@@ -244,10 +250,11 @@ export class CasesLabElement extends ToolShell {
       ? html`<div class="lesson" ${keepInView()}><h4>${text.takeaway.title}</h4><p>${story.takeaway}</p></div>`
       : html`<p class="note">${words.assumptions}</p>`;
     const inputs = this.isAskingGate ? gateQuestion((gate) => void this.#answer(gate), text, words) : nothing;
-    const canHandIn = answer && progress?.solved.has(current.name) && !this.layout && this.learner === undefined;
+    const canHandIn = answer && progress?.solved.has(current.name) && !this.layout && !this.#isOnPlatform;
     const controls = canHandIn ? withHandIn(this.#controls(), () => this.renderRoot, setWords) : this.#controls();
     const docked = dock(this.#result(answer), this.answers.size, controls, text, { inputs, styles: questionStyles });
-    return html`${compact ? this.picker() : labHeading(words.heading, words.setup(CORE_CASES), this.picker())}
+    const setup = this.#isOnPlatform ? words.onPlatform.setup(cases.length) : words.setup(CORE_CASES);
+    return html`${compact ? this.picker() : labHeading(words.heading, setup, this.picker())}
       ${storageWarning(progress, false, setWords)}
       <div class=${compact ? 'compact' : 'panels'}>
         <section class="card case">
@@ -260,6 +267,6 @@ export class CasesLabElement extends ToolShell {
         ${this.collapsible(text.gates.title, gatesPanel(answer?.gates[language], text, words))}
       </div>
       ${way && !compact ? html`<a class="triage" href=${way('bench')}>${words.triage}</a>` : nothing}
-      ${this.#handIn.render({ code: progress?.solved.get(current.name), note: words.codeNote, count, language, codes: this.#completion.codes, isOnPlatform: this.learner !== undefined }, setWords)}`;
+      ${this.#handIn.render({ code: progress?.solved.get(current.name), note: words.codeNote, count, language, codes: this.#completion.codes, isOnPlatform: this.#isOnPlatform }, setWords)}`;
   }
 }

@@ -8,6 +8,10 @@ export const words = {
   reviewed: 'reviewed',
   groups: { core: 'Core cases', more: 'Extra practice' },
   coreFinished: 'That completes the core cases; the rest are optional.',
+  onPlatform: {
+    setup: (total: number) => `You are on call: read the evidence, then decide. All ${total} cases count toward your score.`,
+    coreFinished: (total: number) => `All ${total} cases count toward your score, so continue with the rest.`,
+  },
   evidence: 'Evidence',
   assumptions: 'Unless the case says otherwise, the cause is fixed, the redrive is approved, and it would be the first.',
   export: (system: string) => `Export from ${system}`,

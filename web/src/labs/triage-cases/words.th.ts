@@ -7,6 +7,10 @@ export const words: CasesText = {
   reviewed: 'ทบทวนแล้ว',
   groups: { core: 'กรณีหลัก', more: 'ฝึกเพิ่มเติม' },
   coreFinished: 'ทำกรณีหลักครบแล้ว ที่เหลือเลือกทำได้',
+  onPlatform: {
+    setup: (total) => `คุณเป็น on-call อ่านหลักฐานแล้วตัดสินใจ คะแนนคิดจากทั้ง ${total} กรณี`,
+    coreFinished: (total) => `คะแนนคิดจากทั้ง ${total} กรณี จึงควรทำกรณีที่เหลือต่อ`,
+  },
   evidence: 'หลักฐาน',
   assumptions: 'หากโจทย์ไม่ได้ระบุเป็นอย่างอื่น ให้ถือว่าเป็นการ redrive ครั้งแรก ได้รับอนุมัติแล้ว และแก้ต้นเหตุแล้ว',
   export: (system) => `ไฟล์ export จาก ${system}`,
