@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { FrameLocator, Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import { type PackagedSet, packageFile } from '../../web/src/site/scorm/sets.ts';
-import { dist, type Elsewhere, expect, page as htmlPage } from './elsewhere.ts';
+import { type Answer, dist, type Elsewhere, expect, page as htmlPage } from './elsewhere.ts';
 
 export const versions = [
   {
@@ -36,6 +36,8 @@ export const versions = [
   },
 ];
 
+export type Scorm = (typeof versions)[number];
+
 interface LaunchOptions {
   /** The query string of the launch URL. */
   parameters?: string;
@@ -51,21 +53,21 @@ export async function recordIn(page: Page): Promise<{ suspend_data: string }> {
   return { ...record, suspend_data: record.suspend_data.replace(/[\r\n]dlqm1\.\d+/, '') };
 }
 
-/** Serves a package inside an LMS page, which takes the learner's record from its query string. Without a set, the five-part package. */
-export async function serveCourse(
-  page: Page,
-  elsewhere: Elsewhere,
-  { version, script, create, learner }: (typeof versions)[number],
-  set?: PackagedSet,
-): Promise<Launch> {
+/** The unpacked package in `/sco/`, and the runtime. */
+export function courseFiles({ version, script }: Scorm, set?: PackagedSet): Record<string, Answer> {
   const files = Object.entries(unzipSync(readFileSync(`${dist}/${packageFile(version, set)}`))).map(([name, body]) => [
     `/sco/${name}`,
     { type: name.endsWith('.js') ? 'text/javascript' : 'text/html', body: Buffer.from(body) },
   ]);
   const runtime = readFileSync(new URL(`../../node_modules/scorm-again/dist/${script}.min.js`, import.meta.url));
+  return { ...Object.fromEntries(files), '/runtime.js': { type: 'text/javascript', body: runtime } };
+}
+
+/** Serves a package inside an LMS page, which takes the learner's record from its query string. Without a set, the five-part package. */
+export async function serveCourse(page: Page, elsewhere: Elsewhere, scorm: Scorm, set?: PackagedSet): Promise<Launch> {
+  const { create, learner } = scorm;
   const origin = await elsewhere.serve({
-    ...Object.fromEntries(files),
-    '/runtime.js': { type: 'text/javascript', body: runtime },
+    ...courseFiles(scorm, set),
     '/': htmlPage(`<script src="runtime.js"></script>
       <main><iframe title="Course" width="1200" height="700"></iframe></main>
       <script>

@@ -8,41 +8,46 @@ type Method = (...values: string[]) => string;
 export interface Player {
   /** `server`: always current. `copy`: as of the tab's opening. `no-results`: that copy, but scores and statuses are empty. */
   reads: 'server' | 'copy' | 'no-results';
-  /** `at-once`: with each call. `queued`: at a commit, until one succeeds. `changes`: what differs from the last commit, even a failed one. */
-  sends: 'at-once' | 'queued' | 'changes';
+  /**
+   * `at-once`: with each call. `queued`: at a commit, until one succeeds. `changes`: what differs from the last commit, even a failed one.
+   * `moodle`: the same in SCORM 1.2, but in SCORM 2004 everything that differs from the launch, at every commit.
+   */
+  sends: 'at-once' | 'queued' | 'changes' | 'moodle';
 }
 
 export const players = {
   'scorm-again, reading from the server': { reads: 'server', sends: 'at-once' },
   'scorm-again, reading from its copy': { reads: 'copy', sends: 'queued' },
-  'like Moodle': { reads: 'copy', sends: 'changes' },
+  'like Moodle': { reads: 'copy', sends: 'moodle' },
   'like Open edX': { reads: 'no-results', sends: 'at-once' },
   'all quirks': { reads: 'no-results', sends: 'changes' },
 } satisfies Record<string, Player>;
 
+/** Whether a value is sent only at the first commit after it changed. */
+export const sendsOnce = ({ api }: Version, { sends }: Player): boolean => sends === 'changes' || (sends === 'moodle' && api === 'API');
+
 /** The player in one tab. `deliver` decides each commit: its request may be lost, or only its reply. A `silent` loss is reported as a success, as Moodle does once it has queued a beacon. */
-export function openPlayer(
-  version: Version,
-  { reads, sends }: Player,
-  server: Values,
-  deliver: () => 'ok' | 'lost' | 'silent' | 'no-reply',
-) {
+export function openPlayer(version: Version, player: Player, server: Values, deliver: () => 'ok' | 'lost' | 'silent' | 'no-reply') {
+  const { reads, sends } = player;
   const { methods } = version;
   const lms = new (version.api === 'API' ? Scorm12API : Scorm2004API)({ logLevel: 'NONE' }) as unknown as Record<string, Method>;
   const call = (method: keyof typeof methods, ...values: string[]) => String(lms[methods[method]]?.(...values));
   call('initialize', '');
   const copy = { ...server };
-  let lastSent = { ...server };
+  let baseline = { ...server };
   let queue: Values = {};
   let error = '0';
   const written: string[] = [];
+  const requests: Values[] = [];
   const commit = (): string => {
     const outcome = deliver();
-    const changes = Object.entries(copy).filter(([element, value]) => value !== lastSent[element]);
-    if (outcome === 'ok' || outcome === 'no-reply') Object.assign(server, sends === 'changes' ? Object.fromEntries(changes) : queue);
+    const changes = Object.entries(copy).filter(([element, value]) => value !== baseline[element]);
+    const request = sends === 'changes' || sends === 'moodle' ? Object.fromEntries(changes) : queue;
+    requests.push(request);
+    if (outcome === 'ok' || outcome === 'no-reply') Object.assign(server, request);
     const isConfirmed = outcome === 'ok' || outcome === 'silent';
     if (isConfirmed) queue = {};
-    lastSent = { ...copy };
+    if (sendsOnce(version, player)) baseline = { ...copy };
     error = isConfirmed ? '0' : '101';
     return String(isConfirmed);
   };
@@ -73,5 +78,5 @@ export function openPlayer(
     [methods.terminate]: commit,
     [methods.lastError]: () => error,
   };
-  return { api, written };
+  return { api, written, requests };
 }

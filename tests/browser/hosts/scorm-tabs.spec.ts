@@ -1,30 +1,38 @@
 // Tabs, failed commits and relaunches never lower what a SCORM package reported as saved: its code against models of players.
 import { expect, test } from '@playwright/test';
+import { Backup } from '../../../web/src/entries/scorm/backup.ts';
 import { Platform, type SaveState } from '../../../web/src/entries/scorm/platform.ts';
 import { Runtime } from '../../../web/src/entries/scorm/runtime.ts';
 import { type Version, versions } from '../../../web/src/entries/scorm/versions.ts';
-import { openPlayer, players, type Values } from '../scorm-players.ts';
+import { useBrowser } from '../scorm-browser.ts';
+import { openPlayer, players, sendsOnce, type Values } from '../scorm-players.ts';
 
+const browser = useBrowser();
 const EXERCISES = ['a', 'b', 'c'];
 const code = (name: string, steps = 3): string => `dlq1.${name}.1.${'t'.repeat(steps)}.7.AAAAAAA`;
 const namesIn = (text = ''): string[] => [...text.matchAll(/dlq1\.(\w+)\./g)].map(([, name]) => name ?? '');
 
-/** A package's page in a player's frame. Like a lab, it accepts the stored codes of its own exercises. */
-function launch(version: Version, api: ReturnType<typeof openPlayer>['api'], exercises = EXERCISES) {
+/** A package's page in a player's frame. Like a lab, it accepts the stored codes of its own exercises. Without a learner, it has no backup. */
+function launch(version: Version, api: ReturnType<typeof openPlayer>['api'], exercises = EXERCISES, learner = '') {
   const codes = new Map<string, string>();
   let isVerifying = false;
   const frame = {
     codes,
     state: { kind: 'loading' } as SaveState,
-    platform: new Platform(new Runtime(api, version), exercises.join(''), {
-      restore(lines) {
-        isVerifying = true;
-        for (const line of lines) for (const name of namesIn(line)) if (exercises.includes(name)) codes.set(name, line);
+    platform: new Platform(
+      new Runtime(api, version),
+      exercises.join(''),
+      {
+        restore(lines) {
+          isVerifying = true;
+          for (const line of lines) for (const name of namesIn(line)) if (exercises.includes(name)) codes.set(name, line);
+        },
+        show(state) {
+          frame.state = state;
+        },
       },
-      show(state) {
-        frame.state = state;
-      },
-    }),
+      Backup.open(learner, exercises.join('')),
+    ),
     report() {
       isVerifying = false;
       frame.platform.report({ solved: codes.size, total: exercises.length, codes: [...codes.values()] });
@@ -40,7 +48,8 @@ function launch(version: Version, api: ReturnType<typeof openPlayer>['api'], exe
 }
 
 /** Runs a sequence of 40 steps, and returns the first violation. */
-function violationIn(version: Version, player: (typeof players)[keyof typeof players], seed: number): string | undefined {
+function violationIn(version: Version, player: (typeof players)[keyof typeof players], seed: number, learner: string): string | undefined {
+  browser.reset();
   let state = seed;
   const pick = (count: number): number => {
     state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
@@ -51,7 +60,14 @@ function violationIn(version: Version, player: (typeof players)[keyof typeof pla
   const server: Values = {};
   const open = () => {
     const { api, written } = openPlayer(version, player, server, deliver);
-    return { api, written, frame: launch(version, api), hasWorked: false, isOutdated: false };
+    return {
+      api,
+      written,
+      frame: launch(version, api, EXERCISES, learner),
+      namesAtLaunch: namesIn(server['cmi.suspend_data']),
+      hasWorked: false,
+      isOutdated: false,
+    };
   };
   const tabs: ReturnType<typeof open>[] = [];
   let saved = { names: new Set<string>(), score: 0 };
@@ -63,7 +79,7 @@ function violationIn(version: Version, player: (typeof players)[keyof typeof pla
     if (version.hasScaledScore && Number(server[`${version.score}.scaled`] ?? 0) < Math.round(score * 100) / 10_000)
       return 'the scaled score is lower';
     // No other exit is safe to commit, so a player that sends only changes gets one chance to deliver it.
-    if (saved.names.size > 0 && player.sends !== 'changes' && server[version.exit] !== 'suspend') return 'the attempt is not suspended';
+    if (saved.names.size > 0 && !sendsOnce(version, player) && server[version.exit] !== 'suspend') return 'the attempt is not suspended';
     return undefined;
   };
   let problem: string | undefined;
@@ -84,6 +100,8 @@ function violationIn(version: Version, player: (typeof players)[keyof typeof pla
     if (action === 'solve') tab.frame.solve(name, 1 + pick(5));
     else if (action === 'report') tab.frame.report();
     else tab.frame.platform[action === 'retry' ? 'retry' : 'end']();
+    // The backup gives a tab the work that the record lacks, and the tab then saves it as its own.
+    tab.hasWorked ||= learner !== '' && [...tab.frame.codes.keys()].some((it) => !tab.namesAtLaunch.includes(it));
     if (progress !== JSON.stringify([server['cmi.suspend_data'], server[`${version.score}.raw`]])) {
       for (const other of tabs) other.isOutdated ||= other !== tab;
     }
@@ -91,7 +109,7 @@ function violationIn(version: Version, player: (typeof players)[keyof typeof pla
     if (shown !== before && shown.kind === 'saved') {
       saved = { names: new Set([...saved.names, ...tab.frame.codes.keys()]), score: Math.max(saved.score, shown.score) };
     }
-    if (action === 'reload frame') tab.frame = launch(version, tab.api);
+    if (action === 'reload frame') tab.frame = launch(version, tab.api, EXERCISES, learner);
     if (action === 'close') tabs.splice(index, 1);
     // An interrupted retry can leave 99.99 in place of 100, until the next retry or launch.
     problem = shortfall(Math.min(saved.score, 99.99));
@@ -113,7 +131,12 @@ for (const version of versions) {
 
   for (const [name, player] of Object.entries(players)) {
     test(`${version.api}, ${name}: generated sessions never end below what was reported as saved`, () => {
-      for (let seed = 1; seed <= 50; seed++) expect(violationIn(version, player, Math.imul(seed, 2654435761) >>> 0)).toBeUndefined();
+      // Only the browser's backup tells a tab that another has saved, which matters where every commit sends the tab's work again.
+      const learners = player.sends === 'moodle' && !sendsOnce(version, player) ? ['learner-a'] : ['learner-a', ''];
+      for (const learner of learners) {
+        for (let seed = 1; seed <= 50; seed++)
+          expect(violationIn(version, player, Math.imul(seed, 2654435761) >>> 0, learner)).toBeUndefined();
+      }
     });
   }
 
@@ -130,6 +153,26 @@ for (const version of versions) {
       expect(idle.state).toMatchObject({ kind: 'saved', score: 33 });
       expect(new Set(written)).toEqual(new Set([version.sessionTime, version.exit]));
       expect(server[version.exit]).toBe('suspend');
+    }
+  });
+
+  test(`${version.api}: once another tab has saved, an older one sends nothing, whether it did work or not`, () => {
+    for (const player of Object.values(players)) {
+      browser.reset();
+      const server: Values = {};
+      const open = () => {
+        const { api, requests } = openPlayer(version, player, server, () => 'ok');
+        const frame = launch(version, api, EXERCISES, 'learner-a');
+        frame.report();
+        return Object.assign(frame, { requests });
+      };
+      const [idle, older] = [open(), open()];
+      older.solve('a');
+      open().solve('b');
+      const [record, counts] = [{ ...server }, [idle.requests.length, older.requests.length]];
+      older.solve('a', 1);
+      for (const tab of [idle, older]) tab.platform.end();
+      expect([server, server[raw], [idle.requests.length, older.requests.length]]).toEqual([record, '67', counts]);
     }
   });
 
@@ -160,7 +203,7 @@ for (const version of versions) {
   test(`${version.api}: work done offline in a player that confirms everything is reported, and sent later`, () => {
     const server: Values = {};
     const copy: Values = {};
-    const browser = { onLine: false };
+    browser.onLine = false;
     let queue: [string, string][] = [];
     const send = ([element, value]: [string, string]) => {
       copy[element] = value;
@@ -181,20 +224,14 @@ for (const version of versions) {
         return 'true';
       },
     });
-    const original = Object.getOwnPropertyDescriptor(globalThis, 'navigator') ?? { value: undefined };
-    Object.defineProperty(globalThis, 'navigator', { value: browser, configurable: true });
-    try {
-      for (const name of ['a', 'b']) {
-        frame.solve(name);
-        drain();
-        expect(frame.state.kind).toBe('unsaved');
-      }
-      browser.onLine = true;
-      frame.platform.retry();
+    for (const name of ['a', 'b']) {
+      frame.solve(name);
       drain();
-    } finally {
-      Object.defineProperty(globalThis, 'navigator', original);
+      expect(frame.state.kind).toBe('unsaved');
     }
+    browser.onLine = true;
+    frame.platform.retry();
+    drain();
     expect(frame.state.kind).toBe('saved');
     expect(server).toMatchObject({ 'cmi.suspend_data': `${code('a')}\n${code('b')}`, [raw]: '67', [version.location]: 'dlqg1.67' });
   });

@@ -1,4 +1,5 @@
 // The browser storage and the SCORM data of release 643d27d3 open with the same facts.
+import { scormWords } from '../../../web/src/site/scorm/texts.ts';
 import scorm from '../../released/643d27d3/scorm.json' with { type: 'json' };
 import stored from '../../released/643d27d3/storage.json' with { type: 'json' };
 import { expect, test } from '../elsewhere.ts';
@@ -28,5 +29,9 @@ for (const runtime of versions) {
     await expect
       .poll(() => page.evaluate('lms.renderCMIToJSONObject().cmi'))
       .toMatchObject({ ...runtime.grade(Number(sample.score)), suspend_data: sample.lost_suspend_data });
+
+    await test.step('its code that the record had is no longer offered elsewhere, and the lost one still is', async () => {
+      await expect((await launch('learner-a')).locator('.offer')).toContainText(scormWords.en.offer.question(1));
+    });
   });
 }

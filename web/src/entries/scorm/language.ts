@@ -18,8 +18,8 @@ export function preferredLanguage(runtime: Runtime | undefined, learner: string,
   return wishes.map((wish) => SPELLINGS.find(([, spelling]) => spelling.test(wish?.trim() ?? ''))?.[0]).find(Boolean);
 }
 
-/** The platform carries the choice to other devices. It need not support that, so the browser keeps it too. */
+/** The platform carries the choice to other devices after the next save. It need not support that, so the browser keeps it too. */
 export function rememberLanguage(runtime: Runtime | undefined, learner: string, language: Language): void {
   keepTexts(storageKeys.learnerPreferences(learner), { lang: [language] });
-  if (runtime?.set(runtime.version.language, language)) runtime.commit();
+  runtime?.set(runtime.version.language, language);
 }

@@ -5,6 +5,7 @@
 import { scormWords } from '../../site/scorm/texts.ts';
 import type { DlqLab } from '../element/dlq-lab.ts';
 import { Backup } from './backup.ts';
+import { historyEntry } from './history-entry.ts';
 import { preferredLanguage, rememberLanguage } from './language.ts';
 import { offerNotice } from './offer.ts';
 import { Platform, type SaveState } from './platform.ts';
@@ -66,12 +67,13 @@ const platform: Platform | undefined =
         render();
       },
     },
-    Backup.open(learner, set),
+    Backup.open(learner, set, runtime.player && historyEntry(runtime.player, set)),
   );
 
 lab.addEventListener('dlq-lab-progress', (event) => platform?.report((event as CustomEvent<Progress>).detail));
 lab.addEventListener('dlq-lab-language', () => {
   rememberLanguage(runtime, learner ?? '', lab.language);
+  platform?.save();
   render();
 });
 addEventListener('online', () => {
@@ -80,7 +82,10 @@ addEventListener('online', () => {
 });
 addEventListener('offline', render);
 // Browsers block a platform's synchronous request once the page is unloading, and a phone may close a hidden page without notice.
-document.addEventListener('visibilitychange', () => platform?.retry());
+document.addEventListener('visibilitychange', () => {
+  if (!document.hidden) platform?.resume();
+  platform?.retry();
+});
 addEventListener('pagehide', () => platform?.end());
 
 render();

@@ -1,10 +1,13 @@
-// Commits the session's values, and sends them again after a failed commit.
+// Commits the session's values, and sends them again after a failed commit and at the exit.
 //
-// Some players, such as Moodle's, send only the values that differ from the last commit, even if that commit was lost. A plain retry
+// Some players, such as Moodle's for SCORM 1.2, send only the values that differ from the last commit, even if that commit was lost. A plain retry
 // then succeeds with nothing in it. So a retry first commits a slightly different value, and then the real one.
 import type { Runtime } from './runtime.ts';
-import { NOTE_PREFIX } from './score.ts';
+import { equivalentScore, NOTE_PREFIX } from './score.ts';
 import { respelled, SUSPEND_DATA } from './suspend-data.ts';
+
+/** An older save is not repeated, because the learner may have worked on another device since. */
+const REPEAT_WITHIN_MS = 5 * 60_000;
 
 export class Outbox {
   readonly #runtime: Runtime;
@@ -12,6 +15,9 @@ export class Outbox {
   readonly #startedAt = performance.now();
   /** The values that were set since the last commit. */
   readonly #pending = new Map<string, string>();
+  /** Every value that this session has set, and when it last set one. That clock also runs while the device sleeps. */
+  readonly #values = new Map<string, string>();
+  #setAt = 0;
 
   constructor(runtime: Runtime, set: string) {
     this.#runtime = runtime;
@@ -20,8 +26,30 @@ export class Outbox {
 
   set(element: string, value: string): boolean {
     const isAccepted = this.#runtime.set(element, value);
-    if (isAccepted) this.#pending.set(element, value);
-    return isAccepted;
+    if (!isAccepted) return false;
+    this.#pending.set(element, value);
+    this.#values.set(element, value);
+    this.#setAt = Date.now();
+    return true;
+  }
+
+  /** Whether the next commit has no progress to send. */
+  get isIdle(): boolean {
+    return this.#runtime.unconfirmed(this.#set).size + this.#pending.size === 0;
+  }
+
+  /** Makes the next commit send the session's values again, if the last of them is recent. A failed commit is retried anyway. */
+  repeat(): void {
+    const runtime = this.#runtime;
+    const elapsed = Date.now() - this.#setAt;
+    if (!this.isIdle || elapsed < 0 || elapsed > REPEAT_WITHIN_MS) return;
+    // Another device may have added to a value since.
+    const values = [...this.#values].map(([element, sent]) => [element, runtime.get(element) || sent] as const);
+    if (runtime.version.sendsOnce) {
+      for (const [element, value] of values) runtime.set(element, this.#equivalent(element, value));
+      runtime.commit();
+    }
+    for (const [element, value] of values) runtime.set(element, value);
   }
 
   /** `isReachable` is false if the player's confirmation cannot be true. */
@@ -29,7 +57,7 @@ export class Outbox {
     const runtime = this.#runtime;
     const { sessionTime, formatTime, exit } = runtime.version;
     const lost = runtime.unconfirmed(this.#set);
-    const isIdle = lost.size + this.#pending.size === 0;
+    const { isIdle } = this;
     const isResent = this.#change(lost);
     const seconds = Math.round((performance.now() - this.#startedAt) / 1000);
     runtime.set(sessionTime, formatTime(Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60));
@@ -61,6 +89,15 @@ export class Outbox {
     runtime.commit();
     for (const { element, value } of values) results.push(runtime.set(element, value));
     return results.every(Boolean);
+  }
+
+  /** Unlike an interim value, it is no lower: the requests of a closing page can arrive in any order, and nothing retries them. */
+  #equivalent(element: string, value: string): string {
+    const { score, location } = this.#runtime.version;
+    if (element === SUSPEND_DATA) return respelled(value);
+    if (element === location) return NOTE_PREFIX + equivalentScore(Number(value.slice(NOTE_PREFIX.length)));
+    if (element === `${score}.raw`) return equivalentScore(Number(value));
+    return value === 'completed' ? 'passed' : value;
   }
 
   /** A different value that loses no codes if it stays, and that the next launch corrects if it is lower. Undefined if the value is not worth one. */

@@ -6,12 +6,16 @@ type Api = Record<string, ((...values: string[]) => unknown) | undefined>;
 
 export class Runtime {
   readonly version: Version;
+  /** The platform's window that has the API. */
+  readonly player: Window | undefined;
   readonly #api: Api;
   #isOpen = false;
   #unconfirmed: Map<string, string> | undefined;
+  #isReloaded = false;
 
-  constructor(api: Api, version: Version) {
+  constructor(api: Api, version: Version, player?: Window) {
     this.#api = api;
+    this.player = player;
     this.version = version;
   }
 
@@ -47,10 +51,17 @@ export class Runtime {
   unconfirmed(set: string): Map<string, string> {
     if (this.#isOpen && !this.#unconfirmed) {
       const key = Symbol.for(`dlq-lab-unconfirmed-v1:${set}:${this.get(this.version.learner)}`);
+      this.#isReloaded = Reflect.has(this.#api, key);
       this.#unconfirmed = new Map(Reflect.get(this.#api, key) as Map<string, string> | undefined);
       Reflect.set(this.#api, key, this.#unconfirmed);
     }
     return this.#unconfirmed ?? new Map();
+  }
+
+  /** Whether an earlier page used this player for the set. Its reads may then show values that never reached the server. */
+  isReloaded(set: string): boolean {
+    this.unconfirmed(set);
+    return this.#isReloaded;
   }
 
   close(): void {
@@ -93,7 +104,7 @@ export function findRuntime(): Runtime | undefined {
     for (const version of versions) {
       try {
         const api = (candidate as unknown as Record<string, Api | undefined>)[version.api];
-        if (api) return new Runtime(api, version);
+        if (api) return new Runtime(api, version, candidate);
       } catch {
         // The window is on another origin.
       }

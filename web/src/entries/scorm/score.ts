@@ -12,6 +12,11 @@ const FINAL_STATUSES = ['passed', 'completed'];
 
 export const NOTE_PREFIX = 'dlqg1.';
 
+export const pointsOf = ({ solved, total }: { solved: number; total: number }): number => Math.round((100 * solved) / total);
+
+/** A different score that is the same grade: Moodle's gradebook keeps five decimals. */
+export const equivalentScore = (points: number): string => (points + (points < 100 ? 1e-6 : -1e-6)).toFixed(6);
+
 const numberIn = (text = ''): number | undefined => (Number.isNaN(Number.parseFloat(text)) ? undefined : Number.parseFloat(text));
 
 export class Score {
@@ -41,11 +46,13 @@ export class Score {
     const raw = this.#runtime.get(`${this.#runtime.version.score}.raw`);
     if (raw === undefined) return undefined;
     const known = numberIn(raw) ?? (isEmpty ? undefined : this.#noted()) ?? (this.#isUnscored ? 0 : undefined);
-    const points = Math.round((100 * count.solved) / count.total);
+    const points = pointsOf(count);
     if (known !== undefined && points < Math.floor(known)) return Math.round(known);
-    this.#isDue ||= known === undefined ? hasAdded : points > known;
+    // The last exit's two commits arrived out of order, or only the first did.
+    const isEquivalent = known === Number(equivalentScore(points));
+    this.#isDue ||= known === undefined ? hasAdded : points > known || isEquivalent;
     if (this.#isDue && !this.#writeScore(points, known)) return undefined;
-    if (!this.#writeStatuses(count.solved === count.total)) return undefined;
+    if (!this.#writeStatuses(count.solved === count.total, isEquivalent)) return undefined;
     this.#isDue = false;
     return points;
   }
@@ -70,12 +77,13 @@ export class Score {
   }
 
   /** Open edX publishes the grade when a status is set, so a new score always comes with its statuses. */
-  #writeStatuses(isComplete: boolean): boolean {
+  #writeStatuses(isComplete: boolean, isEquivalent: boolean): boolean {
     if (!this.#isDue && !isComplete) return true;
     const results = this.#runtime.version.statuses.map(([element, open, done]) => {
       const status = this.#runtime.get(element);
       if (status === undefined) return false;
-      if (FINAL_STATUSES.includes(status) || (status === '' && !this.#isDue)) return true;
+      const isFinal = FINAL_STATUSES.includes(status) && !(isEquivalent && isComplete);
+      if (isFinal || (status === '' && !this.#isDue)) return true;
       return this.#outbox.set(element, isComplete ? done : open);
     });
     return results.every(Boolean);

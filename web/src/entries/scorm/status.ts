@@ -6,13 +6,14 @@ import { create, setText } from './elements.ts';
 import type { SaveState } from './platform.ts';
 
 function warningOf(state: SaveState, words: ScormWords): { message: string; codes: string[] } | undefined {
-  if (state.kind === 'loading') return undefined;
+  if (state.kind === 'loading' || state.kind === 'outdated') return undefined;
   if (state.kind === 'saved') return state.omitted.length > 0 ? { message: words.tooLong, codes: state.omitted } : undefined;
   const { kind, codes } = state;
   return { message: codes.length > 0 ? `${words[kind]} ${words.keepCodes}` : words[kind], codes };
 }
 
 function summaryOf(state: SaveState, words: ScormWords): string {
+  if (state.kind === 'outdated') return words.score(state.score);
   if (state.kind !== 'saved') return '';
   const saved = state.omitted.length > 0 || !navigator.onLine ? '' : words.saved;
   return [saved, words.score(state.score), state.receipts > 0 ? words.receipts(state.receipts) : ''].join(' ').trim();

@@ -15,6 +15,8 @@ export interface Version {
   location: string;
   score: string;
   hasScaledScore: boolean;
+  /** Whether Moodle sends a value only once. In SCORM 2004, each commit has everything that differs from the launch. */
+  sendsOnce: boolean;
   /** Each status element, with its values before and after the last exercise is solved. */
   statuses: [element: string, open: string, done: string][];
   exit: string;
@@ -43,6 +45,7 @@ export const versions: Version[] = [
     location: 'cmi.location',
     score: 'cmi.score',
     hasScaledScore: true,
+    sendsOnce: false,
     statuses: [
       ['cmi.completion_status', 'incomplete', 'completed'],
       ['cmi.success_status', 'unknown', 'passed'],
@@ -69,6 +72,7 @@ export const versions: Version[] = [
     location: 'cmi.core.lesson_location',
     score: 'cmi.core.score',
     hasScaledScore: false,
+    sendsOnce: true,
     statuses: [['cmi.core.lesson_status', 'incomplete', 'completed']],
     exit: 'cmi.core.exit',
     sessionTime: 'cmi.core.session_time',
