@@ -2,13 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { words as callEn } from '../../../web/src/labs/lifecycle/agent/words.en.ts';
-import { words as callThSource } from '../../../web/src/labs/lifecycle/agent/words.th.ts';
+import { words as callTh } from '../../../web/src/labs/lifecycle/agent/words.th.ts';
 import { answerCode } from '../../../web/src/labs/lifecycle/code.ts';
 import { codeField } from '../exercise.ts';
 import { expect, Lab, replace, speak, test, testOf, turnTo } from '../lab.ts';
-import { displayed, benchTexts } from '../words.ts';
-
-const callTh = displayed(callThSource);
+import { benchTexts } from '../words.ts';
 
 const call = { en: callEn, th: callTh };
 

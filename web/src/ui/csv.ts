@@ -1,6 +1,5 @@
 // Writes CSV files whose cells a spreadsheet program reads as text, never as formulas.
 import type { Row } from '../core/types/levels.ts';
-import { withoutJoiners } from './text/joiners.ts';
 import type { LevelsText } from './text/levels.ts';
 
 export type CodeWords = Pick<LevelsText, 'table' | 'verdict'>;
@@ -29,7 +28,7 @@ export const codeHeadings = ({ table }: CodeWords): string[] => [
 export const codeCells = (row: Row, titled: Titled, words: CodeWords): string[] => [
   String(row.line),
   row.name,
-  withoutJoiners(titled(row.level, row.code)),
+  titled(row.level, row.code),
   words.verdict[row.verdict],
   String(row.used ?? ''),
   row.code,

@@ -2,11 +2,10 @@
 
 import { writeLink } from '../../labs/code/link.ts';
 import type { TaskName } from '../../labs/code/tasks.ts';
-import { codeWords } from '../../labs/code/words.en.ts';
 import type { Selection } from '../../tools/config/selection.ts';
 import type { Language } from '../../ui/text/language.ts';
 import { Checker, type Job, type JobResult } from './checker.ts';
-import { type Finding, findingOf } from './finding.ts';
+import { type Finding, findingOf, taskTitle } from './finding.ts';
 import { planOf, readSubmissions, type Submission, type TaskChoice, taskOf } from './submissions.ts';
 import { gradingWords } from './words.en.ts';
 
@@ -98,7 +97,7 @@ export class ClassCheck {
 
   rows(choice: TaskChoice, language: Language): FileRow[] {
     const { unknown, andMore } = gradingWords[language];
-    const titleOf = (task: TaskName | undefined) => (task ? codeWords[language].tasks[task].title : unknown);
+    const titleOf = (task: TaskName | undefined) => (task ? taskTitle(task, language) : unknown);
     return (this.#submissions ?? []).map((submission) => {
       const plan = planOf(submission, choice);
       const entry = this.#entryToOpen(submission, choice);

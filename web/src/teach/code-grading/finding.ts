@@ -1,7 +1,9 @@
-// One file's verdict, with its reason in a few words.
+// One file's verdict, with its reason in a few words. They go into a CSV file, so the code lab's words lose their joiners.
 import type { CodeReport } from '../../core/types/code.ts';
+import type { TaskName } from '../../labs/code/tasks.ts';
 import { brokenInvariants, type CheckOutcome, isLifecycleReport, verdictOf } from '../../labs/code/verdict.ts';
 import { codeWords } from '../../labs/code/words.en.ts';
+import { withoutJoiners } from '../../ui/text/joiners.ts';
 import type { Language } from '../../ui/text/language.ts';
 import type { JobResult } from './checker.ts';
 import type { Plan } from './submissions.ts';
@@ -12,18 +14,20 @@ export interface Finding {
   reason: string;
 }
 
+export const taskTitle = (task: TaskName, language: Language): string => withoutJoiners(codeWords[language].tasks[task].title);
+
 function lifecycleFailure(report: CodeReport, language: Language): string | undefined {
   const { reasons, andMore } = gradingWords[language];
   const { messages, lifecycle } = codeWords[language];
   const [first, ...others] = brokenInvariants(report);
   if (first) {
-    const reason = reasons.broken(messages.invariants[first.invariant]);
+    const reason = reasons.broken(withoutJoiners(messages.invariants[first.invariant]));
     return others.length > 0 ? andMore(reason, others.length) : reason;
   }
   const [difference] = report.difference?.steps.at(-1)?.differences ?? [];
   if (!difference) return undefined;
   const { field, actual, expected } = difference;
-  return reasons.differs(field === 'answer' ? lifecycle.returned : field, actual, expected);
+  return reasons.differs(field === 'answer' ? withoutJoiners(lifecycle.returned) : field, actual, expected);
 }
 
 /** The code's own error, without the advice that the code lab gives to its author. */
@@ -39,9 +43,22 @@ function errorMessage(outcome: CheckOutcome, { reasons }: GradingWords): string 
   return report.verdict === 'could_not_check' && report.problem.kind === 'exception' ? report.problem.message : undefined;
 }
 
+/** What the code lab's verdict quotes from the student's code. */
+function quoteIn(outcome: CheckOutcome): string | undefined {
+  if (outcome.kind === 'failure') return outcome.failure.message;
+  if (outcome.kind !== 'report') return undefined;
+  const { report } = outcome;
+  if (isLifecycleReport(report)) return report.error?.detail;
+  if (report.verdict !== 'could_not_check') return undefined;
+  if (report.problem.kind === 'exception') return report.problem.message;
+  return report.problem.kind === 'unsupported' ? report.problem.name : undefined;
+}
+
 function ofOutcome(outcome: CheckOutcome, language: Language): Finding {
   const words = gradingWords[language];
-  const { kind, detail, line } = verdictOf(outcome, language);
+  const { kind, detail: shown, line } = verdictOf(outcome, language);
+  const quote = quoteIn(outcome);
+  const detail = quote ? shown.split(quote).map(withoutJoiners).join(quote) : withoutJoiners(shown);
   if (kind === 'passed') return { verdict: kind, reason: words.reasons.passed };
   if (kind === 'failed') {
     const reason = outcome.kind === 'report' && isLifecycleReport(outcome.report) && lifecycleFailure(outcome.report, language);
@@ -66,7 +83,7 @@ export function findingOf(
     case 'problem':
       return { verdict: 'could_not_check', reason: problems[status.problem] };
     case 'other_task':
-      return { verdict: 'other_task', reason: reasons.otherTask(codeWords[language].tasks[status.ownTask].title) };
+      return { verdict: 'other_task', reason: reasons.otherTask(taskTitle(status.ownTask, language)) };
     default:
       return ofOutcome(status, language);
   }
