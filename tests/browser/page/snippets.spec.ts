@@ -49,6 +49,8 @@ async function fromTeach(page: Page, lab: LabName, index = 0): Promise<string> {
 test.use({ viewport: { width: 390, height: 664 } });
 
 test('every lab’s snippet loads without a warning, keeps its exercise, and shares a link that opens', async ({ page, elsewhere }) => {
+  // Teach offers the earlier drills to whoever has opened one.
+  await open(page, 'incident.html#agent');
   await open(page, 'teach.html');
   await page.locator('#embed input').fill(FOLDER);
   // The second exercise, since a set opens its first by default.

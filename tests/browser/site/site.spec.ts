@@ -290,6 +290,9 @@ test('Practice counts only codes that verify, continues at the first unsolved ex
 });
 
 test('Teach grades a class in every exercise set, exports it as text, and writes drill links and embed code', async ({ page }) => {
+  // Teach offers the earlier drills to whoever has opened one.
+  await page.goto('./incident.html#agent');
+  await whole(page);
   const heard = listen(page);
   await page.goto('./teach.html');
   await whole(page);

@@ -14,6 +14,7 @@ import { ReviewRound } from './review/round.ts';
 import type { Position } from './stop-bar.ts';
 import { stopWindow } from './stop-window.ts';
 import { isOverview, type Overview, order } from './structure.ts';
+import { usesEarlierDrills } from './teach/earlier-drills.ts';
 import { loadGradebook, type TeachActions, type TeachState, teachPage } from './teach.ts';
 import { headerTexts } from './text/header.ts';
 import { overviewTexts } from './text/overview.ts';
@@ -23,11 +24,13 @@ import { recordPosition } from './visits.ts';
 
 type OnStop = (position: Position | undefined) => void;
 
+const showTarget = (): void => document.getElementById(location.hash.slice(1))?.scrollIntoView();
+
 class OverviewPage implements TeachActions {
   readonly #main: HTMLElement;
   readonly #page: Overview;
   readonly #onStop: OnStop;
-  readonly #teach: TeachState = { codes: '', drill: 'payments-v2', variant: '' };
+  readonly #teach: TeachState = { codes: '', drill: 'payments-v2', variant: '', offersEarlierDrills: usesEarlierDrills() };
   readonly #transfer = new TransferPanel({
     redraw: () => this.show(),
     refresh: () => this.#refresh(),
@@ -45,9 +48,10 @@ class OverviewPage implements TeachActions {
     main.replaceChildren();
     this.#enter();
     this.show(site);
-    document.getElementById(location.hash.slice(1))?.scrollIntoView();
+    showTarget();
     if (page === 'learn') addEventListener('hashchange', this.#navigate);
-    if (page === 'teach') void this.#run(() => loadGradebook(site));
+    // The gradebook moves the cards below it.
+    if (page === 'teach') void this.#run(() => loadGradebook(site).then(showTarget));
     if (page === 'practice') this.#transfer.watchAddress();
     if (page === 'learn' || page === 'practice') {
       this.#refresh();

@@ -1,5 +1,5 @@
-// The Teach page, in the order of a teacher's work: prepare material, publish it, teach with it, and grade.
-import { html, type TemplateResult } from 'lit';
+// The Teach page, with the commonest work first: send the course, grade, run a class, publish, and write material.
+import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { outline } from '../../build/outline.ts';
 import { form } from '../core/form.ts';
@@ -8,7 +8,6 @@ import { drills as earlierDrills } from '../core/types/incident.ts';
 import type { Row } from '../core/types/levels.ts';
 import type { Course } from '../teach/gradebook/sets.ts';
 import '../teach/code-grading/grading-element.ts';
-import { type Copied, copy, toldCopied } from '../ui/clipboard.ts';
 import { verificationForm } from '../ui/teacher.ts';
 import { levelsTexts } from '../ui/text/levels.ts';
 import { plainDigits } from '../ui/typed-number.ts';
@@ -19,8 +18,9 @@ import { namesIn } from './lab-names.ts';
 import { scormCard } from './scorm/teach-card.ts';
 import type { LabName } from './structure.ts';
 import { assignmentsOf } from './teach/assignments.ts';
-import { jumpLinks, materialCard } from './teach/cards.ts';
+import { courseCard, jumpLinks, materialCard, teachWords } from './teach/cards.ts';
 import { embedCard } from './teach/embed-card.ts';
+import './teach/link-field.ts';
 import { navigationTexts } from './text/navigation.ts';
 import { overviewTexts } from './text/overview.ts';
 import { verifierOf } from './verifiers.ts';
@@ -31,7 +31,7 @@ export interface TeachState {
   drill: DrillId;
   /** The digits of the class's variant; empty gives each student their own. */
   variant: string;
-  copiedLink?: Copied;
+  offersEarlierDrills: boolean;
 }
 
 export interface TeachActions {
@@ -58,7 +58,7 @@ export async function loadGradebook(site: SiteContext): Promise<void> {
 
 const exercisesOf = ({ language }: SiteContext, lab: LabName) => outline[language][lab]?.exercises ?? [];
 
-function gradebook(site: SiteContext): TemplateResult {
+function gradebook(site: SiteContext, { offersEarlierDrills }: TeachState): TemplateResult {
   const names = namesIn(site.language);
   const sets = exerciseSetsOf(site).map((name) => ({
     name,
@@ -68,41 +68,42 @@ function gradebook(site: SiteContext): TemplateResult {
   }));
   const codingTasks = exercisesOf(site, 'code');
   const assignments = assignmentsOf(site, [...sets, { name: 'code', exercises: codingTasks }]);
-  const course: Course = { sets, codingTasks, assignments, titled: codeTitles(site) };
+  const earlier = { name: 'incident', title: overviewTexts[site.language].drills.earlier.name, isOffered: offersEarlierDrills };
+  const course: Course = { sets, earlier, codingTasks, assignments, titled: codeTitles(site) };
   return html`<section class="site-card" id="codes"><dlq-gradebook .course=${course} .language=${site.language}></dlq-gradebook></section>`;
 }
 
 const grading = (site: SiteContext): TemplateResult =>
   html`<section class="site-card" id="code"><dlq-code-grading .language=${site.language} .codeLab=${site.href('code')} .tasks=${exercisesOf(site, 'code')}></dlq-code-grading></section>`;
 
-function drillLink({ language, href }: SiteContext, { drill, variant, copiedLink }: TeachState, { update }: TeachActions): TemplateResult {
-  const { drills: words, embed } = overviewTexts[language];
+function drillLink(
+  { language, href }: SiteContext,
+  { drill, variant, offersEarlierDrills }: TeachState,
+  { update }: TeachActions,
+): TemplateResult {
+  const words = overviewTexts[language].drills;
   const link = new URL(`${href('incident')}#${drill}${variant && `-${variant}`}`, location.href).href;
-  const chooseDrill = ({ target }: Event) => update({ drill: (target as HTMLSelectElement).value as DrillId, copiedLink: undefined });
+  const chooseDrill = ({ target }: Event) => update({ drill: (target as HTMLSelectElement).value as DrillId });
   const typeVariant = ({ target }: Event) =>
     update({
       variant: plainDigits((target as HTMLInputElement).value)
         .replace(/\D/g, '')
         .replace(/^0+(?=\d)/, ''),
-      copiedLink: undefined,
     });
   const option = (id: DrillId) => html`<option value=${id} ?selected=${id === drill}>${navigationTexts[language].drills[id]}</option>`;
+  const earlier = offersEarlierDrills ? html`<optgroup label=${words.earlier.name}>${earlierDrills.map(option)}</optgroup>` : nothing;
   return html`<section class="site-card" id="drill">
     <h2>${words.assign}</h2>
     <p>${words.assignLead}</p>
     <div class="buttons">
       <label class="field"><span>${words.drill}</span>
-        <select @change=${chooseDrill}>${drills.map(option)}<optgroup label=${words.earlier.name}>${earlierDrills.map(option)}</optgroup></select>
+        <select @change=${chooseDrill}>${drills.map(option)}${earlier}</select>
       </label>
       <label class="field"><span>${words.variant}</span>
         <input type="text" inputmode="numeric" maxlength="6" autocomplete="off" .value=${live(variant)} @input=${typeVariant} />
       </label>
     </div>
-    <label class="field"><span>${variant ? words.sameLink : words.ownLink}</span><input type="text" readonly .value=${link} /></label>
-    <div class="buttons">
-      <button @click=${async () => update({ copiedLink: await copy(link) })}>${words.copy}</button>
-      <span role="status">${toldCopied(copiedLink, embed.copied, words.notCopied)}</span>
-    </div>
+    <dlq-link-field .words=${teachWords[language].link} .label=${variant ? words.sameLink : words.ownLink} .link=${link}></dlq-link-field>
     <p class="note">${words.limits}</p>
   </section>`;
 }
@@ -120,16 +121,18 @@ function downloads(site: SiteContext): TemplateResult {
 export function teachPage(site: SiteContext, state: TeachState, actions: TeachActions): TemplateResult {
   if (!hasGradebook(site)) return verification(site, state, actions);
   const words = overviewTexts[site.language];
-  // A single file has no other files beside it to embed or download.
-  const publishing = form ? html`<p>${words.offline.onSiteOnly}</p>` : [embedCard(site.language), downloads(site)];
-  return html`${jumpLinks(site, form ? ['exercise', 'poll', 'codes', 'code'] : ['exercise', 'embed', 'scorm', 'poll', 'codes', 'code'])}
-    ${materialCard(site)}
-    <section class="site-card" id="exercise"><dlq-authoring .site=${site}></dlq-authoring></section>
-    ${publishing}
+  // A single file has no address to send, and no other files beside it to embed or download.
+  const publishing = form
+    ? html`<p>${words.offline.onSiteOnly}</p>`
+    : [embedCard(site.language, state.offersEarlierDrills), downloads(site)];
+  return html`${form ? nothing : courseCard(site)}
+    ${jumpLinks(site, form ? ['codes', 'code', 'poll', 'exercise'] : ['codes', 'code', 'poll', 'embed', 'scorm', 'exercise'])}
+    ${gradebook(site, state)} ${grading(site)}
     <section class="site-card" id="poll">
       <h2>${namesIn(site.language).class}</h2>
       <p>${outline[site.language].class?.description}</p>
       <a class="button primary" href=${site.href('class')}>${words.poll}</a>
     </section>
-    ${drillLink(site, state, actions)} ${gradebook(site)} ${grading(site)}`;
+    ${drillLink(site, state, actions)} ${publishing} ${materialCard(site)}
+    <section class="site-card" id="exercise"><dlq-authoring .site=${site}></dlq-authoring></section>`;
 }

@@ -29,7 +29,7 @@ export class ScormDownloadElement extends LitElement {
     const { card, selfReportedTitle } = scormWords[this.language];
     const names = namesIn(this.language);
     const title = (set: PackagedSet) => (set === 'code' ? selfReportedTitle(names[set]) : names[set]);
-    const note = chosenSet === 'code' ? card.codeNote : '';
+    const notes: Partial<Record<PackagedSet, string>> = card.notes;
     return html`<div class="buttons">
         <label class="field"><span>${card.set}</span>
           <select @change=${(event: Event) => (this.chosenSet = valueIn(event) as PackagedSet)}>
@@ -43,7 +43,7 @@ export class ScormDownloadElement extends LitElement {
         </label>
       </div>
       <a class="button" download href="./${packageFile(version, chosenSet)}">${card.download(version)}</a>
-      <p class="note" aria-live="polite">${note}</p>`;
+      <p class="note" aria-live="polite">${notes[chosenSet]}</p>`;
   }
 }
 
@@ -56,6 +56,7 @@ export function scormCard({ language }: SiteContext): TemplateResult {
     <p>${card.lead}</p>
     ${advice('Moodle', card.moodle)} ${advice('Open edX', card.openEdx)}
     <p>${card.oneTab}</p>
+    <p>${card.carryOver}</p>
     <dlq-scorm-download .language=${language}></dlq-scorm-download>
   </section>`;
 }

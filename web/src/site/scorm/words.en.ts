@@ -29,11 +29,14 @@ export const words = {
     lead: 'Upload a package to your learning management system (LMS). Each exercise set is one activity with one score: the share of solved exercises. No package has the main lab or the course’s decisions.',
     set: 'Exercise set',
     version: 'SCORM version',
-    codeNote:
-      'Coding passes are self-reported, and a pass after viewing the solution does not score. The package includes Python, and is about 7 MB.',
+    notes: {
+      cases:
+        'Every case counts toward the score, including those that the site calls optional. This package allows no retake in one browser: a case that was first answered wrongly cannot score in a later attempt or course.',
+      code: 'Coding passes are self-reported, and a pass after viewing the solution does not score. One browser keeps the learner’s code and viewed solutions across attempts and courses. The package includes Python, and is about 7 MB.',
+    },
     moodle: {
       settings: 'Use SCORM 1.2 and one package per set. Keep “Grading method” at its default, “Highest grade”.',
-      evidence: 'Run in Moodle 4.2. If a save is lost, the learner’s next launch in that browser recovers it.',
+      evidence: 'Run in Moodle 4.2. If a save is lost, the exit or the learner’s next launch in that browser sends it again.',
     },
     openEdx: {
       settings:
@@ -41,6 +44,8 @@ export const words = {
       evidence: 'Run in Open edX’s SCORM XBlock 19.0.5, without the rest of the platform.',
     },
     oneTab: 'Ask learners to work in one tab. If they solve exercises in two, the LMS may keep only the work of the last one.',
+    carryOver:
+      'SCORM does not identify the course or the attempt. So a new attempt or another course in the same browser can offer learners their own work from their last session, and one press adds it to the score. Work is no longer offered once a later launch finds it in the LMS.',
     download: (version: string) => `Download SCORM ${version}`,
   },
 };

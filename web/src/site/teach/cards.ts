@@ -1,7 +1,9 @@
-// The top of the Teach page: links to each stage of a teacher's work, and the card on creating a scenario.
-import { html, type TemplateResult } from 'lit';
+// The Teach page's own small parts: links to its cards, the course's link, and the card on creating a scenario.
+import { html, nothing, type TemplateResult } from 'lit';
+import { LOOPBACK } from '../../ui/embed/notes.ts';
 import type { Language } from '../../ui/text/language.ts';
 import type { SiteContext } from '../context.ts';
+import './link-field.ts';
 import { words as en } from './words.en.ts';
 import { words as th } from './words.th.ts';
 
@@ -15,6 +17,17 @@ export function jumpLinks({ language }: SiteContext, cards: (keyof TeachWords['c
   return html`<nav class="buttons" aria-label=${words.onThisPage}>
     ${cards.map((card) => html`<a class="button" href="#${card}">${words.cards[card]}</a>`)}
   </nav>`;
+}
+
+export function courseCard({ language, href }: SiteContext): TemplateResult {
+  const { send, link: linkWords } = teachWords[language];
+  // The teacher's own theme and language are not the students'.
+  const link = Object.assign(new URL(href('lifecycle'), location.href), { search: '' }).href;
+  return html`<section class="site-card" id="send">
+    <h2>${send.title}</h2>
+    <dlq-link-field .words=${linkWords} .label=${send.label} .link=${link}></dlq-link-field>
+    ${LOOPBACK.test(link) ? html`<p class="note"><b>${send.local}</b></p>` : nothing}
+  </section>`;
 }
 
 export function materialCard({ language, href }: SiteContext): TemplateResult {

@@ -43,6 +43,7 @@ function select(label: string, options: string[][], current: string, choose: (va
 @customElement('dlq-embed-card')
 export class EmbedCardElement extends LitElement {
   @property({ attribute: false }) language: Language = 'en';
+  @property({ attribute: false }) offersEarlierDrills = false;
 
   @state() private lab: LabName = 'lifecycle';
   /** The index after the last part is the whole lab. */
@@ -60,7 +61,7 @@ export class EmbedCardElement extends LitElement {
   #choices(parts: Part[]): TemplateResult {
     const { embed: words, drills } = overviewTexts[this.language];
     const names = { ...namesIn(this.language), incident: drills.earlier.name };
-    const labs = order.map((lab) => [lab, names[lab]]);
+    const labs = order.filter((lab) => lab !== 'incident' || this.offersEarlierDrills).map((lab) => [lab, names[lab]]);
     const titles = Object.entries([...parts.map(({ title }) => title), words.wholeLab]);
     const formats = FORMATS.map((format) => [format, words.kinds[format]]);
     const chooseLab = (lab: string) => {
@@ -98,11 +99,11 @@ export class EmbedCardElement extends LitElement {
   }
 }
 
-export function embedCard(language: Language): TemplateResult {
+export function embedCard(language: Language, offersEarlierDrills: boolean): TemplateResult {
   const { title, lead } = overviewTexts[language].embed;
   return html`<section class="site-card" id="embed">
     <h2>${title}</h2>
     <p>${lead}</p>
-    <dlq-embed-card .language=${language}></dlq-embed-card>
+    <dlq-embed-card .language=${language} .offersEarlierDrills=${offersEarlierDrills}></dlq-embed-card>
   </section>`;
 }

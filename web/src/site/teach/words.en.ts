@@ -1,14 +1,20 @@
-// The English text of the top of the Teach page.
+// The English text of the Teach page's own parts.
 export const words = {
   onThisPage: 'On this page',
   cards: {
-    exercise: 'Your own exercises',
-    embed: 'Embed',
-    scorm: 'SCORM',
-    poll: 'Polls and drills',
     codes: 'Gradebook',
     code: 'Check code',
+    poll: 'Polls and drills',
+    embed: 'Embed',
+    scorm: 'SCORM',
+    exercise: 'Your own exercises',
   },
+  send: {
+    title: 'Send the course',
+    label: 'Link for your students',
+    local: 'This link works only on your computer. Publish the site first.',
+  },
+  link: { copy: 'Copy link', copied: 'Copied.', notCopied: 'Copying is blocked. Select the link and copy it manually.' },
   course: 'The course',
   rubric: 'The course’s rubric',
   title: 'Your own scenario',

@@ -1,9 +1,11 @@
-// The Thai text of the top of the Teach page.
+// The Thai text of the Teach page's own parts.
 import type { TeachWords } from './cards.ts';
 
 export const words: TeachWords = {
   onThisPage: 'ในหน้านี้',
   cards: { exercise: 'แบบฝึกหัดที่เขียนเอง', embed: 'ฝังแล็บ', scorm: 'SCORM', poll: 'โพลและการซ้อม', codes: 'สมุดคะแนน', code: 'ตรวจโค้ด' },
+  send: { title: 'ส่งคอร์สให้ผู้เรียน', label: 'ลิงก์สำหรับผู้เรียน', local: 'ลิงก์นี้เปิดได้เฉพาะในเครื่องของคุณ ให้เผยแพร่เว็บไซต์ก่อน' },
+  link: { copy: 'คัดลอกลิงก์', copied: 'คัดลอกแล้ว', notCopied: 'เบราว์เซอร์ไม่อนุญาตให้คัดลอก ให้เลือกลิงก์แล้วคัดลอกเอง' },
   course: 'ทั้งคอร์ส',
   rubric: 'เกณฑ์ประเมินของคอร์ส',
   title: 'สถานการณ์ของคุณเอง',

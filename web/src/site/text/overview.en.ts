@@ -5,7 +5,7 @@ export const words = {
       'Three chapters on what goes wrong in queues and schedulers, and how to fix it. The numbered stops take about three hours; the rest is optional.',
     practice: 'Every exercise in the course, graded as you work. Your progress is stored in this browser.',
     tools: 'Check your own dead letters, queue configuration and crontab. Nothing you paste leaves your browser.',
-    teach: 'Poll a class, assign a drill, verify completed exercises, or add the labs to your own course. Students need no account.',
+    teach: 'Send the course to your class, then grade what they hand in. Students need no account.',
   },
   singleFile:
     'This single-file edition has part of the course. The full site adds more labs and exercises, the tools, the class poll and SCORM packages.',
@@ -59,8 +59,6 @@ export const words = {
     variant: 'Variant number (optional)',
     sameLink: 'Link to the same variant for everyone',
     ownLink: 'Link to a random variant for each student',
-    copy: 'Copy link',
-    notCopied: 'Copying is blocked. Select the link and copy it manually.',
     limits:
       'A pass on the first attempt at a variant gives a completion code. The gradebook replays the run and shows its variant; its CSV of every code has the minutes used on the incident’s clock. A code cannot prove who played, or how often.',
     variantOf: (variant: string) => `variant ${variant}`,

@@ -3,7 +3,7 @@ import { translated } from '../../ui/text/language.ts';
 
 export const words = {
   title: 'Your own exercises',
-  lead: 'Adapt the template and send its link to your class. Students solve it on this site and hand in a code, which the gradebook below verifies.',
+  lead: 'Adapt the template and send its link to your class. Students solve it on this site and hand in a code, which the gradebook above verifies.',
   write: 'Write an exercise',
   field: 'Exercise JSON',
   preview: 'Preview',

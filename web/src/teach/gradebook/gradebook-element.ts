@@ -3,6 +3,7 @@ import { html, LitElement, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
+import { exerciseOf } from '../../core/links.ts';
 import type { Options } from '../../core/types/gradebook.ts';
 import { download } from '../../ui/download.ts';
 import { fileButton } from '../../ui/file-button.ts';
@@ -37,6 +38,8 @@ export class GradebookElement extends LitElement {
   @state() private assigned = storedAssignment();
   /** Whether the teacher has checked the owners that were guessed from this input. */
   @state() private isConfirmed = false;
+  /** Whether any input has had a code of the course's earlier set. */
+  @state() private hasEarlierCodes = false;
   @state() private search = '';
   @state() private pages: Paging['pages'] = {};
 
@@ -65,9 +68,17 @@ export class GradebookElement extends LitElement {
     const { attachment, text, options } = this;
     const focused = document.activeElement;
     await this.#grading.run({ input: attachment ?? text, options, assigned: this.#assigned, sets: this.#sets, own: this.#own.list });
+    this.#noteEarlierCodes();
     await this.updateComplete;
     // The results are inert during a run, which takes the focus from their controls.
     if (focused instanceof HTMLElement && document.activeElement === document.body) focused.focus({ preventScroll: true });
+  }
+
+  #noteEarlierCodes(): void {
+    const { outcome } = this.#grading;
+    const submitted = new Set(outcome && 'grades' in outcome ? outcome.grades.codes.map(exerciseOf) : []);
+    const set = this.course.sets.find(({ name }) => name === this.course.earlier.name);
+    this.hasEarlierCodes ||= set?.exercises.some(({ name }) => submitted.has(name)) ?? false;
   }
 
   #regrade(): void {
@@ -130,7 +141,11 @@ export class GradebookElement extends LitElement {
       storeAssignment(assigned);
       this.#regrade();
     };
-    const sets = this.#sets.filter(({ name }) => name !== 'own');
+    const { earlier } = this.course;
+    const sets = this.#sets.flatMap((set) => {
+      if (set.name !== earlier.name) return set.name === 'own' ? [] : [set];
+      return earlier.isOffered || this.hasEarlierCodes ? [{ ...set, title: earlier.title }] : [];
+    });
     return assignmentPanel(this.course.assignments, sets, this.#assigned, assign, words);
   }
 

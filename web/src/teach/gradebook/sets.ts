@@ -33,6 +33,8 @@ export interface Assignment {
 /** What the site gives the gradebook, in the page's language. */
 export interface Course {
   sets: GradedSet[];
+  /** A set that a newer one replaces. Its codes are always graded, but the menu of assignments may leave it out. */
+  earlier: { name: string; title: string; isOffered: boolean };
   codingTasks: GradedSet['exercises'];
   titled: Titled;
   /** The first is the default. */

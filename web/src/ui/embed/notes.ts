@@ -4,7 +4,7 @@ import type { Language } from '../text/language.ts';
 import type { EmbedFormat } from './snippet.ts';
 import { embedTexts } from './words.en.ts';
 
-const LOOPBACK = /^https?:\/\/(localhost|127(\.\d+){3}|\[::1\])[:/]/i;
+export const LOOPBACK = /^https?:\/\/(localhost|127(\.\d+){3}|\[::1\])[:/]/i;
 
 export function embedNotes(format: EmbedFormat, folder: string, language: Language): TemplateResult {
   const { formats, local } = embedTexts[language];
