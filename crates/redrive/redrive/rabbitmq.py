@@ -354,17 +354,7 @@ class RabbitMq:
             self.originals[self.content(original), str(mark)] = original.raw
 
     def sleep(self, seconds: float) -> None:
-        from pika.exceptions import ChannelClosedByBroker
-
-        deadline = time.monotonic() + seconds
-        while True:
-            try:
-                # Either keeps heartbeats going.
-                (self.room.hold if self.room and self.held else self.connection.sleep)(
-                    max(0, deadline - time.monotonic())
-                )
-                return
-            except ChannelClosedByBroker:
-                # pika raises a refusal on the publisher's channel here a second time.
-                if not self.channel.is_open:
-                    raise
+        if self.room and self.held:
+            self.room.hold(seconds)
+        else:
+            self.reader.sleep(seconds)

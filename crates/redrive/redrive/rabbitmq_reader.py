@@ -36,6 +36,19 @@ class Reader:
         else:
             self.get()
 
+    def sleep(self, seconds: float) -> None:
+        from pika.exceptions import ChannelClosedByBroker
+
+        deadline = time.monotonic() + seconds
+        while True:
+            try:
+                self.channel.connection.sleep(max(0, deadline - time.monotonic()))  # Keeps heartbeats going.
+                return
+            except ChannelClosedByBroker:
+                # pika raises a refusal on the publisher's channel here a second time.
+                if not self.channel.is_open:
+                    raise
+
     def add(self, frames: Frames) -> None:
         size = len(frames[2] or b"")
         self.count, self.size, self.largest = self.count + 1, self.size + size, max(self.largest, size)
@@ -56,7 +69,7 @@ class Reader:
             if self.count >= self.consumers * PREFETCH:
                 self.add_consumer()
             before = self.count
-            self.channel.connection.process_data_events(0.01)
+            self.sleep(0.01)
             if self.count > before:
                 deadline = time.monotonic() + STALL_SECONDS
 

@@ -48,7 +48,7 @@ class ReturnRoom:
         deadline = time.monotonic() + seconds
         self.reader.keep()
         while (left := deadline - time.monotonic()) > 0:
-            self.reader.channel.connection.sleep(min(left, KEEP_SECONDS))
+            self.reader.sleep(min(left, KEEP_SECONDS))
             self.reader.keep()
 
     def check_preview(self, destination: str) -> None:
