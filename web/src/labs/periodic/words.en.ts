@@ -146,7 +146,7 @@ export const words = {
       'Leader election picks one replica to run the job, and a fencing token rejects an old leader once the new one has written. Neither stops a new leader from repeating work that was done but not recorded, so make the job idempotent too.',
     more: 'An idempotent email job needs a provider that honors an idempotency key; without one, a crash can duplicate or lose the email. Then choose an overrun policy for slow runs, and add jitter to spread the load.',
     systems: {
-      PostgreSQL: 'pg_try_advisory_lock admits one replica at a time, but a late one can take the released lock and repeat the job, so record finished runs and skip them. Unlike a lease, the lock lasts until it is released or the session ends. A UNIQUE constraint deduplicates only writes in the same transaction, not an external call.',
+      PostgreSQL: 'pg_try_advisory_lock admits one replica at a time, but a late one can take the released lock and repeat the job, so record finished runs and skip them. Unlike a lease, the lock lasts until it is released or the session ends. A UNIQUE constraint protects only the writes that commit together with the unique row, not an external call.',
       Resend: 'An email API that honors an Idempotency-Key header for 24 hours.',
       Kubernetes: 'Leader election with a Lease object provides no fencing: an old leader that resumes can still write.',
       CronJob: 'In Kubernetes, concurrencyPolicy: Forbid skips a run while the previous one is still running. One scheduled time can still create two Jobs, so keep the job idempotent.',

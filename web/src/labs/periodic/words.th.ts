@@ -124,7 +124,7 @@ export const words: PeriodicText = {
       'Leader election เลือก replica ตัวเดียวให้รัน job ส่วน fencing token ใช้ปฏิเสธ leader ตัวเก่าที่กลับมาหลังจากตัวใหม่เขียนไปแล้ว แต่ตัวใหม่ยังอาจทำซ้ำงานที่ทำแล้วแต่ยังไม่ได้บันทึก จึงต้องทำให้ job idempotent ด้วย',
     more: 'ถ้าจะให้งานอีเมล idempotent ผู้ให้บริการต้องรองรับ idempotency key ไม่เช่นนั้น crash อาจทำให้อีเมลซ้ำหรือหาย จากนั้นกำหนด overrun policy สำหรับรอบที่รันนาน และเพิ่ม jitter เพื่อกระจายโหลด',
     systems: {
-      PostgreSQL: 'pg_try_advisory_lock ให้ replica รันได้ทีละตัว แต่ตัวที่มาช้าอาจได้ lock ที่ปลดแล้วและรันซ้ำ จึงต้องบันทึกและข้ามรอบที่เสร็จแล้ว ตัว lock ไม่หมดอายุเองแบบ lease แต่อยู่จนกว่าจะปลดหรือจบ session ส่วน UNIQUE constraint กันซ้ำได้เฉพาะการเขียนใน transaction เดียวกัน ไม่ครอบคลุมการเรียกระบบภายนอก',
+      PostgreSQL: 'pg_try_advisory_lock ให้ replica รันได้ทีละตัว แต่ตัวที่มาช้าอาจได้ lock ที่ปลดแล้วและรันซ้ำ จึงต้องบันทึกและข้ามรอบที่เสร็จแล้ว ตัว lock ไม่หมดอายุเองแบบ lease แต่อยู่จนกว่าจะปลดหรือจบ session ส่วน UNIQUE constraint กันซ้ำได้เฉพาะการเขียนที่ commit พร้อมกับแถวนั้น ไม่ครอบคลุมการเรียกระบบภายนอก',
       Resend: 'API ส่งอีเมลที่รองรับ header Idempotency-Key และจำ key ไว้ 24 ชั่วโมง',
       Kubernetes: 'leader election ที่ใช้ Lease object ไม่มี fencing ดังนั้น leader ตัวเก่าที่กลับมาทำงานจึงยังเขียนข้อมูลได้',
       CronJob: 'ใน Kubernetes ค่า concurrencyPolicy: Forbid จะข้ามรอบใหม่ขณะที่รอบก่อนยังไม่จบ แต่รอบเดียวก็ยังอาจสร้าง Job ได้ 2 ตัว งานจึงยังต้อง idempotent',

@@ -40,7 +40,7 @@ export const words = {
       ask: 'Can you lose a timer? Choose where the worker crashes.',
       harmless: ({ hadClaimed }) => (hadClaimed ? crashPoint.late : crashPoint.early),
     },
-    failure: () => 'The worker crashed between claiming and firing. After the restart, nothing fires what it had claimed.',
+    failure: () => 'The worker crashed before it had fired all that it claimed. After the restart, nothing fires the rest.',
     question: 'What fires them all, wherever it crashes?',
     // The options crash at different points, so their counts cannot be compared.
     result: ({ lost }) => (lost > 0 ? 'Still lost' : 'None lost'),

@@ -12,7 +12,7 @@ export const words: LanesText = {
   waiting: (figure) => ['รออยู่ ', figure],
   attempts: (figure) => [figure, ' ครั้ง'],
   idle: (figure) => ['ว่าง ', figure, ' ตัว เพราะไม่มี partition'],
-  stale: (figure) => ['สีเทา: หมดอายุ (ส่งช้า ', figure, ' ข้อความ)'],
+  stale: (figure) => ['สีเทา: หมดอายุ (ที่ยังส่งไป ', figure, ' ข้อความ)'],
   boxes: {
     done: '✓ เสร็จ',
     reordered: 'ผิดลำดับ',
