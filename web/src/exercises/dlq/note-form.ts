@@ -88,6 +88,7 @@ function factList(note: NoteView, text: Text, { facts }: LevelsText): TemplateRe
     [facts.receives, facts.counts(note.receives.length, note.remaining.redrives)],
     [names.approval, note.approved ? facts.approved : facts.none],
     [names.remediation, note.remediation_fixed ? facts.fixed(note.supported.map((version) => `v${version}`).join(', ')) : facts.none],
+    [facts.effect, note.effect_known ? facts.known : facts.unknown],
     [names.age, facts.age(note.age, note.policy.ttl)],
   ];
   return html`<dl>${rows.map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`;

@@ -219,7 +219,7 @@ export const words: IncidentWords = {
     size: 'จำนวน',
     canary: (count) => `Canary ${count} ข้อความ`,
     all: (count) => `ทั้ง ${count} ข้อความ`,
-    canaryNote: 'canary คือชุดเล็กที่ส่งไปลองก่อน แต่ทำรายการจริง จึงซ้ำได้จริง',
+    canaryNote: 'canary คือชุดเล็กที่ส่งไปลองก่อน แต่ทำรายการจริง จึงอาจเกิดรายการซ้ำ',
     rate: 'ข้อความต่อนาที',
     rateNote: (limit) => `ผู้ให้บริการรับได้นาทีละ ${limit} request รวมทราฟฟิกปกติด้วย`,
     confirm: (count) => `ขออนุมัติและ redrive ${count} ข้อความ`,

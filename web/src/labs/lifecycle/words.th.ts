@@ -46,7 +46,7 @@ export const words: LabWords = {
     finalGates: 'ตรวจ gate 3 ถึง 7 ซ้ำ',
   },
   noGates: 'รอบนี้ไม่มี gate คุณต้องตรวจเอง',
-  gatesOn: 'รอบนี้มี gate ตรวจคำตอบของคุณ',
+  gatesOn: 'ถ้ามี gate จะได้ผลแบบนี้',
   gatesOrder: 'หยุดที่ gate แรกที่ไม่ผ่าน',
   notMarkedFixed: 'ยังไม่ได้ยืนยันว่าแก้แล้ว',
   wouldRefuse: (gate) => `ถ้ามีด่านตรวจ จะติด gate ${gate}`,

@@ -1,7 +1,6 @@
 // Shows the lesson one step at a time, and leads the forward button, the picker and the address through the steps.
 import { exerciseOf } from '../../core/links.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
-import { helpIcons } from '../../ui/level.ts';
 import { LAYOUT_EVENT, type StopLayout } from '../../ui/stop-layout.ts';
 import { languageFor, texts } from '../../ui/text/language.ts';
 import { setForward } from '../forward-bar.ts';
@@ -122,8 +121,8 @@ export class LessonSteps {
       const header = stopWindow.hasColumn ? storyTitle(titleOf(step)) : undefined;
       const { dock } = step.exercise.layout.dock;
       const isSolved = this.#solved.has(step.section.id);
-      const skip = onward && !isSolved ? [{ ...onward, name: 'skip', label: texts[language].actions.skip, icon: helpIcons.skip }] : [];
-      const controls = { ...dock?.controls, help: [...(dock?.controls?.help ?? []), ...skip] };
+      const skip = onward && !isSolved ? [{ ...onward, name: 'skip', label: words.skip }] : [];
+      const controls = { ...dock?.controls, actions: [...(dock?.controls?.actions ?? []), ...skip] };
       setForward(onward, { ...dock, header, controls }, isSolved ? undefined : words.answer);
     } else {
       setForward(

@@ -55,12 +55,13 @@ function plainFix(context: PanelContext): TemplateResult {
 }
 
 export function deploysPanel(context: PanelContext): TemplateResult {
-  const { deploys, groups, first_exception_at, new_failures_per_minute: rate } = context.screen;
+  const { deploys, groups, counts, progress, first_exception_at, new_failures_per_minute: rate } = context.screen;
   const words = context.words.deploys;
   if (!deploys) return offer(context, words, 'deploys');
   const errors = [...new Set(groups.map(({ error }) => error).filter((error) => !error.includes('Timeout')))];
   return html`<p>
       ${first_exception_at ? words.firstException(first_exception_at, errors.length === 1 ? errors[0] : undefined) : nothing} <b class=${rate > 0 ? 'problem' : ''}>${words.newFailures(rate)}</b>
+      ${counts.succeeded > 0 && !progress ? words.retried(counts.succeeded) : nothing}
     </p>
     <ul class="deploys">${deploys.map((deploy, index) => deployItem(context, deploy, index))}</ul>
     ${namedFix(context) ?? plainFix(context)}`;

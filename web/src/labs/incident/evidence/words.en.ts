@@ -49,6 +49,7 @@ export const words = {
   deploys: {
     offer: 'The deploy list shows what changed today, and when. From there you can roll back or deploy a fix.',
     obtain: 'List the deploys',
+    retried: (count: number) => `Messages that were still retrying, and have now succeeded: ${count}.`,
     firstException: (time: string, error = 'exception') => `First ${error} at ${time}.`,
     newFailures: (rate: number): string => (rate > 0 ? `New failures continue: ${rate} a minute.` : 'No new failures.'),
     change: (description: string): string => description,

@@ -78,6 +78,7 @@ export const words: EvidenceText = {
   deploys: {
     offer: 'รายการ deploy บอกว่าวันนี้มีอะไรเปลี่ยนและเปลี่ยนเมื่อไร จากนั้นคุณจะ rollback หรือ deploy โค้ดที่แก้แล้วก็ได้',
     obtain: 'ดูรายการ deploy',
+    retried: (count) => `ส่วน ${count} ข้อความที่ยัง retry อยู่ประมวลผลสำเร็จเองแล้ว`,
     firstException: (time, error = 'Exception') => `${error} ครั้งแรกเมื่อ ${time}`,
     newFailures: (rate) => (rate > 0 ? `ยังล้มเหลวเพิ่มนาทีละ ${rate} ข้อความ` : 'ไม่มีข้อความล้มเหลวเพิ่ม'),
     change: (description) => changes[description] ?? description,

@@ -120,7 +120,7 @@ const cases: Record<CaseName, CaseWords & { title: string }> = {
     harm: 'Charged for an expired order.',
     redrive: 'It was valid when you sent it, but expired in the backlog.',
     gated: 'It passes all eight, then gate 5 refuses at its second check.',
-    takeaway: ['A check can go stale.', 'It is safe to send if the consumer checks gates 3 to 7 again, just before it acts.'],
+    takeaway: ['A check can go stale.', 'So the consumer must check gates 3 to 7 again, just before it acts.'],
   },
 };
 
