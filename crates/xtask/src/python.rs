@@ -98,7 +98,8 @@ pub(crate) fn check() -> Outcome {
 
 /// The files in tests/settings and tests/crontabs are the checkers' inputs, not code of this project.
 fn is_linted(file: &str) -> bool {
-    let is_input = file.starts_with("tests/settings/") || file.starts_with("tests/crontabs/");
+    let is_input =
+        ["tests/settings/", "tests/crontabs/", "tests/schedules/"].iter().any(|it| file.starts_with(it));
     let is_released = file.starts_with("tests/released/");
     file.ends_with(".py") && !is_released && !is_input && !EXEMPT.contains(&file)
 }
