@@ -5,6 +5,7 @@ mod config;
 mod cron;
 mod cron_certainty;
 mod cron_projects;
+mod cron_verdicts;
 mod durations;
 mod framework;
 mod program;

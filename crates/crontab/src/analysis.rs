@@ -1,6 +1,7 @@
 //! The result of an analysis.
 
 use crate::plan::Plan;
+use crate::project::Project;
 use crate::{
     Acceptance, Clocks, ConcurrencyPolicy, Crontab, CrontabView, Diagnostic, Error, Grip, Held, Lane, Mend,
     Pair, Recurrence, RunTime, Shift, Spread, Week, WeekView,
@@ -46,6 +47,8 @@ pub struct Analysis {
     pub(crate) clocks: Clocks,
     #[serde(skip)]
     pub(crate) plan: Plan,
+    #[serde(skip)]
+    pub(crate) project: Project,
 }
 
 /// One input.
@@ -158,16 +161,23 @@ impl Analysis {
     /// Warnings about a valid setting that is not applied, an uneven step, an impossible date, or an empty variable that only
     /// Debian's cron rejects do not count.
     pub fn has_problems(&self) -> bool {
-        let is_violated = match &self.proposal {
-            Some(Proposal { spread, .. }) => {
-                let is_declared = |pair: &Pair| {
-                    self.plan.order.after.iter().any(|it| (it.after, it.line) == (pair.first, pair.second))
-                };
-                !spread.is_reached || spread.swapped.iter().any(is_declared)
-            }
-            None => self.week.above > 0 || !self.unmet_dependencies.is_empty(),
+        self.exceeds_load_limit()
+            || self.breaks_dependency()
+            || self.files.iter().flat_map(|file| &file.diagnostics).any(Diagnostic::is_problem)
+    }
+
+    pub(crate) fn exceeds_load_limit(&self) -> bool {
+        self.proposal.as_ref().map_or(self.week.above > 0, |it| !it.spread.is_reached)
+    }
+
+    pub(crate) fn breaks_dependency(&self) -> bool {
+        let is_declared = |pair: &Pair| {
+            self.plan.order.after.iter().any(|it| (it.after, it.line) == (pair.first, pair.second))
         };
-        is_violated || self.files.iter().flat_map(|file| &file.diagnostics).any(Diagnostic::is_problem)
+        match &self.proposal {
+            Some(proposal) => proposal.spread.swapped.iter().any(is_declared),
+            None => !self.unmet_dependencies.is_empty(),
+        }
     }
 
     /// Each input as [`Crontab::view`] returns it.

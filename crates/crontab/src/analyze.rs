@@ -2,6 +2,7 @@
 
 use crate::date::{DAY, civil_date, monday};
 use crate::plan::Plan;
+use crate::project::Project;
 use crate::readers::{ReadOptions, UnitFiles};
 use crate::slot::{Slot, slots, zone_names};
 use crate::spread::Rewrite;
@@ -41,6 +42,19 @@ const LOOKAHEAD_SECONDS: i64 = 400 * DAY_SECONDS;
 /// # Errors
 /// When all inputs are blank, one is too large, or an option is invalid. A mistake within a file is a [`Diagnostic`].
 pub fn analyze(inputs: &[Input<'_>], options: &Options, zones: ZoneLookup<'_>) -> Result<Analysis, Error> {
+    analyze_project(inputs, options, &Project::default(), zones)
+}
+
+/// [`analyze`] for inputs that may come from a directory.
+///
+/// # Errors
+/// As for [`analyze`].
+pub fn analyze_project(
+    inputs: &[Input<'_>],
+    options: &Options,
+    project: &Project,
+    zones: ZoneLookup<'_>,
+) -> Result<Analysis, Error> {
     let zone = options.zone.as_deref().unwrap_or("UTC");
     let first_day = first_day(options, zone, zones)?;
     let crontabs = read(inputs, options)?;
@@ -68,6 +82,10 @@ pub fn analyze(inputs: &[Input<'_>], options: &Options, zones: ZoneLookup<'_>) -
         files[job.file].diagnostics.push(warning.on_line(job.line));
     }
     report_unknown_zones(&week, &mut files);
+    files
+        .iter_mut()
+        .filter(|it| project.discovered.contains(&it.name))
+        .for_each(File::lower_uncertain_errors);
 
     let view = week.view(plan.max_load.unwrap_or(u32::MAX));
     let day = options.day.unwrap_or(view.peak.minute / 1_440);
@@ -100,6 +118,7 @@ pub fn analyze(inputs: &[Input<'_>], options: &Options, zones: ZoneLookup<'_>) -
         crontabs,
         clocks,
         plan,
+        project: project.clone(),
     })
 }
 

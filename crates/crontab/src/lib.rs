@@ -39,6 +39,8 @@ mod look_alike;
 mod mend;
 mod occupancy;
 mod order;
+mod outcome;
+mod project;
 mod readers;
 mod search;
 mod spread;
@@ -76,3 +78,11 @@ pub use verdict::declares_schedule;
 pub use view::{CrontabView, DayView, EntryView, WeekView};
 pub use week::{Demand, Meeting, Peak, Starts, Touched, Week};
 pub use zone::{Clocks, Zone, ZoneLookup};
+
+/// For the CLI and the reports. It is not released.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::analyze::analyze_project;
+    pub use crate::outcome::{Failure, Outcome};
+    pub use crate::project::Project;
+}

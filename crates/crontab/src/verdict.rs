@@ -7,7 +7,7 @@
 //! 4. The user's own load limit or dependency is broken, which no diagnostic reports.
 
 use crate::template_tags::is_template;
-use crate::{Diagnostic, File};
+use crate::{Diagnostic, File, Severity};
 
 /// Separated by white space. A code that is missing here never fails a directory.
 const MISTAKES: &str = "
@@ -52,6 +52,16 @@ impl File {
         diagnostic.code == "template"
             || (diagnostic.code == "no_schedule" && is_template(&self.text))
             || (diagnostic.is_problem() && !self.is_certain(diagnostic))
+    }
+
+    /// Turns the errors that do not fail a directory into warnings.
+    pub(crate) fn lower_uncertain_errors(&mut self) {
+        for index in 0..self.diagnostics.len() {
+            let diagnostic = &self.diagnostics[index];
+            if diagnostic.severity == Severity::Error && !self.is_certain(diagnostic) {
+                self.diagnostics[index].severity = Severity::Warning;
+            }
+        }
     }
 
     fn is_certain(&self, diagnostic: &Diagnostic) -> bool {

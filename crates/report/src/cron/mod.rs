@@ -4,6 +4,7 @@ mod data;
 mod description;
 mod diagnostics;
 mod note;
+mod result;
 mod sarif;
 mod summary;
 mod text;

@@ -74,7 +74,7 @@ pub(super) struct Statement<'a> {
 }
 
 impl Statement<'_> {
-    fn new(text: String) -> Self {
+    pub(super) fn new(text: String) -> Self {
         Statement { text, jobs: Vec::new() }
     }
 
@@ -155,18 +155,11 @@ impl<'a> Summary<'a> {
         }
     }
 
-    fn unchecked_files(&self) -> Vec<String> {
-        let files = self.analysis.files.iter();
-        let files = files.filter(|file| file.diagnostics.iter().any(|it| file.is_unevaluated(it)));
-        let names = files.map(|file| &file.name).chain(&self.analysis.unread_files);
-        names.map(|name| self.file_name(name)).collect()
-    }
-
-    fn file_name(&self, name: &str) -> String {
+    pub(super) fn file_name(&self, name: &str) -> String {
         if name.is_empty() { self.message("pasted", &[]) } else { printable(name).into_owned() }
     }
 
-    /// The week's load, clock changes, dependencies, proposal and verdict.
+    /// The week's load, clock changes, dependencies, proposal and result.
     pub(super) fn statements(&self) -> Vec<Statement<'a>> {
         let analysis = self.analysis;
         let skipped_options = analysis.option_errors.iter().map(|it| error(it, self.options.language));
@@ -181,21 +174,7 @@ impl<'a> Summary<'a> {
             statements.extend(self.unmet_dependencies());
         }
         statements.extend(self.changes());
-        let unchecked = self.unchecked_files();
-        if !unchecked.is_empty() {
-            statements.push(Statement::new(self.message("incomplete", &[("files", &unchecked.join(", "))])));
-        } else if !analysis.has_problems()
-            && analysis
-                .files
-                .iter()
-                .flat_map(|file| &file.diagnostics)
-                .all(|it| it.severity == Severity::Note)
-            && analysis.proposal.is_none()
-            && analysis.option_errors.is_empty()
-            && !analysis.jobs.is_empty()
-        {
-            statements.push(Statement::new(self.message("clean", &[])));
-        }
+        statements.extend(self.result());
         statements
     }
 

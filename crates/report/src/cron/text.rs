@@ -22,7 +22,7 @@ pub(super) fn write(summary: &Summary, output: &mut dyn Write) -> io::Result<()>
     write_statements(summary, &summary.statements(), output)
 }
 
-/// Writes only the diagnostics and the proposed changes, to accompany a rewritten file.
+/// Writes only the diagnostics, the proposed changes and the result, to accompany a rewritten file.
 ///
 /// # Errors
 /// When `output` fails.
@@ -32,7 +32,8 @@ pub fn write_changes(analysis: &Analysis, options: &Options, output: &mut dyn Wr
         writeln!(output, "{}", summary.file(index))?;
         write_diagnostics(&summary, file, output)?;
     }
-    write_statements(&summary, &summary.changes(), output)
+    write_statements(&summary, &summary.changes(), output)?;
+    write_statements(&summary, &summary.result(), output)
 }
 
 fn write_job(summary: &Summary, job: &Job, output: &mut dyn Write) -> io::Result<()> {

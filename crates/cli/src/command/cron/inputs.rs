@@ -6,6 +6,7 @@ use crate::command::directory::{self, DirectoryEntry};
 use crate::command::excludes::{self, Excludes};
 use crate::command::{Arguments, Context, Error, paths};
 use crate::host::FileKind;
+use crontab::internal::Project;
 use crontab::{Input, Options, Severity, declares_schedule};
 use report::printable;
 use std::collections::BTreeSet;
@@ -24,12 +25,9 @@ const DECLARATIONS: [&str; 6] =
 #[derive(Default)]
 pub(super) struct Inputs {
     pub(super) sources: Vec<Source>,
-    /// How many of the first sources the user named.
-    pub(super) named: usize,
     /// The files in a directory that may define a schedule but are not among the sources.
     pub(super) unread: Vec<String>,
-    /// Whether one of them certainly defines one, and is unreadable or too large.
-    pub(super) hides_schedule: bool,
+    pub(super) project: Project,
 }
 
 /// What a file in a directory is.
@@ -52,13 +50,12 @@ impl Inputs {
             arguments.files().partition(|it| *it != "-" && host.read_dir(it).is_ok());
         if directories.is_empty() {
             let sources = context.read_inputs(arguments)?;
-            return Ok(Inputs { named: sources.len(), sources, ..Inputs::default() });
+            return Ok(Inputs { sources, ..Inputs::default() });
         }
         let (mut inputs, mut seen) = (Inputs::default(), BTreeSet::new());
         for path in files.into_iter().filter(|it| seen.insert(paths::absolute(it, host))) {
             inputs.sources.push(context.read((path != "-").then_some(path), MAX_TOTAL_BYTES, 0)?);
         }
-        inputs.named = inputs.sources.len();
         let working_directory = host.canonicalize(".").unwrap_or_default();
         let excludes = Excludes::new(arguments, &working_directory, ("", &[]))?;
         let mut entries = Vec::new();
@@ -96,6 +93,7 @@ impl Inputs {
                 if self.sources.iter().map(|it| it.bytes.len()).sum::<usize>() > MAX_TOTAL_BYTES {
                     return Err(Error::new("too_large", name).with("limit", MAX_TOTAL_BYTES / MIB));
                 }
+                self.project.discovered.insert(name.clone());
                 self.sources.push(Source { name, bytes });
             }
             Ok(Content::Unsupported) => {
@@ -104,13 +102,15 @@ impl Inputs {
             }
             Ok(Content::Link) => notify("skipped.link"),
             Ok(Content::TooLarge { is_certain }) => {
-                self.hides_schedule |= is_certain;
+                self.project.unreadable.extend(is_certain.then(|| name.clone()));
                 notify("skipped.large");
                 self.unread.push(name);
             }
             Err(cause) => {
-                self.hides_schedule |= kind_of(&absolute) == Some(Kind::Schedule);
-                context.report(&Error::io("cannot_read", &name, &cause));
+                if kind_of(&absolute) == Some(Kind::Schedule) {
+                    self.project.unreadable.insert(name.clone());
+                    context.report(&Error::io("cannot_read", &name, &cause));
+                }
                 notify("skipped.unreadable");
                 self.unread.push(name);
             }

@@ -6,7 +6,8 @@ mod inputs;
 use super::context::Source;
 use super::{Arguments, Context, Error, Status, Subcommand, flag, time};
 use crate::host::Stream;
-use crontab::{Analysis, File, Input, JobOptions, Options};
+use crontab::internal::{Outcome, analyze_project};
+use crontab::{Analysis, Input, JobOptions, Options};
 use inputs::Inputs;
 use report::{Catalog, Format, printable};
 
@@ -49,7 +50,8 @@ fn flags() -> Vec<clap::Arg> {
 
 fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error> {
     let mut options = options(arguments, context)?;
-    let Inputs { sources, named, unread, hides_schedule } = Inputs::read(arguments, context)?;
+    let Inputs { sources, unread, mut project } = Inputs::read(arguments, context)?;
+    project.is_strict = arguments.has("strict");
     // The analyzer sees only the names, which lack `cron.d` when that is the working directory.
     options.has_user |= context.host.canonicalize(".").is_ok_and(|it| it.ends_with("/cron.d"))
         && sources.iter().all(|it| !it.name.is_empty() && !it.name.trim_start_matches("./").contains('/'));
@@ -61,26 +63,10 @@ fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error
     let zones = |name: &str, from, to| {
         context.host.zone_offsets(name, from, to).or_else(|| (name == LOCAL_ZONE).then(|| vec![(from, 0)]))
     };
-    let analysis =
-        crontab::analyze(&inputs, &options, &zones).map_err(|error| convert(&error, &inputs, context))?;
+    let analysis = analyze_project(&inputs, &options, &project, &zones)
+        .map_err(|error| convert(&error, &inputs, context))?;
     print(&analysis, arguments.format(), context)?;
-    Ok(Status::findings_if(hides_schedule || fails(analysis, named, arguments.has("strict"))))
-}
-
-/// The first `named` files are from the command line, and the others from a directory.
-fn fails(mut analysis: Analysis, named: usize, is_strict: bool) -> bool {
-    if is_strict {
-        let has_doubt = |file: &File| {
-            file.diagnostics.iter().any(|it| it.code == "impossible_date" || file.is_unevaluated(it))
-        };
-        return analysis.has_problems()
-            || !analysis.unread_files.is_empty()
-            || analysis.files.iter().any(has_doubt);
-    }
-    for file in analysis.files.iter_mut().skip(named) {
-        file.diagnostics = file.diagnostics.iter().filter(|it| !file.is_unevaluated(it)).cloned().collect();
-    }
-    analysis.has_problems()
+    Ok(Status::findings_if(!Outcome::of(&analysis).failures.is_empty()))
 }
 
 fn options(arguments: &Arguments, context: &Context<'_>) -> Result<Options, Error> {
@@ -142,7 +128,9 @@ fn print(analysis: &Analysis, format: Format, context: &Context<'_>) -> Result<(
         Some([file]) if format == Format::Text => Some(file),
         _ => None,
     };
-    let has_remarks = analysis.files.iter().any(|file| !file.diagnostics.is_empty());
+    let has_remarks = analysis.files.iter().any(|file| !file.diagnostics.is_empty())
+        || !analysis.unread_files.is_empty()
+        || analysis.has_problems();
     if rewritten.is_some() || (format == Format::Csv && has_remarks) {
         let (mut options, mut text) = (context.options, Vec::new());
         options.color = false;

@@ -1,0 +1,14 @@
+//! What the CLI knows about the inputs from their directory and its flags.
+
+use std::collections::BTreeSet;
+
+/// The default is for files that the user named or pasted.
+#[derive(Clone, Debug, Default)]
+pub struct Project {
+    /// The names of the inputs that were found in a directory. Only their certain mistakes fail a check.
+    pub discovered: BTreeSet<String>,
+    /// The names of the unread files that certainly declare a schedule.
+    pub unreadable: BTreeSet<String>,
+    /// Whether impossible dates, and whatever was not checked, fail too.
+    pub is_strict: bool,
+}
