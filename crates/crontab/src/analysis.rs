@@ -158,8 +158,8 @@ impl Analysis {
 
     /// Whether there is an error or a warning, or the load limit or a dependency is violated after any proposed moves.
     ///
-    /// Warnings about a valid setting that is not applied, an uneven step, an impossible date, or an empty variable that only
-    /// Debian's cron rejects do not count.
+    /// Warnings about a valid setting that is not applied, an uneven step, a job that never runs, a wildcard that may be meant,
+    /// or an empty variable that only Debian's cron rejects do not count.
     pub fn has_problems(&self) -> bool {
         self.exceeds_load_limit()
             || self.breaks_dependency()

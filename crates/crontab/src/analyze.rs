@@ -77,10 +77,7 @@ pub fn analyze_project(
     let week = Week::new(&crontabs, first_day, &clocks, &plan.demands)?;
     let unmet_dependencies = plan.check_dependencies(&week, &files, &jobs);
     count_runs(&week, &mut jobs);
-    for job in jobs.iter().filter(|job| job.impossible && !job.suspended) {
-        let warning = Diagnostic::warning("impossible_date").with("value", &job.schedule);
-        files[job.file].diagnostics.push(warning.on_line(job.line));
-    }
+    report_idle_jobs(&jobs, &mut files);
     report_unknown_zones(&week, &mut files);
     files
         .iter_mut()
@@ -252,6 +249,20 @@ fn count_runs(week: &Week, jobs: &mut [Job]) {
         let job = &mut jobs[placed.slot];
         job.minutes = placed.demand.minutes;
         (job.starts, job.skipped, job.replaced) = (Some(runs.count), runs.skipped, runs.replaced);
+    }
+}
+
+/// Warns about each active job that will never start.
+fn report_idle_jobs(jobs: &[Job], files: &mut [File]) {
+    for job in jobs.iter().filter(|job| !job.suspended) {
+        let warning = if job.impossible {
+            Diagnostic::warning("impossible_date")
+        } else if job.next_runs.is_empty() && job.starts.is_some() {
+            Diagnostic::warning("no_future_run").advisory()
+        } else {
+            continue;
+        };
+        files[job.file].diagnostics.push(warning.with("value", &job.schedule).on_line(job.line));
     }
 }
 

@@ -40,6 +40,9 @@ pub struct Diagnostic {
     /// It holds for an assumed scheduler, but may not for another.
     #[serde(skip)]
     pub(crate) is_doubtful: bool,
+    /// The input may well be meant, so this warning fails no check.
+    #[serde(skip)]
+    is_advisory: bool,
 }
 
 impl Diagnostic {
@@ -52,6 +55,7 @@ impl Diagnostic {
             arguments: BTreeMap::new(),
             fault: None,
             is_doubtful: false,
+            is_advisory: false,
         }
     }
 
@@ -99,6 +103,10 @@ impl Diagnostic {
         Diagnostic { line, ..self }
     }
 
+    pub(crate) fn advisory(self) -> Self {
+        Diagnostic { is_advisory: true, ..self }
+    }
+
     pub(crate) fn with_fault(self, field: Field, code: FaultCode) -> Self {
         Diagnostic { fault: Some((field, code)), ..self }
     }
@@ -108,10 +116,12 @@ impl Diagnostic {
         self.with_fault(Field::Minute, FaultCode::Unreadable)
     }
 
-    /// Whether this diagnostic fails a check. Notes do not, nor do warnings about something valid that is not applied (a setting,
-    /// template, annotation or condition), an uneven step, an impossible date, or an empty variable that only Debian's cron rejects.
+    /// Whether this diagnostic fails a check. Notes and advisory warnings do not, nor do warnings about something valid that is not
+    /// applied (a setting, template, annotation or condition), an uneven step, an impossible date, or an empty variable that only
+    /// Debian's cron rejects.
     pub(crate) fn is_problem(&self) -> bool {
         self.severity > Severity::Note
+            && !self.is_advisory
             && (self.code, self.severity) != ("empty_value", Severity::Warning)
             && !matches!(
                 self.code,

@@ -13,9 +13,10 @@ use crate::{Diagnostic, File, Severity};
 const MISTAKES: &str = "
     missing unreadable out_of_range reversed step_alone extension too_long six_fields look_alike quoted separated both_days
     field_count needs_quotes aws_expression rule_expression schedule_list every_minute every_second minimum_interval
+    invalid_interval several_triggers
 
     unknown_zone offset_zone posix_offset cron_zone command_zone late_zone rule_zone zone_in_schedule
-    invalid_setting unknown_key duplicate_key short_deadline
+    invalid_setting unknown_key misplaced_key schedule_key duplicate_key short_deadline
 
     empty_value bad_quotes job_in_value wide_text one_line byte_order_mark no_newline carriage_return return_alone user_column
     no_user field_as_command percent long_command dash not_expanded remark_in_value blank_in_command file_ignored lines_ignored

@@ -145,7 +145,7 @@ pub(super) fn read_schedule(node: &Node, mut settings: Settings, out: &mut Outpu
         Some(("cron", _)) => {
             _ = expression::read(&node.slice("cron(".len()..node.text.len() - 1), system, &settings, out);
         }
-        Some(("rate", _)) if settings.policy.is_suspended => {
+        Some(("rate", rate)) if is_rate(rate) && settings.policy.is_suspended => {
             out.report(node.offset, Diagnostic::note("suspended"));
         }
         Some(("rate", rate)) if is_rate(rate) => out.report(node.offset, Diagnostic::interval(&node.text)),

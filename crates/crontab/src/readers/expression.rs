@@ -94,9 +94,25 @@ pub(super) fn is_valid_somewhere(schedule: &str) -> bool {
     is_for_cron || others.into_iter().any(|system| is_valid_for(schedule, system))
 }
 
+/// Whether Go's `time.ParseDuration` accepts the form of a text, such as `1h30m`. Kubernetes reads `@every` with it.
+fn is_go_duration(text: &str) -> bool {
+    let is_numeric = |it: char| it.is_ascii_digit() || it == '.';
+    let is_number = |it: &str| it != "." && it.matches('.').count() <= 1;
+    let is_unit = |it: &str| matches!(it, "ns" | "us" | "\u{b5}s" | "\u{3bc}s" | "ms" | "s" | "m" | "h");
+    let text = text.strip_prefix(['+', '-']).unwrap_or(text);
+    text == "0"
+        || (text.starts_with(is_numeric)
+            && !text.ends_with(is_numeric)
+            && text.split(|it| !is_numeric(it)).all(is_number)
+            && text.split(is_numeric).filter(|it| !it.is_empty()).all(is_unit))
+}
+
 /// Parses a nickname or a list of fields. An error includes the index of its field.
 fn parse(fields: &[&str], system: System, syntax: Syntax) -> Result<Entry, (usize, Diagnostic)> {
     let (times, meaning) = match fields {
+        ["@every", duration] if system == System::Kubernetes && !is_go_duration(duration) => {
+            return Err((1, Diagnostic::error("invalid_interval").with("value", duration)));
+        }
         ["@every", _] if system == System::Kubernetes => {
             return Err((
                 0,

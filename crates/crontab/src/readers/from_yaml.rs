@@ -118,9 +118,7 @@ fn mapping(offset: usize, pairs: &[[Node; 2]], usage: Usage, out: &mut Output) -
             members.push((key.text.clone(), value.clone()));
         } else if usage != Usage::Aliased {
             // In a template, each branch of a condition may set the same key.
-            let is_template =
-                out.diagnostics.first().is_some_and(|it| matches!(it.code, "template" | "template_line"));
-            let diagnostic = if is_template {
+            let diagnostic = if out.is_template() {
                 Diagnostic::note("template_branch")
             } else if affects_schedule(key, value, pairs) {
                 Diagnostic::warning("duplicate_key")

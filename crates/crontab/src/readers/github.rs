@@ -19,12 +19,10 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     let triggers = root.get("on").unwrap_or(root);
     let schedule = triggers.get("schedule").unwrap_or(triggers);
     let is_list = matches!(schedule.kind, Kind::List(_));
-    if is_workflow && !is_list && triggers.get("schedule").is_some() {
-        out.claim(schedule, System::Github);
-        out.report(schedule.offset, Diagnostic::error("schedule_list"));
+    if is_workflow {
+        report_malformed(root, triggers, out);
     }
-    let has_cron = |item: &&Node| item.get("cron").is_some_and(|cron| cron.children().is_empty());
-    let items: Vec<_> = schedule.items().into_iter().filter(has_cron).collect();
+    let items: Vec<_> = schedule.items().into_iter().filter(|it| has_cron(it)).collect();
     if !is_list || items.is_empty() {
         return;
     }
@@ -43,7 +41,12 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     }
     for map in items {
         for (key, value) in map.children().iter().filter(|(key, _)| key != "cron" && key != "timezone") {
-            out.report(value.offset, Diagnostic::not_applied(key, &value.text));
+            let diagnostic = if is_workflow {
+                Diagnostic::error("schedule_key").with("setting", key)
+            } else {
+                Diagnostic::not_applied(key, &value.text)
+            };
+            out.report(value.offset, diagnostic);
         }
         settings.zone = map.lookup(&["timezone"]).and_then(|_| Scope { root, map }.text("timezone", out));
         if let Some(cron) = map.get("cron") {
@@ -53,6 +56,39 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
                 out.doubt(first, &cron.text);
             }
         }
+    }
+}
+
+fn has_cron(item: &Node) -> bool {
+    item.lookup(&["cron"]).is_some_and(|it| !matches!(it.kind, Kind::Null | Kind::List(_) | Kind::Map(_)))
+}
+
+/// GitHub rejects a workflow unless its schedule is under `on`, and is a list of one or more maps that each have `cron`.
+fn report_malformed(root: &Node, triggers: &Node, out: &mut Output) {
+    let mut wrong = Vec::new();
+    if let Some(schedule) = triggers.get("schedule").or(triggers.lookup(&["schedule"])) {
+        match &schedule.kind {
+            Kind::List(items) if !items.is_empty() => {
+                wrong.extend(schedule.items().into_iter().filter(|it| !has_cron(it)))
+            }
+            _ => wrong.push(schedule),
+        }
+    }
+    // Other tools have a key `on` too.
+    if root.get("jobs").is_some() {
+        wrong.extend([root.get("schedule"), triggers.get("cron")].into_iter().flatten());
+    }
+    let is_template = out.is_template();
+    for node in wrong {
+        out.claim(node, System::Github);
+        let may_be_rendered =
+            matches!(node.kind, Kind::Dynamic) || (is_template && matches!(node.kind, Kind::Null));
+        let diagnostic = if may_be_rendered {
+            Diagnostic::warning("unresolved").with("value", "schedule").unread()
+        } else {
+            Diagnostic::error("schedule_list")
+        };
+        out.report(node.offset, diagnostic);
     }
 }
 

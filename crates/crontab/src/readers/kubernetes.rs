@@ -33,7 +33,12 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     let [ancestors @ .., (key, map)] = path else { return };
     let scope = Scope { root: path[0].1, map };
     if is_cron_job(map) && map.get("metadata").is_some() {
-        scope.skip(&["timezone", "suspend", "concurrencypolicy"], out);
+        if map.get("spec").is_some() {
+            report_misplaced(map, &SPEC_KEYS, out);
+        } else {
+            scope.skip(&["timezone", "suspend", "concurrencypolicy"], out);
+        }
+        map.get("spec").into_iter().for_each(|spec| report_nested(spec, out));
         if map.get("spec").and_then(|spec| spec.get("schedule")).is_none() {
             out.system.get_or_insert(System::Kubernetes);
             out.report(map.offset, Diagnostic::warning("missing_schedule").unread());
@@ -54,8 +59,8 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
         is_cron_job(node)
             || (node.get("kind").is_some() && node.get("apiversion").or(node.get("spec")).is_some())
     };
-    let is_in_resource =
-        ancestors.iter().any(|(_, node)| is_resource(node)) || (is_resource(map) && !is_cron_job(map));
+    let is_in_resource = ancestors.iter().any(|(_, node)| is_resource(node))
+        || (is_resource(map) && (!is_cron_job(map) || map.get("metadata").and(map.get("spec")).is_some()));
     if !is_manifest && (is_in_resource || out.chart == Some(Chart::Other)) {
         return;
     }
@@ -108,7 +113,8 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
         out.report(offset, diagnostic.with("value", seconds));
     }
     if let Some(map) = spec.get("jobtemplate").and_then(|template| template.get("spec")) {
-        Scope { map, ..scope }.skip(&["suspend", "timezone", "concurrencypolicy"], out);
+        let keys = if is_manifest { &["suspend"][..] } else { &["suspend", "timezone", "concurrencypolicy"] };
+        Scope { map, ..scope }.skip(keys, out);
         // Such a Job is created, but starts no pod.
         if let Some(node) = map.get("parallelism").filter(|node| node.text == "0") {
             out.report(node.offset, Diagnostic::not_applied("parallelism", &node.text));
@@ -118,6 +124,24 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     read_schedule(&schedule, settings, out);
     if is_assumed {
         out.doubt(first, &schedule.text);
+    }
+}
+
+/// Reports the keys of a `CronJob`'s spec that are inside its job template. Of these, a Job's spec has only `suspend`.
+fn report_nested(spec: &Node, out: &mut Output) {
+    let mut level = spec;
+    for (depth, key) in ["jobtemplate", "spec", "template", "spec", "containers"].into_iter().enumerate() {
+        let Some(inner) = level.get(key) else { return };
+        let keys: Vec<_> = SPEC_KEYS.into_iter().filter(|it| (*it, depth) != ("suspend", 1)).collect();
+        inner.items().into_iter().for_each(|map| report_misplaced(map, &keys, out));
+        level = inner;
+    }
+}
+
+fn report_misplaced(map: &Node, keys: &[&str], out: &mut Output) {
+    for (key, value) in keys.iter().filter_map(|key| map.member(&key.to_ascii_lowercase())) {
+        out.claim(value, System::Kubernetes);
+        out.report(value.offset, Diagnostic::error("misplaced_key").with("setting", key));
     }
 }
 

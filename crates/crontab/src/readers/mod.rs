@@ -117,6 +117,11 @@ impl Output {
         }
     }
 
+    /// Whether the YAML has lines that are template directives. They are reported before anything else.
+    fn is_template(&self) -> bool {
+        self.diagnostics.first().is_some_and(|it| matches!(it.code, "template" | "template_line"))
+    }
+
     /// Reports that the file does not say which scheduler runs it.
     fn assume(&mut self, offset: usize, system: System) {
         self.report_once(offset, Diagnostic::note("assumed_system").with("system", system.id()));
@@ -126,8 +131,8 @@ impl Output {
     fn doubt(&mut self, first: usize, schedule: &str) {
         let is_wrong_anywhere = !expression::is_valid_somewhere(schedule);
         for it in self.diagnostics.iter_mut().skip(first) {
-            let is_about_expression =
-                it.arguments.contains_key("field") || matches!(it.code, "field_count" | "aws_expression");
+            let is_about_expression = it.arguments.contains_key("field")
+                || matches!(it.code, "field_count" | "aws_expression" | "invalid_interval");
             let is_certain = matches!(it.code, "every_minute" | "every_second" | "needs_quotes")
                 || (is_about_expression && is_wrong_anywhere);
             it.is_doubtful = !is_certain;

@@ -8,12 +8,23 @@ use crate::times::Times;
 pub(super) fn check(fields: &[&str], has_seconds: bool, times: &Times) -> Vec<(usize, Diagnostic)> {
     let has_adjacent_hours = has_adjacent(times.hours, 24);
     let order = [Field::Second, Field::Minute, Field::Hour, Field::DayOfMonth, Field::Month];
+    let [.., hour, day, month, weekday] = fields[..fields.len().min(5 + usize::from(has_seconds))] else {
+        return Vec::new();
+    };
+    // Whoever writes `*/1` as the hour, or names one day, has an interval of that size in mind.
+    let is_single = |field: &str| field.chars().all(|it| it.is_ascii_alphanumeric());
+    let is_hourly_or_longer =
+        [hour, day, month].iter().any(|it| it.ends_with("/1")) || is_single(day) || is_single(weekday);
     let diagnose = |(&text, &field): (&&str, &Field)| {
         let diagnostic = match (field, step(text)?) {
             (Field::Second, 1) if !has_adjacent(times.minutes, 60) => Diagnostic::warning("every_second"),
+            (Field::Second, 1) if is_hourly_or_longer || fields[1].ends_with("/1") => {
+                Diagnostic::warning("every_second").advisory()
+            }
             (Field::Minute, 1) if !has_adjacent_hours => Diagnostic::warning("every_minute"),
             // Polling throughout a range of hours is common.
             (Field::Minute, 1) if times.hours.count_ones() < 24 => Diagnostic::note("every_minute"),
+            (Field::Minute, 1) if is_hourly_or_longer => Diagnostic::warning("every_minute").advisory(),
             (Field::Second, step) => uneven(step, times.seconds, 60, has_adjacent(times.minutes, 60))?,
             (Field::Minute, step) => uneven(step, times.minutes, 60, has_adjacent_hours)?,
             (Field::Hour, step) => uneven(step, times.hours, 24, true)?,

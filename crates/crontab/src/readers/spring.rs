@@ -142,12 +142,20 @@ impl<'a> File<'a> {
             // Spring computes the next start only after a run has finished.
             None => settings.policy.concurrency = ConcurrencyPolicy::Forbid,
         }
+        let mut triggers = Vec::new();
         for argument in arguments {
             let Some((key, offset)) = attribute(argument) else {
                 continue;
             };
             let value = placeholder(self.constant(&argument.value), out);
             out.claim(&value, system);
+            // Spring takes an empty string and a negative number to mean that an attribute is not set.
+            let is_set = value.literal().is_some_and(|it| !it.is_empty() && !it.starts_with('-'))
+                || value.text.starts_with(|it: char| it.is_ascii_digit());
+            let is_constant = !self.source(argument.value.span).contains('$');
+            if is_set && is_constant && (key == "cron" || key.starts_with("fixed")) {
+                triggers.push(offset);
+            }
             match key {
                 "cron" => cron = Some(value),
                 "zone" | "zoneId" | "timeZone" if value.literal().is_some() => {
@@ -162,7 +170,11 @@ impl<'a> File<'a> {
                 _ => out.report(offset, Diagnostic::not_applied(key, &value.text)),
             }
         }
+        if let Some(offset) = triggers.get(1).filter(|_| framework.is_none()) {
+            out.report(*offset, Diagnostic::error("several_triggers"));
+        }
         match cron {
+            Some(cron) if cron.literal() == Some("") && !triggers.is_empty() => {}
             Some(cron) if cron.text == "-" || cron.text.ends_with("CRON_DISABLED") => {
                 out.report(cron.offset, Diagnostic::note("suspended"));
             }
