@@ -4,6 +4,7 @@ mod check;
 mod config;
 mod cron;
 mod cron_certainty;
+mod cron_charts;
 mod cron_mistakes;
 mod cron_projects;
 mod cron_verdicts;

@@ -2,7 +2,7 @@
 
 use crate::date::{DAY, civil_date, monday};
 use crate::plan::Plan;
-use crate::project::Project;
+use crate::project::{Project, ValueUse};
 use crate::readers::{ReadOptions, UnitFiles};
 use crate::slot::{Slot, slots, zone_names};
 use crate::spread::Rewrite;
@@ -57,7 +57,7 @@ pub fn analyze_project(
 ) -> Result<Analysis, Error> {
     let zone = options.zone.as_deref().unwrap_or("UTC");
     let first_day = first_day(options, zone, zones)?;
-    let crontabs = read(inputs, options)?;
+    let crontabs = read(inputs, options, project)?;
     let clocks = clocks(&crontabs, first_day, zone, zones)?;
     let from = if options.week.is_some() || options.first_day.is_some() {
         clocks.home.first_at(i64::from(first_day) * DAY) * 60
@@ -89,7 +89,7 @@ pub fn analyze_project(
     let selected =
         view.days.get(day as usize).ok_or_else(|| Error::new("invalid_day").with_value(&day.to_string()))?;
     let lane_keys = lane_keys(&week, &selected.peak);
-    let proposal = propose(inputs, &week, &plan, options, &clocks, &lane_keys);
+    let proposal = propose(inputs, &week, &plan, options, project, &clocks, &lane_keys);
     let mut option_errors = plan.errors.clone();
     let proposal = proposal.unwrap_or_else(|refusal| {
         option_errors.push(refusal.into());
@@ -120,15 +120,21 @@ pub fn analyze_project(
 }
 
 /// Parses each input. An error includes the index of the rejected input.
-fn parse(inputs: &[Input<'_>], options: &Options) -> Result<Vec<Crontab>, (usize, Refusal)> {
+fn parse(
+    inputs: &[Input<'_>],
+    options: &Options,
+    project: &Project,
+) -> Result<Vec<Crontab>, (usize, Refusal)> {
     let units = UnitFiles::find(inputs);
     let crontabs = inputs.iter().enumerate().map(|(index, input)| {
+        let whole_chart =
+            options.charts.get(input.name).map(|it| ValueUse { path: Vec::new(), reader: Some(*it) });
         let options = ReadOptions {
             system: options.system.as_deref(),
             has_user: options.has_user || is_system_crontab(input.name),
             is_snippet: options.typed,
             cron: options.cron(),
-            chart: options.charts.get(input.name).copied(),
+            value_uses: project.charts.get(input.name).map_or(whole_chart.as_slice(), Vec::as_slice),
             unit: units.iter().find(|unit| unit.contains(index)).map(|unit| (unit, index)),
         };
         Crontab::parse(input.bytes, &options).map_err(|refusal| (index, refusal))
@@ -142,11 +148,11 @@ fn is_system_crontab(path: &str) -> bool {
     matches!((parts.next(), parts.next()), (_, Some("cron.d")) | (Some("crontab"), Some("etc")))
 }
 
-fn read(inputs: &[Input<'_>], options: &Options) -> Result<Vec<Crontab>, Error> {
+fn read(inputs: &[Input<'_>], options: &Options, project: &Project) -> Result<Vec<Crontab>, Error> {
     if let Some(system) = options.system.as_deref().filter(|system| !SYSTEMS.contains(system)) {
         return Err(Error::new("unknown_system").with_value(system));
     }
-    let crontabs = parse(inputs, options)
+    let crontabs = parse(inputs, options, project)
         .map_err(|(index, refusal)| Error::from(refusal).at(inputs[index].name, None))?;
     // Blank input is an error, so that a failed `crontab -l` piped into the check does not pass.
     if options.unread_files.is_empty() && crontabs.iter().all(|crontab| crontab.bytes.trim_ascii().is_empty())
@@ -300,6 +306,7 @@ fn propose(
     week: &Week,
     plan: &Plan,
     options: &Options,
+    project: &Project,
     clocks: &Clocks,
     lane_keys: &[u32],
 ) -> Result<Option<Proposal>, Refusal> {
@@ -317,7 +324,7 @@ fn propose(
     // Recompute the load from the rewritten files, because their fixes can add or remove jobs.
     let rewritten: Vec<_> =
         inputs.iter().zip(&files).map(|(input, bytes)| Input::new(input.name, bytes)).collect();
-    let crontabs = parse(&rewritten, options).map_err(|(_, refusal)| refusal)?;
+    let crontabs = parse(&rewritten, options, project).map_err(|(_, refusal)| refusal)?;
     let keys: BTreeSet<_> = slots(&crontabs).iter().map(|slot| slot.key).collect();
     let demands: Vec<_> = plan.demands.iter().copied().filter(|demand| keys.contains(&demand.line)).collect();
     let after = Week::new(&crontabs, week.first_day, clocks, &demands)?;

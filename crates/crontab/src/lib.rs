@@ -84,5 +84,5 @@ pub use zone::{Clocks, Zone, ZoneLookup};
 pub mod internal {
     pub use crate::analyze::analyze_project;
     pub use crate::outcome::{Failure, Outcome};
-    pub use crate::project::Project;
+    pub use crate::project::{Project, ValueUse};
 }

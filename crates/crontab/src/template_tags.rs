@@ -76,7 +76,7 @@ fn is_caused_by_tag(diagnostic: &Diagnostic, line: &[u8]) -> bool {
 /// Whether the text has a tag, so that it may not parse until it is rendered. A workflow's `${{` is none.
 pub(crate) fn is_template(text: &str) -> bool {
     let has_tag = |line: &str| {
-        let line = line.replace("${{", "");
+        let line = line.split(" #").next().unwrap_or(line).replace("${{", "");
         DELIMITERS.iter().any(|(open, _)| line.contains(open)) || line.contains("%{") || line.starts_with('$')
     };
     text.lines()

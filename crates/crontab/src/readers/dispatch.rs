@@ -19,7 +19,10 @@ pub(crate) fn read(text: &str, options: &ReadOptions) -> Output {
         unit.read(input, text.len(), &mut out);
         return out;
     }
-    (out.system, out.chart) = (chosen, options.chart.filter(|_| chosen.is_none()));
+    out.system = chosen;
+    if chosen.is_none() {
+        out.value_uses = options.value_uses.to_vec();
+    }
     match (chosen, detect::format(text)) {
         (Some(System::Systemd), _) | (None, Format::Systemd) => {
             out.system = Some(System::Systemd);

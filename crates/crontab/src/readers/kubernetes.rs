@@ -6,6 +6,7 @@ use super::{Output, detect, expression};
 use crate::Chart;
 use crate::diagnostic::Diagnostic;
 use crate::job::ConcurrencyPolicy;
+use crate::project::ValueUse;
 use crate::system::System;
 
 const SPEC_KEYS: [&str; 5] =
@@ -24,9 +25,8 @@ fn may_be_cron_job(schedule: &Node, ancestors: &Path, chart: Option<Chart>) -> b
     let is_for_another = schedule.literal().is_some()
         && !expression::is_valid_for(text, System::Kubernetes)
         && expression::is_valid_somewhere(text);
-    !is_foreign
-        && (detect::is_expression(text) || detect::lacks_field(text))
-        && (chart == Some(Chart::CronJobs) || !is_for_another)
+    (detect::is_expression(text) || detect::lacks_field(text))
+        && (chart == Some(Chart::CronJobs) || !(is_foreign || is_for_another))
 }
 
 pub(super) fn visit(path: &Path, out: &mut Output) {
@@ -51,7 +51,9 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
             }
         }
     }
-    let Some(schedule) = map.get("schedule") else { return };
+    let Some((schedule_key, schedule)) = map.member("schedule") else { return };
+    let keys: Vec<_> = path[1..].iter().map(|it| it.0).chain([schedule_key]).collect();
+    let chart = ValueUse::reader_of(&out.value_uses, &keys);
     let is_manifest = *key == "spec" && ancestors.last().is_some_and(|(_, parent)| is_cron_job(parent));
     let is_known = is_manifest || map.get("jobtemplate").is_some();
     // A resource of another kind has its own scheduler, whatever its keys are called.
@@ -61,13 +63,13 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     };
     let is_in_resource = ancestors.iter().any(|(_, node)| is_resource(node))
         || (is_resource(map) && (!is_cron_job(map) || map.get("metadata").and(map.get("spec")).is_some()));
-    if !is_manifest && (is_in_resource || out.chart == Some(Chart::Other)) {
+    if !is_manifest && chart.map_or(is_in_resource, |it| it == Chart::Other) {
         return;
     }
-    if !is_known && !may_be_cron_job(schedule, ancestors, out.chart) {
+    if !is_known && !may_be_cron_job(schedule, ancestors, chart) {
         return;
     }
-    let (first, is_assumed) = (out.diagnostics.len(), !is_known && out.chart != Some(Chart::CronJobs));
+    let (first, is_assumed) = (out.diagnostics.len(), !is_known && chart != Some(Chart::CronJobs));
     if is_assumed {
         out.assume(schedule.offset, System::Kubernetes);
     }

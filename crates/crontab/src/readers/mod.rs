@@ -27,10 +27,10 @@ pub(crate) use cron::is_bare;
 pub(crate) use dispatch::read;
 pub(crate) use systemd::UnitFiles;
 
-use crate::Chart;
 use crate::cron::Cron;
 use crate::diagnostic::Diagnostic;
 use crate::entry::Entry;
+use crate::project::ValueUse;
 use crate::system::System;
 use crate::table::{Crontab, Variable};
 use std::collections::BTreeSet;
@@ -54,8 +54,8 @@ pub(crate) struct ReadOptions<'a> {
     pub(crate) is_snippet: bool,
     /// The cron implementation that runs the file.
     pub(crate) cron: Option<Cron>,
-    /// If the file is a Helm chart's values.
-    pub(crate) chart: Option<Chart>,
+    /// If the file is a Helm chart's values, what reads them.
+    pub(crate) value_uses: &'a [ValueUse],
     /// The systemd unit that the file is a part of, and the file's index among the inputs.
     pub(crate) unit: Option<(&'a UnitFiles<'a>, usize)>,
 }
@@ -72,7 +72,7 @@ pub(crate) struct Output {
     pub(crate) system: Option<System>,
     /// Whether the file has one statement per line, unlike a template or source code.
     is_line_based: bool,
-    chart: Option<Chart>,
+    value_uses: Vec<ValueUse>,
     /// Whether the file is for another cloud, whose `cron(…)` is not read as AWS does.
     is_foreign: bool,
     pub(crate) entries: Vec<Entry>,

@@ -1,64 +1,110 @@
-//! Finds what a Helm chart's templates give the schedules of its values to.
+//! Finds which of a Helm chart's templates read which of its values.
 
 use crate::command::Context;
 use crate::command::context::MIB;
 use crate::host::{FileKind, walk_excluding};
 use crontab::Chart;
+use crontab::internal::ValueUse;
 
-/// Returns `None` if the file is not a chart's values, or the chart does not show who reads a schedule.
-pub(super) fn of_values(path: &str, context: &Context<'_>) -> Option<Chart> {
+/// Returns nothing if the file is not a chart's values, or if a template cannot be read.
+pub(super) fn uses_of_values(path: &str, context: &Context<'_>) -> Option<Vec<ValueUse>> {
     let (directory, name) = path.rsplit_once('/').unwrap_or((".", path));
     if !name.contains("values") {
         return None;
     }
-    let read = |path: &str| context.host.read(Some(path), MIB).map(|it| scanner::decode(&it).text.into());
-    let mut kinds = Vec::new();
+    let read = |path: &str| context.host.read(Some(path), MIB).map(|it| code(&scanner::decode(&it).text));
+    let mut uses = Vec::new();
     for entry in walk_excluding(context.host, &format!("{directory}/templates"), &|_, _| false).ok()? {
         if matches!(entry.kind, Ok(FileKind::File)) {
-            let template: String = read(&entry.path).ok()?;
-            kinds.extend(template.split("\n---").filter_map(scheduled_kind).map(|it| it == "CronJob"));
+            add_template(&read(&entry.path).ok()?, &mut uses);
         }
     }
-    if kinds.contains(&false) {
-        return Some(Chart::Other);
+    let manifest = read(&format!("{directory}/Chart.yaml")).unwrap_or_default();
+    uses.extend(dependencies(&manifest).map(|it| ValueUse { path: vec![it.to_owned()], reader: None }));
+    Some(uses)
+}
+
+/// A template without its own comments and those of YAML.
+fn code(text: &str) -> String {
+    let (mut kept, mut rest) = (String::new(), text);
+    while let Some((before, after)) = rest.split_once("/*") {
+        let is_comment = before.trim_end_matches([' ', '-']).ends_with("{{");
+        kept.extend([before, if is_comment { "" } else { "/*" }]);
+        rest = if is_comment { after.split_once("*/").map_or("", |it| it.1) } else { after };
     }
-    let [manifest, values] =
-        [&format!("{directory}/Chart.yaml"), path].map(|it| read(it).unwrap_or_default());
-    (!kinds.is_empty() && !schedules_a_dependency(&manifest, &values)).then_some(Chart::CronJobs)
+    kept.push_str(rest);
+    let lines = kept.lines().filter(|it| !it.starts_with('#'));
+    lines.map(|it| it.split(" #").next().unwrap_or(it)).collect::<Vec<_>>().join("\n")
 }
 
-fn code(text: &str) -> impl Iterator<Item = &str> {
-    text.lines().filter(|it| !it.trim_start().starts_with('#'))
-}
-
-/// Whether a line has a name such as `schedule` or `backupSchedule`. Taints and spread constraints are about pods.
-fn names_schedule(line: &str) -> bool {
-    line.split(|it: char| !it.is_ascii_alphanumeric() && it != '_').any(|word| {
-        let word = word.to_ascii_lowercase();
-        word.trim_end_matches('s').ends_with("schedule")
-            && !matches!(&*word, "noschedule" | "donotschedule" | "prefernoschedule")
-    })
-}
-
-fn scheduled_kind(document: &str) -> Option<&str> {
-    let kind = code(document).find_map(|line| line.strip_prefix("kind:"))?;
-    let kind = kind.trim().trim_matches(['"', '\'']);
-    // A role lists the resources that it may touch.
-    (!kind.ends_with("Role") && code(document).any(names_schedule)).then_some(kind)
-}
-
-/// Whether a section of the values that goes to another chart has a schedule.
-fn schedules_a_dependency(manifest: &str, values: &str) -> bool {
-    let dependencies = code(manifest).filter(|it| it.starts_with([' ', '-'])).filter_map(|line| {
+/// The names under which the values have a section for another chart.
+fn dependencies(manifest: &str) -> impl Iterator<Item = &str> {
+    manifest.lines().filter(|it| it.starts_with([' ', '-'])).filter_map(|line| {
         let (key, value) = line.trim_start_matches([' ', '-']).split_once(':')?;
         matches!(key, "name" | "alias").then(|| value.trim().trim_matches(['"', '\'']))
-    });
-    let dependencies: Vec<_> = dependencies.collect();
-    let mut is_theirs = false;
-    code(values).any(|line| {
-        if line.starts_with(char::is_alphanumeric) {
-            is_theirs = line.split_once(':').is_some_and(|(key, _)| dependencies.contains(&key));
-        }
-        is_theirs && names_schedule(line)
     })
+}
+
+fn add_template(template: &str, uses: &mut Vec<ValueUse>) {
+    // A `range` or a variable can precede the `---` of the document that uses it.
+    let (mut scopes, mut paths) = (Vec::new(), Vec::new());
+    for document in template.split("\n---") {
+        for (before, action) in actions(document) {
+            add_action(before, action, &mut scopes, &mut paths);
+        }
+        if let Some(kind) = document.lines().find_map(|line| line.strip_prefix("kind:")) {
+            let is_cron_job = kind.trim().trim_matches(['"', '\'']) == "CronJob";
+            let reader = Some(if is_cron_job { Chart::CronJobs } else { Chart::Other });
+            uses.extend(paths.drain(..).map(|path| ValueUse { path, reader }));
+        }
+    }
+}
+
+/// The content of each `{{ … }}`, with the text that precedes it on its line.
+fn actions(document: &str) -> impl Iterator<Item = (&str, &str)> {
+    document.split("}}").filter_map(|part| {
+        let (before, action) = part.split_once("{{")?;
+        Some((before.rsplit('\n').next()?, action.trim_matches(|it: char| it == '-' || it.is_whitespace())))
+    })
+}
+
+/// Adds to `paths` the values whose schedule an action may print. `scopes` are those that `.` or a variable may stand for.
+fn add_action(before: &str, action: &str, scopes: &mut Vec<Vec<String>>, paths: &mut Vec<Vec<String>>) {
+    let is_separator = |it: char| !it.is_alphanumeric() && !"_.$".contains(it);
+    let words: Vec<_> = action.split(is_separator).filter(|it| !it.is_empty()).collect();
+    if matches!(words[..], [] | ["if" | "end", ..] | ["else"] | ["else", "if", ..]) {
+        return;
+    }
+    let is_schedule =
+        |word: &str| word.rsplit(['.', '$']).next().is_some_and(|it| it.eq_ignore_ascii_case("schedule"));
+    let (exact, sections): (Vec<_>, Vec<_>) = words
+        .iter()
+        .filter_map(|it| value_path(it))
+        .partition(|it| it.last().is_some_and(|key| is_schedule(key)));
+    let is_dump =
+        words.iter().any(|it| it.starts_with("to") && (it.ends_with("Yaml") || it.ends_with("Json")));
+    let is_indirect = words.iter().any(|it| is_schedule(it) && value_path(it).is_none())
+        || (exact.is_empty() && before.trim_end_matches([' ', '"', '\'']).ends_with(" schedule:"));
+    if matches!(words[0], "with" | "range") || action.contains(":=") {
+        scopes.extend(sections.clone());
+    }
+    if is_indirect {
+        paths.extend(scopes.iter().cloned());
+        // A helper can read any value.
+        if matches!(words[0], "include" | "template") || (scopes.is_empty() && sections.is_empty()) {
+            paths.push(Vec::new());
+        }
+    } else if is_dump && words.iter().any(|it| *it == "." || (it.starts_with('$') && !it.contains('.'))) {
+        paths.extend(scopes.last().cloned());
+    }
+    if is_indirect || is_dump {
+        paths.extend(sections);
+    }
+    paths.extend(exact);
+}
+
+/// The keys of a reference such as `$.Values.backup.schedule`.
+fn value_path(word: &str) -> Option<Vec<String>> {
+    let mut keys = word.split('.').skip_while(|it| *it != "Values");
+    keys.next().map(|_| keys.map(str::to_owned).collect())
 }

@@ -6,7 +6,7 @@ use crate::command::directory::{self, DirectoryEntry};
 use crate::command::excludes::{self, Excludes};
 use crate::command::{Arguments, Context, Error, paths};
 use crate::host::FileKind;
-use crontab::internal::Project;
+use crontab::internal::{Project, analyze_project};
 use crontab::{Input, Options, Severity, declares_schedule};
 use report::printable;
 use std::collections::BTreeSet;
@@ -213,9 +213,11 @@ fn classify(name: &str, kind: Kind, bytes: Vec<u8>, context: &Context<'_>) -> Co
         return Content::Unrelated;
     }
     let is_declared = kind == Kind::Schedule || (kind == Kind::Structured && has(&DECLARATIONS));
-    let mut options = Options::default();
-    options.charts.extend(chart::of_values(name, context).map(|it| (name.to_owned(), it)));
-    let Ok(analysis) = crontab::analyze(&[Input::new(name, &bytes)], &options, &|_, _, _| None) else {
+    let mut project = Project::default();
+    project.charts.extend(chart::uses_of_values(name, context).map(|it| (name.to_owned(), it)));
+    let Ok(analysis) =
+        analyze_project(&[Input::new(name, &bytes)], &Options::default(), &project, &|_, _, _| None)
+    else {
         let is_certain = kind == Kind::Schedule || declares_schedule(&text);
         let may_have_schedule = is_declared || has(&["schedule: ", "Schedule: "]) && has(&[" * *"]);
         return if may_have_schedule { Content::TooLarge { is_certain } } else { Content::Unrelated };

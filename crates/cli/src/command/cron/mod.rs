@@ -56,8 +56,8 @@ fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error
     options.has_user |= context.host.canonicalize(".").is_ok_and(|it| it.ends_with("/cron.d"))
         && sources.iter().all(|it| !it.name.is_empty() && !it.name.trim_start_matches("./").contains('/'));
     options.unread_files = unread;
-    let chart_of = |it: &Source| Some((it.name.clone(), chart::of_values(&it.name, context)?));
-    options.charts = sources.iter().filter_map(chart_of).collect();
+    let uses_of = |it: &Source| Some((it.name.clone(), chart::uses_of_values(&it.name, context)?));
+    project.charts = sources.iter().filter_map(uses_of).collect();
     let inputs: Vec<_> = sources.iter().map(Source::input).collect();
     // A host that has no local zone runs on UTC.
     let zones = |name: &str, from, to| {
