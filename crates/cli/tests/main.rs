@@ -7,6 +7,7 @@ mod cron_certainty;
 mod cron_charts;
 mod cron_mistakes;
 mod cron_projects;
+mod cron_unchecked;
 mod cron_verdicts;
 mod durations;
 mod framework;

@@ -135,6 +135,7 @@ fn parse(
             is_snippet: options.typed,
             cron: options.cron(),
             value_uses: project.charts.get(input.name).map_or(whole_chart.as_slice(), Vec::as_slice),
+            may_be_patched: project.patches_schedule,
             unit: units.iter().find(|unit| unit.contains(index)).map(|unit| (unit, index)),
         };
         Crontab::parse(input.bytes, &options).map_err(|refusal| (index, refusal))

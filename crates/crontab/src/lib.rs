@@ -85,4 +85,5 @@ pub mod internal {
     pub use crate::analyze::analyze_project;
     pub use crate::outcome::{Failure, Outcome};
     pub use crate::project::{Project, ValueUse};
+    pub use crate::readers::has_expression;
 }

@@ -12,6 +12,8 @@ pub struct Project {
     pub unreadable: BTreeSet<String>,
     /// For the inputs that are a Helm chart's values, by name: what reads them.
     pub charts: BTreeMap<String, Vec<ValueUse>>,
+    /// Whether a Kustomize overlay sets the schedule of a `CronJob`.
+    pub patches_schedule: bool,
     /// Whether impossible dates, and whatever was not checked, fail too.
     pub is_strict: bool,
 }

@@ -1,11 +1,15 @@
 //! Tells what a template's tags cause from the mistakes in its literal text.
 
+use crate::readers::is_placeholder;
 use crate::{Diagnostic, Severity};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
 /// Of ERB, Jinja and Go templates.
 const DELIMITERS: [(&str, &str); 4] = [("<%", "%>"), ("{%", "%}"), ("{{", "}}"), ("{# ", "#}")];
+
+/// How the tags of other templates start. A shell command can have these too, so they count only in the time fields.
+const OPENINGS: [&str; 7] = ["[[", "[%", "[#", "<#", "<?", "((", "%"];
 
 /// Replaces each byte of a tag, except line breaks.
 const MASK: u8 = 0;
@@ -32,10 +36,27 @@ fn placeholders(text: &str) -> impl Iterator<Item = Range<usize>> {
     })
 }
 
+/// The first byte of each line's first time field that is a placeholder, or that starts another template's tag.
+fn other_tags(text: &str) -> impl Iterator<Item = Range<usize>> {
+    let mut end = 0;
+    text.split_inclusive('\n').filter_map(move |line| {
+        end += line.len();
+        // If the weekday is missing, the fifth word starts the command.
+        let is_tag = |(index, word): &(usize, &str)| {
+            is_placeholder(word) || (*index < 4 && OPENINGS.iter().any(|it| word.starts_with(it)))
+        };
+        let (_, word) = line.split_whitespace().take(5).enumerate().find(is_tag)?;
+        let at = end - line.len() + line.find(word)?;
+        Some(at..at + 1)
+    })
+}
+
 /// In a crontab, replaces the diagnostics that only a tag causes by `template_line`.
 pub(crate) fn attribute(text: &str, diagnostics: &mut Vec<Diagnostic>) {
     let mut masked = text.as_bytes().to_vec();
-    for tag in DELIMITERS.into_iter().flat_map(|it| tags(text, it)).chain(placeholders(text)) {
+    for tag in
+        DELIMITERS.into_iter().flat_map(|it| tags(text, it)).chain(placeholders(text)).chain(other_tags(text))
+    {
         masked[tag].iter_mut().filter(|it| **it != b'\n').for_each(|it| *it = MASK);
     }
     if masked == text.as_bytes() {

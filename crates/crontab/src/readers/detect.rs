@@ -86,7 +86,8 @@ fn line_dialect(line: &str) -> System {
 /// The lines that are not blank, comments or variables, and do not start with a template's tag.
 fn statements(text: &str) -> impl Iterator<Item = &str> {
     content_lines(text).map(|(_, line)| line).filter(|line| {
-        assigned(line).is_none() && !["<%", "{%", "{{", "{#", "${"].iter().any(|tag| line.starts_with(tag))
+        assigned(line).is_none()
+            && !["<%", "{%", "{{", "{#", "${", "[[ ", "[% "].iter().any(|tag| line.starts_with(tag))
     })
 }
 

@@ -20,6 +20,8 @@ pub(crate) fn read(text: &str, options: &ReadOptions) -> Output {
         return out;
     }
     out.system = chosen;
+    out.is_json = text.trim_start().starts_with('{');
+    out.may_be_patched = options.may_be_patched;
     if chosen.is_none() {
         out.value_uses = options.value_uses.to_vec();
     }

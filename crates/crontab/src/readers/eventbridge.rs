@@ -2,7 +2,7 @@
 
 use super::settings::{Scope, Settings, boolean};
 use super::tree::{self, Kind, Node, Path};
-use super::{Output, expression};
+use super::{Output, expression, placeholder};
 use crate::diagnostic::Diagnostic;
 use crate::job::Policy;
 use crate::system::System;
@@ -78,6 +78,9 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
         if node.literal() == Some("") && is_optional {
             out.claim(&node, System::Eventbridge);
             out.report(node.offset, Diagnostic::warning("empty_schedule").unread());
+        } else if node.literal().is_some_and(placeholder::has_placeholder) {
+            out.claim(&node, System::Eventbridge);
+            out.report(node.offset, placeholder::warning(&node.text));
         } else if node.literal().is_some_and(|text| call(text).is_none()) {
             out.claim(&node, System::Eventbridge);
             out.report(node.offset, Diagnostic::error("aws_expression").with("value", &node.text));

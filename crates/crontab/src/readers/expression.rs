@@ -2,7 +2,7 @@
 
 use super::settings::Settings;
 use super::tree::{Kind, Node};
-use super::{Output, eventbridge, from_yaml, pitfalls};
+use super::{Output, eventbridge, from_yaml, pitfalls, placeholder};
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::entry::{Entry, NICKNAMES, word};
 use crate::fault::{FaultCode, Field};
@@ -34,6 +34,9 @@ pub(super) fn read_as(
     let fields: Vec<_> = spans.iter().map(|span| &text[span.clone()]).collect();
     let is_editable = matches!(node.kind, Kind::Editable) && text == node.text;
     let parsed = match node.kind {
+        Kind::Editable | Kind::Literal | Kind::Unquoted if placeholder::has_placeholder(text) => {
+            Err((0, placeholder::warning(text)))
+        }
         Kind::Editable | Kind::Literal | Kind::Null => parse(&fields, system, Syntax::of(system)?),
         Kind::Unquoted => Err((0, from_yaml::needs_quotes(node))),
         _ => Err((0, Diagnostic::warning("unresolved").with("value", text).unread())),

@@ -2,7 +2,7 @@
 
 use super::settings::{Scope, Settings, boolean};
 use super::tree::{self, Kind, Node, Path};
-use super::{Output, detect, expression};
+use super::{Output, detect, expression, placeholder};
 use crate::Chart;
 use crate::diagnostic::Diagnostic;
 use crate::job::ConcurrencyPolicy;
@@ -27,6 +27,18 @@ fn may_be_cron_job(schedule: &Node, ancestors: &Path, chart: Option<Chart>) -> b
         && expression::is_valid_somewhere(text);
     (detect::is_expression(text) || detect::lacks_field(text))
         && (chart == Some(Chart::CronJobs) || !(is_foreign || is_for_another))
+}
+
+/// Whether a schedule may be one of Renovate's time windows, whose minute must be `*`. Its presets are JSON files of any name.
+fn may_be_renovate(schedule: &Node, path: &Path, out: &Output) -> bool {
+    let is_its_key = |key: &str| {
+        key.to_ascii_lowercase().contains("renovate") || matches!(key, "packageRules" | "lockFileMaintenance")
+    };
+    let is_window =
+        schedule.text.strip_prefix("* ").is_some_and(|rest| rest.split_whitespace().any(|it| it != "*"));
+    is_window
+        && expression::is_valid_somewhere(&schedule.text)
+        && (out.is_json || path.iter().any(|it| is_its_key(it.0)))
 }
 
 pub(super) fn visit(path: &Path, out: &mut Output) {
@@ -66,10 +78,12 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     if !is_manifest && chart.map_or(is_in_resource, |it| it == Chart::Other) {
         return;
     }
-    if !is_known && !may_be_cron_job(schedule, ancestors, chart) {
+    let (first, is_assumed) = (out.diagnostics.len(), !is_known && chart != Some(Chart::CronJobs));
+    if (!is_known && !may_be_cron_job(schedule, ancestors, chart))
+        || (is_assumed && may_be_renovate(schedule, path, out))
+    {
         return;
     }
-    let (first, is_assumed) = (out.diagnostics.len(), !is_known && chart != Some(Chart::CronJobs));
     if is_assumed {
         out.assume(schedule.offset, System::Kubernetes);
     }
@@ -123,6 +137,11 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
         }
     }
     let schedule = scope.resolve(schedule, out);
+    let is_words = |text: &str| !text.contains(|it: char| it.is_ascii_digit() || "*?@".contains(it));
+    if is_manifest && out.may_be_patched && schedule.literal().is_some_and(is_words) {
+        out.claim(&schedule, System::Kubernetes);
+        return out.report(schedule.offset, placeholder::warning(&schedule.text));
+    }
     read_schedule(&schedule, settings, out);
     if is_assumed {
         out.doubt(first, &schedule.text);

@@ -18,13 +18,17 @@ mod fixed_offset;
 mod from_hcl;
 mod from_tokens;
 mod from_yaml;
+mod mention;
 mod pitfalls;
+mod placeholder;
 mod settings;
 mod template;
 mod tree;
 
 pub(crate) use cron::is_bare;
 pub(crate) use dispatch::read;
+pub use mention::has_expression;
+pub(crate) use placeholder::is_placeholder;
 pub(crate) use systemd::UnitFiles;
 
 use crate::cron::Cron;
@@ -56,12 +60,15 @@ pub(crate) struct ReadOptions<'a> {
     pub(crate) cron: Option<Cron>,
     /// If the file is a Helm chart's values, what reads them.
     pub(crate) value_uses: &'a [ValueUse],
+    /// Whether an overlay may replace the schedule of a `CronJob`.
+    pub(crate) may_be_patched: bool,
     /// The systemd unit that the file is a part of, and the file's index among the inputs.
     pub(crate) unit: Option<(&'a UnitFiles<'a>, usize)>,
 }
 
 /// Collects what a reader finds. Offsets are bytes of the decoded file.
 #[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts about the file")]
 pub(crate) struct Output {
     line_starts: Vec<usize>,
     /// The offsets of the values that a reader has handled.
@@ -72,6 +79,8 @@ pub(crate) struct Output {
     pub(crate) system: Option<System>,
     /// Whether the file has one statement per line, unlike a template or source code.
     is_line_based: bool,
+    is_json: bool,
+    may_be_patched: bool,
     value_uses: Vec<ValueUse>,
     /// Whether the file is for another cloud, whose `cron(…)` is not read as AWS does.
     is_foreign: bool,

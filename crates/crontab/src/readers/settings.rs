@@ -1,7 +1,7 @@
 //! Reads a job's settings other than its schedule. A value that cannot be applied is reported.
 
-use super::Output;
 use super::tree::{Kind, Node};
+use super::{Output, is_placeholder};
 use crate::diagnostic::Diagnostic;
 use crate::job::Policy;
 
@@ -51,21 +51,22 @@ impl Scope<'_> {
         }
     }
 
-    /// Reads a setting. It is reported as not applied if it is dynamic, and as invalid if `parse` rejects it.
+    /// Reads a setting. It is reported as not applied if it is dynamic or a placeholder, and as invalid if `parse` rejects it.
     pub(super) fn read<T>(self, key: &str, out: &mut Output, parse: impl Fn(&str) -> Option<T>) -> Option<T> {
         let (key, node) = self.map.member(key)?;
         let node = self.resolve(node, out);
         let diagnostic = match node.literal().map(parse) {
             Some(Some(value)) => return Some(value),
-            Some(None) => Diagnostic::invalid_setting(key, &node.text),
-            None => Diagnostic::not_applied(key, &node.text),
+            Some(None) if !is_placeholder(&node.text) => Diagnostic::invalid_setting(key, &node.text),
+            _ => Diagnostic::not_applied(key, &node.text),
         };
         out.report(node.offset, diagnostic);
         None
     }
 
     pub(super) fn text(self, key: &str, out: &mut Output) -> Option<String> {
-        self.read(key, out, |text| Some(text.to_owned())).filter(|text| !text.is_empty())
+        self.read(key, out, |text| (!is_placeholder(text)).then(|| text.to_owned()))
+            .filter(|text| !text.is_empty())
     }
 
     /// Reports each of these settings that is present as not applied.

@@ -1,7 +1,10 @@
 //! `dlq-lab cron`: converts the flags for [`crontab::analyze`] and prints its report.
 
 mod chart;
+mod content;
 mod inputs;
+mod kustomize;
+mod mentions;
 
 use super::context::Source;
 use super::{Arguments, Context, Error, Status, Subcommand, flag, time};

@@ -6,7 +6,7 @@ use crate::diagnostic::Diagnostic;
 use crate::entry::Entry;
 use crate::fault::{FaultCode, Field};
 use crate::job::{ConcurrencyPolicy, Policy};
-use crate::readers::Output;
+use crate::readers::{Output, is_placeholder};
 
 /// The keys that trigger a timer. They form one list, which an empty assignment to any of them clears.
 const TRIGGERS: [&str; 6] =
@@ -195,7 +195,10 @@ fn about(setting: &Setting<'_>, diagnostic: Diagnostic) -> Diagnostic {
 
 /// Whether a value has a specifier such as `%i`, or a placeholder of a deployment tool.
 fn is_template(value: &str) -> bool {
-    value.contains(['%', '$', '{']) || value.matches('@').count() > 1
+    value.contains(['%', '$', '{'])
+        || value.contains("[[")
+        || value.matches('@').count() > 1
+        || value.split([' ', ':']).any(is_placeholder)
 }
 
 fn boolean(value: &str) -> Option<bool> {
