@@ -4,6 +4,7 @@
 
 mod answers;
 mod ci;
+mod deliveries;
 mod findings;
 mod fixes;
 mod losses;

@@ -92,9 +92,8 @@ impl<'a> Case<'a> {
         model.consumer = self.mapping.map(|it| it.name.clone());
         model.margins = margins;
         model.aws.out_of_range = self.out_of_range(&known);
-        let subscriber = self.queue.filter(|it| self.index.is_subscribed(it));
-        model.aws.managed_key =
-            subscriber.and_then(|it| self.index.stack.managed_keys.get(&it.name).copied());
+        model.aws.managed_key = self.queue.and_then(|it| self.index.unusable_key(it));
+        model.aws.rejected_policy = known.redrive.rejected();
         model.aws.throws_in_batch = self.function.is_some_and(|it| self.index.throws_in_batch(it));
         model.aws.has_dlq_consumer = self.index.readers(known.dlq).next().is_some();
         model.measures = vec![
@@ -273,6 +272,7 @@ impl<'a> Case<'a> {
             ),
             (is_fifo && window.is_some_and(|it| it > 0), Constraint::WindowOnFifo),
             (matches!(kinds, Some((Some(queue), Some(dlq))) if queue != dlq), Constraint::DlqOfOtherType),
+            (known.redrive.rejected().is_some(), Constraint::RedrivePolicyKeys),
             (self.out_of_range(known).is_some(), Constraint::OutOfRange),
             (sources.is_some_and(|it| it.len() > 10 || !it.iter().any(is_own)), Constraint::NotAllowed),
         ];

@@ -37,6 +37,7 @@ impl Case<'_> {
         let mut model = QueueModel::new(dlq.name.clone(), dlq.span, behavior);
         model.margins.letter_kept = kept;
         model.measures = vec![(Hazard::ExpiredInDlq, Measure { kept, ..Measure::default() })];
+        model.aws.managed_key = self.index.unusable_key(dlq);
         model.aws.out_of_range = limits::of_queue(dlq);
         model.violated.extend(model.aws.out_of_range.map(|_| (Constraint::OutOfRange, None)));
         let retain = |seconds| self.attribute(Remedy::ExtendDlqRetention, dlq, RETENTION, seconds);

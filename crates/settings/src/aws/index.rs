@@ -2,8 +2,9 @@
 
 use super::handlers::OnFailure;
 use super::spare::SpareDlqs;
-use super::{Function, HandlerIndex, Mapping, Queue, Redrive, Stack, Trigger, is_dlq_name};
+use super::{Function, HandlerIndex, Mapping, Queue, Redrive, Sender, Stack, Trigger, is_dlq_name};
 use crate::collect::CollectTree as _;
+use crate::source::Span;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Indexes into the stack's queues or functions, by name.
@@ -25,7 +26,8 @@ pub(super) struct Index<'a> {
     letterboxes: Vec<bool>,
     /// The DLQs that a redrive policy names.
     redrive_targets: BTreeSet<usize>,
-    subscribers: BTreeSet<usize>,
+    /// The first service that sends to each queue without a role.
+    senders: BTreeMap<usize, Sender>,
     /// The names of the functions whose code returns `batchItemFailures`.
     partial_handlers: BTreeSet<&'a str>,
     throwing_handlers: BTreeSet<&'a str>,
@@ -86,7 +88,7 @@ impl<'a> Index<'a> {
                 })
                 .collect_tree(),
             redrive_targets: BTreeSet::new(),
-            subscribers: BTreeSet::new(),
+            senders: BTreeMap::new(),
             partial_handlers: handlers.functions(&stack.handlers, OnFailure::Reports),
             throwing_handlers: handlers.functions(&stack.handlers, OnFailure::Throws),
             spare: SpareDlqs::default(),
@@ -112,11 +114,11 @@ impl<'a> Index<'a> {
             .filter_map(|it| if let Redrive::To { dlq, .. } = &it.redrive { Some(dlq) } else { None });
         index.redrive_targets =
             dlqs.clone().filter_map(|it| place(it, &index.queues, &index.own_queues)).collect_tree();
-        index.subscribers = stack
-            .subscribers
-            .iter()
-            .filter_map(|it| place(it, &index.queues, &index.own_queues))
-            .collect_tree();
+        for (queue, sender) in &stack.deliveries {
+            if let Some(at) = place(queue, &index.queues, &index.own_queues) {
+                index.senders.entry(at).and_modify(|it| *it = (*it).min(*sender)).or_insert(*sender);
+            }
+        }
         for letterbox in dlqs.chain(&stack.letterboxes) {
             if let Some(at) = place(letterbox, &index.queues, &index.own_queues) {
                 index.letterboxes[at] = true;
@@ -156,8 +158,9 @@ impl<'a> Index<'a> {
         self.letterboxes.get(self.place_of(queue)) == Some(&true)
     }
 
-    pub(super) fn is_subscribed(&self, queue: &Queue) -> bool {
-        self.subscribers.contains(&self.place_of(queue))
+    /// Where a queue names the AWS managed key, if a service that cannot use it sends to the queue.
+    pub(super) fn unusable_key(&self, queue: &Queue) -> Option<(Span, Sender)> {
+        Some((*self.stack.managed_keys.get(&queue.name)?, *self.senders.get(&self.place_of(queue))?))
     }
 
     pub(super) fn reports_failures(&self, function: &Function) -> bool {

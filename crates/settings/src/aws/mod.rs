@@ -7,6 +7,7 @@ mod handlers;
 mod index;
 mod inputs;
 mod limits;
+mod parking;
 mod patches;
 mod pushed;
 mod spare;
@@ -62,11 +63,19 @@ pub(crate) struct Stack {
     /// The names of functions on Lambda Managed Instances, which may run longer.
     pub(crate) managed_functions: Vec<String>,
     pub(crate) handlers: Vec<Handler>,
-    /// References to queues that are subscribed to an SNS topic.
-    pub(crate) subscribers: Vec<String>,
+    /// References to the queues that a service sends to as itself, without a role of the account.
+    pub(crate) deliveries: Vec<(String, Sender)>,
     /// Where a queue names the AWS managed KMS key, by the queue's name.
     pub(crate) managed_keys: BTreeMap<String, Span>,
     pub(crate) inputs: Inputs,
+}
+
+/// A service that sends messages to a queue.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum Sender {
+    Sns,
+    EventBridge,
+    S3,
 }
 
 /// Of a function's asynchronous triggers, the one whose events are hardest to recover.
@@ -88,8 +97,10 @@ pub(crate) struct Details {
     pub(crate) has_dlq_consumer: bool,
     /// The handler throws part-way through a batch, and deletes no message itself.
     pub(crate) throws_in_batch: bool,
-    /// Where a queue that is subscribed to an SNS topic names the AWS managed KMS key.
-    pub(crate) managed_key: Option<Span>,
+    /// Where the queue names the AWS managed KMS key, and a service that sends to it but cannot use that key.
+    pub(crate) managed_key: Option<(Span, Sender)>,
+    /// Where the queue's redrive policy has a key that SQS rejects, or lacks its DLQ.
+    pub(crate) rejected_policy: Option<Span>,
     /// Another deployment may give the queue or its DLQ other settings or instances.
     pub(crate) queue_varies: bool,
     /// Another deployment may give any of its consumers other settings or instances.
@@ -126,7 +137,22 @@ pub(crate) enum Redrive {
         tries: Fact,
         /// The span of the `maxReceiveCount` value, if it can be edited.
         place: Option<Span>,
+        /// Where the policy has a key that SQS rejects, or lacks its DLQ.
+        rejected: Option<Span>,
     },
+}
+
+impl Redrive {
+    fn rejected(&self) -> Option<Span> {
+        if let Redrive::To { rejected, .. } = self { *rejected } else { None }
+    }
+
+    /// Marks the policy as only a part of the one that is deployed, so that its keys prove nothing.
+    pub(crate) fn assume_valid(&mut self) {
+        if let Redrive::To { rejected, .. } = self {
+            *rejected = None;
+        }
+    }
 }
 
 /// How a function is declared; each form has its own property for a DLQ.
@@ -215,7 +241,9 @@ impl Stack {
         for queue in self.queues.iter().filter(|it| index.readers(Some(it)).next().is_none()) {
             let case = case(Some(queue), None, None);
             if !index.is_letterbox(queue) || matches!(queue.redrive, Redrive::To { .. }) {
-                models.push(case.model());
+                let mut model = case.model();
+                parking::review(queue, &mut model);
+                models.push(model);
             } else if !index.has_source_queue(queue) {
                 models.push(case.dlq_model(queue));
             }

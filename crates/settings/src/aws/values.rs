@@ -3,7 +3,7 @@
 use super::Redrive;
 use crate::fact::{Answers, Fact};
 use crate::json;
-use crate::tree::{Node, Value};
+use crate::tree::{Member, Node, Value};
 
 /// The default `maxReceiveCount` of the SQS API.
 const MAX_RECEIVE_COUNT: i64 = 10;
@@ -29,13 +29,21 @@ pub(crate) fn redrive(node: Option<&Node>, answers: &Answers) -> Redrive {
         *place = Some(node.span);
     }
     let place = count.map(|it| it.span).filter(|_| parsed.is_none() && tries.known().is_some());
-    match policy.get("deadLetterTargetArn") {
-        Some(dlq) => {
-            Redrive::To { dlq: dlq.name().unwrap_or("deadLetterTargetArn").to_owned(), tries, place }
-        }
-        None if policy.members().is_empty() => Redrive::None,
-        None => Redrive::To { dlq: "deadLetterTargetArn".to_owned(), tries, place },
+    if policy.members().is_empty() {
+        return Redrive::None;
     }
+    let is_foreign = |it: &&Member| !matches!(&*it.name, "deadLetterTargetArn" | "maxReceiveCount");
+    let foreign = policy.members().iter().find(|it| is_foreign(it) && it.node.value != Value::Null);
+    let dlq = policy.get("deadLetterTargetArn");
+    // A macro or a computed key can stand for any key.
+    let is_open = policy.members().iter().any(|it| it.name.starts_with("Fn::") || it.name.contains("${"));
+    // A null may be only the default of a module's variable.
+    let lacks_dlq = policy.members().iter().all(|it| it.name != "deadLetterTargetArn");
+    let rejected = (!is_open && (foreign.is_some() || lacks_dlq))
+        .then(|| foreign.filter(|_| parsed.is_none()).map_or(node.span, |it| it.node.span));
+    // The DLQ under a misspelled key is still the one that is meant.
+    let dlq = dlq.or(foreign.map(|it| &it.node).filter(|_| !is_open)).and_then(Node::name);
+    Redrive::To { dlq: dlq.unwrap_or("deadLetterTargetArn").to_owned(), tries, place, rejected }
 }
 
 /// Quotes bare interpolations, as in `"maxReceiveCount": ${var.tries}`, so that the text parses as JSON.

@@ -97,6 +97,11 @@ const NOT_ALLOWED: Text = Text {
     th: "AWS ไม่ยอมรับ DLQ ที่ redrive allow policy ไม่อนุญาตคิวนี้",
 };
 
+const REDRIVE_POLICY_KEYS: Text = Text {
+    en: "AWS rejects a redrive policy that lacks deadLetterTargetArn, or has a key other than that and maxReceiveCount.",
+    th: "AWS ไม่ยอมรับ redrive policy ที่ไม่มี deadLetterTargetArn หรือมีคีย์อื่นนอกจากคีย์นี้และ maxReceiveCount",
+};
+
 /// A constraint that AWS enforces at deployment.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Constraint {
@@ -108,6 +113,7 @@ pub(crate) enum Constraint {
     DlqOfOtherType,
     OutOfRange,
     NotAllowed,
+    RedrivePolicyKeys,
 }
 
 const TIMEOUT_REASON: &str = "timeout_over_lease";
@@ -143,6 +149,9 @@ fn check(queue: &Queue) -> Vec<Violation> {
                 ("out_of_range", limit.map_or(RULE.message, out_of_range), span.flatten())
             }
             Constraint::NotAllowed => ("not_allowed", NOT_ALLOWED, None),
+            Constraint::RedrivePolicyKeys => {
+                ("redrive_policy_keys", REDRIVE_POLICY_KEYS, queue.model.aws.rejected_policy)
+            }
         };
         let applicability = if *constraint == Constraint::Concurrency {
             Applicability::NeedsDecision

@@ -2,7 +2,8 @@
 
 use super::Origins;
 use crate::aws::{
-    self, BATCH, Declaration, Function, Handler, Mapping, Queue, RETENTION, Stack, TIMEOUT, VISIBILITY,
+    self, BATCH, Declaration, Function, Handler, Mapping, Queue, RETENTION, Sender, Stack, TIMEOUT,
+    VISIBILITY,
 };
 use crate::edit::{Group, Syntax};
 use crate::fact::{Answers, Fact};
@@ -238,11 +239,7 @@ impl<'a> Template<'a> {
         let is_schedule =
             properties.get("ScheduleExpression").is_some() && properties.get("EventPattern").is_none();
         let targets = properties.at(list);
-        let queues = items(targets)
-            .iter()
-            .chain(targets)
-            .filter(|it| it.get("Protocol").and_then(Node::text) == Some("sqs"));
-        self.stack.subscribers.extend(queues.filter_map(|it| reference(it.get(key))));
+        self.add_deliveries(kind, &properties);
         let functions = items(targets)
             .iter()
             .chain(targets)
@@ -258,6 +255,24 @@ impl<'a> Template<'a> {
             &mut self.stack.calls
         };
         invoked.extend(functions);
+    }
+
+    /// Notes the queues that a resource sends to without a role. EventBridge Scheduler and Pipes always have one.
+    fn add_deliveries(&mut self, kind: &str, properties: &Node) {
+        let has_role = |it: &Node| property(it, "RoleArn").is_some();
+        let (list, key, sender): (&[&str], _, _) = match kind {
+            "AWS::SNS::Subscription" => (&[], "Endpoint", Sender::Sns),
+            "AWS::SNS::Topic" => (&["Subscription"], "Endpoint", Sender::Sns),
+            "AWS::Events::Rule" if !has_role(properties) => (&["Targets"], "Arn", Sender::EventBridge),
+            "AWS::S3::Bucket" => (&["NotificationConfiguration", "QueueConfigurations"], "Queue", Sender::S3),
+            _ => return,
+        };
+        let targets = properties.at(list);
+        let queues = items(targets).iter().chain(targets).filter(|it| match sender {
+            Sender::Sns => it.get("Protocol").and_then(Node::text) == Some("sqs"),
+            _ => !has_role(it),
+        });
+        self.stack.deliveries.extend(queues.filter_map(|it| Some((reference(it.get(key))?, sender))));
     }
 
     /// Records a function's handler. Its paths are relative to the template, even if an included file sets them.

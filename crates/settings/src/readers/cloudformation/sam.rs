@@ -2,7 +2,7 @@
 
 use super::resources::type_of;
 use super::{Template, members, queue, reference};
-use crate::aws::Declaration;
+use crate::aws::{Declaration, Sender};
 use crate::edit::Group;
 use crate::tree::{Member, Node};
 
@@ -52,7 +52,7 @@ impl Template<'_> {
                     ));
                     generated
                 });
-                self.stack.subscribers.push(queue.clone());
+                self.stack.deliveries.push((queue.clone(), Sender::Sns));
                 self.add_mapping([name, queue, function], subscription, group);
             }
             ("Schedule" | "ScheduleV2", _) => self.stack.schedules.push(function),

@@ -52,8 +52,11 @@ pub(super) fn add(template: &mut Template, construct: &Member, functions: &Node,
     }
     if source.redrive == Redrive::None {
         let place = settings.get("maxRetries").map(|it| it.span);
-        source.redrive = Redrive::To { dlq: dlq.name.clone(), tries: count("maxRetries", Some(3)), place };
+        source.redrive =
+            Redrive::To { dlq: dlq.name.clone(), tries: count("maxRetries", Some(3)), place, rejected: None };
     }
+    // Lift merges an extension into its own policy.
+    source.redrive.assume_valid();
     template.stack.queues.extend([source, dlq]);
     template.stack.mappings.push(Mapping {
         name: function.clone(),

@@ -4,7 +4,8 @@ use super::resource::{
     Arguments, FUNCTION, INVOKE_CONFIG, MAPPING, PERMISSION, QUEUE, Resource, names_dlq, objects,
 };
 use crate::aws::{
-    self, BATCH, Declaration, Function, Mapping, Queue, RETENTION, Redrive, Stack, TIMEOUT, VISIBILITY,
+    self, BATCH, Declaration, Function, Mapping, Queue, RETENTION, Redrive, Sender, Stack, TIMEOUT,
+    VISIBILITY,
 };
 use crate::edit::{Group, Syntax};
 use crate::expression::{MISSING, is_unknown};
@@ -48,6 +49,8 @@ struct Builder<'a> {
     addresses: BTreeMap<&'a str, &'a str>,
     /// EventBridge rules with a schedule, by address and name.
     schedules: BTreeSet<&'a str>,
+    /// Likewise, the rules that invoke their targets with a role.
+    rules_with_role: BTreeSet<&'a str>,
     /// A redrive policy resource whose queue could not be determined.
     stray_policy: Option<&'a str>,
     origins: Origins<'a>,
@@ -65,6 +68,7 @@ pub(super) fn build<'a>(
         alternatives,
         addresses: BTreeMap::new(),
         schedules: BTreeSet::new(),
+        rules_with_role: BTreeSet::new(),
         stray_policy: None,
         origins: Origins::default(),
         stack: Stack::default(),
@@ -91,6 +95,10 @@ fn referents(reference: &str) -> [&str; 2] {
     [reference, reference.rsplit_once('.').map_or(reference, |(object, _)| object)]
 }
 
+fn is_among(rule: Option<&Node>, rules: &BTreeSet<&str>) -> bool {
+    rule.and_then(Node::name).is_some_and(|it| referents(it).iter().any(|it| rules.contains(it)))
+}
+
 impl<'a> Builder<'a> {
     fn identify(&mut self, resource: &'a Resource<'a>) {
         let address = resource.address.as_str();
@@ -107,6 +115,9 @@ impl<'a> Builder<'a> {
         }
         if resource.nested(&["schedule_expression"]).is_some() {
             self.schedules.extend(identifiers(&["name", "arn"]));
+        }
+        if resource.kind == "aws_cloudwatch_event_rule" && resource.nested(&["role_arn"]).is_some() {
+            self.rules_with_role.extend(identifiers(&["name", "id"]));
         }
     }
 
@@ -143,10 +154,14 @@ impl<'a> Builder<'a> {
                 self.stack.calls.extend(self.link(resource, &["endpoint"]));
             }
             "aws_sns_topic_subscription" if text(resource, "protocol") == Some("sqs") => {
-                self.stack.subscribers.extend(self.link(resource, &["endpoint"]));
+                self.stack.deliveries.extend(self.link(resource, &["endpoint"]).map(|it| (it, Sender::Sns)));
             }
             "aws_cloudwatch_event_target" => {
-                self.invoke(self.link(resource, &["arn"]), resource.values.get("rule"));
+                let (target, rule) = (self.link(resource, &["arn"]), resource.values.get("rule"));
+                if resource.nested(&["role_arn"]).is_none() && !is_among(rule, &self.rules_with_role) {
+                    self.stack.deliveries.extend(target.clone().map(|it| (it, Sender::EventBridge)));
+                }
+                self.invoke(target, rule);
             }
             "aws_scheduler_schedule" => self.stack.schedules.extend(self.link(resource, &["target", "arn"])),
             PERMISSION => {
@@ -164,6 +179,10 @@ impl<'a> Builder<'a> {
                 for reference in targets.filter_map(|it| it.get("lambda_function_arn")?.name()) {
                     self.stack.uploads.push(self.resolve(reference));
                 }
+                let queues = resource.values.get("queue").into_iter().flat_map(objects);
+                for reference in queues.filter_map(|it| it.get("queue_arn")?.name()) {
+                    self.stack.deliveries.push((self.resolve(reference), Sender::S3));
+                }
             }
             _ => {}
         }
@@ -176,10 +195,8 @@ impl<'a> Builder<'a> {
     }
 
     fn invoke(&mut self, function: Option<String>, rule: Option<&Node>) {
-        let is_scheduled = rule
-            .and_then(Node::name)
-            .is_some_and(|it| referents(it).iter().any(|it| self.schedules.contains(it)));
-        let invoked = if is_scheduled { &mut self.stack.schedules } else { &mut self.stack.calls };
+        let invoked =
+            if is_among(rule, &self.schedules) { &mut self.stack.schedules } else { &mut self.stack.calls };
         invoked.extend(function);
     }
 
@@ -283,10 +300,15 @@ impl<'a> Builder<'a> {
 
     fn queue(&self, resource: &'a Resource<'a>) -> Queue {
         let sources = aws::sources(self.origins.policy(resource, "redrive_allow_policy"));
-        let redrive = match self.attachment(REDRIVE_POLICY, resource).and_then(|it| it.condition(resource)) {
-            Some(condition) => Redrive::Unknown(condition.trim_start_matches(MISSING).to_owned()),
-            None => self.redrive(self.origins.policy(resource, "redrive_policy")),
-        };
+        let mut redrive =
+            match self.attachment(REDRIVE_POLICY, resource).and_then(|it| it.condition(resource)) {
+                Some(condition) => Redrive::Unknown(condition.trim_start_matches(MISSING).to_owned()),
+                None => self.redrive(self.origins.policy(resource, "redrive_policy")),
+            };
+        // An unknown module may complete or translate the policy.
+        if resource.site.is_some_and(|it| it.arguments == Arguments::Closed) {
+            redrive.assume_valid();
+        }
         Queue {
             span: resource.values.span,
             name: resource.address.clone(),
@@ -297,8 +319,8 @@ impl<'a> Builder<'a> {
             fifo: Fact::truth(resource.values.get("fifo_queue"), "fifo_queue", Some(false), self.answers),
             redrive: match (redrive, self.stray_policy) {
                 (Redrive::None, Some(policy)) => Redrive::Unknown(format!("{policy}.queue_url")),
-                (Redrive::To { dlq, tries, place }, _) => {
-                    Redrive::To { dlq, tries: at_call(tries, resource), place }
+                (Redrive::To { dlq, tries, place, rejected }, _) => {
+                    Redrive::To { dlq, tries: at_call(tries, resource), place, rejected }
                 }
                 (redrive, _) => redrive,
             },
