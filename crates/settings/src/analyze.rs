@@ -173,9 +173,7 @@ impl<'a> Engine<'a> {
         };
         let mut deferred = BTreeMap::new();
         for file in sources.files() {
-            if self.options.discovered.contains(&file.name)
-                && crate::relevance::rendered_name(&file.name).is_some()
-            {
+            if self.options.discovered.contains(&file.name) && crate::relevance::is_generator(&file.name) {
                 analysis.errors.extend((!is_test).then(|| Error::new(ErrorKind::UnreadQueue, &file.name)));
                 continue;
             }

@@ -134,11 +134,19 @@ pub(crate) fn base_name(path: &str) -> &str {
     path.rsplit(['/', '\\']).next().unwrap_or(path)
 }
 
-/// The name that a template such as `stack.yaml.j2` has once it is rendered.
-pub(crate) fn rendered_name(name: &str) -> Option<&str> {
-    let (stem, extension) = name.rsplit_once('.')?;
-    let is_template = matches!(extension, "j2" | "jinja" | "jinja2" | "tpl" | "tmpl" | "tftpl" | "erb");
-    (is_template && !is_launcher(name) && FileType::of(stem).is_some_and(|it| !it.is_code())).then_some(stem)
+/// Whether a file is a template, or is in a language that generates config. No reader takes it.
+pub(crate) fn is_generator(name: &str) -> bool {
+    const EXTENSIONS: &str =
+        "j2 jinja jinja2 tpl tmpl tftpl gotmpl erb ejs hbs mustache liquid mako in jsonnet libsonnet cue hcl";
+    let extension = base_name(name).rsplit_once('.').map_or("", |it| it.1);
+    EXTENSIONS.split(' ').any(|it| it == extension) && !is_launcher(name)
+}
+
+/// Whether what a generator produces declares a queue. `stack.yaml.j2` names its format, but `stack.j2` can be any.
+fn generates_queue(input: &Input) -> bool {
+    let rendered = input.name.rsplit_once('.').map_or("", |it| it.0);
+    let names = if FileType::of(rendered).is_some() { vec![rendered] } else { vec!["a.yaml", "a.tf"] };
+    names.into_iter().any(|name| declares_queue(&Input::new(name, input.bytes)))
 }
 
 /// Whether a file of this name is worth reading when a directory is checked.
@@ -154,7 +162,7 @@ pub fn is_candidate(name: &str) -> bool {
         ".env.template",
         ".sh.template",
     ];
-    (FileType::of(name).is_some() || is_launcher(name) || rendered_name(name).is_some())
+    (FileType::of(name).is_some() || is_launcher(name) || is_generator(name))
         && !UNRELATED.iter().any(|it| name.ends_with(it))
 }
 
@@ -162,8 +170,8 @@ pub fn is_candidate(name: &str) -> bool {
 ///
 /// Binary and oversized candidates are relevant, so that they are reported as skipped.
 pub fn is_relevant(input: &Input) -> bool {
-    if let Some(name) = rendered_name(input.name) {
-        return declares_queue(&Input::new(name, input.bytes));
+    if is_generator(input.name) {
+        return generates_queue(input);
     }
     // Any file of a Terraform module may define a variable that a queue uses.
     is_candidate(input.name)
@@ -239,15 +247,26 @@ pub(crate) fn is_cdk(text: &str) -> bool {
         && ["aws-sqs", "aws_sqs", "awssqs", "services.sqs", "AWS.SQS"].iter().any(|it| text.contains(it))
 }
 
-/// Whether source code has a CloudFormation queue as a literal, as `serverless.ts` can.
+/// Whether source code creates a queue with Pulumi, troposphere or the CDK for Terraform, or has a CloudFormation queue as a
+/// literal, as `serverless.ts` can.
 pub(crate) fn has_queue_resource(text: &str) -> bool {
     const TYPE: &str = "AWS::SQS::Queue";
     const QUOTES: [char; 3] = ['"', '\'', '`'];
     let is_padding = |it: char| it.is_whitespace() || QUOTES.contains(&it);
-    text.match_indices(TYPE).any(|(at, _)| {
-        let key = text[..at].trim_end_matches(is_padding).strip_suffix(':').unwrap_or_default();
-        key.trim_end_matches(is_padding).ends_with("Type") && text[at + TYPE.len()..].starts_with(QUOTES)
-    })
+    let has = |words: &[&str]| words.iter().any(|it| text.contains(it));
+    let is_created = has(&[
+        "@pulumi/aws",
+        "pulumi_aws",
+        "pulumi-aws",
+        "troposphere",
+        "@cdktf/provider-aws",
+        "cdktf_cdktf_provider_aws",
+    ]) && has(&["sqs.Queue(", "sqs.NewQueue(", "SqsQueue(", "troposphere.sqs import"]);
+    is_created
+        || text.match_indices(TYPE).any(|(at, _)| {
+            let key = text[..at].trim_end_matches(is_padding).strip_suffix(':').unwrap_or_default();
+            key.trim_end_matches(is_padding).ends_with("Type") && text[at + TYPE.len()..].starts_with(QUOTES)
+        })
 }
 
 /// Whether source code declares a queue through a RabbitMQ client library.

@@ -64,3 +64,39 @@ fn an_included_fragment_a_test_and_a_mere_mention_are_not_named() {
     ]);
     assert_eq!(check(&repository.path("")).1, "");
 }
+
+#[test]
+fn a_queue_in_any_template_or_infrastructure_code_is_named() {
+    let directory = super::checkout("tests/settings/cases/jinja-without-format");
+    assert_eq!(check(&directory), (Some(0), "stack.j2".to_owned()));
+    for file in [
+        ("queues.tpl", "resource \"aws_sqs_queue\" \"${name}\" {}\n"),
+        ("stack.yaml.in", FRAGMENT),
+        ("stack.jsonnet", "{ Orders: { Type: 'AWS::SQS::Queue' } }\n"),
+        ("terragrunt.hcl", "terraform {\n  source = \"tfr:///terraform-aws-modules/sqs/aws\"\n}\n"),
+        ("celery.py.j2", "app = Celery('{{ name }}')\n"),
+        ("index.ts", "import * as aws from '@pulumi/aws';\nnew aws.sqs.Queue('orders');\n"),
+        ("stack.py", "from troposphere.sqs import Queue\nQueue('Orders')\n"),
+    ] {
+        let repository = Repository::new(&[("main.tf", CLEAN), ("motd.j2", "Hello {{ name }}\n"), file]);
+        assert_eq!(check(&repository.path("")), (Some(0), file.0.to_owned()));
+    }
+}
+
+#[test]
+fn a_sidekiq_config_that_only_lists_queues_is_read() {
+    let directory = super::checkout("tests/settings/cases/plain-sidekiq-yml");
+    super::Run::new(&directory, ". --strict").assert_prints(0, &["No issues found"]);
+    let job = "class Mail\n  include Sidekiq::Job\n  sidekiq_options queue: 'mail'\nend\n";
+    for config in [":queues: [default]\n", ":verbose: true\nproduction:\n  :queues: [default]\n"] {
+        let repository = Repository::new(&[("config/sidekiq.yml", config), ("app/jobs/mail.rb", job)]);
+        assert_eq!(check(&repository.path("")), (Some(1), String::new()));
+    }
+    let repository = Repository::new(&[("main.tf", CLEAN), ("config/shoryuken.yml", ":queues: [default]\n")]);
+    let run = repository.run(".");
+    assert!(
+        run.text.contains("shoryuken.yml: Not checked") && !run.text.contains("serverless"),
+        "{}",
+        run.text
+    );
+}

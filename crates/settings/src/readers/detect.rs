@@ -60,7 +60,7 @@ fn by_structure(
         return Ok(vec![&terraform::READER]);
     }
     let documents = sources.documents(file);
-    let mut readers: Vec<_> = documents.roots.iter().filter_map(of_document).collect();
+    let mut readers: Vec<_> = documents.roots.iter().filter_map(|it| of_document(file, it)).collect();
     readers.sort_by_key(|it| it.system);
     readers.dedup_by_key(|it| it.system);
     if readers.is_empty() && documents.roots.iter().any(attributes::is_document) {
@@ -85,7 +85,7 @@ fn is_templated(text: &str) -> bool {
     ["{{-", "{{ ", "{{.", "{%", "<%"].iter().any(|tag| text.contains(tag))
 }
 
-fn of_document(root: &Node) -> Option<&'static Reader> {
+fn of_document(file: &SourceFile, root: &Node) -> Option<&'static Reader> {
     match root {
         _ if terraform::is_document(root) => Some(&terraform::READER),
         _ if cloudformation::is_template(root) => Some(&cloudformation::READER),
@@ -93,7 +93,7 @@ fn of_document(root: &Node) -> Option<&'static Reader> {
         _ if serverless::is_service(root) => Some(&serverless::READER),
         _ if rabbitmq::is_definitions(root) => Some(&rabbitmq::READER),
         _ if spring::is_properties(root) => Some(&spring::READER),
-        _ if sidekiq::is_config(root) => Some(&sidekiq::READER),
+        _ if sidekiq::is_config_of(file, root) => Some(&sidekiq::READER),
         _ => None,
     }
 }

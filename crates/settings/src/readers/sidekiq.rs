@@ -13,6 +13,7 @@ use crate::model::{Ask, QueueModel};
 use crate::order::{Behavior, Hazard};
 use crate::program::{Language, parse};
 use crate::readers::Context;
+use crate::relevance::base_name;
 use crate::rules::ignored_setting::{Cause, IgnoredSetting};
 use crate::rules::no_letters;
 use crate::setting::SettingId;
@@ -58,6 +59,17 @@ pub(crate) fn is_config(node: &Node) -> bool {
         || (has("concurrency") && has("queues"))
 }
 
+/// Like [`is_config`], but a list of queues is enough if the file's name says Sidekiq. Other libraries have that key too.
+pub(super) fn is_config_of(file: &SourceFile, root: &Node) -> bool {
+    let name = base_name(&file.name);
+    let lists_queues = |section: &Node| {
+        section.get(":queues").is_some() || (name.starts_with("sidekiq.") && section.get("queues").is_some())
+    };
+    is_config(root)
+        || (name.contains("sidekiq")
+            && (lists_queues(root) || root.members().iter().any(|it| lists_queues(&it.node))))
+}
+
 /// An entry of `sidekiq.yml`, whose keys are strings or symbols.
 pub(super) fn setting<'a>(section: &'a Node, name: &str) -> Option<&'a Node> {
     section.get(name).or_else(|| section.get(&format!(":{name}")))
@@ -67,7 +79,7 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
     let mut application = Application::default();
     for file in files {
         let documents = (file.extension() != Some("rb")).then(|| context.sources.documents(file));
-        if let Some(root) = documents.iter().flat_map(|it| &it.roots).find(|it| is_config(it)) {
+        if let Some(root) = documents.iter().flat_map(|it| &it.roots).find(|it| is_config_of(file, it)) {
             let server = &mut application.server;
             let retries = setting(root, "production")
                 .into_iter()
