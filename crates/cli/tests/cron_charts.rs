@@ -6,7 +6,7 @@ use tempfile::TempDir;
 
 const CRON_JOB: &str = "kind: CronJob\nspec:\n  schedule: {{ .Values.job.schedule | quote }}\n";
 
-/// Six fields are a mistake only for a CronJob.
+/// Six fields are a mistake only for a `CronJob`.
 const SECONDS: &str = "0 0 2 * * *";
 
 fn chart(values: &str, cron_job: &str, other: &str) -> TempDir {

@@ -18,6 +18,9 @@ fn a_schedule_that_github_rejects_fails() {
         ("on:\n  schedule:\n    - cron: [0 3 * * *]", 1, "error[schedule_list]"),
         ("on:\n  schedule:\n    - cron: 0 3 * * *\n    - timezone: UTC", 1, "error[schedule_list]"),
         ("on:\n  schedule:\n    # - cron: 0 3 * * *\n  push:", 1, "error[schedule_list]"),
+        ("on:\n  schedules:\n    - cron: 0 3 * * *", 1, "error[schedule_list]"),
+        ("on:\n  schedule:\n    - cron: 0 3 * * *\n  timezone: UTC", 1, "error[schedule_list]"),
+        ("on: [push, schedule]", 0, "incomplete"),
         ("on:\n  schedule: []", 1, "error[schedule_list]"),
         ("on:\n  cron: 0 3 * * *", 1, "error[schedule_list]"),
         ("on:\n  push:\nschedule:\n  - cron: 0 3 * * *", 1, "error[schedule_list]"),
@@ -42,6 +45,16 @@ fn a_cron_jobs_setting_at_another_level_fails() {
         "spec: {schedule: 0 2 * * *, jobTemplate: {spec: {template: {spec: {containers: [timeZone: UTC]}}}}}",
     ] {
         assert_prints(&cron_job(rest), ".", 1, "error[misplaced_key]");
+    }
+    for file in [
+        ("job.yaml", "kind: CronJob\nmetadata: {timeZone: UTC}\nspec: {schedule: 0 2 * * *}\n"),
+        ("job.yaml", "kind: CronJob\nspec: {schedule: 0 2 * * *, jobTemplate: {spec: {timeZone: UTC}}}\n"),
+        (
+            "main.tf",
+            "resource \"kubernetes_cron_job_v1\" \"j\" {\n  spec {\n    schedule = \"0 2 * * *\"\n    job_template { timezone = \"UTC\" }\n  }\n}\n",
+        ),
+    ] {
+        assert_prints(&project(&[file]), ".", 1, "error[misplaced_key]");
     }
     for job in ["{spec: {suspend: true}}", "{metadata: {labels: {schedule: nightly, timeZone: utc}}}"] {
         let directory = cron_job(&format!("spec: {{schedule: 0 2 * * *, jobTemplate: {job}}}"));
@@ -118,5 +131,17 @@ fn a_wildcard_before_a_longer_interval_is_a_warning() {
         ("0 */1 * * *", "No issues found"),
     ] {
         assert_prints(&project(&[("list", &format!("{schedule}\n"))]), "list", 0, phrase);
+    }
+}
+
+#[test]
+fn a_time_zone_under_a_key_that_eventbridge_scheduler_lacks_fails() {
+    for (key, status, phrase) in
+        [("Timezone", 1, "error[zone_key]"), ("ScheduleExpressionTimezone", 0, "No issues found")]
+    {
+        let schedule = format!(
+            "Type: AWS::Scheduler::Schedule\nProperties: {{ScheduleExpression: 'cron(0 2 * * ? *)', {key}: UTC}}\n"
+        );
+        assert_prints(&project(&[("schedule.yaml", &schedule)]), ".", status, phrase);
     }
 }

@@ -37,6 +37,9 @@ fn a_schedule_in_a_format_without_a_reader_is_named() {
     }
     for file in [
         ("tasks.py", "app.add_periodic_task(60, poll.s())\n"),
+        ("tasks.py", "@periodic_task(run_every=HOUR)\ndef poll(): pass\n"),
+        ("quartz.xml", "<cron-expression>0 0 2 1 1 ?</cron-expression>\n"),
+        ("debian/shop.cron.daily", "#!/bin/sh\nbackup\n"),
         ("dag.py", "DAG('etl', schedule='@daily')\n"),
         ("jobs.ts", "cron.schedule('0 2 * * *', backup);\n"),
         ("jobs.service.ts", "@Cron(CronExpression.EVERY_HOUR)\nrun() {}\n"),
@@ -86,15 +89,26 @@ fn arithmetic_comments_documents_and_tests_are_not_named() {
 fn a_document_or_a_script_is_no_crontab() {
     assert!(!assert_prints(&case("markdown-as-crontab"), ".", 0, "No issues found").contains("crontab.md"));
     let prose = "Add this:\n0 2 * * * /bin/backup\n";
-    for name in ["crontab.rst", "cron.d/notes.md", "crontab.html"] {
+    for name in ["crontab.rst", "cron.d/notes.md", "crontab.html", "README.crontab", "cron.d/readme"] {
         assert_prints(&project(&[CRONTAB, (name, prose)]), ".", 0, "No issues found");
     }
     let script = "#!/bin/sh\ncrontab - <<END\n0 2 * * * /bin/backup\nEND\n";
-    for file in [("crontab.txt", prose), ("INSTALL", prose), ("crontab.sh", script), ("bin/crontab", script)]
-    {
+    for file in [
+        ("crontab.txt", prose),
+        ("INSTALL", prose),
+        ("docs/cron.txt", "* Add this:\n0 2 * * * a\n"),
+        ("crontab.sh", script),
+        ("bin/crontab", script),
+    ] {
         assert_named_without_advice(&project(&[file]), file.0);
     }
-    for file in [("crontab", prose), ("crontab.prod", prose), ("jobs.txt", "0 2 * * * a\n0 25 * * * b\n")] {
+    for file in [
+        ("crontab", prose),
+        ("crontab.prod", prose),
+        ("jobs.txt", "0 2 * * * a\nO 3 * * * b\n"),
+        ("jobs", "0 2 * * * a \\\n  && b\n"),
+        ("jobs.txt", "0 2 * * * a\n0 25 * * * b\n"),
+    ] {
         assert_prints(&project(&[file]), ".", 1, "error[");
     }
 }
@@ -106,6 +120,7 @@ fn a_renovate_schedule_gets_no_advice() {
         ("presets/weekly.json", "{\"schedule\": \"* 0-4 * * 1\"}\n"),
         ("package.json", "{\"renovate\": {\"packageRules\": [{\"schedule\": \"* 3 * * 1\"}]}}\n"),
         ("values.yaml", "renovate:\n  config:\n    schedule: '* 3 * * 1'\n"),
+        ("renovate.yaml", "schedule: '* 3 * * 1'\n"),
         (".renovaterc", "{\"schedule\": \"* 3 * * 1\"}\n"),
         ("renovate.json5", "{schedule: ['* 3 * * 1']}\n"),
     ] {
@@ -120,6 +135,8 @@ fn a_crontab_with_any_templates_tags_is_incomplete() {
     assert_named_without_advice(&case("crontab-own-template"), "conf/crontab-example");
     for line in [
         "[% IF a %]",
+        "@if(staging)",
+        ".endif",
         "% if a:",
         "<?php if ($a): ?>",
         "@SCHEDULE@ a",
@@ -134,6 +151,7 @@ fn a_crontab_with_any_templates_tags_is_incomplete() {
         ("0 2 * * * [[ $(date +%d) = 01 ]] && a", "[percent]"),
         ("0 2 * * [1-5] a", "[unreadable]"),
         ("0 2 * * [MON-FRI] a", "[unreadable]"),
+        ("0 2 * * MON_FRI a", "[unreadable]"),
         ("CRON_TZ Asia/Bangkok", "[unreadable]"),
     ] {
         assert_prints(&project(&[("crontab", &format!("0 2 * * * a\n{line}\n"))]), ".", 1, code);
@@ -157,6 +175,9 @@ fn a_value_that_a_deployment_replaces_is_incomplete() {
         ("rule.yaml", "Type: AWS::Events::Rule\nProperties: {ScheduleExpression: CHANGEME}\n"),
     ] {
         assert_named_without_advice(&project(&[file]), file.0);
+    }
+    for spec in ["schedule: EVERY_DAY", "schedule: 0 2 * * *\n  timeZone: NEW_YORK"] {
+        assert_prints(&project(&[("job.yaml", &cron_job(spec))]), ".", 1, "error[");
     }
     let overlay = |schedule: &str, patches: &str| {
         project(&[

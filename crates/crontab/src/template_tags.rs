@@ -36,6 +36,18 @@ fn placeholders(text: &str) -> impl Iterator<Item = Range<usize>> {
     })
 }
 
+/// Whether a word is a directive such as `@if(staging)` or `.endif`. Without the sign, it may be a stray line of shell.
+fn is_directive(word: &str) -> bool {
+    let name = word.trim_start_matches(|it: char| it.is_ascii_punctuation());
+    let keyword =
+        name.split(|it: char| !it.is_ascii_alphabetic()).next().unwrap_or_default().to_ascii_lowercase();
+    name != word
+        && matches!(
+            &*keyword,
+            "if" | "ifdef" | "elif" | "else" | "endif" | "for" | "endfor" | "end" | "include"
+        )
+}
+
 /// The first byte of each line's first time field that is a placeholder, or that starts another template's tag.
 fn other_tags(text: &str) -> impl Iterator<Item = Range<usize>> {
     let mut end = 0;
@@ -43,7 +55,9 @@ fn other_tags(text: &str) -> impl Iterator<Item = Range<usize>> {
         end += line.len();
         // If the weekday is missing, the fifth word starts the command.
         let is_tag = |(index, word): &(usize, &str)| {
-            is_placeholder(word) || (*index < 4 && OPENINGS.iter().any(|it| word.starts_with(it)))
+            is_placeholder(word)
+                || (*index == 0 && is_directive(word))
+                || (*index < 4 && OPENINGS.iter().any(|it| word.starts_with(it)))
         };
         let (_, word) = line.split_whitespace().take(5).enumerate().find(is_tag)?;
         let at = end - line.len() + line.find(word)?;

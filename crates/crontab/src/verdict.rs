@@ -15,7 +15,7 @@ const MISTAKES: &str = "
     field_count needs_quotes aws_expression rule_expression schedule_list every_minute every_second minimum_interval
     invalid_interval several_triggers
 
-    unknown_zone offset_zone posix_offset cron_zone command_zone late_zone rule_zone zone_in_schedule
+    unknown_zone offset_zone posix_offset cron_zone command_zone late_zone rule_zone zone_key zone_in_schedule
     invalid_setting unknown_key misplaced_key schedule_key duplicate_key short_deadline
 
     empty_value bad_quotes job_in_value wide_text one_line byte_order_mark no_newline carriage_return return_alone user_column

@@ -77,7 +77,7 @@ test('a hung process times out and is killed', () => {
 });
 
 test('the npm command prints the same help and errors as the native one', () => {
-  for (const line of ['cron --help --lang th', 'triage --aproved', 'triage no-such-file', 'cron .', 'config']) {
+  for (const line of ['cron --help --lang th', 'triage --aproved', 'triage no-such-file', 'cron .', 'cron docs', 'config']) {
     const [args, input] = [line.split(' '), 'a shopping list \x1b[2J\n'];
     const { stdout, stderr, status } = nativeCli(args, { input });
     expect(spawnSync(process.execPath, [terminal, ...args], { input, encoding: 'utf8' }), line).toMatchObject({ stdout, stderr, status });

@@ -46,20 +46,26 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
         return;
     }
     // Systems Manager, Auto Scaling and modules have the same keys, and their own rules.
-    let is_known = is_rule
-        || (is_within(&["functions"]) && provider.is_some_and(|it| it.text == "aws"))
-        || path.iter().any(|(key, node)| {
-            *key == "aws_scheduler_schedule"
-                || node
-                    .get("type")
-                    .is_some_and(|it| matches!(it.text.as_str(), "AWS::Scheduler::Schedule" | "ScheduleV2"))
-        });
+    let is_scheduler = path.iter().any(|(key, node)| {
+        *key == "aws_scheduler_schedule"
+            || node
+                .get("type")
+                .is_some_and(|it| matches!(it.text.as_str(), "AWS::Scheduler::Schedule" | "ScheduleV2"))
+    });
+    let is_known =
+        is_rule || is_scheduler || (is_within(&["functions"]) && provider.is_some_and(|it| it.text == "aws"));
     let mut first = out.diagnostics.len();
     let mut zone = ["scheduleexpressiontimezone", "scheduletimezone", "timezone"]
         .iter()
         .find_map(|key| scope.text(key, out));
     if let Some(zone) = zone.take_if(|_| is_rule) {
         out.report(schedule.offset, Diagnostic::error("rule_zone").with("zone", zone));
+    }
+    if let Some((key, node)) =
+        map.member("timezone").or(map.member("scheduletimezone")).filter(|_| is_scheduler)
+    {
+        out.report(node.offset, Diagnostic::error("zone_key").with("setting", key));
+        zone = None;
     }
     let settings = Settings { name: tree::name(path), zone, policy: policy(scope, schedule.offset, out) };
     for (_, map) in path {

@@ -69,14 +69,18 @@ fn report_malformed(root: &Node, triggers: &Node, out: &mut Output) {
     if let Some(schedule) = triggers.get("schedule").or(triggers.lookup(&["schedule"])) {
         match &schedule.kind {
             Kind::List(items) if !items.is_empty() => {
-                wrong.extend(schedule.items().into_iter().filter(|it| !has_cron(it)))
+                wrong.extend(schedule.items().into_iter().filter(|it| !has_cron(it)));
             }
             _ => wrong.push(schedule),
         }
     }
     // Other tools have a key `on` too.
     if root.get("jobs").is_some() {
-        wrong.extend([root.get("schedule"), triggers.get("cron")].into_iter().flatten());
+        wrong.extend(root.get("schedule"));
+        wrong.extend(["schedules", "cron", "timezone"].iter().filter_map(|key| triggers.get(key)));
+    }
+    for event in triggers.items().into_iter().filter(|it| it.literal() == Some("schedule")) {
+        out.report(event.offset, Diagnostic::warning("empty_schedule").unread());
     }
     let is_template = out.is_template();
     for node in wrong {

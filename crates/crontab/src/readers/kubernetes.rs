@@ -44,25 +44,7 @@ fn may_be_renovate(schedule: &Node, path: &Path, out: &Output) -> bool {
 pub(super) fn visit(path: &Path, out: &mut Output) {
     let [ancestors @ .., (key, map)] = path else { return };
     let scope = Scope { root: path[0].1, map };
-    if is_cron_job(map) && map.get("metadata").is_some() {
-        if map.get("spec").is_some() {
-            report_misplaced(map, &SPEC_KEYS, out);
-        } else {
-            scope.skip(&["timezone", "suspend", "concurrencypolicy"], out);
-        }
-        map.get("spec").into_iter().for_each(|spec| report_nested(spec, out));
-        if map.get("spec").and_then(|spec| spec.get("schedule")).is_none() {
-            out.system.get_or_insert(System::Kubernetes);
-            out.report(map.offset, Diagnostic::warning("missing_schedule").unread());
-            let members = map.get("spec").map_or(&[][..], Node::children);
-            for (key, value) in members.iter().filter(|(_, value)| detect::is_expression(&value.text)) {
-                out.report(
-                    value.offset,
-                    Diagnostic::error("unknown_key").with("fix", "schedule").with("setting", key),
-                );
-            }
-        }
-    }
+    check_structure(scope, ancestors, out);
     let Some((schedule_key, schedule)) = map.member("schedule") else { return };
     let keys: Vec<_> = path[1..].iter().map(|it| it.0).chain([schedule_key]).collect();
     let chart = ValueUse::reader_of(&out.value_uses, &keys);
@@ -129,7 +111,8 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
         out.report(offset, diagnostic.with("value", seconds));
     }
     if let Some(map) = spec.get("jobtemplate").and_then(|template| template.get("spec")) {
-        let keys = if is_manifest { &["suspend"][..] } else { &["suspend", "timezone", "concurrencypolicy"] };
+        let is_reported = is_manifest || path.iter().any(|it| it.0.starts_with("kubernetes_cron_job"));
+        let keys = if is_reported { &["suspend"][..] } else { &["suspend", "timezone", "concurrencypolicy"] };
         Scope { map, ..scope }.skip(keys, out);
         // Such a Job is created, but starts no pod.
         if let Some(node) = map.get("parallelism").filter(|node| node.text == "0") {
@@ -148,9 +131,40 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     }
 }
 
-/// Reports the keys of a `CronJob`'s spec that are inside its job template. Of these, a Job's spec has only `suspend`.
-fn report_nested(spec: &Node, out: &mut Output) {
-    let mut level = spec;
+/// If a map is a `CronJob`, reports a missing schedule and settings at the wrong level.
+fn check_structure(scope: Scope, ancestors: &Path, out: &mut Output) {
+    let map = scope.map;
+    let is_terraform =
+        ancestors.last().is_some_and(|it| matches!(it.0, "kubernetes_cron_job" | "kubernetes_cron_job_v1"));
+    if is_cron_job(map) || is_terraform {
+        report_other_levels(map, out);
+    }
+    if is_cron_job(map) && map.get("metadata").is_some() {
+        if map.get("spec").is_none() {
+            scope.skip(&["timezone", "suspend", "concurrencypolicy"], out);
+        }
+        if map.get("spec").and_then(|spec| spec.get("schedule")).is_none() {
+            out.system.get_or_insert(System::Kubernetes);
+            out.report(map.offset, Diagnostic::warning("missing_schedule").unread());
+            let members = map.get("spec").map_or(&[][..], Node::children);
+            for (key, value) in members.iter().filter(|(_, value)| detect::is_expression(&value.text)) {
+                out.report(
+                    value.offset,
+                    Diagnostic::error("unknown_key").with("fix", "schedule").with("setting", key),
+                );
+            }
+        }
+    }
+}
+
+/// Reports the keys of a `CronJob`'s spec that are above or below it. Of these, a Job's spec has only `suspend`.
+fn report_other_levels(cron_job: &Node, out: &mut Output) {
+    let Some(mut level) = cron_job.get("spec") else { return };
+    // Without metadata, it may be a chart's values.
+    if let Some(metadata) = cron_job.get("metadata") {
+        report_misplaced(cron_job, &SPEC_KEYS, out);
+        report_misplaced(metadata, &SPEC_KEYS, out);
+    }
     for (depth, key) in ["jobtemplate", "spec", "template", "spec", "containers"].into_iter().enumerate() {
         let Some(inner) = level.get(key) else { return };
         let keys: Vec<_> = SPEC_KEYS.into_iter().filter(|it| (*it, depth) != ("suspend", 1)).collect();

@@ -6,7 +6,7 @@ use crate::entry::NICKNAMES;
 
 /// Whether a line, or a string or an assigned value in it, starts with a schedule.
 pub fn has_expression(line: &str) -> bool {
-    line.split(['"', '\'', '`', '=', ':']).any(|part| {
+    line.split(['"', '\'', '`', '=', ':', '<', '>']).any(|part| {
         let words: Vec<_> = part.split_whitespace().take(8).collect();
         let fields = &words[..words.iter().take_while(|it| is_field(it)).count()];
         match words[..] {
@@ -26,7 +26,7 @@ fn is_schedule(fields: &[&str]) -> bool {
     let is_product = fields.iter().enumerate().all(|(index, it)| (*it == "*") == (index % 2 == 1));
     (5..=7).contains(&fields.len())
         && fields[..2].iter().all(is_time)
-        && fields.iter().any(|it| it.starts_with('*'))
+        && fields.iter().any(|it| it.starts_with('*') || *it == "?")
         && !fields.iter().any(|it| it.contains("**") || it.ends_with(','))
         && !is_product
 }

@@ -12,11 +12,16 @@ pub(crate) fn is_placeholder(word: &str) -> bool {
     let is_enclosed = |(open, close): &(&str, &str)| {
         word.strip_prefix(open).and_then(|it| it.strip_suffix(close)).is_some_and(is_name)
     };
-    let is_constant = word.contains('_') && word.chars().all(|it| it.is_ascii_uppercase() || it == '_');
+    let is_constant = word.chars().all(|it| it.is_ascii_uppercase() || it == '_');
+    let is_telling = |part: &str| {
+        matches!(
+            part,
+            "SCHEDULE" | "CRON" | "TIMEZONE" | "PLACEHOLDER" | "REPLACE" | "REPLACED" | "TODO" | "TBD"
+        )
+    };
     let letters = word.replace(['_', '-'], "").to_ascii_lowercase();
     DELIMITERS.iter().any(is_enclosed)
-        || (is_constant && !matches!(word, "CRON_TZ" | "RANDOM_DELAY"))
-        || matches!(word, "SCHEDULE" | "CRON" | "TODO" | "TBD")
+        || (is_constant && word != "CRON_TZ" && word.split('_').any(is_telling))
         || matches!(&*letters, "placeholder" | "changeme" | "replaceme")
 }
 

@@ -13,7 +13,7 @@ use std::io::{self, ErrorKind};
 const MAX_FILE_BYTES: usize = 32 * MIB;
 
 /// Documents, data and generated files. A schedule in one of them does not run.
-const INERT_EXTENSIONS: &str = "md mdx markdown rst adoc asciidoc org tex pod man html htm css scss svg po csv tsv log lock map snap \
+const INERT_EXTENSIONS: &str = "md mdx markdown rst adoc asciidoc org textile tex pod man html htm css scss svg po csv tsv log lock map snap \
     jsonl ndjson patch diff png jpg jpeg gif webp ico pdf woff woff2 ttf zip gz jar";
 
 /// What a file in a directory is.
@@ -46,9 +46,13 @@ pub(super) fn kind_of(path: &str) -> Option<Kind> {
     let mut parts = path.rsplit('/');
     let (name, directory) = (parts.next()?, parts.next().unwrap_or_default());
     let extension = name.rsplit_once('.').map_or("", |it| it.1);
-    let is_crontab =
-        name == "crontab" || (matches!(directory, "cron.d" | "crontabs") && !name.starts_with("README"));
+    let is_crontab = name == "crontab" || matches!(directory, "cron.d" | "crontabs");
     match extension {
+        _ if name.to_ascii_lowercase().starts_with("readme")
+            && matches!(extension, "" | "txt" | "cron" | "crontab") =>
+        {
+            None
+        }
         "cron" | "crontab" | "timer" => Some(Kind::Schedule),
         "conf" if directory.ends_with(".timer.d") => Some(Kind::Schedule),
         "" if is_crontab => Some(Kind::Schedule),
@@ -57,7 +61,7 @@ pub(super) fn kind_of(path: &str) -> Option<Kind> {
         }
         _ if name.starts_with("Jenkinsfile") => Some(Kind::Structured),
         "" | "txt" | "conf" | "tab" => Some(Kind::Text),
-        "sh" | "bash" | "py" | "rb" | "php" | "pl" | "js" | "ts" | "go" | "rs" | "cs" | "c" => {
+        "sh" | "bash" | "py" | "rb" | "php" | "pl" | "js" | "ts" | "go" | "rs" | "cs" | "c" | "m4" => {
             Some(Kind::Unread)
         }
         _ if INERT_EXTENSIONS.split_whitespace().any(|it| it.eq_ignore_ascii_case(extension)) => None,
@@ -95,12 +99,20 @@ fn only_quotes_crontab(file: &File, kind: Kind) -> bool {
     let is_named_crontab = kind == Kind::Schedule
         || (name.rsplit('/').next().is_some_and(|it| it.contains("cron")) && !is_document);
     let lines: Vec<_> = file.text.lines().collect();
+    // A job with a typo still has a wildcard after its first word, and a wrapped command starts with an operator.
     let is_other_text = |line: &&str| {
-        let line = line.trim_start();
-        !line.starts_with(|it: char| it.is_ascii_digit() || "*@".contains(it)) && !has_expression(line)
+        !line.trim_start().starts_with(['@', '&', '|', '>'])
+            && !line.contains(" * *")
+            && !has_expression(line)
+            && !line
+                .split_whitespace()
+                .take(2)
+                .all(|word| word.starts_with(|it: char| it.is_ascii_digit() || it == '*'))
     };
-    let mut errors =
-        file.diagnostics.iter().filter(|it| it.arguments.get("field").is_some_and(|it| it == "minute"));
+    let mut errors = file
+        .diagnostics
+        .iter()
+        .filter(|it| it.arguments.get("field").is_some_and(|it| it == "minute" || it == "hour"));
     (!is_named_crontab || file.text.starts_with("#!"))
         && errors.any(|it| lines.get((it.line as usize).saturating_sub(1)).is_some_and(is_other_text))
 }
@@ -138,6 +150,13 @@ fn classify(name: &str, kind: Kind, bytes: Vec<u8>, context: &Context<'_>) -> Co
     let is_template = || has_code("template") || has_code("template_line") || has(&["{{", "{%", "<%"]);
     let is_schedule = match kind {
         _ if file.system == "cron" && only_quotes_crontab(file, kind) => false,
+        Kind::Structured
+            if has_code("assumed_system")
+                && has_code("every_minute")
+                && name.rsplit('/').next().is_some_and(|it| it.starts_with("renovate.")) =>
+        {
+            false
+        }
         Kind::Schedule => true,
         Kind::Structured if file.system == "unknown" => is_declared && (is_broken || is_template()),
         // Any lines, such as those of a properties file, are read as a crontab.

@@ -8,13 +8,15 @@ pub(super) const DECLARATIONS: [&str; 6] =
 
 /// How libraries and tools declare a schedule without a cron expression. Each inner list needs all of its words.
 const SCHEDULERS: &[&[&str]] = &[
-    // Celery beat, APScheduler and Airflow
+    // Celery beat, APScheduler, schedule and Airflow
     &["beat_schedule"],
     &["BEAT_SCHEDULE"],
     &["add_periodic_task("],
+    &["@periodic_task("],
     &["celery", "crontab("],
     &["apscheduler", "add_job("],
     &["apscheduler", "scheduled_job("],
+    &["import schedule", "schedule.every("],
     &["airflow", "DAG(", "schedule"],
     // Node.js
     &["@Cron("],
@@ -85,7 +87,10 @@ pub(super) fn mentions_schedule(name: &str, text: &str) -> bool {
         ]))
         || (is_template && (has(&DECLARATIONS) || (name.contains("cron") && has(&[" * "]))))
         || (is_service && has(&["cron(", "rate("]))
+        || ["cron.hourly", "cron.daily", "cron.weekly", "cron.monthly"]
+            .iter()
+            .any(|it| name.contains(it) && !code.is_empty())
         || SCHEDULERS.iter().any(|words| words.iter().all(|it| code.contains(it)))
         || LISTS.iter().any(|(ending, word)| name.ends_with(ending) && code.contains(word))
-        || code.lines().filter(|it| it.contains(['*', '@', '('])).any(has_expression)
+        || code.lines().filter(|it| it.contains(['*', '?', '@', '('])).any(has_expression)
 }
