@@ -7,15 +7,16 @@
 //! 4. The user's own load limit or dependency is broken, which no diagnostic reports.
 
 use crate::template_tags::is_template;
-use crate::{Diagnostic, File};
+use crate::{Diagnostic, File, Severity};
 
 /// Separated by white space. A code that is missing here never fails a directory.
 const MISTAKES: &str = "
     missing unreadable out_of_range reversed step_alone extension too_long six_fields look_alike quoted separated both_days
     field_count needs_quotes aws_expression rule_expression schedule_list every_minute every_second minimum_interval
+    invalid_interval several_triggers
 
-    unknown_zone offset_zone posix_offset cron_zone command_zone late_zone rule_zone zone_in_schedule
-    invalid_setting unknown_key duplicate_key short_deadline
+    unknown_zone offset_zone posix_offset cron_zone command_zone late_zone rule_zone zone_key zone_in_schedule
+    invalid_setting unknown_key misplaced_key schedule_key duplicate_key short_deadline
 
     empty_value bad_quotes job_in_value wide_text one_line byte_order_mark no_newline carriage_return return_alone user_column
     no_user field_as_command percent long_command dash not_expanded remark_in_value blank_in_command file_ignored lines_ignored
@@ -52,6 +53,16 @@ impl File {
         diagnostic.code == "template"
             || (diagnostic.code == "no_schedule" && is_template(&self.text))
             || (diagnostic.is_problem() && !self.is_certain(diagnostic))
+    }
+
+    /// Turns the errors that do not fail a directory into warnings.
+    pub(crate) fn lower_uncertain_errors(&mut self) {
+        for index in 0..self.diagnostics.len() {
+            let diagnostic = &self.diagnostics[index];
+            if diagnostic.severity == Severity::Error && !self.is_certain(diagnostic) {
+                self.diagnostics[index].severity = Severity::Warning;
+            }
+        }
     }
 
     fn is_certain(&self, diagnostic: &Diagnostic) -> bool {

@@ -19,7 +19,12 @@ pub(crate) fn read(text: &str, options: &ReadOptions) -> Output {
         unit.read(input, text.len(), &mut out);
         return out;
     }
-    (out.system, out.chart) = (chosen, options.chart.filter(|_| chosen.is_none()));
+    out.system = chosen;
+    out.is_json = text.trim_start().starts_with('{');
+    out.may_be_patched = options.may_be_patched;
+    if chosen.is_none() {
+        out.value_uses = options.value_uses.to_vec();
+    }
     match (chosen, detect::format(text)) {
         (Some(System::Systemd), _) | (None, Format::Systemd) => {
             out.system = Some(System::Systemd);

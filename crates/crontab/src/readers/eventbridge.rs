@@ -2,7 +2,7 @@
 
 use super::settings::{Scope, Settings, boolean};
 use super::tree::{self, Kind, Node, Path};
-use super::{Output, expression};
+use super::{Output, expression, placeholder};
 use crate::diagnostic::Diagnostic;
 use crate::job::Policy;
 use crate::system::System;
@@ -46,20 +46,26 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
         return;
     }
     // Systems Manager, Auto Scaling and modules have the same keys, and their own rules.
-    let is_known = is_rule
-        || (is_within(&["functions"]) && provider.is_some_and(|it| it.text == "aws"))
-        || path.iter().any(|(key, node)| {
-            *key == "aws_scheduler_schedule"
-                || node
-                    .get("type")
-                    .is_some_and(|it| matches!(it.text.as_str(), "AWS::Scheduler::Schedule" | "ScheduleV2"))
-        });
+    let is_scheduler = path.iter().any(|(key, node)| {
+        *key == "aws_scheduler_schedule"
+            || node
+                .get("type")
+                .is_some_and(|it| matches!(it.text.as_str(), "AWS::Scheduler::Schedule" | "ScheduleV2"))
+    });
+    let is_known =
+        is_rule || is_scheduler || (is_within(&["functions"]) && provider.is_some_and(|it| it.text == "aws"));
     let mut first = out.diagnostics.len();
     let mut zone = ["scheduleexpressiontimezone", "scheduletimezone", "timezone"]
         .iter()
         .find_map(|key| scope.text(key, out));
     if let Some(zone) = zone.take_if(|_| is_rule) {
         out.report(schedule.offset, Diagnostic::error("rule_zone").with("zone", zone));
+    }
+    if let Some((key, node)) =
+        map.member("timezone").or(map.member("scheduletimezone")).filter(|_| is_scheduler)
+    {
+        out.report(node.offset, Diagnostic::error("zone_key").with("setting", key));
+        zone = None;
     }
     let settings = Settings { name: tree::name(path), zone, policy: policy(scope, schedule.offset, out) };
     for (_, map) in path {
@@ -78,6 +84,9 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
         if node.literal() == Some("") && is_optional {
             out.claim(&node, System::Eventbridge);
             out.report(node.offset, Diagnostic::warning("empty_schedule").unread());
+        } else if node.literal().is_some_and(placeholder::has_placeholder) {
+            out.claim(&node, System::Eventbridge);
+            out.report(node.offset, placeholder::warning(&node.text));
         } else if node.literal().is_some_and(|text| call(text).is_none()) {
             out.claim(&node, System::Eventbridge);
             out.report(node.offset, Diagnostic::error("aws_expression").with("value", &node.text));
@@ -145,7 +154,7 @@ pub(super) fn read_schedule(node: &Node, mut settings: Settings, out: &mut Outpu
         Some(("cron", _)) => {
             _ = expression::read(&node.slice("cron(".len()..node.text.len() - 1), system, &settings, out);
         }
-        Some(("rate", _)) if settings.policy.is_suspended => {
+        Some(("rate", rate)) if is_rate(rate) && settings.policy.is_suspended => {
             out.report(node.offset, Diagnostic::note("suspended"));
         }
         Some(("rate", rate)) if is_rate(rate) => out.report(node.offset, Diagnostic::interval(&node.text)),

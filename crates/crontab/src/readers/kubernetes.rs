@@ -2,10 +2,11 @@
 
 use super::settings::{Scope, Settings, boolean};
 use super::tree::{self, Kind, Node, Path};
-use super::{Output, detect, expression};
+use super::{Output, detect, expression, placeholder};
 use crate::Chart;
 use crate::diagnostic::Diagnostic;
 use crate::job::ConcurrencyPolicy;
+use crate::project::ValueUse;
 use crate::system::System;
 
 const SPEC_KEYS: [&str; 5] =
@@ -24,29 +25,29 @@ fn may_be_cron_job(schedule: &Node, ancestors: &Path, chart: Option<Chart>) -> b
     let is_for_another = schedule.literal().is_some()
         && !expression::is_valid_for(text, System::Kubernetes)
         && expression::is_valid_somewhere(text);
-    !is_foreign
-        && (detect::is_expression(text) || detect::lacks_field(text))
-        && (chart == Some(Chart::CronJobs) || !is_for_another)
+    (detect::is_expression(text) || detect::lacks_field(text))
+        && (chart == Some(Chart::CronJobs) || !(is_foreign || is_for_another))
+}
+
+/// Whether a schedule may be one of Renovate's time windows, whose minute must be `*`. Its presets are JSON files of any name.
+fn may_be_renovate(schedule: &Node, path: &Path, out: &Output) -> bool {
+    let is_its_key = |key: &str| {
+        key.to_ascii_lowercase().contains("renovate") || matches!(key, "packageRules" | "lockFileMaintenance")
+    };
+    let is_window =
+        schedule.text.strip_prefix("* ").is_some_and(|rest| rest.split_whitespace().any(|it| it != "*"));
+    is_window
+        && expression::is_valid_somewhere(&schedule.text)
+        && (out.is_json || path.iter().any(|it| is_its_key(it.0)))
 }
 
 pub(super) fn visit(path: &Path, out: &mut Output) {
     let [ancestors @ .., (key, map)] = path else { return };
     let scope = Scope { root: path[0].1, map };
-    if is_cron_job(map) && map.get("metadata").is_some() {
-        scope.skip(&["timezone", "suspend", "concurrencypolicy"], out);
-        if map.get("spec").and_then(|spec| spec.get("schedule")).is_none() {
-            out.system.get_or_insert(System::Kubernetes);
-            out.report(map.offset, Diagnostic::warning("missing_schedule").unread());
-            let members = map.get("spec").map_or(&[][..], Node::children);
-            for (key, value) in members.iter().filter(|(_, value)| detect::is_expression(&value.text)) {
-                out.report(
-                    value.offset,
-                    Diagnostic::error("unknown_key").with("fix", "schedule").with("setting", key),
-                );
-            }
-        }
-    }
-    let Some(schedule) = map.get("schedule") else { return };
+    check_structure(scope, ancestors, out);
+    let Some((schedule_key, schedule)) = map.member("schedule") else { return };
+    let keys: Vec<_> = path[1..].iter().map(|it| it.0).chain([schedule_key]).collect();
+    let chart = ValueUse::reader_of(&out.value_uses, &keys);
     let is_manifest = *key == "spec" && ancestors.last().is_some_and(|(_, parent)| is_cron_job(parent));
     let is_known = is_manifest || map.get("jobtemplate").is_some();
     // A resource of another kind has its own scheduler, whatever its keys are called.
@@ -54,15 +55,17 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
         is_cron_job(node)
             || (node.get("kind").is_some() && node.get("apiversion").or(node.get("spec")).is_some())
     };
-    let is_in_resource =
-        ancestors.iter().any(|(_, node)| is_resource(node)) || (is_resource(map) && !is_cron_job(map));
-    if !is_manifest && (is_in_resource || out.chart == Some(Chart::Other)) {
+    let is_in_resource = ancestors.iter().any(|(_, node)| is_resource(node))
+        || (is_resource(map) && (!is_cron_job(map) || map.get("metadata").and(map.get("spec")).is_some()));
+    if !is_manifest && chart.map_or(is_in_resource, |it| it == Chart::Other) {
         return;
     }
-    if !is_known && !may_be_cron_job(schedule, ancestors, out.chart) {
+    let (first, is_assumed) = (out.diagnostics.len(), !is_known && chart != Some(Chart::CronJobs));
+    if (!is_known && !may_be_cron_job(schedule, ancestors, chart))
+        || (is_assumed && may_be_renovate(schedule, path, out))
+    {
         return;
     }
-    let (first, is_assumed) = (out.diagnostics.len(), !is_known && out.chart != Some(Chart::CronJobs));
     if is_assumed {
         out.assume(schedule.offset, System::Kubernetes);
     }
@@ -108,16 +111,72 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
         out.report(offset, diagnostic.with("value", seconds));
     }
     if let Some(map) = spec.get("jobtemplate").and_then(|template| template.get("spec")) {
-        Scope { map, ..scope }.skip(&["suspend", "timezone", "concurrencypolicy"], out);
+        let is_reported = is_manifest || path.iter().any(|it| it.0.starts_with("kubernetes_cron_job"));
+        let keys = if is_reported { &["suspend"][..] } else { &["suspend", "timezone", "concurrencypolicy"] };
+        Scope { map, ..scope }.skip(keys, out);
         // Such a Job is created, but starts no pod.
         if let Some(node) = map.get("parallelism").filter(|node| node.text == "0") {
             out.report(node.offset, Diagnostic::not_applied("parallelism", &node.text));
         }
     }
     let schedule = scope.resolve(schedule, out);
+    let is_words = |text: &str| !text.contains(|it: char| it.is_ascii_digit() || "*?@".contains(it));
+    if is_manifest && out.may_be_patched && schedule.literal().is_some_and(is_words) {
+        out.claim(&schedule, System::Kubernetes);
+        return out.report(schedule.offset, placeholder::warning(&schedule.text));
+    }
     read_schedule(&schedule, settings, out);
     if is_assumed {
         out.doubt(first, &schedule.text);
+    }
+}
+
+/// If a map is a `CronJob`, reports a missing schedule and settings at the wrong level.
+fn check_structure(scope: Scope, ancestors: &Path, out: &mut Output) {
+    let map = scope.map;
+    let is_terraform =
+        ancestors.last().is_some_and(|it| matches!(it.0, "kubernetes_cron_job" | "kubernetes_cron_job_v1"));
+    if is_cron_job(map) || is_terraform {
+        report_other_levels(map, out);
+    }
+    if is_cron_job(map) && map.get("metadata").is_some() {
+        if map.get("spec").is_none() {
+            scope.skip(&["timezone", "suspend", "concurrencypolicy"], out);
+        }
+        if map.get("spec").and_then(|spec| spec.get("schedule")).is_none() {
+            out.system.get_or_insert(System::Kubernetes);
+            out.report(map.offset, Diagnostic::warning("missing_schedule").unread());
+            let members = map.get("spec").map_or(&[][..], Node::children);
+            for (key, value) in members.iter().filter(|(_, value)| detect::is_expression(&value.text)) {
+                out.report(
+                    value.offset,
+                    Diagnostic::error("unknown_key").with("fix", "schedule").with("setting", key),
+                );
+            }
+        }
+    }
+}
+
+/// Reports the keys of a `CronJob`'s spec that are above or below it. Of these, a Job's spec has only `suspend`.
+fn report_other_levels(cron_job: &Node, out: &mut Output) {
+    let Some(mut level) = cron_job.get("spec") else { return };
+    // Without metadata, it may be a chart's values.
+    if let Some(metadata) = cron_job.get("metadata") {
+        report_misplaced(cron_job, &SPEC_KEYS, out);
+        report_misplaced(metadata, &SPEC_KEYS, out);
+    }
+    for (depth, key) in ["jobtemplate", "spec", "template", "spec", "containers"].into_iter().enumerate() {
+        let Some(inner) = level.get(key) else { return };
+        let keys: Vec<_> = SPEC_KEYS.into_iter().filter(|it| (*it, depth) != ("suspend", 1)).collect();
+        inner.items().into_iter().for_each(|map| report_misplaced(map, &keys, out));
+        level = inner;
+    }
+}
+
+fn report_misplaced(map: &Node, keys: &[&str], out: &mut Output) {
+    for (key, value) in keys.iter().filter_map(|key| map.member(&key.to_ascii_lowercase())) {
+        out.claim(value, System::Kubernetes);
+        out.report(value.offset, Diagnostic::error("misplaced_key").with("setting", key));
     }
 }
 

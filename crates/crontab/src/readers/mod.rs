@@ -18,19 +18,23 @@ mod fixed_offset;
 mod from_hcl;
 mod from_tokens;
 mod from_yaml;
+mod mention;
 mod pitfalls;
+mod placeholder;
 mod settings;
 mod template;
 mod tree;
 
 pub(crate) use cron::is_bare;
 pub(crate) use dispatch::read;
+pub use mention::has_expression;
+pub(crate) use placeholder::is_placeholder;
 pub(crate) use systemd::UnitFiles;
 
-use crate::Chart;
 use crate::cron::Cron;
 use crate::diagnostic::Diagnostic;
 use crate::entry::Entry;
+use crate::project::ValueUse;
 use crate::system::System;
 use crate::table::{Crontab, Variable};
 use std::collections::BTreeSet;
@@ -54,14 +58,17 @@ pub(crate) struct ReadOptions<'a> {
     pub(crate) is_snippet: bool,
     /// The cron implementation that runs the file.
     pub(crate) cron: Option<Cron>,
-    /// If the file is a Helm chart's values.
-    pub(crate) chart: Option<Chart>,
+    /// If the file is a Helm chart's values, what reads them.
+    pub(crate) value_uses: &'a [ValueUse],
+    /// Whether an overlay may replace the schedule of a `CronJob`.
+    pub(crate) may_be_patched: bool,
     /// The systemd unit that the file is a part of, and the file's index among the inputs.
     pub(crate) unit: Option<(&'a UnitFiles<'a>, usize)>,
 }
 
 /// Collects what a reader finds. Offsets are bytes of the decoded file.
 #[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts about the file")]
 pub(crate) struct Output {
     line_starts: Vec<usize>,
     /// The offsets of the values that a reader has handled.
@@ -72,7 +79,9 @@ pub(crate) struct Output {
     pub(crate) system: Option<System>,
     /// Whether the file has one statement per line, unlike a template or source code.
     is_line_based: bool,
-    chart: Option<Chart>,
+    is_json: bool,
+    may_be_patched: bool,
+    value_uses: Vec<ValueUse>,
     /// Whether the file is for another cloud, whose `cron(…)` is not read as AWS does.
     is_foreign: bool,
     pub(crate) entries: Vec<Entry>,
@@ -117,6 +126,11 @@ impl Output {
         }
     }
 
+    /// Whether the YAML has lines that are template directives. They are reported before anything else.
+    fn is_template(&self) -> bool {
+        self.diagnostics.first().is_some_and(|it| matches!(it.code, "template" | "template_line"))
+    }
+
     /// Reports that the file does not say which scheduler runs it.
     fn assume(&mut self, offset: usize, system: System) {
         self.report_once(offset, Diagnostic::note("assumed_system").with("system", system.id()));
@@ -126,8 +140,8 @@ impl Output {
     fn doubt(&mut self, first: usize, schedule: &str) {
         let is_wrong_anywhere = !expression::is_valid_somewhere(schedule);
         for it in self.diagnostics.iter_mut().skip(first) {
-            let is_about_expression =
-                it.arguments.contains_key("field") || matches!(it.code, "field_count" | "aws_expression");
+            let is_about_expression = it.arguments.contains_key("field")
+                || matches!(it.code, "field_count" | "aws_expression" | "invalid_interval");
             let is_certain = matches!(it.code, "every_minute" | "every_second" | "needs_quotes")
                 || (is_about_expression && is_wrong_anywhere);
             it.is_doubtful = !is_certain;
