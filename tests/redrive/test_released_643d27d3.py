@@ -26,4 +26,4 @@ def test_a_resumed_redrive_keeps_its_verified_canary_and_the_end_of_the_visibili
     assert "was processed?" not in terminal.output
     assert operations(sqs.drain(sqs.source)) == ["op-1", "op-2", "op-3", "op-5"]
     # That timeout is over. Without the file, op-4 would be expected back for another whole timeout.
-    assert ("Not found: 1" in terminal.output, "may be hidden" in terminal.output) == (True, False), terminal.output
+    assert ("Not found: 1" in terminal.output, "hidden until" in terminal.output) == (True, False), terminal.output
