@@ -185,7 +185,7 @@ test('the TTL exercise highlights each button only after the clock has moved', a
 test('what was done outlives a reload', async ({ page, level }) => {
   await test.step('a note has its facts filled in, is graded only by Check, and keeps its draft', async () => {
     await level('hold-note');
-    await expect(page.locator('.note-form dl')).toContainText(/video-review-17.*29ccf525a210.*14 ticks \(TTL 12\)/);
+    await expect(page.locator('.note-form dl')).toContainText(/video-review-17.*29ccf525a210.*result is unknown.*14 ticks \(TTL 12\)/);
     await expect(forward(page)).toHaveCount(0);
     await expect(due(page)).toHaveText(levelsTexts.en.completeNote);
     await check(page);

@@ -85,10 +85,9 @@ function factList(note: NoteView, text: Text, { facts }: LevelsText): TemplateRe
   const rows = [
     [facts.operation, note.original_operation_id],
     [facts.body, `SHA-256 ${note.original_body_hash.slice(0, HASH_DIGITS)}…, v${note.schema ?? '?'}`],
-    [facts.receives, facts.counts(note.receives.length, note.remaining.redrives)],
-    [names.approval, note.approved ? facts.approved : facts.none],
+    [names.approval, facts.left(note.approved ? facts.approved : facts.none, note.remaining.redrives)],
     [names.remediation, note.remediation_fixed ? facts.fixed(note.supported.map((version) => `v${version}`).join(', ')) : facts.none],
-    [facts.effect, note.effect_known ? facts.known : facts.unknown],
+    [facts.receives, facts.counts(note.receives.length, note.effect_known)],
     [names.age, facts.age(note.age, note.policy.ttl)],
   ];
   return html`<dl>${rows.map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`;
