@@ -52,7 +52,7 @@ export const words = {
   },
   reason: 'Reason (first failing gate)',
   choose: 'Choose…',
-  evidence: 'Missing evidence (select all that apply)',
+  evidence: 'Missing evidence, for every failing gate',
   completeNote: 'In the note, choose the reason and select the missing evidence. Then press Check.',
   completeEvidence: 'In the note, select the missing evidence. Then press Check.',
   checkNote: 'When you have selected all the missing evidence, press Check.',
