@@ -25,9 +25,21 @@ test('each retry policy leaves as many orders unconfirmed as its sentence says',
       await shows(page, { done, dead, late })();
       const bars = (await page.locator('.calls path[data-tone=bad]').getAttribute('d')) ?? '';
       expect([...bars.matchAll(/V-([\d.]+)/g)].filter(([, height]) => Number(height) > 50)).toHaveLength(waves);
+      // Heights are negative. No accepted bar is above the limit, and no refusal ends below it.
+      const heights = async (part: string) =>
+        [...((await page.locator(`.calls path${part}`).getAttribute('d')) ?? '').matchAll(/(?:V|M0 )-([\d.]+)/g)].map(([, it]) =>
+          Number(it),
+        );
+      const [limit = Number.NaN] = await heights('.limit');
+      expect(Math.max(...(await heights('[data-tone=good]')))).toBeLessThanOrEqual(limit + 0.1);
+      expect(Math.min(...(await heights('[data-tone=bad]')))).toBeGreaterThanOrEqual(limit - 0.1);
     };
   await expectOptions(page, retryStorm, {
-    failure: { figure: '1,328', says: 'about 2,100 orders at once to an API that takes 150 a second', more: showsWaves('1,038', '290', 8) },
+    failure: {
+      figure: '1,328',
+      says: 'about 2,100 orders at once to an API that takes at most 150 a second',
+      more: showsWaves('1,038', '290', 8),
+    },
     double: { figure: '1,696', says: 'waves are further apart', result: '1,696', more: showsWaves('992', '704', 4) },
     immediate: {
       figure: '1,888',

@@ -41,7 +41,7 @@ test('only polling for expired claims fires both timers after a crash', async ({
   };
   const stuck = shows(['✕ Never sent', '✕ Never sent'], "status = 'PENDING' ORDER BY");
   await expectOptions(page, lostTimers, {
-    failure: { figure: '0/2', says: 'between claiming a timer and firing it', more: stuck },
+    failure: { figure: '0/2', says: 'before it had fired all that it claimed', more: stuck },
     standby: { figure: '0/2', says: '2 timers stay CLAIMED', result: 'Still lost', more: stuck },
     done: { figure: '1/2', says: '1 timer marked DONE', result: 'Still lost', more: shows(['Sent', '✕ Never sent'], 'timer_id = :id;INSERT INTO effects') },
     reclaim: { figure: '2/2', says: 'This is a lease', more: shows(['Sent', 'Sent'], "OR status = 'CLAIMED' AND lease_expires_at < now()") },

@@ -43,7 +43,7 @@ export const words = {
     operation: 'Operation ID',
     body: 'Body',
     receives: 'Receives',
-    counts: (receives: number, isKnown: boolean) => `${receives}${isKnown ? '' : '; the last one’s result is unknown'}`,
+    counts: (receives: number, isKnown: boolean) => `${receives}${isKnown ? '' : '; last result is unknown'}`,
     left: (approval: string, redrives: number) => `${approval}; ${counted(redrives, 'redrive')} left`,
     approved: 'Granted',
     fixed: (schemas: string) => `Fixed; the consumer reads ${schemas}`,
