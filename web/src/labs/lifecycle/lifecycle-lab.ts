@@ -163,8 +163,9 @@ export class LifecycleLabElement extends LabShell {
   }
 
   #fit(width: number): void {
-    // A compact exercise has no height for a finger's controls below the picture.
-    const hasSide = this.mode === 'replay' || (this.compact && isTouched() && !this.#isFree && reachesGates(this.allowed));
+    // In a host page, a compact exercise has no height for a finger's controls below the picture.
+    const isHostedExercise = !layoutOf(this) && !this.#isFree && reachesGates(this.allowed);
+    const hasSide = this.mode === 'replay' || (this.compact && isHostedExercise && isTouched());
     this.hasColumns = hasSide && width >= (this.compact ? WIDTHS.compactColumns : WIDTHS.columns);
     const geometry = this.#geometryFor(width);
     if (geometry.size.join() === this.geometry.size.join()) return;

@@ -29,7 +29,7 @@ export const words: TimersText = {
       ask: 'ลองทำให้ timer หาย: จะให้ worker ล่มตอนไหน?',
       harmless: ({ hadClaimed }) => (hadClaimed ? crashPoint.late : crashPoint.early),
     },
-    failure: () => 'Worker ล่มหลังจอง timer ไว้ แต่ยังไม่ทันได้ส่ง\nถึงจะ restart ก็ไม่มีใครหยิบมาส่งอีกเลย',
+    failure: () => 'Worker ล่มหลังจอง timer ไว้ แต่ยังส่งไม่ครบ\nถึงจะ restart ก็ไม่มีใครหยิบมาส่งอีกเลย',
     question: 'ทำอย่างไรให้ส่งครบ ไม่ว่าจะ crash ตอนไหน?',
     result: ({ lost }) => (lost > 0 ? 'ยังหาย' : 'ไม่หาย'),
     options: {
