@@ -18,7 +18,10 @@ export interface CaseWords {
 const cases: Record<CaseName, CaseWords & { title: string }> = {
   known_effect: {
     title: 'A payment timed out',
-    setup: ['The bank was down for two attempts, and did not answer the third.', 'It is up again, but takes no idempotency key. The redrive is approved.'],
+    setup: [
+      'The bank was down for two attempts, and did not answer the third.',
+      'It is up again, but takes no idempotency key. The redrive is approved.',
+    ],
     hold: 'The bank later confirms that the third call had gone through.',
     harm: 'Charged twice.',
     redrive: 'The third call had gone through; only its reply was lost.',
