@@ -6,11 +6,13 @@ import os
 import random
 import re
 from collections import Counter
+from datetime import UTC, datetime
 
 import pytest
 from disturbance import Disturbance, consume, end_visibility_timeouts, hide, in_dlq
 from sqs_gateway import gateway_to
 from test_guided import fail, folder_of, names
+from test_guided_accounts import pass_the_visibility_timeout
 from test_guided_claims import fail_again
 from test_guided_pass import APPROVE, NEXT_ROUND, with_patch
 
@@ -26,7 +28,8 @@ class Judge:
         self.sqs, self.planned = sqs, set(planned)
         self.delivered, self.sent_in_round = Counter(), 0
 
-    def check(self, status, output, is_guided):
+    def check(self, status, output, is_guided, may_be_hidden):
+        """`may_be_hidden`: a receive was not released, and SQS counts too many."""
         sqs, said = self.sqs, " ".join(output.split())
         delivered = consume(sqs, sqs.source)
         self.delivered.update(delivered)
@@ -40,7 +43,7 @@ class Judge:
         assert max(self.delivered.values(), default=1) == 1, output
         assert "The DLQ is empty" not in said or left == 0, output
         assert status != 0 or (left == 0 if is_guided else self.planned <= set(self.delivered)), output
-        assert status == 0 or left > 0, output
+        assert status == 0 or left > 0 or may_be_hidden, output
         assert all(it == left for it in stated(r"Still in the DLQ: (\d+)")), output
         assert all(it <= left for it in stated(r"(?:Still in the DLQ: at least|hidden until about \S+) (\d+)")), output
         assert all(it == self.sent_in_round for it in stated(r"(?:Exported: \d+\. Sent:|Sent) (\d+)[.;]")), output
@@ -129,7 +132,10 @@ def check_incident(shell, sqs, rng, count, is_guided, periods=None):
             else:
                 approve()
                 status, output = shell.start(sqs.options(port), *EXECUTE).wait()
-        judge.check(status, output, is_guided)
+        path = shell.ledger.with_suffix(".hidden")
+        until = json.loads(path.read_bytes())["until"] if path.exists() else None
+        is_unreleased = until is not None and datetime.fromisoformat(until) > datetime.now(UTC)
+        judge.check(status, output, is_guided, may_be_hidden=is_unreleased and disturbance.is_lagging)
         return status
 
     disturbance.sends_until_expiry = rng.choice([None, rng.randrange(len(planned))])
@@ -141,6 +147,7 @@ def check_incident(shell, sqs, rng, count, is_guided, periods=None):
         disturbance.sends_until_expiry = None
     disturbance.arrival_period = None
     end_visibility_timeouts(sqs)
+    pass_the_visibility_timeout(shell)
     assert any(run() == 0 for _ in range(3))
     assert set(planned) <= set(judge.delivered)
     return disturbance
