@@ -19,7 +19,8 @@ class Stocktake:
     """`remaining` are the messages that the read found and left. `unread` is how many more the broker counts."""
 
     def __init__(self, queue: Queue, plans: list[Plan], remaining: list[Message], unread: int) -> None:
-        self.queue, self.plans, self.remaining = queue, plans, remaining
+        self.queue, self.remaining = queue, remaining
+        self.settled = {plan: fates(plan, queue, live=()) for plan in plans}
         self.is_cut_short = queue.broker.is_cut_short
         # The exported messages that are neither sent nor found, by ID: until when each may be hidden, or else its name.
         self.hidden: dict[str | None, datetime] = {}
@@ -42,8 +43,7 @@ class Stocktake:
         # A FIFO message hides those behind it for as long as it stays.
         blocked = {message.fifo_group for message in self.remaining} - {None}
         absent: set[str | None] = {it.message_id for it in queue.ledger.attempts() if it.event == "sent"} - found
-        for plan in self.plans:
-            settled = fates(plan, queue, live=())
+        for plan, settled in self.settled.items():
             planned_at = datetime.fromtimestamp(plan.path.stat().st_mtime, UTC)
             missing = [it for it in plan.entries if it not in settled and it.message_id not in found]
             expired = past_retention(plan, missing, planned_at, sqs.retention_period)
@@ -97,7 +97,7 @@ class Stocktake:
         queue, identity = self.queue, Identity(self.queue.ledger, self.queue.broker)
         returned = {identity.parent(message) for message in self.remaining}
         latest: dict[str, datetime] = {}
-        for fate in (it for plan in self.plans for it in fates(plan, queue, live=()).values()):
+        for fate in (it for settled in self.settled.values() for it in settled.values()):
             if isinstance(fate, Attempt) and fate.destination and fate.event != "intent" and fate not in returned:
                 latest[fate.destination] = max(fate.at, latest.get(fate.destination, fate.at))
         ends = [at + time for name, at in latest.items() if (time := queue.broker.return_time(name))]
