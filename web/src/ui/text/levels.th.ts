@@ -61,7 +61,7 @@ export const words: LevelsText = {
     consume: 'ลากแถบเวลาที่ gate 5 ต่อจนข้อความหมดอายุ แล้วจึงกด “Consume”',
   },
   wrongReason: 'ไล่ดู gate ตามลำดับ ตัวไหนไม่ผ่านเป็นตัวแรก?',
-  wrongEvidence: 'หลักฐานยังไม่ตรง ส่วนเหตุผลถูกแล้ว ให้เลือกหลักฐานของทุก gate ที่ไม่ผ่าน',
+  wrongEvidence: 'หลักฐานยังไม่ตรง ส่วนเหตุผลถูกแล้ว ให้เลือกเฉพาะของ gate ที่ไม่ผ่านให้ครบ',
   earlierDraft: 'ร่างเดิมของคุณ:',
   rules: 'Gate ที่จะเปิด',
   counterexamples: 'Counterexample',
