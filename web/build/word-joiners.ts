@@ -20,7 +20,7 @@ const COMPOUNDS = [
 export const joinWords = (text: string): string =>
   COMPOUNDS.reduce((joined, word) => joined.replaceAll(word.replaceAll('|', ''), word.replaceAll('|', '\u2060')), text);
 
-/** The tools, the teacher's pages the shared texts and the agent's version of them write users' notes and files, so they get none. */
+/** The tools, the teacher's pages, the shared texts and the agent's version of them write users' notes and files, so they get none. */
 export const isJoined = (file: string): boolean =>
   /\/web\/src\/(labs|exercises|site)\/.*\.th\.(ts|json)$|\/check-handler\.th\.json$/.test(file) &&
   !/\/(csv-columns|scorm|lifecycle\/agent)\/|\/brief\./.test(file);
