@@ -1,7 +1,7 @@
 // The learner's next step: the question, which is never answered for them, and the forward button between redrives.
 import type { Group } from '../../core/types/incident.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
-import { type DrillContext, isFullDrill, keyHours, needsDatabase, redrivenGroups, type Tab } from './context.ts';
+import { type DrillContext, hasTimedOut, isFullDrill, keyHours, needsDatabase, redrivenGroups, type Tab } from './context.ts';
 import { hasUntestedFix, redriveOffer } from './redrive-offer.ts';
 
 /** What the task needs next: a press of the forward button, or an answer. */
@@ -46,7 +46,6 @@ export function nextStep(context: DrillContext): NextStep {
   const ask = (due: string): NextStep => ({ instead: due });
   // The provider's report is about the calls that timed out, and the deploys are about the exceptions, whichever group was open.
   const show = (source: Tab) => {
-    const hasTimedOut = ({ error }: Group) => error.includes('Timeout');
     const isAbout = (group: Group) => (source === 'provider' ? hasTimedOut(group) : source === 'deploys' && !hasTimedOut(group));
     const groups = screen.groups.filter(isAbout).map(({ key }) => key);
     if (groups.length > 0 && !groups.some((key) => query.groups.includes(key))) look({ groups: groups.slice(0, 1), position: 0 });

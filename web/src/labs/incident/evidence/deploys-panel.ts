@@ -1,6 +1,7 @@
 // The deploy list, with the controls to roll back, undo a rollback or deploy a fix.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Deploy } from '../../../core/types/incident.ts';
+import { hasTimedOut } from '../context.ts';
 import { actionButton, logWords, offer, type PanelContext } from './parts.ts';
 
 function deployItem(context: PanelContext, deploy: Deploy, index: number): TemplateResult {
@@ -58,7 +59,7 @@ export function deploysPanel(context: PanelContext): TemplateResult {
   const { deploys, groups, counts, progress, first_exception_at, new_failures_per_minute: rate } = context.screen;
   const words = context.words.deploys;
   if (!deploys) return offer(context, words, 'deploys');
-  const errors = [...new Set(groups.map(({ error }) => error).filter((error) => !error.includes('Timeout')))];
+  const errors = [...new Set(groups.filter((group) => !hasTimedOut(group)).map(({ error }) => error))];
   return html`<p>
       ${first_exception_at ? words.firstException(first_exception_at, errors.length === 1 ? errors[0] : undefined) : nothing} <b class=${rate > 0 ? 'problem' : ''}>${words.newFailures(rate)}</b>
       ${counts.succeeded > 0 && !progress ? words.retried(counts.succeeded) : nothing}
