@@ -147,7 +147,9 @@ export function envelopesAt(run: LanesRun, position: number, geometry: Geometry)
     const belt = geometry.belts[row] as Area;
     const waiting = backlog(run, position, lane, belt);
     const [tail] = waiting;
-    return [arrivals(run, position, lane, belt).filter(({ x, size }) => !tail || x < tail.x - size * 0.8), waiting];
+    // At rest, an envelope on its way would make the backlog look longer than it is.
+    const arriving = tail && frame === run.last ? [] : arrivals(run, position, lane, belt);
+    return [arriving.filter(({ x, size }) => !tail || x < tail.x - size * 0.8), waiting];
   });
   const piles = run.boxes.map((box, at) =>
     Array.from({ length: pileSize(run, box, frame) }, (_, index) => ({
