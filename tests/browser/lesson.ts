@@ -5,9 +5,7 @@ const press = (lab: Locator, action: string): Promise<void> => lab.page().locato
 
 const answers: Record<string, (lab: Locator) => Promise<void>> = {
   'last-tick': async (lab) => {
-    await lab.getByRole('slider').fill('11');
-    await press(lab, 'redrive');
-    await lab.getByRole('slider').fill('12');
+    await press(lab, 'tick-11');
     await press(lab, 'consume');
   },
   'hold-note': async (lab) => {

@@ -84,18 +84,6 @@ test('the forward button leads through four steps, and the exercises count as so
   await expectSolved(page, lessonExercises.length);
 });
 
-test('the TTL exercise can be skipped, and stays unsolved', async ({ page }) => {
-  await page.setViewportSize(windows.phone);
-  await page.goto(`./${lessonPage('th')}#last-tick`);
-  await whole(page);
-  await page.locator('dlq-panel [data-action=skip]').press('Enter');
-  await expect(current(page)).toHaveId('two-holds');
-  await expect(current(page).getByRole('heading', { level: 2 })).toBeFocused();
-  await page.goto(`./${lessonPage('th')}#last-tick`);
-  await expect(page.locator('dlq-panel .due')).toBeVisible();
-  await expect(forward(page)).toHaveCount(0);
-});
-
 test('on a laptop, the story column opens a fold in place of the step, and leads back', async ({ page }) => {
   await page.setViewportSize(windows.laptop);
   await page.goto(`./${lessonPage('en')}#two-holds`);
@@ -127,8 +115,38 @@ test('a gate’s released anchor opens its row, with its reason code and its cas
   }
 });
 
-test('a redrive before the last valid tick is a mistake at once', async ({ page }) => {
+test('the TTL question reports a wrong tick at once, and is solved only after the last one', async ({ page }) => {
+  await page.setViewportSize(windows.phone);
   await page.goto(`./${lessonPage('en')}#last-tick`);
+  await whole(page);
+  const panel = page.locator('dlq-panel');
+  const state = current(page).locator('.state.current .name');
+  const age = current(page).locator('li.gate');
+  for (const [tick, verdict, reached] of [
+    [10, 'not yet the last tick', 'REDRIVEN'],
+    [12, 'already expired', 'HELD'],
+    [10, 'not yet the last tick', 'REDRIVEN'],
+  ] as const) {
+    await panel.locator(`[data-action=tick-${tick}]`).press('Enter');
+    await expect(panel.locator('.banner.held')).toContainText(verdict);
+    await expect(state).toHaveText(reached);
+    await expect(age).toContainText(`${tick} ticks old`);
+    await expect(age).toBeInViewport({ ratio: 1 });
+    await expect(panel.locator('.banner.good, [data-action=consume], [data-forward]')).toHaveCount(0);
+  }
+  expect(await faults(page)).toEqual([]);
+  await panel.locator('[data-action=tick-11]').press('Enter');
+  await expect(panel.locator('[data-action=consume]')).toBeFocused();
+  await expect(state).toHaveText('REDRIVEN');
+  expect(await page.evaluate(() => localStorage.getItem('dlq-lab-levels') ?? '')).not.toContain('last-tick');
+  await page.keyboard.press('Enter');
+  await expect(state).toHaveText('HELD');
+  await expect(panel.locator('.banner.good')).toContainText('Solved');
+  await expect(forward(page)).toBeFocused();
+});
+
+test('in Practice, a redrive before the last valid tick is a mistake at once', async ({ page }) => {
+  await page.goto('./levels.html?lang=en#last-tick');
   await whole(page);
   const panel = page.locator('dlq-panel');
   for (const tick of ['0', '10']) {

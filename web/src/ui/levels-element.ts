@@ -52,6 +52,8 @@ export interface Standing {
   isUntried?: boolean;
   /** What is said while it is judged. */
   judging?: string | undefined;
+  /** Whether the hints name controls that are not shown. */
+  hidesHints?: boolean;
   /** Whether the lab's own Reset returns to the start of the exercise, so that the frame needs none. */
   hasOwnReset?: boolean;
   /** Whether text that the learner typed could not be stored. */
@@ -254,7 +256,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
       ],
       play: lab.play && plain(lab.play),
       step: lab.step && plain(lab.step),
-      help: isPassed ? [] : this.#help(story, onward),
+      help: isPassed || standing.hidesHints ? [] : this.#help(story, onward),
       undo: lab.undo,
       reset: (standing.hasOwnReset ? lab.reset : undefined) ?? { run: () => this.again(present) },
       // A course platform's package has no page that a link could open.

@@ -22,6 +22,7 @@ import { counterexamples, ruleSwitches } from './rules-task.ts';
 import { styles } from './styles.ts';
 import { clockGrade, clockTask, noteTask } from './task.ts';
 import { tracePanel } from './trace.ts';
+import { ttlQuestion } from './ttl-question.ts';
 import { storageKey } from './manifest.json';
 
 @customElement('dlq-lab-levels')
@@ -98,11 +99,16 @@ export class LevelsLabElement extends LevelsElement<Level> {
     this.attempt = new Attempt(chosen, this.#engine, this.learner, (name, code) => this.pass(name, code));
   }
 
+  get #isQuestion(): boolean {
+    return this.isNested && this.attempt.name === 'last-tick';
+  }
+
   protected standing(chosen: NamedLevel): Standing {
     const { name, level } = chosen;
     const { note, draft, trace, isChecked } = this.attempt;
-    const grade = name === 'last-tick' ? clockGrade(this.attempt) : this.attempt.grade;
     const words = levelsTexts[this.language];
+    if (this.#isQuestion) return ttlQuestion({ attempt: this.attempt, lab: this.nestedDock.dock, text: this.text, words, open: this.#open });
+    const grade = name === 'last-tick' ? clockGrade(this.attempt) : this.attempt.grade;
     const outside = grade?.outside ?? 'not_replayed';
     const canCheck = level.kind === 'rules' || (note && draft.isComplete);
     const check = () => this.#try((attempt) => attempt.check());
@@ -145,11 +151,15 @@ export class LevelsLabElement extends LevelsElement<Level> {
     void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLElement>('.ask')?.focus());
   }
 
-  /** Plays a counterexample on the diagram. */
-  async #play(link: string): Promise<void> {
+  readonly #open = (link: string): void => {
     this.#try((attempt) => {
       attempt.begin = { link };
     });
+  };
+
+  /** Plays a counterexample on the diagram. */
+  async #play(link: string): Promise<void> {
+    this.#open(link);
     await this.updateComplete;
     const lab = this.renderRoot.querySelector<LifecycleLabElement>('dlq-lab-lifecycle');
     await lab?.updateComplete;
@@ -195,8 +205,9 @@ export class LevelsLabElement extends LevelsElement<Level> {
         .kept=${this.#kept}
         .compact=${this.compact}
         .hasPinnedDock=${this.learner !== undefined}
-        .allowed=${controlsOf(level)}
-        .goal=${goalState(level)}
+        .allowed=${this.#isQuestion ? [] : controlsOf(level)}
+        .goal=${this.#isQuestion ? undefined : goalState(level)}
+        .gate=${this.#isQuestion ? 'age' : undefined}
         @dlq-lab-step=${({ detail }: CustomEvent<Step>) => this.#onStep(detail)}
       >${slotted}</dlq-lab-lifecycle>`,
     )}`;

@@ -59,6 +59,8 @@ export class LifecycleLabElement extends LabShell {
   @property({ attribute: false }) allowed: readonly LabControl[] | undefined;
   /** The state that an exercise asks for. */
   @property({ attribute: false }) goal: StateName | undefined;
+  /** The only gate that an exercise lists below the narrow picture. */
+  @property({ attribute: false }) gate: Gate | undefined;
   /** `replay` has Play and Step in place of the actions, and the slot `side` in place of the gates. */
   @property({ attribute: false }) mode: 'operate' | 'replay' = 'operate';
   /** The forward button of a replay, from the lab around it. */
@@ -375,7 +377,7 @@ export class LifecycleLabElement extends LabShell {
 
   #renderMode(context: LabContext): unknown {
     if (this.mode === 'replay') return replayMode(context, this.#replay, this.forward, this.verdict);
-    if (this.allowed) return exerciseMode(context);
+    if (this.allowed) return exerciseMode(context, this.gate);
     const { cases, language, picks } = this;
     const step = context.later((_, loaded) => cases?.step(loaded)) ?? firstStep(context);
     // Most actions leave the long list as it is.

@@ -121,9 +121,7 @@ export class LessonSteps {
       const header = stopWindow.hasColumn ? storyTitle(titleOf(step)) : undefined;
       const { dock } = step.exercise.layout.dock;
       const isSolved = this.#solved.has(step.section.id);
-      const skip = onward && !isSolved ? [{ ...onward, name: 'skip', label: words.skip }] : [];
-      const controls = { ...dock?.controls, actions: [...(dock?.controls?.actions ?? []), ...skip] };
-      setForward(onward, { ...dock, header, controls }, isSolved ? undefined : words.answer);
+      setForward(onward, { ...dock, header }, isSolved ? undefined : words.answer);
     } else {
       setForward(
         onward,

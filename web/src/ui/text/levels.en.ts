@@ -57,6 +57,16 @@ export const words = {
   completeEvidence: 'In the note, select the missing evidence. Then press Check.',
   checkNote: 'When you have selected all the missing evidence, press Check.',
   incomplete: 'The note is incomplete.',
+  ttl: {
+    setup: 'This message was created at tick 0. Its time to live (TTL) is 12 ticks.',
+    question: 'When is your last chance to redrive it?',
+    tick: (tick: number) => `Tick ${tick}`,
+    early: 'It passes, but it is not yet the last tick before 12.',
+    right: 'Gate 5 passes it: the age must be less than the TTL.',
+    late: 'At 12 it has already expired, so gate 5 refuses it.',
+    wait: 'Did the redrive buy it more time?',
+    waitAndConsume: 'Wait one tick, and consume it',
+  },
   clock: {
     redrive: 'First drag the slider at gate 5 to the last valid tick. Then press Redrive.',
     consume: 'Now drag the slider at gate 5 until the message expires. Then press Consume.',

@@ -56,6 +56,16 @@ export const words: LevelsText = {
   completeEvidence: 'ติ๊กหลักฐานที่ยังขาดในบันทึก แล้วกด “ตรวจ”',
   checkNote: 'เมื่อติ๊กหลักฐานที่ยังขาดครบแล้ว ให้กด “ตรวจ”',
   incomplete: 'บันทึกยังไม่ครบ:',
+  ttl: {
+    setup: 'ข้อความนี้มีอายุ (TTL) 12 หน่วยเวลา (tick) นับจาก 0',
+    question: 'จะ redrive ได้ช้าสุดเมื่อไร?',
+    tick: (tick) => `Tick ${tick}`,
+    early: 'ผ่าน แต่ยังมีเวลาเหลือก่อนครบ 12',
+    right: 'ผ่าน gate 5 เพราะอายุยังน้อยกว่า TTL',
+    late: 'พอครบ 12 ก็หมดอายุแล้ว',
+    wait: 'Redrive แล้ว ข้อความได้ต่ออายุไหม?',
+    waitAndConsume: 'รออีก 1 tick แล้วให้ consumer รับ',
+  },
   clock: {
     redrive: 'ลากแถบเวลาที่ gate 5 ไปยัง tick สุดท้ายที่ยังผ่านก่อน แล้วจึงกด “Redrive”',
     consume: 'ลากแถบเวลาที่ gate 5 ต่อจนข้อความหมดอายุ แล้วจึงกด “Consume”',

@@ -23,18 +23,19 @@ function actions(context: LabContext): LabAction[] {
 }
 
 /** In a host page, listed controls come before the picture, because the exercise would look complete without them. */
-function gates(context: LabContext): { first?: unknown; side: unknown } {
+function gates(context: LabContext, only: Gate | undefined): { first?: unknown; side: unknown } {
   const { screen, allowed, isOnSite, hasColumns, hasControlsInPicture } = context;
   if (!reachesGates(allowed)) return { side: undefined };
+  if (only && context.isNarrow) return { side: gateList(context, undefined, (gate) => gate === only) };
   const isControl = (gate: Gate): boolean => hasControl(gate, context);
   if (isOnSite || hasColumns || hasControlsInPicture || !screen.view.redrive_gates.some(({ gate }) => isControl(gate)))
     return { side: gateList(context) };
   return { first: gateList(context, undefined, isControl), side: gateList(context, undefined, (gate) => !isControl(gate)) };
 }
 
-export const exerciseMode = (context: LabContext): TemplateResult =>
+export const exerciseMode = (context: LabContext, gate?: Gate): TemplateResult =>
   board(context, {
     controls: context.allowed?.length ? { actions: actions(context), ...standardControls(context) } : undefined,
-    ...gates(context),
+    ...gates(context, gate),
     hasToolbar: true,
   });
