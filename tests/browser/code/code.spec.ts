@@ -92,6 +92,7 @@ test('the agent labs lead to the tool exercise, whose runs show the rewording an
   }
   await check(page, 'failed');
   await expect(page.locator('.wording')).toContainText(['Arrived broken', 'Item was damaged']);
+  await expect(page.locator('[data-actor=broker]')).toHaveText('Agent');
   await expect(page.locator('.run-cause')).toContainText('The model reworded reason');
   await write(page, solutionOf('ack-order'));
   await check(page, 'failed');

@@ -109,6 +109,8 @@ test('the clocks show the skew, and the lost update stays beside its fix, all in
   await expect(told(page)).toContainText(words.lost('฿20', false));
   await expect(page).toHaveURL(/#2\.clocks\..*o1-2~w1~a1$/);
   await expect(scene.locator('.reading')).toHaveText(['12:00:11.5 in sync', '12:00:10.5 1 s behind']);
+  const seconds = await scene.locator('.clock-hand').evaluateAll((hands) => hands.map((it) => Number.parseFloat(it.style.rotate) * 60));
+  expect(seconds).toEqual([expect.closeTo(11.5), expect.closeTo(10.5)]);
   await expect(scene.locator('.seq-arrow .seq-label')).toHaveText(['฿10 timestamp 12:00:11.0', '฿20 timestamp 12:00:10.5']);
   await expect(beside(page, 'newest-timestamp-wins')).toContainText(words.fates.newest_lost);
   await expect(beside(page, 'version-compare-and-set')).toContainText(words.fates.current);

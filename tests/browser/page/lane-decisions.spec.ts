@@ -44,13 +44,13 @@ test('each fix of the hot partition has the wait and the order that its sentence
     failure: {
       figure: '287 s',
       says: '5,574 payments wait',
-      more: shows(page, 'Merchant A: 5,574 waiting', { '.consumer': 8, '.strained': 1 }),
+      more: shows(page, 'Hot partition: 5,574 waiting', { '.consumer': 8, '.strained': 1 }),
     },
     double: {
       figure: '267 s',
       says: 'still has one consumer',
       result: '267 s',
-      more: shows(page, 'Merchant A: 4,912 waiting', { '.consumer': 16, '.strained': 1 }),
+      more: shows(page, 'Hot partition: 4,912 waiting', { '.consumer': 16, '.strained': 1 }),
     },
     shared: {
       figure: '234 Wait 1 s',

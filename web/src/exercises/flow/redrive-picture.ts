@@ -94,6 +94,10 @@ export const redrivePictureStyles = css`
     inset-block: 0;
     border-inline-start: 2px solid var(--ink);
   }
+  .redrive .cut {
+    top: 0;
+    margin-inline-start: var(--space-1);
+  }
   .redrive .harm {
     padding-inline: 0.35rem;
     color: var(--held-ink);
@@ -137,13 +141,14 @@ export function redrivePicture(
   const old = (index: number) => (index * interval < deadline ? 'old' : 'late');
   const sent = ({ live, late, redriven }: Bar, index: number) => {
     if (index >= position) return html`<span class="ahead">${part('live', live / full)}</span>`;
-    const red = Math.min(late, live);
-    return html`<span>${part('late', red / full)}${part('live', (live - red) / full)}${part(old(index), redriven / full)}</span>`;
+    return html`<span>${part('late', late / full)}${part('live', (live - late) / full)}${part(old(index), redriven / full)}</span>`;
   };
   const left = ({ inDlq }: Bar, index: number) =>
     index > position
       ? html`<span class="ahead">${part('old', (bars[position]?.inDlq ?? 0) / run.backlog)}</span>`
       : html`<span>${part(old(index), inDlq / run.backlog)}</span>`;
+  const totals = bars.slice(0, position).map(({ live, redriven }) => live + redriven);
+  const cutUntil = (totals.findLastIndex((total) => total > full) + 1) * interval;
   const lateUntil = (bars.findLastIndex(({ late }) => late > 0) + 1) * interval;
   return html`<figure ${keepInView()}>
     <p class="legend">
@@ -154,6 +159,7 @@ export function redrivePicture(
     <div class="plot sent">
       <div class="bars">${bars.map(sent)}</div>
       <span class="capacity" .style="bottom: ${percent(1 / HEADROOM)}">${words.capacity(count(capacity))}</span>
+      ${cutUntil > 0 ? html`<b class="cut" .style="left: ${across(cutUntil)}">↑ ${words.cut(count(Math.max(...totals)), time(interval))}</b>` : nothing}
       ${lateLive > 0 && position * interval >= lateUntil ? html`<b class="harm" .style="left: min(${across(lateUntil)}, 25%); bottom: 36%">↙ ${words.lateLive(count(lateLive), time(run.liveLimit))}</b>` : nothing}
     </div>
     <p><b>${words.inDlq(count(run.backlog))}</b></p>

@@ -32,6 +32,16 @@ const INTERVAL = 30_000;
 
 const EVENTS_PER_CALL = 1_000_000;
 
+/** Arrival times are estimated for whole columns, so a bar can get more late orders than it has. The excess is its neighbour's. */
+function moveExcess(bars: Bar[]): void {
+  let excess = 0;
+  for (const bar of [...bars.toReversed(), ...bars]) {
+    const late = bar.late + excess;
+    bar.late = Math.min(late, bar.live);
+    excess = late - bar.late;
+  }
+}
+
 function read(lab: FlowLab, deadline: number): RedriveRun {
   const { settings, worlds } = lab.view() as FlowView;
   const { totals, column: micros } = lab.figures(0) as FiguresView;
@@ -50,6 +60,7 @@ function read(lab: FlowLab, deadline: number): RedriveRun {
   for (const [index, count] of of('produced').entries()) add('live', index * column, count);
   // The core counts a late order when it finishes, and the picture shows it where it arrived.
   for (const [index, count] of of('late').entries()) add('late', (index + 0.5) * column - (ages[index] ?? 0), count);
+  moveExcess(bars);
   return {
     action: worlds[0]?.turns.at(-1),
     backlog,

@@ -1,6 +1,7 @@
 // A clock face with a second hand. A wedge spans the skew between that hand and the real time.
 import { css, html, type TemplateResult } from 'lit';
 import type { WriterView } from '../../core/types/clocks.ts';
+import { secondAt } from './wording.ts';
 
 export const clockFaceStyles = css`
   .clock-face {
@@ -27,21 +28,20 @@ export const clockFaceStyles = css`
   }
 `;
 
-/** One mark is one second, so that a skew of a few seconds is visible. */
-const TICKS_PER_TURN = 24;
+const turnAt = (tick: number): number => secondAt(tick) / 60;
 
 function rimAt(tick: number): string {
-  const angle = (2 * Math.PI * tick) / TICKS_PER_TURN;
+  const angle = 2 * Math.PI * turnAt(tick);
   return `${17 * Math.sin(angle)} ${-17 * Math.cos(angle)}`;
 }
 
 export function clockFace({ wall, offset }: WriterView): TemplateResult {
-  const arc = `${Number(Math.abs(offset) > TICKS_PER_TURN / 2)} ${Number(offset < 0)}`;
+  const arc = `${Number(Math.abs(turnAt(wall) - turnAt(wall - offset)) > 0.5)} ${Number(offset < 0)}`;
   return html`<svg class="clock-face" viewBox="-20 -20 40 40" aria-hidden="true">
     <circle r="18" />
     <path class="clock-skew" d="M0 0L${rimAt(wall)}A17 17 0 ${arc} ${rimAt(wall - offset)}z" />
     <circle class="clock-marks" r="14" pathLength="12" />
-    <path class="clock-hand" d="M0 3V-13" .style=${`rotate: ${wall / TICKS_PER_TURN}turn`} />
+    <path class="clock-hand" d="M0 3V-13" .style=${`rotate: ${turnAt(wall)}turn`} />
     <circle r="1.5" />
   </svg>`;
 }

@@ -16,7 +16,9 @@ const START_SECOND = 10;
 /** A duration in seconds; it may be negative. */
 export const secondsOf = (ticks: number): string => String(ticks / TICKS_PER_SECOND).replace('-', '−');
 
-export const timeOf = (tick: number): string => `12:00:${(START_SECOND + tick / TICKS_PER_SECOND).toFixed(1).padStart(4, '0')}`;
+export const secondAt = (tick: number): number => START_SECOND + tick / TICKS_PER_SECOND;
+
+export const timeOf = (tick: number): string => `12:00:${secondAt(tick).toFixed(1).padStart(4, '0')}`;
 
 export const skewWords = (offset: number, { off, seconds }: ClocksText): string =>
   offset === 0 ? off.right : (offset > 0 ? off.ahead : off.behind)(seconds(secondsOf(Math.abs(offset))));

@@ -85,13 +85,16 @@ function row(step: HandlerStep, isHarmful: boolean, words: CodeWords): SequenceS
   };
 }
 
+function actor(participant: Participant, steps: HandlerStep[], { handler }: CodeWords): { icon: CastName; name: string } {
+  if (typeof participant === 'number') return { icon: 'worker', name: handler.worker(participant + 1) };
+  // A broker would deliver the same body again. Only an agent rewords it.
+  if (participant === 'broker' && steps.some(({ reason }) => reason)) return { icon: 'agent', name: handler.agent };
+  return { icon: ICONS[participant], name: handler.services[participant] };
+}
+
 export function handlerSequence(steps: HandlerStep[], { words, language }: ResultContext, harmful: HandlerStep[] = []): unknown {
   const involved = new Set(steps.flatMap(participantsOf));
-  const actors = ORDER.filter((it) => involved.has(it)).map((it) => ({
-    id: String(it),
-    icon: typeof it === 'number' ? ('worker' as const) : ICONS[it],
-    name: typeof it === 'number' ? words.handler.worker(it + 1) : words.handler.services[it],
-  }));
+  const actors = ORDER.filter((it) => involved.has(it)).map((it) => ({ id: String(it), ...actor(it, steps, words) }));
   return playedSequence(
     steps,
     { title: words.steps, actors, rows: steps.map((step) => row(step, harmful.includes(step), words)) },

@@ -128,7 +128,7 @@ export const words = {
     ],
     agentTitle: 'The agent and the provider',
     agent: [
-      'Your application assigns `refundId` before it calls the model. Each retry or duplicate has a new `msg.id` and a reworded `reason`. Two different refunds can have the same amount and reason.',
+      'Your application assigns `refundId` before it calls the model. Here `broker` is the agent, which calls again until you acknowledge. Each retry or duplicate has a new `msg.id` and a reworded `reason`. Two different refunds can have the same amount and reason.',
       'A refund must carry a `reason` that the model wrote for it. If the provider knows the key with other arguments, it pays nothing and throws `IdempotencyError`, which needs no import. Keys never expire.',
       'No language model runs here: the wordings are fixed. The exercise checks this pattern, not an agent framework.',
     ],
@@ -228,6 +228,7 @@ export const words = {
     total: (subject: string, amount: string) => `Total for ${subject}: ${amount}`,
     worker: (number: number) => `Worker ${number}`,
     services: handler.services,
+    agent: 'Agent',
     violations: handler.violations,
     ackTimedOut: 'the ack timed out but took effect',
     noFault: handler.no_fault,

@@ -124,7 +124,7 @@ export const words: CodeWords = {
     ],
     agentTitle: 'Agent กับผู้ให้บริการ',
     agent: [
-      'แอปกำหนด `refundId` ก่อนเรียกโมเดล การ retry และข้อความซ้ำทุกครั้งจะได้ `msg.id` ใหม่ และ `reason` ที่เปลี่ยนถ้อยคำ การคืนเงินคนละรายการอาจมียอดและเหตุผลเหมือนกัน',
+      'แอปกำหนด `refundId` ก่อนเรียกโมเดล ในข้อนี้ `broker` คือ agent ซึ่งจะเรียกซ้ำจนกว่าจะได้รับ ack ส่วนการ retry และข้อความซ้ำทุกครั้งจะได้ `msg.id` ใหม่ และ `reason` ที่เปลี่ยนถ้อยคำ การคืนเงินคนละรายการอาจมียอดและเหตุผลเหมือนกัน',
       'การคืนเงินต้องส่ง `reason` ที่โมเดลเขียนให้รายการนั้น ถ้าใช้ key เดิมกับ argument ที่ต่างไป ผู้ให้บริการจะไม่จ่าย และ throw `IdempotencyError` (ใช้ได้โดยไม่ต้อง import) ในข้อนี้ key ไม่มีวันหมดอายุ',
       'ข้อนี้ไม่ได้รันโมเดลภาษาจริง แต่ใช้ถ้อยคำที่เตรียมไว้ และตรวจเฉพาะรูปแบบการเขียนนี้ ไม่ได้ตรวจ agent framework ใด',
     ],
@@ -219,6 +219,7 @@ export const words: CodeWords = {
     total: (subject, amount) => `ยอดของ ${subject}: ${amount}`,
     worker: (number) => `Worker ${number}`,
     services: handler.services,
+    agent: 'Agent',
     violations: handler.violations,
     ackTimedOut: 'การ ack เกิด timeout แต่ broker ลบข้อความไปแล้ว',
     noFault: handler.no_fault,

@@ -51,7 +51,7 @@ export const words = {
         why: () => 'a claim that expires, so the poll takes the row back. A job can now run twice: try “After sending”.',
       },
       standby: {
-        label: 'Add a standby worker to claim timers',
+        label: 'Run the same poll on a standby',
         verdict: 'No help.',
         why: ({ lost }) => `With a crash right after the claim, ${lost} timers stay CLAIMED: the standby also polls only for PENDING rows.`,
       },

@@ -39,7 +39,7 @@ export const words: TimersText = {
         why: () => 'พอหมดอายุ worker จะหยิบแถวนั้นมาทำใหม่\nแต่งานอาจรันสองรอบ ลองกด “หลังส่ง” ดู',
       },
       standby: {
-        label: 'เพิ่ม worker สำรองมาช่วย claim timer',
+        label: 'เพิ่ม worker สำรองที่ poll แบบเดิม',
         verdict: 'ไม่ช่วย:',
         why: ({ lost }) => `ถ้าล่มทันทีหลังจอง ทั้ง ${lost} ตัวจะค้างเป็น CLAIMED เพราะตัวสำรองก็ poll เฉพาะแถว PENDING`,
       },

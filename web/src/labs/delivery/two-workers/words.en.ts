@@ -50,7 +50,7 @@ export const words = {
   completeFix: 'The complete fix adds a transaction:',
   takeaway: {
     summary:
-      'A duplicate needs no crash: a slow worker is enough. A SELECT takes no lock, so two workers can both pass a check; let the database decide with a unique constraint.',
+      'A duplicate needs no crash: a slow worker is enough. A plain SELECT locks no row, so two workers can both pass a check; let the database decide with a unique constraint.',
     more: 'Inside a transaction, the second INSERT waits for the first to commit, and then inserts nothing. A longer visibility timeout only makes the race rarer.',
   },
   diagram: 'Interleaving',

@@ -39,7 +39,7 @@ export const words: WorkersText = {
   completeFix: 'วิธีแก้ที่ครบต้องมี transaction ด้วย:',
   takeaway: {
     summary:
-      'ข้อความซ้ำเกิดได้แม้ไม่มี crash แค่ worker ช้าก็พอ\nคำสั่ง SELECT ไม่ถือ lock ทำให้ worker 2 ตัวตรวจผ่านพร้อมกันได้\nเราควรให้ฐานข้อมูลตัดสินด้วย unique constraint',
+      'ข้อความซ้ำเกิดได้แม้ไม่มี crash แค่ worker ช้าก็พอ\nคำสั่ง SELECT ธรรมดาไม่ได้ lock แถว ทำให้ worker 2 ตัวตรวจผ่านพร้อมกันได้\nเราควรให้ฐานข้อมูลตัดสินด้วย unique constraint',
     more: 'เมื่ออยู่ใน transaction คำสั่ง INSERT ตัวที่สองจะรอให้ตัวแรก commit แล้วไม่เพิ่มแถว ส่วนการยืด visibility timeout แค่ทำให้ race เกิดน้อยลง',
   },
   systems: { database: 'ฐานข้อมูล', bank: 'ผู้ให้บริการ', queue: 'DLQ', customer: 'ลูกค้า' },

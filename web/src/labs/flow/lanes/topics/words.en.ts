@@ -29,7 +29,7 @@ const poison: DecisionWords<PoisonFacts> & Record<'button' | 'headline', string>
     skip: {
       label: 'Log the error, and take the next one',
       verdict: 'Orders are lost.',
-      why: ({ lostValid }) => `Nothing is blocked, but ${count(lostValid)} valid orders that only needed a retry are gone too.`,
+      why: ({ lostValid }) => `Nothing is blocked, but ${count(lostValid)} valid orders that only needed a retry are never processed.`,
     },
     park: {
       label: 'Retry it from another queue',
