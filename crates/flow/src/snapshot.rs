@@ -2,7 +2,7 @@
 
 use crate::log::Partition;
 use crate::mechanism::OffsetFrame;
-use crate::message::{Census, Message};
+use crate::message::{Census, Message, State};
 use crate::scene::{CODE_TTL, NOTIFICATION_TTL};
 use crate::simulation::Simulation;
 use crate::world::{Kind, MILLI};
@@ -180,6 +180,9 @@ pub struct Snapshot {
     /// Messages that the second consumer can never read, out of those produced before it joined.
     #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
     pub past_missed: u64,
+    /// Poison messages in the delay queue.
+    #[cfg_attr(feature = "types", ts(as = "Option<usize>", optional))]
+    delayed_poison: usize,
 }
 
 impl Snapshot {
@@ -216,8 +219,16 @@ impl Snapshot {
             offsets: OffsetFrame::of(run),
             past_read: totals.past_read,
             past_missed: totals.past.saturating_sub(totals.past_read + past_unread(run)),
+            delayed_poison: delayed_poison(run),
         }
     }
+}
+
+fn delayed_poison(run: &Simulation) -> usize {
+    if run.messages.census.delayed == 0 {
+        return 0;
+    }
+    run.messages.alive().filter(|(_, it)| it.is_poison && it.state == State::Delayed).count()
 }
 
 /// Counts the retained messages from before the second consumer joined that it has yet to read.

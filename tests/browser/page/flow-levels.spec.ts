@@ -248,7 +248,7 @@ test('after a redrive of all at once, each release of the slider runs that rate'
   await page.locator('[data-cause]').press('Enter');
   await expect(slider(page)).toBeFocused();
   await expectRun('All at once', '6,403', ['↙ 6,403 live orders took over 2 s'], [true, false]);
-  await expect(labResult(page)).toContainText('10,000 old orders at once. Behind them, 6,403 live orders are late.');
+  await expect(labResult(page)).toContainText('10,000 old orders at once. Behind them, 6,403 live orders were late.');
   await expect(page.locator('.sent .cut')).toHaveText(/^↑ 11,\d{3} in 30 s$/);
   // The queue is first in, first out, so no order is on time between two late ones.
   await expect(page.locator('.sent .bars > :has(.late):has(.live)')).toHaveCount(1);

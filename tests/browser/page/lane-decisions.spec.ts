@@ -34,7 +34,12 @@ test('each fix of the poison messages blocks or loses what its sentence says', a
       result: '127 lost',
       more: shows(page, /Lost 127\s+Valid 110\s*Malformed 17/, { '.jammed': 0, '.box': 2 }),
     },
-    park: { figure: '0', says: 'keeps 16 poison messages', more: shows(page, /Done 6,144.*DLQ 16/s, { '.jammed': 0, '.box': 3 }) },
+    park: {
+      figure: '0',
+      says: 'keeps 16 poison messages',
+      // The 17th malformed order is the one in the retry queue, so no valid envelope is set aside.
+      more: shows(page, /Done 6,144.*Retry queue 1.*DLQ 16/s, { '.jammed': 0, '.box': 3, '.envelopes .aside': 0 }),
+    },
   });
 });
 

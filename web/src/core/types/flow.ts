@@ -531,6 +531,8 @@ export type Snapshot = {
   past_read?: number;
   /** Messages that the second consumer can never read, out of those produced before it joined. */
   past_missed?: number;
+  /** Poison messages in the delay queue. */
+  delayed_poison?: number;
 };
 
 /** A summary of a latency distribution, in microseconds. */

@@ -20,7 +20,7 @@ export const words = {
     ask: 'Send them back to the queue.',
     button: 'Redrive all',
     before: 'Before the redrive',
-    failure: (backlog: string, late: string) => `You redrove ${backlog} old orders at once. Behind them, ${late} live orders are late.`,
+    failure: (backlog: string, late: string) => `You redrove ${backlog} old orders at once. Behind them, ${late} live orders were late.`,
     question: (deadline: string) => `Which rate empties the DLQ within ${deadline}, with no live order late?`,
     rate: 'Redrive rate',
     perSecond: (rate: string) => `${rate} a second`,

@@ -23,7 +23,7 @@ const crashPoint = {
   late: 'Every timer had already fired. The last row stays CLAIMED, but nothing is lost.',
   stuck: (count: number) => `No poll takes a CLAIMED row, so ${counted(count, 'timer')} will never fire.`,
   reclaimed: 'The lease expires, and the next poll claims what has not fired yet.',
-  rerun: 'The crash came before DONE, so the job ran twice. To make that harmless, a send needs an idempotency key, and a write needs a unique constraint.',
+  rerun: 'The crash came before DONE, so the job ran twice. To make that harmless, give a send an idempotency key, and a write a unique constraint.',
 };
 
 export const words = {

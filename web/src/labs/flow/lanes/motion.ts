@@ -48,9 +48,10 @@ function stampIn(run: LanesRun, box: Box, frame: Frame, index: number): Stamp {
   for (const kind of KINDS) {
     const isStale = box === 'expired' || (box === 'done' && rest < frame.done_stale[kind]);
     rest -= kinds?.[kind] ?? 0;
-    if (rest < 0) return { kind, tone: isStale ? 'stale' : undefined };
+    if (rest < 0) return { kind, tone: isStale ? 'stale' : box === 'lost' ? 'bad' : undefined };
   }
-  const isPoison = box === 'dead' ? run.isAboutPoison : (1 - scatter(index)) * countIn(box, frame) < (kinds?.poison ?? 0);
+  const poison = box === 'delayed' ? frame.delayed_poison : (kinds?.poison ?? 0);
+  const isPoison = box === 'dead' ? run.isAboutPoison : (1 - scatter(index)) * countIn(box, frame) < poison;
   return isPoison ? { kind: 'poison' } : { kind: 'other', tone: TONES[box] };
 }
 

@@ -219,6 +219,10 @@ const envelopes = css`
     fill: var(--coin);
     stroke: var(--coin-edge);
   }
+  .envelope.bad:is(.code, .ledger) {
+    fill: var(--paper);
+    stroke: var(--held);
+  }
   .envelope.stale {
     fill: var(--idle);
     stroke: var(--line-strong);

@@ -13,7 +13,7 @@ export const words = {
   waiting: (figure: unknown) => [figure, ' waiting'],
   attempts: (figure: unknown) => [figure, '×'],
   idle: (figure: unknown) => [figure, ' idle, with no partition'],
-  stale: (figure: unknown) => ['Grey: stale. Arrived too late: ', figure],
+  stale: (figure: unknown) => ['Grey: stale. Processed too late: ', figure],
   boxes: {
     done: '✓ Done',
     reordered: 'Out of order',

@@ -12,7 +12,7 @@ export const words: LanesText = {
   waiting: (figure) => ['รออยู่ ', figure],
   attempts: (figure) => [figure, ' ครั้ง'],
   idle: (figure) => ['ว่าง ', figure, ' ตัว เพราะไม่มี partition'],
-  stale: (figure) => ['สีเทา: หมดอายุ (ถึงช้าเกินไป ', figure, ' ข้อความ)'],
+  stale: (figure) => ['สีเทา: หมดอายุ (ประมวลผลช้าเกินไป ', figure, ' ข้อความ)'],
   boxes: {
     done: '✓ เสร็จ',
     reordered: 'ผิดลำดับ',
