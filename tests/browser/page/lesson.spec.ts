@@ -115,34 +115,29 @@ test('a gate’s released anchor opens its row, with its reason code and its cas
   }
 });
 
-test('the TTL question reports a wrong tick at once, and is solved only after the last one', async ({ page }) => {
+test('the TTL question plays each timestamp, and only the creation time solves it', async ({ page }) => {
   await page.setViewportSize(windows.phone);
   await page.goto(`./${lessonPage('en')}#last-tick`);
   await whole(page);
   const panel = page.locator('dlq-panel');
-  const state = current(page).locator('.state.current .name');
-  const age = current(page).locator('li.gate');
-  for (const [tick, verdict, reached] of [
-    [10, 'not yet the last tick', 'REDRIVEN'],
-    [12, 'already expired', 'HELD'],
-    [10, 'not yet the last tick', 'REDRIVEN'],
-  ] as const) {
-    await panel.locator(`[data-action=tick-${tick}]`).press('Enter');
-    await expect(panel.locator('.banner.held')).toContainText(verdict);
-    await expect(state).toHaveText(reached);
-    await expect(age).toContainText(`${tick} ticks old`);
-    await expect(age).toBeInViewport({ ratio: 1 });
-    await expect(panel.locator('.banner.good, [data-action=consume], [data-forward]')).toHaveCount(0);
-  }
-  expect(await faults(page)).toEqual([]);
-  await panel.locator('[data-action=tick-11]').press('Enter');
-  await expect(panel.locator('[data-action=consume]')).toBeFocused();
-  await expect(state).toHaveText('REDRIVEN');
+  const expectRun = async (state: string, age: string) => {
+    await expect(current(page).locator('.state.current .name')).toHaveText(state);
+    await expect(current(page).locator('li.gate .status')).toHaveText(new RegExp(`\\b${age} old, expires at 12$`));
+    await expect(current(page).locator('li.gate')).toBeInViewport({ ratio: 1 });
+  };
+  await expectRun('REDRIVEN', '11 ticks');
+  await panel.locator('[data-action=enqueued]').press('Enter');
+  await expectRun('SUCCEEDED', '1 tick');
+  await expect(current(page).locator('.diagram.harmed')).toBeVisible();
+  await expect(panel.locator('.banner.held')).toContainText('an expired message is processed');
+  await expect(panel.locator('.banner.good, [data-forward]')).toHaveCount(0);
   expect(await page.evaluate(() => localStorage.getItem('dlq-lab-levels') ?? '')).not.toContain('last-tick');
-  await page.keyboard.press('Enter');
-  await expect(state).toHaveText('HELD');
+  expect(await faults(page)).toEqual([]);
+  await panel.locator('[data-action=created]').press('Enter');
+  await expectRun('HELD', '12 ticks');
   await expect(panel.locator('.banner.good')).toContainText('Solved');
   await expect(forward(page)).toBeFocused();
+  expect(await page.evaluate(() => localStorage.getItem('dlq-lab-levels'))).toContain('dlq1.last-tick.1.n11~d~t~k');
 });
 
 test('in Practice, a redrive before the last valid tick is a mistake at once', async ({ page }) => {

@@ -22,7 +22,7 @@ import { counterexamples, ruleSwitches } from './rules-task.ts';
 import { styles } from './styles.ts';
 import { clockGrade, clockTask, noteTask } from './task.ts';
 import { tracePanel } from './trace.ts';
-import { ttlQuestion } from './ttl-question.ts';
+import { questionStart, resetsAge, ttlQuestion } from './ttl-question.ts';
 import { storageKey } from './manifest.json';
 
 @customElement('dlq-lab-levels')
@@ -97,6 +97,7 @@ export class LevelsLabElement extends LevelsElement<Level> {
   protected begin(chosen: NamedLevel): void {
     this.#kept = undefined;
     this.attempt = new Attempt(chosen, this.#engine, this.learner, (name, code) => this.pass(name, code));
+    if (this.#isQuestion) this.attempt.begin = { link: questionStart(this.attempt) };
   }
 
   get #isQuestion(): boolean {
@@ -168,6 +169,8 @@ export class LevelsLabElement extends LevelsElement<Level> {
   }
 
   #onStep(step: Step): void {
+    // The core would grade these steps by the course's rules, which they were not played by.
+    if (this.#isQuestion && resetsAge(step.link)) return;
     this.#try((attempt) => attempt.hear(step));
     if (step.answer === 'restarted' && this.attempt.level.kind === 'rules') this.begin(this.attempt);
   }
@@ -207,7 +210,7 @@ export class LevelsLabElement extends LevelsElement<Level> {
         .hasPinnedDock=${this.learner !== undefined}
         .allowed=${this.#isQuestion ? [] : controlsOf(level)}
         .goal=${this.#isQuestion ? undefined : goalState(level)}
-        .gate=${this.#isQuestion ? 'age' : undefined}
+        .question=${this.#isQuestion ? { gate: 'age', isHarm: resetsAge(begin.link) } : undefined}
         @dlq-lab-step=${({ detail }: CustomEvent<Step>) => this.#onStep(detail)}
       >${slotted}</dlq-lab-lifecycle>`,
     )}`;

@@ -1,15 +1,20 @@
-// The TTL exercise as the lesson asks it: one question and one press, whose steps play in the picture.
-import { fieldOf } from '../../core/links.ts';
-import { withSteps } from '../../labs/lifecycle/scenario/link.ts';
+// The TTL exercise as the lesson asks it: one question, whose options play in the picture.
+import { fieldOf, withFields } from '../../core/links.ts';
+import { course, written } from '../../labs/model-checker/rules.ts';
 import type { Announcement } from '../../ui/answer.ts';
-import type { LabAction } from '../../ui/control-bar.ts';
 import type { Dock } from '../../ui/dock.ts';
 import type { Standing } from '../../ui/levels-element.ts';
 import type { Text } from '../../ui/text/en.ts';
 import type { LevelsText } from '../../ui/text/levels.ts';
 import type { Attempt } from './attempt.ts';
 
-const TICKS = [10, 11, 12];
+const after = (link: string, steps: string): string => withFields(link, { steps: `${fieldOf(link, 'steps')}~${steps}` });
+
+/** The main lab's cases have taught the last valid tick, so the question starts after a redrive at it. */
+export const questionStart = ({ home }: Attempt): string => after(home, 'n11~d');
+
+/** Whether the link is a run of the wrong option, the only one that has rules of its own. */
+export const resetsAge = (link: string): boolean => Boolean(fieldOf(link, 'rules'));
 
 interface TtlContext {
   attempt: Attempt;
@@ -21,26 +26,18 @@ interface TtlContext {
 }
 
 export function ttlQuestion({ attempt, lab, text, words, open }: TtlContext): Standing {
-  const { grade, home, steps } = attempt;
-  const { setup, question, tick, early, right, late, wait, waitAndConsume } = words.ttl;
-  const play = (more: string[]) => () => open(withSteps(home, [fieldOf(home, 'steps'), ...more].join('~')));
-  const [isLastTick, , isRedriven] = grade?.goals ?? [];
-  const result = (): Announcement => {
-    if (steps.length === 0) return { code: '', tone: '', words: setup };
-    if (isLastTick) return { code: '', tone: 'good', words: right };
-    return { code: '', tone: 'held', verdict: words.wrongWay, words: isRedriven ? early : late };
-  };
-  const option = (at: number): LabAction => ({ name: `tick-${at}`, label: tick(at), isOption: true, run: play([`n${at}`, 'd']) });
-  const consume: LabAction = { name: 'consume', label: waitAndConsume, isPrimary: true, run: play([...steps, 't', 'k']) };
-  return {
-    grade,
-    goals: [],
-    refusal: words.notAllowed,
-    // The exercise's own feedback and hints name controls that the question does not have.
-    isUntried: true,
-    hidesHints: true,
-    due: isLastTick ? wait : question,
-    actions: grade?.passed ? [] : isLastTick ? [consume] : TICKS.map(option),
-    dock: { result: grade?.passed ? undefined : result(), count: lab?.count ?? 0, isPending: lab?.isPending, controls: undefined, text },
-  };
+  const { ttl } = words;
+  const created = after(questionStart(attempt), 't~k');
+  const enqueued = withFields(created, { rules: written({ ...course, variants: ['resets_age'] }) });
+  const standing = { goals: [], refusal: '', hidesHints: true };
+  const dock = { count: lab?.count ?? 0, isPending: lab?.isPending, controls: undefined, text };
+  if (attempt.grade?.passed) return { ...standing, grade: attempt.grade, dock: { ...dock, result: undefined } };
+  const result: Announcement = resetsAge(attempt.begin.link)
+    ? { code: '', tone: 'held', verdict: words.wrongWay, words: ttl.wrong }
+    : { code: '', tone: '', words: ttl.setup };
+  const actions = [
+    { name: 'enqueued', label: ttl.enqueued, isOption: true, run: () => open(enqueued) },
+    { name: 'created', label: ttl.created, isOption: true, run: () => open(created) },
+  ];
+  return { ...standing, grade: undefined, due: ttl.question, actions, dock: { ...dock, result } };
 }

@@ -61,7 +61,7 @@ export const words = {
   } as Record<string, string>,
   brief: {
     goals: ['Recover the work, and run nothing twice.', 'Decide from evidence only.'],
-    time: 'Time passes only when you act, so read at your own pace.',
+    time: 'Time passes only when you act, or while a redrive runs.',
     start: 'Open the DLQ',
   },
   stopped: 'No new failures',

@@ -18,7 +18,7 @@ import type { LabContext, Tools } from './context.ts';
 import { LifecycleEngine } from './lifecycle-client.ts';
 import { asksTimeout, optionsIn } from './link-options.ts';
 import { entryOf, FIRST_CASE, FORM, firstEntry, isCustom, modeEntries } from './menu.ts';
-import { exerciseMode, reachesGates } from './modes/exercise.ts';
+import { type ExerciseQuestion, exerciseMode, reachesGates } from './modes/exercise.ts';
 import { firstStep, mainMode } from './modes/main.ts';
 import { replayMode } from './modes/replay.ts';
 import type { DialogName, PanelName } from './panels.ts';
@@ -59,8 +59,8 @@ export class LifecycleLabElement extends LabShell {
   @property({ attribute: false }) allowed: readonly LabControl[] | undefined;
   /** The state that an exercise asks for. */
   @property({ attribute: false }) goal: StateName | undefined;
-  /** The only gate that an exercise lists below the narrow picture. */
-  @property({ attribute: false }) gate: Gate | undefined;
+  /** What an exercise that asks a question adds to the picture. */
+  @property({ attribute: false }) question: ExerciseQuestion | undefined;
   /** `replay` has Play and Step in place of the actions, and the slot `side` in place of the gates. */
   @property({ attribute: false }) mode: 'operate' | 'replay' = 'operate';
   /** The forward button of a replay, from the lab around it. */
@@ -377,7 +377,7 @@ export class LifecycleLabElement extends LabShell {
 
   #renderMode(context: LabContext): unknown {
     if (this.mode === 'replay') return replayMode(context, this.#replay, this.forward, this.verdict);
-    if (this.allowed) return exerciseMode(context, this.gate);
+    if (this.allowed) return exerciseMode(context, this.question);
     const { cases, language, picks } = this;
     const step = context.later((_, loaded) => cases?.step(loaded)) ?? firstStep(context);
     // Most actions leave the long list as it is.

@@ -107,7 +107,7 @@ export const th: Text = {
       approval_required: 'ขอการอนุมัติจากผู้มีสิทธิ์ พร้อมเวลาและเหตุผล',
       unfixed: 'ยืนยันว่า consumer ที่รันอยู่รองรับ schema นี้ หรือ deploy โค้ดที่แก้',
       unknown_effect: 'ตรวจกับระบบปลายทางว่า operation ID นี้เกิดผลแล้วหรือยัง',
-      expired: 'ถามลูกค้าว่ายังต้องการรายการนี้ไหม',
+      expired: 'หมดอายุแล้ว ให้ถามลูกค้าว่ายังต้องการไหม',
       operation_id_changed: 'ตรวจว่าใครเปลี่ยน ID และข้อความนี้เป็นของงานใด',
       body_changed: 'ตรวจว่า body เปลี่ยนที่จุดใด และขอต้นฉบับจาก producer',
       replay_limit: 'ตรวจว่าการ redrive ครั้งก่อนได้ผลอย่างไร',

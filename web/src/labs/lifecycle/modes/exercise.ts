@@ -3,11 +3,15 @@ import type { TemplateResult } from 'lit';
 import type { Gate } from '../../../core/view.ts';
 import type { LabAction } from '../../../ui/control-bar.ts';
 import type { LabControl } from '../allowed.ts';
+import type { CaseStep } from '../case-step.ts';
 import type { LabContext } from '../context.ts';
 import { hasControl } from '../gate-inputs.ts';
 import { gateList } from '../gate-list.ts';
 import { firstMove, moveButtons } from '../move-buttons.ts';
 import { board, standardControls } from './board.ts';
+
+/** Below the narrow picture, only its gate is listed. */
+export type ExerciseQuestion = Pick<CaseStep, 'gate' | 'isHarm'>;
 
 /** An exercise that only receives never reaches the gates. */
 export const reachesGates = (allowed: readonly LabControl[] | undefined): boolean =>
@@ -33,9 +37,10 @@ function gates(context: LabContext, only: Gate | undefined): { first?: unknown; 
   return { first: gateList(context, undefined, isControl), side: gateList(context, undefined, (gate) => !isControl(gate)) };
 }
 
-export const exerciseMode = (context: LabContext, gate?: Gate): TemplateResult =>
+export const exerciseMode = (context: LabContext, step?: ExerciseQuestion): TemplateResult =>
   board(context, {
     controls: context.allowed?.length ? { actions: actions(context), ...standardControls(context) } : undefined,
-    ...gates(context, gate),
+    ...gates(context, step?.gate),
+    ...(step && { step }),
     hasToolbar: true,
   });
