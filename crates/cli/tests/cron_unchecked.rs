@@ -38,6 +38,9 @@ fn a_schedule_in_a_format_without_a_reader_is_named() {
     for file in [
         ("tasks.py", "app.add_periodic_task(60, poll.s())\n"),
         ("tasks.py", "@periodic_task(run_every=HOUR)\ndef poll(): pass\n"),
+        ("app.py", "scheduler.add_job(report, \"cron\", hour=25)\n"),
+        ("app.py", "@scheduler.scheduled_job('interval', minutes=5)\ndef poll(): pass\n"),
+        ("app.py", "scheduler.add_job(report, CronTrigger(hour=2))\n"),
         ("quartz.xml", "<cron-expression>0 0 2 1 1 ?</cron-expression>\n"),
         ("debian/shop.cron.daily", "#!/bin/sh\nbackup\n"),
         ("dag.py", "DAG('etl', schedule='@daily')\n"),
@@ -65,6 +68,12 @@ fn a_schedule_in_a_format_without_a_reader_is_named() {
     ] {
         assert_named(&project(&[CRONTAB, file]), file.0);
     }
+}
+
+#[test]
+fn a_schedule_in_a_large_code_file_is_named() {
+    let code = "let a = 1;\n".repeat(100_000) + "cron.schedule('0 2 * * *', backup);\n";
+    assert_named(&project(&[CRONTAB, ("jobs.js", &code)]), "jobs.js");
 }
 
 #[test]

@@ -42,6 +42,11 @@ pub(super) enum Kind {
     Unread,
 }
 
+fn is_code(name: &str) -> bool {
+    const EXTENSIONS: &str = "sh bash py rb php pl js ts go rs cs c m4";
+    name.rsplit_once('.').is_some_and(|(_, extension)| EXTENSIONS.split(' ').any(|it| it == extension))
+}
+
 pub(super) fn kind_of(path: &str) -> Option<Kind> {
     let mut parts = path.rsplit('/');
     let (name, directory) = (parts.next()?, parts.next().unwrap_or_default());
@@ -61,9 +66,7 @@ pub(super) fn kind_of(path: &str) -> Option<Kind> {
         }
         _ if name.starts_with("Jenkinsfile") => Some(Kind::Structured),
         "" | "txt" | "conf" | "tab" => Some(Kind::Text),
-        "sh" | "bash" | "py" | "rb" | "php" | "pl" | "js" | "ts" | "go" | "rs" | "cs" | "c" | "m4" => {
-            Some(Kind::Unread)
-        }
+        _ if is_code(name) => Some(Kind::Unread),
         _ if INERT_EXTENSIONS.split_whitespace().any(|it| it.eq_ignore_ascii_case(extension)) => None,
         _ if name.starts_with("crontab.") => Some(Kind::Text),
         _ => Some(Kind::Unread),
@@ -82,7 +85,9 @@ pub(super) fn load(
         FileKind::Symlink if kind == Kind::Schedule => return Ok(Content::Link),
         _ => return Ok(Content::Unrelated),
     }
-    match context.host.read(Some(name), if kind == Kind::Unread { MIB } else { MAX_FILE_BYTES }) {
+    // A large file of an unknown type is data.
+    let limit = if kind == Kind::Unread && !is_code(name) { MIB } else { MAX_FILE_BYTES };
+    match context.host.read(Some(name), limit) {
         Ok(bytes) => Ok(classify(name, kind, bytes, context)),
         Err(cause) if cause.kind() == ErrorKind::FileTooLarge && kind == Kind::Schedule => {
             Ok(Content::TooLarge { is_certain: true })

@@ -16,6 +16,11 @@ const SCHEDULERS: &[&[&str]] = &[
     &["celery", "crontab("],
     &["apscheduler", "add_job("],
     &["apscheduler", "scheduled_job("],
+    &["_job(", "\"cron\""],
+    &["_job(", "'cron'"],
+    &["_job(", "\"interval\""],
+    &["_job(", "'interval'"],
+    &["_job(", "Trigger("],
     &["import schedule", "schedule.every("],
     &["airflow", "DAG(", "schedule"],
     // Node.js
