@@ -96,7 +96,7 @@ pub(crate) fn check() -> Outcome {
     )
 }
 
-/// The files in tests/settings and tests/crontabs are the checkers' inputs, not code of this project.
+/// The files in tests/settings, tests/crontabs and tests/schedules are the checkers' inputs, not code of this project.
 fn is_linted(file: &str) -> bool {
     let is_input =
         ["tests/settings/", "tests/crontabs/", "tests/schedules/"].iter().any(|it| file.starts_with(it));
