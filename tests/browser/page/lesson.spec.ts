@@ -140,6 +140,14 @@ test('the TTL question plays each timestamp, and only the creation time solves i
   expect(await page.evaluate(() => localStorage.getItem('dlq-lab-levels'))).toContain('dlq1.last-tick.1.n11~d~t~k');
 });
 
+test('the TTL question can be skipped for the first drill, and stays unsolved', async ({ page }) => {
+  await page.goto(`./${lessonPage('th')}#last-tick`);
+  await whole(page);
+  await page.locator('dlq-panel [data-action=skip]').press('Enter');
+  await expect(page).toHaveURL(/incident\.html.*#first-incident-v2/);
+  expect(await page.evaluate(() => localStorage.getItem('dlq-lab-levels') ?? '')).not.toContain('last-tick');
+});
+
 test('in Practice, a redrive before the last valid tick is a mistake at once', async ({ page }) => {
   await page.goto('./levels.html?lang=en#last-tick');
   await whole(page);

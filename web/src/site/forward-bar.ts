@@ -28,6 +28,9 @@ export function setForward(action: LabAction | undefined, dock?: Partial<Dock>, 
   draw();
 }
 
+/** Undefined where no stop follows. */
+export const nextPageAction = (): LabAction | undefined => onward;
+
 export function setNextPage(next: NextPage | undefined): void {
   onward = next && { name: 'next-page', label: next.label, run: () => location.assign(next.href) };
   draw();

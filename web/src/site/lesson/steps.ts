@@ -1,9 +1,10 @@
 // Shows the lesson one step at a time, and leads the forward button, the picker and the address through the steps.
 import { exerciseOf } from '../../core/links.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
+import { helpIcons } from '../../ui/level.ts';
 import { LAYOUT_EVENT, type StopLayout } from '../../ui/stop-layout.ts';
 import { languageFor, texts } from '../../ui/text/language.ts';
-import { setForward } from '../forward-bar.ts';
+import { nextPageAction, setForward } from '../forward-bar.ts';
 import { stopWindow } from '../stop-window.ts';
 import { ExerciseLayout } from './exercise-layout.ts';
 import { storyOf, storyTitle } from './story.ts';
@@ -121,7 +122,9 @@ export class LessonSteps {
       const header = stopWindow.hasColumn ? storyTitle(titleOf(step)) : undefined;
       const { dock } = step.exercise.layout.dock;
       const isSolved = this.#solved.has(step.section.id);
-      setForward(onward, { ...dock, header }, isSolved ? undefined : words.answer);
+      const nextStop = next && !isSolved ? nextPageAction() : undefined;
+      const skip = nextStop && { help: [{ ...nextStop, name: 'skip', label: words.skip, icon: helpIcons.skip }] };
+      setForward(onward, { ...dock, header, controls: { ...dock?.controls, ...skip } }, isSolved ? undefined : words.answer);
     } else {
       setForward(
         onward,

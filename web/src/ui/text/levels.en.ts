@@ -58,10 +58,10 @@ export const words = {
   checkNote: 'When you have selected all the missing evidence, press Check.',
   incomplete: 'The note is incomplete.',
   ttl: {
-    setup: 'You redrove this message at tick 11, and it expires at 12. A real queue, such as SQS, has just given it a new enqueue time.',
-    question: 'Which time should its age count from?',
-    enqueued: 'The enqueue time',
-    created: 'Its creation time',
+    setup: 'Amazon SQS gives every redriven message a new enqueue time. This one is about to expire.',
+    question: 'Which time should your consumer check?',
+    enqueued: 'Enqueue time',
+    created: 'Creation time',
     wrong: 'Every check passes, because it looks one tick old. So an expired message is processed.',
   },
   clock: {
