@@ -5,7 +5,7 @@ import { lessonPage } from '../../../web/src/site/registry.ts';
 import { type Language, languages } from '../../../web/src/ui/text/language.ts';
 import { faults } from '../axe.ts';
 import { expectSolved, forward } from '../exercise.ts';
-import { expect, listen, speak, test, whole } from '../lab.ts';
+import { expect, Lab, listen, moving, speak, test, whole } from '../lab.ts';
 import { solveLessonExercise } from '../lesson.ts';
 import { windows } from '../stop-window.ts';
 import { briefTexts } from '../words.ts';
@@ -138,6 +138,27 @@ test('the TTL question plays each timestamp, and only the creation time solves i
   await expect(panel.locator('.banner.good')).toContainText('Solved');
   await expect(forward(page)).toBeFocused();
   expect(await page.evaluate(() => localStorage.getItem('dlq-lab-levels'))).toContain('dlq1.last-tick.1.n11~d~t~k');
+});
+
+test.describe('with motion', () => {
+  test.use(moving);
+
+  test('each verdict of the TTL question appears after its run', async ({ page }) => {
+    await page.goto(`./${lessonPage('en')}#last-tick`);
+    await whole(page);
+    const lab = new Lab(page, 'en');
+    await lab.holdTime();
+    for (const [option, tone] of [
+      ['enqueued', 'held'],
+      ['created', 'good'],
+    ]) {
+      const verdict = page.locator(`dlq-panel .banner.${tone}`);
+      await page.locator(`dlq-panel [data-action=${option}]`).press('Enter');
+      await expect(verdict).toHaveCSS('opacity', '0');
+      await lab.let(5_000);
+      await expect(verdict).toHaveCSS('opacity', '1');
+    }
+  });
 });
 
 test('the TTL question can be skipped for the first drill, and stays unsolved', async ({ page }) => {

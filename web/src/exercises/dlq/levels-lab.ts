@@ -108,7 +108,7 @@ export class LevelsLabElement extends LevelsElement<Level> {
     const { name, level } = chosen;
     const { note, draft, trace, isChecked } = this.attempt;
     const words = levelsTexts[this.language];
-    if (this.#isQuestion) return ttlQuestion({ attempt: this.attempt, lab: this.nestedDock.dock, text: this.text, words, open: this.#open });
+    if (this.#isQuestion) return ttlQuestion({ attempt: this.attempt, lab: this.nestedDock, text: this.text, words, consumeAt: this.#consumeAt });
     const grade = name === 'last-tick' ? clockGrade(this.attempt) : this.attempt.grade;
     const outside = grade?.outside ?? 'not_replayed';
     const canCheck = level.kind === 'rules' || (note && draft.isComplete);
@@ -152,18 +152,25 @@ export class LevelsLabElement extends LevelsElement<Level> {
     void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLElement>('.ask')?.focus());
   }
 
-  readonly #open = (link: string): void => {
+  async #open(link: string): Promise<LifecycleLabElement | null> {
     this.#try((attempt) => {
       attempt.begin = { link };
     });
+    await this.updateComplete;
+    const lab = this.renderRoot.querySelector<LifecycleLabElement>('dlq-lab-lifecycle');
+    await lab?.updateComplete;
+    return lab;
+  }
+
+  /** An opened link appears at once, so the last step is taken in the lab, which plays it. */
+  readonly #consumeAt = async (link: string): Promise<void> => {
+    await this.#open(link);
+    this.nestedDock.dock?.controls?.actions?.find(({ name }) => name === 'consume')?.run();
   };
 
   /** Plays a counterexample on the diagram. */
   async #play(link: string): Promise<void> {
-    this.#open(link);
-    await this.updateComplete;
-    const lab = this.renderRoot.querySelector<LifecycleLabElement>('dlq-lab-lifecycle');
-    await lab?.updateComplete;
+    const lab = await this.#open(link);
     lab?.play();
     this.renderRoot.querySelector('.switches')?.scrollIntoView({ block: 'nearest' });
   }
@@ -208,7 +215,7 @@ export class LevelsLabElement extends LevelsElement<Level> {
         .kept=${this.#kept}
         .compact=${this.compact}
         .hasPinnedDock=${this.learner !== undefined}
-        .allowed=${this.#isQuestion ? [] : controlsOf(level)}
+        .allowed=${this.#isQuestion ? (['consume'] as const) : controlsOf(level)}
         .goal=${this.#isQuestion ? undefined : goalState(level)}
         .question=${this.#isQuestion ? { gate: 'age', isHarm: resetsAge(begin.link) } : undefined}
         @dlq-lab-step=${({ detail }: CustomEvent<Step>) => this.#onStep(detail)}

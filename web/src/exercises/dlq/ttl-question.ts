@@ -2,7 +2,7 @@
 import { fieldOf, withFields } from '../../core/links.ts';
 import { course, written } from '../../labs/model-checker/rules.ts';
 import type { Announcement } from '../../ui/answer.ts';
-import type { Dock } from '../../ui/dock.ts';
+import type { Dock, DockSlot } from '../../ui/dock.ts';
 import type { Standing } from '../../ui/levels-element.ts';
 import type { Text } from '../../ui/text/en.ts';
 import type { LevelsText } from '../../ui/text/levels.ts';
@@ -19,25 +19,31 @@ export const resetsAge = (link: string): boolean => Boolean(fieldOf(link, 'rules
 interface TtlContext {
   attempt: Attempt;
   /** The dock of the lab inside, which knows whether the picture is still moving. */
-  lab: Dock | undefined;
+  lab: DockSlot;
   text: Text;
   words: LevelsText;
-  open(link: string): void;
+  consumeAt(link: string): void;
 }
 
-export function ttlQuestion({ attempt, lab, text, words, open }: TtlContext): Standing {
+export function ttlQuestion({ attempt, lab, text, words, consumeAt }: TtlContext): Standing {
   const { ttl } = words;
-  const created = after(questionStart(attempt), 't~k');
+  const created = after(questionStart(attempt), 't');
   const enqueued = withFields(created, { rules: written({ ...course, variants: ['resets_age'] }) });
   const standing = { goals: [], refusal: '', hidesHints: true };
-  const dock = { count: lab?.count ?? 0, isPending: lab?.isPending, controls: undefined, text };
-  if (attempt.grade?.passed) return { ...standing, grade: attempt.grade, dock: { ...dock, result: undefined } };
+  const dock = (result?: Announcement): Dock => ({
+    ...{ result, count: lab.dock?.count ?? 0, controls: undefined, text },
+    // The picture comes to rest without another update of the exercise.
+    get isPending() {
+      return lab.dock?.isPending;
+    },
+  });
+  if (attempt.grade?.passed) return { ...standing, grade: attempt.grade, dock: dock() };
   const result: Announcement = resetsAge(attempt.begin.link)
     ? { code: '', tone: 'held', verdict: words.wrongWay, words: ttl.wrong }
     : { code: '', tone: '', words: ttl.setup };
   const actions = [
-    { name: 'enqueued', label: ttl.enqueued, isOption: true, run: () => open(enqueued) },
-    { name: 'created', label: ttl.created, isOption: true, run: () => open(created) },
+    { name: 'enqueued', label: ttl.enqueued, isOption: true, run: () => consumeAt(enqueued) },
+    { name: 'created', label: ttl.created, isOption: true, run: () => consumeAt(created) },
   ];
-  return { ...standing, grade: undefined, due: ttl.question, actions, dock: { ...dock, result } };
+  return { ...standing, grade: undefined, due: ttl.question, actions, dock: dock(result) };
 }

@@ -36,7 +36,8 @@ export const words = {
     },
     moodle: {
       settings: 'Use SCORM 1.2 and one package per set. Keep “Grading method” at its default, “Highest grade”.',
-      evidence: 'Grading was run in Moodle 4.2. If a save is lost, the exit or the next launch in that browser sends it again; that was tested only in a model of Moodle.',
+      evidence:
+        'Grading was run in Moodle 4.2. If a save is lost, the exit or the next launch in that browser sends it again; that was tested only in a model of Moodle.',
     },
     openEdx: {
       settings:

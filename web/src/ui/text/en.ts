@@ -125,7 +125,7 @@ export const en = {
       approval_required: 'Get an approval from someone authorized, with the time and reason.',
       unfixed: 'Confirm that the running consumer supports this schema, or deploy a fix.',
       unknown_effect: 'Ask the downstream system whether this operation ID took effect.',
-      expired: 'It has expired: find out whether it is still wanted.',
+      expired: 'Find out whether the expired operation is still wanted.',
       operation_id_changed: 'Find out who changed the ID and which operation the message is for.',
       body_changed: 'Find out where the body changed, and get the producer’s original.',
       replay_limit: 'Find out what came of the previous redrive.',
