@@ -161,11 +161,13 @@ test.describe('with motion', () => {
   });
 });
 
-test('the TTL question can be skipped for the first drill, and stays unsolved', async ({ page }) => {
-  await page.goto(`./${lessonPage('th')}#last-tick`);
-  await whole(page);
-  await page.locator('dlq-panel [data-action=skip]').press('Enter');
-  await expect(page).toHaveURL(/incident\.html.*#first-incident-v2/);
+test('the middle steps can be skipped for the first drill, which solves nothing', async ({ page }) => {
+  for (const step of ['last-tick', 'two-holds']) {
+    await page.goto(`./${lessonPage('th')}#${step}`);
+    await whole(page);
+    await page.locator('dlq-panel [data-action=skip]').press('Enter');
+    await expect(page).toHaveURL(/incident\.html.*#first-incident-v2/);
+  }
   expect(await page.evaluate(() => localStorage.getItem('dlq-lab-levels') ?? '')).not.toContain('last-tick');
 });
 

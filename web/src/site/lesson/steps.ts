@@ -118,18 +118,16 @@ export class LessonSteps {
       current: step.section.id,
       open: (id) => this.#go(entries.findIndex((it) => it.id === id)),
     });
+    const isSolved = this.#solved.has(step.section.id);
+    const nextStop = this.#current > 0 && next && !isSolved && !this.#fold ? nextPageAction() : undefined;
+    const skip = nextStop && { help: [{ ...nextStop, name: 'skip', label: words.skip, icon: helpIcons.skip }] };
     if (step.exercise) {
       const header = stopWindow.hasColumn ? storyTitle(titleOf(step)) : undefined;
       const { dock } = step.exercise.layout.dock;
-      const isSolved = this.#solved.has(step.section.id);
-      const nextStop = next && !isSolved ? nextPageAction() : undefined;
-      const skip = nextStop && { help: [{ ...nextStop, name: 'skip', label: words.skip, icon: helpIcons.skip }] };
       setForward(onward, { ...dock, header, controls: { ...dock?.controls, ...skip } }, isSolved ? undefined : words.answer);
     } else {
-      setForward(
-        onward,
-        storyOf(step.section, titleOf(step), { all: this.#folds, shown: this.#fold, toggle: (fold) => this.#toggle(fold) }),
-      );
+      const story = storyOf(step.section, titleOf(step), { all: this.#folds, shown: this.#fold, toggle: (fold) => this.#toggle(fold) });
+      setForward(onward, { ...story, controls: skip });
     }
   }
 }
