@@ -138,7 +138,7 @@ test('forward leads to the deploys until the cause is fixed, and the hint and th
     .first()
     .click();
   await page.locator('#tab-logs').click();
-  await expect(page.locator('.token').first()).toContainText(/account=\w+ our/);
+  await expect(page.locator('.token').first()).toContainText(/account=\w+: our/);
 });
 
 test('the stop limit is shown until it is met, and a complaint pauses the redrive', async ({ page, opened }) => {

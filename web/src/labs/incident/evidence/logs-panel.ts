@@ -21,6 +21,6 @@ export function logsPanel(context: PanelContext): TemplateResult {
   return html`${pager(context, selection)}
     ${block(words.name, selection.log.map(logLine), 'log')}
     <p class="legend soft">${words.arrows}</p>
-    ${tokens.map(([token, meaning]) => html`<p class="legend token soft"><b class="mono" lang="en">${token}</b> ${meaning}</p>`)}
+    ${tokens.map(([token, meaning]) => html`<p class="legend token soft"><b class="mono" lang="en">${token}</b>: ${meaning}</p>`)}
     <p class="legend soft">${words.sameStep}</p>`;
 }
