@@ -161,8 +161,8 @@ test.describe('with motion', () => {
   });
 });
 
-test('the middle steps can be skipped for the first drill, which solves nothing', async ({ page }) => {
-  for (const step of ['last-tick', 'two-holds']) {
+test('the steps before the last can be skipped for the first drill, which solves nothing', async ({ page }) => {
+  for (const step of ['', 'last-tick', 'two-holds']) {
     await page.goto(`./${lessonPage('th')}#${step}`);
     await whole(page);
     await page.locator('dlq-panel [data-action=skip]').press('Enter');

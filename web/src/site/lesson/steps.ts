@@ -119,7 +119,7 @@ export class LessonSteps {
       open: (id) => this.#go(entries.findIndex((it) => it.id === id)),
     });
     const isSolved = this.#solved.has(step.section.id);
-    const nextStop = this.#current > 0 && next && !isSolved && !this.#fold ? nextPageAction() : undefined;
+    const nextStop = next && !isSolved && !this.#fold ? nextPageAction() : undefined;
     const skip = nextStop && { help: [{ ...nextStop, name: 'skip', label: words.skip, icon: helpIcons.skip }] };
     if (step.exercise) {
       const header = stopWindow.hasColumn ? storyTitle(titleOf(step)) : undefined;
