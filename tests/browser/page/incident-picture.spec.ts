@@ -56,6 +56,18 @@ for (const [language, window] of [
   });
 }
 
+test('in a low window, the redriven envelopes stay below the clock’s line', async ({ page, opened }) => {
+  await opened('2.incident.d~l~f~b~p~a0~m0-1~e0-0~r0-300-10-1..p.payments-v2-6');
+  for (const size of [windows.sideways, { width: 640, height: 400 }]) {
+    await page.setViewportSize(size);
+    const gap = async () => {
+      const [clock, flying] = await Promise.all(['.narrow .clock', '.in-flight'].map((part) => page.locator(part).boundingBox()));
+      return clock && flying && flying.y - clock.y - clock.height;
+    };
+    await expect.poll(gap).toBeGreaterThanOrEqual(0);
+  }
+});
+
 base('every message is in the lane whose evidence lists it, and the trips account for every change', async () => {
   for (const drill of drills) {
     const [steps, variant] = (await referenceLink(`${drill}-3`)).split('..p.') as [string, string];

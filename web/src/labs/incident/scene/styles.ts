@@ -164,6 +164,10 @@ const road = css`
     & :nth-child(odd) {
       rotate: -8deg;
     }
+    /* A low window has no room above the gates, where they would cover the clock's line. */
+    @container picture (height < 26rem) {
+      translate: 0 0.75rem;
+    }
   }
   /* The arrow on which new failures leave the consumer. */
   .failing:has(span) {
