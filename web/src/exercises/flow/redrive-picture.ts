@@ -22,6 +22,11 @@ export const redrivePictureStyles = css`
       --chart: clamp(6rem, 100dvh - 31.5rem, 16rem);
     }
   }
+  @container picture (height < 20rem) {
+    .redrive figure {
+      --chart: 4.75rem;
+    }
+  }
   /* In an auto-sized frame, the window's height is the lab's own. */
   .redrive:has(+ [slot='dock']) figure {
     --chart: clamp(6rem, 18cqi, 11rem);
@@ -97,6 +102,12 @@ export const redrivePictureStyles = css`
   .redrive .cut {
     top: 0;
     margin-inline-start: var(--space-1);
+    /* It would run into the capacity's label. */
+    @container (width < 350px) {
+      & span {
+        display: none;
+      }
+    }
   }
   .redrive .harm {
     padding-inline: 0.35rem;
@@ -159,7 +170,7 @@ export function redrivePicture(
     <div class="plot sent">
       <div class="bars">${bars.map(sent)}</div>
       <span class="capacity" .style="bottom: ${percent(1 / HEADROOM)}">${words.capacity(count(capacity))}</span>
-      ${cutUntil > 0 ? html`<b class="cut" .style="left: ${across(cutUntil)}">↑ ${words.cut(count(Math.max(...totals)), time(interval))}</b>` : nothing}
+      ${cutUntil > 0 ? html`<b class="cut" .style="left: ${across(cutUntil)}">↑ ${count(Math.max(...totals))} <span>${words.cut(time(interval))}</span></b>` : nothing}
       ${lateLive > 0 && position * interval >= lateUntil ? html`<b class="harm" .style="left: min(${across(lateUntil)}, 25%); bottom: 36%">↙ ${words.lateLive(count(lateLive), time(run.liveLimit))}</b>` : nothing}
     </div>
     <p><b>${words.inDlq(count(run.backlog))}</b></p>

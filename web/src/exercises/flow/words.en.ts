@@ -33,7 +33,7 @@ export const words = {
     old: 'redriven',
     capacity: (rate: string) => `Consumers handle ${rate} a second`,
     lateLive: (count: string, limit: string) => `${count} live orders took over ${limit}`,
-    cut: (count: string, time: string) => `${count} in ${time}`,
+    cut: (time: string) => `in ${time}`,
     inDlq: (backlog: string) => `Left in the DLQ, of ${backlog} old orders`,
     lateOld: (count: string) => `${count} missed the deadline`,
     start: 'Redrive starts',

@@ -32,7 +32,7 @@ export const words: FlowLevelsText = {
     old: 'ออเดอร์เก่า',
     capacity: (rate) => `consumer ทำได้วินาทีละ ${rate}`,
     lateLive: (count, limit) => `ออเดอร์ใหม่ ${count} รายการรอเกิน ${limit}`,
-    cut: (count, time) => `${count} รายการใน ${time}`,
+    cut: (time) => `รายการใน ${time}`,
     inDlq: (backlog) => `ออเดอร์เก่าที่ยังค้างใน DLQ จาก ${backlog} รายการ`,
     lateOld: (count) => `ส่งไม่ทันกำหนด ${count} รายการ`,
     start: 'เริ่ม redrive',
