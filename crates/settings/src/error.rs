@@ -29,8 +29,8 @@ pub struct Error {
     /// and examples.
     #[serde(skip)]
     pub hides_queue: bool,
-    /// Whether the file appears to declare a queue in a form that is not read, which makes a check incomplete. Always false for
-    /// tests and examples.
+    /// Whether the file could not be opened, or appears to declare a queue in a form that is not read. Either makes a check
+    /// incomplete. Always false for tests, and for examples that could be opened.
     #[serde(skip)]
     pub is_unread: bool,
 }
@@ -83,6 +83,8 @@ pub enum ErrorKind {
     AmqpSource,
     /// A file in a directory declares a queue, in a form that no reader takes.
     UnreadQueue,
+    /// A file or subdirectory in a directory could not be opened.
+    CannotRead,
 }
 
 impl ErrorKind {
@@ -110,6 +112,7 @@ impl ErrorKind {
         Self::CodeTooDeep,
         Self::AmqpSource,
         Self::UnreadQueue,
+        Self::CannotRead,
     ];
 
     /// The stable code.
@@ -137,6 +140,7 @@ impl ErrorKind {
             Self::CodeTooDeep => "code_too_deep",
             Self::AmqpSource => "amqp_source",
             Self::UnreadQueue => "unread_queue",
+            Self::CannotRead => "cannot_read",
         }
     }
 
@@ -190,6 +194,11 @@ impl Error {
     pub fn code(&self) -> &'static str {
         self.kind.code()
     }
+}
+
+/// The warning for a path that could not be opened.
+pub fn cannot_read(path: &str, is_test: bool) -> Error {
+    Error { is_unread: !is_test, ..Error::new(ErrorKind::CannotRead, path) }
 }
 
 impl fmt::Display for Error {

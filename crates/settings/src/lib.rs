@@ -101,3 +101,9 @@ pub use compat::{
     Report, Setting, Source, Turn, judge,
 };
 pub use fact::Answers;
+
+/// For the CLI. It is not released.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::error::cannot_read;
+}

@@ -11,6 +11,7 @@ mod parking;
 mod patches;
 mod pushed;
 mod spare;
+pub(crate) mod spelling;
 mod template;
 mod values;
 
@@ -22,6 +23,7 @@ pub(crate) use limits::Limit;
 pub(crate) use pushed::PERMISSION as DLQ_PERMISSION;
 pub(crate) use values::{is_stream, partial, redrive, sources};
 
+use crate::Text;
 use crate::edit::Group;
 use crate::fact::Fact;
 use crate::model::QueueModel;
@@ -67,6 +69,8 @@ pub(crate) struct Stack {
     pub(crate) deliveries: Vec<(String, Sender)>,
     /// Where a queue names the AWS managed KMS key, by the queue's name.
     pub(crate) managed_keys: BTreeMap<String, Span>,
+    /// The message and position of a misspelled setting, by its resource's name.
+    pub(crate) misspellings: BTreeMap<String, (Text, Span)>,
     pub(crate) inputs: Inputs,
 }
 
@@ -101,6 +105,8 @@ pub(crate) struct Details {
     pub(crate) managed_key: Option<(Span, Sender)>,
     /// Where the queue's redrive policy has a key that SQS rejects, or lacks its DLQ.
     pub(crate) rejected_policy: Option<Span>,
+    /// The message and position of a misspelled setting.
+    pub(crate) misspelling: Option<(Text, Span)>,
     /// Another deployment may give the queue or its DLQ other settings or instances.
     pub(crate) queue_varies: bool,
     /// Another deployment may give any of its consumers other settings or instances.
@@ -232,6 +238,7 @@ impl Stack {
             let mut model = case(queue, function, Some(mapping)).model();
             let function = function.map(|it| it.name.as_str());
             self.state_inputs(&mut model, function);
+            self.report_misspelling(&mut model, function);
             if self.inputs.has(&mapping.name) || function.is_some_and(|it| self.inputs.has(it)) {
                 with_varying_consumer.insert(model.queue.clone());
             }
@@ -259,6 +266,7 @@ impl Stack {
         }
         for model in &mut models[consumed..] {
             self.state_inputs(model, None);
+            self.report_misspelling(model, None);
         }
         for model in &mut models {
             model.aws.consumer_varies =

@@ -114,6 +114,7 @@ pub(crate) enum Constraint {
     OutOfRange,
     NotAllowed,
     RedrivePolicyKeys,
+    Misspelled,
 }
 
 const TIMEOUT_REASON: &str = "timeout_over_lease";
@@ -147,6 +148,10 @@ fn check(queue: &Queue) -> Vec<Violation> {
             Constraint::OutOfRange => {
                 let (limit, span) = queue.model.aws.out_of_range.unzip();
                 ("out_of_range", limit.map_or(RULE.message, out_of_range), span.flatten())
+            }
+            Constraint::Misspelled => {
+                let (message, span) = queue.model.aws.misspelling.unzip();
+                ("misspelled", message.unwrap_or(RULE.message), span)
             }
             Constraint::NotAllowed => ("not_allowed", NOT_ALLOWED, None),
             Constraint::RedrivePolicyKeys => {

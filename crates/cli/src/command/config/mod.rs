@@ -62,7 +62,11 @@ impl Check<'_> {
         } else {
             analyze(&inputs, options).map(|it| (it, Vec::new()))
         };
-        let (analysis, fixed) = result.map_err(|cause| self.error(&cause))?;
+        let (mut analysis, fixed) = result.map_err(|cause| {
+            self.print_problems(&project.unreadable);
+            self.error(&cause)
+        })?;
+        analysis.warnings.extend_from_slice(&project.unreadable);
         self.reject_unused_answers(&analysis)?;
         let fixed = fixes::distinct(fixed, context)?;
 
@@ -86,8 +90,7 @@ impl Check<'_> {
     }
 
     fn fails(&self, analysis: &Analysis) -> bool {
-        let is_incomplete = self.project.has_unreadable
-            || !analysis.is_complete()
+        let is_incomplete = !analysis.is_complete()
             || analysis.warnings.iter().any(|it| it.is_unread)
             || analysis.queues.iter().flat_map(|it| &it.questions).any(|it| it.missing.is_some());
         let threshold = options::fail_on(self.arguments);
@@ -154,16 +157,19 @@ impl Check<'_> {
             it.kind == ErrorKind::MissingInclude || self.project.discovered.contains(&it.file)
         });
         if !is_listed {
-            for problem in skipped.into_iter().chain(&analysis.warnings) {
-                let line =
-                    report::config::problem_line(problem, self.context.options.language, str::to_owned);
-                self.context.eprint(&(line + "\n"));
-            }
+            self.print_problems(skipped.into_iter().chain(&analysis.warnings));
         }
         for cause in &fatal {
             self.context.report(&self.error(cause));
         }
         !fatal.is_empty()
+    }
+
+    fn print_problems<'a>(&self, problems: impl IntoIterator<Item = &'a settings::Error>) {
+        for problem in problems {
+            let line = report::config::problem_line(problem, self.context.options.language, str::to_owned);
+            self.context.eprint(&(line + "\n"));
+        }
     }
 
     fn error(&self, cause: &settings::Error) -> Error {

@@ -35,8 +35,8 @@ pub(super) struct Project {
     pub(super) discovered: BTreeSet<String>,
     pub(super) working_directory: String,
     pub(super) has_directory: bool,
-    /// Whether something in a directory could not be opened.
-    pub(super) has_unreadable: bool,
+    /// A warning for each path in a directory that could not be opened.
+    pub(super) unreadable: Vec<settings::Error>,
     /// Absolute paths, so that overlapping arguments check each file once.
     seen: BTreeSet<String>,
     /// The absolute paths of the files that mention no queue, by name.
@@ -136,10 +136,7 @@ impl Project {
                 Ok(Entry::Skipped(key)) => {
                     context.notify(key, &[("path", &printable(name)), ("limit", &(MAX_FILE_SIZE / MIB))]);
                 }
-                Err(cause) => {
-                    self.has_unreadable |= !is_test;
-                    context.report(&Error::io("cannot_read", name, &cause));
-                }
+                Err(_) => self.unreadable.push(settings::internal::cannot_read(name, is_test)),
             }
             self.seen.insert(absolute);
         }

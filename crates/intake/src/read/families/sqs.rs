@@ -168,8 +168,8 @@ pub(super) fn read_common(item: &Item<'_>, wire: &Body, record: &mut Message, re
         let found = value.and_then(|it| it.found("StringValue"));
         // SNS gives each failed delivery an ID, so two copies of an operation have different ones.
         let is_sns =
-            record.system == System::SNS || (record.system == System::SQS && attributes.has("ErrorCode"));
-        if is_sns && name == "RequestID" {
+            || record.system == System::SNS || (record.system == System::SQS && attributes.has("ErrorCode"));
+        if name == "RequestID" && is_sns() {
             record.operation(found, FoundIn::Header, Some(Doubt::NamesOneJob));
         } else if let Some(found) = found {
             read_producer_header(record, name, found);

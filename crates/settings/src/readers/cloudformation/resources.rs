@@ -3,7 +3,7 @@
 use super::Origins;
 use crate::aws::{
     self, BATCH, Declaration, Function, Handler, Mapping, Queue, RETENTION, Sender, Stack, TIMEOUT,
-    VISIBILITY,
+    VISIBILITY, spelling,
 };
 use crate::edit::{Group, Syntax};
 use crate::fact::{Answers, Fact};
@@ -28,6 +28,10 @@ pub(crate) fn members(node: Option<&Node>) -> &[Member] {
 
 fn items(node: Option<&Node>) -> &[Node] {
     node.map_or(&[], Node::items)
+}
+
+fn keys(properties: &Node) -> impl Iterator<Item = (&str, Span)> {
+    properties.members().iter().map(|it| (it.name.as_str(), it.node.span))
 }
 
 /// The resource that a value refers to.
@@ -191,6 +195,7 @@ impl<'a> Template<'a> {
                     self.stack.letterboxes.push(name.clone());
                 }
                 self.note_inputs(&name, &properties);
+                self.stack.check_spelling(&name, keys(&properties), spelling::QUEUE_PROPERTIES);
                 self.stack.add_key(&name, properties.get("KmsMasterKeyId"));
                 let queue = queue(name, group.whole, &properties, self.context.answers);
                 self.stack.queues.push(Queue { group: Some(group), ..queue });
@@ -291,6 +296,7 @@ impl<'a> Template<'a> {
         const RESERVED: &str = "ReservedConcurrentExecutions";
         let (answers, get) = (self.context.answers, |name| property(properties, name));
         self.note_inputs(&name, properties);
+        self.stack.check_spelling(&name, keys(properties), spelling::FUNCTION_PROPERTIES);
         self.stack.managed_functions.extend(get("CapacityProviderConfig").map(|_| name.clone()));
         let code = properties.get("CodeUri").or(properties.get("Code"));
         // Without `CodeUri`, SAM deploys the template's directory. Code in S3 or in the template is in no file here.
@@ -334,6 +340,7 @@ impl<'a> Template<'a> {
             return;
         }
         self.note_inputs(&name, properties);
+        self.stack.check_spelling(&name, keys(properties), spelling::MAPPING_PROPERTIES);
         let (answers, get) = (self.context.answers, |name| property(properties, name));
         let concurrency = get("ScalingConfig").and_then(|it| property(&it, CONCURRENCY));
         let scaling = properties

@@ -77,6 +77,14 @@ impl Resource<'_> {
         guards.find(|guard| owner.guards.iter().all(|it| it.key != guard.key)).map(|it| it.name.as_str())
     }
 
+    /// The names of the arguments and nested blocks, as written. A module call has none, because a module names its own inputs.
+    pub(super) fn keys(&self) -> impl Iterator<Item = (&str, Span)> {
+        self.site.iter().filter(|it| it.block.kind == "resource").flat_map(|Site { block, .. }| {
+            let arguments = block.body.attributes.iter().map(|it| (it.name.as_str(), it.expression));
+            arguments.chain(block.body.blocks.iter().map(|it| (it.kind.as_str(), it.span)))
+        })
+    }
+
     pub(super) fn set(&mut self, name: &str, node: Node) {
         if let Value::Map(members) = &mut self.values.value {
             members.retain(|it| it.name != name);

@@ -5,7 +5,7 @@ use super::resource::{
 };
 use crate::aws::{
     self, BATCH, Declaration, Function, Mapping, Queue, RETENTION, Redrive, Sender, Stack, TIMEOUT,
-    VISIBILITY,
+    VISIBILITY, spelling,
 };
 use crate::edit::{Group, Syntax};
 use crate::expression::{MISSING, is_unknown};
@@ -257,11 +257,13 @@ impl<'a> Builder<'a> {
         }
         match resource.kind {
             QUEUE => {
+                self.stack.check_spelling(&resource.address, resource.keys(), spelling::QUEUE_ARGUMENTS);
                 self.origins.queues.insert(&resource.address, resource);
                 self.stack.queues.push(self.queue(resource));
                 self.stack.add_key(&resource.address, resource.values.get("kms_master_key_id"));
             }
             FUNCTION => {
+                self.stack.check_spelling(&resource.address, resource.keys(), spelling::FUNCTION_ARGUMENTS);
                 self.origins.functions.insert(&resource.address, resource);
                 self.stack.functions.push(self.function(resource));
                 let handler = resource.values.get("handler");
@@ -273,6 +275,7 @@ impl<'a> Builder<'a> {
             MAPPING => {
                 let Some(mapping) = self.mapping(resource) else { return };
                 self.note_inputs(&mapping.name, resource);
+                self.stack.check_spelling(&mapping.name, resource.keys(), spelling::MAPPING_ARGUMENTS);
                 self.origins
                     .mappings
                     .insert([&mapping.name, &mapping.queue, &mapping.function].map(String::clone), resource);
