@@ -12,7 +12,7 @@ fn main() {
     println!("cargo::rerun-if-changed=build.rs");
     // A vendored copy is inside another project's repository.
     let is_own = git(&["rev-parse", "--show-prefix"]).is_some_and(|prefix| prefix == "crates/cli/");
-    // The wasm build omits the commit, because each commit would otherwise rebuild every module.
+    // The npm command passes its commit at run time, because each commit would otherwise rebuild every module.
     let is_own = is_own && cfg!(feature = "terminal");
     let commit = git(&["rev-parse", "--short=8", "HEAD"]).filter(|_| is_own);
     // The reflog changes with every commit and checkout.
@@ -21,6 +21,5 @@ fn main() {
     for path in watched.filter(|path| is_own && Path::new(path).exists()) {
         println!("cargo::rerun-if-changed={path}");
     }
-    let suffix = commit.map(|commit| format!(" ({commit})")).unwrap_or_default();
-    println!("cargo::rustc-env=DLQ_LAB_VERSION={}{suffix}", env!("CARGO_PKG_VERSION"));
+    println!("cargo::rustc-env=DLQ_LAB_COMMIT={}", commit.unwrap_or_default());
 }

@@ -1,7 +1,7 @@
 //! Builds the release artifacts: the static site, the single-file bundles and the npm package.
 
 use crate::failure::{Failure, Outcome};
-use crate::process::{npm, npm_tool, run};
+use crate::process::{npm, npm_tool, output, program, run};
 use crate::stamp::Stamp;
 use crate::{changes, modules, root, say, suites, target};
 use std::path::{Path, PathBuf};
@@ -85,6 +85,12 @@ fn stamp_of_sources(name: &str) -> Outcome<Stamp> {
     Stamp::of_checkout(name, reads, &modules::built()?).map(with_environment)
 }
 
+/// The commit that the npm command's `--version` names. It is empty unless the source is a git checkout of this project.
+fn commit() -> String {
+    let head = || output(&mut program("git", &["rev-parse", "--short=8", "HEAD"]), "").ok();
+    root().join(".git").exists().then(head).flatten().unwrap_or_default().trim().to_owned()
+}
+
 /// Builds the single-file bundles, and then the engine, which completes the npm package.
 fn forms() -> Outcome {
     let product = target().join("forms/package/package.json");
@@ -97,10 +103,11 @@ fn forms() -> Outcome {
         run(&mut npm_tool("vite", &["build", "--mode", "forms"]), VITE)?;
         forms.remember();
     }
-    let package = stamp_of_sources(PACKAGE)?;
+    let commit = commit();
+    let package = stamp_of_sources(PACKAGE)?.with_options(&[&commit]);
     if !package.is_fresh(&root().join("dist/package/package.json")) {
         Stamp::forget(PACKAGE);
-        run(&mut npm_tool("vite", &["build", "--mode", "engine"]), VITE)?;
+        run(npm_tool("vite", &["build", "--mode", "engine"]).env("VITE_COMMIT", commit), VITE)?;
         package.remember();
     }
     Ok(())

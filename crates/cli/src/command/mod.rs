@@ -67,17 +67,29 @@ impl Status {
 
 /// Runs the command and returns its exit status. `arguments` excludes the program's name.
 pub fn execute(arguments: &[String], host: &dyn Host) -> u8 {
-    let mut context = Context::new(host, parser::language(arguments));
-    let result = parser::parse(arguments, context.options.language).and_then(|request| match request {
-        Request::Print(text) => context.print(|out| out.write_all(&text)).map(|()| Status::Success),
-        Request::Run(mut arguments) => {
-            context.configure(&arguments);
-            (arguments.command.run)(&mut arguments, &context)
-        }
-    });
-    host.progress(None);
-    result.unwrap_or_else(|error| {
-        context.report(&error);
-        Status::Error
-    }) as u8
+    internal::execute(arguments, host, env!("DLQ_LAB_COMMIT"))
+}
+
+/// For the npm command. It is not released.
+#[doc(hidden)]
+pub mod internal {
+    use super::{Context, Host, Request, Status, parser};
+
+    /// [`super::execute`], with the commit that `--version` names. It is empty if unknown.
+    pub fn execute(arguments: &[String], host: &dyn Host, commit: &str) -> u8 {
+        let mut context = Context::new(host, parser::language(arguments));
+        let request = parser::parse(arguments, context.options.language, commit);
+        let result = request.and_then(|request| match request {
+            Request::Print(text) => context.print(|out| out.write_all(&text)).map(|()| Status::Success),
+            Request::Run(mut arguments) => {
+                context.configure(&arguments);
+                (arguments.command.run)(&mut arguments, &context)
+            }
+        });
+        host.progress(None);
+        result.unwrap_or_else(|error| {
+            context.report(&error);
+            Status::Error
+        }) as u8
+    }
 }

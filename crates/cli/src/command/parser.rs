@@ -29,10 +29,13 @@ pub(super) fn language(arguments: &[String]) -> Language {
     }
 }
 
-pub(super) fn parse(arguments: &[String], language: Language) -> Result<Request, Error> {
+pub(super) fn parse(arguments: &[String], language: Language, commit: &str) -> Result<Request, Error> {
     let mut root = root(language);
     let matches = match root.try_get_matches_from_mut(arguments) {
         Ok(matches) => matches,
+        Err(error) if error.kind() == ErrorKind::DisplayVersion && !commit.is_empty() => {
+            return Ok(Request::Print(format!("{} ({commit})\n", error.to_string().trim_end()).into_bytes()));
+        }
         Err(error) if !error.use_stderr() => return Ok(Request::Print(error.to_string().into_bytes())),
         Err(error) => {
             let has_command = arguments.first().is_some_and(|name| root.find_subcommand(name).is_some());
@@ -73,7 +76,7 @@ fn root(language: Language) -> Command {
     build(PROGRAM, "", vec![version])
         .bin_name(PROGRAM)
         .no_binary_name(true)
-        .version(env!("DLQ_LAB_VERSION"))
+        .version(env!("CARGO_PKG_VERSION"))
         .disable_version_flag(true)
         .disable_help_subcommand(true)
         .subcommand_help_heading(text("headings.commands"))

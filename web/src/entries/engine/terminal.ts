@@ -8,7 +8,7 @@ import { NodeHost } from './node/host.ts';
 const host = new NodeHost();
 try {
   await compile(initCommand, source);
-  process.exitCode = command(process.argv.slice(2), host);
+  process.exitCode = command(process.argv.slice(2), host, import.meta.env['VITE_COMMIT'] ?? '');
 } catch (error) {
   // Node.js would exit with 1, which scripts read as "there are findings".
   process.exitCode = 2;
