@@ -29,8 +29,8 @@ pub struct Error {
     /// and examples.
     #[serde(skip)]
     pub hides_queue: bool,
-    /// Whether the file could not be opened, or appears to declare a queue in a form that is not read. Either makes a check
-    /// incomplete. Always false for tests, and for examples that could be opened.
+    /// Whether the file could not be read, or appears to declare a queue in a form that is not read. Either makes a check
+    /// incomplete. Always false for tests, and for examples that could be read.
     #[serde(skip)]
     pub is_unread: bool,
 }
@@ -196,9 +196,9 @@ impl Error {
     }
 }
 
-/// The warning for a path that could not be opened.
-pub fn cannot_read(path: &str, is_test: bool) -> Error {
-    Error { is_unread: !is_test, ..Error::new(ErrorKind::CannotRead, path) }
+/// The warning for a path that the caller could not read, and that may therefore hide a queue.
+pub fn unread_path(kind: ErrorKind, path: &str, is_test: bool) -> Error {
+    Error { is_unread: !is_test, ..Error::new(kind, path) }
 }
 
 impl fmt::Display for Error {

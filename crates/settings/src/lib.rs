@@ -105,5 +105,5 @@ pub use fact::Answers;
 /// For the CLI. It is not released.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::error::cannot_read;
+    pub use crate::error::unread_path;
 }

@@ -37,7 +37,12 @@ fn assert_reported(file: &str, config: &str, typos: &[(&str, &str, u32)]) {
     for (right, wrong, line) in typos {
         let config = config.replacen(&format!(" {right}"), &format!(" {wrong}"), 1);
         let config = config.replacen(&format!("{{{right}"), &format!("{{{wrong}"), 1);
-        let phrases = ["error[deploy_refused]", &format!("Write {right}."), &format!("{file}:{line}:")];
+        let phrases = [
+            "error[deploy_refused]",
+            "Correct the name",
+            &format!("Write {right}."),
+            &format!("{file}:{line}:"),
+        ];
         Repository::new(&[(file, &config)]).run(".").assert_prints(1, &phrases);
     }
 }

@@ -100,3 +100,12 @@ fn a_sidekiq_config_that_only_lists_queues_is_read() {
         run.text
     );
 }
+
+#[test]
+fn a_file_that_is_too_large_to_search_is_never_clean() {
+    let large = super::NO_DLQ.to_owned() + &" ".repeat(settings::MAX_PLAN_SIZE);
+    let repository = Repository::new(&[("main.tf", CLEAN), ("large.tf", &large)]);
+    repository.run(".").assert_prints(0, &["incomplete", "large.tf: Not checked", "--exclude"]);
+    repository.run(". --strict").assert_prints(1, &[]);
+    repository.run(". --strict --exclude large.tf").assert_prints(0, &["No issues found"]);
+}

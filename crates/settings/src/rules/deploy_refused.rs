@@ -102,6 +102,10 @@ const REDRIVE_POLICY_KEYS: Text = Text {
     th: "AWS ไม่ยอมรับ redrive policy ที่ไม่มี deadLetterTargetArn หรือมีคีย์อื่นนอกจากคีย์นี้และ maxReceiveCount",
 };
 
+const SPELLING_HELP: Text = Text {
+    en: "Correct the name before you deploy.", th: "แก้ชื่อนี้ก่อน deploy"
+};
+
 /// A constraint that AWS enforces at deployment.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Constraint {
@@ -166,6 +170,7 @@ fn check(queue: &Queue) -> Vec<Violation> {
         Violation {
             reason: Some(reason),
             message: Some(message),
+            help: (*constraint == Constraint::Misspelled).then_some(SPELLING_HELP),
             span,
             fix: patch.clone().map(|it| (it, applicability)),
             ..Violation::default()

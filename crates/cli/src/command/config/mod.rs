@@ -103,16 +103,26 @@ impl Check<'_> {
     fn exclude_hints(&self, analysis: &Analysis) -> String {
         let hint = |error: &settings::Error| {
             let key = if error.hides_queue { "unparsed" } else { "unread" };
-            let file = self.project.files.get(&error.file)?;
-            let pattern = excludes::pattern_for(&file.absolute, &self.project.working_directory);
-            let [path, pattern] = [&file.source.name, &pattern].map(|it| report::printable(it));
-            Some(self.context.message(key, &[("path", &path), ("pattern", &pattern)]) + "\n")
+            let file = self.project.files.get(&error.file);
+            let absolute = file
+                .map_or_else(|| paths::absolute(&error.file, self.context.host), |it| it.absolute.clone());
+            let pattern = excludes::pattern_for(&absolute, &self.project.working_directory);
+            let [path, pattern] = [&error.file, &pattern].map(|it| report::printable(it));
+            self.context.message(key, &[("path", &path), ("pattern", &pattern)]) + "\n"
         };
         let is_listed = |it: &&settings::Error| {
             let is_unread = it.is_unread || it.kind == ErrorKind::UnrenderedTemplate;
             it.hides_queue || (is_unread && self.project.discovered.contains(&it.file))
         };
-        analysis.errors.iter().chain(&analysis.warnings).filter(is_listed).filter_map(hint).collect()
+        let unreadable = self.project.unreadable.iter().filter(|it| it.is_unread);
+        analysis
+            .errors
+            .iter()
+            .chain(&analysis.warnings)
+            .filter(is_listed)
+            .chain(unreadable)
+            .map(hint)
+            .collect()
     }
 
     fn print(&self, analysis: &Analysis) -> Result<(), Error> {

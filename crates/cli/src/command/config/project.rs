@@ -35,7 +35,7 @@ pub(super) struct Project {
     pub(super) discovered: BTreeSet<String>,
     pub(super) working_directory: String,
     pub(super) has_directory: bool,
-    /// A warning for each path in a directory that could not be opened.
+    /// A warning for each path in a directory that could not be opened, or is too large to search.
     pub(super) unreadable: Vec<settings::Error>,
     /// Absolute paths, so that overlapping arguments check each file once.
     seen: BTreeSet<String>,
@@ -136,7 +136,13 @@ impl Project {
                 Ok(Entry::Skipped(key)) => {
                     context.notify(key, &[("path", &printable(name)), ("limit", &(MAX_FILE_SIZE / MIB))]);
                 }
-                Err(_) => self.unreadable.push(settings::internal::cannot_read(name, is_test)),
+                Err(cause) => {
+                    let kind = match cause.kind() {
+                        ErrorKind::FileTooLarge => settings::ErrorKind::TooLarge,
+                        _ => settings::ErrorKind::CannotRead,
+                    };
+                    self.unreadable.push(settings::internal::unread_path(kind, name, is_test));
+                }
             }
             self.seen.insert(absolute);
         }
@@ -150,7 +156,6 @@ fn load(path: &str, kind: FileKind, context: &Context<'_>) -> io::Result<Entry> 
         FileKind::Symlink if is_candidate(path) || !is_file() => Entry::Skipped("skipped.link"),
         _ if !is_candidate(path) => Entry::Unrelated,
         FileKind::File => match context.host.read(Some(path), MAX_PLAN_SIZE) {
-            Err(cause) if cause.kind() == ErrorKind::FileTooLarge => Entry::Skipped("skipped.large"),
             Err(cause) => return Err(cause),
             // Keep an oversized queue config, so that the analysis lists it as not checked.
             Ok(bytes)
