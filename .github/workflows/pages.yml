@@ -1,4 +1,4 @@
-# Publishes the site to GitHub Pages once CI has passed on main. EMBEDDING.md says what a host must send.
+# Publishes the site to GitHub Pages once CI has passed on main. docs/reference/embedding.md says what a host must send.
 name: Pages
 on:
   workflow_run:

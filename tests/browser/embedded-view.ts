@@ -6,7 +6,7 @@ export const hosts = ['element', 'frame'] as const;
 
 export type Attributes = Record<string, string>;
 
-/** The listener of EMBEDDING.md. */
+/** The listener of docs/reference/embedding.md. */
 const RESIZE = `addEventListener('message', ({ data }) => {
   if (data?.type === 'height') document.querySelector('iframe').style.height = data.height + 'px';
 })`;

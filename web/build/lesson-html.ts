@@ -1,4 +1,4 @@
-// Turns the lesson's Markdown into its steps and folds. CONTRIBUTING.md describes the Markdown.
+// Turns the lesson's Markdown into its steps and folds. docs/reference/extending.md describes the Markdown.
 import { Marked, type Token, type Tokens } from 'marked';
 import { pageFile } from '../src/core/manifest.ts';
 import { type Addresses, names } from '../src/site/registry.ts';

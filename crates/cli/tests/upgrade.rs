@@ -1,4 +1,4 @@
-//! Code written against earlier releases compiles, and the upgrade steps of `docs/compatibility.md` work.
+//! Code written against earlier releases compiles, and the upgrade steps of `docs/reference/upgrading.md` work.
 
 #![expect(deprecated, reason = "released names are under test")]
 

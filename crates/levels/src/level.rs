@@ -22,7 +22,7 @@ pub enum Kind {
     Rules,
 }
 
-/// A lifecycle exercise as its file in `web/levels/` defines it; `EMBEDDING.md` documents the fields.
+/// A lifecycle exercise as its file in `web/levels/` defines it; `docs/reference/exercises.md` documents the fields.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(deny_unknown_fields)]

@@ -1,4 +1,4 @@
-//! Runs the compatibility guard in `tests/compatibility`; see `CONTRIBUTING.md`.
+//! Runs the compatibility guard in `tests/compatibility`; see its README.
 
 use crate::failure::Outcome;
 use crate::process::{npm_tool, program, run};
@@ -12,7 +12,7 @@ pub(crate) fn check() -> Outcome {
     run(&mut program("node", &["--test-reporter=spec", GUARD, "test"]), "Fix the guard's failing test.")?;
     run(
         &mut program("node", &[GUARD, "check"]),
-        "Restore each interface listed above; docs/compatibility.md says which changes are compatible.",
+        "Restore each interface listed above; docs/reference/compatibility.md says which changes are compatible.",
     )?;
     suites::released_cli()
 }
@@ -22,5 +22,8 @@ pub(crate) fn record(release: &str) -> Outcome {
     modules::all()?;
     // This runs first, because it rejects a broken baseline and is safe to repeat.
     suites::record_cli(release)?;
-    run(&mut program("node", &[GUARD, "record", release]), "Fix the error above; see CONTRIBUTING.md.")
+    run(
+        &mut program("node", &[GUARD, "record", release]),
+        "Fix the error above; see docs/reference/releasing.md.",
+    )
 }

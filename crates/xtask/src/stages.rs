@@ -75,7 +75,7 @@ pub(crate) const CHECKS: [&str; 3] = ["lint", "types", "api"];
 
 const SITE: &[Build] = &[Build::Native, Build::Site];
 
-/// Every stage. CONTRIBUTING.md says what each covers.
+/// Every stage. `tests/README.md` says what each covers.
 pub(crate) const ALL: [Stage; 17] = [
     stage("lint", &[], Lane::Compiler, check::lint),
     stage("native", &[Build::Native], Lane::Compiler, test::native_suites),

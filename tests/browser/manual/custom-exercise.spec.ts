@@ -17,11 +17,13 @@ import { displayed, labWords, levelsTexts } from '../words.ts';
 
 const th = displayed(thSource);
 
-const manual = readFileSync(new URL('../../../EMBEDDING.md', import.meta.url), 'utf8');
+const manual = ['EMBEDDING.md', 'docs/reference/exercises.md', 'docs/reference/embedding.md']
+  .map((page) => readFileSync(new URL(`../../../${page}`, import.meta.url), 'utf8'))
+  .join('');
 
 function example(label: string): string {
   const [, text] = new RegExp(`\`\`\`\\w+ exercise-${label}\\n(.*?)\`\`\``, 's').exec(manual) ?? [];
-  if (!text) throw new Error(`EMBEDDING.md has no example exercise-${label}`);
+  if (!text) throw new Error(`The manual has no example exercise-${label}`);
   return text;
 }
 

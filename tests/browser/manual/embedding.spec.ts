@@ -8,12 +8,12 @@ import { Lab, test as labTest, whole, openLabMenu } from '../lab.ts';
 import { labWords, toolsTexts } from '../words.ts';
 
 const read = (file: string) => readFileSync(fileURLToPath(new URL(`../../../${file}`, import.meta.url)), 'utf8');
-const contract = read('EMBEDDING.md');
+const contract = read('EMBEDDING.md') + read('docs/reference/embedding.md');
 
 /** An example of the contract, for a host that stands elsewhere. */
 function example(kind: string, host: string): string {
   const [, text] = new RegExp(`\`\`\`\\w+ ${kind}\\n(.*?)\`\`\``, 's').exec(contract) ?? [];
-  if (!text) throw new Error(`EMBEDDING.md has no example ${kind}`);
+  if (!text) throw new Error(`The manual has no example ${kind}`);
   return text.replaceAll('https://lab.example', host);
 }
 

@@ -1,4 +1,4 @@
-// The hand-written manual: its length, its links, and its samples. CONTRIBUTING.md describes the markers.
+// The links and samples of the guides and the reference. tests/browser/README.md describes the markers.
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -18,7 +18,10 @@ function read(path: string): string | undefined {
 }
 
 const pagesIn = (folder: string) => readdirSync(root + folder).flatMap((name) => (name.endsWith('.md') ? [folder + name] : []));
-const pages = [...pagesIn(''), ...pagesIn('docs/')];
+const guides = [...pagesIn(''), ...pagesIn('docs/')];
+/** Other tests compare these with the output of their generators. */
+const generated = ['cli', 'element', 'rules'].map((name) => `docs/reference/${name}.md`);
+const pages = [...guides, ...pagesIn('docs/reference/'), 'tests/README.md'].filter((page) => !generated.includes(page));
 const wordsIn = (page: string) => read(page)?.match(/\S+/g)?.length ?? 0;
 
 function samples(page: string) {
@@ -41,8 +44,9 @@ test('the README has at most 900 words', () => {
 });
 
 test('every link leads to a file and a heading', () => {
-  const others = ['docs/reference/', 'crates/cli/', 'tests/', 'web/levels/', 'web/package/'].flatMap(pagesIn);
-  expect(brokenLinks([...pages, ...others], read)).toEqual([]);
+  const suites = readdirSync(`${root}tests`, { withFileTypes: true }).flatMap((it) => (it.isDirectory() ? [`tests/${it.name}/`] : []));
+  const others = ['crates/cli/', 'tests/', ...suites, 'web/example-course/', 'web/levels/', 'web/package/'].flatMap(pagesIn);
+  expect(brokenLinks([...pages, ...generated, ...others], read)).toEqual([]);
 });
 
 test('every sample names a test that reads it, or is marked as not run', () => {
@@ -53,7 +57,7 @@ test('every sample names a test that reads it, or is marked as not run', () => {
       else if (testedBy === '.ci/run') {
         const commands = text.split('\n').map((line) => line.replace(/\s+#.*/, ''));
         expect.soft(read(testedBy)?.split('\n'), where).toEqual(expect.arrayContaining(commands));
-      } else if (testedBy !== THIS_FILE) expect.soft(read(testedBy)?.includes(basename(page)), where).toBe(true);
+      } else if (testedBy !== THIS_FILE) expect.soft(read(testedBy)?.includes(page), where).toBe(true);
     }
   }
 });
@@ -85,14 +89,19 @@ function runSample(info: string, text: string, cwd: string): void {
   for (const line of lines.filter((line) => !isCommand(line) && line !== '…')) expect(output, text).toContain(line);
 }
 
+const ownSamples = (page: string) => samples(page).filter(({ testedBy }) => testedBy === THIS_FILE);
+
+/** A reference page continues the examples of its guide, whose name is the first word of its own. */
+const earlierSamples = (page: string) => (guides.includes(page) ? [] : ownSamples(`docs/${basename(page).split(/\W/)[0]}.md`));
+
 for (const page of pages.filter((name) => name !== 'README.md')) {
-  const own = samples(page).filter(({ testedBy }) => testedBy === THIS_FILE);
+  const own = ownSamples(page);
   if (own.length === 0) continue;
   test(`the commands of ${page} run`, () => {
     const folder = mkdtempSync(join(tmpdir(), 'dlq-lab-manual-'));
     try {
       cpSync(`${root}tests`, `${folder}/tests`, { recursive: true });
-      for (const { info, text } of own) runSample(info, text, folder);
+      for (const { info, text } of [...earlierSamples(page), ...own]) runSample(info, text, folder);
     } finally {
       rmSync(folder, { recursive: true, force: true });
     }

@@ -1,6 +1,6 @@
 // The package as its user takes it: packed, put into an empty project, and used in a program, through a bundler and from a script tag.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -11,9 +11,10 @@ import { dist, expect, leadToSuccess, test } from '../elsewhere.ts';
 import { archive, expectPackageToRun, files as contents } from '../installed-package.ts';
 import { Lab } from '../lab.ts';
 import { brokenLinks } from '../markdown-links.ts';
+import { nativeCli } from '../native-cli.ts';
 import { toolsTexts } from '../words.ts';
 
-const contract = readFileSync(new URL('../../../docs/library.md', import.meta.url), 'utf8');
+const contract = ['docs/library.md', 'docs/reference/library.md'].map((page) => readFileSync(new URL(`../../../${page}`, import.meta.url), 'utf8')).join('');
 
 let project: string;
 let packed: Record<string, string>;
@@ -104,13 +105,13 @@ test('in Node the example of docs/library.md leads a message, and checks every r
   expect(stdout.trim().split('\n')).toEqual(['QUARANTINED 1.lifecycle.c', '3.lifecycle.c..o', '3360 states: done', 'REDRIVEN SUCCEEDED', 'DlqLabError string']);
 });
 
-test('in Node the example of docs/library.md writes the link of a scenario', () => {
+test('in Node the example of docs/reference/library.md writes the link of a scenario', () => {
   const [, example = ''] = /```js scenario\n(.*?)```/s.exec(contract) ?? [];
   writeFileSync(`${project}/scenario.js`, example);
   expect(printed('scenario.js')).toEqual([/\/\/ (4\.\S+)/.exec(example)?.[1]]);
 });
 
-test('in Node the example of docs/library.md replays a code, and the adapter decides on dead letters', () => {
+test('in Node the example of docs/reference/library.md replays a code, and the adapter decides on dead letters', () => {
   const [, example] = /```js codes\n(.*?)```/s.exec(contract) ?? [];
   const adapter = `import { readFileSync } from 'node:fs';
     import { readDeadLetters } from 'dlq-lab/engine';
@@ -145,7 +146,7 @@ test('in Node drill() plays both versions, and incident() refuses version 2', ()
   expect(printed('versions.js')).toEqual(['1 payments right opened opened', '2 payments-v2 right DlqLabError DlqLabError', 'DlqLabError', 'bad_argument']);
 });
 
-test('in Node the example of docs/library.md plays a drill, and the reference’s code verifies', () => {
+test('in Node the example of docs/reference/library.md plays a drill, and the reference’s code verifies', () => {
   const [, example] = /```js drill\n(.*?)```/s.exec(contract) ?? [];
   writeFileSync(`${project}/drill.js`, `${example}
     const { verifyCodes } = await import('dlq-lab/engine');
@@ -233,6 +234,12 @@ test('in a terminal npx decides on an export, from a file and through a pipe', (
   expect(missing.stderr).toContain('cannot_read');
   expect(missing.status).toBe(2);
   expect(dlqLab(['crontab', '--zone', 'Asia/Bangkok', '--week', '2026-03-14'], Buffer.from('0 2 * * * a\n5 2 * * * b\n')).stdout).toContain('2026-03-09');
+});
+
+test('the npm command names the same version and commit as the native one', () => {
+  const { stdout } = nativeCli(['--version']);
+  if (existsSync(new URL('../../../.git', import.meta.url))) expect(stdout).toMatch(/^dlq-lab \S+ \([0-9a-f]{8,}\)\n$/);
+  for (const flag of ['--version', '-V']) expect(execFileSync(`${project}/node_modules/.bin/dlq-lab`, [flag], { encoding: 'utf8' })).toBe(stdout);
 });
 
 test('its types hold for who uses it, in JSX too, and stop who errs', () => {

@@ -20,7 +20,7 @@ pub use report::{
     Note, Outcome, Progress, Record, Report, Status, Step, StepAction, Verdict,
 };
 
-/// The version of the JSON-lines protocol, which `docs/check.md` describes.
+/// The version of the JSON-lines protocol, which `docs/reference/check-protocol.md` describes.
 pub const PROTOCOL_VERSION: u32 = 1;
 
 /// An ES module that exports `createRuntime` and `bodyHash`, for a worker or Node.js.

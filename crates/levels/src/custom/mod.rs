@@ -1,5 +1,5 @@
 //! An author's own lifecycle exercise: an exercise file with a name, its text and optionally a scenario link.
-//! `EMBEDDING.md` describes the format.
+//! `docs/reference/exercises.md` describes the format.
 //!
 //! ```
 //! use levels::custom::CustomExercise;

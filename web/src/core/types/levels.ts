@@ -76,7 +76,7 @@ export type GradeView<Grade> = { code: string | null } & Grade;
 /** The learner's task in an exercise. */
 export type Kind = 'play' | 'trace' | 'note' | 'rules';
 
-/** A lifecycle exercise as its file in `web/levels/` defines it; `EMBEDDING.md` documents the fields. */
+/** A lifecycle exercise as its file in `web/levels/` defines it; `docs/reference/exercises.md` documents the fields. */
 export type Level = {
   /** Incremented when existing completion codes may no longer be correct. */
   version: number;

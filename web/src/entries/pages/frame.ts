@@ -7,7 +7,7 @@ import { dispatchSubmitEvents } from './frame-forms.ts';
 import { tellHeight } from './frame-height.ts';
 import { followSight } from './frame-sight.ts';
 
-/** What the page around the frame hears; EMBEDDING.md shows how. A new version may add kinds and members, and takes none away. */
+/** What the page around the frame hears; docs/reference/embedding.md shows how. A new version may add kinds and members, and takes none away. */
 export type FrameMessage = { source: 'dlq-lab'; version: 1; id: string } & (
   | { type: 'ready' }
   | { type: 'height'; height: number }
