@@ -117,7 +117,7 @@ def test_the_rabbitmq_plan_warns_that_a_failure_can_return_late(shell, rabbitmq)
     fail(rabbitmq, [order(name) for name in names(30)])
     with consuming(rabbitmq):
         _, output = run(shell, rabbitmq, {APPROVE: INTERRUPT})
-    assert "may not stop the rest" in output
+    assert "may stop too late" in output
 
 
 def test_a_full_rabbitmq_dlq_is_warned_of_and_what_it_drops_is_in_the_export(shell, rabbitmq):

@@ -58,7 +58,7 @@ def test_twelve_sqs_messages_wait_for_few_empty_polls(shell, sqs, after, polls):
         terminal = Terminal(shell, sqs, "--wait", "1", port=gateway.server_port)
         assert terminal.converse() == 0
     assert gateway.idle_seconds <= polls
-    assert "may not stop the rest" in terminal.output.partition(APPROVE)[0]
+    assert "may stop too late" in terminal.output.partition(APPROVE)[0]
 
 
 @pytest.mark.parametrize("visibility", ["300", "16"])

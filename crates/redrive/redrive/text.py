@@ -208,8 +208,8 @@ TEXT: dict[str, tuple[str, str]] = {
         "ยังไม่ได้ติดตั้ง {name} ให้ใช้ uv run redrive.py หรือ pip install boto3 'pika>=1.5.2,<1.6'",
     ),
     "may_return": (
-        "A sent message that fails can still return until {at}: its queue's visibility timeout times its receives, "
-        "and later if the consumer is behind. Check the DLQ then.",
+        "A sent message that fails can still return until {at} (one visibility timeout for each attempt), "
+        "or later if the consumer is behind. Check the DLQ then.",
         "ข้อความที่ส่งแล้วและล้มเหลวยังกลับมาได้จนถึง {at} (visibility timeout คูณจำนวนครั้งที่รับ) "
         "หรือช้ากว่านั้นหาก consumer ตามไม่ทัน ให้ตรวจ DLQ อีกครั้งหลังเวลานั้น",
     ),
@@ -360,9 +360,9 @@ TEXT: dict[str, tuple[str, str]] = {
         "ลบ {operation} ออกจาก DLQ แล้ว ข้อความนี้ถูก archive ในรอบก่อน",
     ),
     "retention": (
-        "The broker deletes the first message that stays in the DLQ at {at}, in {hours} h. Redrive or archive it "
-        "before then.",
-        "broker จะลบข้อความแรกที่ยังอยู่ใน DLQ เมื่อ {at} (อีก {hours} ชั่วโมง) ให้ redrive หรือ archive ก่อนเวลานั้น",
+        "At {at}, in {hours} h, the broker starts deleting the messages that stay in the DLQ. Redrive or archive "
+        "them before then.",
+        "broker จะเริ่มลบข้อความที่ยังอยู่ใน DLQ เมื่อ {at} (อีก {hours} ชั่วโมง) ให้ redrive หรือ archive ก่อนเวลานั้น",
     ),
     "bad_archive": (
         "Cannot read line {line} of {path} as this queue's version 1 archive ({detail}). Check the disk and restore "
