@@ -64,7 +64,7 @@ fn is_counter(role: Role, numbers: &BTreeSet<String>) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::Mask;
+    use super::{Mask, Tokenizer};
     use proptest::prelude::{ProptestConfig, Strategy, prop, prop_assert_eq, prop_oneof, proptest};
     use proptest::test_runner::RngSeed;
 
@@ -106,6 +106,18 @@ mod tests {
                 prop_assert_eq!(mask.apply(value), format!("{a}{gap}*{gap}{b}, after *ms"));
             }
         }
+
+        #[test]
+        fn the_tokens_of_any_value_add_up_to_it(
+            parts in prop::collection::vec((prop_oneof![4 => "[0-9]{1,18}", 1 => word_or_code(), 1 => variable()], "\\.|[ :_Thms\u{b5}-]?"), 1..8),
+            path in "error|body\\.(id|x|status)",
+        ) {
+            let text: String = parts.iter().flat_map(|(part, gap)| [part.as_str(), gap]).collect();
+            for value in text.char_indices().flat_map(|(at, _)| [&text[..at], &text[at..]]) {
+                let tokens = Tokenizer::new(&path).split(value);
+                prop_assert_eq!(tokens.iter().map(|it| it.0).collect::<String>(), value);
+            }
+        }
     }
 
     fn is_one_kind(path: &str, values: [&str; 2]) -> bool {
@@ -143,6 +155,8 @@ mod tests {
             ("body.event_id", "e-17", "e-18"),
             ("body.elapsed_ms", "17.5", "1800"),
             ("body.x", "1773489600000", "1773489600001"),
+            ("body.x", "1773489600000.0", "1773489600001.25"),
+            ("body.x", "1773489600000000.5", "1773489600000001"),
             ("body.x", "01ARZ3NDEKTSV4RRFFQ69G5FAV", "01BX5ZZKBKACTAV9WEVGEMMVRZ"),
             ("error", "took 1m30.5s", "took 59s"),
             ("error", "after 30.01 seconds", "after 31 seconds"),

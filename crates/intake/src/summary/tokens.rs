@@ -78,6 +78,8 @@ impl Tokenizer {
             return vec![(value, if self.is_generated { Token::Variable } else { Token::Text })];
         }
         let (mut tokens, mut at, mut label, mut distance) = (Vec::new(), 0, 0..0, 0);
+        // A value that is one number stays whole, with its fraction.
+        let is_decimal = decimal(value) == value.len();
         while at < value.len() {
             let (before, rest) = value.split_at(at);
             let word = leading(rest, |it| it.is_ascii_alphanumeric());
@@ -90,8 +92,7 @@ impl Tokenizer {
             } else if digits(word) == word.len() || word.len() >= 6 && is_hex(word) {
                 let slot = role().map(|role| Slot { label: value[label.clone()].to_owned(), distance, role });
                 distance += 1;
-                let length = if decimal(value) == value.len() { value.len() } else { word.len() };
-                (length, slot.map_or(Token::Text, Token::Number))
+                (word.len(), slot.map_or(Token::Text, Token::Number))
             } else {
                 let stem = word.trim_end_matches(|it: char| it.is_ascii_digit());
                 let length = if stem != word && is_in("account customer order tenant user", stem) {
@@ -102,6 +103,7 @@ impl Tokenizer {
                 (label, distance) = (at..at + length, 0);
                 (length, Token::Text)
             };
+            let length = if is_decimal { rest.len() } else { length };
             tokens.push((&rest[..length], token));
             at += length;
         }
