@@ -187,4 +187,4 @@ def test_the_ttl_of_a_rabbitmq_dlq_is_reported(shell, rabbitmq):
     assert f"at {expected}" in (shell.folder / "plan/incident.md").read_text()
     shell.run(rabbitmq, *EXECUTE)
     for text in (shell.run(rabbitmq, "export"), (shell.folder / "plan/incident-final.md").read_text()):
-        assert (f"at {expected}, in 2 h" in text, "9000 s after it reaches this DLQ" in text) == (True, True)
+        assert (f"At {expected}, in 2 h" in text, "9000 s after it reaches this DLQ" in text) == (True, True)

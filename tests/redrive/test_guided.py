@@ -118,7 +118,7 @@ def test_each_group_has_its_own_answers_and_canary_and_the_order_is_kept(shell, 
     terminal = Terminal(shell, rabbitmq)
     # Enter answers none of the three.
     terminal.answer(FACTS, ("side effect", ""), ("y yes", "n"), ("fix deployed", ""), ("y yes", "y"), NO_EFFECT, FIXED)
-    terminal.answer(("type=pay", "?"), ("provider's or database's record", ""), AUTHOR[1], (APPROVE[0], ""))
+    terminal.answer(("type=pay", "?"), ("look up each operation ID", ""), AUTHOR[1], (APPROVE[0], ""))
     terminal.answer(("y yes", "y"), ("Canary #1 ", "y"), ("Canary #5 ", "y"))
     terminal.finish(1)
     assert in_order(rabbitmq.drain(rabbitmq.source)) == [f"{it}-{at}" for at, it in enumerate(kinds, 1) if it != "pay"]

@@ -268,7 +268,7 @@ def test_the_export_says_when_sqs_deletes_a_message(shell, sqs):
         "%Y-%m-%dT%H:%M:%SZ", time.gmtime(int(record["Attributes"]["SentTimestamp"]) // 1000 + 9000)
     )
     assert record["dlq_lab"]["retention_ends"] == expected
-    assert f"at {expected}, in 2 h" in output
+    assert f"At {expected}, in 2 h" in output
 
 
 @pytest.mark.parametrize("pattern", ["#", "*", "a.#", "#.b", "a.#.b", "*.#.*", "#.#", "a.*", "a..b", ""])
