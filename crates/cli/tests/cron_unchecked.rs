@@ -77,6 +77,15 @@ fn a_schedule_in_a_large_code_file_is_named() {
 }
 
 #[test]
+fn config_or_code_that_is_too_large_to_search_is_named() {
+    let text = cron_job("schedule: 0 25 * * *") + &" ".repeat(32 << 20);
+    for name in ["job.yaml", "jobs.js"] {
+        assert_named(&project(&[CRONTAB, (name, &text)]), name);
+    }
+    assert_prints(&project(&[CRONTAB, ("bin/server", &text)]), ". --strict", 0, "No issues found");
+}
+
+#[test]
 fn arithmetic_comments_documents_and_tests_are_not_named() {
     let directory = project(&[
         CRONTAB,

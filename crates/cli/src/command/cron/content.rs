@@ -21,7 +21,7 @@ pub(super) enum Content {
     Schedule(Vec<u8>),
     /// It has text that resembles a schedule, in a place that no reader knows.
     Unsupported,
-    /// It appears to declare a schedule, but exceeds a limit of the analyzer.
+    /// It may declare a schedule, but exceeds a limit of the analyzer.
     TooLarge {
         is_certain: bool,
     },
@@ -89,10 +89,11 @@ pub(super) fn load(
     let limit = if kind == Kind::Unread && !is_code(name) { MIB } else { MAX_FILE_BYTES };
     match context.host.read(Some(name), limit) {
         Ok(bytes) => Ok(classify(name, kind, bytes, context)),
-        Err(cause) if cause.kind() == ErrorKind::FileTooLarge && kind == Kind::Schedule => {
-            Ok(Content::TooLarge { is_certain: true })
-        }
-        Err(cause) if cause.kind() == ErrorKind::FileTooLarge => Ok(Content::Unrelated),
+        Err(cause) if cause.kind() == ErrorKind::FileTooLarge => Ok(match kind {
+            // A text file of this size is a program or data.
+            Kind::Text | Kind::Unread if !is_code(name) => Content::Unrelated,
+            _ => Content::TooLarge { is_certain: kind == Kind::Schedule },
+        }),
         Err(cause) => Err(cause),
     }
 }
