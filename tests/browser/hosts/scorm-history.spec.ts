@@ -1,9 +1,11 @@
 // Back, reloads and new attempts in one browser. Like Moodle's, the player has the record in its HTML, and a script creates its frame.
 import type { FrameLocator, Page } from '@playwright/test';
 import { scormWords } from '../../../web/src/site/scorm/texts.ts';
+import released from '../../released/af0ff6bf/scorm.json' with { type: 'json' };
 import { type Elsewhere, expect, page as htmlPage, test } from '../elsewhere.ts';
 import { completionCodes, expectSolved, pick, solveFirstContact, solvePassingFault } from '../exercise.ts';
 import { courseFiles, type Scorm, versions } from '../lms.ts';
+import { restore } from '../released-links.ts';
 
 interface Cmi {
   suspend_data?: string;
@@ -112,6 +114,23 @@ for (const scorm of versions) {
       await expectNoWork(sco);
     });
     expect(elsewhere.said).toEqual([]);
+  });
+
+  test(`SCORM ${scorm.version}: the history note and the backup of af0ff6bf restore their work`, async ({ page, elsewhere }) => {
+    const sample = released.find(({ version }) => version === scorm.version) as (typeof released)[number];
+    const { sco, launch, exit } = await serveMoodle(page, elsewhere, scorm);
+    await launch({});
+    await page.evaluate((state) => history.replaceState(state, ''), sample.historyState);
+    await exit();
+    await restore(page, sample.localStorage);
+    await page.goBack();
+    await expectSolved(sco, 2);
+
+    await exit();
+    await restore(page, sample.localStorage);
+    await launch(sample);
+    const record = await exit();
+    expect([scoreOf(record), record.suspend_data]).toEqual([sample.score, sample.lost_suspend_data]);
   });
 }
 
