@@ -10,16 +10,24 @@ jobs:
     strategy:
       matrix:
         include:
-          # An older glibc lets the binary run on more systems. This job also builds what is the same on every platform.
-          - { os: ubuntu-22.04, options: '' }
+          # The container has Ubuntu 22.04's glibc, 2.35, so the binary runs on systems that are older than the runner.
+          # This job also builds what is the same on every platform.
+          - { os: ubuntu-24.04, container: 'buildpack-deps:jammy', options: '' }
           - { os: macos-26, options: --cli }
           - { os: windows-2022, options: --cli }
     runs-on: ${{ matrix.os }}
+    container: ${{ matrix.container }}
     defaults:
       run:
         shell: bash
     steps:
       - uses: actions/checkout@v4
+      - name: Install rustup in the container, and let git read the runner's checkout
+        if: matrix.container
+        run: |
+          curl --proto '=https' --tlsv1.2 -sSf https://sh.rustup.rs | sh -s -- -y --default-toolchain none
+          echo "$HOME/.cargo/bin" >> "$GITHUB_PATH"
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: ./.github/actions/toolchain
       - name: Check that the tag is the version
         run: grep -q "^version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml

@@ -22,7 +22,7 @@ export type RuleName = keyof typeof shown;
 /** The rules, each from its signature to its closing brace; a renamed or moved one fails the build. */
 export function readRules(root: string): Record<RuleName, Rule> {
   const read = ([name, file]: [string, string]) => {
-    const all = readFileSync(`${root}/${file}`, 'utf8').split('\n');
+    const all = readFileSync(`${root}/${file}`, 'utf8').split(/\r?\n/);
     const start = all.findIndex((line) => new RegExp(`^ *pub(\\(crate\\))? fn ${name}\\b`).test(line));
     const indent = /^ */.exec(all[start] ?? '')?.[0] ?? '';
     const end = all.indexOf(`${indent}}`, start);

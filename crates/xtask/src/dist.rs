@@ -1,6 +1,7 @@
 //! `cargo xtask dist`: the files of a release, in dist/release.
 
 use crate::failure::{Failure, Outcome};
+use crate::files::remove_folder;
 use crate::process::{cargo, output, program, run};
 use crate::test::COMPILE;
 use crate::{build, root, say, target};
@@ -52,9 +53,7 @@ fn finish_with_cli(release: &Path) -> Outcome {
 }
 
 fn empty_folder(folder: PathBuf) -> Outcome<PathBuf> {
-    if folder.exists() {
-        fs::remove_dir_all(&folder).map_err(|error| Failure::io(&folder, &error))?;
-    }
+    remove_folder(&folder)?;
     fs::create_dir_all(&folder).map_err(|error| Failure::io(&folder, &error))?;
     Ok(folder)
 }

@@ -1,8 +1,18 @@
-//! Lists the files in the checkout, and reads each file's header comment.
+//! Lists the files in the checkout, reads each file's header comment, and removes build folders.
 
-use crate::failure::Outcome;
+use crate::failure::{Failure, Outcome};
 use crate::process::{output, program};
 use crate::root;
+use std::io::ErrorKind;
+use std::path::Path;
+
+/// Removes a folder with its contents, if it exists.
+pub(crate) fn remove_folder(folder: &Path) -> Outcome {
+    match std::fs::remove_dir_all(folder) {
+        Err(error) if error.kind() != ErrorKind::NotFound => Err(Failure::io(folder, &error)),
+        _ => Ok(()),
+    }
+}
 
 /// The tracked and untracked files in the checkout, sorted, without those that git ignores.
 pub(crate) fn files() -> Outcome<Vec<String>> {
@@ -35,4 +45,24 @@ pub(crate) fn first_line(file: &str, text: &str) -> Option<String> {
     let line = text.lines().find(|line| skip.is_empty() || !line.starts_with(skip)).unwrap_or_default();
     let header = line.strip_prefix(marker).unwrap_or_default();
     Some(header.trim_end_matches("-->").trim_end_matches("*/").trim().to_owned())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{output, program};
+
+    #[test]
+    fn a_checkout_with_autocrlf_has_the_committed_line_endings() {
+        let git = |arguments: &[&str]| output(&mut program("git", arguments), "").unwrap();
+        for line in git(&["ls-files", "--eol"]).lines() {
+            let has_crlf = line.starts_with("i/crlf") || line.starts_with("i/mixed");
+            assert!(line.contains("attr/-text") || (line.contains("eol=lf") && !has_crlf), "{line}");
+        }
+        let has_crlf =
+            |file| git(&["-c", "core.autocrlf=true", "cat-file", "--filters", file]).contains("\r\n");
+        assert_eq!(
+            [":crates/lifecycle/src/gates.rs", ":tests/crontabs/02-crlf.cron"].map(has_crlf),
+            [false, true]
+        );
+    }
 }

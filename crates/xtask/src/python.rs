@@ -1,7 +1,7 @@
 //! The Python environment in target/python, and the lints and type checks that run in it.
 
 use crate::failure::Outcome;
-use crate::files::files;
+use crate::files::{files, remove_folder};
 use crate::process::{program, run};
 use crate::stamp::Stamp;
 use crate::{root, say, target};
@@ -32,9 +32,9 @@ fn interpreter() -> PathBuf {
     target().join("python").join(if cfg!(windows) { "Scripts/python.exe" } else { "bin/python" })
 }
 
-/// Whether the environment exists, with any version of the requirements.
+/// Whether the environment exists, with any version of the requirements. The interpreter alone is only a link to the system's.
 pub(crate) fn is_installed() -> bool {
-    interpreter().is_file()
+    interpreter().is_file() && target().join("python/pyvenv.cfg").is_file()
 }
 
 /// The `mkdocs` program, if the environment has it.
@@ -47,17 +47,20 @@ pub(crate) fn mkdocs() -> Option<PathBuf> {
 pub(crate) fn install() -> Outcome {
     let stamp =
         Stamp::of("python", &[&root().join(REQUIREMENTS), &root().join(MKDOCS), &root().join(CONSTRAINTS)])?;
-    if stamp.is_fresh(&interpreter()) {
+    if is_installed() && stamp.is_fresh(&interpreter()) {
         return Ok(());
     }
     say("installing the pinned Python packages");
     Stamp::forget("python");
     let next = "Install Python 3.11 or later with pip, and check that PyPI is reachable.";
     let (python, environment) = (if cfg!(windows) { "python" } else { "python3" }, target().join("python"));
-    let mut pip = program(python, &["-m", "pip", "install", "--quiet", "--upgrade", UV, "--target"]);
+    // A CI cache can keep the folders and links without their files, and uv refuses to replace such an environment.
+    remove_folder(&environment)?;
+    remove_folder(&target().join("uv"))?;
+    let mut pip = program(python, &["-m", "pip", "install", "--quiet", UV, "--target"]);
     run(pip.arg(target().join("uv")).env("PIP_ROOT_USER_ACTION", "ignore"), next)?;
     let uv = || program(target().join("uv/bin/uv"), &["--quiet", "--no-python-downloads"]);
-    run(uv().args(["venv", "--clear", "--python", python]).arg(&environment), next)?;
+    run(uv().args(["venv", "--python", python]).arg(&environment), next)?;
     run(
         uv().args(["pip", "install", "-r", REQUIREMENTS, "-r", MKDOCS, "-c", CONSTRAINTS, "--python"])
             .arg(&environment),
