@@ -20,9 +20,9 @@ const TEACHING_CRATE: &str = "native judges api wasm";
 /// Under `web/src`, `native` is listed where a Rust test reads a file, and `api` where the package's declarations may come from.
 const RULES: [(&str, &[&str]); 37] = [
     // Every lab and every tool is built on these.
-    ("crates/canonical/", &[EVERY_PAGE, TOOL_CRATE, "databases wasm"]),
-    ("crates/machine/", &[EVERY_PAGE, TOOL_CRATE, "databases wasm"]),
-    ("crates/lifecycle/", &[EVERY_PAGE, TOOL_CRATE, "databases wasm"]),
+    ("crates/canonical/", &[EVERY_PAGE, TOOL_CRATE, "vectors databases wasm"]),
+    ("crates/machine/", &[EVERY_PAGE, TOOL_CRATE, "vectors databases wasm"]),
+    ("crates/lifecycle/", &[EVERY_PAGE, TOOL_CRATE, "vectors databases wasm"]),
     // `levels` reads exercises and gradebooks with this crate.
     ("crates/scanner/", &[EVERY_PAGE, TOOL_CRATE, "wasm"]),
     // The periodic jobs lab parses its schedules with these two.
@@ -42,11 +42,11 @@ const RULES: [(&str, &[&str]); 37] = [
     ("crates/stage/", &[LAB, "native bench"]),
     ("crates/levels/", &[EVERY_PAGE, TEACHING_CRATE]),
     ("crates/bindings/", &[EVERY_PAGE, "api wasm"]),
-    ("crates/glue/", &[EVERY_PAGE, "api wasm"]),
+    ("crates/glue/", &[EVERY_PAGE, "vectors api wasm"]),
     ("tests/redrive/", &["lint brokers"]),
     ("tests/databases/", &["lint databases"]),
     ("tests/compatibility/", &["lint api"]),
-    ("tests/wasm/", &["lint journey wasm"]),
+    ("tests/wasm/", &["lint vectors wasm"]),
     // The broker tests share their Python environment with MkDocs.
     ("tests/browser/mkdocs/requirements.txt", &[EVERY_PAGE, "brokers"]),
     ("tests/browser/", &[EVERY_PAGE]),

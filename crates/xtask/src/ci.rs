@@ -157,13 +157,16 @@ impl Run {
             }
             Ok(())
         };
-        // The other lanes print each test, so they need no heartbeat.
-        let report = || println!("{}", self.progress.line(self.start.elapsed()));
-        with_heartbeat(PROGRESS_INTERVAL, report, || for_each_parallel(&jobs, run_job))?;
         let run_lane = |each: Lane| {
             lane(each).for_each(|stage| self.stage(stage));
             Ok(())
         };
+        // The other lanes print each test, so they need no heartbeat.
+        let report = || println!("{}", self.progress.line(self.start.elapsed()));
+        with_heartbeat(PROGRESS_INTERVAL, report, || {
+            run_lane(Lane::First)?;
+            for_each_parallel(&jobs, run_job)
+        })?;
         let run_browsers = || {
             run_lane(Lane::Browser)?;
             self.pages(&lane(Lane::Pages).collect::<Vec<_>>());
@@ -265,6 +268,13 @@ mod tests {
         let stages =
             [passing("browser", &[], Lane::Browser), passing("rustc", &[Build::Native], Lane::Compiler)];
         assert_eq!(results(&Run::new(|_| Ok(())), &stages).last().unwrap().0, "browser");
+    }
+
+    #[test]
+    fn the_vectors_finish_before_any_build_starts() {
+        let quick = select(&super::QUICK).unwrap();
+        let stages: Vec<_> = quick.iter().rev().map(|it| passing(it.name, it.needs, it.lane)).collect();
+        assert_eq!(results(&Run::new(|_| Ok(())), &stages)[0].0, "vectors");
     }
 
     #[test]

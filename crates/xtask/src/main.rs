@@ -52,7 +52,7 @@ usage: cargo xtask COMMAND
 
   serve                 set up and serve the lab on a free local port; a change is seen at once
   preview               build what ships, and serve that
-  test                  the native tests, the course's vectors in wasm, and a journey through the main lab
+  test                  the course's vectors in wasm, the native tests, and a journey through the main lab
   test --page NAME      only the tests of the page whose file or title has NAME
   test --soak N         the tests of the page N times, with every core kept busy
   ci [STAGE...]         these stages of CI, or all of them; `setup` installs what they need

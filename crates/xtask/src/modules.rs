@@ -266,8 +266,11 @@ pub(crate) fn glue_program() -> Outcome {
     run(&mut cargo(&["build", "--quiet", "--package", "glue"]), COMPILER)
 }
 
-/// Compiles the glue generator with the wasm test runner, which takes twice as long.
+/// Compiles the glue generator with the wasm test runner, which takes twice as long. Only the first call waits for Cargo's lock.
 pub(crate) fn glue_with_test_runner() -> Outcome {
+    if HAS_TEST_RUNNER.load(Ordering::SeqCst) {
+        return Ok(());
+    }
     run(&mut cargo(&["build", "--quiet", "--package", "glue", "--features=runner"]), COMPILER)?;
     HAS_TEST_RUNNER.store(true, Ordering::SeqCst);
     Ok(())

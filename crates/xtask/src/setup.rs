@@ -66,7 +66,7 @@ fn is_newer(file: &Path, other: &Path) -> bool {
 }
 
 /// Checks that npm and a recent enough Node.js are installed.
-fn node() -> Outcome {
+pub(crate) fn node() -> Outcome {
     let install = "Install Node.js 20.19 or later, with npm.";
     if find("node").is_none() || find("npm").is_none() {
         return Err(Failure::new("Node.js or npm is missing", install));

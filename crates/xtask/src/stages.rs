@@ -10,7 +10,7 @@ pub(crate) enum Build {
     Modules,
     /// The native test programs, and the CLI's debug build.
     Native,
-    /// The course's vectors and the main lab's module, unoptimized.
+    /// The main lab's module, unoptimized.
     Development,
     Benchmarks,
     /// `dist/` and the npm archive.
@@ -45,6 +45,8 @@ impl Build {
 /// The journey is one short test, so it runs beside the native tests.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) enum Lane {
+    /// Before any build, because the wasm test runner needs Cargo's lock, which the native build holds for minutes.
+    First,
     /// In parallel with the builds, one job per core.
     Compiler,
     /// After the builds and compiler stages, one at a time.
@@ -68,7 +70,7 @@ const fn stage(name: &'static str, needs: &'static [Build], lane: Lane, run: fn(
 }
 
 /// The stages of `cargo xtask test`.
-pub(crate) const QUICK: [&str; 2] = ["native", "journey"];
+pub(crate) const QUICK: [&str; 3] = ["vectors", "native", "journey"];
 
 /// The stages of `cargo xtask check`.
 pub(crate) const CHECKS: [&str; 3] = ["lint", "types", "api"];
@@ -76,8 +78,9 @@ pub(crate) const CHECKS: [&str; 3] = ["lint", "types", "api"];
 const SITE: &[Build] = &[Build::Native, Build::Site];
 
 /// Every stage. `tests/README.md` says what each covers.
-pub(crate) const ALL: [Stage; 17] = [
+pub(crate) const ALL: [Stage; 18] = [
     stage("lint", &[], Lane::Compiler, check::lint),
+    stage("vectors", &[], Lane::First, test::vectors),
     stage("native", &[Build::Native], Lane::Compiler, test::native_suites),
     stage("journey", &[Build::Development], Lane::Compiler, test::journey),
     stage("judges", &[Build::Native], Lane::Compiler, test::judges),

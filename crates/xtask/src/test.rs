@@ -3,7 +3,7 @@
 use crate::browsers::{self, Chromium};
 use crate::failure::Outcome;
 use crate::process::{cargo, run};
-use crate::{modules, playwright, prerequisites, remarks, say, scope, setup, suites, tidy};
+use crate::{concurrently, modules, playwright, prerequisites, remarks, say, scope, setup, suites, tidy};
 use std::path::Path;
 use std::process::Command;
 
@@ -21,17 +21,25 @@ pub(crate) fn native_suites() -> Outcome {
     run(&mut cargo(&["test", "--quiet", "--package", "xtask"]), READ)
 }
 
+/// Runs the course's vectors in wasm.
+pub(crate) fn vectors() -> Outcome {
+    setup::node()?;
+    // The vectors have a target folder of their own, so neither build waits for the other's lock.
+    let compile = || run(modules::course_vectors().arg("--no-run"), COMPILE);
+    concurrently(&compile, &modules::glue_with_test_runner)?;
+    run(&mut modules::course_vectors(), READ)?;
+    say("the course's vectors pass in WebAssembly");
+    Ok(())
+}
+
 pub(crate) fn compile_journey() -> Outcome {
     setup::npm_packages()?;
-    // The vectors have a target folder of their own, so they compile while the native build has Cargo's lock.
-    run(modules::course_vectors().arg("--no-run"), COMPILE)?;
     modules::glue_with_test_runner()?;
     modules::first()
 }
 
-/// Runs the course's vectors in wasm, then an end-to-end browser test of the main lab on a development build.
+/// Runs an end-to-end browser test of the main lab on a development build.
 pub(crate) fn journey() -> Outcome {
-    run(&mut modules::course_vectors(), READ)?;
     let Some(chromium) = Chromium::find_or_install() else {
         remarks::add(format!("skipped: the browser journey. {}", playwright::GET_A_BROWSER));
         return Ok(());
