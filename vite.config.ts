@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig, type Plugin, type UserConfig } from 'vite';
 import { bindings, core } from './web/build/core.ts';
 import { development } from './web/build/development.ts';
+import { embed } from './web/build/embed.ts';
 import { besideSite, engine, forms } from './web/build/forms.ts';
 import { labFolders } from './web/build/labs.ts';
 import { tokenSheet } from './web/build/token-sheet.ts';
@@ -110,6 +111,6 @@ function site(): UserConfig {
 
 export default defineConfig(({ mode, command, isPreview }) => {
   if (command === 'serve' && !isPreview) return development(root, { ...common, plugins: [tokenSheet, labFolders, registries, labOutline(), translations, rules, sandboxRunner(root)] });
-  const build = { forms, engine }[mode];
+  const build = { forms, engine, embed }[mode];
   return build ? build(root, { ...common, plugins: [labFolders, registries, translations, rules, sandboxRunner(root), styles, imports] }, target) : site();
 });

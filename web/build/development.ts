@@ -1,59 +1,35 @@
-// The development server: pages as they are requested, and two modules of the core that compile in seconds: the first
-// page's own, and one for all other pages.
-//
-// It has no content policy, no single-file forms and no service worker. `cargo xtask preview` shows the site as it
-// ships.
-import { existsSync } from 'node:fs';
-import { setTimeout } from 'node:timers/promises';
+// The development server. It has no Content Security Policy, single files or service worker; `cargo xtask preview` has those.
 import type { Plugin, UserConfig } from 'vite';
-import { address } from './core.ts';
+import { pageFile } from '../src/core/manifest.ts';
+import { developmentModules, moduleFolder, statusOf } from './development-modules.ts';
+import { NOTICE_HEADER, noticePage } from './development-notice.ts';
 import { formsTold } from './forms.ts';
+import { locatedManifests } from './manifests.ts';
 import { pages } from './pages.ts';
 import { pythonServer } from './python.ts';
-import { target } from './target.ts';
 import { translations } from './translations.ts';
 
-/** Where `cargo xtask serve` puts both modules. */
-const folder = `${target}/serve`;
+const RELEASE_FILE = /^(embed\.html|dlq-lab[\w.-]*\.(html|js|zip)|labs\/[\w-]+\.js)$/;
 
-/** The module of the first page. */
-const FIRST = 'lifecycle';
+/** The release module that a page waits for. The lesson and the overviews have no manifest, and need the exercises. */
+const moduleOf = (file: string): string => locatedManifests().find(({ id }) => pageFile(id) === file)?.wasm ?? 'levels';
 
-/** The wasm of the module that has what is asked for. */
-const core = (): Plugin => ({
-  name: 'core-in-development',
-  enforce: 'pre',
-  resolveId: (id) => (id.startsWith('core:') ? `\0${id}` : undefined),
-  load(id) {
-    if (!id.startsWith('\0core:')) return undefined;
-    const name = id.slice('\0core:'.length);
-    return address(name.endsWith('-worker') ? `/src/${name}.ts?worker&url` : `${folder}/${name === FIRST ? FIRST : 'every'}_bg.wasm?url`);
-  },
-  configureServer({ watcher, ws }) {
-    // The last file of a module that is put in place.
-    const modules = [FIRST, 'every'].map((name) => `${folder}/${name}.js`);
-    watcher.add(modules);
-    const reload = (file: string) => modules.includes(file) && ws.send({ type: 'full-reload' });
-    watcher.on('add', reload).on('change', reload);
-  },
-});
+const withoutReleaseTags = (html: string): string =>
+  html.replace(/<meta\s+http-equiv="Content-Security-Policy"[^>]*>/, '').replace(/<link vite-ignore rel="manifest"[^>]*>/, '');
 
-/** The pages of the site, without what only a built page has: its content policy, and a manifest. */
-function pageServer(root: string): Plugin {
-  const web = `${root}/web`;
-  const { page } = pages(web);
+function pageServer(web: string): Plugin {
+  const { input, page } = pages(web);
   return {
     name: 'page-server',
     configureServer: (server) => () => {
       server.middlewares.use(async (request, response, next) => {
-        const { pathname } = new URL(request.originalUrl ?? '/', 'http://localhost');
-        const file = pathname === '/' ? '/index.html' : pathname;
-        const html = page(`${web}${file}`)?.replace(/<meta\s+http-equiv="Content-Security-Policy"[^>]*>/, '').replace(/<link vite-ignore rel="manifest"[^>]*>/, '');
-        if (!html) return next();
-        // Its core is still being compiled.
-        while (file !== '/index.html' && !existsSync(`${folder}/every.js`)) await setTimeout(200);
+        const file = new URL(request.originalUrl ?? '/', 'http://localhost').pathname.slice(1) || 'index.html';
+        const isPage = input.includes(`${web}/${file}`);
+        if (!isPage && !RELEASE_FILE.test(file)) return next();
+        const status = isPage ? statusOf(moduleOf(file)) : 'releaseOnly';
         response.setHeader('Content-Type', 'text/html; charset=utf-8');
-        response.end(await server.transformIndexHtml(file, html));
+        if (status === 'ready') response.end(await server.transformIndexHtml(`/${file}`, withoutReleaseTags(page(`${web}/${file}`) ?? '')));
+        else response.writeHead(isPage ? 200 : 404, { [NOTICE_HEADER]: status, 'Cache-Control': 'no-store' }).end(noticePage(status));
       });
     },
   };
@@ -62,15 +38,11 @@ function pageServer(root: string): Plugin {
 export const development = (root: string, common: UserConfig): UserConfig => ({
   ...common,
   appType: 'custom',
-  resolve: {
-    alias: [
-      { find: `bindings/${FIRST}.js`, replacement: `${folder}/${FIRST}.js` },
-      { find: /^bindings\/.*/, replacement: `${folder}/every.js` },
-    ],
-  },
-  plugins: [core(), pageServer(root), pythonServer(root), formsTold('./'), ...(common.plugins ?? [])],
-  // The page's libraries are modules as they are: none needs preparing, and none loads the page again when it is found.
+  // Drops the alias of the release modules.
+  resolve: {},
+  plugins: [developmentModules(), pageServer(`${root}/web`), pythonServer(root), formsTold('/'), ...(common.plugins ?? [])],
+  // The page's libraries are already ES modules, and discovering one would reload the page.
   optimizeDeps: { noDiscovery: true, include: [] },
-  server: { fs: { allow: [root, folder] } },
-  worker: { format: 'es', plugins: () => [core(), translations] },
+  server: { fs: { allow: [root, moduleFolder] } },
+  worker: { format: 'es', plugins: () => [developmentModules(), translations] },
 });

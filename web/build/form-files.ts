@@ -38,6 +38,20 @@ function allPages(web: string, shown: LabName[]): string {
   return [...labs, `<noscript>${missing.join('')}</noscript>`, ...lessons].join('\n');
 }
 
+type Contents = Omit<Form, 'url' | 'hasChunk'>;
+
+export const moduleFile = (chunks: Chunks, contained: string[], form: Contents, importsFiles = false): string =>
+  `${withoutPage}\n${chunks.register(contained)}${chunks.start(entries.module, form, importsFiles)}export const DlqLab = main.DlqLab;\n`;
+
+export const frameFile = (web: string, chunks: Chunks, contained: string[], form: Omit<Contents, 'file'>): string =>
+  inlinePage(web, {
+    code: chunks.register(contained) + chunks.start(entries.frame, { file: 'embed.html', ...form }),
+    css: readStyles(`${web}/src/entries/pages/frame.css`),
+    body: languages.map((language) => `<p lang="${language}">${pageWords[language].site.notStarted}</p>`).join('\n'),
+    loadsLabs: Object.keys(form.files).length > 0,
+    hasSandbox: form.labs.includes('code'),
+  });
+
 /** The contents of each file, by its path in the build. */
 export async function formFiles(root: string, chunks: Chunks): Promise<Record<string, string>> {
   const web = `${root}/web`;
@@ -64,21 +78,13 @@ export async function formFiles(root: string, chunks: Chunks): Promise<Record<st
   const others = names.filter((lab) => lab !== 'walls');
   const wallsFiles = Object.fromEntries(others.map((lab) => [lab, [base, ...(files[lab] ?? [])]]));
 
-  const module = (contents: string[], form: Pick<Form, 'file' | 'labs' | 'files'>, importsFiles = false) =>
-    `${withoutPage}\n${chunks.register(contents)}${chunks.start(entries.module, form, importsFiles)}export const DlqLab = main.DlqLab;\n`;
   const main = { file: 'dlq-lab.js', labs: names, files };
-  written['dlq-lab.js'] = module(inModule, main);
-  written['dlq-lab-walls.js'] = module(inWalls, { file: 'dlq-lab-walls.js', labs: ['walls', ...others], files: wallsFiles });
-  written['package/dlq-lab.js'] = module(inModule, main, true);
+  written['dlq-lab.js'] = moduleFile(chunks, inModule, main);
+  written['dlq-lab-walls.js'] = moduleFile(chunks, inWalls, { file: 'dlq-lab-walls.js', labs: ['walls', ...others], files: wallsFiles });
+  written['package/dlq-lab.js'] = moduleFile(chunks, inModule, main, true);
   for (const { path } of Object.values(files).flat()) written[`package/${path}`] = written[path] as string;
 
-  written['embed.html'] = inlinePage(web, {
-    code: chunks.register(inFrame) + chunks.start(entries.frame, { file: 'embed.html', labs: names, files }),
-    css: readStyles(`${web}/src/entries/pages/frame.css`),
-    body: languages.map((language) => `<p lang="${language}">${pageWords[language].site.notStarted}</p>`).join('\n'),
-    loadsLabs: true,
-    hasSandbox: true,
-  });
+  written['embed.html'] = frameFile(web, chunks, inFrame, { labs: names, files });
   for (const [file, labs] of Object.entries({
     'dlq-lab.html': inForms,
     'dlq-lab-course.html': names,

@@ -50,14 +50,14 @@ const ownSizes: Plugin = {
 };
 
 /** Replaces the chunks of the build with the files that are made of them. */
-const assemble = (root: string): Plugin => ({
+const assemble = (root: string, filesOf: typeof formFiles): Plugin => ({
   name: 'assemble',
   enforce: 'post',
   generateBundle: {
     order: 'post',
     async handler(_, bundle) {
       const chunks = new Chunks(Object.values(bundle).filter((file) => file.type === 'chunk'));
-      const files = await formFiles(root, chunks);
+      const files = await filesOf(root, chunks);
       for (const file of Object.keys(bundle)) delete bundle[file];
       for (const [fileName, source] of Object.entries(files)) this.emitFile({ type: 'asset', fileName, source });
     },
@@ -65,11 +65,11 @@ const assemble = (root: string): Plugin => ({
 });
 
 /** The build of every form with an element. */
-export function forms(root: string, { plugins = [], resolve, ...common }: UserConfig, target: string[]): UserConfig {
+export function forms(root: string, { plugins = [], resolve, ...common }: UserConfig, target: string[], filesOf = formFiles): UserConfig {
   return {
     ...common,
     publicDir: false,
-    plugins: [core(root, true), labOutline(), formsTold('./'), ownSizes, ...plugins, assemble(root)],
+    plugins: [core(root, true), labOutline(), formsTold('./'), ownSizes, ...plugins, assemble(root, filesOf)],
     define: { 'import.meta.url': 'FORM.url' },
     resolve: { alias: { ...oneModule(), ...(resolve?.alias as Record<string, string>) } },
     build: {

@@ -6,7 +6,11 @@ import { order } from '../src/site/structure.ts';
 import { byLanguage, type Language, languages } from '../src/ui/text/language.ts';
 import { type Page, pageOf } from './labs.ts';
 
+/** Why the development server does not show a page. */
+export type Notice = 'compiling' | 'failed' | 'releaseOnly';
+
 interface PageWords {
+  build: Record<Notice, { title: string; next: string }> & { mainLab: string; needsFullBuild: string; needsHttp: string };
   site: { noScript: string; readLesson: string; labHere: string; notStarted: string; missingFiles: string; close: string };
   course: { title: string; description: string; dlq: string; inDlq: string };
   labs: Record<LabName, Omit<Page, 'name'>>;
@@ -21,6 +25,7 @@ function read<Words extends object>(name: string): Record<Language, Words> {
 }
 
 const site = read<PageWords['site']>('site');
+const build = read<PageWords['build']>('build');
 const course = read<PageWords['course']>('lesson');
 
 const ofLab = (lab: LabName, language: Language): [LabName, Omit<Page, 'name'>] => {
@@ -29,5 +34,5 @@ const ofLab = (lab: LabName, language: Language): [LabName, Omit<Page, 'name'>] 
 };
 
 export const pageWords = Object.fromEntries(
-  languages.map((language) => [language, { site: site[language], course: course[language], labs: Object.fromEntries(order.map((lab) => ofLab(lab, language))) }]),
+  languages.map((language) => [language, { build: build[language], site: site[language], course: course[language], labs: Object.fromEntries(order.map((lab) => ofLab(lab, language))) }]),
 ) as Record<Language, PageWords>;

@@ -1,10 +1,12 @@
 //! Builds the release artifacts: the static site, the single-file bundles and the npm package.
 
 use crate::failure::{Failure, Outcome};
-use crate::process::{npm, npm_tool, output, program, run};
+use crate::process::{npm, npm_tool, output, program, run, run_quietly};
+use crate::progress::{reporting_steps, step};
 use crate::stamp::Stamp;
 use crate::{changes, modules, root, say, suites, target};
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 /// The name of the site's build stamp.
 const PAGE: &str = "page";
@@ -23,12 +25,49 @@ fn with_environment(stamp: Stamp) -> Stamp {
     stamp.with_variables(&VARIABLES, |name| std::env::var(name).ok())
 }
 
-const VITE: &str = "Fix the errors that Vite reported above, then run the command again.";
+const SITE_SUMMARY: &str =
+    "  dist/site/                 the whole site, with the files for embedding and the SCORM packages
+  dist/dlq-lab-course.html   the course as one file, which opens from a disk
+  dist/package/              the npm package
+Next: try the site with `cargo xtask preview`, or copy dist/site/ to a static host. See EMBEDDING.md.";
+
+const EMBED_SUMMARY: &str = "  dist-embed/dlq-lab.js   the <dlq-lab> element
+  dist-embed/embed.html   the same labs, for an iframe
+  dist-embed/index.html   an example page
+Next: copy the first two files next to your own page, and serve it over HTTP. To try the example, run
+  python3 -m http.server --bind 127.0.0.1 --directory dist-embed";
+
+/// Runs a Vite build as one step. Its lists of chunks and its advice are of use only if it fails.
+fn bundle(what: &str, vite: &mut Command) -> Outcome {
+    let next = "Fix the errors that Vite reported above, then run the command again.";
+    step(&format!("bundling {what}"), || run_quietly(vite, next))
+}
+
+/// `cargo xtask build`.
+pub(crate) fn full() -> Outcome {
+    println!(
+        "This compiles the tools, the labs and the simulations, optimizes each module, and bundles the site."
+    );
+    site()?;
+    say("wrote");
+    println!("{SITE_SUMMARY}");
+    Ok(())
+}
+
+/// `cargo xtask build --embed`: the element and the frame with only their inline labs. The full build empties `dist/`, so these go beside it.
+pub(crate) fn embed() -> Outcome {
+    reporting_steps(|| {
+        modules::embedded()?;
+        bundle("the element and the frame", &mut npm_tool("vite", &["build", "--mode", "embed"]))
+    })?;
+    say("wrote");
+    println!("{EMBED_SUMMARY}");
+    Ok(())
+}
 
 /// Builds the static site and the other distribution formats into `dist/`, and returns that folder.
 pub(crate) fn site() -> Outcome<PathBuf> {
-    modules::all()?;
-    page()
+    reporting_steps(|| modules::all().and_then(|()| page()))
 }
 
 /// The part of [`site`] that runs after the wasm modules are built.
@@ -44,16 +83,16 @@ fn page() -> Outcome<PathBuf> {
         return Ok(site);
     }
     // The site is built last, because it includes the output of the other builds.
-    run(&mut npm_tool("vite", &["build"]), VITE)?;
+    bundle("the site", &mut npm_tool("vite", &["build"]))?;
     stamp.remember();
     Ok(site)
 }
 
 /// Builds only the npm package, into `dist/package/`.
 pub(crate) fn package() -> Outcome {
-    modules::all()?;
-    say("package");
-    forms()
+    reporting_steps(|| modules::all().and_then(|()| forms()))?;
+    say("wrote dist/package/. Next: `npm pack ./dist/package` makes its archive.");
+    Ok(())
 }
 
 /// Builds what the browser tests need: the site, the npm archive in `target/pack/`, and the native CLI.
@@ -100,14 +139,17 @@ fn forms() -> Outcome {
         for name in [FORMS, PACKAGE, PAGE] {
             Stamp::forget(name);
         }
-        run(&mut npm_tool("vite", &["build", "--mode", "forms"]), VITE)?;
+        bundle("the single files", &mut npm_tool("vite", &["build", "--mode", "forms"]))?;
         forms.remember();
     }
     let commit = commit();
     let package = stamp_of_sources(PACKAGE)?.with_options(&[&commit]);
     if !package.is_fresh(&root().join("dist/package/package.json")) {
         Stamp::forget(PACKAGE);
-        run(npm_tool("vite", &["build", "--mode", "engine"]).env("VITE_COMMIT", commit), VITE)?;
+        bundle(
+            "the npm package",
+            npm_tool("vite", &["build", "--mode", "engine"]).env("VITE_COMMIT", commit),
+        )?;
         package.remember();
     }
     Ok(())

@@ -1,7 +1,7 @@
 //! `cargo xtask ci`: runs stages after the builds that they need, and reports how long each took.
 
 use crate::failure::{Failure, Outcome};
-use crate::progress::{Progress, with_heartbeat};
+use crate::progress::Progress;
 use crate::scope::{self, Scope};
 use crate::stages::{self, Build, CHECKS, Lane, QUICK, Stage};
 use crate::{
@@ -11,8 +11,6 @@ use crate::{
 use std::fmt::Write as _;
 use std::sync::{Mutex, OnceLock};
 use std::time::{Duration, Instant};
-
-const PROGRESS_INTERVAL: Duration = Duration::from_secs(20);
 
 /// The name of the page tests' job, and of its folder in `test-results`.
 const PAGES: &str = "pages";
@@ -162,8 +160,7 @@ impl Run {
             Ok(())
         };
         // The other lanes print each test, so they need no heartbeat.
-        let report = || println!("{}", self.progress.line(self.start.elapsed()));
-        with_heartbeat(PROGRESS_INTERVAL, report, || {
+        self.progress.reporting(|| {
             run_lane(Lane::First)?;
             for_each_parallel(&jobs, run_job)
         })?;

@@ -17,6 +17,11 @@ impl Failure {
         Failure::new(format!("{}: {error}", path.display()), "Check its permissions and the free disk space.")
     }
 
+    /// Replaces the suggested next step.
+    pub(crate) fn with_next(self, next: &str) -> Self {
+        Failure::new(self.what, next)
+    }
+
     pub(crate) fn new(what: impl Into<String>, next: impl Into<String>) -> Self {
         Failure { what: what.into(), next: next.into() }
     }

@@ -19,6 +19,7 @@ mod conda;
 mod brokers;
 mod wasm_opt;
 mod modules;
+mod development;
 mod build;
 mod serve;
 mod files;
@@ -50,7 +51,7 @@ use std::thread;
 const USAGE: &str = "\
 usage: cargo xtask COMMAND
 
-  serve                 set up and serve the lab on a free local port; a change is seen at once
+  serve                 set up and serve the lab locally; a change is seen at once
   preview               build what ships, and serve that
   test                  the course's vectors in wasm, the native tests, and a journey through the main lab
   test --page NAME      only the tests of the page whose file or title has NAME
@@ -66,6 +67,7 @@ usage: cargo xtask COMMAND
   api --record RELEASE  record this checkout's interfaces in tests/released/api
   types                 write the page's types from the Rust types
   build                 the static site, into dist/
+  build --embed         only dlq-lab.js and embed.html with five labs, into dist-embed/
   build MODULE          one module of the core alone, for who works on its lab
   package               the npm package alone, into dist/package/
   dist                  the files of a release with their checksums, into dist/release/
@@ -97,7 +99,8 @@ fn main() -> ExitCode {
         (Some("api"), []) => ci::run(&["api"]),
         (Some("api"), [record, release]) if record == "--record" => api::record(release),
         (Some("types"), []) => types::write(),
-        (Some("build"), []) => build::site().map(|_| ()),
+        (Some("build"), []) => build::full(),
+        (Some("build"), [embed]) if embed == "--embed" => build::embed(),
         (Some("build"), [module]) => modules::one(module),
         (Some("package"), []) => build::package(),
         (Some("conformance"), files) if !files.is_empty() => conformance::conformance(files),

@@ -2,9 +2,10 @@
 
 use crate::failure::{Failure, Outcome};
 use crate::process::{cargo, program, run};
+use crate::progress::step;
 use crate::setup::{self, WASM};
 use crate::stamp::Stamp;
-use crate::{changes, concurrently, for_each_parallel, labs, root, say, scope, target, wasm_opt};
+use crate::{changes, concurrently, development, for_each_parallel, labs, root, scope, target, wasm_opt};
 use std::cmp::Reverse;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -13,6 +14,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 /// Modules that one Cargo command builds.
 #[derive(PartialEq)]
 struct Group {
+    /// What the progress report calls them.
+    title: &'static str,
     /// Cargo's arguments that override the [`SHIPPED`] profile.
     overrides: &'static [&'static str],
     /// The features of `bindings` that its modules need. Link-time optimization reads every crate that they enable.
@@ -21,17 +24,22 @@ struct Group {
 }
 
 const LABS: Group = Group {
+    title: "the labs",
     overrides: &[],
     features: "later-labs,stage",
     // The compiler has already inlined. The skipped pass would take half of wasm-opt's time and save only 0.1% of the size.
     wasm_opt: &["-Oz", "--skip-pass=inlining-optimizing"],
 };
 
-const TOOLS: Group = Group { features: "code,command,readers", ..LABS };
+const TOOLS: Group = Group { title: "the tools and the CLI", features: "code,command,readers", ..LABS };
 
 /// The modules that are optimized for speed, because they process millions of states or events.
-const FAST: Group =
-    Group { overrides: &["--config", ".cargo/wasm-fast.toml"], features: "later-labs", wasm_opt: &["-O3"] };
+const FAST: Group = Group {
+    title: "the simulations",
+    overrides: &["--config", ".cargo/wasm-fast.toml"],
+    features: "later-labs",
+    wasm_opt: &["-O3"],
+};
 
 fn group(module: &str) -> &'static Group {
     match module {
@@ -50,12 +58,6 @@ const SHIPPED: &str = "wasm-small";
 /// The profile of the development server's modules.
 const UNOPTIMIZED: &str = "unoptimized";
 
-/// The module of the main (lifecycle) lab.
-const FIRST: &str = "lifecycle";
-
-/// The development module that contains every class. It is never released.
-const EVERY: &str = "every";
-
 /// The module names of version 0.1, which are still accepted, with their current names.
 const FORMER_NAMES: [(&str, &str); 6] = [
     ("window", "lifecycle"),
@@ -70,7 +72,6 @@ const FORMER_NAMES: [(&str, &str); 6] = [
 pub(crate) fn all() -> Outcome {
     setup::wasm_target()?;
     setup::npm_packages()?;
-    say("compiling the WebAssembly modules");
     concurrently(&compile_all, &glue_program)?;
     let mut names = names()?;
     // Start with the largest, so that the cores finish at about the same time.
@@ -79,8 +80,29 @@ pub(crate) fn all() -> Outcome {
     names.iter().try_for_each(|name| declare(name, &target().join(format!("bindings/{name}.d.ts"))))
 }
 
+/// Builds only the two modules of the embed build, into `target/bindings/`.
+pub(crate) fn embedded() -> Outcome {
+    setup::wasm_target()?;
+    let (labs, checker) = ("forms", "check");
+    let compile_labs = || {
+        // `levels` depends on every teaching crate, but these labs never call the ones below.
+        let overrides = &[
+            "--config=profile.wasm-small.package.flow.opt-level=0",
+            "--config=profile.wasm-small.package.incident.opt-level=0",
+            "--config=profile.wasm-small.package.patterns.opt-level=0",
+            "--config=profile.wasm-small.package.schedule.opt-level=0",
+        ];
+        compile(&Group { overrides, features: "later-labs", ..LABS }, [labs].into_iter())
+    };
+    concurrently(&compile_labs, &|| setup::npm_packages().and_then(|()| glue_program()))?;
+    concurrently(&|| finish(labs), &|| {
+        compile(&Group { title: "the model checker", features: "", ..FAST }, [checker].into_iter())?;
+        finish(checker)
+    })
+}
+
 /// Copies a module's declarations into the checkout: tsconfig.json cannot name a target directory, which may be anywhere.
-fn declare(name: &str, declarations: &Path) -> Outcome {
+pub(crate) fn declare(name: &str, declarations: &Path) -> Outcome {
     let folder = root().join("web/bindings");
     let copied = std::fs::create_dir_all(&folder)
         .and_then(|()| std::fs::copy(declarations, folder.join(format!("{name}.d.ts"))));
@@ -136,24 +158,13 @@ pub(crate) fn one(name: &str) -> Outcome {
     finish(found)
 }
 
-/// Builds the main lab's module for the development server. It is ready much sooner than [`every`].
-pub(crate) fn first() -> Outcome {
-    unoptimised(FIRST, &["--no-default-features"])
-}
-
-/// Builds the module with every class for the development server. Editors also get the other modules' types from it.
-pub(crate) fn every() -> Outcome {
-    unoptimised(EVERY, &[])?;
-    names()?.iter().try_for_each(|name| declare(name, &target().join("serve/every.d.ts")))
-}
-
 /// Builds a module without optimization, into `target/serve/`.
-fn unoptimised(name: &str, features: &[&str]) -> Outcome {
+pub(crate) fn unoptimized(name: &str, features: &str) -> Outcome {
     setup::wasm_target()?;
     run(
         cargo(&["build", "--quiet", "--package", "bindings", "--example", name])
             .args(["--target", WASM, "--profile", UNOPTIMIZED])
-            .args(features),
+            .args(["--no-default-features", "--features", features]),
         COMPILER,
     )?;
     let module = compiled(UNOPTIMIZED, name);
@@ -173,13 +184,13 @@ fn unoptimised(name: &str, features: &[&str]) -> Outcome {
 const COMPILER: &str = "Fix the compiler errors above, then run the command again.";
 
 /// The names of the release modules, from the file names in `crates/bindings/modules`.
-fn names() -> Outcome<Vec<String>> {
+pub(crate) fn names() -> Outcome<Vec<String>> {
     let folder = root().join("crates/bindings/modules");
     let failed = |error| Failure::new(format!("{}: {error}", folder.display()), "Is the checkout complete?");
     let mut names = Vec::new();
     for entry in std::fs::read_dir(&folder).map_err(failed)? {
         let name = entry.map_err(failed)?.file_name().to_string_lossy().trim_end_matches(".rs").to_owned();
-        if name != EVERY {
+        if !development::LATER.iter().any(|module| module.name == name) {
             names.push(name);
         }
     }
@@ -211,12 +222,10 @@ fn optimised(command: &str, settings: &Group) -> Command {
 }
 
 fn compile<'a>(settings: &Group, names: impl Iterator<Item = &'a str>) -> Outcome {
-    run(
-        optimised("build", settings)
-            .args(["--package", "bindings", "--no-default-features", "--features", settings.features])
-            .args(names.flat_map(|name| ["--example", name])),
-        COMPILER,
-    )
+    let mut build = optimised("build", settings);
+    build.args(["--package", "bindings", "--no-default-features", "--features", settings.features]);
+    build.args(names.flat_map(|name| ["--example", name]));
+    step(&format!("compiling {}", settings.title), || run(&mut build, COMPILER))
 }
 
 /// Generates a module's glue, runs wasm-opt, and moves the output to `target/bindings/`. An unchanged module is skipped.
@@ -232,9 +241,15 @@ fn finish(name: &str) -> Outcome {
     if stamp.is_fresh(&folder.join(format!("{name}.js"))) {
         return Ok(());
     }
-    say(&format!("writing the glue of {name}, and making the wasm smaller"));
     let draft = target().join("drafts").join(name);
-    glue(&module, name, &draft)?;
+    step(&format!("optimizing the module {name}"), || optimize(&module, name, &draft))?;
+    move_files(&draft, &folder)?;
+    stamp.remember();
+    Ok(())
+}
+
+fn optimize(module: &Path, name: &str, draft: &Path) -> Outcome {
+    glue(module, name, draft)?;
     let wasm = draft.join(format!("{name}_bg.wasm"));
     let wasm = wasm.to_string_lossy();
     let memory = ["--low-memory-unused", "--zero-filled-memory", &wasm, "-o", &wasm];
@@ -245,8 +260,6 @@ fn finish(name: &str) -> Outcome {
             "Run `npm ci` and the command again.",
         )?;
     }
-    move_files(&draft, &folder)?;
-    stamp.remember();
     Ok(())
 }
 
@@ -309,22 +322,4 @@ fn move_files(draft: &Path, folder: &Path) -> Outcome {
             "Is target/ writable, and is there space?",
         )
     })
-}
-
-#[cfg(test)]
-mod tests {
-    use super::{EVERY, names, root};
-
-    /// CI does not link this module, but the development server relies on it.
-    #[test]
-    fn the_development_module_has_every_class() {
-        let source = |name: &str| {
-            std::fs::read_to_string(root().join(format!("crates/bindings/modules/{name}.rs"))).unwrap()
-        };
-        let every = source(EVERY);
-        let all: String = names().unwrap().iter().map(|name| source(name)).collect();
-        let classes: Vec<_> = all.lines().filter(|line| line.starts_with("#[path")).collect();
-        assert!(classes.len() > 30);
-        assert_eq!(classes.into_iter().filter(|class| !every.contains(class)).collect::<Vec<_>>(), [""; 0]);
-    }
 }

@@ -57,6 +57,17 @@ pub(crate) fn run(command: &mut Command, next: &str) -> Outcome {
     if status.success() { Ok(()) } else { Err(Failure::new(format!("`{shown}` ended with {status}"), next)) }
 }
 
+/// Like [`run`], but prints the command's output only if it fails.
+pub(crate) fn run_quietly(command: &mut Command, next: &str) -> Outcome {
+    let shown = show(command);
+    let output = command.output().map_err(|error| Failure::new(format!("`{shown}`: {error}"), next))?;
+    if output.status.success() {
+        return Ok(());
+    }
+    eprintln!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
+    Err(Failure::new(format!("`{shown}` ended with {}", output.status), next))
+}
+
 /// Runs a command to completion and returns its standard output.
 pub(crate) fn output(command: &mut Command, next: &str) -> Outcome<String> {
     let shown = show(command);

@@ -1,9 +1,26 @@
 //! Reports what is still running, because a compiler or a test suite can be silent for minutes.
 
+use crate::say;
 use std::sync::Mutex;
 use std::sync::mpsc::{self, RecvTimeoutError};
 use std::thread;
-use std::time::Duration;
+use std::time::{Duration, Instant};
+
+const INTERVAL: Duration = Duration::from_secs(20);
+
+/// The running steps of a build.
+static STEPS: Progress = Progress(Mutex::new(Vec::new()));
+
+/// Announces a step of a build, and runs it.
+pub(crate) fn step<T>(name: &str, work: impl FnOnce() -> T) -> T {
+    say(name);
+    STEPS.track(name, work)
+}
+
+/// Runs a build, and keeps reporting its running steps.
+pub(crate) fn reporting_steps<T>(work: impl FnOnce() -> T) -> T {
+    STEPS.reporting(work)
+}
 
 /// The names of the running builds and stages, in the order in which they started.
 #[derive(Default)]
@@ -22,14 +39,21 @@ impl Progress {
         result
     }
 
-    pub(crate) fn line(&self, elapsed: Duration) -> String {
+    /// Prints the elapsed time and what is running, until `work` returns.
+    pub(crate) fn reporting<T>(&self, work: impl FnOnce() -> T) -> T {
+        let start = Instant::now();
+        with_heartbeat(INTERVAL, || println!("{}", self.line(start.elapsed())), work)
+    }
+
+    fn line(&self, elapsed: Duration) -> String {
         let running = self.0.lock().map(|names| names.join(", ")).unwrap_or_default();
-        format!("{}:{:02} elapsed; running: {running}", elapsed.as_secs() / 60, elapsed.as_secs() % 60)
+        let label = if running.is_empty() { "" } else { "; running: " };
+        format!("{}:{:02} elapsed{label}{running}", elapsed.as_secs() / 60, elapsed.as_secs() % 60)
     }
 }
 
 /// Calls `report` after each `interval`, until `work` returns.
-pub(crate) fn with_heartbeat<T>(interval: Duration, report: impl Fn() + Send, work: impl FnOnce() -> T) -> T {
+fn with_heartbeat<T>(interval: Duration, report: impl Fn() + Send, work: impl FnOnce() -> T) -> T {
     thread::scope(|scope| {
         // Dropping the sender stops the thread at once, even if `work` panics.
         let (_sender, receiver) = mpsc::channel::<()>();

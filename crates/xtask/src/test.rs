@@ -3,7 +3,9 @@
 use crate::browsers::{self, Chromium};
 use crate::failure::Outcome;
 use crate::process::{cargo, run};
-use crate::{concurrently, modules, playwright, prerequisites, remarks, say, scope, setup, suites, tidy};
+use crate::{
+    concurrently, development, modules, playwright, prerequisites, remarks, say, scope, setup, suites, tidy,
+};
 use std::path::Path;
 use std::process::Command;
 
@@ -35,7 +37,7 @@ pub(crate) fn vectors() -> Outcome {
 pub(crate) fn compile_journey() -> Outcome {
     setup::npm_packages()?;
     modules::glue_with_test_runner()?;
-    modules::first()
+    development::MAIN_LAB.build()
 }
 
 /// Runs an end-to-end browser test of the main lab on a development build.

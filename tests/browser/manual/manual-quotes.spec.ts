@@ -17,7 +17,7 @@ test('the embedding reference quotes the example course exactly', () => {
 });
 
 test('the first change of the contributing guide applies to today’s files', () => {
-  const edits = [...read('CONTRIBUTING.md').matchAll(/```diff (\S+)\n (.*)\n\+(.*)\n```/g)];
+  const edits = [...read('CONTRIBUTING.md').matchAll(/```diff (\S+)\n (.*)\n\+(.*)\n(?:\+.*\n)*```/g)];
   expect(edits).toHaveLength(2);
   for (const [, file = '', context, added] of edits) {
     expect(read(file).split('\n')).toContain(context);

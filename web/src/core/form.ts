@@ -20,6 +20,8 @@ export interface Form {
   url: string;
   /** The files that each lab needs. */
   files: Record<string, LabFile[]>;
+  /** Only in the `--embed` build, which can load no other lab: what it says instead, by language. */
+  needsFullBuild?: Record<string, string>;
   hasChunk(name: string): boolean;
 }
 

@@ -46,5 +46,7 @@ async function loadFile(file: LabFile, form: Form): Promise<void> {
 }
 
 /** Makes a lab's module importable; throws {@link MissingLabFile}. */
-export const loadLabFiles = (lab: LabId): Promise<unknown> =>
-  Promise.all(form?.files[lab]?.map((file) => form && loadFile(file, form)) ?? []);
+export async function loadLabFiles(lab: LabId): Promise<void> {
+  if (form?.needsFullBuild && !form.labs.includes(lab)) throw new MissingLabFile(`labs/${lab}.js`);
+  await Promise.all(form?.files[lab]?.map((file) => form && loadFile(file, form)) ?? []);
+}

@@ -18,7 +18,7 @@ import { namesIn } from './lab-names.ts';
 import { scormCard } from './scorm/teach-card.ts';
 import type { LabName } from './structure.ts';
 import { assignmentsOf } from './teach/assignments.ts';
-import { courseCard, jumpLinks, materialCard, teachWords } from './teach/cards.ts';
+import { courseCard, jumpLinks, materialCard, releaseDownload, teachWords } from './teach/cards.ts';
 import { embedCard } from './teach/embed-card.ts';
 import './teach/link-field.ts';
 import { navigationTexts } from './text/navigation.ts';
@@ -114,7 +114,7 @@ function downloads(site: SiteContext): TemplateResult {
     <section class="site-card" id="offline">
       <h2>${offline.title}</h2>
       <p>${offline.lead}</p>
-      <a class="button" download href="./dlq-lab-course.html">${offline.download}</a>
+      ${releaseDownload('dlq-lab-course.html', offline.download, site.language)}
     </section>`;
 }
 

@@ -5,7 +5,7 @@ import { type Copied, toldCopied } from './clipboard.ts';
 import { checkbox } from './controls.ts';
 import { embedNotes } from './embed/notes.ts';
 import { type Embed, embedSnippet, linkSnippet } from './embed/snippet.ts';
-import { pageAddress, publishedFolder } from './published.ts';
+import { pageAddress, snippetFolder } from './published.ts';
 import { segmentStyles } from './segments.ts';
 
 export const embeddingStyles = css`
@@ -57,7 +57,7 @@ export function embeddingPanel(embedding: Embedding, shared: Omit<Embed, 'isComp
   const { kind, isCompact, isPreviewed, copied } = embedding;
   const { embed: words, share } = text;
   const { lab, language, level = '', start = '' } = shared;
-  const folder = publishedFolder();
+  const folder = snippetFolder();
   if (!folder) return html`<p class="note">${words.unpublished}</p>`;
   const code = kind === 'link' ? linkSnippet(pageAddress(lab, start || level, language), 'DLQ Lab') : embedSnippet(kind, { ...shared, isCompact }, folder);
   const press = (event: Event) => {

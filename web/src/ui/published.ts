@@ -19,6 +19,9 @@ export function publishedFolder(): string | undefined {
   return isInPlace ? new URL(folder, script).href : undefined;
 }
 
+/** Where a snippet loads the lab from. The development server has no such files, so its snippets expect them next to the author's page. */
+export const snippetFolder = (): string | undefined => (import.meta.env.DEV && !site ? './' : publishedFolder());
+
 /** The lab as a page of its own. A single-file form may be published without the site's pages. */
 export function pageAddress(lab: LabId, link: string, language: Language): string {
   if (form && !site) return frameAddress({ lab, language, start: link, isCompact: false }, publishedFolder() ?? PLACEHOLDER);

@@ -3,6 +3,7 @@ import elements from 'virtual:elements';
 import { html, LitElement, nothing, type PropertyValues, render, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { chromeStyles } from './chrome.ts';
+import { form } from '../../core/form.ts';
 import { isExerciseLink } from '../../core/links.ts';
 import { track } from '../../core/pending-work.ts';
 import { loadLabFiles, MissingLabFile } from '../../core/lab-files.ts';
@@ -11,7 +12,7 @@ import { type Addresses, type LabName, manifests, names } from '../../site/regis
 import { choices, type Theme } from '../../ui/choices.ts';
 import { ignoreDoublePresses } from '../../ui/double-press.ts';
 import { scrollToOpenedFold } from '../../ui/fold-scroll.ts';
-import type { PageName } from '../../site/structure.ts';
+import { order, type PageName } from '../../site/structure.ts';
 import type { StopLayout } from '../../ui/stop-layout.ts';
 import type { Text } from '../../ui/text/en.ts';
 import { type Language, languageFor, texts } from '../../ui/text/language.ts';
@@ -181,7 +182,7 @@ export class DlqLab extends LitElement {
   }
 
   get #known(): LabName | undefined {
-    return this.exercise ? 'levels' : names.find((name) => name === this.lab);
+    return this.exercise ? 'levels' : (form?.needsFullBuild ? order : names).find((name) => name === this.lab);
   }
 
   async #load(): Promise<void> {
@@ -273,7 +274,7 @@ export class DlqLab extends LitElement {
       ${this.trouble
         ? html`<div class="trouble" role="alert">
             <p>${this.trouble.kind === 'failed' ? chrome.failed : chrome.crashed}</p>
-            ${this.trouble.kind === 'failed' ? html`<p>${this.trouble.isMissing ? chrome.missingFile : chrome.failedNext}</p>` : ''}
+            ${this.trouble.kind === 'failed' ? html`<p>${this.trouble.isMissing ? (form?.needsFullBuild?.[language] ?? chrome.missingFile) : chrome.failedNext}</p>` : ''}
             <p><code>${this.trouble.fault}</code> <code>${this.trouble.link}</code></p>
           </div>`
         : ''}

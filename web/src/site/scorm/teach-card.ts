@@ -4,6 +4,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import type { Language } from '../../ui/text/language.ts';
 import type { SiteContext } from '../context.ts';
 import { namesIn } from '../lab-names.ts';
+import { releaseDownload } from '../teach/cards.ts';
 import { type PackagedSet, packagedSets, packageFile, type ScormVersion, scormVersions } from './sets.ts';
 import { scormWords } from './texts.ts';
 
@@ -42,7 +43,7 @@ export class ScormDownloadElement extends LitElement {
           </select>
         </label>
       </div>
-      <a class="button" download href="./${packageFile(version, chosenSet)}">${card.download(version)}</a>
+      ${releaseDownload(packageFile(version, chosenSet), card.download(version), this.language)}
       <p class="note" aria-live="polite">${notes[chosenSet]}</p>`;
   }
 }

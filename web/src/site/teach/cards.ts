@@ -19,6 +19,12 @@ export function jumpLinks({ language }: SiteContext, cards: (keyof TeachWords['c
   </nav>`;
 }
 
+/** A button that downloads a file of the release build. The development server has none, so it names the command instead. */
+export const releaseDownload = (file: string, label: string, language: Language): TemplateResult =>
+  import.meta.env.DEV
+    ? html`<p class="note"><b>${teachWords[language].unbuilt(`dist/site/${file}`)}</b></p>`
+    : html`<a class="button" download href="./${file}">${label}</a>`;
+
 export function courseCard({ language, href }: SiteContext): TemplateResult {
   const { send, link: linkWords } = teachWords[language];
   // The teacher's own theme and language are not the students'.

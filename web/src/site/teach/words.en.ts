@@ -15,6 +15,7 @@ export const words = {
     local: 'This link works only on your computer. Publish the site first.',
   },
   link: { copy: 'Copy link', copied: 'Copied.', notCopied: 'Copying is blocked. Select the link and copy it manually.' },
+  unbuilt: (file: string) => `The development server does not have this download. Run “cargo xtask build”, which writes ${file}.`,
   course: 'The course',
   rubric: 'The course’s rubric',
   title: 'Your own scenario',

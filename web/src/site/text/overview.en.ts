@@ -73,6 +73,7 @@ export const words = {
     part: 'Show',
     wholeLab: 'The whole lab',
     folder: 'URL of your own copy (optional)',
+    besidePage: 'Leave it empty if the lab’s files are in the same folder as your page.',
     thisSite:
       'Leave it empty to load the lab from this site. A web component on another domain needs this site to allow CORS, as GitHub Pages does.',
     ownFiles:

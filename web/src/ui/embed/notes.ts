@@ -7,7 +7,8 @@ import { embedTexts } from './words.en.ts';
 export const LOOPBACK = /^https?:\/\/(localhost|127(\.\d+){3}|\[::1\])[:/]/i;
 
 export function embedNotes(format: EmbedFormat, folder: string, language: Language): TemplateResult {
-  const { formats, local } = embedTexts[language];
+  const { formats, local, unbuilt } = embedTexts[language];
   return html`<p class="note">${formats[format]}</p>
+    ${import.meta.env.DEV ? html`<p class="note"><b>${unbuilt}</b></p>` : nothing}
     ${LOOPBACK.test(folder) ? html`<p class="note"><b>${local}</b></p>` : nothing}`;
 }

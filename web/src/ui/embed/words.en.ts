@@ -11,6 +11,8 @@ export const words = {
     frame:
       'Use the iframe in an LMS that removes scripts. It is sandboxed, so it cannot store progress: exercises show a warning, and students must hand in before they reload or leave.',
   },
+  unbuilt:
+    'The development server does not have the files that this HTML loads. Run “cargo xtask build”, or for the main lab the quicker “cargo xtask build --embed”, and copy the files next to your page.',
   local: 'This HTML points to your own computer, so it will not work for students. Publish the lab’s files, and use their public URL.',
 };
 

@@ -61,7 +61,8 @@ export class Topics {
   /** Shows the pattern of a link or a menu entry, or else returns to the crash lab. Returns whether it was a pattern. */
   open(link: string): boolean {
     this.#start = { link: patternNames.some((name) => name === link) ? startOf(link) : link };
-    this.pattern = hasLab(LAB) ? patternOf(this.#start.link) : undefined;
+    // In the embed build, the failed load tells the author which build has the pattern.
+    this.pattern = hasLab(LAB) || form?.needsFullBuild ? patternOf(this.#start.link) : undefined;
     if (this.pattern && !this.#texts) void this.#load();
     this.#host.requestUpdate();
     return this.pattern !== undefined;

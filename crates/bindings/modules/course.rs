@@ -1,17 +1,5 @@
-//! Every class: for the development server, and for the page's types.
+//! The classes of the course's pages, for the development server.
 
-#[path = "../classes/regexp.rs"]
-pub mod regexp;
-#[path = "../classes/tool.rs"]
-pub mod tool;
-#[path = "../classes/bench.rs"]
-pub mod bench;
-#[path = "../classes/triage.rs"]
-pub mod triage;
-#[path = "../classes/triage_package.rs"]
-pub mod triage_package;
-#[path = "../classes/triage_page/mod.rs"]
-pub mod triage_page;
 #[path = "../classes/bulk.rs"]
 pub mod bulk;
 #[path = "../classes/cases.rs"]
@@ -26,14 +14,10 @@ pub mod clocks;
 pub mod clocks_matrix;
 #[path = "../classes/code.rs"]
 pub mod code;
-#[path = "../classes/command.rs"]
-pub mod command;
 #[path = "../classes/crash_levels.rs"]
 pub mod crash_levels;
 #[path = "../classes/crossing.rs"]
 pub mod crossing;
-#[path = "../classes/crontab.rs"]
-pub mod crontab;
 #[path = "../classes/delivery.rs"]
 pub mod delivery;
 #[path = "../classes/flow.rs"]
@@ -56,8 +40,6 @@ pub mod messaging;
 pub mod periodic;
 #[path = "../classes/schedule_levels.rs"]
 pub mod schedule_levels;
-#[path = "../classes/settings.rs"]
-pub mod settings;
 #[path = "../classes/stage.rs"]
 pub mod stage;
 #[path = "../classes/timers.rs"]
