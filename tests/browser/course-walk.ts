@@ -72,6 +72,8 @@ export async function walkStop(
   const seen = new Set<string>();
   for (let action: string | undefined = ''; action !== 'next-page'; ) {
     await whole(page);
+    // The finish takes the review's place.
+    if (stop.id === 'end' && (await page.locator('main.ending').count()) > 0) break;
     await expect(forward.or(page.locator('dlq-panel .due')).first()).toBeVisible();
     await expect(page.locator(WAYS_ON).locator('visible=true').first(), 'a control that leads on').toBeVisible();
     await inspect(action === '');

@@ -98,3 +98,10 @@ test('the gradebook', async ({ page }) => {
   await expect(gradebook.getByRole('list', { name: gradebookWords.lists.broken })).toContainText('Student C');
   await gradebook.screenshot({ path: file('web/gradebook.png') });
 });
+
+test('the course map', async ({ page }) => {
+  await page.setViewportSize({ width: 1200, height: 700 });
+  await page.goto('./learn.html');
+  await whole(page);
+  await page.screenshot({ path: file('web/course-map.png') });
+});

@@ -103,6 +103,7 @@ test('the agent labs lead to the tool exercise, whose runs show the rewording an
 test('from the chapter, each handler fails as its task says and passes with the solution on the page', async ({ page }) => {
   test.slow();
   await page.goto('./learn.html?lang=en#idempotency');
+  await page.locator('#idempotency').getByRole('button', { name: 'Go deeper' }).click();
   await page.getByRole('link', { name: 'Handler exercises' }).click();
   const violations = [
     ['ack-order', 'lost'],
@@ -225,7 +226,8 @@ test('pasted Python is checked as Python, counts as a pass, and leaves the JavaS
 
   await page.goto('./practice.html?lang=en');
   await expect(page.locator('#handlers .badge')).toHaveText('1 of 7 passed (self-reported)');
-  await expect(page.locator('.summary progress')).toHaveAttribute('value', '0');
+  await page.getByRole('link', { name: 'Hand in' }).click();
+  await expect(page.locator('.total')).toContainText('0 of 9');
 });
 
 test('by keyboard: an error marks its line, Tab leaves the editor, and Cancel returns the focus', async ({ page, opened }) => {

@@ -125,6 +125,6 @@ test('the site: each page says where the others are, from any folder', async ({ 
   await whole(page);
   await page.locator('.stop-bar [data-action=menu]').click();
   const hrefs = await page.getByRole('navigation').getByRole('link').evaluateAll((links) => links.map((link) => link.getAttribute('href') ?? ''));
-  expect(hrefs).toEqual(expect.arrayContaining(['./learn.html?lang=th', './incident.html?lang=th#first-incident-v2']));
+  expect(hrefs).toEqual(expect.arrayContaining(['./learn.html?lang=th', './incident.html?lang=th#missing-row']));
   expect(hrefs.every((href) => href.startsWith('./'))).toBe(true);
 });

@@ -56,7 +56,7 @@ test('after one visit every page works offline; a newer version waits for the la
   await whole(page);
   await expect(page.locator('[data-action=receive_cycle]')).toBeVisible();
   await page.goto(`${origin}/practice.html`);
-  await expect(page.getByRole('progressbar')).toBeVisible();
+  await expect(page.locator('#levels .badge')).toBeVisible();
   await new Promise<void>((done) => server.listen(Number(new URL(origin).port), '127.0.0.1', done));
   deployNext(answers);
   const files = () => page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name).filter((name) => name.includes('/assets/')));

@@ -1,6 +1,5 @@
 // The whole path in the windows that learners have, and the minutes that Learn states for it.
-import { path, type Stop } from '../../../web/src/site/path.ts';
-import { courseTexts } from '../../../web/src/site/text/course.ts';
+import { isChapter, type PartId, path, type Stop } from '../../../web/src/site/path.ts';
 import { navigationTexts } from '../../../web/src/site/text/navigation.ts';
 import { words as overview } from '../../../web/src/site/text/overview.en.ts';
 import { type Effort, fileOf, walkStop } from '../course-walk.ts';
@@ -11,8 +10,6 @@ import { displayed, labWords } from '../words.ts';
 
 const WORDS_PER_MINUTE = 150;
 const SECONDS_PER_CLICK = 10;
-
-const stops = Object.values(path).flat();
 
 const sum = (values: number[]): number => values.reduce((total, value) => total + value, 0);
 
@@ -67,27 +64,46 @@ for (const [language, window] of [
       if (language === 'en') await page.clock.install();
       await page.goto('./index.html');
       const rows: (Stop & Effort)[] = [];
-      for (const [index, stop] of stops.entries()) {
-        await test.step(stop.id, async () => {
-          await expect(page.locator('.stop-bar .counter')).toHaveText(`${index + 1} / ${stops.length}`);
-          const { menu } = labWords[language];
-          const title = stop.id === 'lifecycle' ? `${menu.number(1)}: ${menu.first}` : navigationTexts[language].stops[stop.id];
-          await expect(page.locator('.stop-bar .title > :first-child')).toHaveText(displayed(title));
-          expect(page.url()).toContain(fileOf(stop, language));
-          rows.push({ ...stop, ...(await walkStop(page, stop, language, (isUnchanged) => expectStopFits(page, isUnchanged))) });
-        });
+      // A run that is opened from a link finishes nothing.
+      const staysOpen = (stop: Stop) => language !== 'en' && stop.page === 'incident';
+      const walkPart = async (part: PartId) => {
+        for (const [index, stop] of path[part].entries()) {
+          await test.step(stop.id, async () => {
+            await expect(page.locator('.stop-bar .counter')).toHaveText(`${index + 1} / ${path[part].length}`);
+            await expect(page.locator('.chapter-link')).toHaveAttribute('href', new RegExp(`learn.html.*#${part}$`));
+            const { menu } = labWords[language];
+            const title = stop.id === 'lifecycle' ? `${menu.number(1)}: ${menu.first}` : navigationTexts[language].stops[stop.id];
+            await expect(page.locator('.stop-bar .title > :first-child')).toHaveText(displayed(title));
+            if (language === 'en') await expect(page.locator('.stop-segments :is(.done, .credited)')).toHaveCount(index);
+            expect(page.url()).toContain(fileOf(stop, language));
+            rows.push({ ...stop, ...(await walkStop(page, stop, language, (isUnchanged) => expectStopFits(page, isUnchanged))) });
+          });
+        }
+      };
+      for (const part of (Object.keys(path) as PartId[]).filter((it) => it !== 'bonus')) {
+        await walkPart(part);
+        await expect(page).toHaveURL(new RegExp(isChapter(part) ? `#${part}-recap$` : '#end$'));
+        await whole(page);
+        await expect(page.locator('main.complete')).toHaveCount(Number(!path[part].some(staysOpen)));
+        await expect(page.locator('[data-forward]')).toBeInViewport({ ratio: 1 });
+        await page.locator('[data-forward]').click();
       }
-      await expect(page).toHaveURL(/learn\.html[^#]*$/);
+      // The English walk passes its first drill on a replay.
+      await expect(page.locator('.marks h2 span')).toHaveText([language === 'en' ? '6 / 7' : '4 / 7', '0 / 2']);
+      await page.goBack();
+      await page.locator('a.bonus').click();
+      await walkPart('bonus');
+      await expect(page).toHaveURL(language === 'en' ? /#end$/ : /first-incident-v2/);
+      await whole(page);
+      await page.goto('./learn.html');
       heard.check();
       checkQuestions(rows);
-      // A run that is opened from a link finishes nothing.
-      const open = language === 'en' ? [] : rows.filter((row) => row.page === 'incident').map(({ minutes }) => minutes);
-      await expect(page.locator('.summary label')).toHaveText(
-        courseTexts[language].progress(rows.length - open.length, rows.length, sum(open)),
+      await expect(page.locator('.tile:not(.done) .name')).toHaveText(
+        rows.filter(staysOpen).map(({ id }) => displayed(navigationTexts[language].stops[id])),
       );
       if (language !== 'en') return;
       await checkMinutes(rows);
-      await expect(page.locator('.path small')).toHaveText(rows.map(({ minutes }) => overview.minutes(minutes)));
+      await expect(page.locator('.path b + small')).toHaveText(rows.map(({ minutes }) => new RegExp(` ${overview.minutes(minutes)}$`)));
     });
   });
 }

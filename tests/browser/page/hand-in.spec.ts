@@ -2,6 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { manifests } from '../../../web/build/manifests.ts';
 import { storageKeys } from '../../../web/src/core/storage.ts';
+import { words as marks } from '../../../web/src/site/hand-in/words.en.ts';
 import { words as gradebook } from '../../../web/src/teach/gradebook/words.en.ts';
 import { words } from '../../../web/src/ui/hand-in-form/words.en.ts';
 import { words as levels } from '../../../web/src/ui/text/levels.en.ts';
@@ -55,7 +56,7 @@ test('another ID than last time asks whose work it is, and hands in nothing befo
   });
   await page.reload();
   await page.getByLabel(words.student.id).fill('6502');
-  await page.getByRole('button', { name: words.handIn, exact: true }).click();
+  await page.getByRole('button', { name: marks.copy, exact: true }).click();
   await expect(page.getByText(words.whose('Malee 6501'))).toBeFocused();
   await expect(page.getByLabel(words.field)).toHaveCount(0);
   await page.getByRole('button', { name: words.theirs }).click();

@@ -55,7 +55,8 @@ test('the debrief explains a harm, and only a first attempt earns a code', async
   await opened(graded);
   await expect(page.locator('.picker')).toHaveValue('first-incident');
   await expect(forward(page)).toHaveAttribute('data-action', 'next-entry');
-  await expect(page.locator('.hand-in input[readonly]')).toBeVisible();
+  await expect(page.locator('.hand-in-link')).toHaveAttribute('href', /practice\.html.*#codes$/);
+  await expect(page.locator('.hand-in-form')).toHaveCount(0);
   await expect(page.locator('.hand-in input[readonly]')).toHaveValue(/^dlq1\.first-incident\./);
 
   await page.getByRole('button', { name: words.newVariant }).click();

@@ -56,7 +56,7 @@ test('a pass on the page is stored and shared under its own set', async ({ page 
     await expect(page.locator('dlq-share textarea')).toHaveValue(new RegExp(`lab=${set}&`));
   }
   await open(page, 'practice.html');
-  await expect(page.getByText(/\b2 of \d+ solved/).first()).toBeVisible();
+  await expect(page.locator(':is(#drills, #incident) .badge')).toHaveText(['1 of 5 solved', '1 of 3 solved']);
   expect(await page.evaluate(() => ({ ...localStorage }))).toMatchObject({
     'dlq-lab-incident': expect.stringMatching(/^dlq1\.first-incident\.1\.\S+$/),
     'dlq-lab-incident-v2': expect.stringMatching(/^dlq1\.first-incident-v2\.2\.\S+$/),

@@ -1,6 +1,7 @@
 // Handing in from Practice to the gradebook, and importing codes by link, pasted text and file.
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
+import { words as marks } from '../../../web/src/site/hand-in/words.en.ts';
 import { words as overview } from '../../../web/src/site/text/overview.en.ts';
 import { progressFragment } from '../../../web/src/site/transfer/format.ts';
 import { words } from '../../../web/src/site/transfer/words.en.ts';
@@ -25,15 +26,15 @@ test('Practice asks before it adds a link, merges without downgrading, and hands
   const sent = [FIRST, SECOND, CASE, CUSTOM, THIRD.slice(0, -1), 'dlqs1.ack-order.py.seen', 'dlqs1.no-such-task.js.own'];
   await page.goto(`./practice.html?lang=en#${progressFragment(sent)}`);
   await expect(card.getByText(words.offer(7))).toBeFocused();
-  await expect(page.getByText('1 of 79 solved')).toBeVisible();
+  await expect(page.getByText(marks.others(2))).toBeVisible();
   await button(words.add).click();
   await expect(status).toContainText(`${words.result(2, 2, 2)} ${words.pending(1)}`);
-  await expect(page.getByText('3 of 79 solved')).toBeVisible();
-  await expect(page).toHaveURL(/practice\.html\?lang=en$/);
+  await expect(page.getByText(marks.others(5))).toBeVisible();
+  await expect(page).toHaveURL(/practice\.html\?lang=en#codes$/);
 
   await page.evaluate(() => Object.assign(navigator.clipboard, { writeText: () => Promise.reject(new Error()) }));
   const result = card.locator('.hand-in-result');
-  await button(form.handIn).click();
+  await button(marks.copy).click();
   await expect(result).toHaveText(form.needs.name);
   await page.keyboard.type('Malee\n');
   await expect(result).toHaveText(form.needs.id);
@@ -51,7 +52,7 @@ test('Practice asks before it adds a link, merges without downgrading, and hands
     '',
   ]);
 
-  await card.getByText(words.import).click();
+  await card.getByText(words.move).click();
   const buffer = Buffer.from(`\ufeff${FIRST}\r\n${THIRD}\r\n`, 'utf16le');
   await card.getByLabel(words.file).setInputFiles({ name: 'progress.txt', mimeType: 'text/plain', buffer });
   await expect(status).toHaveText(words.result(1, 1, 0));
@@ -66,7 +67,7 @@ test('Practice asks before it adds a link, merges without downgrading, and hands
     .fill(`D${released['levels']?.[3]?.slice(1, 20)}\n> ${released['levels']?.[3]?.slice(20)} dlqs1.ack-order.js.own`);
   await button(words.add).click();
   await expect(status).toHaveText(`${words.unsaved(2)} ${words.result(0, 0, 0)}`);
-  await expect(page.getByText('4 of 79 solved')).toBeVisible();
+  await expect(page.getByText(marks.others(6))).toBeVisible();
 });
 
 test('hand-ins from one computer name their students, and the teacher settles what is in doubt', async ({ page }) => {
@@ -76,14 +77,14 @@ test('hand-ins from one computer name their students, and the teacher settles wh
   await page.route('**/levels_bg-*.wasm', (route) => route.abort(), { times: 1 });
   await page.goto('./practice.html?lang=en#codes');
   await page.getByRole('alert').getByRole('button', { name: overview.retry }).click();
-  await expect(page.getByText('1 of 79 solved')).toBeVisible();
+  await expect(page.getByText(marks.others(1))).toBeVisible();
 
   const handIn = async (shown: string, name: string, id: string) => {
     await page.reload();
     await expect(card.getByLabel(form.student.name)).toHaveValue(shown);
     await card.getByLabel(form.student.name).fill(name);
     await card.getByLabel(form.student.id).fill(id);
-    await card.getByRole('button', { name: form.handIn, exact: true }).click();
+    await card.getByRole('button', { name: marks.copy, exact: true }).click();
     if (shown) await card.getByRole('button', { name: form.mine }).click();
     return card.getByRole('textbox', { name: form.field }).inputValue();
   };

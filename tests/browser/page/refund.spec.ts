@@ -82,7 +82,7 @@ test('only choosing the right option finishes the stop', async ({ page }) => {
     await page.goto(address);
     await whole(page);
   };
-  const done = page.locator('.path .done a');
+  const done = page.locator('.path .done .name');
   await visit(`./refund.html#${refund.options['keyed']}`);
   await page.locator('[data-forward]').click();
   await expect(page).toHaveURL(/delivery\.html/);

@@ -1,5 +1,6 @@
 // The final review: its score, its misses, and what finishes its stop.
 import type { Page } from '@playwright/test';
+import { words as endings } from '../../../web/src/site/endings/words.en.ts';
 import { questions } from '../../../web/src/site/review/questions.ts';
 import { words } from '../../../web/src/site/review/words.en.ts';
 import { faults } from '../axe.ts';
@@ -17,18 +18,17 @@ async function answer(page: Page, option: string): Promise<void> {
 test('a miss links to its stop, and is offered until it is answered correctly', async ({ page }) => {
   await page.goto('./learn.html#end');
   for (const { id, right } of questions) await answer(page, id === 'stock' ? 'nine' : right);
-  await expect(page.locator('.finished + .checklist-fold + .review.result')).toHaveCount(1);
-  await expect(page.locator('.review a')).toHaveAttribute('href', './code.html#inbox');
-  const retry = page.getByRole('link', { name: words.retry(1) });
+  const retry = page.getByRole('link', { name: endings.missed(1) });
   for (const option of ['eight', 'ten']) {
-    await page.goto('./learn.html');
     await retry.click();
+    await expect(page.locator('.review .story')).toHaveText(words.questions.stock.story);
+    await expect(page.locator('.review a')).toHaveAttribute('href', './code.html#inbox');
     await answer(page, option);
-    await expect(page.locator('.review h2')).toHaveText(words.score(9, 10));
+    await expect(page.getByText(endings.score(9, 10))).toBeVisible();
   }
-  await page.goto('./learn.html');
-  await expect(page.locator('.path .done a')).toHaveText(['Final review']);
   await expect(retry).toHaveCount(0);
+  await page.goto('./learn.html');
+  await expect(page.locator('.path .done .name')).toHaveText(['Final review']);
 });
 
 test('a review that was left halfway resumes, unfinished', async ({ page }) => {
@@ -38,11 +38,12 @@ test('a review that was left halfway resumes, unfinished', async ({ page }) => {
   expect(await faults(page)).toEqual([]);
   await page.reload();
   await expect(page.locator('.review h2')).toHaveText(words.number(2, 10));
-  await expect(page.locator('.finished .badge').last()).toHaveText('0 of 2');
+  await page.locator('.chapter-link').click();
+  await expect(page.locator('.tile:not(.done) [aria-current] .name')).toHaveText('Final review');
 });
 
 test('a visit that an earlier release stored finishes the stop', async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem('dlq-lab-course-v1', 'last=end&page.end=1'));
   await page.goto('./learn.html');
-  await expect(page.locator('.path .done a')).toHaveText(['Final review']);
+  await expect(page.locator('.path .done .name')).toHaveText(['Final review']);
 });

@@ -76,7 +76,9 @@ test('the code links of 171afe9c open in Python', async ({ page }) => {
 test('the progress link and file of 171afe9c are imported', async ({ page }) => {
   await expectRestored(page, links.progress, () => button(page, transfer.add).count(), 1);
   await button(page, transfer.add).click();
-  await expect(page.getByText(/\b4 of \d+ solved/)).toBeVisible();
+  await expect(page.locator('.site-card:not(#code, #handlers) .exercises .done')).toHaveCount(4);
+  await open(page, 'practice.html#codes');
+  await page.getByText(transfer.move).click();
   expect(linesOf(await download(button(page, transfer.download))).sort()).toEqual(entries.toSorted());
   const file = { name: 'progress.txt', mimeType: 'text/plain', buffer: Buffer.from(fixture('dlq-lab-progress.txt')) };
   await page.getByLabel(transfer.file).setInputFiles(file);

@@ -58,7 +58,7 @@ test.describe('the browser storage of 49357560', () => {
 
   test('counts the cases and the drill as done', async ({ page }) => {
     await openWithStorage(page, 'learn.html');
-    await expect(page.getByRole('progressbar').first()).toHaveJSProperty('value', 2);
+    await expect(page.locator('.path .done')).toHaveCount(2);
   });
 
   test('resumes the unfinished drill', async ({ page }) => {
@@ -67,7 +67,7 @@ test.describe('the browser storage of 49357560', () => {
   });
 
   test('names the student of the last hand-in', async ({ page }) => {
-    await openWithStorage(page, 'practice.html');
+    await openWithStorage(page, 'practice.html#codes');
     await expect(page.getByLabel(transfer.student.name, { exact: true })).toHaveValue('มาลี ใจดี');
     await expect(page.getByLabel(transfer.student.id)).toHaveValue('0065');
   });

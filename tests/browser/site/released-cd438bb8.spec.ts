@@ -59,12 +59,12 @@ test('the preferences, progress, drafts and tour answers of cd438bb8 are restore
   await expect(page.locator('html')).toHaveAttribute('lang', 'th');
   await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');
   await page.goto('./practice.html?lang=en');
-  await expect(page.getByText(/\b6 of 79\b/)).toBeVisible();
+  await expect(page.locator('section:not(#code, #handlers) .exercises .done')).toHaveCount(6);
   await page.goto('./code.html?lang=en#ack-order');
   await expect(page.getByText('// draft ทดสอบ & 1')).toBeVisible();
   await page.goto('./levels.html?lang=en#hold-note');
   await expect(page.locator('.note-form bdi')).toHaveText('video-review-17 ร่าง & 2');
-  await page.goto('./learn.html?lang=en#end');
+  await page.goto('./learn.html?lang=en#checklist');
   await expect(page.locator('.checklist input').first()).toHaveValue('14 วัน; daily');
   await page.goto('./index.html?lang=en#story-recap');
   for (const [index, grade] of ['needless', 'unsafe', 'open'].entries())

@@ -23,8 +23,8 @@ test.describe('the browser storage of d8085457', () => {
   });
 
   test('keeps the review’s miss', async ({ page }) => {
-    await open(page, 'learn.html');
-    await expect(page.getByRole('link', { name: review.retry(1) })).toBeVisible();
+    await open(page, 'learn.html#missed');
+    await expect(page.locator('.review h2')).toHaveText(review.number(1, 1));
   });
 
   test('keeps the teacher’s assignment', async ({ page }) => {

@@ -79,7 +79,7 @@ test('a stored note, checklist and 3D exercise are restored', async ({ page }) =
   await page.addInitScript((entries) => void Object.assign(localStorage, entries), storage.localStorage);
   await page.goto('./levels.html#hold-note');
   await expect(page.locator('.note-form bdi')).toHaveText('video-review-17 ทดสอบ & more');
-  await page.goto('./learn.html#end');
+  await page.goto('./learn.html#checklist');
   await expect(page.locator('.checklist input').first()).toHaveValue('Kept for 14 days; ดูทุกเช้า');
   await page.goto('./walls-levels.html');
   await expectSolved(page, 1);

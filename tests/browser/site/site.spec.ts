@@ -3,6 +3,8 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { words as gradebook } from '../../../web/src/teach/gradebook/words.en.ts';
 import { pageFile } from '../../../web/src/core/manifest.ts';
+import { words as endings } from '../../../web/src/site/endings/words.en.ts';
+import { words as map } from '../../../web/src/site/map/words.en.ts';
 import { path, type StopId } from '../../../web/src/site/path.ts';
 import { order, overviews } from '../../../web/src/site/structure.ts';
 import { words as course } from '../../../web/src/site/text/course.en.ts';
@@ -28,18 +30,19 @@ const resume = (page: Page) => page.locator('.summary .primary');
 
 test('Learn lists the path with its minutes, and links to every lab that is not on it', async ({ page }) => {
   await page.goto('./learn.html#idempotency');
-  await expect(page.getByText(navigation.parts.idempotency.summary)).toBeInViewport();
+  await expect(page.getByText(map.leads.idempotency)).toBeInViewport();
   for (const [part, stops] of Object.entries(path)) {
-    await expect(page.locator(`#${part} .path a`)).toHaveText(stops.map(({ id }) => navigation.stops[id]));
+    await expect(page.locator(`#${part} .path .name`)).toHaveText(stops.map(({ id }) => navigation.stops[id]));
     await expect(page.locator(`#${part} hgroup`)).toContainText(overview.minutes(stops.reduce((sum, { minutes }) => sum + minutes, 0)));
   }
+  for (const fold of await page.getByRole('button', { name: map.deeper }).all()) await fold.click();
   for (const lab of order.slice(1, -1)) await expect(page.locator(`main a[href^="./${pageFile(lab)}"]`).first()).toBeVisible();
-  await link(page, navigation.stops['dlq-recap']).click();
-  await expect(page.getByRole('heading', { name: navigation.stops['dlq-recap'] })).toBeFocused();
   for (const name of ['Triage cases', overview.coding.code.name, 'Dead-letter triage']) await expect(link(page, name)).toBeVisible();
+  await link(page, map.summary).first().click();
+  await expect(page.getByRole('heading', { name: endings.titles.dlq })).toBeFocused();
   await expect(page.locator('main')).not.toContainText(/\p{Script=Thai}/u);
   await page.goBack();
-  await expect(page.locator('.path')).toHaveCount(4);
+  await expect(page.locator('.path')).toHaveCount(6);
 });
 
 test('a stop on the same page opens at its top, and Back, Previous and a reload keep the position', async ({ page }) => {
@@ -67,7 +70,8 @@ test('a stop on the same page opens at its top, and Back, Previous and a reload 
   await link(page, 'Learn').click();
   await expect(resume(page)).toHaveAttribute('href', './flow.html#hot-key');
   // Skipping finishes nothing.
-  await expect(page.locator('.summary progress')).toHaveAttribute('value', '0');
+  await whole(page);
+  await expect(page.locator('.path .done')).toHaveCount(0);
 });
 
 test('Continue follows the learner, but not to the home page, a glossary link or optional practice', async ({ page }) => {
@@ -82,11 +86,11 @@ test('Continue follows the learner, but not to the home page, a glossary link or
   await openMenu(page);
   await link(page, 'Learn').click();
   await expect(resume(page)).toHaveAttribute('href', './refund.html');
-  await expect(page.locator('#dlq .badge')).toHaveText(['0 of 8 solved', '1 reviewed']);
   // Practice returns to the exercise that was skipped, wherever the learner is.
   await page.evaluate((codes) => localStorage.setItem('dlq-lab-levels', codes), released.levels.slice(1).join('\n'));
   await link(page, 'Practice').click();
   await expect(resume(page)).toHaveAttribute('href', /^\.\/levels\.html#/);
+  await expect(page.locator('#cases .badge')).toHaveText(['0 of 8 solved', '1 reviewed']);
   await expect(page.locator('#cases .reviewed')).toHaveAccessibleName(/Reviewed$/);
   await expect(page.locator('#cases .done')).toHaveCount(0);
 });
@@ -99,10 +103,10 @@ test('every position of an earlier release resumes on the path, which counts onl
     }, entries);
   await page.goto('./learn.html');
   await whole(page);
-  const kept = 'lesson refund delivery pattern-exercises handlers flow flow-levels periodic timers clocks workflow end';
+  const kept = 'refund pattern-exercises handlers flow flow-levels periodic timers clocks workflow end';
   const first = 'first-incident-v2';
   const removed = { 'dlq-recap': 'refund', 'idempotency-recap': 'flow', 'useful-age': 'lag-in-time', 'drain-in-an-hour': 'lag-in-time', 'schedule-levels': 'payments-v2', 'streams-recap': 'payments-v2' };
-  const moved = { ...removed, levels: 'lesson', cases: first, code: first, incident: first, agent: 'expired-keys', payments: 'payments-v2', 'crash-levels': 'handlers', tour: 'lifecycle' };
+  const moved = { ...removed, lesson: first, delivery: 'handlers', levels: first, cases: first, code: first, incident: first, agent: 'expired-keys', payments: 'payments-v2', 'crash-levels': 'handlers', tour: 'lifecycle' };
   for (const [last, stop] of [...kept.split(' ').map((id) => [id, id]), ...Object.entries(moved)]) {
     await store({ 'dlq-lab-code-passes-v1': 'agent-tool.python=own', 'dlq-lab-course-v1': `last=${last}&page.second-reader=1&page.hot-key=1` });
     await expect(resume(page)).toHaveText(`Continue: ${navigation.stops[stop as StopId]}`);
@@ -110,17 +114,21 @@ test('every position of an earlier release resumes on the path, which counts onl
   await expect(resume(page)).toHaveAttribute('href', './#story-continue');
   // Codes and visits, but no position.
   await store({ 'dlq-lab-code-passes-v1': '', 'dlq-lab-course-v1': 'page.refund=1&page.check=1&page.handlers=1', 'dlq-lab-levels': released.levels.join('\n') });
-  await expect(resume(page)).toHaveAttribute('href', './incident.html#first-incident-v2');
-  await expect(page.locator('.path .done a')).toHaveText([navigation.stops.lesson, navigation.stops.refund]);
+  await expect(resume(page)).toHaveAttribute('href', './code.html#idempotency-key');
+  await expect(page.locator('.path .done .name')).toHaveText([navigation.stops.lesson, navigation.stops.refund]);
 });
 
 test('Continue from the earlier order opens an unfinished stop that has moved before the position', async ({ page }) => {
   for (const [stored, stop, passes = 'agent-tool.python=own'] of [
     ['last=retry-storm', 'second-reader'],
     ['last=retry-storm&decision.queue-or-log=1', 'hot-key'],
-    ['last=exactly-once', 'expired-keys'],
+    ['last=exactly-once', 'second-reader'],
     ['last=clocks', 'clocks'],
-    ['last=clocks', 'agent-tool', ''],
+    ['last=clocks', 'clocks', ''],
+    ['v=3&last=lesson', 'first-incident-v2'],
+    ['v=3&last=delivery', 'delivery', 'idempotency-key.python=own'],
+    ['v=3&last=agent-v2', 'agent-v2'],
+    ['v=4&last=lesson', 'lesson'],
     ['v=3&last=retry-storm', 'retry-storm'],
   ] as const) {
     for (const address of ['./', './learn.html']) {
@@ -133,7 +141,7 @@ test('Continue from the earlier order opens an unfinished stop that has moved be
   }
 });
 
-test('passes of the earlier drills count under More practice, and finish no stop', async ({ page }) => {
+test('passes of the earlier drills count on Practice, and finish no stop', async ({ page }) => {
   const earlier = await Promise.all(['first-incident-1', 'payments-7', 'agent-3'].map(referenceCode));
   await page.goto('./tools.html');
   await page.evaluate((entries) => void Object.assign(localStorage, entries), {
@@ -142,10 +150,11 @@ test('passes of the earlier drills count under More practice, and finish no stop
     'dlq-lab-incident-v2': await referenceCode('expired-keys-7'),
   });
   await link(page, 'Learn').click();
-  await expect(page.locator('.optional li', { hasText: overview.drills.earlier.name })).toContainText('3 of 3 solved');
-  await expect(page.locator('.path .done a')).toHaveText([navigation.stops['expired-keys']]);
+  await expect(page.locator('.path .done .name')).toHaveText([navigation.stops['expired-keys']]);
   await expect(resume(page)).toHaveAttribute('href', './code.html#agent-tool');
-  await link(page, overview.drills.earlier.name).click();
+  await link(page, 'Practice').click();
+  await page.locator('#incident summary', { hasText: '3 of 3 solved' }).click();
+  await page.locator('#incident a').first().click();
   await expect(page.locator('select.picker')).toHaveValue('first-incident');
   await expect(page.locator('nav.pager')).toContainText(navigation.backToCourse);
 });
@@ -213,21 +222,9 @@ test('the checklist follows other tabs, survives a reload, and is copied and dow
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(markdown);
 });
 
-test('the last stop counts what the learner finished, and hands it in', async ({ page }) => {
-  await page.goto('./tools.html');
-  const stored = { 'dlq-lab-course-v1': 'page.refund=1&decision.clocks=1&decision.periodic-replicas=1', 'dlq-lab-levels': released.levels.join('\n') };
-  await page.evaluate((entries) => void Object.assign(localStorage, entries), stored);
-  await page.goto('./learn.html#end');
-  await expect(page.locator('.finished .badge')).toHaveText(['1 of 4', '1 of 11', '1 of 12', '0 of 2']);
-  await page.locator('[name=name]').fill('Malee');
-  await page.locator('[name=id]').fill('6501');
-  await page.getByRole('button', { name: 'Hand in' }).click();
-  await expect(page.getByLabel('Your hand-in')).toHaveValue(/dlqh1/);
-});
-
 test('the checklist warns while its answers cannot be stored, and keeps them', async ({ page }) => {
   const { rows, notSaved } = course.checklist;
-  await page.goto('./learn.html#end');
+  await page.goto('./learn.html#checklist');
   await page.evaluate(() => {
     for (let size = 2 ** 23; size >= 1; size /= 2) {
       try {
@@ -237,7 +234,6 @@ test('the checklist warns while its answers cannot be stored, and keeps them', a
       }
     }
   });
-  await page.getByText(course.checklist.title).click();
   await page.getByLabel(rows.choice).fill('a log, for replay');
   await expect(page.getByRole('alert')).toHaveText(notSaved);
   await expect(page.getByRole('alert')).toBeInViewport();
@@ -272,14 +268,16 @@ test('a case of the main lab opens without a request, and Back returns to the sa
 
 test('Practice counts only codes that verify, continues at the first unsolved exercise, and follows other tabs', async ({ page, context }) => {
   await page.goto('./practice.html');
+  await expect(page.locator('#incident a').first()).toBeHidden();
+  await page.locator('#incident summary').click();
   const sizes = { drills: 5, incident: 3, levels: 13, 'walls-levels': 3, 'crash-levels': 12, 'pattern-exercises': 4, 'flow-levels': 9, 'schedule-levels': 8, code: 1, handlers: 7 };
   for (const [id, size] of Object.entries(sizes)) await expect(page.locator(`#${id}`).getByRole('listitem')).toHaveCount(size);
-  await expect(page.getByText('0 of 79 solved')).toBeVisible();
+  await expect(page.getByText('0 of 13 solved')).toBeVisible();
   const other = await context.newPage();
   await other.goto('./tools.html');
   const codes = released.levels.map((code) => code.replace('way-back.1.s1-2', 'way-back.1.s1'));
   await other.evaluate((codes) => localStorage.setItem('dlq-lab-levels', codes), codes.join('\n'));
-  await expect(page.getByText('12 of 79 solved')).toBeVisible();
+  await expect(page.getByText('12 of 13 solved')).toBeVisible();
   await expect(page.locator('a[href$="#hold-is-right"]')).toHaveAccessibleName(/^Solved/);
   await other.evaluate((code) => localStorage.setItem('dlq-lab-incident', code), DRILL_CODE);
   await expect(page.locator('#incident')).toContainText('1 of 3 solved');
@@ -350,7 +348,7 @@ test('without storage, the config checker is two key presses away and the theme 
   await page.goto('./practice.html');
   await page.getByRole('combobox', { name: texts.en.chrome.theme }).selectOption('dark');
   await link(page, 'Learn').press('Enter');
-  await expect(link(page, course.start)).toHaveAttribute('href', './?theme=dark');
+  await expect(link(page, map.start)).toHaveAttribute('href', './?theme=dark');
   await link(page, 'Tools').press('Enter');
   await link(page, 'Queue config checker').press('Enter');
   await expect(page).toHaveURL(/settings\.html\?theme=dark/);
@@ -359,13 +357,13 @@ test('without storage, the config checker is two key presses away and the theme 
 
 test('the overview pages are accessible and fit 320 px', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 700 });
-  for (const name of [...overviews.map((it) => `${it}.html`), 'learn.html#dlq-recap', 'learn.html#end']) {
+  for (const name of [...overviews.map((it) => `${it}.html`), 'learn.html#dlq-recap', 'learn.html#end', 'practice.html#codes']) {
     await page.goto(`./${name}`);
     await whole(page);
     for (const language of ['en', 'th'] as const) {
       await speak(page, language);
       await page.emulateMedia({ colorScheme: language === 'en' ? 'dark' : 'light' });
-      expect(await page.evaluate(() => (document.querySelector('.picture') ?? document.documentElement).scrollWidth), name).toBe(320);
+      expect(await page.evaluate(() => (document.querySelector('.picture, .split-body') ?? document.documentElement).scrollWidth), name).toBe(320);
       expect(await faults(page), name).toEqual([]);
     }
   }

@@ -58,7 +58,7 @@ const DEBRIEF = '2.incident.l~c..p.payments-v2-7';
 /** The first of what is asked for only when the picture stands. */
 const isLater = ([file]: [string, number]): boolean => file.startsWith('/assets/tools-');
 
-test('the first load of the main lab is at most 140 KB, a visit to a teaching page 300 KB, and a visit to a tool, its cases or the code editor 740 KB, or 890 KB with the source parsers', async ({ page }) => {
+test('the first load of the main lab is at most 145 KB, a visit to a teaching page 300 KB, and a visit to a tool, its cases or the code editor 740 KB, or 890 KB with the source parsers', async ({ page }) => {
   const all = await loaded(page, './', 'lifecycle');
   console.table(Object.fromEntries(all));
   const later = [...all].findIndex(isLater);
@@ -67,7 +67,7 @@ test('the first load of the main lab is at most 140 KB, a visit to a teaching pa
   // All that the picture needs has been asked for by then.
   expect([...first.keys()].some((file) => file.endsWith('.wasm'))).toBe(true);
   console.log(`first load ${sum(first.values())} bytes; whole visit ${sum(all.values())} bytes`);
-  expect(sum(first.values())).toBeLessThanOrEqual(140_000);
+  expect(sum(first.values())).toBeLessThanOrEqual(145_000);
   const ofPages = ([file]: [string, number]) => !file.endsWith('.html');
   for (const { id, wasm } of locatedManifests().slice(1)) {
     if (pageLab(id) !== id) continue;

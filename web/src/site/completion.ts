@@ -6,18 +6,16 @@ import { storedCodes } from '../ui/progress.ts';
 import type { SiteContext } from './context.ts';
 import { exerciseSetsOf } from './course.ts';
 import { storageKeyOf } from './registry.ts';
+import { type Completion, exerciseStatus, type Status } from './status.ts';
 import type { LabName } from './structure.ts';
 import { verifierOf } from './verifiers.ts';
-
-/** The names of the solved exercises, by set. */
-export type Completion = ReadonlyMap<string, string[]>;
 
 export interface Exercise {
   set: LabName;
   name: string;
   title: string;
   href: string;
-  isSolved: boolean;
+  status: Status;
 }
 
 /** Loads a verifier only for the sets that have stored codes. */
@@ -33,16 +31,12 @@ export async function readCompletion(sets: LabName[]): Promise<Completion> {
 /** Every exercise in course order. */
 export const exercisesOf = (site: SiteContext, completion: Completion | undefined): Exercise[] =>
   exerciseSetsOf(site).flatMap((set) =>
-    (outline[site.language][set]?.exercises ?? []).map(({ name, title }) => ({
-      set,
-      name,
-      title,
-      href: `${site.href(set)}#${name}`,
-      isSolved: completion?.get(set)?.includes(name) ?? false,
-    })),
+    (outline[site.language][set]?.exercises ?? []).map(({ name, title }) => {
+      const status = completion ? exerciseStatus(name, completion) : 'open';
+      // Only a new variant of a replayed drill can earn its mark.
+      return { set, name, title, status, href: `${site.href(set)}#${status === 'done' ? 'new-' : ''}${name}` };
+    }),
   );
-
-export const countSolved = (exercises: Exercise[]): number => exercises.filter(({ isSolved }) => isSolved).length;
 
 /** Verifies a mixed list: each line gets the verdict of the set that knows its exercise. */
 export async function verifyCodes(sets: LabName[], list: string): Promise<Row[]> {

@@ -1,48 +1,26 @@
-// Migrates a position that was stored for the path's earlier order, so that Continue skips no stop that has moved before it.
-import { type Completion, readCompletion } from './completion.ts';
+// Migrates a position that was stored for an earlier order of the path, so that Continue skips no open stop that has moved before it.
 import type { SiteContext } from './context.ts';
-import { coursePath, exerciseSetsOf } from './course.ts';
-import type { StopId } from './path.ts';
-import { isStopDone } from './progress.ts';
-import { hasEarlierPosition, lastPosition, recordPosition } from './visits.ts';
+import { allStops, coursePath } from './course.ts';
+import { openStops, unverifiedCompletion } from './status.ts';
+import { lastPosition, positionVersion, recordPosition } from './visits.ts';
 
-const EARLIER_ORDER: StopId[] = [
-  'lifecycle',
-  'lesson',
-  'first-incident-v2',
-  'missing-row',
-  'refund',
-  'delivery',
-  'handlers',
-  'two-workers',
-  'inbox',
-  'outbox',
-  'pattern-exercises',
-  'upsert',
-  'exactly-once',
-  'expired-keys',
-  'agent-v2',
-  'flow',
-  'retry-storm',
-  'run-book',
-  'flow-levels',
-  'second-reader',
-  'hot-key',
-  'lag-in-time',
-  'periodic',
-  'timers',
-  'clocks',
-  'workflow',
-  'payments-v2',
-  'end',
-];
+const START = 'lifecycle lesson first-incident-v2 missing-row refund delivery handlers two-workers inbox outbox pattern-exercises upsert';
+const END = 'periodic timers clocks workflow payments-v2 end';
 
-export async function migratePosition(site: SiteContext, known?: Completion): Promise<void> {
-  const completion = known ?? (await readCompletion(exerciseSetsOf(site)));
+/** By the stored format's version, without the stops of today's bonus. */
+const EARLIER_ORDERS = new Map([
+  ['2', `${START} exactly-once flow retry-storm run-book flow-levels second-reader hot-key lag-in-time ${END}`],
+  ['3', `${START} second-reader hot-key flow retry-storm run-book flow-levels lag-in-time exactly-once ${END}`],
+]);
+
+export function migratePosition(site: SiteContext): void {
+  const earlier = EARLIER_ORDERS.get(positionVersion())?.split(' ');
+  const position = lastPosition();
+  const last = earlier && allStops(site).find(({ id }) => id === position);
+  if (!last) return;
   const stops = coursePath(site);
-  const last = stops.find(({ id }) => id === lastPosition());
-  if (!last || !hasEarlierPosition()) return;
-  const passed = EARLIER_ORDER.slice(0, EARLIER_ORDER.indexOf(last.id));
-  const skipped = stops.slice(0, stops.indexOf(last)).find((stop) => !passed.includes(stop.id) && !isStopDone(site, stop, completion));
-  recordPosition((skipped ?? last).id);
+  // A position in the bonus has no index, and stays.
+  const index = stops.findIndex(({ id }) => id === last.id);
+  const moved = stops.filter(({ id }, at) => at < index && earlier.indexOf(id) > earlier.indexOf(last.id));
+  recordPosition((openStops(moved, unverifiedCompletion())[0] ?? last).id);
 }

@@ -1,28 +1,80 @@
-// Plain links to the stops around this one, or the way back to the path.
+// A stop's place in its chapter, and the ways on from it.
 import { html, nothing, type TemplateResult } from 'lit';
+import type { NextPage } from '../ui/lab.ts';
 import type { SiteContext } from './context.ts';
-import { coursePath, type Link, neighborsOf, partsOf } from './course.ts';
-import type { Stop } from './path.ts';
+import { coursePath, endingOf, handInOf, type Link, type Part, partOf } from './course.ts';
+import { isChapter, minutesOf, type Stop } from './path.ts';
+import { nextOnPath, resumeStop } from './resume.ts';
+import { type Completion, openStops, stopStatus, unverifiedCompletion } from './status.ts';
 import type { Position } from './stop-bar.ts';
 import { navigationTexts } from './text/navigation.ts';
 
+interface Neighbors {
+  previous?: Link | undefined;
+  next: Link | undefined;
+  /** Whether `next` leads from outside the path back to it. */
+  isReturn: boolean;
+}
+
+function neighborsOf(site: SiteContext, stop: Stop | undefined): Neighbors {
+  const part = stop && partOf(site, stop);
+  if (!part) return { next: resumeStop(site, unverifiedCompletion()) ?? coursePath(site)[0], isReturn: true };
+  const stops = part.id === 'bonus' ? part.stops : coursePath(site);
+  const index = stops.findIndex(({ id }) => id === stop.id);
+  const previous = stops[index - 1];
+  if (stop.id !== part.stops.at(-1)?.id) return { previous, next: stops[index + 1], isReturn: false };
+  if (part.id === 'bonus') return { previous, next: nextOnPath(site, unverifiedCompletion()), isReturn: true };
+  return { previous, next: isChapter(part.id) ? endingOf(site, part) : handInOf(site), isReturn: false };
+}
+
+/** Where the forward button finally leads. Within a stop, the lab itself leads from entry to entry. */
+export function nextPageOf(site: SiteContext, stop: Stop | undefined, entry?: string): NextPage | undefined {
+  const words = navigationTexts[site.language];
+  const { next, isReturn } = neighborsOf(site, stop);
+  const isOnPath = entry !== undefined && entry === stop?.entries?.at(-1);
+  const left = stop?.id === 'lifecycle' ? openStops(partOf(site, stop)?.stops.slice(1) ?? [], unverifiedCompletion()) : [];
+  const note = left.length > 0 ? words.courseFollows(left.length, minutesOf(left)) : undefined;
+  return next && { label: `${isReturn ? words.backToCourse : words.next}: ${next.name}`, href: next.href, isOnPath, note };
+}
+
 export function pager(site: SiteContext, stop: Stop | undefined): TemplateResult {
   const words = navigationTexts[site.language];
-  const { previous, next } = neighborsOf(site, stop);
+  const { previous, next, isReturn } = neighborsOf(site, stop);
   const link = (rel: string, caption: string, target: Link | undefined) =>
     target ? html`<a rel=${rel} href=${target.href}><small>${caption}</small> <span>${target.name}</span></a>` : nothing;
   return html`<nav class="pager" aria-label=${words.course}>
-    ${link('prev', words.prev, previous)}${link('next', stop ? words.skip : words.backToCourse, next)}
+    ${link('prev', words.prev, previous)}${link('next', isReturn ? words.backToCourse : words.skip, next)}
   </nav>`;
 }
 
-export function positionOf(site: SiteContext, stop: Stop | undefined): Position {
-  const stops = coursePath(site);
-  const index = stops.findIndex(({ id }) => id === stop?.id);
-  const title = stops[index]?.name;
-  const opened = partsOf(site).find((part) => part.stops[0]?.id === stop?.id);
-  // The home page has its sentence before the course has loaded.
-  const intro = site.current === 'lifecycle' ? undefined : opened?.intro;
-  const links = html`${pager(site, stop)}<a class="glossary" href="${site.href('learn')}#glossary">${navigationTexts[site.language].glossary}</a>`;
-  return { stop: title ? { title, number: index + 1, total: stops.length } : undefined, intro, links };
+/** The bar's link to the map. At the part's ending, there is no current stop. */
+function chapterLink(site: SiteContext, { id, label, short, title, stops }: Part, completion?: Completion, current?: Stop): TemplateResult {
+  const words = navigationTexts[site.language];
+  const number = stops.findIndex((stop) => stop.id === current?.id) + 1;
+  const segment = (stop: Stop) =>
+    html`<i class=${stop.id === current?.id ? 'now' : completion ? stopStatus(stop, completion) : 'open'}></i>`;
+  return html`<a class="chapter-link" href="${site.href('learn')}#${id}" title=${words.map}>
+    <span class="long">${label}: ${title}</span><span class="short">${current ? short : words.map}</span>
+    <span class="stop-segments" aria-hidden="true">${stops.map(segment)}</span>
+    ${current ? html`<span class="counter" role="img" aria-label=${words.counter(number, stops.length)}>${number} / ${stops.length}</span>` : nothing}
+  </a>`;
 }
+
+const glossaryLink = ({ href, language }: SiteContext): TemplateResult =>
+  html`<a class="glossary" href="${href('learn')}#glossary">${navigationTexts[language].glossary}</a>`;
+
+export function positionOf(site: SiteContext, stop: Stop | undefined): Position {
+  const part = stop && partOf(site, stop);
+  return {
+    stop: part && { title: navigationTexts[site.language].stops[stop.id], chapter: chapterLink(site, part, unverifiedCompletion(), stop) },
+    // The home page has its sentence before the course has loaded.
+    intro: site.current !== 'lifecycle' && part?.stops[0]?.id === stop?.id ? part?.intro : undefined,
+    links: html`${pager(site, stop)}${glossaryLink(site)}`,
+  };
+}
+
+export const endingPosition = (site: SiteContext, part: Part, title: string, completion: Completion | undefined): Position => ({
+  stop: { title, chapter: chapterLink(site, part, completion) },
+  intro: undefined,
+  links: glossaryLink(site),
+});

@@ -2,7 +2,10 @@
 import type { ChapterId, LabName, PageName } from './structure.ts';
 import type { words } from './text/navigation.en.ts';
 
-export type PartId = ChapterId | 'project';
+/** The bonus is off the path: no other stop leads to it, or may assume it. */
+export type PartId = ChapterId | 'project' | 'bonus';
+
+export const isChapter = (id: PartId): id is ChapterId => id !== 'project' && id !== 'bonus';
 
 /** Stored as the learner's position, so an ID never changes. */
 export type StopId = keyof typeof words.stops;
@@ -26,22 +29,19 @@ export interface Stop extends Place {
 export const path: Record<PartId, Stop[]> = {
   dlq: [
     { id: 'lifecycle', page: 'lifecycle', minutes: 11 },
-    { id: 'lesson', page: 'lesson', minutes: 6 },
     { id: 'first-incident-v2', page: 'incident', entries: ['first-incident-v2'], minutes: 8 },
+    { id: 'lesson', page: 'lesson', minutes: 6 },
     { id: 'missing-row', page: 'incident', entries: ['missing-row'], minutes: 8 },
   ],
   idempotency: [
     { id: 'refund', page: 'refund', minutes: 3, decisions: ['refund'] },
-    { id: 'delivery', page: 'delivery', entries: ['crash'], minutes: 3, decisions: ['crash'] },
     { id: 'handlers', page: 'code', entries: ['idempotency-key'], minutes: 8 },
+    { id: 'delivery', page: 'delivery', entries: ['crash'], minutes: 3, decisions: ['crash'] },
     { id: 'two-workers', page: 'delivery', entries: ['two-workers'], minutes: 6, decisions: ['two-workers'] },
     { id: 'inbox', page: 'code', entries: ['inbox'], minutes: 8 },
     { id: 'outbox', page: 'delivery', entries: ['outbox'], needs: 'pattern-exercises', minutes: 3, decisions: ['outbox'] },
     { id: 'pattern-exercises', page: 'pattern-exercises', entries: ['outbox-relay'], minutes: 6 },
     { id: 'upsert', page: 'delivery', entries: ['upsert'], needs: 'pattern-exercises', minutes: 3, decisions: ['upsert'] },
-    { id: 'expired-keys', page: 'incident', entries: ['expired-keys'], minutes: 8 },
-    { id: 'agent-tool', page: 'code', entries: ['agent-tool'], minutes: 9 },
-    { id: 'agent-v2', page: 'incident', entries: ['agent-v2'], minutes: 8 },
   ],
   streams: [
     { id: 'second-reader', page: 'flow', entries: ['second-reader'], minutes: 3, decisions: ['queue-or-log'] },
@@ -59,6 +59,8 @@ export const path: Record<PartId, Stop[]> = {
       minutes: 4,
       decisions: ['exactly-once-receipts', 'exactly-once-payments'],
     },
+  ],
+  schedulers: [
     {
       id: 'periodic',
       page: 'periodic',
@@ -74,22 +76,27 @@ export const path: Record<PartId, Stop[]> = {
     { id: 'payments-v2', page: 'incident', entries: ['payments-v2'], minutes: 18 },
     { id: 'end', page: 'learn', entries: ['end', 'missed'], minutes: 14 },
   ],
+  bonus: [
+    { id: 'expired-keys', page: 'incident', entries: ['expired-keys'], minutes: 8 },
+    { id: 'agent-tool', page: 'code', entries: ['agent-tool'], minutes: 9 },
+    { id: 'agent-v2', page: 'incident', entries: ['agent-v2'], minutes: 8 },
+  ],
 };
 
 /** The DLQ exercises that are part of the lesson. */
 export const lessonExercises = ['last-tick', 'hold-note'];
 
+export const minutesOf = (stops: Stop[]): number => stops.reduce((sum, { minutes }) => sum + minutes, 0);
+
 /** Listed under Go deeper, with the chapter's labs that have no stop. */
 export const furtherTopics: Record<ChapterId, Place[]> = {
-  dlq: [{ id: 'dlq-recap', page: 'learn', entries: ['dlq-recap'] }],
+  dlq: [],
   idempotency: [
-    { id: 'idempotency-recap', page: 'learn', entries: ['idempotency-recap'] },
     { id: 'agent-lab', page: 'delivery', entries: ['agent'] },
     { id: 'reordering', page: 'crash-levels', entries: ['order-stays-yours'] },
     { id: 'dlq-ack', page: 'crash-levels', entries: ['poison-gone'] },
   ],
   streams: [
-    { id: 'streams-recap', page: 'learn', entries: ['streams-recap'] },
     { id: 'lag-metric', page: 'flow', entries: ['lag-in-time'] },
     { id: 'drain', page: 'flow', entries: ['drain'] },
     { id: 'replay', page: 'flow', entries: ['replay'] },
@@ -97,6 +104,8 @@ export const furtherTopics: Record<ChapterId, Place[]> = {
     { id: 'idle-consumers', page: 'flow', entries: ['idle-consumers'] },
     { id: 'more-partitions', page: 'flow', entries: ['more-partitions'] },
     { id: 'rebalance', page: 'delivery', entries: ['rebalance'], needs: 'pattern-exercises' },
+  ],
+  schedulers: [
     { id: 'retried', page: 'periodic', entries: ['retried'] },
     { id: 'overrun', page: 'periodic', entries: ['overrun'] },
     { id: 'on-the-hour', page: 'periodic', entries: ['on-the-hour'] },

@@ -1,40 +1,37 @@
 // The Practice page: every exercise by chapter, whether it is solved, and where to continue.
 import { html, nothing, type TemplateResult } from 'lit';
 import { icon } from '../ui/icon.ts';
-import { type Completion, countSolved, exercisesOf } from './completion.ts';
+import { exercisesOf } from './completion.ts';
 import type { SiteContext } from './context.ts';
-import { exerciseSetsOf, type Part, partsOf } from './course.ts';
-import { icons } from './icons.ts';
+import { exerciseSetsOf, handInOf, type Part, partsOf } from './course.ts';
 import { namesIn } from './lab-names.ts';
+import { isChapter } from './path.ts';
 import { allTasksOf, type PracticeSet, practiceSetsOf, statusBadge, type Task, tasksOf } from './progress.ts';
+import { textLink } from './screen.ts';
+import type { Completion } from './status.ts';
 import { ungraded } from './structure.ts';
 import { overviewTexts } from './text/overview.ts';
 
-/** How many of all graded exercises are solved. */
-function progressMeter(site: SiteContext, completion: Completion | undefined): TemplateResult | typeof nothing {
-  if (!completion) return nothing;
-  const exercises = exercisesOf(site, completion);
-  const solved = countSolved(exercises);
-  return html`<label>${overviewTexts[site.language].solvedOf(solved, exercises.length)}<progress max=${exercises.length} value=${solved}></progress></label>`;
-}
+const TICK = 'M5 12.5l5 5L19 7';
 
-/** The first open exercise in the order of the sets; the further triage cases come last. */
+/** The first open exercise in the order of the sets; what is behind a fold comes last. */
 function nextExercise(site: SiteContext, completion: Completion): Task | undefined {
   const ids = exerciseSetsOf(site);
-  const tasks = [tasksOf, allTasksOf].flatMap((list) => ids.flatMap((id) => list(site, id, completion)));
+  const shown = ids.filter((id) => id !== 'incident').flatMap((id) => tasksOf(site, id, completion));
+  const tasks = [...shown, ...ids.flatMap((id) => allTasksOf(site, id, completion))];
   return tasks.find(({ isDone }) => !isDone);
 }
 
-export function practicePage(site: SiteContext, completion: Completion | undefined, transfer: unknown): TemplateResult {
+export function practicePage(site: SiteContext, completion: Completion | undefined): TemplateResult {
   const words = overviewTexts[site.language];
   const next = completion && nextExercise(site, completion);
   const itemsOf = (tasks: Task[]) =>
-    tasks.map(({ href, title, isDone, isSolved, pass }, index) => {
+    tasks.map(({ href, title, isDone, isSolved, lacksMark, pass }, index) => {
       const state = isSolved || pass === 'own' ? 'done' : isDone ? 'reviewed' : '';
       const note = pass ? words.codePasses[pass] : state === 'reviewed' && words.reviewed;
       return html`<li><a class=${state} aria-current=${href === next?.href ? 'step' : nothing} href=${href}>
-        ${state === 'done' ? html`<b role="img" aria-label=${words.solved}>${icon(icons.check)}</b>` : html`<b aria-hidden="true">${index + 1}</b>`}
-        <span>${title} ${note ? html`<small>${note}</small>` : nothing}</span>
+        ${state === 'done' ? html`<b role="img" aria-label=${words.solved}>${icon(TICK)}</b>` : html`<b aria-hidden="true">${index + 1}</b>`}
+        <span>${title} ${note ? html`<small>${note}</small>` : nothing}${lacksMark ? html`<small class="no-mark">${words.noMark}</small>` : nothing}</span>
       </a></li>`;
     });
   const drills = html`<section class="site-card" id="drills">
@@ -46,21 +43,23 @@ export function practicePage(site: SiteContext, completion: Completion | undefin
     const tasks = tasksOf(site, id, completion);
     const items = itemsOf(allTasksOf(site, id, completion));
     const further = items.splice(tasks.length);
+    const [badge, list] = [statusBadge(site, id, completion), html`<p class="note">${description}</p><ol class="exercises">${items}</ol>`];
+    if (id === 'incident')
+      return html`<details class="site-card" id=${id} ?open=${location.hash === `#${id}`}><summary><b>${name}</b> ${badge}</summary>${list}</details>`;
     return html`<section class="site-card" id=${id}>
-      <div class="card-title"><h3>${name}</h3>${statusBadge(site, id, completion)}</div>
-      <p class="note">${description}</p>
-      <ol class="exercises">${items}</ol>
+      <div class="card-title"><h3>${name}</h3>${badge}</div>
+      ${list}
       ${further.length > 0 ? html`<details><summary>${words.moreCases(further.length)}</summary><ol class="exercises">${further}</ol></details>` : nothing}
     </section>`;
   };
   const chapter = ({ id, label, title }: Part) =>
-    id === 'project' ? nothing : html`<h2>${label}: ${title}</h2>${practiceSetsOf(site, id).map(card)}`;
-  const verb = completion && countSolved(exercisesOf(site, completion)) > 0 ? words.continue : words.start;
-  const finished = exercisesOf(site, completion).every(({ isSolved }) => isSolved) ? words.allSolved : words.allAnswered;
+    isChapter(id) ? html`<h2 id=${id}>${label}: ${title}</h2>${practiceSetsOf(site, id).map(card)}` : nothing;
+  const credited = exercisesOf(site, completion).map(({ status }) => status === 'credited');
+  const verb = credited.includes(true) ? words.continue : words.start;
+  const finished = credited.includes(false) ? words.allAnswered : words.allSolved;
   const summary = next ? html`<a class="button primary" href=${next.href}>${verb}: ${next.title}</a>` : html`<b>${finished}</b>`;
-  return html`<div class="summary">${completion ? summary : nothing}${progressMeter(site, completion)}</div>
+  return html`<div class="summary">${completion ? summary : nothing}${textLink(handInOf(site))}</div>
     ${ungraded.some((lab) => site.labs.includes(lab)) ? html`<p class="note">${words.ungraded}</p>` : nothing}
     ${site.labs.includes('incident-v2') ? drills : nothing}
-    ${partsOf(site).map(chapter)}
-    ${transfer}`;
+    ${partsOf(site).map(chapter)}`;
 }

@@ -1,20 +1,18 @@
-// How far the learner is on the path and in each practice set, and where to continue.
+// The practice sets, and how far the learner is in each.
 import { html, nothing, type TemplateResult } from 'lit';
 import { outline } from '../../build/outline.ts';
-import { isComplete, RESUME, savedAnswers } from '../labs/lifecycle/cases/progress.ts';
 import { CORE_CASES } from '../labs/triage-cases/core-cases.ts';
 import { FirstAnswers } from '../labs/triage-cases/first-answers.ts';
 import { Passes, type PassKind } from '../ui/code-passes.ts';
-import { wasPassedOnReplay } from '../ui/replay-passes.ts';
-import { type Completion, exercisesOf } from './completion.ts';
+import { exercisesOf } from './completion.ts';
 import type { SiteContext } from './context.ts';
-import { type CourseStop, coursePath, type Link } from './course.ts';
+import type { Link } from './course.ts';
 import { namesIn } from './lab-names.ts';
-import { lessonExercises, type Stop } from './path.ts';
 import { isPractice } from './registry.ts';
-import { type ChapterId, chapters, type LabName, type PageName } from './structure.ts';
+import type { Completion } from './status.ts';
+import { type ChapterId, chapters, type LabName } from './structure.ts';
 import { overviewTexts } from './text/overview.ts';
-import { isCaseAnswered, lastPosition, wasDecided, wasVisited } from './visits.ts';
+import { isCaseAnswered } from './visits.ts';
 
 /** The code lab has two sets: `code` is chapter 1's assignment, and `handlers` chapter 2's exercises. */
 export interface PracticeSet extends Link {
@@ -30,6 +28,8 @@ export interface Task {
   isDone: boolean;
   /** Whether it has a verified completion code. */
   isSolved: boolean;
+  /** A drill that was passed only on a replay. */
+  lacksMark?: boolean;
   /** A coding task's self-reported pass. */
   pass?: PassKind | undefined;
 }
@@ -54,7 +54,10 @@ export function allTasksOf(site: SiteContext, id: string, completion: Completion
     const isAnswered = (name: string) => id === 'cases' && (isCaseAnswered(name) || new FirstAnswers().get(name) !== undefined);
     return exercisesOf(site, completion)
       .filter(({ set }) => set === id)
-      .map((exercise) => ({ ...exercise, isDone: exercise.isSolved || isAnswered(exercise.name) }));
+      .map(({ status, ...exercise }) => {
+        const isSolved = status === 'credited';
+        return { ...exercise, isSolved, lacksMark: status === 'done', isDone: isSolved || isAnswered(exercise.name) };
+      });
   }
   return (outline[site.language].code?.exercises ?? [])
     .filter(({ name }) => (name === 'state-machine') === (id === 'code'))
@@ -74,46 +77,10 @@ export function statusBadge(site: SiteContext, id: PracticeSet['id'], completion
   const words = overviewTexts[site.language];
   const tasks = tasksOf(site, id, completion);
   const done = countDone(tasks);
-  if (done === 0 || !completion) return nothing;
+  if (!completion) return nothing;
   // A reviewed case was answered wrongly, and a solution can be copied.
   const solved = tasks.filter(({ isSolved, pass }) => isSolved || pass === 'own').length;
   const badge = (label: string) => html`<span class="badge ${solved === tasks.length ? 'solved' : ''}">${label}</span>`;
   if (isCoding(id)) return badge(words.selfReportedOf(done, tasks.length));
   return html`${badge(words.solvedOf(solved, tasks.length))} ${done > solved ? badge(words.reviewedCount(done - solved)) : nothing}`;
-}
-
-/** The set of a stop's tasks, where that is not its page. */
-const taskSets: Partial<Record<PageName, PracticeSet['id']>> = { lesson: 'levels', code: 'handlers', incident: 'incident-v2' };
-
-function tasksAt(site: SiteContext, { page, entries }: Stop, completion: Completion | undefined): Task[] {
-  const names = page === 'lesson' ? lessonExercises : entries;
-  return allTasksOf(site, taskSets[page] ?? page, completion).filter(({ name }) => names?.includes(name));
-}
-
-/** Undefined for a stop that asks for no answer. */
-function isAnswered(site: SiteContext, stop: Stop, completion: Completion | undefined): boolean | undefined {
-  if (stop.id === 'lifecycle') return isComplete();
-  if (stop.id === 'end') return wasVisited(stop.id);
-  if (stop.page === 'incident' && wasPassedOnReplay(stop.id)) return true;
-  // Earlier releases counted a visit.
-  if (stop.decisions) return stop.decisions.every(wasDecided) || wasVisited(stop.id);
-  const tasks = tasksAt(site, stop, completion);
-  return tasks.length > 0 ? countDone(tasks) === tasks.length : undefined;
-}
-
-export const isStopDone = (site: SiteContext, stop: Stop, completion: Completion | undefined): boolean =>
-  isAnswered(site, stop, completion) ?? wasVisited(stop.id);
-
-/**
- * The learner's last position or, if that is answered, the next open stop. Progress without a position, as after an import, counts
- * from the last stop with an answer. Undefined before the learner has started.
- */
-export function resumeStop(site: SiteContext, completion: Completion | undefined): CourseStop | undefined {
-  const stops = coursePath(site);
-  const hasAnswers = (stop: Stop) => (stop.id === 'lifecycle' ? savedAnswers().size : countDone(tasksAt(site, stop, completion))) > 0;
-  const last = stops.find(({ id }) => id === lastPosition()) ?? stops.findLast(hasAnswers);
-  if (!last) return undefined;
-  const onward = isAnswered(site, last, completion) ? [...stops.slice(stops.indexOf(last)), ...stops] : [last];
-  const next = onward.find((stop) => !isStopDone(site, stop, completion)) ?? last;
-  return next.id === 'lifecycle' ? { ...next, href: `${next.href}#${RESUME}` } : next;
 }

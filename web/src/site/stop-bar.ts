@@ -1,4 +1,4 @@
-// The bar of a stop: the site's menu, the title that opens the picker, the counter, Undo, Reset and Share, and the language.
+// The bar of a stop: the site's menu, the title that opens the picker, the chapter, Undo, Reset and Share, and the language.
 import { html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { standardButtons } from '../ui/control-bar.ts';
@@ -12,8 +12,8 @@ import { headerTexts } from './text/header.ts';
 
 /** What the course knows about the page. */
 export interface Position {
-  /** Undefined off the path. */
-  stop: { title: string; number: number; total: number } | undefined;
+  /** Undefined off the path. `chapter` counts within the chapter, and links to the map. */
+  stop: { title: string; chapter: TemplateResult } | undefined;
   /** At a chapter's first stop: what the chapter is about. */
   intro: string | undefined;
   /** The previous and the next stop, or the way back to the path. */
@@ -66,18 +66,14 @@ export function stopBar(site: SiteContext, { position, title, menu, dock, langua
   const { undo, reset, share } = dock?.controls ?? {};
   const standard = html`${toggle('more', words.more)}
     <div class="sheet standard" role="group" aria-label=${words.more} @keydown=${dock?.onKey}>${standardButtons({ undo, reset, share }, text)}</div>`;
-  const counter =
-    stop &&
-    html`<span class="counter" role="img" aria-label=${words.counter(stop.number, stop.total)}>${stop.number} / ${stop.total}</span>
-      <progress aria-hidden="true" max=${stop.total} value=${stop.number}></progress>`;
-  return html`<div class="site-menu">${toggle('menu', words.menu)}<div class="sheet">${sections}${isHome ? counter : nothing}${position?.links}${theme}</div></div>
+  return html`<div class="site-menu">${toggle('menu', words.menu)}<div class="sheet">${sections}${isHome ? stop?.chapter : nothing}${position?.links}${theme}</div></div>
     <a class="brand" href=${site.href('lifecycle')}>${brand}</a>
     ${isHome ? sections : nothing}
     <div class="title">
       ${site.current === 'lesson' ? html`<p>${name}</p>` : html`<h1 tabindex="-1">${name}</h1>`}
       ${menu && menu.entries.length > 1 ? [icon(ICONS.open), picker(menu, text)] : nothing}
     </div>
-    ${isHome ? nothing : counter}
+    ${isHome ? nothing : stop?.chapter}
     <div class="run-menu">${undo || reset || share ? standard : nothing}</div>
     ${language}`;
 }

@@ -4,10 +4,11 @@
 export const chapters = {
   dlq: ['lifecycle', 'levels', 'cases', 'code', 'incident-v2', 'incident', 'check', 'walls', 'walls-levels'],
   idempotency: ['refund', 'delivery', 'crash-levels', 'pattern-exercises'],
-  streams: ['flow', 'flow-levels', 'periodic', 'timers', 'clocks', 'workflow', 'schedule-levels'],
+  streams: ['flow', 'flow-levels'],
+  schedulers: ['periodic', 'timers', 'clocks', 'workflow', 'schedule-levels'],
 } as const;
 
-/** Practice without completion codes, which is not in the total of solved exercises. */
+/** Practice without completion codes. */
 export const ungraded = ['code'] as const;
 
 export const tools = ['bench', 'settings', 'crontab'] as const;

@@ -67,7 +67,7 @@ function gradebook(site: SiteContext, { offersEarlierDrills }: TeachState): Temp
     verifier: verifierOf(name),
   }));
   const codingTasks = exercisesOf(site, 'code');
-  const assignments = assignmentsOf(site, [...sets, { name: 'code', exercises: codingTasks }]);
+  const assignments = assignmentsOf(site);
   const earlier = { name: 'incident', title: overviewTexts[site.language].drills.earlier.name, isOffered: offersEarlierDrills };
   const course: Course = { sets, earlier, codingTasks, assignments, titled: codeTitles(site) };
   return html`<section class="site-card" id="codes"><dlq-gradebook .course=${course} .language=${site.language}></dlq-gradebook></section>`;

@@ -1,6 +1,6 @@
-// Where the learner has been in the course. Format version 3 is a query string: `v=3&last=STOP&page.STOP=1&decision.ID=1`.
+// Where the learner has been in the course. Format version 4 is a query string: `v=4&last=STOP&page.STOP=1&decision.ID=1`.
 //
-// Versions 1 and 2 have the same storage key, no `v`, and a position in the path's earlier order.
+// Earlier versions have the same storage key, and a position in an earlier order of the path. Versions 1 and 2 have no `v`.
 // Version 1 has no `decision.ID`, and may have `case.NAME=1`.
 // A position that has left the path resumes at the stop that replaced it.
 import { storageKeys } from '../core/storage.ts';
@@ -10,9 +10,10 @@ import { formerStops, type StopId } from './path.ts';
 const STORAGE_KEY = storageKeys.course;
 
 /** Makes the stop the one that Continue returns to. */
-export const recordPosition = (stop: StopId): void => keepTexts(STORAGE_KEY, { v: ['3'], last: [stop] });
+export const recordPosition = (stop: StopId): void => keepTexts(STORAGE_KEY, { v: ['4'], last: [stop] });
 
-export const hasEarlierPosition = (): boolean => lastPosition() !== '' && !keptTexts(STORAGE_KEY).has('v');
+/** Version 1 reads as 2, which has the same order. */
+export const positionVersion = (): string => keptTexts(STORAGE_KEY).get('v') ?? '2';
 
 /** A visit counts once the learner has reached the stop's end. */
 export const recordVisit = (stop: StopId): void => keepTexts(STORAGE_KEY, { [`page.${stop}`]: ['1'] });

@@ -81,9 +81,12 @@ const SHAPES = {
 
 export type CastName = keyof typeof SHAPES;
 
-/** Works in HTML and inside an SVG. A mood shows by shape as well as by colour. */
-export const cast = (name: CastName, size: number, mood: Mood = false): TemplateResult =>
-  html`<svg class="cast" ?data-harmed=${mood === true} ?data-worried=${mood === 'worried'} width=${size} height=${size} viewBox="0 0 48 48" stroke-width=${Math.max(1.8, 66 / size)} aria-hidden="true">${SHAPES[name](mood)}</svg>`;
+/** Draws a shape of 48 units in the cast's style. Works in HTML and inside an SVG. */
+export const drawing = (shape: SVGTemplateResult, size: number, mood: Mood = false): TemplateResult =>
+  html`<svg class="cast" ?data-harmed=${mood === true} ?data-worried=${mood === 'worried'} width=${size} height=${size} viewBox="0 0 48 48" stroke-width=${Math.max(1.8, 66 / size)} aria-hidden="true">${shape}</svg>`;
+
+/** A mood shows by shape as well as by colour. */
+export const cast = (name: CastName, size: number, mood: Mood = false): TemplateResult => drawing(SHAPES[name](mood), size, mood);
 
 /** A sentence of ours in which `[bank:the bank]` is drawn with its icon. */
 export const withCast = (sentence: string): unknown[] =>

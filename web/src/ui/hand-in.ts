@@ -4,10 +4,16 @@ import { track } from '../core/pending-work.ts';
 import { type Copied, copy, toldCopied } from './clipboard.ts';
 import type { Controls } from './control-bar.ts';
 import type { HandInForm } from './hand-in-form/form.ts';
+import type { AddressOf } from './lab-link.ts';
 import type { Language } from './text/language.ts';
 import type { LevelsText } from './text/levels.ts';
 
 export const handInStyles = css`
+  .hand-in-link {
+    min-width: 44px;
+    color: var(--hand);
+  }
+  .hand-in-link,
   .hand-in summary {
     display: flex;
     align-items: center;
@@ -64,13 +70,16 @@ interface HandInView {
   isOpen?: boolean;
 }
 
+/** Only a lab on the site has a `way` to its other pages. */
+type Host = ReactiveControllerHost & { way?: AddressOf };
+
 export class HandIn {
-  readonly #host: ReactiveControllerHost;
+  readonly #host: Host;
   #form: { form: HandInForm; storedEntries(): string[] } | undefined;
   #hasFailed = false;
   #lastCopy: { code: string; result: Copied } | undefined;
 
-  constructor(host: ReactiveControllerHost) {
+  constructor(host: Host) {
     this.#host = host;
     void track(this.#load());
   }
@@ -107,13 +116,18 @@ export class HandIn {
     if (!code && !count) return nothing;
     const loaded = this.#form;
     const entries = () => [...(loaded?.storedEntries() ?? []), ...codes];
+    // The site's hand-in screen reads storage, so a code that is not there still needs the form.
+    const stored = this.#host.way && loaded?.storedEntries();
+    const screen = codes.every((it) => stored?.includes(it) ?? true) ? this.#host.way?.('practice') : undefined;
     // A course platform knows the learner and has the score, so there is nothing to hand in.
-    const title = isOnPlatform ? words.code : words.handIn;
+    const hasForm = !isOnPlatform && !screen;
+    const title = hasForm ? words.handIn : words.code;
     const form = () => (this.#hasFailed ? html`<p class="problem">${words.formFailed}</p>` : loaded?.form.render({ language, entries }));
     const shown = isOnPlatform ? [...new Set([code, ...codes])].filter(Boolean).join(' ') : code;
-    return html`<details class="hand-in" ?open=${isOpen}>
+    return html`${screen && code ? html`<a class="hand-in-link" href="${screen}#codes">${words.handIn}</a>` : nothing}
+    <details class="hand-in" ?open=${isOpen && !screen}>
       <summary>${count ? `${title} · ${count}` : title}</summary>
-      ${isOnPlatform ? nothing : form()}
+      ${hasForm ? form() : nothing}
       <div class="buttons">
         ${shown ? this.#field(shown, words) : nothing}
         <p class="note">${code ? note : words.noCode}</p>

@@ -47,6 +47,8 @@ export interface NextPage {
   href: string;
   /** Whether the lab's current entry is a stop of the course. If not, the lab's own next entry comes first. */
   isOnPath: boolean;
+  /** For the main lab's recap, because its bar does not show the course: how much of the chapter follows. */
+  note?: string | undefined;
 }
 
 /** What is told of a step: its answer, the link to the moment after it, and what was predicted. */

@@ -1,22 +1,23 @@
 // Connects a teaching page to the course after its first screen: finds its stop, sets where it leads, and records the visit.
-import { track } from '../../core/pending-work.ts';
+
 import type { SiteContext } from '../../site/context.ts';
-import { coursePath, nextPageOf, stopAt } from '../../site/course.ts';
+import { stopAt } from '../../site/course.ts';
+import { migratePosition } from '../../site/earlier-position.ts';
 import { onForward, setNextPage } from '../../site/forward-bar.ts';
-import { positionOf } from '../../site/pager.ts';
+import { nextPageOf, positionOf } from '../../site/pager.ts';
 import type { Stop } from '../../site/path.ts';
 import { isExerciseSet } from '../../site/registry.ts';
+import { resumeStop } from '../../site/resume.ts';
+import { unverifiedCompletion } from '../../site/status.ts';
 import type { Position } from '../../site/stop-bar.ts';
 import { stopWindow } from '../../site/stop-window.ts';
 import { navigationTexts } from '../../site/text/navigation.ts';
-import { hasEarlierPosition, lastPosition, recordDecision, recordPosition, recordVisit } from '../../site/visits.ts';
+import { lastPosition, recordDecision, recordPosition, recordVisit } from '../../site/visits.ts';
 import type { DlqLab } from '../element/dlq-lab.ts';
 
 export class CourseNavigation {
   readonly #lab: DlqLab | null;
   readonly #openingLink: string;
-  readonly #redraw: () => void;
-  #migration: Promise<unknown> | undefined;
   /** The lab's last entry. A run that the learner has changed may have none, and is still at the same stop. */
   #entry: string | undefined;
   #stop: Stop | undefined;
@@ -26,7 +27,6 @@ export class CourseNavigation {
   constructor(lab: DlqLab | null, openingLink: string, redraw: () => void) {
     this.#lab = lab;
     this.#openingLink = openingLink;
-    this.#redraw = redraw;
     onForward('next-page', () => this.#stop && !this.#stop.decisions && recordVisit(this.#stop.id));
     stopWindow.onDecided = recordDecision;
     if (!lab) return;
@@ -44,24 +44,16 @@ export class CourseNavigation {
 
   show(site: SiteContext): Position {
     const stop = this.#locate(site);
-    if (hasEarlierPosition()) this.#migration ??= track(this.#migrate(site));
+    migratePosition(site);
     const next = nextPageOf(site, stop, this.#entry);
     if (this.#lab) this.#lab.nextPage = next;
     else setNextPage(next);
     if (site.current === 'lifecycle' && !this.#openingLink) {
-      const last = coursePath(site).find(({ id }) => id === lastPosition() && id !== 'lifecycle');
+      const resume = lastPosition() ? resumeStop(site, unverifiedCompletion()) : undefined;
+      const last = resume?.id === 'lifecycle' ? undefined : resume;
       stopWindow.setResume(last && { href: last.href, name: `${navigationTexts[site.language].continue}: ${last.name}` });
     }
     return positionOf(site, stop);
-  }
-
-  async #migrate(site: SiteContext): Promise<void> {
-    try {
-      await (await import('../../site/earlier-position.ts')).migratePosition(site);
-      this.#redraw();
-    } catch {
-      // The stored position still opens, and the next page attempts the migration again.
-    }
   }
 
   #locate(site: SiteContext): Stop | undefined {

@@ -60,7 +60,7 @@ export function startNavigation(addresses: Addresses, renderContent?: RenderCont
       theme: themeChoice(site.language, theme, setTheme),
     };
     const { title, menu, dock } = stopWindow;
-    const isStop = top.classList.toggle('stop-bar', document.querySelector('main.stop') !== null);
+    const isStop = top.classList.toggle('stop-bar', document.querySelector('main.stop, main.ending') !== null);
     render(isStop ? stopBar(site, { ...preferences, position, title, menu, dock: dock.dock }) : header(site, preferences), top);
   };
   const update = (): void => {

@@ -1,9 +1,9 @@
-// The final review's two cards: a question, and the result.
+// A question of the final review. A missed one links to the stop that teaches it.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { SiteContext } from '../context.ts';
 import { coursePath } from '../course.ts';
-import { misses, score } from './answers.ts';
-import { type Question, questions } from './questions.ts';
+import { misses } from './answers.ts';
+import type { Question } from './questions.ts';
 import { reviewTexts } from './words.en.ts';
 
 interface Option {
@@ -24,6 +24,7 @@ export function questionCard(
   const words = reviewTexts[site.language];
   const text = words.questions[question.id];
   const index = round.indexOf(question);
+  const stop = misses().includes(question) ? coursePath(site).find(({ id }) => id === question.stop) : undefined;
   const button = ([id, { label }]: [string, Option]) =>
     html`<li><button data-option=${id} @click=${() => choose(id)}>${label}</button></li>`;
   const explained = ([id, { label, why }]: [string, Option]) => {
@@ -38,21 +39,6 @@ export function questionCard(
       <h3>${text.question}</h3>
       <ul>${Object.entries(optionsOf(site, question)).map(chosen ? explained : button)}</ul>
     </div>
-  </section>`;
-}
-
-export function resultCard(site: SiteContext): TemplateResult {
-  const words = reviewTexts[site.language];
-  const miss = (question: Question) => {
-    const stop = coursePath(site).find(({ id }) => id === question.stop);
-    return html`<li class="explained">
-      <p>${questions.indexOf(question) + 1}. ${words.questions[question.id].question}</p>
-      ${stop ? html`<a href=${stop.href}>${words.revisit}: ${stop.name}</a>` : nothing}
-    </li>`;
-  };
-  return html`<section class="site-card review result">
-    <h2 tabindex="-1">${words.score(score(), questions.length)}</h2>
-    <progress aria-hidden="true" max=${questions.length} value=${score()}></progress>
-    <ul>${misses().map(miss)}</ul>
+    ${stop ? html`<a class="text-link" href=${stop.href}>${words.revisit}: ${stop.name}</a>` : nothing}
   </section>`;
 }

@@ -1,4 +1,4 @@
-// One round of the final review: every unanswered question, or the misses again. It ends on the result.
+// One round of the final review: every unanswered question, or the misses again. The finish follows it.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Dock } from '../../ui/dock.ts';
 import { texts } from '../../ui/text/language.ts';
@@ -36,7 +36,6 @@ export class ReviewRound {
     return questionCard(site, question, round, this.#answer?.option, (option) => this.#choose(question, option));
   }
 
-  /** The result has no controls, so the page's forward button leads on. */
   dock(site: SiteContext): Dock {
     const words = reviewTexts[site.language];
     const empty = { result: undefined, count: 0, controls: undefined, text: texts[site.language] };
@@ -47,7 +46,6 @@ export class ReviewRound {
       const forward = { name: 'question', label: this.#upcoming ? words.next : words.showResult, run: () => this.#advance() };
       return { ...empty, result, controls: { forward } };
     }
-    if (!this.#upcoming) return { ...empty, messages: html`<p>${misses().length > 0 ? words.later : words.noMisses}</p>` };
     const isFirst = unanswered().length === questions.length;
     return { ...empty, messages: isFirst ? html`<p>${words.lead}</p>` : nothing, controls: { due: words.choose } };
   }
@@ -65,6 +63,8 @@ export class ReviewRound {
 
   #advance(): void {
     this.#answer = undefined;
+    // The finish links to `#missed`, which would lead nowhere from that same address.
+    if (!this.#upcoming) history.replaceState(history.state, '', location.href.replace(/#.*/s, '#end'));
     this.#redraw();
     stopWindow.showStart();
     document.querySelector<HTMLElement>('.overview h2')?.focus({ preventScroll: true });

@@ -12,11 +12,7 @@ export const words = {
   yourAnswer: 'Your answer',
   next: 'Next question',
   showResult: 'See your result',
-  score: (right: number, total: number) => `${right} of ${total} right on the first attempt`,
-  noMisses: 'You have no questions left to retry.',
-  later: 'Revisit the stops for the questions that you missed. The Learn page offers these questions again when you come back.',
   revisit: 'Revisit',
-  retry: (count: number) => (count === 1 ? 'Retry the question that you missed' : `Retry the ${count} questions that you missed`),
   questions: {
     coupon: {
       story:

@@ -12,11 +12,7 @@ export const words: ReviewText = {
   yourAnswer: 'คำตอบของคุณ',
   next: 'ข้อถัดไป',
   showResult: 'ดูคะแนน',
-  score: (right, total) => `ตอบถูกในครั้งแรก ${right} จาก ${total} ข้อ`,
-  noMisses: 'ไม่มีข้อที่ต้องลองใหม่',
-  later: 'กลับไปดูบทเรียนของข้อที่ตอบผิด เมื่อเข้ามาครั้งหน้า ลองตอบข้อเหล่านี้ใหม่ได้ที่หน้า “บทเรียน”',
   revisit: 'กลับไปดู',
-  retry: (count) => `ลองตอบ ${count} ข้อที่ผิดอีกครั้ง`,
   questions: {
     coupon: {
       story:

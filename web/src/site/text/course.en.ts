@@ -1,25 +1,6 @@
-// The chapter recaps, the production checklist and the glossary, in English.
+// The production checklist and the glossary, in English.
 export const words = {
   contents: 'All chapters',
-  start: 'Start chapter 1',
-  outcomes: { failure: 'The failure', fix: 'The fix' },
-  progress: (done: number, total: number, minutes: number) => `${done} of ${total} stops done${minutes > 0 ? `, ${minutes} min left` : ''}`,
-  finished: { title: 'What you finished', all: 'You finished the course', count: (done: number, total: number) => `${done} of ${total}` },
-  optional: 'Optional',
-  chapters: {
-    dlq: {
-      failure: ['The last attempt times out', 'It moves to the DLQ', 'Redriven without a check', 'Charged twice'],
-      fix: ['The last attempt times out', 'Hold it in the DLQ', 'Ask the provider: already paid', 'Charged once'],
-    },
-    idempotency: {
-      failure: ['Charge 100 baht', 'Crash before the ack', 'The broker redelivers', 'Charged 200 baht'],
-      fix: ['Charge with an idempotency key', 'Crash before the ack', 'Retry with the same key', 'Charged 100 baht'],
-    },
-    streams: {
-      failure: ['A poison message arrives', 'It is retried without limit', 'The partition is blocked', 'Consumer lag grows'],
-      fix: ['A poison message arrives', 'A few retries, with backoff', 'It moves to the DLQ', 'The partition keeps moving'],
-    },
-  },
   checklist: {
     title: 'Production checklist',
     lead: 'Note how your own system meets each item, and take the list to your design review. Your answers are stored in this browser.',

@@ -3,25 +3,6 @@ import type { words as en } from './course.en.ts';
 
 export const words: typeof en = {
   contents: 'สารบัญ',
-  start: 'เริ่มบทที่ 1',
-  outcomes: { failure: 'ปัญหา', fix: 'วิธีแก้' },
-  progress: (done, total, minutes) => `เรียนแล้ว ${done} จาก ${total} ตอน${minutes > 0 ? ` เหลือ ${minutes} นาที` : ''}`,
-  finished: { title: 'ส่วนที่เรียนจบแล้ว', all: 'คุณเรียนจบคอร์สแล้ว', count: (done, total) => `${done} จาก ${total} ตอน` },
-  optional: 'เนื้อหาเสริม',
-  chapters: {
-    dlq: {
-      failure: ['ครั้งสุดท้าย timeout', 'ข้อความย้ายเข้า DLQ', 'redrive โดยไม่ตรวจ', 'ตัดเงินสองครั้ง'],
-      fix: ['ครั้งสุดท้าย timeout', 'Hold ไว้ใน DLQ', 'ถามปลายทาง พบว่าจ่ายแล้ว', 'ตัดเงินครั้งเดียว'],
-    },
-    idempotency: {
-      failure: ['ตัดเงิน 100 บาท', 'crash ก่อน ack', 'broker ส่งซ้ำ', 'ตัดเงินรวม 200 บาท'],
-      fix: ['ตัดเงินพร้อม idempotency key', 'crash ก่อน ack', 'retry ด้วย key เดิม', 'ตัดเงินรวม 100 บาท'],
-    },
-    streams: {
-      failure: ['มี poison message เข้ามา', 'retry ไม่จำกัด', 'ทั้ง partition ต้องรอ', 'consumer lag พุ่งขึ้น'],
-      fix: ['มี poison message เข้ามา', 'retry ไม่กี่ครั้ง มี backoff', 'ย้ายเข้า DLQ', 'partition ไปต่อได้'],
-    },
-  },
   checklist: {
     title: 'Checklist ก่อนขึ้น production',
     lead: 'เขียนว่าระบบของคุณรับมือแต่ละข้ออย่างไร แล้วนำไปคุยใน design review คำตอบจะบันทึกไว้ในเบราว์เซอร์นี้',

@@ -4,6 +4,5 @@ export const words = {
   sections: { lifecycle: 'Lab', learn: 'Learn', practice: 'Practice', tools: 'Tools', teach: 'Teach' },
   menu: 'Menu',
   more: 'Undo, Reset and Share',
-  counter: (stop: number, stops: number) => `Stop ${stop} of ${stops}`,
   tagline: 'A course, exercises and tools for reliable queues',
 };

@@ -6,6 +6,5 @@ export const words: typeof en = {
   sections: { lifecycle: 'แล็บ', learn: 'บทเรียน', practice: 'ฝึกทำ', tools: 'เครื่องมือ', teach: 'ผู้สอน' },
   menu: 'เมนู',
   more: 'ย้อนกลับ เริ่มใหม่ และแชร์',
-  counter: (stop, stops) => `ตอนที่ ${stop} จาก ${stops} ตอน`,
   tagline: 'คอร์สเรื่อง queue พร้อมแบบฝึกหัดและเครื่องมือ',
 };

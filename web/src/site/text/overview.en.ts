@@ -1,8 +1,7 @@
 // The text of the Learn, Practice, Tools and Teach pages, in English.
 export const words = {
   leads: {
-    learn:
-      'Three chapters on what goes wrong in queues and schedulers, and how to fix it. The numbered stops take about three hours; the rest is optional.',
+    learn: 'Four chapters on what goes wrong in queues and schedulers and how to fix it, and then an outage to handle.',
     practice: 'Every exercise in the course, graded as you work. Your progress is stored in this browser.',
     tools: 'Check your own dead letters, queue configuration and crontab. Nothing you paste leaves your browser.',
     teach: 'Send the course to your class, then grade what they hand in. Students need no account.',
@@ -20,10 +19,10 @@ export const words = {
     },
   },
   minutes: (minutes: number) => `${minutes} min`,
-  apply: 'Check your own system with the tools',
   start: 'Start practicing',
   continue: 'Continue',
   completed: 'Completed',
+  noMark: 'No mark yet',
   solved: 'Solved',
   solvedOf: (solved: number, total: number) => `${solved} of ${total} solved`,
   reviewed: 'Reviewed',
@@ -32,7 +31,7 @@ export const words = {
   codePasses: { own: 'Self-reported', 'after-solution': 'Passed after viewing the solution' },
   moreCases: (count: number) => `${count} more cases (optional)`,
   ungraded:
-    'The coding assignment and the handler exercises do not count toward the solved total. A coding pass is self-reported; your downloaded file is the proof.',
+    'The coding assignment and the handler exercises earn no mark. A coding pass is self-reported; your downloaded file is the proof.',
   allSolved: 'You have solved every exercise.',
   allAnswered: 'You have finished every exercise. Some triage cases are reviewed, but have no completion code.',
   verifierFailed:

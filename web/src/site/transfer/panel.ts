@@ -1,18 +1,16 @@
-// The card in Practice that hands in a learner's codes, exports them, and imports them from a link, pasted text or a file.
+// The hand-in's fold that exports a learner's codes, and imports them from a link, pasted text or a file.
 import { html, nothing, type TemplateResult } from 'lit';
 import { track } from '../../core/pending-work.ts';
 import { readSource } from '../../core/source-file.ts';
 import { copy } from '../../ui/clipboard.ts';
 import { download } from '../../ui/download.ts';
 import { findEntries } from '../../ui/hand-in-form/client.ts';
-import { HandInForm } from '../../ui/hand-in-form/form.ts';
-import type { Completion } from '../completion.ts';
 import type { SiteContext } from '../context.ts';
 import { progressFile, progressFragment, progressVersion } from './format.ts';
 import { type TransferText, transferTexts } from './words.en.ts';
-import { collectWork, type ImportResult, mergeWork } from './work.ts';
+import { type ImportResult, mergeWork } from './work.ts';
 
-interface TransferHost {
+export interface TransferHost {
   redraw(): void;
   /** Reads the stored progress again, and redraws. */
   refresh(): void;
@@ -30,7 +28,7 @@ const describe =
 
 const find = <Found extends HTMLElement>(selector: string) => document.querySelector<Found>(`#codes ${selector}`);
 
-const clearFragment = (): void => history.replaceState(history.state, '', location.href.replace(/#.*/s, ''));
+const removeCodesFromAddress = (): void => history.replaceState(history.state, '', location.href.replace(/#.*/s, '#codes'));
 
 export class TransferPanel {
   readonly #host: TransferHost;
@@ -39,7 +37,6 @@ export class TransferPanel {
   /** The entries of an opened progress link, until the learner accepts or declines them. */
   #offered: string[] | undefined;
   #isImporting = false;
-  readonly #form = new HandInForm(() => this.#host.redraw());
 
   constructor(host: TransferHost) {
     this.#host = host;
@@ -59,7 +56,6 @@ export class TransferPanel {
     this.#offered = entries?.length ? entries : undefined;
     if (!version || this.#offered) this.#say(undefined);
     else this.#say((words) => (version === 'newer' ? words.newerLink : entries ? words.noCodes : words.failed));
-    if (version) find('.offer b, h2 + p')?.scrollIntoView({ block: 'center' });
     find('.offer b')?.focus();
   };
 
@@ -70,7 +66,7 @@ export class TransferPanel {
     if (message) find('[role=status]')?.scrollIntoView({ block: 'nearest' });
   }
 
-  async #copyLink(site: SiteContext, entries: string[]): Promise<void> {
+  async copyLink(site: SiteContext, entries: string[]): Promise<void> {
     if (entries.length === 0) return this.#say((words) => words.empty);
     const link = `${new URL(site.href('practice'), location.href)}#${progressFragment(entries)}`;
     const isCopied = (await copy(link)) === 'copied';
@@ -78,8 +74,9 @@ export class TransferPanel {
     this.#message = (words) => `${isCopied ? words.copiedLink(entries.length) : words.notCopied} ${isLocal ? words.localLink : ''}`;
     this.#link = link;
     this.#host.redraw();
-    if (isCopied) return;
     const field = find<HTMLTextAreaElement>('textarea.link');
+    field?.scrollIntoView({ block: 'nearest' });
+    if (isCopied) return;
     field?.focus();
     field?.select();
   }
@@ -106,14 +103,14 @@ export class TransferPanel {
 
   async #answerOffer(entries: string[] | undefined): Promise<void> {
     this.#offered = undefined;
-    clearFragment();
-    find('h2')?.focus();
+    removeCodesFromAddress();
+    find('h1')?.focus();
     if (!entries) return this.#say((words) => words.declined);
     if (await this.#import(entries.join('\n'))) return;
     // The address no longer has the codes, so they are left where the learner can copy them or try again.
-    const field = find<HTMLTextAreaElement>('details textarea');
+    const field = find<HTMLTextAreaElement>('.transfer textarea');
     if (field) field.value = entries.join('\n');
-    find('details')?.setAttribute('open', '');
+    find('.transfer')?.setAttribute('open', '');
   }
 
   readonly #importFile = async ({ target }: Event): Promise<void> => {
@@ -127,7 +124,10 @@ export class TransferPanel {
     else this.#say((words) => words.unreadable);
   };
 
-  #offer(entries: string[], words: TransferText): TemplateResult {
+  /** Asks before it adds the codes of an opened progress link. */
+  offer({ language }: SiteContext): TemplateResult | typeof nothing {
+    const [entries, words] = [this.#offered, transferTexts[language]];
+    if (!entries) return nothing;
     return html`<div class="offer" role="group" aria-labelledby="offer">
       <b id="offer" tabindex="-1">${words.offer(entries.length)}</b>
       <p class="note">${words.offerNote}</p>
@@ -138,32 +138,21 @@ export class TransferPanel {
     </div>`;
   }
 
-  render(site: SiteContext, completion: Completion | undefined): TemplateResult {
+  render(site: SiteContext, entries: () => string[]): TemplateResult {
     const words = transferTexts[site.language];
-    const entries = () => collectWork(completion);
-    const copyLink = () => this.#copyLink(site, entries());
-    const importPasted = () => this.#import(find<HTMLTextAreaElement>('details textarea')?.value ?? '');
-    return html`<section class="site-card transfer" id="codes">
-      <h2 tabindex="-1">${words.title}</h2>
-      <p class="note">${words.lead}</p>
-      ${this.#offered ? this.#offer(this.#offered, words) : nothing}
-      ${this.#form.render({ language: site.language, entries, copyLink })}
-      <div role="status">${this.#message?.(words)}</div>
-      ${this.#link ? html`<label class="field">${words.link}<textarea class="link" rows="3" readonly .value=${this.#link}></textarea></label>` : nothing}
-      <p class="note">${words.move}</p>
-      <div class="buttons">
-        <button @click=${copyLink}>${words.copyLink}</button>
-        <button @click=${() => this.#download(entries())}>${words.download}</button>
-      </div>
-      <details>
-        <summary>${words.import}</summary>
-        <p class="note">${words.importLead}</p>
-        <label class="field">${words.paste}<textarea rows="3" spellcheck="false" autocomplete="off" autocapitalize="off"></textarea></label>
+    const importPasted = () => this.#import(find<HTMLTextAreaElement>('.transfer textarea')?.value ?? '');
+    return html`<details class="transfer">
+        <summary class="text-link">${words.move}</summary>
         <div class="buttons">
-          <button @click=${importPasted}>${words.add}</button>
-          <label class="field">${words.file}<input type="file" @change=${this.#importFile} /></label>
+          <button @click=${() => this.copyLink(site, entries())}>${words.copyLink}</button>
+          <button @click=${() => this.#download(entries())}>${words.download}</button>
         </div>
+        <p><b>${words.import}</b><br /><small>${words.importLead}</small></p>
+        <label class="field">${words.paste}<textarea rows="2" spellcheck="false" autocomplete="off" autocapitalize="off"></textarea></label>
+        <button @click=${importPasted}>${words.add}</button>
+        <label class="field">${words.file}<input type="file" @change=${this.#importFile} /></label>
       </details>
-    </section>`;
+      <div role="status">${this.#message?.(words)}</div>
+      ${this.#link ? html`<label class="field">${words.link}<textarea class="link" rows="3" readonly .value=${this.#link}></textarea></label>` : nothing}`;
   }
 }

@@ -3,9 +3,7 @@ import { counted } from '../../ui/text/counted.ts';
 import { translated } from '../../ui/text/language.ts';
 
 export const words = {
-  title: 'Your codes',
-  lead: 'Hand in copies your codes with your name and ID, to paste in your teacher’s form or chat. On a shared computer, select Next student before you start and when you leave.',
-  move: 'Move your progress to another device by link or file. Drafts are not included.',
+  move: 'Move to another device',
   copyLink: 'Copy progress link',
   download: 'Download progress file',
   link: 'Your progress link',
@@ -30,7 +28,7 @@ export const words = {
   unsaved: (count: number) =>
     `Browser storage is blocked or full, so ${counted(count, 'code')} could not be saved. Keep your link or file.`,
   noCodes: 'No codes found. A code starts with “dlq1.”; paste the whole link or list.',
-  unreadable: 'This is not a progress file. Choose the text file that you downloaded from Practice.',
+  unreadable: 'This is not a progress file. Choose the text file that you downloaded from this page.',
   newerLink: 'This progress link is from a newer version of DLQ Lab. Update this copy, or import the progress file.',
   failed: 'The codes could not be verified. Check your connection, then try again.',
 };

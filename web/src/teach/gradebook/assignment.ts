@@ -28,8 +28,12 @@ export function assignmentPanel(
   words: GradebookWords,
 ): TemplateResult {
   const wholeSet = (set: GradedSet): Assignment => ({ title: set.title, exercises: keysOf(set) });
-  const choices = [...parts, ...sets.map(wholeSet), { title: words.assign.submitted, exercises: [] }];
-  const chosen = choices.findIndex(({ exercises }) => exercises.length === assigned.size && exercises.every((key) => assigned.has(key)));
+  const choices: Assignment[] = [...parts, ...sets.map(wholeSet), { title: words.assign.submitted, exercises: [] }];
+  const isAssigned = (keys: string[]) => keys.length === assigned.size && keys.every((key) => assigned.has(key));
+  const chosen = choices.findIndex(
+    ({ exercises, bonus }) => isAssigned(exercises) || isAssigned(exercises.filter((key) => !bonus?.includes(key))),
+  );
+  const bonus = choices[chosen]?.bonus;
   const choose = ({ target }: Event) => assign(new Set(choices[(target as HTMLSelectElement).selectedIndex]?.exercises ?? assigned));
   const titlesOf = (isCoding: boolean) =>
     sets
@@ -50,6 +54,7 @@ export function assignmentPanel(
         ${chosen < 0 ? html`<option selected>${words.assign.custom}</option>` : nothing}
       </select>
     </label>
+    ${bonus ? group({ title: words.assign.bonus, exercises: bonus }, assigned, assign) : nothing}
     ${assigned.size === 0 ? html`<p class="note">${words.assign.submittedLead}</p>` : nothing}
     ${graded.length > 0 ? html`<p class="note">${words.assign.lead(graded)}</p>` : nothing}
     ${ungraded.length > 0 ? html`<p class="note">${words.codingSet}: ${ungraded.join(' · ')}</p>` : nothing}

@@ -28,6 +28,8 @@ export interface Assignment {
   title: string;
   /** By {@link exerciseKey}. */
   exercises: string[];
+  /** Those of its exercises that one checkbox leaves out. */
+  bonus?: string[];
 }
 
 /** What the site gives the gradebook, in the page's language. */

@@ -20,8 +20,8 @@ const MAX_LENGTH: Record<keyof Student, number> = { name: 60, id: 24 };
 export interface HandInFormView {
   language: Language;
   entries(): string[];
-  /** Only Practice can write a progress link. */
-  copyLink?(): void;
+  /** Only on the site's hand-in screen, which has its own Next student button: the main button's label, and what to do after it. */
+  screen?: { label: string; note: string; copyLink(): void };
 }
 
 /** Every completion code and coding pass in this browser. None is verified. */
@@ -49,6 +49,7 @@ export class HandInForm {
   readonly #seed = Math.floor(Math.random() * 2 ** 32);
   /** A function, so that the message follows a change of language. */
   #message: ((words: HandInText) => string) | undefined;
+  #lacksId = false;
   #lines: string | undefined;
   #question: 'whose' | 'clear' | undefined;
 
@@ -58,7 +59,7 @@ export class HandInForm {
   }
 
   #find<Found extends HTMLElement>(selector: string): Found | null | undefined {
-    return this.#root.value?.querySelector<Found>(selector);
+    return this.#root.value?.querySelector<Found>(selector) ?? this.#root.value?.closest('main')?.querySelector<Found>(selector);
   }
 
   async #show(message: ((words: HandInText) => string) | undefined, focus?: string, question?: 'whose' | 'clear'): Promise<void> {
@@ -75,6 +76,7 @@ export class HandInForm {
     this.#lines = undefined;
     if (entries.length === 0) return this.#show((words) => words.empty);
     const missing = name ? !id && 'id' : 'name';
+    this.#lacksId = missing === 'id';
     if (missing) return this.#show((words) => words.needs[missing], `[name=${missing}]`);
     if (last.id && last.id !== id && !isOwnWork) return this.#show(undefined, '.hand-in-question b', 'whose');
     try {
@@ -94,18 +96,18 @@ export class HandInForm {
     }
   }
 
-  readonly #askToClear = (): Promise<void> => this.#show(this.#message, '.hand-in-question b', 'clear');
+  readonly askToClear = (): Promise<void> => this.#show(this.#message, '.hand-in-question b', 'clear');
 
   #whose(view: HandInFormView, words: HandInText): TemplateResult {
     return html`<div class="hand-in-question" role="group" aria-labelledby="hand-in-question">
       <p><b id="hand-in-question" tabindex="-1">${words.whose(label(lastStudent()))}</b></p>
       <div class="buttons">
-        <button @click=${() => this.#handIn(view, true)}>${words.mine}</button><button @click=${this.#askToClear}>${words.theirs}</button>
+        <button @click=${() => this.#handIn(view, true)}>${words.mine}</button><button @click=${this.askToClear}>${words.theirs}</button>
       </div>
     </div>`;
   }
 
-  #clear({ copyLink }: HandInFormView, words: HandInText): TemplateResult {
+  #clear({ screen }: HandInFormView, words: HandInText): TemplateResult {
     const clear = () => {
       clearLearner();
       // The page's labs still hold the work in memory.
@@ -115,7 +117,7 @@ export class HandInForm {
       <p><b id="hand-in-question" tabindex="-1">${words.clearTitle}</b></p>
       <p>${words.clearLead}</p>
       <div class="buttons">
-        ${copyLink ? html`<button @click=${copyLink}>${words.copyLink}</button>` : nothing}
+        ${screen ? html`<button @click=${screen.copyLink}>${words.copyLink}</button>` : nothing}
         <button @click=${clear}>${words.clear}</button>
         <button @click=${() => this.#show(undefined, '[data-action=next-student]')}>${words.cancel}</button>
       </div>
@@ -124,7 +126,7 @@ export class HandInForm {
 
   render(view: HandInFormView): TemplateResult {
     const words = handInTexts[view.language];
-    const last = lastStudent();
+    const [last, { screen }] = [lastStudent(), view];
     const field = (key: keyof Student) => html`<label class="field">${words.student[key]}
       <input type="text" name=${key} required maxlength=${MAX_LENGTH[key]} autocomplete="off" dir="auto" value=${last[key]} />
     </label>`;
@@ -133,10 +135,10 @@ export class HandInForm {
       event.key === 'Enter' && !event.isComposing && event.target instanceof HTMLInputElement && this.#handIn(view);
     return html`<div class="hand-in-form" ${ref(this.#root)}>
       <div class="buttons student" role="group" aria-label=${words.handIn} @keydown=${enter}>
-        ${field('name')}${field('id')}<button class="primary" @click=${() => this.#handIn(view)}>${words.handIn}</button>
-        <button data-action="next-student" @click=${this.#askToClear}>${words.nextStudent}</button>
+        ${field('name')}${field('id')}<button class="primary" @click=${() => this.#handIn(view)}>${screen?.label ?? words.handIn}</button>
+        ${screen ? nothing : html`<button data-action="next-student" @click=${this.askToClear}>${words.nextStudent}</button>`}
       </div>
-      <p class="note">${words.idNote}</p>
+      ${screen && this.#lines ? nothing : html`<p class="note">${screen && !this.#lacksId ? screen.note : words.idNote}</p>`}
       <div aria-live="polite" class="hand-in-result">${this.#message?.(words)}</div>
       ${this.#lines ? html`<label class="field">${words.field}<textarea rows="3" readonly .value=${this.#lines}></textarea></label>` : nothing}
       ${this.#question === 'whose' ? this.#whose(view, words) : nothing}${this.#question === 'clear' ? this.#clear(view, words) : nothing}

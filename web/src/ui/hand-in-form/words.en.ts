@@ -6,7 +6,7 @@ export const words = {
   student: { name: 'Name', id: 'Student ID' },
   idNote: 'No student ID? Enter what your teacher uses instead.',
   handIn: 'Hand in',
-  needs: { name: 'Enter your name, then select Hand in.', id: 'Enter your student ID, then select Hand in.' },
+  needs: { name: 'Enter your name first.', id: 'Enter your student ID first.' },
   empty: 'You have no codes yet. Solve an exercise first.',
   handedIn: (count: number, student: string, lines: number) =>
     `Copied ${counted(count, 'code')} for ${student}. Nothing was sent: paste ${lines > 1 ? `all ${lines} lines` : 'the line'} in your teacher’s form or chat.`,

@@ -263,7 +263,8 @@ export class CaseNavigator {
     const onward = () => this.#onward(context);
     if (attempt) return attempt.step(context, words, onward(), this.#sentBody);
     if (id === RECAP) {
-      const result = { code: '', words: score(this.#answers, words), tone: '' } as const;
+      const lines = [score(this.#answers, words), this.#host.nextPage?.note].filter(Boolean);
+      const result = { code: '', words: lines.join('\n'), tone: '' } as const;
       return { recap: recap(this.#answers, words, this.open), result, forward: onward(), actions: [] };
     }
     const challenge = challenges.find(({ anchor }) => anchor === id)?.name;

@@ -1,0 +1,106 @@
+// The course's map, its chapters' endings and the bonus.
+import type { Page } from '@playwright/test';
+import { outline } from '../../../web/build/outline.ts';
+import { words as endings } from '../../../web/src/site/endings/words.en.ts';
+import { words as map } from '../../../web/src/site/map/words.en.ts';
+import { path } from '../../../web/src/site/path.ts';
+import { questions } from '../../../web/src/site/review/questions.ts';
+import type { LabName } from '../../../web/src/site/structure.ts';
+import { navigationTexts } from '../../../web/src/site/text/navigation.ts';
+import released from '../../released/level-codes.json' with { type: 'json' };
+import { dist } from '../elsewhere.ts';
+import { expect, test, whole } from '../lab.ts';
+import { open, restore } from '../released-links.ts';
+import { windows } from '../stop-window.ts';
+
+const navigation = navigationTexts.en;
+
+test.use({ isNew: true });
+
+async function openWith(page: Page, address: string, stored: object): Promise<void> {
+  await open(page, 'tools.html');
+  await restore(page, stored);
+  await open(page, address);
+}
+
+test('a stop that is one exercise has that exercise’s title', () => {
+  for (const language of ['en', 'th'] as const) {
+    const pairs = Object.values(path)
+      .flat()
+      .flatMap(({ id, page, entries }) => {
+        const exercises = outline[language][(page === 'incident' ? 'incident-v2' : page) as LabName]?.exercises ?? [];
+        return exercises.filter(({ name }) => name === entries?.[0]).map(({ title }) => [title, navigationTexts[language].stops[id]]);
+      });
+    expect(pairs).toHaveLength(10);
+    for (const [title, name] of pairs) expect(name).toBe(title);
+  }
+});
+
+test('on a phone only the current chapter is open, and the bar leads to it', async ({ page }) => {
+  await page.setViewportSize(windows.phone);
+  await open(page, 'timers.html#lease');
+  await page.locator('.chapter-link').click();
+  const shown = page.locator('.tile:visible');
+  await expect(shown).toHaveCount(4);
+  await expect(shown.locator('[aria-current]')).toBeInViewport();
+  await page.getByRole('button', { name: navigation.parts.bonus.title }).press('Enter');
+  await expect(shown).toHaveCount(7);
+  await expect(page.locator('.tile > svg:empty, .tile .scenery:not(:has(.cast))')).toHaveCount(0);
+});
+
+test('the map draws no progress until the codes are verified, and still continues', async ({ page }) => {
+  await page.route('**/levels_bg-*.wasm', (route) => route.abort(), { times: 1 });
+  await openWith(page, 'learn.html', {
+    'dlq-lab-levels': released.levels.join('\n'),
+    'dlq-lab-course-v1': 'v=4&last=outbox&decision.refund=1',
+  });
+  await expect(page.locator('.tick, .tile [aria-current]')).toHaveCount(0);
+  await expect(page.locator('.summary .primary')).toHaveAttribute('href', './delivery.html#outbox');
+  await page.getByRole('alert').getByRole('button').click();
+  await expect(page.locator('.tick')).toHaveCount(2);
+});
+
+test('an ending names its open stops instead of saying that it is done, and each rule links to its stop', async ({ page }) => {
+  const course = 'decision.timers=1&decision.clocks=1&decision.workflow=1&decision.periodic-replicas=1';
+  await openWith(page, 'learn.html#schedulers-recap', { 'dlq-lab-course-v1': course });
+  await expect(page.locator('.remaining a')).toHaveText([navigation.stops.periodic]);
+  await expect(page.locator('body')).not.toContainText('is done');
+  await openWith(page, 'learn.html#schedulers-recap', { 'dlq-lab-course-v1': `${course}&decision.periodic-frozen=1` });
+  await expect(page.locator('.done.solved')).toHaveText('✓ Chapter 4 of 4 is done');
+  await page.getByRole('link', { name: endings.rules.lease.text }).click();
+  await expect(page.locator('.stop-bar h1')).toHaveText(navigation.stops.timers);
+});
+
+test('the review alone does not finish the course', async ({ page }) => {
+  const answers = questions.map(({ id, right }) => `first.${id}=${right}`).join('&');
+  await openWith(page, 'learn.html#end', { 'dlq-lab-review-v1': answers, 'dlq-lab-course-v1': 'page.end=1' });
+  await expect(page.locator('.remaining summary')).toHaveText('Still open: 25 stops');
+  await expect(page.locator('body')).not.toContainText(map.finished);
+  await expect(page.getByText(map.leads.bonus)).toBeVisible();
+});
+
+test('a drill that was passed on a replay has no mark on the map, its ending, Practice and the hand-in', async ({ page }) => {
+  for (const address of ['learn.html', 'learn.html#dlq-recap', 'practice.html', 'practice.html#codes']) {
+    await openWith(page, address, { 'dlq-lab-replay-passes-v1': 'passed.missing-row=true' });
+    await expect(page.locator('li, p.remaining').filter({ hasText: 'No mark yet' })).toContainText(navigation.stops['missing-row']);
+  }
+  await page.getByRole('link', { name: 'Play a new one' }).click();
+  await expect(page.locator('.stop-bar .counter')).toHaveText('4 / 4');
+});
+
+test('the main lab’s recap says what follows, and the bonus leads back to the next open stop', async ({ page }) => {
+  await open(page, 'index.html#story-recap');
+  await expect(page.locator('dlq-panel')).toContainText(navigation.courseFollows(3, 22));
+  await openWith(page, 'incident.html#agent-v2', { 'dlq-lab-course-v1': 'decision.upsert=1' });
+  await expect(page.locator('.pager [rel=next]')).toHaveText(`${navigation.backToCourse} ${navigation.stops['second-reader']}`);
+});
+
+test('the single file leads from the map through an ending to the hand-in', async ({ page }) => {
+  await open(page, `file://${dist}/dlq-lab-course.html?lab=learn`);
+  await expect(page.locator('.tile')).toHaveCount(29);
+  await page.getByRole('link', { name: map.summary }).first().click();
+  await expect(page.locator('.pins > g')).toHaveCount(4);
+  await page.getByRole('link', { name: navigation.handIn }).click();
+  await whole(page);
+  await expect(page.locator('.total')).toContainText('0 of 9');
+});

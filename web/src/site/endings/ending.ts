@@ -1,0 +1,122 @@
+// A chapter's ending, or the finish of the course: what is done, the shop with its rules, and the way on.
+import { html, nothing, type TemplateResult } from 'lit';
+import { keyed } from 'lit/directives/keyed.js';
+import { localStore, storageKeys } from '../../core/storage.ts';
+import { AGENT } from '../../labs/lifecycle/menu.ts';
+import { cast } from '../../ui/cast.ts';
+import { assigned } from '../assigned.ts';
+import { exercisesOf } from '../completion.ts';
+import type { SiteContext } from '../context.ts';
+import { coursePath, handInOf, type Link, type Part, partsOf } from '../course.ts';
+import { mapTexts } from '../map/words.en.ts';
+import { endingPosition } from '../pager.ts';
+import { lessonExercises, minutesOf } from '../path.ts';
+import { resumable } from '../resume.ts';
+import { misses, score } from '../review/answers.ts';
+import { questions } from '../review/questions.ts';
+import { type Screen, splitScreen, textLink } from '../screen.ts';
+import { type Completion, gradedAt, openStops, unverifiedCompletion } from '../status.ts';
+import { type ChapterId, chapters, tools } from '../structure.ts';
+import { navigationTexts } from '../text/navigation.ts';
+import { overviewTexts } from '../text/overview.ts';
+import type { EndingId } from './pins.ts';
+import { pinnedShop } from './shop.ts';
+import { endingsTexts } from './words.en.ts';
+
+/** A longer list of what remains is folded. */
+const MAX_SHOWN_LINKS = 3;
+
+type Ways = Record<'actions' | 'later', unknown>;
+
+function bonusLink(site: SiteContext, completion: Completion | undefined): TemplateResult | typeof nothing {
+  const bonus = partsOf(site).find(({ id }) => id === 'bonus');
+  const open = bonus && completion ? openStops(bonus.stops, completion) : [];
+  if (!bonus || !open[0]) return nothing;
+  return html`<a class="bonus" href=${open[0].href}>
+      ${cast('agent', 26)}<b>${bonus.label}: ${bonus.title}</b><small>${overviewTexts[site.language].minutes(minutesOf(open))}</small>
+    </a>
+    <small>${mapTexts[site.language].leads.bonus}</small>`;
+}
+
+/** The agent's mode, and the rubric's exercises that the lesson does not have. */
+function firstChapterLinks(site: SiteContext): Link[] {
+  const words = endingsTexts[site.language];
+  const exercises = exercisesOf(site, undefined).filter(({ name }) => assigned.rubric.includes(name) && !lessonExercises.includes(name));
+  return [
+    { name: words.agent, href: `${site.href('lifecycle')}#${AGENT}` },
+    ...exercises.map(({ title, href }) => ({ name: `${words.exercise}: ${title}`, href })),
+  ];
+}
+
+function chapterWays(site: SiteContext, id: ChapterId, completion: Completion | undefined): Ways {
+  const { language } = site;
+  const words = endingsTexts[language];
+  const parts = partsOf(site);
+  // The final project follows every chapter, in every build.
+  const { title, stops } = parts[parts.findIndex((part) => part.id === id) + 1] as Part;
+  const label = `${navigationTexts[language].next}: ${title} · ${overviewTexts[language].minutes(minutesOf(stops))}`;
+  const bonus = parts
+    .filter((it) => it.id === 'bonus' && id === 'idempotency')
+    .map((it) => ({ name: it.label, href: `${site.href('learn')}#${it.id}` }));
+  const links = [
+    ...(id === 'dlq' ? firstChapterLinks(site) : []),
+    { name: words.practice, href: `${site.href('practice')}#${id}` },
+    handInOf(site),
+  ];
+  return {
+    actions: html`<p>${words.onward[id]}</p>
+      <div class="buttons"><a class="button primary" data-forward data-action="next-page" href=${stops[0]?.href}>${label}</a></div>
+      <div class="rest"><small>${localStore.read(storageKeys.course) ? words.rest : nothing}</small>${[...bonus, handInOf(site)].map(textLink)}</div>`,
+    later: [id === 'idempotency' ? bonusLink(site, completion) : nothing, links.map(textLink)],
+  };
+}
+
+function finishWays(site: SiteContext, completion: Completion | undefined): Ways {
+  const words = endingsTexts[site.language];
+  const [handIn, missed] = [handInOf(site), misses().length];
+  const hasTools = tools.some((tool) => site.labs.includes(tool));
+  return {
+    actions: html`<p>${words.score(score(), questions.length)} ${missed > 0 ? textLink({ name: words.missed(missed), href: `${site.href('learn')}#missed` }) : nothing}</p>
+      <div class="buttons">
+        <a class="button primary" data-forward data-action="next-page" href=${handIn.href}>${handIn.name}</a>
+        <a class="button" href="${site.href('learn')}#checklist">${words.checklist}</a>
+      </div>`,
+    later: [bonusLink(site, completion), hasTools ? textLink({ name: words.tools, href: site.href('tools') }) : nothing],
+  };
+}
+
+function unmarkedLinks(site: SiteContext, parts: Part[], completion: Completion): Link[] {
+  const graded = parts.flatMap(({ stops }) => stops.flatMap(gradedAt));
+  return exercisesOf(site, completion)
+    .filter(({ name, status }) => graded.includes(name) && status === 'done')
+    .map(({ title, href }) => ({ name: title, href }));
+}
+
+function remaining({ language }: SiteContext, label: string, links: Link[]): TemplateResult | typeof nothing {
+  if (links.length === 0) return nothing;
+  if (links.length <= MAX_SHOWN_LINKS) return html`<p class="remaining"><b class="no-mark">${label}:</b> ${links.map(textLink)}</p>`;
+  return html`<details class="remaining">
+    <summary class="no-mark">${label}: ${endingsTexts[language].stops(links.length)}</summary><p>${links.map(textLink)}</p>
+  </details>`;
+}
+
+export function endingScreen(site: SiteContext, part: Part, completion: Completion | undefined, error: unknown): Screen {
+  const { language } = site;
+  const [words, id] = [endingsTexts[language], part.id as EndingId];
+  const parts = id === 'project' ? partsOf(site) : [part];
+  // Verification can only add to what remains, so the list need not wait for it, and push the button away later.
+  const atBest = completion ?? unverifiedCompletion();
+  const open = openStops(id === 'project' ? coursePath(site) : part.stops, atBest).map(resumable);
+  const isDone = completion && open.length === 0;
+  const done = `✓ ${id === 'project' ? mapTexts[language].finished : words.done(part.label, Object.keys(chapters).length)}`;
+  const heading = html`${open.length > 0 ? nothing : html`<p class="done solved">${isDone ? done : nothing}</p>`}
+    <h2 tabindex="-1">${words.titles[id]}</h2>
+    ${remaining(site, words.open, open)}${remaining(site, overviewTexts[language].noMark, unmarkedLinks(site, parts, atBest))}`;
+  const ways = id === 'project' ? finishWays(site, completion) : chapterWays(site, id, completion);
+  return {
+    layout: `overview split ending ${isDone ? 'complete' : ''}`,
+    // A new drawing for each ending, so that its pins appear again.
+    content: keyed(id, splitScreen({ heading, stage: [error, pinnedShop(site, id)], ...ways })),
+    position: endingPosition(site, part, isDone ? done : navigationTexts[language].ending(part.label), completion),
+  };
+}

@@ -1,0 +1,24 @@
+// The text of the hand-in screen, in English.
+import { translated } from '../../ui/text/language.ts';
+
+export const words = {
+  title: 'Hand in your work',
+  count: (marks: number, total: number) => `${marks} of ${total}`,
+  total: (count: string) => `Your teacher will see ${count},`,
+  withoutBonus: (count: string) => `or ${count} if they leave out the bonus.`,
+  course: 'The course',
+  inStop: (stop: string) => `in “${stop}”`,
+  replayed: 'you passed after seeing its answers',
+  playNew: 'Play a new one',
+  start: 'Start',
+  others: (count: number) => `Other solved exercises, also handed in (${count})`,
+  othersNote: 'An exercise counts only if your teacher assigns it. Coding passes are listed, but earn no mark.',
+  teachersOwn: 'An exercise that your teacher wrote',
+  copy: 'Copy my hand-in',
+  paste: 'Then paste it into your teacher’s form or chat.',
+  stored: 'Your work is stored only in this browser, which may clear it. A progress link keeps your marks, but not the other ticks.',
+  nextStudent: 'Shared computer? Next student',
+};
+
+export type MarksText = typeof words;
+export const marksTexts = translated<MarksText>(words);

@@ -1,0 +1,28 @@
+// The text of the course's map, in English.
+import { translated } from '../../ui/text/language.ts';
+
+export const words = {
+  title: 'Break a queue, then fix it',
+  lead: 'Four chapters and an outage, each one sitting.',
+  left: (hours: number, minutes: number) => `About ${hours > 0 ? `${hours} h ` : ''}${minutes > 0 ? `${minutes} min ` : ''}left.`,
+  finished: 'You finished the course',
+  start: 'Start chapter 1',
+  done: 'done',
+  count: (done: number, total: number) => `${done} of ${total} done`,
+  summary: 'Summary',
+  deeper: 'Go deeper',
+  topics: 'More topics',
+  practice: 'More practice',
+  kinds: { lab: 'Lab', code: 'Code', incident: 'Drill, graded', exercise: 'Exercise, graded', learn: 'Questions' },
+  leads: {
+    dlq: 'Is it safe to send it again?',
+    idempotency: 'How do you make a retry harmless?',
+    streams: 'What breaks with many messages?',
+    schedulers: 'What breaks with many machines?',
+    project: 'Can you handle a whole outage?',
+    bonus: 'In a class, its drills count unless your teacher leaves them out.',
+  },
+};
+
+export type MapText = typeof words;
+export const mapTexts = translated<MapText>(words);

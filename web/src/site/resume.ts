@@ -1,0 +1,29 @@
+// Where a learner continues the course.
+import { RESUME } from '../labs/lifecycle/cases/progress.ts';
+import type { SiteContext } from './context.ts';
+import { allStops, type CourseStop, coursePath } from './course.ts';
+import { type Completion, isStarted, openStops } from './status.ts';
+import { lastPosition } from './visits.ts';
+
+/** The main lab opens at its first unanswered case. */
+export const resumable = (stop: CourseStop): CourseStop => (stop.id === 'lifecycle' ? { ...stop, href: `${stop.href}#${RESUME}` } : stop);
+
+/**
+ * The first open stop from `position` on, or else an earlier one, or else the finish. Without a position on the path, as after an
+ * import or in the bonus, it counts from the last stop with an answer.
+ */
+export function nextOnPath(site: SiteContext, completion: Completion, position?: string): CourseStop | undefined {
+  const stops = coursePath(site);
+  const from = stops.find(({ id }) => id === position) ?? stops.findLast((stop) => isStarted(stop, completion));
+  const next = openStops([...stops.slice(from && stops.indexOf(from)), ...stops], completion)[0] ?? stops.at(-1);
+  return next && resumable(next);
+}
+
+/** Undefined before the learner has started. */
+export function resumeStop(site: SiteContext, completion: Completion): CourseStop | undefined {
+  const [stops, position] = [allStops(site), lastPosition()];
+  const index = stops.findIndex(({ id }) => id === position);
+  if (index < 0 && !stops.some((stop) => isStarted(stop, completion))) return undefined;
+  const restOfBonus = index >= coursePath(site).length ? stops.slice(index) : [];
+  return openStops(restOfBonus, completion)[0] ?? nextOnPath(site, completion, position);
+}
