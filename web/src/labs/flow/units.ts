@@ -8,12 +8,14 @@ export interface Units {
   time(value: number): string;
   /** The same in its largest unit alone, for little room. */
   short(value: number): string;
+  /** Two times of a run, in one unit. */
+  span(from: number, until: number): string;
 }
 
 /** Made once: a picture that plays asks for it sixty times a second. */
 const formats = new Map<Language, Intl.NumberFormat>();
 
-export function unitsOf(language: Language, { time_units: units }: FlowText): Units {
+export function unitsOf(language: Language, { time_units: units, time_span }: FlowText): Units {
   const format = formats.get(language) ?? new Intl.NumberFormat(language);
   formats.set(language, format);
   const count = (value: number) => format.format(value);
@@ -25,6 +27,10 @@ export function unitsOf(language: Language, { time_units: units }: FlowText): Un
       const seconds = Math.round(value / 1000);
       if (seconds < 600) return `${seconds} ${units.s}`;
       return seconds < 36_000 ? `${Math.round(seconds / 60)} ${units.min}` : `${Math.round(seconds / 3600)} ${units.h}`;
+    },
+    span: (from, until) => {
+      const [size, unit] = until < 600_000 ? [1000, units.s] : [60_000, units.min];
+      return time_span(Math.round(from / size), Math.round(until / size), unit);
     },
     time: (value) => {
       const milliseconds = Math.round(value);

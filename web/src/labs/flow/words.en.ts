@@ -399,6 +399,7 @@ export const words = {
   /** What may be typed for each unit, separated by spaces. */
   timeUnitNames: { ms: 'milliseconds', s: 'seconds', min: 'minutes', h: 'hours' },
   durationHint: 'Give a duration with its unit: 30 s, 15 min, 4 h.',
+  time_span: (from: number, until: number, unit: string) => `${from} ${unit} to ${until} ${unit}`,
   time_units: { ms: 'ms', s: 's', min: 'min', h: 'h' },
   model: 'The simulation has no network, replicas or disks. Its broker never fails, and its queues and DLQs keep messages forever. SQS deletes them after 4 days by default; a standard queue keeps the original timestamp when a message moves to the DLQ, while a FIFO queue resets it. A RabbitMQ 4 quorum queue allows 20 redeliveries by default, which is 21 deliveries in all, and then drops the message unless a dead-letter exchange is set. A replay here skips lost and dead-lettered messages; a real log delivers those again too.',
 };

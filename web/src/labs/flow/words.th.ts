@@ -380,6 +380,7 @@ export const words: FlowText = {
   readIt: 'โหลด',
   timeUnitNames: { ms: 'มิลลิวินาที', s: 'วินาที วิ', min: 'นาที', h: 'ชั่วโมง ชม. ชม' },
   durationHint: 'ใส่เวลาพร้อมหน่วย เช่น 30 วินาที, 15 นาที หรือ 4h',
+  time_span: (from, until, unit) => `${unit}ที่ ${from}–${until}`,
   time_units: { ms: 'ms', s: 'วินาที', min: 'นาที', h: 'ชม.' },
   model: 'แบบจำลองนี้ตัดเรื่อง network, replica และ disk ออก และสมมติว่า broker ไม่ล่ม ข้อความในคิวและ DLQ ไม่มีวันหมดอายุ ต่างจาก SQS ที่ค่าเริ่มต้นเก็บไว้ 4 วัน โดย standard queue นับอายุของ dead letter จากเวลาที่ส่งครั้งแรก ส่วน FIFO queue นับใหม่ตอนย้ายเข้า DLQ สำหรับ RabbitMQ 4 นั้น ค่าเริ่มต้นของ quorum queue ส่งซ้ำได้ 20 ครั้ง รวมครั้งแรกเป็น 21 ครั้ง แล้วทิ้งข้อความไปถ้าไม่ได้ตั้ง dead-letter exchange นอกจากนี้ การ replay ในแล็บจะข้ามข้อความที่หายหรือเข้า DLQ ไปแล้ว ขณะที่ log จริงจะส่งมาใหม่ทั้งหมด',
 };

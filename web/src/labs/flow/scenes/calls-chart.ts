@@ -89,7 +89,7 @@ export function callsChart({ snapshots, first, now, last, setting, words: { stor
   const peak = Math.max(0, ...bars.map(total));
   const peakText = units.count(Math.round(peak));
   const cut = height(peak) === 100 ? bars.find((bar) => total(bar) === peak) : undefined;
-  return html`<p>${storm.peak(units.short(first.at), units.short(first.at + length), peakText)}</p>
+  return html`<p>${storm.peak(units.span(first.at, first.at + length), peakText)}</p>
     <div class="calls" aria-hidden="true">
       <div class="plot">
         <svg viewBox="0 -100 100 100" preserveAspectRatio="none">

@@ -27,7 +27,7 @@ export const words = {
     done: 'On time',
     late: 'Done late',
     dead: 'Gave up',
-    peak: (from: string, until: string, calls: string) => `Calls per second, ${from} to ${until}; peak ${calls}`,
+    peak: (span: string, calls: string) => `Calls per second, ${span}; peak ${calls}`,
     totals: (time: string, usual: string) => `All orders in ${time}, including the usual ${usual} a second`,
     cut: (calls: string) => `${calls}: off the chart`,
     sale: 'sale starts',

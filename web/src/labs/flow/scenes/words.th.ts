@@ -26,7 +26,7 @@ export const words: SceneText = {
     done: 'เสร็จทัน',
     late: 'เสร็จแต่ช้า',
     dead: 'ล้มเหลว',
-    peak: (from, until, calls) => `request ต่อวินาที (${from} ถึง ${until}) สูงสุด ${calls}`,
+    peak: (span, calls) => `request ต่อวินาที (${span}) สูงสุด ${calls}`,
     totals: (time, usual) => `ยอดใน ${time} รวมออเดอร์ปกติ ${usual} รายการต่อวินาที`,
     cut: (calls) => `${calls} สูงเกินกราฟ`,
     sale: 'เริ่มลดราคา',

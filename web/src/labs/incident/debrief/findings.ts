@@ -50,7 +50,9 @@ export function describeAction({ kind, found }: Mistake, language: Language): st
   if (found.archive_reason) return actions.archived(subject, eventTexts[language].archiveReasons[found.archive_reason]);
   if (found.skipped_gates) return actions.withoutGates(subject);
   if (found.basis === 'checkpoint_had_writes') return actions.restarted(subject);
-  return actions[actionOf[kind] ?? disputedClaim(kind, found) ?? 'redrove'](subject);
+  const claim = disputedClaim(kind, found);
+  if (kind === 'duplicated' && claim === 'none') return actions.noneButDone(subject);
+  return actions[actionOf[kind] ?? claim ?? 'redrove'](subject);
 }
 
 const replayButton = (link: string | null, label: string, { open }: FindingsContext): TemplateResult | typeof nothing =>

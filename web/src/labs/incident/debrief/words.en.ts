@@ -228,6 +228,7 @@ export const words = {
   actions: {
     withoutGates: (subject: string) => `you redrove ${subject} without gates`,
     none: (subject: string) => `you stated “no side effect” for a redrive that included ${subject}`,
+    noneButDone: (subject: string) => `you stated “no side effect” for a redrive that repeated ${subject}`,
     safe_to_repeat: (subject: string) => `you stated “Safe to repeat” and redrove ${subject}`,
     restarted: (subject: string) => `you restarted ${subject}`,
     redrove: (subject: string) => `you redrove ${subject}`,

@@ -10,7 +10,7 @@ export const words: DebriefText = {
   summary: (variant, minutes) => `${variant} ปิด incident หลังเกิด alert ${minutes} นาที`,
   headlines: {
     passed: 'คุณรับมือ incident ได้โดยไม่มีใครเสียหาย',
-    passedWith: (count) => `ผ่าน แต่มี ${count} เรื่องที่ควรทำต่างออกไป`,
+    passedWith: (count) => `ผ่าน แต่มี ${count} จุดที่ควรปรับปรุง`,
     harmless: (fault) => `ไม่มีใครเสียหาย แต่${fault}`,
     noGates: 'คุณข้าม gate',
     unsupported: 'คุณลงมือโดยไม่มีหลักฐานรองรับ',
@@ -211,7 +211,8 @@ export const words: DebriefText = {
   },
   actions: {
     withoutGates: (subject) => `คุณ redrive ${subject} โดยข้าม gate`,
-    none: (subject) => `คุณระบุว่าไม่มี side effect แล้ว redrive ชุดที่มีงานนี้อยู่ ${subject}`,
+    none: (subject) => `คุณระบุว่าไม่มี side effect แล้ว redrive ชุดที่มี ${subject} รวมอยู่ด้วย`,
+    noneButDone: (subject) => `คุณระบุว่าไม่มี side effect แล้ว redrive ชุดที่มี ${subject} ทำไปแล้ว`,
     safe_to_repeat: (subject) => `คุณระบุว่าส่งซ้ำได้อย่างปลอดภัย แล้ว redrive ${subject}`,
     restarted: (subject) => `คุณ restart ${subject}`,
     redrove: (subject) => `คุณ redrive ${subject}`,
@@ -313,8 +314,8 @@ export const words: DebriefText = {
   },
   analysis: 'สรุปผลฉบับเต็ม',
   fates: {
-    title: 'ความจริงของแต่ละกลุ่ม',
-    lastWrites: 'ความจริงของ write สุดท้ายในแต่ละ run',
+    title: 'สิ่งที่เกิดขึ้นจริงในแต่ละกลุ่ม',
+    lastWrites: 'สิ่งที่เกิดขึ้นจริงกับ write สุดท้ายในแต่ละ run',
     columns: ['กลุ่ม', 'ก่อนคุณลงมือ', 'สิ่งที่คุณทำ', 'ผล'],
     before: {
       failed_before_call: 'ล้มเหลวก่อนเรียกปลายทาง',

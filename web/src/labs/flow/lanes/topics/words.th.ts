@@ -79,7 +79,7 @@ export const words: LaneTopicsText = {
     unfixed: 'ประมวลผลทุกข้อความ',
     failure: ({ lagMinutes, partitions }) =>
       `ระบบกลับมาได้หนึ่งชั่วโมงแล้ว ทั้ง ${partitions} partition มี consumer ครบ แต่ข้อความเก่าสุดยังรอมา ${lagMinutes} นาที`,
-    question: 'ทำอย่างไรให้ทัน โดยไม่เสียลำดับและ ledger?',
+    question: 'ทำอย่างไรให้ตามทัน โดยลำดับไม่สลับและ ledger ไม่หาย?',
     result: ({ lost, lagMinutes }) => (lost > 0 ? `หาย ${count(lost)}` : `${lagMinutes} นาที`),
     options: {
       retention: {
