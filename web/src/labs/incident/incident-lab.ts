@@ -298,7 +298,7 @@ export class IncidentLabElement extends LabShell {
     const { forward, others } = this.#waysOn(context, debrief);
     const canHandIn = this.#session.view?.code && isEmbedded && this.learner === undefined;
     const controls = canHandIn ? withHandIn({ forward }, () => this.renderRoot, levelsTexts[language]) : { forward, share };
-    const lesson = takeaway(context, debrief);
+    const lesson = takeaway(context, debrief, this.way);
     const options = { messages: hasColumn ? lesson : undefined, footer: links(others), styles: summaryDockStyles };
     const open = ({ detail }: CustomEvent<{ link: string }>): void => {
       this.#open(detail.link);

@@ -8,12 +8,14 @@ const are = (count: number) => `${messages(count)} ${count === 1 ? 'is' : 'are'}
 
 export const words = {
   setup: {
-    'first-incident-v2': 'You are on call for a shop, and its orders keep failing into the DLQ.',
+    'first-incident-v2':
+      'You are on call for a shop, and its orders keep failing into the DLQ. Each asks an outside provider for a side effect, such as a charge.',
     'missing-row': 'The provider’s outage is over, and it offers a report of the calls. The orders that timed out are still in the DLQ.',
     'expired-keys': 'Calls to the provider timed out in three waves today. This consumer sends an idempotency key with each call.',
     'agent-v2':
       'An AI agent makes several writes for each ticket, and an outage sent its runs to the DLQ. Finish them, and repeat no write.',
-    'payments-v2': 'Orders are failing: recover what you safely can.',
+    'payments-v2':
+      'Orders are failing: recover what you safely can. A call is safe to repeat only if it carried an idempotency key that the provider still keeps.',
     'first-incident': 'You are on call, and orders are failing. Redrive (resend) what is safe, and run nothing twice.',
     payments: 'Recover what you safely can, and charge nobody twice.',
     agent: 'Recover an AI agent’s failed runs, and repeat no tool call.',

@@ -34,7 +34,7 @@ export const words = {
         label: 'Give the bank the same reference',
         verdict: 'This is an idempotency key.',
         why: ({ paid }: Payments) =>
-          `The bank recognizes the retry and pays ฿${paid} once. It works only if every attempt sends the same key and arguments.`,
+          `The bank recognizes the retry and pays ฿${paid} once. Every attempt must send the same key and arguments, and the bank remembers a key only for a time.`,
       },
       marked: {
         label: 'Mark it refunded before calling',

@@ -23,7 +23,7 @@ export const words: RefundText = {
       keyed: {
         label: 'ส่งเลขอ้างอิงเดิมให้ธนาคารทุกครั้ง',
         verdict: 'เลขนี้เรียกว่า idempotency key:',
-        why: ({ paid }) => `ธนาคารรู้ว่าเป็น retry เลยจ่าย ฿${paid} ครั้งเดียว\nเราต้องส่ง key และ argument เดิมทุกครั้ง`,
+        why: ({ paid }) => `ธนาคารรู้ว่าเป็น retry เลยจ่าย ฿${paid} ครั้งเดียว\nเราต้องส่ง key และ argument เดิมทุกครั้ง และธนาคารจำ key ไว้แค่ช่วงหนึ่ง`,
       },
       marked: {
         label: 'บันทึกว่าคืนแล้ว ก่อนเรียกธนาคาร',

@@ -9,6 +9,7 @@ import { typeName } from '../group-text.ts';
 import { linkStyles } from '../links.ts';
 import { scene } from '../scene/scene.ts';
 import { describeAction } from './findings.ts';
+import type { Way } from './lessons.ts';
 import { headline, mistakeOf } from './verdict.ts';
 import { debriefTexts } from './words.en.ts';
 
@@ -22,6 +23,14 @@ export const summaryDockStyles = css`
     white-space: pre-line;
     & b {
       display: block;
+    }
+    & a {
+      display: flex;
+      align-items: center;
+      width: fit-content;
+      min-height: 44px;
+      font-weight: 600;
+      color: var(--hand);
     }
   }
   :is(.verdict, .drill-takeaway b)::first-letter {
@@ -111,12 +120,13 @@ export function verdictLine({ language }: DrillContext, debrief: Debrief): Annou
   return { code: '', verdict: words.verdicts[is_passed ? 'passed' : 'notPassed'], words: cause || late, tone: is_passed ? 'good' : 'held' };
 }
 
-export function takeaway({ screen, language }: DrillContext, { score }: Debrief): unknown {
+export function takeaway({ screen, language }: DrillContext, { score, is_passed }: Debrief, way: Way): unknown {
   const words = debriefTexts[language];
   const takeaways: Partial<Record<typeof screen.drill, { rule: string; reason: string }>> = words.takeaways;
   const lesson = takeaways[screen.drill];
   if (!lesson) return nothing;
-  return html`<p class="drill-takeaway"><b>${lesson.rule}</b> ${lesson.reason} ${score.deduplicated > 0 ? words.deduplicated(score.deduplicated) : nothing}</p>`;
+  const bonus = way && !is_passed && screen.drill === 'payments-v2' ? html`<a href="${way('learn')}#bonus">${words.bonus}</a>` : nothing;
+  return html`<p class="drill-takeaway"><b>${lesson.rule}</b> ${lesson.reason} ${score.deduplicated > 0 ? words.deduplicated(score.deduplicated) : nothing}${bonus}</p>`;
 }
 
 /** The harms come first. The table takes the focus, so that a keyboard can scroll a debrief that has no other control. */

@@ -60,6 +60,7 @@ export const words = {
         'Stop the new failures first. Redrive, starting with a canary, only what the evidence shows is still wanted and either not executed or safe to repeat.',
     },
   },
+  bonus: 'Bonus: practice with expired keys',
   deduplicated: (count: number) => `In this run, idempotency keys prevented ${counted(count, 'duplicate')}.`,
   extraLookups: (own: number, needed: number, types: string[]) =>
     `You looked up ${counted(own, 'ID')}, which is safe, but ${needed} would have been enough. The ${types.join(' and ')} calls were safe to repeat without a lookup: at the alert, the provider still kept their idempotency keys.`,

@@ -52,6 +52,7 @@ export const words: DebriefText = {
       reason: 'หยุดไม่ให้ล้มเหลวเพิ่มก่อน แล้ว redrive (เริ่มจาก canary) เฉพาะงานที่หลักฐานยืนยันว่ายังต้องทำ โดยงานนั้นต้องยังไม่เกิดผล หรือไม่ก็ต้องส่งซ้ำได้อย่างปลอดภัย',
     },
   },
+  bonus: 'บทเสริม: ฝึกเรื่อง key หมดอายุ',
   deduplicated: (count) => `รอบนี้ idempotency key กันงานซ้ำไว้ได้ ${count} รายการ`,
   extraLookups: (own, needed, types) =>
     `คุณเช็กสถานะไป ${own} ID ซึ่งปลอดภัย แต่เช็กเพียง ${needed} ID ก็พอ กลุ่ม ${types.join(' และ ')} ส่งซ้ำได้โดยไม่ต้องเช็ก เพราะตอนเกิด alert ผู้ให้บริการยังเก็บ idempotency key ไว้`,
