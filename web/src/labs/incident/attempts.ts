@@ -55,6 +55,12 @@ export class Attempts {
     return first?.link && !first.hasEnded ? first.link : null;
   }
 
+  /** The link to the drill's latest attempt that can still earn a completion code. */
+  loadUnfinished(drill: DrillId): string | null {
+    const fields = [...keptTexts(this.#key).keys()].filter((name) => name.replace(/-\d+$/, '') === FIRST + drill);
+    return fields.map((name) => this.loadFirst(name.slice(FIRST.length))).findLast(Boolean) ?? null;
+  }
+
   /** Call it after opening a run and after each action. */
   save(screen: Screen): void {
     const variant = `${screen.drill}-${screen.variant}`;

@@ -76,6 +76,8 @@ export interface DrillContext {
   isNarrow: boolean;
   /** In a host page or a SCORM package. */
   isEmbedded: boolean;
+  /** The learner has a completion code for this drill, from any variant. */
+  hasMark: boolean;
   autoplay: Autoplay;
   language: Language;
   text: Text;

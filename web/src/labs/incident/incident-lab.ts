@@ -204,6 +204,7 @@ export class IncidentLabElement extends LabShell {
       hasColumn: Boolean(layout?.hasColumn),
       isNarrow: this.#width.isNarrow,
       isEmbedded: !layout,
+      hasMark: Boolean(this.#session.view?.code || this.#completion.get(setOf(screen.drill))?.progress?.solved.has(screen.drill)),
       autoplay: this.#autoplay,
       query: this.#session.query,
       checked: this.#session.checked,
@@ -247,7 +248,7 @@ export class IncidentLabElement extends LabShell {
   }
 
   /** After a failure, the forward button replays from before the action that caused it, and the way onward is Skip. */
-  #waysOn({ screen, language }: DrillContext, debrief: Debrief): { forward: LabAction; others: LabAction[] } {
+  #waysOn({ screen, language, hasMark }: DrillContext, debrief: Debrief): { forward: LabAction; others: LabAction[] } {
     const words = debriefTexts[language];
     const again = () => this.#open(this.#session.newVariant());
     const next = this.onward(again, (entry) => setOf(screen.drill).drills.some((drill) => drill === entry));
@@ -269,9 +270,10 @@ export class IncidentLabElement extends LabShell {
       this.#setView({ showsFullDebrief: true });
       this.#focus.showPart('dlq-incident-debrief');
     };
+    const replayLabel = hasMark ? words.replay : words.noMark.replay;
     const skip = link && next.name !== 'again' ? [leave('skip', levelsTexts[language].skip, next.run)] : [];
     return {
-      forward: link ? leave('replay', words.replay, () => replay(link)) : leave(next.name, next.label, next.run),
+      forward: link ? leave('replay', replayLabel, () => replay(link)) : leave(next.name, next.label, next.run),
       others: [{ name: 'full-debrief', label: words.analysis, run: showFull }, leave('new-variant', words.newVariant, again), ...skip],
     };
   }

@@ -12,6 +12,11 @@ export const words = {
   verdicts: { passed: 'Passed.', notPassed: 'Not passed.' },
   cause: (time: string, action: string) => `At ${time} ${action}.`,
   replay: 'Replay from before the mistake',
+  noMark: {
+    replay: 'Replay from before the mistake (no mark yet)',
+    passed: 'Passed, no mark yet.',
+    how: 'To get it, pass a “New variant” without a replay.',
+  },
   summary: (variant: string, minutes: number) => `${variant}, closed ${counted(minutes, 'minute')} after the alert.`,
   headlines: {
     passed: 'you handled the incident and harmed nobody',
