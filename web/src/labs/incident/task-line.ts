@@ -3,6 +3,7 @@ import type { Group } from '../../core/types/incident.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
 import { type DrillContext, hasTimedOut, isFullDrill, keyHours, needsDatabase, redrivenGroups, type Tab } from './context.ts';
 import { hasUntestedFix, redriveOffer } from './redrive-offer.ts';
+import { needsUndo, reportedRollback } from './rollbacks.ts';
 
 /** What the task needs next: a press of the forward button, or an answer. */
 export interface NextStep {
@@ -21,6 +22,9 @@ export function question(context: DrillContext): string {
   const { screen, words } = context;
   const { drill, task } = screen;
   if (!isAsked(context)) return '';
+  const service = reportedRollback(screen);
+  if (task === 'remediate' && service) return words.rollbacks.reported(service);
+  if (needsUndo(screen)) return words.rollbacks.which;
   const own: Record<string, string> = words.questions;
   return ((task === 'decide' || task === 'request_report') && own[drill]) || words.tasks[task];
 }
@@ -95,6 +99,7 @@ export function nextStep(context: DrillContext): NextStep {
     };
     return offer('show-failure', labels.showFailure, showFailure, labels.afterFailure);
   }
+  if (needsUndo(screen)) return answerIn('deploys', words.rollbacks.recheck);
   if (needsFix) return screen.deploys ? answerIn('deploys', labels.fix) : read('deploys', labels.deploys);
   // A button to the next source would give away a question that is not shown.
   if (!isAsked(context)) return {};

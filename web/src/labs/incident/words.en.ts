@@ -115,6 +115,11 @@ export const words = {
     decide: 'For each group: did its side effect happen, and how do you know?',
     watch: 'Is the redrive doing what you expected, or should you stop it?',
   },
+  rollbacks: {
+    recheck: 'Recheck your rollbacks in the Deploys tab.',
+    reported: (service: string) => `Rolling back ${service} caused new failures. Should you undo it?`,
+    which: 'Which rollback had nothing to do with the first exception?',
+  },
   /** A drill's own question, in place of the two about side effects. */
   questions: {
     'missing-row': 'For each group: when were its calls made, and to which account? Does the report cover them?',
@@ -289,7 +294,7 @@ export const words = {
     nothing_selected: 'Select a group that is still in the DLQ.',
     already_done: 'You have already done that.',
     needs_evidence: 'A fix needs the logs, and a rollback needs the list of deploys. Read them first.',
-    nothing_to_fix: 'Every error seen so far is fixed.',
+    nothing_to_fix: 'No error seen so far needs another code fix.',
     redrive_running: 'A redrive is running. Stop it, or let it finish.',
     no_redrive: 'No redrive is running.',
     none_eligible: 'No selected message passes the gates.',

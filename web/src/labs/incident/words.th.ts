@@ -133,6 +133,11 @@ export const words: IncidentWords = {
     decide: 'แต่ละกลุ่ม ผู้ให้บริการทำรายการไปแล้วหรือยัง? ดูจากอะไร?',
     watch: 'redrive เป็นไปตามที่คาดไหม หรือควรหยุด?',
   },
+  rollbacks: {
+    recheck: 'ทบทวน rollback ที่ทำไปในแท็บ Deploy',
+    reported: (service) => `มี error เพิ่มหลัง rollback ${service} ควรยกเลิก rollback นี้ไหม?`,
+    which: 'rollback ไหนไม่เกี่ยวกับ exception แรก?',
+  },
   questions: {
     'missing-row': 'แต่ละกลุ่มเรียกไปเมื่อไร ผ่าน account ไหน และรายงานครอบคลุมไหม?',
     'expired-keys': 'แต่ละกลุ่มเรียกไปนานแค่ไหนแล้ว และผู้ให้บริการยังเก็บ key อยู่ไหม?',
@@ -299,7 +304,7 @@ export const words: IncidentWords = {
     nothing_selected: 'เลือกกลุ่มที่ยังอยู่ใน DLQ ก่อน',
     already_done: 'คุณทำขั้นนี้ไปแล้ว',
     needs_evidence: 'ต้องอ่าน log ก่อนแก้โค้ด และต้องดูรายการ deploy ก่อน rollback',
-    nothing_to_fix: 'error ที่พบจนถึงตอนนี้แก้ครบแล้ว',
+    nothing_to_fix: 'ตอนนี้ไม่มี error ที่ต้องแก้ด้วยโค้ด',
     redrive_running: 'กำลัง redrive อยู่ ให้หยุดหรือรอจนจบก่อน',
     no_redrive: 'ตอนนี้ไม่มี redrive ที่ทำงานอยู่',
     none_eligible: 'ข้อความที่เลือกไม่ผ่าน gate เลย',

@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Deploy } from '../../../core/types/incident.ts';
 import { hasTimedOut } from '../context.ts';
+import { needsUndo } from '../rollbacks.ts';
 import { actionButton, logWords, offer, type PanelContext } from './parts.ts';
 
 function deployItem(context: PanelContext, deploy: Deploy, index: number): TemplateResult {
@@ -39,7 +40,7 @@ export function namedFix(context: PanelContext): TemplateResult | undefined {
 function plainFix(context: PanelContext): TemplateResult {
   const { screen } = context;
   const words = context.words.deploys;
-  const whyUnavailable = screen.has_logs ? words.nothingToFix : words.needsLogs(logWords(context).name);
+  const whyUnavailable = screen.has_logs ? words[needsUndo(screen) ? 'needsUndo' : 'nothingToFix'] : words.needsLogs(logWords(context).name);
   return html`<div class="action-row">
     <p id="fix-status" class="soft">
       <span>${screen.fixes.length > 0 ? words.fixesLive(screen.fixes) : nothing}</span>

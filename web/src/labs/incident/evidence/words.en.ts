@@ -61,6 +61,7 @@ export const words = {
     fixFor: (segment: string) => `Fix ${segment}`,
     fixesLive: (times: string[]) => `Your ${times.length > 1 ? 'fixes' : 'fix'} went live at ${times.join(' and ')}.`,
     needsLogs: (tab: string) => `To write a fix, first read the ${tab} tab.`,
+    needsUndo: 'A code fix will not stop these failures. A rollback can cause failures too.',
     nothingToFix: 'There is no new error to write a fix for. A canary may reveal one.',
   },
   database: {

@@ -90,6 +90,7 @@ export const words: EvidenceText = {
     fixFor: (segment) => `แก้ ${segment}`,
     fixesLive: (times) => `โค้ดที่คุณแก้ขึ้นระบบเมื่อ ${times.join(' และ ')}`,
     needsLogs: (tab) => `ต้องอ่านแท็บ ${tab} ก่อนจึงจะแก้โค้ดได้`,
+    needsUndo: 'error ที่เหลือแก้ด้วยโค้ดไม่ได้ การ rollback เองก็อาจทำให้เกิด error',
     nothingToFix: 'ไม่มี error ให้แก้แล้ว แต่อาจเจอเพิ่มตอนลองส่งชุดเล็ก',
   },
   database: {
