@@ -18,7 +18,7 @@ export type Outcome =
 /** The dialog has just shown these, so only the timeline lists them. */
 const STATEMENTS: Entry['event']['type'][] = ['approved', 'stated_safe_to_repeat', 'recovery_chosen'];
 const SPLITS: Entry['event']['type'][] = ['report_received', 'database_read', 'looked_up'];
-const DEPLOYS: Action['type'][] = ['roll_back', 'undo_rollback', 'deploy_fix'];
+export const DEPLOYS: Action['type'][] = ['roll_back', 'undo_rollback', 'deploy_fix'];
 
 function describeAction(action: Action, entries: Entry[], context: DrillContext): string[] {
   const { screen, language, words } = context;

@@ -1,7 +1,7 @@
 // The drill's dock: one question and its buttons. The story column adds the title, the latest post and the result.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Announcement } from '../../ui/answer.ts';
-import type { Control, LabAction } from '../../ui/control-bar.ts';
+import type { Control } from '../../ui/control-bar.ts';
 import { dock } from '../../ui/dock.ts';
 import { latestPost, postStyles } from './channel/channel.ts';
 import { type DrillContext, isFullDrill } from './context.ts';
@@ -10,7 +10,7 @@ import { decisionStyles, decisions, offersDecisions } from './group-actions.ts';
 import { incidentLinks, linkStyles } from './links.ts';
 import { playbackActions, runningRedrive } from './playback.ts';
 import { redriveOffer } from './redrive-offer.ts';
-import { nextStep, question, rowQuestions } from './task-line.ts';
+import { type DrillAction, nextStep, question, rowQuestions } from './task-line.ts';
 
 export const drillDockStyles = css`
   ${decisionStyles}
@@ -58,13 +58,18 @@ export const drillDockStyles = css`
     gap: var(--space-2);
     & button {
       flex: 0 0 6.5rem;
-      height: 3rem;
+      min-height: 3rem;
       padding: 0 var(--space-1);
       font-size: var(--text-md);
       font-weight: 600;
       line-height: 1.3;
       color: var(--hand);
       border-color: var(--hand);
+    }
+    & small {
+      display: block;
+      font-size: var(--text-xs);
+      font-weight: 400;
     }
     & [data-action='hint'] {
       flex-basis: 3.5rem;
@@ -121,8 +126,8 @@ export const drillDockStyles = css`
   }
 `;
 
-const button = ({ name, label, run, isPrimary }: LabAction, isForward = false, isRefocused = false): TemplateResult =>
-  html`<button data-action=${name} class=${isForward || isPrimary ? 'primary' : ''} ?data-forward=${isForward} ?data-refocus=${isRefocused} @click=${run}>${label}</button>`;
+const button = ({ name, label, subject, run, isPrimary }: DrillAction, isForward = false, isRefocused = false): TemplateResult =>
+  html`<button data-action=${name} class=${(isPrimary ?? isForward) ? 'primary' : ''} ?data-forward=${isForward} ?data-refocus=${isRefocused} @click=${run}>${label}${subject ? html` <small>${subject}</small>` : nothing}</button>`;
 
 /** Stop is last whether or not there is a warning. */
 function playback(context: DrillContext): TemplateResult {

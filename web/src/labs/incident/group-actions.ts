@@ -2,7 +2,7 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { Group } from '../../core/types/incident.ts';
-import type { DrillContext } from './context.ts';
+import { type DrillContext, redrivenGroups } from './context.ts';
 import { describeGroup } from './group-text.ts';
 import { runningRedrive } from './playback.ts';
 
@@ -77,6 +77,13 @@ export function toggleSelecting({ screen, query, view, look, setView }: DrillCon
   const open = screen.groups.filter(({ key, has_failed_again }) => !has_failed_again && query.groups.includes(key));
   setView({ isSelecting: !view.isSelecting, hasOpenedGroup: true });
   look({}, view.isSelecting ? [] : open.map(({ key }) => key));
+}
+
+/** Selects the groups that a new canary is drawn from. */
+export function selectRedriven(context: DrillContext): void {
+  const keys = redrivenGroups(context).map(({ key }) => key);
+  if (keys.length > 1) context.setView({ isSelecting: true });
+  context.look({ groups: keys.slice(0, 1), position: 0 }, keys.length > 1 ? keys : []);
 }
 
 export function selectionTools(context: DrillContext): unknown {

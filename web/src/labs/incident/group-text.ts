@@ -43,9 +43,18 @@ function decision(group: Group, context: DrillContext): string {
   return decided.length > 0 ? [...decided, ...(undecided > 0 ? [table.undecided(undecided)] : [])].join(', ') : '';
 }
 
-export function typeName(kind: number, { screen, words }: Pick<DrillContext, 'screen' | 'words'>): TemplateResult {
+function typeText(kind: number, { screen, words }: DrillContext): string {
   const code = screen.types[kind] ?? '';
-  return html`<b>${words.typeNames[code] ?? words.meanings[code] ?? code}</b>`;
+  return words.typeNames[code] ?? words.meanings[code] ?? code;
+}
+
+export const typeName = (kind: number, context: DrillContext): TemplateResult => html`<b>${typeText(kind, context)}</b>`;
+
+/** Short enough for a button. The error tells a group from its messages that failed again. */
+export function nameGroups(groups: Group[], context: DrillContext): string {
+  const [group] = groups;
+  if (!group || groups.length > 1) return context.words.table.sameGroups(groups.length);
+  return `${typeText(group.kind, context)} · ${group.error.split(':')[0]}`;
 }
 
 /** `isShort` leaves the type's code and the error's details to the evidence. */

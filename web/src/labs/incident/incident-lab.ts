@@ -14,7 +14,7 @@ import type { Menu } from '../../ui/picker.ts';
 import { SetProgress } from '../../ui/set-progress.ts';
 import { levelsTexts } from '../../ui/text/levels.ts';
 import { variantName } from './address.ts';
-import { announcement, needsWords, type Outcome } from './announcement.ts';
+import { announcement, DEPLOYS, needsWords, type Outcome } from './announcement.ts';
 import { Autoplay } from './autoplay.ts';
 import { type DialogName, type DrillContext, INITIAL_VIEW, isUntouched, type ViewState } from './context.ts';
 import './debrief/debrief.ts';
@@ -25,12 +25,14 @@ import type { Choices } from './dialog-parts.ts';
 import { decisionDialog } from './dialogs.ts';
 import { drillDock } from './dock.ts';
 import { DrillFocus } from './focus.ts';
+import { selectRedriven } from './group-actions.ts';
 import { links } from './links.ts';
 import { SceneMotion } from './scene/motion.ts';
 import { Session } from './session.ts';
 import { type DrillSet, loadProgress, setOf, version1, version2 } from './sets.ts';
 import { sheet } from './sheets.ts';
 import { incidentStyles } from './styles.ts';
+import { nextStep } from './task-line.ts';
 import { DrillWidth } from './width.ts';
 import { incidentWords } from './words.en.ts';
 import { workspace } from './workspace.ts';
@@ -163,6 +165,7 @@ export class IncidentLabElement extends LabShell {
       return;
     }
     this.#autoplay.follow(before, screen);
+    if (action.type === 'fix_segment' || DEPLOYS.includes(action.type)) this.#selectForCanary(this.#context(screen));
     this.outcome = { type: 'acted', action, entries };
     this.#setView({ isResultNew: true, hasStarted: true, hasNewPost: screen.channel.length > before.channel.length });
     // The same words are not announced again after an uneventful minute.
@@ -173,6 +176,11 @@ export class IncidentLabElement extends LabShell {
     const answers = (screen.brief.version === 1 && VERSION_1_STEPS[action.type]) || [action.type];
     for (const answer of answers) tell.step(this, { answer, link: screen.link ?? '' });
     if (code) this.#completion.get(setOf(screen.drill))?.pass(screen.drill, code);
+  }
+
+  /** The group that failed again was open for the fix, and cannot be sent. */
+  #selectForCanary(context: DrillContext): void {
+    if (nextStep(context).forward?.name === 'canary') selectRedriven(context);
   }
 
   /** Shows the picture when messages move, and opens a message that failed again. */

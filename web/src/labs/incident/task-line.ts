@@ -2,12 +2,20 @@
 import type { Group } from '../../core/types/incident.ts';
 import type { LabAction } from '../../ui/control-bar.ts';
 import { type DrillContext, hasTimedOut, isFullDrill, keyHours, needsDatabase, redrivenGroups, type Tab } from './context.ts';
+import { selectRedriven } from './group-actions.ts';
+import { nameGroups } from './group-text.ts';
 import { hasUntestedFix, redriveOffer } from './redrive-offer.ts';
 import { needsUndo, reportedRollback } from './rollbacks.ts';
 
+export interface DrillAction extends LabAction {
+  /** What it applies to, below its label. */
+  subject?: string;
+}
+
 /** What the task needs next: a press of the forward button, or an answer. */
 export interface NextStep {
-  forward?: LabAction;
+  /** It is the primary button unless it says otherwise. */
+  forward?: DrillAction;
   /** Asks for an answer in the open evidence tab, where the task's question is not shown. */
   due?: string;
   /** Replaces the task's question. */
@@ -65,9 +73,13 @@ export function nextStep(context: DrillContext): NextStep {
     shownTab === source ? { due } : offer(`show-${source}`, labels.show[source], () => show(source));
 
   const afterRedrive = redriveOffer(screen);
-  const keys = redrivenGroups(context).map(({ key }) => key);
+  const redriven = redrivenGroups(context);
+  const keys = redriven.map(({ key }) => key);
   // Its dialog also absorbs a late press of Next minute, whose place this button takes.
-  if (afterRedrive === 'rest' && rest) return offer('send-rest', labels.sendRest(rest), () => openDialog('send_rest'), labels.afterCanary);
+  if (afterRedrive === 'rest' && rest) {
+    const forward = { name: 'send-rest', label: labels.sendRest(rest), run: () => openDialog('send_rest'), isPrimary: false };
+    return { forward, instead: labels.afterCanary };
+  }
   const complaint = afterRedrive === 'complaint' ? context.latestComplaint() : undefined;
   const harmed = complaint?.groups.find((key) => keys.includes(key)) ?? complaint?.groups[0];
   // In the first chapter, the provider's answer for a group explains a complaint, and leaves only a decision.
@@ -83,8 +95,14 @@ export function nextStep(context: DrillContext): NextStep {
     return offer('show-evidence', labels.showEvidence, showEvidence, labels.afterComplaint);
   }
   if ((afterRedrive === 'canary' || hasUntestedFix(screen)) && task !== 'remediate') {
-    if (!lastRedrive || !rest) return ask(labels.selectForCanary);
-    return offer('canary', labels.canary(Math.min(lastRedrive.count, rest)), () => act(lastRedrive), labels.testFix);
+    // A group that has split since has no lane that the button could name.
+    if (!lastRedrive || !rest || redriven.reduce((sum, { messages }) => sum + messages, 0) < rest) return ask(labels.selectForCanary);
+    const run = () => {
+      selectRedriven(context);
+      act(lastRedrive);
+    };
+    const label = labels.canary(Math.min(lastRedrive.count, rest));
+    return { forward: { name: 'canary', label, subject: nameGroups(redriven, context), run }, instead: labels.testFix };
   }
   if (task === 'read_logs') return read('logs', labels[screen.drill.startsWith('agent') ? 'transcripts' : 'logs']);
   const failed = screen.groups.findLast((group) => group.has_failed_again);

@@ -163,6 +163,7 @@ export const words = {
     selectSeveral: 'Select several groups',
     selectOne: 'Stop selecting',
     selected: (count: number) => `${counted(count, 'group')} selected`,
+    sameGroups: (count: number) => `The same ${count} groups`,
     previous: 'Previous group',
     next: 'Next group',
   },

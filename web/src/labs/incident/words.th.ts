@@ -179,6 +179,7 @@ export const words: IncidentWords = {
     selectSeveral: 'เลือกหลายกลุ่ม',
     selectOne: 'เลิกเลือกหลายกลุ่ม',
     selected: (count) => `เลือกไว้ ${count} กลุ่ม`,
+    sameGroups: (count) => `จาก ${count} กลุ่มเดิม`,
     previous: 'กลุ่มก่อนหน้า',
     next: 'กลุ่มถัดไป',
   },
