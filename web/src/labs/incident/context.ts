@@ -54,6 +54,9 @@ export const isUntouched = ({ timeline, elapsed }: Screen): boolean => timeline.
 /** Work may have been cancelled or done by hand, and the learner has not checked. */
 export const needsDatabase = ({ brief, has_database }: Screen): boolean => brief.may_be_unwanted && !has_database;
 
+/** Support has posted a complaint, so the run cannot pass. */
+export const hasKnownHarm = ({ channel }: Screen): boolean => channel.some(({ topic }) => topic.type === 'complaint');
+
 export const hasTimedOut = ({ error }: Screen['groups'][number]): boolean => error.includes('Timeout');
 
 export type Redrive = Extract<Action, { type: 'redrive' }>;

@@ -3,7 +3,7 @@ import { html, nothing } from 'lit';
 import type { ArchiveReason, Group, Selection } from '../../core/types/incident.ts';
 import { close } from '../../ui/dialog.ts';
 import { fold } from '../../ui/fold.ts';
-import { type DrillContext, redrivenGroups } from './context.ts';
+import { type DrillContext, hasKnownHarm, redrivenGroups } from './context.ts';
 import { type DialogContent, type DialogState, question } from './dialog-parts.ts';
 import { describeGroup } from './group-text.ts';
 import { textWithMeanings } from './meaning.ts';
@@ -65,7 +65,8 @@ function content(state: DialogState, context: DrillContext): DialogContent | und
   const { selection } = screen;
   const { name } = state;
   if (name === 'close') {
-    const body = html`<p>${words.close.undecided(screen.undecided)}</p><p>${words.close.lead}</p>`;
+    const toPass = hasKnownHarm(screen) ? nothing : html`<p>${words.close.undecided(screen.undecided)}</p>`;
+    const body = html`${toPass}<p>${words.close.lead}</p>`;
     return { title: words.close.question, body, confirm: words.close.title, action: { type: name } };
   }
   if (name === 'redrive_all') {

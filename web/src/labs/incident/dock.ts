@@ -7,7 +7,7 @@ import { latestPost, postStyles } from './channel/channel.ts';
 import { type DrillContext, isFullDrill } from './context.ts';
 import { brief, goalStyles, showsBrief } from './goals.ts';
 import { decisionStyles, decisions, offersDecisions } from './group-actions.ts';
-import { incidentLinks, linkStyles } from './links.ts';
+import { closeFailedLink, incidentLinks, linkStyles } from './links.ts';
 import { playbackActions, runningRedrive } from './playback.ts';
 import { redriveOffer } from './redrive-offer.ts';
 import { type DrillAction, nextStep, question, rowQuestions } from './task-line.ts';
@@ -38,6 +38,9 @@ export const drillDockStyles = css`
   /* In a host page the buttons follow the question, which must not move them. */
   .embedded .dock:has(.drill-question.due) .messages {
     min-height: 2lh;
+  }
+  .dock .messages > .close-failed {
+    min-height: 44px;
   }
   .drill-controls {
     display: flex;
@@ -180,7 +183,7 @@ export function drillDock(context: DrillContext, { result, isResultShown, count,
   const hint = hasColumn && (rowQuestions(context) || (where !== sentence && where));
   const title = html`<p class="story-title" aria-hidden="true">${words.drills[screen.drill]}</p>`;
   const messages = html`<p class="drill-question ${sentence ? 'due' : ''} ${hasColumn && isResultShown ? 'with-result' : ''}" aria-live="polite">${sentence || nothing}</p>
-    ${hint ? html`<p class="note" role="note">${hint}</p>` : nothing}`;
+    ${hint ? html`<p class="note" role="note">${hint}</p>` : nothing}${hasColumn ? closeFailedLink(context) : nothing}`;
   const choice = () => (runningRedrive(context) ? playback(context) : offersDecisions(context) ? decisions(context) : nothing);
   const footer = html`<div class="drill-controls ${isBrief ? 'at-brief' : ''}">
     ${mainRow(context)}${isNarrow ? nothing : html`<div class="choice">${choice()}</div>`}

@@ -1,7 +1,8 @@
 // The row of small links that leads to everything that is not the next step.
-import { css, html, type TemplateResult } from 'lit';
+import { css, html, nothing, type TemplateResult } from 'lit';
 import type { LabAction } from '../../ui/control-bar.ts';
-import type { DrillContext } from './context.ts';
+import { type DrillContext, hasKnownHarm } from './context.ts';
+import { runningRedrive } from './playback.ts';
 
 export const linkStyles = css`
   .links {
@@ -17,10 +18,20 @@ export const linkStyles = css`
     background: none;
     border: 0;
   }
+  .close-failed {
+    text-align: start;
+  }
 `;
 
 export const links = (actions: LabAction[]): TemplateResult =>
   html`<div class="links">${actions.map(({ name, label, run }) => html`<button class="link" data-action=${name} @click=${run}>${label}</button>`)}</div>`;
+
+/** While a redrive runs, stopping it comes first. */
+export function closeFailedLink(context: DrillContext): unknown {
+  const { screen, words, openDialog } = context;
+  if (!hasKnownHarm(screen) || runningRedrive(context)) return nothing;
+  return html`<button class="link close-failed" data-action="close-failed" aria-haspopup="dialog" @click=${() => openDialog('close')}>${words.close.failed}</button>`;
+}
 
 export const incidentLinks = ({ screen, words, act, openDialog }: DrillContext): TemplateResult =>
   links([

@@ -59,6 +59,9 @@ const layout = css`
     &:has(.progress) > .latest-post:has(.complaint) + .result.held {
       display: none;
     }
+    & > .close-failed {
+      margin-block-start: calc(-1 * var(--space-2));
+    }
     & > .links {
       margin-block: calc(-1 * var(--space-2));
     }

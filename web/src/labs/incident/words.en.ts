@@ -261,6 +261,7 @@ export const words = {
     title: 'Close the incident',
     question: 'Close the incident?',
     link: 'Close incident',
+    failed: 'This run cannot pass: close it and see why',
     undecided: (count: number) =>
       count ? `${are(count)} still undecided. A pass needs a decision for every message.` : 'Every message in the DLQ has a decision.',
     lead: 'Closing ends this run and reveals the truth in the debrief. It cannot be undone.',

@@ -273,6 +273,7 @@ export const words: IncidentWords = {
     title: 'ปิด incident',
     question: 'ปิด incident เลยไหม',
     link: 'ปิด incident',
+    failed: 'รอบนี้ไม่ผ่านแล้ว: ปิด incident เพื่อดูสาเหตุ',
     undecided: (count) => (count ? `ยังไม่ได้ตัดสินใจอีก ${count} ข้อความ ต้องตัดสินใจให้ครบจึงจะผ่าน` : 'ตัดสินใจครบทุกข้อความใน DLQ แล้ว'),
     lead: 'เมื่อปิดแล้วรอบนี้จะจบ และหน้าสรุปผลจะเฉลยว่าเกิดอะไรขึ้นจริง ย้อนกลับไม่ได้',
   },

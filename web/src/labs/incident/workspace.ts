@@ -10,7 +10,7 @@ import './evidence/evidence.ts';
 import { brief, showsBrief } from './goals.ts';
 import { groupCheckbox, selectionDecisions } from './group-actions.ts';
 import { groupSummary } from './group-text.ts';
-import { incidentLinks } from './links.ts';
+import { closeFailedLink, incidentLinks } from './links.ts';
 import { runningRedrive } from './playback.ts';
 import { scene } from './scene/scene.ts';
 import { clock } from './status.ts';
@@ -63,7 +63,7 @@ function evidenceCard(context: DrillContext, evidence: Screen | undefined): Temp
 function notes(context: DrillContext, result: Announcement | undefined): TemplateResult {
   const hint = rowQuestions(context);
   return html`${latestPost(context)}${result ? html`<p class="result ${result.tone}" aria-hidden="true">${result.words}</p>` : nothing}
-    ${hint ? html`<p class="result" role="note">${hint}</p>` : nothing}${context.isEmbedded ? nothing : incidentLinks(context)}`;
+    ${hint ? html`<p class="result" role="note">${hint}</p>` : nothing}${closeFailedLink(context)}${context.isEmbedded ? nothing : incidentLinks(context)}`;
 }
 
 export function workspace(context: DrillContext, evidence: Screen | undefined, result: Announcement | undefined): TemplateResult {

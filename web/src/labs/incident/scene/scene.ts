@@ -6,7 +6,7 @@ import { cast } from '../../../ui/cast.ts';
 import { envelope, envelopeIcon } from '../../../ui/envelope.ts';
 import { icon } from '../../../ui/icon.ts';
 import { onPile, PILE_SIZE } from '../../../ui/pile.ts';
-import type { DrillContext } from '../context.ts';
+import { type DrillContext, hasKnownHarm } from '../context.ts';
 import { hasThinLanes, lanes } from './lanes.ts';
 import { flyers } from './motion.ts';
 
@@ -40,6 +40,7 @@ function road({ screen, words: { scene: words } }: DrillContext): TemplateResult
   const isPassing = Boolean(progress?.is_running);
   const isSkipped = progress?.has_gates === false && (isPassing || debrief);
   const gates = isSkipped ? 'skipped' : isPassing ? 'passing' : 'shut';
+  const isWorried = debrief ? !debrief.is_passed : rate > 0 || hasKnownHarm(screen) || (isPassing && Boolean(progress?.failed));
   const flying = Math.min(counts.redriven, MAX_IN_FLIGHT);
   return html`<div class="road">
     <p class="failing">${rate > 0 ? html`<span>${words.failing(rate)}</span>` : nothing}</p>
@@ -47,7 +48,7 @@ function road({ screen, words: { scene: words } }: DrillContext): TemplateResult
       ${guard([flying], () => Array(flying).fill(envelopeIcon({ kind: 'other' })))}
     </p>
     <p class="gate-sign ${gates}" data-spot="gates">${icon(GATE_ICONS[gates === 'shut' ? gates : 'open'])}</p>
-    <p class="consumer" data-spot="consumer">${cast('worker', 60, rate > 0 && 'worried')}</p>
+    <p class="consumer" data-spot="consumer">${cast('worker', 60, isWorried && 'worried')}</p>
     <p class="label">${isSkipped ? words.noGates : words.gates}</p>
     <p class="label">${words.consumer}</p>
     <p class="label redriven">${counts.redriven > 0 ? `REDRIVEN ${counts.redriven}` : nothing}</p>
