@@ -81,6 +81,8 @@ export interface DrillContext {
   isEmbedded: boolean;
   /** The learner has a completion code for this drill, from any variant. */
   hasMark: boolean;
+  /** How many lanes of a narrow screen are not wholly in view. */
+  hiddenLanes: { above: number; below: number };
   autoplay: Autoplay;
   language: Language;
   text: Text;
@@ -94,6 +96,7 @@ export interface DrillContext {
   /** Shows a pane. On a narrow screen, the focus moves to it. */
   goTo(pane: Pane, tab?: Tab): void;
   setView(change: Partial<ViewState>): void;
+  toggleHint(): void;
   openDialog(name: DialogName | 'goals' | 'more'): void;
   /** Says why a control is unavailable. */
   explain(reason: string): void;

@@ -143,14 +143,13 @@ function playback(context: DrillContext): TemplateResult {
 
 /** On a narrow screen, Stop's place and focus go to the button that switches panes. */
 function mainRow(context: DrillContext): TemplateResult {
-  const { screen, view, isNarrow, hasColumn, words, goTo, setView } = context;
+  const { screen, view, isNarrow, hasColumn, words, goTo, toggleHint } = context;
   if (showsBrief(context) && !hasColumn)
     return html`<div class="drill-row">${button({ name: 'start', label: words.brief.start, run: () => goTo('groups') }, true)}</div>`;
   if (runningRedrive(context)) return isNarrow ? playback(context) : html`<div class="drill-row"></div>`;
   const { forward, instead, due } = nextStep(context);
   const otherPane = view.pane === 'groups' ? 'evidence' : 'groups';
   const isPrimary = view.pane === 'evidence' && !forward && !due && !instead;
-  const toggleHint = () => setView({ isHintShown: !view.isHintShown, hasStarted: true });
   return html`<div class="drill-row">
     ${forward ? button(forward, true) : nothing}
     ${isFullDrill(screen) ? html`<button data-action="hint" aria-pressed=${view.isHintShown} @click=${toggleHint}>${words.hint}</button>` : nothing}

@@ -27,6 +27,7 @@ import { drillDock } from './dock.ts';
 import { DrillFocus } from './focus.ts';
 import { selectRedriven } from './group-actions.ts';
 import { links } from './links.ts';
+import { HiddenLanes } from './scene/hidden-lanes.ts';
 import { SceneMotion } from './scene/motion.ts';
 import { Session } from './session.ts';
 import { type DrillSet, loadProgress, setOf, version1, version2 } from './sets.ts';
@@ -68,6 +69,7 @@ export class IncidentLabElement extends LabShell {
 
   #announcements = 0;
   readonly #completion = new Map<DrillSet, SetProgress>();
+  readonly #hiddenLanes = new HiddenLanes(this);
   readonly #focus = new DrillFocus(this);
   readonly #motion = new SceneMotion(this, () => this.#session.view?.screen);
   readonly #handIn = new HandIn(this);
@@ -146,7 +148,7 @@ export class IncidentLabElement extends LabShell {
   #announce(outcome: Outcome): void {
     this.outcome = outcome;
     this.#announcements += 1;
-    this.#setView({ isResultNew: true });
+    this.#setView({ isResultNew: true, hasNewPost: false });
     this.#focus.reveal();
   }
 
@@ -213,6 +215,7 @@ export class IncidentLabElement extends LabShell {
       isNarrow: this.#width.isNarrow,
       isEmbedded: !layout,
       hasMark: Boolean(this.#session.view?.code || this.#completion.get(setOf(screen.drill))?.progress?.solved.has(screen.drill)),
+      hiddenLanes: this.#hiddenLanes,
       autoplay: this.#autoplay,
       query: this.#session.query,
       checked: this.#session.checked,
@@ -232,6 +235,10 @@ export class IncidentLabElement extends LabShell {
         this.#focus.showPane(pane);
       },
       setView: this.#setView,
+      toggleHint: () => {
+        this.#setView({ isHintShown: !view.isHintShown, hasStarted: true, isResultNew: false, hasNewPost: false });
+        this.#focus.reveal();
+      },
       openDialog: (name) => this.#openDialog(name),
       explain: (reason) => this.#announce({ type: 'explained', reason }),
     };

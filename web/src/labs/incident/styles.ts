@@ -55,10 +55,6 @@ const layout = css`
     & > .latest-post:not(:has(p)) {
       position: absolute;
     }
-    /* The complaint says the same. */
-    &:has(.progress) > .latest-post:has(.complaint) + .result.held {
-      display: none;
-    }
     & > .close-failed {
       margin-block-start: calc(-1 * var(--space-2));
     }
@@ -82,6 +78,9 @@ const layout = css`
   .card.scene {
     box-sizing: border-box;
     padding: var(--space-1) var(--space-2) var(--space-2);
+  }
+  .card.scene:has(.more-lanes) {
+    padding-block-end: 0;
   }
   .wide .card.scene {
     padding: var(--space-2) var(--space-4) var(--space-3);

@@ -164,6 +164,7 @@ export const words = {
     selectOne: 'Stop selecting',
     selected: (count: number) => `${counted(count, 'group')} selected`,
     sameGroups: (count: number) => `The same ${count} groups`,
+    moreGroups: (count: number) => counted(count, 'more group'),
     previous: 'Previous group',
     next: 'Next group',
   },

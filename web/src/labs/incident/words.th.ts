@@ -180,6 +180,7 @@ export const words: IncidentWords = {
     selectOne: 'เลิกเลือกหลายกลุ่ม',
     selected: (count) => `เลือกไว้ ${count} กลุ่ม`,
     sameGroups: (count) => `จาก ${count} กลุ่มเดิม`,
+    moreGroups: (count) => `อีก ${count} กลุ่ม`,
     previous: 'กลุ่มก่อนหน้า',
     next: 'กลุ่มถัดไป',
   },

@@ -4,7 +4,7 @@ import type { Action, Screen } from '../../core/types/drill.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import { icon } from '../../ui/icon.ts';
 import { keepInView } from '../../ui/stop-layout.ts';
-import { latestPost } from './channel/channel.ts';
+import { currentPost, latestPost } from './channel/channel.ts';
 import { type DrillContext, isFullDrill, type Tab } from './context.ts';
 import './evidence/evidence.ts';
 import { brief, showsBrief } from './goals.ts';
@@ -59,11 +59,19 @@ function evidenceCard(context: DrillContext, evidence: Screen | undefined): Temp
   </section>`;
 }
 
-/** What the story column would show. The dock announces the result, so this copy is only for the eye. */
-function notes(context: DrillContext, result: Announcement | undefined): TemplateResult {
+/** The result or the hint, unless a post comes first. The dock announces the result, so this copy is only for the eye. */
+function notice(context: DrillContext, result: Announcement | undefined): TemplateResult | undefined {
+  const news = context.view.hasNewPost || runningRedrive(context) ? currentPost(context) : undefined;
+  if (news?.topic.type === 'complaint') return undefined;
+  if (result) return html`<p class="result ${result.tone}" aria-hidden="true">${result.words}</p>`;
   const hint = rowQuestions(context);
-  return html`${latestPost(context)}${result ? html`<p class="result ${result.tone}" aria-hidden="true">${result.words}</p>` : nothing}
-    ${hint ? html`<p class="result" role="note">${hint}</p>` : nothing}${closeFailedLink(context)}${context.isEmbedded ? nothing : incidentLinks(context)}`;
+  return hint && !news ? html`<p class="result" role="note">${hint}</p>` : undefined;
+}
+
+/** What the story column would show, one notice at a time. */
+function notes(context: DrillContext, result: Announcement | undefined): TemplateResult {
+  const shown = notice(context, result);
+  return html`${latestPost(context, !shown)}${shown}${closeFailedLink(context)}${context.isEmbedded ? nothing : incidentLinks(context)}`;
 }
 
 export function workspace(context: DrillContext, evidence: Screen | undefined, result: Announcement | undefined): TemplateResult {

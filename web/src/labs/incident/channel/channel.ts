@@ -35,16 +35,22 @@ function postLine({ time, topic }: Post, { queue }: Screen, language: Language):
 }
 
 /** It is shown while it is news. A complaint that is still unanswered comes before any later post. */
-export function latestPost(context: DrillContext): TemplateResult {
-  const { screen, language, view } = context;
+export function currentPost(context: DrillContext): Post | undefined {
+  const { screen, view } = context;
   const offer = redriveOffer(screen);
   const isAboutComplaint = offer === 'complaint' || (offer === 'stop' && !screen.progress?.failed);
   const post = (isAboutComplaint && complaints(screen).at(-1)) || screen.channel.at(-1);
   const started = screen.timeline.findLast(({ event }) => event.type === 'redrive_started');
   const isDuringRedrive =
     runningRedrive(context) && started && post && minutesAgo(post.time, screen.clock) < minutesAgo(started.time, screen.clock);
-  const isShown = post && (isAboutComplaint || view.hasNewPost || isDuringRedrive);
-  return html`<div class="latest-post" role="log" aria-label=${channelTexts[language].title}>${isShown ? keyed(screen.channel.indexOf(post), postLine(post, screen, language)) : nothing}</div>`;
+  return isAboutComplaint || view.hasNewPost || isDuringRedrive ? post : undefined;
+}
+
+/** A post that gives way to another notice is still announced. */
+export function latestPost(context: DrillContext, isVisible = true): TemplateResult {
+  const { screen, language } = context;
+  const post = currentPost(context);
+  return html`<div class="latest-post ${isVisible ? '' : 'unseen'}" role="log" aria-label=${channelTexts[language].title}>${post ? keyed(screen.channel.indexOf(post), postLine(post, screen, language)) : nothing}</div>`;
 }
 
 /** Newest first. Version 1 has no channel. */

@@ -80,6 +80,12 @@ function emptyLanes(context: DrillContext): unknown {
   return screen.groups.length === 0 ? [...kinds].map(lane) : nothing;
 }
 
+/** It keeps its line when it is empty, so that no lane moves. */
+function scrollCue({ hiddenLanes: { above, below }, words }: DrillContext): TemplateResult {
+  const cue = (arrow: string, count: number) => (count > 0 ? html`<span>${arrow} ${words.table.moreGroups(count)}</span>` : nothing);
+  return html`<p class="more-lanes" aria-hidden="true">${cue('↑', above)}${cue('↓', below)}</p>`;
+}
+
 export function lanes(context: DrillContext): TemplateResult {
   const { screen, checked, isNarrow, words } = context;
   const shape = beltOf(context);
@@ -93,5 +99,5 @@ export function lanes(context: DrillContext): TemplateResult {
     ${selectionTools(context)}
     <ul role="list">${items}${emptyLanes(context)}</ul>
     ${isNarrow && checked.length > 0 ? selectionDecisions(context) : nothing}
-  </section>`;
+  </section>${isNarrow && !screen.debrief ? scrollCue(context) : nothing}`;
 }

@@ -231,6 +231,18 @@ const lanes = css`
     grid-area: 3 / 1 / 4 / 4;
     margin-block-start: var(--space-1);
   }
+  .scene .more-lanes {
+    display: flex;
+    grid-area: 4 / 1 / 5 / 4;
+    gap: var(--space-4);
+    align-items: center;
+    justify-content: center;
+    height: 1.375rem;
+    margin-block-start: calc(-1 * var(--space-1));
+    font-size: var(--text-xs);
+    font-weight: 600;
+    color: var(--ink-soft);
+  }
   .group {
     display: flex;
     flex-wrap: wrap;
