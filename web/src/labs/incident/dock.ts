@@ -4,7 +4,7 @@ import type { Announcement } from '../../ui/answer.ts';
 import type { Control } from '../../ui/control-bar.ts';
 import { dock } from '../../ui/dock.ts';
 import { latestPost, postStyles } from './channel/channel.ts';
-import { type DrillContext, isFullDrill } from './context.ts';
+import { type DrillContext, hasKnownHarm, isFullDrill } from './context.ts';
 import { brief, goalStyles, showsBrief } from './goals.ts';
 import { decisionStyles, decisions, offersDecisions } from './group-actions.ts';
 import { closeFailedLink, incidentLinks, linkStyles } from './links.ts';
@@ -179,7 +179,8 @@ export function drillDock(context: DrillContext, { result, isResultShown, count,
   const sentence = asked(context);
   // Beside the decisions, the question alone would not say that its answer is in the open tab.
   const where = isBrief || runningRedrive(context) ? undefined : nextStep(context).due;
-  const hint = hasColumn && (rowQuestions(context) || (where !== sentence && where));
+  const isCrowded = isResultShown && hasKnownHarm(screen);
+  const hint = hasColumn && !isCrowded && (rowQuestions(context) || (where !== sentence && where));
   const title = html`<p class="story-title" aria-hidden="true">${words.drills[screen.drill]}</p>`;
   const messages = html`<p class="drill-question ${sentence ? 'due' : ''} ${hasColumn && isResultShown ? 'with-result' : ''}" aria-live="polite">${sentence || nothing}</p>
     ${hint ? html`<p class="note" role="note">${hint}</p>` : nothing}${hasColumn ? closeFailedLink(context) : nothing}`;

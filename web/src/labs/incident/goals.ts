@@ -44,8 +44,7 @@ export function brief(context: DrillContext): TemplateResult {
   return html`<section class="brief" aria-label=${words.task} tabindex="-1">
     <p>${words.setup[screen.drill]}</p>
     ${ruleList(context, words.brief.goals)}
-    <p class="note">${words.brief.time}</p>
-    ${practiceRule(context)}
+    <p class="note">${screen.is_practice ? words.practiceRule : words.brief.time}</p>
   </section>`;
 }
 

@@ -182,7 +182,9 @@ export class IncidentLabElement extends LabShell {
 
   /** The group that failed again was open for the fix, and cannot be sent. */
   #selectForCanary(context: DrillContext): void {
-    if (nextStep(context).forward?.name === 'canary') selectRedriven(context);
+    if (nextStep(context).forward?.name !== 'canary') return;
+    selectRedriven(context);
+    this.#setView({ pane: 'groups' });
   }
 
   /** Shows the picture when messages move, and opens a message that failed again. */

@@ -8,5 +8,6 @@ export const needsUndo = ({ stopped_after, has_logs, can_deploy_fix, fix_choices
 /** The service that is still rolled back although monitoring has reported failures since. */
 export const reportedRollback = ({ deploys, channel }: Screen): string | undefined =>
   deploys?.find(
-    ({ service, is_rolled_back }) => is_rolled_back && channel.some(({ topic }) => topic.type === 'rollback_broke' && topic.service === service),
+    ({ service, is_rolled_back }) =>
+      is_rolled_back && channel.some(({ topic }) => topic.type === 'rollback_broke' && topic.service === service),
   )?.service;

@@ -73,7 +73,10 @@ const layout = css`
   }
   /* In a low window the open lane stays whole, and the notes below it scroll. */
   .narrow .workspace > .scene:not(:has(.progress)) {
-    min-height: 15.5rem;
+    min-height: 16rem;
+  }
+  .narrow .workspace:has(.close-failed) > .evidence {
+    min-height: 12rem;
   }
   .card.scene {
     box-sizing: border-box;

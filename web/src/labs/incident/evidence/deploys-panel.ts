@@ -40,7 +40,9 @@ export function namedFix(context: PanelContext): TemplateResult | undefined {
 function plainFix(context: PanelContext): TemplateResult {
   const { screen } = context;
   const words = context.words.deploys;
-  const whyUnavailable = screen.has_logs ? words[needsUndo(screen) ? 'needsUndo' : 'nothingToFix'] : words.needsLogs(logWords(context).name);
+  const whyUnavailable = screen.has_logs
+    ? words[needsUndo(screen) ? 'needsUndo' : 'nothingToFix']
+    : words.needsLogs(logWords(context).name);
   return html`<div class="action-row">
     <p id="fix-status" class="soft">
       <span>${screen.fixes.length > 0 ? words.fixesLive(screen.fixes) : nothing}</span>

@@ -275,6 +275,12 @@ const lanes = css`
       text-align: end;
     }
   }
+  /* In a low window, the open lane has room for its decisions only without its envelopes. */
+  @container picture (height < 26rem) {
+    .narrow .lane .envelopes {
+      display: none;
+    }
+  }
   .narrow button.lane .count::after {
     content: ' ›' / '';
     color: var(--hand);
