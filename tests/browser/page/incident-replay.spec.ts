@@ -1,7 +1,8 @@
-// Which practice runs of a drill count as passed on a replay.
+// Which practice runs of a drill count as passed on a replay, and how to earn the mark afterwards.
 import type { Page } from '@playwright/test';
 import { storageKeys } from '../../../web/src/core/storage.ts';
-import { referenceLink } from '../drill-reference.ts';
+import { words } from '../../../web/src/labs/incident/debrief/words.en.ts';
+import { referenceCode, referenceLink } from '../drill-reference.ts';
 import { expect, testOf } from '../lab.ts';
 
 const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
@@ -43,4 +44,36 @@ test('a run from a link does not count, whether it is finished, continued, repla
   await opened(await beforeLastDecision());
   await failReplayAndPass(page, opened);
   expect(await stored(page)).not.toContain(PASS);
+});
+
+for (const hasMark of [false, true]) {
+  test(`Replay and its pass say "no mark yet" ${hasMark ? 'no longer once the drill has' : 'while the drill lacks'} a code`, async ({
+    page,
+    opened,
+  }) => {
+    const code = await referenceCode(hasMark ? 'first-incident-v2-2' : 'missing-row-2');
+    await opened(VARIANT);
+    await page.evaluate((code) => localStorage.setItem('dlq-lab-incident-v2', code), code);
+    await opened(await beforeLastDecision());
+    await press(page, 'close-incident', 'confirm');
+    await expect(page.locator('[data-forward]')).toHaveText(hasMark ? words.replay : words.noMark.replay);
+    await press(page, 'replay', 'archive');
+    await page.locator('dialog [value=already_done]').check();
+    await press(page, 'confirm');
+    const verdict = hasMark ? words.verdicts.passed : `${words.noMark.passed} ${words.noMark.how}`;
+    await expect(page.locator('dlq-panel').getByRole('status')).toHaveText(verdict);
+  });
+}
+
+test('new-DRILL starts a run that can earn a mark, or resumes one that is unfinished', async ({ page, opened }) => {
+  await opened('missing-row-1');
+  await press(page, 'read-logs', 'close-incident', 'confirm', 'replay');
+  await opened('new-missing-row');
+  await expect(page).toHaveURL(/#missing-row-(?!1$)\d+$/);
+  await expect(page.locator('dlq-lab-incident')).toHaveJSProperty('entry', 'missing-row');
+  await press(page, 'read-logs');
+  await expect(page).toHaveURL(/#2\.incident\.l\.\.\.missing-row-\d+$/);
+  const unfinished = page.url();
+  for (const link of ['missing-row-1', VARIANT, 'new-missing-row']) await opened(link);
+  await expect(page).toHaveURL(unfinished);
 });

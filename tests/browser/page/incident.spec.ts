@@ -196,7 +196,7 @@ test('a redrive stays in view at every width and pauses at its first failure, an
     await page.setViewportSize({ width, height: 800 });
     await expect(page.locator('.drill')).toHaveClass(width < 800 ? /narrow/ : /wide/);
     await rows.nth(6).evaluate((row) => row.scrollIntoView());
-    for (const part of ['.road', '.clock time', '.post', '[data-action=stop]'])
+    for (const part of ['.road', '.clock time', '.result.held, dlq-panel .post', '[data-action=stop]'])
       await expect(page.locator(part), `${part} at ${width} px`).toBeInViewport({ ratio: 0.99 });
   }
   await press(action(page, 'stop'));
