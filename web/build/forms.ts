@@ -13,6 +13,7 @@ import { archiveReader } from './archive.ts';
 import { Chunks } from './chunks.ts';
 import { bindings, core, wasmName } from './core.ts';
 import { entries, formFiles } from './form-files.ts';
+import { inForms } from './manifests.ts';
 import { labOutline } from './outline.ts';
 import { writePackage } from './package.ts';
 import { writePython } from './python.ts';
@@ -127,7 +128,7 @@ export function formsTold(folder: string): Plugin {
     resolveId: (id) => (id === 'virtual:forms' ? '\0virtual:forms' : undefined),
     load(id) {
       if (id !== '\0virtual:forms') return undefined;
-      return Object.entries({ folder, site })
+      return Object.entries({ folder, site, inlineLabs: inForms })
         .map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};`)
         .join(' ');
     },

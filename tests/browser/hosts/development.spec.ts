@@ -34,6 +34,8 @@ test('every link and download of the five sections works on the development serv
     }
     await expect(page.locator('#embed textarea')).toHaveValue(/src="\.\/dlq-lab\.js".*href="\.\/embed\.html/s);
     await expect(page.locator('#embed')).toContainText('cargo xtask build --embed');
+    await page.locator('#embed select').first().selectOption('refund');
+    await expect(page.locator('#embed')).toContainText('needs the full build');
     for (const file of ['embed.html', 'dlq-lab.js', 'dlq-lab-scorm-levels-1.2.zip'])
       expect(await (await page.request.get(`${origin}/${file}`)).text()).toContain('cargo xtask build');
   });

@@ -49,6 +49,8 @@ declare module 'virtual:forms' {
   export const folder: string;
   /** The address of the lab's own site, as the build was told; empty when it was not. */
   export const site: string;
+  /** The labs that `dlq-lab.js` and `embed.html` contain. */
+  export const inlineLabs: string[];
 }
 
 /** Not yet in TypeScript's own DOM types. */

@@ -72,7 +72,7 @@ export function embeddingPanel(embedding: Embedding, shared: Omit<Embed, 'isComp
         (it) => html`<button aria-pressed=${it === kind ? 'true' : 'false'} @click=${() => embedding.choose({ kind: it })}>${words.kinds[it]}</button>`,
       )}
     </div>
-    ${kind === 'link' ? nothing : embedNotes(kind, folder, language)}
+    ${kind === 'link' ? nothing : embedNotes(kind, lab, folder, language)}
     ${kind === 'link' ? nothing : checkbox(level ? words.onlyThis : words.compact, isCompact, (isCompact) => embedding.choose({ isCompact }), 'compact')}
     <label class="field"><span>HTML</span><textarea rows="4" readonly spellcheck="false" .value=${code}></textarea></label>
     <div class="buttons">

@@ -95,7 +95,7 @@ export class EmbedCardElement extends LitElement {
         <button @click=${async () => (this.lastCopy = { code, result: await copy(code) })}>${words.copy}</button>
         <span role="status">${toldCopied(lastCopy?.code === code ? lastCopy.result : undefined, words.copied, words.notCopied)}</span>
       </div>
-      <div aria-live="polite">${embedNotes(format, folder, language)}</div>`;
+      <div aria-live="polite">${embedNotes(format, lab, folder, language)}</div>`;
   }
 }
 

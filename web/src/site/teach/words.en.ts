@@ -12,7 +12,7 @@ export const words = {
   send: {
     title: 'Send the course',
     label: 'Link for your students',
-    local: 'This link works only on your computer. Publish the site first.',
+    local: 'This link works only on your computer. Publish the site first: run “cargo xtask build”, and copy dist/site/ to a static host.',
   },
   link: { copy: 'Copy link', copied: 'Copied.', notCopied: 'Copying is blocked. Select the link and copy it manually.' },
   unbuilt: (file: string) => `The development server does not have this download. Run “cargo xtask build”, which writes ${file}.`,

@@ -1,14 +1,19 @@
 // What an author must know before they paste a snippet.
+import { inlineLabs } from 'virtual:forms';
 import { html, nothing, type TemplateResult } from 'lit';
+import type { LabId } from '../../core/manifest.ts';
 import type { Language } from '../text/language.ts';
 import type { EmbedFormat } from './snippet.ts';
 import { embedTexts } from './words.en.ts';
 
 export const LOOPBACK = /^https?:\/\/(localhost|127(\.\d+){3}|\[::1\])[:/]/i;
 
-export function embedNotes(format: EmbedFormat, folder: string, language: Language): TemplateResult {
+/** The delivery lab's messaging patterns are in a lab file. */
+const quickestBuild = (lab: LabId): 'embed' | 'full' => (inlineLabs.includes(lab) && lab !== 'delivery' ? 'embed' : 'full');
+
+export function embedNotes(format: EmbedFormat, lab: LabId, folder: string, language: Language): TemplateResult {
   const { formats, local, unbuilt } = embedTexts[language];
   return html`<p class="note">${formats[format]}</p>
-    ${import.meta.env.DEV ? html`<p class="note"><b>${unbuilt}</b></p>` : nothing}
+    ${import.meta.env.DEV ? html`<p class="note"><b>${unbuilt.lead} ${unbuilt[quickestBuild(lab)]}</b></p>` : nothing}
     ${LOOPBACK.test(folder) ? html`<p class="note"><b>${local}</b></p>` : nothing}`;
 }

@@ -11,8 +11,11 @@ export const words = {
     frame:
       'Use the iframe in an LMS that removes scripts. It is sandboxed, so it cannot store progress: exercises show a warning, and students must hand in before they reload or leave.',
   },
-  unbuilt:
-    'The development server does not have the files that this HTML loads. Run “cargo xtask build”, or for the main lab the quicker “cargo xtask build --embed”, and copy the files next to your page.',
+  unbuilt: {
+    lead: 'The development server does not have the files that this HTML loads.',
+    embed: 'Run “cargo xtask build --embed”, and copy dlq-lab.js and embed.html from dist-embed/ next to your page.',
+    full: 'This lab needs the full build. Run “cargo xtask build”, and copy dlq-lab.js, embed.html and labs/ from dist/site/ next to your page.',
+  },
   local: 'This HTML points to your own computer, so it will not work for students. Publish the lab’s files, and use their public URL.',
 };
 
