@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { words as gradebook } from '../../../web/src/teach/gradebook/words.en.ts';
 import { pageFile } from '../../../web/src/core/manifest.ts';
-import { words as endings } from '../../../web/src/site/endings/words.en.ts';
 import { words as map } from '../../../web/src/site/map/words.en.ts';
 import { path, type StopId } from '../../../web/src/site/path.ts';
 import { order, overviews } from '../../../web/src/site/structure.ts';
@@ -39,7 +38,7 @@ test('Learn lists the path with its minutes, and links to every lab that is not 
   for (const lab of order.slice(1, -1)) await expect(page.locator(`main a[href^="./${pageFile(lab)}"]`).first()).toBeVisible();
   for (const name of ['Triage cases', overview.coding.code.name, 'Dead-letter triage']) await expect(link(page, name)).toBeVisible();
   await link(page, map.summary).first().click();
-  await expect(page.getByRole('heading', { name: endings.titles.dlq })).toBeFocused();
+  await expect(page.getByRole('heading', { name: navigation.parts.dlq.title })).toBeFocused();
   await expect(page.locator('main')).not.toContainText(/\p{Script=Thai}/u);
   await page.goBack();
   await expect(page.locator('.path')).toHaveCount(6);

@@ -5,7 +5,7 @@ import type { SiteContext } from './context.ts';
 import { coursePath, endingOf, handInOf, type Link, type Part, partOf } from './course.ts';
 import { isChapter, minutesOf, type Stop } from './path.ts';
 import { nextOnPath, resumeStop } from './resume.ts';
-import { type Completion, openStops, stopStatus, unverifiedCompletion } from './status.ts';
+import { type Completion, lacksMark, openStops, stopStatus, unverifiedCompletion } from './status.ts';
 import type { Position } from './stop-bar.ts';
 import { navigationTexts } from './text/navigation.ts';
 
@@ -51,8 +51,9 @@ export function pager(site: SiteContext, stop: Stop | undefined): TemplateResult
 function chapterLink(site: SiteContext, { id, label, short, title, stops }: Part, completion?: Completion, current?: Stop): TemplateResult {
   const words = navigationTexts[site.language];
   const number = stops.findIndex((stop) => stop.id === current?.id) + 1;
-  const segment = (stop: Stop) =>
-    html`<i class=${stop.id === current?.id ? 'now' : completion ? stopStatus(stop, completion) : 'open'}></i>`;
+  const statusOf = (stop: Stop) =>
+    completion ? `${stopStatus(stop, completion)} ${lacksMark(stop, completion) ? 'unmarked' : ''}` : 'open';
+  const segment = (stop: Stop) => html`<i class=${stop.id === current?.id ? 'now' : statusOf(stop)}></i>`;
   return html`<a class="chapter-link" href="${site.href('learn')}#${id}" title=${words.map}>
     <span class="long">${label}: ${title}</span><span class="short">${current ? short : words.map}</span>
     <span class="stop-segments" aria-hidden="true">${stops.map(segment)}</span>

@@ -14,7 +14,8 @@ export const words = {
     'expired-keys': 'Calls to the provider timed out in three waves today. This consumer sends an idempotency key with each call.',
     'agent-v2':
       'An AI agent makes several writes for each ticket, and an outage sent its runs to the DLQ. Finish them, and repeat no write.',
-    'payments-v2': 'Orders are failing. A call is safe to repeat only if it carried an idempotency key that the provider still keeps.',
+    'payments-v2':
+      'Orders are failing. A call that may have run is safe to repeat only if it carried an idempotency key that the provider still keeps.',
     'first-incident': 'You are on call, and orders are failing. Redrive (resend) what is safe, and run nothing twice.',
     payments: 'Recover what you safely can, and charge nobody twice.',
     agent: 'Recover an AI agent’s failed runs, and repeat no tool call.',

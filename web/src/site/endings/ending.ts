@@ -8,6 +8,7 @@ import { assigned } from '../assigned.ts';
 import { exercisesOf } from '../completion.ts';
 import type { SiteContext } from '../context.ts';
 import { coursePath, handInOf, type Link, type Part, partsOf } from '../course.ts';
+import { marks } from '../hand-in/marks.ts';
 import { mapTexts } from '../map/words.en.ts';
 import { endingPosition } from '../pager.ts';
 import { lessonExercises, minutesOf } from '../path.ts';
@@ -76,7 +77,8 @@ function finishWays(site: SiteContext, completion: Completion | undefined): Ways
   const [handIn, missed] = [handInOf(site), misses().length];
   const hasTools = tools.some((tool) => site.labs.includes(tool));
   return {
-    actions: html`<p>${words.score(score(), questions.length)} ${missed > 0 ? textLink({ name: words.missed(missed), href: `${site.href('learn')}#missed` }) : nothing}</p>
+    actions: html`<p class="total">${completion && marks(site, completion).total}</p>
+      <p class="review-score">${words.score(score(), questions.length)} ${missed > 0 ? textLink({ name: words.missed(missed), href: `${site.href('learn')}#missed` }) : nothing}</p>
       <div class="buttons">
         <a class="button primary" data-forward data-action="next-page" href=${handIn.href}>${handIn.name}</a>
         <a class="button" href="${site.href('learn')}#checklist">${words.checklist}</a>
@@ -106,11 +108,14 @@ export function endingScreen(site: SiteContext, part: Part, completion: Completi
   const parts = id === 'project' ? partsOf(site) : [part];
   // Verification can only add to what remains, so the list need not wait for it, and push the button away later.
   const atBest = completion ?? unverifiedCompletion();
-  const open = openStops(id === 'project' ? coursePath(site) : part.stops, atBest).map(resumable);
+  const open = openStops(id === 'project' ? coursePath(site) : part.stops, atBest).map((stop) => ({
+    ...resumable(stop),
+    name: gradedAt(stop).length > 0 ? words.graded(stop.name) : stop.name,
+  }));
   const isDone = completion && open.length === 0;
   const done = `✓ ${id === 'project' ? mapTexts[language].finished : words.done(part.label, Object.keys(chapters).length)}`;
   const heading = html`${open.length > 0 ? nothing : html`<p class="done solved">${isDone ? done : nothing}</p>`}
-    <h2 tabindex="-1">${words.titles[id]}</h2>
+    <h2 tabindex="-1">${open.length > 0 && id !== 'project' ? part.title : words.titles[id]}</h2>
     ${remaining(site, words.open, open)}${remaining(site, overviewTexts[language].noMark, unmarkedLinks(site, parts, atBest))}`;
   const ways = id === 'project' ? finishWays(site, completion) : chapterWays(site, id, completion);
   return {

@@ -16,7 +16,8 @@ export const words = {
   teachersOwn: 'An exercise that your teacher wrote',
   copy: 'Copy my hand-in',
   paste: 'Then paste it into your teacher’s form or chat.',
-  stored: 'Your work is stored only in this browser, which may clear it. A progress link keeps your marks, but not the other ticks.',
+  stored:
+    'Your work is stored only in this browser, which may clear it. The progress link below saves your marks, but not the ticks of ungraded stops.',
   nextStudent: 'Shared computer? Next student',
 };
 

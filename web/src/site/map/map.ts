@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { SiteContext } from '../context.ts';
 import { type CourseStop, coursePath, endingOf, handInOf, type Part, partsOf } from '../course.ts';
 import { isChapter, minutesOf, path, type Stop } from '../path.ts';
-import { resumeStop } from '../resume.ts';
+import { resumable, resumeStop } from '../resume.ts';
 import { textLink } from '../screen.ts';
 import { type Completion, gradedAt, lacksMark, openStops, stopStatus, unverifiedCompletion } from '../status.ts';
 import { order } from '../structure.ts';
@@ -22,7 +22,7 @@ interface MapView {
 }
 
 function kindOf(stop: Stop): keyof MapText['kinds'] {
-  if (stop.page === 'code' || stop.page === 'incident' || stop.page === 'learn') return stop.page;
+  if (stop.page === 'code' || stop.page === 'incident' || stop.page === 'lesson' || stop.page === 'learn') return stop.page;
   return gradedAt(stop).length > 0 ? 'exercise' : 'lab';
 }
 
@@ -31,7 +31,7 @@ function tile({ site, completion, next }: MapView, stop: CourseStop, number: str
   const isDone = completion && stopStatus(stop, completion) !== 'open';
   const isUnmarked = completion && lacksMark(stop, completion);
   return html`<li class="tile ${isDone ? 'done' : ''} ${isUnmarked ? 'unmarked' : ''}">
-    <a href=${stop.href} aria-current=${completion && stop.id === next?.id ? 'step' : nothing}>
+    <a href=${isDone ? stop.href : resumable(stop).href} aria-current=${completion && stop.id === next?.id ? 'step' : nothing}>
       ${tilePicture(stop.id)}
       <b>${number} <span class="name">${stop.name}</span></b>
       <small>${mapTexts[site.language].kinds[kindOf(stop)]} · ${words.minutes(stop.minutes)}</small>

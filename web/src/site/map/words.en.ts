@@ -13,7 +13,14 @@ export const words = {
   deeper: 'Go deeper',
   topics: 'More topics',
   practice: 'More practice',
-  kinds: { lab: 'Lab', code: 'Code', incident: 'Drill, graded', exercise: 'Exercise, graded', learn: 'Questions' },
+  kinds: {
+    lab: 'Lab',
+    code: 'Code',
+    incident: 'Drill, graded',
+    exercise: 'Exercise, graded',
+    lesson: '2 exercises, graded',
+    learn: 'Questions',
+  },
   leads: {
     dlq: 'Is it safe to send it again?',
     idempotency: 'How do you make a retry harmless?',

@@ -13,7 +13,14 @@ export const words: MapText = {
   deeper: 'เจาะลึก',
   topics: 'หัวข้อเพิ่มเติม',
   practice: 'ฝึกเพิ่มเติม',
-  kinds: { lab: 'ทดลอง', code: 'เขียนโค้ด', incident: 'ซ้อมรับมือ มีคะแนน', exercise: 'แบบฝึกหัด มีคะแนน', learn: 'คำถาม' },
+  kinds: {
+    lab: 'ทดลอง',
+    code: 'เขียนโค้ด',
+    incident: 'ซ้อมรับมือ มีคะแนน',
+    exercise: 'แบบฝึกหัด มีคะแนน',
+    lesson: 'โจทย์ 2 ข้อ มีคะแนน',
+    learn: 'คำถาม',
+  },
   leads: {
     dlq: 'ส่งใหม่ได้เลยไหม?',
     idempotency: 'retry อย่างไรไม่ให้เกิดความเสียหาย?',

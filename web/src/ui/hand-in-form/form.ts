@@ -85,7 +85,7 @@ export class HandInForm {
       if (!lines) return await this.#show((words) => (lines === undefined ? words.needs.name : words.empty));
       keepTexts(storageKeys.handIn, { name: [name], id: [id] });
       const isCopied = (await copy(lines)) === 'copied';
-      const copied = (words: HandInText) => words.handedIn(entries.length, label({ name, id }), lines.split('\n').length);
+      const copied = (words: HandInText) => words.handedIn(label({ name, id }), lines.split('\n').length);
       this.#lines = lines;
       // The student may be saving their work before they clear the browser.
       const question = this.#question === 'clear' ? 'clear' : undefined;

@@ -1,5 +1,4 @@
 // The text of the Hand in form, in English.
-import { counted } from '../text/counted.ts';
 import { translated } from '../text/language.ts';
 
 export const words = {
@@ -8,8 +7,8 @@ export const words = {
   handIn: 'Hand in',
   needs: { name: 'Enter your name first.', id: 'Enter your student ID first.' },
   empty: 'You have no codes yet. Solve an exercise first.',
-  handedIn: (count: number, student: string, lines: number) =>
-    `Copied ${counted(count, 'code')} for ${student}. Nothing was sent: paste ${lines > 1 ? `all ${lines} lines` : 'the line'} in your teacher’s form or chat.`,
+  handedIn: (student: string, lines: number) =>
+    `Copied the hand-in for ${student}. Nothing was sent: paste ${lines > 1 ? `all ${lines} lines` : 'the line'} in your teacher’s form or chat.`,
   notCopied: 'Copying is blocked here. The text below is selected; copy it manually.',
   field: 'Your hand-in',
   failed: 'The hand-in could not be written. Check your connection, then try again.',

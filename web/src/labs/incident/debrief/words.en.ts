@@ -13,7 +13,7 @@ export const words = {
   cause: (time: string, action: string) => `At ${time} ${action}.`,
   replay: 'Replay from before the mistake',
   noMark: {
-    replay: 'Replay from before the mistake (no\u00a0mark\u00a0yet)',
+    replay: 'Replay from before the mistake (practice,\u00a0no\u00a0mark\u00a0yet)',
     passed: 'Passed, no mark yet.',
     how: 'To get it, pass a “New variant” without a replay.',
   },
