@@ -26,7 +26,8 @@ export const test = base.extend<{ server: DevelopmentServer }>({
     cpSync(`${target}/bindings`, modules, { recursive: true });
     const vite = spawn('node', ['node_modules/vite/bin/vite.js', '--host', '127.0.0.1', '--port', port, '--strictPort'], {
       cwd: root,
-      env: { ...process.env, CARGO_TARGET_DIR: folder },
+      // Some shells set NODE_ENV, which must change nothing.
+      env: { ...process.env, NODE_ENV: 'production', CARGO_TARGET_DIR: folder },
       stdio: ['pipe', 'ignore', 'inherit'],
     });
     const setStatus: DevelopmentServer['setStatus'] = (statuses) => {

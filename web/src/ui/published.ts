@@ -9,6 +9,9 @@ import type { Language } from './text/language.ts';
 /** Stands for the folder in addresses when it is unknown. */
 const PLACEHOLDER = 'https://lab.example/';
 
+/** Not `import.meta.env.DEV`, which follows the shell's NODE_ENV. */
+export const isDevelopmentServer = import.meta.env.MODE === 'development';
+
 /** The lab's own site, or the folder of this script. Undefined on a disk, and where a bundler has moved the script. */
 export function publishedFolder(): string | undefined {
   if (site) return site;
@@ -20,7 +23,7 @@ export function publishedFolder(): string | undefined {
 }
 
 /** Where a snippet loads the lab from. The development server has no such files, so its snippets expect them next to the author's page. */
-export const snippetFolder = (): string | undefined => (import.meta.env.DEV && !site ? './' : publishedFolder());
+export const snippetFolder = (): string | undefined => (isDevelopmentServer && !site ? './' : publishedFolder());
 
 /** The lab as a page of its own. A single-file form may be published without the site's pages. */
 export function pageAddress(lab: LabId, link: string, language: Language): string {

@@ -1,6 +1,7 @@
 // The Teach page's own small parts: links to its cards, the course's link, and the card on creating a scenario.
 import { html, nothing, type TemplateResult } from 'lit';
 import { LOOPBACK } from '../../ui/embed/notes.ts';
+import { isDevelopmentServer } from '../../ui/published.ts';
 import type { Language } from '../../ui/text/language.ts';
 import type { SiteContext } from '../context.ts';
 import './link-field.ts';
@@ -21,7 +22,7 @@ export function jumpLinks({ language }: SiteContext, cards: (keyof TeachWords['c
 
 /** A button that downloads a file of the release build. The development server has none, so it names the command instead. */
 export const releaseDownload = (file: string, label: string, language: Language): TemplateResult =>
-  import.meta.env.DEV
+  isDevelopmentServer
     ? html`<p class="note"><b>${teachWords[language].unbuilt(`dist/site/${file}`)}</b></p>`
     : html`<a class="button" download href="./${file}">${label}</a>`;
 

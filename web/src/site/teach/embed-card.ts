@@ -7,7 +7,7 @@ import { RESUME } from '../../labs/lifecycle/cases/progress.ts';
 import { type Copied, copy, toldCopied } from '../../ui/clipboard.ts';
 import { embedNotes } from '../../ui/embed/notes.ts';
 import { type Embed, type EmbedFormat, embedSnippet } from '../../ui/embed/snippet.ts';
-import { snippetFolder } from '../../ui/published.ts';
+import { isDevelopmentServer, snippetFolder } from '../../ui/published.ts';
 import type { Language } from '../../ui/text/language.ts';
 import { namesIn } from '../lab-names.ts';
 import { furtherTopics, path } from '../path.ts';
@@ -89,7 +89,7 @@ export class EmbedCardElement extends LitElement {
       <label class="field"><span>${words.folder}</span>
         <input type="text" inputmode="url" autocapitalize="off" spellcheck="false" aria-describedby="embed-files" placeholder=${siteFolder} @input=${typeFolder} />
       </label>
-      <p class="note" id="embed-files">${import.meta.env.DEV ? words.besidePage : html`${words.thisSite}<br />${words.ownFiles}`}</p>
+      <p class="note" id="embed-files">${isDevelopmentServer ? words.besidePage : html`${words.thisSite}<br />${words.ownFiles}`}</p>
       <label class="field"><span>HTML</span><textarea rows="6" readonly .value=${code}></textarea></label>
       <div class="buttons">
         <button @click=${async () => (this.lastCopy = { code, result: await copy(code) })}>${words.copy}</button>

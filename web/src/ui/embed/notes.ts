@@ -2,6 +2,7 @@
 import { inlineLabs } from 'virtual:forms';
 import { html, nothing, type TemplateResult } from 'lit';
 import type { LabId } from '../../core/manifest.ts';
+import { isDevelopmentServer } from '../published.ts';
 import type { Language } from '../text/language.ts';
 import type { EmbedFormat } from './snippet.ts';
 import { embedTexts } from './words.en.ts';
@@ -14,6 +15,6 @@ const quickestBuild = (lab: LabId): 'embed' | 'full' => (inlineLabs.includes(lab
 export function embedNotes(format: EmbedFormat, lab: LabId, folder: string, language: Language): TemplateResult {
   const { formats, local, unbuilt } = embedTexts[language];
   return html`<p class="note">${formats[format]}</p>
-    ${import.meta.env.DEV ? html`<p class="note"><b>${unbuilt.lead} ${unbuilt[quickestBuild(lab)]}</b></p>` : nothing}
+    ${isDevelopmentServer ? html`<p class="note"><b>${unbuilt.lead} ${unbuilt[quickestBuild(lab)]}</b></p>` : nothing}
     ${LOOPBACK.test(folder) ? html`<p class="note"><b>${local}</b></p>` : nothing}`;
 }
