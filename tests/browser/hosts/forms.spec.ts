@@ -60,7 +60,8 @@ test('the one file, opened from a disk at a link: its moment, every lab and the 
   const called = namesIn('th');
   const openFromLearn = async (name: string) => {
     await openSection(page, headerTexts.th.sections.learn);
-    await page.locator('.overview').getByRole('link', { name, exact: true }).click();
+    await page.locator('#dlq .also button').click();
+    await page.locator('.overview').getByText(name, { exact: true }).click();
   };
   await openFromLearn(called.check);
   await check(page);
@@ -99,7 +100,7 @@ withoutInitStorage('the course file, opened from disk: every lab, Practice and T
   await answers(page, 'levels');
   await solveFirstContact(page);
   await openSection(page, headerTexts.en.sections.practice);
-  await expect(page.getByRole('progressbar')).toHaveAttribute('value', '1');
+  await expect(page.locator('.exercises .done')).toHaveCount(1);
   await expect(page.locator('.exercises')).toHaveCount(12);
   await page.getByRole('link', { name: headerTexts.en.sections.teach, exact: true }).click();
   const codes = Object.values(released).map(([first]) => first);

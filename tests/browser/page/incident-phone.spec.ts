@@ -7,6 +7,7 @@ import { faults } from '../axe.ts';
 import { openRun } from '../drill-reference.ts';
 import { embed, hosts } from '../embedded-view.ts';
 import { expect, Lab, testOf } from '../lab.ts';
+import { open } from '../released-links.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
 import { displayed } from '../words.ts';
 
@@ -134,8 +135,8 @@ test('the lone claim is an unticked checkbox that Redrive requires, and the foot
   await expect(action(page, 'confirm')).toBeDisabled();
 });
 
-test('every repair is in view, as are Wait and Close, and a failed attempt can be skipped', async ({ page, opened }) => {
-  await opened('2.incident.l..p.first-incident-v2-7');
+test('every repair is in view, as are Wait and Close, and a failed attempt can be skipped', async ({ page }) => {
+  await open(page, 'incident.html#2.incident.l..p.first-incident-v2-7');
   await action(page, 'read-deploys').click();
   await expect(action(page, 'deploy_fix')).toBeInViewport({ ratio: 1 });
   await expect(action(page, 'wait')).toBeInViewport({ ratio: 1 });
@@ -143,7 +144,7 @@ test('every repair is in view, as are Wait and Close, and a failed attempt can b
   for (const name of ['close-incident', 'confirm']) await action(page, name).click();
   await expect(page.locator('[data-forward]')).toHaveAttribute('data-action', 'replay');
   await action(page, 'skip').click();
-  await expect(page).toHaveURL(/#missing-row/);
+  await expect(page).toHaveURL(/course\.html/);
 });
 
 test.describe('on a wide touch screen', () => {

@@ -161,12 +161,12 @@ test.describe('with motion', () => {
   });
 });
 
-test('the steps before the last can be skipped for the first drill, which solves nothing', async ({ page }) => {
+test('the steps before the last can be skipped for the next drill, which solves nothing', async ({ page }) => {
   for (const step of ['', 'last-tick', 'two-holds']) {
     await page.goto(`./${lessonPage('th')}#${step}`);
     await whole(page);
     await page.locator('dlq-panel [data-action=skip]').press('Enter');
-    await expect(page).toHaveURL(/incident\.html.*#first-incident-v2/);
+    await expect(page).toHaveURL(/incident\.html.*#missing-row/);
   }
   expect(await page.evaluate(() => localStorage.getItem('dlq-lab-levels') ?? '')).not.toContain('last-tick');
 });

@@ -56,6 +56,7 @@ test('Practice asks before it adds a link, merges without downgrading, and hands
   const buffer = Buffer.from(`\ufeff${FIRST}\r\n${THIRD}\r\n`, 'utf16le');
   await card.getByLabel(words.file).setInputFiles({ name: 'progress.txt', mimeType: 'text/plain', buffer });
   await expect(status).toHaveText(words.result(1, 1, 0));
+  await expect(all, 'the hand-in from before the import').toHaveCount(0);
 
   await page.evaluate(() => {
     Storage.prototype.setItem = () => {

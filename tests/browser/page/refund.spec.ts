@@ -85,7 +85,7 @@ test('only choosing the right option finishes the stop', async ({ page }) => {
   const done = page.locator('.path .done .name');
   await visit(`./refund.html#${refund.options['keyed']}`);
   await page.locator('[data-forward]').click();
-  await expect(page).toHaveURL(/delivery\.html/);
+  await expect(page).toHaveURL(/code\.html/);
   await visit('./refund.html');
   await choose(page, 'marked');
   await visit('./learn.html');

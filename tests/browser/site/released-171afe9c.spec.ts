@@ -73,12 +73,19 @@ test('the code links of 171afe9c open in Python', async ({ page }) => {
   await expectRestored(page, links.starter, choices, { task: ['inbox'], isPython: true });
 });
 
-test('the progress link and file of 171afe9c are imported', async ({ page }) => {
-  await expectRestored(page, links.progress, () => button(page, transfer.add).count(), 1);
-  await button(page, transfer.add).click();
+/** Ends where progress is imported and exported. */
+async function expectFourSolved(page: Page): Promise<void> {
+  await open(page, 'practice.html');
   await expect(page.locator('.site-card:not(#code, #handlers) .exercises .done')).toHaveCount(4);
   await open(page, 'practice.html#codes');
   await page.getByText(transfer.move).click();
+}
+
+test('the progress link and file of 171afe9c are imported', async ({ page }) => {
+  await expectRestored(page, links.progress, () => button(page, transfer.add).count(), 1);
+  await button(page, transfer.add).click();
+  await expect(page.locator('#codes [role=status]')).toContainText('0 not accepted');
+  await expectFourSolved(page);
   expect(linesOf(await download(button(page, transfer.download))).sort()).toEqual(entries.toSorted());
   const file = { name: 'progress.txt', mimeType: 'text/plain', buffer: Buffer.from(fixture('dlq-lab-progress.txt')) };
   await page.getByLabel(transfer.file).setInputFiles(file);
@@ -92,7 +99,7 @@ test('the browser storage of 171afe9c is restored', async ({ page }) => {
   await open(page, 'practice.html');
   await restore(page, storage);
   await page.reload();
-  await expect(page.getByText(/\b4 of \d+ solved/)).toBeVisible();
+  await expectFourSolved(page);
   expect(linesOf(await download(button(page, transfer.download))).sort()).toEqual(entries.toSorted());
 
   await open(page, 'check.html');

@@ -35,6 +35,8 @@ export const storedEntries = (): string[] => [
   ...passTokens(new Passes()),
 ];
 
+const entriesOf = (view: HandInFormView): string[] => [...new Set(view.entries())];
+
 const label = ({ name, id }: Student): string => `${name} ${id}`.trim();
 
 function lastStudent(): Student {
@@ -51,6 +53,8 @@ export class HandInForm {
   #message: ((words: HandInText) => string) | undefined;
   #lacksId = false;
   #lines: string | undefined;
+  /** The entries that `#lines` were written from. */
+  #written = '';
   #question: 'whose' | 'clear' | undefined;
 
   /** `redraw` may return a promise of the finished update. */
@@ -72,7 +76,7 @@ export class HandInForm {
 
   async #handIn(view: HandInFormView, isOwnWork = false): Promise<void> {
     const [name = '', id = ''] = ['name', 'id'].map((key) => this.#find<HTMLInputElement>(`[name=${key}]`)?.value.trim());
-    const [entries, last] = [[...new Set(view.entries())], lastStudent()];
+    const [entries, last] = [entriesOf(view), lastStudent()];
     this.#lines = undefined;
     if (entries.length === 0) return this.#show((words) => words.empty);
     const missing = name ? !id && 'id' : 'name';
@@ -86,7 +90,7 @@ export class HandInForm {
       keepTexts(storageKeys.handIn, { name: [name], id: [id] });
       const isCopied = (await copy(lines)) === 'copied';
       const copied = (words: HandInText) => words.handedIn(label({ name, id }), lines.split('\n').length);
-      this.#lines = lines;
+      [this.#lines, this.#written] = [lines, entries.join()];
       // The student may be saving their work before they clear the browser.
       const question = this.#question === 'clear' ? 'clear' : undefined;
       await this.#show(isCopied ? copied : (words) => words.notCopied, isCopied && !isOwnWork ? undefined : 'textarea', question);
@@ -125,6 +129,8 @@ export class HandInForm {
   }
 
   render(view: HandInFormView): TemplateResult {
+    // After an import or a pass, the copied lines would lack a mark that the page shows.
+    if (this.#lines && this.#written !== entriesOf(view).join()) [this.#lines, this.#message] = [undefined, undefined];
     const words = handInTexts[view.language];
     const [last, { screen }] = [lastStudent(), view];
     const field = (key: keyof Student) => html`<label class="field">${words.student[key]}

@@ -90,7 +90,7 @@ export const words: LaneTopicsText = {
       consumers: {
         label: 'เพิ่ม consumer อีก 12 ตัว',
         verdict: 'ไม่ช่วย:',
-        why: ({ idle }) => `เพื่อรักษาลำดับ แต่ละ partition มี consumer ใน group อ่านได้ตัวเดียว อีก ${idle} ตัวจึงไม่มีอะไรให้อ่าน`,
+        why: ({ idle }) => `แต่ละ partition มี consumer ใน group อ่านได้ตัวเดียวเพื่อรักษาลำดับ อีก ${idle} ตัวจึงว่าง`,
       },
       expire: {
         label: 'ข้ามข้อความตามชนิดและอายุ',
