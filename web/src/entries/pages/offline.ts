@@ -3,7 +3,7 @@ import { trusted } from '../../core/trusted.ts';
 
 /** Begun with the page's own load. A browser that may keep nothing goes without, and so does the development server. */
 export function keepOffline(): void {
-  if (!import.meta.env.PROD || !isSecureContext) return;
+  if (import.meta.env.MODE === 'development' || !isSecureContext) return;
   navigator.serviceWorker
     ?.register(trusted('./offline.js'))
     // Only a page from the cache can be out of date, so a first visit does not load the notice.
