@@ -128,7 +128,7 @@ for (const scorm of versions) {
 
     await exit();
     await restore(page, sample.localStorage);
-    await launch(sample);
+    await launch({ suspend_data: sample.suspend_data });
     const record = await exit();
     expect([scoreOf(record), record.suspend_data]).toEqual([sample.score, sample.lost_suspend_data]);
   });

@@ -87,8 +87,8 @@ function finishWays(site: SiteContext, completion: Completion | undefined): Ways
   };
 }
 
-function unmarkedLinks(site: SiteContext, parts: Part[], completion: Completion): Link[] {
-  const graded = parts.flatMap(({ stops }) => stops.flatMap(gradedAt));
+function unmarkedLinks(site: SiteContext, { stops }: Part, completion: Completion): Link[] {
+  const graded = stops.flatMap(gradedAt);
   return exercisesOf(site, completion)
     .filter(({ name, status }) => graded.includes(name) && status === 'done')
     .map(({ title, href }) => ({ name: title, href }));
@@ -105,7 +105,6 @@ function remaining({ language }: SiteContext, label: string, links: Link[]): Tem
 export function endingScreen(site: SiteContext, part: Part, completion: Completion | undefined, error: unknown): Screen {
   const { language } = site;
   const [words, id] = [endingsTexts[language], part.id as EndingId];
-  const parts = id === 'project' ? partsOf(site) : [part];
   // Verification can only add to what remains, so the list need not wait for it, and push the button away later.
   const atBest = completion ?? unverifiedCompletion();
   const open = openStops(id === 'project' ? coursePath(site) : part.stops, atBest).map((stop) => ({
@@ -116,7 +115,7 @@ export function endingScreen(site: SiteContext, part: Part, completion: Completi
   const done = `✓ ${id === 'project' ? mapTexts[language].finished : words.done(part.label, Object.keys(chapters).length)}`;
   const heading = html`${open.length > 0 ? nothing : html`<p class="done solved">${isDone ? done : nothing}</p>`}
     <h2 tabindex="-1">${open.length > 0 && id !== 'project' ? part.title : words.titles[id]}</h2>
-    ${remaining(site, words.open, open)}${remaining(site, overviewTexts[language].noMark, unmarkedLinks(site, parts, atBest))}`;
+    ${remaining(site, words.open, open)}${remaining(site, overviewTexts[language].noMark, id === 'project' ? [] : unmarkedLinks(site, part, atBest))}`;
   const ways = id === 'project' ? finishWays(site, completion) : chapterWays(site, id, completion);
   return {
     layout: `overview split ending ${isDone ? 'complete' : ''}`,

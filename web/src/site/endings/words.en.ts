@@ -20,7 +20,7 @@ export const words = {
   open: 'Still open',
   stops: (count: number) => counted(count, 'stop'),
   graded: (stop: string) => `${stop} (graded)`,
-  rest: 'This is a good place for a break. Your place is saved.',
+  rest: 'Need a break? Your place is saved.',
   practice: 'Practice this chapter',
   agent: 'The same decision for an AI agent',
   exercise: 'Exercise',
