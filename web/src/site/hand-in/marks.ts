@@ -68,7 +68,7 @@ export function marks(site: SiteContext, completion: Completion): Record<'total'
     total:
       course.length < courseExercises.length
         ? overviewTexts[language].singleFile
-        : html`<b>${words.total(count(both))}</b> <span>${words.withoutBonus(count(course))}</span>`,
+        : html`<b>${words.total(count(both))}</b> <b>${words.withoutBonus(count(course))}</b>`,
     lists: [card(site, words.course, course), card(site, navigationTexts[language].parts.bonus.label, bonus), otherWork(site, others)],
   };
 }

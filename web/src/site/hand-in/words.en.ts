@@ -17,7 +17,7 @@ export const words = {
   copy: 'Copy my hand-in',
   paste: 'Then paste it into your teacher’s form or chat.',
   stored:
-    'Your work is stored only in this browser, which may clear it. The progress link below saves your marks, but not the ticks of ungraded stops.',
+    'Your work is stored only in this browser, which may clear it. A progress link saves your marks, but not the ticks of ungraded stops.',
   nextStudent: 'Shared computer? Next student',
 };
 

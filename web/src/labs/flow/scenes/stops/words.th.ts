@@ -12,7 +12,7 @@ export const words: StopText = {
     },
     unfixed: 'Retry โดยรอเท่ากันทุกครั้ง',
     failure: ({ burst, limit, maxAttempts }) =>
-      `ออเดอร์เข้ามาพร้อมกันราว ${count(burst)} รายการ\nAPI รับไม่เกินวินาทีละ ${limit}\nออเดอร์ที่ถูกปฏิเสธลองได้สูงสุด ${maxAttempts} ครั้ง`,
+      `ออเดอร์เข้ามาพร้อมกันราว ${count(burst)} รายการ\nAPI รับไม่เกินวินาทีละ ${limit} ครั้ง\nออเดอร์ที่ถูกปฏิเสธลองได้สูงสุด ${maxAttempts} ครั้ง`,
     question: 'ควร retry อย่างไรให้ยืนยันครบในหนึ่งนาที?',
     result: ({ unconfirmed }) => count(unconfirmed),
     options: {
