@@ -34,7 +34,7 @@ export const developmentModules = (): Plugin => ({
   },
   async load(id) {
     if (id.startsWith(`${moduleFolder}/`)) {
-      // A page that is ready can still ask for a later module, as the main lab does to verify stored progress.
+      // If a page that is ready imports a later module, only that import waits.
       while (statusOf(id.slice(moduleFolder.length + 1, -'.js'.length)) !== 'ready') await setTimeout(200);
     }
     if (!id.startsWith('\0core:')) return undefined;

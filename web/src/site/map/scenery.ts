@@ -1,6 +1,7 @@
 // The pieces that the map's tiles and the shop are drawn from. Positions are centres, in the units of the picture.
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import { type CastName, cast, drawing } from '../../ui/cast.ts';
+import { CURRENCY } from './words.en.ts';
 
 /** Only these pictures have them, so they are not in the cast that every page loads. */
 const PROPS = {
@@ -22,7 +23,7 @@ export const at = (name: CastName | Prop, x: number, y: number, size = 44, isHar
 
 export const coinAt = (x: number, y: number, kind: '' | 'unknown' | 'extra' = ''): SVGTemplateResult =>
   svg`<g class="payment ${kind}" transform="translate(${x} ${y})">
-    ${kind === 'extra' ? svg`<circle class="ring" r="17" />` : nothing}<circle r="13" /><text y="5">${kind === 'unknown' ? '?' : '\u0e3f'}</text>
+    ${kind === 'extra' ? svg`<circle class="ring" r="17" />` : nothing}<circle r="13" /><text y="5">${kind === 'unknown' ? '?' : CURRENCY}</text>
   </g>`;
 
 export const messages = (count: number, x: number, y: number, step: number, size = 26): SVGTemplateResult[] =>
