@@ -2,8 +2,8 @@
 import { Marked, type Token, type Tokens } from 'marked';
 import { pageFile } from '../src/core/manifest.ts';
 import { type Addresses, names } from '../src/site/registry.ts';
-import { cast } from '../src/ui/cast.ts';
 import { gates, type StoryGate } from '../src/ui/gates.ts';
+import { cast } from '../src/ui/picture/cast.ts';
 import type { Language } from '../src/ui/text/language.ts';
 import { pageWords } from './words.ts';
 import { escaped, written } from './written.ts';

@@ -1,6 +1,6 @@
 // Gives the site's style sheets the labs' tokens and the cast's styles, so that they apply before, and without, a script.
 import type { Plugin } from 'vite';
-import { castStyles } from '../src/ui/cast.ts';
+import { castStyles } from '../src/ui/picture/cast.ts';
 import { tokens } from '../src/ui/tokens.ts';
 
 export function withTokens(sheet: string): string {

@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test';
 import type { LitElement, ReactiveController } from 'lit';
 import { CoreClient } from '../../../web/src/ui/core-client.ts';
 import { NoteDraft } from '../../../web/src/ui/note-draft.ts';
-import { Player } from '../../../web/src/ui/player.ts';
+import { Player } from '../../../web/src/ui/picture/player.ts';
 import { Predictions } from '../../../web/src/ui/predictions.ts';
 import { command } from '../../../web/src/ui/keys.ts';
 

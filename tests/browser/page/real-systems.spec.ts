@@ -12,7 +12,7 @@ import { sources as refund } from '../../../web/src/labs/refund/sources.ts';
 import { sources as timers } from '../../../web/src/labs/timers/sources.ts';
 import { sources as view3d } from '../../../web/src/labs/view-3d/sources.ts';
 import { sources as workflow } from '../../../web/src/labs/workflow/sources.ts';
-import type { Sources, Takeaway } from '../../../web/src/ui/takeaway.ts';
+import type { Sources, Takeaway } from '../../../web/src/ui/shell/takeaway.ts';
 
 const AWS = /^https:\/\/docs\.aws\.amazon\.com\//;
 const KAFKA = /^https:\/\/kafka\.apache\.org\//;

@@ -1,7 +1,7 @@
 // Number fields accept digits as people write them, and refuse what is ambiguous.
 import { fromPercent } from '../../../web/src/labs/flow/percent.ts';
 import { secondOf } from '../../../web/src/labs/periodic/units.ts';
-import { plainDigits, wholeNumber } from '../../../web/src/ui/typed-number.ts';
+import { plainDigits, wholeNumber } from '../../../web/src/ui/shell/typed-number.ts';
 import { expect, test } from '../lab.ts';
 
 test('thousands separators, spaces and Thai digits are accepted', () => {

@@ -1,7 +1,7 @@
 // Names the exercise of a completion code, as the CSV of codes does.
 import { outline } from '../../build/outline.ts';
 import { drillVariantOf } from '../core/links.ts';
-import type { Titled } from '../ui/csv.ts';
+import type { Titled } from '../ui/shell/csv.ts';
 import type { SiteContext } from './context.ts';
 import { exerciseSetsOf } from './course.ts';
 import { namesIn } from './lab-names.ts';

@@ -1,7 +1,8 @@
 // The forward button of the stops that have no lab to offer it: the lesson and the review.
-import type { LabAction } from '../ui/control-bar.ts';
-import type { Dock } from '../ui/dock.ts';
+
 import type { NextPage } from '../ui/lab.ts';
+import type { LabAction } from '../ui/shell/control-bar.ts';
+import type { Dock } from '../ui/shell/dock.ts';
 import { languageFor, texts } from '../ui/text/language.ts';
 import { stopWindow } from './stop-window.ts';
 

@@ -1,6 +1,6 @@
 // The header of every page that is not a stop: the site's name, its sections, and the language and theme controls.
 import { html, type TemplateResult } from 'lit';
-import { cast } from '../ui/cast.ts';
+import { cast } from '../ui/picture/cast.ts';
 import type { SiteContext } from './context.ts';
 import { sectionOf } from './registry.ts';
 import { isOverview, overviews, type Section, tools } from './structure.ts';

@@ -1,6 +1,6 @@
 // The Practice page: every exercise by chapter, whether it is solved, and where to continue.
 import { html, nothing, type TemplateResult } from 'lit';
-import { icon } from '../ui/icon.ts';
+import { icon } from '../ui/shell/icon.ts';
 import { exercisesOf } from './completion.ts';
 import type { SiteContext } from './context.ts';
 import { exerciseSetsOf, handInOf, type Part, partsOf } from './course.ts';

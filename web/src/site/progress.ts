@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { outline } from '../../build/outline.ts';
 import { CORE_CASES } from '../labs/triage-cases/core-cases.ts';
 import { FirstAnswers } from '../labs/triage-cases/first-answers.ts';
-import { Passes, type PassKind } from '../ui/code-passes.ts';
+import { Passes, type PassKind } from '../ui/exercise/code-passes.ts';
 import { exercisesOf } from './completion.ts';
 import type { SiteContext } from './context.ts';
 import type { Link } from './course.ts';

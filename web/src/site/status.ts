@@ -1,9 +1,9 @@
 // Whether an exercise or a stop is open, done or credited. The bar, the map, the endings, Practice and the hand-in all ask here.
 import { exerciseOf } from '../core/links.ts';
 import { isComplete, savedAnswers } from '../labs/lifecycle/cases/progress.ts';
-import { Passes } from '../ui/code-passes.ts';
+import { Passes } from '../ui/exercise/code-passes.ts';
+import { wasPassedOnReplay } from '../ui/exercise/replay-passes.ts';
 import { storedCodes } from '../ui/progress.ts';
-import { wasPassedOnReplay } from '../ui/replay-passes.ts';
 import { lessonExercises, type Stop } from './path.ts';
 import { exerciseSets, isExerciseSet, storageKeyOf } from './registry.ts';
 import { wasDecided, wasVisited } from './visits.ts';

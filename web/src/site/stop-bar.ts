@@ -1,10 +1,10 @@
 // The bar of a stop: the site's menu, the title that opens the picker, the chapter, Undo, Reset and Share, and the language.
 import { html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
-import { standardButtons } from '../ui/control-bar.ts';
-import type { Dock } from '../ui/dock.ts';
-import { icon } from '../ui/icon.ts';
-import { type Menu, picker } from '../ui/picker.ts';
+import { standardButtons } from '../ui/shell/control-bar.ts';
+import type { Dock } from '../ui/shell/dock.ts';
+import { icon } from '../ui/shell/icon.ts';
+import { type Menu, picker } from '../ui/shell/picker.ts';
 import { texts } from '../ui/text/language.ts';
 import type { SiteContext } from './context.ts';
 import { brand, type Preferences, sectionLinks } from './header.ts';

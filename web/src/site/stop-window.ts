@@ -1,8 +1,8 @@
 // The window of a stop: passes what a lab or the lesson offers to the bar and the panel, and scrolls the picture to what changed.
 import './panel.ts';
-import { DockSlot } from '../ui/dock.ts';
-import type { Menu } from '../ui/picker.ts';
-import { LAYOUT_EVENT, type StopLayout, type TakeawayOffer } from '../ui/stop-layout.ts';
+import { DockSlot } from '../ui/shell/dock.ts';
+import type { Menu } from '../ui/shell/picker.ts';
+import { LAYOUT_EVENT, type StopLayout, type TakeawayOffer } from '../ui/shell/stop-layout.ts';
 import type { Link } from './course.ts';
 import type { Panel } from './panel.ts';
 import type { Position } from './stop-bar.ts';

@@ -2,7 +2,7 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { selectStyles } from './base.ts';
-import { optionStyles } from './option-styles.ts';
+import { optionStyles } from './exercise/option-styles.ts';
 
 export const controlStyles = css`
   ${selectStyles}

@@ -5,8 +5,8 @@ import { type Copied, toldCopied } from './clipboard.ts';
 import { checkbox } from './controls.ts';
 import { embedNotes } from './embed/notes.ts';
 import { type Embed, embedSnippet, linkSnippet } from './embed/snippet.ts';
-import { pageAddress, snippetFolder } from './published.ts';
-import { segmentStyles } from './segments.ts';
+import { pageAddress, snippetFolder } from './shell/published.ts';
+import { segmentStyles } from './shell/segments.ts';
 
 export const embeddingStyles = css`
   ${segmentStyles}

@@ -1,7 +1,7 @@
 // What a lab's element receives from the element around it, and the events that it sends.
 import type { LitElement } from 'lit';
 import type { LabId, Manifest } from '../core/manifest.ts';
-import type { StopLayout } from './stop-layout.ts';
+import type { StopLayout } from './shell/stop-layout.ts';
 import type { Text } from './text/en.ts';
 import type { Language } from './text/language.ts';
 

@@ -9,10 +9,10 @@ import type { SteppedEngine, SteppedScreen } from '../core/stepped.ts';
 import { tell } from './lab.ts';
 import type { Announcement } from './answer.ts';
 import { type Moment, timeline } from './timeline.ts';
-import type { Controls } from './control-bar.ts';
-import { dock } from './dock.ts';
-import { LabShell } from './lab-shell.ts';
-import { readView, type View, type ViewFields, ViewLink } from './link-view.ts';
+import type { Controls } from './shell/control-bar.ts';
+import { dock } from './shell/dock.ts';
+import { LabShell } from './shell/lab-shell.ts';
+import { readView, type View, type ViewFields, ViewLink } from './shell/link-view.ts';
 import { describeOmissions, isRefusal, type Omissions } from './omitted/omitted.ts';
 
 /** What an action came to, as such a lab says it. */

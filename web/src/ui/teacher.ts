@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Row } from '../core/types/levels.ts';
 import type { LevelsText } from './text/levels.ts';
-import { codeCells, codeHeadings, codesCsv, type Titled } from './csv.ts';
+import { codeCells, codeHeadings, codesCsv, type Titled } from './shell/csv.ts';
 import { download } from './download.ts';
 
 export function verificationForm(

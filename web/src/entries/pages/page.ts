@@ -2,7 +2,7 @@
 import '../element/dlq-lab.ts';
 import type { DlqLab } from '../element/dlq-lab.ts';
 import type { Addresses } from '../../site/registry.ts';
-import { ignoreDoublePresses } from '../../ui/double-press.ts';
+import { ignoreDoublePresses } from '../../ui/shell/double-press.ts';
 import { writeFragment } from '../element/fragment.ts';
 import { type RenderContent, startNavigation } from './navigation.ts';
 

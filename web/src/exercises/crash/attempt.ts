@@ -3,7 +3,7 @@ import type { CrashLevelsEngine } from './crash-levels-client.ts';
 import type { CrashGrade, CrashLevel } from './crash-levels-view.ts';
 import type { Named } from '../../core/level-files.ts';
 import type { Step } from '../../ui/lab.ts';
-import type { SavedAttempt } from '../../ui/saved-attempt.ts';
+import type { SavedAttempt } from '../../ui/exercise/saved-attempt.ts';
 
 const said = (strategy: string, reason: string): string => (reason ? `${strategy}~${reason}` : strategy);
 

@@ -6,14 +6,14 @@ import { type CrashLevelsEngine, crashLevels, loadEngine, newLab } from './crash
 import type { CrashLevel } from './crash-levels-view.ts';
 import type { Named } from '../../core/level-files.ts';
 import type { Step } from '../../ui/lab.ts';
-import { type Levels, LevelsElement, type Standing } from '../../ui/levels-element.ts';
+import { type Levels, LevelsElement, type Standing } from '../../ui/exercise/levels-element.ts';
 import { crashLevelsTexts } from './words.en.ts';
 import { crashStories } from './texts.ts';
 import '../../labs/delivery/delivery-lab.ts';
 import type { Docked, Limits } from '../../labs/delivery/mode.ts';
 import { Attempt } from './attempt.ts';
 import { checkerDock, mendTask, replays } from './mend-task.ts';
-import { saveAttempt, savedAttempt } from '../../ui/saved-attempt.ts';
+import { saveAttempt, savedAttempt } from '../../ui/exercise/saved-attempt.ts';
 import { styles } from './styles.ts';
 import { goalWords } from './wording.ts';
 import { storageKey } from './manifest.json';

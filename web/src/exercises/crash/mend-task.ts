@@ -4,7 +4,7 @@ import { live } from 'lit/directives/live.js';
 import type { CrashLevel } from './crash-levels-view.ts';
 import { crashLevelsTexts } from './words.en.ts';
 import { type DeliveryText, deliveryTexts } from '../../labs/delivery/words.en.ts';
-import type { LabAction } from '../../ui/control-bar.ts';
+import type { LabAction } from '../../ui/shell/control-bar.ts';
 import type { Language } from '../../ui/text/language.ts';
 import type { Docked } from '../../labs/delivery/mode.ts';
 import type { Attempt } from './attempt.ts';

@@ -6,7 +6,7 @@ import { isExerciseLink } from '../../core/links.ts';
 import { storageKeys } from '../../core/storage.ts';
 import { type Level, LevelsEngine, levels, type NamedLevel } from './levels-client.ts';
 import type { Fault, Step } from '../../ui/lab.ts';
-import { type Levels, LevelsElement, type Standing } from '../../ui/levels-element.ts';
+import { type Levels, LevelsElement, type Standing } from '../../ui/exercise/levels-element.ts';
 import { checkTexts } from '../../labs/model-checker/words.en.ts';
 import { levelsTexts } from '../../ui/text/levels.ts';
 import { type CustomExercise, type ExerciseError, inEachLanguage, loadCustomExercise, loadLinkedExercise } from './custom/load.ts';

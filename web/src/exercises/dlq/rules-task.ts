@@ -7,7 +7,7 @@ import type { LevelsText } from '../../ui/text/levels.ts';
 import { FINAL, REDRIVE } from '../../labs/model-checker/gates.ts';
 import type { RuleChoice } from '../../labs/model-checker/rules.ts';
 import type { CheckText } from '../../labs/model-checker/words.en.ts';
-import { gateNumber } from '../../ui/gate-number.ts';
+import { gateNumber } from '../../ui/picture/gate-number.ts';
 
 type GatesOff = Pick<RuleChoice, 'redriveOff' | 'consumeOff'>;
 

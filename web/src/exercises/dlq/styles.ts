@@ -2,7 +2,7 @@
 import { css } from 'lit';
 import { base } from '../../ui/base.ts';
 import { controlStyles } from '../../ui/controls.ts';
-import { levelStyles } from '../../ui/level-styles.ts';
+import { levelStyles } from '../../ui/exercise/level-styles.ts';
 import { noteFormStyles } from './note-form.ts';
 
 const own = css`

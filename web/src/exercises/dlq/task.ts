@@ -1,5 +1,5 @@
 // What to do now, in the exercises that need an input before a button.
-import type { Standing } from '../../ui/levels-element.ts';
+import type { Standing } from '../../ui/exercise/levels-element.ts';
 import type { LevelsText } from '../../ui/text/levels.ts';
 import type { Attempt } from './attempt.ts';
 

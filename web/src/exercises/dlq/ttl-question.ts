@@ -2,8 +2,8 @@
 import { fieldOf, withFields } from '../../core/links.ts';
 import { course, written } from '../../labs/model-checker/rules.ts';
 import type { Announcement } from '../../ui/answer.ts';
-import type { Dock, DockSlot } from '../../ui/dock.ts';
-import type { Standing } from '../../ui/levels-element.ts';
+import type { Standing } from '../../ui/exercise/levels-element.ts';
+import type { Dock, DockSlot } from '../../ui/shell/dock.ts';
 import type { Text } from '../../ui/text/en.ts';
 import type { LevelsText } from '../../ui/text/levels.ts';
 import type { Attempt } from './attempt.ts';

@@ -1,7 +1,7 @@
 // The redrive's picture: what reaches the consumers against their capacity, and below it the DLQ against its deadline.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Units } from '../../labs/flow/units.ts';
-import { keepInView } from '../../ui/stop-layout.ts';
+import { keepInView } from '../../ui/shell/stop-layout.ts';
 import type { Bar, RedriveRun } from './redrive-run.ts';
 import type { FlowLevelsText } from './words.en.ts';
 

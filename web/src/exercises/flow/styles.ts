@@ -3,8 +3,8 @@ import { css } from 'lit';
 import { base } from '../../ui/base.ts';
 import { controlStyles } from '../../ui/controls.ts';
 import { headlineStyles } from '../../ui/decision/headline.ts';
-import { experimentStyles } from '../../ui/experiment.ts';
-import { levelStyles } from '../../ui/level-styles.ts';
+import { experimentStyles } from '../../ui/shell/experiment.ts';
+import { levelStyles } from '../../ui/exercise/level-styles.ts';
 import { redrivePictureStyles } from './redrive-picture.ts';
 
 const own = css`

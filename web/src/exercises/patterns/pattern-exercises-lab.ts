@@ -8,9 +8,9 @@ import type { Goal, Grade, PatternExercise } from '../../core/types/pattern-exer
 import { startOf } from '../../labs/patterns/links.ts';
 import { base } from '../../ui/base.ts';
 import { controlStyles } from '../../ui/controls.ts';
-import { levelStyles } from '../../ui/level-styles.ts';
-import { type Levels, LevelsElement, type Standing } from '../../ui/levels-element.ts';
-import { saveAttempt, savedAttempt } from '../../ui/saved-attempt.ts';
+import { levelStyles } from '../../ui/exercise/level-styles.ts';
+import { type Levels, LevelsElement, type Standing } from '../../ui/exercise/levels-element.ts';
+import { saveAttempt, savedAttempt } from '../../ui/exercise/saved-attempt.ts';
 import { levelsTexts } from '../../ui/text/levels.ts';
 import '../../labs/patterns/patterns-element.ts';
 import type { ExercisePhase } from '../../labs/patterns/mode.ts';

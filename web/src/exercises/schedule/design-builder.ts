@@ -1,7 +1,7 @@
 // The controls with which a learner assembles a design: one option for each part, joined by `~`.
 import { css, html, type TemplateResult } from 'lit';
-import { segments } from '../../ui/segments.ts';
-import { keepInView } from '../../ui/stop-layout.ts';
+import { segments } from '../../ui/shell/segments.ts';
+import { keepInView } from '../../ui/shell/stop-layout.ts';
 import type { LevelLab, ScheduleLevel } from './schedule-levels-view.ts';
 import type { ScheduleLevelsText } from './words.en.ts';
 

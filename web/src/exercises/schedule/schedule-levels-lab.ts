@@ -9,10 +9,10 @@ import { loadEngine, type ScheduleLevelsEngine, scheduleLevels } from './schedul
 import type { LevelLab, ScheduleGoal, ScheduleGrade, ScheduleLevel } from './schedule-levels-view.ts';
 import { base } from '../../ui/base.ts';
 import { controlStyles } from '../../ui/controls.ts';
-import { levelStyles } from '../../ui/level-styles.ts';
-import { saveAttempt, savedAttempt } from '../../ui/saved-attempt.ts';
-import { type Levels, LevelsElement, type Standing } from '../../ui/levels-element.ts';
-import { segmentStyles } from '../../ui/segments.ts';
+import { levelStyles } from '../../ui/exercise/level-styles.ts';
+import { saveAttempt, savedAttempt } from '../../ui/exercise/saved-attempt.ts';
+import { type Levels, LevelsElement, type Standing } from '../../ui/exercise/levels-element.ts';
+import { segmentStyles } from '../../ui/shell/segments.ts';
 import { timersTexts } from '../../labs/timers/words.en.ts';
 import { claimFailure, claimSql, claimStyles } from './claim-task.ts';
 import { builderStyles, designBuilder, isAssembled } from './design-builder.ts';

@@ -1,7 +1,7 @@
 // The sequence diagram outside the decision, with the lost writes and the stopwatches below it.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { ScreenView } from '../../core/types/clocks.ts';
-import { sequenceDiagram } from '../../ui/sequence.ts';
+import { sequenceDiagram } from '../../ui/picture/sequence.ts';
 import type { Text } from '../../ui/text/en.ts';
 import { drawnSteps, sequence } from './sequence.ts';
 import { isLost, letterOf, measuredWords, pricesOf } from './wording.ts';

@@ -1,7 +1,7 @@
 // A run as a sequence diagram: the servers with their clocks, and what the database does with each write.
 import { html, type TemplateResult } from 'lit';
 import type { ClocksView, PathStepView, ScreenView, WriterView, WriteView } from '../../core/types/clocks.ts';
-import type { Sequence, SequenceActor, SequenceRow, SequenceStep } from '../../ui/sequence.ts';
+import type { Sequence, SequenceActor, SequenceRow, SequenceStep } from '../../ui/picture/sequence.ts';
 import { clockFace } from './clock-face.ts';
 import { actionWords, isLost, letterOf, priceOf, pricesOf, skewWords, stampWords, timeOf, writeOf, writerOf } from './wording.ts';
 import type { ClocksText } from './words.en.ts';

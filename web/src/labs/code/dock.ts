@@ -1,7 +1,7 @@
 // The dock: the verdict or Python's loading state, the progress bar and the controls.
 import { css, html, nothing } from 'lit';
-import type { Controls, LabAction } from '../../ui/control-bar.ts';
-import { dock } from '../../ui/dock.ts';
+import type { Controls, LabAction } from '../../ui/shell/control-bar.ts';
+import { dock } from '../../ui/shell/dock.ts';
 import { type Language, texts } from '../../ui/text/language.ts';
 import { editingWords } from './editing/words.en.ts';
 import type { PythonLoader } from './python/loader.ts';

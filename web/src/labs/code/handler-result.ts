@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { HandlerBounds, HandlerCounterexample, HandlerFault, HandlerReport, HandlerStep } from '../../core/types/code-handler.ts';
 import { fold } from '../../ui/fold.ts';
-import { keepInView } from '../../ui/stop-layout.ts';
+import { keepInView } from '../../ui/shell/stop-layout.ts';
 import { handlerSequence, harmfulSteps } from './handler-sequence.ts';
 import { dropdown, type ResultContext } from './result-context.ts';
 import { withCode } from './texts.ts';

@@ -1,8 +1,8 @@
 // Turns a handler's run into the rows of a sequence diagram.
 import { html, nothing } from 'lit';
 import type { HandlerCounterexample, HandlerMoney, HandlerService, HandlerStep } from '../../core/types/code-handler.ts';
-import { type CastName, cast } from '../../ui/cast.ts';
-import type { SequenceStep } from '../../ui/sequence.ts';
+import { type CastName, cast } from '../../ui/picture/cast.ts';
+import type { SequenceStep } from '../../ui/picture/sequence.ts';
 import { texts } from '../../ui/text/language.ts';
 import { playedSequence } from './played-sequence.ts';
 import type { ResultContext } from './result-context.ts';

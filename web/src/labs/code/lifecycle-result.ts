@@ -1,7 +1,7 @@
 // The result of the state machine check: one failing run, each invariant's status, and any difference from the course.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { CodeCounterexample, CodeInvariantResult, CodeReport } from '../../core/types/code.ts';
-import { keepInView } from '../../ui/stop-layout.ts';
+import { keepInView } from '../../ui/shell/stop-layout.ts';
 import type { Changes } from './changes.ts';
 import { editingWords } from './editing/words.en.ts';
 import { gateProgress } from './gate-progress.ts';

@@ -2,7 +2,7 @@
 //
 // The browser still remembers which solutions the learner viewed, so that a reload does not undo it.
 import type { CodeLanguage } from '../../core/code-language.ts';
-import { type Pass, Passes, type PassKind, passToken, readPassToken } from '../../ui/code-passes.ts';
+import { type Pass, Passes, type PassKind, passToken, readPassToken } from '../../ui/exercise/code-passes.ts';
 import { isTask, scoredTasks } from './tasks.ts';
 
 export class PlatformPasses extends Passes {

@@ -2,8 +2,8 @@
 import { html } from 'lit';
 import { AsyncDirective, directive } from 'lit/async-directive.js';
 import { createRef, type Ref, ref } from 'lit/directives/ref.js';
-import { decisionPace, Player } from '../../ui/player.ts';
-import { type Sequence, sequenceDiagram, sequenceDurations } from '../../ui/sequence.ts';
+import { decisionPace, Player } from '../../ui/picture/player.ts';
+import { type Sequence, sequenceDiagram, sequenceDurations } from '../../ui/picture/sequence.ts';
 import type { Text } from '../../ui/text/en.ts';
 
 /** Where the run scrolls by itself, shows its latest step. At the end that is the failing one. */

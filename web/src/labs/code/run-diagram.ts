@@ -7,7 +7,7 @@ import { animateAlong } from '../../ui/diagram/motion.ts';
 import { arrowsOf } from '../../ui/diagram/routes.ts';
 import { background, consumer, type DiagramWords, envelope, stateBoxes } from '../../ui/diagram/scenery.ts';
 import { arrow, box, label } from '../../ui/diagram/shapes.ts';
-import { gateNumber } from '../../ui/gate-number.ts';
+import { gateNumber } from '../../ui/picture/gate-number.ts';
 
 export const MOVE_MILLISECONDS = 1000;
 

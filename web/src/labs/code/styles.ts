@@ -1,10 +1,10 @@
 // The layout of the code lab: the task and the editor beside the instructions or the result, or all in one column.
 import { type CSSResult, css } from 'lit';
 import { foldStyles } from '../../ui/fold.ts';
-import { playerStyles } from '../../ui/player.ts';
-import { segmentStyles } from '../../ui/segments.ts';
-import { sequenceStyles } from '../../ui/sequence-styles.ts';
-import { shellStyles } from '../../ui/shell-styles.ts';
+import { playerStyles } from '../../ui/picture/player.ts';
+import { sequenceStyles } from '../../ui/picture/sequence-styles.ts';
+import { segmentStyles } from '../../ui/shell/segments.ts';
+import { shellStyles } from '../../ui/shell/shell-styles.ts';
 import { verdictStyles } from './dock.ts';
 
 const layout = css`

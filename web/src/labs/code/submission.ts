@@ -1,8 +1,8 @@
 // The file that a learner hands in: the code that passed, under a comment that names its task.
 
 import { type CodeLanguage, codeLanguages } from '../../core/code-language.ts';
-import type { PassKind } from '../../ui/code-passes.ts';
 import { download } from '../../ui/download.ts';
+import type { PassKind } from '../../ui/exercise/code-passes.ts';
 import type { TaskName } from './tasks.ts';
 
 export interface Submission {

@@ -2,9 +2,9 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Column, Item, RunView, Scene } from '../../core/types/delivery.ts';
-import { cast, coin } from '../../ui/cast.ts';
+import { cast, coin } from '../../ui/picture/cast.ts';
+import { keepInView } from '../../ui/shell/stop-layout.ts';
 import { bolt as boltSign, key, tick } from '../../ui/signs.ts';
-import { keepInView } from '../../ui/stop-layout.ts';
 import { BAHT } from '../../ui/text/money.ts';
 import { type Attempt, type Mark, shownAttempts, transactionOf } from './attempts.ts';
 import { lastScene } from './frames.ts';

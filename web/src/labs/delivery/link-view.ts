@@ -1,6 +1,6 @@
 // What a delivery link's suffix can say about the page.
 import type { RunView } from '../../core/types/delivery.ts';
-import type { View } from '../../ui/link-view.ts';
+import type { View } from '../../ui/shell/link-view.ts';
 
 export const viewFields = {
   /** The decision, at a crash point that is not in its table. */

@@ -1,7 +1,7 @@
 // The modes of the delivery lab. All of them draw the same lane, with different controls.
 import type { Announcement } from '../../ui/answer.ts';
-import type { Controls } from '../../ui/control-bar.ts';
 import type { Choice } from '../../ui/decision/table.ts';
+import type { Controls } from '../../ui/shell/control-bar.ts';
 
 export type Mode =
   | { name: 'decision'; controls: 'options'; choice: Choice }

@@ -1,5 +1,5 @@
 // The vendors' pages behind the takeaways of the delivery lab.
-import type { Sources } from '../../ui/takeaway.ts';
+import type { Sources } from '../../ui/shell/takeaway.ts';
 
 const SQS_GUIDE = 'https://docs.aws.amazon.com/AWSSimpleQueueService/latest/SQSDeveloperGuide';
 

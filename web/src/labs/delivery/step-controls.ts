@@ -1,9 +1,9 @@
 // Runs a strategy step by step, with faults, predictions and history, in an experiment or an exercise.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { ScreenView } from '../../core/types/delivery.ts';
-import type { LabAction } from '../../ui/control-bar.ts';
 import { checkbox } from '../../ui/controls.ts';
 import { questionPanel } from '../../ui/question.ts';
+import type { LabAction } from '../../ui/shell/control-bar.ts';
 import { timeline } from '../../ui/timeline.ts';
 import type { DeliveryEngine } from './delivery-client.ts';
 import { ledgerPanel, memoryPanel } from './ledger-panel.ts';

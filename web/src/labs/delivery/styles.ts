@@ -1,11 +1,11 @@
 // How the crash points look: the styles of their parts, and what is their own.
 import { css } from 'lit';
-import { shellStyles } from '../../ui/shell-styles.ts';
+import { shellStyles } from '../../ui/shell/shell-styles.ts';
 import { foldStyles } from '../../ui/fold.ts';
 import { questionStyles } from '../../ui/question.ts';
 import { timelineStyles } from '../../ui/timeline.ts';
 import { checksStyles } from './checks-panel.ts';
-import { sequenceStyles } from '../../ui/sequence-styles.ts';
+import { sequenceStyles } from '../../ui/picture/sequence-styles.ts';
 import { headlineStyles } from '../../ui/decision/headline.ts';
 import { decisionStyles } from '../../ui/decision/styles.ts';
 import { fullHandlerStyles } from './full-handler/full-handler.ts';

@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { Alarms, FlowView } from '../../core/types/flow.ts';
-import { plainDigits } from '../../ui/typed-number.ts';
+import { plainDigits } from '../../ui/shell/typed-number.ts';
 import type { FlowText } from './words.en.ts';
 import { worldNames } from './figures-panel.ts';
 import type { Units } from './units.ts';

@@ -2,7 +2,7 @@
 import { nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import type { Alarms, FlowView, PictureView, SettingFaultView, Year } from '../../core/types/flow.ts';
-import { plainDigits } from '../../ui/typed-number.ts';
+import { plainDigits } from '../../ui/shell/typed-number.ts';
 import { alertPanel, firstThresholds, thresholdText, type Watched } from './alert-panel.ts';
 import { type Chart, chartsPanel, tellingMoment } from './charts-panel.ts';
 import { about } from './figures.ts';

@@ -1,5 +1,5 @@
 // Durations are shown and entered with a unit; the core and its links count milliseconds.
-import { plainDigits } from '../../ui/typed-number.ts';
+import { plainDigits } from '../../ui/shell/typed-number.ts';
 import type { FlowText } from './words.en.ts';
 
 type UnitWords = Pick<FlowText, 'time_units' | 'timeUnitNames'>;

@@ -4,7 +4,7 @@ import { live } from 'lit/directives/live.js';
 import type { InterventionRefusal } from './flow-answers.ts';
 import type { FlowView, InterventionName, InterventionView } from '../../core/types/flow.ts';
 import { button } from '../../ui/controls.ts';
-import { plainDigits } from '../../ui/typed-number.ts';
+import { plainDigits } from '../../ui/shell/typed-number.ts';
 import { fromDuration, toDuration } from './duration.ts';
 import { interventionText } from './flow-client.ts';
 import { fromPercent, toPercent } from './percent.ts';

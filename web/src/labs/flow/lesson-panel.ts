@@ -1,8 +1,8 @@
 // The teaching text around a scenario: its entry in the picker, its decision, its takeaway and its note. The exercises do not load it.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Scene } from '../../core/types/flow.ts';
-import type { MenuEntry } from '../../ui/picker.ts';
-import { takeaway } from '../../ui/takeaway.ts';
+import type { MenuEntry } from '../../ui/shell/picker.ts';
+import { takeaway } from '../../ui/shell/takeaway.ts';
 import type { Text } from '../../ui/text/en.ts';
 import './mechanisms/mechanism.ts';
 import { type Lessons, lessonTexts } from './lessons.ts';

@@ -1,6 +1,6 @@
 // What each scene teaches, in every language. The exercises do not load this text.
 import type { Scene } from '../../core/types/flow.ts';
-import type { Takeaway } from '../../ui/takeaway.ts';
+import type { Takeaway } from '../../ui/shell/takeaway.ts';
 import { byLanguage } from '../../ui/text/language.ts';
 
 export interface Lesson extends Takeaway {

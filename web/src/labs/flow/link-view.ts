@@ -1,5 +1,5 @@
 // What a flow link's suffix can say about the page. Times are milliseconds from the start of the run. Any suffix opens paused.
-import type { View } from '../../ui/link-view.ts';
+import type { View } from '../../ui/shell/link-view.ts';
 import type { Span } from './flow-answers.ts';
 
 export const viewFields = {

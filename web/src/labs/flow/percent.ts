@@ -1,5 +1,5 @@
 // Shares are shown and entered as percentages; the core and its links count parts per million.
-import { plainDigits } from '../../ui/typed-number.ts';
+import { plainDigits } from '../../ui/shell/typed-number.ts';
 
 const DECIMALS = 4;
 

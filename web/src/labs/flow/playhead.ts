@@ -1,6 +1,6 @@
 // Maps the player's frames to simulated time, so that playback can start and pause at any millisecond of a run.
 import type { ReactiveControllerHost } from 'lit';
-import { Player } from '../../ui/player.ts';
+import { Player } from '../../ui/picture/player.ts';
 
 const FRAME_MILLISECONDS = 25;
 

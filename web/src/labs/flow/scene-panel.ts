@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { FlowView, Scene, SettingFaultView } from '../../core/types/flow.ts';
 import type { LabId } from '../../core/manifest.ts';
-import { plainDigits } from '../../ui/typed-number.ts';
+import { plainDigits } from '../../ui/shell/typed-number.ts';
 import type { FlowText } from './words.en.ts';
 
 /** How far the run is. */

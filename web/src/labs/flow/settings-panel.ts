@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { FlowView, Parameter, ParameterView, SettingFaultView } from '../../core/types/flow.ts';
-import { plainDigits } from '../../ui/typed-number.ts';
+import { plainDigits } from '../../ui/shell/typed-number.ts';
 import { fromDuration, toDuration } from './duration.ts';
 import { fromPercent, toPercent } from './percent.ts';
 import type { FlowText } from './words.en.ts';

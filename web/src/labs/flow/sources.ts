@@ -1,6 +1,6 @@
 // The vendor's page for each "In real systems" entry of each scenario.
 import type { Scene } from '../../core/types/flow.ts';
-import type { Sources } from '../../ui/takeaway.ts';
+import type { Sources } from '../../ui/shell/takeaway.ts';
 
 const aws = (path: string) => ({ url: `https://docs.aws.amazon.com/AWSSimpleQueueService/latest/${path}` });
 const sqs = (page: string) => aws(`SQSDeveloperGuide/${page}`);

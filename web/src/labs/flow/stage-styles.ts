@@ -1,6 +1,6 @@
 // How the first sight of a scene looks: two worlds, a line of result and buttons, and the chart.
 import { css } from 'lit';
-import { shellStyles } from '../../ui/shell-styles.ts';
+import { shellStyles } from '../../ui/shell/shell-styles.ts';
 import { signStyles } from '../../ui/signs.ts';
 import { eventChartStyles } from './event-chart.ts';
 import { faultStyles } from './fault-controls.ts';

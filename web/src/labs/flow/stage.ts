@@ -3,10 +3,10 @@ import { html, LitElement, nothing, type PropertyValues, type TemplateResult } f
 import { customElement, property, state } from 'lit/decorators.js';
 import type { FlowView, InterventionName, InterventionView } from '../../core/types/flow.ts';
 import type { Announcement } from '../../ui/answer.ts';
-import type { Controls, LabAction } from '../../ui/control-bar.ts';
-import { dock, dockOutlet } from '../../ui/dock.ts';
-import { isMotionReduced } from '../../ui/player.ts';
-import { keepInView, layoutOf } from '../../ui/stop-layout.ts';
+import { isMotionReduced } from '../../ui/picture/player.ts';
+import type { Controls, LabAction } from '../../ui/shell/control-bar.ts';
+import { dock, dockOutlet } from '../../ui/shell/dock.ts';
+import { keepInView, layoutOf } from '../../ui/shell/stop-layout.ts';
 import type { Text } from '../../ui/text/en.ts';
 import type { Language } from '../../ui/text/language.ts';
 import { eventChart } from './event-chart.ts';

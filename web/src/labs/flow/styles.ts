@@ -1,11 +1,11 @@
 // How the flows look: the styles of their parts, and what is their own.
 import { css } from 'lit';
 import { cardStyles } from '../../ui/cards.ts';
-import { castStyles } from '../../ui/cast.ts';
+import { castStyles } from '../../ui/picture/cast.ts';
 import { headlineStyles } from '../../ui/decision/headline.ts';
 import { decisionStyles } from '../../ui/decision/styles.ts';
 import { factStyles } from '../../ui/facts.ts';
-import { shellStyles } from '../../ui/shell-styles.ts';
+import { shellStyles } from '../../ui/shell/shell-styles.ts';
 import { dialStyles } from './decision/dials.ts';
 import { faultStyles } from './fault-controls.ts';
 import { snapshotStyles } from './snapshot-panel.ts';

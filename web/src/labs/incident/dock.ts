@@ -1,8 +1,8 @@
 // The drill's dock: one question and its buttons. The story column adds the title, the latest post and the result.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Announcement } from '../../ui/answer.ts';
-import type { Control } from '../../ui/control-bar.ts';
-import { dock } from '../../ui/dock.ts';
+import type { Control } from '../../ui/shell/control-bar.ts';
+import { dock } from '../../ui/shell/dock.ts';
 import { latestPost, postStyles } from './channel/channel.ts';
 import { type DrillContext, hasKnownHarm, isFullDrill } from './context.ts';
 import { brief, goalStyles, showsBrief } from './goals.ts';

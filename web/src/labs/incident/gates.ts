@@ -2,9 +2,9 @@
 import { css, html, type TemplateResult } from 'lit';
 import type { GateCount, Selection } from '../../core/types/incident.ts';
 import type { Gate } from '../../core/view.ts';
-import { gateNumber } from '../../ui/gate-number.ts';
 import { signs } from '../../ui/gate-signs.ts';
-import { icon } from '../../ui/icon.ts';
+import { gateNumber } from '../../ui/picture/gate-number.ts';
+import { icon } from '../../ui/shell/icon.ts';
 import type { DrillContext } from './context.ts';
 
 export const gateStyles = css`

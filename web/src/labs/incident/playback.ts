@@ -1,6 +1,6 @@
 // A running redrive, and its controls.
 import type { Progress } from '../../core/types/incident.ts';
-import type { LabAction } from '../../ui/control-bar.ts';
+import type { LabAction } from '../../ui/shell/control-bar.ts';
 import type { DrillContext } from './context.ts';
 
 export const runningRedrive = ({ screen: { progress } }: DrillContext): Progress | undefined =>

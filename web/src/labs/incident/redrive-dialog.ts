@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Claim } from '../../core/types/drill.ts';
 import type { Selection } from '../../core/types/incident.ts';
-import { segments } from '../../ui/segments.ts';
+import { segments } from '../../ui/shell/segments.ts';
 import { type DrillContext, keyHours, needsDatabase } from './context.ts';
 import { type DialogContent, type DialogState, question } from './dialog-parts.ts';
 import { gateList } from './gates.ts';

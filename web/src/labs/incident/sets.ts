@@ -3,7 +3,7 @@ import type { LabId } from '../../core/manifest.ts';
 import { type DrillId, drills } from '../../core/types/drill.ts';
 import { drills as version1Drills } from '../../core/types/incident.ts';
 import type { Verifier } from '../../core/verifier.ts';
-import type { SetProgress } from '../../ui/set-progress.ts';
+import type { SetProgress } from '../../ui/exercise/set-progress.ts';
 
 /** Its ID and storage key are those of its manifest. */
 export interface DrillSet {

@@ -3,7 +3,7 @@ import { css, html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { checkbox } from '../../ui/controls.ts';
 import { close } from '../../ui/dialog.ts';
-import { plainDigits } from '../../ui/typed-number.ts';
+import { plainDigits } from '../../ui/shell/typed-number.ts';
 import { allPosts } from './channel/channel.ts';
 import { type DrillContext, isFullDrill } from './context.ts';
 import { describeEvent } from './debrief/timeline.ts';

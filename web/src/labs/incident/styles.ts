@@ -1,10 +1,10 @@
 // The drill's styles, and its layout: the workspace has a fixed height, and its panes scroll inside it.
 import { type CSSResult, css } from 'lit';
 import { dialogStyles } from '../../ui/dialog.ts';
+import { handInStyles } from '../../ui/exercise/hand-in.ts';
 import { foldStyles } from '../../ui/fold.ts';
-import { handInStyles } from '../../ui/hand-in.ts';
-import { segmentStyles } from '../../ui/segments.ts';
-import { shellStyles } from '../../ui/shell-styles.ts';
+import { segmentStyles } from '../../ui/shell/segments.ts';
+import { shellStyles } from '../../ui/shell/shell-styles.ts';
 import { summaryStyles } from './debrief/summary.ts';
 import { decisionDialogStyles } from './dialog-parts.ts';
 import { drillDockStyles } from './dock.ts';

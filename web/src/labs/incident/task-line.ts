@@ -1,6 +1,6 @@
 // The learner's next step: the question, which is never answered for them, and the forward button between redrives.
 import type { Group } from '../../core/types/incident.ts';
-import type { LabAction } from '../../ui/control-bar.ts';
+import type { LabAction } from '../../ui/shell/control-bar.ts';
 import { type DrillContext, hasTimedOut, isFullDrill, keyHours, needsDatabase, redrivenGroups, type Tab } from './context.ts';
 import { selectRedriven } from './group-actions.ts';
 import { nameGroups } from './group-text.ts';

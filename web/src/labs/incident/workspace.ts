@@ -2,8 +2,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Action, Screen } from '../../core/types/drill.ts';
 import type { Announcement } from '../../ui/answer.ts';
-import { icon } from '../../ui/icon.ts';
-import { keepInView } from '../../ui/stop-layout.ts';
+import { icon } from '../../ui/shell/icon.ts';
+import { keepInView } from '../../ui/shell/stop-layout.ts';
 import { currentPost, latestPost } from './channel/channel.ts';
 import { type DrillContext, isFullDrill, type Tab } from './context.ts';
 import './evidence/evidence.ts';

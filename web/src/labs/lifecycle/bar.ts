@@ -1,7 +1,7 @@
 // The bar above the lab in a host page: the title, the picker of cases, Undo, and a menu with the rest.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import { type Controls, standardButtons } from '../../ui/control-bar.ts';
-import { icon } from '../../ui/icon.ts';
+import { type Controls, standardButtons } from '../../ui/shell/control-bar.ts';
+import { icon } from '../../ui/shell/icon.ts';
 import type { LabContext } from './context.ts';
 
 export const barStyles = css`

@@ -2,9 +2,9 @@
 import type { TemplateResult } from 'lit';
 import type { Gate, LabScreen } from '../../core/view.ts';
 import type { Announcement } from '../../ui/answer.ts';
-import type { LabAction } from '../../ui/control-bar.ts';
 import type { Staging } from '../../ui/diagram/marks.ts';
-import type { DockOptions } from '../../ui/dock.ts';
+import type { LabAction } from '../../ui/shell/control-bar.ts';
+import type { DockOptions } from '../../ui/shell/dock.ts';
 
 export interface CaseStep extends Staging {
   /** The title and the instruction. */

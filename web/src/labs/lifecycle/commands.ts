@@ -1,7 +1,7 @@
 // Runs the lab's commands, from a button or a key, as far as the mode allows them.
 import type { Move } from '../../core/view.ts';
-import type { Control } from '../../ui/control-bar.ts';
 import { command } from '../../ui/keys.ts';
+import type { Control } from '../../ui/shell/control-bar.ts';
 import type { LabContext } from './context.ts';
 import { type Command, keyOf, keys } from './keys.ts';
 

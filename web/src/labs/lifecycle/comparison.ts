@@ -3,7 +3,7 @@ import type { CompareView, GateRow, MomentView, View } from '../../core/view.ts'
 import type { Comparison } from '../../ui/compare.ts';
 import type { ToolsText } from '../../ui/text/tools.ts';
 import { codeOf } from './code.ts';
-import { gateNumber } from '../../ui/gate-number.ts';
+import { gateNumber } from '../../ui/picture/gate-number.ts';
 import { stepName } from './steps.ts';
 
 export function comparisonOf({ common, here, other }: CompareView, moments: MomentView[], text: ToolsText): Comparison {

@@ -2,7 +2,7 @@
 import type { Refused } from '../../core/refused.ts';
 import type { Action, LabScreen } from '../../core/view.ts';
 import { type Acting, Desk, type Listener } from '../../ui/desk.ts';
-import { wholeNumber } from '../../ui/typed-number.ts';
+import { wholeNumber } from '../../ui/shell/typed-number.ts';
 
 /** A control whose text is only used when the learner says so. */
 export type Draft = 'clock' | 'operation_id' | 'body' | 'candidate';

@@ -2,8 +2,8 @@
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { Action, Gate } from '../../core/view.ts';
-import { icon } from '../../ui/icon.ts';
-import { segments } from '../../ui/segments.ts';
+import { icon } from '../../ui/shell/icon.ts';
+import { segments } from '../../ui/shell/segments.ts';
 import type { LabControl } from './allowed.ts';
 import type { LabContext } from './context.ts';
 import { readingOf } from './gate-readings.ts';

@@ -1,5 +1,5 @@
 // The picker's entries that the first screen has; `cases/` adds the rest.
-import type { MenuEntry } from '../../ui/picker.ts';
+import type { MenuEntry } from '../../ui/shell/picker.ts';
 import type { LabRun } from './run.ts';
 import { scenarioOf } from './scenario/link.ts';
 import type { LabWords } from './words.en.ts';

@@ -1,6 +1,6 @@
 // Receive, Hold in DLQ, Redrive and Consume in the control bar: which are shown and enabled.
 import type { Move, MoveView } from '../../core/view.ts';
-import type { LabAction } from '../../ui/control-bar.ts';
+import type { LabAction } from '../../ui/shell/control-bar.ts';
 import { controlOf } from './commands.ts';
 import type { LabContext } from './context.ts';
 

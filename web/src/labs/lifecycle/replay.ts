@@ -2,7 +2,7 @@
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
 import { wide } from '../../ui/diagram/geometry.ts';
 import { travelOf } from '../../ui/diagram/travel.ts';
-import { isMotionReduced, Player } from '../../ui/player.ts';
+import { isMotionReduced, Player } from '../../ui/picture/player.ts';
 import type { LabRun } from './run.ts';
 
 /** The time to read a step's result, in milliseconds. */

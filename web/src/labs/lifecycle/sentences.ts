@@ -2,7 +2,7 @@
 import type { GateRow, View } from '../../core/view.ts';
 import type { ToolsText } from '../../ui/text/tools.ts';
 import { fact } from './facts.ts';
-import { gateNumber } from '../../ui/gate-number.ts';
+import { gateNumber } from '../../ui/picture/gate-number.ts';
 
 export function sentences(view: View, effect: string, text: ToolsText): string[] {
   const words = text.twin;

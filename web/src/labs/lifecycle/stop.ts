@@ -1,6 +1,6 @@
 // The gate that refused the message: its row, its number and its name.
 import type { Checkpoint, Gate, GateRow, View } from '../../core/view.ts';
-import { gateNumber } from '../../ui/gate-number.ts';
+import { gateNumber } from '../../ui/picture/gate-number.ts';
 import type { Text } from '../../ui/text/en.ts';
 
 /** The gates of a receive have no rows of their own. */

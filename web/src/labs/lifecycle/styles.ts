@@ -1,8 +1,8 @@
 // The layout of the lifecycle lab: the diagram above the gates. In a host page, the dock follows the diagram.
 import { type CSSResult, css } from 'lit';
 import { diagramStyles } from '../../ui/diagram/styles.ts';
-import { labLinkStyles } from '../../ui/lab-link.ts';
-import { shellStyles } from '../../ui/shell-styles.ts';
+import { labLinkStyles } from '../../ui/shell/lab-link.ts';
+import { shellStyles } from '../../ui/shell/shell-styles.ts';
 import { bankStyles } from './bank.ts';
 import { barStyles } from './bar.ts';
 import { counterStyles } from './counters.ts';

@@ -1,8 +1,8 @@
 // The current task in the dock, and the main lab's other styles there.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
-import { castStyles, withCast } from '../../ui/cast.ts';
-import { segmentStyles } from '../../ui/segments.ts';
+import { castStyles, withCast } from '../../ui/picture/cast.ts';
+import { segmentStyles } from '../../ui/shell/segments.ts';
 import type { CaseStep } from './case-step.ts';
 import { messageCardStyles } from './message-card.ts';
 import type { LabWords } from './words.en.ts';

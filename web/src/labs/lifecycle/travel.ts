@@ -4,7 +4,7 @@ import type { LabScreen } from '../../core/view.ts';
 import type { Geometry } from '../../ui/diagram/geometry.ts';
 import { animateAlong } from '../../ui/diagram/motion.ts';
 import { type Leg, travelOf } from '../../ui/diagram/travel.ts';
-import { decisionPace, Player } from '../../ui/player.ts';
+import { decisionPace, Player } from '../../ui/picture/player.ts';
 import type { LabRun, Playback } from './run.ts';
 
 export class Travel implements ReactiveController {

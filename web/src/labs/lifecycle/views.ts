@@ -1,5 +1,5 @@
 // The links between the three views of one run: the diagram, the model checker and the 3D view.
-import { type AddressOf, labLink } from '../../ui/lab-link.ts';
+import { type AddressOf, labLink } from '../../ui/shell/lab-link.ts';
 import type { Text } from '../../ui/text/en.ts';
 
 const VIEWS = ['lifecycle', 'check', 'walls'] as const;

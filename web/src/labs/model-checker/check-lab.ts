@@ -7,11 +7,11 @@ import { COURSE, LifecycleEngine, type LifecycleLabElement, otherViews, withStep
 import type { Report, Run } from '../../core/report.ts';
 import { type Fault, tell } from '../../ui/lab.ts';
 import { fieldOf } from '../../core/links.ts';
-import type { LabAction } from '../../ui/control-bar.ts';
+import type { LabAction } from '../../ui/shell/control-bar.ts';
 import { fold } from '../../ui/fold.ts';
-import { labHeading } from '../../ui/heading.ts';
-import { LabShell } from '../../ui/lab-shell.ts';
-import { takeaway } from '../../ui/takeaway.ts';
+import { labHeading } from '../../ui/shell/heading.ts';
+import { LabShell } from '../../ui/shell/lab-shell.ts';
+import { takeaway } from '../../ui/shell/takeaway.ts';
 import { type CheckContext, mainRun } from './findings.ts';
 import { FINAL } from './gates.ts';
 import { invariantsPanel } from './invariants.ts';

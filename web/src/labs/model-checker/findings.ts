@@ -2,7 +2,7 @@
 import { html, type TemplateResult } from 'lit';
 import type { Invariant, Report, Run } from '../../core/report.ts';
 import type { Checkpoint, Gate } from '../../core/view.ts';
-import { gateNumber } from '../../ui/gate-number.ts';
+import { gateNumber } from '../../ui/picture/gate-number.ts';
 import type { Text } from '../../ui/text/en.ts';
 import type { RuleChoice } from './rules.ts';
 import type { Search } from './search.ts';

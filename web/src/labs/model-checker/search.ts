@@ -2,7 +2,7 @@
 import type { ReactiveController } from 'lit';
 import type { Progress, Report } from '../../core/report.ts';
 import { tell } from '../../ui/lab.ts';
-import type { LabShell } from '../../ui/lab-shell.ts';
+import type { LabShell } from '../../ui/shell/lab-shell.ts';
 import { Checker } from './check-client.ts';
 import type { CheckReply } from './check-worker.ts';
 import { experiments, type RuleChoice, written } from './rules.ts';

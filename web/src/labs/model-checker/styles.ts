@@ -1,8 +1,8 @@
 // The model checker's styles.
 import { type CSSResult, css } from 'lit';
 import { foldStyles } from '../../ui/fold.ts';
-import { shellStyles } from '../../ui/shell-styles.ts';
-import { labLinkStyles } from '../../ui/lab-link.ts';
+import { shellStyles } from '../../ui/shell/shell-styles.ts';
+import { labLinkStyles } from '../../ui/shell/lab-link.ts';
 import { switchStyles } from './switches.ts';
 
 const own = css`

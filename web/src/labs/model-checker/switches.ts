@@ -1,9 +1,9 @@
 // Gates that are switched one by one.
 import { css, html, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { icon } from '../../ui/icon.ts';
+import { icon } from '../../ui/shell/icon.ts';
 import { signs } from '../../ui/gate-signs.ts';
-import { gateNumber } from '../../ui/gate-number.ts';
+import { gateNumber } from '../../ui/picture/gate-number.ts';
 import type { CheckText } from './words.en.ts';
 import type { Text } from '../../ui/text/en.ts';
 

@@ -1,7 +1,7 @@
 // The controls of a run that the learner steps through, in Experiment or in an exercise.
 import { html } from 'lit';
 import type { Screen } from '../../core/types/patterns.ts';
-import type { Controls, LabAction } from '../../ui/control-bar.ts';
+import type { Controls, LabAction } from '../../ui/shell/control-bar.ts';
 import { bolt } from '../../ui/signs.ts';
 import type { Text } from '../../ui/text/en.ts';
 import { BEFORE_REBALANCE, FIXED_REBALANCE } from './links.ts';

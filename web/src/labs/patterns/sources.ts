@@ -1,6 +1,6 @@
 // The vendors' pages behind each pattern's "In real systems".
 import type { PatternName } from '../../core/types/patterns.ts';
-import type { Source, Sources } from '../../ui/takeaway.ts';
+import type { Source, Sources } from '../../ui/shell/takeaway.ts';
 
 const kafka = (path: string): Source => ({ url: `https://kafka.apache.org/42/${path}`, version: '4.2' });
 

@@ -2,8 +2,8 @@
 import { css } from 'lit';
 import { headlineStyles } from '../../ui/decision/headline.ts';
 import { decisionStyles } from '../../ui/decision/styles.ts';
-import { sequenceStyles } from '../../ui/sequence-styles.ts';
-import { shellStyles } from '../../ui/shell-styles.ts';
+import { sequenceStyles } from '../../ui/picture/sequence-styles.ts';
+import { shellStyles } from '../../ui/shell/shell-styles.ts';
 
 const own = css`
   ul,

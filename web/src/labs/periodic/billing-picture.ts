@@ -3,7 +3,7 @@ import { html, type TemplateResult } from 'lit';
 import { type Actor, eventTable } from '../../ui/decision/event-table.ts';
 import { type Headline, headline } from '../../ui/decision/headline.ts';
 import type { Choice } from '../../ui/decision/table.ts';
-import { decisionPace, type Player } from '../../ui/player.ts';
+import { decisionPace, type Player } from '../../ui/picture/player.ts';
 import type { Text } from '../../ui/text/en.ts';
 import { type BillingEvents, invoicesIn } from './billing-events.ts';
 import { frozenLeader } from './decisions.ts';

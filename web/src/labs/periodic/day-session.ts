@@ -2,7 +2,7 @@
 import { isRefused, type Refused } from '../../core/refused.ts';
 import { type Parameter, type Scene, scenes } from '../../core/types/periodic.ts';
 import type { CoreClient } from '../../ui/core-client.ts';
-import { plainDigits } from '../../ui/typed-number.ts';
+import { plainDigits } from '../../ui/shell/typed-number.ts';
 import { type DayEvent, eventsOf, troubles } from './day-events.ts';
 import { decisionOf } from './decisions.ts';
 import { type FaultRefusal, faultText, firstFault, type NextFault } from './faults-panel.ts';

@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { type FaultName, faults, type PeriodicView, type Refusal as InterventionRefusal } from '../../core/types/periodic.ts';
 import { button } from '../../ui/controls.ts';
-import { plainDigits } from '../../ui/typed-number.ts';
+import { plainDigits } from '../../ui/shell/typed-number.ts';
 import type { PeriodicText } from './words.en.ts';
 import { clock, secondOf, type Units } from './units.ts';
 

@@ -1,7 +1,7 @@
 // The database's load around the day's peak: each job's run, and below it how many run at once.
 import { css, html, svg, type TemplateResult } from 'lit';
 import type { Day, Run } from '../../core/types/periodic.ts';
-import { keepInView } from '../../ui/stop-layout.ts';
+import { keepInView } from '../../ui/shell/stop-layout.ts';
 import type { PeriodicText } from './words.en.ts';
 
 export const loadStyles = css`

@@ -1,7 +1,7 @@
 // The first view: a part of the day with its replicas, which are stopped where they are drawn, and the four switches on it.
 import { css, html, type TemplateResult } from 'lit';
 import type { Parameter, PeriodicView } from '../../core/types/periodic.ts';
-import { keepInView } from '../../ui/stop-layout.ts';
+import { keepInView } from '../../ui/shell/stop-layout.ts';
 import { axis, type Lane, lanesPicture, patterns } from './lanes.ts';
 import { valueOf } from './lessons.ts';
 import type { TimedView } from './periodic-client.ts';

@@ -4,7 +4,7 @@ import { cardStyles } from '../../ui/cards.ts';
 import { eventTableStyles } from '../../ui/decision/event-table.ts';
 import { headlineStyles } from '../../ui/decision/headline.ts';
 import { decisionStyles } from '../../ui/decision/styles.ts';
-import { shellStyles } from '../../ui/shell-styles.ts';
+import { shellStyles } from '../../ui/shell/shell-styles.ts';
 import { loadStyles } from './load-chart.ts';
 import { stageStyles } from './stage.ts';
 import { wholeDayStyles } from './whole-day.ts';

@@ -1,6 +1,6 @@
 // Times of the day and lengths of time in words; both are seconds.
 import type { Language } from '../../ui/text/language.ts';
-import { plainDigits } from '../../ui/typed-number.ts';
+import { plainDigits } from '../../ui/shell/typed-number.ts';
 import type { PeriodicText } from './words.en.ts';
 
 export const DAY = 86_400;

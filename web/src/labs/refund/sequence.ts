@@ -2,8 +2,8 @@
 
 import { html, nothing } from 'lit';
 import type { Scene } from '../../core/types/delivery.ts';
-import { coin } from '../../ui/cast.ts';
-import type { Sequence, SequenceRow, SequenceStep, SequenceTransaction } from '../../ui/sequence.ts';
+import { coin } from '../../ui/picture/cast.ts';
+import type { Sequence, SequenceRow, SequenceStep, SequenceTransaction } from '../../ui/picture/sequence.ts';
 import { BAHT } from '../../ui/text/money.ts';
 import { paymentsAt, type RefundRun } from './outcomes.ts';
 import { REFUND_ID } from './snippets.ts';

@@ -2,9 +2,9 @@
 import { css } from 'lit';
 import { headlineStyles } from '../../ui/decision/headline.ts';
 import { decisionStyles } from '../../ui/decision/styles.ts';
-import { segmentStyles } from '../../ui/segments.ts';
-import { sequenceStyles } from '../../ui/sequence-styles.ts';
-import { shellStyles } from '../../ui/shell-styles.ts';
+import { sequenceStyles } from '../../ui/picture/sequence-styles.ts';
+import { segmentStyles } from '../../ui/shell/segments.ts';
+import { shellStyles } from '../../ui/shell/shell-styles.ts';
 
 const own = css`
   .run {

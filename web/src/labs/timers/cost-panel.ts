@@ -5,7 +5,7 @@ import { isRefused, type Refused } from '../../core/refused.ts';
 import type { IndexVisits } from '../../core/types/timers.ts';
 import '../../ui/chart.ts';
 import type { Language } from '../../ui/text/language.ts';
-import { plainDigits } from '../../ui/typed-number.ts';
+import { plainDigits } from '../../ui/shell/typed-number.ts';
 import { timersTexts } from './words.en.ts';
 import { panelStyles } from './styles.ts';
 

@@ -6,8 +6,8 @@ import { type Actor, eventTable, eventTableStyles } from '../../ui/decision/even
 import { type Headline, headline } from '../../ui/decision/headline.ts';
 import { captionOf, type DecisionStep } from '../../ui/decision/step.ts';
 import type { Choice } from '../../ui/decision/table.ts';
-import { decisionPace } from '../../ui/player.ts';
-import { keepInView } from '../../ui/stop-layout.ts';
+import { decisionPace } from '../../ui/picture/player.ts';
+import { keepInView } from '../../ui/shell/stop-layout.ts';
 import type { Text } from '../../ui/text/en.ts';
 import { decisionRows } from './decision-rows.ts';
 import { type CrashRun, crashPointOf, OFFERED_CRASHES, outcomeOf } from './outcomes.ts';

@@ -1,6 +1,6 @@
 // The styles of the lanes. The walkthrough draws them larger.
 import { css } from 'lit';
-import { castStyles } from '../../ui/cast.ts';
+import { castStyles } from '../../ui/picture/cast.ts';
 import { signStyles } from '../../ui/signs.ts';
 
 export const laneStyles = css`

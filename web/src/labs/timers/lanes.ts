@@ -1,9 +1,9 @@
 // The picture of the walkthrough and of manual mode: a lane for each timer and each worker, on which a lease is a bar.
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import type { RowView, Scene } from '../../core/types/timers.ts';
-import { cast } from '../../ui/cast.ts';
+import { cast } from '../../ui/picture/cast.ts';
+import { keepInView } from '../../ui/shell/stop-layout.ts';
 import { bolt } from '../../ui/signs.ts';
-import { keepInView } from '../../ui/stop-layout.ts';
 import { type Lane, type MarkKind, type SpanKind, timedScenes, timerLane, workerLane } from './lane-events.ts';
 import { clock } from './wording.ts';
 import type { TimersText } from './words.en.ts';

@@ -1,7 +1,7 @@
 // The rows of the timers table, and the workers with their actions.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { RowView, Scene, TimersView } from '../../core/types/timers.ts';
-import type { LabAction } from '../../ui/control-bar.ts';
+import type { LabAction } from '../../ui/shell/control-bar.ts';
 import type { Text } from '../../ui/text/en.ts';
 import type { Pictured } from './lanes.ts';
 import type { TimersText } from './words.en.ts';

@@ -7,7 +7,7 @@ import { headlineStyles } from '../../ui/decision/headline.ts';
 import { decisionStyles } from '../../ui/decision/styles.ts';
 import { matrixStyles } from '../../ui/matrix.ts';
 import { timelineStyles } from '../../ui/timeline.ts';
-import { shellStyles } from '../../ui/shell-styles.ts';
+import { shellStyles } from '../../ui/shell/shell-styles.ts';
 import { laneStyles } from './lane-styles.ts';
 import { gridStyles } from './matrix-panel.ts';
 import { decisionPictureStyles } from './decision-picture.ts';

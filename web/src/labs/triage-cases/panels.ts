@@ -4,7 +4,7 @@ import type { TriageGate } from '../../core/types/intake.ts';
 import type { Gate } from '../../core/view.ts';
 import { signs } from '../../ui/gate-signs.ts';
 import { gates } from '../../ui/gates.ts';
-import { icon } from '../../ui/icon.ts';
+import { icon } from '../../ui/shell/icon.ts';
 import type { Text } from '../../ui/text/en.ts';
 import type { TriageCase } from './cases.ts';
 import type { CaseStory } from './texts.ts';

@@ -1,8 +1,8 @@
 // The layout of the triage cases.
 import { css } from 'lit';
-import { handInStyles } from '../../ui/hand-in.ts';
-import { shellStyles } from '../../ui/shell-styles.ts';
-import { compactToolStyles } from '../../ui/tool-styles.ts';
+import { handInStyles } from '../../ui/exercise/hand-in.ts';
+import { shellStyles } from '../../ui/shell/shell-styles.ts';
+import { compactToolStyles } from '../../ui/shell/tool-styles.ts';
 
 /** The question after Hold, which is part of the dock. */
 export const questionStyles = css`

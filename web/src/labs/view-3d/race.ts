@@ -1,7 +1,7 @@
 // The flat timeline above the 3D view: the check, what changed in the queue, and the use.
 import { css, html, type TemplateResult } from 'lit';
 import type { WallsScreen } from '../../core/types/walls.ts';
-import { keepInView } from '../../ui/stop-layout.ts';
+import { keepInView } from '../../ui/shell/stop-layout.ts';
 import type { WallsText } from './words.en.ts';
 
 export const raceStyles = css`

@@ -1,9 +1,9 @@
 // How the three walls look.
 import { css } from 'lit';
 import { timelineStyles } from '../../ui/timeline.ts';
-import { segmentStyles } from '../../ui/segments.ts';
-import { shellStyles } from '../../ui/shell-styles.ts';
-import { labLinkStyles } from '../../ui/lab-link.ts';
+import { segmentStyles } from '../../ui/shell/segments.ts';
+import { shellStyles } from '../../ui/shell/shell-styles.ts';
+import { labLinkStyles } from '../../ui/shell/lab-link.ts';
 import { ownColours } from './colours.ts';
 import { labelStyles } from './labels.ts';
 import { mapStyles } from './map.ts';

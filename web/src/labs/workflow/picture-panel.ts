@@ -1,7 +1,7 @@
 // The picture: the loan's steps, and beside each what a worker has in hand, what is stored, and what happened outside.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Event as HistoryEvent, Place, SceneView, Task, Which, WorkerView, WorkflowView } from '../../core/types/workflow.ts';
-import { keepInView } from '../../ui/stop-layout.ts';
+import { keepInView } from '../../ui/shell/stop-layout.ts';
 import type { WorkflowText } from './words.en.ts';
 import { type Playing, playhead } from './playhead.ts';
 import { stepNumber } from './wording.ts';

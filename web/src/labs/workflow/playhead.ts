@@ -1,7 +1,7 @@
 // The playhead beside the steps: it stands at a moment of the run, is dragged or moved by keys to another, and pulls the plug there.
 import { css, html, type TemplateResult } from 'lit';
 import type { Move, SceneView } from '../../core/types/workflow.ts';
-import { scaleOf } from '../../ui/scale.ts';
+import { scaleOf } from '../../ui/picture/scale.ts';
 import { bolt } from '../../ui/signs.ts';
 import type { WorkflowText } from './words.en.ts';
 

@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { localStore, storageKeys } from '../../core/storage.ts';
 import { AGENT } from '../../labs/lifecycle/menu.ts';
-import { cast } from '../../ui/cast.ts';
+import { cast } from '../../ui/picture/cast.ts';
 import { assigned } from '../assigned.ts';
 import { exercisesOf } from '../completion.ts';
 import type { SiteContext } from '../context.ts';

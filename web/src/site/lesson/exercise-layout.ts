@@ -1,6 +1,6 @@
 // The layout of an exercise inside the lesson: it has the panel, and moves the picture, only while it is the current step.
-import { DockSlot } from '../../ui/dock.ts';
-import type { StopLayout } from '../../ui/stop-layout.ts';
+import { DockSlot } from '../../ui/shell/dock.ts';
+import type { StopLayout } from '../../ui/shell/stop-layout.ts';
 import { stopWindow } from '../stop-window.ts';
 
 export class ExerciseLayout implements StopLayout {

@@ -1,8 +1,8 @@
 // Shows the lesson one step at a time, and leads the forward button, the picker and the address through the steps.
 import { exerciseOf } from '../../core/links.ts';
-import type { LabAction } from '../../ui/control-bar.ts';
-import { helpIcons } from '../../ui/level.ts';
-import { LAYOUT_EVENT, type StopLayout } from '../../ui/stop-layout.ts';
+import { helpIcons } from '../../ui/exercise/level.ts';
+import type { LabAction } from '../../ui/shell/control-bar.ts';
+import { LAYOUT_EVENT, type StopLayout } from '../../ui/shell/stop-layout.ts';
 import { languageFor, texts } from '../../ui/text/language.ts';
 import { nextPageAction, setForward } from '../forward-bar.ts';
 import { stopWindow } from '../stop-window.ts';

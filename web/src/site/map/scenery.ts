@@ -1,6 +1,6 @@
 // The pieces that the map's tiles and the shop are drawn from. Positions are centres, in the units of the picture.
 import { nothing, type SVGTemplateResult, svg } from 'lit';
-import { type CastName, cast, drawing } from '../../ui/cast.ts';
+import { type CastName, cast, drawing } from '../../ui/picture/cast.ts';
 import { CURRENCY } from './words.en.ts';
 
 /** Only these pictures have them, so they are not in the cast that every page loads. */

@@ -1,6 +1,6 @@
 // One round of the final review: every unanswered question, or the misses again. The finish follows it.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Dock } from '../../ui/dock.ts';
+import type { Dock } from '../../ui/shell/dock.ts';
 import { texts } from '../../ui/text/language.ts';
 import type { SiteContext } from '../context.ts';
 import { stopWindow } from '../stop-window.ts';

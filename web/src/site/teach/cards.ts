@@ -1,7 +1,7 @@
 // The Teach page's own small parts: links to its cards, the course's link, and the card on creating a scenario.
 import { html, nothing, type TemplateResult } from 'lit';
 import { LOOPBACK } from '../../ui/embed/notes.ts';
-import { isDevelopmentServer } from '../../ui/published.ts';
+import { isDevelopmentServer } from '../../ui/shell/published.ts';
 import type { Language } from '../../ui/text/language.ts';
 import type { SiteContext } from '../context.ts';
 import './link-field.ts';

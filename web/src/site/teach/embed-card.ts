@@ -7,7 +7,7 @@ import { RESUME } from '../../labs/lifecycle/cases/progress.ts';
 import { type Copied, copy, toldCopied } from '../../ui/clipboard.ts';
 import { embedNotes } from '../../ui/embed/notes.ts';
 import { type Embed, type EmbedFormat, embedSnippet } from '../../ui/embed/snippet.ts';
-import { isDevelopmentServer, snippetFolder } from '../../ui/published.ts';
+import { isDevelopmentServer, snippetFolder } from '../../ui/shell/published.ts';
 import type { Language } from '../../ui/text/language.ts';
 import { namesIn } from '../lab-names.ts';
 import { furtherTopics, path } from '../path.ts';

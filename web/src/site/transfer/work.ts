@@ -1,7 +1,7 @@
 // All of a learner's work in this browser: collects it, and merges work from elsewhere into it.
 import { outline } from '../../../build/outline.ts';
 import { exerciseOf } from '../../core/links.ts';
-import { Passes, passTokens, readPassToken } from '../../ui/code-passes.ts';
+import { Passes, passTokens, readPassToken } from '../../ui/exercise/code-passes.ts';
 import { Progress, storedCodes } from '../../ui/progress.ts';
 import { exerciseSets, storageKeyOf } from '../registry.ts';
 import type { Completion } from '../status.ts';

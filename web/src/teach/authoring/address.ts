@@ -1,5 +1,5 @@
 // The address at which students open an exercise.
-import { pageAddress, publishedFolder } from '../../ui/published.ts';
+import { pageAddress, publishedFolder } from '../../ui/shell/published.ts';
 import type { Language } from '../../ui/text/language.ts';
 
 /** What the Teach page gives its editor of exercises. */

@@ -1,6 +1,6 @@
 // The results of a class's check as a summary, a table and a CSV file.
 import { html, nothing, type TemplateResult } from 'lit';
-import { csvText } from '../../ui/csv.ts';
+import { csvText } from '../../ui/shell/csv.ts';
 import type { FileRow } from './class-check.ts';
 import type { GradingWords } from './words.en.ts';
 

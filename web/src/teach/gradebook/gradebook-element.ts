@@ -6,7 +6,7 @@ import { live } from 'lit/directives/live.js';
 import { exerciseOf } from '../../core/links.ts';
 import type { Options } from '../../core/types/gradebook.ts';
 import { download } from '../../ui/download.ts';
-import { fileButton } from '../../ui/file-button.ts';
+import { fileButton } from '../../ui/shell/file-button.ts';
 import type { Language } from '../../ui/text/language.ts';
 import { levelsTexts } from '../../ui/text/levels.ts';
 import { assignmentPanel } from './assignment.ts';

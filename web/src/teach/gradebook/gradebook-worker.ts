@@ -4,7 +4,7 @@ import initGradebook, { ClassGradebook } from 'bindings/gradebook.js';
 import type { Catalog, Options, Reading, Refusal, Table } from '../../core/types/gradebook.ts';
 import type { Row } from '../../core/types/levels.ts';
 import { expose } from '../../core/worker-replies.ts';
-import { type CodeWords, codesCsv } from '../../ui/csv.ts';
+import { type CodeWords, codesCsv } from '../../ui/shell/csv.ts';
 
 export type Limits = [bytes: number, lines: number, students: number];
 

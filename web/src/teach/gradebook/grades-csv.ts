@@ -1,6 +1,6 @@
 // The grades as a CSV file, with one row per student.
 import type { ColumnGroup, StudentRow, Table } from '../../core/types/gradebook.ts';
-import { asText, csvText } from '../../ui/csv.ts';
+import { asText, csvText } from '../../ui/shell/csv.ts';
 import { caveats } from './grades-table.ts';
 import type { Titles } from './sets.ts';
 import type { GradebookWords } from './words.en.ts';

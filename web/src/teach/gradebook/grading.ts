@@ -4,7 +4,7 @@ import workerUrl from 'core:teach/gradebook/gradebook-worker';
 import { exerciseOf } from '../../core/links.ts';
 import { Remote } from '../../core/remote.ts';
 import type { Options, Reading, Refusal, Table } from '../../core/types/gradebook.ts';
-import type { CodeWords, Titled } from '../../ui/csv.ts';
+import type { CodeWords, Titled } from '../../ui/shell/csv.ts';
 import type { GradebookWorker, Limits } from './gradebook-worker.ts';
 import { Replayer } from './replay.ts';
 import { catalogOf, type GradedSet, type OwnExercise } from './sets.ts';

@@ -2,7 +2,7 @@
 
 import type { Catalog } from '../../core/types/gradebook.ts';
 import type { Verifier } from '../../core/verifier.ts';
-import type { Titled } from '../../ui/csv.ts';
+import type { Titled } from '../../ui/shell/csv.ts';
 import type { Language } from '../../ui/text/language.ts';
 import { gradebookWords } from './words.en.ts';
 

@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { LiveGate } from '../../core/view.ts';
 import { fact } from '../../labs/lifecycle/facts.ts';
-import { gateNumber } from '../../ui/gate-number.ts';
+import { gateNumber } from '../../ui/picture/gate-number.ts';
 import type { PollView } from './class-client.ts';
 import type { Scenario, Wording } from './scenario.ts';
 

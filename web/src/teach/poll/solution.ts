@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { resultOf } from '../../labs/lifecycle/result.ts';
 import { rowsAt } from '../../labs/lifecycle/stop.ts';
-import { gateNumber } from '../../ui/gate-number.ts';
+import { gateNumber } from '../../ui/picture/gate-number.ts';
 import type { Scenario, Wording } from './scenario.ts';
 
 export function solution({ move, after }: Scenario, { text, lab, words }: Wording): TemplateResult {

@@ -4,7 +4,7 @@ import { base } from '../../ui/base.ts';
 import { cardStyles } from '../../ui/cards.ts';
 import { controlStyles } from '../../ui/controls.ts';
 import { foldStyles } from '../../ui/fold.ts';
-import { headingStyles } from '../../ui/heading.ts';
+import { headingStyles } from '../../ui/shell/heading.ts';
 
 const own = css`
   button.on,

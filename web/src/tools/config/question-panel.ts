@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Consequence, OpenQuestion } from '../../core/types/settings.ts';
-import { plainDigits } from '../../ui/typed-number.ts';
+import { plainDigits } from '../../ui/shell/typed-number.ts';
 import { ruleTitle, type View } from './view.ts';
 
 function consequence(view: View, { answer, rules, threshold }: Consequence): TemplateResult {

@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { ConfigValue, Margins, QueueReport } from '../../core/types/settings.ts';
 import { fold } from '../../ui/fold.ts';
-import { plainDigits } from '../../ui/typed-number.ts';
+import { plainDigits } from '../../ui/shell/typed-number.ts';
 import type { Project } from './project.ts';
 import type { View } from './view.ts';
 

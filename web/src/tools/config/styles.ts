@@ -1,8 +1,8 @@
 // The queue config checker's layout and styles.
 import { css } from 'lit';
 import { cardStyles } from '../../ui/cards.ts';
-import { shellStyles } from '../../ui/shell-styles.ts';
-import { compactToolStyles, stickyDockStyles } from '../../ui/tool-styles.ts';
+import { shellStyles } from '../../ui/shell/shell-styles.ts';
+import { compactToolStyles, stickyDockStyles } from '../../ui/shell/tool-styles.ts';
 import { editorStyles } from './editor.ts';
 import { pictureStyles } from './run-picture.ts';
 

@@ -1,6 +1,6 @@
 // The options of a cron analysis.
 import type { CronOptions as AllOptions, CronJobOptions } from '../../core/types/crontab.ts';
-import { plainDigits } from '../../ui/typed-number.ts';
+import { plainDigits } from '../../ui/shell/typed-number.ts';
 
 /** `now` and `zone` default to this machine's clock and time zone. */
 export type CronOptions = Partial<Omit<AllOptions, 'jobs'>> & { jobs?: (Pick<CronJobOptions, 'job'> & Partial<CronJobOptions>)[] };

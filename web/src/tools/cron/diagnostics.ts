@@ -2,7 +2,7 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { CronFile, CronSeverity } from '../../core/types/crontab.ts';
 import { download } from '../../ui/download.ts';
-import { icon } from '../../ui/icon.ts';
+import { icon } from '../../ui/shell/icon.ts';
 import { type Location, locationButton, moreButton, type Paging, type View } from './view.ts';
 
 export const diagnosticStyles = css`

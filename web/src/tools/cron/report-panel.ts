@@ -2,7 +2,7 @@
 import { html, type TemplateResult } from 'lit';
 import { checkbox } from '../../ui/controls.ts';
 import { download } from '../../ui/download.ts';
-import { segments } from '../../ui/segments.ts';
+import { segments } from '../../ui/shell/segments.ts';
 import type { CopyButton } from './proposal-panel.ts';
 import type { CrontabText } from './words.en.ts';
 

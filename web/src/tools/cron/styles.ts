@@ -1,9 +1,9 @@
 // The cron analyzer's layout: the input beside the result, or both in one column.
 import { css } from 'lit';
 import { cardStyles } from '../../ui/cards.ts';
-import { segmentStyles } from '../../ui/segments.ts';
-import { shellStyles } from '../../ui/shell-styles.ts';
-import { compactToolStyles, stickyDockStyles } from '../../ui/tool-styles.ts';
+import { segmentStyles } from '../../ui/shell/segments.ts';
+import { shellStyles } from '../../ui/shell/shell-styles.ts';
+import { compactToolStyles, stickyDockStyles } from '../../ui/shell/tool-styles.ts';
 import { chartStyles } from './chart.ts';
 import { diagnosticStyles } from './diagnostics.ts';
 import { inputStyles } from './input-panel.ts';

@@ -1,7 +1,7 @@
 // The table of groups: what each contains, its two questions and its result.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { EvidenceDoubt, MessageGroup, TriageScreen } from '../../core/types/intake.ts';
-import { segments } from '../../ui/segments.ts';
+import { segments } from '../../ui/shell/segments.ts';
 import type { Context } from './context.ts';
 import { count, duration } from './format.ts';
 import { groupDetails } from './message-panel.ts';

@@ -5,7 +5,7 @@ import type { GateView, GroupFilter, MessageGroup, MessageView, TriageScreen } f
 import { button } from '../../ui/controls.ts';
 import { fold } from '../../ui/fold.ts';
 import { signs } from '../../ui/gate-signs.ts';
-import { icon } from '../../ui/icon.ts';
+import { icon } from '../../ui/shell/icon.ts';
 import type { Context } from './context.ts';
 import { count, duration } from './format.ts';
 import { byCause, toneOf } from './outcomes.ts';

@@ -1,8 +1,8 @@
 // The triage page's styles.
 import { css } from 'lit';
 import { foldStyles } from '../../ui/fold.ts';
-import { segmentStyles } from '../../ui/segments.ts';
-import { shellStyles } from '../../ui/shell-styles.ts';
+import { segmentStyles } from '../../ui/shell/segments.ts';
+import { shellStyles } from '../../ui/shell/shell-styles.ts';
 
 const triageStyles = css`
   .tool, .triage, .card, .message, .members {

@@ -1,7 +1,7 @@
 // The controls with which a learner causes a failure, and the results of a fix at each crash point.
 import { css, html, nothing, type TemplateResult } from 'lit';
+import { keepInView } from '../shell/stop-layout.ts';
 import { bolt, signStyles } from '../signs.ts';
-import { keepInView } from '../stop-layout.ts';
 import type { Text } from '../text/en.ts';
 import { type CrashPoint, MARKS, mergePoints } from './crash-points.ts';
 

@@ -1,8 +1,8 @@
 // A run as a table that fills from the top: a column for each actor, and a row for each event.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import { type CastName, cast, castStyles, type Mood } from '../cast.ts';
+import { type CastName, cast, castStyles, type Mood } from '../picture/cast.ts';
+import { keepInView } from '../shell/stop-layout.ts';
 import { bolt, signStyles } from '../signs.ts';
-import { keepInView } from '../stop-layout.ts';
 import { MARKS } from './crash-points.ts';
 
 export const eventTableStyles = css`

@@ -1,7 +1,7 @@
 // The top of a decision's picture: the one number that a customer feels.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import { type Player, playerStyles } from '../player.ts';
-import { keepInView } from '../stop-layout.ts';
+import { type Player, playerStyles } from '../picture/player.ts';
+import { keepInView } from '../shell/stop-layout.ts';
 import type { Text } from '../text/en.ts';
 import { causeStyles } from './cause.ts';
 import { snippetStyles } from './snippet.ts';

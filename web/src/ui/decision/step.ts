@@ -1,11 +1,11 @@
 // The decision step: the learner causes a failure, chooses a fix and watches its run. The idea is named after the right one.
 import { html, nothing, type TemplateResult } from 'lit';
-import { withCast } from '../cast.ts';
-import type { Controls, LabAction } from '../control-bar.ts';
-import { dock } from '../dock.ts';
-import type { LabShell } from '../lab-shell.ts';
-import { Player } from '../player.ts';
-import { layoutOf } from '../stop-layout.ts';
+import { withCast } from '../picture/cast.ts';
+import { Player } from '../picture/player.ts';
+import type { Controls, LabAction } from '../shell/control-bar.ts';
+import { dock } from '../shell/dock.ts';
+import type { LabShell } from '../shell/lab-shell.ts';
+import { layoutOf } from '../shell/stop-layout.ts';
 import { announcement } from './announcement.ts';
 import { type Cause, causeButton, crashPointButtons } from './cause.ts';
 import type { CrashPoint } from './crash-points.ts';

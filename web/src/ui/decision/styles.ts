@@ -1,6 +1,6 @@
 // The styles of a decision's options, in the site's panel or in place.
 import { css } from 'lit';
-import { castStyles } from '../cast.ts';
+import { castStyles } from '../picture/cast.ts';
 
 export const decisionStyles = css`
   ${castStyles}

@@ -2,7 +2,7 @@
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import type { Gate, StateName, Transition } from '../../core/view.ts';
-import { gateNumber } from '../gate-number.ts';
+import { gateNumber } from '../picture/gate-number.ts';
 import { type GateRowInput, gateRow, moveGateFocus, numberedName, refusalIndex } from './gate-row.ts';
 import { type GateRowName, gateAt, restOf } from './geometry.ts';
 import { arrowsOf, reachesConsumer } from './routes.ts';

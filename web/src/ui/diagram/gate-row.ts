@@ -2,7 +2,7 @@
 import { nothing, svg } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import type { Gate, GateRow, LabScreen, Transition, Verdict } from '../../core/view.ts';
-import { gateNumber } from '../gate-number.ts';
+import { gateNumber } from '../picture/gate-number.ts';
 import { type GateRowName, type Geometry, gateAt } from './geometry.ts';
 import type { Marks } from './marks.ts';
 import { box, label } from './shapes.ts';

@@ -1,5 +1,5 @@
 // Moves the message along arrows of the diagram.
-import { isMotionReduced } from '../player.ts';
+import { isMotionReduced } from '../picture/player.ts';
 import type { Point } from './geometry.ts';
 
 const SAMPLES = 32;

@@ -1,7 +1,7 @@
 // The boxes, labels and arrows that the lifecycle diagrams are made of.
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import { guard } from 'lit/directives/guard.js';
-import { type CastName, cast, type Mood } from '../cast.ts';
+import { type CastName, cast, type Mood } from '../picture/cast.ts';
 import { type Box, type Point, rounded } from './geometry.ts';
 
 const TONES = ['idle', 'taken', 'ahead', 'refusal', 'harm'] as const;

@@ -1,6 +1,6 @@
 // The styles of the lifecycle diagram.
 import { css } from 'lit';
-import { castStyles } from '../cast.ts';
+import { castStyles } from '../picture/cast.ts';
 import { COLUMN_SIZES } from './column.ts';
 import { narrow, wide } from './geometry.ts';
 

@@ -2,7 +2,7 @@
 import { inlineLabs } from 'virtual:forms';
 import { html, nothing, type TemplateResult } from 'lit';
 import type { LabId } from '../../core/manifest.ts';
-import { isDevelopmentServer } from '../published.ts';
+import { isDevelopmentServer } from '../shell/published.ts';
 import type { Language } from '../text/language.ts';
 import type { EmbedFormat } from './snippet.ts';
 import { embedTexts } from './words.en.ts';

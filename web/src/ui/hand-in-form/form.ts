@@ -5,7 +5,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { createRef, ref } from 'lit/directives/ref.js';
 import { localStore, storageKeys } from '../../core/storage.ts';
 import { copy } from '../clipboard.ts';
-import { Passes, passTokens } from '../code-passes.ts';
+import { Passes, passTokens } from '../exercise/code-passes.ts';
 import { keepTexts, keptTexts } from '../kept-texts.ts';
 import { storedCodes } from '../progress.ts';
 import type { Language } from '../text/language.ts';

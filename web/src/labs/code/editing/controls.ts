@@ -1,9 +1,9 @@
 // The controls and notices above the editor: task, language, Open file, and where the code came from.
 import { html, nothing, type TemplateResult } from 'lit';
 import { type CodeLanguage, codeLanguageIds, codeLanguages } from '../../../core/code-language.ts';
-import type { Passes } from '../../../ui/code-passes.ts';
-import type { Menu } from '../../../ui/picker.ts';
-import { segments } from '../../../ui/segments.ts';
+import type { Passes } from '../../../ui/exercise/code-passes.ts';
+import type { Menu } from '../../../ui/shell/picker.ts';
+import { segments } from '../../../ui/shell/segments.ts';
 import { scoredTasks, type TaskName, taskNames } from '../tasks.ts';
 import type { CodeWords } from '../words.en.ts';
 import type { Workspace } from '../workspace.ts';

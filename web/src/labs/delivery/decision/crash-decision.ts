@@ -1,13 +1,13 @@
 // The crash decision: the learner chooses the crash that makes the consumer pay twice, and then the fix.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { LabAction } from '../../../ui/control-bar.ts';
 import { headline } from '../../../ui/decision/headline.ts';
 import { snippet } from '../../../ui/decision/snippet.ts';
 import { captionOf, DecisionStep } from '../../../ui/decision/step.ts';
 import { type Choice, isRight, linkOf, startOf } from '../../../ui/decision/table.ts';
 import { tell } from '../../../ui/lab.ts';
-import { decisionPace } from '../../../ui/player.ts';
-import { layoutOf } from '../../../ui/stop-layout.ts';
+import { decisionPace } from '../../../ui/picture/player.ts';
+import type { LabAction } from '../../../ui/shell/control-bar.ts';
+import { layoutOf } from '../../../ui/shell/stop-layout.ts';
 import { crash, decisions } from '../decisions.ts';
 import { durationsOf, lastScene } from '../frames.ts';
 import { lanes } from '../lane.ts';

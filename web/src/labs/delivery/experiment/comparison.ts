@@ -1,7 +1,7 @@
 // Two consumers that crash at the same point.
 import type { Refused } from '../../../core/refused.ts';
 import { tell } from '../../../ui/lab.ts';
-import { brokenLink } from '../../../ui/lab-shell.ts';
+import { brokenLink } from '../../../ui/shell/lab-shell.ts';
 import { fresh } from '../delivery-client.ts';
 import { frameBeforeFault, lastScene } from '../frames.ts';
 import { DEFAULT_BOLT, type DeliveryLinkView } from '../link-view.ts';

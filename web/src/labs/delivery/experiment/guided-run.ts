@@ -1,6 +1,6 @@
 // A whole run with a crash at the bolt. For an agent, the forward button then tries each fix.
 import type { DeliveryView } from '../../../core/types/delivery.ts';
-import type { LabAction } from '../../../ui/control-bar.ts';
+import type { LabAction } from '../../../ui/shell/control-bar.ts';
 import { agentTexts } from '../agent/words.en.ts';
 import { lastScene } from '../frames.ts';
 import { runTitle } from '../lane.ts';

@@ -3,7 +3,7 @@ import { css, html, nothing } from 'lit';
 import { form } from '../../../core/form.ts';
 import { loadLabFiles } from '../../../core/lab-files.ts';
 import { hasLab } from '../../../core/manifest.ts';
-import type { LabShell } from '../../../ui/lab-shell.ts';
+import type { LabShell } from '../../../ui/shell/lab-shell.ts';
 import { loadHandlerListing } from '../../patterns/index.ts';
 import { texts } from './words.en.ts';
 

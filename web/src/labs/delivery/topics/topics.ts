@@ -4,10 +4,10 @@ import { form } from '../../../core/form.ts';
 import { loadLabFiles } from '../../../core/lab-files.ts';
 import { hasLab } from '../../../core/manifest.ts';
 import { type PatternName, patternNames } from '../../../core/types/patterns.ts';
-import type { LabAction } from '../../../ui/control-bar.ts';
 import { type Fault, tell } from '../../../ui/lab.ts';
-import type { LabShell } from '../../../ui/lab-shell.ts';
-import type { MenuEntry } from '../../../ui/picker.ts';
+import type { LabAction } from '../../../ui/shell/control-bar.ts';
+import type { LabShell } from '../../../ui/shell/lab-shell.ts';
+import type { MenuEntry } from '../../../ui/shell/picker.ts';
 import { loadPatternsElement, type PatternsTexts, patternOf, startOf } from '../../patterns/index.ts';
 import { type TopicsText, texts } from './words.en.ts';
 

@@ -2,7 +2,7 @@
 import { html, type TemplateResult } from 'lit';
 import type { OverlapView, StepCode } from '../../../core/types/delivery.ts';
 import type { Choice } from '../../../ui/decision/table.ts';
-import { keepInView } from '../../../ui/stop-layout.ts';
+import { keepInView } from '../../../ui/shell/stop-layout.ts';
 import type { DeliveryText } from '../words.en.ts';
 import { twoWorkers, UNFIXED_STRATEGY } from './decisions.ts';
 import { workerName } from './sequence.ts';

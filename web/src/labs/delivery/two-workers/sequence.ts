@@ -1,8 +1,8 @@
 // Turns the states of two workers into a sequence diagram, with one row for each step.
 import { html, nothing } from 'lit';
 import type { OverlapView, Scene, Step, StepCode, StepResult, TracedStep, WorkerView } from '../../../core/types/delivery.ts';
-import { cast, coin } from '../../../ui/cast.ts';
-import type { Sequence, SequenceActor, SequenceStep, SequenceTone } from '../../../ui/sequence.ts';
+import { cast, coin } from '../../../ui/picture/cast.ts';
+import type { Sequence, SequenceActor, SequenceStep, SequenceTone } from '../../../ui/picture/sequence.ts';
 import { baht, isRun } from '../wording.ts';
 import type { DeliveryText } from '../words.en.ts';
 import type { WorkersText } from './words.en.ts';

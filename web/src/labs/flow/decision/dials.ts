@@ -1,7 +1,7 @@
 // The dials of an answered decision: a few values of one setting each, with which its picture runs again.
 import { css, html, type TemplateResult } from 'lit';
 import type { Parameter, ParameterView } from '../../../core/types/flow.ts';
-import { segmentStyles, segments } from '../../../ui/segments.ts';
+import { segmentStyles, segments } from '../../../ui/shell/segments.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import type { Recording } from '../flow-answers.ts';
 import { toPercent } from '../percent.ts';

@@ -1,8 +1,8 @@
 // The lanes, consumers and end boxes of one frame, with every count as text. The envelopes are drawn over it.
 import { html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
-import { cast } from '../../../ui/cast.ts';
-import { envelopeIcon, type Stamp } from '../../../ui/envelope.ts';
+import { cast } from '../../../ui/picture/cast.ts';
+import { envelopeIcon, type Stamp } from '../../../ui/picture/envelope.ts';
 import { count } from '../decision/count.ts';
 import { type Box, countIn, type Frame, isJammed, KINDS, kindsIn, type LanesRun, laneAt, staleDone, unassigned } from './model.ts';
 import { TONES } from './motion.ts';

@@ -1,6 +1,6 @@
 // Where each envelope is in a frame. An envelope stands for many messages, and lands in a box when the core's count rises.
-import { type Envelope, type Place, type Stamp, scatter } from '../../../ui/envelope.ts';
-import { type Area, onPile, PILE_SIZE } from '../../../ui/pile.ts';
+import { type Envelope, type Place, type Stamp, scatter } from '../../../ui/picture/envelope.ts';
+import { type Area, onPile, PILE_SIZE } from '../../../ui/picture/pile.ts';
 import { type Box, countIn, type Frame, frameAt, hotShareIn, isJammed, KINDS, kindsIn, type LanesRun, laneAt } from './model.ts';
 
 /** In the order of the run's lanes and boxes. */

@@ -1,8 +1,8 @@
 // The lanes picture: one frame of a run, as a board with envelopes over it. It has no clock of its own.
 import { html, LitElement, type TemplateResult } from 'lit';
-import { castStyles } from '../../../ui/cast.ts';
-import { envelope } from '../../../ui/envelope.ts';
-import type { Area } from '../../../ui/pile.ts';
+import { castStyles } from '../../../ui/picture/cast.ts';
+import { envelope } from '../../../ui/picture/envelope.ts';
+import type { Area } from '../../../ui/picture/pile.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { board } from './board.ts';
 import { type Frame, frameAt, type LanesRun, type Look, lanesRun } from './model.ts';

@@ -1,6 +1,6 @@
 // The lanes picture's styles. Sizes follow its width, and `--lanes-height` sets its height.
 import { css } from 'lit';
-import { envelopeStyles } from '../../../ui/envelope.ts';
+import { envelopeStyles } from '../../../ui/picture/envelope.ts';
 
 const layout = css`
   :host {

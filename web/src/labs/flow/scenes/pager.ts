@@ -1,6 +1,6 @@
 // DLQ monitoring: the DLQ filling, the on-call engineer's pager, and a timeline of waits and pages.
 import { css, html, nothing, svg, type TemplateResult } from 'lit';
-import { cast } from '../../../ui/cast.ts';
+import { cast } from '../../../ui/picture/cast.ts';
 import { DAY, HOUR } from '../decision/topic.ts';
 import { percent } from '../mechanisms/picture.ts';
 import { envelope, pile, pileViewBox } from './envelopes.ts';

@@ -1,7 +1,7 @@
 // One frame of a run, for the scenes that have a picture of their own. It has no clock.
 import { css, html, LitElement, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import { castStyles } from '../../../ui/cast.ts';
+import { castStyles } from '../../../ui/picture/cast.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import type { Recording } from '../flow-answers.ts';
 import { unitsOf } from '../units.ts';

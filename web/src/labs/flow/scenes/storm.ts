@@ -1,6 +1,6 @@
 // Retry storm: calls travel between the waiting retries and the API, above a chart of each second's calls.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import { cast } from '../../../ui/cast.ts';
+import { cast } from '../../../ui/picture/cast.ts';
 import { callsChart } from './calls-chart.ts';
 import { envelope, pile, pileViewBox } from './envelopes.ts';
 import type { SceneFrame, State } from './frame.ts';

@@ -7,7 +7,7 @@ import { type Copied, copy, toldCopied } from '../../../ui/clipboard.ts';
 import { controlStyles } from '../../../ui/controls.ts';
 import { download } from '../../../ui/download.ts';
 import { fold, foldStyles } from '../../../ui/fold.ts';
-import { icon } from '../../../ui/icon.ts';
+import { icon } from '../../../ui/shell/icon.ts';
 import { withoutJoiners } from '../../../ui/text/joiners.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { levelsTexts } from '../../../ui/text/levels.ts';

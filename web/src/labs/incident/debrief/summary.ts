@@ -3,7 +3,7 @@ import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Debrief } from '../../../core/types/drill.ts';
 import type { Fate } from '../../../core/types/incident.ts';
 import type { Announcement } from '../../../ui/answer.ts';
-import { keepInView } from '../../../ui/stop-layout.ts';
+import { keepInView } from '../../../ui/shell/stop-layout.ts';
 import type { DrillContext } from '../context.ts';
 import { typeName } from '../group-text.ts';
 import { linkStyles } from '../links.ts';

@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Action, Screen } from '../../../core/types/drill.ts';
 import type { Row, Selection } from '../../../core/types/incident.ts';
-import { icon } from '../../../ui/icon.ts';
+import { icon } from '../../../ui/shell/icon.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { withMeaning } from '../meaning.ts';
 import { type SourceName, sources } from './sources.ts';

@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Group } from '../../../core/types/incident.ts';
-import { envelope, scatter } from '../../../ui/envelope.ts';
+import { envelope, scatter } from '../../../ui/picture/envelope.ts';
 import type { DrillContext } from '../context.ts';
 import { groupCheckbox, selectionDecisions, selectionTools } from '../group-actions.ts';
 import { groupSummary, typeName } from '../group-text.ts';

@@ -1,7 +1,7 @@
 // Plays what changed since the picture was last shown: envelopes fly between its places, and a group that split comes apart.
 import { html, type LitElement, type ReactiveController, type TemplateResult } from 'lit';
 import type { Screen } from '../../../core/types/drill.ts';
-import { envelopeIcon } from '../../../ui/envelope.ts';
+import { envelopeIcon } from '../../../ui/picture/envelope.ts';
 import { isAtRest, isLane, type Spot, splitsOf, type Trip, tripsBetween } from './trips.ts';
 
 const FLIGHT_MS = 800;

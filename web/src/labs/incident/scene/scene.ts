@@ -2,10 +2,10 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import type { Screen } from '../../../core/types/drill.ts';
-import { cast } from '../../../ui/cast.ts';
-import { envelope, envelopeIcon } from '../../../ui/envelope.ts';
-import { icon } from '../../../ui/icon.ts';
-import { onPile, PILE_SIZE } from '../../../ui/pile.ts';
+import { cast } from '../../../ui/picture/cast.ts';
+import { envelope, envelopeIcon } from '../../../ui/picture/envelope.ts';
+import { onPile, PILE_SIZE } from '../../../ui/picture/pile.ts';
+import { icon } from '../../../ui/shell/icon.ts';
 import { type DrillContext, hasKnownHarm } from '../context.ts';
 import { hasThinLanes, lanes } from './lanes.ts';
 import { flyers } from './motion.ts';

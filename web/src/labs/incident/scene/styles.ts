@@ -1,7 +1,7 @@
 // The styles of the drill's picture. On a narrow screen the lanes are below the road; on a wide one they are inside the DLQ.
 import { type CSSResult, css } from 'lit';
-import { castStyles } from '../../../ui/cast.ts';
-import { envelopeStyles } from '../../../ui/envelope.ts';
+import { castStyles } from '../../../ui/picture/cast.ts';
+import { envelopeStyles } from '../../../ui/picture/envelope.ts';
 
 const places = css`
   .scene {

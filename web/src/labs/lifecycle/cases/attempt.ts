@@ -1,7 +1,7 @@
 // One attempt at a case: the learner reads the evidence, holds or redrives, and sees the outcome without and with the gates.
 import type { LabScreen } from '../../../core/view.ts';
 import type { Announcement } from '../../../ui/answer.ts';
-import type { LabAction } from '../../../ui/control-bar.ts';
+import type { LabAction } from '../../../ui/shell/control-bar.ts';
 import type { CaseStep } from '../case-step.ts';
 import { codeOf } from '../code.ts';
 import type { PanelContext } from '../context.ts';

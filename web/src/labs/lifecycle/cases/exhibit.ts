@@ -1,7 +1,7 @@
 // What the on-call engineer is looking at in a case: a log, a chat, a record, a comparison or the message's age.
 import { type CSSResult, css, html } from 'lit';
 import type { View } from '../../../core/view.ts';
-import { keepInView } from '../../../ui/stop-layout.ts';
+import { keepInView } from '../../../ui/shell/stop-layout.ts';
 import type { CaseStep } from '../case-step.ts';
 import type { CaseName } from './cases.ts';
 import type { CasesText } from './words.en.ts';

@@ -7,10 +7,10 @@
 import type { CSSResult } from 'lit';
 import { isTourLink } from '../../../core/links.ts';
 import type { Challenge } from '../../../core/view.ts';
-import type { LabAction } from '../../../ui/control-bar.ts';
 import { decisionStyles } from '../../../ui/decision/styles.ts';
-import type { LabShell } from '../../../ui/lab-shell.ts';
-import type { MenuEntry } from '../../../ui/picker.ts';
+import type { LabAction } from '../../../ui/shell/control-bar.ts';
+import type { LabShell } from '../../../ui/shell/lab-shell.ts';
+import type { MenuEntry } from '../../../ui/shell/picker.ts';
 import { toolsTexts } from '../../../ui/text/tools.ts';
 import type { CaseStep } from '../case-step.ts';
 import type { PanelContext } from '../context.ts';

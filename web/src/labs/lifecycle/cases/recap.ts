@@ -1,7 +1,7 @@
 // The recap: each case's rule, with the learner's first choice.
 import { type CSSResult, css, html, nothing, type TemplateResult } from 'lit';
-import { icon } from '../../../ui/icon.ts';
-import { keepInView } from '../../../ui/stop-layout.ts';
+import { icon } from '../../../ui/shell/icon.ts';
+import { keepInView } from '../../../ui/shell/stop-layout.ts';
 import { FIRST_CASE } from '../menu.ts';
 import { cases, mainCases } from './cases.ts';
 import { deadLetter } from './decisions.ts';

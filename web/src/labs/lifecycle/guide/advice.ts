@@ -1,8 +1,8 @@
 // The core's advice as a task and a forward action. Following it from the start is case 1.
 import type { Gate, LabScreen, StateName } from '../../../core/view.ts';
-import type { LabAction } from '../../../ui/control-bar.ts';
 import { marksOf } from '../../../ui/diagram/marks.ts';
-import { gateNumber } from '../../../ui/gate-number.ts';
+import { gateNumber } from '../../../ui/picture/gate-number.ts';
+import type { LabAction } from '../../../ui/shell/control-bar.ts';
 import type { CaseStep } from '../case-step.ts';
 import { codeOf } from '../code.ts';
 import type { PanelContext } from '../context.ts';

@@ -1,9 +1,9 @@
 // The layout that the modes share: the picture, the message, the dock and the gates, with Experiment below.
 import { html, noChange, nothing, type TemplateResult } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
-import { type Controls, controlBar, type LabAction } from '../../../ui/control-bar.ts';
-import { dock, dockOutlet } from '../../../ui/dock.ts';
-import { experiment } from '../../../ui/experiment.ts';
+import { type Controls, controlBar, type LabAction } from '../../../ui/shell/control-bar.ts';
+import { dock, dockOutlet } from '../../../ui/shell/dock.ts';
+import { experiment } from '../../../ui/shell/experiment.ts';
 import type { CaseStep } from '../case-step.ts';
 import { controlOf, onKey } from '../commands.ts';
 import type { LabContext } from '../context.ts';

@@ -1,7 +1,7 @@
 // The lab inside an exercise or a poll: only the allowed controls, and no advice.
 import type { TemplateResult } from 'lit';
 import type { Gate } from '../../../core/view.ts';
-import type { LabAction } from '../../../ui/control-bar.ts';
+import type { LabAction } from '../../../ui/shell/control-bar.ts';
 import type { LabControl } from '../allowed.ts';
 import type { CaseStep } from '../case-step.ts';
 import type { LabContext } from '../context.ts';

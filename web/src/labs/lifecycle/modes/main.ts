@@ -1,8 +1,8 @@
 // The lab itself: its headline and modes, the current case's task, every control, and the forward button.
 import { html, nothing, type TemplateResult } from 'lit';
-import { type Controls, controlBar } from '../../../ui/control-bar.ts';
-import { labHeading } from '../../../ui/heading.ts';
-import { labLink } from '../../../ui/lab-link.ts';
+import { type Controls, controlBar } from '../../../ui/shell/control-bar.ts';
+import { labHeading } from '../../../ui/shell/heading.ts';
+import { labLink } from '../../../ui/shell/lab-link.ts';
 import { bar } from '../bar.ts';
 import type { CaseStep } from '../case-step.ts';
 import type { LabContext } from '../context.ts';

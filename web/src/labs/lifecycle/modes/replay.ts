@@ -1,6 +1,6 @@
 // The lab as a player of a given run: Play and Step in place of the actions, and the host's slot in place of the gates.
 import { html, type TemplateResult } from 'lit';
-import type { LabAction } from '../../../ui/control-bar.ts';
+import type { LabAction } from '../../../ui/shell/control-bar.ts';
 import { controlOf } from '../commands.ts';
 import type { LabContext } from '../context.ts';
 import type { Replay } from '../replay.ts';

@@ -1,7 +1,7 @@
 // What is typed into the scenario form, and what the core says about it.
 import { isRefused, type Refused } from '../../../core/refused.ts';
 import type { LabScreen, Start } from '../../../core/view.ts';
-import { wholeNumber } from '../../../ui/typed-number.ts';
+import { wholeNumber } from '../../../ui/shell/typed-number.ts';
 import { prepareRedrive, trial } from './trial.ts';
 
 export const FIELDS = ['operation_id', 'side_effect', 'body', 'receive_budget', 'redrive_budget', 'ttl', 'supported'] as const;

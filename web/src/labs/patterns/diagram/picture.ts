@@ -2,8 +2,8 @@
 import { html, type TemplateResult } from 'lit';
 import type { PatternName, Screen } from '../../../core/types/patterns.ts';
 import { type Figure, headline } from '../../../ui/decision/headline.ts';
-import type { Player } from '../../../ui/player.ts';
-import { sequenceDiagram } from '../../../ui/sequence.ts';
+import type { Player } from '../../../ui/picture/player.ts';
+import { sequenceDiagram } from '../../../ui/picture/sequence.ts';
 import type { Text } from '../../../ui/text/en.ts';
 import { factsOf } from '../decision/facts.ts';
 import type { Mode } from '../mode.ts';

@@ -1,6 +1,6 @@
 // Turns the events of each pattern's run into the rows of a sequence diagram.
 import type { Event, EventKind, Screen, StoreKind } from '../../../core/types/patterns.ts';
-import type { SequenceRow, SequenceStep, SequenceTone, SequenceTransaction } from '../../../ui/sequence.ts';
+import type { SequenceRow, SequenceStep, SequenceTone, SequenceTransaction } from '../../../ui/picture/sequence.ts';
 import { endOf, eventsOf, itemsOf, type Run, uses } from '../run.ts';
 import type { PatternsText } from '../words.en.ts';
 import { rebalance } from './rebalance.ts';

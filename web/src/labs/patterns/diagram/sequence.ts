@@ -1,7 +1,7 @@
 // A pattern's run as a sequence diagram: its actors, and its rows with their states and controls.
 import type { PatternName, Screen } from '../../../core/types/patterns.ts';
-import type { CastName } from '../../../ui/cast.ts';
-import { type Sequence, sequenceSteps } from '../../../ui/sequence.ts';
+import type { CastName } from '../../../ui/picture/cast.ts';
+import { type Sequence, sequenceSteps } from '../../../ui/picture/sequence.ts';
 import type { Mode } from '../mode.ts';
 import { endOf, isBroken, type Run } from '../run.ts';
 import { type Actor, rowsOf, type Step, senderOf, type Words } from './rows.ts';

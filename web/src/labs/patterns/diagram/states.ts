@@ -1,7 +1,7 @@
 // What each actor's card shows of a screen's stores.
 import { html, nothing } from 'lit';
 import type { Mark, Screen, StoreKind } from '../../../core/types/patterns.ts';
-import { coin } from '../../../ui/cast.ts';
+import { coin } from '../../../ui/picture/cast.ts';
 import { itemsOf, uses } from '../run.ts';
 import type { Actor, Words } from './rows.ts';
 

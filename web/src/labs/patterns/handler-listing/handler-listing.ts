@@ -3,7 +3,7 @@ import { html, LitElement, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { keyed } from 'lit/directives/keyed.js';
 import { type Copied, copy, toldCopied } from '../../../ui/clipboard.ts';
-import { segments } from '../../../ui/segments.ts';
+import { segments } from '../../../ui/shell/segments.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { type Listing, listings } from './listings.ts';
 import { styles } from './styles.ts';

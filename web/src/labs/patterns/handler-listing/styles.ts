@@ -2,7 +2,7 @@
 import { css } from 'lit';
 import { base } from '../../../ui/base.ts';
 import { controlStyles } from '../../../ui/controls.ts';
-import { segmentStyles } from '../../../ui/segments.ts';
+import { segmentStyles } from '../../../ui/shell/segments.ts';
 import { sourceStyles } from '../../../ui/source.ts';
 
 const listingStyles = css`

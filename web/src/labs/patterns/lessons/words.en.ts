@@ -1,6 +1,6 @@
 // What each messaging pattern teaches, in English.
 import type { PatternName } from '../../../core/types/patterns.ts';
-import type { Takeaway } from '../../../ui/takeaway.ts';
+import type { Takeaway } from '../../../ui/shell/takeaway.ts';
 
 export interface Lesson {
   title: string;

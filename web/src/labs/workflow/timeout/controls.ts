@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { TimeoutView } from '../../../core/types/workflow.ts';
 import type { Announcement } from '../../../ui/answer.ts';
-import { type Segment, segments } from '../../../ui/segments.ts';
+import { type Segment, segments } from '../../../ui/shell/segments.ts';
 import { tones } from '../wording.ts';
 import type { WorkflowText } from '../words.en.ts';
 import { faults, recoveries, type TimeoutRun } from './links.ts';

@@ -2,8 +2,8 @@
 import { css, html, type TemplateResult } from 'lit';
 import type { TimeoutEvent, TimeoutView } from '../../../core/types/workflow.ts';
 import { headline } from '../../../ui/decision/headline.ts';
-import type { Player } from '../../../ui/player.ts';
-import { sequenceDiagram } from '../../../ui/sequence.ts';
+import type { Player } from '../../../ui/picture/player.ts';
+import { sequenceDiagram } from '../../../ui/picture/sequence.ts';
 import type { Text } from '../../../ui/text/en.ts';
 import { tones } from '../wording.ts';
 import type { WorkflowText } from '../words.en.ts';

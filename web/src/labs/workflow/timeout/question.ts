@@ -4,7 +4,7 @@ import type { CallFault, TimeoutView } from '../../../core/types/workflow.ts';
 import { type CrashPoint, MARKS } from '../../../ui/decision/crash-points.ts';
 import type { DecisionStep } from '../../../ui/decision/step.ts';
 import { type Choice, linkOf, startOf } from '../../../ui/decision/table.ts';
-import { keepInView } from '../../../ui/stop-layout.ts';
+import { keepInView } from '../../../ui/shell/stop-layout.ts';
 import { payoutTimeout } from '../decisions.ts';
 import { tones } from '../wording.ts';
 import type { WorkflowText } from '../words.en.ts';

@@ -1,8 +1,8 @@
 // A payout's events as a sequence diagram, with the workflow's and the bank's records in their cards.
 import { html } from 'lit';
 import type { TimeoutEvent, TimeoutView } from '../../../core/types/workflow.ts';
-import { coin } from '../../../ui/cast.ts';
-import type { Sequence, SequenceStep } from '../../../ui/sequence.ts';
+import { coin } from '../../../ui/picture/cast.ts';
+import type { Sequence, SequenceStep } from '../../../ui/picture/sequence.ts';
 import type { WorkflowText } from '../words.en.ts';
 
 type Actor = 'workflow' | 'bank';

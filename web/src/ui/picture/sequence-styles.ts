@@ -1,7 +1,7 @@
 // The styles of a sequence diagram. A row's --left and --right are its lifelines, as percentages of the width.
 import { type CSSResult, css } from 'lit';
+import { signStyles } from '../signs.ts';
 import { castStyles } from './cast.ts';
-import { signStyles } from './signs.ts';
 
 export const sequenceStyles: CSSResult = css`
   ${castStyles}

@@ -5,9 +5,9 @@
 // A pass is `after-solution`, or `seen` in a token, if the solution was viewed first. A pass of read-only shared code is not
 // stored.
 
-import { type CodeLanguage, codeLanguageIds, codeLanguages } from '../core/code-language.ts';
-import { storageKeys } from '../core/storage.ts';
-import { hasFailedWrite, keepTexts, keptTexts } from './kept-texts.ts';
+import { type CodeLanguage, codeLanguageIds, codeLanguages } from '../../core/code-language.ts';
+import { storageKeys } from '../../core/storage.ts';
+import { hasFailedWrite, keepTexts, keptTexts } from '../kept-texts.ts';
 
 /** The better one first. */
 const KINDS = ['own', 'after-solution'] as const;

@@ -1,7 +1,7 @@
 // The language and theme controls of the embedded element. The site shares the second.
 import { html, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { type Language, languages, texts } from './text/language.ts';
+import { type Language, languages, texts } from '../text/language.ts';
 
 export type Theme = 'auto' | 'light' | 'dark';
 

@@ -1,19 +1,19 @@
 // The frame of every exercise set: the current exercise, its goals and feedback, hints, progress and completion codes.
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { property, state } from 'lit/decorators.js';
-import type { Named } from '../core/level-files.ts';
-import type { Grade, GradeView, Row } from '../core/types/levels.ts';
-import type { Control, Controls, LabAction } from './control-bar.ts';
-import { composedDock, type Dock, DockSlot, slottedDock } from './dock.ts';
+import type { Named } from '../../core/level-files.ts';
+import type { Grade, GradeView, Row } from '../../core/types/levels.ts';
+import { type Fault, tell } from '../lab.ts';
+import type { Control, Controls, LabAction } from '../shell/control-bar.ts';
+import { composedDock, type Dock, DockSlot, slottedDock } from '../shell/dock.ts';
+import { labHeading } from '../shell/heading.ts';
+import { LabShell } from '../shell/lab-shell.ts';
+import { isPinned, type Menu } from '../shell/picker.ts';
+import type { Language } from '../text/language.ts';
+import { type LevelsText, levelsTexts, type Story } from '../text/levels.ts';
 import { HandIn, withHandIn } from './hand-in.ts';
-import { labHeading } from './heading.ts';
-import { type Fault, tell } from './lab.ts';
-import { LabShell } from './lab-shell.ts';
 import { type Feedback, feedbackLine, goalList, helpIcons, hintList, isUnsaved, storageNote, storageWarning } from './level.ts';
-import { isPinned, type Menu } from './picker.ts';
 import { SetProgress } from './set-progress.ts';
-import type { Language } from './text/language.ts';
-import { type LevelsText, levelsTexts, type Story } from './text/levels.ts';
 
 /** The levels of a lab. */
 export interface Levels<Level> {

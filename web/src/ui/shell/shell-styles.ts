@@ -1,9 +1,9 @@
 // The styles that every lab starts with.
 import type { CSSResult } from 'lit';
-import { answerStyles } from './answer.ts';
-import { base } from './base.ts';
+import { answerStyles } from '../answer.ts';
+import { base } from '../base.ts';
+import { controlStyles } from '../controls.ts';
 import { controlBarStyles } from './control-bar.ts';
-import { controlStyles } from './controls.ts';
 import { dockStyles } from './dock.ts';
 import { experimentStyles } from './experiment.ts';
 import { headingStyles } from './heading.ts';

@@ -1,6 +1,6 @@
 // Writes CSV files whose cells a spreadsheet program reads as text, never as formulas.
-import type { Row } from '../core/types/levels.ts';
-import type { LevelsText } from './text/levels.ts';
+import type { Row } from '../../core/types/levels.ts';
+import type { LevelsText } from '../text/levels.ts';
 
 export type CodeWords = Pick<LevelsText, 'table' | 'verdict'>;
 

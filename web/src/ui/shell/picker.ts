@@ -1,7 +1,7 @@
 // The picker for a page's cases, scenarios, topics or exercises.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import type { Text } from './text/en.ts';
+import type { Text } from '../text/en.ts';
 
 export const pickerStyles = css`
   select.picker {

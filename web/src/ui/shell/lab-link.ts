@@ -1,6 +1,6 @@
 // A link to another lab's page, drawn as a button.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import { hasLab, type LabId } from '../core/manifest.ts';
+import { hasLab, type LabId } from '../../core/manifest.ts';
 
 export const labLinkStyles = css`
   .link-button {

@@ -1,6 +1,6 @@
 // What the tools share: a dock that stays in view, and a compact layout of one column with the input collapsed.
 import { css } from 'lit';
-import { foldStyles } from './fold.ts';
+import { foldStyles } from '../fold.ts';
 
 export const stickyDockStyles = css`
   @media screen and (height >= 520px) {

@@ -1,12 +1,12 @@
 // The "Hand in" disclosure, which keeps the form and a completion code out of the learner's way until they need them.
 import { css, html, nothing, type ReactiveControllerHost, type TemplateResult } from 'lit';
-import { track } from '../core/pending-work.ts';
-import { type Copied, copy, toldCopied } from './clipboard.ts';
-import type { Controls } from './control-bar.ts';
-import type { HandInForm } from './hand-in-form/form.ts';
-import type { AddressOf } from './lab-link.ts';
-import type { Language } from './text/language.ts';
-import type { LevelsText } from './text/levels.ts';
+import { track } from '../../core/pending-work.ts';
+import { type Copied, copy, toldCopied } from '../clipboard.ts';
+import type { HandInForm } from '../hand-in-form/form.ts';
+import type { Controls } from '../shell/control-bar.ts';
+import type { AddressOf } from '../shell/lab-link.ts';
+import type { Language } from '../text/language.ts';
+import type { LevelsText } from '../text/levels.ts';
 
 export const handInStyles = css`
   .hand-in-link {
@@ -86,7 +86,7 @@ export class HandIn {
 
   /** The form's code is not needed for the first screen. */
   async #load(): Promise<void> {
-    const module = await import('./hand-in-form/form.ts').catch(() => undefined);
+    const module = await import('../hand-in-form/form.ts').catch(() => undefined);
     const redraw = () => {
       this.#host.requestUpdate();
       return this.#host.updateComplete;

@@ -1,8 +1,8 @@
 // A lab's control bar: the forward button, its own actions, then Play, Step, Undo, Reset and Share, in the same positions in every lab.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
+import type { Text } from '../text/en.ts';
 import { icon } from './icon.ts';
-import type { Text } from './text/en.ts';
 
 export const controlBarStyles = css`
   .control-bar,

@@ -1,15 +1,15 @@
 // The base class of a lab: loading, errors, the picker, the link to the current state, and the Share dialog.
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { property, state } from 'lit/decorators.js';
-import { fieldOf } from '../core/links.ts';
-import type { LabId, Manifest } from '../core/manifest.ts';
-import type { Refused } from '../core/refused.ts';
+import { fieldOf } from '../../core/links.ts';
+import type { LabId, Manifest } from '../../core/manifest.ts';
+import type { Refused } from '../../core/refused.ts';
+import { type NextPage, tell } from '../lab.ts';
+import type { Text } from '../text/en.ts';
+import type { Language } from '../text/language.ts';
 import type { LabAction } from './control-bar.ts';
-import { type NextPage, tell } from './lab.ts';
 import { isPinned, type Menu, picker } from './picker.ts';
 import { LAYOUT_EVENT, layoutOf, type StopLayout } from './stop-layout.ts';
-import type { Text } from './text/en.ts';
-import type { Language } from './text/language.ts';
 
 /** The refusal of a link that the page reads without the core. */
 export const brokenLink = (): Refused => Object.assign(new Error(), { name: 'DlqLabError', code: 'link_broken', detail: {} }) as Refused;

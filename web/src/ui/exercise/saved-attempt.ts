@@ -1,7 +1,7 @@
 // The current attempt at an exercise, kept for this tab so that a reload restores it.
 //
 // Format version 1 is a query string with `exercise`, `steps`, `design`, `reason` and `isChecked`.
-import { sessionStore, storageKeys } from '../core/storage.ts';
+import { sessionStore, storageKeys } from '../../core/storage.ts';
 
 export interface SavedAttempt {
   exercise: string;

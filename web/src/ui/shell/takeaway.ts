@@ -1,8 +1,8 @@
 // How a teaching page ends: the takeaway in standard terms, and what real systems call the mechanism.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { AsyncDirective, type ChildPart, directive } from 'lit/async-directive.js';
+import type { Text } from '../text/en.ts';
 import { layoutOf, type StopLayout, type TakeawayOffer } from './stop-layout.ts';
-import type { Text } from './text/en.ts';
 
 export const takeawayStyles = css`
   .takeaway summary {

@@ -1,9 +1,9 @@
 // The parts of the exercise frame: the hints, the goals, the feedback, and where progress is stored.
 import { html, nothing, type TemplateResult } from 'lit';
-import { icon } from './icon.ts';
-import type { Progress } from './progress.ts';
-import { keepInView } from './stop-layout.ts';
-import type { LevelsText, Story } from './text/levels.ts';
+import type { Progress } from '../progress.ts';
+import { icon } from '../shell/icon.ts';
+import { keepInView } from '../shell/stop-layout.ts';
+import type { LevelsText, Story } from '../text/levels.ts';
 
 export const storageNote = (progress: Progress | undefined, forget: () => void, words: LevelsText): TemplateResult =>
   progress?.isOnPlatform

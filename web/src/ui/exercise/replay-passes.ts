@@ -1,9 +1,9 @@
 // Drills that were passed on a replay. Such a pass finishes a stop of the course, and earns no completion code.
 // Format version 1 is a query string: `passed.DRILL=true&own.DRILL=LINK`. The link tells a reload from somebody else's run.
-import { fieldOf } from '../core/links.ts';
-import { storageKeys } from '../core/storage.ts';
-import type { Screen } from '../core/types/drill.ts';
-import { keepTexts, keptTexts } from './kept-texts.ts';
+import { fieldOf } from '../../core/links.ts';
+import { storageKeys } from '../../core/storage.ts';
+import type { Screen } from '../../core/types/drill.ts';
+import { keepTexts, keptTexts } from '../kept-texts.ts';
 
 export const wasPassedOnReplay = (name: string): boolean => keptTexts(storageKeys.replayPasses(undefined)).has(`passed.${name}`);
 

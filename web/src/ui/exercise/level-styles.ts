@@ -1,12 +1,12 @@
 // The layout of the exercise frame: the story, the goals, the hints and the lab.
 import { css } from 'lit';
-import { answerStyles } from './answer.ts';
-import { controlBarStyles } from './control-bar.ts';
-import { dockStyles } from './dock.ts';
+import { answerStyles } from '../answer.ts';
+import { controlBarStyles } from '../shell/control-bar.ts';
+import { dockStyles } from '../shell/dock.ts';
+import { headingStyles } from '../shell/heading.ts';
+import { pickerStyles } from '../shell/picker.ts';
 import { goalStyles } from './goal-styles.ts';
 import { handInStyles } from './hand-in.ts';
-import { headingStyles } from './heading.ts';
-import { pickerStyles } from './picker.ts';
 
 export const levelStyles = css`
   ${answerStyles}

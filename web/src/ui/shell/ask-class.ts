@@ -3,14 +3,14 @@
 import { site } from 'virtual:forms';
 import { css, html, LitElement, nothing, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
-import { hasLab, type LabId } from '../core/manifest.ts';
-import type { Move } from '../core/view.ts';
-import { base } from './base.ts';
-import { controlStyles } from './controls.ts';
+import { hasLab, type LabId } from '../../core/manifest.ts';
+import type { Move } from '../../core/view.ts';
+import { base } from '../base.ts';
+import { controlStyles } from '../controls.ts';
+import type { Language } from '../text/language.ts';
+import { toolsTexts } from '../text/tools.ts';
 import { pageAddress, shareAddress } from './published.ts';
 import { segmentStyles, segments } from './segments.ts';
-import type { Language } from './text/language.ts';
-import { toolsTexts } from './text/tools.ts';
 
 const layout = css`
   section {

@@ -1,5 +1,5 @@
 // The number of each gate, which is the same at every checkpoint.
-import type { Gate } from '../core/view.ts';
+import type { Gate } from '../../core/view.ts';
 
 export const gateNumber: Record<Gate, number> = {
   quarantined: 1,

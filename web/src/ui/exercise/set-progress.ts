@@ -1,7 +1,7 @@
 // An exercise set's progress as its host page sees it: stores the codes, and emits the `level-passed` and `progress` events.
 import type { ReactiveController, ReactiveElement } from 'lit';
-import type { Verifier } from '../core/verifier.ts';
-import { Progress } from './progress.ts';
+import type { Verifier } from '../../core/verifier.ts';
+import { Progress } from '../progress.ts';
 
 interface SetElement extends ReactiveElement {
   /** Completion codes that the host page has stored, one per line. */

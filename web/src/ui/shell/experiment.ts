@@ -1,6 +1,6 @@
 // The disclosure below a picture, with what a learner opens on request: settings, further charts, metrics and playback.
 import { css, html, type TemplateResult } from 'lit';
-import type { Text } from './text/en.ts';
+import type { Text } from '../text/en.ts';
 
 export const experimentStyles = css`
   /* When it opens, the end of the picture that it controls stays in view. */

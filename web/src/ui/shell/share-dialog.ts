@@ -1,20 +1,20 @@
 // The Share dialog: a link to a lab's current state, a class poll on it, and the HTML that embeds it. It opens when it is added to the page.
 import { css, html, LitElement, nothing, type TemplateResult } from 'lit';
 import { customElement, property } from 'lit/decorators.js';
-import { isTourLink } from '../core/links.ts';
-import type { LabId, Manifest } from '../core/manifest.ts';
-import type { LabScreen, Move } from '../core/view.ts';
+import { isTourLink } from '../../core/links.ts';
+import type { LabId, Manifest } from '../../core/manifest.ts';
+import type { LabScreen, Move } from '../../core/view.ts';
+import { base } from '../base.ts';
+import { controlStyles } from '../controls.ts';
+import { close, dialogStyles } from '../dialog.ts';
+import { embeddingPanel, embeddingStyles } from '../embedding.ts';
+import { Embedding } from '../embedding-controller.ts';
+import { sharePanel, shareStyles } from '../share.ts';
+import { ShareLink } from '../share-link.ts';
+import type { Language } from '../text/language.ts';
+import { type ToolsText, toolsTexts } from '../text/tools.ts';
 import { pollAddress } from './ask-class.ts';
-import { base } from './base.ts';
-import { controlStyles } from './controls.ts';
-import { close, dialogStyles } from './dialog.ts';
-import { embeddingPanel, embeddingStyles } from './embedding.ts';
-import { Embedding } from './embedding-controller.ts';
 import { shareAddress } from './published.ts';
-import { sharePanel, shareStyles } from './share.ts';
-import { ShareLink } from './share-link.ts';
-import type { Language } from './text/language.ts';
-import { type ToolsText, toolsTexts } from './text/tools.ts';
 
 const layout = css`
   dialog {

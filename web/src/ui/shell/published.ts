@@ -1,10 +1,10 @@
 // Where this build is published, and the addresses of its labs there.
 import { folder, site } from 'virtual:forms';
-import { form } from '../core/form.ts';
-import { type LabId, pageFile } from '../core/manifest.ts';
-import { address, fragment } from './address.ts';
-import { frameAddress } from './embed/snippet.ts';
-import type { Language } from './text/language.ts';
+import { form } from '../../core/form.ts';
+import { type LabId, pageFile } from '../../core/manifest.ts';
+import { address, fragment } from '../address.ts';
+import { frameAddress } from '../embed/snippet.ts';
+import type { Language } from '../text/language.ts';
 
 /** Stands for the folder in addresses when it is unknown. */
 const PLACEHOLDER = 'https://lab.example/';

@@ -1,8 +1,8 @@
 // The base of tools that analyze the user's input in a worker. The input field is usable while the core loads.
 import type { PropertyValues } from 'lit';
 import { state } from 'lit/decorators.js';
-import { fold } from './fold.ts';
-import { tell } from './lab.ts';
+import { fold } from '../fold.ts';
+import { tell } from '../lab.ts';
 import { LabShell } from './lab-shell.ts';
 
 export abstract class ToolShell extends LabShell {

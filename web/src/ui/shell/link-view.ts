@@ -4,7 +4,7 @@
 // is written only where the link alone would show something else. An unknown or repeated field is refused as `link_broken`,
 // and a later version as `link_newer`. Only the lab that wrote a suffix reads it; the library and the CLI ignore it.
 import type { ReactiveController } from 'lit';
-import type { Refused } from '../core/refused.ts';
+import type { Refused } from '../../core/refused.ts';
 import { brokenLink, type LabShell } from './lab-shell.ts';
 
 const VERSION = 1;

@@ -1,10 +1,10 @@
 // A sequence diagram. It is an ordered list of HTML text, so that Thai wraps and a screen reader hears what the arrows show.
 import { html, nothing, type TemplateResult } from 'lit';
+import { keepInView } from '../shell/stop-layout.ts';
+import { bolt } from '../signs.ts';
+import type { Text } from '../text/en.ts';
 import { type CastName, cast, coin } from './cast.ts';
 import type { Player } from './player.ts';
-import { bolt } from './signs.ts';
-import { keepInView } from './stop-layout.ts';
-import type { Text } from './text/en.ts';
 
 export type SequenceTone = 'good' | 'bad' | undefined;
 

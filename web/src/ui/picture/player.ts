@@ -1,9 +1,9 @@
 // The one player of computed runs. It owns the clock, reduced motion and the controls; its host draws the frame at `position`.
 import { css, html, nothing, type ReactiveController, type ReactiveControllerHost, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { type Controls, controlBar, icons } from './control-bar.ts';
-import { icon } from './icon.ts';
-import type { Text } from './text/en.ts';
+import { type Controls, controlBar, icons } from '../shell/control-bar.ts';
+import { icon } from '../shell/icon.ts';
+import type { Text } from '../text/en.ts';
 
 export const playerStyles = css`
   button.replay {

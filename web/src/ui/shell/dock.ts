@@ -1,10 +1,10 @@
 // The dock: a lab's task or result, and its controls. The site shows it in the panel, and a host page in place.
 import { type CSSResult, css, html, nothing, type TemplateResult } from 'lit';
 import { AsyncDirective, type ChildPart, directive } from 'lit/async-directive.js';
-import { type Announcement, answerLine } from './answer.ts';
+import { type Announcement, answerLine } from '../answer.ts';
+import type { Text } from '../text/en.ts';
 import { type Controls, controlBar } from './control-bar.ts';
 import { hostsOf, type StopLayout } from './stop-layout.ts';
-import type { Text } from './text/en.ts';
 
 export const dockStyles = css`
   /* A page that has nothing but the lab, such as a SCORM package's, makes it sticky. */
