@@ -67,6 +67,14 @@ impl DeliveryLab {
         to_js(&self.0.screen(None))
     }
 
+    /// Returns what each action up to the current state did.
+    ///
+    /// # Errors
+    /// As [`DeliveryLab::strategies`].
+    pub fn trace(&self) -> Result<JsValue, Error> {
+        to_js(&delivery::internal::trace(&self.0))
+    }
+
     /// Returns the verdicts that the learner can predict, marking the one that the run reaches without further faults.
     ///
     /// # Errors

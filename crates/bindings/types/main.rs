@@ -141,6 +141,7 @@ fn delivery(to: &mut Declarations) {
     to.add::<delivery::ProspectView>();
     to.add::<delivery::Cell>();
     to.add::<delivery::RunView>();
+    to.add::<delivery::internal::TraceEntry>();
     to.list("delivery", "steps", "Step");
 }
 

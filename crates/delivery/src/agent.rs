@@ -62,7 +62,7 @@ const REFUNDS: usize = 0;
 const NOTICES: usize = 1;
 
 impl Strategy {
-    /// An agent strategy with these steps that refunds 100.00.
+    /// An agent strategy with these steps that refunds 10,000.
     fn agent(name: &'static str, steps: &[Step]) -> Self {
         let agent = Agent { tells: steps.contains(&Notify), approval: None, unanswered: Unanswered::Hold };
         Strategy {

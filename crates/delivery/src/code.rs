@@ -93,12 +93,12 @@ impl Strategy {
                     "saved = store.put_if_absent(\"refund-1042-1\", call.arguments)  // the first attempt's arguments\nresults.refund = refund(saved, idempotency_key = \"refund-1042-1\")"
                 }
                 (Effect::Charge { is_keyed: true }, Key::Arguments) => {
-                    "results.refund = refund(\"100.00\", idempotency_key = sha256(call.arguments))"
+                    "results.refund = refund(10_000, idempotency_key = sha256(call.arguments))"
                 }
                 (Effect::Charge { is_keyed: true }, _) => {
-                    "results.refund = refund(\"100.00\", idempotency_key = call.id)"
+                    "results.refund = refund(10_000, idempotency_key = call.id)"
                 }
-                _ => "results.refund = refund(\"100.00\")",
+                _ => "results.refund = refund(10_000)",
             },
             Step::Acknowledge if agent.is_some() => "runs.finish(run)",
             Step::Fetch => "message = broker.receive()",

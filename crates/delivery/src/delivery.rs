@@ -1,7 +1,7 @@
 //! The state machine: a consumer's steps, and the faults that can interrupt them.
 
 use crate::agent::Stop;
-use crate::strategy::{Bracket, Effect, Key, MAX_ATTEMPTS, Retention, Step, Strategy};
+use crate::strategy::{Effect, Key, MAX_ATTEMPTS, Retention, Step, Strategy};
 use crate::world::{Held, MAX_COUNT, State, Volatile};
 use machine::Machine;
 use serde::Serialize;
@@ -140,8 +140,7 @@ impl Delivery {
         if let Some(agent) = strategy.agent {
             return self.take_agent_step(agent, state, step);
         }
-        let is_held = |by: Bracket| state.volatile.is_open && strategy.bracket == by;
-        let (in_database, at_broker) = (is_held(Bracket::Database), is_held(Bracket::Broker));
+        let is_held = state.volatile.is_open && strategy.waits_for_commit(step);
         match step {
             Step::Begin => (state.volatile.is_open, state.volatile.held) = (true, Held::default()),
             Step::LookUp | Step::Record if self.is_key_stored(state, message) => return self.skip_duplicate(state, message),
@@ -155,17 +154,15 @@ impl Delivery {
             | Step::Notify
             | Step::Save
             | Step::Spend => {}
-            Step::Record if in_database => state.volatile.held.key = true,
+            Step::Record if is_held => state.volatile.held.key = true,
             Step::Record => self.store_key(state, message),
             Step::Apply if strategy.messages[message].is_poison => return Self::fail(state, message),
-            Step::Apply if in_database => state.volatile.held.effect = true,
+            Step::Apply if is_held => state.volatile.held.effect = true,
             // An external call takes effect immediately, even inside a transaction.
             Step::Apply | Step::Call => self.apply_effect(state, message),
-            Step::DeadLetter if at_broker => state.volatile.held.dead_letter = true,
-            Step::DeadLetterRow if in_database => state.volatile.held.dead_letter = true,
+            Step::DeadLetter | Step::DeadLetterRow if is_held => state.volatile.held.dead_letter = true,
             Step::DeadLetter | Step::DeadLetterRow => self.move_to_dlq(state, message),
-            Step::Acknowledge if at_broker => state.volatile.held.done = true,
-            Step::StoreOffset if in_database => state.volatile.held.done = true,
+            Step::Acknowledge | Step::StoreOffset if is_held => state.volatile.held.done = true,
             Step::Acknowledge | Step::StoreOffset => state.durable.done[message] = true,
             Step::Commit => self.commit(state, message),
         }

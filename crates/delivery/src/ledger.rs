@@ -73,7 +73,7 @@ impl Delivery {
         Ledger { verdict: self.verdict(state, &accounts), accounts, expected_balance, balance }
     }
 
-    fn is_setting(&self) -> bool {
+    pub(crate) fn is_setting(&self) -> bool {
         matches!(self.strategy.effect, Effect::Set | Effect::GuardedSet)
     }
 

@@ -40,6 +40,7 @@ mod link_codec;
 mod matrix;
 mod code;
 mod run;
+mod trace;
 mod accident;
 mod view;
 mod overlap;
@@ -58,6 +59,12 @@ pub use view::{
     strategy_text,
 };
 pub use world::{AgentRun, Durable, MAX_MESSAGES, State, Volatile};
+
+/// For the page. It is not released.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::trace::{TraceEntry, TraceResult, TransactionState, trace};
+}
 
 // The earlier name of `FaultModel`, kept for compatibility.
 pub use matrix::FaultModel as Turn;

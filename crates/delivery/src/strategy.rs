@@ -174,6 +174,14 @@ impl Strategy {
         self.steps.contains(&Step::StoreOffset)
     }
 
+    /// Whether this step, inside a transaction, takes effect only at the commit.
+    pub(crate) fn waits_for_commit(&self, step: Step) -> bool {
+        match self.bracket {
+            Bracket::Database => matches!(step, Record | Apply | DeadLetterRow | StoreOffset),
+            Bracket::Broker => matches!(step, DeadLetter | Acknowledge),
+        }
+    }
+
     /// Whether the steps are a custom order, different from those of the named strategy.
     pub fn is_own(&self) -> bool {
         Strategy::named(self.name)

@@ -3,3 +3,4 @@
 mod agent_runs;
 mod delivery;
 mod overlap;
+mod trace;

@@ -464,6 +464,42 @@ export type StrategyName =
   | 'note-then-skip'
   | 'call-written-first';
 
+/** One action of a run. */
+export type TraceEntry = {
+  /** The action's answer. */
+  answer: Answer;
+  /** The step that ran; null for a fault. */
+  step: Step | null;
+  /** The message that was processed or sent again, counted from 1; 0 is none. */
+  message: number;
+  /** How often that message has been delivered. */
+  attempt: number;
+  /** What the step found or changed. */
+  result: TraceResult;
+  /** The transaction around the step; null if there is none. */
+  transaction: TransactionState | null;
+  /** The idempotency key that the step used; null if it used none. 0 is the event ID. Otherwise, equal numbers are equal keys. */
+  key: number | null;
+  /** The refund arguments of this attempt, as in `Scene::wording`. */
+  wording: number;
+  /** The message was redriven, and so has a new broker ID. */
+  is_redriven: boolean;
+};
+
+/** What a step found or changed. */
+export type TraceResult =
+  | 'done'
+  | 'not_found'
+  | 'found'
+  | 'found_unfinished'
+  | 'duplicate'
+  | 'uncounted'
+  | 'ignored'
+  | 'stale'
+  | 'unapproved'
+  | 'uncommitted'
+  | 'rolled_back';
+
 /** A step that a worker took. */
 export type TracedStep = {
   /** 0 for worker A, 1 for B. */
@@ -475,6 +511,9 @@ export type TracedStep = {
   /** The step's result. */
   result: StepResult;
 };
+
+/** The state of a transaction at the end of the run. */
+export type TransactionState = 'open' | 'committed' | 'rolled_back';
 
 /** The outcome of a run so far. */
 export type Verdict = 'running' | 'exact' | 'lost' | 'doubled' | 'stuck' | 'held' | 'unapproved';
