@@ -28,6 +28,7 @@ const REGISTRIES = [
 /** The lab with which each folder ships, including the folders that have no manifest. */
 const SHIPS_WITH = Object.entries({
   'teach/code-grading': 'code',
+  'site/teach': 'class',
   'teach/gradebook': 'class',
   'teach/authoring': 'class',
   'labs/patterns': 'pattern-exercises',

@@ -14,7 +14,7 @@ import type { Position } from './stop-bar.ts';
 import { stopWindow } from './stop-window.ts';
 import { isOverview, type Overview, order } from './structure.ts';
 import { usesEarlierDrills } from './teach/earlier-drills.ts';
-import { loadGradebook, type TeachActions, type TeachState, teachPage } from './teach.ts';
+import { loadTeachCards, type TeachActions, type TeachState, teachPage } from './teach.ts';
 import { headerTexts } from './text/header.ts';
 import { overviewTexts } from './text/overview.ts';
 import { toolsPage } from './toolbox.ts';
@@ -46,8 +46,7 @@ class OverviewPage implements TeachActions {
     this.#learn.enter(this.#site, location.hash.slice(1));
     this.show(site);
     showTarget();
-    // The gradebook moves the cards below it.
-    if (page === 'teach') void this.#run(() => loadGradebook(site).then(showTarget));
+    if (page === 'teach') void this.#run(() => loadTeachCards(site)).then(showTarget);
     if (page === 'practice') this.#handIn.transfer.watchAddress();
     if (page === 'learn' || page === 'practice') {
       this.#refresh();
