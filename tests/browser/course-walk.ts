@@ -11,7 +11,9 @@ import { expect, whole } from './lab.ts';
 const SECONDS_PER_DECISION = 30;
 const MAX_CLICKS = 40;
 
-const NO_WAY_ON = ['hint', 'skip', 'undo', 'reset', 'share', 'others', 'systems'].map((name) => `[data-action=${name}]`).join(', ');
+const NO_WAY_ON = ['hint', 'skip', 'undo', 'reset', 'share', 'others', 'systems', 'experiment']
+  .map((name) => `[data-action=${name}]`)
+  .join(', ');
 
 /** A button of the panel, or one of the picture's controls that answer a question. */
 const WAYS_ON = `:is(.dock button, [data-forward], [data-cause], .rate input, .review button):not(${NO_WAY_ON}, [aria-disabled=true], :disabled)`;
@@ -88,7 +90,8 @@ export async function walkStop(
       await (await nextCause(page)).click();
       continue;
     }
-    if (!action || (action === 'check' && answers.length > 0)) {
+    if (action === 'revise') await forward.click();
+    if (!action || action === 'revise' || (action === 'check' && answers.length > 0)) {
       expect(answers, 'an answer is due').not.toEqual([]);
       await answers.shift()?.give(page, language);
       continue;

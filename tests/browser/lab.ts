@@ -70,7 +70,7 @@ export async function openLabMenu(place: Pick<Locator, 'locator'>): Promise<void
 
 /** Opens every closed Experiment disclosure. */
 export async function openExperiment(page: Page | Frame): Promise<void> {
-  const closed = page.locator('details.experiment:not([open]) > summary');
+  const closed = page.locator('details.experiment:not([open], [data-linked]) > summary, [data-action=experiment][aria-expanded=false]');
   // A fold inside another is rendered once that has opened.
   for (; (await closed.count()) > 0; await whole(page)) await closed.first().click();
   await whole(page);

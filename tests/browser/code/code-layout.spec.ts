@@ -35,6 +35,13 @@ test.describe('on a phone', () => {
     }
   });
 
+  test('a hint opens in view, and there is Skip', async ({ page, opened }) => {
+    await opened('idempotency-key');
+    for (const name of ['check', 'hint']) await action(page, name).click();
+    await expect(page.locator('.hint-panel').locator('li, p').first()).toBeInViewport({ ratio: 0.99 });
+    await expect(action(page, 'skip')).toBeInViewport({ ratio: 0.99 });
+  });
+
   test('one press uses the solution, which counts as viewed', async ({ page, opened }) => {
     await opened('inbox');
     for (const name of ['check', 'hint']) await action(page, name).click();
@@ -43,6 +50,7 @@ test.describe('on a phone', () => {
     await expect(page.locator('.editor')).toBeInViewport({ ratio: 0.99 });
     await action(page, 'check').click();
     await expect(page.locator('.verdict')).toHaveAttribute('data-verdict', 'passed');
+    await expect(page.locator('.bounds'), 'the bounds are folded').toBeHidden();
     await expect(page.locator('.picker option:checked')).toContainText('after viewing the solution');
   });
 });

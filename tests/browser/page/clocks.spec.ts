@@ -38,32 +38,37 @@ const changeClock = async (page: Page) => {
 
 test('only a version check loses no edit silently', async ({ page, opened }) => {
   await opened();
-  const shows = (clock: string, kept: string, edits: string[]) => async () => {
+  const shows = (clock: string, stamps: string[], results: string[]) => async () => {
     await expect(page.locator('.reading')).toContainText(['in sync', clock]);
-    await expect(page.locator('.seq-transaction > .seq-label')).toHaveText(words.edits.together);
-    await expect(page.locator('.seq-record')).toHaveText(kept);
-    await expect(page.locator('.seq-arrow')).toContainText(edits.map((edit, at) => `฿${at + 1}0 ${edit}`));
+    await expect(page.locator('.seq-attempt')).toHaveText(words.edits.together);
+    await expect(page.locator('.seq-arrow')).toHaveText(stamps);
+    await expect(page.locator('.seq-thing')).toHaveText(results);
   };
-  const byTimestamp = (...edits: string[]) => edits.map((edit) => `timestamp 12:00:${edit}`);
-  const OLDER = '✕ Silently lost: looks older';
+  const byTimestamp = (...times: string[]) => times.map((time) => `timestamp 12:00:${time}`);
+  const saved = ['฿10 saved', '฿20 saved', '฿30 saved'];
+  const overwritten = [...saved, '฿40 saved ✕ ฿30 is lost'];
   await expectOptions(page, lostEdits, {
-    failure: { figure: '2', says: 'yet 2 vanish', more: shows('3 s behind', '฿30', byTimestamp('14.0 ✓ Saved', `11.5 ${OLDER}`, '15.0 ✓ Saved', `12.0 ${OLDER}`)) },
+    failure: {
+      figure: '2',
+      says: 'yet 2 vanish',
+      more: shows('3 s behind', byTimestamp('14.0', '11.5', '15.0', '12.0'), ['฿10 saved', '✕ ฿20 is lost: looks older', '฿30 saved', '✕ ฿40 is lost: looks older']),
+    },
     sync: {
       figure: '1',
       says: /longer than any remaining skew.*1 is still lost/,
       result: '1 lost',
-      more: shows('in sync', '฿40', byTimestamp('14.0 ✓ Saved', '14.5 ✓ Saved', '15.0 ✕ Silently lost: ฿40 overwrote it', '15.0 ✓ Saved')),
+      more: shows('in sync', byTimestamp('14.0', '14.5', '15.0', '15.0'), overwritten),
     },
     sequence: {
       figure: '1',
       says: /fixes clock skew.*1 is lost/,
       result: '1 lost',
-      more: shows('3 s behind', '฿40', ['sequence 1 ✓ Saved', 'sequence 2 ✓ Saved', 'sequence 3 ✕ Silently lost: ฿40 overwrote it', 'sequence 4 ✓ Saved']),
+      more: shows('3 s behind', [1, 2, 3, 4].map((number) => `sequence ${number}`), overwritten),
     },
     versions: {
       figure: '0',
       says: /optimistic locking.*rejects 1 stale edit/,
-      more: shows('3 s behind', '฿30', [0, 1, 2].map((version) => `based on version ${version} ✓ Saved`).concat(`based on version 2 ${words.edits.rejected}`)),
+      more: shows('3 s behind', [0, 1, 2, 2].map((version) => `based on version ${version}`), [...saved, '฿40 gets an error: can retry']),
     },
   });
 });
@@ -92,7 +97,7 @@ test('the clocks show the skew, and the lost update stays beside its fix, all in
   await changeClock(page);
   const slider = page.getByRole('slider', { name: words.slider });
   const scene = page.getByRole('region', { name: words.picture });
-  const rows = scene.locator('.seq-record');
+  const rows = scene.locator('.seq-thing');
   for (const size of Object.values(windows)) {
     await page.setViewportSize(size);
     await expectStopFits(page);
@@ -111,21 +116,19 @@ test('the clocks show the skew, and the lost update stays beside its fix, all in
   await expect(scene.locator('.reading')).toHaveText(['12:00:11.5 in sync', '12:00:10.5 1 s behind']);
   const seconds = await scene.locator('.clock-hand').evaluateAll((hands) => hands.map((it) => Number.parseFloat(it.style.rotate) * 60));
   expect(seconds).toEqual([expect.closeTo(11.5), expect.closeTo(10.5)]);
-  await expect(scene.locator('.seq-arrow .seq-label')).toHaveText(['฿10 timestamp 12:00:11.0', '฿20 timestamp 12:00:10.5']);
+  await expect(scene.locator('.seq-arrow .seq-label')).toHaveText(['timestamp 12:00:11.0', 'timestamp 12:00:10.5']);
   await expect(beside(page, 'newest-timestamp-wins')).toContainText(words.fates.newest_lost);
   await expect(beside(page, 'version-compare-and-set')).toContainText(words.fates.current);
-  await expect(rows).toHaveText('฿10');
-  await expect(scene.locator('.write-result')).toHaveText(['✓ Saved', '✕ Silently lost: looks older']);
+  await expect(rows).toHaveText(['฿10 saved', '✕ ฿20 is lost: looks older']);
   await beside(page, 'version-compare-and-set').click();
   await page.setViewportSize(windows.phone);
   await expect(page.getByText(words.tradeOff['version-compare-and-set'], { exact: true })).toBeVisible();
   await page.setViewportSize(windows.laptop);
-  await expect(rows).toHaveText('฿20');
+  await expect(rows).toHaveText(['฿10 saved', '฿20 saved']);
   await expect(beside(page, 'newest-timestamp-wins')).toContainText(words.fates.newest_lost);
-  await expect(scene.locator('.write-result')).toHaveText(['✓ Saved', '✓ Saved']);
   await expect(told(page)).toContainText(words.fixed('฿20'));
   await slider.press('End');
-  await expect(rows).toHaveText('฿20');
+  await expect(rows).toHaveText(['฿10 saved', '฿20 saved']);
   await expect(beside(page, 'newest-timestamp-wins')).toContainText(words.fates.current);
   await press(page, en.decision.back);
   await expect(page.locator('.dock')).toContainText(words.decision.question);
@@ -138,7 +141,7 @@ test('the clocks show the skew, and the lost update stays beside its fix, all in
   await turnTo(page, link);
   await expect(page.locator('select.picker')).toHaveValue('concurrent');
   await expect(told(page)).toContainText(words.told.stale('Server B', '฿20'));
-  await expect(scene).toContainText(`฿20 based on version 0 ${words.edits.rejected}`);
+  await expect(scene).toContainText(/based on version 0\s+฿20 gets an error/);
   await expect(forward(page)).toHaveAttribute('data-action', /^next-/);
   await beside(page, 'database-sequence').click();
   await expect(told(page)).toContainText(words.lost('฿10', false));

@@ -43,8 +43,8 @@ async function run(page: Page, language: Language, { solution, strategies }: Cra
   const { steps = '', said = '' } = solution;
   const place = Object.keys(words.strategies).filter((name) => strategies.includes(name)).indexOf(said);
   if (strategies.length > 1) await down(page, page.getByRole('combobox', { name: words.strategy }), place);
-  const { actions } = { en, th }[language];
-  const names: Record<string, string> = { s: actions.step, x: actions.crash, f: words.forget, o: words.swap, r: words.repeat(1), d: words.redrive(1) };
+  const { actions, decision } = { en, th }[language];
+  const names: Record<string, string> = { s: actions.step, x: decision.crashHere, f: words.forget, o: words.swap, r: words.repeat(1), d: words.redrive(1) };
   for (const step of steps.split('~')) {
     const [, letter = '', count = ''] = /^(\w)(\d*)$/.exec(step) ?? [];
     const times = letter === 's' ? Number(count || 1) : 1;
@@ -101,7 +101,7 @@ test.describe('by keyboard in Thai', () => {
       await expect(code).toHaveCount(0);
       await (level.kind === 'run' ? run(page, 'th', level) : mend(page, 'th', level));
       await expect(page.getByRole('status', { name: levelsTexts.th.state }), name).toContainText(stories.th[name]?.done ?? '');
-      for (const part of ['.dock', '.stage']) await expect(page.locator(part), name).toBeInViewport({ ratio: 0.99 });
+      for (const part of ['.dock', '.stage, .sequence']) await expect(page.locator(part), name).toBeInViewport({ ratio: 0.99 });
       await expect(code).toHaveValue(new RegExp(`^dlq1\\.${name}\\.`));
     }
   });
@@ -136,7 +136,7 @@ test('a wrong way is told why and played, going back leads out of it, and a solv
   // No crash point is drawn that Play would pass through.
   await expect(page.getByRole('slider')).toBeHidden();
   await button(page, en.actions.step).click();
-  await button(page, en.actions.crash).click();
+  await button(page, en.decision.crashHere).click();
   await button(page, en.actions.play).click();
   await expect(state).toContainText(stories.en['second-time']?.wrong['too-soon'] ?? '');
   await button(page, en.actions.reset).click();
@@ -164,4 +164,23 @@ test('on a phone, Skip moves on, and the lab’s controls and the feedback share
   await expect(codeField(page)).toBeVisible();
   await forward(page).click();
   await expect(page.locator('.picker')).toHaveValue('poison-gone');
+});
+
+test('each message is named in the order of its delivery, with the amounts of the story', async ({ page, opened }) => {
+  await opened('order-stays-yours');
+  await run(page, 'en', levels.find(({ name }) => name === 'order-stays-yours')?.level as CrashLevel);
+  await expect(page.locator('.seq-label', { hasText: 'Deliver' })).toHaveText(['Deliver m2', 'Deliver m1']);
+  await expect(page.locator('.seq-thing[data-kind=record]', { hasText: '฿' })).toHaveText(['฿250', '฿100']);
+  expect(stories.en['order-stays-yours']?.story).toMatch(/฿100.*฿250/);
+  expect(JSON.stringify(stories)).not.toMatch(/\d\.\d\d (baht|บาท)/);
+});
+
+test('the crash that loses the poison message says to play on', async ({ page, opened }) => {
+  await opened('poison-gone');
+  await page.getByRole('combobox', { name: deliveryTexts.en.strategy }).selectOption('offset-then-dlq');
+  for (let step = 0; step < 10; step++) await button(page, en.actions.step).click();
+  await button(page, en.decision.crashHere).click();
+  await expect(page.locator('dlq-panel')).toContainText(deliveryTexts.en.playOn);
+  await button(page, en.actions.play).click();
+  await expect(page.locator('.seq-step:has([data-state=missing])')).toContainText('m1 never reaches the DLQ');
 });

@@ -10,7 +10,7 @@ import { deliveryTexts } from '../words.ts';
 
 async function offeredRuns() {
   const { DeliveryLab } = await coreModule('delivery');
-  return allRuns(new DeliveryLab());
+  return allRuns(DeliveryLab.traced());
 }
 
 const EARLY = '✓ ฿100 Nothing was paid or acked yet, so the redelivery pays once.';

@@ -6,7 +6,7 @@ import { expect, test, whole } from '../lab.ts';
 import { windows } from '../stop-window.ts';
 
 /** What a picture draws at its bottom. Lifelines and the card's own frame do not count. */
-const MARKS = '.seq-line, .seq-label, .seq-transaction, .event, .crash-points, .lane .account, .board, .scene > *';
+const MARKS = '.seq-thing, .seq-label, .seq-transaction > i, .event, .crash-points, .board, .scene > *';
 
 const card = (page: Page) => page.locator('.card:has(> .headline)');
 
@@ -49,7 +49,9 @@ for (const [name, address, cause] of [
     await page.goto(address);
     const rows = async () => {
       await whole(page);
-      return page.locator('.sequence li').evaluateAll((all) => all.map((row) => Math.round(row.getBoundingClientRect().bottom)));
+      return page
+        .locator('.seq-step:not(.seq-control)')
+        .evaluateAll((all) => all.map((row) => Math.round(row.getBoundingClientRect().bottom)));
     };
     const before = await rows();
     await page.locator(cause).first().click();

@@ -40,21 +40,22 @@ test('the full handler is offered once the crash is fixed', async ({ page, opene
   await causeFailure(page);
   await expect(offer).toHaveCount(0);
   await choose(page, 'together');
+  await page.locator('[data-action=systems]').click();
   await offer.press('Enter');
   await expect(page.getByRole('group', { name: 'TypeScript source code' })).toContainText('ON CONFLICT');
 });
 
 test('each fix of the crash leaves the balance that its sentence says', async ({ page, opened }) => {
-  const shows = (way: keyof typeof words.strategies, deliveries: number, cause: keyof typeof decided.crashed) => async () => {
-    await expect(lane(page, way)).toContainText(words.picture.sent(deliveries));
-    await expect(page.locator('.crash-note')).toHaveText(`#1: ${decided.crashed[cause]}`);
+  const shows = (deliveries: number, cause: string) => async () => {
+    await expect(page.locator('.seq-thing[data-kind=message]')).toHaveCount(deliveries);
+    await expect(page.locator('[data-fault] .seq-label')).toHaveText(`Crash before “${cause}”`);
   };
   await opened();
   await expectOptions(page, crash, {
-    failure: { figure: '฿200', says: 'Redelivery makes it ฿200', more: shows('at-least-once', 2, 'unacked') },
-    ackFirst: { figure: '฿0', says: 'leaves ฿0', result: '฿0', more: shows('at-most-once', 1, 'unpaid') },
-    remember: { figure: '฿200', says: 'still gives ฿200', result: '฿200', more: shows('apply-then-record', 2, 'unsaved') },
-    together: { figure: '฿100', says: 'finds the saved ID, and skips the payment', more: shows('one-transaction', 2, 'saved') },
+    failure: { figure: '฿200', says: 'Redelivery makes it ฿200', more: shows(2, 'Ack') },
+    ackFirst: { figure: '฿0', says: 'leaves ฿0', result: '฿0', more: shows(1, 'Pay') },
+    remember: { figure: '฿200', says: 'still gives ฿200', result: '฿200', more: shows(2, 'Save ID') },
+    together: { figure: '฿100', says: 'finds the saved ID, and skips the payment', more: shows(2, 'Ack') },
   });
   await openExperiment(page);
   await page.getByText(words.otherWays(23)).click();
@@ -169,13 +170,13 @@ test.describe('with motion', () => {
     });
     // What was copied leads back to what was seen.
     await page.goto(lines[2]?.split(' ').at(-1) as string);
-    await expect(never).toContainText(decided.crashed.unpaid);
+    await expect(page.locator('.sequence')).toContainText('m1: never paid');
   });
 });
 
 test('picture, bolt and result are the first view on a desk and on a phone, and axe finds nothing in what follows', async ({ page, opened }) => {
-  const expectWhole = async () => {
-    for (const part of [page.locator('.stop-bar .title'), page.locator('.stage'), result(page), button(page, text.actions.crash)]) {
+  const expectWhole = async (...parts: Locator[]) => {
+    for (const part of [page.locator('.stop-bar .title'), ...parts, result(page)]) {
       await expect(part).toBeInViewport({ ratio: 1 });
     }
   };
@@ -183,16 +184,16 @@ test('picture, bolt and result are the first view on a desk and on a phone, and 
   for (const [width, height] of [[1366, 657], [390, 664]] as const) {
     await page.setViewportSize({ width, height });
     await turnTo(page, COMPARISON);
-    await expectWhole();
+    await expectWhole(page.locator('.stage'), button(page, text.actions.crash));
     await press(page, text.actions.crash);
     await expect(lane(page, 'at-least-once')).toContainText('฿200');
     await expect(button(page, text.decision.back)).toBeInViewport({ ratio: 1 });
     await turnTo(page, '1.delivery.s2...run-again');
     await expect(lane(page, 'run-again')).toBeVisible();
-    await expectWhole();
+    await expectWhole(page.locator('.headline'), page.locator('[data-cause]').last());
     await turnTo(page, '1.delivery.s10~x~s6...offset-then-dlq');
     await expect(lane(page, 'offset-then-dlq')).toBeVisible();
-    await expectWhole();
+    await expectWhole(page.locator('.headline'), page.locator('[data-marked]'));
     await pick(page, 'crash');
   }
   await causeFailure(page);
@@ -246,9 +247,8 @@ test('the bolt is dragged, called or moved by keys, and the matrix and an order 
     // The broker keeps a message no longer than the ids: nothing can come again when they are forgotten.
     await expect(way('one-transaction').locator('.never')).toHaveCount(1);
     await expect(way('one-transaction').locator('.never')).toHaveText(`${words.turn.forget}: ${words.never}`);
-    // Every crash of a strategy is reached by the bolt as well.
-    await bolt.press('Home');
-    await bolt.press('Enter');
+    // The strategy's other crash points are below its run.
+    await page.locator('[data-point]').first().press('Enter');
     await expect(lane(page, 'offset-then-dlq')).toContainText(words.ending.once);
   });
   await test.step('a late duplicate restores the old balance in a built-in row', async () => {
@@ -303,8 +303,7 @@ test('a link opens its moment, and from there a run is led step by step, by the 
   });
   await test.step('a move that would change nothing says why', async () => {
     await press(page, text.actions.reset);
-    await press(page, text.actions.crash);
-    await expect(result(page)).toContainText(words.refused.idle);
+    await expect(button(page, text.decision.crashHere), 'nothing runs yet').toHaveCount(0);
     await press(page, words.repeat(1));
     await expect(result(page)).toContainText(words.refused.not_done);
   });
@@ -326,7 +325,7 @@ test('a link opens its moment, and from there a run is led step by step, by the 
     await turnTo(page, '1.delivery.s4...one-transaction');
     const memory = page.getByRole('region', { name: words.volatile });
     await expect(memory).toContainText(words.open([words.held.key, words.held.effect].join(', ')));
-    await press(page, text.actions.crash);
+    await press(page, text.decision.crashHere);
     await expect(memory).toContainText(words.hand(0));
     await expect(memory).toContainText(words.closed);
     await press(page, words.finish);
@@ -365,7 +364,7 @@ test('the end of a run is asked for before it is run, and each bad end is played
   const codeOf = (label: string) => Object.entries(words.short).find(([, short]) => label.includes(`: ${short},`))?.[0] ?? 'none';
   for (const label of firsts(labels.filter((label) => !label.startsWith(words.overlap)), (label) => [codeOf(label)])) {
     await bad.nth(labels.indexOf(label)).click();
-    await expect(page.locator(`.lane.${codeOf(label)}`), label).toBeVisible();
+    await expect(page.locator(`[data-verdict=${codeOf(label)}]`), label).toBeVisible();
   }
   await page.locator('[data-forward]').click();
   await expect(page.locator('.picker'), 'a failed run leads to the topic with the fix').toHaveValue('crash');

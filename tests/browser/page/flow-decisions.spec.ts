@@ -81,7 +81,7 @@ test('the failure of an answered stop offers every option again', async ({ page,
 for (const decision of flowDecisions) {
   test(`once ${decision.id} is answered, every value of its dials runs its own picture, unscored`, async ({ page, opened }) => {
     await opened(decision.start);
-    await page.locator('.experiment > summary').click();
+    await page.locator('[data-action=experiment]').click();
     await expect(page.locator('.experiment.inner')).toBeVisible();
     await expect(page.locator('.dials, .panels')).toHaveCount(0);
     await choose(page, decision.right);

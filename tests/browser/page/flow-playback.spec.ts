@@ -31,7 +31,7 @@ for (const address of runs) {
 }
 
 const pictures = {
-  decision: `flow.html#${poison.failure}`,
+  decision: `flow.html#${poison.options[poison.right]}`,
   comparison: 'flow.html#1.flow....poison',
   exercise: 'flow-levels.html#room-to-read',
 };

@@ -21,7 +21,7 @@ const words = flowTexts.en;
 
 /** Opens Experiment, and waits until a run has ended. */
 async function ran(page: Page): Promise<void> {
-  await expect(page.locator('details.experiment').first()).toBeVisible();
+  await expect(page.locator('details.experiment').first()).toBeAttached();
   await openExperiment(page);
   await expect(page.locator('dlq-lab-chart')).toBeVisible();
   await whole(page);

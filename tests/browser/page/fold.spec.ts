@@ -10,15 +10,16 @@ test.use({ viewport: windows.phone });
 
 test('a fold in the picture scrolls into view after a click', async ({ page, opened }) => {
   await opened();
-  await page.locator('.experiment > summary').click();
+  await choose(page, 'keyed');
+  await page.locator('[data-action=experiment]').click();
   for (const part of ['.experiment > summary', '.experiment .steps']) await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
 });
 
-test('a fold in the story column scrolls into view after Enter', async ({ page, opened }) => {
+test('a fold that the story column links to scrolls into view after Enter', async ({ page, opened }) => {
   await page.setViewportSize(windows.laptop);
   await opened();
   await choose(page, 'keyed');
-  await page.locator('dlq-panel summary').press('Enter');
+  await page.locator('dlq-panel [data-action=systems]').press('Enter');
   await expect(page.locator('.takeaway dd').last()).toBeInViewport();
 });
 

@@ -17,9 +17,9 @@ async function runsOf(link: string): Promise<FaultRun[]> {
 }
 
 const SHIPS_ONCE = '1 order, 1 parcel: The unsent row survives the crash, so the relay publishes it, and the order ships once.';
-const ONCE = 'Read 1, paid 1: The bank makes 1 payment, and downstream reads 1 receipt.';
-const PAID_TWICE = 'Read 1, paid 2: The bank makes 2 payments, and downstream reads 1 receipt.';
-const READ_TWICE = 'Read 2, paid 1: The bank makes 1 payment, and downstream reads 2 receipts.';
+const ONCE = '1 receipt, 1 payment: The bank makes 1 payment, and downstream reads 1 receipt.';
+const PAID_TWICE = '1 receipt, 2 payments: The bank makes 2 payments, and downstream reads 1 receipt.';
+const READ_TWICE = '2 receipts, 1 payment: The bank makes 1 payment, and downstream reads 2 receipts.';
 
 const POINTS: Record<string, Record<string, string[]>> = {
   outbox: {

@@ -8,6 +8,7 @@ import { faults } from '../axe.ts';
 import { causeFailure, choose, expectOptions } from '../decision.ts';
 import { codeField } from '../exercise.ts';
 import { expect, openExperiment, speak, testOf, turnTo } from '../lab.ts';
+import { windows } from '../stop-window.ts';
 
 const control = (page: Page, name: string) => page.locator(`[data-action=${name}]`);
 
@@ -15,53 +16,52 @@ const test = testOf('delivery');
 
 const { diagram } = words;
 
-const card = (page: Page, actor: string) => page.locator(`[data-actor=${actor}] .seq-record`);
+const things = (page: Page, kind: string) => page.locator(`.seq-thing[data-kind=${kind}]`);
 
 /** Checks the labels of a decision's diagram that are red. */
 const harms =
   (page: Page, ...labels: string[]) =>
   () =>
-    expect(page.locator('.run li:is([data-tone=bad], [data-crash]) > .seq-label')).toHaveText(labels);
+    expect(page.locator('.seq-step:is([data-tone=bad], [data-fault]) .seq-label')).toHaveText(labels);
 
 test('each fix of the dual write ships what its sentence says', async ({ page, opened }) => {
-  const { crash, never, event, insertOrder } = words.diagram;
+  const { crash, neverPublished } = words.diagram;
   await opened('outbox');
   await expectOptions(page, outbox, {
     failure: {
       figure: '0',
       says: 'crashed before publishing its event',
-      more: harms(page, crash, never(event), diagram.neverShipped),
+      more: harms(page, crash, neverPublished, diagram.neverShipped),
     },
     publishFirst: {
       figure: '1',
       says: 'ships 1 parcel for 0 orders',
       result: 'No order',
-      more: harms(page, crash, never(insertOrder), `m1: ${diagram.withoutOrder}`),
+      more: harms(page, crash, diagram.deliver(1), diagram.neverSaved),
     },
     dedup: {
       figure: '0',
       says: 'so 0 parcels ship',
       result: 'No parcel',
-      more: harms(page, crash, never(event), diagram.nothingToDeduplicate),
+      more: harms(page, crash, neverPublished, diagram.nothingToDeduplicate),
     },
     outbox: { figure: '1', says: 'can repeat one after a crash', more: harms(page, crash) },
   });
   await openExperiment(page);
   await page.getByRole('button', { name: words.canFail }).click();
-  await expect(card(page, 'consumer')).toHaveText(['parcel', '+parcel duplicate']);
-  await expect(card(page, 'database')).toHaveText(['order', 'event ✓']);
+  await expect(things(page, 'parcel')).toHaveCount(2);
+  await expect(things(page, 'parcel').last()).toHaveAttribute('data-tone', 'bad');
   await expect(page.locator('.sequence')).toHaveCount(1);
 });
 
 test('each fix of the late message keeps the address and the table that its sentence says', async ({ page, opened }) => {
-  const overwritten = 'old Chiang Mai overwrites';
-  const more = harms(page, diagram.delayed, `ID m1 is new: ${overwritten}`);
+  const more = harms(page, diagram.idIsNew(1, diagram.overwrite));
   await opened('upsert');
   await expectOptions(page, upsert, {
-    failure: { figure: 'Chiang Mai', says: 'goes back to Chiang Mai', more: harms(page, diagram.delayed, overwritten) },
+    failure: { figure: 'Chiang Mai', says: 'goes back to Chiang Mai', more: harms(page, diagram.overwrite) },
     pruned: { figure: 'Chiang Mai', says: 'its ID is new, and Chiang Mai returns', result: 'Chiang Mai', more },
     forever: { figure: 'Chiang Mai', says: 'gains 284 GB a year, and Chiang Mai still returns', result: 'Chiang Mai', more },
-    guard: { figure: 'Phuket', says: 'Phuket stays, with no table', more: harms(page, diagram.delayed) },
+    guard: { figure: 'Phuket', says: 'Phuket stays, with no table', more: harms(page) },
   });
 });
 
@@ -78,30 +78,20 @@ test('the upsert’s version 1 links give their addresses', async ({ page, opene
   }
 });
 
-test('the cards show the count that is not the headline', async ({ page, opened }) => {
-  await opened('outbox');
-  for (const [decision, actor, states] of [
-    [outbox, 'database', ['order', 'order event ✓', 'no order', 'order']],
-    [receipts, 'bank', ['2 payments', '1 payment', '2 payments']],
-    [payments, 'downstream', ['receipt', 'receipt', 'receipt']],
-  ] as const)
-    for (const [index, link] of [decision.failure, ...Object.values(decision.options)].entries()) {
-      await turnTo(page, link);
-      await expect(page.locator(`[data-actor=${actor}] .seq-state`)).toHaveText(states[index] as string);
-    }
-});
-
 test('a crash before the receipt asks for a later one', async ({ page, opened }) => {
   await opened('exactly-once');
   await page.locator('[data-cause="2"]').click();
-  await expect(page.locator('.dock .banner')).toContainText(/2 payments.*1 receipt.*try a later crash/);
+  await expect(page.locator('.dock .banner')).toContainText(/2 payments.*1 receipt/);
+  await expect(page.locator('.dock .banner')).not.toHaveClass(/good/);
   await expect(page.locator('[data-option]')).toHaveCount(0);
+  await control(page, 'retry').click();
+  await expect(page.locator('.cause-tried')).toHaveText('△ 1 receipt, 2 payments');
 });
 
 test('the outbox’s amber crash point replays the second parcel', async ({ page, opened }) => {
   await opened(outbox.options[outbox.right]);
   await page.getByRole('button', { name: 'After publishing △ 1 order, 2 parcels' }).click();
-  await expect(card(page, 'consumer')).toHaveCount(2);
+  await expect(things(page, 'parcel')).toHaveCount(2);
   await expect(page.locator('.dock .banner.partial')).toContainText('publishes it again');
 });
 
@@ -109,12 +99,12 @@ test('exactly-once needs one fix for the receipts and another for the payments',
   const { crash, again, pay } = words.diagram;
   await opened('exactly-once');
   await expectOptions(page, receipts, {
-    failure: { figure: '2', says: '2 receipts and 2 payments', more: harms(page, crash, again(pay), diagram.readsAborted(2)) },
+    failure: { figure: '2', says: '2 receipts and 2 payments', more: harms(page, crash, again(pay), diagram.readsAborted) },
     key: {
       figure: '2',
       says: /makes 1 payment.*reads 2 receipts/,
       result: 'Still 2',
-      more: harms(page, crash, diagram.readsAborted(2)),
+      more: harms(page, crash, diagram.readsAborted),
     },
     isolation: { figure: '1', says: 'still made 2 payments', more: harms(page, crash, again(pay)) },
   });
@@ -141,13 +131,8 @@ test('every pattern’s takeaway cites its systems', async ({ page, opened }) =>
 
 test('a pattern’s run that is no option opens with Experiment, and leads back to the question', async ({ page, opened }) => {
   await opened('1.patterns.s10~d~s5...upsert');
-  await expect(page.locator('.seq-label', { hasText: 'write' })).toHaveText([
-    'write Chiang Mai',
-    'write Phuket',
-    'old Chiang Mai overwrites',
-  ]);
-  await expect(card(page, 'database')).toHaveText('✕Chiang Mai stale');
-  await expect(card(page, 'sms')).toHaveText(['Chiang Mai', 'Phuket', '+Chiang Mai duplicate']);
+  await expect(things(page, 'record')).toHaveText(['Chiang Mai', 'Phuket', 'Chiang Mai']);
+  await harms(page, diagram.overwrite, 'SMS again')();
   await expect(page.getByRole('button', { name: words.stepThrough })).toBeVisible();
   await page.setViewportSize({ width: 320, height: 844 });
   await page.getByRole('button', { name: text.decision.back }).click();
@@ -173,12 +158,11 @@ test('the forward button leads the rebalance from its failure to its fix, and a 
     await expect(result).toHaveText(stage.result);
     await expect(forward).toBeFocused();
     await expect(outcome).toHaveText(['9', '7', fixed][index] as string);
-    await expect(page.locator('.seq-record.duplicate')).toHaveText([[/0/, /1/, /2/], [/2/], []][index] as RegExp[]);
+    await expect(page.locator('.seq-thing[data-tone=bad]')).toHaveText([['duplicated 0, 1, 2'], ['duplicated 2'], []][index] as string[]);
   }
   await expect(outcome).toHaveText(fixed);
   await expect(result).toHaveClass(/good/);
-  await expect(page.locator('.seq-record.skipped')).toContainText(['0', '1', '2']);
-  await expect(page.locator('.seq-arrow')).toHaveCount(4);
+  await expect(page.locator('.seq-thing[data-tone=good]')).toContainText('skipped 0, 1, 2');
   await expect(page.locator('.picker')).toHaveValue('rebalance');
   await expect(forward).toHaveAttribute('data-action', /^next-/);
   await expect(page.getByRole('button', { name: words.canFail, includeHidden: true })).toHaveCount(0);
@@ -187,7 +171,7 @@ test('the forward button leads the rebalance from its failure to its fix, and a 
   await page.getByLabel(words.settings['offset-commit'], { exact: true }).selectOption({ label: words.choices['before-batch'] });
   await page.getByRole('button', { name: words.canFail }).click();
   await expect(outcome).toHaveText('3');
-  await expect(page.locator('.seq-record.lost')).toContainText(['0', '1', '2']);
+  await expect(page.locator('.seq-thing[data-tone=bad]')).toHaveText('lost 0, 1, 2');
   await expect(page).toHaveURL(/#1\.patterns\.s2~r~s5\.\.\.rebalance_before-batch_idempotent-handler$/);
   expect(await faults(page)).toEqual([]);
 
@@ -214,6 +198,11 @@ testOf('pattern-exercises')('an exercise needs the failure, then a safe design w
   await check.click();
   await expect(feedback).toContainText('it takes six commits');
 
+  await page.setViewportSize(windows.phone);
+  await expect(page.locator('[data-forward]'), 'the main button leads to the menus').toHaveAttribute('data-action', 'revise');
+  await control(page, 'revise').click();
+  await expect(commit).toBeFocused();
+  await expect(page.locator('.design')).toBeInViewport({ ratio: 0.99 });
   await commit.selectOption({ label: words.choices['after-batch'] });
   await check.click();
   await expect(feedback).toContainText('Solved.');
@@ -222,11 +211,14 @@ testOf('pattern-exercises')('an exercise needs the failure, then a safe design w
 
 testOf('pattern-exercises')('the solved relay exercise shows its consumer skipping the duplicate', async ({ page, opened }) => {
   await opened('outbox-relay');
-  for (const name of ['step', 'step', 'step', 'crash']) await control(page, name).press('Enter');
+  await control(page, 'step').click();
+  const [frame, button] = await Promise.all(['.seq-transaction > i', '.seq-control button'].map((it) => page.locator(it).boundingBox()));
+  expect(button?.y, 'a crash comes after the commit').toBeGreaterThanOrEqual((frame?.y ?? Number.NaN) + (frame?.height ?? 0));
+  for (const name of ['step', 'step', 'crash']) await control(page, name).press('Enter');
   await expect(page.locator('dlq-panel')).toBeFocused();
   for (const choice of ['relay-publishes-first', 'stable-id', 'dedup'] as const)
     await page.locator('select', { hasText: words.choices[choice] }).selectOption({ label: words.choices[choice] });
   await control(page, 'check').click();
-  await expect(page.locator('.sequence li').last()).toContainText('ID m1 is known: skip');
+  await expect(page.locator('.seq-step').last()).toContainText(diagram.known);
   await expect(page.locator('.crash-points')).toHaveCount(0);
 });

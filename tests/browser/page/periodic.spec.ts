@@ -49,22 +49,28 @@ const shows = (page: Page, rows: string[]) => async () => {
   await expect.poll(async () => Promise.all((await page.locator('.event-table tbody tr').all()).map((row) => row.evaluate(cells)))).toEqual(rows);
 };
 
+/** Checks each step of the sequence diagram: its time, its label and what it leaves. */
+const draws = (page: Page, steps: string[]) => async () => {
+  const parts = (step: Element) => [...step.querySelectorAll('.seq-time, .seq-label, .seq-thing')].map(({ textContent }) => textContent.trim().replaceAll(/\s/g, ' ')).join('|');
+  await expect.poll(async () => Promise.all((await page.locator('.seq-step').all()).map((step) => step.evaluate(parts)))).toEqual(steps);
+};
+
 test('of three replicas that all bill, only a shared lease sends each invoice once', async ({ page, opened }) => {
   await opened();
-  const tripled = (times: string[]) => shows(page, times.map((time) => `${time}|Sends|Sends|Sends|✕ 3 copies`));
+  const tripled = (times: string[]) => shows(page, times.map((time) => `${time}|Sends the invoice|Sends the invoice|Sends the invoice|✕ 3 copies`));
   await expectOptions(page, replicas, {
     failure: { figure: '8', says: '8 duplicate invoices', more: tripled(['11:40', '11:45', '11:50', '11:55']) },
     single: {
       figure: '2',
       says: '2 invoices are missing',
       result: '2 missing',
-      more: shows(page, ['12:00|Sends|✓ 1 invoice', '12:01|Crash|', '12:05||✕ None', '12:10||✕ None']),
+      more: shows(page, ['12:00|Sends the invoice|✓ 1 invoice', '12:01|Crash|', '12:05||✕ None', '12:10||✕ None']),
     },
     delay: { figure: '8', says: '8 duplicates', result: '8 extra' },
     lease: {
       figure: '0',
       says: 'This is leader election.',
-      more: shows(page, ['12:00|Leader|||', '12:00|Sends|||✓ 1 invoice', '12:01|Crash|||', '12:02||Leader||', '12:05||Sends||✓ 1 invoice', '12:10||Sends||✓ 1 invoice']),
+      more: shows(page, ['12:00|Leader|||', '12:00|Sends the invoice|||✓ 1 invoice', '12:01|Crash|||', '12:02||Leader||', '12:05||Sends the invoice||✓ 1 invoice', '12:10||Sends the invoice||✓ 1 invoice']),
     },
   });
   await press(page, en.decision.next);
@@ -79,16 +85,16 @@ test('only a fencing token stops a frozen leader’s duplicate without missing r
     failure: {
       figure: '1',
       says: 'sends 1 duplicate invoice.',
-      more: shows(page, ['12:00:00|Leader Renews every 20 s||', '12:00:10|Frozen||', '12:01:00||Lease expired New leader|', '12:01:30||Sends|✓ 1 invoice', '12:02:30|Wakes, sends||✕ Duplicate']),
+      more: draws(page, ['12:00:00|Leader: renews every 20 s|Lease', '12:00:10|Frozen', '12:01:00|Lease expired', 'New leader|Lease', '12:01:30|Sends the invoice|1 invoice', '12:02:30|Wakes, thinks it still leads, and sends it again|1 invoice']),
     },
     longer: {
       figure: '11',
       says: 'miss 11 runs',
       result: '11 missing',
-      more: shows(page, ['12:00|Frozen: cannot renew||', '12:02|Wakes, sends||✓ 1 invoice', '18:01|Crash||', '18:05–18:55|||✕ 11 missing', '19:01||Lease expired New leader|', '19:01||Sends|✓ 1 invoice']),
+      more: draws(page, ['12:00|Leader: renews every 20 s|Lease', 'Frozen: cannot renew', '12:02|Wakes, sends it|1 invoice', '18:01|Crash', '18:05|11 missing|', '19:01|Lease expired', 'New leader|Lease', 'Sends the invoice|1 invoice']),
     },
-    renew: { figure: '1', says: 'still sends the invoice', result: '1 extra', more: () => expect(page.locator('.event-table')).toContainText('Renews every 5 s') },
-    fenced: { figure: '0', says: 'This is a fencing token.', more: () => expect(page.locator('.event').last()).toHaveText('✓ Rejects #1') },
+    renew: { figure: '1', says: 'still sends the invoice', result: '1 extra', more: () => expect(page.locator('.sequence')).toContainText('renews every 5 s') },
+    fenced: { figure: '0', says: 'This is a fencing token.', more: () => expect(page.locator('.seq-thing').last()).toHaveText('✓ Rejects #1') },
   });
 });
 
@@ -98,9 +104,9 @@ test('an idempotent job removes the duplicate that fencing lets through', async 
   await chooseOption(page, 'fenced');
   await expectStopFits(page);
   await page.locator('[data-point][data-tone=partial]').click();
-  await shows(page, ['12:00:00|Leader #1 Renews every 20 s||', '12:00:30|Sends #1||✓ 1 invoice', '12:00:40|Frozen: not recorded||', '12:01:20||Lease expired Leader #2|', '12:01:50||Sends #2|✕ Duplicate'])();
+  await draws(page, ['12:00:00|Leader: renews every 20 s|Lease #1', '12:00:30|Sends the invoice #1|1 invoice', '12:00:40|Frozen: not recorded', '12:01:20|Lease expired', 'New leader|Lease #2', '12:01:50|Sends it again #2|1 invoice'])();
   await page.locator('[data-point]').last().click();
-  await expect(page.locator('.event').last()).toHaveText(`✓ ${words.billing.skipped}`);
+  await expect(page.locator('.seq-thing').last()).toHaveText(`✓ ${words.billing.skipped}`);
   await expect(page.locator('.headline .figure')).toHaveText('0');
 });
 

@@ -2,7 +2,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { IDEMPOTENT_CONSUMER } from '../../../web/src/labs/patterns/decision/snippets.ts';
-import { KEYED_CALL } from '../../../web/src/labs/refund/snippets.ts';
 import { words } from '../../../web/src/site/text/course.en.ts';
 import { nativeCli } from '../native-cli.ts';
 
@@ -20,10 +19,6 @@ test('the outbox’s consumer passes the inbox exercise', () => {
   expectToPass('inbox', `${asCredit}\n${IDEMPOTENT_CONSUMER}`);
   // The exercise lists the core's copy.
   expect(readFileSync('crates/patterns/src/models/outbox.rs', 'utf8')).toContain(IDEMPOTENT_CONSUMER);
-});
-
-test('the refund’s call passes the idempotency key exercise', () => {
-  expectToPass('idempotency-key', `const { refundId } = msg.body;\n${KEYED_CALL}`);
 });
 
 test('the checklist’s example key passes the idempotency key exercise', () => {

@@ -30,22 +30,24 @@ test('the options stay in place when a verdict appears', async ({ page }) => {
   expect(await options.boundingBox()).toEqual(before);
 });
 
-test('the takeaway is in view when Next is', async ({ page }) => {
+test('the code of the fix is in view when Next is, and a link opens the takeaway', async ({ page }) => {
   await visit(page, './refund.html');
   await choose(page, 'keyed');
-  await expect(page.locator('.takeaway')).toContainText(words.takeaway.summary);
-  for (const part of ['.takeaway', '[data-forward]']) await expect(inColumn(page, part)).toBeInViewport({ ratio: 0.99 });
+  for (const part of ['.fix-code', '[data-forward]']) await expect(inColumn(page, part)).toBeInViewport({ ratio: 0.99 });
+  await inColumn(page, '[data-action=systems]').click();
+  await expect(page.getByText(words.takeaway.summary)).toBeInViewport({ ratio: 0.99 });
 });
 
-test('the takeaway moves to the picture below 1,200 px', async ({ page }) => {
+test('the code moves to the fold below 1,200 px', async ({ page }) => {
   await visit(page, './refund.html');
   await choose(page, 'keyed');
   await page.setViewportSize({ width: 1199, height: 657 });
-  await expect(page.locator('.picture .takeaway')).toBeVisible();
-  await expect(page.locator('.takeaway')).toHaveCount(1);
+  await page.locator('[data-action=systems]').click();
+  await expect(page.locator('.picture .fix-code')).toBeVisible();
+  await expect(page.locator('.fix-code')).toHaveCount(1);
   await page.setViewportSize({ width: 1200, height: 657 });
-  await expect(inColumn(page, '.takeaway')).toBeVisible();
-  await expect(page.locator('.takeaway')).toHaveCount(1);
+  await expect(inColumn(page, '.fix-code')).toBeVisible();
+  await expect(page.locator('.fix-code')).toHaveCount(1);
 });
 
 test('a low column scrolls to the verdict', async ({ page }) => {

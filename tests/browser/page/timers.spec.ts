@@ -32,20 +32,28 @@ const figure = (page: Page) => page.locator('.figure strong');
 test('only polling for expired claims fires both timers after a crash', async ({ page, opened }) => {
   await page.setViewportSize(windows.phone);
   await opened();
-  /** What becomes of the two timers, and the SQL in the fold. */
-  const shows = (results: string[], sql: string) => async () => {
-    await expect(page.locator('.event-table td:nth-child(n + 3) [data-tone]')).toHaveText(results);
+  const shows = (sent: number) => async () => {
+    await expect(page.locator('[data-kind=message]:not([data-state])')).toHaveCount(sent);
+    await expect(page.locator('[data-kind=message][data-state=missing]')).toHaveCount(2 - sent);
     await expectStopFits(page);
-    await expect(page.locator('.query .sql')).toContainText(sql);
-    await expect(page.locator('.query .sql')).toBeHidden();
   };
-  const stuck = shows(['✕ Never sent', '✕ Never sent'], "status = 'PENDING' ORDER BY");
+  const stuck = shows(0);
   await expectOptions(page, lostTimers, {
     failure: { figure: '0/2', says: 'before it had fired all that it claimed', more: stuck },
     standby: { figure: '0/2', says: '2 timers stay CLAIMED', result: 'Still lost', more: stuck },
-    done: { figure: '1/2', says: '1 timer marked DONE', result: 'Still lost', more: shows(['Sent', '✕ Never sent'], 'timer_id = :id;INSERT INTO effects') },
-    reclaim: { figure: '2/2', says: 'This is a lease', more: shows(['Sent', 'Sent'], "OR status = 'CLAIMED' AND lease_expires_at < now()") },
+    done: { figure: '1/2', says: '1 timer marked DONE', result: 'Still lost', more: shows(1) },
+    reclaim: { figure: '2/2', says: 'This is a lease', more: shows(2) },
   });
+  await expect(page.locator('.seq-lease')).toBeVisible();
+  await openExperiment(page);
+  for (const [link, sql] of [
+    [lostTimers.failure, "status = 'PENDING' ORDER BY"],
+    [lostTimers.options['done'], 'timer_id = :id;INSERT INTO effects'],
+    [lostTimers.options['reclaim'], "OR status = 'CLAIMED' AND lease_expires_at < now()"],
+  ] as [string, string][]) {
+    await turnTo(page, link);
+    await expect(page.locator('.experiment .sql').first()).toContainText(sql);
+  }
 });
 
 test('every option fits a phone in Thai', async ({ page, opened }) => {
@@ -61,7 +69,7 @@ test('every option fits a phone in Thai', async ({ page, opened }) => {
 
 test('the failure is the learner’s crash, and its sentence also fits an option that crashes earlier', async ({ page, opened }) => {
   await opened();
-  await press(page, 'After sending');
+  await page.getByRole('button', { name: /^Crash here.*After sending/ }).click();
   await expect(page.locator('.headline .figure')).toHaveText('1/2');
   await chooseOption(page, 'standby');
   await expect(page.locator('.headline .figure')).toHaveText('0/2');
@@ -74,7 +82,7 @@ test('a job that runs twice is amber, in the only picture', async ({ page, opene
   await page.locator('[data-point]').last().click();
   await expect(told(page)).toHaveText(words.crashPoint.rerun);
   await expect(told(page)).toHaveClass(/partial/);
-  await expect(page.locator('.event[data-tone=partial]')).toHaveText(words.events.again);
+  await expect(page.locator('.seq-step[data-tone=partial] .seq-label')).toHaveText(words.events.sendAgain(1));
   await expect(page.locator('.headline [data-tone], .lanes')).toHaveCount(0);
 });
 

@@ -24,9 +24,13 @@ test('each fix of the race leaves the balance that its sentence says', async ({ 
   const shows =
     (...labels: string[]) =>
     () =>
-      expect(page.locator('.seq-label')).toHaveText(['Receive message 1', 'Same message', ...labels]);
-  const checks = ['Check ID: not found', 'Check ID: not found'];
-  const totals = ['Set total to ฿100', 'Ack', 'Receive message 2', 'Set total to ฿250', 'Ack', 'Late: ฿100 overwrites ฿250', 'Ack'];
+      expect(page.locator('.seq-label, .seq-thing:is([data-kind=note], [data-kind=record])')).toHaveText([
+        'Receive m1',
+        'The same m1',
+        ...labels,
+      ]);
+  const checks = ['Check ID', 'No m1 yet', 'Check ID', 'No m1 yet'];
+  const totals = ['Set the total', '฿100', 'Ack', 'Receive m2', 'Set the total', '฿250', 'Ack', 'Late: m1 overwrites', '฿100', 'Ack'];
   await opened('two-workers');
   await expectOptions(page, twoWorkers, {
     failure: { figure: '฿200', says: 'both pay: ฿200', more: shows(...checks, 'Pay', 'Pay again') },
@@ -35,7 +39,7 @@ test('each fix of the race leaves the balance that its sentence says', async ({ 
     insert: {
       figure: '฿100',
       says: 'A crash right after the insert still loses the payment',
-      more: shows('Save ID', own.did.rejected, 'Pay', 'Ack', 'Ack'),
+      more: shows('Save ID', 'm1', 'Save ID', '✓ Rejected: skip paying', 'Pay', 'Ack', 'Ack'),
     },
   });
   await turnTo(page, '1.delivery.s2~x~s3...record-then-apply');
@@ -99,7 +103,7 @@ test('a unique key blocks the second transaction until it must roll back', async
   await expect(result(page)).toContainText(own.cannot.waits_for_id('B', 'A'));
   await expect(page).toHaveURL(({ hash }) => hash === `#${blocked}`);
   await turnTo(page, '1.delivery.s...set');
-  await expect(page.locator('.workers')).toHaveCount(0);
+  await expect(page.locator('[data-actor=B]')).toHaveCount(0);
   await turnTo(page, blocked);
   await expect(page.locator('[data-actor=B]')).toContainText(own.status.waits_for_id);
   await turnTo(page, '2.delivery.b...one-transaction');
@@ -127,7 +131,7 @@ test('every run of the stop fits a phone', async ({ page, opened }) => {
 test('a long experiment keeps its latest step, result and controls in view', async ({ page, opened }) => {
   await opened('2.delivery.a~b...dlq-then-offset');
   await press(page, own.showWorst);
-  const parts = [page.locator('.workers'), page.locator('.seq-label').last(), result(page), page.locator('[data-action=step-1]')];
+  const parts = [page.locator('.seq-actors'), page.locator('.seq-label').last(), result(page), page.locator('[data-action=step-1]')];
   for (const size of [
     { width: 1366, height: 657 },
     { width: 390, height: 664 },

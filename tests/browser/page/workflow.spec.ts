@@ -114,7 +114,8 @@ test('the full picture replays the crash under any design, in one view and by ke
     const picture = page.getByRole('region', { name: timeout.picture });
     const expectResult = async (result: keyof typeof timeout.results, recorded: keyof typeof timeout.recorded, payouts: number) => {
       await expect(verdict).toHaveText(timeout.results[result]);
-      await expect(picture.locator('.seq-state')).toHaveText([timeout.recorded[recorded], timeout.payouts[payouts] ?? '']);
+      await expect(picture).toContainText(timeout.recorded[recorded]);
+      await expect(picture.locator('[data-kind=coin]')).toHaveCount(payouts);
       await picture.evaluate((it) => it.scrollIntoView());
       await expectStopFits(page);
     };

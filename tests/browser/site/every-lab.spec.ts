@@ -177,7 +177,7 @@ async function expectShell(page: Page, name: LabName, language: Language, hidesT
     await expect(page.locator('.stop-bar h1'), 'title').not.toHaveText(/^(DLQ Lab)?$/);
     await expect(page.locator('dlq-panel .messages'), 'task or result').toHaveText(/\S/);
   } else await expect(page.locator('.lab-heading hgroup').first().locator('h2, p'), 'title and setup').toHaveText([/\S/, /\S/]);
-  if (teachingPages.includes(name)) await expect(page.locator('.takeaway summary').first(), 'takeaway').toBeVisible({ visible: !hidesTakeaway });
+  if (teachingPages.includes(name)) await expect(page.locator('.takeaway summary, [data-action=systems]').first(), 'takeaway').toBeVisible({ visible: !hidesTakeaway });
   const bars = await page
     .locator('.control-bar, .stop-bar .standard')
     .evaluateAll((bars) => bars.map((bar) => [...bar.querySelectorAll('button:not([data-action=hint], [data-action=skip])')].filter((it) => it instanceof HTMLElement).map((button) => [button.dataset['action'], button.textContent.trim()])));

@@ -51,7 +51,7 @@ test('a stop on the same page opens at its top, and Back, Previous and a reload 
   };
   await page.goto('./flow.html#hot-key');
   await whole(page);
-  await page.locator('details.experiment > summary').first().click();
+  await page.locator('[data-action=experiment]').click();
   await page.locator('.stop > .picture').evaluate((picture) => picture.scrollTo(0, picture.scrollHeight));
   await openMenu(page);
   await page.locator('.pager [rel=next]').click();

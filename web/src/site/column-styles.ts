@@ -45,10 +45,6 @@ export const columnStyles = css`
     & .takeaway {
       order: 1;
     }
-    & .decision-links {
-      margin-block: calc(-1 * var(--space-3));
-      font-size: var(--text-md);
-    }
     & .takeaway h3 {
       display: none;
     }

@@ -136,7 +136,9 @@ class StopWindow implements StopLayout {
     const isOutside = isIn(event, 'dlq-panel, .stop-bar .standard, .stop-bar .picker');
     if (isOutside) this.onInput?.();
     const startsRun = isIn(event, '[data-cause], [data-point], [data-action=replay]');
-    if ((isOutside || startsRun) && event.type !== 'wheel') this.#isFollowing = true;
+    // These controls scroll the picture to what they open.
+    if (isIn(event, '.decision-links [aria-expanded], [data-action=revise]')) this.#isFollowing = false;
+    else if ((isOutside || startsRun) && event.type !== 'wheel') this.#isFollowing = true;
     else if (isIn(event, '.stop > .picture')) this.#isFollowing = false;
     // Not on pointerdown: the setup must not collapse between press and release.
     const isAction = event.type === 'change' || (event.type === 'click' && isIn(event, 'button, [role=button]'));

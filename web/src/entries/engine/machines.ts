@@ -77,7 +77,7 @@ export type { ConfigAnalysis, ConfigFixes, ConfigOptions, FixedFile };
 export const analyzeConfig = async (inputs: Inputs, options: ConfigOptions = {}): Promise<ConfigAnalysis> =>
   (await import('./config.ts')).analyzeConfig(inputs, options);
 
-export const crashPoints = async (): Promise<CrashPoints> => (await import('../../labs/delivery/delivery-client.ts')).DeliveryEngine.load();
+export const crashPoints = async (): Promise<CrashPoints> => (await import('../../labs/delivery/delivery-client.ts')).DeliveryEngine.load(false);
 
 export const timers = async (): Promise<Timers> => (await import('../../labs/timers/timers-client.ts')).TimersEngine.load();
 

@@ -52,7 +52,9 @@ export class CrashLevelsLabElement extends LevelsElement<CrashLevel> {
     const due = level.reasons && !reason ? crashLevelsTexts[language].noReason : undefined;
     const check = level.kind === 'mend' && !due ? () => this.#try((attempt) => attempt.tryAll()) : undefined;
     const actions = replays(this.attempt, (link) => this.#play(link), language);
-    return { grade, goals, refusal, check, due, actions, hasOwnReset: level.kind === 'run' };
+    const hasMenus = level.kind === 'mend' && level.strategies.length > 1;
+    const revise = hasMenus && grade ? () => this.renderRoot.querySelector<HTMLElement>('.choosing select')?.focus() : undefined;
+    return { grade, goals, refusal, check, revise, due, actions, hasOwnReset: level.kind === 'run' };
   }
 
   /** Does something in the present attempt, and shows what came of it. */
@@ -79,7 +81,6 @@ export class CrashLevelsLabElement extends LevelsElement<CrashLevel> {
     return this.#lab(attempt, [mendTask(attempt, reasons, mending, language), dock], checkerDock(attempt, language));
   }
 
-  /** What is decided stands below the picture. */
   #lab(attempt: Attempt, slotted: unknown, task?: Docked): TemplateResult {
     const load = () => Promise.resolve(newLab());
     return html`${keyed(

@@ -14,6 +14,7 @@ import { saveAttempt, savedAttempt } from '../../ui/exercise/saved-attempt.ts';
 import { levelsTexts } from '../../ui/text/levels.ts';
 import '../../labs/patterns/patterns-element.ts';
 import type { ExercisePhase } from '../../labs/patterns/mode.ts';
+import type { PatternsElement } from '../../labs/patterns/patterns-element.ts';
 import { loadEngine, type PatternExercisesEngine, patternExercises } from './client.ts';
 import { storageKey } from './manifest.json';
 import { patternStories } from './texts.ts';
@@ -95,6 +96,7 @@ export class PatternExercisesElement extends LevelsElement<PatternExercise> {
       judging: progress === 'fix' ? words.nowFix : undefined,
       isUntried: !isChecked,
       check: progress === 'reproduce' ? undefined : () => this.#check(name),
+      revise: isChecked ? () => this.renderRoot.querySelector<PatternsElement>('dlq-lab-patterns')?.focusDesign() : undefined,
       refusal: levelsTexts[this.language].notAllowed,
     };
   }

@@ -6,7 +6,6 @@ import { secondAt } from './wording.ts';
 export const clockFaceStyles = css`
   .clock-face {
     flex: none;
-    width: clamp(2rem, 5cqi, 2.75rem);
     fill: var(--card);
     stroke: var(--ink);
     stroke-width: 2;

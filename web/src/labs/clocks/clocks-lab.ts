@@ -9,15 +9,14 @@ import { checkbox } from '../../ui/controls.ts';
 import { headline } from '../../ui/decision/headline.ts';
 import { captionOf, DecisionStep } from '../../ui/decision/step.ts';
 import { type Choice, linkOf, startOf } from '../../ui/decision/table.ts';
-import { experiment } from '../../ui/shell/experiment.ts';
+import { experiment, type FoldState } from '../../ui/shell/experiment.ts';
 import { fold } from '../../ui/fold.ts';
 import type { LabAction } from '../../ui/shell/control-bar.ts';
 import { labHeading } from '../../ui/shell/heading.ts';
 import type { View } from '../../ui/shell/link-view.ts';
 import type { Menu } from '../../ui/shell/picker.ts';
 import { decisionPace } from '../../ui/picture/player.ts';
-import { sequenceDiagram } from '../../ui/picture/sequence.ts';
-import { keepInView } from '../../ui/shell/stop-layout.ts';
+import { sequenceDiagram } from '../../ui/picture/sequence/diagram.ts';
 import { takeaway } from '../../ui/shell/takeaway.ts';
 import { SteppedElement } from '../../ui/stepped-element.ts';
 import { type ClocksText, clocksTexts } from './words.en.ts';
@@ -48,7 +47,7 @@ const durationsOf = (screen: ScreenView): number[] =>
   screen.link === scenarios.skew ? [] : decisionPace(drawnSteps(screen, false).map(({ changes }) => (changes.some(({ fate }) => isLost(fate)) ? 1200 : 800)));
 
 /** The rows of the decision's failure, which the learner causes in two presses. */
-const FAILURE_ROWS = 6;
+const FAILURE_ROWS = 5;
 
 @customElement('dlq-lab-clocks')
 export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
@@ -194,13 +193,16 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
       was: choice.option && String(this.#lostUnfixed),
     } as const;
     const onward = this.onward(() => this.#decision.restart(lostEdits));
+    const drawn = sequence(steps, frame, false, words);
+    const button = choice.phase && this.#decision.causeControl({ id, label: words.causes[id].label, isCrash: false }, next);
+    if (button) Object.assign(drawn.rows.at(-1) ?? {}, { control: { on: ['A', 'B'], button } });
+    const around = { takeaway: { words: words.takeaway, sources, more: queuesPanel(words.queues) }, experiment: this.#experiment(true) };
     const stage = html`<div class="stage">
-      <div class="card picture">
-        ${headline(figure, this.text, player)} ${sequenceDiagram({ ...sequence(screen, steps, frame, false, words), minRows: choice.phase && FAILURE_ROWS }, this.text, true, player)}
-        ${choice.phase ? html`<p class="cause-row" ${keepInView()}>${this.#decision.causeControl({ id, label: words.causes[id].label, isCrash: false }, next)}</p>` : nothing}
+      <div class="card sequence-card">
+        ${headline(figure, this.text, player)} ${sequenceDiagram({ ...drawn, minRows: choice.phase && FAILURE_ROWS }, this.text, true, player)}
         <p class="unseen" aria-live="polite">${isExplained ? lostWords(steps.at(-1)?.changes ?? [], words) : nothing}</p>
       </div>
-      ${this.#decision.dock({ choice, words: { ...words.decision, cause }, facts, onward, share, reopenStart: () => this.reopenStart() })}
+      ${this.#decision.dock({ ...around, choice, words: { ...words.decision, cause }, facts, onward, share, reopenStart: () => this.reopenStart() })}
     </div>`;
     if (compact) return stage;
     const showSteps = () => {
@@ -211,10 +213,14 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
       <button @click=${() => this.play(beforeAccident)}>${words.slider}</button>
       <button @click=${showSteps}>${words.edits.stepByStep}</button>
     </div>`;
-    return html`${labHeading(words.scenarios.skew, '', this.picker())} ${stage} ${this.#below(screen, controls, this.#decision.isAnswered(choice))}`;
+    return html`${labHeading(words.scenarios.skew, '', this.picker())} ${stage} ${this.#below(screen, controls, false)}`;
   }
 
-  /** Experiment, which starts with `controls`, and the text that names the idea. */
+  #experiment(isLinked: boolean): FoldState | undefined {
+    return this.compact ? undefined : { isOpen: this.isExperimentOpen, isLinked, onToggle: (isOpen) => (this.isExperimentOpen = isOpen) };
+  }
+
+  /** Experiment, which starts with `controls`, and outside the decision the text that names the idea. */
   #below({ view, beside }: ScreenView, controls: unknown, isNamed: boolean): TemplateResult {
     const words = this.#words;
     const more = html`${controls}
@@ -224,7 +230,7 @@ export class ClocksLabElement extends SteppedElement<ClocksEngine, ScreenView> {
       </div>
       <div>${words.logicalClocks.map((sentence) => html`<p class="note">${sentence}</p>`)}</div>`;
     return html`${isNamed ? takeaway(words.takeaway, this.text, sources) : nothing}
-      ${experiment(more, this.text, { isOpen: this.isExperimentOpen, onToggle: (isOpen) => (this.isExperimentOpen = isOpen) })}
+      ${experiment(more, this.text, this.#experiment(!isNamed))}
       ${isNamed ? queuesPanel(words.queues) : nothing}`;
   }
 

@@ -1,7 +1,7 @@
 // The sequence diagram outside the decision, with the lost writes and the stopwatches below it.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { ScreenView } from '../../core/types/clocks.ts';
-import { sequenceDiagram } from '../../ui/picture/sequence.ts';
+import { sequenceDiagram } from '../../ui/picture/sequence/diagram.ts';
 import type { Text } from '../../ui/text/en.ts';
 import { drawnSteps, sequence } from './sequence.ts';
 import { isLost, letterOf, measuredWords, pricesOf } from './wording.ts';
@@ -19,7 +19,7 @@ export function picture(screen: ScreenView, isStepwise: boolean, isFollowed: boo
     if (!is_running && took === 0 && wall === 0) return nothing;
     return html`<p>${words.watch(words.writer(letterOf(index)))}: <strong>${measuredWords(server, words)}</strong></p>`;
   });
-  return html`${sequenceDiagram(sequence(screen, steps.slice(-MAX_ROWS), view, isStepwise, words), text, isFollowed)}
+  return html`${sequenceDiagram({ ...sequence(steps.slice(-MAX_ROWS), view, isStepwise, words), minRows: isStepwise ? MAX_ROWS : 0 }, text, isFollowed)}
     ${isStepwise && lost.length > 0 ? html`<p class="lost-writes">${words.gone}: ${pricesOf(lost, words)}</p>` : nothing} ${stopwatches}
     <p class="note">${words.tick} ${steps.length > MAX_ROWS ? words.earlier(steps.length - MAX_ROWS) : nothing}</p>`;
 }

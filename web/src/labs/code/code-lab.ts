@@ -6,7 +6,7 @@ import { type CodeLanguage, codeLanguages } from '../../core/code-language.ts';
 import type { CodeReport } from '../../core/types/code.ts';
 import { Passes } from '../../ui/exercise/code-passes.ts';
 import { tell } from '../../ui/lab.ts';
-import type { LabAction } from '../../ui/shell/control-bar.ts';
+import { icons, type LabAction } from '../../ui/shell/control-bar.ts';
 import { labHeading } from '../../ui/shell/heading.ts';
 import { brokenLink } from '../../ui/shell/lab-shell.ts';
 import type { Menu } from '../../ui/shell/picker.ts';
@@ -303,6 +303,7 @@ export class CodeLabElement extends ToolShell {
       check: () => void this.#runCheck(),
       stop: this.#stop,
       controls: {
+        help: isGuiding && onward.name !== 'again' ? [{ name: 'skip', label: this.text.actions.skip, icon: icons.skip, run: goOn }] : [],
         undo: { isEnabled: editor.canUndo, run: () => editor.undo() },
         reset: { isEnabled: shared === undefined && editor.source !== starter, run: () => workspace.replaceDraft(starter) },
         // A SCORM package has no page that a link could open.
@@ -379,6 +380,7 @@ export class CodeLabElement extends ToolShell {
       isOn: name === panel,
       select: () => {
         this.panel = name;
+        void this.updateComplete.then(() => this.layout && this.renderRoot.querySelector('.side')?.scrollIntoView({ block: 'nearest' }));
       },
     }));
     const content = {

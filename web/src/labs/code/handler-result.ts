@@ -43,8 +43,9 @@ function failingRuns(runs: HandlerCounterexample[], context: ResultContext): unk
 }
 
 const boundsOfPass = (bounds: HandlerBounds, { handler, boundsTitle }: CodeWords): TemplateResult =>
-  html`<h3>${boundsTitle}</h3>
-    <ul class="bounds">
+  fold(
+    boundsTitle,
+    html`<ul class="bounds">
       ${bounds.scopes.map(({ messages, faults }) => html`<li>${handler.scope(messages, faults)}</li>`)}
       ${bounds.variants.map(
         ({ variant, scope }) =>
@@ -55,7 +56,8 @@ const boundsOfPass = (bounds: HandlerBounds, { handler, boundsTitle }: CodeWords
       <li>${handler.accounts}</li>
       <li>${handler.injected(bounds.faults.map((fault) => handler.faults[fault]).join('; '))}</li>
     </ul>
-    <p class="note">${handler.teachingTool}</p>`;
+    <p class="note">${handler.teachingTool}</p>`,
+  );
 
 export function handlerResult(report: HandlerReport, context: ResultContext): unknown {
   const { words } = context;

@@ -1,6 +1,7 @@
 // The result of the state machine check: one failing run, each invariant's status, and any difference from the course.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { CodeCounterexample, CodeInvariantResult, CodeReport } from '../../core/types/code.ts';
+import { fold } from '../../ui/fold.ts';
 import { keepInView } from '../../ui/shell/stop-layout.ts';
 import type { Changes } from './changes.ts';
 import { editingWords } from './editing/words.en.ts';
@@ -56,7 +57,7 @@ export function lifecycleResult(
     ${shown?.run.note ? html`<p>${messages.notes[shown.run.note]}</p>` : nothing}
     ${shown?.run.link && labAddress ? html`<a href="${labAddress}#${shown.run.link}" target="_blank">${lifecycle.openInLab}</a>` : nothing}
     ${gateProgress(report, codeLanguage, editingWords[language])}
-    ${verdict === 'passes' ? html`<h3>${words.boundsTitle}</h3><p class="bounds">${limits}</p>` : nothing}
+    ${verdict === 'passes' ? fold(words.boundsTitle, html`<p class="bounds">${limits}</p>`) : nothing}
     ${report.notes.map((note) => html`<p class="note">${messages.notes[note]}</p>`)}
     ${
       error && verdict !== 'could_not_check'

@@ -1,27 +1,13 @@
 // A sequence diagram with a player of its own, which plays each new run once.
 import { html } from 'lit';
 import { AsyncDirective, directive } from 'lit/async-directive.js';
-import { createRef, type Ref, ref } from 'lit/directives/ref.js';
 import { decisionPace, Player } from '../../ui/picture/player.ts';
-import { type Sequence, sequenceDiagram, sequenceDurations } from '../../ui/picture/sequence.ts';
+import { sequenceDiagram } from '../../ui/picture/sequence/diagram.ts';
+import { type Sequence, sequenceDurations } from '../../ui/picture/sequence/model.ts';
 import type { Text } from '../../ui/text/en.ts';
-
-/** Where the run scrolls by itself, shows its latest step. At the end that is the failing one. */
-function showLatestStep(holder: Ref): void {
-  requestAnimationFrame(() => {
-    const scroller = holder.value;
-    if (!scroller || scroller.scrollHeight <= scroller.clientHeight) return;
-    const next = scroller.querySelector('li[data-pending]');
-    const bottom = next
-      ? next.getBoundingClientRect().top - scroller.getBoundingClientRect().top + scroller.scrollTop
-      : scroller.scrollHeight;
-    scroller.scrollTop = bottom - scroller.clientHeight;
-  });
-}
 
 class PlayedSequence extends AsyncDirective {
   readonly #player = new Player({ requestUpdate: () => queueMicrotask(() => this.isConnected && this.setValue(this.#draw())) });
-  readonly #scroller = createRef();
   #run: object | undefined;
   #draw: () => unknown = () => undefined;
 
@@ -29,10 +15,8 @@ class PlayedSequence extends AsyncDirective {
   render(run: object, sequence: Sequence, text: Text): unknown {
     if (run !== this.#run) this.#player.play(decisionPace(sequenceDurations(sequence.rows)));
     this.#run = run;
-    this.#draw = () => {
-      showLatestStep(this.#scroller);
-      return html`<div class="played-run" ${ref(this.#scroller)}>${sequenceDiagram(sequence, text, false, this.#player)}${this.#player.replayButton(text)}</div>`;
-    };
+    this.#draw = () =>
+      html`<div class="played-run">${sequenceDiagram(sequence, text, false, this.#player)}${this.#player.replayButton(text)}</div>`;
     return this.#draw();
   }
 

@@ -2,7 +2,7 @@
 import { type CSSResult, css } from 'lit';
 import { foldStyles } from '../../ui/fold.ts';
 import { playerStyles } from '../../ui/picture/player.ts';
-import { sequenceStyles } from '../../ui/picture/sequence-styles.ts';
+import { sequenceStyles } from '../../ui/picture/sequence/styles.ts';
 import { segmentStyles } from '../../ui/shell/segments.ts';
 import { shellStyles } from '../../ui/shell/shell-styles.ts';
 import { verdictStyles } from './dock.ts';
@@ -139,20 +139,15 @@ const layout = css`
     font-size: 1rem;
     background: var(--pass-soft);
   }
-  .growing .seq-actors {
-    position: sticky;
-    top: var(--actors-top, -0.5rem);
-    z-index: 1;
-    /* Shows that earlier steps scroll beneath. */
-    box-shadow: 0 6px 5px -5px var(--ink-soft);
+  .played-run {
+    --row-height: 2rem;
+    display: flex;
+    flex-direction: column;
+    max-height: max(20rem, var(--stage-height, 40rem) - 5rem);
   }
   .sequence small {
     color: var(--ink-soft);
     white-space: nowrap;
-  }
-  /* The trace is narrower than the lab, and fits its own width. */
-  .sequence {
-    container-type: inline-size;
   }
   .wording svg {
     vertical-align: middle;
@@ -167,16 +162,6 @@ const layout = css`
   }
   .money {
     font-weight: 700;
-  }
-  .money::before {
-    content: '';
-    display: inline-block;
-    width: 0.7em;
-    height: 0.7em;
-    margin-inline-end: 0.3rem;
-    background: var(--coin);
-    border: 1px solid var(--coin-edge);
-    border-radius: 50%;
   }
   .card.side {
     padding: 0.6rem 0.75rem;
@@ -202,7 +187,7 @@ const layout = css`
       linear-gradient(transparent, var(--card) 50%) bottom / 100% 2.5rem no-repeat local,
       linear-gradient(transparent, var(--line)) bottom / 100% 1rem no-repeat;
   }
-  .panel :is(ol, ul) {
+  .panel :is(ol:not([role]), ul) {
     margin: 0;
     padding-inline-start: 1.4rem;
   }
@@ -306,11 +291,7 @@ const layout = css`
           align-items: center;
         }
         & .played-run {
-          /* Inherited, because the trace is a container of its own, where this query does not hold. */
-          --actors-top: 0;
-          position: relative;
-          min-height: 6rem;
-          overflow-y: auto;
+          min-height: 12rem;
         }
       }
     }

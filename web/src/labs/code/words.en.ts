@@ -201,7 +201,7 @@ export const words = {
     },
   },
   handler: {
-    passed: 'No checked run loses or duplicates money. Result lists the bounds of the check.',
+    passed: 'No checked run loses or duplicates money.',
     teachingTool: handler.teaching_tool,
     scope: (messages: number, faults: number) =>
       `Every run with ${counted(messages, 'message')} and ${faults === 0 ? 'no fault' : `up to ${counted(faults, 'fault')}`}.`,

@@ -194,7 +194,7 @@ export const words: CodeWords = {
     },
   },
   handler: {
-    passed: 'ทุกกรณีที่ตรวจไม่มีเงินหายหรือจ่ายซ้ำ ดูขอบเขตที่ตรวจได้ในแท็บผลตรวจ',
+    passed: 'ทุกกรณีที่ตรวจไม่มีเงินหายหรือจ่ายซ้ำ',
     teachingTool: handler.teaching_tool,
     scope: (messages, faults) => `ทุกลำดับเหตุการณ์ที่มี ${messages} ข้อความ และ${faults === 0 ? 'ไม่มี fault' : ` fault ไม่เกิน ${faults} ครั้ง`}`,
     limits: (workers, deliveries, calls, states) =>

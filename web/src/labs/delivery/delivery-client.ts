@@ -3,23 +3,25 @@ import source from 'core:delivery';
 import initDelivery, { DeliveryLab } from 'bindings/delivery.js';
 import { compile } from '../../core/core.ts';
 import { SteppedEngine } from '../../core/stepped.ts';
-import type { Cell, DeliveryView, OverlapView, ProspectView, RowName, Run, RunView, ScreenView } from '../../core/types/delivery.ts';
+import type { Cell, DeliveryView, OverlapView, ProspectView, RowName, Run, RunView, ScreenView, TraceEntry } from '../../core/types/delivery.ts';
 
 /** The link to a strategy before anything was done. */
 export const fresh = (strategy: string): string => `1.delivery....${strategy}`;
 
-export class DeliveryEngine extends SteppedEngine<ScreenView, DeliveryLab> {
+export type TracedScreen = ScreenView & { trace: TraceEntry[] };
+
+export class DeliveryEngine extends SteppedEngine<TracedScreen, DeliveryLab> {
   readonly #Lab: typeof DeliveryLab;
 
-  /** The levels bring the class of their own module. */
-  constructor(Lab = DeliveryLab) {
-    super(new Lab());
+  /** The levels bring the class of their own module. The trace is private, so the npm package goes without. */
+  constructor(Lab = DeliveryLab, isTraced = true) {
+    super(isTraced ? Lab.traced() : new Lab());
     this.#Lab = Lab;
   }
 
-  static async load(): Promise<DeliveryEngine> {
+  static async load(isTraced = true): Promise<DeliveryEngine> {
     await compile(initDelivery, source);
-    return new DeliveryEngine();
+    return new DeliveryEngine(DeliveryLab, isTraced);
   }
 
   /** Every strategy of an agent's run, or of a consumer, before anything was done, and its row of the matrix, by trying every run of it. */
@@ -54,8 +56,8 @@ export class DeliveryEngine extends SteppedEngine<ScreenView, DeliveryLab> {
   }
 
   /** Begins anew at a link's moment, and takes steps to the end; throws {@link Refused} when the link says nothing. */
-  play(link: string): ScreenView {
-    return this.lab.play(link) as ScreenView;
+  play(link: string): TracedScreen {
+    return this.lab.play(link) as TracedScreen;
   }
 
   /** How the run could end, and how it will. */
@@ -64,12 +66,12 @@ export class DeliveryEngine extends SteppedEngine<ScreenView, DeliveryLab> {
   }
 
   /** Takes steps to the end; null when nothing was left to do. */
-  finish(): ScreenView | null {
-    return this.lab.finish() as ScreenView | null;
+  finish(): TracedScreen | null {
+    return this.lab.finish() as TracedScreen | null;
   }
 
   /** Takes steps until this one is next, and kills the process there. */
-  crashBefore(step: number): ScreenView {
-    return this.lab.crash_before(step) as ScreenView;
+  crashBefore(step: number): TracedScreen {
+    return this.lab.crash_before(step) as TracedScreen;
   }
 }

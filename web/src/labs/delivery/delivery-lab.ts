@@ -16,11 +16,13 @@ import { takeaway } from '../../ui/shell/takeaway.ts';
 import { CrashDecision } from './decision/crash-decision.ts';
 import { crash, crashBeforeCommit, decisions } from './decisions.ts';
 import { DeliveryEngine, fresh } from './delivery-client.ts';
+import { runPicture } from './diagram/picture.ts';
 import { comparisonGuidance, FIRST_STRATEGY, openComparison } from './experiment/comparison.ts';
+import { crashControls } from './experiment/crash-controls.ts';
 import { type Guidance, guidedDock, runGuidance } from './experiment/guided-run.ts';
 import { ExperimentTools } from './experiment/tools.ts';
 import { FullHandler } from './full-handler/full-handler.ts';
-import { lanes } from './lane.ts';
+import { lanes, runTitle } from './lane.ts';
 import { type DeliveryLinkView, viewFields } from './link-view.ts';
 import { openRun, suffixOf } from './links.ts';
 import type { Docked, Limits } from './mode.ts';
@@ -166,14 +168,14 @@ export class DeliveryLabElement extends LabShell {
     const tools = this.#isFullPage ? this.#tools.render(this.#jumpTo, this.hasMatrix) : undefined;
     if (workers.view) return workers.render({ share, onward: (restart) => this.onward(restart), tools });
     const isDecision = mode.name === 'decision';
-    const hasTakeaway = this.#isFullPage && (!isDecision || this.#decision.step.isAnswered(mode.choice));
+    const hasTakeaway = this.#isFullPage && !isDecision;
     const compare = () => this.#jumpTo(`${fresh(FIRST_STRATEGY)}/v1~compare`);
     const playback = isDecision
       ? html`${player.transport(text)}<div class="buttons"><button @click=${compare}>${words.compare}</button></div>`
       : undefined;
-    const fold = { isOpen: this.isExperimentOpen, onToggle: (isOpen: boolean) => (this.isExperimentOpen = isOpen) };
-    return html`${isDecision ? this.#decision.render(mode.choice, this.#onward, share) : this.#simulation()}
-      ${hasTakeaway && isDecision ? this.#fullHandler.render() : nothing}
+    const fold = { isOpen: this.isExperimentOpen, isLinked: isDecision, onToggle: (isOpen: boolean) => (this.isExperimentOpen = isOpen) };
+    const ending = { words: words.takeaway, sources: consumerSources, more: this.#isFullPage ? this.#fullHandler.render() : nothing };
+    return html`${isDecision ? this.#decision.render(mode.choice, { onward: this.#onward, share, takeaway: ending, experiment: fold }) : this.#simulation()}
       ${hasTakeaway ? takeaway(words.takeaway, text, isAgent ? agentSources : consumerSources) : nothing}
       ${hasTakeaway && isAgent ? html`<p>${labLink('code', words.codeTool, 'agent-tool', this.way)}</p>` : nothing}
       ${playback || tools ? experiment([playback, tools], text, fold) : nothing}
@@ -187,6 +189,14 @@ export class DeliveryLabElement extends LabShell {
     return mode.controls === 'guided' ? runGuidance(this.#session, mode.cell) : undefined;
   }
 
+  #run(): TemplateResult {
+    const session = this.#session;
+    const { mode, screen, words } = session;
+    const controls =
+      mode.controls === 'guided' ? crashControls(session, mode.cell) : { control: this.task ? undefined : this.#steps.crashButton };
+    return runPicture(session, { caption: runTitle(screen.run, words), ...controls });
+  }
+
   #simulation(): TemplateResult {
     const session = this.#session;
     const { mode, player, words } = session;
@@ -197,9 +207,13 @@ export class DeliveryLabElement extends LabShell {
       this.task ?? (guidance ? guidedDock(session, guidance, this.#onward, reset) : this.#steps.dock(this.#onward));
     const bolt = guidance && { before: session.bolt, move: guidance.move, crash: guidance.crash };
     const share = mode.name === 'exercise' ? undefined : { run: this.share };
+    const [faults, question] = guidance || this.task ? [] : this.#steps.inputs();
+    const stage = () =>
+      html`<div class="card stage" @click=${player.onTap}>${lanes(session.played, { isPlaying: player.isPlaying, bolt, editor }, words)}</div>
+        ${editor && editorPanel(session, editor, this.#jumpTo)}`;
+    // A sequence diagram would push the choices below it out of a phone's window.
     return html`<div class="simulation">
-      <div class="card stage" @click=${player.onTap}>${lanes(session.played, { isPlaying: player.isPlaying, bolt, editor }, words)}</div>
-      ${editor && editorPanel(session, editor, this.#jumpTo)} <slot></slot> ${guidance || this.task ? nothing : this.#steps.inputs()}
+      ${session.hasLanes ? stage() : nothing} <slot></slot> ${faults} ${session.hasLanes ? nothing : this.#run()} ${question}
       ${dock(result, session.revision, controls && { ...controls, share }, this.text)} ${dockOutlet}
     </div>`;
   }

@@ -1,2 +1,3 @@
 // What other labs may use of the delivery lab.
-export { DeliveryEngine } from './delivery-client.ts';
+export { DeliveryEngine, type TracedScreen } from './delivery-client.ts';
+export { keyName } from './diagram/steps.ts';

@@ -6,18 +6,10 @@ export const laneStyles = css`
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     padding: clamp(var(--space-2), 1.5cqi, var(--space-4));
-    &:not(:has(> .headline)) {
-      gap: clamp(var(--space-1), 1.2cqi, var(--space-3));
-    }
+    gap: clamp(var(--space-1), 1.2cqi, var(--space-3));
   }
   .lane {
     --track: clamp(2rem, 6cqi, 3.5rem);
-    .stage:has(> .headline) > & {
-      --track: max(clamp(2rem, 6cqi, 3.5rem), var(--drawing-height) / 2 - 6.25rem);
-      grid-template-rows: 1fr auto;
-      gap: clamp(var(--space-1), 1.2cqi, var(--space-3));
-      min-height: var(--drawing-height);
-    }
     --coin-size: clamp(1.375rem, 3.6cqi, 2rem);
     --column: calc(100% / var(--columns));
     display: grid;
@@ -63,28 +55,11 @@ export const laneStyles = css`
       line-height: 1.45;
     }
   }
-  .ending, .crash-note {
-    display: flex;
-    gap: 2px;
-    align-items: center;
-    margin-inline-start: auto;
-    padding: 2px var(--space-2);
-    color: var(--held-ink);
-    border-radius: var(--radius-small);
-  }
   .ending {
     flex: none;
-  }
-  .consumer .causes {
-    display: grid;
-    grid-auto-columns: minmax(max-content, var(--column));
-    grid-auto-flow: column;
-    place-items: center;
-    justify-content: center;
-    & > * {
-      margin-inline: 2px;
-      padding-inline: var(--space-2);
-    }
+    margin-inline-start: auto;
+    padding: 2px var(--space-2);
+    border-radius: var(--radius-small);
   }
   .tracks {
     position: relative;
@@ -226,7 +201,7 @@ export const laneStyles = css`
       stroke: var(--aside);
     }
   }
-  :is(.lane.running, .headline + .lane) .expected {
+  .lane.running .expected {
     display: none;
   }
   @container (width < 700px) {

@@ -1,4 +1,4 @@
-// The lab's picture: a consumer's steps with one track for each delivery, above the broker, the database and the account.
+// The picture of the step editor and of the comparison: a consumer's steps with one track for each delivery, above the broker, the database and the account.
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Column, Item, RunView, Scene } from '../../core/types/delivery.ts';
@@ -17,11 +17,7 @@ import type { DeliveryText } from './words.en.ts';
 interface LaneOptions {
   isPlaying: boolean;
   bolt: Bolt | undefined;
-  /** In step 1 of a decision, a crash button for each gap between two steps. */
-  causes?: TemplateResult[] | undefined;
   editor?: Arranging | undefined;
-  /** In a decision, what the crash left behind. It replaces the strategy's name, which would give the answer away. */
-  note?: string;
 }
 
 /** On a phone, more names than this take two rows. */
@@ -48,7 +44,7 @@ export function lanes(runs: RunView[], options: LaneOptions, words: DeliveryText
   });
 }
 
-function lane(run: RunView, slider: unknown, { isPlaying, bolt, causes, editor, note }: LaneOptions, words: DeliveryText): TemplateResult {
+function lane(run: RunView, slider: unknown, { isPlaying, bolt, editor }: LaneOptions, words: DeliveryText): TemplateResult {
   const { columns } = run;
   const scene = lastScene(run);
   const isAgent = isRun(run.name);
@@ -58,19 +54,14 @@ function lane(run: RunView, slider: unknown, { isPlaying, bolt, causes, editor, 
   const isDropped = scene.answer === 'crashed' && attempts.length === 1 && scene.letters.every(({ place }) => place === 'done');
   const name = (column: Column, index: number) =>
     editor && index > 0 && index < editor.count ? stepButton(columnName(column, words), index, editor) : columnName(column, words);
-  const heading =
-    note === undefined
-      ? html`<span>${title}</span><span class="ending">${words.ending[isPlaying ? 'open' : scene.ending]}</span>`
-      : html`<span>${words.picture.consumer}</span>${note ? html`<span class="crash-note">${boltSign(14)}${note}</span>` : nothing}`;
   return html`<section class="lane ${isPlaying ? 'running' : scene.verdict}" aria-label=${title} ?data-playing=${isPlaying}
     ?data-crowded=${columns.length > MAX_COLUMNS} .style=${`--columns: ${columns.length}`}>
     <div class="consumer">
-      <h3>${cast(isAgent ? 'agent' : 'worker', 26, scene.answer === 'crashed')}${heading}</h3>
-      ${causes ? html`<div class="causes" ${keepInView()}>${causes}</div>` : slider}
+      <h3>${cast(isAgent ? 'agent' : 'worker', 26, scene.answer === 'crashed')}<span>${title}</span><span class="ending">${words.ending[isPlaying ? 'open' : scene.ending]}</span></h3>
+      ${slider}
       <div class="tracks">
         ${transaction && html`<span class="transaction" .style=${`--at: ${transaction.begin}; --span: ${transaction.commit - transaction.begin + 1}`}></span>`}
         ${bolt && html`<span class="crash-line" .style=${`--at: ${bolt.before}`}></span>`}
-        ${causes?.map((_, index) => html`<span class="crash-line" .style=${`--at: ${index + 1}`}></span>`)}
         ${(attempts.length > 0 ? attempts : [{ number: 1, marks: [] }]).map((attempt) => track(attempt, run, words))}
         ${isDropped ? html`<p class="dropped">✕ ${words.picture.notRedelivered}</p>` : nothing}
       </div>

@@ -1,4 +1,4 @@
-// The modes of the delivery lab. All of them draw the same lane, with different controls.
+// The modes of the delivery lab, each with its controls.
 import type { Announcement } from '../../ui/answer.ts';
 import type { Choice } from '../../ui/decision/table.ts';
 import type { Controls } from '../../ui/shell/control-bar.ts';

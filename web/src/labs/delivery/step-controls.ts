@@ -1,11 +1,11 @@
 // Runs a strategy step by step, with faults, predictions and history, in an experiment or an exercise.
 import { html, nothing, type TemplateResult } from 'lit';
-import type { ScreenView } from '../../core/types/delivery.ts';
 import { checkbox } from '../../ui/controls.ts';
+import { causeButton } from '../../ui/decision/cause.ts';
 import { questionPanel } from '../../ui/question.ts';
 import type { LabAction } from '../../ui/shell/control-bar.ts';
 import { timeline } from '../../ui/timeline.ts';
-import type { DeliveryEngine } from './delivery-client.ts';
+import type { DeliveryEngine, TracedScreen } from './delivery-client.ts';
 import { ledgerPanel, memoryPanel } from './ledger-panel.ts';
 import type { Docked } from './mode.ts';
 import { type Moving, movesPanel } from './moves-panel.ts';
@@ -36,13 +36,15 @@ export class StepControls {
     // In an exercise the failure is the goal, so only its feedback panel is coloured.
     if (isGraded) result.tone = '';
     if (isGraded && last === 'failed') result.words = words.rolledBack;
+    if (isGraded && last === 'crashed' && view.next !== null) result.words += `\n${words.playOn}`;
     const run = () => this.#finish();
     const forward = view.next !== null && view.ledger.verdict === 'running' ? { name: 'finish', label: words.finish, run } : onward;
     return {
       result: session.player.isPlaying ? { code: '', words: words.playing, tone: '' } : result,
       controls: {
         ...(isGraded ? { play: { run, isPlaying: false } } : predictions.question ? { due: words.askEnd } : { forward }),
-        actions: this.#allows('x') ? [{ name: 'crash', label: host.text.actions.crash, run: () => this.#act('x') }] : [],
+        actions:
+          session.hasLanes && this.#allows('x') ? [{ name: 'crash', label: host.text.actions.crash, run: () => this.#act('x') }] : [],
         step: { run: () => this.#act('s'), isPrimary: isGraded && view.next !== null },
         undo: { run: () => session.act((engine) => engine.back()), isEnabled: moments.some(({ place }) => place === 'behind') },
         reset: { run: () => session.restart() },
@@ -50,8 +52,19 @@ export class StepControls {
     };
   }
 
-  /** The strategy, the faults and any open prediction. */
-  inputs(): unknown {
+  /** On the lifeline after the latest of so many actions, while a crash is possible. */
+  readonly crashButton = (count: number): unknown => {
+    const { host, screen } = this.#session;
+    if (count !== screen.trace.length || !this.#allows('x') || !screen.view.actions.includes('x')) return undefined;
+    const crash = (): void => {
+      this.#act('x');
+      host.focusControls();
+    };
+    return causeButton({ id: 'crash', label: host.text.decision.crashHere }, false, crash, host.text);
+  };
+
+  /** The strategy and the faults; and any open prediction. */
+  inputs(): [faults: unknown, question: unknown] {
     const session = this.#session;
     const { host, words, predictions } = session;
     const faults: Moving = {
@@ -124,7 +137,7 @@ export class StepControls {
   }
 
   /** Plays the frames that a call adds to the run. */
-  #advance(call: (engine: DeliveryEngine) => ScreenView | null): void {
+  #advance(call: (engine: DeliveryEngine) => TracedScreen | null): void {
     const shown = this.#session.screen.run.scenes.length;
     this.#session.act(call);
     this.#session.play(shown);

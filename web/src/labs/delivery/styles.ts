@@ -5,7 +5,7 @@ import { foldStyles } from '../../ui/fold.ts';
 import { questionStyles } from '../../ui/question.ts';
 import { timelineStyles } from '../../ui/timeline.ts';
 import { checksStyles } from './checks-panel.ts';
-import { sequenceStyles } from '../../ui/picture/sequence-styles.ts';
+import { sequenceStyles } from '../../ui/picture/sequence/styles.ts';
 import { headlineStyles } from '../../ui/decision/headline.ts';
 import { decisionStyles } from '../../ui/decision/styles.ts';
 import { fullHandlerStyles } from './full-handler/full-handler.ts';
@@ -25,6 +25,13 @@ const own = css`
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: 0.5rem;
+  }
+  /* The strategy and the faults stay in view above a run that is stepped by hand. */
+  [data-mode='steps'] {
+    --reserved: 6.5rem;
+  }
+  [data-mode='guided'] {
+    --reserved: 3.25rem;
   }
   .more > .view {
     margin-block: 0.5rem;

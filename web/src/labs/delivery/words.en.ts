@@ -96,7 +96,6 @@ export const words = {
   atomically: 'in one transaction',
   picture: {
     broker: 'Broker',
-    consumer: 'Consumer',
     database: 'Saved IDs',
     attempt: (number: number) => `#${number}`,
     marks: { done: 'done', paid: 'paid', duplicate: 'paid again', saved: 'saved', skipped: 'skip', failed: 'failed', held: 'held', rolledBack: 'rolled back' },
@@ -135,6 +134,8 @@ export const words = {
   bolt: 'Crash point',
   between: (before: string, after: string) => `after ${before}, before ${after}`,
   drag: 'Press Crash to stop at the lightning bolt, and watch the balance. You can drag the bolt.',
+  chooseCrash: 'Press Crash, or select a crash point in the picture.',
+  playOn: 'The run is not over: press Play to see how it ends.',
   replaying: 'Running… After a crash the consumer restarts, and the broker redelivers any message that was not acked.',
   playing: 'Running the remaining steps…',
   skip: 'Skip to result',

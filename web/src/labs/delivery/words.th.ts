@@ -93,7 +93,6 @@ export const words: DeliveryText = {
   atomically: 'ใน transaction เดียว',
   picture: {
     broker: 'Broker',
-    consumer: 'Consumer',
     database: 'ID ที่บันทึก',
     attempt: (number) => `ครั้งที่ ${number}`,
     marks: { done: 'ทำแล้ว', paid: 'จ่ายแล้ว', duplicate: 'จ่ายซ้ำ', saved: 'บันทึกแล้ว', skipped: 'ข้าม', failed: 'ล้มเหลว', held: 'Hold', rolledBack: 'rollback แล้ว' },
@@ -130,6 +129,8 @@ export const words: DeliveryText = {
   bolt: 'จุดที่ crash',
   between: (before, after) => `หลัง “${before}” ก่อน “${after}”`,
   drag: 'กด “จำลอง crash” ให้ consumer ล่มตรงรูปสายฟ้า แล้วดูยอดในบัญชี ลากรูปสายฟ้าเพื่อเปลี่ยนจุดที่ crash ได้',
+  chooseCrash: 'กด “จำลอง crash” หรือเลือกจุดที่จะ crash ในภาพ',
+  playOn: 'รอบนี้ยังไม่จบ: กด “เล่น” เพื่อดูผลสุดท้าย',
   replaying: 'กำลังจำลอง… consumer จะเริ่มใหม่หลัง crash และ broker จะส่งข้อความที่ยังไม่ได้ ack มาอีกครั้ง',
   playing: 'กำลังทำขั้นตอนที่เหลือ…',
   skip: 'ข้ามไปดูผล',

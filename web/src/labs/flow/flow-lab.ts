@@ -4,16 +4,18 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { guard } from 'lit/directives/guard.js';
 import { isRefused } from '../../core/refused.ts';
 import { type FlowView, type Scene, scenes } from '../../core/types/flow.ts';
+import type { Ending } from '../../ui/decision/ending.ts';
 import { tell } from '../../ui/lab.ts';
 import { describeOmissions } from '../../ui/omitted/omitted.ts';
 import type { LabAction } from '../../ui/shell/control-bar.ts';
 import { dock, dockOutlet, slottedDock } from '../../ui/shell/dock.ts';
-import { experiment } from '../../ui/shell/experiment.ts';
+import { experiment, type FoldState } from '../../ui/shell/experiment.ts';
 import { labHeading } from '../../ui/shell/heading.ts';
 import { LabShell } from '../../ui/shell/lab-shell.ts';
 import { readView } from '../../ui/shell/link-view.ts';
 import type { Menu } from '../../ui/shell/picker.ts';
 import { layoutOf } from '../../ui/shell/stop-layout.ts';
+import { takeaway } from '../../ui/shell/takeaway.ts';
 import { withLessonNames } from './figures-panel.ts';
 import { fixedAt } from './fix.ts';
 import { type Flows, startFlows } from './flow-client.ts';
@@ -163,17 +165,15 @@ export class FlowLabElement extends LabShell {
     const shown = timeline.shown?.view ?? view;
     const scene = decisions?.scene ?? shown.scene;
     const setup = shown.is_shipped ? lessons?.[scene].setup : this.#words.customized;
-    const hasEnding = decisions?.scene ? decisions.isAnswered : timeline.shown || !isBusy;
     const isStarting = !isExercise && !decisions?.scene && !timeline.shown && !session.isSlow;
-    const ending = lessons && hasEnding ? [this.#course?.lessonEnding(scene, lessons, this.text), this.#checklist()] : nothing;
+    const ending = lessons && !decisions?.scene && (timeline.shown || !isBusy) ? this.#ending(scene) : undefined;
     return html`<div class="flow ${isExercise ? 'limited' : ''}" aria-busy=${isBusy}>
       ${lessons ? labHeading(lessons[scene].title, decisions?.scene ? '' : (setup ?? ''), this.picker()) : nothing}
       ${forms.refusal && !isExercise && !analysis.isOpen ? html`<p class="problem" role="alert">${this.#words.refusals[forms.refusal]}</p>` : nothing}
       ${isStarting ? this.#starting(scene) : this.#picture(view, scene)} ${timeline.shown ? nothing : dockOutlet}
       ${session.isSlow && !session.isDone ? runPanel(session, this.#words, this.#units) : nothing}
-      ${decisions?.scene ? nothing : ending}
+      ${ending && [takeaway(ending.words, this.text, ending.sources), ending.more]}
       ${(this.compact && !isExercise) || (isStarting && !analysis.isOpen) ? nothing : this.#experiment(view)}
-      ${decisions?.scene ? ending : nothing}
     </div>`;
   }
 
@@ -181,22 +181,30 @@ export class FlowLabElement extends LabShell {
     return html`<p class="card starting" role="status"><b>${this.#lessons?.[scene].title}</b> ${this.text.chrome.loading}</p>`;
   }
 
+  #ending(scene: Scene): Ending['takeaway'] {
+    return this.#lessons && this.#course?.lessonEnding(scene, this.#lessons, this.#checklist());
+  }
+
+  get #fold(): FoldState {
+    const { analysis, decisions } = this.#session;
+    const isLinked = decisions?.scene !== undefined;
+    const onToggle = (isOpen: boolean): void => {
+      this.showsDials = isOpen;
+      if (!isOpen || !isLinked) analysis.onToggle(isOpen);
+    };
+    return { isOpen: analysis.isOpen || (isLinked && this.showsDials), isLinked, onToggle };
+  }
+
   /** The panels keep their place when a change leaves the decision, and so their focus. Only the second fold's summary goes. */
   #experiment(view: FlowView): TemplateResult {
     const { analysis, decisions } = this.#session;
-    const isDecision = decisions?.scene !== undefined;
-    const onToggle = (isOpen: boolean): void => {
-      this.showsDials = isOpen;
-      if (!isOpen || !isDecision) analysis.onToggle(isOpen);
-    };
-    const isOpen = analysis.isOpen || (isDecision && this.showsDials);
     const onInnerToggle = ({ target }: Event): void => analysis.onToggle((target as HTMLDetailsElement).open);
     const content = html`${decisions?.dials()}
-      <details class="experiment inner" ?data-folds=${isDecision} ?open=${analysis.isOpen} @toggle=${onInnerToggle}>
+      <details class="experiment inner" ?data-folds=${decisions?.scene !== undefined} ?open=${analysis.isOpen} @toggle=${onInnerToggle}>
         <summary>${this.#words.details}</summary>
         ${analysis.isOpen ? this.#panels(view) : nothing}
       </details>`;
-    return experiment(isOpen ? content : nothing, this.text, { isOpen, onToggle });
+    return experiment(this.#fold.isOpen ? content : nothing, this.text, this.#fold);
   }
 
   #picture(view: FlowView, scene: Scene): unknown {
@@ -206,7 +214,10 @@ export class FlowLabElement extends LabShell {
       const form = html`<div class="card moves">${forms.settings(view, words, units)} ${forms.actions(view, words, units)}</div>`;
       return mode.limits.hasOwnPicture ? form : timeline.shown && this.#stage(timeline.shown, {}, form);
     }
-    if (decisions?.scene) return decisions.render({ onward: this.#onwardFrom(scene, decisions.restart), share: this.share });
+    if (decisions?.scene) {
+      const around = { takeaway: this.#ending(scene), experiment: this.compact ? undefined : this.#fold };
+      return decisions.render({ ...around, onward: this.#onwardFrom(scene, decisions.restart), share: this.share });
+    }
     if (timeline.shown) return this.#comparison(timeline.shown);
     return isSlow ? dock(undefined, 0, { forward: this.onward(this.#reset), reset: { run: this.#reset } }, this.text) : nothing;
   }

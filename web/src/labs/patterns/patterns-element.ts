@@ -8,11 +8,12 @@ import { DecisionStep } from '../../ui/decision/step.ts';
 import { type Choice, startOf as firstStepOf, linkOf } from '../../ui/decision/table.ts';
 import { tell } from '../../ui/lab.ts';
 import { decisionPace, Player } from '../../ui/picture/player.ts';
-import { sequenceDurations } from '../../ui/picture/sequence.ts';
+import { sequenceDurations } from '../../ui/picture/sequence/model.ts';
 import type { LabAction } from '../../ui/shell/control-bar.ts';
 import { dock, dockOutlet } from '../../ui/shell/dock.ts';
-import { experiment } from '../../ui/shell/experiment.ts';
+import { experiment, type FoldState } from '../../ui/shell/experiment.ts';
 import { LabShell } from '../../ui/shell/lab-shell.ts';
+import { keepInView } from '../../ui/shell/stop-layout.ts';
 import { takeaway } from '../../ui/shell/takeaway.ts';
 import { loadCore, PatternsEngine } from './client.ts';
 import { type Commands, crashButton, forward, stepControls } from './controls.ts';
@@ -130,7 +131,7 @@ export class PatternsElement extends LabShell {
     const { run, mode, isOpening } = shown;
     const { link, log, pattern } = endOf(run);
     const isFirst = !this.shown;
-    const { rows, steps } = sequence(run, mode, patternsTexts[this.language].diagram);
+    const { rows, steps } = sequence(run, mode, patternsTexts[this.language].diagram, this.text);
     const durations = isOpening ? [] : decisionPace(sequenceDurations(rows));
     if (playAfter === undefined) this.#player.show(durations);
     else this.#player.play(durations, steps.filter(({ at }) => at <= playAfter).length);
@@ -140,17 +141,17 @@ export class PatternsElement extends LabShell {
     if (!isFirst) tell.step(this, { answer: log.at(-1)?.kind ?? 'start', link });
   }
 
-  /** An embedded exercise has the controls in its own dock, around this element. */
-  #focusControls(): void {
-    const outer = () => (this.getRootNode() as ShadowRoot).querySelector<HTMLElement>('.control-bar .primary');
-    void this.updateComplete.then(() => (outer() ?? this).focus({ preventScroll: true }));
+  /** Leads to the design's menus. */
+  focusDesign(): void {
+    this.renderRoot.querySelector('.design')?.scrollIntoView({ block: 'nearest' });
+    this.renderRoot.querySelector<HTMLElement>('.design select')?.focus();
   }
 
   /** Plays a run, and brings the picture into view. */
   readonly #play = (link: string): void => {
     this.#do((engine) => engine.open(link), 0);
     this.renderRoot.querySelector('.headline')?.scrollIntoView({ block: 'nearest' });
-    this.#focusControls();
+    this.focusControls();
   };
 
   #commands({ log, start, pattern }: Screen): Commands {
@@ -178,9 +179,14 @@ export class PatternsElement extends LabShell {
     const onward = nextTopic && (nextTopic.name !== 'again' || !first) ? nextTopic : this.onward(() => first && step.restart(first));
     const main =
       mode.kind === 'decision'
-        ? decisionView(context, mode, step, { onward, share })
+        ? decisionView(context, mode, step, {
+            onward,
+            share,
+            takeaway: { words: words.patterns[pattern].takeaway, sources: sources[pattern] },
+            experiment: this.#fold(mode),
+          })
         : this.#ownRun(context, first ? step.backTo(first) : onward);
-    return html`<div class="simulation" ?data-compact=${this.compact}>${main}</div>
+    return html`<div class="simulation">${main}</div>
       ${mode.kind === 'exercise' ? storageCost(cost, language, words) : this.#reference(context)}`;
   }
 
@@ -192,7 +198,7 @@ export class PatternsElement extends LabShell {
     const commands = this.#commands(screen);
     const crash = (action: string) => {
       commands.act(action);
-      this.#focusControls();
+      this.focusControls();
     };
     const stage = mode.kind === 'experiment' && pattern === 'rebalance' && guide ? words.guide.stages[guide.stage] : undefined;
     const control = (count: number) => count === log.length && crashButton(screen, crash, text);
@@ -209,10 +215,14 @@ export class PatternsElement extends LabShell {
   #design(screen: Screen, words: PatternsText): TemplateResult {
     const { exercise } = this;
     const choose = exercise === 'reproduce' ? undefined : (link: string) => this.#do((engine) => engine.open(link));
-    return html`<div class="side">
+    return html`<div class="side" ${keepInView(exercise === 'fix' && screen.log.length === 0)}>
       ${design(screen, choose, words)}
       ${!exercise || exercise === 'checked' ? [commitCost(screen.cost, words), guarantees(screen, this.#play, words)] : nothing}
     </div>`;
+  }
+
+  #fold({ kind }: Mode): FoldState {
+    return { isOpen: this.isFoldOpen, isLinked: kind === 'decision', onToggle: (isOpen) => (this.isFoldOpen = isOpen) };
   }
 
   #reference({ run, mode, words, text, player }: PictureContext): unknown {
@@ -226,11 +236,13 @@ export class PatternsElement extends LabShell {
         ${mode.kind === 'decision' && mode.choice.phase !== 'start' ? player.transport(text) : nothing}
       </div>
     </section>`;
-    const state = { isOpen: this.isFoldOpen, onToggle: (isOpen: boolean) => (this.isFoldOpen = isOpen) };
+    const state = this.#fold(mode);
     if (this.compact) return experiment(editor, text, state);
     const details = html`${editor} ${storageCost(cost, language, words)}
       <p class="note">${words.limits} ${words.patterns[pattern].limits}</p>`;
-    const isNamed = mode.kind !== 'decision' || this.#decisionStep(pattern).isAnswered(mode.choice);
-    return [isNamed ? takeaway(words.patterns[pattern].takeaway, text, sources[pattern]) : nothing, experiment(details, text, state)];
+    return [
+      mode.kind !== 'decision' ? takeaway(words.patterns[pattern].takeaway, text, sources[pattern]) : nothing,
+      experiment(details, text, state),
+    ];
   }
 }

@@ -2,7 +2,7 @@
 import { css } from 'lit';
 import { headlineStyles } from '../../ui/decision/headline.ts';
 import { decisionStyles } from '../../ui/decision/styles.ts';
-import { sequenceStyles } from '../../ui/picture/sequence-styles.ts';
+import { sequenceStyles } from '../../ui/picture/sequence/styles.ts';
 import { shellStyles } from '../../ui/shell/shell-styles.ts';
 
 const own = css`
@@ -27,41 +27,8 @@ const own = css`
     gap: var(--space-2);
     --dock-column: 1 / -1;
   }
-  .card.run {
-    --sequence-gap: clamp(0.375rem, 1.8cqi, 1.25rem);
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    padding: clamp(var(--space-2), 1.5cqi, var(--space-4));
-    container-type: inline-size;
-  }
-  .run:has(.seq-transaction, li:nth-child(7)):not(:has([data-cause]:not([data-action]))) {
-    --sequence-gap: clamp(2px, 0.8cqi, 0.5rem);
-  }
-  [data-compact] .sequence {
-    --sequence-gap: 2px;
-  }
-  /* The outbox's code does not fit into a compact lab's height. */
-  [data-compact] .run:has([data-actors='5']) ~ .snippet {
-    display: none;
-  }
-  .seq-lifelines {
-    min-height: 5rem;
-  }
-  .run .seq-state {
-    gap: 2px;
-  }
-  .seq-state .total {
-    flex-basis: 100%;
-  }
-  .seq-record:is(.duplicate, .lost, .stale, .orphan) {
-    color: var(--held-ink);
-    background: var(--held-soft);
-    border-color: var(--held);
-  }
-  .seq-record:is(.aborted, .skipped) {
-    text-decoration: line-through;
-    background: var(--aside-soft);
-    border-color: var(--aside);
+  [data-mode='experiment'] {
+    --reserved: 3.25rem;
   }
   .card.side {
     padding-block: 0.3rem;
@@ -154,13 +121,6 @@ const own = css`
     background: color-mix(in srgb, var(--hand) 10%, var(--card));
   }
   @container (width < 700px) {
-    /* Room for a second record, so that the arrows do not move when it arrives. */
-    .run:has(.seq-transaction) .seq-state {
-      min-height: 2.625rem;
-    }
-    .run .seq-record {
-      padding-inline: 3px;
-    }
     .design {
       grid-template-columns: minmax(0, 1fr) minmax(0, 2fr);
     }
@@ -171,6 +131,10 @@ const own = css`
   @container (width < 38rem) {
     .exercise {
       grid-template-columns: minmax(0, 1fr);
+    }
+    /* For the design's menus. */
+    [data-mode='exercise'] {
+      --reserved: 10rem;
     }
     .exercise:is(.fix, .checked) > .side {
       order: -2;

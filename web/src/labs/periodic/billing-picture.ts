@@ -1,58 +1,63 @@
 // The picture of a decision: which replica sends each invoice, and what the customer receives.
 import { html, type TemplateResult } from 'lit';
-import { type Actor, eventTable } from '../../ui/decision/event-table.ts';
 import { type Headline, headline } from '../../ui/decision/headline.ts';
 import type { Choice } from '../../ui/decision/table.ts';
 import { decisionPace, type Player } from '../../ui/picture/player.ts';
+import { sequenceDiagram } from '../../ui/picture/sequence/diagram.ts';
+import { sequenceDurations } from '../../ui/picture/sequence/model.ts';
+import { keepInView } from '../../ui/shell/stop-layout.ts';
 import type { Text } from '../../ui/text/en.ts';
-import { type BillingEvents, invoicesIn } from './billing-events.ts';
+import { type BillingEvent, billingEvents, invoicesIn } from './billing-events.ts';
 import { frozenLeader } from './decisions.ts';
+import { leaderSequence } from './leader-sequence.ts';
+import { valueOf as settingOf } from './lessons.ts';
+import type { TimedView } from './periodic-client.ts';
+import { replicaTable } from './replica-table.ts';
 import type { PeriodicText } from './words.en.ts';
 
 const ROW_MILLISECONDS = 900;
 
-/** The rows that step 1 shows: those before the freeze, if the learner is to cause one. */
-const rowsBeforeCause = ({ rows }: BillingEvents): number =>
-  Math.max(
-    0,
-    rows.findIndex(({ isFreeze }) => isFreeze),
-  );
+const leaderOf = (choice: Choice, view: TimedView, events: BillingEvent[], words: PeriodicText): ReturnType<typeof leaderSequence> =>
+  leaderSequence(events, { isFenced: Boolean(settingOf(view, 'fenced')), namesRenewals: choice.option !== undefined }, words);
 
-export const billingFrames = (events: BillingEvents): number[] =>
-  decisionPace(events.rows.slice(rowsBeforeCause(events) + 1).map(() => ROW_MILLISECONDS));
+export function billingFrames(choice: Choice, view: TimedView, words: PeriodicText): number[] {
+  const events = billingEvents(choice, view);
+  if (choice.decision !== frozenLeader) return decisionPace(events.slice(1).map(() => ROW_MILLISECONDS));
+  return decisionPace(sequenceDurations(leaderOf(choice, view, events, words).rows));
+}
 
 interface Billing {
   choice: Choice;
-  events: BillingEvents;
+  view: TimedView;
   caption: string;
   player: Player;
-  /** The cause of step 1, or the replays of an option. */
-  controls: unknown;
+  /** The button of step 1. */
+  cause: unknown;
+  /** The replays of an option. */
+  footer: unknown;
 }
 
-export function billingPicture({ choice, events, caption, player, controls }: Billing, words: PeriodicText, text: Text): TemplateResult {
+export function billingPicture({ choice, view, caption, player, cause, footer }: Billing, words: PeriodicText, text: Text): TemplateResult {
   const isStart = choice.phase === 'start';
-  const before = rowsBeforeCause(events);
-  const shown = isStart ? before : before + 1 + player.position;
-  const played = events.rows.slice(0, shown);
-  const { duplicated, missing } = invoicesIn(played);
-  const wrong = duplicated + missing;
-  const top: Headline = {
-    label: words.billing.headline,
-    value: String(wrong),
-    tone: wrong > 0 ? 'bad' : player.isAtEnd && !isStart ? 'good' : undefined,
-    caption,
+  const events = billingEvents(choice, view);
+  const top = (shown: number): TemplateResult => {
+    const { duplicated, missing } = invoicesIn(events.slice(0, shown));
+    const wrong = duplicated + missing;
+    const tone: Headline['tone'] = wrong > 0 ? 'bad' : player.isAtEnd && !isStart ? 'good' : undefined;
+    return headline({ label: words.billing.headline, value: String(wrong), tone, caption }, text, player);
   };
-  const actors: Actor[] = Array.from({ length: events.replicas }, (_, replica) => {
-    const state = played.at(-1)?.states?.[replica];
-    return { name: words.replica(replica + 1), cast: 'worker', mood: state === 'frozen' ? 'worried' : state === 'crashed' };
-  });
-  // Only the billing service can check a fencing token.
-  actors.push(
-    choice.decision === frozenLeader ? { name: words.billing.service, cast: 'bank' } : { name: words.billing.customer, cast: 'customer' },
-  );
-  const rows = isStart ? [...played, ...events.rows.slice(before).map(({ time }) => ({ time, cells: [] }))] : events.rows;
-  return html`<div class="card events" ?data-playing=${player.isPlaying} @click=${player.onTap}>
-    ${headline(top, text, player)} ${eventTable(words.billing.table, actors, rows, isStart ? rows.length : shown)} ${controls}
+  if (choice.decision !== frozenLeader) {
+    const shown = isStart ? 0 : player.position + 1;
+    return html`<div class="card events" ?data-playing=${player.isPlaying} @click=${player.onTap}>
+      ${top(shown)} ${replicaTable(events, settingOf(view, 'replicas'), shown, words)}
+      ${isStart ? html`<div class="causes" ${keepInView()}>${cause}</div>` : footer}
+    </div>`;
+  }
+  const whole = leaderOf(choice, view, events, words);
+  const [leading] = whole.rows;
+  const start =
+    leading && isStart ? { rows: [{ ...leading, control: { on: [leading.from], button: cause } }], minRows: whole.rows.length } : {};
+  return html`<div class="card sequence-card">
+    ${top(whole.rows[player.position - 1]?.events ?? 0)} ${sequenceDiagram({ ...whole, ...start }, text, true, player)} ${footer}
   </div>`;
 }

@@ -9,11 +9,10 @@ import { tell } from '../../ui/lab.ts';
 import { describeOmissions } from '../../ui/omitted/omitted.ts';
 import type { LabAction } from '../../ui/shell/control-bar.ts';
 import { dock } from '../../ui/shell/dock.ts';
-import { experiment } from '../../ui/shell/experiment.ts';
+import { experiment, type FoldState } from '../../ui/shell/experiment.ts';
 import { labHeading } from '../../ui/shell/heading.ts';
 import { LabShell } from '../../ui/shell/lab-shell.ts';
 import type { Menu } from '../../ui/shell/picker.ts';
-import { keepInView } from '../../ui/shell/stop-layout.ts';
 import { takeaway } from '../../ui/shell/takeaway.ts';
 import { dayResult } from './announcements.ts';
 import { billingEvents, invoicesIn } from './billing-events.ts';
@@ -109,7 +108,7 @@ export class PeriodicLabElement extends LabShell {
 
   #frames(): number[] {
     const [choice, { view }] = [this.#choice, this.#day];
-    return choice && view && choice.phase !== 'start' ? billingFrames(billingEvents(choice, view, this.#words.billing)) : [];
+    return choice && view && choice.phase !== 'start' ? billingFrames(choice, view, this.#words) : [];
   }
 
   /** Step 1 is the failure's run, before its first event. */
@@ -147,12 +146,14 @@ export class PeriodicLabElement extends LabShell {
       choice ? switches(view, day.set, words) : nothing,
       experimentPanels(day, view, this.parameters, words, this.#units),
     ];
-    const onToggle = (isOpen: boolean): void => {
-      this.isExperimenting = isOpen;
-    };
     return html`${labHeading(title, choice ? '' : setup, this.picker())} ${main}
-      ${!choice || this.#decision.isAnswered(choice) ? takeaway(words.takeaway, text, sources) : nothing}
-      ${experiment(this.isExperimenting ? panels() : nothing, text, { isOpen: this.isExperimenting, onToggle })}`;
+      ${choice ? nothing : takeaway(words.takeaway, text, sources)}
+      ${experiment(this.isExperimenting ? panels() : nothing, text, this.#experiment)}`;
+  }
+
+  get #experiment(): FoldState | undefined {
+    const onToggle = (isOpen: boolean) => (this.isExperimenting = isOpen);
+    return this.compact ? undefined : { isOpen: this.isExperimenting, isLinked: this.#choice !== undefined, onToggle };
   }
 
   #question(choice: Choice, view: TimedView): TemplateResult {
@@ -160,23 +161,22 @@ export class PeriodicLabElement extends LabShell {
     const { decision, option, phase } = choice;
     const invoicesAt = (link: string) => {
       const replay = this.#day.preview(link);
-      return replay && invoicesIn(billingEvents(choice, replay, words.billing).rows);
+      return replay && invoicesIn(billingEvents(choice, replay));
     };
     const points = decision === frozenLeader && option === decision.right ? fencingReplays(invoicesAt, words) : undefined;
     const id = decision === frozenLeader ? 'freeze' : 'start';
-    const cause = () => step.causeControl({ id, label: words.billing[id], isCrash: false }, { decision, option: undefined });
-    const controls =
-      phase === 'start' ? html`<div class="causes" ${keepInView()}>${cause()}</div>` : points && step.crashPoints(choice, points);
+    const cause = step.causeControl({ id, label: words.billing[id], isCrash: false }, { decision, option: undefined });
+    const footer = step.crashPoints(choice, points ?? []);
     const decisionWords = decision === frozenLeader ? words.decisions.frozen : words.decisions.replicas;
     const caption = `${captionOf(choice, decisionWords)}${settingOf(view, 'idempotent') ? ` ${words.replays.labels.idempotent}` : ''}`;
-    const events = billingEvents(choice, view, words.billing);
     // The learner has chosen another part of the day under Experiment.
     const picture =
       this.#day.chosen && phase !== 'start'
         ? this.#lanes(view)
-        : billingPicture({ choice, events, caption, player: step.player, controls }, words, this.text);
+        : billingPicture({ choice, view, caption, player: step.player, cause, footer }, words, this.text);
     const onward = this.onward(() => step.restart(firstDecision));
-    return html`${picture} ${step.dock({ choice, words: decisionWords, facts: invoicesIn(events.rows), points, onward, share: this.share })}`;
+    const around = { takeaway: { words: words.takeaway, sources }, experiment: this.#experiment };
+    return html`${picture} ${step.dock({ ...around, choice, words: decisionWords, facts: invoicesIn(billingEvents(choice, view)), points, onward, share: this.share })}`;
   }
 
   #scenario(view: TimedView): TemplateResult {

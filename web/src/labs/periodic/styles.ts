@@ -1,7 +1,8 @@
 // How the periodic jobs look: the styles of their parts, and what is their own.
 import { css } from 'lit';
 import { cardStyles } from '../../ui/cards.ts';
-import { eventTableStyles } from '../../ui/decision/event-table.ts';
+import { sequenceStyles } from '../../ui/picture/sequence/styles.ts';
+import { replicaTableStyles } from './replica-table.ts';
 import { headlineStyles } from '../../ui/decision/headline.ts';
 import { decisionStyles } from '../../ui/decision/styles.ts';
 import { shellStyles } from '../../ui/shell/shell-styles.ts';
@@ -218,4 +219,4 @@ const own = css`
   }
 `;
 
-export const styles = [shellStyles, cardStyles, wholeDayStyles, lanes, own, stageStyles, loadStyles, decisionStyles, headlineStyles, eventTableStyles];
+export const styles = [shellStyles, cardStyles, wholeDayStyles, lanes, own, stageStyles, loadStyles, decisionStyles, headlineStyles, replicaTableStyles, sequenceStyles];

@@ -3,15 +3,15 @@
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { headline } from '../../ui/decision/headline.ts';
-import { snippet } from '../../ui/decision/snippet.ts';
 import { captionOf, DecisionStep } from '../../ui/decision/step.ts';
-import { type Choice, isRight, startOf } from '../../ui/decision/table.ts';
+import { type Choice, startOf } from '../../ui/decision/table.ts';
 import { tell } from '../../ui/lab.ts';
 import { describeOmissions } from '../../ui/omitted/omitted.ts';
 import { decisionPace } from '../../ui/picture/player.ts';
-import { sequenceDiagram, sequenceDurations, sequenceSteps } from '../../ui/picture/sequence.ts';
+import { sequenceDiagram } from '../../ui/picture/sequence/diagram.ts';
+import { sequenceDurations, sequenceSteps } from '../../ui/picture/sequence/model.ts';
 import { dock } from '../../ui/shell/dock.ts';
-import { experiment } from '../../ui/shell/experiment.ts';
+import { experiment, type FoldState } from '../../ui/shell/experiment.ts';
 import { labHeading } from '../../ui/shell/heading.ts';
 import { brokenLink, LabShell } from '../../ui/shell/lab-shell.ts';
 import { segments } from '../../ui/shell/segments.ts';
@@ -22,7 +22,7 @@ import { decisions, refund } from './decisions.ts';
 import { allRuns, choiceOf, crashPointsOf, paymentsAt, type RefundRun } from './outcomes.ts';
 import { HOLD, HOLD_MOMENT, type KeyVariant, keyVariants, type Moment, moments, runTo, type Step } from './runs.ts';
 import { type RefundStep, sequence } from './sequence.ts';
-import { KEYED_CALL } from './snippets.ts';
+import { KEYED_REQUEST } from './snippets.ts';
 import { sources } from './sources.ts';
 import { styles } from './styles.ts';
 import { type RefundText, refundTexts } from './words.en.ts';
@@ -61,7 +61,7 @@ export class RefundLabElement extends LabShell {
       return;
     }
     const isStart = link === refund.start;
-    const durations = isStart ? [] : decisionPace(sequenceDurations(sequence(run, refundTexts[this.language]).rows));
+    const durations = isStart ? [] : decisionPace(sequenceDurations(sequence(run, refundTexts[this.language], this.text).rows));
     this.#decision.player[isPlayed ? 'play' : 'show'](durations);
     this.link = link;
     this.isExperimenting ||= !this.#choiceOf(run);
@@ -79,12 +79,15 @@ export class RefundLabElement extends LabShell {
     if (!run) return undefined;
     const words = refundTexts[this.language];
     const choice = this.#choiceOf(run);
-    const isNamed = !choice || this.#decision.isAnswered(choice);
-    const state = { isOpen: this.isExperimenting, onToggle: (isOpen: boolean) => (this.isExperimenting = isOpen) };
     return html`${compact ? nothing : labHeading(words.title, '')}
       <div class="lab">${this.#picture(run, choice, words)} ${this.#dock(run, choice, words)}</div>
-      ${compact || !isNamed ? nothing : takeaway(words.takeaway, text, sources)}
-      ${compact ? nothing : experiment([this.#stepByStep(run, words), this.#question(words)], text, state)}`;
+      ${compact || choice ? nothing : takeaway(words.takeaway, text, sources)}
+      ${compact ? nothing : experiment([this.#stepByStep(run, words), this.#question(words)], text, this.#experiment(choice))}`;
+  }
+
+  #experiment(choice: Choice | undefined): FoldState | undefined {
+    const onToggle = (isOpen: boolean) => (this.isExperimenting = isOpen);
+    return this.compact ? undefined : { isOpen: this.isExperimenting, isLinked: choice !== undefined, onToggle };
   }
 
   /** The button that crashes the working agent after `count` steps. */
@@ -97,8 +100,8 @@ export class RefundLabElement extends LabShell {
 
   #picture(run: RefundRun, choice: Choice | undefined, words: RefundText): TemplateResult {
     const { player } = this.#decision;
-    const diagram = sequence(run, words, choice?.phase === 'start' ? (count) => this.#crashButton(count, words) : undefined);
-    const played = sequenceSteps(diagram.rows)[player.position - 1] as RefundStep | undefined;
+    const diagram = sequence(run, words, this.text, choice?.phase === 'start' ? (count) => this.#crashButton(count, words) : undefined);
+    const played = sequenceSteps(diagram.rows)[player.position - 1] as Partial<RefundStep> | undefined;
     const { paid, owed } = paymentsAt(run, player.isAtEnd ? -1 : (played?.scene ?? 0));
     const isOver = player.isAtEnd && choice !== undefined;
     const figure = {
@@ -107,11 +110,10 @@ export class RefundLabElement extends LabShell {
       tone: paid > owed || (isOver && paid < owed) ? 'bad' : isOver ? 'good' : undefined,
       caption: choice ? captionOf(choice, words.decision) : words.variants[run.variant as KeyVariant],
     } as const;
-    return html`<div class="card run">
+    return html`<div class="card sequence-card">
       ${headline(figure, this.text, player)} ${sequenceDiagram(diagram, this.text, true, player)}
       ${choice ? this.#decision.crashPoints(choice, crashPointsOf(run.variant, this.#runs, words)) : nothing}
-    </div>
-    ${choice && isRight(choice) && this.#decision.isAnswered(choice) ? snippet(KEYED_CALL) : nothing}`;
+    </div>`;
   }
 
   #dock(run: RefundRun, choice: Choice | undefined, words: RefundText): unknown {
@@ -120,7 +122,9 @@ export class RefundLabElement extends LabShell {
     const facts = paymentsAt(run);
     const restart = () => this.#decision.restart(refund);
     const points = crashPointsOf(variant, this.#runs, words);
-    if (choice) return this.#decision.dock({ choice, words: words.decision, facts, points, onward: this.onward(restart), share });
+    const around = { code: KEYED_REQUEST, takeaway: { words: words.takeaway, sources }, experiment: this.#experiment(choice) };
+    if (choice)
+      return this.#decision.dock({ ...around, choice, words: words.decision, facts, points, onward: this.onward(restart), share });
     const result = words.steps[moment](facts, variant === 'plain' ? '' : words.keys[variant as 'random' | 'keyed']);
     const controls = { forward: this.#decision.backTo(refund), reset: { run: restart }, share: { run: share } };
     return dock({ code: '', words: result, tone: facts.paid > facts.owed ? 'held' : '' }, moments.indexOf(moment), controls, this.text);

@@ -1,108 +1,82 @@
-// Turns the core's scenes of one refund into the rows and the actors' states of a sequence diagram.
-
+// Turns the core's trace of one refund into a sequence diagram.
 import { html, nothing } from 'lit';
-import type { Scene } from '../../core/types/delivery.ts';
-import { coin } from '../../ui/picture/cast.ts';
-import type { Sequence, SequenceRow, SequenceStep, SequenceTransaction } from '../../ui/picture/sequence.ts';
+import type { TraceEntry } from '../../core/types/delivery.ts';
+import type { Sequence, SequenceRow, SequenceStep, SequenceTransaction } from '../../ui/picture/sequence/model.ts';
+import { note, record, type Thing } from '../../ui/picture/sequence/things.ts';
+import type { Text } from '../../ui/text/en.ts';
 import { BAHT } from '../../ui/text/money.ts';
+import { keyName } from '../delivery/index.ts';
 import { paymentsAt, type RefundRun } from './outcomes.ts';
 import { REFUND_ID } from './snippets.ts';
 import type { RefundText } from './words.en.ts';
 
 type Actor = 'database' | 'agent' | 'bank';
 type Words = RefundText['diagram'];
+type Step = SequenceStep<Actor>;
 
 /** With the index of the scene that it leads to. */
-export type RefundStep = SequenceStep<Actor> & { scene: number };
+export type RefundStep = Step & { scene: number };
 
-/** The key of each attempt. */
-const KEYS: Partial<Record<RefundRun['variant'], string[]>> = { random: ['7f3a', 'c91e'], keyed: [REFUND_ID, REFUND_ID] };
+const toDatabase = (label: string, lands: Thing): Step => ({ from: 'agent', to: 'database', label, lands });
 
-const eventOf = ({ answer }: Scene): unknown => (typeof answer === 'object' && answer && 'did' in answer ? answer.did : answer);
-
-const record = (words: Words, kind = ''): unknown => html`<span class="seq-record ${kind}">${REFUND_ID} ${words.record}</span>`;
-
-function payment(run: RefundRun, index: number, attempt: number, words: Words): SequenceStep<Actor>[] {
-  const { paid, owed } = paymentsAt(run, index);
-  const key = KEYS[run.variant]?.[attempt];
-  const label = html`${(paid > owed ? words.paidAgain : words.paid)(owed)}${key ? html` <span class="key">key=${key}</span>` : nothing}`;
-  const call = { from: 'agent', to: 'bank', label } as const;
-  if (paid === paymentsAt(run, index - 1).paid)
-    return [
-      { ...call, token: 'message' },
-      { from: 'bank', to: 'agent', line: 'reply', label: words.deduplicated, tone: 'good' },
-    ];
-  const coins = Array.from({ length: paid / owed }, (_, count) => coin('', count > 0 ? 'extra' : ''));
-  return [{ ...call, token: 'coin', tone: paid > owed ? 'bad' : undefined, states: { bank: [coins, `${BAHT}${paid}`] } }];
+function payment({ key, result }: TraceEntry, owed: number, words: Words): Step {
+  const tone = result === 'duplicate' ? 'bad' : undefined;
+  const keyed = key === null ? nothing : html` <b>key=${key === 0 ? REFUND_ID : keyName(key)}</b>`;
+  const lands: Thing = result === 'ignored' ? note(words.deduplicated(REFUND_ID), 'good') : { kind: 'coin', text: `${BAHT}${owed}`, tone };
+  return { from: 'agent', to: 'bank', label: html`${(tone ? words.paidAgain : words.paid)(owed)}${keyed}`, tone, lands };
 }
 
-function stepsAt(run: RefundRun, index: number, words: Words): SequenceStep<Actor>[] {
-  const scene = run.scenes[index] as Scene;
-  const attempt = run.scenes.slice(0, index).filter(({ answer }) => answer === 'crashed').length;
-  const mark = (label: string, kind?: string): SequenceStep<Actor> => ({
-    from: 'agent',
-    to: 'database',
-    label,
-    token: 'message',
-    states: { database: record(words, kind) },
-  });
-  const hasTable = run.steps.includes('record');
-  switch (eventOf(scene)) {
-    case 'fetch':
-      return [
-        {
-          from: 'database',
-          to: 'agent',
-          label: words.load,
-          token: 'message',
-          isMinor: true,
-          states: { agent: words.attempt(attempt + 1) },
-        },
-      ];
-    case 'call':
-      return payment(run, index, attempt, words);
-    case 'record':
-      return run.variant === 'transaction' ? [mark(words.mark, 'uncommitted')] : [];
-    case 'commit':
-      return run.variant === 'marked' ? [mark(words.markAndCommit)] : [{ ...mark('COMMIT'), isMinor: true }];
-    // Without a table of its own, the ack is the agent's only record.
-    case 'acknowledge':
-      return hasTable ? [] : [mark(words.mark)];
-    case 'swallowed':
-      return [{ from: 'database', to: 'agent', line: 'reply', label: words.skipped, tone: scene.balance > 0 ? 'good' : 'bad' }];
-    case 'crashed':
-      return [
-        {
-          from: 'agent',
-          label: words.crashed,
-          isCrash: true,
-          states: { agent: words.down, database: hasTable && scene.ids > 0 ? record(words) : words.noRecord },
-        },
-      ];
-    default:
-      return [];
-  }
+/** The read with which an attempt begins. `steps` are that attempt's. */
+function reading(steps: TraceEntry[], run: RefundRun, words: Words): Step | undefined {
+  const read = (lands: Thing) => toDatabase(words.read(REFUND_ID), lands);
+  const skip = steps.find(({ answer }) => answer === 'swallowed');
+  if (skip) return read(note(words.skipped, skip.result === 'found' ? 'good' : 'bad'));
+  // The struck-out record says the same.
+  if (run.variant === 'transaction') return undefined;
+  if (steps[0]?.attempt === 1) return read(note(words.noRecord));
+  return read(note(words.stillNoRecord, steps.some(({ result }) => result === 'duplicate') ? 'bad' : undefined));
+}
+
+function stepOf(entry: TraceEntry, run: RefundRun, words: Words): Step | undefined {
+  const { answer, step, attempt, result } = entry;
+  if (answer === 'crashed') return { from: 'agent', label: words.crashed, fault: 'crash' };
+  if (step === 'fetch')
+    return reading(
+      run.trace.filter((it) => it.attempt === attempt),
+      run,
+      words,
+    );
+  if (step === 'call') return payment(entry, paymentsAt(run).owed, words);
+  // Without a table of its own, the ack is the agent's only record.
+  if (answer === 'swallowed' || step !== (run.steps.includes('record') ? 'record' : 'acknowledge')) return undefined;
+  const state = result === 'uncommitted' || result === 'rolled_back' ? result : undefined;
+  return toDatabase(words.mark, { ...record(words.record(REFUND_ID)), state });
 }
 
 /** `crashButton` gives the control that follows so many steps. */
-export function sequence(run: RefundRun, { diagram: words }: RefundText, crashButton?: (count: number) => unknown): Sequence<Actor> {
+export function sequence(
+  run: RefundRun,
+  { diagram: words }: RefundText,
+  text: Text,
+  crashButton?: (count: number) => unknown,
+): Sequence<Actor> {
   const rows: SequenceRow<Actor>[] = [];
-  let open: SequenceTransaction<Actor> | undefined;
-  for (const [scene, event] of run.scenes.map(eventOf).entries()) {
-    if (event === 'record' && run.variant === 'transaction') {
-      open = { label: words.transaction.aborted, openLabel: words.transaction.open, covers: ['database', 'agent'], steps: [] };
-      rows.push(open);
-    }
-    const button = crashButton?.(scene);
-    const steps = stepsAt(run, scene, words).map(
-      (step): RefundStep => ({ ...step, scene, control: button ? { on: 'agent', button } : undefined }),
-    );
-    if (event === 'crashed') open = undefined;
-    (open?.steps ?? rows).push(...steps);
-    if (open && event === 'commit') open.label = words.transaction.committed;
-    if (event === 'commit') open = undefined;
+  let frame: SequenceTransaction<Actor> | undefined;
+  let attempts = 1;
+  for (const [index, entry] of run.trace.entries()) {
+    const drawn = stepOf(entry, run, words);
+    if (!drawn) continue;
+    const button = crashButton?.(index + 1);
+    const attempt = entry.attempt > attempts ? { isRetry: true, label: text.sequence.attempts(entry.attempt, entry.attempt) } : undefined;
+    const step: RefundStep = { ...drawn, scene: index + 1, attempt, control: button ? { on: ['agent'], button } : undefined };
+    attempts = entry.attempt;
+    const state = run.variant === 'transaction' ? entry.transaction : null;
+    if (state && !frame) rows.push({ state, covers: ['database', 'agent'], steps: [] });
+    frame = state ? (rows.at(-1) as SequenceTransaction<Actor>) : undefined;
+    (frame?.steps ?? rows).push(step);
   }
-  const states = { database: words.noRecord, agent: words.attempt(1), bank: `${BAHT}${paymentsAt(run, 0).paid}` };
-  const actors = (['database', 'agent', 'bank'] as const).map((id) => ({ id, name: words[id], icon: id, state: states[id] }));
+  if (run.scenes.at(-1)?.verdict === 'lost')
+    rows.push({ from: 'bank', label: words.neverPaid, tone: 'bad', lands: { kind: 'coin', state: 'missing' } });
+  const actors = (['database', 'agent', 'bank'] as const).map((id) => ({ id, name: words[id], icon: id, isProcess: id === 'agent' }));
   return { title: words.title, actors, rows };
 }

@@ -1,8 +1,8 @@
-// The code that the refund shows as right. `shown-code.spec.ts` runs it through the code checker.
+// The request that the refund shows as right. It is no JavaScript, which would solve the next stop.
 
 export const REFUND_ID = 'r1';
 
-export const KEYED_CALL = `// refundId = "${REFUND_ID}"
-await payments.refund(msg.body,
-  { key: refundId });
-await broker.ack();`;
+export const KEYED_REQUEST = `POST /refunds
+Idempotency-Key: ${REFUND_ID}
+
+{"amount": 100}`;

@@ -1,7 +1,7 @@
 // The panels that show a strategy's SQL: its steps, its suggested fix, and its full schema with the monitoring query.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Next, Scene, TimersView } from '../../core/types/timers.ts';
-import { changedStatements, plain, type Statement, sqlText } from './sql-text.ts';
+import { changedStatements, plain, type Statement, sqlLines, sqlText } from './sql-text.ts';
 import type { TimersText } from './words.en.ts';
 import type { StrategySql } from './timers-client.ts';
 
@@ -131,6 +131,9 @@ export function decisionQuery(view: TimersView, unfixed: TimersView, words: Time
   const poll = (sql: StrategySql) => stepStatements(sql, 'poll').slice(-1);
   return query(words.query.poll, view.name === unfixed.name ? poll(view).map(plain) : changedStatements(poll(unfixed), poll(view)), words);
 }
+
+/** The statement that finds the rows to claim. */
+export const pollQuery = (view: TimersView): string => sqlLines(stepStatements(view, 'poll').at(-1) ?? '');
 
 /** What a lease is counted from. */
 const PRESENT = 'clock_timestamp()';

@@ -43,6 +43,10 @@ const CONTINUATION = / (?=OR status|AND \(|lease_expires_at = |attempts = )/g;
 /** Replaces spaces one for one, so that the highlight keeps its position. A tab stands for an indented line. */
 const markBreaks = (code: string): string => code.replace(CLAUSE, '\n').replace(CONTINUATION, '\t');
 
+/** As plain text, with the further breaks that the story column needs. */
+export const sqlLines = (code: string): string =>
+  markBreaks(code).replaceAll('\t', '\n  ').replace(' AND lease_', '\n    AND lease_').replace(' FOR UPDATE', '\nFOR UPDATE');
+
 export function sqlText({ before, changed, after }: Statement): TemplateResult {
   const code = markBreaks(before + changed + after);
   const end = before.length + changed.length;

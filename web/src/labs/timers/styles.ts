@@ -10,7 +10,7 @@ import { timelineStyles } from '../../ui/timeline.ts';
 import { shellStyles } from '../../ui/shell/shell-styles.ts';
 import { laneStyles } from './lane-styles.ts';
 import { gridStyles } from './matrix-panel.ts';
-import { decisionPictureStyles } from './decision-picture.ts';
+import { sequenceStyles } from '../../ui/picture/sequence/styles.ts';
 import { sceneStyles } from './scene-panel.ts';
 import { sqlStyles } from './sql-panel.ts';
 
@@ -178,4 +178,4 @@ export const actionStyles = css`
 /** Of the parts that are elements of their own. */
 export const panelStyles = [base, controlStyles, cardStyles, panel];
 
-export const styles = [shellStyles, cardStyles, timelineStyles, matrixStyles, laneStyles, sqlStyles, panel, sceneStyles, gridStyles, places, decisionStyles, headlineStyles, decisionPictureStyles];
+export const styles = [shellStyles, cardStyles, timelineStyles, matrixStyles, laneStyles, sqlStyles, panel, sceneStyles, gridStyles, places, decisionStyles, headlineStyles, sequenceStyles];

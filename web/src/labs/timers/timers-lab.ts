@@ -10,7 +10,7 @@ import { type Choice, startOf as firstStep, linkOf } from '../../ui/decision/tab
 import type { Omissions } from '../../ui/omitted/omitted.ts';
 import { isMotionReduced } from '../../ui/picture/player.ts';
 import type { Controls, LabAction } from '../../ui/shell/control-bar.ts';
-import { experiment } from '../../ui/shell/experiment.ts';
+import { experiment, type FoldState } from '../../ui/shell/experiment.ts';
 import { labHeading } from '../../ui/shell/heading.ts';
 import type { View } from '../../ui/shell/link-view.ts';
 import type { Menu } from '../../ui/shell/picker.ts';
@@ -25,7 +25,7 @@ import { matrixPanel } from './matrix-panel.ts';
 import { type CrashRun, choiceOf, crashPointOf, crashRuns, outcomeOf, runsOf } from './outcomes.ts';
 import { rowsTable, workerActions, workerList } from './scene-panel.ts';
 import { sources } from './sources.ts';
-import { schemaPanel, sqlPanel, stageQuery } from './sql-panel.ts';
+import { decisionQuery, pollQuery, schemaPanel, sqlPanel, stageQuery } from './sql-panel.ts';
 import { strategySelect } from './strategy-select.ts';
 import { actionStyles, styles } from './styles.ts';
 import { startOf, TimersEngine } from './timers-client.ts';
@@ -208,10 +208,18 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
       <dlq-lab-timers-bulk .language=${language} .bytesFor=${this.#bytesFor}></dlq-lab-timers-bulk>`;
     const transport = choice && choice.phase !== 'start' ? this.#player.transport(this.text) : nothing;
     const runs = mode.name === 'manual' ? this.history(screen) : transport;
-    const state = { isOpen: this.isExperimenting, onToggle: (isOpen: boolean) => (this.isExperimenting = isOpen) };
+    const query =
+      choice?.phase === 'start'
+        ? nothing
+        : choice && html`<div class="card">${decisionQuery(view, this.#crashRuns[0]?.screen.view ?? view, words)}</div>`;
     return html`${labHeading(choice ? words.entries.lease : words.title, choice ? '' : words.setup, this.picker())} ${main}
-      ${!choice || this.#decision.isAnswered(choice) ? takeaway(words.takeaway, this.text, sources) : nothing}
-      ${experiment([runs, schemaPanel(view, words), rows.length > 0 ? panels() : nothing], this.text, state)}`;
+      ${choice ? nothing : takeaway(words.takeaway, this.text, sources)}
+      ${experiment([runs, query, schemaPanel(view, words), rows.length > 0 ? panels() : nothing], this.text, this.#experiment)}`;
+  }
+
+  get #experiment(): FoldState | undefined {
+    const onToggle = (isOpen: boolean) => (this.isExperimenting = isOpen);
+    return this.compact ? undefined : { isOpen: this.isExperimenting, isLinked: this.mode.name === 'lease', onToggle };
   }
 
   #question(choice: Choice, screen: ScreenView): TemplateResult {
@@ -219,8 +227,9 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     const onward = this.onward(() => this.#decision.restart(lostTimers));
     const points = runsOf(choice.option, this.#crashRuns).map((run) => crashPointOf(run, words.crashPoint));
     const unfixed = runsOf(undefined, this.#crashRuns);
+    const around = { code: pollQuery(screen.view), takeaway: { words: words.takeaway, sources }, experiment: this.#experiment };
     return html`${decisionPicture({ choice, screen, points, unfixed }, this.#decision, words, this.text)}
-      ${this.#decision.dock({ choice, words: words.decision, facts: outcomeOf(screen), points, onward, share: this.share })}`;
+      ${this.#decision.dock({ ...around, choice, words: words.decision, facts: outcomeOf(screen), points, onward, share: this.share })}`;
   }
 
   #steps(screen: ScreenView): TemplateResult {

@@ -5,7 +5,7 @@ import { decisionStyles } from '../../ui/decision/styles.ts';
 import { foldStyles } from '../../ui/fold.ts';
 import { matrixStyles } from '../../ui/matrix.ts';
 import { segmentStyles } from '../../ui/shell/segments.ts';
-import { sequenceStyles } from '../../ui/picture/sequence-styles.ts';
+import { sequenceStyles } from '../../ui/picture/sequence/styles.ts';
 import { signStyles } from '../../ui/signs.ts';
 import { timelineStyles } from '../../ui/timeline.ts';
 import { shellStyles } from '../../ui/shell/shell-styles.ts';

@@ -2,14 +2,14 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import { decisionPace, Player } from '../../ui/picture/player.ts';
-import { sequenceDurations } from '../../ui/picture/sequence.ts';
+import { sequenceDurations } from '../../ui/picture/sequence/model.ts';
 import type { Refused } from '../../core/refused.ts';
 import { beforeAccident, type Compared, fresh, type WorkflowEngine } from './workflow-client.ts';
 import type { Answer, SceneView, ScreenView, TimeoutRow, TimeoutScreen, TimeoutView, VariantName, Verdict } from '../../core/types/workflow.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import { captionOf, DecisionStep } from '../../ui/decision/step.ts';
 import type { Choice } from '../../ui/decision/table.ts';
-import { experiment } from '../../ui/shell/experiment.ts';
+import { experiment, type FoldState } from '../../ui/shell/experiment.ts';
 import { fold } from '../../ui/fold.ts';
 import type { Controls, LabAction } from '../../ui/shell/control-bar.ts';
 import { labHeading } from '../../ui/shell/heading.ts';
@@ -31,7 +31,7 @@ import { actionStyles, styles } from './styles.ts';
 import { timeoutChoices, timeoutResult } from './timeout/controls.ts';
 import { isTimeoutLink, timeoutLink, type TimeoutRun } from './timeout/links.ts';
 import { timeoutPicture } from './timeout/picture.ts';
-import { causeParts, choiceOf, lossButtons, lossesOf } from './timeout/question.ts';
+import { causeParts, choiceOf, lossesOf } from './timeout/question.ts';
 import { sequenceOf } from './timeout/sequence.ts';
 import { answerWords, momentWords, seenWords, tones } from './wording.ts';
 
@@ -248,20 +248,25 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
       ${isCrash ? nothing : html`<div class="buttons"><button @click=${() => this.play(beforeAccident)}>${words.openCrash}</button></div>`}
       <div>${manual} ${this.rows.length > 0 ? fold(words.whereElse, comparison()) : nothing} ${code}</div>`;
     return html`${labHeading(title, setup, this.picker())} ${stage}
-      ${!choice || this.#decision.isAnswered(choice) ? takeaway({ ...words.takeaway, ...(isCrash ? {} : words.timeout.takeaway) }, this.text, sources) : nothing}
-      ${experiment(more, this.text, { isOpen: this.isExperimentOpen, onToggle: (isOpen) => (this.isExperimentOpen = isOpen) })}`;
+      ${choice ? nothing : takeaway({ ...words.takeaway, ...(isCrash ? {} : words.timeout.takeaway) }, this.text, sources)}
+      ${experiment(more, this.text, this.#experiment(choice !== undefined))}`;
+  }
+
+  #experiment(isLinked: boolean): FoldState | undefined {
+    return this.compact ? undefined : { isOpen: this.isExperimentOpen, isLinked, onToggle: (isOpen) => (this.isExperimentOpen = isOpen) };
   }
 
   #decisionStage(choice: Choice, { view }: TimeoutScreen): TemplateResult {
     const words = this.#words;
     const step = this.#decision;
     const points = lossesOf(choice, this.#optionRuns, words);
-    const parts = choice.phase === 'start' ? causeParts(step, this.#optionRuns, words) : { footer: lossButtons(step, choice, points, words) };
-    const picture = { view, caption: captionOf(choice, words.decision), player: step.player, isFollowed: true, ...parts };
+    const parts = choice.phase === 'start' ? causeParts(step, this.#optionRuns, words) : { footer: step.crashPoints(choice, points, { title: words.timeout.losses }) };
+    const picture = { view, caption: captionOf(choice, words.decision), player: step.player, isFollowed: true, isDecision: true, ...parts };
     const onward = this.onward(() => step.restart(payoutTimeout));
+    const around = { takeaway: { words: { ...words.takeaway, ...words.timeout.takeaway }, sources }, experiment: this.#experiment(true) };
     return html`<div class="stage">
       ${timeoutPicture(picture, words.timeout, this.text)}
-      ${step.dock({ choice, words: words.decision, facts: view, points, onward, share: this.share, reopenStart: () => this.reopenStart() })}
+      ${step.dock({ ...around, choice, words: words.decision, facts: view, points, onward, share: this.share, reopenStart: () => this.reopenStart() })}
     </div>`;
   }
 

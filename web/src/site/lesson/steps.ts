@@ -1,7 +1,6 @@
 // Shows the lesson one step at a time, and leads the forward button, the picker and the address through the steps.
 import { exerciseOf } from '../../core/links.ts';
-import { helpIcons } from '../../ui/exercise/level.ts';
-import type { LabAction } from '../../ui/shell/control-bar.ts';
+import { icons, type LabAction } from '../../ui/shell/control-bar.ts';
 import { LAYOUT_EVENT, type StopLayout } from '../../ui/shell/stop-layout.ts';
 import { languageFor, texts } from '../../ui/text/language.ts';
 import { nextPageAction, setForward } from '../forward-bar.ts';
@@ -120,7 +119,7 @@ export class LessonSteps {
     });
     const isSolved = this.#solved.has(step.section.id);
     const nextStop = next && !isSolved && !this.#fold ? nextPageAction() : undefined;
-    const skip = nextStop && { help: [{ ...nextStop, name: 'skip', label: words.skip, icon: helpIcons.skip }] };
+    const skip = nextStop && { help: [{ ...nextStop, name: 'skip', label: words.skip, icon: icons.skip }] };
     if (step.exercise) {
       const header = stopWindow.hasColumn ? storyTitle(titleOf(step)) : undefined;
       const { dock } = step.exercise.layout.dock;

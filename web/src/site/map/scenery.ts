@@ -1,25 +1,23 @@
 // The pieces that the map's tiles and the shop are drawn from. Positions are centres, in the units of the picture.
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import { type CastName, cast, drawing } from '../../ui/picture/cast.ts';
+import { PROPS } from '../../ui/picture/props.ts';
 import { CURRENCY } from './words.en.ts';
 
-/** Only these pictures have them, so they are not in the cast that every page loads. */
-const PROPS = {
-  parcel: svg`<path class="cardboard" d="m24 5 18 9v20l-18 9-18-9V14z" /><path d="m6 14 18 9 18-9M24 23v20M15 9.5l18 9v7" />`,
+const SCENERY = {
+  ...PROPS,
   key: svg`<circle class="cast-body" cx="14" cy="24" r="9" /><path d="M23 24h21v8m-8-8v6" />`,
-  clock: svg`<circle class="cast-paper" cx="24" cy="24" r="18" /><path d="M24 13v11l8 5" />`,
-  lock: svg`<path d="M15 21v-6c0-12 18-12 18 0v6" /><rect class="cast-body" x="9" y="21" width="30" height="21" rx="5" /><path d="M24 29v5" />`,
   bell: svg`<path class="cast-paper" d="M8 35c4-4 4-8 4-15 0-17 24-17 24 0 0 7 0 11 4 15z" /><path d="M20 40q4 4 8 0" />`,
   sheet: svg`<rect class="cast-paper" x="9" y="5" width="30" height="38" rx="4" /><path d="m14 15 2 2 4-4m-6 12 2 2 4-4m5-8h9m-9 10h9m-19 10h19" />`,
   code: svg`<rect class="cast-paper" x="4" y="8" width="40" height="32" rx="5" /><path d="m17 18-6 6 6 6m14-12 6 6-6 6m-5-14-4 16" />`,
 };
 
-type Prop = keyof typeof PROPS;
+type Prop = keyof typeof SCENERY;
 
-const isProp = (name: string): name is Prop => name in PROPS;
+const isProp = (name: string): name is Prop => name in SCENERY;
 
 export const at = (name: CastName | Prop, x: number, y: number, size = 44, isHarmed = false): SVGTemplateResult =>
-  svg`<g transform="translate(${x - size / 2} ${y - size / 2})">${isProp(name) ? drawing(PROPS[name], size) : cast(name, size, isHarmed)}</g>`;
+  svg`<g transform="translate(${x - size / 2} ${y - size / 2})">${isProp(name) ? drawing(SCENERY[name], size) : cast(name, size, isHarmed)}</g>`;
 
 export const coinAt = (x: number, y: number, kind: '' | 'unknown' | 'extra' = ''): SVGTemplateResult =>
   svg`<g class="payment ${kind}" transform="translate(${x} ${y})">

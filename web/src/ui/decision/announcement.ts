@@ -11,12 +11,13 @@ export function announcement<Facts>(
 ): Announcement | undefined {
   const { decision, option = '', phase, link } = choice;
   if (phase === 'start') return undefined;
-  if (phase === 'harmless') return { code: '', words: words.cause?.harmless?.(facts) ?? '', tone: '' };
+  const isPartial = points.some((it) => it.link === link && it.tone === 'partial');
+  if (phase === 'harmless') return { code: '', words: words.cause?.harmless?.(facts) ?? '', isPartial, tone: '' };
   const chosen = words.options[option];
   if (!chosen) return { code: '', words: words.failure(facts), tone: '' };
   const point = points.find((it) => it.link === link && link !== decision.options[option]);
   // One harmless crash point does not make a wrong option right, so it is not green.
-  if (point) return { code: '', words: point.sentence, isPartial: point.tone === 'partial', tone: point.tone === 'bad' ? 'held' : '' };
+  if (point) return { code: '', words: point.sentence, isPartial, tone: point.tone === 'bad' ? 'held' : '' };
   return {
     code: '',
     verdict: chosen.verdict,

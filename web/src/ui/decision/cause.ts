@@ -16,6 +16,7 @@ export const causeStyles = css`
     font-size: 0.875rem;
     font-weight: 700;
     line-height: 1.3;
+    white-space: nowrap;
     border-radius: 22px;
   }
   button.cause {
@@ -29,53 +30,60 @@ export const causeStyles = css`
     border-color: var(--hand);
   }
   .cause-tried {
-    min-height: 2rem;
-    margin-block: 6px;
+    box-sizing: border-box;
+    min-height: 44px;
     color: var(--pass);
     background: var(--pass-soft);
+  }
+  .cause-tried[data-tone='partial'] {
+    color: color-mix(in srgb, var(--aside) 70%, var(--ink));
+    background: var(--aside-soft);
   }
   .crash-points {
     display: flex;
-    gap: var(--space-1);
-  }
-  .crash-points button {
-    display: flex;
-    flex: 1 1 auto;
-    flex-direction: column;
-    align-items: center;
+    flex: none;
+    gap: clamp(var(--space-1), 1cqi, var(--space-2));
     justify-content: center;
-    padding: 2px var(--space-1);
-    font-size: var(--text-xs);
-    line-height: 1.45;
-    color: var(--pass);
-    background: var(--pass-soft);
-    border-color: color-mix(in srgb, currentColor 25%, transparent);
-    border-radius: 22px;
+    &[data-pending] {
+      visibility: hidden;
+    }
+  }
+  .crash-points > * {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 6px;
+    place-content: center;
+    align-items: center;
+    padding: 0 clamp(var(--space-1), 1.6cqi, 14px);
+    font-size: clamp(var(--text-xs), 1.8cqi, 0.875rem);
+    line-height: 1.35;
+    color: var(--hand);
+    border-color: var(--line);
     & span {
       display: flex;
       gap: 2px;
       align-items: center;
     }
-    &[data-tone='bad'] {
+    & b {
+      color: var(--pass);
+    }
+    &[data-tone='bad'] b {
       color: var(--held-ink);
-      background: var(--held-soft);
     }
-    &[data-tone='partial'] {
+    &[data-tone='partial'] b {
       color: color-mix(in srgb, var(--aside) 70%, var(--ink));
-      background: var(--aside-soft);
     }
-    &:is(:hover, [aria-current='true']) {
-      border-color: currentColor;
+    &:hover {
+      border-color: var(--hand);
     }
-  }
-  @container (width >= 760px) {
-    .crash-points {
-      gap: var(--space-2);
+    &[aria-current='true'] {
+      color: var(--ink);
+      background: var(--page);
+      border-color: var(--ink);
     }
-    .crash-points button {
-      flex-direction: row;
-      gap: var(--space-3);
-      font-size: 0.875rem;
+    &:not(button) {
+      min-height: 1.5rem;
+      color: var(--ink);
     }
   }
 `;
@@ -95,19 +103,38 @@ export const causeButton = ({ id, label, where, isCrash = true }: Cause, isHinte
     ${isCrash ? bolt(16) : nothing}${label}${where ? html`<span class="unseen">: ${where}</span>` : nothing}${isHinted ? ` (${text.decision.tryThis})` : nothing}
   </button>`;
 
-/** `shown` is the link of the run in the picture, and `own` that of the option's own run. */
+/** What a cause did that was not the failure. */
+export type Tried = Pick<CrashPoint, 'result' | 'tone'>;
+
+export const triedCause = ({ result, tone }: Tried): TemplateResult =>
+  html`<span class="cause-tried" data-tone=${tone}>${MARKS[tone]} ${result}</span>`;
+
+/** For faults that are no crashes: they have their own name and no bolt, and each keeps its own button. */
+export interface Faults {
+  title: string;
+}
+
+interface PointsState extends Partial<Faults> {
+  /** The link of the run in the picture. */
+  shown: string;
+  /** The link that a group opens if it has it; otherwise, it opens its last. */
+  own?: string;
+  isPending?: boolean;
+  open(link: string): void;
+}
+
 export function crashPointButtons(
   points: readonly CrashPoint[],
-  shown: string,
-  own: string,
-  open: (link: string) => void,
+  { shown, own, isPending, title, open }: PointsState,
   text: Text,
 ): TemplateResult {
-  const buttons = mergePoints(points, text.decision.anyPoint).map(({ links, label, result, tone }) => {
-    const link = links.find((it) => it === own) ?? links.at(-1) ?? own;
-    return html`<button data-point=${link} data-tone=${tone} aria-current=${links.includes(shown)} @click=${() => open(link)}>
-      <span>${bolt(13)}${label}</span> <b>${MARKS[tone]} ${result}</b>
-    </button>`;
+  const groups = title ? points.map((it) => ({ ...it, links: [it.link], label: it.after })) : mergePoints(points, text.decision.anyPoint);
+  const buttons = groups.map(({ links, label, result, tone }) => {
+    const link = links.find((it) => it === own) ?? links.at(-1) ?? shown;
+    const content = html`<span>${title ? nothing : bolt(13)}${label}</span> <b>${MARKS[tone]} ${result}</b>`;
+    // With one result, there is nothing to choose.
+    if (groups.length === 1 && links.includes(shown)) return html`<div data-point=${link} data-tone=${tone}>${content}</div>`;
+    return html`<button data-point=${link} data-tone=${tone} aria-current=${links.includes(shown)} @click=${() => open(link)}>${content}</button>`;
   });
-  return html`<div class="crash-points" role="group" aria-label=${text.decision.crashPoints} ${keepInView()}>${buttons}</div>`;
+  return html`<div class="crash-points" role="group" aria-label=${title ?? text.decision.crashPoints} ?data-pending=${isPending} ${keepInView(!isPending)}>${buttons}</div>`;
 }

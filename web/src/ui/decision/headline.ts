@@ -4,18 +4,16 @@ import { type Player, playerStyles } from '../picture/player.ts';
 import { keepInView } from '../shell/stop-layout.ts';
 import type { Text } from '../text/en.ts';
 import { causeStyles } from './cause.ts';
-import { snippetStyles } from './snippet.ts';
 
 export const headlineStyles = css`
-  ${snippetStyles}
   ${playerStyles}
   ${causeStyles}
   /* On a laptop the card fills the stage from its first frame: the headline, the drawing, and one row of controls. */
-  .card:has(> .headline) {
-    --drawing-height: calc(var(--picture-height, 0px) - 10.375rem);
+  .card:not(.sequence-card):has(> .headline) {
+    --drawing-height: calc(var(--picture-height, 0px) - 8.375rem);
     box-sizing: border-box;
     align-content: start;
-    min-height: calc(var(--picture-height, 0px) - 2rem);
+    min-height: var(--picture-height, 0px);
     row-gap: var(--space-1);
   }
   .headline {
@@ -23,6 +21,7 @@ export const headlineStyles = css`
     grid-template-columns: auto minmax(0, 1fr) auto;
     column-gap: var(--space-2);
     align-items: center;
+    flex: none;
     min-height: 44px;
     line-height: 1.45;
     scroll-margin-top: 2rem;

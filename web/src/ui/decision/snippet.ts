@@ -1,10 +1,10 @@
-// The code of a decision's right option, below its picture.
+// A short listing, such as the code of a decision's right option.
 import { css, html, type TemplateResult } from 'lit';
 
 export const snippetStyles = css`
   .snippet {
     margin: 0;
-    padding: 0.4rem 0.6rem;
+    padding: var(--space-2) 0.6rem;
     font-size: clamp(0.75rem, 1.6cqi, 0.9rem);
     line-height: 1.4;
     color: #dbe4f5;

@@ -4,16 +4,19 @@ import { withCast } from '../picture/cast.ts';
 import { Player } from '../picture/player.ts';
 import type { Controls, LabAction } from '../shell/control-bar.ts';
 import { dock } from '../shell/dock.ts';
+import { disclosure, type FoldState } from '../shell/experiment.ts';
+import { scrollToFold } from '../shell/fold-scroll.ts';
 import type { LabShell } from '../shell/lab-shell.ts';
 import { layoutOf } from '../shell/stop-layout.ts';
 import { announcement } from './announcement.ts';
-import { type Cause, causeButton, crashPointButtons } from './cause.ts';
+import { type Cause, causeButton, crashPointButtons, type Faults, type Tried, triedCause } from './cause.ts';
 import type { CrashPoint } from './crash-points.ts';
+import { type Ending, endingParts } from './ending.ts';
 import { optionButtons } from './options.ts';
 import { decisionStyles } from './styles.ts';
 import { type Choice, choiceAt, type Decision, type DecisionWords, isRight, linkOf, startOf } from './table.ts';
 
-export interface DecisionView<Facts> {
+export interface DecisionView<Facts> extends Ending {
   choice: Choice;
   words: DecisionWords<Facts>;
   /** Undefined while the run is being computed. */
@@ -25,6 +28,8 @@ export interface DecisionView<Facts> {
   /** The forward button after the last decision. */
   onward: LabAction;
   share: () => void;
+  /** Of the lab's `experiment`, if it has one. */
+  experiment?: FoldState | undefined;
   /** Reset tries this first: it reopens a host page's `start`, or returns false. */
   reopenStart?: () => boolean;
 }
@@ -47,6 +52,7 @@ export class DecisionStep {
   /** The facts of each failure that has been shown. */
   readonly #failures = new Map<Decision, unknown>();
   #isComparing = false;
+  #isEndingOpen = false;
   /** The latest choice's run has not reached its end yet. A replay does not hide the verdict again. */
   #isPending = false;
   /** Gets the focus at that end, because the pressed button goes away. */
@@ -87,7 +93,7 @@ export class DecisionStep {
 
   /** Plays a run that the learner made in step 1. Its `phase` says whether it is harmless, or needs another press. */
   cause(choice: Choice): void {
-    this.#go(choice, choice.phase === 'start' ? undefined : '[data-forward], .due');
+    this.#go(choice, choice.phase === 'start' ? '[data-cause]' : '[data-forward], .due');
   }
 
   /** Whether the learner has tried enough, so that the harmful cause is pointed out. */
@@ -95,18 +101,19 @@ export class DecisionStep {
     return this.#harmless(decision).length >= ATTEMPTS_BEFORE_HINT;
   }
 
-  /** A button in the picture that plays `choice`. Once that has turned out harmless, it says so instead. */
-  causeControl(cause: Cause, choice: Choice, tried = this.#host.text.decision.harmless): TemplateResult {
-    if (this.#harmless(choice.decision).includes(linkOf(choice))) return html`<span class="cause-tried">✓ ${tried}</span>`;
+  /** A button in the picture that plays `choice`. Once that has not caused the failure, it says what happened instead. */
+  causeControl(cause: Cause, choice: Choice, tried: Tried = { result: this.#host.text.decision.harmless, tone: 'good' }): TemplateResult {
+    if (this.#harmless(choice.decision).includes(linkOf(choice))) return triedCause(tried);
     return causeButton(cause, choice.phase !== 'harmless' && this.isHinting(choice.decision), () => this.cause(choice), this.#host.text);
   }
 
-  /** The chosen option's result at each crash point, once its own run has ended. */
-  crashPoints(choice: Choice, points: readonly CrashPoint[]): unknown {
+  /** The chosen option's result at each crash point. Until its own run has ended, they only take their room. */
+  crashPoints(choice: Choice, points: readonly CrashPoint[], faults?: Faults): unknown {
     const { decision, option } = choice;
-    if (!option || (this.#isPending && !choice.link)) return nothing;
-    const replay = (link: string) => this.#go({ decision, option, link });
-    return crashPointButtons(points, linkOf(choice), linkOf({ decision, option }), replay, this.#host.text);
+    if (!option || points.length === 0) return nothing;
+    const open = (link: string) => this.#go({ decision, option, link });
+    const state = { shown: linkOf(choice), own: linkOf({ decision, option }), isPending: this.#isPending && !choice.link };
+    return crashPointButtons(points, { ...state, ...faults, open }, this.#host.text);
   }
 
   dock<Facts>(view: DecisionView<Facts>): unknown {
@@ -133,7 +140,25 @@ export class DecisionStep {
     const parts = isAsking
       ? { story: this.#story(choice, words), inputs: this.#inputs(choice, words) }
       : { [result ? 'story' : 'messages']: setup };
-    return dock(result, this.#count, controls, host.text, { ...parts, styles: decisionStyles });
+    const isNamed = isAsking && this.#hasRunRight(choice);
+    const isShowingFix = isNamed && isRight(choice) && !this.#isComparing;
+    const ending = {
+      ...view,
+      code: isNamed ? view.code : undefined,
+      takeaway: isNamed && this.isAnswered(choice) ? view.takeaway : undefined,
+    };
+    const { inStory, fold } = endingParts(ending, layoutOf(host)?.hasColumn ?? false, host.text);
+    const links = this.#links(isShowingFix, fold?.title, view.experiment);
+    return html`${dock(result, this.#count, controls, host.text, { ...parts, ...(isShowingFix && { inputs: nothing, messages: inStory }), links, styles: decisionStyles })}
+      ${isShowingFix && fold ? disclosure('decision-ending', fold.title, fold.content, this.#endingState) : nothing}`;
+  }
+
+  get #endingState(): FoldState {
+    const onToggle = (isOpen: boolean): void => {
+      this.#isEndingOpen = isOpen;
+      this.#host.requestUpdate();
+    };
+    return { isOpen: this.#isEndingOpen, isLinked: true, onToggle };
   }
 
   #causeControls<Facts>({ choice: { decision, phase }, words }: DecisionView<Facts>): Controls {
@@ -186,6 +211,7 @@ export class DecisionStep {
   #go(choice: Choice, successor?: string): void {
     this.#history.push(choice);
     this.#isComparing = false;
+    this.#isEndingOpen = false;
     this.#isPending = true;
     this.#successor = successor;
     this.#count += 1;
@@ -210,7 +236,7 @@ export class DecisionStep {
     const host = this.#host;
     void host.updateComplete.then(() => {
       const isElsewhere = !host.matches(':focus-within') && !document.activeElement?.matches('body, dlq-panel');
-      if (isElsewhere || host.renderRoot.querySelector('dlq-share')) return;
+      if (isElsewhere || host.renderRoot.querySelector(`dlq-share, :is(${selector}):focus`)) return;
       const inPlace = host.renderRoot.querySelector<HTMLElement>(selector);
       if (inPlace) inPlace.focus({ preventScroll: true });
       else layoutOf(host)?.focusPanel(selector);
@@ -221,7 +247,6 @@ export class DecisionStep {
   #inputs<Facts>(choice: Choice, words: DecisionWords<Facts>): TemplateResult {
     const { decision } = choice;
     const isSettled = this.#hasRunRight(choice);
-    if (isSettled && isRight(choice) && !this.#isComparing) return this.#links(choice);
     const button = (id: string) => {
       const facts = id === decision.right ? undefined : (this.#runs.get(decision)?.get(id) as Facts | undefined);
       return { id, label: words.options[id]?.label, result: facts === undefined ? undefined : words.result(facts) };
@@ -230,22 +255,29 @@ export class DecisionStep {
     return optionButtons(choice, words.question, ids.map(button), (option) => this.#choose({ decision, option }));
   }
 
-  #links(choice: Choice): TemplateResult {
+  /** A narrow panel has room for them only once the options are gone, or to close Experiment. */
+  #links(isShowingFix: boolean, endingTitle: string | undefined, experiment: FoldState | undefined): unknown {
     const host = this.#host;
+    if (!isShowingFix && !experiment) return nothing;
     const compare = (): void => {
       this.#isComparing = true;
       host.requestUpdate();
       this.#focus('[data-option]');
     };
-    const showSystems = (): void => {
-      const takeaway = host.renderRoot.querySelector('.takeaway');
-      takeaway?.querySelector('details')?.setAttribute('open', '');
-      takeaway?.querySelector('summary')?.focus({ preventScroll: true });
-      takeaway?.scrollIntoView({ block: 'start' });
+    const opener = (action: string, label: string, selector: string, { isOpen, onToggle }: FoldState) => {
+      const toggle = async (): Promise<void> => {
+        onToggle(!isOpen);
+        await host.updateComplete;
+        const fold = isOpen ? null : host.renderRoot.querySelector<HTMLDetailsElement>(selector);
+        fold?.querySelector('summary')?.focus({ preventScroll: true });
+        if (fold) scrollToFold(fold);
+      };
+      return html`<button data-action=${action} aria-expanded=${isOpen} @click=${toggle}>${label}</button>`;
     };
-    return html`<div class="decision-links">
-      <button data-action="others" @click=${compare}>${host.text.decision.others}</button>
-      ${this.isAnswered(choice) && !host.compact && !layoutOf(host)?.hasColumn ? html`<button data-action="systems" @click=${showSystems}>${host.text.takeaway.systems}</button>` : nothing}
+    return html`<div class="decision-links" ?data-optional=${!isShowingFix && !experiment?.isOpen}>
+      ${isShowingFix ? html`<button data-action="others" @click=${compare}>${host.text.decision.others}</button>` : nothing}
+      ${isShowingFix && endingTitle ? opener('systems', endingTitle, '.decision-ending', this.#endingState) : nothing}
+      ${experiment && opener('experiment', host.text.experiment, '.experiment', experiment)}
     </div>`;
   }
 }

@@ -1,9 +1,11 @@
 // The styles of a decision's options, in the site's panel or in place.
 import { css } from 'lit';
 import { castStyles } from '../picture/cast.ts';
+import { snippetStyles } from './snippet.ts';
 
 export const decisionStyles = css`
   ${castStyles}
+  ${snippetStyles}
   .decision-options {
     display: grid;
     gap: var(--option-gap, var(--space-1)) var(--space-2);
@@ -36,15 +38,32 @@ export const decisionStyles = css`
   }
   .decision-links {
     display: flex;
-    gap: 1.25rem;
+    flex-wrap: wrap;
+    gap: 0 var(--space-4);
     margin-block: -0.4rem;
   }
   .decision-links button {
     padding: 0;
-    color: var(--focus);
-    text-decoration: underline;
+    font-size: 0.875rem;
+    font-weight: 600;
+    color: var(--hand);
     background: none;
     border: 0;
+  }
+  .decision-links button:is(:hover, [aria-expanded='true']) {
+    text-decoration: underline;
+  }
+  @container (width < 560px) {
+    :host(:not([column])) .decision-links[data-optional] {
+      display: none;
+    }
+  }
+  :host([column]) .decision-links {
+    padding-inline: var(--gutter);
+  }
+  .dock .messages > :is(.summary, .fix-code) {
+    font-size: var(--text-md);
+    white-space: pre-line;
   }
   @container (width >= 560px) {
     .decision-options {

@@ -18,7 +18,7 @@ const HEIGHTS: Record<LabId, { compact: number; full: number }> = {
   incident: { compact: 500, full: 1400 },
   levels: { compact: 800, full: 1050 },
   'crash-levels': { compact: 500, full: 700 },
-  'pattern-exercises': { compact: 850, full: 1000 },
+  'pattern-exercises': { compact: 1050, full: 1000 },
   'flow-levels': { compact: 800, full: 1000 },
   'schedule-levels': { compact: 650, full: 850 },
   'walls-levels': { compact: 650, full: 900 },

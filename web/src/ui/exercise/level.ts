@@ -25,7 +25,7 @@ export function storageWarning(
   return html`<p class="problem unsaved" role="alert">${isProgressUnsaved ? words.notKept : nothing} ${isDraftUnsaved ? words.draftNotKept : nothing}</p>`;
 }
 
-export const helpIcons = { hint: 'M9 17h6M10 21h4M9 17v-3a6 6 0 1 1 6 0v3', skip: 'm6 6 6 6-6 6M13 6l6 6-6 6' };
+export const HINT_ICON = 'M9 17h6M10 21h4M9 17v-3a6 6 0 1 1 6 0v3';
 
 /** The first `count` hints. `isNew` brings them into view. */
 export function hintList({ hints, lang }: Story, count: number, isNew: boolean): TemplateResult {

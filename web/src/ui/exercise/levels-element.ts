@@ -4,7 +4,7 @@ import { property, state } from 'lit/decorators.js';
 import type { Named } from '../../core/level-files.ts';
 import type { Grade, GradeView, Row } from '../../core/types/levels.ts';
 import { type Fault, tell } from '../lab.ts';
-import type { Control, Controls, LabAction } from '../shell/control-bar.ts';
+import { type Control, type Controls, icons, type LabAction } from '../shell/control-bar.ts';
 import { composedDock, type Dock, DockSlot, slottedDock } from '../shell/dock.ts';
 import { labHeading } from '../shell/heading.ts';
 import { LabShell } from '../shell/lab-shell.ts';
@@ -12,7 +12,7 @@ import { isPinned, type Menu } from '../shell/picker.ts';
 import type { Language } from '../text/language.ts';
 import { type LevelsText, levelsTexts, type Story } from '../text/levels.ts';
 import { HandIn, withHandIn } from './hand-in.ts';
-import { type Feedback, feedbackLine, goalList, helpIcons, hintList, isUnsaved, storageNote, storageWarning } from './level.ts';
+import { type Feedback, feedbackLine, goalList, HINT_ICON, hintList, isUnsaved, storageNote, storageWarning } from './level.ts';
 import { SetProgress } from './set-progress.ts';
 
 /** The levels of a lab. */
@@ -38,6 +38,8 @@ export interface Standing {
   goals: string[];
   /** Grades the learner's answer. Undefined while there is none, and where every step is graded. */
   check?: (() => void) | undefined;
+  /** Leads to the menus of a design that was checked as it is. After a failure, it takes the place of Check. */
+  revise?: (() => void) | undefined;
   /** What to do now, where the first open goal does not say it. */
   due?: string | undefined;
   /** Whether `due` asks for an input before any button, so that none is highlighted. */
@@ -232,8 +234,8 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
   #help(story: Story, onward: LabAction): NonNullable<Controls['help']> {
     const words = levelsTexts[this.language];
     const count = story.hints.length;
-    const hint = { name: 'hint', label: words.hint(Math.min(this.hints + 1, count), count), icon: helpIcons.hint, run: this.#showHint };
-    const skip = { name: 'skip', label: words.skip, icon: helpIcons.skip, run: onward.run };
+    const hint = { name: 'hint', label: words.hint(Math.min(this.hints + 1, count), count), icon: HINT_ICON, run: this.#showHint };
+    const skip = { name: 'skip', label: words.skip, icon: icons.skip, run: onward.run };
     const canSkip = !this.compact && !this.isNested && !this.isRunPlaying && onward.name !== 'again';
     return [...(count > 0 ? [hint] : []), ...(canSkip ? [skip] : [])];
   }
@@ -241,7 +243,10 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
   #controls(present: Named<Level>, standing: Standing, story: Story, lab: Controls): Controls {
     const isPassed = standing.grade?.passed && !standing.judging;
     const onward = this.#onward(present);
-    const check = standing.check && !isPassed ? { name: 'check', label: this.text.actions.check, run: standing.check } : undefined;
+    const revise = standing.revise && { name: 'revise', label: levelsTexts[this.language].revise, run: standing.revise };
+    const check = isPassed
+      ? undefined
+      : (revise ?? (standing.check && { name: 'check', label: this.text.actions.check, run: standing.check }));
     // Check or Next is the only highlighted button.
     const plain = <Button extends Control>(button: Button): Button =>
       check || isPassed || standing.isInputDue ? { ...button, isPrimary: false } : button;

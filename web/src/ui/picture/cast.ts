@@ -16,6 +16,9 @@ export const castStyles = css`
   .cast .cast-paper {
     fill: var(--paper);
   }
+  .cast .cast-cardboard {
+    fill: var(--cardboard, light-dark(#e9c899, #6b5230));
+  }
   .cast[data-harmed] {
     --sky: var(--held-soft);
     --paper: var(--held-soft);

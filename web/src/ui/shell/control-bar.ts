@@ -123,6 +123,7 @@ export const icons = {
   play: 'M7 5v14l12-7z',
   pause: 'M8 5v14M16 5v14',
   step: 'M6 6v12l9-6zM18 6v12',
+  skip: 'm6 6 6 6-6 6M13 6l6 6-6 6',
   undo: 'M9 5 4 10l5 5M4 10h11a4.5 4.5 0 0 1 0 9h-3',
   reset: 'M5 12a7 7 0 1 0 2.2-5.1M5 4v4.4h4.4',
   share: 'M12 15V4M8 8l4-4 4 4M5 13v7h14v-7',

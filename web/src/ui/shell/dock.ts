@@ -96,6 +96,8 @@ export interface DockOptions {
   messages?: unknown;
   /** Above the buttons, such as a question's options. */
   inputs?: unknown;
+  /** Directly above the buttons, also in the story column. */
+  links?: unknown;
   /** For the header, the messages and the inputs. In place, they get the styles of the lab that renders the dock. */
   styles?: CSSResult | undefined;
   /** Keyboard shortcuts, while the focus is in the dock or on Undo, Reset or Share. */
@@ -112,11 +114,11 @@ export interface Dock extends DockOptions {
 
 /** In the story column, the options are directly beneath their question, and scroll with it. */
 export function dockTemplate(dock: Dock, setup: unknown = nothing, column?: { takeaway: unknown }): TemplateResult {
-  const { header, footer, story, result, count, controls, text, messages, inputs, isPending, onKey } = dock;
+  const { header, footer, story, result, count, controls, text, messages, inputs, links, isPending, onKey } = dock;
   const due = controls?.due ? html`<p class="due" tabindex="-1">${controls.due}</p>` : nothing;
   return html`<div class="dock ${isPending ? 'pending' : ''}" @keydown=${onKey}>
     <div class="messages">${header}${setup}${column && story}${answerLine(result, count, text.answer.title)}${messages}${due}${column && html`<div class="answers">${inputs}</div>${column.takeaway}`}</div>
-    ${column ? nothing : inputs}${controls ? controlBar(controls, text) : nothing}${footer}
+    ${column ? nothing : inputs}${links}${controls ? controlBar(controls, text) : nothing}${footer}
   </div>`;
 }
 

@@ -5,7 +5,7 @@ const FOLLOW_MS = 1000;
 
 let stopFollowing: (() => void) | undefined;
 
-function follow(fold: HTMLDetailsElement): void {
+export function scrollToFold(fold: HTMLDetailsElement): void {
   stopFollowing?.();
   const listeners = new AbortController();
   const observer = new ResizeObserver(() => {
@@ -27,5 +27,5 @@ function follow(fold: HTMLDetailsElement): void {
 export function scrollToOpenedFold(event: Event): void {
   const summary = event.composedPath().find((it): it is Element => it instanceof Element && it.localName === 'summary');
   const fold = summary?.parentElement;
-  if (fold instanceof HTMLDetailsElement && !fold.open) follow(fold);
+  if (fold instanceof HTMLDetailsElement && !fold.open) scrollToFold(fold);
 }

@@ -165,6 +165,12 @@ export abstract class LabShell extends LitElement {
     else layoutOf(this)?.focusPanel();
   }
 
+  /** After a press on a control that then disappears. An embedded exercise has the controls in its own dock, around this element. */
+  focusControls(): void {
+    const outer = () => (this.getRootNode() as ShadowRoot).querySelector<HTMLElement>('.control-bar .primary');
+    void this.updateComplete.then(() => (outer() ?? this).focus({ preventScroll: true }));
+  }
+
   override connectedCallback(): void {
     super.connectedCallback();
     // Moving a lab restarts its worker, which reports its result again.

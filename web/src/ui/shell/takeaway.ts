@@ -66,15 +66,15 @@ export type Sources = Readonly<Record<string, Source>>;
 const systemName = (system: string, source: Source | undefined): unknown =>
   source ? html`<a href=${source.url} target="_blank" rel="noreferrer">${system} <small>${source.version}</small></a>` : system;
 
+export const realSystems = ({ more, systems }: Takeaway, sources: Sources): TemplateResult =>
+  html`${more ? html`<p>${more}</p>` : nothing}
+    <dl>${Object.entries(systems).map(([system, mechanism]) => html`<dt>${systemName(system, sources[system])}</dt><dd>${mechanism}</dd>`)}</dl>`;
+
 /** Always renders in place. */
-export const takeawayCard = ({ summary, more, systems }: Takeaway, text: Text, sources: Sources): TemplateResult =>
+export const takeawayCard = (words: Takeaway, text: Text, sources: Sources): TemplateResult =>
   html`<section class="card takeaway">
-    <div><h3>${text.takeaway.title}</h3><p>${summary}</p></div>
-    <details>
-      <summary>${text.takeaway.systems}</summary>
-      ${more ? html`<p>${more}</p>` : nothing}
-      <dl>${Object.entries(systems).map(([system, mechanism]) => html`<dt>${systemName(system, sources[system])}</dt><dd>${mechanism}</dd>`)}</dl>
-    </details>
+    <div><h3>${text.takeaway.title}</h3><p>${words.summary}</p></div>
+    <details><summary>${text.takeaway.systems}</summary>${realSystems(words, sources)}</details>
   </section>`;
 
 class TakeawayDirective extends AsyncDirective implements TakeawayOffer {

@@ -87,9 +87,14 @@ export const en = {
   },
   picker: { kinds: { case: 'Case', scenario: 'Scenario', topic: 'Topic', exercise: 'Exercise' }, custom: 'Your own run' },
   direction: (from: string, to: string) => `${from} to ${to}`,
+  sequence: {
+    attempts: (first: number, last: number) => (first === last ? `Attempt ${first}` : `Attempts ${first}–${last}, each the same`),
+    transaction: { open: 'one transaction:\nopen', committed: 'one transaction:\ncommitted', rolled_back: 'one transaction:\nrolled back' },
+    states: { uncommitted: 'uncommitted', rolled_back: 'rolled back' },
+  },
   experiment: 'Experiment',
   decision: { retry: 'Try another way', harmless: 'No harm here', tryThis: 'try this', crashHere: 'Crash here', anyPoint: 'A crash at any point', crashPoints: 'Result at each crash point', others: 'Try the others', next: 'Next question', back: 'Back to the question', was: (value: string) => `was ${value}` },
-  takeaway: { title: 'Takeaway', systems: 'In real systems' },
+  takeaway: { title: 'Takeaway', systems: 'In real systems', code: 'Code', withCode: 'Code and takeaway' },
   answer: {
     title: 'Result',
     turned: (step: string) => `${step}.`,

@@ -18,6 +18,7 @@ export const words = {
   hint: (number: number, all: number) => `Hint ${number}/${all}`,
   skip: 'Skip',
   due: (goal: string) => `Goal: ${goal}`,
+  revise: 'Change the design',
   adjust: 'Make your changes, then press Check.',
   state: 'Exercise feedback',
   goalsMet: (met: number, all: number) => `${met} of ${counted(all, 'goal')} met`,

@@ -17,6 +17,7 @@ export const words: LevelsText = {
   hint: (number: number, all: number) => `คำใบ้ ${number}/${all}`,
   skip: 'ข้าม',
   due: (goal: string) => `เป้าหมาย: ${goal}`,
+  revise: 'แก้การออกแบบ',
   adjust: 'ปรับให้ได้ตามเป้าหมาย แล้วกด “ตรวจ”',
   state: 'ผลของข้อนี้',
   goalsMet: (met: number, all: number) => `ทำได้ ${met} จาก ${all} เป้าหมาย`,

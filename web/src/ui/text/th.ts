@@ -69,9 +69,14 @@ export const th: Text = {
   },
   picker: { kinds: { case: 'กรณี', scenario: 'สถานการณ์', topic: 'หัวข้อ', exercise: 'แบบฝึกหัด' }, custom: 'การทดลองของคุณ' },
   direction: (from, to) => `จาก ${from} ถึง ${to}`,
+  sequence: {
+    attempts: (first, last) => (first === last ? `ครั้งที่ ${first}` : `ครั้งที่ ${first}–${last} เหมือนกันทุกครั้ง`),
+    transaction: { open: 'transaction:\nยังไม่ commit', committed: 'transaction:\ncommit แล้ว', rolled_back: 'transaction:\nถูก rollback' },
+    states: { uncommitted: 'ยังไม่ commit', rolled_back: 'ถูก rollback' },
+  },
   experiment: 'ทดลองเอง',
   decision: { retry: 'ลองแบบอื่น', harmless: 'ตรงนี้ไม่เสียหาย', tryThis: 'ลองอันนี้', crashHere: 'Crash ตรงนี้', anyPoint: 'Crash ที่จุดใดก็ตาม', crashPoints: 'ผลเมื่อ crash ที่แต่ละจุด', others: 'ลองตัวเลือกอื่น', next: 'คำถามถัดไป', back: 'กลับไปที่คำถาม', was: (value) => `ก่อนแก้ ${value}` },
-  takeaway: { title: 'สรุป', systems: 'ในระบบจริง' },
+  takeaway: { title: 'สรุป', systems: 'ในระบบจริง', code: 'โค้ด', withCode: 'โค้ดและสรุป' },
   answer: {
     title: 'ผลลัพธ์',
     turned: (step) => step,

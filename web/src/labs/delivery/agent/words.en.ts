@@ -66,7 +66,7 @@ export const words = {
     drag: 'The refund is sent, but the run has not finished. Press Crash and watch what the customer receives.',
     replaying: 'Running… After a crash or an approval, the run restarts from its first step.',
     column: { fetch: 'Start', call: 'Refund', acknowledge: 'Finish' },
-    step: { fetch: 'Start the run', call: 'Refund 100.00', acknowledge: 'Finish the run' },
+    step: { fetch: 'Start the run', call: 'Refund ฿10,000', acknowledge: 'Finish the run' },
     picture: {
       broker: 'Task',
       database: 'Saved',

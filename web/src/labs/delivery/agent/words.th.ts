@@ -61,7 +61,7 @@ export const words: AgentText = {
     drag: 'คืนเงินไปแล้ว แต่งานยังไม่จบ กด “จำลอง crash” แล้วดูยอดที่ลูกค้าได้รับ',
     replaying: 'กำลังจำลอง… หลัง crash หรือได้รับอนุมัติ งานจะเริ่มใหม่จากขั้นแรก',
     column: { fetch: 'เริ่ม', call: 'คืนเงิน', acknowledge: 'จบ' },
-    step: { fetch: 'เริ่มงาน', call: 'คืนเงิน 100.00', acknowledge: 'จบงาน' },
+    step: { fetch: 'เริ่มงาน', call: 'คืนเงิน ฿10,000', acknowledge: 'จบงาน' },
     picture: {
       broker: 'งาน',
       database: 'บันทึกไว้',

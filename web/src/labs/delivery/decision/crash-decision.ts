@@ -1,19 +1,15 @@
 // The crash decision: the learner chooses the crash that makes the consumer pay twice, and then the fix.
-import { html, nothing, type TemplateResult } from 'lit';
-import { headline } from '../../../ui/decision/headline.ts';
-import { snippet } from '../../../ui/decision/snippet.ts';
-import { captionOf, DecisionStep } from '../../../ui/decision/step.ts';
+import { html, type TemplateResult } from 'lit';
+import { captionOf, DecisionStep, type DecisionView } from '../../../ui/decision/step.ts';
 import { type Choice, isRight, linkOf, startOf } from '../../../ui/decision/table.ts';
 import { tell } from '../../../ui/lab.ts';
 import { decisionPace } from '../../../ui/picture/player.ts';
-import type { LabAction } from '../../../ui/shell/control-bar.ts';
-import { layoutOf } from '../../../ui/shell/stop-layout.ts';
 import { crash, decisions } from '../decisions.ts';
+import { runPicture } from '../diagram/picture.ts';
 import { durationsOf, lastScene } from '../frames.ts';
-import { lanes } from '../lane.ts';
 import type { Session } from '../session.ts';
 import { baht } from '../wording.ts';
-import { allRuns, type CrashRun, crashPointsOf, crashState } from './outcomes.ts';
+import { allRuns, type CrashRun, crashPointsOf } from './outcomes.ts';
 import { ONE_TRANSACTION } from './snippets.ts';
 import { decisionTexts } from './words.en.ts';
 
@@ -56,39 +52,20 @@ export class CrashDecision {
     return true;
   }
 
-  render(choice: Choice, onward: LabAction, share: () => void): TemplateResult {
-    const { host, player, screen, words, played } = this.#session;
+  render(choice: Choice, around: Pick<DecisionView<unknown>, 'onward' | 'share' | 'takeaway' | 'experiment'>): TemplateResult {
+    const { host, screen, words } = this.#session;
     const own = decisionTexts[host.language];
-    const [run = screen.run] = played;
-    const { balance, expected_balance, verdict } = lastScene(run);
-    const isStart = choice.phase === 'start';
-    const figure = {
-      label: own.headline(baht(expected_balance)),
-      value: baht(balance),
-      tone: verdict === 'running' ? undefined : verdict === 'exact' ? 'good' : 'bad',
-      caption: captionOf(choice, own.crash),
-    } as const;
-    const state = crashState(run);
     const points = crashPointsOf(choice.option, this.#runs, own, words.column);
     const facts = { balance: baht(lastScene(screen.run).balance) };
-    const fix = isRight(choice) && this.step.isAnswered(choice) ? snippet(ONE_TRANSACTION) : nothing;
+    const crashAfter = (count: number) => {
+      const point = points[count - 1];
+      const run = this.#runs.find((it) => it.choice.link === point?.link);
+      return run && this.step.causeControl({ id: String(count), label: host.text.decision.crashHere, where: point?.after }, run.choice);
+    };
+    const control = choice.phase === 'start' ? crashAfter : undefined;
     return html`<div class="simulation">
-      <div class="card stage" @click=${player.onTap}>
-        ${headline(figure, host.text, player)}
-        ${lanes(played, { isPlaying: player.isPlaying, bolt: undefined, causes: isStart ? this.#causes() : undefined, note: state ? `#1: ${own.crashed[state]}` : '' }, words)}
-        ${this.step.crashPoints(choice, points)}
-      </div>
-      ${layoutOf(host) ? fix : nothing}
-      ${this.step.dock({ choice, words: own.crash, facts, points, onward, share })} ${layoutOf(host) ? nothing : fix}
+      ${runPicture(this.#session, { caption: captionOf(choice, own.crash), control, footer: this.step.crashPoints(choice, points) })}
+      ${this.step.dock({ ...around, choice, words: own.crash, facts, points, code: ONE_TRANSACTION })}
     </div>`;
-  }
-
-  #causes(): TemplateResult[] {
-    const { host, words } = this.#session;
-    const crashes = this.#runs.filter(({ choice }) => !choice.option && choice.phase !== 'start');
-    const points = crashPointsOf(undefined, this.#runs, decisionTexts[host.language], words.column);
-    return crashes.map(({ choice }, index) =>
-      this.step.causeControl({ id: String(index + 1), label: host.text.decision.crashHere, where: points[index]?.after }, choice),
-    );
   }
 }

@@ -1,8 +1,9 @@
 // Every run that the crash decision offers, as the core computes it, and what each crash point leads to.
-import type { RunView, Scene, ScreenView } from '../../../core/types/delivery.ts';
+import type { RunView, Scene } from '../../../core/types/delivery.ts';
 import type { CrashPoint } from '../../../ui/decision/crash-points.ts';
 import { type Choice, linkOf, startOf } from '../../../ui/decision/table.ts';
 import { crash } from '../decisions.ts';
+import type { TracedScreen } from '../delivery-client.ts';
 import { lastScene } from '../frames.ts';
 import { baht } from '../wording.ts';
 import type { DeliveryText } from '../words.en.ts';
@@ -10,10 +11,10 @@ import type { DecisionText } from './words.en.ts';
 
 export interface CrashRun {
   choice: Choice;
-  screen: ScreenView;
+  screen: TracedScreen;
 }
 
-export function allRuns(engine: Record<'open' | 'play', (link: string) => ScreenView>): CrashRun[] {
+export function allRuns(engine: Record<'open' | 'play', (link: string) => TracedScreen>): CrashRun[] {
   const crashes = (option: string | undefined): CrashRun[] => {
     const { steps, strategy } = engine.open(linkOf({ decision: crash, option })).view;
     return steps.slice(1).map((_, index) => {
@@ -27,7 +28,7 @@ export function allRuns(engine: Record<'open' | 'play', (link: string) => Screen
 }
 
 /** What the crash left behind; undefined before it. */
-export function crashState({ scenes, columns }: RunView): keyof DecisionText['crashed'] | undefined {
+function crashState({ scenes, columns }: RunView): keyof DecisionText['points'] | undefined {
   const scene: Scene | undefined = scenes.find(({ answer }) => answer === 'crashed');
   if (!scene) return undefined;
   const steps = columns.flatMap((column) => column.steps);

@@ -2,7 +2,8 @@
 
 export const ONE_TRANSACTION = `BEGIN;
 INSERT INTO processed_messages (id)
-  VALUES (:event_id) ON CONFLICT DO NOTHING;
+  VALUES (:event_id)
+  ON CONFLICT DO NOTHING;
 -- 0 rows: ROLLBACK, ack, return
 UPDATE accounts
   SET balance = balance + :amount

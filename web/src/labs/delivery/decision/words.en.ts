@@ -8,7 +8,6 @@ interface Balance {
 }
 
 export const words = {
-  headline: (expected: string) => `Balance (should be ${expected})`,
   crash: {
     unfixed: 'Pay, then ack',
     cause: {
@@ -39,15 +38,6 @@ export const words = {
         why: ({ balance }: Balance) => `It skips most duplicates, but a crash between the two writes still gives ${balance}.`,
       },
     },
-  },
-  /** What the crash left behind, in the picture. */
-  crashed: {
-    early: 'Nothing paid yet',
-    unacked: 'Paid, but not acked',
-    unpaid: 'Acked, but not paid',
-    unsaved: 'Paid, but the ID is not saved',
-    rolledBack: 'Transaction rolled back',
-    saved: 'Paid, and the ID is saved',
   },
   after: (step: string) => `After ${step}`,
   before: (step: string) => `Before ${step}`,

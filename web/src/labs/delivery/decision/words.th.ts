@@ -2,7 +2,6 @@
 import type { DecisionText } from './words.en.ts';
 
 export const words: DecisionText = {
-  headline: (expected) => `ยอดในบัญชี (ควรเป็น ${expected})`,
   crash: {
     unfixed: 'จ่ายก่อน แล้วค่อย ack',
     cause: {
@@ -31,14 +30,6 @@ export const words: DecisionText = {
         why: ({ balance }) => `กันข้อความซ้ำได้เป็นส่วนใหญ่ แต่ถ้า crash ระหว่างการเขียนสองครั้งนี้ ยอดยังเป็น ${balance}`,
       },
     },
-  },
-  crashed: {
-    early: 'ยังไม่ได้จ่าย',
-    unacked: 'จ่ายแล้ว แต่ยังไม่ได้ ack',
-    unpaid: 'Ack แล้ว แต่ยังไม่ได้จ่าย',
-    unsaved: 'จ่ายแล้ว แต่ยังไม่ได้บันทึก ID',
-    rolledBack: 'Rollback ทั้ง transaction',
-    saved: 'จ่ายและบันทึก ID แล้ว',
   },
   after: (step) => `หลัง “${step}”`,
   before: (step) => `ก่อน “${step}”`,

@@ -1,4 +1,4 @@
-// A whole run with a crash at the bolt. For an agent, the forward button then tries each fix.
+// A whole run with one crash. For an agent, the forward button then tries each fix.
 import type { DeliveryView } from '../../../core/types/delivery.ts';
 import type { LabAction } from '../../../ui/shell/control-bar.ts';
 import { agentTexts } from '../agent/words.en.ts';
@@ -72,7 +72,7 @@ export function runGuidance(session: Session, cell: number | undefined): Guidanc
   const isWaiting = moments.length === 1 || (isAgent && lastScene(run).ending === 'open');
   const impossible = atBolt?.runs.length === 0 && `${faultTold(atBolt.turn, allSteps(view), words)}: ${words.never}`;
   return {
-    sentence: impossible || (isWaiting ? words.drag : endings(session).join()),
+    sentence: impossible || (isWaiting ? (isAgent || session.hasLanes ? words.drag : words.chooseCrash) : endings(session).join()),
     hasCrashed: cell !== undefined,
     isCrashDue: Boolean(atBolt?.runs.length) && (cell === undefined || bolt !== defaultBolt(run)),
     move: (to) => session.update({ bolt: to }),

@@ -1,8 +1,8 @@
 // Turns the states of two workers into a sequence diagram, with one row for each step.
-import { html, nothing } from 'lit';
-import type { OverlapView, Scene, Step, StepCode, StepResult, TracedStep, WorkerView } from '../../../core/types/delivery.ts';
-import { cast, coin } from '../../../ui/picture/cast.ts';
-import type { Sequence, SequenceActor, SequenceStep, SequenceTone } from '../../../ui/picture/sequence.ts';
+import type { OverlapView, Scene, Step, StepCode, TracedStep, WorkerView } from '../../../core/types/delivery.ts';
+import type { Sequence, SequenceActor, SequenceStep } from '../../../ui/picture/sequence/model.ts';
+import { note, record, type Thing } from '../../../ui/picture/sequence/things.ts';
+import { messageName } from '../diagram/steps.ts';
 import { baht, isRun } from '../wording.ts';
 import type { DeliveryText } from '../words.en.ts';
 import type { WorkersText } from './words.en.ts';
@@ -12,7 +12,7 @@ const SYSTEMS = ['database', 'bank', 'queue', 'customer'] as const;
 type System = (typeof SYSTEMS)[number];
 type Actor = 'A' | 'B' | System;
 
-/** Any other step is a note on its worker's lifeline. */
+/** Any other step happens on its worker's lifeline. */
 const TARGETS: Partial<Record<Step, System>> = {
   begin: 'database',
   look_up: 'database',
@@ -30,77 +30,78 @@ const TARGETS: Partial<Record<Step, System>> = {
   notify: 'customer',
 };
 
-const TONES: Partial<Record<StepResult, SequenceTone>> = {
-  ignored: 'good',
-  skipped: 'good',
-  rolled_back: 'good',
-  fenced: 'good',
-  failed: 'bad',
-};
-
 export const workerName = (worker: number): 'A' | 'B' => (worker === 0 ? 'A' : 'B');
 
-const duplicates = ({ items }: Scene): number => items.filter(({ outcome }) => outcome === 'extra').length;
+const count = ({ items }: Scene, outcome: 'extra' | 'there'): number => items.filter((it) => it.outcome === outcome).length;
 
 const setsTotal = ({ step, code }: StepCode): boolean => step === 'apply' && code.includes('SET') && !code.includes('+');
 
-function workerState({ status, message }: WorkerView, { letters }: Scene, own: WorkersText): unknown {
-  if (status !== 'ready') return own.status[status];
-  return message > 0 ? [cast('message', 20, letters[message - 1]?.is_poison), own.message(message)] : own.status.no_message;
+/** What the step changed in the committed data. */
+function changes({ steps, shared }: OverlapView, before: Scene, message: string, words: DeliveryText): Thing[] {
+  const tone = count(shared, 'extra') > count(before, 'extra') || shared.balance < before.balance ? 'bad' : undefined;
+  const hasEffect = count(shared, 'extra') + count(shared, 'there') > count(before, 'extra') + count(before, 'there');
+  const kept = shared.kept.filter((it) => it !== 'key' && !before.kept.includes(it)).map((it) => record(words.kept[it]));
+  const saved = [...(shared.ids > before.ids && steps.some(({ step }) => step === 'record') ? [record(message)] : []), ...kept];
+  if (shared.balance === before.balance) return hasEffect ? [...saved, { kind: 'message', tone }] : saved;
+  return [
+    ...saved,
+    steps.some(setsTotal) ? record(baht(shared.balance), tone) : { kind: 'coin', text: baht(shared.balance - before.balance), tone },
+  ];
 }
 
-function cardStates({ workers, shared, steps, schema }: OverlapView, own: WorkersText, words: DeliveryText): Record<Actor, unknown> {
-  const effects = shared.items.filter(({ outcome }) => outcome !== 'missing');
-  const payments = effects.filter(({ amount }) => amount !== null);
-  const coins = steps.some(setsTotal) ? [] : payments.map(({ outcome }) => coin('', outcome === 'extra' ? 'extra' : ''));
-  const balance = html`${coins}<span>${baht(shared.balance)}</span>`;
-  const hasAccount = steps.some(({ step }) => step === 'apply');
-  const ids = schema ? Array.from({ length: shared.ids }, () => 'ID') : [];
-  const records = [...ids, ...shared.kept.map((it) => words.kept[it])].map((it) => html`<span class="seq-record">${it}</span>`);
-  const messages = own.messages(effects.length - payments.length);
-  const [A, B] = workers.map((worker) => workerState(worker, shared, own));
-  return { A, B, database: [hasAccount ? balance : nothing, records], bank: balance, queue: messages, customer: messages };
-}
-
-function labelOf({ trace, steps, shared }: OverlapView, before: Scene, own: WorkersText, words: DeliveryText): string {
+function rowOf(state: OverlapView, before: Scene, own: WorkersText, words: DeliveryText): Pick<SequenceStep, 'label' | 'lands' | 'tone'> {
+  const { trace, steps, shared } = state;
   const { at, result, message } = trace.at(-1) as TracedStep;
   const current = steps[at] as StepCode;
   const { step } = current;
-  const { did } = own;
-  if (step === 'fetch') return result === 'redelivered' ? did.duplicate : did.receive(message);
-  if (result === 'skipped' && step === 'look_up') return did.skip;
-  if (result === 'skipped' && step === 'record') return did.rejected;
-  if (result !== 'done') return `${words.column[step]}: ${own.mark[result]}`;
-  if (shared.balance < before.balance) return did.overwrite(baht(shared.balance), baht(before.balance));
-  if (setsTotal(current)) return did.write(baht(shared.balance));
-  return duplicates(shared) > duplicates(before) ? did.again(words.column[step]) : words.column[step];
+  const { did, mark } = own;
+  const [name, label] = [messageName(message), setsTotal(current) ? did.write : words.column[step]];
+  if (step === 'fetch') {
+    const lands = { kind: shared.letters[message - 1]?.is_poison ? 'poison' : 'message' } as const;
+    return { label: (result === 'redelivered' ? did.duplicate : did.receive)(name), lands };
+  }
+  if (result === 'done') {
+    const lands = changes(state, before, name, words);
+    if (!lands.some(({ tone }) => tone)) return { label, lands };
+    return { label: shared.balance < before.balance ? did.overwrite(name) : did.again(label), lands, tone: 'bad' };
+  }
+  if (result === 'not_found') return { label, lands: note(step === 'look_up' ? did.noId(name) : mark[result]) };
+  if (result === 'uncommitted') return { label, lands: { ...record(mark[result]), state: result } };
+  const tone = result === 'failed' ? 'bad' : result === 'asked' || result === 'held' ? 'partial' : 'good';
+  return {
+    label,
+    lands: note(
+      result === 'skipped' && step === 'record' ? did.rejected : result === 'skipped' && step === 'look_up' ? did.skip(name) : mark[result],
+      tone,
+    ),
+  };
 }
 
-/** `states` has the start, and the state after each step. With `isBrief`, a narrow picture leaves out the acks. */
-export function sequence(states: readonly OverlapView[], isBrief: boolean, own: WorkersText, words: DeliveryText): Sequence<Actor> {
+const statusOf = ({ status, message }: WorkerView, own: WorkersText): string =>
+  status !== 'ready' ? own.status[status] : message > 0 ? own.has(messageName(message)) : own.status.no_message;
+
+/** `states` has the start, and the state after each step. With `live`, the workers show their status in that state. */
+export function sequence(states: readonly OverlapView[], own: WorkersText, words: DeliveryText, live?: OverlapView): Sequence<Actor> {
   const start = states[0] as OverlapView;
   // A Kafka transaction does not involve the database.
   const targetOf = (step: Step) => (start.name === 'broker-transaction' && ['begin', 'commit'].includes(step) ? undefined : TARGETS[step]);
   const rows = states.slice(1).map((state, index): SequenceStep<Actor> => {
-    const before = (states[index] as OverlapView).shared;
-    const { shared, trace, steps } = state;
-    const { worker, at, result } = trace.at(-1) as TracedStep;
-    const { step } = steps[at] as StepCode;
+    const { worker, at } = state.trace.at(-1) as TracedStep;
     return {
       from: workerName(worker),
-      to: targetOf(step),
-      label: labelOf(state, before, own, words),
-      tone: duplicates(shared) > duplicates(before) || shared.balance < before.balance ? 'bad' : TONES[result],
-      line: result === 'skipped' && step === 'record' ? 'lost' : undefined,
-      token: shared.balance > before.balance ? 'coin' : 'message',
-      isMinor: isBrief && step === 'acknowledge',
-      states: cardStates(state, own, words),
+      to: targetOf((state.steps[at] as StepCode).step),
+      ...rowOf(state, (states[index] as OverlapView).shared, own, words),
     };
   });
-  const initial = cardStates(start, own, words);
   const icon = isRun(start.name) ? 'agent' : 'worker';
-  const worker = (id: 'A' | 'B'): SequenceActor<Actor> => ({ id, name: own.worker(id), icon, state: initial[id] });
-  const used = SYSTEMS.filter((id) => start.steps.some(({ step }) => targetOf(step) === id));
-  const systems = used.map((id) => ({ id, name: own.systems[id], icon: id, state: initial[id] }));
-  return { title: own.diagram, actors: [worker('A'), ...systems, worker('B')], rows };
+  const [a, b] = [0, 1].map((index): SequenceActor<Actor> => {
+    const worker = live?.workers[index];
+    return { id: workerName(index), name: own.worker(workerName(index)), icon, isProcess: true, status: worker && statusOf(worker, own) };
+  }) as [SequenceActor<Actor>, SequenceActor<Actor>];
+  const systems = SYSTEMS.filter((id) => start.steps.some(({ step }) => targetOf(step) === id)).map((id) => ({
+    id,
+    name: own.systems[id],
+    icon: id,
+  }));
+  return { title: own.diagram, actors: [a, ...systems, b], rows };
 }

@@ -5,9 +5,11 @@ export const UNIQUE_ID = `CREATE TABLE processed_messages
 
 BEGIN;
 INSERT INTO processed_messages (id)
-  VALUES (:event_id) ON CONFLICT DO NOTHING;
+  VALUES (:event_id)
+  ON CONFLICT DO NOTHING;
 -- 0 rows: ROLLBACK, ack, return
-UPDATE accounts SET balance = balance + :amount
+UPDATE accounts
+  SET balance = balance + :amount
   WHERE id = :account;
 -- 0 rows: ROLLBACK, throw
 COMMIT; -- then ack`;

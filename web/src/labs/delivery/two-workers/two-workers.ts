@@ -4,17 +4,18 @@ import { isRefused, type Refused } from '../../../core/refused.ts';
 import type { OverlapView } from '../../../core/types/delivery.ts';
 import { headline } from '../../../ui/decision/headline.ts';
 import { snippet } from '../../../ui/decision/snippet.ts';
-import { captionOf, DecisionStep } from '../../../ui/decision/step.ts';
+import { captionOf, DecisionStep, type DecisionView } from '../../../ui/decision/step.ts';
 import { type Choice, isRight, linkOf, startOf } from '../../../ui/decision/table.ts';
 import { tell } from '../../../ui/lab.ts';
 import { decisionPace } from '../../../ui/picture/player.ts';
-import { sequenceDiagram, sequenceDurations } from '../../../ui/picture/sequence.ts';
+import { sequenceDiagram } from '../../../ui/picture/sequence/diagram.ts';
+import { STEPPED_ROWS, sequenceDurations } from '../../../ui/picture/sequence/model.ts';
 import type { Controls, LabAction } from '../../../ui/shell/control-bar.ts';
 import { dock } from '../../../ui/shell/dock.ts';
 import { experiment } from '../../../ui/shell/experiment.ts';
 import type { LabShell } from '../../../ui/shell/lab-shell.ts';
-import { layoutOf } from '../../../ui/shell/stop-layout.ts';
 import { takeaway } from '../../../ui/shell/takeaway.ts';
+import { diagramTexts } from '../diagram/words.en.ts';
 import { strategyChoice } from '../moves-panel.ts';
 import { agentSources, consumerSources } from '../sources.ts';
 import { wordsOfRun } from '../texts.ts';
@@ -40,9 +41,6 @@ interface RenderOptions {
   /** The lab's own part of Experiment. */
   tools?: unknown;
 }
-
-/** The rows of the learner's longest attempt. */
-const LONGEST_ATTEMPT = 7;
 
 export class TwoWorkers {
   readonly #host: LabShell;
@@ -87,12 +85,8 @@ export class TwoWorkers {
     return this.view && isRun(this.view.name) ? wordsOfRun(language) : deliveryTexts[language];
   }
 
-  get #diagram(): ReturnType<typeof sequence> {
-    return sequence(this.#states, this.#choice !== undefined && !this.#choice.phase, this.#own, this.#words);
-  }
-
   get #durations(): number[] {
-    return decisionPace(sequenceDurations(this.#diagram.rows));
+    return decisionPace(sequenceDurations(sequence(this.#states, this.#own, this.#words).rows));
   }
 
   /** Shows step 1. */
@@ -173,44 +167,38 @@ export class TwoWorkers {
     const { text, compact } = this.#host;
     const choice = this.#choice;
     const general = this.#words.takeaway;
-    const [summary, sources] = isRun(view.name)
+    const [words, sources] = isRun(view.name)
       ? [general, agentSources]
       : [{ systems: general.systems, summary: this.#own.takeaway.summary, more: this.#own.takeaway.more }, consumerSources];
     const onToggle = (isOpen: boolean): void => {
       this.#isExperimentOpen = isOpen;
       this.#host.requestUpdate();
     };
-    return html`<div class="simulation">${this.#picture(view)} ${this.#dock(view, options)} ${layoutOf(this.#host) ? nothing : this.#completeFix()}</div>
-      ${compact || (choice && !this.#decision.isAnswered(choice)) ? nothing : takeaway(summary, text, sources)}
-      ${experiment([this.#settings(view), options.tools], text, { isOpen: this.#isExperimentOpen, onToggle })}`;
+    const fold = { isOpen: this.#isExperimentOpen, isLinked: choice !== undefined, onToggle };
+    return html`<div class="simulation">${this.#picture(view)} ${this.#dock(view, options, { takeaway: { words, sources }, experiment: fold })}</div>
+      ${compact || choice ? nothing : takeaway(words, text, sources)} ${experiment([this.#settings(view), options.tools], text, fold)}`;
   }
 
   #picture(view: OverlapView): TemplateResult {
     const { text } = this.#host;
     const { player } = this.#decision;
     const [own, words, choice] = [this.#own, this.#words, this.#choice];
-    const { balance, expected_balance: expected, verdict } = (this.#states[player.position] ?? view).shared;
+    const frame = this.#states[player.position] ?? view;
+    const { balance, expected_balance: expected, verdict } = frame.shared;
     const isCausing = choice?.phase === 'start';
     const isSafe = tones[verdict] === 'good' || (choice !== undefined && isRight(choice) && player.isAtEnd);
     const figure = {
-      label: own.headline(baht(expected)),
+      label: diagramTexts[this.#host.language].headline(baht(expected)),
       value: baht(balance),
       tone: isSafe ? 'good' : tones[verdict] === 'held' && balance !== expected ? 'bad' : undefined,
       caption: choice ? captionOf(choice, own.decision) : titleOf(view.strategy, words),
     } as const;
-    const diagram = sequenceDiagram({ ...this.#diagram, minRows: choice && !choice.option ? LONGEST_ATTEMPT : 0 }, text, true, player);
-    return html`<div class="card workers">
-      ${headline(figure, text, isCausing ? undefined : player)} ${choice ? diagram : html`<div class="worker-trace" role="group" tabindex="0" aria-label=${own.diagram}>${diagram}</div>`}
+    const diagram = sequence(this.#states, own, words, choice ? undefined : frame);
+    return html`<div class="card sequence-card" data-mode=${choice ? 'options' : 'guided'}>
+      ${headline(figure, text, isCausing ? undefined : player)}
+      ${sequenceDiagram({ ...diagram, minRows: choice?.option ? 0 : STEPPED_ROWS }, text, true, player)}
       ${isCausing ? this.#causeControls(view) : nothing}
-    </div>
-    ${layoutOf(this.#host) ? this.#completeFix() : nothing}`;
-  }
-
-  /** In a host page it follows the dock, which it would push away from the diagram. */
-  #completeFix(): TemplateResult | undefined {
-    const choice = this.#choice;
-    const isShown = choice && isRight(choice) && this.#decision.isAnswered(choice);
-    return isShown ? html`<b>${this.#own.completeFix}</b>${snippet(UNIQUE_ID)}` : undefined;
+    </div>`;
   }
 
   #causeControls(view: OverlapView): TemplateResult {
@@ -219,11 +207,20 @@ export class TwoWorkers {
       <p class="unseen" aria-live="polite">${lastStep(view, this.#own, this.#words)}</p>`;
   }
 
-  #dock(view: OverlapView, { share, onward }: RenderOptions): unknown {
+  #dock(view: OverlapView, { share, onward }: RenderOptions, around: Pick<DecisionView<unknown>, 'takeaway' | 'experiment'>): unknown {
     const [mode, own, step] = [this.#mode, this.#own, this.#decision];
     if (mode.name === 'decision') {
       const facts = { balance: baht(view.shared.balance), expected: baht(view.shared.expected_balance) };
-      return step.dock({ choice: mode.choice, words: own.decision, facts, onward: onward(() => step.restart(twoWorkers)), share });
+      const fix = { code: UNIQUE_ID, codeTitle: own.completeFix };
+      return step.dock({
+        ...around,
+        ...fix,
+        choice: mode.choice,
+        words: own.decision,
+        facts,
+        onward: onward(() => step.restart(twoWorkers)),
+        share,
+      });
     }
     const result = mode.refused === undefined ? resultOf(view, own, this.#words) : refusalOf(view, mode.refused, own);
     return dock(result, this.#announcements, { ...this.#experimentControls(view), share: { run: share } }, this.#host.text);

@@ -13,7 +13,6 @@ export const words = {
   title: 'Two workers',
   setup: 'Worker A is slow, so its visibility timeout expires and worker B receives the same message. Nothing crashes.',
   kafkaSetup: 'Worker A is slow, so a rebalance gives its partition to worker B, which reads the same record. Nothing crashes.',
-  headline: (expected: string) => `Balance (should be ${expected})`,
   decision: {
     unfixed: 'Check for the ID, pay, then save the ID',
     cause: {
@@ -55,23 +54,23 @@ export const words = {
   },
   diagram: 'Interleaving',
   systems: { database: 'Database', bank: 'Provider', queue: 'DLQ', customer: 'Customer' },
-  messages: (count: number) => (count === 1 ? '1 message' : `${count} messages`),
   did: {
-    receive: (message: number) => `Receive message ${message}`,
-    duplicate: 'Same message',
-    skip: 'ID exists: skip paying',
-    rejected: 'Same ID rejected: skip paying',
+    receive: (message: string) => `Receive ${message}`,
+    duplicate: (message: string) => `The same ${message}`,
+    noId: (message: string) => `No ${message} yet`,
+    skip: (message: string) => `${message} exists: skip`,
+    rejected: 'Rejected: skip paying',
     again: (step: string) => `${step} again`,
-    write: (total: string) => `Set total to ${total}`,
-    overwrite: (old: string, newer: string) => `Late: ${old} overwrites ${newer}`,
+    write: 'Set the total',
+    overwrite: (message: string) => `Late: ${message} overwrites`,
   },
   stepWorkers: 'Step the workers yourself',
   code: 'Both workers run',
   worker: (name: string) => `Worker ${name}`,
   step: (name: string) => `Step ${name}`,
-  message: (number: number) => `message ${number}`,
+  has: (message: string) => `has ${message}`,
   showWorst: 'Show the worst case',
-  /** On a worker's card. */
+  /** Below a worker's name. */
   status: {
     waits_for_id: 'blocked',
     waits_for_row: 'blocked',
@@ -89,7 +88,7 @@ export const words = {
     no_message: (own, other) => `${own} is idle: only a message that ${other} has received and not yet acked can be redelivered.`,
     finished: (own) => `${own} has finished.`,
   } as Record<WorkerStatus, (own: string, other: string) => string>,
-  /** Beside a step that was taken. */
+  /** At the end of a step's arrow. */
   mark: {
     done: '',
     redelivered: 'duplicate',

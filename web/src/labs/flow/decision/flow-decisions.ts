@@ -159,7 +159,7 @@ export class FlowDecisions {
     return { ...(run as RecordedRun), position, language: this.#session.host.language, option: choice.option };
   }
 
-  render(actions: Pick<DecisionView<unknown>, 'onward' | 'share'>): unknown {
+  render(actions: Pick<DecisionView<unknown>, 'onward' | 'share' | 'takeaway' | 'experiment'>): unknown {
     const shown = this.#shown;
     if (!shown) return nothing;
     const { step } = this;

@@ -9,18 +9,21 @@ await broker.ack();`;
 /** By decision. */
 export const snippets: Record<string, string> = {
   outbox: `BEGIN;
-INSERT INTO orders (id) VALUES (:order_id);
+INSERT INTO orders (id)
+  VALUES (:order_id);
 INSERT INTO outbox (id, body)
   VALUES (:event_id, :body);
 COMMIT;
 
 // consumer
-${IDEMPOTENT_CONSUMER}`,
-  upsert: `INSERT INTO customers (id, address, version)
+${IDEMPOTENT_CONSUMER.replace(' return;', '\n    return;')}`,
+  upsert: `INSERT INTO customers
+  (id, address, version)
   VALUES (:id, :address, :version)
 ON CONFLICT (id) DO UPDATE
-  SET address = :address, version = :version
+  SET address = :address,
+      version = :version
   WHERE customers.version < :version;`,
   'exactly-once-receipts': 'isolation.level=read_committed',
-  'exactly-once-payments': 'await bank.pay(payment, { key: payment.id });',
+  'exactly-once-payments': 'await bank.pay(payment,\n  { key: payment.id });',
 };

@@ -1,8 +1,6 @@
 // A decision's part of the page: its controls in the picture, its results by crash point, and its dock.
-import { html, nothing, type TemplateResult } from 'lit';
-import { snippet } from '../../../ui/decision/snippet.ts';
+import { html, type TemplateResult } from 'lit';
 import { captionOf, type DecisionStep, type DecisionView } from '../../../ui/decision/step.ts';
-import { isRight } from '../../../ui/decision/table.ts';
 import { payments } from '../decisions.ts';
 import { type PictureContext, picture } from '../diagram/picture.ts';
 import type { DecisionMode } from '../mode.ts';
@@ -15,7 +13,7 @@ export function decisionView(
   context: PictureContext,
   { choice, runs }: DecisionMode,
   step: DecisionStep,
-  actions: Pick<DecisionView<Facts>, 'onward' | 'share'>,
+  actions: Pick<DecisionView<Facts>, 'onward' | 'share' | 'takeaway' | 'experiment'>,
 ): TemplateResult {
   const { decision } = choice;
   const { decisions, faults } = context.words;
@@ -28,11 +26,10 @@ export function decisionView(
     const end = endOf(found.run);
     const isCrash = found.fault === 'crash';
     const label = isCrash ? context.text.decision.crashHere : faults[found.fault];
-    const where = points.find(({ link }) => link === end.link)?.after;
-    return step.causeControl({ id: String(count), label, where, isCrash }, attemptOf(decision, end), decisions.oneReceipt);
+    const point = points.find(({ link }) => link === end.link);
+    return step.causeControl({ id: String(count), label, where: point?.after, isCrash }, attemptOf(decision, end), point);
   };
-  const footer = points.length > 0 ? step.crashPoints(choice, points) : nothing;
+  const footer = step.crashPoints(choice, points);
   return html`${picture(context, { caption: captionOf(choice, words), isAboutPayments: decision === payments, control, footer })}
-    ${isRight(choice) && step.player.isAtEnd ? snippet(snippets[decision.id] ?? '') : nothing}
-    ${step.dock({ choice, words, points, facts: factsOf(endOf(context.run)), ...actions })}`;
+    ${step.dock({ choice, words, points, facts: factsOf(endOf(context.run)), code: snippets[decision.id], ...actions })}`;
 }

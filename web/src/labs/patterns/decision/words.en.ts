@@ -73,7 +73,7 @@ export const decisions = {
       unfixed: 'Kafka transactions are on',
       cause: {
         setup:
-          '[worker:A worker] pays through [bank:a bank], and writes a receipt to [queue:Kafka]. An exactly-once transaction commits the receipt and its offset together.',
+          '[worker:A worker] pays through [bank:a bank], and writes a receipt to [queue:Kafka]. A Kafka transaction (exactly-once) saves the receipt and marks the request as done: both, or neither.',
         ask: 'Crash it so that downstream reads two receipts.',
         harmless: (facts: Facts) => `${paymentSentence(facts)} No receipt had been written yet, so try a later crash.`,
       },
@@ -119,7 +119,6 @@ export const decisions = {
       },
     },
   },
-  oneReceipt: 'One receipt',
   points: {
     before: (operation: string) => `Before ${operation}`,
     after: (operation: string) => `After ${operation}`,
@@ -145,6 +144,9 @@ export const decisions = {
           : 'A parcel ships for an order that was never saved.';
       },
     },
-    payment: { result: ({ receipts, payments }: Facts) => `Read ${receipts}, paid ${payments}`, sentence: paymentSentence },
+    payment: {
+      result: ({ receipts, payments }: Facts) => `${counted(receipts, 'receipt')}, ${counted(payments, 'payment')}`,
+      sentence: paymentSentence,
+    },
   },
 };

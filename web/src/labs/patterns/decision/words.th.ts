@@ -71,7 +71,7 @@ export const decisions: Shape<typeof english> = {
       unfixed: 'เปิดใช้ Kafka transaction',
       cause: {
         setup:
-          '[worker:Worker] สั่ง [bank:ธนาคาร] จ่ายเงิน แล้วเขียนใบเสร็จลง [queue:Kafka] ด้วย transaction แบบ exactly-once ซึ่ง commit ใบเสร็จพร้อม offset',
+          '[worker:Worker] สั่ง [bank:ธนาคาร] จ่ายเงิน แล้วเขียนใบเสร็จลง [queue:Kafka]\nKafka transaction (exactly-once) บันทึกใบเสร็จพร้อมกับปิดคำสั่งจ่าย คือสำเร็จทั้งคู่ หรือไม่สำเร็จเลย',
         ask: 'เลือกจุด crash ที่ทำให้ปลายทางได้ใบเสร็จ 2 ใบ',
         harmless: (facts) => `${paymentSentence(facts)} เพราะตอน crash ยังไม่ได้เขียนใบเสร็จ ลองให้ crash ช้ากว่านี้`,
       },
@@ -113,7 +113,6 @@ export const decisions: Shape<typeof english> = {
       },
     },
   },
-  oneReceipt: 'ใบเสร็จใบเดียว',
   points: {
     before: (operation) => `ก่อน${operation}`,
     after: (operation) => `หลัง${operation}`,

@@ -3,13 +3,14 @@ import { html, type TemplateResult } from 'lit';
 import type { PatternName, Screen } from '../../../core/types/patterns.ts';
 import { type Figure, headline } from '../../../ui/decision/headline.ts';
 import type { Player } from '../../../ui/picture/player.ts';
-import { sequenceDiagram } from '../../../ui/picture/sequence.ts';
+import { sequenceDiagram } from '../../../ui/picture/sequence/diagram.ts';
+import { STEPPED_ROWS } from '../../../ui/picture/sequence/model.ts';
 import type { Text } from '../../../ui/text/en.ts';
 import { factsOf } from '../decision/facts.ts';
 import type { Mode } from '../mode.ts';
 import { breaks, endOf, isBroken, itemsOf, type Run } from '../run.ts';
 import type { PatternsText } from '../words.en.ts';
-import { sequence } from './sequence.ts';
+import { actorsOf, sequence } from './sequence.ts';
 
 export interface PictureContext {
   run: Run;
@@ -26,9 +27,6 @@ interface Parts {
   control(count: number): unknown;
   footer?: unknown;
 }
-
-/** On a phone, a longer run scrolls the headline away. The actors' cards stay. */
-const MAX_STEPS_WITH_HEADLINE = 4;
 
 function figureOf(screen: Screen, isAboutPayments: boolean, { figures, city }: PatternsText['diagram']): Figure {
   const { parcels, version, payments, receipts } = factsOf(screen);
@@ -49,11 +47,14 @@ export function picture(
   { run, mode, player, words, text }: PictureContext,
   { caption, isAboutPayments, control, footer }: Parts,
 ): TemplateResult {
-  const { actors, rows, steps } = sequence(run, mode, words.diagram, control);
+  const { rows, steps } = sequence(run, mode, words.diagram, text, control);
   const screen = player.isAtEnd ? endOf(run) : (run[steps[player.position - 1]?.at ?? 0] as Screen);
-  const isKeptInView = steps.length <= (mode.kind === 'decision' ? MAX_STEPS_WITH_HEADLINE : 0);
-  return html`<div class="card run">
+  const isStepped = mode.kind !== 'decision' && !endOf(run).is_finished;
+  const actors = actorsOf(screen, mode, words.diagram, mode.kind === 'decision' ? undefined : screen);
+  // Before its first step, an exercise's story stays in view.
+  const isKeptInView = run.length > 1;
+  return html`<div class="card sequence-card" data-mode=${mode.kind}>
     ${headline({ ...figureOf(screen, isAboutPayments, words.diagram), caption, isKeptInView }, text, player)}
-    ${sequenceDiagram({ title: caption, actors, rows }, text, true, player)} ${footer}
+    ${sequenceDiagram({ title: caption, actors, rows, minRows: isStepped ? STEPPED_ROWS : 0 }, text, isKeptInView, player)} ${footer}
   </div>`;
 }

@@ -1,6 +1,8 @@
 // Turns the events of each pattern's run into the rows of a sequence diagram.
 import type { Event, EventKind, Screen, StoreKind } from '../../../core/types/patterns.ts';
-import type { SequenceRow, SequenceStep, SequenceTone, SequenceTransaction } from '../../../ui/picture/sequence.ts';
+import type { SequenceRow, SequenceStep, SequenceTransaction } from '../../../ui/picture/sequence/model.ts';
+import { note, record, type Thing, type Tone } from '../../../ui/picture/sequence/things.ts';
+import type { Text } from '../../../ui/text/en.ts';
 import { endOf, eventsOf, itemsOf, type Run, uses } from '../run.ts';
 import type { PatternsText } from '../words.en.ts';
 import { rebalance } from './rebalance.ts';
@@ -12,84 +14,111 @@ type Drawn = SequenceStep<Actor>;
 export type Step = Drawn & { at: number };
 type Adapter = (event: Event & { screen: Screen }, words: Words, isBrief: boolean) => Partial<Record<EventKind, Drawn | Drawn[]>>;
 
-const arrow = (from: Actor, to: Actor, label: string, tone?: SequenceTone): Drawn => ({ from, to, label, tone, token: 'message' });
+const message: Thing = { kind: 'message' };
 
-const note = (from: Actor, label: string, tone?: SequenceTone): Drawn => ({ from, label, tone });
+/** The arrow is red if what it leaves is. */
+const arrow = (from: Actor, to: Actor, label: string, lands: Thing): Drawn => ({
+  from,
+  to,
+  label,
+  lands,
+  tone: lands.tone === 'bad' ? 'bad' : undefined,
+});
 
-const crash = (from: Actor, words: Words): Drawn => ({ from, label: words.crash, isCrash: true });
+const crash = (from: Actor, words: Words): Drawn => ({ from, label: words.crash, fault: 'crash' });
+
+const missing = (from: Actor, label: string, lands: Thing): Drawn => ({ from, label, tone: 'bad', lands: { ...lands, state: 'missing' } });
 
 export const senderOf = ({ log }: Screen): Actor => (log.some(({ kind }) => kind === 'outbox_read') ? 'relay' : 'service');
 
-/** The label and tone of the latest side effect in a store. */
-function effect(screen: Screen, store: StoreKind, label: string, words: Words): [string, SequenceTone] {
-  const mark = itemsOf(screen, store).at(-1)?.mark;
-  const call = uses(screen, 'stable-key') ? words.keyed(label) : label;
-  return mark === 'duplicate' ? [words.again(call), 'bad'] : mark === 'orphan' ? [words.withoutOrder, 'bad'] : [call, undefined];
+/** Of the latest side effect in a store. */
+const toneOf = (screen: Screen, store: StoreKind): Tone =>
+  /duplicate|orphan/.test(itemsOf(screen, store).at(-1)?.mark ?? '') ? 'bad' : undefined;
+
+function call(screen: Screen, label: string, tone: Tone, words: Words): string {
+  const keyed = uses(screen, 'stable-key') ? words.keyed(label) : label;
+  return tone ? words.again(keyed) : keyed;
 }
 
 const outbox: Adapter = ({ number, screen }, words) => {
-  const sender = senderOf(screen);
-  const hasDedup = uses(screen, 'dedup');
-  const lost = (to: Actor, label: string): Drawn => ({ from: sender, to, label: words.never(label), tone: 'bad', line: 'lost' });
-  const [order] = itemsOf(screen, 'orders');
-  const crashed = [crash(sender, words)];
-  if (!order) crashed.push(lost('database', words.insertOrder));
-  if (order?.mark === 'lost')
-    crashed.push(lost('broker', words.event), note('consumer', hasDedup ? words.nothingToDeduplicate : words.neverShipped, 'bad'));
-  const [ship, tone] = effect(screen, 'shipments', words.ship, words);
+  const { things } = words;
+  const saveOrder = arrow('service', 'database', words.save, record(things.order));
+  const crashed = crash(senderOf(screen), words);
   return {
-    order_committed: arrow('service', 'database', words.insertOrder),
-    order_and_event_committed: [arrow('service', 'database', words.cards.order), arrow('service', 'database', words.cards.unsent)],
-    outbox_read: arrow('database', 'relay', words.unsentRow),
-    published: arrow(sender, 'broker', words.publish(number)),
-    marked_sent: arrow('relay', 'database', words.markSent),
-    shipped: arrow('broker', 'consumer', hasDedup ? words.idIsNew(number, ship) : `m${number}: ${ship}`, tone),
-    duplicate_skipped: arrow('broker', 'consumer', words.idIsKnown(number), 'good'),
+    order_committed: saveOrder,
+    order_and_event_committed: [saveOrder, arrow('service', 'database', words.saveEvent, message)],
+    outbox_read: arrow('database', 'relay', words.unsentRow, message),
+    published: arrow(senderOf(screen), 'broker', words.publish(number), message),
+    marked_sent: arrow('relay', 'database', words.markSent, record(things.sent)),
+    shipped: arrow('broker', 'consumer', words.deliver(number), { kind: 'parcel', text: things.parcel, tone: toneOf(screen, 'shipments') }),
+    duplicate_skipped: arrow('broker', 'consumer', words.deliver(number), note(words.known, 'good')),
     service_crashed: crashed,
     relay_crashed: crashed,
   };
 };
 
+/** What a finished run of the outbox never did. */
+function neverDone(end: Screen, words: Words): Drawn[] {
+  const [order] = itemsOf(end, 'orders');
+  if (end.pattern !== 'outbox' || !end.is_finished) return [];
+  if (!order) return [missing('database', words.neverSaved, record(words.things.order))];
+  const neverShipped = uses(end, 'dedup') ? words.nothingToDeduplicate : words.neverShipped;
+  return order.mark === 'lost'
+    ? [missing('broker', words.neverPublished, message), missing('consumer', neverShipped, { kind: 'parcel' })]
+    : [];
+}
+
 const upsert: Adapter = ({ number, screen }, words, isBrief) => {
-  const write = (label: string, tone?: SequenceTone) => arrow('consumer', 'database', label, tone);
+  const write = (label: string, lands: Thing) => arrow('consumer', 'database', label, lands);
   const address = `${words.city(number)}${uses(screen, 'version-guard') ? ` (v${number})` : ''}`;
   const isOld = screen.log.some((it) => it.kind === 'address_written' && it.number > number);
-  const written = (isOld ? words.overwrite : words.write)(address);
+  const action = isOld ? words.overwrite : words.write;
+  const tone = toneOf(screen, 'sms');
   const details = {
-    id_saved: write(words.saveId(number)),
-    sms_sent: arrow('consumer', 'sms', ...effect(screen, 'sms', words.sms(number), words)),
-    key_recognized: arrow('consumer', 'sms', words.keyRecognized, 'good'),
-    committed: write('COMMIT'),
-    acknowledged: arrow('consumer', 'queue', 'ack'),
+    id_saved: write(words.saveId, record(`m${number}`)),
+    sms_sent: arrow('consumer', 'sms', call(screen, 'SMS', tone, words), { kind: 'message', text: words.city(number), tone }),
+    key_recognized: arrow('consumer', 'sms', call(screen, 'SMS', undefined, words), note(words.keyRecognized, 'good')),
+    acknowledged: arrow('consumer', 'queue', 'Ack', note(words.things.deleted)),
   };
   return {
     ...(isBrief ? {} : details),
-    received: arrow('queue', 'consumer', `m${number}: ${address}`),
-    address_written: write(uses(screen, 'no-table') ? written : words.idIsNew(number, written), isOld ? 'bad' : undefined),
-    duplicate_skipped: write(words.idIsKnown(number), 'good'),
-    write_rejected: { ...write(words.notNewer(number, itemsOf(screen, 'customers')[0]?.number ?? 0), 'good'), line: 'lost' },
+    received: arrow('queue', 'consumer', `m${number}: ${address}`, message),
+    address_written: write(
+      isBrief && !uses(screen, 'no-table') ? words.idIsNew(number, action) : action,
+      record(address, isOld ? 'bad' : undefined),
+    ),
+    duplicate_skipped: write(words.saveId, note(words.known, 'good')),
+    write_rejected: write(words.write, note(words.notNewer(number, itemsOf(screen, 'customers')[0]?.number ?? 0), 'good')),
     consumer_crashed: crash('consumer', words),
     transaction_aborted: crash('consumer', words),
-    redriven: note('queue', words.redriven, 'bad'),
-    delayed: note('queue', words.delayed, 'bad'),
+    redriven: { from: 'queue', lands: note(words.redriven, 'partial') },
+    delayed: { from: 'queue', lands: note(words.delayed, 'partial') },
   };
 };
 
-const exactlyOnce: Adapter = ({ number, screen }, words, isBrief) => {
-  const hasAborted = itemsOf(screen, 'output_topic').some(({ mark }) => mark === 'aborted');
-  const read = !hasAborted ? words.receipts : uses(screen, 'read-committed') ? words.skipsAborted : words.readsAborted;
-  const details = {
-    polled: arrow('kafka', 'worker', words.request),
-    offset_added: arrow('worker', 'kafka', words.commitOffset),
-    offset_committed: arrow('worker', 'kafka', words.commitOffset),
-    committed: arrow('worker', 'kafka', 'COMMIT'),
-  };
+const exactlyOnce: Adapter = ({ screen }, words, isBrief) => {
+  const tone = toneOf(screen, 'bank');
+  const action = call(screen, words.pay, tone, words);
+  const payment = action === words.pay ? `${action} ${words.amount}` : action;
+  const receipt: Thing = { kind: 'message', text: words.receipt };
+  const read = itemsOf(screen, 'output_topic').map(({ mark }, index, all): Drawn => {
+    const isRepeat = index > 0 && all[index - 1]?.mark !== 'aborted';
+    const delivery = {
+      ...arrow('kafka', 'downstream', words.receipt, { ...receipt, tone: isRepeat ? 'bad' : undefined }),
+      attempt: { isRetry: false },
+    };
+    if (mark !== 'aborted') return delivery;
+    if (uses(screen, 'read-committed'))
+      return { ...delivery, ...arrow('kafka', 'downstream', words.abortedReceipt, note(words.hidden, 'good')) };
+    return { ...delivery, ...arrow('kafka', 'downstream', words.readsAborted, { ...receipt, tone: 'bad' }), labelBeside: 'downstream' };
+  });
+  const offset = arrow('worker', 'kafka', words.commitOffset, record(words.things.read));
   return {
-    ...(isBrief ? {} : details),
-    bank_paid: { ...arrow('worker', 'bank', ...effect(screen, 'bank', words.pay, words)), token: 'coin' },
-    key_recognized: arrow('worker', 'bank', words.keyRecognized, 'good'),
-    receipt_produced: arrow('worker', 'kafka', words.receipt),
-    receipts_read: arrow('kafka', 'downstream', read(number), number > 1 ? 'bad' : 'good'),
+    ...(isBrief ? {} : { polled: arrow('kafka', 'worker', words.request, message), offset_added: offset, offset_committed: offset }),
+    bank_paid: arrow('worker', 'bank', payment, { kind: 'coin', text: words.amount, tone }),
+    key_recognized: arrow('worker', 'bank', call(screen, words.pay, undefined, words), note(words.keyRecognized, 'good')),
+    receipt_produced: arrow('worker', 'kafka', words.receipt, receipt),
+    receipts_read: read,
     consumer_crashed: crash('worker', words),
     transaction_aborted: crash('worker', words),
   };
@@ -97,33 +126,47 @@ const exactlyOnce: Adapter = ({ number, screen }, words, isBrief) => {
 
 const ADAPTERS = { outbox, upsert, 'exactly-once': exactlyOnce };
 
-/** A finished run leaves these out, unless it ends with one. */
-const ROUTINE: EventKind[] = ['committed', 'acknowledged'];
-
 const ROLLBACKS: EventKind[] = ['transaction_aborted', 'duplicate_skipped', 'write_rejected'];
 
-export function rowsOf(run: Run, words: Words, isBrief: boolean): SequenceRow<Actor>[] {
+/** Dashes a transaction's writes until its commit, and strikes them out after a rollback. One that only finds a duplicate needs no frame. */
+function withWrites(row: SequenceRow<Actor>): SequenceRow<Actor>[] {
+  if (!('steps' in row) || row.state === 'committed') return [row];
+  const isWrite = ({ to, lands }: Drawn) => to && row.covers.includes(to) && (lands as Thing).kind !== 'note';
+  const state = row.state === 'open' ? 'uncommitted' : row.state;
+  const steps = row.steps.map((step) => (isWrite(step) ? { ...step, lands: { ...(step.lands as Thing), state } as Thing } : step));
+  return row.steps.every(({ lands }) => (lands as Thing).kind === 'note') ? steps : [{ ...row, steps }];
+}
+
+export function rowsOf(run: Run, words: Words, text: Text, isBrief: boolean): SequenceRow<Actor>[] {
   const [{ pattern }] = run;
   if (pattern === 'rebalance') return rebalance(run, words);
-  const rows: SequenceRow<Actor>[] = [];
+  const end = endOf(run);
+  const rows: SequenceRow<Actor>[] = pattern === 'upsert' ? [{ from: 'queue', lands: note(words.updates), at: 0 } as Step] : [];
   let open: SequenceTransaction<Actor> | undefined;
-  const begin = (...covers: [Actor, Actor]) => {
-    open = { label: words.transaction.open, openLabel: words.transaction.open, covers, steps: [] };
-    rows.push(open);
-  };
-  const end = (label: string) => {
-    if (open) open.label = label;
-    open = undefined;
-  };
+  let crashed: Actor | undefined;
+  let attempts = 1;
   for (const [index, event] of eventsOf(run).entries()) {
     const { kind, screen } = event;
     const steps = [ADAPTERS[pattern](event, words, isBrief)[kind] ?? []].flat().map((step): Step => ({ ...step, at: index + 1 }));
-    if (kind === 'order_and_event_committed') rows.push({ label: words.oneTransaction, covers: ['service', 'database'], steps });
-    else if (!endOf(run).is_finished || screen === endOf(run) || !ROUTINE.includes(kind)) (open?.steps ?? rows).push(...steps);
-    if (kind === 'received' && !isBrief) begin('consumer', 'database');
-    if (kind === 'polled' && uses(screen, 'transaction')) begin('kafka', 'worker');
-    if (kind === 'committed') end(words.transaction.committed);
-    if (ROLLBACKS.includes(kind)) end(words.transaction.aborted);
+    const [first] = steps;
+    if (first && crashed && [first.from, first.to].includes(crashed)) {
+      attempts += 1;
+      first.attempt = { isRetry: true, label: text.sequence.attempts(attempts, attempts) };
+      crashed = undefined;
+    } else if (first && (kind === 'received' || first.from === 'broker')) {
+      first.attempt = { isRetry: false };
+      attempts = 1;
+    }
+    if (first?.fault) crashed = first.from;
+    if (open && (kind === 'committed' || ROLLBACKS.includes(kind))) open.state = kind === 'committed' ? kind : 'rolled_back';
+    // A finished run leaves out its acks, unless it ends with one.
+    if (kind === 'order_and_event_committed') rows.push({ state: 'committed', covers: ['service', 'database'], steps });
+    else if (kind !== 'acknowledged' || !end.is_finished || screen === end) (open && !first?.fault ? open.steps : rows).push(...steps);
+    if (open?.state !== 'open') open = undefined;
+    if ((kind === 'received' && !isBrief) || (kind === 'polled' && uses(screen, 'transaction'))) {
+      open = { state: 'open', covers: kind === 'polled' ? ['kafka', 'worker'] : ['consumer', 'database'], steps: [] };
+      rows.push(open);
+    }
   }
-  return rows;
+  return [...rows.flatMap(withWrites), ...neverDone(end, words).map((step): Step => ({ ...step, at: run.length - 1 }))];
 }

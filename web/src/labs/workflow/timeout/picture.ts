@@ -3,24 +3,17 @@ import { css, html, type TemplateResult } from 'lit';
 import type { TimeoutEvent, TimeoutView } from '../../../core/types/workflow.ts';
 import { headline } from '../../../ui/decision/headline.ts';
 import type { Player } from '../../../ui/picture/player.ts';
-import { sequenceDiagram } from '../../../ui/picture/sequence.ts';
+import { sequenceDiagram } from '../../../ui/picture/sequence/diagram.ts';
+import { thingsOf } from '../../../ui/picture/sequence/model.ts';
 import type { Text } from '../../../ui/text/en.ts';
 import { tones } from '../wording.ts';
 import type { WorkflowText } from '../words.en.ts';
-import { payoutsIn, sequenceOf } from './sequence.ts';
+import { sequenceOf } from './sequence.ts';
 
 export const timeoutStyles = css`
-  .card.timeout {
-    --sequence-gap: clamp(0.5rem, 1.6cqi, 1.25rem);
-    display: grid;
-    grid-template-columns: minmax(0, 1fr);
-    padding: clamp(var(--space-2), 1.5cqi, var(--space-4));
-  }
-  .seq-record[data-wrong] {
-    font-weight: 700;
-    color: var(--held-ink);
-    background: var(--held-soft);
-    border-color: var(--held);
+  /* What follows the picture stays in view. */
+  .timeout:not([data-decision-run]) {
+    --reserved: 3.25rem;
   }
   .timeout-choices {
     display: grid;
@@ -35,13 +28,19 @@ export interface TimeoutPicture {
   caption: string;
   player: Player;
   isFollowed: boolean;
+  isDecision?: boolean;
   controls?: Partial<Record<TimeoutEvent, unknown>>;
   footer?: unknown;
 }
 
 export function timeoutPicture(picture: TimeoutPicture, words: WorkflowText['timeout'], text: Text): TemplateResult {
-  const { view, caption, player, isFollowed, controls, footer } = picture;
-  const payouts = player.isAtEnd ? view.payouts : payoutsIn(view.events.slice(0, player.position));
+  const { view, caption, player, isFollowed, isDecision, controls, footer } = picture;
+  const sequence = sequenceOf(view, words, controls);
+  const coins = sequence.rows
+    .slice(0, player.position)
+    .flatMap(thingsOf)
+    .filter(({ kind }) => kind === 'coin');
+  const payouts = player.isAtEnd ? view.payouts : coins.length;
   const verdict = player.isAtEnd ? tones[view.verdict] : '';
   const tone = verdict === 'held' || payouts > 1 ? 'bad' : verdict || undefined;
   const recorded = player.isAtEnd && (view.place === 'done' || view.place === 'undone') ? view.place : 'unknown';
@@ -52,7 +51,7 @@ export function timeoutPicture(picture: TimeoutPicture, words: WorkflowText['tim
     caption,
     isKeptInView: isFollowed,
   } as const;
-  return html`<section class="card timeout" aria-label=${words.picture}>
-    ${headline(figure, text, player)} ${sequenceDiagram(sequenceOf(view, words, controls), text, isFollowed, player)} ${footer}
+  return html`<section class="card sequence-card timeout" ?data-decision-run=${isDecision} aria-label=${words.picture}>
+    ${headline(figure, text, player)} ${sequenceDiagram(sequence, text, isFollowed, player)} ${footer}
   </section>`;
 }

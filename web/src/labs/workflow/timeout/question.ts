@@ -1,10 +1,8 @@
 // What the decision adds to the picture: the buttons that lose a message, and an option's result after either loss.
-import { html, nothing } from 'lit';
 import type { CallFault, TimeoutView } from '../../../core/types/workflow.ts';
-import { type CrashPoint, MARKS } from '../../../ui/decision/crash-points.ts';
+import type { CrashPoint } from '../../../ui/decision/crash-points.ts';
 import type { DecisionStep } from '../../../ui/decision/step.ts';
-import { type Choice, linkOf, startOf } from '../../../ui/decision/table.ts';
-import { keepInView } from '../../../ui/shell/stop-layout.ts';
+import { type Choice, startOf } from '../../../ui/decision/table.ts';
 import { payoutTimeout } from '../decisions.ts';
 import { tones } from '../wording.ts';
 import type { WorkflowText } from '../words.en.ts';
@@ -42,15 +40,6 @@ export function causeParts(step: DecisionStep, runs: TimeoutView[], { timeout }:
   const run = runs.find((it) => timeoutLink(it) === payoutTimeout.options.reconcile) as TimeoutView;
   const events = run.events.filter((event) => !['response_lost', 'timed_out', 'queried'].includes(event));
   const lose = (id: keyof typeof timeout.lose) =>
-    step.causeControl({ id, label: timeout.lose[id], isCrash: false }, causeOf(id), timeout.triedRequest);
+    step.causeControl({ id, label: timeout.lose[id], isCrash: false }, causeOf(id), { result: timeout.triedRequest, tone: 'good' });
   return { view: { ...run, events }, controls: { requested: lose('request_lost'), confirmed_paid: lose('response_lost') } };
-}
-
-export function lossButtons(step: DecisionStep, choice: Choice, losses: CrashPoint[], { timeout }: WorkflowText): unknown {
-  if (losses.length === 0 || !step.player.isAtEnd) return nothing;
-  const button = ({ link, after, result, tone }: CrashPoint) =>
-    html`<button data-point=${link} data-tone=${tone} aria-current=${link === linkOf(choice)} @click=${() => step.cause({ ...choice, link })}>
-      <span>${after}</span> <b>${MARKS[tone]} ${result}</b>
-    </button>`;
-  return html`<div class="crash-points" role="group" aria-label=${timeout.losses} ${keepInView()}>${losses.map(button)}</div>`;
 }

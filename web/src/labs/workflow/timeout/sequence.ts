@@ -1,65 +1,65 @@
-// A payout's events as a sequence diagram, with the workflow's and the bank's records in their cards.
-import { html } from 'lit';
+// A payout's events as a sequence diagram. A call lands as what the bank did with it.
 import type { TimeoutEvent, TimeoutView } from '../../../core/types/workflow.ts';
-import { coin } from '../../../ui/picture/cast.ts';
-import type { Sequence, SequenceStep } from '../../../ui/picture/sequence.ts';
+import type { Sequence, SequenceStep } from '../../../ui/picture/sequence/model.ts';
+import { note, record, type Thing } from '../../../ui/picture/sequence/things.ts';
 import type { WorkflowText } from '../words.en.ts';
 
 type Actor = 'workflow' | 'bank';
 type Step = SequenceStep<Actor>;
 type Words = WorkflowText['timeout'];
 
-const request = { from: 'workflow', to: 'bank', token: 'message' } as const;
-const reply = { from: 'bank', to: 'workflow', line: 'reply', token: 'message' } as const;
-const lost = { line: 'lost', tone: 'bad' } as const;
+const message: Thing = { kind: 'message' };
+const request = { from: 'workflow', to: 'bank' } as const;
+const reply = { from: 'bank', to: 'workflow', line: 'reply', lands: message } as const;
+const lost = { line: 'lost', tone: 'bad', lands: undefined } as const;
 
-const shapes: Record<TimeoutEvent, Omit<Step, 'label'>> = {
-  requested: request,
-  request_lost: { ...request, ...lost },
-  paid: { from: 'bank', isMinor: true },
-  response_lost: { ...reply, ...lost },
-  rejected: reply,
-  timed_out: { from: 'workflow' },
-  assumed_unpaid: { from: 'workflow', tone: 'bad' },
-  retried: request,
-  deduplicated: { from: 'bank', tone: 'good' },
-  queried: { ...request, tone: 'good' },
-  confirmed_paid: reply,
-  confirmed_unpaid: reply,
-  released: { ...request, isMinor: true },
-  notified: { from: 'workflow', isMinor: true },
-  declined: { from: 'workflow' },
-};
-
-export const payoutsIn = (events: TimeoutEvent[]): number => events.filter((event) => event === 'paid').length;
-
-function bankRecord(payouts: number, words: Words): unknown {
-  const coins = Array.from({ length: payouts }, (_, index) => coin('', index > 0 ? 'extra' : ''));
-  return html`${coins} ${words.payouts[payouts]}`;
+function call(event: 'requested' | 'retried', index: number, { events, is_keyed }: TimeoutView, words: Words): Step {
+  const label = `${words.events[event]}${is_keyed ? ` ${words.withKey}` : ''}`;
+  const result = events[index + 1];
+  if (result !== 'paid') return { ...request, label, lands: result === 'deduplicated' ? note(words.events[result], 'good') : message };
+  const tone = events.indexOf('paid') < index ? 'bad' : undefined;
+  return { ...request, label, tone, lands: { kind: 'coin', text: tone ? words.paidAgain : words.events.paid, tone } };
 }
 
-/** `controls` has the buttons that go below an event's arrow. */
-export function sequenceOf(view: TimeoutView, words: Words, controls: Partial<Record<TimeoutEvent, unknown>> = {}): Sequence<Actor> {
-  const { events, is_keyed, place, verdict } = view;
-  const record = (name: keyof Words['recorded']) =>
-    html`<span class="seq-record" ?data-wrong=${name === 'undone' && verdict === 'half_done'}>${words.recorded[name]}</span>`;
-  const statesAt = (index: number): Step['states'] => {
-    if (index === events.length - 1 && typeof place === 'string') return { workflow: record(place) };
-    if (events[index] === 'timed_out') return { workflow: record('unknown') };
-    return { bank: bankRecord(payoutsIn(events.slice(0, index + 1)), words) };
-  };
-  const step = (event: TimeoutEvent, index: number): Step => {
-    const states = statesAt(index);
-    if (event === 'paid' && events.indexOf(event) < index) return { from: 'bank', tone: 'bad', label: words.paidAgain, states };
-    const key = is_keyed && (event === 'requested' || event === 'retried') ? ` ${words.withKey}` : '';
-    return { ...shapes[event], label: `${words.events[event]}${key}`, detail: controls[event], states };
-  };
-  return {
-    title: words.picture,
-    actors: [
-      { id: 'workflow', name: words.actors.workflow, icon: 'worker', state: record('due') },
-      { id: 'bank', name: words.actors.bank, icon: 'bank', state: bankRecord(0, words) },
-    ],
-    rows: events.map(step),
-  };
+function stepOf(event: TimeoutEvent, index: number, view: TimeoutView, words: Words): Step | undefined {
+  const label = words.events[event];
+  const books = (name: 'done' | 'undone') =>
+    record(words.recorded[name], name === 'undone' && view.verdict === 'half_done' ? 'bad' : undefined);
+  switch (event) {
+    case 'requested':
+    case 'retried':
+      return call(event, index, view, words);
+    case 'paid':
+    case 'deduplicated':
+      return undefined;
+    case 'request_lost':
+      return { ...request, ...lost, label };
+    case 'response_lost':
+      return { ...reply, ...lost, label };
+    case 'timed_out':
+      return { from: 'workflow', label: words.recorded.unknown, lands: { ...note(label, 'partial'), sign: 'clock' } };
+    case 'assumed_unpaid':
+      return { from: 'workflow', label, tone: 'bad' };
+    case 'queried':
+    case 'released':
+      return { ...request, label, tone: event === 'queried' ? 'good' : undefined };
+    case 'notified':
+    case 'declined':
+      return { from: 'workflow', label, lands: books(event === 'notified' ? 'done' : 'undone') };
+    default:
+      return { ...reply, label };
+  }
+}
+
+/** `controls` has the buttons that follow an event's arrow. */
+export function sequenceOf(view: TimeoutView, words: Words, controls: Partial<Record<TimeoutEvent, unknown>> = {}): Sequence<Actor, Step> {
+  const rows = view.events.flatMap((event, index): Step[] => {
+    const [step, button] = [stepOf(event, index, view, words), controls[event]];
+    return step ? [{ ...step, control: button ? { on: ['workflow', 'bank'], button } : undefined }] : [];
+  });
+  const actors = [
+    { id: 'workflow', name: words.actors.workflow, icon: 'worker' },
+    { id: 'bank', name: words.actors.bank, icon: 'bank' },
+  ] as const;
+  return { title: words.picture, actors, rows };
 }

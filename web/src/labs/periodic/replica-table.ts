@@ -1,11 +1,13 @@
-// A run as a table that fills from the top: a column for each actor, and a row for each event.
+// The three replicas' events as a table that fills from the top: a column for each replica and for the customer.
 import { css, html, nothing, type TemplateResult } from 'lit';
-import { type CastName, cast, castStyles, type Mood } from '../picture/cast.ts';
-import { keepInView } from '../shell/stop-layout.ts';
-import { bolt, signStyles } from '../signs.ts';
-import { MARKS } from './crash-points.ts';
+import { MARKS } from '../../ui/decision/crash-points.ts';
+import { cast, castStyles } from '../../ui/picture/cast.ts';
+import { keepInView } from '../../ui/shell/stop-layout.ts';
+import { bolt, signStyles } from '../../ui/signs.ts';
+import { type BillingEvent, duplicatesIn } from './billing-events.ts';
+import type { PeriodicText } from './words.en.ts';
 
-export const eventTableStyles = css`
+export const replicaTableStyles = css`
   ${castStyles}
   ${signStyles}
   .card.events {
@@ -34,7 +36,7 @@ export const eventTableStyles = css`
       height: max(var(--row), (var(--drawing-height) - 2.5 * var(--row)) / (var(--rows) - 1));
     }
     & tr > :first-child {
-      width: var(--time-width);
+      width: 6ch;
       padding: 0;
       font-weight: 400;
       font-variant-numeric: tabular-nums;
@@ -56,9 +58,6 @@ export const eventTableStyles = css`
       display: block;
       margin-inline: auto;
     }
-    & th[data-wide] {
-      width: 38%;
-    }
     & tr[data-future] {
       visibility: hidden;
     }
@@ -74,10 +73,6 @@ export const eventTableStyles = css`
     & td[data-state='leading']::before {
       inset-inline: calc(50% - 2px);
       background: var(--pass);
-    }
-    & td[data-state='frozen']::before {
-      inset-inline: calc(50% - 2px);
-      background: repeating-linear-gradient(var(--aside) 0 4px, transparent 4px 8px);
     }
     & td[data-state='crashed']::before {
       display: none;
@@ -117,10 +112,6 @@ export const eventTableStyles = css`
       color: var(--pass);
       background: var(--pass-soft);
     }
-    &[data-tone='partial'] {
-      color: color-mix(in srgb, var(--aside) 70%, var(--ink));
-      background: var(--aside-soft);
-    }
     &[data-tone='bad'] {
       color: var(--held-ink);
       background: var(--held-soft);
@@ -155,59 +146,65 @@ export const eventTableStyles = css`
   }
 `;
 
-export interface Actor {
-  name: string;
-  cast: CastName;
-  mood?: Mood;
-  isWide?: boolean;
-}
+type Words = PeriodicText['billing'];
 
-export interface Cell {
+interface Cell {
   text?: string;
   /** Read by a screen reader in place of a sign without text. */
   label?: string;
   sign?: 'message' | 'crash' | 'mark';
-  tone?: keyof typeof MARKS | undefined;
+  tone?: 'good' | 'bad';
 }
 
-export type ActorState = 'leading' | 'frozen' | 'crashed';
-
-export interface EventRow {
-  time: string;
-  cells: (Cell | undefined)[];
-  /** The columns of a message's sender and its receiver, which is to the right. */
-  arrow?: [from: number, to: number] | undefined;
-  states?: (ActorState | undefined)[];
+/** By column. The customer's is the last. */
+function cellsOf(event: BillingEvent, customer: number, words: Words): Record<number, Cell> {
+  if (event.kind === 'misses') return { [customer]: { sign: 'mark', tone: 'bad', text: words.missing(event.count) } };
+  if (event.kind === 'crashes') return { [event.replica]: { sign: 'crash', tone: 'bad', text: words.crash } };
+  if (event.kind !== 'sends') return { [event.replica]: { tone: 'good', text: words.leader } };
+  const { attempts } = event;
+  const text = attempts[0]?.effect === 'again' ? words.duplicate : words.copies(attempts.length);
+  return {
+    ...Object.fromEntries(attempts.map(({ replica }): [number, Cell] => [replica, { sign: 'message', label: words.sends }])),
+    [customer]: { sign: 'mark', tone: duplicatesIn(attempts) > 0 ? 'bad' : 'good', text },
+  };
 }
 
-function event({ text, label, sign, tone }: Cell): TemplateResult {
+function stateAfter(events: BillingEvent[], replica: number): 'leading' | 'crashed' | undefined {
+  if (events.some((it) => it.kind === 'crashes' && it.replica === replica)) return 'crashed';
+  const lead = events.findLast(({ kind }) => kind === 'renews' || kind === 'takes_over');
+  return lead && 'replica' in lead && lead.replica === replica ? 'leading' : undefined;
+}
+
+function cell({ text, label, sign, tone }: Cell): TemplateResult {
   const drawn = sign === 'message' ? cast('message', 20) : sign === 'crash' ? bolt(16) : nothing;
   const said = sign === 'mark' && tone ? `${MARKS[tone]} ${text}` : text;
   return html`<span class="event" data-tone=${tone ?? nothing}>${drawn}<span class=${said ? '' : 'unseen'}>${said ?? label}</span></span>`;
 }
 
-function arrowPart(column: number, [from, to] = [-1, -1]): string | undefined {
-  if (column < from || column > to) return undefined;
-  return column === from ? 'from' : column === to ? 'to' : 'through';
+/** An invoice goes from its first sender to the customer. */
+function arrowPart(event: BillingEvent, column: number, customer: number): string | undefined {
+  const from = event.kind === 'sends' ? event.attempts[0]?.replica : undefined;
+  if (from === undefined || column < from) return undefined;
+  return column === from ? 'from' : column === customer ? 'to' : 'through';
 }
 
-/** Rows from `shown` on are invisible but keep their room, so that the table keeps still while it plays. */
-export function eventTable(label: string, actors: Actor[], rows: EventRow[], shown: number): TemplateResult {
-  const timeWidth = Math.max(...rows.flatMap(({ time }) => time.split('\u200b').map(({ length }) => length)));
-  const row = ({ time, cells, arrow, states }: EventRow, index: number) => html`<tr ?data-future=${index >= shown}>
-    <th scope="row"><span class=${time === rows[index - 1]?.time ? 'unseen' : ''}>${time}</span></th>
-    ${actors.map((_, column) => {
-      const cell = cells[column];
-      return html`<td data-arrow=${arrowPart(column, arrow) ?? nothing} data-state=${states?.[column] ?? nothing}>${cell && event(cell)}</td>`;
-    })}
-  </tr>`;
-  return html`<table class="event-table" aria-label=${label} .style=${`--time-width: ${timeWidth}ch; --rows: ${rows.length}`} ${keepInView()}>
-    <thead>
-      <tr>
-        <td></td>
-        ${actors.map((it) => html`<th scope="col" ?data-wide=${it.isWide}>${cast(it.cast, 28, it.mood)}<span class="cast-name">${it.name}</span></th>`)}
-      </tr>
-    </thead>
-    <tbody>${rows.map(row)}</tbody>
+/** Rows from `shown` on are invisible but keep their room, so that the table keeps still while it plays. At 0, their times show. */
+export function replicaTable(events: BillingEvent[], replicas: number, shown: number, words: PeriodicText): TemplateResult {
+  const columns = Array.from({ length: replicas + 1 }, (_, column) => column);
+  const row = (event: BillingEvent, index: number) => {
+    const time = event.kind === 'misses' && event.count > 1 ? `${event.time}–\u200b${event.until}` : event.time;
+    const cells = shown > 0 ? cellsOf(event, replicas, words.billing) : {};
+    const column = (at: number) =>
+      html`<td data-arrow=${(shown > 0 && arrowPart(event, at, replicas)) || nothing} data-state=${stateAfter(events.slice(0, Math.min(index + 1, shown)), at) ?? nothing}>${cells[at] && cell(cells[at])}</td>`;
+    return html`<tr ?data-future=${shown > 0 && index >= shown}>
+      <th scope="row"><span class=${time === events[index - 1]?.time ? 'unseen' : ''}>${time}</span></th>
+      ${columns.map(column)}
+    </tr>`;
+  };
+  const head = (at: number) =>
+    html`<th scope="col">${cast(at < replicas ? 'worker' : 'customer', 28, stateAfter(events.slice(0, shown), at) === 'crashed')}<span class="cast-name">${at < replicas ? words.replica(at + 1) : words.billing.customer}</span></th>`;
+  return html`<table class="event-table" aria-label=${words.billing.table} .style=${`--rows: ${events.length}`} ${keepInView()}>
+    <thead><tr><td></td>${columns.map(head)}</tr></thead>
+    <tbody>${events.map(row)}</tbody>
   </table>`;
 }
