@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Kind as StoreKind, Tally } from '../../web/src/core/types/bulk.ts';
 import { nativeNumbers, numbersIn, sized } from './benchmark.ts';
-import { expect, openExperiment, test } from './lab.ts';
+import { expect, openExperiment, test, whole } from './lab.ts';
 import { timersTexts } from './words.ts';
 import { target } from '../../web/build/target.ts';
 
@@ -36,7 +36,7 @@ test('a bucket calendar beside a heap and a wheel, natively, in Node and in the 
   };
 
   await page.goto('./timers.html?lang=en');
-  await expect(page.locator('details.experiment')).toBeVisible();
+  await whole(page);
   await openExperiment(page);
   await page.evaluate(() => {
     const seen = globalThis as unknown as { longest: number };

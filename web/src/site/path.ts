@@ -78,7 +78,7 @@ export const path: Record<PartId, Stop[]> = {
   ],
   bonus: [
     { id: 'expired-keys', page: 'incident', entries: ['expired-keys'], minutes: 8 },
-    { id: 'agent-tool', page: 'code', entries: ['agent-tool'], minutes: 9 },
+    { id: 'agent-tool', page: 'code', entries: ['agent-tool'], minutes: 8 },
     { id: 'agent-v2', page: 'incident', entries: ['agent-v2'], minutes: 8 },
   ],
 };
