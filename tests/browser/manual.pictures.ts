@@ -99,6 +99,17 @@ test('the gradebook', async ({ page }) => {
   await gradebook.screenshot({ path: file('web/gradebook.png') });
 });
 
+test('the embed gallery', async ({ page }) => {
+  await page.setViewportSize({ width: 1200, height: 700 });
+  await page.goto('./teach.html#embed');
+  await page.getByRole('button', { name: 'HTML and hosting' }).click();
+  await page.getByLabel('URL of your own copy').fill('https://lab.example/');
+  await page.getByRole('button', { name: 'HTML and hosting' }).click();
+  await page.frameLocator('dlq-embed-preview iframe').locator('[data-forward]').waitFor();
+  await page.mouse.move(0, 0);
+  await page.screenshot({ path: file('web/embed-gallery.png') });
+});
+
 test('the course map', async ({ page }) => {
   await page.setViewportSize({ width: 1200, height: 700 });
   await page.goto('./learn.html');

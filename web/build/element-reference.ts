@@ -88,6 +88,7 @@ function spellings(): Record<keyof typeof storageKeys, string | string[]> {
     codePasses: learners.map(storageKeys.codePasses),
     customExercise: storageKeys.customExercise('custom-NAME-DIGEST'),
     drills: learners.map(storageKeys.drills),
+    ownWords: learners.map(storageKeys.ownWords),
     replayPasses: learners.map(storageKeys.replayPasses),
     learnerPreferences: storageKeys.learnerPreferences('LEARNER'),
     scormBackup: storageKeys.scormBackup('LEARNER', 'SET'),

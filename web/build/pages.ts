@@ -26,6 +26,8 @@ interface Page {
   lab?: LabName;
   /** Allows the sandbox that runs learners' code, which the code lab always has. */
   hasSandbox?: boolean;
+  /** Allows frames from the site itself. */
+  hasPreview?: boolean;
   language: Language;
   script: string;
   sheet: string;
@@ -85,7 +87,7 @@ function headWith(words: (language: Language) => { title: string; description: s
 
 function overviewPage(web: string, name: Overview): Page {
   const head = headWith((language) => ({ title: `DLQ Lab: ${headerTexts[language].sections[name]}`, description: overviewTexts[language].leads[name] }));
-  return { language: 'th', script: 'overview.ts', sheet: 'overview.css', head, main: overviewMain(web, name, onSite), hasSandbox: name === 'teach' };
+  return { language: 'th', script: 'overview.ts', sheet: 'overview.css', head, main: overviewMain(web, name, onSite), hasSandbox: name === 'teach', hasPreview: name === 'teach' };
 }
 
 /** What a page says when scripts are turned off. */
@@ -160,9 +162,9 @@ export function lessonMain(web: string, language: Language, addresses: Addresses
   return withWords(main, () => ({}));
 }
 
-function template(web: string, { lab, hasSandbox = lab === 'code', language, script, sheet, head, main }: Page): string {
+function template(web: string, { lab, hasSandbox = lab === 'code', hasPreview, language, script, sheet, head, main }: Page): string {
   const [scriptSources, workerSources] = hasSandbox ? [` ${FRAME_SCRIPT_HASH}`, ' blob:'] : ['', ''];
-  const places = { scriptSources, workerSources, language, script, sheet, head, main };
+  const places = { scriptSources, workerSources, frameSources: hasPreview ? "; frame-src 'self'" : '', language, script, sheet, head, main };
   return Object.entries(places).reduce(
     (page, [place, filled]) => page.replace(`{{${place}}}`, () => filled),
     readFileSync(`${web}/page.html`, 'utf8'),

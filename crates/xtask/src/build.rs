@@ -119,7 +119,8 @@ pub(crate) fn npm_archive(folder: &Path) -> Outcome {
 fn stamp_of_sources(name: &str) -> Outcome<Stamp> {
     let tests = ["tests/browser/", "tests/native/", "tests/wasm/"];
     let reads = |file: &str| {
-        !tests.iter().any(|tests| file.starts_with(tests)) && (name == PACKAGE || !changes::is_guide(file))
+        !tests.iter().any(|tests| file.starts_with(tests))
+            && (name == PACKAGE || file == changes::SITE_GUIDE || !changes::is_guide(file))
     };
     Stamp::of_checkout(name, reads, &modules::built()?).map(with_environment)
 }

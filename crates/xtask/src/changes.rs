@@ -63,6 +63,9 @@ const RULES: [(&str, &[&str]); 37] = [
     ("web/src/", &[EVERY_PAGE, "api"]),
 ];
 
+/// The one page of the manual that the site also shows.
+pub(crate) const SITE_GUIDE: &str = "docs/reference/differences.md";
+
 /// Whether this is a page of the manual.
 pub(crate) fn is_guide(path: &str) -> bool {
     path.ends_with(".md") && (path.starts_with("docs/") || !path.contains('/'))
@@ -122,7 +125,7 @@ pub(crate) fn page_tests(paths: &[String]) -> Option<String> {
 /// The stages that a change to `path` affects. `None` means every stage.
 fn affected(path: &str) -> Option<Vec<&'static str>> {
     if is_guide(path) {
-        return Some(vec!["manual"]);
+        return Some(if path == SITE_GUIDE { vec!["page", "manual"] } else { vec!["manual"] });
     }
     if let Some((folder, _)) = specs::split(path) {
         return Some(vec!["lint", "types", "manual", stages::names().find(|name| *name == folder)?]);
@@ -194,6 +197,7 @@ mod tests {
             ("web/src/exercises/dlq/custom/words.en.ts", "native"),
             ("web/src/exercises/flow/stories.th.json", "native"),
             ("web/src/labs/incident/client.ts", "api"),
+            ("docs/reference/differences.md", "page"),
             ("web/src/tools/cron/cron-options.ts", "api"),
             ("tests/browser/mkdocs/requirements.txt", "brokers"),
         ] {

@@ -6,6 +6,7 @@ import en from '../../../web/src/site/text/build.en.json' with { type: 'json' };
 import th from '../../../web/src/site/text/build.th.json' with { type: 'json' };
 import { test } from '../development-server.ts';
 import { dist } from '../elsewhere.ts';
+import { snippetOf } from '../gallery.ts';
 import { expect, whole } from '../lab.ts';
 
 test('every link and download of the five sections works on the development server', async ({ page, server: { origin } }) => {
@@ -32,10 +33,14 @@ test('every link and download of the five sections works on the development serv
       const file = /“cargo xtask build”, which writes dist\/(\S+)\./.exec(await page.locator(card).innerText())?.[1];
       expect(readFileSync(`${dist}/${file}`).length).toBeGreaterThan(0);
     }
-    await expect(page.locator('#embed textarea')).toHaveValue(/src="\.\/dlq-lab\.js".*href="\.\/embed\.html/s);
-    await expect(page.locator('#embed')).toContainText('cargo xtask build --embed');
-    await page.locator('#embed select').first().selectOption('refund');
-    await expect(page.locator('#embed')).toContainText('needs the full build');
+    const gallery = page.locator('dlq-embed-gallery');
+    await page.getByRole('link', { name: 'Open the gallery' }).click();
+    await expect(gallery.locator('textarea')).toHaveValue(/src="\.\/dlq-lab\.js".*href="\.\/embed\.html/s);
+    await expect(gallery).toContainText('cargo xtask build --embed');
+    await snippetOf(page, 'refund:refund');
+    await expect(gallery).toContainText('needs the full build');
+    await expect(gallery.locator('iframe')).toHaveCount(0);
+    await expect(gallery.getByRole('link', { name: 'The double refund' })).toHaveAttribute('href', './refund.html?lang=en');
     for (const file of ['embed.html', 'dlq-lab.js', 'dlq-lab-scorm-levels-1.2.zip'])
       expect(await (await page.request.get(`${origin}/${file}`)).text()).toContain('cargo xtask build');
   });

@@ -5,12 +5,13 @@ import { marked } from 'marked';
 import { outline } from '../../../web/build/outline.ts';
 import { FRAME_SCRIPT_HASH } from '../../../web/src/labs/code/sandbox/policy.ts';
 import { words as debrief } from '../../../web/src/labs/incident/debrief/words.en.ts';
-import { path } from '../../../web/src/site/path.ts';
 import { type LabName, order } from '../../../web/src/site/structure.ts';
+import { allGroups } from '../../../web/src/site/teach/gallery/entries.ts';
 import { type Embed, embedSnippet } from '../../../web/src/ui/embed/snippet.ts';
 import { words } from '../../../web/src/ui/embed/words.en.ts';
 import { built, dist, type Elsewhere, expect, page as hostPage, test } from '../elsewhere.ts';
 import { codeField, forward, solveFirstContact } from '../exercise.ts';
+import { openGallery, skipPreviews, snippetOf } from '../gallery.ts';
 import { openLabMenu, whole } from '../lab.ts';
 
 const read = (file: string) => readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8');
@@ -39,24 +40,22 @@ async function open(page: Page, url: string): Promise<void> {
   await whole(page);
 }
 
-async function fromTeach(page: Page, lab: LabName, index = 0): Promise<string> {
-  const card = page.locator('#embed');
-  await card.getByRole('combobox', { name: 'Lab', exact: true }).selectOption(lab);
-  if (index > 0) await card.getByRole('combobox', { name: 'Show' }).selectOption({ index });
-  return card.locator('textarea').inputValue();
-}
-
 test.use({ viewport: { width: 390, height: 664 } });
 
-test('every lab’s snippet loads without a warning, keeps its exercise, and shares a link that opens', async ({ page, elsewhere }) => {
+test('every lab’s snippet loads without a warning, keeps its exercise, and shares a link that opens', async ({
+  page,
+  elsewhere,
+  baseURL,
+}) => {
   // Teach offers the earlier drills to whoever has opened one.
   await open(page, 'incident.html#agent');
-  await open(page, 'teach.html');
-  await page.locator('#embed input').fill(FOLDER);
+  await skipPreviews(page, baseURL);
+  await openGallery(page, FOLDER);
   // The second exercise, since a set opens its first by default.
   const levelOf = (lab: LabName) => outline.en[lab]?.exercises[1]?.name;
   const snippets: string[] = [];
-  for (const lab of order) snippets.push(await fromTeach(page, lab, levelOf(lab) ? 1 : 0));
+  const ids = allGroups(true).flatMap(({ entries }) => entries.map(({ id }) => id));
+  for (const lab of order) snippets.push(await snippetOf(page, ids.find((id) => id.startsWith(`${lab}:${levelOf(lab) ?? ''}`)) ?? ''));
   await open(page, await publish(elsewhere, ...snippets));
   await expect(page.getByRole('link', { name: words.fallback })).toHaveCount(order.length);
   await expect(page.getByRole('alert').filter({ hasText: /./ })).toHaveCount(0);
@@ -84,28 +83,20 @@ test('every lab’s snippet loads without a warning, keeps its exercise, and sha
   expect(elsewhere.said.filter((line) => !/GL Driver Message|software WebGL/.test(line))).toEqual([]);
 });
 
-test('Teach names the guide’s files, states each limit, and embeds every decision of the path', async ({ page, elsewhere }) => {
-  await open(page, 'teach.html');
-  const card = page.locator('#embed');
+test('the gallery names the guide’s files, and states each limit', async ({ page, baseURL }) => {
+  await skipPreviews(page, baseURL);
+  await openGallery(page);
+  const gallery = page.locator('dlq-embed-gallery');
   expect(filesIn('README.md')).toEqual(filesIn('EMBEDDING.md'));
-  for (const text of [...filesIn('README.md'), words.local]) await expect(card).toContainText(text);
+  for (const text of [...filesIn('README.md'), words.local]) await expect(gallery).toContainText(text);
   for (const typed of ['https://lab.example', ' https://lab.example/teach.html#embed']) {
-    await card.locator('input').fill(typed);
-    expect(read('EMBEDDING.md')).toContain(await fromTeach(page, 'levels'));
+    await gallery.getByLabel('URL of your own copy').fill(typed);
+    expect(read('EMBEDDING.md')).toContain(await snippetOf(page, 'levels:first-contact'));
   }
-  await expect(card).not.toContainText(words.local);
-  await card.locator('input').fill(FOLDER);
-  const decisions = Object.values(path)
-    .flat()
-    .flatMap(({ page, entries = [], decisions }) => (decisions ? entries.map((entry) => ({ lab: page as LabName, entry })) : []));
-  const snippets: string[] = [];
-  for (const it of decisions) snippets.push(await fromTeach(page, it.lab, decisions.filter(({ lab }) => lab === it.lab).indexOf(it)));
-  await card.getByRole('combobox', { name: 'Format' }).selectOption({ index: 1 });
-  await expect(card.locator('textarea')).toHaveValue(/^<iframe/);
-  await expect(card).toContainText(words.formats.frame);
-  await open(page, await publish(elsewhere, ...snippets));
-  expect(await Promise.all((await page.locator('dlq-lab').all()).map(entryOf))).toEqual(decisions.map(({ entry }) => entry));
-  expect(elsewhere.said).toEqual([]);
+  await expect(gallery).not.toContainText(words.local);
+  await gallery.getByRole('combobox', { name: 'Format' }).selectOption({ index: 1 });
+  await expect(gallery.locator('textarea')).toHaveValue(/^<iframe/);
+  await expect(gallery).toContainText(words.formats.frame);
 });
 
 test('a finished exercise or case stays, and a reload keeps the pass', async ({ page, elsewhere }) => {

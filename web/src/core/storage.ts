@@ -37,6 +37,8 @@ export const storageKeys = {
     learner === undefined ? `dlq-lab-note-${exercise}` : `dlq-lab-learner-v1:${learner}:note-${exercise}`,
   /** The teacher's own exercises. */
   ownExercises: 'dlq-lab-own-exercises-v1',
+  /** What the learner wrote in their own words after a rubric exercise. It is not graded or handed in. */
+  ownWords: perLearner('dlq-lab-own-words-v1'),
   /** A student's first answer to each poll. An entry expires after 24 hours. */
   poll: 'dlq-lab-poll',
   /** The site's language and theme. The URL overrides them, and they override the browser's settings. */

@@ -14,7 +14,7 @@ import type { Position } from './stop-bar.ts';
 import { stopWindow } from './stop-window.ts';
 import { isOverview, type Overview, order } from './structure.ts';
 import { usesEarlierDrills } from './teach/earlier-drills.ts';
-import { loadTeachCards, type TeachActions, type TeachState, teachPage } from './teach.ts';
+import { loadTeachCards, type TeachActions, type TeachState, teachPage, teachViewAt, withTeachViews } from './teach.ts';
 import { headerTexts } from './text/header.ts';
 import { overviewTexts } from './text/overview.ts';
 import { toolsPage } from './toolbox.ts';
@@ -46,7 +46,11 @@ class OverviewPage implements TeachActions {
     this.#learn.enter(this.#site, location.hash.slice(1));
     this.show(site);
     showTarget();
-    if (page === 'teach') void this.#run(() => loadTeachCards(site)).then(showTarget);
+    if (page === 'teach') {
+      this.#openTeachView();
+      addEventListener('hashchange', this.#openTeachView);
+      void this.#run(() => loadTeachCards(site)).then(showTarget);
+    }
     if (page === 'practice') this.#handIn.transfer.watchAddress();
     if (page === 'learn' || page === 'practice') {
       this.#refresh();
@@ -68,6 +72,16 @@ class OverviewPage implements TeachActions {
       const rows = await verifyCodes(exerciseSetsOf(this.#site), codes);
       if (codes === this.#teach.codes) this.#teach.rows = rows;
     });
+  };
+
+  readonly #openTeachView = (event?: Event): void => {
+    const view = teachViewAt(location.hash.slice(1));
+    if (view === this.#teach.view) return;
+    this.update({ view, hasOpenedGallery: this.#teach.hasOpenedGallery || view === 'embed' });
+    scrollTo(0, 0);
+    showTarget();
+    // The gallery renders in a microtask of its own.
+    if (event) queueMicrotask(() => this.#main.querySelector<HTMLElement>('h1:not([hidden] *)')?.focus({ preventScroll: true }));
   };
 
   readonly #navigate = (): void => {
@@ -113,7 +127,8 @@ class OverviewPage implements TeachActions {
       teach: () => teachPage(site, this.#teach, this),
     };
     const lead = site.labs.length < order.length ? words.singleFile : words.leads[page];
-    return plainScreen({ title: headerTexts[site.language].sections[page], lead }, [error, content[page]()]);
+    const screen = plainScreen({ title: headerTexts[site.language].sections[page], lead }, [error, content[page]()]);
+    return page === 'teach' ? withTeachViews(screen, site, this.#teach) : screen;
   }
 
   show(site = this.#site): void {

@@ -3,7 +3,7 @@ import { css, html, nothing, type TemplateResult } from 'lit';
 import type { ToolsText } from './text/tools.ts';
 import { type Copied, toldCopied } from './clipboard.ts';
 import { checkbox } from './controls.ts';
-import { embedNotes } from './embed/notes.ts';
+import { embedWarnings, hostingNotes } from './embed/notes.ts';
 import { type Embed, embedSnippet, linkSnippet } from './embed/snippet.ts';
 import { pageAddress, snippetFolder } from './shell/published.ts';
 import { segmentStyles } from './shell/segments.ts';
@@ -59,7 +59,7 @@ export function embeddingPanel(embedding: Embedding, shared: Omit<Embed, 'isComp
   const { lab, language, level = '', start = '' } = shared;
   const folder = snippetFolder();
   if (!folder) return html`<p class="note">${words.unpublished}</p>`;
-  const code = kind === 'link' ? linkSnippet(pageAddress(lab, start || level, language), 'DLQ Lab') : embedSnippet(kind, { ...shared, isCompact }, folder);
+  const code = kind === 'link' ? linkSnippet(pageAddress(lab, start || level, language), 'DLQ Lab') : embedSnippet(kind, { ...shared, isCompact, python: lab === 'code' }, folder);
   const press = (event: Event) => {
     const field = (event.currentTarget as HTMLElement).closest('.embedding')?.querySelector('textarea');
     if (field) embedding.copy(field);
@@ -72,7 +72,7 @@ export function embeddingPanel(embedding: Embedding, shared: Omit<Embed, 'isComp
         (it) => html`<button aria-pressed=${it === kind ? 'true' : 'false'} @click=${() => embedding.choose({ kind: it })}>${words.kinds[it]}</button>`,
       )}
     </div>
-    ${kind === 'link' ? nothing : embedNotes(kind, lab, folder, language)}
+    ${kind === 'link' ? nothing : [hostingNotes(kind, lab, language), embedWarnings(lab, folder, language)]}
     ${kind === 'link' ? nothing : checkbox(level ? words.onlyThis : words.compact, isCompact, (isCompact) => embedding.choose({ isCompact }), 'compact')}
     <label class="field"><span>HTML</span><textarea rows="4" readonly spellcheck="false" .value=${code}></textarea></label>
     <div class="buttons">

@@ -46,6 +46,7 @@ const lab = Object.assign(new DlqLab(), {
   solved: told.getAll('solved').join('\n').replaceAll(',', '\n'),
   compact: told.has('compact'),
   predict: told.has('predict'),
+  story: told.has('story'),
   subject: told.get('subject') ?? '',
   python: told.get('python') ?? '',
   start: location.hash.slice(1),

@@ -18,6 +18,7 @@ import type { LifecycleLabElement } from '../../labs/lifecycle/lifecycle-lab.ts'
 import { Attempt } from './attempt.ts';
 import { controlsOf, goalState, isNoteOnly } from './lab-setup.ts';
 import { noteForm } from './note-form.ts';
+import { OwnWords } from './own-words/own-words.ts';
 import { counterexamples, ruleSwitches } from './rules-task.ts';
 import { styles } from './styles.ts';
 import { clockGrade, clockTask, noteTask } from './task.ts';
@@ -34,6 +35,7 @@ export class LevelsLabElement extends LevelsElement<Level> {
 
   @state() private attempt!: Attempt;
 
+  readonly #ownWords = new OwnWords(this);
   #engine!: LevelsEngine;
   #custom: CustomExercise | undefined;
   #invalid: ExerciseError | undefined;
@@ -198,6 +200,10 @@ export class LevelsLabElement extends LevelsElement<Level> {
     const side = level.kind === 'rules' ? counterexamples(grade, (link) => void this.#play(link), words, checkTexts[language]) : nothing;
     // The compact diagram is too narrow for a prompt, which goes above it.
     return html`${form} ${this.compact ? prompts : nothing} ${this.#lab(attempt, [this.compact ? nothing : prompts, side, dock])}`;
+  }
+
+  protected override afterwards({ name }: NamedLevel, isSolved: boolean): unknown {
+    return this.#ownWords.render(name, isSolved);
   }
 
   #lab({ level, begin, home }: Attempt, slotted: unknown): TemplateResult {

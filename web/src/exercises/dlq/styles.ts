@@ -3,7 +3,9 @@ import { css } from 'lit';
 import { base } from '../../ui/base.ts';
 import { controlStyles } from '../../ui/controls.ts';
 import { levelStyles } from '../../ui/exercise/level-styles.ts';
+import { foldStyles } from '../../ui/fold.ts';
 import { noteFormStyles } from './note-form.ts';
+import { ownWordsStyles } from './own-words/own-words.ts';
 
 const own = css`
   .prompt {
@@ -84,4 +86,4 @@ const own = css`
   }
 `;
 
-export const styles = [base, controlStyles, levelStyles, noteFormStyles, own];
+export const styles = [base, controlStyles, levelStyles, foldStyles, noteFormStyles, ownWordsStyles, own];

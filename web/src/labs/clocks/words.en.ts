@@ -24,7 +24,7 @@ export const words = {
       sequence: {
         label: 'Number the writes; the higher number wins',
         verdict: 'Better.',
-        why: ({ lost }: Edits) => `That fixes clock skew, and suits one writer, as with the address. With two, one edit overwrites the other: ${lost} is lost.`,
+        why: ({ lost }: Edits) => `That fixes clock skew, and suits one writer. With two, one edit overwrites the other: ${lost} is lost.`,
       },
       versions: {
         label: 'Write only if unchanged since you read it',

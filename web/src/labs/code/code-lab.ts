@@ -297,6 +297,7 @@ export class CodeLabElement extends ToolShell {
       isStale: verdict.title !== undefined && this.check?.source !== editor.source,
       progress: this.check?.progress ?? 0,
       python: workspace.language === 'python' ? this.#loader : undefined,
+      pythonFolder: this.python ? pythonBaseUrl(this.python) : undefined,
       onward: { ...onward, run: goOn },
       edit: isGuiding && this.isReading ? this.#returnToCode : undefined,
       shortcuts: isGuiding ? elsewhere.map((panel) => this.#shortcut(panel)) : [],
@@ -380,6 +381,7 @@ export class CodeLabElement extends ToolShell {
       isOn: name === panel,
       select: () => {
         this.panel = name;
+        this.isReading ||= this.compact;
         void this.updateComplete.then(() => this.layout && this.renderRoot.querySelector('.side')?.scrollIntoView({ block: 'nearest' }));
       },
     }));
@@ -402,8 +404,8 @@ export class CodeLabElement extends ToolShell {
     const verdict = this.#verdict(words);
     const controls = choices(this.picker(), this.#view);
     const heading = layout ? labHeading(words.tasks[task].title, '') : labHeading(words.title, editing.setup, controls);
-    return html`${compact ? html`<h2 class="unseen">${words.title}</h2>${controls}` : heading}
-      <div class="workspace ${layout ? 'growing' : 'bounded'} ${compact ? 'compact' : ''}">
+    return html`${compact ? html`<div class="compact-heading"><h2>${words.tasks[task].title}</h2>${controls}</div>` : heading}
+      <div class="workspace ${layout ? 'growing' : 'bounded'} ${compact ? 'compact' : ''}" data-task=${task} ?data-reading=${this.isReading}>
         <div class="work">
           ${layout ? html`<p class="task-title" aria-hidden="true">${words.tasks[task].title}</p>` : nothing}
           <p class="task" tabindex="-1">${withCode(words.tasks[task].task)}</p>

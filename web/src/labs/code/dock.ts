@@ -14,6 +14,9 @@ export const verdictStyles = css`
   .dock:has(.verdict) {
     position: var(--dlq-dock-position, relative);
   }
+  .verdict code {
+    overflow-wrap: anywhere;
+  }
   .dock > progress {
     position: absolute;
     inset: 0 0.75rem auto;
@@ -52,6 +55,8 @@ interface DockView {
   progress: number;
   /** Set while the editor's language is Python. */
   python: PythonLoader | undefined;
+  /** Where a host page says that Python is. */
+  pythonFolder: string | undefined;
   onward: LabAction;
   /** Set while the learner reads a panel, away from the code. */
   edit: (() => void) | undefined;
@@ -65,7 +70,7 @@ interface DockView {
 const megabytes = (bytes: number): string => (bytes / 1e6).toFixed(1);
 
 export function verdictDock(view: DockView): unknown {
-  const { language, verdict, isStale, progress, python, onward, edit, shortcuts, check, stop, controls } = view;
+  const { language, verdict, isStale, progress, python, pythonFolder, onward, edit, shortcuts, check, stop, controls } = view;
   const editing = editingWords[language];
   const words = codeWords[language];
   const loader = loaderWords[language];
@@ -76,7 +81,7 @@ export function verdictDock(view: DockView): unknown {
   // The size changes too often to be announced.
   const size = download && html`<span aria-hidden="true">${loader.size(megabytes(download.loaded), megabytes(download.total))}</span>`;
   const status = state
-    ? html`${withCode(loader.states[state])} ${size}`
+    ? html`${withCode(loader.states[state])} ${size} ${state === 'failed' && pythonFolder ? withCode(loader.hosting(pythonFolder)) : nothing}`
     : html`${isStale ? words.verdict.stale : nothing} ${verdict.title ? html`<b>${verdict.title}:</b>` : nothing} ${verdict.detail}`;
   const bar = html`<progress
     aria-label=${state ? loader.states[state] : words.verdict.running}

@@ -31,6 +31,23 @@ const layout = css`
     align-items: center;
     min-width: 0;
   }
+  .compact-heading {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--space-3);
+    align-items: center;
+    justify-content: space-between;
+    & h2 {
+      font-size: var(--text-lg);
+    }
+    &:has(.picker) h2 {
+      position: absolute;
+      clip-path: inset(50%);
+    }
+    &:has(.picker) .code-choices {
+      flex: 1;
+    }
+  }
   .lab-heading .code-choices {
     flex: 1 1 38rem;
   }
@@ -242,13 +259,25 @@ const layout = css`
       border-block-start: 1px solid var(--line);
     }
   }
+  /* The code and the panel share one height, and the one in use has most of it. */
   @container (width < 960px) {
-    .compact .editor {
-      height: 11rem;
-    }
-    .compact .panel {
-      max-height: 14rem;
-      overflow-y: auto;
+    .compact {
+      --shared-height: 23.5rem;
+      --editor-height: 15rem;
+      &[data-task='state-machine'] {
+        --shared-height: 26.5rem;
+        --editor-height: 21rem;
+      }
+      &[data-reading] {
+        --editor-height: 9rem;
+      }
+      & .editor {
+        height: var(--editor-height);
+      }
+      & .panel {
+        max-height: calc(var(--shared-height) - var(--editor-height));
+        overflow-y: auto;
+      }
     }
   }
   @container (width >= 960px) {

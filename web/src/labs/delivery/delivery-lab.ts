@@ -7,7 +7,7 @@ import { describeOmissions, isRefusal } from '../../ui/omitted/omitted.ts';
 import type { LabAction } from '../../ui/shell/control-bar.ts';
 import { dock, dockOutlet } from '../../ui/shell/dock.ts';
 import { experiment } from '../../ui/shell/experiment.ts';
-import { labHeading } from '../../ui/shell/heading.ts';
+import { compactSetup, labHeading } from '../../ui/shell/heading.ts';
 import { labLink, labLinkStyles } from '../../ui/shell/lab-link.ts';
 import { brokenLink, LabShell } from '../../ui/shell/lab-shell.ts';
 import { readView } from '../../ui/shell/link-view.ts';
@@ -158,7 +158,8 @@ export class DeliveryLabElement extends LabShell {
     if (!core.engine) return undefined;
     const own = mode.name === 'decision' ? { title: this.#topics.title('crash'), setup: '' } : words;
     const { title, setup } = this.#topics.heading ?? workers.heading ?? own;
-    return html`${this.#isFullPage ? labHeading(title, setup, this.picker()) : nothing} ${this.#body()}`;
+    const opening = this.#topic === 'agent' || this.#topic === 'rebalance' ? setup : '';
+    return html`${this.#isFullPage ? labHeading(title, setup, this.picker()) : compactSetup(this.limits ? '' : opening)} ${this.#body()}`;
   }
 
   #body(): unknown {

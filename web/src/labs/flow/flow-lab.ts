@@ -10,7 +10,7 @@ import { describeOmissions } from '../../ui/omitted/omitted.ts';
 import type { LabAction } from '../../ui/shell/control-bar.ts';
 import { dock, dockOutlet, slottedDock } from '../../ui/shell/dock.ts';
 import { experiment, type FoldState } from '../../ui/shell/experiment.ts';
-import { labHeading } from '../../ui/shell/heading.ts';
+import { compactSetup, labHeading } from '../../ui/shell/heading.ts';
 import { LabShell } from '../../ui/shell/lab-shell.ts';
 import { readView } from '../../ui/shell/link-view.ts';
 import type { Menu } from '../../ui/shell/picker.ts';
@@ -164,11 +164,12 @@ export class FlowLabElement extends LabShell {
     // The title belongs to the scenario on screen, which follows the picker once its run is ready.
     const shown = timeline.shown?.view ?? view;
     const scene = decisions?.scene ?? shown.scene;
-    const setup = shown.is_shipped ? lessons?.[scene].setup : this.#words.customized;
+    const opening = shown.is_shipped ? this.#lessons?.[scene].setup : this.#words.customized;
+    const setup = decisions?.scene || isExercise ? '' : (opening ?? '');
     const isStarting = !isExercise && !decisions?.scene && !timeline.shown && !session.isSlow;
     const ending = lessons && !decisions?.scene && (timeline.shown || !isBusy) ? this.#ending(scene) : undefined;
     return html`<div class="flow ${isExercise ? 'limited' : ''}" aria-busy=${isBusy}>
-      ${lessons ? labHeading(lessons[scene].title, decisions?.scene ? '' : (setup ?? ''), this.picker()) : nothing}
+      ${lessons ? labHeading(lessons[scene].title, setup, this.picker()) : compactSetup(setup)}
       ${forms.refusal && !isExercise && !analysis.isOpen ? html`<p class="problem" role="alert">${this.#words.refusals[forms.refusal]}</p>` : nothing}
       ${isStarting ? this.#starting(scene) : this.#picture(view, scene)} ${timeline.shown ? nothing : dockOutlet}
       ${session.isSlow && !session.isDone ? runPanel(session, this.#words, this.#units) : nothing}

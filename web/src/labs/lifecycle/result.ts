@@ -57,7 +57,7 @@ function expiry(screen: LabScreen, { expired }: LabWords): string {
 
 /** Gate 3 has two inputs. Like its card, this names the schema first, because only a deployed fix can be confirmed. */
 function causeOf({ at, reason }: HoldView, screen: LabScreen, { answer }: Text, words: LabWords): string {
-  if (reason === 'unknown_effect' && screen.note_effect === 'happened') return words.effectAdvice.happened;
+  if (reason === 'unknown_effect' && screen.note_effect === 'happened') return `${words.effectAdvice.happened}\n${words.oneCode}`;
   if (reason === 'not_quarantined' && screen.refusal) return words.notQuarantined(screen.refusal.from, answer.why[reason]);
   if (rowsAt(at, screen.view).some(({ fact, verdict }) => verdict === 'stopped' && 'body' in fact && fact.body.stored))
     return words.candidateRefused;

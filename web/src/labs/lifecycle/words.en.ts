@@ -80,6 +80,7 @@ export const words = {
     unknown: 'An earlier attempt timed out, so the customer may have been charged. Ask the bank about this operation ID.',
     happened: 'An earlier attempt already charged the customer. Processing the message again would charge them twice.',
   },
+  oneCode: 'The course has one code for “happened” and “unknown”.',
   attemptFailed: (attempt: number, budget: number) => `Attempt ${attempt} of ${budget} failed: the consumer does not support this schema. The queue will deliver the message again.`,
   holding: 'Held by you: it stays in the DLQ, and no counter moves.',
   refusedAt: (at: Checkpoint, gate: string) => ({ receive: `Refused at ${gate}, which every receive checks too.`, redrive: `Refused at ${gate}.`, consume: `Refused at final ${gate}.` })[at],

@@ -77,6 +77,7 @@ export const words: LabWords = {
     unknown: 'ครั้งก่อน timeout ลูกค้าจึงอาจถูกตัดเงินไปแล้ว ให้เช็ก operation ID นี้กับธนาคาร',
     happened: 'ครั้งก่อนตัดเงินลูกค้าไปแล้ว ถ้าประมวลผลข้อความนี้อีกจะตัดเงินซ้ำ',
   },
+  oneCode: 'คอร์สใช้รหัสเดียวกันทั้ง “เกิดแล้ว” และ “ไม่ทราบ”',
   attemptFailed: (attempt, budget) => `ครั้งที่ ${attempt} จาก ${budget} ล้มเหลว เพราะ consumer ไม่รองรับ schema นี้ คิวจะส่งข้อความมาอีก`,
   holding: 'Hold แล้ว ข้อความยังอยู่ใน DLQ และตัวนับไม่เปลี่ยน',
   refusedAt: (at, gate) => ({ receive: `ไม่ผ่าน ${gate} ซึ่งตรวจก่อนรับทุกครั้งด้วย:`, redrive: `ไม่ผ่าน ${gate}:`, consume: `ไม่ผ่าน final ${gate}:` })[at],

@@ -10,7 +10,7 @@ import { describeOmissions } from '../../ui/omitted/omitted.ts';
 import type { LabAction } from '../../ui/shell/control-bar.ts';
 import { dock } from '../../ui/shell/dock.ts';
 import { experiment, type FoldState } from '../../ui/shell/experiment.ts';
-import { labHeading } from '../../ui/shell/heading.ts';
+import { compactSetup, labHeading } from '../../ui/shell/heading.ts';
 import { LabShell } from '../../ui/shell/lab-shell.ts';
 import type { Menu } from '../../ui/shell/picker.ts';
 import { takeaway } from '../../ui/shell/takeaway.ts';
@@ -139,8 +139,8 @@ export class PeriodicLabElement extends LabShell {
     const { view } = day;
     if (!view) return undefined;
     const main = html`<div class="lab">${choice ? this.#question(choice, view) : this.#scenario(view)}</div>`;
-    if (this.compact) return main;
     const { name, setup } = words.scenes[view.scene];
+    if (this.compact) return html`${choice ? nothing : compactSetup(setup)}${main}`;
     const title = choice ? name : view.scene === 'on-the-hour' ? words.load.heading : words.title;
     const panels = () => [
       choice ? switches(view, day.set, words) : nothing,

@@ -11,7 +11,7 @@ import type { Omissions } from '../../ui/omitted/omitted.ts';
 import { isMotionReduced } from '../../ui/picture/player.ts';
 import type { Controls, LabAction } from '../../ui/shell/control-bar.ts';
 import { experiment, type FoldState } from '../../ui/shell/experiment.ts';
-import { labHeading } from '../../ui/shell/heading.ts';
+import { compactSetup, labHeading } from '../../ui/shell/heading.ts';
 import type { View } from '../../ui/shell/link-view.ts';
 import type { Menu } from '../../ui/shell/picker.ts';
 import { keepInView } from '../../ui/shell/stop-layout.ts';
@@ -202,7 +202,7 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
     const { view } = screen;
     const words = this.#words;
     const main = html`<div class="main">${choice ? this.#question(choice, screen) : this.#steps(screen)}</div>`;
-    if (this.compact || this.allowed) return main;
+    if (this.compact || this.allowed) return html`${choice || this.allowed ? nothing : compactSetup(words.setup)}${main}`;
     const panels = () => html`${matrixPanel(rows, view.name, this.play, words)}
       <dlq-lab-timers-cost .language=${language} .visits=${this.#visits}></dlq-lab-timers-cost>
       <dlq-lab-timers-bulk .language=${language} .bytesFor=${this.#bytesFor}></dlq-lab-timers-bulk>`;

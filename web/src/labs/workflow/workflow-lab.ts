@@ -12,7 +12,7 @@ import type { Choice } from '../../ui/decision/table.ts';
 import { experiment, type FoldState } from '../../ui/shell/experiment.ts';
 import { fold } from '../../ui/fold.ts';
 import type { Controls, LabAction } from '../../ui/shell/control-bar.ts';
-import { labHeading } from '../../ui/shell/heading.ts';
+import { compactSetup, labHeading } from '../../ui/shell/heading.ts';
 import type { View } from '../../ui/shell/link-view.ts';
 import type { Menu } from '../../ui/shell/picker.ts';
 import { takeaway } from '../../ui/shell/takeaway.ts';
@@ -238,7 +238,7 @@ export class WorkflowLabElement extends SteppedElement<WorkflowScenarios, Workfl
     const code = isCrash ? fold(words.whatItTakes, side(screen)) : nothing;
     const manual = isCrash ? this.#manual(screen) : nothing;
     if (allowed) return html`<div>${stage} ${manual} ${code}</div>`;
-    if (this.compact) return stage;
+    if (this.compact) return html`${isCrash ? compactSetup(words.setup) : nothing}${stage}`;
     const design = isCrash ? screen.view.name : screen.view.design;
     const choose = (name: VariantName) =>
       isCrash ? this.show((engine) => engine.open(fresh(name))) : this.open(timeoutLink({ ...screen.view, design: name }));

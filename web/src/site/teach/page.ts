@@ -19,7 +19,9 @@ import type { LabName } from '../structure.ts';
 import type { TeachActions, TeachState } from '../teach.ts';
 import { assignmentsOf } from './assignments.ts';
 import { courseCard, jumpLinks, materialCard, releaseDownload, teachWords } from './cards.ts';
-import { embedCard } from './embed-card.ts';
+import { differencesPage } from './gallery/differences.ts';
+import './gallery/gallery.ts';
+import { galleryTexts } from './gallery/words.en.ts';
 import './link-field.ts';
 import { navigationTexts } from '../text/navigation.ts';
 import { overviewTexts } from '../text/overview.ts';
@@ -77,6 +79,11 @@ function drillLink(
   </section>`;
 }
 
+function galleryCard({ language }: SiteContext): TemplateResult {
+  const { title, lead, openGallery } = galleryTexts[language];
+  return html`<section class="site-card"><h2>${title}</h2><p>${lead}</p><a class="button primary" href="#embed">${openGallery}</a></section>`;
+}
+
 function downloads(site: SiteContext): TemplateResult {
   const { offline } = overviewTexts[site.language];
   return html`${scormCard(site)}
@@ -87,12 +94,16 @@ function downloads(site: SiteContext): TemplateResult {
     </section>`;
 }
 
+/** The gallery loads its preview only once it has been opened. From then on it stays, with what the author has entered. */
+export function teachViews({ language }: SiteContext, { view, hasOpenedGallery, offersEarlierDrills }: TeachState): TemplateResult {
+  const gallery = html`<dlq-embed-gallery ?hidden=${view !== 'embed'} .language=${language} .offersEarlierDrills=${offersEarlierDrills}></dlq-embed-gallery>`;
+  return html`${hasOpenedGallery ? gallery : nothing} ${view === 'differences' ? differencesPage(language) : nothing}`;
+}
+
 export function teachCards(site: SiteContext, state: TeachState, actions: TeachActions): TemplateResult {
   const words = overviewTexts[site.language];
   // A single file has no address to send, and no other files beside it to embed or download.
-  const publishing = form
-    ? html`<p>${words.offline.onSiteOnly}</p>`
-    : [embedCard(site.language, state.offersEarlierDrills), downloads(site)];
+  const publishing = form ? html`<p>${words.offline.onSiteOnly}</p>` : [galleryCard(site), downloads(site)];
   return html`${form ? nothing : courseCard(site)}
     ${jumpLinks(site, form ? ['codes', 'code', 'poll', 'exercise'] : ['codes', 'code', 'poll', 'embed', 'scorm', 'exercise'])}
     ${gradebook(site, state)} ${grading(site)}

@@ -64,24 +64,6 @@ export const words = {
   },
   poll: 'Start a poll',
   verify: 'Verify completion codes',
-  embed: {
-    title: 'Embed a lab',
-    lead: 'Choose a lab, decision, exercise or drill, and paste its HTML into your web page or Markdown. A page can have several. To embed a particular state, use Share in the lab.',
-    lab: 'Lab',
-    kind: 'Format',
-    part: 'Show',
-    wholeLab: 'The whole lab',
-    folder: 'URL of your own copy (optional)',
-    besidePage: 'Leave it empty if the lab’s files are in the same folder as your page.',
-    thisSite:
-      'Leave it empty to load the lab from this site. A web component on another domain needs this site to allow CORS, as GitHub Pages does.',
-    ownFiles:
-      'To host it yourself, publish dlq-lab.js, embed.html and labs/ from the build’s dist/site/ in one folder, and enter its URL, such as /lab/.',
-    kinds: { frame: 'iframe', element: 'Web component' },
-    copy: 'Copy HTML',
-    copied: 'Copied.',
-    notCopied: 'Copying is blocked. Select the HTML and copy it manually.',
-  },
   offline: {
     title: 'Offline use',
     lead: 'One HTML file contains every lab, exercise and tool. Students open it from disk, with no server or network.',

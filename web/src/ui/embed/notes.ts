@@ -12,9 +12,14 @@ export const LOOPBACK = /^https?:\/\/(localhost|127(\.\d+){3}|\[::1\])[:/]/i;
 /** The delivery lab's messaging patterns are in a lab file. */
 const quickestBuild = (lab: LabId): 'embed' | 'full' => (inlineLabs.includes(lab) && lab !== 'delivery' ? 'embed' : 'full');
 
-export function embedNotes(format: EmbedFormat, lab: LabId, folder: string, language: Language): TemplateResult {
-  const { formats, local, unbuilt } = embedTexts[language];
-  return html`<p class="note">${formats[format]}</p>
-    ${isDevelopmentServer ? html`<p class="note"><b>${unbuilt.lead} ${unbuilt[quickestBuild(lab)]}</b></p>` : nothing}
+export function hostingNotes(format: EmbedFormat, lab: LabId, language: Language): TemplateResult {
+  const { formats, python } = embedTexts[language];
+  return html`<p class="note">${formats[format]}</p> ${lab === 'code' ? html`<p class="note">${python}</p>` : nothing}`;
+}
+
+/** Why the snippet will not work as it is. */
+export function embedWarnings(lab: LabId, folder: string, language: Language): TemplateResult {
+  const { local, unbuilt } = embedTexts[language];
+  return html`${isDevelopmentServer ? html`<p class="note"><b>${unbuilt.lead} ${unbuilt[quickestBuild(lab)]}</b></p>` : nothing}
     ${LOOPBACK.test(folder) ? html`<p class="note"><b>${local}</b></p>` : nothing}`;
 }

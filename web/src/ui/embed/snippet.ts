@@ -7,13 +7,17 @@ import { embedTexts } from './words.en.ts';
 
 export type EmbedFormat = 'element' | 'frame';
 
-/** What to embed. `level` and `start` are the element's attributes. */
+/** What to embed. `level` and those after it are the element's attributes. */
 export interface Embed {
   lab: LabId;
   language: Language;
   isCompact: boolean;
   level?: string | undefined;
   start?: string | undefined;
+  subject?: 'agent';
+  story?: boolean;
+  /** Whether the editor offers Python. It always does for a `start` in Python. */
+  python?: boolean;
 }
 
 /** Most hosts do not resize a frame, so it has room for the result of an action. */
@@ -28,13 +32,15 @@ const attributes = (values: Record<string, string | boolean | undefined>): strin
     })
     .join(' ');
 
-const needsPython = ({ start = '' }: Embed): boolean => /^2\.code\.[\w-]+\.python/.test(start);
+const needsPython = ({ python, start = '' }: Embed): boolean => python || /^2\.code\.[\w-]+\.python/.test(start);
 
 export function frameAddress(embed: Embed, folder: string): string {
-  const { lab, level, language, isCompact, start = '' } = embed;
+  const { lab, level, language, isCompact, subject, story, start = '' } = embed;
   const query = [
     `lab=${lab}`,
     level && `level=${level}`,
+    subject && `subject=${subject}`,
+    story && 'story',
     `lang=${language}`,
     needsPython(embed) && 'python=python/',
     isCompact && 'compact',
@@ -52,7 +58,7 @@ export const linkSnippet = (href: string, text: string): string => `<a ${attribu
  * The link comes after the element, because Moodle's editor splits an unknown element around a link, which gives two labs.
  */
 export function embedSnippet(format: EmbedFormat, embed: Embed, folder: string): string {
-  const { lab, level, start, language, isCompact } = embed;
+  const { lab, level, start, subject, story, language, isCompact } = embed;
   const address = frameAddress(embed, folder);
   const height = typicalHeight(lab, isCompact);
   if (format === 'frame') {
@@ -62,7 +68,7 @@ export function embedSnippet(format: EmbedFormat, embed: Embed, folder: string):
   const python = needsPython(embed) && `${folder}python/`;
   return [
     `<script ${attributes({ type: 'module', src: `${folder}dlq-lab.js` })}></script>`,
-    `<dlq-lab ${attributes({ lab, level, lang: language, start, python, compact: isCompact, bare: true })}>`,
+    `<dlq-lab ${attributes({ lab, level, subject, story, lang: language, start, python, compact: isCompact, bare: true })}>`,
     `  <svg width="1" height="${height}" display="block" aria-hidden="true"></svg>`,
     '</dlq-lab>',
     linkSnippet(address, embedTexts[language].fallback),

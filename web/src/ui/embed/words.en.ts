@@ -11,6 +11,7 @@ export const words = {
     frame:
       'Use the iframe in an LMS that removes scripts. It is sandboxed, so it cannot store progress: exercises show a warning, and students must hand in before they reload or leave.',
   },
+  python: 'For Python, the folder python/ must be published beside the lab’s files, and sent with CORS (Access-Control-Allow-Origin: *).',
   unbuilt: {
     lead: 'The development server does not have the files that this HTML loads.',
     embed: 'Run “cargo xtask build --embed”, and copy dlq-lab.js and embed.html from dist-embed/ next to your page.',

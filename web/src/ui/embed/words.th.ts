@@ -9,6 +9,7 @@ export const words: EmbedText = {
     frame:
       'ใช้ iframe กับ LMS ที่ลบ script ออก แต่ iframe นี้อยู่ใน sandbox จึงเก็บความคืบหน้าไม่ได้ แบบฝึกหัดจะแสดงคำเตือน และผู้เรียนต้องส่งงานก่อนโหลดหน้าใหม่หรือออกจากหน้า',
   },
+  python: 'หากจะใช้ Python ต้องเผยแพร่โฟลเดอร์ python/ ไว้ข้างไฟล์ของแล็บ และเปิด CORS (Access-Control-Allow-Origin: *)',
   unbuilt: {
     lead: 'เซิร์ฟเวอร์สำหรับพัฒนาไม่มีไฟล์ที่ HTML นี้ต้องใช้',
     embed: 'ให้รัน “cargo xtask build --embed” แล้วคัดลอก dlq-lab.js และ embed.html จาก dist-embed/ ไปไว้ข้างหน้าเว็บของคุณ',

@@ -69,6 +69,9 @@ export interface Standing {
 /** What the lab within says of itself is not said of the levels. */
 const stop = (event: Event): void => event.stopPropagation();
 
+/** A solved exercise has Undo and Reset instead. */
+const WAYS_BACK = ['rewind', 'again'];
+
 /** Starts the key of feedback on a state that a correct solution can pass through. */
 const GUIDANCE = 'next:';
 
@@ -132,6 +135,11 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
 
   /** What is done in the level. `dock` goes after the picture, or into a lab that has a `dockOutlet`. It is empty on the site. */
   protected abstract within(chosen: Named<Level>, dock: unknown): TemplateResult;
+
+  /** What follows the exercise, above its completion code. */
+  protected afterwards(_chosen: Named<Level>, _isSolved: boolean): unknown {
+    return nothing;
+  }
 
   override focus(options?: FocusOptions): void {
     const heading = this.renderRoot.querySelector<HTMLElement>('.brief h2');
@@ -268,7 +276,8 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
       share: this.learner === undefined && this.menu() ? { run: this.share } : undefined,
     };
     const canHandIn = isPassed && !this.layout && !this.isNested && this.learner === undefined;
-    return canHandIn ? withHandIn(controls, () => this.renderRoot, levelsTexts[this.language]) : controls;
+    const all = canHandIn ? withHandIn(controls, () => this.renderRoot, levelsTexts[this.language]) : controls;
+    return isPassed ? { ...all, actions: all.actions?.filter((action) => !WAYS_BACK.includes(action?.name ?? '')) ?? [] } : all;
   }
 
   #goals({ dock, goals, grade }: Standing, story: Story, due?: number): unknown {
@@ -367,6 +376,6 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
         <div class="played">${this.within(present, layout ? nothing : slottedDock([dock, hints]))}</div>
         ${layout ? dock : nothing}
       </div>
-      ${this.#codes(present, standing, levels.all.length)}`;
+      ${this.afterwards(present, result.tone === 'good')} ${this.#codes(present, standing, levels.all.length)}`;
   }
 }

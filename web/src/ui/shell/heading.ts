@@ -40,5 +40,9 @@ class LabHeading extends Directive {
   }
 }
 
+/** A compact lab has no heading, but a scenario that asks no question needs its opening sentence. */
+export const compactSetup = (setup: string | undefined): unknown =>
+  setup ? html`<div class="lab-heading"><p>${setup}</p></div>` : nothing;
+
 /** On the site, the bar has the title and the panel has the setup, so only the choices stay in the picture. */
 export const labHeading = directive(LabHeading);

@@ -10,6 +10,8 @@ export const words = {
     unavailable:
       'This copy of the lab does not include Python. Use the full DLQ Lab site, or save your code and run `dlq-lab check FILE.py`. A page’s author can add Python with the `python` attribute.',
   },
+  hosting: (folder: string) =>
+    `If it fails again, the page’s author must publish \`${folder}\` with CORS (\`Access-Control-Allow-Origin: *\`).`,
   size: (loaded: string, total: string) => `${loaded} of ${total} MB (unpacked)`,
   retry: 'Retry',
 };

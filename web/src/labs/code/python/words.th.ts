@@ -9,6 +9,7 @@ export const words: LoaderWords = {
     unavailable:
       'แล็บชุดนี้ไม่มี Python ให้ใช้เว็บไซต์ DLQ Lab ฉบับเต็ม หรือบันทึกโค้ดแล้วรัน `dlq-lab check FILE.py` ผู้สร้างหน้าเว็บเพิ่ม Python ได้ด้วย attribute `python`',
   },
+  hosting: (folder) => `ถ้ายังไม่ได้ ผู้สร้างหน้าเว็บต้องเผยแพร่ \`${folder}\` และเปิด CORS (\`Access-Control-Allow-Origin: *\`)`,
   size: (loaded, total) => `${loaded} จาก ${total} MB (ขนาดหลังแตกไฟล์)`,
   retry: 'ลองอีกครั้ง',
 };

@@ -18,6 +18,13 @@ import type { CasesText } from './words.en.ts';
 
 type WrongOption = keyof CasesText['first']['wrong'];
 
+interface Shown {
+  option: string;
+  copy: LabScreen | undefined;
+  /** It replaced a wrong option's run, whose message was HELD. */
+  isRewound: boolean;
+}
+
 const dockStyles = css`
   ${taskStyles}
   ${decisionStyles}
@@ -37,13 +44,13 @@ export class FirstDecision {
   readonly #run: LabRun;
   readonly #tried = new Set<string>();
   /** The latest choice. It is on screen until the run has another result. */
-  #latest: { option: string; copy: LabScreen | undefined; count: number } | undefined;
+  #latest: (Shown & { count: number }) | undefined;
 
   constructor(run: LabRun) {
     this.#run = run;
   }
 
-  get #shown(): { option: string; copy: LabScreen | undefined } | undefined {
+  get #shown(): Shown | undefined {
     return this.#latest?.count === this.#run.count ? this.#latest : undefined;
   }
 
@@ -59,6 +66,7 @@ export class FirstDecision {
   readonly #choose = (option: string): void => {
     const run = this.#run;
     const decision = this.#decision;
+    const isRewound = this.#shown?.copy !== undefined;
     if (decision === deadLetter) saveFirstFix(option);
     const played = option === decision.right ? undefined : playback(decision.options[option] ?? '', SHARED_STEPS);
     if (played) {
@@ -68,20 +76,21 @@ export class FirstDecision {
       // The fix is two steps of the run: deploying it, and marking the cause as fixed.
       for (const work of ['deploy', 'confirm_fix']) if (run.screen?.guide?.advice === work) run.followGuide();
     }
-    this.#latest = { option, copy: played?.screen, count: run.count };
+    this.#latest = { option, copy: played?.screen, isRewound, count: run.count };
   };
 
   /** Replaces the advice while the question is open, and names the idea after the right answer. */
   step(context: PanelContext, cases: CasesText, advised: CaseStep): CaseStep {
     const decision = this.#decision;
     const first = decision === toolCall ? { ...cases.first, ...cases.agent } : cases.first;
-    const { option, copy } = this.#shown ?? {};
+    const { option, copy, isRewound } = this.#shown ?? {};
     if (context.screen.task === 'receive') this.#tried.clear();
     if (!context.showsNext) return advised;
     if (option === decision.right) {
       const { verdict, words } = first.right;
       const needsApproval = context.screen.guide?.advice === 'approve';
-      const result = { code: codeOf(context.screen.view.record), verdict, words: needsApproval ? words : '', tone: 'good' } as const;
+      const lines = [isRewound && first.rewound, needsApproval && words].filter(Boolean);
+      const result = { code: codeOf(context.screen.view.record), verdict, words: lines.join('\n'), tone: 'good' } as const;
       return { ...advised, ...(needsApproval && { task: [] }), why: '', result };
     }
     if (!isUndecided(context)) return advised;
@@ -101,8 +110,7 @@ export class FirstDecision {
     };
     if (!copy) return asked;
     const { verdict, why } = first.wrong[option as WrongOption];
-    const { approved, remediation_fixed } = context.screen.view.request;
-    const assumed: Gate[] = [...(approved ? [] : ['approval' as const]), ...(remediation_fixed ? [] : ['remediation' as const])];
-    return { ...asked, task: [], result: { code: '', verdict, words: why, tone: 'held' }, copy, assumed };
+    const assumed: Gate[] = context.screen.view.request.remediation_fixed ? [] : ['remediation'];
+    return { ...asked, task: [], due: first.again, result: { code: '', verdict, words: why, tone: 'held' }, copy, assumed };
   }
 }

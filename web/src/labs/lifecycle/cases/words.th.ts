@@ -115,9 +115,11 @@ export const words: CasesText = {
     options: { resend: 'ส่งอีกครั้งแบบเดิม', deploy: 'แก้ consumer ให้อ่าน v2 ได้', rewrite: 'แก้ออเดอร์ให้เป็น v1' },
     right: { verdict: 'ถูกต้อง ต้องแก้ที่ต้นเหตุ', words: 'เหลือ gate 2 ที่ต้องให้เจ้าของระบบอนุมัติ' },
     wrong: {
-      resend: { verdict: 'ติด gate 3', why: 'ต่อให้อนุมัติแล้ว ส่งไปก็ล้มเหลวอีก', result: 'Gate 3' },
-      rewrite: { verdict: 'ติด gate 7', why: 'ต่อให้อนุมัติแล้ว ก็ไม่ใช่ออเดอร์เดิมของลูกค้า', result: 'Gate 7' },
+      resend: { verdict: 'ติด gate 3', why: 'รอบนี้อนุมัติแล้ว แต่ส่งไปก็ล้มเหลวอีก', result: 'Gate 3' },
+      rewrite: { verdict: 'ติด gate 7', why: 'รอบนี้อนุมัติแล้ว แต่ไม่ใช่ออเดอร์เดิมของลูกค้า', result: 'Gate 7' },
     },
+    again: 'ย้อนเวลากลับไป แล้วเลือกใหม่',
+    rewound: 'ย้อนเวลากลับมาก่อนรอบที่ติด gate แล้ว',
     notShared: 'ลิงก์นี้เปิดที่คำถาม ไม่ใช่ผลที่ลองกับสำเนา',
   },
   agent: {
@@ -126,8 +128,8 @@ export const words: CasesText = {
     options: { resend: 'เรียกอีกครั้งแบบเดิม', deploy: 'แก้ tool แล้วเรียก call เดิม', rewrite: 'ให้ model เขียน call ใหม่' },
     right: { verdict: 'ถูกต้อง ต้องแก้ที่ tool', words: 'เหลือ gate 2 ที่ต้องมีคนอนุมัติ call นี้' },
     wrong: {
-      resend: { verdict: 'ติด gate 3', why: 'ต่อให้อนุมัติแล้ว tool ก็ปฏิเสธอีก', result: 'Gate 3' },
-      rewrite: { verdict: 'ติด gate 7', why: 'ยอดกลายเป็น ฿1,000 ต่อให้อนุมัติก็ไม่ใช่ call เดิม', result: 'Gate 7' },
+      resend: { verdict: 'ติด gate 3', why: 'รอบนี้อนุมัติแล้ว แต่ tool ก็ปฏิเสธอีก', result: 'Gate 3' },
+      rewrite: { verdict: 'ติด gate 7', why: 'รอบนี้อนุมัติแล้ว แต่ยอดกลายเป็น ฿1,000', result: 'Gate 7' },
     },
   },
   firstTakeaway: ['แก้ต้นเหตุ ขออนุมัติ แล้ว redrive ครั้งเดียว', 'คิวในระบบจริงไม่มี gate จนกว่าคุณจะสร้างเอง'],

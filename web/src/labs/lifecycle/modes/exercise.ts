@@ -34,6 +34,8 @@ function gates(context: LabContext, only: Gate | undefined): { first?: unknown; 
   const isControl = (gate: Gate): boolean => hasControl(gate, context);
   if (isOnSite || hasColumns || hasControlsInPicture || !screen.view.redrive_gates.some(({ gate }) => isControl(gate)))
     return { side: gateList(context) };
+  // Without verdicts, every gate's input is evidence for the answer.
+  if (!context.showsNext) return { first: gateList(context), side: undefined };
   return { first: gateList(context, undefined, isControl), side: gateList(context, undefined, (gate) => !isControl(gate)) };
 }
 

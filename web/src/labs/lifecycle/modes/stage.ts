@@ -95,14 +95,12 @@ function isInView(context: LabContext, step: CaseStep | undefined): boolean {
 }
 
 /** Where they are not in the picture, Experiment has them. */
-export const showsCounters = (context: LabContext, step: CaseStep | undefined): boolean =>
-  !(
-    step?.evidence ||
-    step?.sendsCopy ||
-    context.isUntouched ||
-    isFolded(context, step) ||
-    (context.hasBar && (context.isNarrow ? step?.isStory : step?.isOpening))
-  );
+export function showsCounters(context: LabContext, step: CaseStep | undefined): boolean {
+  if (step?.evidence || step?.sendsCopy || context.isUntouched) return false;
+  // The first case's redrive restarts the cycle's count, but not the total.
+  if (!context.run.anchor && !step?.hasReadings && context.screen.view.record.redrives > 0) return true;
+  return !isFolded(context, step) && !(context.hasBar && (context.isNarrow ? step?.isStory : step?.isOpening));
+}
 
 /** `below` is inside the card, under the diagram. */
 export function stage(context: LabContext, step: CaseStep | undefined, next: Forecast | undefined, below: unknown): TemplateResult {

@@ -1,0 +1,108 @@
+// What a lab must say when it stands alone in a page of the course.
+import type { Page } from '@playwright/test';
+import { words as ownWords } from '../../../web/src/exercises/dlq/own-words/words.en.ts';
+import { words as cases } from '../../../web/src/labs/lifecycle/cases/words.en.ts';
+import { words as lifecycle } from '../../../web/src/labs/lifecycle/words.en.ts';
+import { type Embed, embedSnippet } from '../../../web/src/ui/embed/snippet.ts';
+import { choose } from '../decision.ts';
+import { expect, page as hostPage, test } from '../elsewhere.ts';
+import { whole } from '../lab.ts';
+import { windows } from '../stop-window.ts';
+
+test.use({ viewport: windows.phone });
+
+async function embed(page: Page, what: Omit<Embed, 'language' | 'isCompact'>): Promise<void> {
+  const { type, body } = hostPage(embedSnippet('element', { ...what, language: 'en', isCompact: true }, './'));
+  await page.route('**/chapter.html', (route) => route.fulfill({ contentType: type, body }));
+  await page.goto('chapter.html');
+  await whole(page);
+}
+
+const action = (page: Page, name: string) => page.locator(`[data-action=${name}]`);
+
+for (const [name, first] of [
+  ['message', { start: 'story' }],
+  ['agent', { subject: 'agent', story: true }],
+] as const) {
+  test(`the first case of the ${name} says what was approved and rewound, and shows the total after the redrive`, async ({ page }) => {
+    const dock = page.locator('.dock');
+    await embed(page, { lab: 'lifecycle', ...first });
+    await page.locator('[data-forward]').click();
+    await page.locator('[data-option=resend]').click();
+    await expect(dock).toContainText('This attempt was approved');
+    await expect(dock).toContainText(cases.first.again);
+    await page.locator('[data-option=deploy]').click();
+    await expect(dock).toContainText(cases.first.rewound);
+    for (let press = 0; press < 3; press++) await page.locator('[data-forward]').click();
+    await expect(page.locator('.stage .counters dd')).toHaveText(['1 of 3', '4', '1 of 1']);
+  });
+}
+
+test('the fix alone rewinds nothing', async ({ page }) => {
+  await embed(page, { lab: 'lifecycle', start: 'story' });
+  await page.locator('[data-forward]').click();
+  await page.locator('[data-option=deploy]').click();
+  await expect(page.locator('.dock')).toContainText(cases.first.right.words);
+  await expect(page.locator('.dock')).not.toContainText(cases.first.rewound);
+});
+
+test('a side effect that happened is refused with the code for an unknown one, and says why', async ({ page }) => {
+  await embed(page, { lab: 'lifecycle', start: '1.lifecycle.c~s1-2~a~f' });
+  await page.getByRole('radio', { name: lifecycle.inputs.effects.happened }).check();
+  await action(page, 'redrive').click();
+  await expect(page.locator('.dock')).toContainText('HELD:unknown_effect');
+  await expect(page.locator('.dock')).toContainText(lifecycle.oneCode);
+});
+
+test('the takeaway of the poison messages explains those that are out of order', async ({ page }) => {
+  await embed(page, { lab: 'flow', start: 'poison' });
+  await choose(page, 'park');
+  await action(page, 'systems').click();
+  await expect(page.getByText('so they finish out of order')).toBeVisible();
+});
+
+test('the evidence of the wrong fix comes before its answers, and once solved it has only Undo and Reset', async ({ page }) => {
+  await embed(page, { lab: 'levels', level: 'schema-three' });
+  await page.getByRole('radio', { name: lifecycle.inputs.approved }).check();
+  await action(page, 'redrive').click();
+  const answer = page.getByRole('button', { name: 'HELD:unfixed' });
+  const [evidence, option] = await Promise.all([page.getByText('Sent as v3'), answer].map((it) => it.boundingBox()));
+  expect(evidence?.y).toBeLessThan(option?.y ?? 0);
+  await answer.click();
+  await expect(page.locator('.dock')).toContainText('Solved.');
+  await expect(page.locator('.control-bar button')).toHaveText(['Hand in', 'Undo', 'Reset', 'Share']);
+});
+
+test('the hold note in the learner’s own words is kept under its own key, and changes nothing else', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const [fold, field] = [page.getByText(ownWords.title), page.getByLabel(ownWords.exercises['hold-note'].question)];
+  const stored = () => page.evaluate(() => ({ ...localStorage }));
+  await embed(page, { lab: 'levels', level: 'hold-note' });
+  await expect(fold).toHaveCount(0);
+  await page.getByRole('combobox').selectOption('unknown_effect');
+  for (const evidence of ['Ask the downstream system', 'Find out whether']) await page.getByRole('checkbox', { name: evidence }).check();
+  await action(page, 'check').click();
+  await fold.click();
+  await expect(page.getByText(ownWords.exercises['hold-note'].answer)).toBeHidden();
+  const before = await stored();
+  const note = 'ถามธนาคารก่อน <b>a&b=c</b>\nthen hold';
+  await field.fill(note);
+  expect(await stored()).toEqual({ ...before, 'dlq-lab-own-words-v1': String(new URLSearchParams({ 'hold-note': note })) });
+  await page.getByRole('button', { name: ownWords.copy }).click();
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(note);
+  await page.getByText(ownWords.compare).click();
+  await expect(page.getByText(ownWords.exercises['hold-note'].answer)).toBeVisible();
+  await page.reload();
+  await fold.click();
+  await expect(field).toHaveValue(note);
+});
+
+test('the time to live asks why the age does not restart', async ({ page }) => {
+  await embed(page, { lab: 'levels', level: 'last-tick' });
+  await page.getByRole('slider').fill('11');
+  await action(page, 'redrive').click();
+  await page.getByRole('slider').fill('12');
+  await action(page, 'consume').click();
+  await page.getByText(ownWords.title).click();
+  await expect(page.getByLabel(ownWords.exercises['last-tick'].question)).toBeEditable();
+});

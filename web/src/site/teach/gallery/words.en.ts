@@ -1,0 +1,160 @@
+// The text of the embed gallery, in English.
+import type { Shape } from '../../../ui/text/en.ts';
+import { translated } from '../../../ui/text/language.ts';
+
+export interface TopicText {
+  line: string;
+  /** Only for the search: what else a course's text calls the topic. */
+  terms: string;
+}
+
+export const words = {
+  title: 'Embed a lab',
+  folder: 'URL of your own copy (optional)',
+  besidePage: 'Leave it empty if the lab’s files are in the same folder as your page.',
+  thisSite:
+    'Leave it empty to load the lab from this site. A web component on another domain needs this site to allow CORS, as GitHub Pages does.',
+  ownFiles:
+    'To host it yourself, publish dlq-lab.js, embed.html and labs/ from the build’s dist/site/ in one folder, and enter its URL, such as /lab/.',
+  copy: 'Copy HTML',
+  copied: 'Copied.',
+  notCopied: 'Copying is blocked. Select the HTML and copy it manually.',
+  lead: 'Find a lab for each section of your course, try it, and paste its HTML into your web page or Markdown.',
+  openGallery: 'Open the gallery',
+  find: 'Find a topic, such as outbox',
+  found: (count: number) => `${count} found`,
+  closest: 'No entry has all of these words. The closest:',
+  notFound: 'Nothing found. Try one technical term, such as retry.',
+  rest: 'All exercises, labs and tools',
+  wholeLab: 'The whole lab',
+  about: (minutes: string, isGraded: boolean) =>
+    `${minutes ? `${minutes}, ${isGraded ? 'graded' : 'not graded'}` : isGraded ? 'Graded' : 'Not graded'}. Try it here.`,
+  language: 'Language of the lab',
+  format: 'Format',
+  formats: { element: 'For my own site', frame: 'For an LMS (iframe)' },
+  hosting: 'HTML and hosting',
+  link: 'A plain link instead',
+  state: 'To embed a particular state, play the lab up to it, select Share in the lab, and open “Embed in your page”.',
+  preview: (title: string) => `Preview: ${title}`,
+  noPreview: 'The development server has no preview. Run “cargo xtask build”, and serve dist/site/.',
+  open: (title: string) => `Open “${title}”`,
+  differences: 'Where the labs differ from the course’s text',
+  back: 'Back to the gallery',
+  /** By an entry's ID. Each entry of a chapter has one. */
+  topics: {
+    'lifecycle:story-continue': {
+      line: 'When to hold, and when to redrive',
+      terms: 'DLQ, dead-letter queue, quarantine, poison message, gates, redrive, retry is not enough, worked example, short answer',
+    },
+    'lifecycle:agent': { line: 'Run the stored call, or ask the model again', terms: 'AI agent, LLM, tool call, DLQ' },
+    'lifecycle:story-free': {
+      line: 'The states and gates, with every control',
+      terms:
+        'lifecycle, state diagram, READY, RETRY, QUARANTINED, HELD, REDRIVEN, SUCCEEDED, receive budget, counters, identity, operation ID, body hash',
+    },
+    'levels:schema-three': { line: 'Rubric: schema 3 is still unsupported', terms: 'exercise, schema mismatch, remediation, unfixed' },
+    'levels:last-tick': { line: 'Rubric: the last moment for a redrive', terms: 'exercise, TTL, age, expired, tick' },
+    'levels:changed-later': { line: 'Rubric: the final gates', terms: 'exercise, body hash, body changed, consume' },
+    'levels:hold-note': { line: 'Rubric: an unknown side effect', terms: 'exercise, evidence, unknown effect' },
+    'code:state-machine': {
+      line: 'Code it in Python or JavaScript',
+      terms: 'mock_dlq.py, test cases, unittest, acceptance criteria, model checker',
+    },
+    'lifecycle:story4': { line: 'One case: why a hold can be the right result', terms: 'timeout, unknown effect, side effect, reconcile' },
+    'cases:retry-all': { line: 'A dead letter as a real system shows it', terms: 'real broker, SQS, RabbitMQ, triage, permissions, risk' },
+    'walls:': { line: 'Why the consumer checks the gates again', terms: '3D lab, final gates, time-of-check to time-of-use' },
+    'refund:refund': {
+      line: 'An idempotency key for an external API',
+      terms: 'Stripe, Idempotency-Key, payment, retry, duplicate, external side effect, AI agent',
+    },
+    'code:idempotency-key': {
+      line: 'Code it: a key that stays the same on a retry',
+      terms: 'Python, JavaScript, stable key, UUID, business key',
+    },
+    'delivery:crash': {
+      line: 'At-least-once, at-most-once and the idempotent consumer',
+      terms: 'delivery guarantee, ack, redelivery, duplicate, deduplication, transaction, processed_messages, effectively-once',
+    },
+    'delivery:two-workers': {
+      line: 'A race that only a unique constraint stops',
+      terms: 'race condition, check-then-act, concurrency, ON CONFLICT, visibility timeout',
+    },
+    'code:inbox': {
+      line: 'Code it: the ID and the side effect in one transaction',
+      terms: 'Python, JavaScript, inbox, idempotent consumer, processed_messages, handler example',
+    },
+    'delivery:outbox': {
+      line: 'Why a service needs a transactional outbox',
+      terms: 'dual write, relay, polling publisher, transaction log tailing',
+    },
+    'pattern-exercises:outbox-relay': {
+      line: 'Break an outbox relay, then fix its design',
+      terms: 'exercise, polling publisher, at-least-once, message ID',
+    },
+    'delivery:upsert': { line: 'An upsert needs a version', terms: 'naturally idempotent, conditional update, ordering, SET balance' },
+    'delivery:agent': { line: 'Checkpoints, approvals and a stable key', terms: 'LLM, tool call, refund, resume' },
+    'crash-levels:order-stays-yours': {
+      line: 'Deduplication does not restore the order',
+      terms: 'exercise, ordering, reordering, trade-offs',
+    },
+    'crash-levels:poison-gone': {
+      line: 'Publish to the DLQ before you commit the offset',
+      terms: 'exercise, poison message, ack, gap, lost message',
+    },
+    'crash-levels:unstable-key': {
+      line: 'A random UUID, the broker’s ID or a business key',
+      terms: 'exercise, message ID, timestamp, common mistakes',
+    },
+    'crash-levels:late-copy': {
+      line: 'How long to keep the processed IDs',
+      terms: 'exercise, idempotency key expires, TTL, pruning, store, SQS FIFO, common mistakes',
+    },
+    'code:agent-tool': {
+      line: 'Code it: a key that survives the model’s rewording',
+      terms: 'Python, JavaScript, LLM, tool call, idempotency key',
+    },
+    'flow:second-reader': {
+      line: 'A second reader needs the old messages',
+      terms: 'queue or stream, Kafka, SQS, RabbitMQ, consumer group',
+    },
+    'flow:hot-key': { line: 'Choose a partition key', terms: 'shard key, merchant, ordering, skew' },
+    'flow:poison': { line: 'One message blocks its partition', terms: 'head-of-line blocking, retry queue, DLQ, poison-message handling' },
+    'flow:retry-storm': { line: 'Exponential backoff with jitter', terms: 'thundering herd, outage' },
+    'flow:run-book': { line: 'Alert on the first dead letter', terms: 'runbook, DLQ depth, owner, operations' },
+    'flow-levels:ten-thousand-letters': { line: 'Limit the rate of a redrive', terms: 'exercise, replay, throttle, live traffic, DLQ' },
+    'flow:useful-age': {
+      line: 'Drop stale messages, but never money',
+      terms: 'backlog, expired, OTP, max_useful_age, ledger event, guard',
+    },
+    'delivery:exactly-once': {
+      line: 'A Kafka transaction does not reach the bank',
+      terms: 'delivery guarantee, read-process-write, read_committed, third party, end-to-end',
+    },
+    'flow:lag-in-time': { line: 'Measure consumer lag in time', terms: 'SLI, alert, metric' },
+    'flow:drain': { line: 'More consumers help only up to the partition count', terms: 'scale, catch up' },
+    'flow:replay': { line: 'Rewind an offset, and get duplicates', terms: 'stream, Kafka, reprocess' },
+    'flow:retention': { line: 'Messages expire before they are read', terms: 'TTL, storage, backlog, data loss' },
+    'flow:idle-consumers': { line: 'Consumers beyond the partition count are idle', terms: 'consumer group' },
+    'flow:more-partitions': { line: 'More partitions move keys, and break their order', terms: 'hash, partition count' },
+    'delivery:rebalance': { line: 'When to commit offsets', terms: 'offset management, consumer group, Kafka' },
+    'periodic:every-replica': { line: 'Every replica runs the job: leader election', terms: 'cron, scheduler, distributed lock' },
+    'periodic:lead-lost': { line: 'A frozen leader: the fencing token', terms: 'lease, distributed lock, GC pause, split brain' },
+    'timers:lease': {
+      line: 'A CLAIMED row needs a lease',
+      terms: 'per-entity timer, FOR UPDATE SKIP LOCKED, worker poll, SQL, reaper, reclaim, due_at',
+    },
+    'clocks:skew': {
+      line: 'Clock skew and last write wins',
+      terms: 'timestamp, NTP, version, logical clock, monotonic clock, optimistic locking, lost update',
+    },
+    'workflow:timeout': { line: 'Retry, compensate or reconcile', terms: 'durable workflow, saga, compensation, unknown result' },
+    'periodic:retried': { line: 'A job that is retried runs twice', terms: 'cron, scheduler' },
+    'periodic:overrun': { line: 'Skip or queue a run while the last one is busy', terms: 'cron, overlap, periodic job' },
+    'periodic:on-the-hour': { line: 'Spread jobs that all start at 02:00', terms: 'cron alignment, periodic job, load peak' },
+    'timers:slow-job': { line: 'An expired lease runs a timer twice', terms: 'unique constraint, idempotent' },
+    'workflow:crash': { line: 'A status column against a workflow engine', terms: 'durable workflow, Temporal, history, loan' },
+  },
+};
+
+export type GalleryText = Shape<typeof words>;
+export const galleryTexts = translated<GalleryText>(words);
