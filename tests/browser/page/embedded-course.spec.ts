@@ -46,6 +46,23 @@ test('the fix alone rewinds nothing', async ({ page }) => {
   await expect(page.locator('.dock')).not.toContainText(cases.first.rewound);
 });
 
+test('a case that was played alone does not make the six cases skip their first', async ({ page }) => {
+  await embed(page, { lab: 'lifecycle', start: 'story4' });
+  await action(page, 'hold').click();
+  await embed(page, { lab: 'lifecycle', start: 'story-continue' });
+  await expect(page.locator('.dock')).toContainText('A customer orders a video review');
+});
+
+test('a design that passes is shown surviving a crash', async ({ page }) => {
+  await embed(page, { lab: 'crash-levels', level: 'unstable-key' });
+  await page.getByRole('combobox').first().selectOption('one-transaction');
+  await page.getByRole('combobox').last().selectOption('same-each-try');
+  await action(page, 'check').click();
+  await expect(page.locator('.dock')).toContainText('Solved.');
+  await expect(page.locator('.sequence-card')).toHaveAttribute('data-verdict', 'exact');
+  await expect(page.locator('.sequence')).toContainText('Crash');
+});
+
 test('a side effect that happened is refused with the code for an unknown one, and says why', async ({ page }) => {
   await embed(page, { lab: 'lifecycle', start: '1.lifecycle.c~s1-2~a~f' });
   await page.getByRole('radio', { name: lifecycle.inputs.effects.happened }).check();

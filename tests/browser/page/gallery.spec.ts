@@ -72,6 +72,7 @@ const QUERIES = {
   unittest: 'The redrive state machine',
   'เหตุใด HOLD จึงถูกต้อง': 'A payment timed out',
   'at-least-once': 'A consumer crashes',
+  'เลือก broker จริง': 'Queue config checker',
   Stripe: 'The double refund',
   'key ไม่ expire': 'Outlast the deduplication window',
   'Queue กับ stream': 'Queue vs. log',
@@ -216,6 +217,26 @@ test('on a phone, an entry leads to its preview, and axe finds nothing', async (
   await page.locator('dlq-embed-preview').evaluate((it) => it.remove());
   await page.locator('[aria-controls=hosting]').click();
   expect(await faults(page)).toEqual([]);
+});
+
+test('a lab that rejects the course’s advice or code says so beside its preview', async ({ page, baseURL }) => {
+  const note = page.locator('.gallery-difference');
+  await skipPreviews(page, baseURL);
+  await openGallery(page);
+  await expect(note).toHaveCount(0);
+  for (const [id, text] of Object.entries({
+    'code:idempotency-key': 'SQL',
+    'code:inbox': 'SQL',
+    'crash-levels:unstable-key': 'new broker ID',
+    'delivery:upsert': 'late duplicate',
+    'clocks:skew': 'Lamport',
+    'timers:lease': 'PENDING',
+  })) {
+    await snippetOf(page, id);
+    await expect(note, id).toContainText(text);
+  }
+  await page.getByRole('button', { name: 'ไทย' }).click();
+  await expect(note).toContainText(/Query.*timer.*PENDING/s);
 });
 
 test('the differences are the manual’s page, and the Thai has each of them', async ({ page, baseURL }) => {

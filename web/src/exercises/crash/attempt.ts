@@ -1,5 +1,5 @@
 // One try of a level of the crash points: what was done, which consumer was chosen and why, and the core's judgement of that.
-import type { CrashLevelsEngine } from './crash-levels-client.ts';
+import { type CrashLevelsEngine, lastCrashOf } from './crash-levels-client.ts';
 import type { CrashGrade, CrashLevel } from './crash-levels-view.ts';
 import type { Named } from '../../core/level-files.ts';
 import type { Step } from '../../ui/lab.ts';
@@ -44,7 +44,7 @@ export class Attempt {
     this.strategy = strategy;
     this.reason = reason;
     this.grade = isChecked ? grade : undefined;
-    this.begin = { link: this.grade?.broken[0]?.link ?? `1.delivery.${steps}...${strategy}` };
+    this.begin = { link: this.#checkedRun() ?? `1.delivery.${steps}...${strategy}` };
   }
 
   /** A step of the lab: a run is judged anew; another consumer waits to be tried. */
@@ -66,11 +66,18 @@ export class Attempt {
     this.grade = undefined;
   }
 
-  /** Tries every run of the consumer, and shows the first counterexample. */
+  /** Tries every run of the consumer, and shows one. */
   tryAll(): void {
     this.#judge('');
-    const link = this.grade?.broken[0]?.link;
+    const link = this.#checkedRun();
     if (link) this.begin = { link };
+  }
+
+  /** The first counterexample, or else a crash that the consumer survives. */
+  #checkedRun(): string | undefined {
+    const { grade, level, strategy } = this;
+    if (!grade || grade.outside) return undefined;
+    return grade.broken[0]?.link ?? (level.kind === 'mend' ? lastCrashOf(strategy) : undefined);
   }
 
   #judge(steps: string): void {

@@ -14,7 +14,7 @@ export function goalWords(goal: Goal, text: Text, language: Language): string {
   const delivery = deliveryTexts[language];
   if (goal === 'keeps') return words.keeps;
   if ('ends' in goal) return words.ends[goal.ends] ?? delivery.verdict[goal.ends];
-  if ('never' in goal) return words.never(actionWords(goal.never, null, text, delivery));
+  if ('never' in goal) return words.never(goal.never === 'x' ? text.decision.crashHere : actionWords(goal.never, null, text, delivery));
   if ('avoids' in goal) return words.avoids(goal.avoids.map((verdict) => delivery.short[verdict]).join(', '));
   if ('steps' in goal) return words.steps([...goal.steps].map((letter) => wordsOfRun(language).column[stepOf(letter)]));
   if ('breaks' in goal && goal.breaks === 'exact') return words.completes;

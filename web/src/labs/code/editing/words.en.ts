@@ -43,8 +43,8 @@ export const words = {
   proof: 'Your file is the proof: hand it in, and your teacher can check it again.',
   download: 'Download your file',
   gates: {
-    title: (working: number, total: number) => `Gates that work: ${working} of ${total}`,
-    summary: (working: number, total: number) => `${working} of ${total} gates work.`,
+    title: (working: number, total: number) => `Gate checks that work: ${working} of ${total}`,
+    summary: (working: number, total: number) => `${working} of ${total} gate checks work.`,
     statuses: {
       works: 'works',
       lets_through: 'lets a message through',

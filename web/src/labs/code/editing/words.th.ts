@@ -42,8 +42,8 @@ export const words: EditingWords = {
   proof: 'หลักฐานคือไฟล์โค้ดของคุณ ส่งไฟล์ให้ผู้สอนเพื่อตรวจซ้ำได้',
   download: 'ดาวน์โหลดไฟล์ของคุณ',
   gates: {
-    title: (working, total) => `gate ที่ถูกต้อง: ${working} จาก ${total}`,
-    summary: (working, total) => `gate ถูกต้องแล้ว ${working} จาก ${total}`,
+    title: (working, total) => `การตรวจ gate ที่ถูกต้อง: ${working} จาก ${total}`,
+    summary: (working, total) => `ตรวจ gate ถูกแล้ว ${working} จาก ${total} แห่ง`,
     statuses: {
       works: 'ถูกต้อง',
       lets_through: 'ยังปล่อยข้อความผ่าน',

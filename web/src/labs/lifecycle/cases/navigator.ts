@@ -27,7 +27,7 @@ import { Attempt } from './attempt.ts';
 import { cases, mainCases, timeoutCase } from './cases.ts';
 import { exhibitStyles } from './exhibit.ts';
 import { FirstDecision } from './first-decision.ts';
-import { type Choice, clearAnswers, markOver, RESUME, saveAnchor, saveAnswers, savedAnswers } from './progress.ts';
+import { type Choice, clearAnswers, isComplete, markOver, RESUME, saveAnchor, saveAnswers, savedAnswers } from './progress.ts';
 import { firstCase, gradeOf, recap, recapStyles, score } from './recap.ts';
 import { type CasesText, casesTexts } from './words.en.ts';
 
@@ -204,7 +204,9 @@ export class CaseNavigator {
   }
 
   #firstUnanswered(): string {
-    if (this.#answers.size === 0) return FIRST_CASE;
+    // Another embedded lab may have had a later case alone.
+    const hasMissedFirst = !this.#host.layout && !this.#answers.has(firstCase.name) && !isComplete();
+    if (this.#answers.size === 0 || hasMissedFirst) return FIRST_CASE;
     return mainCases.find(({ name }) => !this.#answers.has(name))?.anchor ?? RECAP;
   }
 

@@ -1,5 +1,5 @@
 // The page that says where the labs differ from the course's text. In English it is the manual's page.
-import { html, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import en from '../../../../../docs/reference/differences.md?raw';
 import { withCode } from '../../../labs/code/texts.ts';
 import type { Language } from '../../../ui/text/language.ts';
@@ -14,11 +14,29 @@ function block(markdown: string): TemplateResult {
   return items.length > 0 ? html`<ul>${items.map((item) => html`<li>${withCode(item)}</li>`)}</ul>` : html`<p>${withCode(paragraph)}</p>`;
 }
 
+const blocksOf = (language: Language): string[] => ({ en, th })[language].trim().split(/(?:\r?\n){2,}/);
+
+/** By an entry's ID, the English heading of the section on a lab that rejects the course's advice or code. */
+const CONTRADICTIONS: Record<string, string> = {
+  'code:idempotency-key': 'The handler’s database',
+  'code:inbox': 'The handler’s database',
+  'crash-levels:unstable-key': 'The broker’s message ID as a key',
+  'delivery:upsert': 'Setting a value',
+  'timers:lease': 'The timer query',
+  'clocks:skew': 'A database sequence',
+};
+
+/** An author should know this before they put the lab beside that text. */
+export function differenceNote(entry: string, language: Language): unknown {
+  const index = blocksOf('en').findIndex((it) => it.replaceAll("'", '’') === `## ${CONTRADICTIONS[entry]}`);
+  if (index < 0) return nothing;
+  const [heading = '', text = ''] = blocksOf(language).slice(index);
+  const summary = galleryTexts[language].differs(heading.replace('## ', ''));
+  return html`<details class="gallery-difference"><summary>${summary}</summary>${block(text)}</details>`;
+}
+
 export const differencesPage = (language: Language): TemplateResult =>
   html`<article class="differences">
-    ${{ en, th }[language]
-      .trim()
-      .split(/(?:\r?\n){2,}/)
-      .map(block)}
+    ${blocksOf(language).map(block)}
     <a class="text-link" href="#embed">${galleryTexts[language].back}</a>
   </article>`;

@@ -12,6 +12,7 @@ import { isExerciseSet } from '../../registry.ts';
 import { overviewTexts } from '../../text/overview.ts';
 import { teachWords } from '../cards.ts';
 import '../link-field.ts';
+import { differenceNote } from './differences.ts';
 import { allGroups, chapterGroups, type Entry } from './entries.ts';
 import { entryList } from './list.ts';
 import './preview.ts';
@@ -103,7 +104,7 @@ export class GalleryElement extends LitElement {
         ${embedWarnings(embed.lab, folder, language)}
         ${lastCopy?.code === code ? html`<p class="note">${toldCopied(lastCopy.result, words.copied, words.notCopied)}</p>` : nothing}
       </div>
-      ${this.#hosting(embed, folder, code, words)} ${this.#preview(embed, title, words)}
+      ${differenceNote(entry.id, language)} ${this.#hosting(embed, folder, code, words)} ${this.#preview(embed, title, words)}
     </section>`;
   }
 

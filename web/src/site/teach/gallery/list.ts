@@ -18,7 +18,7 @@ interface ListView {
 
 const isWholeLab = ({ embed }: Entry): boolean => !embed.isCompact;
 
-/** Outside the chapters, the line says which lab the entry is a part of. */
+/** Without a line of its own, the line says which lab the entry is a part of. */
 function describe(entry: Entry, language: Language): TopicText {
   const { topics, wholeLab } = galleryTexts[language];
   const lab = outline[language][entry.embed.lab];

@@ -39,6 +39,7 @@ export const words = {
   noPreview: 'The development server has no preview. Run “cargo xtask build”, and serve dist/site/.',
   open: (title: string) => `Open “${title}”`,
   differences: 'Where the labs differ from the course’s text',
+  differs: (topic: string) => `This lab differs from the course’s text: ${topic}`,
   back: 'Back to the gallery',
   /** By an entry's ID. Each entry of a chapter has one. */
   topics: {
@@ -61,7 +62,11 @@ export const words = {
       terms: 'mock_dlq.py, test cases, unittest, acceptance criteria, model checker',
     },
     'lifecycle:story4': { line: 'One case: why a hold can be the right result', terms: 'timeout, unknown effect, side effect, reconcile' },
-    'cases:retry-all': { line: 'A dead letter as a real system shows it', terms: 'real broker, SQS, RabbitMQ, triage, permissions, risk' },
+    'cases:retry-all': { line: 'Who may approve a redrive', terms: 'triage, permissions, risk, approval' },
+    'settings:': {
+      line: 'Check a real queue’s DLQ, retention and receive count',
+      terms: 'real broker, SQS, RabbitMQ, maxReceiveCount, FIFO, dead-letter exchange, policy, Terraform',
+    },
     'walls:': { line: 'Why the consumer checks the gates again', terms: '3D lab, final gates, time-of-check to time-of-use' },
     'refund:refund': {
       line: 'An idempotency key for an external API',

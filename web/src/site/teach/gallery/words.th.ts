@@ -30,6 +30,7 @@ export const words: GalleryText = {
   noPreview: 'เซิร์ฟเวอร์สำหรับพัฒนาแสดงตัวอย่างไม่ได้ ให้รัน “cargo xtask build” แล้วเปิดเว็บจาก dist/site/',
   open: (title) => `เปิด “${title}”`,
   differences: 'จุดที่แล็บต่างจากเนื้อหาของคอร์ส',
+  differs: (topic) => `แล็บนี้ต่างจากเนื้อหาของคอร์ส: ${topic}`,
   back: 'กลับไปเลือกแล็บ',
   topics: {
     'lifecycle:story-continue': {
@@ -47,7 +48,8 @@ export const words: GalleryText = {
     'levels:hold-note': { line: 'Rubric: side effect ที่ยังไม่รู้ผล', terms: 'แบบฝึกหัด, เกณฑ์ประเมิน, หลักฐาน, ผลข้างเคียง' },
     'code:state-machine': { line: 'เขียนด้วย Python หรือ JavaScript', terms: 'อ่านโครงสร้างโค้ดจำลอง, กรณีทดสอบ, เกณฑ์ยอมรับและเงื่อนไขหยุด' },
     'lifecycle:story4': { line: 'กรณีเดียว: ทำไม Hold จึงเป็นผลที่ถูกต้อง', terms: 'เหตุใด HOLD, ผลข้างเคียง, กระทบยอด' },
-    'cases:retry-all': { line: 'Dead letter ในรูปแบบของระบบจริง', terms: 'สิ่งที่ต้องตรวจเมื่อเลือก broker จริง, สิทธิ์, ความเสี่ยง' },
+    'cases:retry-all': { line: 'ใครมีสิทธิ์อนุมัติการ redrive', terms: 'สิทธิ์ ความเสี่ยง และต้นทุน' },
+    'settings:': { line: 'ตรวจ DLQ, retention และจำนวนครั้งที่รับของคิวจริง', terms: 'สิ่งที่ต้องตรวจเมื่อเลือก broker จริง' },
     'walls:': { line: 'ทำไม consumer ต้องตรวจ gate ซ้ำ', terms: 'สามมิติ, ด่านสุดท้าย' },
     'refund:refund': { line: 'Idempotency key สำหรับ API ภายนอก', terms: 'ระบบภายนอก, จ่ายซ้ำ, ตัวอย่างจากของจริง' },
     'code:idempotency-key': { line: 'เขียนโค้ด: key ที่ไม่เปลี่ยนเมื่อ retry', terms: 'key ที่ไม่ stable' },

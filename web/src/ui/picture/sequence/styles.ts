@@ -24,7 +24,7 @@ const frame = css`
     height: max(17rem, var(--stage-height, var(--embedded-height)) - var(--reserved, 0rem));
     min-height: 0;
     padding: clamp(6px, 1.5cqi, var(--space-4));
-    --embedded-height: clamp(23rem, 66cqi, 30rem);
+    --embedded-height: clamp(25rem, 66cqi, 30rem);
   }
   .sequence {
     display: flex;
