@@ -98,7 +98,7 @@ function isInView(context: LabContext, step: CaseStep | undefined): boolean {
 export function showsCounters(context: LabContext, step: CaseStep | undefined): boolean {
   if (step?.evidence || step?.sendsCopy || context.isUntouched) return false;
   // The first case's redrive restarts the cycle's count, but not the total.
-  if (!context.run.anchor && !step?.hasReadings && context.screen.path.some(({ to }) => to === 'REDRIVEN')) return true;
+  if (!context.run.anchor && !step?.hasReadings && context.screen.checkpoint === 'consume') return true;
   return !isFolded(context, step) && !(context.hasBar && (context.isNarrow ? step?.isStory : step?.isOpening));
 }
 

@@ -61,7 +61,10 @@ export const words = {
       line: 'Code it in Python or JavaScript',
       terms: 'mock_dlq.py, test cases, unittest, acceptance criteria, model checker',
     },
-    'lifecycle:story4': { line: 'One case: why a hold can be the right result', terms: 'timeout, unknown effect, side effect, reconcile' },
+    'lifecycle:story4': {
+      line: 'From case 2 on: why a hold can be the right result',
+      terms: 'timeout, unknown effect, side effect, reconcile',
+    },
     'cases:retry-all': { line: 'Who may approve a redrive', terms: 'triage, permissions, risk, approval' },
     'settings:': {
       line: 'Check a real queue’s DLQ, retention and receive count',
@@ -85,7 +88,7 @@ export const words = {
       terms: 'race condition, check-then-act, concurrency, ON CONFLICT, visibility timeout',
     },
     'code:inbox': {
-      line: 'Code it: the ID and the side effect in one transaction',
+      line: 'Code it without SQL: the ID and the side effect in one transaction',
       terms: 'Python, JavaScript, inbox, idempotent consumer, processed_messages, handler example',
     },
     'delivery:outbox': {
@@ -128,14 +131,14 @@ export const words = {
     'flow:run-book': { line: 'Alert on the first dead letter', terms: 'runbook, DLQ depth, owner, operations' },
     'flow-levels:ten-thousand-letters': { line: 'Limit the rate of a redrive', terms: 'exercise, replay, throttle, live traffic, DLQ' },
     'flow:useful-age': {
-      line: 'Drop stale messages, but never money',
-      terms: 'backlog, expired, OTP, max_useful_age, ledger event, guard',
+      line: 'Measure lag in time; drop stale messages, but never money',
+      terms: 'SLI, backlog, expired, OTP, max_useful_age, ledger event, guard',
     },
     'delivery:exactly-once': {
       line: 'A Kafka transaction does not reach the bank',
       terms: 'delivery guarantee, read-process-write, read_committed, third party, end-to-end',
     },
-    'flow:lag-in-time': { line: 'Measure consumer lag in time', terms: 'SLI, alert, metric' },
+    'flow:lag-in-time': { line: 'A large backlog, and more consumers', terms: 'SLI, alert, metric' },
     'flow:drain': { line: 'More consumers help only up to the partition count', terms: 'scale, catch up' },
     'flow:replay': { line: 'Rewind an offset, and get duplicates', terms: 'stream, Kafka, reprocess' },
     'flow:retention': { line: 'Messages expire before they are read', terms: 'TTL, storage, backlog, data loss' },
@@ -155,7 +158,7 @@ export const words = {
     'workflow:timeout': { line: 'Retry, compensate or reconcile', terms: 'durable workflow, saga, compensation, unknown result' },
     'periodic:retried': { line: 'A job that is retried runs twice', terms: 'cron, scheduler' },
     'periodic:overrun': { line: 'Skip or queue a run while the last one is busy', terms: 'cron, overlap, periodic job' },
-    'periodic:on-the-hour': { line: 'Spread jobs that all start at 02:00', terms: 'cron alignment, periodic job, load peak' },
+    'periodic:on-the-hour': { line: 'Spread jobs that all start on the hour', terms: 'cron alignment, periodic job, load peak' },
     'timers:slow-job': { line: 'An expired lease runs a timer twice', terms: 'unique constraint, idempotent' },
     'workflow:crash': { line: 'A status column against a workflow engine', terms: 'durable workflow, Temporal, history, loan' },
   },
