@@ -87,7 +87,7 @@ test('a compact exercise that `level` names offers no way to another exercise', 
   const title = await page.getByRole('heading').first().innerText();
   await page.locator('[data-action=receive_cycle]').click();
   await expect(forward(page)).toHaveAttribute('data-action', 'open-hand-in');
-  await page.locator('[data-action=again]').click();
+  await page.locator('[data-action=reset]').click();
   await expect(page.getByText(levels.alreadySolved)).toBeVisible();
   await expect(page.getByRole('heading').first()).toHaveText(title);
 });

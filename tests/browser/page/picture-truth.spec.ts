@@ -112,7 +112,7 @@ test('every option of every later case, and each stage after it, is drawn as the
 });
 
 for (const decision of [deadLetter, toolCall]) {
-  test(`each wrong option of ${decision.id} marks the gate that refuses it, and does not draw gate 2 as passed`, async ({ page }) => {
+  test(`each wrong option of ${decision.id} marks the gate that refuses it, and says why gate 2 passes`, async ({ page }) => {
     const core = new (await coreModule('lifecycle')).LifecycleLab();
     await embed(page, 'element', { lab: 'lifecycle', lang: 'en', start: decision.failure });
     for (const [option, link] of Object.entries(decision.options)) {
@@ -130,7 +130,8 @@ for (const decision of [deadLetter, toolCall]) {
         total: '฿0',
       });
       expect(picture.result).toContain(`Gate ${run.refusal?.gate} refuses`);
-      await expect(page.locator('[data-icon=approval]')).toHaveClass(/\boff\b/);
+      expect(picture.result).toContain('This attempt was approved');
+      await expect(page.locator('[data-icon=approval]')).toHaveClass(/\bpassed\b/);
     }
   });
 }

@@ -11,11 +11,17 @@ import { open } from '../released-links.ts';
 
 const EARLIER = overview.drills.earlier.name;
 
-/** The cards whose menus have the earlier drills. */
-const offering = (page: Page): Promise<string[]> =>
-  page
+/** The cards whose menus have the earlier drills, and `embed` if the gallery lists them. */
+async function offering(page: Page): Promise<string[]> {
+  const cards = await page
     .locator(`optgroup[label="${EARLIER}"], option:text-is("${EARLIER}"), option:text-is("Incident drill"), option[value=incident]`)
     .evaluateAll((all) => all.map((it) => it.closest('section')?.id ?? ''));
+  await page.getByRole('link', { name: 'Open the gallery' }).click();
+  await expect(page.getByRole('searchbox')).toBeVisible();
+  const entries = await page.locator('[data-entry^="incident:"]').count();
+  await page.goBack();
+  return entries > 0 ? [...cards, 'embed'] : cards;
+}
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, permissions: ['clipboard-read', 'clipboard-write'] });
@@ -36,10 +42,12 @@ test.describe('on a phone', () => {
   });
 
   test('each released address of Teach shows its card', async ({ page }) => {
-    for (const card of ['material', 'exercise', 'embed', 'scorm', 'offline', 'poll', 'drill', 'codes', 'code']) {
+    for (const card of ['material', 'exercise', 'scorm', 'offline', 'poll', 'drill', 'codes', 'code']) {
       await open(page, `teach.html#${card}`);
       await expect(page.locator(`#${card} h2`).first(), card).toBeInViewport();
     }
+    await open(page, 'teach.html#embed');
+    await expect(page.locator('dlq-embed-gallery').getByRole('searchbox')).toBeInViewport();
   });
 });
 

@@ -161,7 +161,8 @@ for (const [index, name] of names.entries()) {
     const level = isDrill ? link.replace(/-\d+$/, '') : link;
     const state =
       isExerciseSet(name) || name === 'code' ? `level="${level}" lang="${language}"` : `lang="${language}"${link && ` start="${link}"`}`;
-    expect(shared.element.split('\n', 2)).toEqual([script(`${host}/dlq-lab.js`), `<dlq-lab lab="${name}" ${state} compact bare>`]);
+    const python = name === 'code' ? ` python="${host}/python/"` : '';
+    expect(shared.element.split('\n', 2)).toEqual([script(`${host}/dlq-lab.js`), `<dlq-lab lab="${name}" ${state}${python} compact bare>`]);
     await element.evaluate((lab) => lab.setAttribute('start', 'no.such.state'));
     await expect.poll(() => latest(page, 'error')).toMatchObject({ code: expect.stringMatching(/^link_|^unknown_level$/) });
 

@@ -286,7 +286,7 @@ test('Practice counts only codes that verify, continues at the first unsolved ex
   await expect(page).toHaveURL(/levels\.html#way-back$/);
 });
 
-test('Teach grades a class in every exercise set, exports it as text, and writes drill links and embed code', async ({ page }) => {
+test('Teach grades a class in every exercise set, exports it as text, and writes drill links', async ({ page }) => {
   // Teach offers the earlier drills to whoever has opened one.
   await page.goto('./incident.html#agent');
   await whole(page);
@@ -299,10 +299,6 @@ test('Teach grades a class in every exercise set, exports it as text, and writes
   await page.getByRole('combobox', { name: overview.drills.drill, exact: true }).selectOption('agent');
   await page.getByRole('textbox', { name: overview.drills.variant }).fill('01x2');
   await expect(page.getByRole('textbox', { name: overview.drills.sameLink })).toHaveValue(/incident\.html#agent-12$/);
-  for (const lab of order) {
-    await page.getByRole('combobox', { name: 'Lab', exact: true }).selectOption(lab);
-    await expect(page.getByRole('textbox', { name: 'HTML' })).toHaveValue(new RegExp(`embed.html\\?lab=${lab}&`));
-  }
   await expect(link(page, 'Download SCORM 1.2')).toHaveAttribute('href', './dlq-lab-scorm-levels-1.2.zip');
   await page.getByRole('combobox', { name: 'SCORM version' }).selectOption('2004');
   for (const set of ['code', 'incident-v2']) {
