@@ -18,9 +18,9 @@ const blocksOf = (language: Language): string[] => ({ en, th })[language].trim()
 
 /** By an entry's ID, the English heading of the section on a lab that rejects the course's advice or code. */
 const CONTRADICTIONS: Record<string, string> = {
-  'code:idempotency-key': 'The handler’s database',
-  'code:inbox': 'The handler’s database',
-  'crash-levels:unstable-key': 'The broker’s message ID as a key',
+  'code:idempotency-key': "The handler's database",
+  'code:inbox': "The handler's database",
+  'crash-levels:unstable-key': "The broker's message ID as a key",
   'delivery:upsert': 'Setting a value',
   'timers:lease': 'The timer query',
   'clocks:skew': 'A database sequence',
@@ -28,7 +28,7 @@ const CONTRADICTIONS: Record<string, string> = {
 
 /** An author should know this before they put the lab beside that text. */
 export function differenceNote(entry: string, language: Language): unknown {
-  const index = blocksOf('en').findIndex((it) => it.replaceAll("'", '’') === `## ${CONTRADICTIONS[entry]}`);
+  const index = blocksOf('en').indexOf(`## ${CONTRADICTIONS[entry]}`);
   if (index < 0) return nothing;
   const [heading = '', text = ''] = blocksOf(language).slice(index);
   const summary = galleryTexts[language].differs(heading.replace('## ', ''));

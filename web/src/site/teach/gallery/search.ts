@@ -19,14 +19,18 @@ function wordsOf(query: string): string[] {
 }
 
 /** An English word must begin a word of the text, so that "ack" is not in "backlog". A plural finds its singular. */
-const matcher = (word: string): ((text: string) => boolean) =>
-  /^\w+$/.test(word) ? (text) => new RegExp(`\\b${word.replace(/(?<=\w{3})s$/, '')}`).test(text) : (text) => text.includes(word);
+function matcher(word: string): (text: string) => boolean {
+  if (!/^\w+$/.test(word)) return (text) => text.includes(word);
+  const pattern = new RegExp(`\\b${word.replace(/(?<=\w{3})s$/, '')}`);
+  return (text) => pattern.test(text);
+}
 
 /** The items that have most of the query's words. A rare word counts for more than a common one. */
 export function search<Item>(items: Item[], textOf: (item: Item) => string, query: string): Found<Item> {
+  const words = wordsOf(query);
+  if (words.length === 0) return { items, isExact: true };
   const texts = items.map((item) => plain(textOf(item)));
-  const hits = wordsOf(query).map((word) => texts.map(matcher(word)));
-  if (hits.length === 0) return { items, isExact: true };
+  const hits = words.map((word) => texts.map(matcher(word)));
   const weights = hits.map((row) => Math.log(1 + items.length / row.filter(Boolean).length));
   const scores = texts.map((_, index) => hits.reduce((sum, row, word) => sum + (row[index] ? (weights[word] ?? 0) : 0), 0));
   const best = Math.max(...scores);
