@@ -81,7 +81,7 @@ test('the upsert’s version 1 links give their addresses', async ({ page, opene
 test('a crash before the receipt asks for a later one', async ({ page, opened }) => {
   await opened('exactly-once');
   await page.locator('[data-cause="2"]').click();
-  await expect(page.locator('.dock .banner')).toContainText(/2 payments.*1 receipt/);
+  await expect(page.locator('.dock .banner')).toContainText(/2 payments.*1 receipt.*try a later crash/);
   await expect(page.locator('.dock .banner')).not.toHaveClass(/good/);
   await expect(page.locator('[data-option]')).toHaveCount(0);
   await control(page, 'retry').click();

@@ -56,6 +56,7 @@ test('every lab’s snippet loads without a warning, keeps its exercise, and sha
   const snippets: string[] = [];
   const ids = allGroups(true).flatMap(({ entries }) => entries.map(({ id }) => id));
   for (const lab of order) snippets.push(await snippetOf(page, ids.find((id) => id.startsWith(`${lab}:${levelOf(lab) ?? ''}`)) ?? ''));
+  for (const [index, lab] of order.entries()) expect(snippets[index]).toContain(`embed.html?lab=${lab}&`);
   await open(page, await publish(elsewhere, ...snippets));
   await expect(page.getByRole('link', { name: words.fallback })).toHaveCount(order.length);
   await expect(page.getByRole('alert').filter({ hasText: /./ })).toHaveCount(0);
