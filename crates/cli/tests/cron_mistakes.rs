@@ -196,6 +196,8 @@ fn a_serverless_schedule_is_a_rule_unless_it_asks_for_the_scheduler() {
     assert_prints(&case("serverless-rate-singular"), ".", 1, "error[rule_expression]");
     for (event, status, phrase) in [
         ("schedule: rate(1 hours)", 1, "error[rule_expression]"),
+        ("schedule: rate(01 hours)", 1, "error[rule_expression]"),
+        ("schedule: rate(01 hour)", 0, "note[interval]"),
         ("schedule: {rate: [rate(1 day), rate(5 minute)], method: eventBus}", 1, "error[rule_expression]"),
         ("eventBridge: {schedule: rate(2 day)}", 1, "error[rule_expression]"),
         ("schedule: {rate: 'cron(0 2 * * ? *)', timezone: UTC}", 1, "error[rule_zone]"),

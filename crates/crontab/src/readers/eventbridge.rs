@@ -110,8 +110,8 @@ pub(super) fn is_in_resource(path: &Path, terraform: &str, templates: &[&str]) -
 
 /// Whether only EventBridge Scheduler accepts the call. Rules reject `at(…)` and mismatched plurals such as `rate(1 hours)`.
 fn needs_scheduler((function, argument): (&str, &str)) -> bool {
-    function == "at"
-        || (function == "rate" && is_rate(argument) && argument.starts_with("1 ") == argument.ends_with('s'))
+    let is_one = argument.trim_start_matches('0').starts_with("1 ");
+    function == "at" || (function == "rate" && is_rate(argument) && is_one == argument.ends_with('s'))
 }
 
 fn policy(scope: Scope, offset: usize, out: &mut Output) -> Policy {
