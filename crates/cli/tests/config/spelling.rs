@@ -148,6 +148,25 @@ fn a_key_that_a_broker_ignores_is_not_clean() {
 }
 
 #[test]
+fn an_invented_dead_letter_argument_is_not_clean_unless_the_queue_has_a_route() {
+    let run = |key: &str| {
+        Repository::new(&[("config.json", &DEFINITIONS.replace("dead-letter-exchange", key))]).run(".")
+    };
+    for key in ["x-dlx", "DLQ", "x-dlq-name", "x-dead-letter-queue", "x-dead-letter", "deadLetterQueueName"] {
+        run(key)
+            .assert_prints(1, &["warning[ignored_setting]", "config.json:16:", "Set x-dead-letter-exchange"]);
+        run(&format!(r#"{key}": "a", "x-dead-letter-exchange"#)).assert_prints(0, &["No issues found"]);
+    }
+    let labelled_dlq = DEFINITIONS.replace("dead-letter-exchange", "x-dead-letter-exchange").replacen(
+        r#""arguments": {}"#,
+        r#""arguments": {"x-dlq": true}"#,
+        1,
+    );
+    Repository::new(&[("config.json", &labelled_dlq)]).run(".").assert_prints(0, &["No issues found"]);
+    run("x-deadline").assert_prints(0, &["No issues found"]);
+}
+
+#[test]
 fn a_misspelled_option_of_a_job_library_is_not_clean() {
     for (file, phrase) in [
         (("queue.ts", BULLMQ), "Write attempts."),

@@ -271,6 +271,9 @@ impl Definitions<'_> {
         if let Some(purpose) = parking_purpose(queue).filter(|_| route.is_none()) {
             parking::review(&mut model, purpose, broker.answers);
         }
+        if route.is_none() {
+            rabbitmq_spelling::report_invented_route(queue, &mut model);
+        }
         rabbitmq_spelling::report(queue, &mut model);
         model
     }

@@ -3,7 +3,7 @@
 use super::rabbitmq_broker::Queue;
 use crate::model::QueueModel;
 use crate::rules::ignored_setting::Cause;
-use crate::spelling::{Spelling, misspelled, spellings};
+use crate::spelling::{Spelling, misspelled, resembles, spellings};
 use crate::tree::Node;
 
 const ARGUMENTS: &[Spelling] = spellings![
@@ -55,6 +55,18 @@ pub(super) fn report(queue: &Queue, model: &mut QueueModel) {
             if settings == POLICY_KEYS || !queue.setting(name.trim_start_matches("x-")).is_some_and(is_same) {
                 model.ignore_key(cause, member.node.span);
             }
+        }
+    }
+}
+
+/// For a source queue without a dead-letter exchange: reports an argument that was invented for one, such as `x-dlq`.
+pub(super) fn report_invented_route(queue: &Queue, model: &mut QueueModel) {
+    for member in queue.node.get("arguments").map_or(&[][..], Node::members) {
+        let name = member.name.to_ascii_lowercase().replace(['_', '-', '.'], "");
+        let is_route =
+            ["dlx", "dlq", "deadletter"].iter().any(|it| name.trim_start_matches('x').starts_with(it));
+        if is_route && !ARGUMENTS.iter().any(|it| resembles(&member.name, it.0)) {
+            model.ignore_key(Cause::DeadLetterRoute, member.node.span);
         }
     }
 }

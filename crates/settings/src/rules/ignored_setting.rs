@@ -37,6 +37,7 @@ pub(crate) enum Cause {
     NeedsAttempts,
     JobOption,
     QueueArgument,
+    DeadLetterRoute,
     /// With the message that gives the right name.
     Misspelled(Text),
 }
@@ -54,6 +55,10 @@ fn help(cause: Cause) -> Text {
         Cause::QueueArgument => Text {
             en: "This is a queue argument. Move it inside arguments.",
             th: "ค่านี้เป็น argument ของคิว ให้ย้ายไปไว้ใน arguments",
+        },
+        Cause::DeadLetterRoute => Text {
+            en: "RabbitMQ has no such argument. Set x-dead-letter-exchange, and bind the DLQ to that exchange.",
+            th: "RabbitMQ ไม่มี argument นี้ ให้ตั้ง x-dead-letter-exchange แล้วผูก DLQ เข้ากับ exchange นั้น",
         },
         Cause::TransportOption => Text {
             en: "Set visibility_timeout inside broker_transport_options.",
