@@ -14,7 +14,7 @@ from test_guided_returns import PROCESSED
 
 from brokers import Message, Queues, SqsQueues, order
 from operator_shell import ARCHIVE, EXECUTE, Shell
-from terminal import INTERRUPT
+from terminal import INTERRUPT, Terminal
 
 NEW_INCIDENT, FACTS = "Is this a new incident", "Are these right"
 TIME = r"\d{4}-\d\d-\d\dT[\d:]+Z"
@@ -64,6 +64,19 @@ def test_a_recheck_updates_the_note(shell: Shell, sqs: SqsQueues) -> None:
     assert (status, "Incident note:" in output, is_finished(shell)) == (0, True, True), output
     note = note_of(shell)
     assert ("The DLQ is empty" in note, "still counts" in note, "round-1/terms.json" in note) == (True, False, True)
+
+
+def test_a_recheck_without_the_plans_flags_keeps_them_in_the_note(shell: Shell, sqs: SqsQueues) -> None:
+    fail(sqs, [order("a")])
+    (shell.folder / "provider.csv").write_text("operation_id,status\na,declined\n")
+    flags = ["--join", "provider.csv", "--reroute", sqs.source, sqs.add_source()]
+    with gateway_to(sqs, after=lagging_at(1)) as gateway:
+        assert Terminal(shell, sqs, *flags, port=gateway.server_port).converse() == 0
+    commands = note_of(shell).rpartition("\n# ")[2]
+    assert all(it in commands for it in ("--join=provider.csv", "--reroute")), commands
+    run(shell, sqs)
+    assert "The DLQ is empty" in note_of(shell)
+    assert note_of(shell).rpartition("\n# ")[2] == commands
 
 
 def test_the_run_after_an_archive_updates_the_note(shell: Shell, queues: Queues) -> None:

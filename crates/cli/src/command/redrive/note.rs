@@ -25,8 +25,19 @@ impl Incident<'_> {
                 self.folder.progress.log.join("\n")
             ));
         }
-        parts.push(self.commands(last));
+        parts.push(self.earlier_commands(last).unwrap_or_else(|| self.commands(last)));
         self.folder.write(NOTE_NAME, parts.join("\n").as_bytes())
+    }
+
+    /// The note's commands for a round that is over. They have its flags, which the current run may lack.
+    fn earlier_commands(&self, round: u32) -> Option<String> {
+        if round == self.folder.progress.round {
+            return None;
+        }
+        let note = self.context.read_file(&self.folder.file(NOTE_NAME)).ok()?;
+        let terms = format!(" --terms {}/{TERMS_NAME} ", self.folder.round_path(round));
+        let text = String::from_utf8_lossy(&note.bytes);
+        text.rsplit("\n# ").find(|section| section.contains(&terms)).map(|section| format!("# {section}"))
     }
 
     /// The commands that repeat this round.
