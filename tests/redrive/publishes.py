@@ -16,8 +16,10 @@ ENVELOPES = [*(("sqs", it) for it in SQS_ENVELOPES), ("rabbitmq", "message_id")]
 ONE_OPERATION = "Is each set one operation"
 
 
-def publish(envelope: str, payload: dict[str, Any], group: str | None = None) -> Message:
-    body, now = json.dumps(payload), datetime.now(UTC).isoformat()
+def publish(envelope: str, payload: dict[str, Any], group: str | None = None, is_reordered: bool = False) -> Message:
+    """`is_reordered` writes the same JSON as another instance of the producer might."""
+    payload = dict(reversed(payload.items())) if is_reordered else payload
+    body, now = json.dumps(payload, indent=1 if is_reordered else None), datetime.now(UTC).isoformat()
     if "eventbridge" in envelope:
         event = {"version": "0", "id": str(uuid.uuid4()), "detail-type": "OrderPlaced", "source": "shop", "time": now}
         body = json.dumps(event | {"detail": payload})

@@ -2,6 +2,7 @@
 
 import hashlib
 import json
+import re
 import shutil
 import subprocess
 
@@ -43,11 +44,36 @@ def test_a_copy_is_held_in_every_later_run_until_it_is_released(shell: Shell, pr
     assert (status, processed_orders(queues)) == (0, ["o-1"]), output
 
 
-def test_a_copy_is_recognized_after_the_id_field_has_changed(shell: Shell, sqs: SqsQueues) -> None:
-    fail_orders(sqs, "sns", ["o-1", "o-1"])
-    run(shell, sqs, {ONE_OPERATION: "y"})
-    _, output = run(shell, sqs, {"Are these right": ["1", "y"], "Which field has": "body.order", ONE_OPERATION: "y"})
-    assert processed_orders(sqs) == ["o-1"], output
+@pytest.mark.parametrize(
+    ("producer", "field", "is_reordered"),
+    [
+        (("sqs", "sns"), "body.order", False),
+        (("sqs", "sns"), "MessageAttributes.ref.StringValue", False),
+        (("rabbitmq", "message_id"), "body.order", True),
+    ],
+    indirect=["producer"],
+)
+def test_a_copy_is_recognized_after_the_id_field_has_changed(
+    shell: Shell, producer: tuple[Queues, str], field: str, is_reordered: bool
+) -> None:
+    queues, envelope = producer
+    messages = [publish(envelope, {"order": "o-1", "total": 5}, is_reordered=it) for it in (False, is_reordered)]
+    for message in messages:
+        message.attributes = {"ref": "o-1"}
+    fail(queues, messages)
+    run(shell, queues, {ONE_OPERATION: "y"})
+    _, output = run(shell, queues, {"Are these right": ["1", "y"], "Which field has": field, ONE_OPERATION: "y"})
+    assert (processed_orders(queues), ONE_OPERATION in output) == (["o-1"], True), output
+    assert (run(shell, queues, {ONE_OPERATION: "n"})[0], processed_orders(queues)) == (0, ["o-1"])
+
+
+def test_a_ledger_without_payload_hashes_shows_an_identical_body(shell: Shell, rabbitmq: RabbitQueues) -> None:
+    fail_orders(rabbitmq, "message_id", ["o-1", "o-1"])
+    run(shell, rabbitmq, {ONE_OPERATION: "y"})
+    text, count = re.subn(r', ?"payload_sha256": ?"\w+"', "", shell.ledger.read_text())
+    shell.ledger.write_text(text)
+    _, output = run(shell, rabbitmq, {ONE_OPERATION: "y"})
+    assert (count, ONE_OPERATION in output, processed_orders(rabbitmq)) == (1, True, ["o-1"]), output
 
 
 def test_a_saved_answer_about_a_body_in_the_ledger_is_not_asked_again(shell: Shell, rabbitmq: RabbitQueues) -> None:

@@ -15,7 +15,7 @@ from test_guided_accounts import run
 from test_guided_incidents import NEW_INCIDENT
 from test_guided_pass import APPROVE
 
-from brokers import Queues, SqsQueues
+from brokers import Message, Queues, SqsQueues
 from operator_shell import ARCHIVE, Shell
 from terminal import INTERRUPT
 
@@ -46,8 +46,11 @@ class Shop:
         for source in rng.sample(self.sources, rng.randint(1, len(self.sources))):
             self.queues.source = source
             self.published.update((source, name) for name in orders)
-            messages = [publish(self.envelope, {"order": it}, rng.choice(groups) if groups else None) for it in orders]
-            fail(self.queues, messages)
+            fail(self.queues, [self.message(rng, name, groups) for name in orders])
+
+    def message(self, rng: random.Random, order: str, groups: str) -> Message:
+        group = rng.choice(groups) if groups else None
+        return publish(self.envelope, {"order": order, "currency": "THB"}, group, is_reordered=rng.random() < 0.3)
 
     def consume(self, log: str) -> None:
         for source in self.sources:

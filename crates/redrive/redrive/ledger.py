@@ -55,7 +55,7 @@ class Ledger:
         # Failed attempts are removed from these: they had no effect.
         self.by_operation: dict[str, list[Attempt]] = defaultdict(list)
         self.by_fingerprint: dict[str, list[Attempt]] = defaultdict(list)
-        # A send in an envelope is also under the hash of its payload.
+        # A send is also under the hash of its payload.
         self.by_body: dict[str | None, list[Attempt]] = defaultdict(list)
         self.by_lineage: dict[str | None, Attempt] = {}
         self.by_job: dict[str, list[Attempt]] = defaultdict(list)

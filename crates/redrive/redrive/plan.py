@@ -51,7 +51,7 @@ class Planned(Entry):
     redrives: int
     independent_queues: bool
     idempotent_consumer: bool
-    # The hash of what an envelope carries, and whether an equal payload under another ID is the same operation.
+    # The payload's hash, and whether an equal payload under another ID is the same operation.
     payload_sha256: str | None
     one_per_payload: bool
     size: int

@@ -91,3 +91,35 @@ fn events_of_another_source_or_type_are_not_equal() {
     let run = triage(events, &format!("{ALL} --operation body.id"));
     assert_eq!((run.status, run.stdout.contains("equal payloads")), (0, false));
 }
+
+#[test]
+fn json_payloads_are_compared_by_value_and_others_by_their_bytes() {
+    for (payloads, is_equal) in [
+        ([r#"{"a":1,"b":{"c":2,"d":3}}"#, "{\"b\": {\"d\": 3, \"c\": 2},\r\n \"a\": 1}\n"], true),
+        ([r#"{"name":"ก/"}"#, r#"{"name":"\u0e01\/"}"#], true),
+        (["ship 1 23", "ship 1 23"], true),
+        (["ship 1 23", "ship 12 3"], false),
+        ([r#"{"order":9007199254740992}"#, r#"{"order":9007199254740993}"#], false),
+        ([r#"{"order":"a b"}"#, r#"{"order":"ab"}"#], false),
+        (["[1,2]", "[2,1]"], false),
+    ] {
+        let sns = |at: usize| {
+            let (id, message) = (format!("n-{at}"), payloads[at]);
+            sqs(at, &json!({"Type": "Notification", "MessageId": id, "TopicArn": "t", "Message": message}))
+        };
+        let amqp = |at: usize| {
+            let properties = json!({"message_id": format!("m-{at}")});
+            json!({"properties": properties, "payload": payloads[at], "payload_encoding": "string"})
+        };
+        for (path, export) in
+            [("Body.MessageId", [0, 1].map(sns)), ("properties.message_id", [0, 1].map(amqp))]
+        {
+            let run = triage(export, &format!("{ALL} --operation {path}"));
+            assert_eq!(
+                (run.status, run.stdout.contains("equal payloads")),
+                (0, is_equal),
+                "{path} {payloads:?}"
+            );
+        }
+    }
+}

@@ -1,7 +1,9 @@
 //! Looks up a message in the ledger: the redrive attempts for its operation and queue, and the attempt that produced it.
 
 use crate::decide::identity::label;
+use crate::decide::payload;
 use crate::decide::route::{Broker, sqs_queue_name};
+use crate::decide::suggestion::is_named_as_key;
 use crate::evidence::ledger::{Entry, Ledger};
 use crate::evidence::ledger_events::{Attempt, State};
 use crate::evidence::scope::Scope;
@@ -90,9 +92,17 @@ impl<'a> History<'a> {
             && digest.as_ref().is_some_and(|own| {
                 sent().filter_map(|it| it.sha256.as_ref()).any(|it| !it.eq_ignore_ascii_case(own))
             });
-        let has_same_body = operation.is_some()
-            && sent().next().is_none()
-            && digest.is_some_and(|own| attempts.with_body(&own).any(is_here));
+        let is_unsent = operation.is_some() && sent().next().is_none();
+        let has_same_body = is_unsent && digest.is_some_and(|own| attempts.with_body(&own).any(is_here));
+        // Whatever the ID field is now, a copy may have been sent under a per-publish ID. An identical body is held already.
+        let compares_payload =
+            payload.is_some() || !(has_same_body || policy.operation.as_deref().is_some_and(is_named_as_key));
+        let same_payload = || {
+            let own = hexadecimal(&payload.or_else(|| payload::digest(message))?);
+            // An older ledger has only the hash of the exact bytes.
+            let hashes = [Some(own), message.body().and_then(Body::digest)];
+            hashes.iter().flatten().find_map(|hash| attempts.with_payload(hash).find(|it| is_here(it)))
+        };
         let is_leftover = sent_as.is_some()
             || match source {
                 Some(source) => sent().any(|it| it.redrive > source.redrive || it.at > source.at),
@@ -108,9 +118,7 @@ impl<'a> History<'a> {
             in_other_queue: operation.is_some() && related().any(|it| it.redrives() > 0 && !is_here(it)),
             has_other_body,
             has_same_body,
-            same_payload: payload
-                .filter(|_| sent().next().is_none())
-                .and_then(|own| attempts.with_payload(&hexadecimal(&own)).find(|it| is_here(it))),
+            same_payload: (is_unsent && compares_payload).then(same_payload).flatten(),
             lineage: source.map(|it| (&*it.operation, sent().map(|it| it.at).fold(it.at, i64::min))),
             has_similar_id: entry.is_none() && operation.is_some_and(|id| ledger.has_similar(id, message)),
         }

@@ -140,6 +140,7 @@ pub(crate) fn evaluate(
     let id = operation.as_ref().map(|it| it.value.as_str());
     let payload = operation.as_deref().and_then(|it| payload::to_compare(message, it));
     let history = ledger.map(|it| History::new(it, message, id, payload, policy)).unwrap_or_default();
+    let payload = payload.or_else(|| history.same_payload.and_then(|_| payload::digest(message)));
     let batch = BatchEvidence { in_other_queue: batch.in_other_queue || history.in_other_queue, ..batch };
     // Use the later time, so that a statement cannot end a deduplication window early.
     let last_sent = said.last_sent.as_ref().map(|said| said.value).max(history.entry.and_then(|it| it.last));

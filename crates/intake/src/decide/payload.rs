@@ -38,8 +38,14 @@ impl Message {
     /// The SHA-256 of the payload in hexadecimal, if it is not that of the bytes to send.
     #[doc(hidden)]
     pub fn payload_sha256(&self) -> Option<String> {
-        in_envelope(self).map(|it| hexadecimal(&it))
+        let own = hexadecimal(&digest(self)?);
+        (self.to_send()?.digest().as_ref() != Some(&own)).then_some(own)
     }
+}
+
+/// The SHA-256 of the payload, in an envelope or not.
+pub(crate) fn digest(message: &Message) -> Option<[u8; 32]> {
+    event_digest(message).or_else(|| body_digest(message))
 }
 
 /// The SHA-256 of an EventBridge event's content, or else of the body that an envelope has, such as SNS's `Message`.
@@ -47,8 +53,12 @@ fn in_envelope(message: &Message) -> Option<[u8; 32]> {
     event_digest(message).or_else(|| message.envelope.as_ref().and_then(|_| body_digest(message)))
 }
 
+/// JSON is hashed in canonical form, because a producer's key order can vary. In any other body, every byte counts.
 fn body_digest(message: &Message) -> Option<[u8; 32]> {
-    Some(Sha256::digest(&message.body().filter(|it| it.is_complete)?.bytes).into())
+    let bytes = &message.body().filter(|it| it.is_complete)?.bytes;
+    Some(
+        Sha256::digest(canonical::canonical_json(bytes).as_ref().map_or(&bytes[..], String::as_bytes)).into(),
+    )
 }
 
 /// EventBridge gives each event its own `id` and `time`, whichever service then delivers it.
@@ -72,7 +82,7 @@ pub(crate) fn to_compare(message: &Message, id: &Candidate) -> Option<[u8; 32]> 
     let name = path.replace(|it: char| !it.is_ascii_alphanumeric(), "");
     let is_per_publish =
         path.rsplit('.').next() == Some("id") || PER_PUBLISH.iter().any(|it| name.ends_with(it));
-    is_per_publish.then(|| event_digest(message).or_else(|| body_digest(message)))?
+    is_per_publish.then(|| digest(message))?
 }
 
 /// The sets in the order of their first messages. `messages` has every row.

@@ -18,7 +18,7 @@
 //! | `size`, `origin` | In `messages`, for the dry run: the body's length, and `origin` from the script's export |
 //! | `destination` | In `messages`: the queue that was named in `dlq-lab redrive` |
 //! | `independent_queues`, `idempotent_consumer` | In `messages`: `true` if the first is stated, or the message passed by the second; otherwise absent |
-//! | `payload_sha256` | In `messages`, for the ledger: the hash of the payload, if the body is an SNS or EventBridge envelope |
+//! | `payload_sha256` | In `messages`, for the ledger: the hash of the payload, with JSON in canonical form, if it is not that of the bytes to send |
 //! | `one_per_payload` | In `messages`: `true` if the message must not be sent once another with its payload has been; otherwise absent |
 //! | `deadline` | When the decision to redrive expires |
 //! | `redrives` | The operation's redrive count that the decision assumed |
