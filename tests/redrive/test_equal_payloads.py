@@ -123,6 +123,16 @@ def test_a_message_with_its_own_idempotency_key_gets_no_question(shell: Shell, r
     assert (run(shell, rabbitmq)[0], processed_orders(rabbitmq)) == (0, ["o-1", "o-1"])
 
 
+def test_an_idempotency_key_in_an_attribute_gets_no_question_in_a_later_incident(shell: Shell, sqs: SqsQueues) -> None:
+    for number in range(2):
+        message = publish("sns", {"order": "o-1"})
+        message.attributes = {"idempotency_key": f"key-{number}"}
+        fail(sqs, [message])
+        field = "MessageAttributes.idempotency_key.StringValue"
+        _, output = run(shell, sqs, {"Are these right": ["1", "y"], "Which field has": field, ONE_OPERATION: "y"})
+        assert (ONE_OPERATION in output, processed_orders(sqs)) == (False, ["o-1"]), output
+
+
 def test_the_answer_is_saved_and_can_be_taken_back(shell: Shell, sqs: SqsQueues) -> None:
     fail_orders(sqs, "eventbridge", ["o-1", "o-1"])
     run(shell, sqs, {ONE_OPERATION: "n", "already cause a side effect": INTERRUPT})

@@ -135,3 +135,8 @@ impl BatchEvidence {
         }
     }
 }
+
+/// A path up to its field's name. SQS, Lambda and SNS nest an attribute's value below that name.
+pub(crate) fn without_value_suffix(path: &str) -> &str {
+    [".StringValue", ".stringValue", ".Value"].iter().find_map(|it| path.strip_suffix(it)).unwrap_or(path)
+}

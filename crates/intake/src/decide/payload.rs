@@ -1,6 +1,6 @@
 //! Finds equal payloads under per-publish IDs, which cannot show that an operation was published twice.
 
-use crate::decide::identity::changes_on_redrive;
+use crate::decide::identity::{changes_on_redrive, without_value_suffix};
 use crate::decide::siblings::{Fingerprint, by_consumer};
 use crate::read::body::hexadecimal;
 use crate::read::call_outcome::comparable;
@@ -78,7 +78,7 @@ pub(crate) fn to_compare(message: &Message, id: &Candidate) -> Option<[u8; 32]> 
     if id.found_in == FoundIn::Body || id.path == "body_sha256" {
         return in_envelope(message);
     }
-    let path = id.path.trim_end_matches(".StringValue").trim_end_matches(".Value").to_ascii_lowercase();
+    let path = without_value_suffix(&id.path).to_ascii_lowercase();
     let name = path.replace(|it: char| !it.is_ascii_alphanumeric(), "");
     let is_per_publish =
         path.rsplit('.').next() == Some("id") || PER_PUBLISH.iter().any(|it| name.ends_with(it));

@@ -1,7 +1,7 @@
 //! Chooses the path to suggest as the operation ID, from what each candidate would do over all messages.
 
 use crate::Doubt;
-use crate::decide::identity::{changes_on_redrive, is_deduplication_id};
+use crate::decide::identity::{changes_on_redrive, is_deduplication_id, without_value_suffix};
 use crate::decide::results::Results;
 use crate::decide::siblings::{Fingerprint, by_consumer};
 use crate::read::families::tool_calls::THREAD;
@@ -47,7 +47,7 @@ impl CandidateStats {
 /// Whether a field's name declares it an idempotency key or operation ID. Two bodies for one value are then a real conflict.
 #[doc(hidden)]
 pub fn is_named_as_key(path: &str) -> bool {
-    let name = path.to_ascii_lowercase().replace(['_', '-'], "");
+    let name = without_value_suffix(path).to_ascii_lowercase().replace(['_', '-'], "");
     ["operationid", "idempotencykey", "idempotencytoken"].iter().any(|it| name.ends_with(it))
 }
 
