@@ -2,6 +2,7 @@
 
 use crate::decide::identity::{changes_on_redrive, without_value_suffix};
 use crate::decide::siblings::{Fingerprint, by_consumer};
+use crate::decide::verdict::Verdict;
 use crate::read::body::hexadecimal;
 use crate::read::call_outcome::comparable;
 use crate::read::json::Object;
@@ -35,10 +36,10 @@ pub(crate) struct Publish {
 }
 
 impl Message {
-    /// The SHA-256 of the payload in hexadecimal, if it is not that of the bytes to send.
+    /// The SHA-256 of the payload in hexadecimal, if it is compared or in an envelope, and is not that of the bytes to send.
     #[doc(hidden)]
-    pub fn payload_sha256(&self) -> Option<String> {
-        let own = hexadecimal(&digest(self)?);
+    pub fn payload_sha256(&self, verdict: &Verdict) -> Option<String> {
+        let own = hexadecimal(&verdict.payload.or_else(|| in_envelope(self))?);
         (self.to_send()?.digest().as_ref() != Some(&own)).then_some(own)
     }
 }

@@ -9,7 +9,7 @@
 //! | `intent` | `message_id`, `fingerprint`, `copies` | The message in the DLQ, and how many DLQ messages had that fingerprint |
 //! | | `entry` | The plan's hash and the message's number in it |
 //! | | `sha256` | The hash of the bytes to send |
-//! | | `payload_sha256` | The hash of their payload, with JSON in canonical form, if that is another hash |
+//! | | `payload_sha256` | The hash of their payload, with JSON in canonical form, if the plan has it |
 //! | | `origin`, `destination` | The source queue, which may be `null`, and the queue sent to. They differ after a reroute. |
 //! | | `redrive_id` | The copy's `x-dlq-lab-redrive-id`. If absent, it is the SHA-256 of Python's `json.dumps([queue, fingerprint, redrive])`, with the header's `queue`. |
 //! | | `connection` | The name of the RabbitMQ connection that sends it |

@@ -18,7 +18,7 @@
 //! | `size`, `origin` | In `messages`, for the dry run: the body's length, and `origin` from the script's export |
 //! | `destination` | In `messages`: the queue that was named in `dlq-lab redrive` |
 //! | `independent_queues`, `idempotent_consumer` | In `messages`: `true` if the first is stated, or the message passed by the second; otherwise absent |
-//! | `payload_sha256` | In `messages`, for the ledger: the hash of the payload, with JSON in canonical form, if it is not that of the bytes to send |
+//! | `payload_sha256` | In `messages`, for the ledger: the hash of the payload, with JSON in canonical form, if the message has an envelope or a per-publish ID and that is not `sha256` |
 //! | `one_per_payload` | In `messages`: `true` if the message must not be sent once another with its payload has been; otherwise absent |
 //! | `deadline` | When the decision to redrive expires |
 //! | `redrives` | The operation's redrive count that the decision assumed |
@@ -159,7 +159,7 @@ impl Planned {
             redrives,
             independent_queues: detail.verdict.independent_queues,
             idempotent_consumer: detail.verdict.label.is_some(),
-            payload_sha256: detail.message.payload_sha256(),
+            payload_sha256: detail.message.payload_sha256(&detail.verdict),
             one_per_payload: detail.verdict.is_one_per_payload(),
             size: detail.message.to_send().map(|body| body.bytes.len()),
             origin: route.and_then(|route| serde_json::from_str(route.origin.as_ref()?).ok()),
