@@ -27,7 +27,8 @@ const browsers: Record<string, (chromium: Browser) => Promise<Tab>> = {
   async WebKit() {
     test.skip(...withoutWebKit);
     const { send, close } = await launchWebKit();
-    await send('/timeouts', { script: 120_000 });
+    // The page itself waits two minutes for Python to start, so the driver must wait longer.
+    await send('/timeouts', { script: test.info().project.timeout });
     const evaluate = (expression: string) => send('/execute/async', { script: `(${expression}).then(arguments[0])`, args: [] });
     return { goto: (url) => send('/url', { url }), evaluate, close };
   },
