@@ -1,13 +1,15 @@
 # Runs a script in its own process, forked from one that has already imported the clients and the frameworks.
 
 import functools
+import gc
+import marshal
 import multiprocessing
 import os
-import runpy
 import signal
 import sys
 import tempfile
 from pathlib import Path
+from types import ModuleType
 
 CONTEXT = multiprocessing.get_context("forkserver")
 CONTEXT.set_forkserver_preload(["forked"])
@@ -23,9 +25,17 @@ def warm_up():
 
     JSONFileLoader.load_file = staticmethod(functools.cache(JSONFileLoader().load_file))
     boto3.Session("testing", "testing", region_name="eu-west-1").client("sqs", endpoint_url="http://127.0.0.1:1")
+    # A child's garbage collector would visit these objects, and so copy their memory pages.
+    gc.freeze()
 
 
-def child(arguments, folder, environment, log):
+@functools.cache
+def bytecode(source, path):
+    """Compiling redrive.py takes longer than most of its commands."""
+    return marshal.dumps(compile(source, path, "exec"))
+
+
+def child(code, arguments, folder, environment, log):
     os.chdir(folder)
     os.environ.clear()
     os.environ.update(environment)
@@ -33,7 +43,9 @@ def child(arguments, folder, environment, log):
     for standard in (1, 2):
         os.dup2(descriptor, standard)
     sys.argv = arguments
-    runpy.run_path(arguments[0], run_name="__main__")
+    main = sys.modules["__main__"] = ModuleType("__main__")
+    main.__file__ = arguments[0]
+    exec(marshal.loads(code), vars(main))
 
 
 class Forked:
@@ -43,7 +55,9 @@ class Forked:
         os.environ["PYTHONPATH"] = str(Path(__file__).parent)
         descriptor, self.log = tempfile.mkstemp(dir=folder, suffix=".log")
         os.close(descriptor)
-        self.process = CONTEXT.Process(target=child, args=(list(map(str, arguments)), folder, environment, self.log))
+        arguments = list(map(str, arguments))
+        code = bytecode(Path(folder, arguments[0]).read_bytes(), arguments[0])
+        self.process = CONTEXT.Process(target=child, args=(code, arguments, folder, environment, self.log))
         self.process.start()
 
     def poll(self):
