@@ -7,6 +7,9 @@ const project = process.env['DLQ_LAB_PROJECT'] ?? 'page';
 // The journey runs on the development server, and the others on the built site.
 const server = project === 'journey' ? 'dev' : 'preview';
 const chromium = process.env['CHROMIUM'];
+// A test's page lives for seconds on busy cores, where V8's top compiler and parallel garbage collection cost more than they save.
+// The journey and the benchmarks keep V8's defaults.
+const args = project === 'page' ? ['--js-flags=--no-turbofan,--single-threaded-gc,--min-semi-space-size=16'] : [];
 
 export default defineConfig({
   testDir: '.',
@@ -32,7 +35,7 @@ export default defineConfig({
     trace: 'on-first-retry',
     // A picture that plays takes seconds of every test; `moving` in lab.ts is for those that are about it.
     contextOptions: { reducedMotion: 'reduce' },
-    launchOptions: chromium ? { executablePath: chromium } : {},
+    launchOptions: chromium ? { args, executablePath: chromium } : { args },
   },
   projects: [
     { name: 'journey', testMatch: '*.journey.ts' },

@@ -48,6 +48,10 @@ pub(crate) fn command(chromium: &Chromium, project: &str) -> Outcome<Command> {
 fn page_tests(chromium: &Chromium) -> Outcome<Command> {
     let mut command = command(chromium, "page")?;
     command.arg("--project=course");
+    // Playwright's workers allocate heavily. A larger young generation and huge pages save them CPU time.
+    let options = std::env::var("NODE_OPTIONS").unwrap_or_default();
+    command.env("NODE_OPTIONS", format!("--max-semi-space-size=64 {options}"));
+    command.env("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1");
     Ok(command)
 }
 
