@@ -82,6 +82,42 @@ fn equal_payloads_under_a_per_publish_id_are_warned_of_and_not_held() {
     }
 }
 
+type Headers = fn(&str, &str) -> Value;
+
+/// Kafka's tools print headers as a map, as one list of names and values, or as a list of pairs.
+const HEADER_FORMS: [(&str, Headers); 3] = [
+    ("headers.NAME", |name, id| json!({name: id})),
+    ("headers[1]", |name, id| json!([name, id])),
+    ("headers[0].value", |name, id| json!([{"key": name, "value": id}])),
+];
+
+fn kafka_order(offset: usize, headers: &Value, order: usize) -> Value {
+    let payload = json!({"order": order}).to_string();
+    json!({"topic": "orders.DLT", "partition": 0, "offset": offset, "ts": 1, "headers": headers, "payload": payload})
+}
+
+#[test]
+fn a_header_is_a_per_publish_id_by_its_name_in_every_form() {
+    for (path, headers) in HEADER_FORMS {
+        for (name, is_per_publish) in
+            [("event_id", true), ("message_id", true), ("idempotency_key", false), ("order_id", false)]
+        {
+            let export = (0..3).map(|at| kafka_order(at, &headers(name, &format!("id-{at}")), at % 2));
+            let run = triage(export, &format!("{ALL} --operation {}", path.replace("NAME", name)));
+            assert_eq!(run.stdout.contains("equal payloads: #1 = #3."), is_per_publish, "{path} {name}");
+        }
+    }
+}
+
+#[test]
+fn a_shared_header_is_suggested_only_if_it_is_named_as_a_key_in_every_form() {
+    for (path, headers) in HEADER_FORMS {
+        let export = |name| (0..4).map(move |at| kafka_order(at, &headers(name, "same"), at));
+        assert_eq!(suggestion(export("idempotency_key")), path.replace("NAME", "idempotency_key"));
+        assert_eq!(suggestion(export("request_id")), Value::Null, "{path}");
+    }
+}
+
 #[test]
 fn events_of_another_source_or_type_are_not_equal() {
     let events = [("shop", "Placed"), ("shop", "Paid"), ("billing", "Paid")].into_iter().enumerate();

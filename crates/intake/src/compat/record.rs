@@ -87,6 +87,8 @@ pub struct Record {
     exported_origin: Option<Box<crate::decide::route::ExportedOrigin>>,
     #[serde(skip)]
     has_only_expired: bool,
+    #[serde(skip)]
+    header_names: Vec<(String, String)>,
 }
 
 /// Builds a `Record` from a `Message` or the reverse, moving the fields that they share.
@@ -125,6 +127,7 @@ macro_rules! convert {
             retry_of: $from.retry_of,
             exported_origin: $from.exported_origin,
             has_only_expired: $from.has_only_expired,
+            header_names: $from.header_names,
         }
     };
 }

@@ -95,8 +95,8 @@ impl<'a> History<'a> {
         let is_unsent = operation.is_some() && sent().next().is_none();
         let has_same_body = is_unsent && digest.is_some_and(|own| attempts.with_body(&own).any(is_here));
         // Whatever the ID field is now, a copy may have been sent under a per-publish ID. An identical body is held already.
-        let compares_payload =
-            payload.is_some() || !(has_same_body || policy.operation.as_deref().is_some_and(is_named_as_key));
+        let has_key = || policy.operation.as_deref().is_some_and(|it| is_named_as_key(message.name_at(it)));
+        let compares_payload = payload.is_some() || !(has_same_body || has_key());
         let same_payload = || {
             let own = hexadecimal(&payload.or_else(|| payload::digest(message))?);
             // An older ledger has only the hash of the exact bytes.

@@ -79,7 +79,7 @@ pub(crate) fn to_compare(message: &Message, id: &Candidate) -> Option<[u8; 32]> 
     if id.found_in == FoundIn::Body || id.path == "body_sha256" {
         return in_envelope(message);
     }
-    let path = without_value_suffix(&id.path).to_ascii_lowercase();
+    let path = without_value_suffix(message.name_at(&id.path)).to_ascii_lowercase();
     let name = path.replace(|it: char| !it.is_ascii_alphanumeric(), "");
     let is_per_publish =
         path.rsplit('.').next() == Some("id") || PER_PUBLISH.iter().any(|it| name.ends_with(it));

@@ -223,6 +223,11 @@ impl<'a> Pass<'a> {
             id: id.value.as_str().into(),
             redriven: verdict.same_payload,
         }));
+        for (rank, candidate) in std::mem::take(&mut message.operations).into_iter().enumerate() {
+            let stats = results.operation_paths.entry(candidate.path);
+            let stats = stats.or_insert_with_key(|path| CandidateStats::new(message.name_at(path)));
+            stats.add(index, rank, candidate.value, candidate.warning);
+        }
         results.rows.push(Row {
             place: message.place,
             fingerprint,
@@ -232,10 +237,6 @@ impl<'a> Pass<'a> {
             group: 0,
             profile: self.profiles.share(profile),
         });
-        for (rank, candidate) in message.operations.into_iter().enumerate() {
-            let stats = results.operation_paths.entry(candidate.path).or_default();
-            stats.add(index, rank, candidate.value, candidate.warning);
-        }
     }
 
     fn finish(mut self, mut results: Results) -> Result<Results, Error> {

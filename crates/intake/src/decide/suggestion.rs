@@ -17,6 +17,8 @@ pub(crate) struct CandidateStats {
     /// The worst rank that it has in any message's candidate list, which is sorted by likelihood.
     rank: usize,
     doubt: Option<Doubt>,
+    /// Whether the field [is named as a key](is_named_as_key).
+    is_key: bool,
     /// Each compared value with its row, until they are counted.
     values: Vec<(String, usize)>,
     /// Whether it would hold different messages as conflicts too often to be an operation ID.
@@ -24,6 +26,10 @@ pub(crate) struct CandidateStats {
 }
 
 impl CandidateStats {
+    pub(crate) fn new(name: &str) -> Self {
+        CandidateStats { is_key: is_named_as_key(name), ..Self::default() }
+    }
+
     pub(crate) fn add(&mut self, row: usize, rank: usize, value: String, doubt: Option<Doubt>) {
         self.messages += 1;
         self.rank = self.rank.max(rank);
@@ -60,7 +66,7 @@ impl Results {
 
     /// Whether different messages share the path's values, although it is not named as their key.
     pub(crate) fn is_shared(&self, path: &str) -> bool {
-        self.operation_paths.get(path).is_some_and(|it| it.is_shared) && !is_named_as_key(path)
+        self.operation_paths.get(path).is_some_and(|it| it.is_shared && !it.is_key)
     }
 
     /// The likeliest path that tells messages apart.
@@ -79,7 +85,7 @@ impl Results {
                 && !is_deduplication_id(path)
                 && !self.is_failure_attribute(path)
                 && is_allowed(path)
-                && (is_common(it) || !is_rare(it) && is_named_as_key(path) && self.id_argument.is_none())
+                && (is_common(it) || !is_rare(it) && it.is_key && self.id_argument.is_none())
         });
         let best = usable.min_by_key(|(_, it)| {
             (!is_common(it), it.doubt == Some(Doubt::MayBeShared), it.rank, Reverse(it.messages))

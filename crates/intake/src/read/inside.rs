@@ -175,6 +175,9 @@ pub(crate) fn read_producer_header(record: &mut Message, name: &str, found: Foun
     if found.value.is_empty() || found.value == "undefined" || name.len() > 64 {
         return;
     }
+    if !found.path.contains(name) {
+        record.header_names.push((found.path.clone(), name.to_owned()));
+    }
     let plain = NormalizedKey::of(name);
     // Skip `id`: most brokers use that name for their own message ID.
     let offered = plain.among(&OPERATIONS).filter(|rank| *rank != ID);

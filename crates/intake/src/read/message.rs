@@ -133,6 +133,9 @@ pub struct Message {
     /// Whether expiry is the only reason for which RabbitMQ dead-lettered the message.
     #[serde(skip)]
     pub(crate) has_only_expired: bool,
+    /// The path and name of each producer's header whose path lacks its name, such as kcat's `headers[1]`.
+    #[serde(skip)]
+    pub(crate) header_names: Vec<(String, String)>,
 }
 
 /// The fields of a message as originally parsed, before the user chose a body encoding.
@@ -245,6 +248,7 @@ impl Message {
             retry_of: None,
             exported_origin: None,
             has_only_expired: false,
+            header_names: Vec::new(),
         }
     }
 
@@ -438,6 +442,11 @@ impl Message {
         {
             self.operations.push(Candidate { value, path, found_in, warning });
         }
+    }
+
+    /// The name of the header at a path that lacks it; otherwise the path.
+    pub(crate) fn name_at<'a>(&'a self, path: &'a str) -> &'a str {
+        self.header_names.iter().find(|it| it.0 == path).map_or(path, |it| &it.1)
     }
 
     /// If an ID changes on redrive, gives the same warning to other candidates that have the same value and no warning yet.
