@@ -6,13 +6,12 @@ import { createRequire } from './node-modules.ts';
 const MAX_STEPS = 200_000;
 /** For loops with expensive iterations, which could exhaust memory before they reach the step limit. */
 const MAX_LOOP_MS = 1000;
+/** The most that one iteration counts for, so that a busy or suspended device does not look like an endless loop. */
+const MAX_PAUSE_MS = MAX_LOOP_MS / 4;
 /** Shorter loops are not timed, and not blamed for an endless recursion. */
 const SHORT_LOOP = 8;
 /** Elements that bulk operations may create in one check. Browsers offer no memory limit for a worker. */
 const MAX_ELEMENTS = 30_000_000;
-
-// The handler runtime replaces the global clock.
-const { now } = Date;
 
 interface Loop {
   line: number;
@@ -23,22 +22,27 @@ interface Loop {
 export class Guard {
   readonly #lineCount: number;
   readonly #report: (failure: SandboxFailure) => void;
+  /** Kept here, because the handler runtime replaces the global clock. */
+  readonly #now: () => number;
   readonly #loops: Loop[] = [];
   #steps = 0;
-  #deadline: number | undefined;
+  #loopMs = 0;
+  #lastTime: number | undefined;
   #thrown: { value: unknown; line: number } | undefined;
   #hasFailed = false;
   #importLine: number | undefined;
 
   /** The learner's source is the first `lineCount` lines of the worker's script. */
-  constructor(lineCount: number, report: (failure: SandboxFailure) => void) {
+  constructor(lineCount: number, report: (failure: SandboxFailure) => void, now: () => number = Date.now) {
     this.#lineCount = lineCount;
     this.#report = report;
+    this.#now = now;
   }
 
   startRequest(): void {
     this.#steps = 0;
-    this.#deadline = undefined;
+    this.#loopMs = 0;
+    this.#lastTime = undefined;
   }
 
   enter(id: number, line: number): void {
@@ -48,9 +52,10 @@ export class Guard {
   iterate(id: number): void {
     const loop = this.#loops[id] as Loop;
     if (++loop.iterations > SHORT_LOOP) {
-      const time = now();
-      this.#deadline ??= time + MAX_LOOP_MS;
-      if (time > this.#deadline) this.#steps = MAX_STEPS;
+      const time = this.#now();
+      this.#loopMs += Math.min(time - (this.#lastTime ?? time), MAX_PAUSE_MS);
+      this.#lastTime = time;
+      if (this.#loopMs > MAX_LOOP_MS) this.#steps = MAX_STEPS;
     }
     this.call(loop.line);
   }

@@ -18,7 +18,9 @@ FILENAME = "solution.py"
 MAX_STEPS = 400_000
 # For loops with expensive iterations.
 MAX_LOOP_SECONDS = 3
-STEPS_PER_CLOCK_READ = 32
+STEPS_PER_CLOCK_READ = 12
+# The most that the time between two reads counts for, so that a slow import does not look like an endless loop.
+MAX_PAUSE_SECONDS = MAX_LOOP_SECONDS / 4
 
 # Compiling these takes longer than a handler check, so it is done once.
 PRELOADED = ("copy", "dataclasses", "datetime", "enum", "hashlib", "typing", "uuid")
@@ -46,7 +48,8 @@ class Guard:
 
     def start_request(self) -> None:
         self.steps = 0
-        self.started = monotonic()
+        self.seconds = 0.0
+        self.last_time = monotonic()
         # Past half of a limit: the start of the outermost loop that each frame still repeats.
         self.loops: dict[FrameType, int] | None = None
 
@@ -75,7 +78,10 @@ class Guard:
         self.steps += 1
         if self.steps % STEPS_PER_CLOCK_READ:
             return
-        used = max(self.steps / MAX_STEPS, (monotonic() - self.started) / MAX_LOOP_SECONDS)
+        now = monotonic()
+        self.seconds += min(now - self.last_time, MAX_PAUSE_SECONDS)
+        self.last_time = now
+        used = max(self.steps / MAX_STEPS, self.seconds / MAX_LOOP_SECONDS)
         if self.loops is None:
             if used * 2 > 1:
                 self.loops = {}
