@@ -120,3 +120,17 @@ test('code that stops responding can be cancelled or times out, without any requ
   expect(await page.evaluate(checkInPage, solution)).toMatchObject({ verdict: 'passed' });
   expect(elsewhere.asked.filter((url) => !url.startsWith('blob:'))).toEqual([]);
 });
+
+test('the progress bar is still with reduced motion, while Python loads', async ({ page, context }) => {
+  await context.route(
+    ({ href }) => isPythonFile(href),
+    () => {},
+  );
+  for (const reducedMotion of ['reduce', 'no-preference'] as const) {
+    await page.emulateMedia({ reducedMotion });
+    await page.goto('about:blank');
+    await page.goto('./code.html?lang=en#ack-order');
+    await page.getByRole('radio', { name: 'Python' }).check();
+    await expect(page.getByRole('progressbar')).toHaveJSProperty('position', reducedMotion === 'reduce' ? 0 : -1);
+  }
+});

@@ -1,5 +1,6 @@
 // The dock: the verdict or Python's loading state, the progress bar and the controls.
 import { css, html, nothing } from 'lit';
+import { isMotionReduced } from '../../ui/picture/player.ts';
 import type { Controls, LabAction } from '../../ui/shell/control-bar.ts';
 import { dock } from '../../ui/shell/dock.ts';
 import { type Language, texts } from '../../ui/text/language.ts';
@@ -83,9 +84,11 @@ export function verdictDock(view: DockView): unknown {
   const status = state
     ? html`${withCode(loader.states[state])} ${size} ${state === 'failed' && pythonFolder ? withCode(loader.hosting(pythonFolder)) : nothing}`
     : html`${isStale ? words.verdict.stale : nothing} ${verdict.title ? html`<b>${verdict.title}:</b>` : nothing} ${verdict.detail}`;
+  // Browsers animate a bar without a value, even with reduced motion.
+  const unknown = isMotionReduced() ? 0 : nothing;
   const bar = html`<progress
     aria-label=${state ? loader.states[state] : words.verdict.running}
-    value=${(download ? download.loaded / download.total : progress) || nothing}
+    value=${(download ? download.loaded / download.total : progress) || unknown}
   ></progress>`;
   const isFailed = verdict.kind === 'failed';
   const checkLabel = isFailed ? editing.checkAgain : texts[language].actions.check;
