@@ -18,9 +18,10 @@ export interface CheckResult {
 
 /** Runs in the page: pastes the source into the editor, selects Check, and waits for the verdict. */
 export async function checkInPage(source: string): Promise<CheckResult> {
-  const tick = () => new Promise((resolve) => setTimeout(resolve, 10));
+  const tick = (milliseconds = 10) => new Promise((resolve) => setTimeout(resolve, milliseconds));
   async function find(selector: string): Promise<HTMLElement> {
-    for (; ; await tick()) {
+    // Each search takes CPU time from the check, so the delay grows by 2% of the time waited.
+    for (const since = performance.now(); ; await tick(10 + (performance.now() - since) / 50)) {
       const trees: ParentNode[] = [document];
       for (const tree of trees) {
         for (const element of tree.querySelectorAll<HTMLElement>('*')) {

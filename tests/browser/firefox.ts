@@ -1,5 +1,5 @@
 // Launches the installed Firefox, driven over WebDriver BiDi.
-import { expect } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import puppeteer, { type Browser } from 'puppeteer-core';
 import { hasScreen, screen } from './screen.ts';
 
@@ -25,6 +25,8 @@ export async function launchFirefox(): Promise<Firefox> {
       ...(executablePath ? { executablePath } : {}),
       extraPrefsFirefox: { 'intl.accept_languages': 'en', 'ui.prefersReducedMotion': 1 },
       timeout: 120_000,
+      // One call can wait for Python to start and then for a check.
+      protocolTimeout: test.info().project.timeout,
     });
     return { browser, close: () => browser.close().finally(() => display?.close()) };
   } catch (error) {
