@@ -24,9 +24,15 @@ def require(is_available: object, instruction: str) -> None:
         pytest.skip(instruction)
 
 
+def uses_rabbitmq(item: pytest.Function) -> bool:
+    """A test can also request the fixture by a name in its parameters, which its ID need not show."""
+    parameters = item.callspec.params if hasattr(item, "callspec") else {}
+    return "rabbitmq_node" in item.fixturenames or "'rabbitmq'" in repr(parameters)
+
+
 def pytest_collection_modifyitems(items: list[pytest.Function]) -> None:
     """An idle RabbitMQ takes a fifth of a core, so it starts only when the other tests are done."""
-    items.sort(key=lambda item: "rabbitmq_node" in item.fixturenames or "rabbitmq" in item.name)
+    items.sort(key=uses_rabbitmq)
 
 
 def pytest_runtest_logreport(report: pytest.TestReport) -> None:
