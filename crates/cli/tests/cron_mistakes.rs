@@ -211,6 +211,27 @@ fn a_serverless_schedule_is_a_rule_unless_it_asks_for_the_scheduler() {
 }
 
 #[test]
+fn a_serverless_plugin_can_give_a_rule_a_time_zone() {
+    let service = |plugins: &str, event: &str| {
+        let functions = format!("functions:\n  f:\n    events:\n      - {event}\n");
+        project(&[("serverless.yml", &format!("provider: {{name: aws}}\nplugins: {plugins}\n{functions}"))])
+    };
+    for (plugins, status, phrase) in [
+        ("[serverless-offline, serverless-local-schedule]", 0, "No issues found"),
+        ("{modules: ['@shop/serverless-local-schedule']}", 0, "No issues found"),
+        ("${file(plugins.yml)}", 0, "warning[not_applied]"),
+        ("[serverless-offline-scheduler]", 1, "error[rule_zone]"),
+    ] {
+        let local = "schedule: {rate: 'cron(0 2 * * ? *)', timezone: Asia/Bangkok}";
+        let text = assert_prints(&service(plugins, local), ".", status, phrase);
+        assert!(text.contains("Asia/Bangkok"), "{text}");
+        assert_prints(&service(plugins, "schedule: rate(2 hour)"), ".", 1, "error[rule_expression]");
+        let other = "eventBridge: {schedule: 'cron(0 2 * * ? *)', timezone: Asia/Bangkok}";
+        assert_prints(&service(plugins, other), ".", 1, "error[rule_zone]");
+    }
+}
+
+#[test]
 fn a_plural_that_only_rules_reject_is_neither_valid_nor_a_failure_elsewhere() {
     for file in [
         ("main.tf", "module \"job\" {\n  schedule_expression = \"rate(2 hour)\"\n}\n"),

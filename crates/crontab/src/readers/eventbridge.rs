@@ -56,8 +56,17 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
     let mut zone = ["scheduleexpressiontimezone", "scheduletimezone", "timezone"]
         .iter()
         .find_map(|key| scope.text(key, out));
-    if let Some(zone) = zone.take_if(|_| is_rule) {
-        out.report(schedule.offset, Diagnostic::error("rule_zone").with("zone", zone));
+    let has_plugin = if is_event && *key == "schedule" && zone.is_some() {
+        has_zone_plugin(scope.root)
+    } else {
+        Some(false)
+    };
+    if let Some(zone) = zone.take_if(|_| is_rule && has_plugin != Some(true)) {
+        let diagnostic = match has_plugin {
+            Some(_) => Diagnostic::error("rule_zone").with("zone", zone),
+            None => Diagnostic::not_applied("timezone", &zone),
+        };
+        out.report(schedule.offset, diagnostic);
     }
     if let Some((key, node)) =
         map.member("timezone").or(map.member("scheduletimezone")).filter(|_| is_scheduler)
@@ -99,6 +108,13 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
             first = out.diagnostics.len();
         }
     }
+}
+
+/// Whether a Serverless service has the plugin that turns a schedule in local time into rules in UTC; `None` if that is unknown.
+fn has_zone_plugin(service: &Node) -> Option<bool> {
+    let plugins = service.get("plugins").map_or(Vec::new(), |it| it.get("modules").unwrap_or(it).items());
+    let is_listed = plugins.iter().any(|it| it.text.ends_with("serverless-local-schedule"));
+    (is_listed || !plugins.iter().any(|it| matches!(it.kind, Kind::Dynamic))).then_some(is_listed)
 }
 
 /// Whether a path is inside a resource of this Terraform type, or of one of these template types.
