@@ -88,6 +88,11 @@ fn failures_that_are_nested_in_the_response_are_ignored() {
         mixed,
         "return { ...rest, body: { batchItemFailures } };",
         "return wrap({ batchItemFailures });",
+        "let result = { batchItemFailures }; result = { body: result }; return result;",
+        "py result = {'batchItemFailures': failed}; result = json.dumps(result); return result",
+        "const result = { batchItemFailures: failed }; return { batchItemFailures: result };",
+        "return { batchItemFailures: { batchItemFailures } };",
+        "py return {'batchItemFailures': process_partial_response(e, one, processor, c)}",
         "return JSON.stringify({ batchItemFailures });",
         "if (e.Records) return work(e); return { body: { batchItemFailures } };",
         "if (batchItemFailures.length) throw new Error(); return { body: { batchItemFailures } };",
@@ -95,8 +100,14 @@ fn failures_that_are_nested_in_the_response_are_ignored() {
     ] {
         run(&enabled, body).assert_prints(0, &[ASKS]);
     }
-    let both = run(&enabled, "return { batchItemFailures, body: JSON.stringify({ batchItemFailures }) };");
-    assert!(both.status == 0 && !both.text.contains(ASKS), "{}", both.text);
+    for body in [
+        "return { batchItemFailures, body: JSON.stringify({ batchItemFailures }) };",
+        "const all = { batchItemFailures: [] }; fill(all); return { batchItemFailures: all.batchItemFailures };",
+        "let result = null; result = { batchItemFailures }; return result;",
+    ] {
+        let run = run(&enabled, body);
+        assert!(run.status == 0 && !run.text.contains(ASKS), "{}", run.text);
+    }
 }
 
 #[test]

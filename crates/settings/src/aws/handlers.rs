@@ -51,7 +51,7 @@ impl Handler {
 pub(super) enum OnFailure {
     /// It returns `batchItemFailures` at the top level of its response.
     Reports,
-    /// It does so on one path, and nests them on another.
+    /// It may do so, or nest them.
     SometimesNests,
     /// It returns them only inside another value, where Lambda does not look.
     Nests,
@@ -205,6 +205,15 @@ fn is_response(value: &Expr) -> bool {
     failures(value).is_some_and(|it| it.kind != ExprKind::List(Vec::new())) || is_powertools(value)
 }
 
+/// Whether a response has another map where its list of failures belongs.
+fn has_map_for_list(response: &Expr, responses: &BTreeSet<&str>) -> bool {
+    failures(response).is_some_and(|list| {
+        matches!(list.kind, ExprKind::Map(_))
+            || is_powertools(list)
+            || variable(list).is_some_and(|it| responses.contains(it))
+    })
+}
+
 fn variable(value: &Expr) -> Option<&str> {
     if let ExprKind::Name(name) = &value.kind { Some(name) } else { None }
 }
@@ -223,13 +232,19 @@ fn response(function: &Function) -> Option<OnFailure> {
         expressions(std::slice::from_ref(statement))
             .any(|it| is_response(it) || variable(it).is_some_and(|it| holders.contains(it)))
     };
+    // The variables that are ever set to a value with a response inside it.
+    let mut wrappers = BTreeSet::new();
     let mut returns = Vec::new();
     for statement in statements {
         if let Some((name, value)) = assigned(statement) {
-            if failures(value).is_some() || is_powertools(value) {
+            let is_top_level = failures(value).is_some() || is_powertools(value);
+            if has_map_for_list(value, &responses) || (!is_top_level && holds(statement, &holders)) {
+                wrappers.insert(name);
+            }
+            if is_top_level {
                 responses.insert(name);
             }
-            if responses.contains(name) || holds(statement, &holders) {
+            if responses.contains(name) || wrappers.contains(name) {
                 holders.insert(name);
             }
             values.insert(name, value);
@@ -252,6 +267,8 @@ fn response(function: &Function) -> Option<OnFailure> {
         match &literal.unwrap_or(value).kind {
             _ if is_response(value) || variable(value).is_some_and(|it| responses.contains(it)) => {
                 reports = true;
+                nests |= has_map_for_list(value, &responses)
+                    || variable(value).is_some_and(|it| wrappers.contains(it));
             }
             ExprKind::Map(entries) if entries.iter().all(is_named) => nests |= holds_response,
             ExprKind::Null => {}
