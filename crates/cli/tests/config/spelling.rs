@@ -171,6 +171,7 @@ fn a_misspelled_option_of_a_job_library_is_not_clean() {
     for (file, phrase) in [
         (("queue.ts", BULLMQ), "Write attempts."),
         (("app.py", CELERY), "Write visibility_timeout."),
+        (("job.rb", "class A\n  include Sidekiq::Job\n  sidekiq_options rerty: 3\nend\n"), "retry: 3"),
         (
             ("app.py", "from celery import Celery\napp = Celery('a')\napp.conf.task_ack_late = True\n"),
             "+ app.conf.task_acks_late = True",
@@ -178,6 +179,8 @@ fn a_misspelled_option_of_a_job_library_is_not_clean() {
     ] {
         Repository::new(&[file]).run(".").assert_prints(1, &["warning[ignored_setting]", phrase]);
     }
+    let job = "class A\n  include Sidekiq::Job\n  sidekiq_options retry_seconds: 30, sentry: false\nend\n";
+    Repository::new(&[("job.rb", job)]).run(".").assert_prints(0, &["No issues found"]);
 }
 
 #[test]

@@ -190,8 +190,10 @@ impl Application {
                 job.options_span.get_or_insert(statement.span);
                 for hash in statement.nodes() {
                     job.options.merge(hash, timing);
-                    let misnamed =
-                        hash.members().iter().find(|it| matches!(&*it.name, "retries" | "max_retries"));
+                    let misnamed = hash.members().iter().find(|it| {
+                        matches!(&*it.name, "retries" | "max_retries")
+                            || strsim::osa_distance(&it.name, "retry") == 1
+                    });
                     job.misnamed = job.misnamed.take().or(misnamed.map(|it| (it.clone(), timing)));
                 }
                 if statement.receiver().starts_with(char::is_uppercase) {
