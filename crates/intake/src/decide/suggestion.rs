@@ -6,6 +6,7 @@ use crate::decide::results::Results;
 use crate::decide::siblings::{Fingerprint, by_consumer};
 use crate::read::families::tool_calls::THREAD;
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 
 /// How many messages, from the first, are searched for different bodies that share a candidate's value.
 const MAX_COMPARED: usize = 10_000;
@@ -19,8 +20,8 @@ pub(crate) struct CandidateStats {
     doubt: Option<Doubt>,
     /// Whether the field [is named as a key](is_named_as_key).
     is_key: bool,
-    /// Each compared value with its row, until they are counted.
-    values: Vec<(String, usize)>,
+    /// Each compared value with its rows, until they are counted.
+    values: BTreeMap<String, Vec<usize>>,
     /// Whether it would hold different messages as conflicts too often to be an operation ID.
     is_shared: bool,
 }
@@ -34,19 +35,20 @@ impl CandidateStats {
         self.messages += 1;
         self.rank = self.rank.max(rank);
         self.doubt = self.doubt.or(doubt);
-        self.values.extend((row < MAX_COMPARED).then_some((value, row)));
+        if row < MAX_COMPARED {
+            self.values.entry(value).or_default().push(row);
+        }
     }
 
     /// One conflict rules out a field that is known to be shared, such as a partition key. Another must have mostly conflicts.
     pub(crate) fn count_conflicts(&mut self, messages: &[&Fingerprint]) {
-        let mut values = std::mem::take(&mut self.values);
-        values.sort_unstable();
-        let shared = values.chunk_by(|a, b| a.0 == b.0).filter(|it| it.len() > 1);
-        let copies = shared.flat_map(|it| by_consumer(it.iter().map(|(_, row)| *row).collect(), messages));
+        let values = std::mem::take(&mut self.values);
+        let compared: usize = values.values().map(Vec::len).sum();
+        let shared = values.into_values().filter(|rows| rows.len() > 1);
+        let copies = shared.flat_map(|rows| by_consumer(rows, messages));
         let differ = |rows: &Vec<usize>| rows.iter().any(|row| messages[*row].body != messages[rows[0]].body);
         let conflicts: usize = copies.filter(differ).map(|rows| rows.len()).sum();
-        self.is_shared =
-            conflicts > if self.doubt == Some(Doubt::MayBeShared) { 0 } else { values.len() / 2 };
+        self.is_shared = conflicts > if self.doubt == Some(Doubt::MayBeShared) { 0 } else { compared / 2 };
     }
 }
 
