@@ -82,6 +82,19 @@ fn equal_payloads_under_a_per_publish_id_are_warned_of_and_not_held() {
     }
 }
 
+#[test]
+fn a_notification_in_a_lambda_event_is_compared_by_its_message() {
+    let export = [r#"{"order":1}"#, r#"{"order":2}"#, r#"{"order": 1}"#].into_iter().enumerate();
+    let export = export.map(|(at, message)| {
+        let notification = json!({"MessageId": format!("n-{at}"), "Message": message});
+        let attributes = json!({"RequestID": {"StringValue": "r"}, "ErrorCode": {"StringValue": "200"}});
+        let event = json!({"Records": [{"EventSource": "aws:sns", "Sns": notification}]});
+        json!({"MessageId": format!("m-{at}"), "Body": event.to_string(), "MessageAttributes": attributes})
+    });
+    triage(export, &format!("{ALL} --operation body.Records[0].Sns.MessageId"))
+        .assert_prints(0, &["3 can be redriven", "equal payloads: #1 = #3."]);
+}
+
 type Headers = fn(&str, &str) -> Value;
 
 /// Kafka's tools print headers as a map, as one list of names and values, or as a list of pairs.

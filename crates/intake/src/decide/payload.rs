@@ -5,6 +5,7 @@ use crate::decide::siblings::{Fingerprint, by_consumer};
 use crate::decide::verdict::Verdict;
 use crate::read::body::hexadecimal;
 use crate::read::call_outcome::comparable;
+use crate::read::inside::scalar_at;
 use crate::read::json::Object;
 use crate::sort::SortByIndex as _;
 use crate::{Candidate, Doubt, FoundIn, Message};
@@ -54,12 +55,13 @@ fn in_envelope(message: &Message) -> Option<[u8; 32]> {
     event_digest(message).or_else(|| message.envelope.as_ref().and_then(|_| body_digest(message)))
 }
 
-/// JSON is hashed in canonical form, because a producer's key order can vary. In any other body, every byte counts.
 fn body_digest(message: &Message) -> Option<[u8; 32]> {
-    let bytes = &message.body().filter(|it| it.is_complete)?.bytes;
-    Some(
-        Sha256::digest(canonical::canonical_json(bytes).as_ref().map_or(&bytes[..], String::as_bytes)).into(),
-    )
+    Some(hash(&message.body().filter(|it| it.is_complete)?.bytes))
+}
+
+/// JSON is hashed in canonical form, because a producer's key order can vary. In any other payload, every byte counts.
+fn hash(payload: &[u8]) -> [u8; 32] {
+    Sha256::digest(canonical::canonical_json(payload).as_ref().map_or(payload, String::as_bytes)).into()
 }
 
 /// EventBridge gives each event its own `id` and `time`, whichever service then delivers it.
@@ -74,6 +76,10 @@ fn event_digest(message: &Message) -> Option<[u8; 32]> {
 pub(crate) fn to_compare(message: &Message, id: &Candidate) -> Option<[u8; 32]> {
     if id.warning == Some(Doubt::NamesOneJob) || changes_on_redrive(id.warning) {
         return None;
+    }
+    // A function's DLQ has the event with which SNS invoked it, and that has one record.
+    if id.path == "body.Records[0].Sns.MessageId" {
+        return Some(hash(scalar_at(message.body()?, "Records[0].Sns.Message")?.as_bytes()));
     }
     // An event's `id` is in the body. So is a business ID, but the ledger may have a copy under its envelope's ID.
     if id.found_in == FoundIn::Body || id.path == "body_sha256" {
