@@ -2,11 +2,12 @@
 import { appendFileSync } from 'node:fs';
 import type { Reporter, TestCase, TestResult } from '@playwright/test/reporter';
 
+/** The file and the titles. The title path starts with the root suite and the project. */
+export const nameOf = (test: TestCase): string => test.titlePath().slice(2).join(' › ');
+
 export default class DurationReporter implements Reporter {
   onTestEnd(test: TestCase, { duration }: TestResult): void {
     const file = process.env['DLQ_LAB_DURATIONS'];
-    // The title path starts with the root suite and the project.
-    const name = test.titlePath().slice(2).join(' › ');
-    if (file) appendFileSync(file, `${duration / 1000}\t${name}\n`);
+    if (file) appendFileSync(file, `${duration / 1000}\t${nameOf(test)}\n`);
   }
 }

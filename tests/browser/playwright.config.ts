@@ -10,6 +10,12 @@ const chromium = process.env['CHROMIUM'];
 // A test's page lives for seconds on busy cores, where V8's top compiler and parallel garbage collection cost more than they save.
 // The journey and the benchmarks keep V8's defaults.
 const args = project === 'page' ? ['--js-flags=--no-turbofan,--single-threaded-gc,--min-semi-space-size=16'] : [];
+const webServer = {
+  command: `npx vite ${server} --host 127.0.0.1 --port ${port} --strictPort --logLevel warn`,
+  cwd: '../..',
+  port,
+  reuseExistingServer: false,
+};
 
 export default defineConfig({
   testDir: '.',
@@ -22,7 +28,7 @@ export default defineConfig({
   failOnFlakyTests: Boolean(process.env['GITHUB_ACTIONS']),
   // One more than there are cores: a test often waits.
   workers: availableParallelism() + 1,
-  reporter: [['list', { printSteps: false }], ['./retry-reporter.ts'], ['./duration-reporter.ts']],
+  reporter: [['list', { printSteps: false }], ['./retry-reporter.ts'], ['./duration-reporter.ts'], ['./failure-reporter.ts']],
   // Far beyond what a slow machine needs: a test waits for what a user would see, and only a fault uses all of it.
   timeout: 240_000,
   // A single wait that fails costs seconds. One that needs longer, such as for Python to start, says so.
@@ -42,13 +48,10 @@ export default defineConfig({
     // Projects start in this order, and these tests take longest.
     { name: 'course', testMatch: 'page/course.spec.ts' },
     { name: 'page', testMatch: '*.spec.ts', testIgnore: 'page/course.spec.ts' },
+    { name: 'embed', testMatch: '*.embed.ts' },
     { name: 'pictures', testMatch: '*.pictures.ts' },
     { name: 'bench', testMatch: '*.bench.ts' },
   ],
-  webServer: {
-    command: `npx vite ${server} --host 127.0.0.1 --port ${port} --strictPort --logLevel warn`,
-    cwd: '../..',
-    port,
-    reuseExistingServer: false,
-  },
+  // The embed build's test runs before the site is built, and has its own server.
+  webServer: project === 'embed' ? [] : [webServer],
 });

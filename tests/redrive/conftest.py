@@ -42,6 +42,13 @@ def pytest_runtest_logreport(report: pytest.TestReport) -> None:
             file.write(f"{report.duration:.3f}\t{report.nodeid}\n")
 
 
+def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, exitstatus: int) -> None:
+    """Lists the failed tests in the file that `cargo xtask ci` names, for its report and for `--failed`."""
+    if (path := os.environ.get("DLQ_LAB_FAILED")) and exitstatus == pytest.ExitCode.TESTS_FAILED:
+        failed = {report.nodeid for kind in ("failed", "error") for report in terminalreporter.stats.get(kind, [])}
+        Path(path).write_text("".join(f"{name}\n" for name in sorted(failed)), encoding="utf-8")
+
+
 def free_ports(count: int) -> list[int]:
     with ExitStack() as stack:
         return [stack.enter_context(socket.create_server(("127.0.0.1", 0))).getsockname()[1] for _ in range(count)]

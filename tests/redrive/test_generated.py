@@ -2,11 +2,9 @@
 
 import os
 
-import pytest
 from hypothesis import HealthCheck, Phase, seed, settings
 from hypothesis.stateful import run_state_machine_as_test
 
-from generated.counts import incident_counts
 from generated.incident import Incident, Release
 
 SETTINGS = settings(
@@ -19,8 +17,8 @@ SETTINGS = settings(
 )
 
 
-@pytest.mark.parametrize("count", incident_counts(5, 20))
-def test_generated_incidents(cli, script, rabbitmq_ports, moto_port, tmp_path, count):
+def test_generated_incidents(cli, script, rabbitmq_ports, moto_port, tmp_path):
+    count = int(os.environ.get("DLQ_LAB_INCIDENTS", "20"))
     release = Release(cli, script, rabbitmq_ports, moto_port)
     run_state_machine_as_test(
         seed(int(os.environ.get("DLQ_LAB_SEED", "1")))(lambda: Incident(release)),

@@ -13,6 +13,7 @@ from proxy import Proxy
 from terminal import Terminal
 
 
+@pytest.mark.gate
 @pytest.mark.parametrize("seed", range(int(os.environ.get("DLQ_LAB_INCIDENTS", "1"))))
 def test_a_killed_redrive_resumes_and_delivers_each_message_once(shell, queues, seed):
     rng = random.Random(f"{queues.broker} {seed}")

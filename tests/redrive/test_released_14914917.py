@@ -13,6 +13,7 @@ from operator_shell import ROOT
 SAMPLE = ROOT / "tests/released/14914917/guided"
 
 
+@pytest.mark.gate
 @pytest.mark.parametrize(("name", "canaries", "seed"), [("store", 1, 600), ("depot", 0, 700)])
 def test_each_order_is_sent_once_and_its_copy_stays_in_the_dlq(shell, sqs, name, canaries, seed):
     shutil.copytree(SAMPLE, shell.folder, dirs_exist_ok=True)

@@ -4,15 +4,12 @@ import os
 from collections import Counter
 from random import Random
 
-import pytest
-
-from generated.counts import incident_counts
 from generated.twins import Case, Comparison
 from operator_shell import Shell
 
 
-@pytest.mark.parametrize("count", incident_counts(4, 12))
-def test_the_redrive_gets_done_what_a_shovel_does(cli, script, rabbitmq_node, tmp_path, count):
+def test_the_redrive_gets_done_what_a_shovel_does(cli, script, rabbitmq_node, tmp_path):
+    count = int(os.environ.get("DLQ_LAB_INCIDENTS", "12"))
     random, tally, failures = Random(int(os.environ.get("DLQ_LAB_SEED", "1"))), Counter(), []
     for number in range(count):
         folder = tmp_path / str(number)

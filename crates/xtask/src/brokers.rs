@@ -1,11 +1,12 @@
 //! The brokers that the redrive script is tested against: moto for SQS, and `RabbitMQ` 4.
 
-use crate::failure::Outcome;
-use crate::process::{is_ci, run};
-use crate::test::READ;
-use crate::{conda, durations, full_only, python, root, scope, target};
+use crate::failure::{self, Outcome};
+use crate::process::{is_ci, output};
+use crate::{conda, durations, gate, python, rerun, root, scope, target};
 use std::path::PathBuf;
+use std::process::Command;
 
+const FOLDER: &str = "tests/redrive";
 const RABBITMQ_PACKAGE: &str = "rabbitmq-server=4.2.5";
 const RABBITMQ_PREFIX: &str = "rabbitmq";
 const RABBITMQ_VARIABLE: &str = "DLQ_LAB_RABBITMQ";
@@ -35,11 +36,20 @@ pub(crate) fn test() -> Outcome {
         return Ok(());
     }
     python::install()?;
-    let mut command = python::module(&["pytest", "--quiet", "tests/redrive"]);
-    command.env(durations::VARIABLE, durations::file());
-    if scope::get().skips_repeats {
-        command.args(full_only::broker_tests().flat_map(|test| ["--deselect", test]));
-    }
+    let only_marked = ["-m", gate::BROKER_TESTS.mark];
+    // A file that cannot be collected also fails the run below, which prints why.
+    let marked = output(pytest(&only_marked).args(["--collect-only", FOLDER]), "");
+    let size = marked.and_then(|it| gate::BROKER_TESTS.check(it.matches(".py::").count()));
+    let mut tests = pytest(if scope::get().is_gate { &only_marked } else { &[] });
+    match scope::failed_tests("brokers") {
+        [] => tests.arg(FOLDER),
+        failed => tests.args(failed.iter().map(|test| format!("{FOLDER}/{test}"))),
+    };
+    failure::all([rerun::run_tests("brokers", tests.env(durations::VARIABLE, durations::file())), size])
+}
+
+fn pytest(arguments: &[&str]) -> Command {
+    let mut command = python::module(&[&["pytest", "--quiet"], arguments].concat());
     // Dummy credentials keep the AWS clients away from the developer's own account.
     command.env_remove("AWS_PROFILE").env_remove("AWS_SESSION_TOKEN").envs([
         ("AWS_ACCESS_KEY_ID", "testing"),
@@ -53,5 +63,5 @@ pub(crate) fn test() -> Outcome {
     if is_ci() {
         command.env("DLQ_LAB_REQUIRE_BROKERS", "1");
     }
-    run(&mut command, READ)
+    command
 }

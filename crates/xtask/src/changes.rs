@@ -7,7 +7,7 @@ use crate::{labs, specs, stages};
 
 const PAGE_SOURCE: &str = "lint types site manual";
 /// Every stage that opens the page, and the static checks of its TypeScript.
-const EVERY_PAGE: &str = "lint types journey site page code tools hosts browsers manual bench";
+const EVERY_PAGE: &str = "lint types embed journey site page code tools hosts browsers manual bench";
 /// A change in one group of labs. Of the page stages, only that group's tests run.
 const LAB: &str = "lint types site page code tools hosts browsers";
 /// The crates that the CLI is made of: `report`, its dependencies, and the CLI's own source.
@@ -181,10 +181,10 @@ mod tests {
     fn shared_page_code_selects_every_page_test_but_no_broker_database_or_judge() {
         let pages = "types site page code tools hosts browsers manual bench";
         for (path, others) in [
-            ("web/src/ui/lab.ts", "lint journey api"),
-            ("web/src/labs/flow/manifest.json", "lint journey api"),
-            ("web/src/labs/lifecycle/gates.ts", "lint native journey api"),
-            ("tests/browser/lab.ts", "lint journey"),
+            ("web/src/ui/lab.ts", "lint embed journey api"),
+            ("web/src/labs/flow/manifest.json", "lint embed journey api"),
+            ("web/src/labs/lifecycle/gates.ts", "lint embed native journey api"),
+            ("tests/browser/lab.ts", "lint embed journey"),
         ] {
             assert_eq!(selected(&[path]), format!("{others} {pages}"), "{path}");
         }

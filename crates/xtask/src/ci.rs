@@ -2,11 +2,12 @@
 
 use crate::failure::{Failure, Outcome};
 use crate::progress::Progress;
+use crate::rerun::{self, Failed};
 use crate::scope::{self, Scope};
 use crate::stages::{self, Build, CHECKS, Lane, QUICK, Stage};
 use crate::{
-    changes, concurrently, durations, for_each_parallel, full_only, playwright, prerequisites, remarks,
-    retries, say, setup,
+    changes, concurrently, durations, for_each_parallel, gate, playwright, prerequisites, remarks, retries,
+    say, setup,
 };
 use std::fmt::Write as _;
 use std::sync::{Mutex, OnceLock};
@@ -15,22 +16,37 @@ use std::time::{Duration, Instant};
 /// The name of the page tests' job, and of its folder in `test-results`.
 const PAGES: &str = "pages";
 
-/// Runs the stages that the arguments select; without any, all of them.
+/// Runs what the arguments select; without any, the gate.
 pub(crate) fn command(arguments: &[String]) -> Outcome {
-    let (full, arguments): (Vec<&str>, Vec<&str>) =
-        arguments.iter().map(String::as_str).partition(|it| *it == "--full");
-    let has_every_stage = matches!(arguments.as_slice(), [] | ["--rest"]);
-    let mut scope = Scope { skips_repeats: full.is_empty(), has_every_stage, ..Scope::default() };
+    let arguments: Vec<_> = arguments.iter().map(String::as_str).collect();
+    let (selected, scope) = selection(&arguments)?;
+    let is_rerun = !scope.failed.is_empty();
+    scope::set(scope);
+    let selected: Vec<_> = selected.iter().map(String::as_str).collect();
+    // `--rest` continues the record of `cargo xtask test`.
+    if arguments.contains(&"--rest") { run_stages(&selected) } else { run(&selected) }?;
+    if is_rerun { rerun::clear() } else { Ok(()) }
+}
+
+/// The stages that the arguments select, and which of their tests.
+fn selection(arguments: &[&str]) -> Outcome<(Vec<String>, Scope)> {
+    let (full, arguments): (Vec<&str>, Vec<&str>) = arguments.iter().partition(|it| **it == "--full");
+    let mut scope = Scope::default();
     let selected = match arguments.as_slice() {
-        [] => stages::names().collect(),
-        ["--rest"] => stages::names().filter(|name| !QUICK.contains(name)).collect(),
+        [] | ["--rest"] => {
+            (scope.is_gate, scope.has_every_stage) = (full.is_empty(), !full.is_empty());
+            let all = if scope.is_gate { gate::STAGES.to_vec() } else { stages::names().collect() };
+            all.into_iter().filter(|name| arguments.is_empty() || !QUICK.contains(name)).collect()
+        }
         ["--changed"] => changed("HEAD", &mut scope)?,
         ["--changed", base] => changed(base, &mut scope)?,
+        ["--failed"] => {
+            let scope = rerun::load()?;
+            return Ok((scope.failed.iter().map(|it| it.stage.clone()).collect(), scope));
+        }
         names => names.to_vec(),
     };
-    scope::set(scope);
-    // `--rest` continues the record of `cargo xtask test`.
-    if arguments == ["--rest"] { run_stages(&selected) } else { run(&selected) }
+    Ok((selected.into_iter().map(str::to_owned).collect(), scope))
 }
 
 fn changed(base: &str, scope: &mut Scope) -> Outcome<Vec<&'static str>> {
@@ -71,15 +87,13 @@ fn run_stages(names: &[&str]) -> Outcome {
     }
     let run = Run::new(Build::run);
     run.stages(&selected)?;
-    let tests = durations::read();
-    print!("{}", durations::table(&tests));
-    run.report()?;
-    let Scope { skips_repeats, pages, .. } = scope::get();
-    // That variable changes the names of the generated tests.
-    if *skips_repeats || pages.is_some() || std::env::var_os("DLQ_LAB_INCIDENTS").is_some() {
-        return Ok(());
+    print!("{}", durations::table(&durations::read()));
+    let finished = run.finish();
+    let outcome = report(&finished);
+    if outcome.is_err() {
+        rerun::save(scope::get(), &failed_stages(&selected, &finished))?;
     }
-    full_only::check(&tests.iter().map(|(_, name)| name.as_str()).collect::<Vec<_>>())
+    outcome
 }
 
 fn select(names: &[&str]) -> Outcome<Vec<&'static Stage>> {
@@ -179,10 +193,10 @@ impl Run {
         }
         let names: Vec<_> = stages.iter().map(|stage| stage.name).collect();
         let needs: Vec<_> = stages.iter().flat_map(|stage| stage.needs).copied().collect();
-        self.time(PAGES.to_owned(), &needs, || {
-            let others = stages.iter().map(|stage| (stage.run)()).fold(Ok(()), Outcome::and);
-            playwright::stages(&names).and(others)
-        });
+        for stage in stages {
+            self.stage(stage);
+        }
+        self.time(PAGES.to_owned(), &needs, || playwright::stages(&names));
     }
 
     /// Runs a build once, or waits for the thread that is running it. Returns whether it succeeded.
@@ -192,7 +206,9 @@ impl Run {
     }
 
     fn stage(&self, stage: &Stage) {
-        self.time(stage.name.to_owned(), stage.needs, stage.run);
+        if let Some(run) = stage.run {
+            self.time(stage.name.to_owned(), stage.needs, run);
+        }
     }
 
     fn time(&self, name: String, needs: &[Build], work: impl FnOnce() -> Outcome) -> bool {
@@ -219,33 +235,52 @@ impl Run {
         is_ok
     }
 
-    fn report(self) -> Outcome {
+    fn finish(self) -> Vec<Finished> {
         let mut finished = self.finished.into_inner().unwrap_or_else(std::sync::PoisonError::into_inner);
         finished.sort_by_key(|it| it.start);
-        let mut failed = Vec::new();
-        for Finished { name, outcome, .. } in &finished {
-            if let Err(failure) = outcome {
-                eprintln!("{name}\n{failure}");
-                failed.push(name.as_str());
-            }
-        }
-        println!("{}{:<28}{:>8} s", table(&finished), "total", self.start.elapsed().as_secs());
-        if failed.is_empty() {
-            return Ok(());
-        }
-        Err(Failure::new(
-            failed.join(", "),
-            "Fix the errors above, then rerun a stage with `cargo xtask ci STAGE`.",
-        ))
+        finished
     }
+}
+
+/// Prints the failures and the table.
+fn report(finished: &[Finished]) -> Outcome {
+    let mut failed = Vec::new();
+    for Finished { name, outcome, .. } in finished {
+        if let Err(failure) = outcome {
+            eprintln!("{name}\n{failure}");
+            failed.push(name.as_str());
+        }
+    }
+    let total = finished.iter().map(|it| it.start + it.duration).max().unwrap_or_default();
+    println!("{}{:<28}{:>8} s", table(finished), "total", total.as_secs());
+    if failed.is_empty() { Ok(()) } else { Err(Failure::new(failed.join(", "), rerun::NEXT)) }
+}
+
+/// The stages to run again. A failed build has failed every stage that needs it.
+fn failed_stages(selected: &[&Stage], finished: &[Finished]) -> Vec<Failed> {
+    let failure_of = |job: &str| finished.iter().find(|it| it.name == job)?.outcome.as_ref().err();
+    let failed_tests = |stage: &Stage| match (stage.lane, failure_of(stage.name)) {
+        (Lane::Pages, Some(_)) => Some(Vec::new()),
+        (Lane::Pages, None) => {
+            let all = failure_of(PAGES)?.tests();
+            let own: Vec<_> =
+                all.iter().filter(|it| it.split('/').next() == Some(stage.name)).cloned().collect();
+            (all.is_empty() || !own.is_empty()).then_some(own)
+        }
+        (_, failure) => Some(failure?.tests().to_vec()),
+    };
+    let failed = |stage: &&Stage| Some(Failed { stage: stage.name.to_owned(), tests: failed_tests(stage)? });
+    selected.iter().filter_map(failed).collect()
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Build, Failure, Lane, Run, Stage, retries, select, table};
+    use super::{
+        Build, Failure, Lane, PAGES, Run, Stage, failed_stages, report, retries, select, selection, table,
+    };
 
     fn passing(name: &'static str, needs: &'static [Build], lane: Lane) -> Stage {
-        Stage { name, needs, lane, run: || Ok(()) }
+        Stage { name, needs, lane, run: Some(|| Ok(())) }
     }
 
     fn results(run: &Run, stages: &[Stage]) -> Vec<(String, bool)> {
@@ -280,7 +315,7 @@ mod tests {
         let stages = [passing("a", &[Build::Native], Lane::Browser), passing("b", &[], Lane::Browser)];
         let expected = [("build native", false), ("a", false), ("b", true)];
         assert_eq!(results(&run, &stages), expected.map(|(name, is_ok)| (name.to_owned(), is_ok)));
-        assert!(run.report().is_err());
+        assert!(report(&run.finish()).is_err());
     }
 
     #[test]
@@ -297,6 +332,39 @@ mod tests {
         std::fs::remove_dir_all(folder).unwrap();
         let table = table(&run.finished.lock().unwrap());
         assert_eq!((table.lines().nth(2), table.lines().count()), (Some("  a test"), 4));
+    }
+
+    #[test]
+    fn only_the_gate_leaves_out_stages_and_unmarked_tests() {
+        let has = |arguments: &[&str]| {
+            let (stages, scope) = selection(arguments).unwrap();
+            (
+                ["native", "page", "judges", "bench"].map(|name| stages.iter().any(|it| it == name)),
+                scope.is_gate,
+            )
+        };
+        assert_eq!(has(&[]), ([true, true, false, false], true));
+        assert_eq!(has(&["--rest"]), ([false, true, false, false], true));
+        assert_eq!(has(&["--full"]), ([true; 4], false));
+        assert_eq!(has(&["--full", "--rest"]), ([false, true, true, true], false));
+        assert_eq!(has(&["page"]), ([false, true, false, false], false));
+        assert_eq!(has(&["--full", "page"]), has(&["page"]));
+    }
+
+    #[test]
+    fn a_rerun_has_the_failed_tests_or_else_their_whole_stages() {
+        let selected = select(&["lint", "types", "page", "code", "manual"]).unwrap();
+        let rerun = |pages: Failure| {
+            let run = Run::new(|_| Ok(()));
+            run.time("lint".into(), &[], || Ok(()));
+            run.time("types".into(), &[], || Err(Failure::new("broken", "")));
+            run.time(PAGES.into(), &[], || Err(pages));
+            let failed = failed_stages(&selected, &run.finish());
+            failed.iter().map(|it| format!("{} {}", it.stage, it.tests.len())).collect::<Vec<_>>()
+        };
+        let tests = ["code/a.spec.ts › a", "code/a.spec.ts › b"].map(String::from);
+        assert_eq!(rerun(Failure::of_tests(tests.into())), ["types 0", "code 2"]);
+        assert_eq!(rerun(Failure::new("no server", "")), ["types 0", "page 0", "code 0", "manual 0"]);
     }
 
     #[test]

@@ -12,7 +12,8 @@ mod browsers;
 mod playwright;
 mod retries;
 mod durations;
-mod full_only;
+mod gate;
+mod rerun;
 mod scope;
 mod python;
 mod conda;
@@ -45,7 +46,7 @@ use failure::{Failure, Outcome};
 use std::num::NonZero;
 use std::path::PathBuf;
 use std::process::ExitCode;
-use std::sync::Mutex;
+use std::sync::{Mutex, PoisonError};
 use std::thread;
 
 const USAGE: &str = "\
@@ -56,10 +57,12 @@ usage: cargo xtask COMMAND
   test                  the course's vectors in wasm, the native tests, and a journey through the main lab
   test --page NAME      only the tests of the page whose file or title has NAME
   test --soak N         the tests of the page N times, with every core kept busy
-  ci [STAGE...]         these stages of CI, or all of them; `setup` installs what they need
-  ci --full [STAGE...]  the same, and the tests that repeat one in another language, window or browser, or with more seeds
-  ci --rest             every stage that `test` leaves out
-  ci --changed [BASE]   the stages and tests for what has changed since BASE (default HEAD)
+  ci                    the gate: the quick tests, the static checks, and the marked page and broker tests
+  ci --full             every test; `setup` installs what they need
+  ci STAGE...           every test of these stages
+  ci [--full] --rest    the gate, or every test, without the stages of `test`
+  ci --changed [BASE]   of every test, those for what has changed since BASE (default HEAD)
+  ci --failed           what failed in the last run that failed
   setup                 list, then install, the browsers, brokers and other programs for `ci`
   check                 the stages lint, types and api
   check --python        only Ruff and mypy
@@ -161,6 +164,17 @@ fn for_each_parallel<Item: Sync>(items: &[Item], work: impl Fn(&Item) -> Outcome
         outcome
     };
     run_concurrently((0..thread::available_parallelism().map_or(1, NonZero::get)).map(|_| worker))
+}
+
+/// Like [`for_each_parallel`], but processes every item, and returns all of the failures as one.
+fn check_each_parallel<Item: Sync>(items: &[Item], work: impl Fn(&Item) -> Outcome + Sync) -> Outcome {
+    let outcomes = Mutex::new(Vec::new());
+    for_each_parallel(items, |item| {
+        let outcome = work(item);
+        outcomes.lock().unwrap_or_else(PoisonError::into_inner).push(outcome);
+        Ok(())
+    })?;
+    failure::all(outcomes.into_inner().unwrap_or_else(PoisonError::into_inner))
 }
 
 /// Runs each job on its own thread, waits for all of them, and returns the first failure.

@@ -1,13 +1,15 @@
 //! Runs the browser tests.
 
 use crate::browsers::{self, Chromium};
-use crate::failure::{Failure, Outcome};
+use crate::failure::{self, Failure, Outcome};
 use crate::process::{is_ci, npm_tool, output, run};
+use crate::scope::{self, Scope};
 use crate::serve::free_port;
 use crate::test::READ;
-use crate::{build, durations, full_only, python, say, scope, specs};
+use crate::{build, durations, gate, python, rerun, root, say, specs};
 use std::hint;
 use std::num::NonZero;
+use std::path::PathBuf;
 use std::process::Command;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
@@ -57,21 +59,64 @@ fn page_tests(chromium: &Chromium) -> Outcome<Command> {
 
 /// Runs these stages' page tests. A missing Chromium has already been reported, or has failed the run in CI.
 pub(crate) fn stages(names: &[&str]) -> Outcome {
-    let files = specs::of_stages(names)?;
     let Some(chromium) = Chromium::find() else { return Ok(()) };
+    let marked_files = specs::containing(gate::PAGE_TESTS.mark)?;
+    // A file that cannot be loaded also fails the run below, which prints why.
+    let marked = output(
+        page_tests(&chromium)?.args(["--list", "--grep", gate::PAGE_TESTS.mark]).args(&marked_files),
+        READ,
+    );
+    let size =
+        marked.and_then(|it| gate::PAGE_TESTS.check(it.lines().filter(|line| line.contains(" › ")).count()));
+
+    let Scope { is_gate, pages, failed, .. } = scope::get();
+    let mut files = specs::of_stages(names)?;
+    // Playwright takes seconds to load every file.
+    files.retain(|file| !is_gate || marked_files.contains(file));
     let mut tests = page_tests(&chromium)?;
     tests.args(&files).env(durations::VARIABLE, durations::file());
-    if scope::get().skips_repeats {
-        tests.args(["--test-list-invert", full_only::FILE]);
-    }
-    if let Some(pattern) = &scope::get().pages {
+    if let Some(pattern) = is_gate.then_some(gate::PAGE_TESTS.mark).or(pages.as_deref()) {
         tests.args(["--grep", pattern]);
     }
-    run(&mut tests, READ).or_else(|failure| {
-        // The run prints thousands of lines, so the final report names the tests.
-        let failed = output(page_tests(&chromium)?.args(["--last-failed", "--list"]).args(&files), READ);
-        Err(failed.map_or(failure, |tests| Failure::new(tests.trim_end(), READ)))
-    })
+    if !failed.is_empty() {
+        tests.arg("--test-list").arg(list_of_failed(names)?);
+    }
+    failure::all([rerun::run_tests("pages", &mut tests), were_found(names), size])
+}
+
+/// Writes the tests to rerun in the format of `--test-list`, where a file's name selects all of its tests.
+fn list_of_failed(stages: &[&str]) -> Outcome<PathBuf> {
+    let mut lines = Vec::new();
+    for stage in stages {
+        match scope::failed_tests(stage) {
+            [] => {
+                lines.extend(specs::of_stages(&[stage])?.iter().map(|it| it.replacen(specs::FOLDER, "", 1)));
+            }
+            tests => lines.extend_from_slice(tests),
+        }
+    }
+    let list = root().join("test-results/rerun-pages.txt");
+    std::fs::write(&list, lines.join("\n")).map_err(|error| Failure::io(&list, &error))?;
+    Ok(list)
+}
+
+/// Playwright ignores a listed test that no longer exists, as after a rename.
+fn were_found(stages: &[&str]) -> Outcome {
+    let ran = durations::read();
+    let mut listed = stages.iter().flat_map(|stage| scope::failed_tests(stage));
+    match listed.find(|test| ran.iter().all(|(_, name)| name != *test)) {
+        Some(test) => Err(Failure::new(
+            format!("this test did not run: {test}"),
+            "The next rerun runs its whole stage.",
+        )),
+        None => Ok(()),
+    }
+}
+
+/// Runs `cargo xtask build --embed`, and tests the files that it wrote.
+pub(crate) fn embed() -> Outcome {
+    build::embed()?;
+    Chromium::find().map_or(Ok(()), |chromium| run(&mut command(&chromium, "embed")?, READ))
 }
 
 /// Builds the site, and runs the page tests whose file or title has this name.

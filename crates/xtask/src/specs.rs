@@ -2,16 +2,26 @@
 
 use crate::failure::Outcome;
 use crate::files::files;
+use crate::root;
+
+pub(crate) const FOLDER: &str = "tests/browser/";
 
 /// The stage and the file name of a page test.
 pub(crate) fn split(path: &str) -> Option<(&str, &str)> {
-    path.strip_prefix("tests/browser/").filter(|it| it.ends_with(".spec.ts"))?.split_once('/')
+    path.strip_prefix(FOLDER).filter(|it| it.ends_with(".spec.ts"))?.split_once('/')
 }
 
 /// The paths of these stages' page tests.
 pub(crate) fn of_stages(stages: &[&str]) -> Outcome<Vec<String>> {
     let belongs = |path: &String| split(path).is_some_and(|(stage, _)| stages.contains(&stage));
     Ok(files()?.into_iter().filter(belongs).collect())
+}
+
+/// The paths of the page tests' files that have this text.
+pub(crate) fn containing(text: &str) -> Outcome<Vec<String>> {
+    let has_text =
+        |path: &String| std::fs::read_to_string(root().join(path)).is_ok_and(|it| it.contains(text));
+    Ok(files()?.into_iter().filter(|path| split(path).is_some() && has_text(path)).collect())
 }
 
 #[cfg(test)]

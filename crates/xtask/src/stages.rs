@@ -1,7 +1,7 @@
 //! The stages of CI, and the builds that they share.
 
 use crate::failure::Outcome;
-use crate::{api, bench, brokers, build, check, modules, suites, test};
+use crate::{api, bench, brokers, build, check, modules, playwright, suites, test};
 
 /// A build that stages depend on. It runs at most once per command.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -45,7 +45,8 @@ impl Build {
 /// The journey is one short test, so it runs beside the native tests.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub(crate) enum Lane {
-    /// Before any build, because the wasm test runner needs Cargo's lock, which the native build holds for minutes.
+    /// Before any build. The wasm test runner needs Cargo's lock, which the native build holds for minutes. The embed build
+    /// must work without the other modules, and it overwrites two of them.
     First,
     /// In parallel with the builds, one job per core.
     Compiler,
@@ -62,11 +63,16 @@ pub(crate) struct Stage {
     pub(crate) name: &'static str,
     pub(crate) needs: &'static [Build],
     pub(crate) lane: Lane,
-    pub(crate) run: fn() -> Outcome,
+    pub(crate) run: Option<fn() -> Outcome>,
 }
 
 const fn stage(name: &'static str, needs: &'static [Build], lane: Lane, run: fn() -> Outcome) -> Stage {
-    Stage { name, needs, lane, run }
+    Stage { name, needs, lane, run: Some(run) }
+}
+
+/// A stage that has only page tests.
+const fn pages(name: &'static str) -> Stage {
+    Stage { name, needs: SITE, lane: Lane::Pages, run: None }
 }
 
 /// The stages of `cargo xtask test`.
@@ -78,9 +84,10 @@ pub(crate) const CHECKS: [&str; 3] = ["lint", "types", "api"];
 const SITE: &[Build] = &[Build::Native, Build::Site];
 
 /// Every stage. `tests/README.md` says what each covers.
-pub(crate) const ALL: [Stage; 18] = [
+pub(crate) const ALL: [Stage; 19] = [
     stage("lint", &[], Lane::Compiler, check::lint),
     stage("vectors", &[], Lane::First, test::vectors),
+    stage("embed", &[], Lane::First, playwright::embed),
     stage("native", &[Build::Native], Lane::Compiler, test::native_suites),
     stage("journey", &[Build::Development], Lane::Compiler, test::journey),
     stage("judges", &[Build::Native], Lane::Compiler, test::judges),
@@ -88,12 +95,12 @@ pub(crate) const ALL: [Stage; 18] = [
     stage("api", &[Build::Native, Build::Modules], Lane::Compiler, api::check),
     stage("types", &[Build::Modules], Lane::Compiler, check::types),
     stage("brokers", &[Build::Native], Lane::Servers, brokers::test),
-    stage("site", SITE, Lane::Pages, || Ok(())),
-    stage("page", SITE, Lane::Pages, || Ok(())),
-    stage("code", SITE, Lane::Pages, || Ok(())),
-    stage("tools", SITE, Lane::Pages, || Ok(())),
-    stage("hosts", SITE, Lane::Pages, || Ok(())),
-    stage("browsers", SITE, Lane::Pages, || Ok(())),
+    pages("site"),
+    pages("page"),
+    pages("code"),
+    pages("tools"),
+    pages("hosts"),
+    pages("browsers"),
     stage("manual", SITE, Lane::Pages, test::manual),
     stage("wasm", &[Build::WasmTests], Lane::Browser, test::wasm),
     stage("bench", &[Build::Benchmarks, Build::Site], Lane::Browser, bench::smoke),

@@ -3,7 +3,7 @@
 use crate::failure::{Failure, Outcome};
 use crate::process::{cargo, output, program};
 use crate::test::{COMPILE, READ};
-use crate::{durations, for_each_parallel, scope, uncompiled};
+use crate::{check_each_parallel, durations, scope, uncompiled};
 use regex_lite::Regex;
 use std::path::Path;
 use std::process::Command;
@@ -40,7 +40,7 @@ pub(crate) fn quick() -> Outcome {
     // They need Cargo, which another build may still be using at first.
     suites.insert(LONGEST_SUITES.len(), &Suite::Doctests);
     suites.retain(|suite| scope::has_suite(suite.command(&[]).0));
-    for_each_parallel(&suites, |suite| {
+    check_each_parallel(&suites, |suite| {
         let name = suite.command(&[]).0;
         let slow = slow_selections(false).into_iter().filter(|(program, _)| program == name);
         let filters = slow.flat_map(|(_, filters)| filters).chain([RELEASED_CLI]);
@@ -53,7 +53,16 @@ pub(crate) fn slow(has_systemd: bool) -> Outcome {
     let programs = programs()?;
     let mut selections = slow_selections(has_systemd);
     selections.retain(|(name, _)| scope::has_suite(name));
-    for_each_parallel(&selections, |(name, arguments)| select(programs, name, arguments, &[]))
+    check_each_parallel(&selections, |(name, arguments)| select(programs, name, arguments, &[]))
+}
+
+/// Runs the tests that a failure of [`Suite::run`] named.
+pub(crate) fn rerun(tests: &[String]) -> Outcome {
+    let programs = programs()?;
+    check_each_parallel(tests, |test| {
+        let (suite, name) = test.split_once(' ').unwrap_or((test, ""));
+        select(programs, suite, &[name, "--exact", "--include-ignored"], &[])
+    })
 }
 
 /// The systemd test is selected with `--ignored` instead of a Cargo feature, because a feature would recompile most crates.
@@ -127,7 +136,9 @@ impl Suite {
         let printed = String::from_utf8_lossy(&result.stdout);
         if !result.status.success() {
             println!("{printed}{}", String::from_utf8_lossy(&result.stderr));
-            return Err(Failure::new(format!("the suite {name} ended with {}", result.status), READ));
+            let failed = failed_tests(name, &printed).filter(|_| *self != Suite::Doctests);
+            let crashed = || Failure::new(format!("the suite {name} ended with {}", result.status), READ);
+            return Err(failed.map_or_else(crashed, Failure::of_tests));
         }
         durations::add_native(name, &printed);
         let count = |end| printed.lines().filter(|it| it.starts_with("test ") && it.contains(end)).count();
@@ -137,6 +148,12 @@ impl Suite {
         }
         Ok(passed)
     }
+}
+
+/// The tests that a program lists above its result. Returns `None` if it crashed before that.
+fn failed_tests(suite: &str, printed: &str) -> Option<Vec<String>> {
+    let list = printed.rsplit_once("\ntest result: FAILED")?.0.rsplit_once("\nfailures:")?.1;
+    Some(list.split_whitespace().map(|test| format!("{suite} {test}")).collect())
 }
 
 /// Compiles the test programs and the debug CLI, once per command. Later calls need no Cargo, so they wait for no other build.
@@ -180,7 +197,7 @@ fn read(messages: &str) -> Option<Vec<Suite>> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Suite, read, select, slow_selections};
+    use super::{Suite, failed_tests, read, select, slow_selections};
 
     const TEST: &str = r#"{"manifest_path":"/a b/cli/Cargo.toml","target":{"name":"cron","test":true},"profile":{"opt_level":"0","test":true},"executable":"/t\\cron-1"}"#;
 
@@ -209,6 +226,14 @@ mod tests {
             [run(own, "--list"), run(own, "--no-such-option"), run("./missing", "")],
             [true, false, false]
         );
+    }
+
+    #[test]
+    fn failed_tests_are_named_only_if_the_program_reached_its_end() {
+        let start = "test a::b ... FAILED\n\nfailures:\n\n---- a::b stdout ----\npanicked\n";
+        let whole = format!("{start}\nfailures:\n    a::b\n    c\n\ntest result: FAILED. 0 passed");
+        assert_eq!(failed_tests("flow/flow", &whole).unwrap(), ["flow/flow a::b", "flow/flow c"]);
+        assert_eq!(failed_tests("flow/flow", start), None);
     }
 
     #[test]

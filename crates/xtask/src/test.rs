@@ -1,7 +1,7 @@
 //! The test stages that run Cargo: native tests, comparisons with other programs, and wasm tests.
 
 use crate::browsers::{self, Chromium};
-use crate::failure::Outcome;
+use crate::failure::{self, Outcome};
 use crate::process::{cargo, run};
 use crate::{
     concurrently, development, modules, playwright, prerequisites, remarks, say, scope, setup, suites, tidy,
@@ -19,8 +19,12 @@ pub(crate) fn native(arguments: &[&str]) -> Command {
 
 /// Runs the quick native tests, and xtask's own tests.
 pub(crate) fn native_suites() -> Outcome {
-    suites::quick()?;
-    run(&mut cargo(&["test", "--quiet", "--package", "xtask"]), READ)
+    match scope::failed_tests("native") {
+        [] => {
+            failure::all([suites::quick(), run(&mut cargo(&["test", "--quiet", "--package", "xtask"]), READ)])
+        }
+        failed => suites::rerun(failed),
+    }
 }
 
 /// Runs the course's vectors in wasm.
@@ -51,7 +55,10 @@ pub(crate) fn journey() -> Outcome {
 
 /// Runs the comparison with systemd, and the slow comparisons with independent reference implementations (judges).
 pub(crate) fn judges() -> Outcome {
-    suites::slow(prerequisites::has_systemd())
+    match scope::failed_tests("judges") {
+        [] => suites::slow(prerequisites::has_systemd()),
+        failed => suites::rerun(failed),
+    }
 }
 
 pub(crate) fn databases() -> Outcome {
@@ -68,7 +75,7 @@ fn database_tests(postgres: Option<&Path>) -> Command {
 
 /// Runs the checks that read the manual and need no browser. The stages `lint`, `native` and `judges` have them too.
 pub(crate) fn manual() -> Outcome {
-    if scope::get().has_every_stage {
+    if scope::get().has_every_stage || scope::get().is_gate {
         return Ok(());
     }
     tidy::tidy()?;

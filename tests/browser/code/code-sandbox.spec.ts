@@ -149,7 +149,7 @@ for (const [name, open] of Object.entries(browsers)) {
       host?.server.close();
     });
 
-    test('sandboxed code has no network, storage, document or eval', async () => {
+    test('sandboxed code has no network, storage, document or eval', { tag: name === 'Chromium' ? '@gate' : [] }, async () => {
       const probes: string[] = [];
       host.server.on('request', ({ url }) => url === '/probe' && probes.push(url));
       await tab.goto(host.origin);
@@ -185,7 +185,9 @@ for (const [name, open] of Object.entries(browsers)) {
       expect(await tab.evaluate(call(checkInPage, solutionOf('idempotency-key')))).toMatchObject({ verdict: 'passed' });
     });
 
-    test('one Python worker reports errors by line, forgets each check, and has no network or storage', async ({ baseURL }) => {
+    test('one Python worker reports errors by line, forgets each check, and has no network or storage', {
+      tag: name === 'Chromium' ? '@gate' : [],
+    }, async ({ baseURL }) => {
       test.slow();
       const check = (source: string) => tab.evaluate(call(checkInPage, source));
       // Counts the frames that an earlier call has seen, so 0 means a new one or none.
@@ -202,6 +204,7 @@ for (const [name, open] of Object.entries(browsers)) {
         const result = await check(inPythonHandler(statements));
         expect.soft(result, statements).toMatchObject({ verdict: 'could_not_check', text: expect.stringMatching(expected) });
       }
+      expect(await check('def handler(msg, api):\n    api.broker.ack()')).toMatchObject({ verdict: 'failed' });
       await check(inPythonHandler('import builtins, json; json.JSONDecoder.decode = builtins.len = None; print("x")'));
       expect(await check(pythonSolutionOf('ack-order'))).toMatchObject({ verdict: 'passed' });
       expect(await keptFrames()).toBe(1);
@@ -214,7 +217,7 @@ for (const [name, open] of Object.entries(browsers)) {
       expect(await keptFrames()).toBe(0);
     });
 
-    test('the single file checks code when it is opened from a disk', async () => {
+    test('the single file checks code when it is opened from a disk', { tag: name === 'Chromium' ? '@gate' : [] }, async () => {
       await tab.goto(`${pathToFileURL(`${dist}/dlq-lab-course.html`)}?lang=en&lab=code`);
       expect(await tab.evaluate(call(checkInPage, solutionOf('state-machine')))).toMatchObject({ verdict: 'passed' });
     });

@@ -102,7 +102,9 @@ test('the agent labs lead to the tool exercise, whose runs show the rewording an
   await expect(page.locator('.run-cause')).toHaveText(words.handler.causes.arguments_changed);
 });
 
-test('from the chapter, each handler fails as its task says and passes with the solution on the page', async ({ page }) => {
+test('from the chapter, each handler fails as its task says and passes with the solution on the page', { tag: '@gate' }, async ({
+  page,
+}) => {
   test.slow();
   await page.goto('./learn.html?lang=en#idempotency');
   await page.locator('#idempotency').getByRole('button', { name: 'Go deeper' }).click();

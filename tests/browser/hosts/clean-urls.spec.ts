@@ -10,7 +10,7 @@ test.use({ keepsOffline: true });
 
 const labsByPath = { 'crash-levels.html': 'crash-levels', 'delivery?lang=th': 'delivery', 'index.html': 'lifecycle', '': 'lifecycle' };
 
-test('pages open with and without .html, online and offline', async ({ page }) => {
+test('pages open with and without .html, online and offline', { tag: '@gate' }, async ({ page }) => {
   const server = createServer((request, response) => serve(request, response, { public: dist })).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;

@@ -25,7 +25,7 @@ async function openSection(page: Page, name: string): Promise<void> {
   await page.getByRole('link', { name, exact: true }).click();
 }
 
-test('on a page of another origin: labs and a check of the module, beside sandboxed frames of an opaque origin', async ({ page, elsewhere }) => {
+test('on a page of another origin: labs and a check of the module, beside sandboxed frames of an opaque origin', { tag: '@gate' }, async ({ page, elsewhere }) => {
   const host = await elsewhere.serve({ '/embed.html': built('embed.html'), '/dlq-lab.js': built('dlq-lab.js') });
   const frame = (query: string) =>
     `<iframe src="${host}/embed.html?${query}" sandbox="allow-scripts" title="${query}" style="width: 100%; height: 900px"></iframe>`;
@@ -49,7 +49,7 @@ test('on a page of another origin: labs and a check of the module, beside sandbo
   expect(elsewhere.said).toEqual([]);
 });
 
-test('the one file, opened from a disk at a link: its moment, every lab and the lesson', async ({ page, elsewhere }) => {
+test('the one file, opened from a disk at a link: its moment, every lab and the lesson', { tag: '@gate' }, async ({ page, elsewhere }) => {
   const file = pathToFileURL(`${dist}/dlq-lab.html`).href;
   await page.goto(`${file}?lang=th#1.lifecycle.c~s1-2~a~f~n12`);
   await expect(page.locator('li[data-gate=age]')).toContainText(th.facts.age(12, 12));

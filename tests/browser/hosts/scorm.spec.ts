@@ -48,7 +48,7 @@ const platform = ({ name, prefix, end, elements }: Omit<(typeof runtimes)['1.2']
 const list = (frame: FrameLocator) => frame.locator('summary').filter({ hasText: levelsTexts.en.code });
 
 for (const [version, runtime] of Object.entries(runtimes)) {
-  test(`SCORM ${version}: a solved level is scored, and is there when the learner comes back`, async ({ page, elsewhere }) => {
+  test(`SCORM ${version}: a solved level is scored, and is there when the learner comes back`, { tag: '@gate' }, async ({ page, elsewhere }) => {
     const files = unzipSync(readFileSync(`${dist}/dlq-lab-scorm-${version}.zip`));
     const manifest = Buffer.from(files['imsmanifest.xml'] ?? []).toString();
     const [, parameters] = /parameters="(\?lab=levels)"/.exec(manifest) ?? [];
@@ -97,7 +97,7 @@ test('the manifests list the five released sets, each under a stable identifier,
   }
 });
 
-test('the package of a set has one item, titled in Thai and English, and only that set’s files', () => {
+test('the package of a set has one item, titled in Thai and English, and only that set’s files', { tag: '@gate' }, () => {
   expect(packagedSets).toHaveLength(10);
   for (const set of packagedSets) {
     for (const version of scormVersions) {

@@ -58,7 +58,7 @@ test("the frame's example has no inner scroll bar through a whole session, at an
   expect(elsewhere.said).toEqual([]);
 });
 
-test('the frame tells what happens and which level is solved, names itself, and lets the Tab key go through it', async ({ page, elsewhere }) => {
+test('the frame tells what happens and which level is solved, names itself, and lets the Tab key go through it', { tag: '@gate' }, async ({ page, elsewhere }) => {
   const lab = await host(elsewhere);
   const course = await elsewhere.serve({
     '/': written(`<script>heard = []; addEventListener('message', ({ data }) => heard.push(data));</script><button>before</button>

@@ -39,17 +39,17 @@ function samples(page: string) {
   });
 }
 
-test('the README has at most 900 words', () => {
+test('the README has at most 900 words', { tag: '@gate' }, () => {
   expect(wordsIn('README.md')).toBeLessThanOrEqual(900);
 });
 
-test('every link leads to a file and a heading', () => {
+test('every link leads to a file and a heading', { tag: '@gate' }, () => {
   const suites = readdirSync(`${root}tests`, { withFileTypes: true }).flatMap((it) => (it.isDirectory() ? [`tests/${it.name}/`] : []));
   const others = ['crates/cli/', 'tests/', ...suites, 'web/example-course/', 'web/levels/', 'web/package/'].flatMap(pagesIn);
   expect(brokenLinks([...pages, ...generated, ...others], read)).toEqual([]);
 });
 
-test('every sample names a test that reads it, or is marked as not run', () => {
+test('every sample names a test that reads it, or is marked as not run', { tag: '@gate' }, () => {
   for (const page of pages) {
     for (const { text, testedBy, isMarkedNotRun } of samples(page)) {
       const where = `${page}: ${text.split('\n')[0]}`;
@@ -62,7 +62,7 @@ test('every sample names a test that reads it, or is marked as not run', () => {
   }
 });
 
-test('the README’s snippet embeds a working lab', async ({ page, elsewhere }) => {
+test('the README’s snippet embeds a working lab', { tag: '@gate' }, async ({ page, elsewhere }) => {
   const [snippet, ...others] = samples('README.md').filter(({ testedBy }) => testedBy === THIS_FILE);
   expect(others).toEqual([]);
   const host = await elsewhere.serve({ '/': hostPage(snippet?.text ?? ''), '/dlq-lab.js': built('dlq-lab.js') });

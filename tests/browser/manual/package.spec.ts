@@ -30,7 +30,7 @@ test.beforeAll(() => {
 
 test.afterAll(() => rmSync(project, { recursive: true, force: true }));
 
-test('what is packed is what belongs', () => {
+test('what is packed is what belongs', { tag: '@gate' }, () => {
   const paths = Object.keys(packed);
   const built = contents(`${dist}/package`);
   expect(Object.keys({ ...built, ...packed }).filter((path) => packed[path] !== built[path])).toEqual([]);
@@ -70,7 +70,7 @@ test('an uncaught refusal prints a short error', () => {
   expect(around.filter((rest) => rest.length > 100)).toEqual([]);
 });
 
-test('every entry point has types under each module resolution', () => {
+test('every entry point has types under each module resolution', { tag: '@gate' }, () => {
   const entries = Object.entries<{ types?: string }>(JSON.parse(packed['package.json'] as string).exports).filter(([path]) => !path.endsWith('.json'));
   for (const kind of ['Node10', 'Node16', 'Bundler'] as const) {
     for (const [path, { types = 'no types' }] of entries) {
@@ -178,7 +178,7 @@ test("a link of a lab with other rules or a message of its own leads to the same
   expect(printed('links.js')).toEqual(['REDRIVEN video-review-17 3 | REDRIVEN video-review-17 3', 'REDRIVEN pay-77 5 | REDRIVEN pay-77 5']);
 });
 
-test('every machine runs in Node, and a program ends when it is done', () => {
+test('every machine runs in Node, and a program ends when it is done', { tag: '@gate' }, () => {
   writeFileSync(
     `${project}/machines.js`,
     `import { clocks, crashPoints, flow, periodic, readCrontab, timers, verifyCodes, workflow } from 'dlq-lab/engine';
@@ -216,7 +216,7 @@ test('a server that renders pages can import the element', () => {
   expect(printed('server.js')).toEqual(['function']);
 });
 
-test('in a terminal npx decides on an export, from a file and through a pipe', () => {
+test('in a terminal npx decides on an export, from a file and through a pipe', { tag: '@gate' }, () => {
   const dlqLab = (words: string[], input?: Buffer) => spawnSync(`${project}/node_modules/.bin/dlq-lab`, words, { cwd: project, encoding: 'utf8', input });
   writeFileSync(`${project}/export.json`, sample('sqs-1-standard.json'));
   const held = spawnSync('npx', ['--offline', 'dlq-lab', 'letters', 'export.json', '--operation', 'body.operation_id'], { cwd: project, encoding: 'utf8' });
@@ -306,7 +306,7 @@ test('its types hold for who uses it, in JSX too, and stop who errs', () => {
   expect(found.map(({ messageText, file }) => `${file?.fileName}: ${ts.flattenDiagnosticMessageText(messageText, ' ')}`)).toEqual([]);
 });
 
-test('it works from a plain script tag, and through a bundler, whose one script runs the lifecycle and is not named in the HTML to paste', async ({ page, elsewhere }) => {
+test('it works from a plain script tag, and through a bundler, whose one script runs the lifecycle and is not named in the HTML to paste', { tag: '@gate' }, async ({ page, elsewhere }) => {
   writeFileSync(`${project}/main.js`, `import 'dlq-lab';`);
   writeFileSync(`${project}/index.html`, `<!doctype html><html lang="en"><link rel="icon" href="data:,"><dlq-lab lang="en"></dlq-lab><script type="module" src="./main.js"></script>`);
   const made = await build({ root: project, configFile: false, logLevel: 'error', build: { write: false, assetsInlineLimit: 0, chunkSizeWarningLimit: 2000 } });

@@ -18,7 +18,7 @@ async function answer(phone: Page, outcome: string): Promise<string> {
   return answerCode(phone).innerText();
 }
 
-test('the outcome is withheld until the teacher reveals it, and first answers count', async ({ page, opened }) => {
+test('the outcome is withheld until the teacher reveals it, and first answers count', { tag: '@gate' }, async ({ page, opened }) => {
   await opened();
   await expect(page.locator('.steps h3')).toHaveText(words.steps.map((step, at) => `${at + 1}. ${step}`));
   await expect(page.getByRole('checkbox', { name: words.withhold })).toBeChecked();

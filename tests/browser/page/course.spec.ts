@@ -1,7 +1,11 @@
 // The whole path in the windows that learners have, and the minutes that Learn states for it.
+import type { Page } from '@playwright/test';
+import { words as handInWords } from '../../../web/src/site/hand-in/words.th.ts';
 import { isChapter, type PartId, path, type Stop } from '../../../web/src/site/path.ts';
 import { navigationTexts } from '../../../web/src/site/text/navigation.ts';
 import { words as overview } from '../../../web/src/site/text/overview.en.ts';
+import { words as gradebookWords } from '../../../web/src/teach/gradebook/words.th.ts';
+import { words as formWords } from '../../../web/src/ui/hand-in-form/words.th.ts';
 import { type Effort, fileOf, walkStop } from '../course-walk.ts';
 import { allDecisions } from '../decision.ts';
 import { expect, listen, test, whole } from '../lab.ts';
@@ -46,6 +50,22 @@ function checkQuestions(rows: (Stop & Effort)[]): void {
     expect.soft(decisions.filter(({ labels, right }) => guess(labels) === right).length, name).toBeLessThanOrEqual(decisions.length / 2);
 }
 
+/** Hands in the walk's work in Thai, and grades it as a teacher does. */
+async function expectGraded(page: Page, marks: number): Promise<void> {
+  const [form, handIn, gradebook] = [displayed(formWords), displayed(handInWords), displayed(gradebookWords)];
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto('./practice.html#codes');
+  await page.getByLabel(form.student.name, { exact: true }).fill('มาลี');
+  await page.getByLabel(form.student.id).fill('6501');
+  await page.getByRole('button', { name: handIn.copy, exact: true }).click();
+  const copied = () => page.evaluate(() => navigator.clipboard.readText());
+  await expect.poll(copied).toContain('dlqh1.');
+  await page.goto('./teach.html#codes');
+  await page.getByRole('textbox', { name: gradebook.field }).fill(await copied());
+  await page.getByRole('button', { name: gradebook.grade, exact: true }).click();
+  await expect(page.getByRole('row', { name: 'มาลี' }).getByRole('cell').first()).toHaveText(String(marks));
+}
+
 test.use({ isNew: true });
 
 // Thai has no spaces between words, so the minutes are estimated in English.
@@ -58,7 +78,7 @@ for (const [language, window] of [
   test.describe(`${language}, ${window}`, () => {
     test.use({ language, viewport: windows[window] });
 
-    test('every screen of the path fits the window', async ({ page }) => {
+    test('every screen of the path fits the window', { tag: window === 'phone' ? '@gate' : [] }, async ({ page }) => {
       test.slow();
       const heard = listen(page);
       if (language === 'en') await page.clock.install();
@@ -95,6 +115,7 @@ for (const [language, window] of [
       await walkPart('bonus');
       await expect(page).toHaveURL(language === 'en' ? /#end$/ : /first-incident-v2/);
       await whole(page);
+      if (window === 'phone') await expectGraded(page, 4);
       await page.goto('./learn.html');
       heard.check();
       checkQuestions(rows);

@@ -196,7 +196,7 @@ test('solving an exercise in the preview stores nothing', async ({ page }) => {
   expect(await stored()).toEqual(before);
 });
 
-test('Copy HTML copies the snippet in the chosen language', async ({ page, context, baseURL }) => {
+test('Copy HTML copies the snippet in the chosen language', { tag: '@gate' }, async ({ page, context, baseURL }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await skipPreviews(page, baseURL);
   await openGallery(page);

@@ -52,7 +52,7 @@ for (const { name, variant, steps } of COSTLIEST) {
 }
 
 for (const drill of ['first-incident-v2', 'missing-row', 'expired-keys', 'agent-v2', 'payments-v2']) {
-  test(`${drill} is passed by keyboard`, async ({ page, opened }) => {
+  test(`${drill} is passed by keyboard`, { tag: drill === 'payments-v2' ? '@gate' : [] }, async ({ page, opened }) => {
     await opened(`${drill}-1`);
     await holdTime(page);
     const passed = page.evaluate(

@@ -68,7 +68,7 @@ const stops: [HoldReason, number, (lab: Lab) => Promise<void>, string?][] = [
   ['body_changed', 6, (lab) => lab.candidate('{"schema_version":2,"video_id":"OTHER"}'), 'The candidate body differs from the original.'],
 ];
 
-test('a redrive is HELD by each gate that does not pass, with its reason', async ({ lab }) => {
+test('a redrive is HELD by each gate that does not pass, with its reason', { tag: '@gate' }, async ({ lab }) => {
   const { counters, answer } = lab.text;
   await test.step('gate 1 refuses a message that is still retrying', async () => {
     await lab.press('receive_once');

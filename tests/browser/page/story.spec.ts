@@ -21,7 +21,7 @@ async function press(page: Page, ...actions: string[]): Promise<void> {
   for (const action of actions) await page.locator(`[data-action=${action}]`).filter({ visible: true }).press('Enter');
 }
 
-test('case 1 takes five presses, and two more cause the double charge', async ({ lab, page }) => {
+test('case 1 takes five presses, and two more cause the double charge', { tag: '@gate' }, async ({ lab, page }) => {
   const { steps } = lab.guide;
   await expect(page.locator('.experiment, .counters, [data-action=undo], [data-action=reset]')).toHaveCount(0);
   const sentences = [lab.words.opening[0], en.first.question, en.first.right.words, steps.redrive[1], steps.consume[1], steps.done[1]];
@@ -187,7 +187,7 @@ test('each gate keeps its anchor, and a position stored by an older release resu
 test.describe('in Thai, by keyboard', () => {
   test.use({ language: 'th' });
 
-  test('the main cases lead to the recap and the next page, and the others follow each other', async ({ lab, page }) => {
+  test('the main cases lead to the recap and the next page, and the others follow each other', { tag: '@gate' }, async ({ lab, page }) => {
     const redriveAll = async (group: typeof cases) => {
       await lab.picker.selectOption(group[0]?.anchor ?? '');
       for (const { name, correct, links } of group) {

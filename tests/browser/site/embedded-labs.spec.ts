@@ -131,7 +131,10 @@ test.beforeEach(({ page }) => page.addInitScript(recordReports));
 for (const [index, name] of names.entries()) {
   const language = index % 2 === 0 ? 'th' : 'en';
 
-  test(`${name} works as an element, and its Share snippet as a sandboxed frame`, async ({ page, elsewhere }) => {
+  test(`${name} works as an element, and its Share snippet as a sandboxed frame`, { tag: name === 'flow' ? '@gate' : [] }, async ({
+    page,
+    elsewhere,
+  }) => {
     const host = await elsewhere.serve({
       ...published(),
       '/': written(

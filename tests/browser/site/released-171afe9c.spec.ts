@@ -83,7 +83,7 @@ async function expectFourSolved(page: Page): Promise<void> {
   await page.getByText(transfer.move).click();
 }
 
-test('the progress link and file of 171afe9c are imported', async ({ page }) => {
+test('the progress link and file of 171afe9c are imported', { tag: '@gate' }, async ({ page }) => {
   await expectRestored(page, links.progress, () => button(page, transfer.add).count(), 1);
   await button(page, transfer.add).click();
   await expect(page.locator('#codes [role=status]')).toContainText('0 not accepted');
@@ -175,7 +175,7 @@ test('the submissions of 171afe9c give the same grades', async ({ page }) => {
   expect(withoutTitles(await download(button(page, gradebook.downloadDetails)))).toEqual(withoutTitles(fixture('verified-codes.csv')));
 });
 
-test('the link in a decision note of 171afe9c gives the same note', async ({ page }) => {
+test('the link in a decision note of 171afe9c gives the same note', { tag: '@gate' }, async ({ page }) => {
   const { link, ...facts } = JSON.parse(fixture('decision-note.json')) as { link: string };
   const { hash } = new URL(link);
   await recordReports(page);

@@ -42,7 +42,7 @@ for (const [file, entries] of Object.entries(addresses)) {
   });
 }
 
-test('the exercise link of 49357560 opens the exercise that its code solves', async ({ page }) => {
+test('the exercise link of 49357560 opens the exercise that its code solves', { tag: '@gate' }, async ({ page }) => {
   const progress = await listenFor(page, 'dlq-lab-progress');
   await open(page, exercise.link);
   await expect(page.getByText('Week 3: อีเมล & retry').filter({ visible: true }).first()).toBeVisible();
@@ -92,7 +92,7 @@ for (const runtime of versions) {
   test.describe(`the SCORM ${runtime.version} data of 49357560`, () => {
     const sample = scorm.find(({ version }) => version === runtime.version) as (typeof scorm)[number];
 
-    test('gives the same score', async ({ page, elsewhere }) => {
+    test('gives the same score', { tag: '@gate' }, async ({ page, elsewhere }) => {
       const launch = await serveCourse(page, elsewhere, runtime, 'incident-v2');
       await launch('learner-a', sample.suspend_data);
       await expect.poll(() => recordIn(page)).toMatchObject({ ...runtime.grade(Number(sample.score)), suspend_data: sample.suspend_data });

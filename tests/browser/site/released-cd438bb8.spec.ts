@@ -49,7 +49,7 @@ test('each Share link of cd438bb8 without a state opens its tool', async ({ page
   }
 });
 
-test('the preferences, progress, drafts and tour answers of cd438bb8 are restored', async ({ page }) => {
+test('the preferences, progress, drafts and tour answers of cd438bb8 are restored', { tag: '@gate' }, async ({ page }) => {
   await page.goto('./practice.html');
   await page.evaluate((areas) => {
     Object.assign(localStorage, areas.localStorage);

@@ -21,7 +21,7 @@ const BUTTONS: Record<string, Record<string, string>> = {
 test.use({ isNew: true });
 
 for (const [release, buttons] of Object.entries(BUTTONS)) {
-  test(`progress from each stop of ${release} keeps every tick, and Continue skips no open stop`, async ({ page }) => {
+  test(`progress from each stop of ${release} keeps every tick, and Continue skips no open stop`, { tag: '@gate' }, async ({ page }) => {
     const course: { stop: string; changes: object; newTicks: string[] }[] = recorded(`${release}/course.json`);
     expect(course).toHaveLength(30);
     await open(page, 'learn.html');
@@ -40,7 +40,7 @@ for (const [release, buttons] of Object.entries(BUTTONS)) {
     await expect(page.locator('.total')).toContainText('8 of 9');
   });
 
-  test(`a hand-in of ${release} gets the same CSV by default, and for each assignment`, async ({ page }) => {
+  test(`a hand-in of ${release} gets the same CSV by default, and for each assignment`, { tag: '@gate' }, async ({ page }) => {
     const grades: { handIn: string; csv: string[] } = recorded(`${release}/grades.json`);
     await open(page, 'teach.html#codes');
     await page.getByRole('textbox', { name: gradebook.field }).fill(grades.handIn);
@@ -55,7 +55,7 @@ for (const [release, buttons] of Object.entries(BUTTONS)) {
   });
 }
 
-test('what a learner wrote in their own words in 14914917 is shown again', async ({ page }) => {
+test('what a learner wrote in their own words in 14914917 is shown again', { tag: '@gate' }, async ({ page }) => {
   await open(page, 'learn.html');
   await restore(page, storage);
   for (const [exercise, text] of [

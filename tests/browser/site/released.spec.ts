@@ -12,7 +12,7 @@ import { classTexts, levelsTexts, periodicTexts } from '../words.ts';
 
 const progress = JSON.parse(readFileSync(fileURLToPath(new URL('../../released/progress.json', import.meta.url)), 'utf8')) as Record<string, string>;
 
-test('levels that were solved in an earlier release are solved still', async ({ page }) => {
+test('levels that were solved in an earlier release are solved still', { tag: '@gate' }, async ({ page }) => {
   await page.addInitScript((kept) => {
     for (const [place, codes] of Object.entries(kept)) localStorage.setItem(place, codes);
   }, progress);
@@ -119,7 +119,7 @@ test('class links open the count and its question', async ({ page }) => {
 });
 
 // The native tests check every link of these two pages; here one link shows that the page passes it to the core.
-test('the config checker and the 3D view open their links', async ({ page }) => {
+test('the config checker and the 3D view open their links', { tag: '@gate' }, async ({ page }) => {
   for (const [address, facts] of pageLinks('settings.html').slice(0, 1)) {
     const settings = new RegExp(facts.replaceAll('; ', '\\b.*'), 's');
     await expectRestored(page, address, async () => settings.test(await page.locator('textarea').first().inputValue()), true);

@@ -320,7 +320,7 @@ test('Teach reports a verifier that cannot load, and keeps the input', async ({ 
   await expect(field).toHaveValue('a code');
 });
 
-test('language and theme chosen in the lesson are remembered, and only a valid address overrides them', async ({ page }) => {
+test('language and theme chosen in the lesson are remembered, and only a valid address overrides them', { tag: '@gate' }, async ({ page }) => {
   const root = page.locator('html');
   await page.goto('./course.en.html');
   await openMenu(page);

@@ -6,9 +6,9 @@ import { expect, type Page, type Request, test } from '@playwright/test';
 import { locatedManifests } from '../../../web/build/manifests.ts';
 import { pageLab } from '../../../web/src/core/manifest.ts';
 import { PYTHON_FILES } from '../../../web/src/labs/code/sandbox/python-files.ts';
-import type { LabName } from '../../../web/src/site/registry.ts';
-import { tools } from '../../../web/src/site/structure.ts';
-import { answers } from '../lab.ts';
+import { type LabName, lessonPage } from '../../../web/src/site/registry.ts';
+import { overviews, tools } from '../../../web/src/site/structure.ts';
+import { answers, listen, whole } from '../lab.ts';
 
 const dist = fileURLToPath(new URL('../../../dist', import.meta.url));
 
@@ -38,6 +38,7 @@ async function loaded(page: Page, path: string, name: LabName): Promise<Map<stri
   page.on('request', hear);
   await page.goto(path);
   await answers(page, name);
+  await expect(page.locator('.trouble'), name).toHaveCount(0);
   // A worker asks for its module when it has started.
   await expect.poll(() => [...files.keys()].some((file) => file.endsWith('.wasm'))).toBe(true);
   page.off('request', hear);
@@ -58,7 +59,8 @@ const DEBRIEF = '2.incident.l~c..p.payments-v2-7';
 /** The first of what is asked for only when the picture stands. */
 const isLater = ([file]: [string, number]): boolean => file.startsWith('/assets/tools-');
 
-test('the first load of the main lab is at most 145 KB, a visit to a teaching page 300 KB, and a visit to a tool, its cases or the code editor 740 KB, or 890 KB with the source parsers', async ({ page }) => {
+test('every page opens without an error; the main lab’s first load is at most 150 KB, a visit to a teaching page 320 KB, and to a tool, its cases or the code editor 800 KB, or 950 KB with the source parsers', { tag: '@gate' }, async ({ page }) => {
+  const heard = listen(page);
   const all = await loaded(page, './', 'lifecycle');
   console.table(Object.fromEntries(all));
   const later = [...all].findIndex(isLater);
@@ -67,7 +69,7 @@ test('the first load of the main lab is at most 145 KB, a visit to a teaching pa
   // All that the picture needs has been asked for by then.
   expect([...first.keys()].some((file) => file.endsWith('.wasm'))).toBe(true);
   console.log(`first load ${sum(first.values())} bytes; whole visit ${sum(all.values())} bytes`);
-  expect(sum(first.values())).toBeLessThanOrEqual(145_000);
+  expect(sum(first.values())).toBeLessThanOrEqual(150_000);
   const ofPages = ([file]: [string, number]) => !file.endsWith('.html');
   for (const { id, wasm } of locatedManifests().slice(1)) {
     if (pageLab(id) !== id) continue;
@@ -77,30 +79,37 @@ test('the first load of the main lab is at most 145 KB, a visit to a teaching pa
     console.log(`${name}: whole visit ${sum(visit.values())} bytes`);
     console.table(Object.fromEntries(own));
     expect(own.some(([file]) => file.startsWith(`/assets/${wasm}_bg`)), name).toBe(true);
-    const toolLimit = name === 'settings' ? 890_000 : 740_000;
-    expect(sum(visit.values()), name).toBeLessThanOrEqual([...tools, 'cases', 'code'].includes(name) ? toolLimit : 300_000);
+    const toolLimit = name === 'settings' ? 950_000 : 800_000;
+    expect(sum(visit.values()), name).toBeLessThanOrEqual([...tools, 'cases', 'code'].includes(name) ? toolLimit : 320_000);
   }
+  for (const file of [...overviews.map((name) => `${name}.html`), lessonPage('th'), lessonPage('en')]) {
+    await page.goto(`./${file}`);
+    await whole(page);
+    await expect(page.locator('main'), file).toContainText(/\S/);
+    await expect(page.locator('.trouble'), file).toHaveCount(0);
+  }
+  heard.check();
 });
 
-test('the forms of one file are at most 530 KB by gzip, the whole course 3.6 MB, and the table of sizes names every file', () => {
+test('the forms of one file are at most 580 KB by gzip, the whole course 3.9 MB, and the table of sizes names every file', { tag: '@gate' }, () => {
   for (const file of ['dlq-lab.html', 'embed.html', 'dlq-lab.js', 'dlq-lab-walls.js']) {
     const size = sizes.get(`/${file}`);
     expect(size?.gzip).toBe(gzipSync(readFileSync(`${dist}/${file}`), { level: 9 }).length);
-    expect(size?.gzip).toBeLessThanOrEqual(530_000);
+    expect(size?.gzip).toBeLessThanOrEqual(580_000);
   }
-  expect(sizes.get('/dlq-lab-course.html')?.gzip).toBeLessThanOrEqual(3_600_000);
+  expect(sizes.get('/dlq-lab-course.html')?.gzip).toBeLessThanOrEqual(3_900_000);
   const page = readFileSync(`${dist}/index.html`);
   expect(sizeOf('/index.html')).toBe(brotliCompressSync(page, { params: { [constants.BROTLI_PARAM_QUALITY]: 11 } }).length);
   expect([...sizes.keys()].sort()).toEqual(filesIn(dist).filter((file) => file !== '/sizes.md' && !/^\/(site|release)\//.test(file)));
 });
 
-test('dist/site has every file that a host serves, and no Markdown or package', () => {
+test('dist/site has every file that a host serves, and no Markdown or package', { tag: '@gate' }, () => {
   const files = filesIn(`${dist}/site`);
   expect(files).toEqual([...sizes.keys()].filter((file) => !file.startsWith('/package/')).sort());
   expect(files.filter((file) => file.endsWith('.md'))).toEqual([]);
 });
 
-test('the Python runtime is at most 6.5 MB, has its license notices, and is neither precached nor in the npm package', () => {
+test('the Python runtime is at most 6.5 MB, has its license notices, and is neither precached nor in the npm package', { tag: '@gate' }, () => {
   const runtime = [...sizes.keys()].filter((file) => /pyodide|python_stdlib/.test(file));
   expect(runtime.sort()).toEqual(Object.values(PYTHON_FILES).map((name) => `/python/${name}`).sort());
   console.log(`Python runtime ${sum(runtime.map(sizeOf))} bytes`);

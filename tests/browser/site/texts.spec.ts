@@ -44,7 +44,7 @@ test('every word for the HTML is in a built page', () => {
 const members = (of: object, way = ''): string[] =>
   Object.entries(of).flatMap(([name, value]) => (typeof value === 'object' ? members(value, `${way}${name}.`) : [`${way}${name}`]));
 
-test('every language has the same members, none of them empty, and Thai is written in Thai', () => {
+test('every language has the same members, none of them empty, and Thai is written in Thai', { tag: '@gate' }, () => {
   const all = toolsTexts;
   const [en, th] = [members(all.en), members(all.th)];
   expect(th).toEqual(en);

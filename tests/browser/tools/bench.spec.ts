@@ -47,7 +47,7 @@ async function download(page: Page, name: string): Promise<Buffer> {
 const answer = (page: Page, name: string | RegExp, term: 'fixed' | 'effect', label: string) =>
   group(page, name).getByRole('radiogroup', { name: words.terms[term] }).getByRole('radio', { name: label, exact: true }).press(' ');
 
-test('a new user drops the three incident files, reaches 170 and downloads the plan', async ({ page, opened }) => {
+test('a new user drops the three incident files, reaches 170 and downloads the plan', { tag: '@gate' }, async ({ page, opened }) => {
   await opened();
   const script = await download(page, words.help.script);
   await drop(page, incident);

@@ -176,7 +176,7 @@ test('a job is moved by mouse and keyboard, and each move can be undone', async 
 test.describe('in Thai', () => {
   test.use({ language: 'th' });
 
-  test('from paste to download by keyboard alone', async ({ page, opened }) => {
+  test('from paste to download by keyboard alone', { tag: '@gate' }, async ({ page, opened }) => {
     const thai = crontabTexts.th;
     await opened();
     expect(await page.evaluate(thaiDrawnAlike)).toEqual([]);

@@ -16,7 +16,7 @@ const queue = {
 };
 const job = { name: 'job.rb', content: 'class Mail\n  sidekiq_options retry: false\nend\n' };
 
-test('the CLI, the package and the page write the same report', async ({ page, opened, context }) => {
+test('the CLI, the package and the page write the same report', { tag: '@gate' }, async ({ page, opened, context }) => {
   const cwd = test.info().outputDir;
   mkdirSync(cwd, { recursive: true });
   for (const { name, content } of [queue, job]) writeFileSync(`${cwd}/${name}`, content);

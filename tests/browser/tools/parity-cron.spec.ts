@@ -20,7 +20,7 @@ const inputs = Object.entries(files).map(([name, content]) => ({ name, content }
 const options = { now: Date.parse(NOW) / 1000, zone: ZONE, max_load: 1, max_shift: 90 };
 const flags = ['cron', '--now', NOW, '--zone', ZONE, '--bound', '1', '--max-shift', '90'];
 
-test('the CLI, the package and the page write the same report', async ({ page, opened, context }) => {
+test('the CLI, the package and the page write the same report', { tag: '@gate' }, async ({ page, opened, context }) => {
   const cwd = test.info().outputDir;
   mkdirSync(cwd, { recursive: true });
   for (const { name, content } of inputs) writeFileSync(`${cwd}/${name}`, content);

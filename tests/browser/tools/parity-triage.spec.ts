@@ -49,7 +49,7 @@ test('the package reports on several exports as the CLI does, in every format an
   }
 });
 
-test('the page saves the reports of the CLI and the package', async ({ page, opened, language }) => {
+test('the page saves the reports of the CLI and the package', { tag: '@gate' }, async ({ page, opened, language }) => {
   const words = benchTexts[language];
   await opened();
   const files = [first, second, { name: 'terms.json', content: JSON.stringify(terms) }];

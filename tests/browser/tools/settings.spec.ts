@@ -19,7 +19,7 @@ const parts = (page: Page) => ({
   marks: (kind: 'finding' | 'changed') => page.locator(`[data-kind=${kind}] mark`),
 });
 
-test('a fix is applied, highlighted and undone', async ({ page, opened }) => {
+test('a fix is applied, highlighted and undone', { tag: '@gate' }, async ({ page, opened }) => {
   const { field, result, status, button, marks } = parts(page);
   await opened();
   await expect(page.locator('.paste h2')).toHaveText('Example');

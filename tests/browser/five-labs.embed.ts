@@ -1,21 +1,15 @@
-// The files of `cargo xtask build --embed`, bundled from only its two wasm modules, on a static server.
-import { execFileSync } from 'node:child_process';
-import { cpSync, readdirSync, readFileSync } from 'node:fs';
-import { inForms } from '../../../web/build/manifests.ts';
-import { target } from '../../../web/build/target.ts';
-import en from '../../../web/src/site/text/build.en.json' with { type: 'json' };
-import { root } from '../development-server.ts';
-import { expect, page as htmlPage, test } from '../elsewhere.ts';
-import { whole } from '../lab.ts';
+// The files that `cargo xtask build --embed` wrote, on a static server.
+import { readdirSync, readFileSync } from 'node:fs';
+import { inForms } from '../../web/build/manifests.ts';
+import en from '../../web/src/site/text/build.en.json' with { type: 'json' };
+import { root } from './development-server.ts';
+import { expect, page as htmlPage, test } from './elsewhere.ts';
+import { whole } from './lab.ts';
 
 test.use({ isNew: true });
 
-test('the embed build plays the six cases, has five labs, and says how to get the others', async ({ page, elsewhere }, info) => {
-  const [own, output] = [info.outputPath('target'), info.outputPath('output')];
-  for (const file of ['forms.js', 'forms_bg.wasm', 'check.js', 'check_bg.wasm'])
-    cpSync(`${target}/bindings/${file}`, `${own}/bindings/${file}`);
-  const vite = ['node_modules/vite/bin/vite.js', 'build', '--mode', 'embed', '--outDir', output];
-  execFileSync('node', vite, { cwd: root, env: { ...process.env, CARGO_TARGET_DIR: own }, stdio: 'pipe' });
+test('the embed build plays the six cases, has five labs, and says how to get the others', async ({ page, elsewhere }) => {
+  const output = `${root}/dist-embed`;
   const files = readdirSync(output).sort();
   expect(files).toEqual(['dlq-lab.js', 'embed.html', 'index.html']);
   const answer = (file: string) => ({
