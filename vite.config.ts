@@ -50,12 +50,13 @@ const imports: Plugin = {
   load: (id) => (id === '\0vite/preload-helper.js' ? 'export const __vitePreload = (load) => load();' : undefined),
 };
 
-/** The preview server is on loopback, where compressing each response only costs time. */
-const uncompressed: Plugin = {
-  name: 'uncompressed',
+/** The preview server is on loopback, where compressing each response only costs time. So does revalidating a file with a hash in its name. */
+const quickPreview: Plugin = {
+  name: 'quick-preview',
   configurePreviewServer({ middlewares }) {
-    middlewares.use((request, _response, next) => {
+    middlewares.use((request, response, next) => {
       delete request.headers['accept-encoding'];
+      if (request.url?.startsWith('/assets/')) response.setHeader('cache-control', 'max-age=3600, immutable');
       next();
     });
   },
@@ -78,7 +79,7 @@ function site(): UserConfig {
   return {
     ...common,
     appType: 'mpa',
-    plugins: [plugin, core(root, false), tokenSheet, labFolders, registries, labOutline(), translations, rules, sandboxRunner(root), styles, imports, uncompressed, missingFiles(path('web')), offline(path('web')), ...besideSite(root)],
+    plugins: [plugin, core(root, false), tokenSheet, labFolders, registries, labOutline(), translations, rules, sandboxRunner(root), styles, imports, quickPreview, missingFiles(path('web')), offline(path('web')), ...besideSite(root)],
     build: {
       outDir: path('dist'),
       rollupOptions: {

@@ -11,12 +11,16 @@ const RESIZE = `addEventListener('message', ({ data }) => {
   if (data?.type === 'height') document.querySelector('iframe').style.height = data.height + 'px';
 })`;
 
+function elementOf(attributes: Attributes): string {
+  const pairs = Object.entries(attributes).map(([name, value]) => `${name}="${value}"`);
+  return `<dlq-lab bare ${pairs.join(' ')}></dlq-lab>`;
+}
+
 /** Opens a host page, and returns the frame that has the lab. */
 export async function embed(page: Page, host: (typeof hosts)[number], attributes: Attributes): Promise<Frame> {
   const { start = '', ...query } = attributes;
-  const pairs = Object.entries(attributes).map(([name, value]) => `${name}="${value}"`);
   const lab = {
-    element: `<script type="module" src="dlq-lab.js"></script><dlq-lab bare ${pairs.join(' ')}></dlq-lab>`,
+    element: `<script type="module" src="dlq-lab.js"></script>${elementOf(attributes)}`,
     frame: `<script>${RESIZE}</script><iframe style="width: 100%; border: 0" src="embed.html?${new URLSearchParams(query)}#${start}"></iframe>`,
   }[host];
   const body = `<!doctype html><meta charset="utf-8"><body style="margin: 16px">${lab}`;
@@ -25,6 +29,17 @@ export async function embed(page: Page, host: (typeof hosts)[number], attributes
   const frame = (host === 'frame' && page.mainFrame().childFrames()[0]) || page.mainFrame();
   await whole(frame);
   return frame;
+}
+
+/** Like `embed` for an element, but a host page that is already open only gets a new element. */
+export async function embedNext(page: Page, attributes: Attributes): Promise<Frame> {
+  if (!page.url().endsWith('/host.html')) return embed(page, 'element', attributes);
+  await page.evaluate((html) => {
+    document.body.innerHTML = html;
+    scrollTo(0, 0);
+  }, elementOf(attributes));
+  await whole(page);
+  return page.mainFrame();
 }
 
 /** Runs in the page. A part is measured as far as the scrolling pane around it lets it be seen. */

@@ -11,18 +11,28 @@ import { guideWords, labWords, toolsTexts } from './words.ts';
 
 export { expect };
 
-/** Runs in a page: what it has yet to finish. Lit renders in microtasks, so no update is pending while this runs. */
-function unfinished(): string[] {
-  const work: Set<{ size: number }> | undefined = Reflect.get(globalThis, Symbol.for('dlq-lab.pendingWork'));
-  if (!work || document.readyState !== 'complete') return ['the page has not started'];
-  const found = [...work].filter(({ size }) => size > 0).map(() => 'a load or a call to a worker is pending');
-  const trees: ParentNode[] = [document];
-  for (const tree of trees) {
-    for (const element of tree.querySelectorAll('*')) {
-      if (element.shadowRoot) trees.push(element.shadowRoot);
-      if (element.matches('dlq-lab:not(:defined)') || Reflect.get(element, 'hasLoaded') === false) found.push(`${element.localName} is loading`);
-      if (element.ariaBusy === 'true') found.push(`${element.localName}.${element.className} is busy`);
+/** Runs in a page: what it has yet to finish, after waiting up to a second. Lit renders in microtasks, so no update is pending at a check. */
+async function unfinished(): Promise<string[]> {
+  const check = (): string[] => {
+    const work: Set<{ size: number }> | undefined = Reflect.get(globalThis, Symbol.for('dlq-lab.pendingWork'));
+    if (!work || document.readyState !== 'complete') return ['the page has not started'];
+    if ([...work].some(({ size }) => size > 0)) return ['a load or a call to a worker is pending'];
+    const found: string[] = [];
+    const trees: ParentNode[] = [document];
+    for (const tree of trees) {
+      for (const element of tree.querySelectorAll('*')) {
+        if (element.shadowRoot) trees.push(element.shadowRoot);
+        if (element.matches('dlq-lab:not(:defined)') || Reflect.get(element, 'hasLoaded') === false) found.push(`${element.localName} is loading`);
+        if (element.ariaBusy === 'true') found.push(`${element.localName}.${element.className} is busy`);
+      }
     }
+    return found;
+  };
+  let found = check();
+  for (let round = 0; found.length > 0 && round < 40; round++) {
+    // Unlike a timer, this also runs while a test has paused the page's clock.
+    await Reflect.get(globalThis, 'scheduler').postTask(() => {}, { delay: 25 });
+    found = check();
   }
   return found;
 }
@@ -31,8 +41,10 @@ function unfinished(): string[] {
 export async function whole(page: Page | Frame): Promise<void> {
   // A page that is reloading has no context to evaluate in.
   const read = () => page.evaluate(unfinished).catch((error: Error) => [error.message]);
+  // Tests call this thousands of times, and each round of a poll costs several calls to the browser and the reporters.
+  if ((await read()).length === 0) return;
   // The pending work can be Python's start, which takes over 20 seconds on a busy machine.
-  await expect.poll(read, { intervals: [20, 50, 50, 100], timeout: 120_000 }).toEqual([]);
+  await expect.poll(read, { intervals: [20], timeout: 120_000 }).toEqual([]);
 }
 
 /** Leads an open page to another link or level, as a press on a link does; nothing is loaded anew. */

@@ -22,15 +22,6 @@ function siteProgram(edit: Edit): ts.Program {
   return ts.createProgram(fileNames, options, host);
 }
 
-function* descendants(node: ts.Node): Generator<ts.Node> {
-  const children: ts.Node[] = [];
-  ts.forEachChild(node, (child) => void children.push(child));
-  for (const child of children) {
-    yield child;
-    yield* descendants(child);
-  }
-}
-
 const alternatives = (type: ts.Type): ts.Type[] => (type.isUnion() ? type.types : [type]);
 
 /** Collects the declarations of the properties that code reads. */
@@ -60,6 +51,7 @@ class Reads {
     if (ts.isConditionalExpression(node)) {
       for (const branch of [node.whenTrue, node.whenFalse]) this.#convert(this.#typeOf(branch), this.#typeOf(node));
     }
+    ts.forEachChild(node, (child) => this.visit(child));
   }
 
   #typeOf(node: ts.Node): ts.Type {
@@ -111,7 +103,7 @@ export function unusedKeys(edit: Edit): string[] {
   const checker = program.getTypeChecker();
   const sources = program.getSourceFiles().filter(({ fileName }) => isOwn(fileName));
   const reads = new Reads(checker);
-  for (const source of sources) for (const node of descendants(source)) reads.visit(node);
+  for (const source of sources) reads.visit(source);
 
   const isRead = (key: ts.ObjectLiteralElementLike): boolean => {
     if (reads.declarations.has(key)) return true;

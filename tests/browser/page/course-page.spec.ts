@@ -1,7 +1,7 @@
 // The main lab in a course page: a text column or a phone, with the lab's top at the top of the window.
 import type { Frame, Page } from '@playwright/test';
 import { test } from '../elsewhere.ts';
-import { type Attributes, embed, hosts } from '../embedded-view.ts';
+import { type Attributes, embed, embedNext, hosts } from '../embedded-view.ts';
 import { expect, whole } from '../lab.ts';
 import { windows } from '../stop-window.ts';
 import { labWords } from '../words.ts';
@@ -148,7 +148,7 @@ for (const pointer of ['mouse', 'finger']) {
       for (const [name, heights] of Object.entries(RELEASED_HEIGHTS)) {
         const lab = { lifecycle: { lab: 'lifecycle' }, story: { lab: 'lifecycle', story: '' } }[name] ?? { lab: 'levels', level: name };
         for (const [index, lang] of ['th', 'en'].entries()) {
-          await embed(page, 'element', { ...lab, lang, compact: '', style: 'width: 700px' } as Attributes);
+          await embedNext(page, { ...lab, lang, compact: '', style: 'width: 700px' } as Attributes);
           const height = Math.round((await page.locator('dlq-lab').boundingBox())?.height ?? Number.NaN);
           expect.soft(height, `${name} ${lang}`).toBeLessThanOrEqual(heights[index] ?? 0);
         }

@@ -1,4 +1,5 @@
 // The whole path in the windows that learners have, and the minutes that Learn states for it.
+// A walk takes minutes, so add a check of every screen to `inspector`, and not another walk.
 import type { Page } from '@playwright/test';
 import { words as handInWords } from '../../../web/src/site/hand-in/words.th.ts';
 import { isChapter, type PartId, path, type Stop } from '../../../web/src/site/path.ts';
@@ -8,7 +9,9 @@ import { words as gradebookWords } from '../../../web/src/teach/gradebook/words.
 import { words as formWords } from '../../../web/src/ui/hand-in-form/words.th.ts';
 import { type Effort, fileOf, walkStop } from '../course-walk.ts';
 import { allDecisions } from '../decision.ts';
+import { expectNumberInView, fillsStage } from '../decision-picture.ts';
 import { expect, listen, test, whole } from '../lab.ts';
+import { expectLabelsClear } from '../label-judge.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
 import { displayed, labWords } from '../words.ts';
 
@@ -48,6 +51,20 @@ function checkQuestions(rows: (Stop & Effort)[]): void {
   };
   for (const [name, guess] of Object.entries(guesses))
     expect.soft(decisions.filter(({ labels, right }) => guess(labels) === right).length, name).toBeLessThanOrEqual(decisions.length / 2);
+}
+
+/** What must hold on each screen of a stop. */
+function inspector(page: Page, stop: Stop, walk: string): (isUnchanged: boolean) => Promise<void> {
+  const expectFillsStage = fillsStage(page);
+  // `labels.spec.ts` has the other stops, which Practice links too.
+  const checksLabels = ['th, phone', 'en, laptop'].includes(walk) && !/^(incident|code|pattern-exercises)$/.test(stop.page);
+  let screen = 0;
+  return async (isUnchanged) => {
+    await expectStopFits(page, isUnchanged);
+    if (checksLabels) await expectLabelsClear(page, `stop ${stop.id} ${screen++}`);
+    if (stop.decisions && walk === 'en, laptop') await expectFillsStage();
+    if (stop.decisions && walk === 'th, sideways') await expectNumberInView(page);
+  };
 }
 
 /** Hands in the walk's work in Thai, and grades it as a teacher does. */
@@ -96,7 +113,7 @@ for (const [language, window] of [
             await expect(page.locator('.stop-bar .title > :first-child')).toHaveText(displayed(title));
             if (language === 'en') await expect(page.locator('.stop-segments :is(.done, .credited)')).toHaveCount(index);
             expect(page.url()).toContain(fileOf(stop, language));
-            rows.push({ ...stop, ...(await walkStop(page, stop, language, (isUnchanged) => expectStopFits(page, isUnchanged))) });
+            rows.push({ ...stop, ...(await walkStop(page, stop, language, inspector(page, stop, `${language}, ${window}`))) });
           });
         }
       };

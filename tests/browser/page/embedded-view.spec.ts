@@ -7,7 +7,7 @@ import { fixRelay } from '../course-answers.ts';
 import { allDecisions } from '../decision.ts';
 import { referenceLink } from '../drill-reference.ts';
 import { expect, test } from '../elsewhere.ts';
-import { type Attributes, embed, expectOneView, hosts } from '../embedded-view.ts';
+import { type Attributes, embed, embedNext, expectOneView, hosts } from '../embedded-view.ts';
 import { codeField, forward, handIn, pick } from '../exercise.ts';
 import { whole } from '../lab.ts';
 import { serveCourse, versions } from '../lms.ts';
@@ -20,11 +20,13 @@ const exerciseSets = packagedSets.filter((set) => /levels|exercises|cases/.test(
 
 const action = (name: string): string => `[data-action=${name}]`;
 
-/** Presses the first of these that is shown. */
+/** Presses the first of these that is shown. Playwright's own engine takes seconds for such selectors in a large picture. */
 const press = (frame: Frame, ...selectors: string[]): Promise<boolean> =>
-  frame.locator(selectors.join()).evaluateAll((buttons: HTMLElement[], order) => {
-    const shown = buttons.filter((it) => it.checkVisibility() && it.ariaDisabled !== 'true');
-    const [button] = order.flatMap((selector) => shown.filter((it) => it.matches(selector)));
+  frame.evaluate((order) => {
+    const trees: ParentNode[] = [document];
+    for (const tree of trees) trees.push(...[...tree.querySelectorAll('*')].flatMap((it) => it.shadowRoot ?? []));
+    const matches = order.flatMap((selector) => trees.flatMap((tree) => [...tree.querySelectorAll<HTMLElement>(selector)]));
+    const button = matches.find((it) => it.checkVisibility() && it.ariaDisabled !== 'true');
     button?.click();
     return button !== undefined;
   }, selectors);
@@ -86,23 +88,29 @@ function embedsOf({ page: lab, entries = [''], decisions }: Stop): Attributes[] 
   return entries.map((entry): Attributes => (decisions ? { lab, start: entry } : { lab, level: entry }));
 }
 
+async function walkEmbed(frame: Frame, attributes: Attributes, name: string): Promise<void> {
+  await expect(frame.getByRole('alert').filter({ hasText: /\S/ })).toHaveCount(0);
+  const steps = stepsOf(attributes);
+  await walk(frame, name, steps ? 0 : MAX_PRESSES);
+  for (const [index, step] of steps?.entries() ?? []) {
+    await (typeof step === 'string' ? frame.locator(step).dispatchEvent('click') : step(frame));
+    await expectOneView(frame, `${name} after step ${index + 1}`);
+  }
+  await expect(forward(frame.locator('dlq-lab'))).toHaveAttribute('data-action', /again|next-entry|replay|open-hand-in/);
+}
+
+const embeds = Object.values(path).flat().flatMap(embedsOf);
+
 for (const host of hosts) {
-  test.describe(host, () => {
-    for (const attributes of Object.values(path).flat().flatMap(embedsOf)) {
-      const name = Object.values(attributes).join(' ');
-      test(`on the path, ${name} fits a phone after every press`, async ({ page }) => {
-        const frame = await embed(page, host, { ...attributes, lang: 'th' });
-        await expect(frame.getByRole('alert').filter({ hasText: /\S/ })).toHaveCount(0);
-        const steps = stepsOf(attributes);
-        await walk(frame, name, steps ? 0 : MAX_PRESSES);
-        for (const [index, step] of steps?.entries() ?? []) {
-          await (typeof step === 'string' ? frame.locator(step).dispatchEvent('click') : step(frame));
-          await expectOneView(frame, `${name} after step ${index + 1}`);
-        }
-        await expect(forward(frame.locator('dlq-lab'))).toHaveAttribute('data-action', /again|next-entry|replay|open-hand-in/);
-      });
-    }
-  });
+  for (const lab of new Set(embeds.map((it) => it['lab']))) {
+    test(`in the ${host}, each stop of ${lab} fits a phone after every press`, async ({ page }) => {
+      for (const attributes of embeds.filter((it) => it['lab'] === lab)) {
+        const [name, inThai] = [Object.values(attributes).join(' '), { ...attributes, lang: 'th' }];
+        const opened = () => (host === 'element' ? embedNext(page, inThai) : embed(page, host, inThai));
+        await test.step(name, async () => walkEmbed(await opened(), attributes, name));
+      }
+    });
+  }
 }
 
 test('the screens that are longer in English fit a phone too', async ({ page }) => {

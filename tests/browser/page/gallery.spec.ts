@@ -1,6 +1,6 @@
 // The embed gallery: finding a lab, its preview, and every chapter's snippets on a page of another origin.
 import { readdirSync, readFileSync } from 'node:fs';
-import type { Frame, Page } from '@playwright/test';
+import type { Frame, Locator, Page } from '@playwright/test';
 import { chapterGroups } from '../../../web/src/site/teach/gallery/entries.ts';
 import { words } from '../../../web/src/site/teach/gallery/words.en.ts';
 import { withoutJoiners } from '../../../web/src/ui/text/joiners.ts';
@@ -108,34 +108,56 @@ async function pasted(page: Page, url: string): Promise<Frame> {
   return frame;
 }
 
-for (const format of ['element', 'frame']) {
-  test.describe(format, () => {
-    for (const { id, entries } of chapterGroups) {
-      test(`each snippet of ${id} opens what its title says, from another origin`, async ({ page, elsewhere, baseURL }) => {
-        test.slow();
-        await skipPreviews(page, baseURL);
-        await openGallery(page, await publish(elsewhere));
-        await page.getByLabel(words.format).selectOption(format);
-        const snippets: [title: string, html: string][] = [];
-        for (const entry of entries) {
-          const html = await snippetOf(page, entry.id);
-          snippets.push([await page.locator('.gallery-bar h2').innerText(), html]);
-          await expect(page.locator('[data-entry][aria-current=true] small')).toHaveText(Reflect.get(words.topics, entry.id).line);
-        }
-        const host = await elsewhere.serve(Object.fromEntries(snippets.map(([, html], index) => [`/${index}`, column(html)])));
-        for (const [index, [title]] of snippets.entries()) {
-          const frame = await pasted(page, `${host}/${index}`);
-          const lab = frame.locator('dlq-lab');
-          await expect(lab, title).toContainText(OPENS[title] as string);
-          expect((await lab.boundingBox())?.height, title).toBeLessThanOrEqual(MAX_COMPACT.height);
-          const { lab: name, level = '' } = entries[index]?.embed ?? {};
-          if (name !== 'code') continue;
-          await lab.getByText('Python', { exact: true }).click();
-          expect(await frame.evaluate(checkInPage, solutionOf(level, 'python')), title).toMatchObject({ verdict: 'passed' });
-        }
-        expect(elsewhere.said).toEqual([]);
-      });
+/** The lab opens what the gallery calls it, within a compact lab's height. */
+async function expectOpens(lab: Locator, title: string): Promise<void> {
+  await expect(lab, title).toContainText(OPENS[title] as string);
+  expect((await lab.boundingBox())?.height, title).toBeLessThanOrEqual(MAX_COMPACT.height);
+}
+
+for (const { id, entries } of chapterGroups) {
+  test(`each snippet of ${id} opens what its title says, in both formats, from another origin`, async ({ page, elsewhere, baseURL }) => {
+    test.slow();
+    const files = await publish(elsewhere);
+    await skipPreviews(page, baseURL);
+    await openGallery(page, files);
+    const [titles, elements, frames]: [string[], string[], string[]] = [[], [], []];
+    for (const entry of entries) {
+      elements.push(await snippetOf(page, entry.id));
+      titles.push(await page.locator('.gallery-bar h2').innerText());
+      await expect(page.locator('[data-entry][aria-current=true] small')).toHaveText(Reflect.get(words.topics, entry.id).line);
     }
+    await page.getByLabel(words.format).selectOption('frame');
+    for (const entry of entries) frames.push(await snippetOf(page, entry.id));
+    await page.unrouteAll();
+
+    // A chapter has its elements on one page. Each frame loads its lab's files by itself.
+    const host = await elsewhere.serve({ '/elements': column(elements.join('')), '/frames': column(frames.join('')) });
+    await pasted(page, `${host}/elements`);
+    for (const [index, title] of titles.entries()) {
+      await expectOpens(page.locator('dlq-lab').nth(index), title);
+      if (entries[index]?.embed.lab === 'code') expect(elements[index], title).toContain(`python="${files}/python/"`);
+    }
+    await page.goto(`${host}/frames`);
+    for (const [index, title] of titles.entries()) {
+      const frame = page.locator('iframe').nth(index);
+      await frame.scrollIntoViewIfNeeded();
+      await whole((await (await frame.elementHandle())?.contentFrame()) as Frame);
+      await expectOpens(frame.contentFrame().locator('dlq-lab'), title);
+      if (entries[index]?.embed.lab === 'code') await expect(frame.contentFrame().getByText('Python', { exact: true })).toBeVisible();
+    }
+    expect(elsewhere.said).toEqual([]);
+  });
+}
+
+for (const [format, task] of Object.entries({ element: 'state-machine', frame: 'inbox' })) {
+  test(`the ${format} of a coding task checks Python, from another origin`, async ({ page, elsewhere, baseURL }) => {
+    await skipPreviews(page, baseURL);
+    await openGallery(page, await publish(elsewhere));
+    await page.getByLabel(words.format).selectOption(format);
+    const frame = await pasted(page, await elsewhere.serve({ '/': column(await snippetOf(page, `code:${task}`)) }));
+    await frame.getByText('Python', { exact: true }).click();
+    expect(await frame.evaluate(checkInPage, solutionOf(task, 'python'))).toMatchObject({ verdict: 'passed' });
+    expect(elsewhere.said).toEqual([]);
   });
 }
 

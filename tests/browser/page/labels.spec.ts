@@ -1,9 +1,8 @@
 // No label overlaps another or is clipped, in any scenario or exercise that Learn or Practice links, from its opening to its end.
+// `course.spec.ts` checks the stops of the path.
 import type { Page } from '@playwright/test';
-import { path } from '../../../web/src/site/path.ts';
 import type { Language } from '../../../web/src/ui/text/language.ts';
-import { addressOf, walkStop } from '../course-walk.ts';
-import { expect, test, whole } from '../lab.ts';
+import { expect, test, turnTo } from '../lab.ts';
 import { expectLabelsClear } from '../label-judge.ts';
 import { open } from '../released-links.ts';
 import { solvers } from '../solvers/linked.ts';
@@ -20,13 +19,18 @@ async function linksOf(page: Page): Promise<string[]> {
   return links.filter((link) => !links.some((other) => other.startsWith(`${link}#`)));
 }
 
+/** Each worker reads the two pages once. */
+let allLinks: string[] | undefined;
+
 async function inspectLinks(page: Page, lab: string, language: Language): Promise<void> {
-  const links = (await linksOf(page)).map((link) => link.split('#')).filter(([file]) => file === lab);
+  allLinks ??= await linksOf(page);
+  const links = allLinks.map((link) => link.split('#')).filter(([file]) => file === lab);
   expect(links).not.toEqual([]);
-  for (const [, name = ''] of links) {
+  for (const [index, [, name = '']] of links.entries()) {
     let screen = 0;
     const inspect = () => expectLabelsClear(page, `${lab}#${name} ${screen++}`);
-    await open(page, `./${lab}.html#${name}`);
+    await (index === 0 ? open(page, `./${lab}.html#${name}`) : turnTo(page, name));
+    if (name) await expect(page.locator('dlq-lab').first()).toHaveJSProperty('entry', name);
     await inspect();
     await solvers[lab]?.(page, name, language, inspect);
     await inspect();
@@ -51,21 +55,5 @@ for (const [language, window] of [
     test.use({ language, viewport: windows[window] });
 
     for (const lab of Object.keys(solvers)) test(`the links to ${lab}`, ({ page }) => inspectLinks(page, lab, language));
-
-    test.describe('on the path', () => {
-      test.use({ isNew: true });
-
-      // Practice links these stops too.
-      for (const stop of Object.values(path)
-        .flat()
-        .filter(({ page }) => !/^(incident|code|pattern-exercises)$/.test(page))) {
-        test(stop.id, async ({ page }) => {
-          let screen = 0;
-          await page.goto(addressOf(stop, language));
-          await whole(page);
-          await walkStop(page, stop, language, () => expectLabelsClear(page, `stop ${stop.id} ${screen++}`));
-        });
-      }
-    });
   });
 }

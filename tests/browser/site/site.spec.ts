@@ -131,7 +131,8 @@ test('Continue from the earlier order opens an unfinished stop that has moved be
     ['v=3&last=retry-storm', 'retry-storm'],
   ] as const) {
     for (const address of ['./', './learn.html']) {
-      await page.goto('./tools.html');
+      // This file has the site's storage, and no script that would write to it.
+      await page.goto('./icon.svg');
       await page.evaluate((entries) => void Object.assign(localStorage, entries), { 'dlq-lab-course-v1': stored, 'dlq-lab-code-passes-v1': passes });
       await page.goto(address);
       await whole(page);
