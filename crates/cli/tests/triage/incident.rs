@@ -57,6 +57,7 @@ fn the_right_operations_are_redriven_and_the_note_lists_the_rest() {
         1,
         &["`on-call`", "`INC-1`", "`effect=happened`", "(`op-100279`)", "matches the digest"],
     );
+    note.assert_prints(1, &["| Age | Redrive | Hold |", "| 230 | 1 h – 8 days | 150 | 80 (Duplicate: 40"]);
     assert!(note.stdout.lines().count() <= 75, "{}", note.stdout);
     let (mut redriven, mut causes) = (Vec::new(), BTreeMap::new());
     for message in report["letters"].as_array().unwrap() {
