@@ -1,8 +1,9 @@
-//! The transaction and timer models compared with real databases.
+//! The transaction, timer and SQL models compared with real databases.
 
 mod claim_cost;
 mod limit;
 mod postgres;
+mod sql;
 mod sqlite;
 mod database;
 mod two_consumers;

@@ -5,7 +5,7 @@ use crate::limit::{MAX_POLLS, until};
 use crate::timers_database::Database;
 use schedule::timers::WORKERS;
 use std::io::{BufRead as _, BufReader, Write as _};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdin, ChildStdout, Command, Output, Stdio};
 use std::sync::atomic::{AtomicU32, Ordering};
 
@@ -106,6 +106,11 @@ impl Server {
         }
         let said = String::from_utf8_lossy(&output.stderr).into_owned();
         Err(format!("{} fails: {}", program.display(), said.lines().next().unwrap_or("without a word")))
+    }
+
+    /// The `host` that a driver connects to.
+    pub(crate) fn socket_folder(&self) -> &Path {
+        &self.folder
     }
 
     pub(crate) fn connect(&self) -> Client {

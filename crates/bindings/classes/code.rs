@@ -2,6 +2,7 @@
 
 use bindings::{error, to_js};
 use codecheck::handler::{self, HandlerCheck};
+use codecheck::internal;
 use codecheck::lifecycle::Check;
 use js_sys::Error;
 use wasm_bindgen::prelude::*;
@@ -14,6 +15,12 @@ use wasm_bindgen::prelude::*;
 #[expect(clippy::needless_pass_by_value, reason = "wasm-bindgen cannot pass an optional reference")]
 pub fn recognize_code(file_name: Option<String>, source: &str) -> Result<JsValue, Error> {
     to_js(&codecheck::recognize(file_name.as_deref(), source))
+}
+
+/// The language of code that does not parse, if it is one that the checker cannot run.
+#[wasm_bindgen]
+pub fn other_code_language(source: &str) -> Option<String> {
+    internal::other_language(source).map(str::to_owned)
 }
 
 /// A check of the learner's state machine.
@@ -53,6 +60,23 @@ impl LifecycleCodeCheck {
     /// If JavaScript cannot allocate the value.
     pub fn report(&self) -> Result<JsValue, Error> {
         to_js(&self.0.report())
+    }
+
+    /// The next request line about a Python file's `unittest` cases, or undefined when there is none.
+    #[expect(clippy::needless_pass_by_value, reason = "wasm-bindgen cannot pass a slice of strings")]
+    pub fn unit_test_request(&self, replies: Vec<String>) -> Option<String> {
+        internal::unit_test_request(&self.0.report(), &replies).map(str::to_owned)
+    }
+
+    /// The report, with the results in those requests' replies.
+    ///
+    /// # Errors
+    /// If JavaScript cannot allocate the value.
+    #[expect(clippy::needless_pass_by_value, reason = "wasm-bindgen cannot pass a slice of strings")]
+    pub fn report_with_unit_tests(&self, replies: Vec<String>) -> Result<JsValue, Error> {
+        let mut report = self.0.report();
+        internal::add_unit_tests(&mut report, &replies);
+        to_js(&report)
     }
 }
 

@@ -1,5 +1,5 @@
 // Loads a learner's JavaScript and serves a runtime of `codecheck`. The CLI prepends the loader (compileModule).
-// The first line of standard input is the JSON array [runtime, source], because a Windows command line is too short for them.
+// The first line of standard input is the JSON array [runtime, source, seemsTyped], because a Windows command line is too short for them.
 import nodeCrypto from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
@@ -36,11 +36,11 @@ nodeCrypto.randomUUID = () => globalThis.crypto.randomUUID();
 nodeCrypto.randomBytes = (size) => globalThis.crypto.getRandomValues(Buffer.alloc(size));
 syncBuiltinESMExports();
 
-/** @param {[runtime: string, source: string]} job */
-async function start([runtime, source]) {
-  const body = `'use strict';${runtime.replace(/^export /gm, '')}\nreturn createRuntime;`;
-  const createRuntime = compileFunction(body, ['addEventListener'], { filename: 'dlq-lab-runtime' })(addEventListener);
-  const evaluate = await compileModule(path, source);
+/** @param {[runtime: string, source: string, seemsTyped: boolean]} job */
+async function start([runtime, source, seemsTyped]) {
+  const body = `'use strict';${runtime.replace(/^export /gm, '')}\nreturn { createRuntime, modules: typeof modules === 'object' ? modules : undefined };`;
+  const { createRuntime, modules } = compileFunction(body, ['addEventListener'], { filename: 'dlq-lab-runtime' })(addEventListener);
+  const evaluate = await compileModule(path, source, { modules, seemsTyped });
   const load = (globals = {}) => {
     Object.assign(globalThis, globals);
     return evaluate();

@@ -1,7 +1,8 @@
 """Loads a learner's Python and serves a runtime of `codecheck`. Usage: adapter.py FILE SECONDS [-].
 
 With `-`, the first line of standard input is the JSON array [runtime, source, set_order], because a Windows command
-line is too short for them. Without `-`, the source is FILE, and the others are the checkout's, for a state machine.
+line is too short for them. For a state machine, it ends with unit_tests. Without `-`, the source is FILE, and the
+runtime and set_order are the checkout's, for a state machine.
 """
 
 from __future__ import annotations
@@ -12,6 +13,7 @@ import sys
 import threading
 import traceback
 from collections.abc import Callable, Iterable
+from functools import partial
 from time import monotonic, sleep  # Bound now, because the handler runtime simulates the module's functions.
 from types import FrameType, ModuleType
 from typing import NoReturn
@@ -59,11 +61,14 @@ class Server:
         os._exit(0)
 
     def start(
-        self, runtime_source: str | bytes, source: str | bytes, order_source: str | bytes
+        self, runtime_source: str | bytes, source: str | bytes, order_source: str | bytes, tests_source: str = ""
     ) -> Callable[[str], str]:
         """Runs the source, never cached bytecode, and skips its `__main__` block."""
         # The runtime's imports come first, so that a neighboring file cannot shadow them.
         runtime, set_order = create_module("runtime", runtime_source), create_module("set_order", order_source)
+        create = runtime.create_runtime
+        if tests_source:
+            create = partial(create_module("unit_tests", tests_source).create_runtime, create)
         code = set_order.compile_source(source, self.path)
         directory, file_name = os.path.split(os.path.realpath(self.path))
         stem = file_name.rpartition(".")[0]
@@ -78,7 +83,7 @@ class Server:
             exec(code, vars(module))
             return vars(module)
 
-        reply: Callable[[str], str] = set_order.vary(runtime.create_runtime(load, self.path))
+        reply: Callable[[str], str] = set_order.vary(create(load, self.path))
         return reply
 
     def watch(self, thread: int) -> NoReturn:

@@ -3,12 +3,13 @@
 
 /**
  * @typedef {[call: number, status: 'ok' | 'timeout' | 'refused' | 'not_an_integer', value?: unknown]} Outcome
- * @typedef {{ msg: { body: object }, seed: number, now: number, maxCalls: number, verify: boolean, outcomes: Outcome[] }} ReplayRequest
- * @typedef {{ op: string, key?: string, value?: string, amount?: number, reason?: string, tx?: number | undefined }} Call
- * @typedef {{ kind: string, message?: string, name?: string, line?: ReturnType<LineOf>, limit?: number }} Problem
+ * @typedef {{ msg: { body: object }, seed: number, now: number, maxCalls: number, verify: boolean, outcomes: Outcome[], contract?: string }} ReplayRequest
+ * @typedef {{ op: string, key?: string, value?: string, amount?: number, reason?: string, tx?: number | undefined, driver?: string }} Call
+ * @typedef {{ kind: string, message?: string, name?: string, statement?: string, line?: ReturnType<LineOf>, limit?: number }} Problem
  * @typedef {{ call: Call, due: number, resolve(value: unknown): void, reject(error: Error): void }} Waiting
  * @typedef {(error: unknown) => number | null | undefined} LineOf
- * @typedef {() => { handler?: unknown }} Load
+ * @typedef {() => Record<string, unknown>} Load
+ * @typedef {{ name: string, missing: string, prepare?(replay: Replay): void, deliver(handler: Function, replay: Replay): unknown }} Contract
  */
 
 /** Microtask turns without a new call after which a handler is taken to be waiting. */
@@ -39,6 +40,14 @@ class IdempotencyError extends Error {
   /** @override */
   name = 'IdempotencyError';
 }
+
+/**
+ * How a request's `contract` calls the learner's code: its function's name, and the problem to report without it. sql.js adds another.
+ * @type {Record<string, Contract>}
+ */
+export const contracts = {
+  api: { name: 'handler', missing: 'no_handler', deliver: (handler, replay) => handler(replay.request.msg, createApi(replay)) },
+};
 
 /**
  * Creates the function that answers the request lines of one check. Await each reply before the next request.
@@ -116,7 +125,7 @@ function once(load) {
 }
 
 /** One execution of a handler, from its start to the last known outcome. */
-class Replay {
+export class Replay {
   /** @type {Call[]} */
   calls = [];
   /** @type {ReturnType<LineOf>[]} */
@@ -162,10 +171,12 @@ class Replay {
   async start(load) {
     let loaded = false;
     try {
-      const { handler } = load();
+      const contract = /** @type {Contract} */ (contracts[this.request.contract ?? 'api']);
+      contract.prepare?.(this);
+      const handler = load()[contract.name];
       loaded = true;
-      if (typeof handler === 'function') await handler(this.request.msg, createApi(this));
-      else this.problem = { kind: 'no_handler' };
+      if (typeof handler === 'function') await contract.deliver(handler, this);
+      else this.problem = { kind: contract.missing };
     } catch (error) {
       if (loaded) this.uncaught(error);
       else this.problem ??= exception(error, this.lineOf);

@@ -91,8 +91,33 @@ class IdempotencyError(Exception):
     """The provider knows the idempotency key with other arguments."""
 
 
+class DriverError(Exception):
+    """The base of the database's errors in sql.py."""
+
+
 # Left uncaught, these end a delivery without an ack.
-SERVICE_ERRORS = (TimeoutError, IdempotencyError)
+SERVICE_ERRORS = (TimeoutError, IdempotencyError, DriverError)
+
+
+class Contract:
+    """How the learner's code is called. A request names one of `CONTRACTS`, to which sql.py adds another."""
+
+    name = "handler"
+    parameters = "msg, api"
+    # The problem to report if the function is not defined.
+    missing = "no_handler"
+
+    def prepare(self) -> None:
+        """Runs before the code is loaded."""
+
+    def arguments(self, replay: "Replay") -> tuple[object, ...]:
+        return Message(**replay.request["msg"]), Api(replay)
+
+    def finish(self, replay: "Replay") -> None:
+        """Runs when the function has returned."""
+
+
+CONTRACTS = {"api": Contract()}
 
 
 class Suspension(BaseException):
@@ -111,6 +136,7 @@ class Replay:
 
     def __init__(self, request: Json, filename: str) -> None:
         self.request = request
+        self.contract = CONTRACTS[request.get("contract", "api")]
         self.filename = filename
         self.thread = get_ident()
         self.calls: list[Json] = []
@@ -141,12 +167,14 @@ class Replay:
         try:
             # Only some replays load the code, so a load must not use up the handler's random numbers.
             random.seed(self.request["seed"] + MAX_INTEGER)
-            handler = instance().get("handler")
+            self.contract.prepare()
+            handler = instance().get(self.contract.name)
             random.seed(self.request["seed"])
             if callable(handler):
                 self.invoke(handler)
+                self.contract.finish(self)
             else:
-                self.report({"kind": "no_handler"})
+                self.report({"kind": self.contract.missing})
         except Suspension:
             pass
         except BaseException as error:
@@ -158,15 +186,16 @@ class Replay:
                 self.thrown = {"message": printable(summarize(error)), "line": line_of(error, self.filename)}
 
     def invoke(self, handler: Function) -> None:
-        msg, api = Message(**self.request["msg"]), Api(self)
+        arguments = self.contract.arguments(self)
+        definition = f"def {self.contract.name}({self.contract.parameters}):"
         try:
-            result = handler(msg, api)
+            result = handler(*arguments)
         except TypeError as error:
             if is_bad_call(error):
-                self.report_bug(f"TypeError: write def handler(msg, api): ({error})", first_line(handler))
+                self.report_bug(f"TypeError: write {definition} ({error})", first_line(handler))
             raise
         if isinstance(result, CoroutineType | AsyncGeneratorType):
-            message = "a Python handler is synchronous: write def handler(msg, api): and remove every async and await"
+            message = f"a Python handler is synchronous: write {definition} and remove every async and await"
             self.report_bug(f"TypeError: {message}", first_line(handler))
         elif isinstance(result, GeneratorType):
             self.report_bug("TypeError: a handler cannot be a generator: remove yield", first_line(handler))
@@ -277,7 +306,7 @@ class Fields(SimpleNamespace):
 
 
 class Message(Fields):
-    """A handler's first argument: `id`, `attempt` and `body`."""
+    """The message that a handler gets."""
 
 
 class Api(Fields):

@@ -12,3 +12,11 @@ mod sources;
 
 pub use recognize::{Recognized, STATE_MACHINE, SourceLanguage, recognize, tasks};
 pub use sources::{PYTHON_SET_ORDER, TaskSources, task_sources};
+
+/// For the CLI, the page and the tests. It is not released.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::handler::connections::Connections;
+    pub use crate::lifecycle::unit_tests::{PYTHON_UNIT_TESTS, add_unit_tests, unit_test_request};
+    pub use crate::recognize::other_language;
+}

@@ -1,6 +1,6 @@
 //! Recognizes a learner's file: its programming language and the task that it solves.
 
-use crate::handler::all_exercises;
+use crate::handler::{INBOX_SQL, all_exercises};
 use serde::Serialize;
 
 /// The name of the lifecycle task. Every other task is named by its handler exercise's ID.
@@ -21,7 +21,7 @@ pub enum SourceLanguage {
     Python,
     /// JavaScript.
     JavaScript,
-    /// TypeScript, which is recognized only so that it can be refused by name.
+    /// TypeScript, which runs as JavaScript once a host has removed its types.
     TypeScript,
 }
 
@@ -46,7 +46,7 @@ pub fn tasks() -> impl Iterator<Item = &'static str> {
 /// Recognizes a file, or pasted text if there is no name.
 ///
 /// The task comes from a comment `dlq-lab task: NAME` in the first lines, else from the file's name, else from the
-/// functions that it defines.
+/// functions that it defines. A handler in the form of `inbox-sql` can solve no other task, so it outweighs the name.
 pub fn recognize(file_name: Option<&str>, source: &str) -> Recognized {
     let name =
         file_name.and_then(|path| path.rsplit(['/', '\\']).next()).unwrap_or_default().to_ascii_lowercase();
@@ -63,9 +63,14 @@ pub fn recognize(file_name: Option<&str>, source: &str) -> Recognized {
     // A name can contain a task by chance, so it does not outweigh code that can only belong to the other kind of task.
     let by_name = task_in_name(&name)
         .filter(|&task| defines_handler == defines_lifecycle || (task == STATE_MACHINE) == defines_lifecycle);
+    let defines_sql_handler =
+        !defines_handler && !defines("Demo") && lines.iter().any(|it| is_sql_handler(it));
     Recognized {
         language: language_of_name(&name).or_else(|| language_of_source(&lines)),
-        task: task_in_comment(&lines).or(by_name).or(by_functions),
+        task: task_in_comment(&lines)
+            .or(defines_sql_handler.then_some(INBOX_SQL.id))
+            .or(by_name)
+            .or(by_functions),
         defines_handler,
     }
 }
@@ -76,12 +81,43 @@ fn task_in_comment(lines: &[&str]) -> Option<&'static str> {
     tasks().find(|task| task.eq_ignore_ascii_case(name))
 }
 
-/// The only task whose words are in the name, as in `6501234_ack_order (1).py`.
+/// The only task whose words are in the name, as in `6501234_ack_order (1).py`. The words of `inbox-sql` name `inbox`.
 fn task_in_name(name: &str) -> Option<&'static str> {
     let words = format!("-{}-", name.replace(|it: char| !it.is_ascii_alphabetic(), "-"));
     let has = |task: &str| words.contains(&format!("-{task}-"));
-    let mut named = tasks().filter(|&task| has(task) || (task == STATE_MACHINE && has("lifecycle")));
+    let mut named = tasks()
+        .filter(|&task| (has(task) && task != INBOX_SQL.id) || (task == STATE_MACHINE && has("lifecycle")));
     named.next().filter(|_| named.next().is_none())
+}
+
+/// A function of that name that takes the message first is another exercise's handler, under an alias or as the default export.
+fn is_sql_handler(line: &str) -> bool {
+    let first_parameter = line.split_once('(').map_or("", |(_, parameters)| parameters.trim_start());
+    ["handle_message", "handleMessage"].iter().any(|name| is_definition(line, name))
+        && !first_parameter.starts_with(['m', 'M', '{'])
+}
+
+/// The name of a language that the checker cannot run, if the source seems to be in it. Ask only about code that does not parse.
+pub fn other_language(source: &str) -> Option<&'static str> {
+    let lines: Vec<_> = source.trim_start_matches('\u{feff}').lines().map(str::trim).collect();
+    // A variable can have such a name too, as in `fn = 1`.
+    let continues = |rest: &str| rest.starts_with(|it: char| it.is_alphabetic() || "(*1".contains(it));
+    let has = |prefixes: &[&str]| {
+        lines.iter().any(|line| prefixes.iter().any(|it| line.strip_prefix(it).is_some_and(continues)))
+    };
+    let first = lines.iter().find(|line| !line.is_empty() && !line.starts_with("--"))?;
+    let (keyword, rest) = first.split_once([' ', ';']).unwrap_or((first, ""));
+    let keywords = ["begin", "start", "insert", "select", "update", "delete", "create", "with"];
+    if keywords.iter().any(|it| it.eq_ignore_ascii_case(keyword))
+        && !first.ends_with(':')
+        && (rest.is_empty() || continues(rest) || rest.starts_with(' '))
+    {
+        Some("SQL")
+    } else if has(&["func "]) {
+        Some("Go")
+    } else {
+        has(&["fn ", "async fn ", "pub fn ", "pub async fn "]).then_some("Rust")
+    }
 }
 
 fn is_definition(line: &str, name: &str) -> bool {

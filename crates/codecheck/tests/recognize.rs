@@ -51,6 +51,39 @@ fn the_task_comes_from_the_comment_then_the_name_then_the_functions() {
 }
 
 #[test]
+fn the_sql_handlers_function_names_its_exercise_unless_something_else_does() {
+    let sql = "def handle_message(conn, msg):\n    pass\n";
+    for (name, source, task) in [
+        (None, sql, Some("inbox-sql")),
+        (Some("inbox.ts"), "async function handleMessage(pool: Pool, msg: Message) {\n}", Some("inbox-sql")),
+        (None, "export const handleMessage = async (pool, msg) => {\n};", Some("inbox-sql")),
+        (None, &format!("{sql}{HANDLER}"), None),
+        (None, &format!("{sql}{DEMO}"), Some(STATE_MACHINE)),
+        (None, &format!("# dlq-lab task: inbox\n{sql}"), Some("inbox")),
+        (Some("inbox-sql.py"), HANDLER, Some("inbox")),
+        (Some("no-keys.js"), "export default async function handleMessage(msg, api) {\n}", Some("no-keys")),
+    ] {
+        assert_eq!(recognize(name, source).task, task, "{name:?} {source}");
+    }
+}
+
+#[test]
+fn code_in_a_language_that_does_not_run_is_named() {
+    for (source, language) in [
+        ("// Credits once.\nfunc Credit(db *sql.DB) error {\n}", Some("Go")),
+        ("pub async fn credit(pool: &PgPool) {\n}", Some("Rust")),
+        ("-- once\nBEGIN;\nCOMMIT;", Some("SQL")),
+        ("insert into processed_messages values ('r1')", Some("SQL")),
+        ("fn = func = (", None),
+        ("update = (", None),
+        ("with conn:\n  (", None),
+        ("", None),
+    ] {
+        assert_eq!(codecheck::internal::other_language(source), language, "{source}");
+    }
+}
+
+#[test]
 fn a_pasted_handler_does_not_identify_its_exercise() {
     for exercise in &EXERCISES {
         let found = recognize(None, exercise.solution);

@@ -12,20 +12,71 @@ export async function loadFunctions(filename, bodyHash) {
 }
 
 /**
+ * Removes TypeScript's types. Every line keeps its number.
+ * @param {string} filename
+ * @param {string} text
+ */
+async function stripTypes(filename, text) {
+  const { stripTypeScriptTypes } = await import('node:module');
+  const { emitWarning } = process;
+  try {
+    if (!stripTypeScriptTypes) throw new Error('TypeScript needs Node.js 22.13 or later');
+    // Node.js would warn that the function is experimental.
+    process.emitWarning = () => {};
+    return stripTypeScriptTypes(text);
+  } catch (error) {
+    const [, line = ''] = /^.*:(\d+)\n/.exec(error.stack) ?? [];
+    throw Object.assign(new SyntaxError(error.message), { stack: `${filename}:${line}` });
+  } finally {
+    process.emitWarning = emitWarning;
+  }
+}
+
+/**
+ * Compiles a file that may have types, whatever its extension.
+ * @param {string} filename An absolute path.
+ * @param {string} text
+ * @param {{ modules?: Map<string, object>, seemsTyped?: boolean }} options `seemsTyped` decides whose syntax error is reported.
+ */
+async function compileModule(filename, text, { modules = new Map(), seemsTyped = false } = {}) {
+  if (/\.[cm]?ts$/i.test(filename)) return compileJavaScript(filename, await stripTypes(filename, text), modules);
+  try {
+    return await compileJavaScript(filename, text, modules);
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    const stripped = await stripTypes(filename, text).catch((cause) => Promise.reject(seemsTyped ? cause : error));
+    return compileJavaScript(filename, stripped, modules);
+  }
+}
+
+/**
+ * The variables that an import's clause takes from a simulated module.
+ * @param {string} clause
+ * @param {object} module
+ */
+function bindingsOf(clause, module) {
+  const [outside, inside = ''] = clause.split('{');
+  const whole = (outside.match(/[\w$]+(?=\s*(?:,|$))/g) ?? []).map((local) => [local, module]);
+  const members = (inside.match(/[\w$]+(?:\s+as\s+[\w$]+)?/g) ?? []).map((entry) => entry.split(/\s+as\s+/));
+  return Object.fromEntries([...whole, ...members.map(([name, local = name]) => [local, name === 'default' ? module : module[name]])]);
+}
+
+/**
  * Compiles a script, a CommonJS module or an ES module to a function that evaluates it again and returns its functions.
  * Node.js evaluates an ES module only once and hides what it does not export, so the module syntax is rewritten.
  * @param {string} filename An absolute path.
  * @param {string} text
+ * @param {Map<string, object>} modules Simulated modules, which replace installed ones.
  * @returns {Promise<() => Record<string, Function | undefined>>}
  */
-async function compileModule(filename, text) {
+async function compileJavaScript(filename, text, modules) {
   const [vm, { createRequire, isBuiltin }, { pathToFileURL }, { dirname }] = await Promise.all([
     import('node:vm'),
     import('node:module'),
     import('node:url'),
     import('node:path'),
   ]);
-  const require = createRequire(filename);
+  const require = new Proxy(createRequire(filename), { apply: (real, _, [name]) => modules.get(name) ?? real(name) });
   const url = pathToFileURL(filename).href;
   const { source, links } = rewriteModule(text);
   // Compiled alone first, so that an unclosed block is reported at a line of the file.
@@ -37,6 +88,10 @@ async function compileModule(filename, text) {
   const reexports = {};
   for (const { keyword, clause, specifier, attributes, line } of links) {
     try {
+      if (modules.has(specifier)) {
+        Object.assign(scope, bindingsOf(clause, modules.get(specifier)));
+        continue;
+      }
       const resolved = isBuiltin(specifier) ? specifier : pathToFileURL(require.resolve(specifier)).href;
       const locals = keyword === 'import' ? (clause.match(/[\w$]+(?=\s*(?:[,}]|$))/g) ?? []) : [];
       const link = `${keyword} ${clause && `${clause} from`} ${JSON.stringify(resolved)} ${attributes}; export { ${locals} };`;
@@ -47,7 +102,7 @@ async function compileModule(filename, text) {
     }
   }
 
-  const names = ['receiveCycle', 'redrive', 'consume', 'bodyHash', 'handler'];
+  const names = ['receiveCycle', 'redrive', 'consume', 'bodyHash', 'handler', 'handleMessage'];
   const members = names.map((name) => `${name}: typeof ${name} === 'function' ? ${name} : undefined`);
   // The inner function lets the source declare its own `require` or `module`.
   const body = `return function () { 'use strict';${source}\n;return { ${members} }; };`;

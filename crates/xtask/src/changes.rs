@@ -18,7 +18,7 @@ const TEACHING_CRATE: &str = "native judges api wasm";
 /// Stage lists by path prefix. The first matching prefix decides. A path without a rule selects every stage.
 ///
 /// Under `web/src`, `native` is listed where a Rust test reads a file, and `api` where the package's declarations may come from.
-const RULES: [(&str, &[&str]); 37] = [
+const RULES: [(&str, &[&str]); 38] = [
     // Every lab and every tool is built on these.
     ("crates/canonical/", &[EVERY_PAGE, TOOL_CRATE, "vectors databases wasm"]),
     ("crates/machine/", &[EVERY_PAGE, TOOL_CRATE, "vectors databases wasm"]),
@@ -28,7 +28,7 @@ const RULES: [(&str, &[&str]); 37] = [
     // The periodic jobs lab parses its schedules with these two.
     ("crates/syntax/", &[TOOL_CRATE, "page wasm"]),
     ("crates/crontab/", &[TOOL_CRATE, "page wasm"]),
-    ("crates/codecheck/", &[TOOL_CRATE, "code page hosts"]),
+    ("crates/codecheck/", &[TOOL_CRATE, "code page hosts databases"]),
     ("crates/intake/", &[TOOL_CRATE]),
     ("crates/settings/", &[TOOL_CRATE]),
     ("crates/report/", &[TOOL_CRATE, "code"]),
@@ -43,6 +43,8 @@ const RULES: [(&str, &[&str]); 37] = [
     ("crates/levels/", &[EVERY_PAGE, TEACHING_CRATE]),
     ("crates/bindings/", &[EVERY_PAGE, "api wasm"]),
     ("crates/glue/", &[EVERY_PAGE, "vectors api wasm"]),
+    // The SQL judge takes psycopg from the broker tests' environment.
+    ("tests/redrive/requirements.txt", &["lint brokers databases"]),
     ("tests/redrive/", &["lint brokers"]),
     ("tests/databases/", &["lint databases"]),
     ("tests/compatibility/", &["lint api"]),

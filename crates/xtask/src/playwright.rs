@@ -6,7 +6,7 @@ use crate::process::{is_ci, npm_tool, output, run};
 use crate::scope::{self, Scope};
 use crate::serve::free_port;
 use crate::test::READ;
-use crate::{build, durations, gate, python, rerun, root, say, specs};
+use crate::{build, durations, gate, prerequisites, python, rerun, root, say, specs};
 use std::hint;
 use std::num::NonZero;
 use std::path::PathBuf;
@@ -32,6 +32,7 @@ pub(crate) fn command(chromium: &Chromium, project: &str) -> Outcome<Command> {
         ("FIREFOX", browsers::firefox()),
         ("WEBKIT", browsers::webkit()),
         ("MKDOCS", python::mkdocs()),
+        ("NODE_22", prerequisites::node_22()),
     ];
     for (name, path) in paths {
         match path {

@@ -4,7 +4,8 @@ use crate::browsers::{self, Chromium};
 use crate::failure::{self, Outcome};
 use crate::process::{cargo, run};
 use crate::{
-    concurrently, development, modules, playwright, prerequisites, remarks, say, scope, setup, suites, tidy,
+    concurrently, development, modules, playwright, prerequisites, python, remarks, say, scope, setup,
+    suites, tidy,
 };
 use std::path::Path;
 use std::process::Command;
@@ -62,7 +63,11 @@ pub(crate) fn judges() -> Outcome {
 }
 
 pub(crate) fn databases() -> Outcome {
-    run(&mut database_tests(prerequisites::postgres().as_deref()), READ)
+    let postgres = prerequisites::postgres();
+    if postgres.is_some() {
+        python::install()?;
+    }
+    run(&mut database_tests(postgres.as_deref()), READ)
 }
 
 fn database_tests(postgres: Option<&Path>) -> Command {

@@ -229,7 +229,7 @@ test('pasted Python is checked as Python, counts as a pass, and leaves the JavaS
   expect(passes).toHaveLength(1);
 
   await page.goto('./practice.html?lang=en');
-  await expect(page.locator('#handlers .badge')).toHaveText('1 of 7 passed (self-reported)');
+  await expect(page.locator('#handlers .badge')).toHaveText('1 of 8 passed (self-reported)');
   await page.getByRole('link', { name: 'Hand in' }).click();
   await expect(page.locator('.total')).toContainText('0 of 9');
 });

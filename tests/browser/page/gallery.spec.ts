@@ -35,6 +35,7 @@ const OPENS: Record<string, string> = {
   'A crash on the way to the DLQ': 'Lose a message on its way to the DLQ',
   'Choose a stable idempotency key': 'deduplicates by a random ID',
   'Outlast the deduplication window': 'deletes old IDs',
+  'The same credit, in SQL': 'an account in PostgreSQL',
   'An AI agent’s refund tool': 'hashes the arguments into a key',
   'Queue vs. log': 'Orders missing from the report',
   'Hot partitions': 'Partitioned by merchant',

@@ -15,6 +15,7 @@ const otherLayouts = [
   'incident-v2#payments-v2-7',
   'levels#two-gates',
   'code#agent-tool',
+  'code#inbox-sql',
   'flow#idle-consumers',
   'timers#slow-job',
   'flow-levels#two-questions',

@@ -28,12 +28,25 @@ fn a_handler_starter_fails_with_the_same_run_in_both_languages() {
 #[test]
 fn a_refused_file_is_a_json_result() {
     let project = Project::new();
-    project.write("a.py", PYTHON_SOLUTION).write("typed.ts", "");
-    for (file, code) in [("typed.ts", "unknown_language"), ("a.py", "unknown_task"), ("b.py", "cannot_read")]
-    {
+    project.write("a.py", PYTHON_SOLUTION).write("main.go", "");
+    for (file, code) in [("main.go", "unknown_language"), ("a.py", "unknown_task"), ("b.py", "cannot_read")] {
         let report = project.check(&[file, "--json"]).json(2);
         assert_eq!((&report["verdict"], &report["error"]["code"]), (&json!("could_not_check"), &json!(code)));
         assert!(report["error"]["message"].as_str().unwrap().contains(file));
+    }
+}
+
+#[test]
+fn code_in_another_language_is_told_which_languages_run() {
+    let project = Project::new();
+    project
+        .write("a.py", "func Credit() {\n}")
+        .write("inbox.js", "fn credit() {\n}")
+        .write("b.js", "BEGIN;\nSELECT 1;");
+    for (file, language) in [("a.py", "like Go"), ("inbox.js", "like Rust"), ("b.js", "like SQL")] {
+        let run = project.check(&[file]);
+        run.assert_prints(2, &[language, "Python, JavaScript and TypeScript"]);
+        assert!(!run.stdout.to_lowercase().contains("syntax"), "{}", run.stdout);
     }
 }
 

@@ -6,7 +6,9 @@ mod handlers;
 mod journey;
 mod judges;
 mod mutants;
+mod sql;
 mod state_machines;
+mod unit_tests;
 
 use serde_json::Value;
 use std::fs;

@@ -1,7 +1,10 @@
 //! One API call of a handler, and its outcome.
 
-use super::HandlerService;
+use super::database::Response;
+use super::statement::{self, Driver, Refusal, Statement};
+use super::{HandlerProblem, HandlerService};
 use serde::{Deserialize, Deserializer};
+use serde_json::Value;
 use std::rc::Rc;
 
 /// A string that many states share.
@@ -23,16 +26,17 @@ pub(super) enum Operation {
     Ack,
     Hold,
     Sleep,
+    Sql,
 }
 
 /// A call as the runtime reports it. Arguments that an operation does not take are empty.
 #[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
 pub(super) struct Call {
     pub(super) op: Operation,
-    /// A row key or a refund ID.
+    /// A row key, a refund ID or the text of a statement.
     #[serde(default, deserialize_with = "text")]
     pub(super) key: Text,
-    /// A row's value as JSON, a refund's idempotency key or a hold's reason.
+    /// A row's value or a statement's values as JSON, a refund's idempotency key or a hold's reason.
     #[serde(default, deserialize_with = "text")]
     pub(super) value: Text,
     /// An amount of money, or a timer's delay in milliseconds.
@@ -41,8 +45,12 @@ pub(super) struct Call {
     /// A refund's reason, in an agent's tool.
     #[serde(default, deserialize_with = "text")]
     pub(super) reason: Text,
-    /// The transaction, numbered within its delivery.
+    /// The transaction or SQL connection, numbered within its delivery.
     pub(super) tx: Option<u8>,
+    driver: Option<Driver>,
+    /// Set by [`Self::interpret`].
+    #[serde(skip)]
+    pub(super) statement: Option<Statement>,
 }
 
 fn text<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Text, D::Error> {
@@ -59,9 +67,56 @@ pub(super) enum Outcome {
     Refused,
     /// `add` found, or would produce, something other than a 32-bit integer.
     NotAnInteger,
+    Sql(Rc<Response>),
+    /// The database cannot tell what `PostgreSQL` would do. It ends the check.
+    Unsupported,
+}
+
+impl Outcome {
+    /// Its entry in a request's `outcomes`.
+    pub(super) fn to_json(&self, call: usize) -> String {
+        match self {
+            Self::Returned(None) => format!(r#"[{call},"ok"]"#),
+            Self::Returned(Some(value)) => format!(r#"[{call},"ok",{value}]"#),
+            Self::Sql(response) => format!(r#"[{call},"ok",{}]"#, serde_json::json!(**response)),
+            Self::Timeout | Self::Unsupported => format!(r#"[{call},"timeout"]"#),
+            Self::Refused => format!(r#"[{call},"refused"]"#),
+            Self::NotAnInteger => format!(r#"[{call},"not_an_integer"]"#),
+        }
+    }
 }
 
 impl Call {
+    /// Parses the statement of an SQL call.
+    pub(super) fn interpret(&mut self) -> Result<(), Refusal> {
+        if self.op == Operation::Sql {
+            let values = serde_json::from_str(&self.value).map_err(|_| Refusal::Parameters)?;
+            self.statement =
+                Some(statement::parse(&self.key, &values, self.driver.ok_or(Refusal::Unsupported)?)?);
+        }
+        Ok(())
+    }
+
+    pub(super) fn problem(&self, refusal: Refusal, line: Option<u32>) -> HandlerProblem {
+        match refusal {
+            Refusal::Unsupported => HandlerProblem::UnsupportedSql { statement: one_line(&self.key), line },
+            Refusal::Parameters => {
+                HandlerProblem::SqlParameters { statement: self.statement_with_values(), line }
+            }
+        }
+    }
+
+    pub(super) fn is_rollback(&self) -> bool {
+        self.op == Operation::Rollback || self.statement == Some(Statement::Rollback)
+    }
+
+    fn statement_with_values(&self) -> String {
+        let has_values =
+            serde_json::from_str(&self.value).is_ok_and(|it: Value| it.get(0).is_some() || it.is_object());
+        let values = if has_values { format!(" {}", cut(&self.value, 100)) } else { String::new() };
+        one_line(&self.key) + &values
+    }
+
     pub(super) fn service(&self) -> Option<HandlerService> {
         match self.op {
             Operation::Sleep => None,
@@ -105,6 +160,7 @@ impl Call {
             Operation::Ack => ("broker.", "ack", String::new()),
             Operation::Hold => ("broker.", "hold", value),
             Operation::Sleep => ("", "sleep", amount.to_string()),
+            Operation::Sql => ("", "sql", self.statement_with_values()),
         };
         (format!("{object}{method}"), args)
     }
@@ -112,8 +168,15 @@ impl Call {
 
 /// Shortens text from the learner's code to fit a label.
 pub(super) fn abbreviate(text: &str) -> String {
-    const MAX_CHARS: usize = 40;
+    cut(text, 40)
+}
+
+fn one_line(statement: &str) -> String {
+    cut(&statement.split_whitespace().collect::<Vec<_>>().join(" "), 300)
+}
+
+fn cut(text: &str, max_chars: usize) -> String {
     text.char_indices()
-        .nth(MAX_CHARS)
+        .nth(max_chars)
         .map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
 }

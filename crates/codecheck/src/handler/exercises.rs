@@ -50,8 +50,10 @@ pub static EXERCISES: [HandlerExercise; 6] = [
 
 static AGENT_TOOL: HandlerExercise = from_files!("agent-tool", AgentTool);
 
+pub(crate) static INBOX_SQL: HandlerExercise = from_files!("inbox-sql", SqlWallet);
+
 pub(crate) fn all_exercises() -> impl Iterator<Item = &'static HandlerExercise> {
-    EXERCISES.iter().chain([&AGENT_TOOL])
+    EXERCISES.iter().chain([&AGENT_TOOL, &INBOX_SQL])
 }
 
 /// The exercise with this ID.

@@ -42,10 +42,11 @@ pub(super) fn unawaited_line(deliveries: &[Delivery], tree: &ReplayTree) -> Opti
 
 /// An ack waits for the work, and a write for the check before it. Timers and reads may run in parallel on purpose.
 fn should_wait(pending: Operation, next: Operation) -> bool {
-    use Operation::{Ack, Find, Get, Insert, Sleep};
+    use Operation::{Ack, Find, Get, Insert, Sleep, Sql};
     match pending {
         Sleep => false,
         Get | Insert | Find => next != pending && !matches!(next, Get | Find | Sleep),
+        Sql => next != Sleep,
         _ => next == Ack,
     }
 }

@@ -85,7 +85,9 @@ impl Pair {
             move |(account, key)| {
                 let (opening, own, other) = match world {
                     HandlerWorld::Transfer => (500, -1, 1),
-                    HandlerWorld::Wallet if account == messages[0].account => (0, 1, 0),
+                    HandlerWorld::Wallet | HandlerWorld::SqlWallet if account == messages[0].account => {
+                        (0, 1, 0)
+                    }
                     _ => return None,
                 };
                 let changes = messages

@@ -6,6 +6,7 @@
 
 mod call;
 mod cause;
+pub(crate) mod connections;
 mod database;
 mod exercises;
 mod hints;
@@ -18,11 +19,12 @@ mod report;
 mod scope;
 mod search;
 mod state;
+mod statement;
 mod trace;
 mod world;
 
-pub(crate) use exercises::all_exercises;
 pub use exercises::{EXERCISES, HandlerExercise, exercise};
+pub(crate) use exercises::{INBOX_SQL, all_exercises};
 pub use report::{
     HandlerBounds, HandlerCounterexample, HandlerEvent, HandlerFault, HandlerMoney, HandlerProblem,
     HandlerProgress, HandlerReport, HandlerScope, HandlerService, HandlerSituation, HandlerStep,

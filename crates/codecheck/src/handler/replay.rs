@@ -9,6 +9,8 @@
 //! - `verify` marks a repeated request, whose reply may report `shared_state`.
 //! - `outcomes` completes calls in order: `[call,"ok",value?]`, `[call,"timeout"]` or `[call,"not_an_integer"]`.
 //!   If the body has a `reason`, a refund reports its own, and can end in `[call,"refused"]`: an `IdempotencyError`.
+//! - `contract` is `"sql"` if the handler gets a database driver instead of the API. Its statements are `sql` calls, each of
+//!   whose outcomes is `"ok"` with a [`Response`](super::database::Response), even for an error.
 //!
 //! A reply is `{"calls","pending","lines","thrown"?,"problem"?,"sharesState"?}`, as in [`Replay`]. An uncaught exception
 //! is one of:
@@ -21,6 +23,7 @@
 
 use super::call::{Call, Operation, Outcome};
 use super::messages::Message;
+use super::statement::Refusal;
 use super::world::MAX_DELIVERIES;
 use super::{HandlerProblem, HandlerThrow, HandlerWorld};
 use serde::Deserialize;
@@ -157,13 +160,7 @@ impl ReplayTree {
             match &self.nodes[node].edge {
                 Edge::Delivery(start) => break *start,
                 Edge::Completion { parent, call, outcome } => {
-                    outcomes.push(match outcome {
-                        Outcome::Returned(None) => format!(r#"[{call},"ok"]"#),
-                        Outcome::Returned(Some(value)) => format!(r#"[{call},"ok",{value}]"#),
-                        Outcome::Timeout => format!(r#"[{call},"timeout"]"#),
-                        Outcome::Refused => format!(r#"[{call},"refused"]"#),
-                        Outcome::NotAnInteger => format!(r#"[{call},"not_an_integer"]"#),
-                    });
+                    outcomes.push(outcome.to_json(*call));
                     node = *parent;
                 }
             }
@@ -173,14 +170,17 @@ impl ReplayTree {
         let (id, body, outcomes) =
             (world.message_id(slot, attempt), message.body(world, reason), outcomes.join(","));
         let msg = format!(r#"{{"id":"{id}","attempt":{attempt},"body":{body}}}"#);
+        let contract = if world == HandlerWorld::SqlWallet { r#""contract":"sql","# } else { "" };
         format!(
-            r#"{{"msg":{msg},"seed":{seed},"now":{now},"maxCalls":{MAX_CALLS},"verify":{verify},"outcomes":[{outcomes}]}}"#
+            r#"{{{contract}"msg":{msg},"seed":{seed},"now":{now},"maxCalls":{MAX_CALLS},"verify":{verify},"outcomes":[{outcomes}]}}"#
         ) + "\n"
     }
 
     /// Stores the reply to [`Self::request`], or compares it with the stored one.
     pub(super) fn record(&mut self, node: NodeId, line: &[u8]) -> Result<(), HandlerProblem> {
         let mut replay = Replay::parse(line).ok_or(HandlerProblem::InvalidReply)?;
+        let mut refused = (replay.calls.iter_mut().enumerate())
+            .find_map(|(index, call)| Some((index, call.interpret().err()?)));
         if let Some(earlier) = self.replays.get(node) {
             let differs = earlier.calls != replay.calls || earlier.pending != replay.pending;
             return replay
@@ -188,14 +188,20 @@ impl ReplayTree {
                 .or(differs.then_some(HandlerProblem::Nondeterministic))
                 .map_or(Ok(()), Err);
         }
-        if let Edge::Completion { parent, .. } = self.nodes[node].edge {
-            let parent = &self.replays[parent];
+        if let Edge::Completion { parent, call, outcome } = &self.nodes[node].edge {
+            let parent = &self.replays[*parent];
             if replay.calls.starts_with(&parent.calls) {
                 // Stack traces are slow, so the runtime locates only the calls that are new in this replay.
                 replay.lines[..parent.lines.len()].copy_from_slice(&parent.lines);
+                refused =
+                    (*outcome == Outcome::Unsupported).then_some((*call, Refusal::Unsupported)).or(refused);
             } else {
                 replay.problem.get_or_insert(HandlerProblem::Nondeterministic);
             }
+        }
+        // Whatever the handler did next, it did without this statement's real result.
+        if let Some((call, refusal)) = refused {
+            replay.problem = Some(replay.calls[call].problem(refusal, replay.lines[call]));
         }
         self.replays.push(replay);
         Ok(())

@@ -246,10 +246,14 @@ pub struct HandlerStep {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub reason: Option<&'static str>,
-    /// The error with which the provider refused the call.
+    /// The error with which the provider or the database refused the call.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub refused: Option<&'static str>,
+    /// Whether this is an SQL write whose transaction ended without a commit.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "types", ts(as = "Option<bool>", optional))]
+    pub rolled_back: bool,
 }
 
 /// An exception that a handler throws on purpose.
@@ -294,9 +298,9 @@ pub enum HandlerEvent {
     },
     /// A worker calls a service, or its timer fires.
     Call {
-        /// The function, such as `payments.refund` or `tx.insert`.
+        /// The function, such as `payments.refund` or `tx.insert`. It is `sql` for a statement.
         name: String,
-        /// The arguments, abbreviated.
+        /// The arguments, or the statement and its values, abbreviated.
         args: String,
         /// The returned value as JSON. Absent after a timeout, and if the function returns nothing.
         result: Option<String>,
@@ -373,6 +377,22 @@ pub enum HandlerProblem {
     Unsupported {
         /// The built-in, such as `crypto.subtle.sign`.
         name: String,
+        /// Its line in the learner's code.
+        line: Option<u32>,
+    },
+    /// The code defines neither `handle_message` nor `handleMessage`.
+    NoSqlHandler,
+    /// The code sends a statement, or uses a part of its driver, that the checker does not simulate.
+    UnsupportedSql {
+        /// The statement, or the driver's function.
+        statement: String,
+        /// Its line in the learner's code.
+        line: Option<u32>,
+    },
+    /// A statement's values do not fit its placeholders or its columns.
+    SqlParameters {
+        /// The statement and its values.
+        statement: String,
         /// Its line in the learner's code.
         line: Option<u32>,
     },

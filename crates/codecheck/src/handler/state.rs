@@ -256,7 +256,7 @@ impl State {
             let call = &replay.calls[index];
             let can_be_down = match self.scope.conditions {
                 Conditions::LookupOutage => call.op == Operation::Find,
-                _ => call.op != Operation::Rollback,
+                _ => !call.is_rollback(),
             };
             if let Some(service) = call.service().filter(|_| can_be_down) {
                 if self.outage == Some(service) && index < OUTAGE_CALLS {
@@ -268,7 +268,14 @@ impl State {
             let faults: &[_] = match call.op {
                 _ if self.database.blocks(worker, call) => &[Some(TimeoutNotDone)],
                 Operation::Sleep if awaits_service => &[Some(SlowCall)],
-                Operation::Sleep | Operation::Rollback => &[None],
+                _ if call.op == Operation::Sleep || call.is_rollback() => &[None],
+                _ if call
+                    .statement
+                    .as_ref()
+                    .is_some_and(|it| !self.database.can_outlast_timeout((worker, call.tx), it)) =>
+                {
+                    &[None, Some(TimeoutNotDone)]
+                }
                 Operation::Get | Operation::Find | Operation::Begin => &[None, Some(TimeoutNotDone)],
                 Operation::Refund => &[None, Some(TimeoutNotDone), Some(TimeoutDone), Some(LatePayment)],
                 _ => &[None, Some(TimeoutNotDone), Some(TimeoutDone)],
@@ -337,6 +344,9 @@ impl State {
     }
 
     fn complete(&mut self, worker: usize, call: &Call, fault: Option<HandlerFault>) -> Outcome {
+        if let (Some(statement), Some(fault)) = (&call.statement, fault) {
+            return self.database.time_out((worker, call.tx), statement, fault == HandlerFault::TimeoutDone);
+        }
         match fault {
             Some(HandlerFault::TimeoutNotDone) if call.op == Operation::Commit => {
                 self.database.roll_back(worker, call.tx);

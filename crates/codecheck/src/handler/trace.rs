@@ -2,24 +2,50 @@
 
 use super::HandlerService::{Broker, Db, Payments};
 use super::call::{Outcome, abbreviate};
+use super::database::Owner;
 use super::invariants::amounts;
 use super::replay::ReplayTree;
 use super::state::{Action, State};
+use super::statement::Statement;
 use super::world::{MAX_DELIVERIES, MESSAGES};
 use super::{HandlerEvent, HandlerFault, HandlerStep, HandlerThrow};
 
 /// One step for each action, starting from the initial state.
 pub(super) fn steps(mut state: State, actions: &[Action], tree: &mut ReplayTree) -> Vec<HandlerStep> {
-    actions.iter().map(|&action| step(&mut state, action, tree)).collect()
+    let mut steps: Vec<HandlerStep> = Vec::new();
+    // The SQL writes whose transactions are still open.
+    let mut uncommitted: Vec<(usize, Owner)> = Vec::new();
+    for &action in actions {
+        let (mut sender, mut committer) = (None, None);
+        if let Action::Complete { worker, call, fault } = action {
+            let call = &tree.replay(state.delivery(worker).node).calls[call];
+            let commits =
+                call.statement == Some(Statement::Commit) && fault != Some(HandlerFault::TimeoutNotDone);
+            sender = Some((worker, call.tx));
+            committer = sender.filter(|_| commits);
+        }
+        let (step, outcome) = step(&mut state, action, tree);
+        let wrote = matches!(outcome, Some(Outcome::Sql(response)) if response.is_uncommitted_write());
+        uncommitted.extend(sender.filter(|_| wrote).map(|owner| (steps.len(), owner)));
+        steps.push(step);
+        for (index, owner) in uncommitted.extract_if(.., |(_, owner)| !state.database.is_open(*owner)) {
+            steps[index].rolled_back = committer != Some(owner);
+        }
+    }
+    steps
 }
 
-fn step(state: &mut State, action: Action, tree: &mut ReplayTree) -> HandlerStep {
+fn step(state: &mut State, action: Action, tree: &mut ReplayTree) -> (HandlerStep, Option<Outcome>) {
     let before = state.clone();
     let outcome = state.apply(action, tree);
     let thrown = newly_thrown(&before, state, tree);
     state.finish_deliveries(tree);
     let world = state.world;
-    let refused = (outcome == Some(Outcome::Refused)).then_some("IdempotencyError");
+    let refused = match &outcome {
+        Some(Outcome::Refused) => Some("IdempotencyError"),
+        Some(Outcome::Sql(response)) => response.refusal(),
+        _ => None,
+    };
     let reason = match action {
         Action::Deliver { slot, attempt, .. } => state.message(slot).reason(world, slot, attempt),
         _ => None,
@@ -34,8 +60,11 @@ fn step(state: &mut State, action: Action, tree: &mut ReplayTree) -> HandlerStep
         Action::Complete { worker, call, .. } | Action::TimeOut { worker, call } => {
             let replay = tree.replay(before.delivery(worker).node);
             let (name, args) = replay.calls[call].label();
-            let result = match outcome {
-                Some(Outcome::Returned(Some(value))) => Some(abbreviate(&value)),
+            let result = match (&outcome, &replay.calls[call].statement) {
+                (Some(Outcome::Returned(Some(value))), _) => Some(abbreviate(value)),
+                (Some(Outcome::Sql(response)), Some(statement)) => {
+                    response.summary(statement).as_deref().map(abbreviate)
+                }
                 _ => None,
             };
             (
@@ -71,7 +100,10 @@ fn step(state: &mut State, action: Action, tree: &mut ReplayTree) -> HandlerStep
     } else {
         action.fault()
     };
-    HandlerStep { worker, service, event, fault, money, thrown, reason, refused }
+    (
+        HandlerStep { worker, service, event, fault, money, thrown, reason, refused, rolled_back: false },
+        outcome,
+    )
 }
 
 fn newly_thrown(before: &State, after: &State, tree: &ReplayTree) -> Option<HandlerThrow> {
@@ -97,6 +129,7 @@ pub(super) fn blocked(state: &State, tree: &ReplayTree) -> Vec<HandlerStep> {
                 thrown: None,
                 reason: None,
                 refused: None,
+                rolled_back: false,
             });
         }
     }

@@ -25,11 +25,13 @@ pub enum HandlerWorld {
     Transfer,
     /// A refund that an AI agent rewords on every attempt, through a provider that refuses a known key with other arguments.
     AgentTool,
+    /// A credit to a balance, through a database driver and SQL. The runtime acknowledges when the handler returns.
+    SqlWallet,
 }
 
 impl HandlerWorld {
     pub(super) fn uses_provider(self) -> bool {
-        !matches!(self, Self::Wallet | Self::Transfer)
+        !matches!(self, Self::Wallet | Self::SqlWallet | Self::Transfer)
     }
 
     /// What the world's exercises are about, if it takes faults to bring it about.
@@ -38,7 +40,7 @@ impl HandlerWorld {
             Self::Provider | Self::AgentTool => Some(HandlerSituation::CrashOrDuplicate),
             Self::ExpiringKeys => Some(HandlerSituation::DuplicateAndExpiry),
             Self::NoKeys => Some(HandlerSituation::PaymentTimeout),
-            Self::Wallet => Some(HandlerSituation::SecondWorker),
+            Self::Wallet | Self::SqlWallet => Some(HandlerSituation::SecondWorker),
             Self::Transfer => None,
         }
     }

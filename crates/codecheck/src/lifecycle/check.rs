@@ -196,6 +196,7 @@ impl Check {
             difference,
             error: self.error.as_ref().or(hidden_state).cloned(),
             notes: own_example.then_some(Note::OwnExample).into_iter().collect(),
+            unit_tests: None,
             progress: self.progress(),
             bounds: Bounds {
                 receive_budget: receive_budget.get().into(),
@@ -260,7 +261,10 @@ impl Check {
         let during_call = self.pending > 0
             && !matches!(
                 error.code,
-                ErrorCode::SyntaxError | ErrorCode::MissingFunction | ErrorCode::UnsupportedProtocol
+                ErrorCode::SyntaxError
+                    | ErrorCode::MissingFunction
+                    | ErrorCode::MissingModule
+                    | ErrorCode::UnsupportedProtocol
             )
             && !(self.evidence.diverged
                 && self.queue.front().is_some_and(|request| request.history().is_some()));

@@ -12,6 +12,7 @@ mod replay;
 mod evidence;
 mod check;
 mod report;
+pub(crate) mod unit_tests;
 
 pub use check::Check;
 pub use gates::{GateResult, GateStatus};
@@ -19,6 +20,7 @@ pub use report::{
     BodyEdit, Bounds, CheckError, Counterexample, ErrorCode, FieldDifference, Invariant, InvariantResult,
     Note, Outcome, Progress, Record, Report, Status, Step, StepAction, Verdict,
 };
+pub use unit_tests::{UnitTest, UnitTests};
 
 /// The version of the JSON-lines protocol, which `docs/reference/check-protocol.md` describes.
 pub const PROTOCOL_VERSION: u32 = 1;

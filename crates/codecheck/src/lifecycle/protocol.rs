@@ -168,6 +168,7 @@ pub(super) fn parse_reply(line: &[u8], id: u32) -> Result<Reply, Box<CheckError>
         let code = [
             ErrorCode::SyntaxError,
             ErrorCode::MissingFunction,
+            ErrorCode::MissingModule,
             ErrorCode::UnsupportedProtocol,
             ErrorCode::UnsupportedRecord,
             ErrorCode::Timeout,

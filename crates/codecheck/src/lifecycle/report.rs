@@ -23,6 +23,10 @@ pub struct Report {
     pub bounds: Bounds,
     /// What qualifies the verdict.
     pub notes: Vec<Note>,
+    /// Present for a Python file that has `unittest` cases, or that imports `Demo`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub unit_tests: Option<super::UnitTests>,
 }
 
 impl Report {
@@ -42,7 +46,7 @@ pub enum Verdict {
     Passes,
     /// At least one invariant is broken.
     BreaksInvariant,
-    /// No invariant was found broken, but a reply differs from the course.
+    /// No invariant was found broken, but a reply differs from the course, or a test of an imported `Demo` fails.
     Differs,
     /// The check did not finish and proved no violation; see [`Report::error`].
     CouldNotCheck,
@@ -384,6 +388,10 @@ pub enum ErrorCode {
     BoundExceeded,
     /// The adapter cannot create the code's record, or read or set one of its fields.
     UnsupportedRecord,
+    /// The code imports `Demo` from a module that is not there.
+    MissingModule,
+    /// The tests of an imported `Demo` did not run to their end.
+    UnfinishedTests,
 }
 
 impl ErrorCode {
@@ -402,6 +410,8 @@ impl ErrorCode {
             Self::HiddenState => "hidden_state",
             Self::BoundExceeded => "bound_exceeded",
             Self::UnsupportedRecord => "unsupported_record",
+            Self::MissingModule => "missing_module",
+            Self::UnfinishedTests => "unfinished_tests",
         }
     }
 }

@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import { compileFunction } from 'node:vm';
 import { createRuntime } from '../../runtime/handler.js';
+import '../../runtime/sql.js';
 
 const sha256 = (bytes) => createHash('sha256').update(bytes).digest();
 const lineOf = (error) => Number(/learner:(\d+)/.exec(error?.stack)?.[1]) || undefined;
@@ -18,7 +19,8 @@ for await (const line of createInterface({ input: process.stdin })) {
     const source = JSON.parse(line)
       .replace(/^export /m, '')
       .replace("import { createHash } from 'node:crypto';", '');
-    const body = `'use strict'; ${source}\nreturn typeof handler === 'undefined' ? {} : { handler };`;
+    const declared = ['handler', 'handleMessage'].map((name) => `${name}: typeof ${name} === 'function' && ${name}`);
+    const body = `'use strict'; ${source}\nreturn { ${declared} };`;
     runtime = createRuntime(compileFunction(body, [], { filename: 'learner', contextExtensions: [{ createHash }] }), lineOf, sha256);
   } else {
     process.stdout.write(`${await runtime(line)}\n`);

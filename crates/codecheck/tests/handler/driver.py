@@ -2,14 +2,16 @@
 
 import io
 import json
-import runpy
 import sys
+from importlib import import_module
 from pathlib import Path
 from types import ModuleType
 
 FILENAME = "learner"
 RUNTIME = Path(__file__).parents[2] / "runtime"
-create_runtime = runpy.run_path(str(RUNTIME / "handler.py"))["create_runtime"]
+sys.path.append(str(RUNTIME.parent))
+create_runtime = import_module("runtime.handler").create_runtime
+import_module("runtime.sql")
 set_order = sys.modules["set_order"] = ModuleType("set_order")
 exec((RUNTIME / "set_order.py").read_bytes(), vars(set_order))
 

@@ -25,7 +25,9 @@ pub(super) fn code(value: &impl Serialize) -> String {
 pub(super) fn location(problem: &HandlerProblem) -> (&str, Option<u32>) {
     match problem {
         HandlerProblem::Exception { message, line } => (message, *line),
-        HandlerProblem::Unsupported { line, .. } => ("", *line),
+        HandlerProblem::Unsupported { line, .. }
+        | HandlerProblem::UnsupportedSql { line, .. }
+        | HandlerProblem::SqlParameters { line, .. } => ("", *line),
         _ => ("", None),
     }
 }
@@ -136,6 +138,10 @@ impl HandlerText {
     fn run(&self, steps: &[HandlerStep]) -> String {
         let mut table = Table::default();
         let line = |line: Option<u32>| line.map(|it| format!("  ({})", self.line(it))).unwrap_or_default();
+        let call = |name: &str, args: &str| match name {
+            "sql" => self.0.display(args),
+            _ => format!("{name}({})", self.0.display(args)),
+        };
         for (step, number) in steps.iter().zip(1..) {
             let actor = match (step.worker, step.service) {
                 (Some(worker), _) => self.message("worker", &[("number", &(worker + 1))]),
@@ -145,15 +151,10 @@ impl HandlerText {
                 HandlerEvent::Call { name, args, result, line: at, .. } => {
                     let result =
                         result.as_ref().map(|it| format!("  →  {}", self.0.display(it))).unwrap_or_default();
-                    format!("{name}({}){result}{}", self.0.display(args), line(*at))
+                    format!("{}{result}{}", call(name, args), line(*at))
                 }
                 HandlerEvent::Blocked { name, args, line: at, .. } => {
-                    format!(
-                        "{name}({}) {}{}",
-                        self.0.display(args),
-                        self.message("events.blocked", &[]),
-                        line(*at)
-                    )
+                    format!("{} {}{}", call(name, args), self.message("events.blocked", &[]), line(*at))
                 }
                 other => self.describe("events", other),
             };
@@ -176,7 +177,8 @@ impl HandlerText {
             });
             let reason = step.reason.map(|it| self.message("model_writes", &[("reason", &it)]));
             let refused = step.refused.map(|it| self.message("refused", &[("error", &it)]));
-            for note in [reason, refused, fault].into_iter().flatten().chain(totals).chain(thrown) {
+            let undone = step.rolled_back.then(|| self.message("rolled_back", &[]));
+            for note in [reason, refused, fault, undone].into_iter().flatten().chain(totals).chain(thrown) {
                 table.row(["", "", &format!("  {note}")]);
             }
         }
@@ -238,8 +240,11 @@ mod tests {
         let runtimes = [
             include_str!("../../../codecheck/runtime/handler.js"),
             include_str!("../../../codecheck/runtime/handler.py"),
+            include_str!("../../../codecheck/runtime/sql.py"),
         ];
-        let runtimes = runtimes.concat().replace("{method.__name__}", "refund");
+        let signatures = "def handler(msg, api) def handle_message(conn, msg)";
+        let runtimes = (runtimes.concat().replace("{method.__name__}", "refund"))
+            .replace("def {self.contract.name}({self.contract.parameters})", signatures);
         for (phrase, key) in serde_json::from_str::<Vec<(&str, &str)>>(MISUSES).unwrap() {
             assert!(runtimes.contains(phrase), "{phrase}");
             assert_eq!(misuse(&format!("TypeError: {phrase}")), Some(key));

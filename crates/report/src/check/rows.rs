@@ -76,6 +76,13 @@ impl Reason {
             .lifecycle
             .as_ref()
             .and_then(|it| it.difference.as_ref()?.steps.last()?.differences.first());
+        let mut cases = result.lifecycle.iter().flat_map(|it| &it.unit_tests).flat_map(|it| &it.cases);
+        if let (Verdict::Differs, None, Some(case)) =
+            (result.verdict(), difference, cases.find(|it| it.result == "failed"))
+        {
+            let text = options.display(&format!("{}: {}", case.name, case.message));
+            return Reason { code: "unit_test".to_owned(), text, line: case.line };
+        }
         let (code, text) = match (result.verdict(), result.counterexamples().first(), broken, difference) {
             (Verdict::BreaksInvariant, Some(run), ..) => {
                 (code(&run.violation), HandlerText(options).title(run))

@@ -20,7 +20,7 @@ impl Syntax {
     pub fn of(path: &str) -> Option<Self> {
         match Path::new(path).extension()?.to_str()? {
             "py" => Some(Self::Python),
-            "js" | "mjs" | "cjs" => Some(Self::JavaScript),
+            "js" | "mjs" | "cjs" | "ts" | "mts" | "cts" => Some(Self::JavaScript),
             _ => None,
         }
     }

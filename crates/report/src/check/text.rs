@@ -1,8 +1,9 @@
 //! The report for a terminal: the shortest failing run of each kind, then the verdict.
 
+use super::handler::HandlerText;
 use super::{MESSAGES, SHARED, Subject, Syntax};
 use crate::{Color, Excerpt, Options, Table, printable};
-use codecheck::lifecycle::{CheckError, Counterexample, Report, Status, Step, Verdict};
+use codecheck::lifecycle::{CheckError, Counterexample, Report, Status, Step, UnitTests, Verdict};
 use std::fmt::Display;
 
 pub(super) fn render(report: &Report, subject: Subject<'_>, options: Options) -> String {
@@ -17,6 +18,9 @@ pub(super) fn render(report: &Report, subject: Subject<'_>, options: Options) ->
     }
     if let Some(error) = &report.error {
         text.error(error);
+    }
+    if let Some(tests) = &report.unit_tests {
+        text.unit_tests(tests);
     }
     text.summary(report);
     text.paragraphs.join("\n\n") + "\n"
@@ -109,6 +113,40 @@ impl Text<'_> {
         if let Some(run) = &error.run {
             self.run(run);
         }
+    }
+
+    fn unit_tests(&mut self, tests: &UnitTests) {
+        let options = self.options;
+        let words = |key: &str, values: &[(&str, &dyn Display)]| {
+            SHARED.format(options.language, &format!("unit_tests.{key}"), values)
+        };
+        let mut lines = vec![match (&tests.demo_file, &tests.demo_module) {
+            (Some(file), _) => words("imported", &[("file", &printable(file))]),
+            (None, Some(module)) => words("defined_here", &[("module", &printable(module))]),
+            (None, None) => words("not_counted", &[]),
+        }];
+        let (passed, total) =
+            (tests.cases.iter().filter(|it| it.result == "passed").count(), tests.cases.len());
+        let mut table = Table::default();
+        for case in &tests.cases {
+            let color = match case.result {
+                "passed" => Color::Green,
+                "failed" => Color::Red,
+                _ => Color::Yellow,
+            };
+            let result = options.paint(color, &words(&format!("results.{}", case.result), &[]));
+            table.row([format!("  {result}"), printable(&case.name).into_owned()]);
+            if !case.message.is_empty() {
+                let line =
+                    case.line.map(|it| format!("  ({})", HandlerText(options).line(it))).unwrap_or_default();
+                table.row([String::new(), format!("  {}{line}", options.display(&case.message))]);
+            }
+        }
+        if total > 0 {
+            let title = words("title", &[("passed", &passed), ("total", &total)]);
+            lines.insert(0, format!("{title}\n{}", table.to_string().trim_end()));
+        }
+        self.paragraphs.push(lines.join("\n"));
     }
 
     fn summary(&mut self, report: &Report) {

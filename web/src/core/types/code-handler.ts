@@ -63,9 +63,9 @@ export type HandlerEvent =
   }
   | {
     kind: 'call';
-    /** The function, such as `payments.refund` or `tx.insert`. */
+    /** The function, such as `payments.refund` or `tx.insert`. It is `sql` for a statement. */
     name: string;
-    /** The arguments, abbreviated. */
+    /** The arguments, or the statement and its values, abbreviated. */
     args: string;
     /** The returned value as JSON. Absent after a timeout, and if the function returns nothing. */
     result: string | null;
@@ -151,6 +151,21 @@ export type HandlerProblem =
     name: string;
     /** Its line in the learner's code. */
     line: number | null;
+  }
+  | { kind: 'no_sql_handler' }
+  | {
+    kind: 'unsupported_sql';
+    /** The statement, or the driver's function. */
+    statement: string;
+    /** Its line in the learner's code. */
+    line: number | null;
+  }
+  | {
+    kind: 'sql_parameters';
+    /** The statement and its values. */
+    statement: string;
+    /** Its line in the learner's code. */
+    line: number | null;
   };
 
 /** How far a check has got. */
@@ -215,8 +230,10 @@ export type HandlerStep = {
   thrown: HandlerThrow | null;
   /** The reason that the model wrote, if the step delivers an agent's tool call. */
   reason?: string;
-  /** The error with which the provider refused the call. */
+  /** The error with which the provider or the database refused the call. */
   refused?: string;
+  /** Whether this is an SQL write whose transaction ended without a commit. */
+  rolled_back?: boolean;
 };
 
 /** An exception that a handler throws on purpose. */

@@ -59,7 +59,9 @@ export type CodeErrorCode =
   | 'nondeterministic'
   | 'hidden_state'
   | 'bound_exceeded'
-  | 'unsupported_record';
+  | 'unsupported_record'
+  | 'missing_module'
+  | 'unfinished_tests';
 
 /** A value that differs from the course's. */
 export type CodeFieldDifference = {
@@ -184,6 +186,8 @@ export type CodeReport = {
   bounds: CodeBounds;
   /** What qualifies the verdict. */
   notes: Array<CodeNote>;
+  /** Present for a Python file that has `unittest` cases, or that imports `Demo`. */
+  unit_tests?: CodeUnitTests;
 };
 
 /** One step of a run. */
@@ -248,6 +252,28 @@ export type CodeStepAction =
     /** The new state. */
     state: string;
   };
+
+/** One `unittest` case. */
+export type CodeUnitTest = {
+  /** Its class and method. */
+  name: string;
+  /** `passed`, `failed`, `skipped` or `unfinished`. */
+  result: string;
+  /** The first line of a failure's message. It may be empty. */
+  message: string;
+  /** The line of a failure in the checked file. */
+  line: number | null;
+};
+
+/** The `unittest` cases of a file, and where it imports `Demo` from. */
+export type CodeUnitTests = {
+  /** The module that the file imports `Demo` from. Only then do the cases affect the verdict. */
+  demo_module: string | null;
+  /** The file that defines `Demo`, unless that is the checked file. */
+  demo_file: string | null;
+  /** In the order in which they ran. */
+  cases: Array<CodeUnitTest>;
+};
 
 /** The overall result. */
 export type CodeVerdict = 'passes' | 'breaks_invariant' | 'differs' | 'could_not_check';

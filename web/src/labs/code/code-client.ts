@@ -18,7 +18,8 @@ export interface CheckOptions {
 }
 
 export interface Recognized {
-  language: CodeLanguage | 'typescript' | undefined;
+  /** TypeScript counts as JavaScript. */
+  language: CodeLanguage | undefined;
   task: string | undefined;
   /** All handler exercises share the function's name, so this does not identify the task. */
   definesHandler: boolean;
@@ -51,8 +52,9 @@ export class CodeClient extends Remote<CodeWorker, ProgressMessage> {
 
   /** The language and the task of a file, or of pasted text. Runs none of it. */
   async recognize(fileName: string | undefined, source: string): Promise<Recognized> {
-    const found: Recognized & { defines_handler: boolean } = await this.call.recognize(fileName, source);
-    return { language: found.language ?? undefined, task: found.task ?? undefined, definesHandler: found.defines_handler };
+    const found = await this.call.recognize(fileName, source);
+    const language = found.language === 'typescript' ? 'javascript' : found.language;
+    return { language: language ?? undefined, task: found.task ?? undefined, definesHandler: found.defines_handler };
   }
 
   /**

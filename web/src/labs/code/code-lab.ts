@@ -8,6 +8,7 @@ import { Passes } from '../../ui/exercise/code-passes.ts';
 import { tell } from '../../ui/lab.ts';
 import { icons, type LabAction } from '../../ui/shell/control-bar.ts';
 import { labHeading } from '../../ui/shell/heading.ts';
+import { labLink } from '../../ui/shell/lab-link.ts';
 import { brokenLink } from '../../ui/shell/lab-shell.ts';
 import type { Menu } from '../../ui/shell/picker.ts';
 import { segments } from '../../ui/shell/segments.ts';
@@ -29,7 +30,7 @@ import { PythonLoader } from './python/loader.ts';
 import { pythonBaseUrl } from './sandbox/python-location.ts';
 import { styles } from './styles.ts';
 import type { Submission } from './submission.ts';
-import { solutionOf, type TaskName } from './tasks.ts';
+import { isScored, solutionOf, type TaskName } from './tasks.ts';
 import { withCode } from './texts.ts';
 import { type CheckOutcome, isLifecycleReport, type Verdict, verdictOf } from './verdict.ts';
 import { type CodeWords, codeWords } from './words.en.ts';
@@ -315,7 +316,7 @@ export class CodeLabElement extends ToolShell {
 
   get #passWords(): EditingWords {
     const words = editingWords[this.language];
-    return this.#platformPasses ? { ...words, ...words.onPlatform } : words;
+    return this.#platformPasses && isScored(this.#workspace.task) ? { ...words, ...words.onPlatform } : words;
   }
 
   get #view(): View {
@@ -351,7 +352,11 @@ export class CodeLabElement extends ToolShell {
         <h3>${this.text.takeaway.title}</h3>
         <p>${withCode(words.tasks[this.#workspace.task].takeaway)}</p>
       </div>
-      ${details} ${passNote(this.check?.submission, this.#passWords)}`;
+      ${this.#sqlLink(words)} ${details} ${passNote(this.check?.submission, this.#passWords)}`;
+  }
+
+  #sqlLink(words: CodeWords): unknown {
+    return this.#workspace.task === 'inbox' && this.way ? html`<p>${labLink('code', words.sql.link, 'inbox-sql', this.way)}</p>` : nothing;
   }
 
   /** Undo restores the draft. */
@@ -386,7 +391,8 @@ export class CodeLabElement extends ToolShell {
       },
     }));
     const content = {
-      instructions: () => html`<div class="instructions" ${keepInView(this.isReading)}>${instructions(task, words, language)}</div>`,
+      instructions: () =>
+        html`<div class="instructions" ${keepInView(this.isReading)}>${instructions(task, words, language)}${this.#sqlLink(words)}</div>`,
       result: () => this.#result(verdict, words),
       hint: () => this.#hint(words),
     }[panel]();

@@ -4,9 +4,11 @@ import init, * as core from 'bindings/code.js';
 import { pause } from '../../core/pause.ts';
 import { expose } from '../../core/worker-replies.ts';
 import { SandboxConnection } from './sandbox/connection.ts';
-import { SandboxError, type SandboxFailure } from './sandbox/failure.ts';
+import { isSyntaxError, SandboxError, type SandboxFailure } from './sandbox/failure.ts';
+import type { RuntimeName } from './sandbox/messages.ts';
 import { fetchPython, type PythonFiles, type PythonManifest } from './sandbox/python-files.ts';
 import { pythonScript, workerScript } from './sandbox/script.ts';
+import { stripTypes } from './sandbox/strip-types.ts';
 
 export type Task = { runtime: 'lifecycle' } | { runtime: 'handler'; exercise: string };
 
@@ -56,10 +58,25 @@ async function startPython(runner: string, frame: MessagePort): Promise<void> {
   await python.started.catch(() => {});
 }
 
-async function connect({ task: { runtime }, source, sandbox }: SandboxedCheck, signal: AbortSignal): Promise<SandboxConnection> {
+/** Code that is not valid JavaScript may be TypeScript. If it is neither, the error is that of the language that it resembles. */
+function scriptOf(source: string, runtime: RuntimeName, runner: string): string {
+  try {
+    return workerScript(source, runtime, runner);
+  } catch (error) {
+    if (!isSyntaxError(error)) throw error;
+    try {
+      return workerScript(stripTypes(source), runtime, runner);
+    } catch (cause) {
+      throw !isSyntaxError(cause) || core.recognize_code(undefined, source).language === 'typescript' ? cause : error;
+    }
+  }
+}
+
+async function connect({ task, source, sandbox }: SandboxedCheck, signal: AbortSignal): Promise<SandboxConnection> {
+  const runtime = 'exercise' in task && task.exercise === 'inbox-sql' ? 'sql' : task.runtime;
   if (sandbox !== 'python') {
     const connection = new SandboxConnection(sandbox.frame, signal);
-    await connection.start(workerScript(source, runtime, sandbox.runner));
+    await connection.start(scriptOf(source, runtime, sandbox.runner));
     return connection;
   }
   if (!python) throw new SandboxError({ code: 'python_missing' });
@@ -69,6 +86,18 @@ async function connect({ task: { runtime }, source, sandbox }: SandboxedCheck, s
   await started;
   await connection.run({ runtime, source });
   return connection;
+}
+
+/** A case that stops the sandbox has no reply, which the report shows. */
+async function reportWithUnitTests(check: core.LifecycleCodeCheck, sandbox: SandboxConnection): Promise<unknown> {
+  const replies: string[] = [];
+  try {
+    for (let request = check.unit_test_request(replies); request; request = check.unit_test_request(replies))
+      replies.push(await sandbox.run(request));
+  } catch (error) {
+    if (!(error instanceof SandboxError)) throw error;
+  }
+  return check.report_with_unit_tests(replies);
 }
 
 async function search(request: SandboxedCheck, signal: AbortSignal): Promise<unknown> {
@@ -86,7 +115,8 @@ async function search(request: SandboxedCheck, signal: AbortSignal): Promise<unk
       postMessage({ run, progress: check.progress() } satisfies ProgressMessage);
       progressDue = performance.now() + PROGRESS_INTERVAL_MS;
     }
-    return check.report();
+    const hasUnitTests = check instanceof core.LifecycleCodeCheck && request.sandbox === 'python';
+    return hasUnitTests ? await reportWithUnitTests(check, sandbox) : check.report();
   } finally {
     check.free();
   }
@@ -99,6 +129,8 @@ async function check(request: SandboxedCheck): Promise<Outcome<unknown>> {
   try {
     return { kind: 'report', report: await search(request, controller.signal) };
   } catch (error) {
+    const language = isSyntaxError(error) && core.other_code_language(request.source);
+    if (language) return { kind: 'failure', failure: { code: 'other_language', message: language } };
     if (error instanceof SandboxError) return { kind: 'failure', failure: error.failure };
     if (controller.signal.aborted) return { kind: 'cancelled' };
     throw error;
@@ -108,9 +140,15 @@ async function check(request: SandboxedCheck): Promise<Outcome<unknown>> {
   }
 }
 
+/** Go and Rust resemble JavaScript. */
+function recognize(fileName: string | undefined, source: string) {
+  const found = core.recognize_code(fileName, source);
+  return fileName === undefined && core.other_code_language(source) ? { ...found, language: undefined } : found;
+}
+
 const methods = {
   ping() {},
-  recognize: (fileName: string | undefined, source: string) => core.recognize_code(fileName, source),
+  recognize,
   checkJavaScript: (request: CheckRequest, runner: string, frame: MessagePort) => check({ ...request, sandbox: { runner, frame } }),
   checkPython: (request: CheckRequest) => check({ ...request, sandbox: 'python' }),
   fetchPython: download,

@@ -1,6 +1,6 @@
 // The code editor: CodeMirror with highlighting, a marked line, and one undo history per document.
 import { defaultKeymap, history, historyKeymap, indentWithTab, isolateHistory, undo, undoDepth } from '@codemirror/commands';
-import { javascriptLanguage } from '@codemirror/lang-javascript';
+import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { pythonLanguage } from '@codemirror/lang-python';
 import { bracketMatching, indentOnInput, indentUnit, syntaxHighlighting } from '@codemirror/language';
 import { EditorState, type Extension, StateEffect, StateField, type Transaction } from '@codemirror/state';
@@ -61,7 +61,7 @@ const tabIndents = [
 
 /** Indentation is syntax in Python. In JavaScript, Tab is not bound, so it moves the focus as in any other field. */
 const languageSupport: Record<CodeLanguage, Extension> = {
-  javascript: javascriptLanguage,
+  javascript: typescriptLanguage,
   python: [pythonLanguage, indentUnit.of('    '), tabIndents],
 };
 

@@ -39,7 +39,8 @@ function failingRuns(runs: HandlerCounterexample[], context: ResultContext): unk
       ${run.unawaited_line === undefined ? nothing : html`<p class="note">${withCode(handler.unawaited(run.unawaited_line))}</p>`}
       ${run.keyed_by_broker_id ? html`<p class="note">${withCode(handler.brokerId)}</p>` : nothing}
       ${handlerSequence(steps, context, harmfulSteps(run))}
-    </div>`;
+    </div>
+    ${steps.some(({ event }) => event.kind === 'call' && event.name === 'sql') ? html`<p class="note">${withCode(words.sql.reading)}</p>` : nothing}`;
 }
 
 const boundsOfPass = (bounds: HandlerBounds, { handler, boundsTitle }: CodeWords): TemplateResult =>

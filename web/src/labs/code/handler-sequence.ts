@@ -45,7 +45,9 @@ function describe({ event, money }: HandlerStep, undone: string | undefined, wor
   switch (event.kind) {
     case 'call':
     case 'blocked': {
-      const call = html`<code><b>${event.name}</b>(${event.args})</code>`;
+      const [verb, ...rest] = event.args.split(' ');
+      const call =
+        event.name === 'sql' ? html`<code><b>${verb}</b> ${rest.join(' ')}</code>` : html`<code><b>${event.name}</b>(${event.args})</code>`;
       // The coin and the total say what a payment did.
       const returned = event.kind === 'call' && money.length === 0 ? event.result : null;
       const result =
@@ -140,7 +142,12 @@ export function handlerSequence(steps: HandlerStep[], { words, language }: Resul
       : JSON.stringify(delivery, (key, value) => (key === 'attempt' ? 0 : value));
   const rows = foldRepeats(deliveriesOf(steps), signature).flatMap(([delivery = [], ...repeats]) =>
     delivery.flatMap((step): SequenceStep | SequenceStep[] => {
-      const drawn = row(step, harmful.includes(step), isRolledBack(step, steps) ? text.sequence.states.rolled_back : undefined, words);
+      const drawn = row(
+        step,
+        harmful.includes(step),
+        step.rolled_back || isRolledBack(step, steps) ? text.sequence.states.rolled_back : undefined,
+        words,
+      );
       if (step.fault === 'timeout_done') return [drawn, lostResponse(drawn, words)];
       if (step.event.kind !== 'deliver') return drawn;
       const { attempt } = step.event;

@@ -86,8 +86,25 @@ function apiReference(name: TaskName, words: CodeWords, language: CodeLanguage):
     <p>${name === 'no-keys' ? api.mayHold : api.mustFinish}</p>`;
 }
 
-export const instructions = (name: TaskName, words: CodeWords, language: CodeLanguage = 'javascript'): TemplateResult =>
-  name === 'state-machine' ? specification(words, language) : apiReference(name, words, language);
+function sqlReference({ api, sql }: CodeWords, language: CodeLanguage): TemplateResult {
+  const driver = {
+    javascript: { 'msg.accountId, msg.amount': sql.credit, 'pool.connect()': sql.pool, 'client.query(), pool.query()': sql.result },
+    python: { 'msg.account_id, msg.amount': sql.credit, 'conn.cursor()': sql.connection, 'cursor.execute(text, values)': sql.cursor },
+  };
+  return html`<h3>${api.title}</h3>
+    <p>${withCode(sql.intro[language])}</p>
+    ${definitions({ 'msg.id': sql.id, ...driver[language] })}
+    <h3>${sql.statementsTitle}</h3>
+    <p>${withCode(sql.tables)}</p>
+    ${definitions(sql.statements)}
+    <h3>${api.rulesTitle}</h3>
+    <ul>${items(sql.rules)}</ul>`;
+}
+
+export function instructions(name: TaskName, words: CodeWords, language: CodeLanguage = 'javascript'): TemplateResult {
+  if (name === 'inbox-sql') return sqlReference(words, language);
+  return name === 'state-machine' ? specification(words, language) : apiReference(name, words, language);
+}
 
 export function hint(name: TaskName, words: CodeWords, language: CodeLanguage, use: (solution: string) => void): TemplateResult {
   const solution = solutionOf(name, language);

@@ -8,6 +8,7 @@ import { editingWords } from './editing/words.en.ts';
 import { gateProgress } from './gate-progress.ts';
 import type { ResultContext } from './result-context.ts';
 import './run-player.ts';
+import { unitTestList } from './unit-test-list.ts';
 import { brokenInvariants } from './verdict.ts';
 
 const MARKS = { holds: '✓', broken: '×', undecided: '?' };
@@ -56,6 +57,7 @@ export function lifecycleResult(
   return html`${failingRun}
     ${shown?.run.note ? html`<p>${messages.notes[shown.run.note]}</p>` : nothing}
     ${shown?.run.link && labAddress ? html`<a href="${labAddress}#${shown.run.link}" target="_blank">${lifecycle.openInLab}</a>` : nothing}
+    ${report.unit_tests ? unitTestList(report.unit_tests, words, isInView && !shown && verdict === 'differs') : nothing}
     ${gateProgress(report, codeLanguage, editingWords[language])}
     ${verdict === 'passes' ? fold(words.boundsTitle, html`<p class="bounds">${limits}</p>`) : nothing}
     ${report.notes.map((note) => html`<p class="note">${messages.notes[note]}</p>`)}

@@ -3,6 +3,7 @@ import { type CSSResult, css } from 'lit';
 import { foldStyles } from '../../ui/fold.ts';
 import { playerStyles } from '../../ui/picture/player.ts';
 import { sequenceStyles } from '../../ui/picture/sequence/styles.ts';
+import { labLinkStyles } from '../../ui/shell/lab-link.ts';
 import { segmentStyles } from '../../ui/shell/segments.ts';
 import { shellStyles } from '../../ui/shell/shell-styles.ts';
 import { verdictStyles } from './dock.ts';
@@ -237,6 +238,9 @@ const layout = css`
   :is(.invariants li, .difference) > span {
     flex: 1;
   }
+  .unit-tests li {
+    overflow-wrap: anywhere;
+  }
   .invariants b {
     width: 1em;
   }
@@ -327,4 +331,13 @@ const layout = css`
   }
 `;
 
-export const styles: CSSResult[] = [...shellStyles, segmentStyles, foldStyles, verdictStyles, layout, sequenceStyles, playerStyles];
+export const styles: CSSResult[] = [
+  ...shellStyles,
+  segmentStyles,
+  labLinkStyles,
+  foldStyles,
+  verdictStyles,
+  layout,
+  sequenceStyles,
+  playerStyles,
+];

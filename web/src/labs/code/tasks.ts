@@ -18,6 +18,7 @@ const definitions = {
   'lock-order': { effect: 'transfer' },
   'no-keys': { effect: 'payment' },
   'agent-tool': { effect: 'payment' },
+  'inbox-sql': { effect: 'credit' },
 } satisfies Record<string, Task>;
 
 export type TaskName = keyof typeof definitions;
@@ -27,7 +28,9 @@ export const tasks: Record<TaskName, Task> = definitions;
 export const taskNames = Object.keys(tasks) as TaskName[];
 
 /** The tasks under a course platform. Another one would lower every score that a platform has stored. */
-export const scoredTasks = taskNames.filter((name) => name !== 'agent-tool');
+export const scoredTasks = taskNames.filter((name) => name !== 'agent-tool' && name !== 'inbox-sql');
+
+export const isScored = (name: TaskName): boolean => scoredTasks.some((it) => it === name);
 
 export const isTask = (name: string): name is TaskName => Object.hasOwn(tasks, name);
 

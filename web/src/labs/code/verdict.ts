@@ -47,7 +47,11 @@ function ofLifecycle(report: CodeReport, words: CodeWords, changes: Changes | un
         detail: `${verdict.broken(brokenInvariants(report).length, invariants.length)} ${changed || verdict.seeResult}`,
       };
     case 'differs':
-      return { kind: 'failed', title: messages.verdicts.differs, detail: [verdict.onlyDiffers, changed].filter(Boolean).join(' ') };
+      return {
+        kind: 'failed',
+        title: messages.verdicts.differs,
+        detail: [report.difference ? verdict.onlyDiffers : messages.unit_tests.failed_test, changed].filter(Boolean).join(' '),
+      };
     case 'could_not_check':
       return couldNotCheck(words, error ? messages.errors[error.code] : '', error?.line, error?.detail);
   }
@@ -65,6 +69,12 @@ function ofProblem(problem: HandlerProblem, words: CodeWords): Verdict {
   if (problem.kind === 'exception')
     return couldNotCheck(words, adviceFor(problem.message, words) ?? problems.exception, problem.line, problem.message);
   if (problem.kind === 'unsupported') return couldNotCheck(words, problems.unsupported(problem.name), problem.line);
+  if ('statement' in problem)
+    return couldNotCheck(
+      words,
+      problems[problem.kind].replace('{statement}', () => problem.statement),
+      problem.line,
+    );
   return couldNotCheck(words, problem.kind === 'too_many_calls' ? problems.too_many_calls(problem.limit) : problems[problem.kind]);
 }
 

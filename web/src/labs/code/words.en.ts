@@ -158,6 +158,38 @@ export const words = {
       'uuid(), now(), sleep(ms)': 'A new ID, the simulated time in milliseconds, and a simulated delay.',
     },
   },
+  sql: {
+    link: 'Do this in SQL',
+    reading:
+      'The checker acks when your function returns. Outside a transaction, a statement commits at once. psycopg sends `BEGIN` for you, and `COMMIT` at the end of `with conn:`.',
+    intro: {
+      javascript:
+        'Define `handleMessage(pool, msg)` in JavaScript or TypeScript. Each delivery has its own node-postgres pool. You can import `pg` for its errors and types.',
+      python:
+        'Define `handle_message(conn, msg)`. Each delivery has its own psycopg 3 connection. You can import `psycopg` for its errors, row factories and types.',
+    },
+    id: 'The producer’s ID, such as `r1`. A redelivery and a duplicate have the same one. It is not the broker’s `m1`.',
+    credit: 'The account, whose row exists, and the integer to add to its balance.',
+    pool: 'Gives a client, which has `query(text, values)` and `release()`. Use one client for a transaction.',
+    result: 'A statement’s result has `rowCount` and `rows`. Placeholders are `$1` and `$2`. An error has a `code`.',
+    connection: 'Also `execute`, `commit`, `rollback`, `transaction` and `autocommit`. `with conn:` commits at its end, and closes.',
+    cursor: 'Returns the cursor, which has `rowcount`, `fetchone` and `fetchall`. Placeholders are `%s` or `%(name)s`.',
+    statementsTitle: 'Accepted SQL',
+    tables: 'The tables are `processed_messages (id)` and `accounts (id, balance)`. In both, `id` is the primary key.',
+    statements: {
+      'BEGIN, COMMIT, ROLLBACK': 'Isolation is read committed. What is not committed is lost. There are no savepoints.',
+      'INSERT INTO … VALUES (…)': 'Waits for another insert of that ID, and then raises 23505 unless it has `ON CONFLICT DO NOTHING`.',
+      'SELECT … WHERE id = …': 'Can have `count(*)`, `EXISTS` or `FOR UPDATE`, which locks only a row that exists.',
+      'UPDATE accounts … WHERE id = …': 'Adds to `balance`, or sets it.',
+      'DELETE FROM … WHERE id = …': 'Like `INSERT` and `UPDATE`, it can have `RETURNING`.',
+    },
+    rules: [
+      'The checker acks when your function returns. If it throws, the message is redelivered. After three deliveries it moves to the DLQ.',
+      'A worker can crash at any statement, and a statement can time out (57014). A `COMMIT` that times out may have taken effect.',
+      'An error aborts the transaction, and a `COMMIT` then rolls back.',
+      'Two workers can process the same message at once. They share the database, but no variables.',
+    ],
+  },
   python: {
     spec: {
       intro:
@@ -248,6 +280,9 @@ export const words = {
     },
     problems: {
       exception: messages.errors.exception,
+      no_sql_handler: handler.problems.no_sql_handler,
+      unsupported_sql: handler.problems.unsupported_sql,
+      sql_parameters: handler.problems.sql_parameters,
       no_handler: 'Define a function named handler, as the starter does.',
       foreign_promise: 'The handler waits for a promise that the checker does not control. Await only API calls and timers.',
       unsupported: (name: string) => `The checker cannot simulate ${name} here. Use the business ID itself as the key.`,

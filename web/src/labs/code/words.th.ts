@@ -152,6 +152,38 @@ export const words: CodeWords = {
       'uuid(), now(), sleep(ms)': 'ID ใหม่ เวลาจำลองเป็นมิลลิวินาที และการรอแบบจำลอง',
     },
   },
+  sql: {
+    link: 'ทำข้อนี้ด้วย SQL',
+    reading:
+      'ตัวตรวจจะ ack ให้เมื่อฟังก์ชัน return คำสั่งที่อยู่นอก transaction จะ commit ทันที ส่วน psycopg จะส่ง `BEGIN` ให้เอง และส่ง `COMMIT` เมื่อจบ `with conn:`',
+    intro: {
+      javascript:
+        'ให้ประกาศ `handleMessage(pool, msg)` ด้วย JavaScript หรือ TypeScript การรับแต่ละครั้งได้ pool ของ node-postgres เป็นของตัวเอง และ import `pg` มาใช้ error กับ type ได้',
+      python:
+        'ให้ประกาศ `handle_message(conn, msg)` การรับแต่ละครั้งได้ connection ของ psycopg 3 เป็นของตัวเอง และ import `psycopg` มาใช้ error, row factory และ type ได้',
+    },
+    id: 'ID ที่ producer กำหนด เช่น `r1` ข้อความที่ส่งมาใหม่และข้อความซ้ำจะมีค่าเดิม ค่านี้ไม่ใช่ `m1` ของ broker',
+    credit: 'บัญชีซึ่งมีแถวอยู่แล้ว และจำนวนเต็มที่ต้องบวกเข้า balance',
+    pool: 'คืน client ซึ่งมี `query(text, values)` กับ `release()` ทั้ง transaction ต้องใช้ client ตัวเดียว',
+    result: 'ผลของคำสั่งมี `rowCount` กับ `rows` ให้ใช้ `$1` และ `$2` เป็น placeholder ส่วน error มีฟิลด์ `code`',
+    connection: 'และมี `execute`, `commit`, `rollback`, `transaction` กับ `autocommit` ส่วน `with conn:` จะ commit และปิดเมื่อจบ block',
+    cursor: 'คืน cursor ซึ่งมี `rowcount`, `fetchone` และ `fetchall` ให้ใช้ `%s` หรือ `%(name)s` เป็น placeholder',
+    statementsTitle: 'SQL ที่ใช้ได้',
+    tables: 'ตารางมี `processed_messages (id)` กับ `accounts (id, balance)` ทั้ง 2 ตารางใช้ `id` เป็น primary key',
+    statements: {
+      'BEGIN, COMMIT, ROLLBACK': 'ใช้ isolation แบบ read committed สิ่งที่ไม่ได้ commit จะหายไป และไม่มี savepoint',
+      'INSERT INTO … VALUES (…)': 'ถ้า worker อื่น insert ค่า ID เดียวกันอยู่จะรอ แล้วได้ error 23505 เว้นแต่มี `ON CONFLICT DO NOTHING`',
+      'SELECT … WHERE id = …': 'ใช้ `count(*)`, `EXISTS` หรือ `FOR UPDATE` ได้ โดยจะ lock ได้เฉพาะแถวที่มีอยู่แล้ว',
+      'UPDATE accounts … WHERE id = …': 'บวกเพิ่มหรือกำหนดค่า `balance`',
+      'DELETE FROM … WHERE id = …': 'ใช้ `RETURNING` ได้ เช่นเดียวกับ `INSERT` และ `UPDATE`',
+    },
+    rules: [
+      'ตัวตรวจจะ ack เมื่อฟังก์ชัน return ถ้า throw ข้อความจะถูกส่งมาใหม่ และย้ายไป DLQ เมื่อรับครบ 3 ครั้ง',
+      'worker อาจ crash ที่คำสั่งใดก็ได้ และคำสั่งอาจ timeout (57014) ส่วน `COMMIT` ที่ timeout อาจมีผลไปแล้ว',
+      'เมื่อเกิด error ทั้ง transaction จะถูกยกเลิก และ `COMMIT` หลังจากนั้นจะกลายเป็น rollback',
+      'worker 2 ตัวอาจประมวลผลข้อความเดียวกันพร้อมกัน โดยใช้ฐานข้อมูลร่วมกัน แต่ไม่ได้ใช้ตัวแปรร่วมกัน',
+    ],
+  },
   python: {
     spec: {
       intro:
@@ -239,6 +271,9 @@ export const words: CodeWords = {
     },
     problems: {
       exception: messages.errors.exception,
+      no_sql_handler: handler.problems.no_sql_handler,
+      unsupported_sql: handler.problems.unsupported_sql,
+      sql_parameters: handler.problems.sql_parameters,
       no_handler: 'ต้องประกาศฟังก์ชันชื่อ handler เหมือนในโค้ดตั้งต้น',
       foreign_promise: 'handler รอ promise ที่ตัวตรวจควบคุมไม่ได้ ให้ await เฉพาะคำสั่งใน API และ timer',
       unsupported: (name) => `ตัวตรวจจำลอง ${name} ที่นี่ไม่ได้ ให้ใช้ business ID เป็น key โดยตรง`,

@@ -10,7 +10,7 @@ import { isTask, starterOf, type TaskName } from './tasks.ts';
 
 /** What happened to the code that the learner brought. */
 export type Notice =
-  { kind: 'switched' | 'opened'; hasReplacedDraft: boolean } | { kind: 'typescript' | 'unreadable'; hasReplacedDraft?: never };
+  { kind: 'switched' | 'moved' | 'opened'; hasReplacedDraft: boolean } | { kind: 'unrelated' | 'unreadable'; hasReplacedDraft?: never };
 
 interface WorkspaceHost {
   learner(): string | undefined;
@@ -91,15 +91,22 @@ export class Workspace {
     return previous !== this.starter;
   }
 
-  /** Opens a file as the draft of the task and language that it names, or else of the current ones. */
-  async openFile(file: File): Promise<void> {
-    const content = await readSource(file);
-    if ('problem' in content) return this.#notify({ kind: 'unreadable' });
-    const { source } = content;
-    const { task, language } = await this.#host.recognize(file.name, source);
-    if (language === 'typescript') return this.#notify({ kind: 'typescript' });
+  /** Opens a file as the draft of the task and language that it names, or else of the current ones. A state machine can bring its tests. */
+  async openFiles(files: File[]): Promise<void> {
+    const parts = [];
+    for (const file of files) {
+      const content = await readSource(file);
+      if ('problem' in content) return this.#notify({ kind: 'unreadable' });
+      const { task: defined } = await this.#host.recognize(undefined, content.source);
+      parts.push({ ...content, ...(await this.#host.recognize(file.name, content.source)), isMachine: defined === 'state-machine' });
+    }
+    const machines = parts.filter((it) => it.isMachine);
+    const [main, ...tests] = [...machines, ...parts.filter((it) => !it.isMachine)];
+    const belongTogether = machines.length === 1 && parts.every((it) => it.language === 'python');
+    if (!main || (tests.length > 0 && !belongTogether)) return this.#notify({ kind: 'unrelated' });
+    const { task, language } = main;
     this.open({ task: task && isTask(task) ? task : this.task, language: language ?? this.language });
-    this.#notify({ kind: 'opened', hasReplacedDraft: this.replaceDraft(source) });
+    this.#notify({ kind: 'opened', hasReplacedDraft: this.replaceDraft([main, ...tests].map((it) => it.source).join('\n')) });
   }
 
   /** For code that did not parse: if it is in the other language, opens it there and returns true. */
@@ -107,30 +114,28 @@ export class Workspace {
     const { source } = this.editor;
     const { language } = await this.#host.recognize(undefined, source);
     if (!language || language === this.language || source !== this.editor.source) return false;
-    if (language === 'typescript') {
-      this.#notify({ kind: 'typescript' });
-      return false;
-    }
     if (this.shared === undefined) this.#moveTo(language, source);
     else this.open({ task: this.task, language, source });
     return true;
   }
 
-  /** A few pasted lines stay where they are: only a whole program replaces the other language's draft. */
+  /** A few pasted lines stay where they are: only a whole program replaces another draft. */
   async #routePaste({ text, isWholeDocument, revert }: Paste): Promise<void> {
     const { source } = this.editor;
     const { language, task, definesHandler } = await this.#host.recognize(undefined, text);
     const isProgram = isWholeDocument || task || definesHandler;
-    if (!isProgram || !language || language === this.language || source !== this.editor.source) return;
-    if (language === 'typescript') return this.#notify({ kind: 'typescript' });
+    // Its function fits no other exercise.
+    const movesTo = task === 'inbox-sql' && task !== this.task ? task : undefined;
+    if (!isProgram || !language || (language === this.language && !movesTo) || source !== this.editor.source) return;
     revert();
     this.#save(this.editor.source);
-    this.#moveTo(language, text);
+    this.#moveTo(language, text, movesTo);
   }
 
-  #moveTo(language: CodeLanguage, source: string): void {
-    this.chooseLanguage(language);
-    this.#notify({ kind: 'switched', hasReplacedDraft: this.replaceDraft(source) });
+  #moveTo(language: CodeLanguage, source: string, task?: TaskName): void {
+    this.drafts.rememberLanguage(language);
+    this.open({ task: task ?? this.task, language });
+    this.#notify({ kind: task ? 'moved' : 'switched', hasReplacedDraft: this.replaceDraft(source) });
   }
 
   #notify(notice: Notice): void {

@@ -15,7 +15,8 @@ export const words = {
     },
     handlers: {
       name: 'Handler exercises',
-      description: 'Fix seven message handlers that lose work, duplicate it or deadlock, in Python or JavaScript.',
+      description:
+        'Fix handlers that lose work, duplicate it or deadlock, in Python, JavaScript or TypeScript. The last runs the chapter’s SQL.',
     },
   },
   minutes: (minutes: number) => `${minutes} min`,

@@ -16,7 +16,7 @@ export const words: typeof en = {
     },
     handlers: {
       name: 'แบบฝึกหัดแก้ handler',
-      description: 'แก้ message handler ภาษา Python หรือ JavaScript เจ็ดข้อที่ทำงานหาย ทำงานซ้ำ หรือเกิด deadlock',
+      description: 'แก้ handler ที่ทำให้งานหาย งานซ้ำ หรือเกิด deadlock ด้วย Python, JavaScript หรือ TypeScript ข้อสุดท้ายรัน SQL ของบทเรียนได้',
     },
   },
   minutes: (minutes) => `${minutes} นาที`,

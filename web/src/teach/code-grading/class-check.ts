@@ -1,5 +1,6 @@
 // The check of one selection of files: its queue, its results and their rows. The Teach page loads it on request.
 
+import { codeLanguages } from '../../core/code-language.ts';
 import { writeLink } from '../../labs/code/link.ts';
 import type { TaskName } from '../../labs/code/tasks.ts';
 import type { Selection } from '../../tools/config/selection.ts';
@@ -18,8 +19,6 @@ export interface FileRow extends Finding {
   /** The code lab's fragment: null if the source does not fit, and undefined if the lab cannot check the file. */
   link: string | null | undefined;
 }
-
-const LANGUAGE_NAMES = { python: 'Python', javascript: 'JavaScript', typescript: 'TypeScript' };
 
 /** A busy machine or a lost connection can cause these, so they deserve another attempt. */
 function isTransient(result: JobResult): boolean {
@@ -107,7 +106,7 @@ export class ClassCheck {
         ...findingOf(plan.kind === 'job' ? progress : plan, language),
         file: submission.name,
         task: titleOf(taskOf(submission, choice)),
-        language: submission.language ? LANGUAGE_NAMES[submission.language] : unknown,
+        language: submission.language ? codeLanguages[submission.language].name : unknown,
         identical: copy && others.length > 0 ? andMore(copy.name, others.length) : (copy?.name ?? ''),
         link: entry?.link,
       };

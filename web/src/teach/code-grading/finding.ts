@@ -25,7 +25,8 @@ function lifecycleFailure(report: CodeReport, language: Language): string | unde
     return others.length > 0 ? andMore(reason, others.length) : reason;
   }
   const [difference] = report.difference?.steps.at(-1)?.differences ?? [];
-  if (!difference) return undefined;
+  const test = report.unit_tests?.cases.find(({ result }) => result === 'failed');
+  if (!difference) return test && `${test.name}: ${test.message}`;
   const { field, actual, expected } = difference;
   return reasons.differs(field === 'answer' ? withoutJoiners(lifecycle.returned) : field, actual, expected);
 }
@@ -51,6 +52,7 @@ function quoteIn(outcome: CheckOutcome): string | undefined {
   if (isLifecycleReport(report)) return report.error?.detail;
   if (report.verdict !== 'could_not_check') return undefined;
   if (report.problem.kind === 'exception') return report.problem.message;
+  if ('statement' in report.problem) return report.problem.statement;
   return report.problem.kind === 'unsupported' ? report.problem.name : undefined;
 }
 

@@ -10,7 +10,7 @@ export interface Submission {
   /** Its path in the folder, which usually names the student. */
   name: string;
   content: { source: string } | { problem: ReadProblem };
-  language?: CodeLanguage | 'typescript' | undefined;
+  language?: CodeLanguage | undefined;
   /** The task that the file itself names or implies. */
   ownTask?: TaskName | undefined;
   /** The files with this source, including this one. */
@@ -68,7 +68,7 @@ export function planOf(submission: Submission, choice: TaskChoice): Plan {
   const { content, language, ownTask } = submission;
   const task = taskOf(submission, choice);
   if ('problem' in content) return { kind: 'problem', problem: content.problem };
-  if (!language || language === 'typescript') return { kind: 'problem', problem: 'other_language' };
+  if (!language) return { kind: 'problem', problem: 'other_language' };
   if (!task) return { kind: 'problem', problem: 'unknown_task' };
   if (ownTask && ownTask !== task) return { kind: 'other_task', ownTask };
   return { kind: 'job', job: { task, language, source: content.source } };

@@ -54,7 +54,7 @@ export const words = {
     binary: 'Not a text file.',
     archive: 'An archive. Extract it and open the folder.',
     too_large: 'The file is too large.',
-    other_language: 'Neither Python nor JavaScript.',
+    other_language: 'Not Python, JavaScript or TypeScript.',
     unknown_task: 'The task is unknown. Select it above.',
     python_unavailable: 'This copy of the lab has no Python. Use the full site.',
     python_failed: 'Python did not load. Check your connection.',

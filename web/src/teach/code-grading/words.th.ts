@@ -53,7 +53,7 @@ export const words: GradingWords = {
     binary: 'ไม่ใช่ไฟล์ข้อความ',
     archive: 'เป็นไฟล์บีบอัด ให้แตกไฟล์แล้วเปิดโฟลเดอร์',
     too_large: 'ไฟล์ใหญ่เกินไป',
-    other_language: 'ไม่ใช่ Python หรือ JavaScript',
+    other_language: 'ไม่ใช่ Python, JavaScript หรือ TypeScript',
     unknown_task: 'ไม่ทราบว่าเป็นโจทย์ข้อใด ให้เลือกโจทย์ด้านบน',
     python_unavailable: 'แล็บฉบับนี้ไม่มี Python ให้ใช้เว็บไซต์ฉบับเต็ม',
     python_failed: 'โหลด Python ไม่สำเร็จ โปรดตรวจสอบการเชื่อมต่อ',

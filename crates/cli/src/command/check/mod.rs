@@ -9,7 +9,7 @@ use clap::{Arg, ArgAction, ValueHint};
 use codecheck::lifecycle::Verdict;
 use codecheck::{STATE_MACHINE, tasks};
 use files::TestFile;
-use program::{Program, chosen_task};
+use program::{Program, chosen_task, language_error};
 use report::check::{FileError, FileResult, write_file, write_rows};
 use report::{Catalog, Format};
 use runner::Runner;
@@ -129,6 +129,9 @@ impl Checker<'_> {
         let test = arguments.get("write-test").map(|path| TestFile::new(path, file, context)).transpose()?;
         let mut runner = Runner::new(program.start(context.host)?, timeout, context);
         runner.check(file);
+        if let Some(error) = language_error(file) {
+            file.error = Some(FileError::new(error.code(), &error.message(context), "", None));
+        }
         if !arguments.has("trust") {
             runner.show_log();
         }

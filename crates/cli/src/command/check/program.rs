@@ -3,8 +3,11 @@
 use crate::command::context::MIB;
 use crate::command::{Arguments, Context, Error};
 use crate::host::{Child, Host};
+use codecheck::internal::{PYTHON_UNIT_TESTS, other_language};
+use codecheck::lifecycle::ErrorCode;
 use codecheck::{PYTHON_SET_ORDER, STATE_MACHINE, SourceLanguage, recognize, task_sources, tasks};
 use report::check::{FileResult, JAVASCRIPT_LOADER};
+use serde_json::json;
 use std::io::ErrorKind;
 use std::time::Duration;
 
@@ -34,6 +37,20 @@ pub(super) fn chosen_task(arguments: &Arguments) -> Option<&'static str> {
     tasks().find(|task| arguments.get("task") == Some(task))
 }
 
+/// What to say instead of a file's syntax error, if the cause is its language.
+pub(super) fn language_error(file: &FileResult) -> Option<Error> {
+    let of_lifecycle =
+        file.lifecycle.as_ref().and_then(|it| it.error.as_ref()).map(|it| (it.code.code(), &it.detail));
+    let (_, detail) = (file.error.as_ref().map(|it| (it.code.as_str(), &it.detail)).or(of_lifecycle))
+        .filter(|(code, _)| *code == ErrorCode::SyntaxError.code())?;
+    let error = Error::new("unknown_language", &file.name);
+    match other_language(&scanner::decode(&file.bytes).text) {
+        Some(language) => Some(error.explained_by("other_language").with("language", language)),
+        // The loader's own words.
+        None => detail.contains("TypeScript needs Node.js").then(|| error.explained_by("typescript")),
+    }
+}
+
 impl Program {
     pub(super) fn command(executable: &str, arguments: &[&str]) -> Self {
         Program { executables: owned(&[executable]), arguments: owned(arguments), job: None }
@@ -49,33 +66,20 @@ impl Program {
         let path = file.name.as_str();
         let unknown_language = || Error::new("unknown_language", path);
         file.task = chosen_task(arguments);
-        file.language = recognize(Some(path), "").language;
+        let as_run = |it| if it == SourceLanguage::TypeScript { SourceLanguage::JavaScript } else { it };
+        file.language = recognize(Some(path), "").language.map(as_run);
         let language = file.language.ok_or_else(unknown_language)?;
-        let (interpreters, adapter): (&[&str], _) = match language {
-            SourceLanguage::Python => {
-                // On Windows, `python3` is often only a shortcut to the Microsoft Store.
-                let is_windows = context.host.env("OS").as_deref() == Some("Windows_NT");
-                let seconds = timeout.as_secs().to_string();
-                (
-                    if is_windows { &["py", "python"] } else { &["python3", "python"] },
-                    owned(&[
-                        "-B",
-                        "-u",
-                        "-Xutf8",
-                        "-c",
-                        PYTHON_BOOTSTRAP,
-                        PYTHON_ADAPTER,
-                        path,
-                        &seconds,
-                        "-",
-                    ]),
-                )
-            }
-            SourceLanguage::JavaScript => {
-                let module = [JAVASCRIPT_LOADER, JAVASCRIPT_ADAPTER].concat();
-                (&["node"], owned(&["--input-type=module", "--eval", &module, "--", path]))
-            }
-            _ => return Err(unknown_language().explained_by("typescript")),
+        let (interpreters, adapter): (&[&str], _) = if language == SourceLanguage::Python {
+            // On Windows, `python3` is often only a shortcut to the Microsoft Store.
+            let is_windows = context.host.env("OS").as_deref() == Some("Windows_NT");
+            let seconds = timeout.as_secs().to_string();
+            (
+                if is_windows { &["py", "python"] } else { &["python3", "python"] },
+                owned(&["-B", "-u", "-Xutf8", "-c", PYTHON_BOOTSTRAP, PYTHON_ADAPTER, path, &seconds, "-"]),
+            )
+        } else {
+            let module = [JAVASCRIPT_LOADER, JAVASCRIPT_ADAPTER].concat();
+            (&["node"], owned(&["--input-type=module", "--eval", &module, "--", path]))
         };
         file.bytes = context.read(Some(path), MAX_SOURCE_BYTES, 0)?.bytes;
         let decoded = scanner::decode(&file.bytes);
@@ -85,18 +89,21 @@ impl Program {
         let sources = file.task.and_then(|task| task_sources(task, language)).ok_or_else(|| {
             Error::new("unknown_task", path).with("choices", tasks().skip(1).collect::<Vec<_>>().join(", "))
         })?;
-        let mut job = vec![sources.runtime, &decoded.text];
-        job.extend((language == SourceLanguage::Python).then_some(PYTHON_SET_ORDER));
+        let (runtime, source) = (sources.runtime, &decoded.text);
+        let job = match (language, file.task) {
+            (SourceLanguage::Python, Some(STATE_MACHINE)) => {
+                json!([runtime, source, PYTHON_SET_ORDER, PYTHON_UNIT_TESTS])
+            }
+            (SourceLanguage::Python, _) => json!([runtime, source, PYTHON_SET_ORDER]),
+            _ => {
+                json!([runtime, source, recognize(None, source).language == Some(SourceLanguage::TypeScript)])
+            }
+        };
         Ok(Program {
             executables: arguments.get("interpreter").map_or_else(|| owned(interpreters), |it| owned(&[it])),
             arguments: adapter,
             // Node.js ends a line of input at these two separators as well.
-            job: Some(
-                serde_json::json!(job)
-                    .to_string()
-                    .replace('\u{2028}', r"\u2028")
-                    .replace('\u{2029}', r"\u2029"),
-            ),
+            job: Some(job.to_string().replace('\u{2028}', r"\u2028").replace('\u{2029}', r"\u2029")),
         })
     }
 

@@ -2,8 +2,10 @@
 
 use crate::command::Context;
 use crate::host::Child;
+use codecheck::SourceLanguage;
 use codecheck::handler::{HandlerCheck, HandlerWorld, exercise};
-use codecheck::lifecycle::{Check, ErrorCode, Verdict};
+use codecheck::internal::{add_unit_tests, unit_test_request};
+use codecheck::lifecycle::{Check, ErrorCode, Report, Verdict};
 use report::check::{FileError, FileResult};
 use serde::Deserialize;
 use std::io::{self, ErrorKind};
@@ -55,8 +57,13 @@ impl<'a> Runner<'a> {
 
     fn check_lifecycle(&mut self, file: &mut FileResult) {
         let mut check = Check::new();
-        match self.exchange(&mut check, &file.name) {
-            Ok(()) if check.report().verdict == Verdict::Passes => self.finish(&mut check),
+        let exchanged = self.exchange(&mut check, &file.name);
+        let is_python = file.language == Some(SourceLanguage::Python);
+        let tests = (is_python && exchanged.is_ok()).then(|| self.run_unit_tests(&check.report()));
+        // A case that hangs or exits also ends the process, which says nothing about the check before it.
+        let is_running = tests.as_ref().is_none_or(|(_, is_running)| *is_running);
+        match exchanged {
+            Ok(()) if check.report().verdict == Verdict::Passes && is_running => self.finish(&mut check),
             // Standard error is a separate pipe, so its last lines may still be on their way.
             Ok(()) => drop(self.child.wait(GRACE)),
             Err(error) => {
@@ -66,6 +73,9 @@ impl<'a> Runner<'a> {
             }
         }
         let report = file.lifecycle.insert(check.report());
+        if let Some((replies, _)) = tests {
+            add_unit_tests(report, &replies);
+        }
         // The call that was running when the total limit expired is no slower than the others.
         if let (Some(error), Some(_)) = (&mut report.error, &file.error) {
             error.run = None;
@@ -81,6 +91,18 @@ impl<'a> Runner<'a> {
             }
         }
         Ok(())
+    }
+
+    /// Returns the replies, and whether there is one for each request.
+    fn run_unit_tests(&mut self, report: &Report) -> (Vec<String>, bool) {
+        let mut replies = Vec::new();
+        while let Some(request) = unit_test_request(report, &replies) {
+            match self.replay(request) {
+                Ok(reply) => replies.push(reply),
+                Err(_) => return (replies, false),
+            }
+        }
+        (replies, true)
     }
 
     fn check_handler(&mut self, world: HandlerWorld, file: &mut FileResult) {

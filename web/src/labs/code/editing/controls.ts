@@ -4,7 +4,7 @@ import { type CodeLanguage, codeLanguageIds, codeLanguages } from '../../../core
 import type { Passes } from '../../../ui/exercise/code-passes.ts';
 import type { Menu } from '../../../ui/shell/picker.ts';
 import { segments } from '../../../ui/shell/segments.ts';
-import { scoredTasks, type TaskName, taskNames } from '../tasks.ts';
+import { isScored, scoredTasks, type TaskName, taskNames } from '../tasks.ts';
 import type { CodeWords } from '../words.en.ts';
 import type { Workspace } from '../workspace.ts';
 import type { EditingWords } from './words.en.ts';
@@ -18,8 +18,8 @@ export interface View {
   editing: EditingWords;
 }
 
-export function taskMenu({ workspace, passes, words, editing }: View, isScored: boolean): Menu {
-  const entries = (isScored && workspace.task !== 'agent-tool' ? scoredTasks : taskNames).map((id) => {
+export function taskMenu({ workspace, passes, words, editing }: View, isOnPlatform: boolean): Menu {
+  const entries = (isOnPlatform && isScored(workspace.task) ? scoredTasks : taskNames).map((id) => {
     const pass = passes.best(id);
     return {
       id,
@@ -34,12 +34,11 @@ function fileButton({ workspace, editing }: View): TemplateResult {
   const show = (event: Event) => ((event.currentTarget as Element).nextElementSibling as HTMLElement).click();
   const open = (event: Event) => {
     const input = event.target as HTMLInputElement;
-    const file = input.files?.[0];
-    if (file) void workspace.openFile(file);
+    if (input.files?.length) void workspace.openFiles([...input.files]);
     // Selecting the same file again must fire another event.
     input.value = '';
   };
-  return html`<button data-action="open" @click=${show}>${editing.openFile}</button><input type="file" hidden @change=${open} />`;
+  return html`<button data-action="open" @click=${show}>${editing.openFile}</button><input type="file" multiple hidden @change=${open} />`;
 }
 
 export function choices(picker: unknown, view: View): TemplateResult {

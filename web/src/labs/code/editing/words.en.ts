@@ -18,8 +18,9 @@ export const words = {
   notices: {
     switched: (language: string) => `This is ${language}, so the editor switched to it. Your draft in the other language is kept.`,
     opened: (language: string) => `The file is now your ${language} draft for this exercise.`,
-    typescript: () => 'This is TypeScript, which cannot be checked. Remove the types, or compile it to JavaScript.',
-    unreadable: () => 'This file cannot be opened. Choose a .py or .js file that contains code, up to 1 MB.',
+    moved: () => 'This handler uses SQL, so the editor switched to the SQL exercise. Your draft of the other exercise is kept.',
+    unrelated: () => 'Open one file, or one Python state machine together with its tests.',
+    unreadable: () => 'This file cannot be opened. Choose a .py, .js or .ts file that contains code, up to 1 MB.',
   },
   undoRestores: (language: string) => `Undo restores your previous ${language} draft.`,
   solutionWarning: 'If you view the solution before you pass, your pass is labelled that way.',

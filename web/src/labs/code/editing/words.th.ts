@@ -17,8 +17,9 @@ export const words: EditingWords = {
   notices: {
     switched: (language) => `โค้ดนี้เป็น ${language} จึงสลับภาษาให้แล้ว ฉบับร่างของอีกภาษายังอยู่`,
     opened: (language) => `เปิดไฟล์เป็นฉบับร่าง ${language} ของข้อนี้แล้ว`,
-    typescript: () => 'โค้ดนี้เป็น TypeScript ซึ่งตรวจไม่ได้ ให้ลบ type ออก หรือ compile เป็น JavaScript ก่อน',
-    unreadable: () => 'เปิดไฟล์นี้ไม่ได้ ให้เลือกไฟล์ .py หรือ .js ที่มีโค้ดอยู่ ขนาดไม่เกิน 1 MB',
+    moved: () => 'handler นี้ใช้ SQL จึงสลับมาที่ข้อ SQL ให้แล้ว ฉบับร่างของข้อเดิมยังอยู่',
+    unrelated: () => 'ให้เปิดทีละไฟล์ หรือเปิด state machine ภาษา Python 1 ไฟล์พร้อมไฟล์ test ของมัน',
+    unreadable: () => 'เปิดไฟล์นี้ไม่ได้ ให้เลือกไฟล์ .py, .js หรือ .ts ที่มีโค้ดอยู่ ขนาดไม่เกิน 1 MB',
   },
   undoRestores: (language) => `กด “ย้อนกลับ” เพื่อเรียกฉบับร่าง ${language} เดิมคืน`,
   solutionWarning: 'ถ้าดูเฉลยก่อนทำผ่าน ผลที่บันทึกจะระบุว่าผ่านหลังดูเฉลย',

@@ -2,6 +2,7 @@
 
 export const failureCodes = [
   'syntax',
+  'other_language',
   'import',
   'exception',
   'loop',
@@ -22,6 +23,8 @@ export interface SandboxFailure {
   /** From the parser or the learner's code: untrusted text. */
   message?: string | undefined;
 }
+
+export const isSyntaxError = (error: unknown): boolean => error instanceof SandboxError && error.failure.code === 'syntax';
 
 export class SandboxError extends Error {
   readonly failure: SandboxFailure;

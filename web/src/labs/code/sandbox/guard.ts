@@ -71,7 +71,12 @@ export class Guard {
     return value;
   }
 
-  readonly require = createRequire((name) => this.abort('import', this.#importLine, name));
+  /** The runtime's own modules. */
+  modules: ReadonlyMap<string, object> = new Map();
+
+  readonly #builtIn = createRequire((name) => this.abort('import', this.#importLine, name));
+
+  readonly require = (specifier: string): unknown => this.modules.get(specifier) ?? this.#builtIn(specifier);
 
   /** Takes the line, because imports are moved to the first one. */
   import(line: number, specifier: string, name: string): unknown {

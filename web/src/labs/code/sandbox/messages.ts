@@ -4,7 +4,8 @@ import type { PythonFiles } from './python-files.ts';
 /** The languages that the sandbox runs. */
 export type CodeLanguage = 'javascript' | 'python';
 
-export type RuntimeName = 'lifecycle' | 'handler';
+/** `sql` is the handler's runtime with a database driver. */
+export type RuntimeName = 'lifecycle' | 'handler' | 'sql';
 
 export type PythonBinaries = Pick<PythonFiles, 'wasm' | 'library'>;
 

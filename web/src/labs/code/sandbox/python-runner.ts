@@ -7,9 +7,14 @@ import { info } from 'pyodide/pyodide-lock.json';
 import handler from '../../../../../crates/codecheck/runtime/handler.py?raw';
 import lifecycle from '../../../../../crates/codecheck/runtime/lifecycle.py?raw';
 import setOrder from '../../../../../crates/codecheck/runtime/set_order.py?raw';
+import driver from '../../../../../crates/codecheck/runtime/sql.py?raw';
+import unitTests from '../../../../../crates/codecheck/runtime/unit_tests.py?raw';
 import { type PythonBinaries, type PythonJob, TAINTED } from './messages.ts';
 import host from './python_host.py?raw';
 import { watchImports } from './python-imports.ts';
+
+/** The driver extends the handler's runtime, and the two form one module. */
+const sources = { handler: handler + driver.replace(/^from \.handler .*/m, ''), lifecycle, set_order: setOrder, unit_tests: unitTests };
 
 type Options = NonNullable<Parameters<typeof loadPyodide>[0]>;
 
@@ -90,7 +95,7 @@ function start({ loadPyodide, createPyodideModule }: Pyodide, { wasm, library }:
       stderr: () => {},
     })
       .then((pyodide) => {
-        const globals = pyodide.toPy({ __name__: 'dlq_lab_host', sources: JSON.stringify({ handler, lifecycle, set_order: setOrder }) });
+        const globals = pyodide.toPy({ __name__: 'dlq_lab_host', sources: JSON.stringify(sources) });
         const serve = pyodide.runPython(`${host}\nserve = prepare(sources)\nid(serve)`, { globals });
         resolve(new Interpreter(api as CApi, serve));
       })

@@ -8,6 +8,7 @@ import json
 import sys
 import traceback
 from collections.abc import Callable
+from functools import partial
 from time import monotonic
 from types import CodeType, FrameType, ModuleType
 from typing import Any, NoReturn
@@ -112,7 +113,9 @@ class Check:
     """One check of one source."""
 
     def __init__(self, runtime: str, source: str) -> None:
-        self.runtime = runtimes[runtime]
+        self.create_runtime = runtimes["handler"].create_runtime
+        if runtime == "lifecycle":
+            self.create_runtime = partial(runtimes["unit_tests"].create_runtime, runtimes[runtime].create_runtime)
         self.set_order = runtimes["set_order"]
         self.source = source.removeprefix("\ufeff")
         self.guard = Guard()
@@ -132,7 +135,7 @@ class Check:
             if self.reply is None:
                 self.code = self.set_order.compile_source(self.source, FILENAME)
                 self.guard.watch(self.code)
-                self.reply = self.set_order.vary(self.runtime.create_runtime(self.load, FILENAME))
+                self.reply = self.set_order.vary(self.create_runtime(self.load, FILENAME))
             for request in requests.rstrip("\n").split("\n"):
                 self.guard.start_request()
                 replies += (self.reply(request), "\n")

@@ -2,11 +2,12 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { createRuntime as handler } from '../../../../../crates/codecheck/runtime/handler.js';
 import { createRuntime as lifecycle } from '../../../../../crates/codecheck/runtime/lifecycle.js';
+import { modules } from '../../../../../crates/codecheck/runtime/sql.js';
 import type { SandboxFailure } from './failure.ts';
 import { Guard } from './guard.ts';
 import type { RuntimeName } from './messages.ts';
 
-const runtimes = { lifecycle, handler };
+const runtimes = { lifecycle, handler, sql: handler };
 
 type Functions = Record<string, unknown>;
 
@@ -24,6 +25,7 @@ function listen(port: MessagePort, name: RuntimeName, program: Program, lineCoun
   const send: (message: string | SandboxFailure) => void = port.postMessage.bind(port);
   const guard = new Guard(lineCount, send);
   const fail = (error: unknown) => send({ code: 'exception', message: String(error), line: guard.lineOf(error) });
+  if (name === 'sql') guard.modules = modules;
   restrictGlobals(guard);
   addEventListener('error', (event) => {
     event.preventDefault();

@@ -4,7 +4,7 @@ import type { RuntimeName } from './messages.ts';
 import type { PythonFiles } from './python-files.ts';
 
 /** The top-level functions that a runtime can ask for. */
-const EXPORTS = ['receiveCycle', 'redrive', 'consume', 'bodyHash', 'handler'];
+const EXPORTS = ['receiveCycle', 'redrive', 'consume', 'bodyHash', 'handler', 'handleMessage'];
 
 /** WebKit gives even a sandboxed worker the Cache API. This removes it, and nested workers, which would have it again. */
 export const PRELUDE = 'for (let scope = this; scope; scope = scope.__proto__) { delete scope.caches; delete scope.Worker; }';

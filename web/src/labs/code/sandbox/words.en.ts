@@ -3,6 +3,8 @@ export const words = {
   atLine: (line: number, text: string) => `Line ${line}: ${text}`,
   failures: {
     syntax: (message: string) => `Syntax error (${message}). Fix it and check again.`,
+    other_language: (name: string) =>
+      `This looks like ${name}. The checker runs Python, JavaScript and TypeScript.${name === 'SQL' ? ' Send SQL from a handler, as the starter of “The same credit, in SQL” does.' : ''}`,
     import: (name: string) =>
       `${name} is not available in the page. You can import node:assert, and createHash, randomUUID and randomBytes from node:crypto. Put other code in the editor, or use dlq-lab check.`,
     exception: (message: string) => `The code threw an exception (${message}). Fix it and check again.`,

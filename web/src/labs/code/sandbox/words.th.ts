@@ -5,6 +5,8 @@ export const words: SandboxText = {
   atLine: (line, text) => `บรรทัด ${line}: ${text}`,
   failures: {
     syntax: (message) => `มี syntax error (${message}) แก้แล้วตรวจอีกครั้ง`,
+    other_language: (name) =>
+      `โค้ดนี้น่าจะเป็นภาษา ${name} แต่ตัวตรวจรันได้เฉพาะ Python, JavaScript และ TypeScript${name === 'SQL' ? ' ให้ส่งคำสั่ง SQL จาก handler เหมือนโค้ดตั้งต้นของข้อ “เครดิตรายการเดียว ด้วย SQL”' : ''}`,
     import: (name) =>
       `ใช้ ${name} ในหน้านี้ไม่ได้ ที่ import ได้คือ node:assert และ createHash, randomUUID, randomBytes จาก node:crypto ส่วนโค้ดอื่นให้เขียนไว้ใน editor หรือใช้ dlq-lab check`,
     exception: (message) => `โค้ดเกิด exception (${message}) แก้แล้วตรวจอีกครั้ง`,

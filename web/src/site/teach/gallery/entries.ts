@@ -71,7 +71,13 @@ export const chapterGroups: Group[] = [
       part('code', 'state-machine'),
     ],
   },
-  chapter('idempotency', part('crash-levels', 'unstable-key'), part('crash-levels', 'late-copy'), part('code', 'agent-tool')),
+  chapter(
+    'idempotency',
+    part('code', 'inbox-sql'),
+    part('crash-levels', 'unstable-key'),
+    part('crash-levels', 'late-copy'),
+    part('code', 'agent-tool'),
+  ),
   chapter('streams'),
   chapter('schedulers'),
 ];

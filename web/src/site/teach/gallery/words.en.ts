@@ -89,7 +89,7 @@ export const words = {
     },
     'code:inbox': {
       line: 'Code it without SQL: the ID and the side effect in one transaction',
-      terms: 'Python, JavaScript, inbox, idempotent consumer, processed_messages, handler example',
+      terms: 'Python, JavaScript, inbox, idempotent consumer',
     },
     'delivery:outbox': {
       line: 'Why a service needs a transactional outbox',
@@ -116,6 +116,10 @@ export const words = {
     'crash-levels:late-copy': {
       line: 'How long to keep the processed IDs',
       terms: 'exercise, idempotency key expires, TTL, pruning, store, SQS FIFO, common mistakes',
+    },
+    'code:inbox-sql': {
+      line: 'Run the chapter’s own SQL handler, and break it',
+      terms: 'Python, TypeScript, PostgreSQL, psycopg, node-postgres, processed_messages, ON CONFLICT, handler example',
     },
     'code:agent-tool': {
       line: 'Code it: a key that survives the model’s rewording',

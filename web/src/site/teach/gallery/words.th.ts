@@ -64,6 +64,7 @@ export const words: GalleryText = {
     'crash-levels:poison-gone': { line: 'ส่งเข้า DLQ ก่อน แล้วจึง commit offset', terms: 'แบบฝึกหัด, ช่องว่าง, ข้อความหาย' },
     'crash-levels:unstable-key': { line: 'UUID สุ่ม, ID ของ broker หรือ business key', terms: 'แบบฝึกหัด, ข้อผิดพลาดที่พบบ่อย, key ที่ไม่ stable' },
     'crash-levels:late-copy': { line: 'ต้องเก็บ ID ที่ประมวลผลแล้วนานเท่าไร', terms: 'แบบฝึกหัด, ข้อผิดพลาดที่พบบ่อย, key ที่ไม่ expire, ตัดทิ้ง' },
+    'code:inbox-sql': { line: 'รัน handler แบบ SQL ของบทเรียน แล้วลองทำให้พัง', terms: 'ตัวอย่าง handler' },
     'code:agent-tool': { line: 'เขียนโค้ด: key ที่คงที่แม้ model เปลี่ยนถ้อยคำ', terms: 'เอเจนต์' },
     'flow:second-reader': { line: 'ผู้อ่านรายที่สองต้องการข้อความเก่า', terms: 'คิว, queue กับ stream ไม่ใช่เครื่องมือเดียวกัน' },
     'flow:hot-key': { line: 'เลือก partition key', terms: 'การเลือก partition / shard key' },
