@@ -41,8 +41,8 @@ export const development = (root: string, common: UserConfig): UserConfig => ({
   // Drops the alias of the release modules.
   resolve: {},
   plugins: [developmentModules(), pageServer(`${root}/web`), pythonServer(root), formsTold('/'), ...(common.plugins ?? [])],
-  // The page's libraries are already ES modules, and discovering one would reload the page.
-  optimizeDeps: { noDiscovery: true, include: [] },
+  // Discovering a library would reload the page. Only sucrase needs bundling, because it imports CommonJS.
+  optimizeDeps: { noDiscovery: true, include: ['sucrase'] },
   server: { fs: { allow: [root, moduleFolder] } },
   worker: { format: 'es', plugins: () => [developmentModules(), translations] },
 });

@@ -135,7 +135,7 @@ test('a state machine’s unit tests run after its check, pasted or opened toget
   const input = page.locator('[data-action=open] + input');
   await input.setInputFiles([file('a.py', MACHINE), file('b.py', MACHINE)]);
   await expect(page.locator('.code-notice')).toHaveText(editing.notices.unrelated());
-  await input.setInputFiles([file('test_machine.py', TESTS), file('machine.py', MACHINE)]);
+  await input.setInputFiles([file('test_machine.py', `from __future__ import annotations\n${TESTS}`), file('machine.py', MACHINE)]);
   await expect(page.locator('.code-notice')).toContainText(editing.notices.opened('Python'));
   await check(page, 'passed');
   await expect(page.locator('.unit-tests h3')).toHaveText('Unit tests that pass: 2 of 2');

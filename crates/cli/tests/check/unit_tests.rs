@@ -74,7 +74,8 @@ fn the_two_files_can_be_joined_and_the_tests_alone_say_what_is_missing() {
     let project = Project::new();
     let failing = format!("{IMPORT}{}", tests("self.fail()"));
     project.write("t.py", &failing).check(&["t.py"]).assert_prints(2, &["missing_module", "machine.py"]);
-    for joined in [format!("{PYTHON}\n{failing}"), format!("{failing}\n{PYTHON}")] {
+    let machine = PYTHON.replace("from __future__ import annotations", "");
+    for joined in [format!("{machine}\n{failing}"), format!("{failing}\n{machine}")] {
         assert_eq!(project.write("t.py", &joined).check(&["t.py", "--json"]).json(1)["verdict"], "differs");
     }
 }

@@ -1,7 +1,7 @@
 //! The Python runtime: the same verdicts as in JavaScript, and what is particular to Python.
 
 use super::node::Node;
-use codecheck::handler::HandlerWorld::{AgentTool, Provider, Transfer, Wallet};
+use codecheck::handler::HandlerWorld::{AgentTool, Provider, SqlWallet, Transfer, Wallet};
 use codecheck::handler::{HandlerWorld, exercise};
 use serde_json::{Value, json};
 use std::fs::{read_dir, read_to_string};
@@ -56,8 +56,16 @@ fn outline(report: &Value) -> Value {
 #[track_caller]
 fn assert_parity(node: &mut Node, python: &mut Python, world: HandlerWorld, file: &Path) -> Value {
     let source = |extension| read_to_string(file.with_extension(extension)).unwrap();
-    let report = outline(&python.check(world, &source("py")));
-    assert_eq!(report, outline(&json!(node.check(world, &source("js")))), "{}", file.display());
+    let mut reports =
+        [python.check(world, &source("py")), json!(node.check(world, &source("js")))].map(|it| outline(&it));
+    // After a failed BEGIN or COMMIT, psycopg sends no ROLLBACK, so its search is smaller.
+    for bounds in
+        reports.iter_mut().filter(|_| world == SqlWallet).filter_map(|it| it["bounds"].as_object_mut())
+    {
+        bounds.retain(|name, _| name != "states" && name != "replays");
+    }
+    let [report, in_javascript] = reports;
+    assert_eq!(report, in_javascript, "{}", file.display());
     report
 }
 

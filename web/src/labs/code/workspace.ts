@@ -21,6 +21,14 @@ interface WorkspaceHost {
   onSubmit(): void;
 }
 
+/** Python accepts this import only at the start of a file. */
+const FUTURE = /^from __future__ import [\w, ]+\n/gm;
+
+function joined(first: string, second: string): string {
+  const both = `${first}\n${second}`;
+  return second.search(FUTURE) < 0 ? both : [...new Set(both.match(FUTURE)), both.replace(FUTURE, '')].join('');
+}
+
 export class Workspace {
   task: TaskName = 'state-machine';
   language: CodeLanguage = 'javascript';
@@ -106,7 +114,7 @@ export class Workspace {
     if (!main || (tests.length > 0 && !belongTogether)) return this.#notify({ kind: 'unrelated' });
     const { task, language } = main;
     this.open({ task: task && isTask(task) ? task : this.task, language: language ?? this.language });
-    this.#notify({ kind: 'opened', hasReplacedDraft: this.replaceDraft([main, ...tests].map((it) => it.source).join('\n')) });
+    this.#notify({ kind: 'opened', hasReplacedDraft: this.replaceDraft(tests.reduce((all, it) => joined(all, it.source), main.source)) });
   }
 
   /** For code that did not parse: if it is in the other language, opens it there and returns true. */
