@@ -270,7 +270,7 @@ test('Practice counts only codes that verify, continues at the first unsolved ex
   await page.goto('./practice.html');
   await expect(page.locator('#incident a').first()).toBeHidden();
   await page.locator('#incident summary').click();
-  const sizes = { drills: 5, incident: 3, levels: 13, 'walls-levels': 3, 'crash-levels': 12, 'pattern-exercises': 4, 'flow-levels': 9, 'schedule-levels': 8, code: 1, handlers: 7 };
+  const sizes = { drills: 5, incident: 3, levels: 13, 'walls-levels': 3, 'crash-levels': 12, 'pattern-exercises': 4, 'flow-levels': 9, 'schedule-levels': 8, code: 1, handlers: 8 };
   for (const [id, size] of Object.entries(sizes)) await expect(page.locator(`#${id}`).getByRole('listitem')).toHaveCount(size);
   await expect(page.getByText('0 of 13 solved')).toBeVisible();
   const other = await context.newPage();
