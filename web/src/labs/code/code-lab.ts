@@ -112,6 +112,8 @@ export class CodeLabElement extends ToolShell {
     this.#client = new CodeClient();
     this.#loader = new PythonLoader(this.#client, () => this.requestUpdate());
     this.#workspace.connect(this.renderRoot as ShadowRoot);
+    // The editor only estimates the height of lines out of view. Scrolling past them corrects it, which moves the result.
+    new ResizeObserver(() => this.isReading && this.requestUpdate()).observe(this.#workspace.editor.element);
     await this.#client.ready();
     this.#preloadPython();
   }

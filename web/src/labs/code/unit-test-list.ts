@@ -7,10 +7,10 @@ import type { CodeWords } from './words.en.ts';
 /** The results look like those of the invariants. */
 const STYLES: Record<string, [status: string, mark: string]> = { passed: ['holds', '✓'], failed: ['broken', '×'] };
 
-function row({ name, result, message, line }: CodeUnitTest, words: CodeWords): TemplateResult {
+function row({ name, result, message, line }: CodeUnitTest, words: CodeWords, isInView: boolean): TemplateResult {
   const [status, mark] = STYLES[result] ?? ['undecided', '?'];
   const labels: Record<string, string> = words.messages.unit_tests.results;
-  return html`<li data-status=${status}>
+  return html`<li data-status=${status} ${keepInView(isInView)}>
     <b aria-hidden="true">${mark}</b>
     <span><span class=${status === 'undecided' ? 'note' : 'unseen'}>${labels[result]}: </span><code>${name}</code>
       ${message ? html`<br />${line ? `${words.line(line)}: ` : ''}${message}` : nothing}</span>
@@ -25,6 +25,6 @@ export function unitTestList({ demo_module, cases }: CodeUnitTests, words: CodeW
   return html`<div class="unit-tests">
     <h3 ${keepInView(isInView)}>${title.replace('{passed}', String(passed.length)).replace('{total}', String(cases.length))}</h3>
     <p class="note">${demo_module ? defined_here.replace('{module}', () => demo_module) : not_counted}</p>
-    <ul class="invariants">${ordered.map((it) => row(it, words))}</ul>
+    <ul class="invariants">${ordered.map((it, index) => row(it, words, isInView && index === 0))}</ul>
   </div>`;
 }
