@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import builtins
+import inspect
 import json
 import sys
 import traceback
@@ -89,6 +90,26 @@ def name_of(case: Any) -> str:
     return f"{type(case).__name__}.{case._testMethodName}"
 
 
+def find_other_tests(variables: Variables, cases: list[Any]) -> list[str]:
+    """The tests that `unittest` does not collect: functions, and the methods of a class that is no `TestCase`."""
+    collected = {base.__name__ for case in cases for base in type(case).__mro__} | {"Demo"}
+    own = {name: it for name, it in variables.items() if inspect.isclass(it) and it.__module__ == variables["__name__"]}
+    scopes = {"": variables} | {f"{name}.": dict(vars(it)) for name, it in own.items() if it.__name__ not in collected}
+    return [
+        prefix + name
+        for prefix, scope in scopes.items()
+        for name, it in scope.items()
+        if name.startswith("test_") and inspect.isfunction(it) and it.__module__ == variables["__name__"]
+    ]
+
+
+def skips_its_body(case: Any) -> bool:
+    """`unittest` counts a coroutine or a generator as passed, although it only creates it."""
+    method = getattr(case, case._testMethodName)
+    is_never_awaited = inspect.iscoroutinefunction(method) and not hasattr(case, "asyncSetUp")
+    return is_never_awaited or inspect.isgeneratorfunction(method) or inspect.isasyncgenfunction(method)
+
+
 def run_cases(cases: list[Any], filename: str) -> list[dict[str, object]]:
     """One result for each case. A failure of its class's or module's fixture is that of every case that it affects."""
     import unittest
@@ -114,7 +135,7 @@ def run_cases(cases: list[Any], filename: str) -> list[dict[str, object]]:
 
     class Result(unittest.TestResult):
         def addSuccess(self, test: Any) -> None:  # noqa: N802
-            record(test, "passed")
+            record(test, "unfinished" if skips_its_body(test) else "passed")
 
         def addExpectedFailure(self, test: Any, _error: Any) -> None:  # noqa: N802
             record(test, "passed")
@@ -159,6 +180,8 @@ def create_runtime(create_checked: Callable[[Load, str], Runtime], load: Load, f
         is_own = home == variables["__name__"]
         file = None if is_own else getattr(sys.modules.get(home), "__file__", None) or home
         module = loader.module or (None if is_own else home)
-        return json.dumps({"demo_module": module, "demo_file": file, "names": list(map(name_of, cases))})
+        # The other tests get no result, so they stay unfinished.
+        names = [*map(name_of, cases), *(find_other_tests(variables, cases) if module else [])]
+        return json.dumps({"demo_module": module, "demo_file": file, "names": names})
 
     return reply

@@ -48,6 +48,16 @@ fn cases_that_do_not_run_to_their_end_are_no_pass() {
     project.write("machine.py", PYTHON);
     for (body, status, code) in [
         ("import os; os._exit(0)", 2, json!("unfinished_tests")),
+        ("pass\n async def test_c(self): self.fail()", 2, json!("unfinished_tests")),
+        ("yield self.fail()", 2, json!("unfinished_tests")),
+        ("pass\ndef test_c(): assert False", 2, json!("unfinished_tests")),
+        ("pass\nclass More:\n def test_c(self): assert False", 2, json!("unfinished_tests")),
+        ("pass\nclass Shared:\n def test_c(self): pass\nclass More(Shared, Cases): pass", 0, Value::Null),
+        (
+            "pass\nclass More(unittest.IsolatedAsyncioTestCase):\n async def test_c(self): pass",
+            0,
+            Value::Null,
+        ),
         ("pass\n @classmethod\n def setUpClass(cls): raise OSError", 1, Value::Null),
         ("pass\n def __init__(self): pass", 1, Value::Null),
     ] {
