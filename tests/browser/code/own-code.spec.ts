@@ -128,6 +128,10 @@ test('a state machine’s unit tests run after its check, pasted or opened toget
   await paste(page, `${MACHINE}\n${TESTS.replace('"READY"', '"HELD"')}`);
   await check(page, 'failed', words.messages.unit_tests.failed_test);
   await expect(page.locator('.unit-tests li')).toContainText([/Failed: Cases.test_starts_ready.*'READY' != 'HELD'/s, 'Passed']);
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.locator('[data-action=check]').click();
+  await whole(page);
+  await expect(page.locator('.unit-tests li').first()).toBeInViewport();
   await paste(page, `${MACHINE}\n${TESTS}        while True: pass`);
   await check(page, 'could_not_check', words.messages.errors.unfinished_tests);
 

@@ -10,9 +10,10 @@ const STYLES: Record<string, [status: string, mark: string]> = { passed: ['holds
 function row({ name, result, message, line }: CodeUnitTest, words: CodeWords, isInView: boolean): TemplateResult {
   const [status, mark] = STYLES[result] ?? ['undecided', '?'];
   const labels: Record<string, string> = words.messages.unit_tests.results;
+  const breakable = name.split(/(?<=[._])/).map((part) => html`${part}<wbr />`);
   return html`<li data-status=${status} ${keepInView(isInView)}>
     <b aria-hidden="true">${mark}</b>
-    <span><span class=${status === 'undecided' ? 'note' : 'unseen'}>${labels[result]}: </span><code>${name}</code>
+    <span><span class=${status === 'undecided' ? 'note' : 'unseen'}>${labels[result]}: </span><code>${breakable}</code>
       ${message ? html`<br />${line ? `${words.line(line)}: ` : ''}${message}` : nothing}</span>
   </li>`;
 }

@@ -69,12 +69,11 @@ function ofProblem(problem: HandlerProblem, words: CodeWords): Verdict {
   if (problem.kind === 'exception')
     return couldNotCheck(words, adviceFor(problem.message, words) ?? problems.exception, problem.line, problem.message);
   if (problem.kind === 'unsupported') return couldNotCheck(words, problems.unsupported(problem.name), problem.line);
-  if ('statement' in problem)
-    return couldNotCheck(
-      words,
-      problems[problem.kind].replace('{statement}', () => problem.statement),
-      problem.line,
-    );
+  if ('statement' in problem) {
+    // The line comes first, because a long statement can push the rest out of a low window.
+    const message = problems[problem.kind].replace('{statement}', () => problem.statement);
+    return couldNotCheck(words, '', problem.line, message);
+  }
   return couldNotCheck(words, problem.kind === 'too_many_calls' ? problems.too_many_calls(problem.limit) : problems[problem.kind]);
 }
 

@@ -175,7 +175,8 @@ export const words = {
     connection: 'Also `execute`, `commit`, `rollback`, `transaction` and `autocommit`. `with conn:` commits at its end, and closes.',
     cursor: 'Returns the cursor, which has `rowcount`, `fetchone` and `fetchall`. Placeholders are `%s` or `%(name)s`.',
     statementsTitle: 'Accepted SQL',
-    tables: 'The tables are `processed_messages (id)` and `accounts (id, balance)`. In both, `id` is the primary key.',
+    tables:
+      'The tables are `processed_messages (id)` and `accounts (id, balance)`. In both, `id` is the primary key. Send one statement at a time.',
     statements: {
       'BEGIN, COMMIT, ROLLBACK': 'Isolation is read committed. What is not committed is lost. There are no savepoints.',
       'INSERT INTO … VALUES (…)': 'Waits for another insert of that ID, and then raises 23505 unless it has `ON CONFLICT DO NOTHING`.',
@@ -281,7 +282,8 @@ export const words = {
     problems: {
       exception: messages.errors.exception,
       no_sql_handler: handler.problems.no_sql_handler,
-      unsupported_sql: handler.problems.unsupported_sql,
+      unsupported_sql:
+        '“{statement}” is not simulated. Use BEGIN, COMMIT and ROLLBACK on one connection, and INSERT, SELECT, UPDATE or DELETE of one row, as in the API reference.',
       sql_parameters: handler.problems.sql_parameters,
       no_handler: 'Define a function named handler, as the starter does.',
       foreign_promise: 'The handler waits for a promise that the checker does not control. Await only API calls and timers.',

@@ -169,7 +169,7 @@ export const words: CodeWords = {
     connection: 'และมี `execute`, `commit`, `rollback`, `transaction` กับ `autocommit` ส่วน `with conn:` จะ commit และปิดเมื่อจบ block',
     cursor: 'คืน cursor ซึ่งมี `rowcount`, `fetchone` และ `fetchall` ให้ใช้ `%s` หรือ `%(name)s` เป็น placeholder',
     statementsTitle: 'SQL ที่ใช้ได้',
-    tables: 'ตารางมี `processed_messages (id)` กับ `accounts (id, balance)` ทั้ง 2 ตารางใช้ `id` เป็น primary key',
+    tables: 'ตารางมี `processed_messages (id)` กับ `accounts (id, balance)` ทั้ง 2 ตารางใช้ `id` เป็น primary key ให้ส่งทีละคำสั่ง',
     statements: {
       'BEGIN, COMMIT, ROLLBACK': 'ใช้ isolation แบบ read committed สิ่งที่ไม่ได้ commit จะหายไป และไม่มี savepoint',
       'INSERT INTO … VALUES (…)': 'ถ้า worker อื่น insert ค่า ID เดียวกันอยู่จะรอ แล้วได้ error 23505 เว้นแต่มี `ON CONFLICT DO NOTHING`',
@@ -272,7 +272,8 @@ export const words: CodeWords = {
     problems: {
       exception: messages.errors.exception,
       no_sql_handler: handler.problems.no_sql_handler,
-      unsupported_sql: handler.problems.unsupported_sql,
+      unsupported_sql:
+        'ไม่ได้จำลอง “{statement}” ให้ใช้ BEGIN, COMMIT และ ROLLBACK บน connection เดียว กับ INSERT, SELECT, UPDATE หรือ DELETE ทีละแถว ตามคู่มือ API',
       sql_parameters: handler.problems.sql_parameters,
       no_handler: 'ต้องประกาศฟังก์ชันชื่อ handler เหมือนในโค้ดตั้งต้น',
       foreign_promise: 'handler รอ promise ที่ตัวตรวจควบคุมไม่ได้ ให้ await เฉพาะคำสั่งใน API และ timer',
