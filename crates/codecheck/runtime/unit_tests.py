@@ -99,7 +99,7 @@ def find_other_tests(variables: Variables, cases: list[Any]) -> list[str]:
         prefix + name
         for prefix, scope in scopes.items()
         for name, it in scope.items()
-        if name.startswith("test_") and inspect.isfunction(it) and it.__module__ == variables["__name__"]
+        if name.startswith("test") and inspect.isfunction(it) and it.__module__ == variables["__name__"]
     ]
 
 

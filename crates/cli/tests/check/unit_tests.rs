@@ -51,6 +51,7 @@ fn cases_that_do_not_run_to_their_end_are_no_pass() {
         ("pass\n async def test_c(self): self.fail()", 2, json!("unfinished_tests")),
         ("yield self.fail()", 2, json!("unfinished_tests")),
         ("pass\ndef test_c(): assert False", 2, json!("unfinished_tests")),
+        ("pass\ndef testC(): assert False", 2, json!("unfinished_tests")),
         ("pass\nclass More:\n def test_c(self): assert False", 2, json!("unfinished_tests")),
         ("pass\nclass Shared:\n def test_c(self): pass\nclass More(Shared, Cases): pass", 0, Value::Null),
         (
