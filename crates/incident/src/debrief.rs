@@ -4,7 +4,7 @@ use crate::action::count;
 use crate::conduct::Remark;
 use crate::design::Complication;
 use crate::evidence::ProviderAnswer;
-use crate::fate::Fate;
+use crate::fate::{Fate, MessageRow};
 use crate::finding::{Finding, FindingKind};
 use crate::log::LogLine;
 use crate::outcome::{Criteria, Tally};
@@ -116,9 +116,15 @@ pub struct Debrief {
     pub complications: Vec<Complication>,
     /// What was hidden. For agent runs, it concerns the last write.
     pub truth: Vec<Truth>,
-    /// The rows of the page's table. They can change in any release.
+    /// The operations by what came of them. The rows can change in any release.
     #[cfg_attr(feature = "types", ts(as = "Option<Vec<Fate>>", optional))]
     pub(crate) fates: Vec<Fate>,
+    /// The rows of the page's table, which add up to the screen's counts. They can change in any release.
+    #[cfg_attr(feature = "types", ts(as = "Option<Vec<MessageRow>>", optional))]
+    pub(crate) message_rows: Vec<MessageRow>,
+    /// The operations that had taken effect, but have no row in the provider's report.
+    #[cfg_attr(feature = "types", ts(as = "Option<u32>", optional))]
+    pub(crate) unreported: u32,
 }
 
 impl Run {
@@ -148,6 +154,11 @@ impl Run {
             complications: world.scenario.complications.clone(),
             truth: truths(world),
             fates: world.fates(),
+            message_rows: world.message_rows(),
+            unreported: world.count_operations(&|it| {
+                world.scenario.messages[it].hidden.is_executed
+                    && world.report_row(it) == ProviderAnswer::NoRow
+            }),
         })
     }
 

@@ -59,6 +59,37 @@ pub(crate) struct Fate {
     pub(crate) operations: u32,
 }
 
+/// The debrief's three totals. The DLQ includes HELD.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Destination {
+    Dlq,
+    Succeeded,
+    Archived,
+}
+
+/// One message of an operation tells its fate, and any others are extra copies.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[serde(tag = "type", rename_all = "snake_case")]
+pub(crate) enum MessageFate {
+    Operation { before: FateBefore, decision: FateDecision, result: FateResult },
+    ExtraCopy,
+    NeverDeadLettered,
+}
+
+/// The messages of one type that had the same fate and destination.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub(crate) struct MessageRow {
+    pub(crate) destination: Destination,
+    /// Their type, as an index into the screen's types.
+    pub(crate) kind: u32,
+    pub(crate) fate: MessageFate,
+    pub(crate) messages: u32,
+}
+
 impl World {
     /// Every operation that reached the DLQ is in one row.
     pub(crate) fn fates(&self) -> Vec<Fate> {
@@ -70,6 +101,50 @@ impl World {
             Fate { kind: count(kind), before, decision, result, operations: count(same.len()) }
         };
         keys.chunk_by(|one, other| one == other).map(row).collect()
+    }
+
+    /// Every message that has a destination is in one row.
+    pub(crate) fn message_rows(&self) -> Vec<MessageRow> {
+        let key = |it| Some((self.destination(it)?, self.scenario.cohort(it).kind, self.message_fate(it)));
+        let mut keys: Vec<_> = (0..self.records.len()).filter_map(key).collect();
+        keys.sort_unstable();
+        let row = |same: &[(_, usize, _)]| {
+            let (destination, kind, fate) = same[0];
+            MessageRow { destination, kind: count(kind), fate, messages: count(same.len()) }
+        };
+        keys.chunk_by(|one, other| one == other).map(row).collect()
+    }
+
+    fn destination(&self, message: usize) -> Option<Destination> {
+        match self.records[message].place {
+            Place::Quarantined | Place::Held => Some(Destination::Dlq),
+            Place::Succeeded => Some(Destination::Succeeded),
+            Place::Archived => Some(Destination::Archived),
+            Place::Unsent | Place::Ready | Place::Retry | Place::Redriven => None,
+        }
+    }
+
+    fn message_fate(&self, message: usize) -> MessageFate {
+        let operation = self.scenario.messages[message].operation;
+        // The copy that got furthest shows the decision.
+        let rank = |copy: &usize| match &self.records[*copy] {
+            record if !record.was_dead_lettered => 5,
+            Record { place: Place::Succeeded, .. } => 0,
+            Record { place: Place::Held, .. } => 1,
+            record if record.is_undecided() => 2,
+            Record { place: Place::Quarantined, .. } => 3,
+            _ => 4,
+        };
+        if !self.records[message].was_dead_lettered {
+            MessageFate::NeverDeadLettered
+        } else if self.records[operation].was_dead_lettered
+            && self.copies(operation).min_by_key(rank) == Some(message)
+        {
+            let (before, result) = (self.before(operation), self.result(operation));
+            MessageFate::Operation { before, decision: self.decision(operation), result }
+        } else {
+            MessageFate::ExtraCopy
+        }
     }
 
     fn before(&self, operation: usize) -> FateBefore {

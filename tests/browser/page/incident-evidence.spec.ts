@@ -45,6 +45,9 @@ test('a second bug is fixed by naming a currency, and any named fix asks for a c
   expect(fix, 'the variant has a second bug').toBeDefined();
   for (const isRight of [false, true]) {
     await opened(`${before}..p.payments-v2-2`);
+    await page.locator('.lane').filter({ hasNotText: 'HELD' }).first().click();
+    await page.locator('#tab-message').click();
+    await expect(action(page, 'fix_segment')).toHaveCount(0);
     await action(page, 'show-failure').click();
     const { currency } = JSON.parse(await page.getByRole('group', { name: words.message.body }).innerText());
     await action(page, 'fix_segment')

@@ -117,7 +117,7 @@ test('after a wrong rollback, the debrief and its replay are about the redrive t
   const result = page.locator('dlq-panel').getByRole('status');
   await expect(page.locator('.verdict')).toHaveText('8 refunds were paid twice');
   await expect(result).toContainText('At 17:46 you skipped the gates in a redrive that included 8 operations (refund.pay).');
-  await expect(page.locator('.fates tbody tr').first()).toHaveText(/× 8\s+Done; the reply was lost\s+Redrove, without gates\s+Done twice/);
+  await expect(page.locator('.fates tbody tr').nth(1)).toHaveText(/× 8\s+Done; the reply was lost\s+Redrove, without gates\s+Done twice/);
   await expect(page.getByText(/roll(ed)? ?back/i).filter({ visible: true })).toHaveCount(0);
   await forward(page).click();
   await expect(page).toHaveURL(/#2\.incident\.l~d~u-0\.\.p\./);

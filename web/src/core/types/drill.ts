@@ -1,5 +1,5 @@
 // What the core sends of `drill`. `cargo xtask types` writes this file from the Rust types.
-import type { ArchiveReason, ConductRemark, Counts, Criteria, Deadline, Deploy, Durations, Event, Fate, Group, GroupKey, HoldCause, LogLine, Order, Place, Progress, Provider, Refusal, Remainder, Row, Selection, Strategy, Tally, Task, Truth } from './incident.ts';
+import type { ArchiveReason, ConductRemark, Counts, Criteria, Deadline, Deploy, Durations, Event, Fate, Group, GroupKey, HoldCause, LogLine, MessageRow, Order, Place, Progress, Provider, Refusal, Remainder, Row, Selection, Strategy, Tally, Task, Truth } from './incident.ts';
 
 /** One action of a run. `groups` selects the messages in QUARANTINED that match any of its keys. */
 export type Action =
@@ -160,8 +160,12 @@ export type Debrief = {
   complications: Array<Complication>;
   /** What was hidden. For agent runs, it concerns the last write. */
   truth: Array<Truth>;
-  /** The rows of the page's table. They can change in any release. */
+  /** The operations by what came of them. The rows can change in any release. */
   fates?: Array<Fate>;
+  /** The rows of the page's table, which add up to the screen's counts. They can change in any release. */
+  message_rows?: Array<MessageRow>;
+  /** The operations that had taken effect, but have no row in the provider's report. */
+  unreported?: number;
 };
 
 /** Consecutive messages on the diagram that look the same. */

@@ -149,6 +149,9 @@ export type Deploy = {
   is_rolled_back: boolean;
 };
 
+/** The debrief's three totals. The DLQ includes HELD. */
+export type Destination = 'dlq' | 'succeeded' | 'archived';
+
 /** A message on the diagram. */
 export type Dot = {
   /** Identifies it throughout the run. */
@@ -398,6 +401,21 @@ export type LogLine = {
   level: Level;
   /** Its text. A stack trace has several lines. */
   text: string;
+};
+
+/** One message of an operation tells its fate, and any others are extra copies. */
+export type MessageFate =
+  | { type: 'operation'; before: FateBefore; decision: FateDecision; result: FateResult }
+  | { type: 'extra_copy' }
+  | { type: 'never_dead_lettered' };
+
+/** The messages of one type that had the same fate and destination. */
+export type MessageRow = {
+  destination: Destination;
+  /** Their type, as an index into the screen's types. */
+  kind: number;
+  fate: MessageFate;
+  messages: number;
 };
 
 /** A message as a broker's console shows it. */

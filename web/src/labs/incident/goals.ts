@@ -44,7 +44,7 @@ export function brief(context: DrillContext): TemplateResult {
   return html`<section class="brief" aria-label=${words.task} tabindex="-1">
     <p>${words.setup[screen.drill]}</p>
     ${ruleList(context, words.brief.goals)}
-    <p class="note">${screen.is_practice ? words.practiceRule : words.brief.time}</p>
+    <p class="note">${screen.is_practice ? words.practiceRule : `${words.brief.time}\n${words.brief.mark}`}</p>
   </section>`;
 }
 

@@ -5,6 +5,7 @@ import { keyed } from 'lit/directives/keyed.js';
 import type { LabId } from '../../core/manifest.ts';
 import type { Action, Debrief, Entry, Screen } from '../../core/types/drill.ts';
 import { HandIn, withHandIn } from '../../ui/exercise/hand-in.ts';
+import { isUnsaved } from '../../ui/exercise/level.ts';
 import { SetProgress } from '../../ui/exercise/set-progress.ts';
 import { tell } from '../../ui/lab.ts';
 import { type Control, controlBar, type LabAction } from '../../ui/shell/control-bar.ts';
@@ -302,6 +303,8 @@ export class IncidentLabElement extends LabShell {
     const words = debriefTexts[language];
     const code = this.#session.view?.code;
     if (!code) return html`<p class="note no-code">${words.noCode[screen.is_practice ? 'practice' : 'tooLong']}</p>`;
+    // On the course's path, the hand-in screen has the codes.
+    if (this.nextPage?.isOnPath && !isUnsaved(this.#completion.get(setOf(screen.drill))?.progress)) return nothing;
     const codes = [...this.#completion.values()].flatMap(({ codes }) => codes);
     const view = {
       code,

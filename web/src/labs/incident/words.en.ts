@@ -64,6 +64,7 @@ export const words = {
   brief: {
     goals: ['Recover the work, and run nothing twice.', 'Decide from evidence only.'],
     time: 'Time passes only when you act, or while a redrive runs.',
+    mark: 'A replay earns no mark, but a new variant does.',
     start: 'Open the DLQ',
   },
   stopped: 'No new failures',

@@ -2,10 +2,10 @@
 
 use super::random::{play, variants};
 use crate::action::count;
-use crate::fate::{Fate, FateBefore, FateResult};
+use crate::fate::{Destination, Fate, FateBefore, FateDecision, FateResult, MessageFate, MessageRow};
 use crate::scenario::{Failure, Minute, Status};
 use crate::tests::random::Random;
-use crate::v2::{DRILLS, FindingKind, Run, Topic, Variant};
+use crate::v2::{Action, DRILLS, DrillId, FindingKind, Run, Topic, Variant};
 use crate::{Place, Query};
 use machine::LinkFault;
 use std::collections::BTreeSet;
@@ -183,6 +183,43 @@ fn the_table_of_fates_agrees_with_the_score_and_the_truth() {
         results.extend(debrief.fates.iter().map(|it| it.result));
     }
     assert_eq!(results.len(), 8, "{results:?}");
+}
+
+#[test]
+fn the_rows_of_messages_add_up_to_the_counts_and_to_the_fates() {
+    let mut extra_copies = 0;
+    for run in variants(24).map(play) {
+        let (debrief, counts, link) = (run.debrief().unwrap(), run.console().counts(), run.link());
+        let sum = |test: &dyn Fn(&MessageRow) -> bool| {
+            debrief.message_rows.iter().filter(|it| test(it)).map(|it| it.messages).sum::<u32>()
+        };
+        assert_eq!(
+            [Destination::Dlq, Destination::Succeeded, Destination::Archived]
+                .map(|destination| sum(&|it| it.destination == destination)),
+            [counts.quarantined + counts.held, counts.succeeded, counts.archived],
+            "{link:?}"
+        );
+        for &Fate { kind, before, decision, result, operations } in &debrief.fates {
+            let fate = MessageFate::Operation { before, decision, result };
+            let is_archived =
+                matches!(decision, FateDecision::Archived | FateDecision::ArchivedWithoutEvidence);
+            let is_same = |it: &MessageRow| {
+                (it.kind, it.fate, it.destination == Destination::Archived) == (kind, fate, is_archived)
+            };
+            assert_eq!(sum(&is_same), operations, "{fate:?} in {link:?}");
+        }
+        extra_copies += sum(&|it| it.fate == MessageFate::ExtraCopy);
+    }
+    assert!(extra_copies > 0);
+}
+
+#[test]
+fn every_report_of_the_missing_row_drill_leaves_out_a_call_that_went_through() {
+    for seed in 0..200 {
+        let mut run = Run::new(Variant::new(DrillId::MissingRow, seed));
+        run.act(Action::Close).unwrap();
+        assert!(run.debrief().unwrap().unreported > 0, "{seed}");
+    }
 }
 
 #[test]

@@ -1,7 +1,8 @@
 // The debrief's first screen: the harm, the action that caused it, and each group's truth.
 import { css, html, nothing, type TemplateResult } from 'lit';
+import { classMap } from 'lit/directives/class-map.js';
 import type { Debrief } from '../../../core/types/drill.ts';
-import type { Fate } from '../../../core/types/incident.ts';
+import type { Destination, FateResult, MessageRow } from '../../../core/types/incident.ts';
 import type { Announcement } from '../../../ui/answer.ts';
 import { keepInView } from '../../../ui/shell/stop-layout.ts';
 import type { DrillContext } from '../context.ts';
@@ -10,7 +11,8 @@ import { linkStyles } from '../links.ts';
 import { scene } from '../scene/scene.ts';
 import { describeAction } from './findings.ts';
 import type { Way } from './lessons.ts';
-import { headline, mistakeOf } from './verdict.ts';
+import { countLookups } from './lookups.ts';
+import { headline, leftInDlq, mistakeOf } from './verdict.ts';
 import { debriefTexts } from './words.en.ts';
 
 export const summaryDockStyles = css`
@@ -57,6 +59,9 @@ export const summaryStyles = css`
     &.passed {
       color: var(--pass);
     }
+    &.passed.unfinished {
+      color: color-mix(in srgb, var(--aside) 70%, var(--ink));
+    }
   }
   .drill > .card:not(.scene) {
     padding: var(--space-2) var(--space-4);
@@ -81,6 +86,11 @@ export const summaryStyles = css`
     & .harm {
       color: var(--held-ink);
     }
+    & [scope='rowgroup'] {
+      padding-block-start: var(--space-2);
+      font-weight: 700;
+      color: var(--ink-soft);
+    }
   }
   /* Four columns do not fit a phone: the group and its result take the first line. */
   .narrow .fates {
@@ -88,7 +98,7 @@ export const summaryStyles = css`
       position: absolute;
       clip-path: inset(50%);
     }
-    & tbody tr {
+    & tbody tr + tr {
       display: grid;
       grid-template-columns: 1fr 1fr;
       padding-block: var(--space-1);
@@ -104,11 +114,12 @@ export const summaryStyles = css`
   }
 `;
 
-const HARMS: Fate['result'][] = ['duplicated', 'ran_unwanted', 'lost'];
+const HARMS: FateResult[] = ['duplicated', 'ran_unwanted', 'lost'];
 
 export function verdictScene(context: DrillContext, debrief: Debrief): TemplateResult {
   const text = headline(context.screen, debrief, debriefTexts[context.language]);
-  return scene(context, html`<h2 class="verdict ${debrief.is_passed ? 'passed' : ''}" tabindex="-1" ${keepInView()}>${text}</h2>`);
+  const kinds = { passed: debrief.is_passed, unfinished: leftInDlq(context.screen) > 0 };
+  return scene(context, html`<h2 class="verdict ${classMap(kinds)}" tabindex="-1" ${keepInView()}>${text}</h2>`);
 }
 
 export function verdictLine({ language, hasMark }: DrillContext, debrief: Debrief): Announcement {
@@ -121,31 +132,46 @@ export function verdictLine({ language, hasMark }: DrillContext, debrief: Debrie
   return { code: '', verdict: words.verdicts[is_passed ? 'passed' : 'notPassed'], words: cause || late, tone: is_passed ? 'good' : 'held' };
 }
 
-export function takeaway({ screen, language }: DrillContext, { score, is_passed }: Debrief, way: Way): unknown {
+export function takeaway({ screen, language }: DrillContext, { score, is_passed, unreported = 0 }: Debrief, way: Way): unknown {
   const words = debriefTexts[language];
   const takeaways: Partial<Record<typeof screen.drill, { rule: string; reason: string }>> = words.takeaways;
-  const lesson = takeaways[screen.drill];
+  const hasSkippedReport = screen.drill === 'missing-row' && !screen.timeline.some(({ event }) => event.type === 'report_received');
+  const { rule, reason } = words.withoutReport;
+  const lesson = hasSkippedReport ? { rule, reason: reason(countLookups(screen.timeline), unreported) } : takeaways[screen.drill];
   if (!lesson) return nothing;
   const bonus = way && !is_passed && screen.drill === 'payments-v2' ? html`<a href="${way('learn')}#bonus">${words.bonus}</a>` : nothing;
   return html`<p class="drill-takeaway"><b>${lesson.rule}</b> ${lesson.reason} ${score.deduplicated > 0 ? words.deduplicated(score.deduplicated) : nothing}${bonus}</p>`;
 }
 
-/** The harms come first. The table takes the focus, so that a keyboard can scroll a debrief that has no other control. */
-export function fateTable(context: DrillContext, { fates = [] }: Debrief): TemplateResult {
+function fateRow({ kind, fate, messages }: MessageRow, context: DrillContext): TemplateResult {
   const words = debriefTexts[context.language].fates;
-  const isHarm = ({ result }: Fate): boolean => HARMS.includes(result);
-  const row = (fate: Fate): TemplateResult => {
-    const isLucky = fate.result === 'recovered' && fate.decision === 'redrove_without_evidence';
-    return html`<tr>
-      <th scope="row">${typeName(fate.kind, context)} × ${fate.operations}</th>
-      <td>${words.before[fate.before]}</td>
-      <td>${words.decisions[fate.decision]}</td>
-      <td><b class=${isHarm(fate) ? 'harm' : ''}>${isLucky ? words.lucky : words.results[fate.result]}</b></td>
-    </tr>`;
-  };
+  const group = html`<th scope="row">${typeName(kind, context)} × ${messages}</th>`;
+  if (fate.type !== 'operation') return html`<tr>${group}<td colspan="3">${words.others[fate.type]}</td></tr>`;
+  const isLucky = fate.result === 'recovered' && fate.decision === 'redrove_without_evidence';
+  return html`<tr>
+    ${group}
+    <td>${words.before[fate.before]}</td>
+    <td>${words.decisions[fate.decision]}</td>
+    <td><b class=${HARMS.includes(fate.result) ? 'harm' : ''}>${isLucky ? words.lucky : words.results[fate.result]}</b></td>
+  </tr>`;
+}
+
+/**
+ * The rows are grouped under the picture's three totals, and the harms come first.
+ * The table takes the focus, so that a keyboard can scroll a debrief that has no other control.
+ */
+export function fateTable(context: DrillContext, { message_rows = [] }: Debrief): TemplateResult {
+  const words = debriefTexts[context.language].fates;
+  const harm = ({ fate }: MessageRow): number => Number(fate.type === 'operation' && HARMS.includes(fate.result));
+  const rows = message_rows.toSorted((a, b) => harm(b) - harm(a));
+  const totals = { ...context.screen.counts, dlq: leftInDlq(context.screen) };
+  const section = (destination: Destination): TemplateResult => html`<tbody data-destination=${destination}>
+    <tr><th scope="rowgroup" colspan="4">${context.words.counts[destination]} ${totals[destination]}</th></tr>
+    ${rows.filter((row) => row.destination === destination).map((row) => fateRow(row, context))}
+  </tbody>`;
   return html`<div class="card"><table class="fates" tabindex="0">
     <caption>${context.screen.brief.can_resume ? words.lastWrites : words.title}</caption>
     <thead><tr>${words.columns.map((column) => html`<th scope="col">${column}</th>`)}</tr></thead>
-    <tbody>${fates.toSorted((a, b) => Number(isHarm(b)) - Number(isHarm(a))).map(row)}</tbody>
+    ${[...new Set(rows.map(({ destination }) => destination))].map(section)}
   </table></div>`;
 }

@@ -11,18 +11,21 @@ function harmHeadline({ kind, cases, operations }: Finding, { complications }: D
   return (twice ?? kinds[kind].title)(operations);
 }
 
+export const leftInDlq = ({ counts }: Screen): number => counts.quarantined + counts.held;
+
 /** The most important fact about the run. */
-export function headline({ undecided }: Screen, debrief: Debrief, words: DebriefText): string {
+export function headline(screen: Screen, debrief: Debrief, words: DebriefText): string {
   const { criteria, score, findings } = debrief;
   const { headlines } = words;
   const [worst] = findings;
   const { remarks = [] } = debrief;
   // A wrong rollback or a delay hurts customers without duplicating or losing their work.
   const harmless = (fault: string) => (remarks.length > 0 ? fault : headlines.harmless(fault));
+  if (debrief.is_passed && leftInDlq(screen) > 0) return headlines.passedWithRest(leftInDlq(screen), remarks.length);
   if (debrief.is_passed) return remarks.length > 0 ? headlines.passedWith(remarks.length) : headlines.passed;
   if (worst && !criteria.did_no_harm) return harmHeadline(worst, debrief, words);
   if (!criteria.acted_on_evidence) return harmless(worst?.kind === 'no_gates' ? headlines.noGates : headlines.unsupported);
-  if (!criteria.decided_all) return words.criteria.decidedCounts(undecided);
+  if (!criteria.decided_all) return words.criteria.decidedCounts(screen.undecided);
   if (!criteria.recovered_enough) return harmless(headlines.tooFew(score.tally.recovered, criteria.recoverable));
   return headlines.notStopped;
 }

@@ -6,6 +6,8 @@ import { translated } from '../../../ui/text/language.ts';
 const operations = (count: number) => counted(count, 'operation');
 const were = (count: number, noun = 'operation') => `${counted(count, noun)} ${count === 1 ? 'was' : 'were'}`;
 
+const toImprove = (count: number) => `${['one thing', 'two things', 'three things'][count - 1] ?? `${count} things`} to do differently`;
+
 export const words = {
   passed: 'Passed',
   notPassed: 'Not passed',
@@ -20,8 +22,9 @@ export const words = {
   summary: (variant: string, minutes: number) => `${variant}, closed ${counted(minutes, 'minute')} after the alert.`,
   headlines: {
     passed: 'you handled the incident and harmed nobody',
-    passedWith: (count: number) =>
-      `Passed, with ${['one thing', 'two things', 'three things'][count - 1] ?? `${count} things`} to do differently`,
+    passedWith: (count: number) => `Passed, with ${toImprove(count)}`,
+    passedWithRest: (messages: number, remarks: number) =>
+      `Passed, with ${counted(messages, 'message')} left in the DLQ${remarks > 0 ? ` and ${toImprove(remarks)}` : ''}`,
     harmless: (fault: string) => `nobody was harmed, but ${fault}`,
     noGates: 'you skipped the gates',
     unsupported: 'you acted without supporting evidence',
@@ -64,6 +67,11 @@ export const words = {
       reason:
         'Stop the new failures first. Redrive, starting with a canary, only what the evidence shows is still wanted and either not executed or safe to repeat.',
     },
+  },
+  withoutReport: {
+    rule: 'a lookup by ID shows what a report can leave out',
+    reason: (lookups: number, unreported: number) =>
+      `${lookups > 0 ? `You looked up ${counted(lookups, 'ID')}, which is direct evidence. ` : ''}You did not open the provider’s report. It covers one account, up to a cutoff, and had no row for ${counted(unreported, 'call')} that went through.`,
   },
   bonus: 'Bonus: practice with expired keys',
   deduplicated: (count: number) => `In this run, idempotency keys prevented ${counted(count, 'duplicate')}.`,
@@ -373,6 +381,7 @@ export const words = {
       waiting: 'Still waiting',
     },
     lucky: 'Done once, by luck',
+    others: { extra_copy: 'Extra copies', never_dead_lettered: 'Never reached the DLQ' },
   },
   newVariant: 'New variant',
   codeNote: (variant: string) =>

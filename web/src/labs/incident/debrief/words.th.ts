@@ -16,6 +16,7 @@ export const words: DebriefText = {
   headlines: {
     passed: 'คุณรับมือ incident ได้โดยไม่มีใครเสียหาย',
     passedWith: (count) => `ผ่าน แต่มี ${count} จุดที่ควรปรับปรุง`,
+    passedWithRest: (messages, remarks) => `ผ่าน แต่ยังเหลือ ${messages} ข้อความใน DLQ${remarks > 0 ? ` และมี ${remarks} จุดที่ควรปรับปรุง` : ''}`,
     harmless: (fault) => `ไม่มีใครเสียหาย แต่${fault}`,
     noGates: 'คุณข้าม gate',
     unsupported: 'คุณลงมือโดยไม่มีหลักฐานรองรับ',
@@ -56,6 +57,11 @@ export const words: DebriefText = {
       rule: 'หยุดปัญหา (mitigate) กระทบยอด (reconcile) แล้วจึง redrive',
       reason: 'หยุดไม่ให้ล้มเหลวเพิ่มก่อน แล้ว redrive (เริ่มจาก canary) เฉพาะงานที่หลักฐานยืนยันว่ายังต้องทำ โดยงานนั้นต้องยังไม่เกิดผล หรือไม่ก็ต้องส่งซ้ำได้อย่างปลอดภัย',
     },
+  },
+  withoutReport: {
+    rule: 'การเช็กสถานะด้วย ID บอกสิ่งที่รายงานอาจไม่มี',
+    reason: (lookups, unreported) =>
+      `${lookups > 0 ? `คุณเช็กสถานะไป ${lookups} ID ซึ่งเป็นหลักฐานโดยตรง\n` : ''}ส่วนรายงานที่คุณไม่ได้เปิด ครอบคลุมบัญชีเดียวและถึงแค่เวลาตัดยอด จึงตกหล่นไป ${unreported} รายการที่ทำไปแล้ว`,
   },
   bonus: 'บทเสริม: ฝึกเรื่อง key หมดอายุ',
   deduplicated: (count) => `รอบนี้ idempotency key กันงานซ้ำไว้ได้ ${count} รายการ`,
@@ -350,6 +356,7 @@ export const words: DebriefText = {
       waiting: 'ลูกค้ายังรออยู่',
     },
     lucky: 'ทำครั้งเดียว เพราะโชคดี',
+    others: { extra_copy: 'สำเนาที่เกินมา', never_dead_lettered: 'ไม่ได้เข้า DLQ' },
   },
   newVariant: 'โจทย์ชุดใหม่',
   codeNote: (variant) => `ผู้สอนตรวจรหัสนี้ได้ที่หน้าสำหรับผู้สอน รหัสยืนยันว่าขั้นตอนเหล่านี้ผ่าน ${variant} แต่พิสูจน์ไม่ได้ว่าใครเล่นหรือเล่นมากี่ครั้ง`,

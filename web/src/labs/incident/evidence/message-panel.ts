@@ -4,12 +4,13 @@ import { namedFix } from './deploys-panel.ts';
 import { block, nothingSelected, type PanelContext, pager } from './parts.ts';
 
 export function messagePanel(context: PanelContext): TemplateResult {
-  const { selection } = context.screen;
+  const { selection, groups } = context.screen;
   if (!selection) return nothingSelected(context);
   const [{ message }, words] = [selection, context.words.message];
+  const hasFailedAgain = groups.some(({ key, has_failed_again }) => has_failed_again && selection.groups.includes(key));
   return html`${pager(context, selection)}
     ${block(words.body, html`<span lang="en">${message.body}</span>`, 'body')}
-    ${namedFix(context)}
+    ${hasFailedAgain ? namedFix(context) : nothing}
     <dl>
       <dt>${words.messageId}</dt>
       <dd class="mono">${message.message_id}</dd>
