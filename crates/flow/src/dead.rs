@@ -9,6 +9,9 @@ use lifecycle::{Evidence, Fact, Gate, GateSet, REDRIVE_GATES, StateName, walk};
 use machine::rng::MILLION;
 use std::collections::VecDeque;
 
+/// A dead letter that waits longer for its review is seen too late.
+const REVIEW_DEADLINE: u64 = 2 * 3600 * SECOND;
+
 /// The progress of a redrive.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct Redrive {
@@ -41,6 +44,7 @@ pub(crate) struct DeadLetters {
     /// When each unreviewed message moved to the DLQ, oldest first.
     unseen: VecDeque<u64>,
     pub(crate) is_review_scheduled: bool,
+    pub(crate) reviewed_late: u64,
     /// How many times the alert has fired.
     pub(crate) pages: u64,
     pub(crate) is_money_approved: bool,
@@ -175,6 +179,7 @@ impl Simulation {
         self.dead.is_review_scheduled = false;
         while let Some(died) = self.dead.unseen.pop_front() {
             self.figures.unseen.count(self.now - died);
+            self.dead.reviewed_late += u64::from(self.now - died > REVIEW_DEADLINE);
         }
     }
 

@@ -183,6 +183,9 @@ pub struct Snapshot {
     /// Poison messages in the delay queue.
     #[cfg_attr(feature = "types", ts(as = "Option<usize>", optional))]
     delayed_poison: usize,
+    /// The part of `reviewed` that had waited for more than two hours.
+    #[cfg_attr(feature = "types", ts(as = "Option<u64>", optional))]
+    reviewed_late: u64,
 }
 
 impl Snapshot {
@@ -220,6 +223,7 @@ impl Snapshot {
             past_read: totals.past_read,
             past_missed: totals.past.saturating_sub(totals.past_read + past_unread(run)),
             delayed_poison: delayed_poison(run),
+            reviewed_late: run.dead.reviewed_late,
         }
     }
 }

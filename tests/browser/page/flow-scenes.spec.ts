@@ -53,13 +53,14 @@ test('each retry policy leaves as many orders unconfirmed as its sentence says',
 
 test('each way to watch the DLQ leaves an order unseen for as long as its sentence says', async ({ page, opened }) => {
   await opened('run-book');
+  await expect(page.locator('[data-action=experiment]')).toHaveCount(0);
   await expectOptions(page, monitoring, {
     failure: { figure: '71 h', says: '11 orders failed', more: shows(page, { seen: '0', unseen: '11', pages: '0 pages' }) },
     threshold: {
       figure: '66 h',
       says: 'The first one waited 66 hours',
       result: '66 h',
-      more: shows(page, {}, { '.waits [data-tone=bad]': 1 }),
+      more: shows(page, { seen: '1', late: '10' }, { '.waits [data-tone=bad]': 1 }),
     },
     daily: {
       figure: '21 h',

@@ -533,6 +533,8 @@ export type Snapshot = {
   past_missed?: number;
   /** Poison messages in the delay queue. */
   delayed_poison?: number;
+  /** The part of `reviewed` that had waited for more than two hours. */
+  reviewed_late?: number;
 };
 
 /** A summary of a latency distribution, in microseconds. */

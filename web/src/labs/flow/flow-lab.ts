@@ -215,7 +215,9 @@ export class FlowLabElement extends LabShell {
       return timeline.shown ? this.#stage(timeline.shown, {}, form) : html`<p class="card">${this.text.chrome.loading}</p>`;
     }
     if (decisions?.scene) {
-      const around = { takeaway: this.#ending(scene), experiment: this.compact ? undefined : this.#fold };
+      // Its dials would give the answer away.
+      const isOffered = !this.compact && (decisions.isAnswered || this.#fold.isOpen);
+      const around = { takeaway: this.#ending(scene), experiment: isOffered ? this.#fold : undefined };
       return decisions.render({ ...around, onward: this.#onwardFrom(scene, decisions.restart), share: this.share });
     }
     if (timeline.shown) return this.#comparison(timeline.shown);

@@ -25,7 +25,7 @@ export const replicaTableStyles = css`
     & :is(th, td) {
       position: relative;
       box-sizing: border-box;
-      height: var(--row);
+      height: max(var(--row), (0.8 * var(--senders, 0) + 0.8) * var(--sign));
       padding: 2px;
       text-align: center;
       vertical-align: middle;
@@ -33,7 +33,7 @@ export const replicaTableStyles = css`
     }
     /* The last event stays at the bottom. */
     & tbody tr:not(:last-child) > * {
-      height: max(var(--row), (var(--drawing-height) - 2.5 * var(--row)) / (var(--rows) - 1));
+      height: max(var(--row), (0.8 * var(--senders) + 0.8) * var(--sign), (var(--drawing-height) - 2.5 * var(--row)) / (var(--rows) - 1));
     }
     & tr > :first-child {
       width: 6ch;
@@ -61,12 +61,9 @@ export const replicaTableStyles = css`
     & tr[data-future] {
       visibility: hidden;
     }
-    & tbody td::before,
-    & tbody td[data-arrow]::after {
+    & tbody td::before {
       position: absolute;
       content: '';
-    }
-    & tbody td::before {
       inset: 0 calc(50% - 1px);
       background: var(--line);
     }
@@ -77,15 +74,32 @@ export const replicaTableStyles = css`
     & td[data-state='crashed']::before {
       display: none;
     }
-    & td[data-arrow]::after {
+    /* Invoices that are sent together have a level each. */
+    & [data-arrow] {
+      position: absolute;
       inset: calc(50% - 1px) 0;
       background: var(--line-strong);
     }
-    & td[data-arrow='from']::after {
+    & :is([data-arrow], .event) {
+      translate: 0 calc(var(--level, 0) * var(--sign) * 0.8);
+    }
+    & [data-arrow='from'] {
       inset-inline-start: 50%;
     }
-    & td[data-arrow='to']::after {
-      inset-inline-end: 50%;
+    & [data-arrow='to'] {
+      inset: calc(50% - 5px) auto calc(50% - 5px) -1px;
+      width: 8px;
+      clip-path: polygon(0 0, 100% 50%, 0 100%);
+    }
+    & [data-arrow] ~ .event {
+      padding-block: 0;
+    }
+    & [data-arrow='to'] ~ .event {
+      box-sizing: border-box;
+      justify-content: center;
+      width: calc(100% - 6px);
+      min-height: calc((0.8 * var(--senders) + 0.4) * var(--sign));
+      margin-inline-start: 6px;
     }
   }
   .event-table .event {
@@ -115,14 +129,6 @@ export const replicaTableStyles = css`
     &[data-tone='bad'] {
       color: var(--held-ink);
       background: var(--held-soft);
-    }
-    [data-arrow='to'] > &::before {
-      position: absolute;
-      inset-inline-end: 100%;
-      content: '';
-      border: 5px solid transparent;
-      border-inline: 7px solid var(--line-strong);
-      border-inline-end: 0;
     }
   }
   .card.events .causes {
@@ -175,18 +181,26 @@ function stateAfter(events: BillingEvent[], replica: number): 'leading' | 'crash
   return lead && 'replica' in lead && lead.replica === replica ? 'leading' : undefined;
 }
 
-function cell({ text, label, sign, tone }: Cell): TemplateResult {
+function cell({ text, label, sign, tone }: Cell, level = 0): TemplateResult {
   const drawn = sign === 'message' ? cast('message', 20) : sign === 'crash' ? bolt(16) : nothing;
   const said = sign === 'mark' && tone ? `${MARKS[tone]} ${text}` : text;
-  return html`<span class="event" data-tone=${tone ?? nothing}>${drawn}<span class=${said ? '' : 'unseen'}>${said ?? label}</span></span>`;
+  return html`<span class="event" data-tone=${tone ?? nothing} .style=${`--level: ${level}`}>${drawn}<span class=${said ? '' : 'unseen'}>${said ?? label}</span></span>`;
 }
 
-/** An invoice goes from its first sender to the customer. */
-function arrowPart(event: BillingEvent, column: number, customer: number): string | undefined {
-  const from = event.kind === 'sends' ? event.attempts[0]?.replica : undefined;
-  if (from === undefined || column < from) return undefined;
-  return column === from ? 'from' : column === customer ? 'to' : 'through';
+/** The replicas that send an invoice in this event, each with its arrow's level around the middle of the row. */
+function sendersOf(event: BillingEvent): Map<number, number> {
+  const senders = event.kind === 'sends' ? event.attempts.map(({ replica }) => replica).sort() : [];
+  return new Map(senders.map((replica, index) => [replica, index - (senders.length - 1) / 2]));
 }
+
+/** Each sender has its own arrow to the customer. */
+const arrowParts = (senders: Map<number, number>, column: number, customer: number): unknown[] =>
+  [...senders]
+    .filter(([from]) => from <= column)
+    .map(
+      ([from, level]) =>
+        html`<i data-arrow=${column === from ? 'from' : column === customer ? 'to' : 'through'} .style=${`--level: ${level}`}></i>`,
+    );
 
 /** Rows from `shown` on are invisible but keep their room, so that the table keeps still while it plays. At 0, their times show. */
 export function replicaTable(events: BillingEvent[], replicas: number, shown: number, words: PeriodicText): TemplateResult {
@@ -194,9 +208,10 @@ export function replicaTable(events: BillingEvent[], replicas: number, shown: nu
   const row = (event: BillingEvent, index: number) => {
     const time = event.kind === 'misses' && event.count > 1 ? `${event.time}–\u200b${event.until}` : event.time;
     const cells = shown > 0 ? cellsOf(event, replicas, words.billing) : {};
+    const senders = sendersOf(event);
     const column = (at: number) =>
-      html`<td data-arrow=${(shown > 0 && arrowPart(event, at, replicas)) || nothing} data-state=${stateAfter(events.slice(0, Math.min(index + 1, shown)), at) ?? nothing}>${cells[at] && cell(cells[at])}</td>`;
-    return html`<tr ?data-future=${shown > 0 && index >= shown}>
+      html`<td data-state=${stateAfter(events.slice(0, Math.min(index + 1, shown)), at) ?? nothing}>${shown > 0 ? arrowParts(senders, at, replicas) : nothing}${cells[at] && cell(cells[at], senders.get(at))}</td>`;
+    return html`<tr ?data-future=${shown > 0 && index >= shown} .style=${`--senders: ${senders.size}`}>
       <th scope="row"><span class=${time === events[index - 1]?.time ? 'unseen' : ''}>${time}</span></th>
       ${columns.map(column)}
     </tr>`;

@@ -1,12 +1,11 @@
 // DLQ monitoring: how long a failed order goes unseen, and how many pages it costs to see it sooner.
 import { monitoring } from '../decisions.ts';
 import { stateAt } from '../scenes/frame.ts';
-import { MAX_UNSEEN } from '../scenes/pager.ts';
 import { scenePicture } from '../scenes/picture.ts';
 import { stopTexts } from '../scenes/stops/words.en.ts';
 import { sceneTexts } from '../scenes/words.en.ts';
 import type { LiveTopic } from './live-topic.ts';
-import { DAY, HOUR, range, toneOf } from './topic.ts';
+import { DAY, HOUR, MAX_UNSEEN, range, toneOf } from './topic.ts';
 
 const STEPS = 180;
 

@@ -12,3 +12,6 @@ export const range = (length: number): number[] => [...Array(length).keys()];
 export const settingOf = ({ settings }: Recording, code: Parameter): number => settings.find((it) => it.code === code)?.value ?? 0;
 
 export const toneOf = (isHarmed: boolean): 'bad' | 'good' => (isHarmed ? 'bad' : 'good');
+
+/** A dead letter that is unseen for longer is harm. The core counts `reviewed_late` by the same limit. */
+export const MAX_UNSEEN = 2 * HOUR;

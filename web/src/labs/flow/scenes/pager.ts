@@ -1,7 +1,7 @@
 // DLQ monitoring: the DLQ filling, the on-call engineer's pager, and a timeline of waits and pages.
 import { css, html, nothing, svg, type TemplateResult } from 'lit';
 import { cast } from '../../../ui/picture/cast.ts';
-import { DAY, HOUR } from '../decision/topic.ts';
+import { DAY, HOUR, MAX_UNSEEN } from '../decision/topic.ts';
 import { percent } from '../mechanisms/picture.ts';
 import { envelope, pile, pileViewBox } from './envelopes.ts';
 import type { SceneFrame, State } from './frame.ts';
@@ -12,9 +12,6 @@ const LARGE_PILE = [19, 7] as const;
 
 /** An envelope falls for this many frames before it is counted. */
 const FALL = 5;
-
-/** A dead letter that is unseen for longer is harm. */
-export const MAX_UNSEEN = 2 * HOUR;
 
 /** The model writes a daily review as an alert that is answered at once, in one hour of the day. That pages nobody. */
 const isPaging = (setting: SceneFrame['setting']): boolean =>
@@ -62,12 +59,13 @@ export const pagerStyles = css`
   }
 `;
 
-function dlq({ snapshots, index, now, words: { pager }, units }: SceneFrame): TemplateResult {
+function dlq({ snapshots, index, now, last, words: { pager }, units }: SceneFrame): TemplateResult {
   const most = Math.max(1, ...snapshots.map((it) => it.census.dead));
   const [columns, rows] = most <= SMALL_PILE[0] * SMALL_PILE[1] ? SMALL_PILE : LARGE_PILE;
   const each = Math.ceil(most / (columns * rows));
   const depth = (frame: number) => Math.ceil((snapshots[frame] ?? now).census.dead / each);
   const seen = Math.max(0, depth(index) - Math.ceil(now.unseen / each));
+  const late = Math.min(seen, Math.ceil(now.reviewed_late / each));
   const tone = now.oldest_unseen > MAX_UNSEEN ? 'bad' : nothing;
   const falling = Array.from({ length: Math.min(index, FALL) }, (_, ahead) => {
     const place = depth(index + ahead);
@@ -77,11 +75,13 @@ function dlq({ snapshots, index, now, words: { pager }, units }: SceneFrame): Te
   return html`<div class="box dlq">
     <p class="ends">
       <b>DLQ</b>
-      <span data-tone=${seen > 0 ? 'good' : nothing}>${pager.seen} <b data-count="seen">${units.count(now.reviewed)}</b></span>
+      <span data-tone=${seen > late ? 'good' : nothing}>${pager.seen} <b data-count="seen">${units.count(now.reviewed - now.reviewed_late)}</b></span>
+      ${last.reviewed_late > 0 ? html`<span data-tone=${late > 0 ? 'bad' : nothing}>${pager.late} <b data-count="late">${units.count(now.reviewed_late)}</b></span>` : nothing}
       <span data-tone=${tone}>${pager.unseen} <b data-count="unseen">${units.count(now.unseen)}</b></span>
     </p>
     <svg class="envelopes" viewBox=${pileViewBox(columns, rows)} preserveAspectRatio="xMidYMax" aria-hidden="true">
-      <path data-tone="good" d=${pile(0, seen, columns, 'check')} /><path data-tone=${tone} d=${pile(seen, depth(index), columns)} />
+      <path data-tone="bad" d=${pile(0, late, columns, 'cross')} /><path data-tone="good" d=${pile(late, seen, columns, 'check')} />
+      <path data-tone=${tone} d=${pile(seen, depth(index), columns)} />
       <path d=${falling.join('')} />
     </svg>
   </div>`;

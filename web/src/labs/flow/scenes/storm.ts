@@ -18,9 +18,6 @@ export const stormStyles = css`
     gap: var(--space-1);
     min-height: calc(var(--unit) * 8);
   }
-  .storm .totals {
-    text-align: end;
-  }
   .storm .retries {
     display: grid;
     grid-template-rows: auto 1fr;
@@ -53,6 +50,14 @@ export const stormStyles = css`
       padding-block: 0;
       white-space: nowrap;
     }
+    & .box:has(.traffic) {
+      display: grid;
+      grid-template-columns: 1fr auto;
+      align-content: center;
+    }
+    & .traffic {
+      grid-column: 1 / -1;
+    }
   }
 `;
 
@@ -78,7 +83,7 @@ function results({ census, late }: State, { words: { storm }, units }: SceneFram
   ] as const;
   return rows.map(
     ([name, value, tone]) =>
-      html`<p class="box ends" data-tone=${value > 0 ? tone : nothing}>${storm[name]} <b data-count=${name}>${units.count(value)}</b></p>`,
+      html`<p class="box ends" data-tone=${value > 0 ? tone : nothing}>${storm[name]} <b data-count=${name}>${units.count(value)}</b>${name === 'done' ? html`<span class="traffic">${storm.withUsual}</span>` : nothing}</p>`,
   );
 }
 
@@ -88,7 +93,6 @@ export function storm(frame: SceneFrame): TemplateResult {
   const isOverloaded = now !== last && now.throttled > (snapshots[index - 4] ?? now).throttled;
   const heap = Math.min(COLUMNS * ROWS, Math.ceil((2 * delayed) / Math.max(2, setting('limit'))));
   return html`<div class="scene storm">
-    ${frame.hasChart ? html`<p class="totals">${words.storm.totals(units.short(now.at), units.count(setting('rate') / 60))}</p>` : nothing}
     <div class="system">
       <div class="box retries" data-tone=${delayed > 0 ? 'aside' : nothing}>
         <p class="ends">${words.storm.waiting} <b data-count="delayed">${units.count(delayed)}</b></p>

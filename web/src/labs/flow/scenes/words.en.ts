@@ -29,7 +29,7 @@ export const words = {
     late: 'Done late',
     dead: 'Gave up',
     peak: (span: string, calls: string) => `Calls per second, ${span}; peak ${calls}`,
-    totals: (time: string, usual: string) => `All orders in ${time}, including the usual ${usual} a second`,
+    withUsual: 'incl. usual orders',
     cut: (calls: string) => `${calls}: off the chart`,
     sale: 'sale starts',
     later: (time: string) => `${time} later`,
@@ -39,7 +39,8 @@ export const words = {
     scale: 'height compressed',
   },
   pager: {
-    seen: '✓ Seen',
+    seen: '✓ In time',
+    late: '✕ Late',
     unseen: 'Unseen',
     pages: (count: string) => (count === '1' ? '1 page' : `${count} pages`),
     daily: (hour: number) => `Looks daily at ${hour}:00`,

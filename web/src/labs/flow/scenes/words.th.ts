@@ -28,7 +28,7 @@ export const words: SceneText = {
     late: 'เสร็จแต่ช้า',
     dead: 'ล้มเหลว',
     peak: (span, calls) => `request ต่อวินาที (${span}) สูงสุด ${calls}`,
-    totals: (time, usual) => `ยอดใน ${time} รวมออเดอร์ปกติ ${usual} รายการต่อวินาที`,
+    withUsual: 'นับรวมออเดอร์ปกติ',
     cut: (calls) => `${calls} สูงเกินกราฟ`,
     sale: 'เริ่มลดราคา',
     later: (time) => `ครบ ${time}`,
@@ -38,7 +38,8 @@ export const words: SceneText = {
     scale: 'แกนตั้งย่อสัดส่วน',
   },
   pager: {
-    seen: '✓ เห็นแล้ว',
+    seen: '✓ เห็นทัน',
+    late: '✕ ช้าไป',
     unseen: 'ยังไม่เห็น',
     pages: (count) => `เรียกคน ${count} ครั้ง`,
     daily: (hour) => `ตรวจทุกวัน ${hour}:00`,

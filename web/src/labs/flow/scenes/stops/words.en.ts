@@ -5,6 +5,7 @@ import { count } from '../../decision/count.ts';
 import type { MonitoringFacts } from '../../decision/monitoring.ts';
 import type { HistoryFacts } from '../../decision/queue-or-log.ts';
 import type { StormFacts } from '../../decision/retry-storm.ts';
+import { HOUR, MAX_UNSEEN } from '../../decision/topic.ts';
 
 interface StopWords<Facts> extends DecisionWords<Facts> {
   headline: string;
@@ -52,7 +53,7 @@ const monitoring: StopWords<MonitoringFacts> = {
   },
   unfixed: 'Nobody watches the DLQ',
   failure: ({ failed }) => `In three days ${failed} orders failed into the DLQ, and nobody noticed.`,
-  question: 'These orders ship the same day. How should the team find out?',
+  question: `How does the team see each one within ${MAX_UNSEEN / HOUR} hours?`,
   result: ({ longestHours }) => `${longestHours} h`,
   options: {
     any: {

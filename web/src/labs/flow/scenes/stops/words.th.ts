@@ -1,5 +1,6 @@
 // The decisions about queue vs. log, retry storms and DLQ monitoring, in Thai.
 import { count } from '../../decision/count.ts';
+import { HOUR, MAX_UNSEEN } from '../../decision/topic.ts';
 import type { StopText } from './words.en.ts';
 
 export const words: StopText = {
@@ -42,7 +43,7 @@ export const words: StopText = {
     },
     unfixed: 'ไม่มีใครเฝ้า DLQ',
     failure: ({ failed }) => `ในสามวันมี ${failed} ออเดอร์ล้มเหลวและเข้า DLQ โดยไม่มีใครรู้`,
-    question: 'ของต้องส่งภายในวันเดียว ทีมควรรู้เรื่องด้วยวิธีไหน?',
+    question: `ทำอย่างไรให้ทีมเห็นทุกออเดอร์ภายใน ${MAX_UNSEEN / HOUR} ชั่วโมง?`,
     result: ({ longestHours }) => `${longestHours} ชม.`,
     options: {
       any: {
