@@ -169,7 +169,7 @@ test('on a phone, Skip moves on, and the lab’s controls and the feedback share
 test('each message is named in the order of its delivery, with the amounts of the story', async ({ page, opened }) => {
   await opened('order-stays-yours');
   await run(page, 'en', levels.find(({ name }) => name === 'order-stays-yours')?.level as CrashLevel);
-  await expect(page.locator('.seq-label', { hasText: 'Deliver' })).toHaveText(['Deliver m2', 'Deliver m1']);
+  await expect(page.locator('.seq-label', { hasText: 'Deliver' })).toHaveText(['Deliver r2', 'Deliver r1']);
   await expect(page.locator('.seq-thing[data-kind=record]', { hasText: '฿' })).toHaveText(['฿250', '฿100']);
   expect(stories.en['order-stays-yours']?.story).toMatch(/฿100.*฿250/);
   expect(JSON.stringify(stories)).not.toMatch(/\d\.\d\d (baht|บาท)/);
@@ -182,7 +182,7 @@ test('the crash that loses the poison message says to play on', async ({ page, o
   await button(page, en.decision.crashHere).click();
   await expect(page.locator('dlq-panel')).toContainText(deliveryTexts.en.playOn);
   await button(page, en.actions.play).click();
-  await expect(page.locator('.seq-step:has([data-state=missing])')).toContainText('m1 never reaches the DLQ');
+  await expect(page.locator('.seq-step:has([data-state=missing])')).toContainText('r1 never reaches the DLQ');
 });
 
 test('a design that never acknowledges is not called exactly once', async ({ page, opened }) => {

@@ -3,7 +3,7 @@ import { expect, test } from '@playwright/test';
 import { shownAttempts } from '../../../web/src/labs/delivery/attempts.ts';
 import { allRuns, crashPointsOf } from '../../../web/src/labs/delivery/decision/outcomes.ts';
 import { words } from '../../../web/src/labs/delivery/decision/words.en.ts';
-import { crash, crashBeforeCommit } from '../../../web/src/labs/delivery/decisions.ts';
+import { crash, crashAfterCommit } from '../../../web/src/labs/delivery/decisions.ts';
 import { MARKS } from '../../../web/src/ui/decision/crash-points.ts';
 import { coreModule } from '../core-module.ts';
 import { deliveryTexts } from '../words.ts';
@@ -53,6 +53,6 @@ test('the lane marks what each delivery did', async () => {
   expect(tracks(crash.failure)).toEqual(['done paid', 'done duplicate done']);
   expect(tracks(crash.options['ackFirst'])).toEqual(['done done']);
   expect(tracks(crash.options['remember'])).toEqual(['done done paid', 'done done duplicate saved done']);
-  expect(tracks(crash.options['together'])).toEqual(['done done done done paid', 'done done skipped   done']);
-  expect(tracks(crashBeforeCommit)).toEqual(['done done rolledBack rolledBack', 'done done done done paid done']);
+  expect(tracks(crashAfterCommit)).toEqual(['done done done done paid', 'done done skipped   done']);
+  expect(tracks(crash.options['together'])).toEqual(['done done rolledBack rolledBack', 'done done done done paid done']);
 });

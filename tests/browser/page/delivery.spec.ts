@@ -170,7 +170,7 @@ test.describe('with motion', () => {
     });
     // What was copied leads back to what was seen.
     await page.goto(lines[2]?.split(' ').at(-1) as string);
-    await expect(page.locator('.sequence')).toContainText('m1: never paid');
+    await expect(page.locator('.sequence')).toContainText('r1: never paid');
   });
 });
 
@@ -378,4 +378,19 @@ test('the crash points under a reworded retry do not call it paid once', async (
   }
   await expect(page.locator('.headline .figure')).toHaveText('฿20,000');
   await expect(page.locator('.crash-points')).toContainText('✕');
+});
+
+test('a fix saves the operation’s ID, and the broker’s is drawn only by a design that depends on it', async ({ page, opened }) => {
+  await opened('crash');
+  for (const [link, saved] of Object.entries({
+    '1.delivery.s6~d0~s6...one-transaction': ['r1'],
+    '1.delivery.s6~d0~s6...key-broker-id': ['m1', 'm2'],
+  })) {
+    await turnTo(page, link);
+    await expect(page.locator('.seq-step', { hasText: 'Save its ID' }).locator('[data-kind=record]')).toHaveText(saved);
+  }
+  for (const [design, published] of Object.entries({ 'stable-id': ['o1', 'o1'], 'new-id': ['m1', 'm2'] })) {
+    await turnTo(page, `1.patterns.s3~x~s5...outbox_relay-publishes-first_${design}_dedup`);
+    await expect(page.locator('.seq-label', { hasText: 'Publish' })).toHaveText(published.map((id) => `Publish ${id}`));
+  }
 });

@@ -25,7 +25,7 @@ const OPENS: Record<string, string> = {
   'The double refund': 'Paid for a ฿100 refund',
   'Choose an idempotency key': 'This handler pays and records a refund',
   'A consumer crashes': 'Pay, then ack',
-  'Two workers, one message': 'The same m1',
+  'Two workers, one message': 'The same r1',
   'Two workers, one credit': 'This refund is store credit',
   'The dual-write problem': 'Save the order, then publish',
   'The order that never shipped': 'This service has an outbox',

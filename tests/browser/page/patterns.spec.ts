@@ -38,7 +38,7 @@ test('each fix of the dual write ships what its sentence says', async ({ page, o
       figure: '1',
       says: 'ships 1 parcel for 0 orders',
       result: 'No order',
-      more: harms(page, crash, diagram.deliver(1), diagram.neverSaved),
+      more: harms(page, crash, diagram.deliver('m1'), diagram.neverSaved),
     },
     dedup: {
       figure: '0',
@@ -56,7 +56,7 @@ test('each fix of the dual write ships what its sentence says', async ({ page, o
 });
 
 test('each fix of the late message keeps the address and the table that its sentence says', async ({ page, opened }) => {
-  const more = harms(page, diagram.idIsNew(1, diagram.overwrite));
+  const more = harms(page, diagram.idIsNew('u1', diagram.overwrite));
   await opened('upsert');
   await expectOptions(page, upsert, {
     failure: { figure: 'Chiang Mai', says: 'goes back to Chiang Mai', more: harms(page, diagram.overwrite) },

@@ -25,12 +25,12 @@ test('each fix of the race leaves the balance that its sentence says', async ({ 
     (...labels: string[]) =>
     () =>
       expect(page.locator('.seq-label, .seq-thing:is([data-kind=note], [data-kind=record])')).toHaveText([
-        'Receive m1',
-        'The same m1',
+        'Receive r1',
+        'The same r1',
         ...labels,
       ]);
-  const checks = ['Check ID', 'No m1 yet', 'Check ID', 'No m1 yet'];
-  const totals = ['Set the total', '฿100', 'Ack', 'Receive m2', 'Set the total', '฿250', 'Ack', 'Late: m1 overwrites', '฿100', 'Ack'];
+  const checks = ['Check ID', 'No r1 yet', 'Check ID', 'No r1 yet'];
+  const totals = ['Set the total', '฿100', 'Ack', 'Receive r2', 'Set the total', '฿250', 'Ack', 'Late: r1 overwrites', '฿100', 'Ack'];
   await opened('two-workers');
   await expectOptions(page, twoWorkers, {
     failure: { figure: '฿200', says: 'both pay: ฿200', more: shows(...checks, 'Pay', 'Pay again') },
@@ -39,7 +39,7 @@ test('each fix of the race leaves the balance that its sentence says', async ({ 
     insert: {
       figure: '฿100',
       says: 'A crash right after the insert still loses the payment',
-      more: shows('Save ID', 'm1', 'Save ID', '✓ Rejected: skip paying', 'Pay', 'Ack', 'Ack'),
+      more: shows('Save ID', 'r1', 'Save ID', '✓ Rejected: skip paying', 'Pay', 'Ack', 'Ack'),
     },
   });
   await turnTo(page, '1.delivery.s2~x~s3...record-then-apply');

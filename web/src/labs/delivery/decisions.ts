@@ -6,7 +6,7 @@ export const crash: Decision = {
   start: '1.delivery.s3...at-least-once',
   failure: '1.delivery.s2~x~s3...at-least-once',
   options: {
-    together: '1.delivery.s5~x~s4...one-transaction',
+    together: '1.delivery.s4~x~s6...one-transaction',
     // At-most-once is the default strategy, which a link leaves out.
     ackFirst: '1.delivery.s2~x',
     remember: '1.delivery.s3~x~s5...apply-then-record',
@@ -17,4 +17,4 @@ export const crash: Decision = {
 export const decisions = [crash];
 
 /** Released as the link of `together`. It is one of that option's crash points, so it still opens in the decision. */
-export const crashBeforeCommit = '1.delivery.s4~x~s6...one-transaction';
+export const crashAfterCommit = '1.delivery.s5~x~s4...one-transaction';

@@ -14,7 +14,7 @@ import { readView } from '../../ui/shell/link-view.ts';
 import type { Menu } from '../../ui/shell/picker.ts';
 import { takeaway } from '../../ui/shell/takeaway.ts';
 import { CrashDecision } from './decision/crash-decision.ts';
-import { crash, crashBeforeCommit, decisions } from './decisions.ts';
+import { crash, crashAfterCommit, decisions } from './decisions.ts';
 import { DeliveryEngine, fresh } from './delivery-client.ts';
 import { runPicture } from './diagram/picture.ts';
 import { comparisonGuidance, FIRST_STRATEGY, openComparison } from './experiment/comparison.ts';
@@ -87,7 +87,7 @@ export class DeliveryLabElement extends LabShell {
     if ((!this.limits && this.#topics.open(link)) || !core.engine) return;
     if (link === '' || link === 'crash') this.#decision.begin(link);
     else if (link === 'two-workers') workers.begin();
-    else if (!this.limits && !this.predicting && (choiceAt(decisions, link) || link === crashBeforeCommit)) this.#decision.open(link);
+    else if (!this.limits && !this.predicting && (choiceAt(decisions, link) || link === crashAfterCommit)) this.#decision.open(link);
     else this.#openLink(link === 'agent' ? beforeAccident : link);
     if (mode.name !== 'decision' && this.#session.mode.name === 'decision') this.isExperimentOpen = false;
   }

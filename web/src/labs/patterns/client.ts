@@ -34,9 +34,17 @@ export class PatternsEngine {
     return this.#record([this.#lab.undo() as Screen]);
   }
 
-  /** Of the open design, computed once. */
+  /** Of the open design. */
   faultRuns(): FaultRun[] {
-    const [{ start }] = this.#screens as Run;
+    return this.#faultRunsFrom((this.#screens as Run)[0].start);
+  }
+
+  /** Of the design that a link has. The open run stays. */
+  faultRunsOf(link: string): FaultRun[] {
+    return this.#faultRunsFrom((this.#preview.open(link, false) as Run)[0].start);
+  }
+
+  #faultRunsFrom(start: string): FaultRun[] {
     const runs = this.#faultRuns.get(start) ?? faultRuns(this.#preview, start);
     this.#faultRuns.set(start, runs);
     return runs;

@@ -17,7 +17,7 @@ import { keepInView } from '../../ui/shell/stop-layout.ts';
 import { takeaway } from '../../ui/shell/takeaway.ts';
 import { loadCore, PatternsEngine } from './client.ts';
 import { type Commands, crashButton, forward, stepControls } from './controls.ts';
-import { choiceOf } from './decision/outcomes.ts';
+import { choiceOf, crashPointsOf } from './decision/outcomes.ts';
 import { decisionView } from './decision/view.ts';
 import { decisionsOf } from './decisions.ts';
 import { type PictureContext, picture } from './diagram/picture.ts';
@@ -113,9 +113,13 @@ export class PatternsElement extends LabShell {
     const play = (_: string, choice: Choice) => {
       const answer = this.#core.ask((engine) => decisionAt(engine, choice));
       // A follow-up question is about the run that has just played.
-      if (answer && !isRefused(answer)) this.#show(answer, choice.option || choice.link ? 0 : undefined);
+      if (answer && !isRefused(answer)) this.#show(answer, choice.option || (choice.link && choice.decision.start) ? 0 : undefined);
     };
     const step = this.#decisionSteps.get(pattern) ?? new DecisionStep(this, decisionsOf[pattern], play, this.#player);
+    step.pointsOf = (choice) => {
+      const runs = this.#core.ask((engine) => engine.faultRunsOf(linkOf(choice)));
+      return Array.isArray(runs) ? crashPointsOf(choice.decision, runs, patternsTexts[this.language].decisions) : [];
+    };
     this.#decisionSteps.set(pattern, step);
     return step;
   }

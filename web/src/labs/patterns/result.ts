@@ -3,6 +3,7 @@ import type { Screen } from '../../core/types/patterns.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import { BEFORE_REBALANCE } from './links.ts';
 import type { ExercisePhase } from './mode.ts';
+import { idOf } from './run.ts';
 import type { PatternsText } from './words.en.ts';
 
 /** An exercise is not guided: the stages would give its answer away. */
@@ -19,5 +20,5 @@ export function result(screen: Screen, exercise: ExercisePhase | undefined, word
   const last = log.at(-1);
   if (!last) return { code: '', words: isGuided || exercise === 'reproduce' ? words.start : '', tone: '' };
   const outcome = failures.length === 0 && screen.is_finished ? [words.finished] : failures;
-  return { code: '', words: [words.events[last.kind](last.number), ...outcome].join(' '), tone };
+  return { code: '', words: [words.events[last.kind](last.number, idOf(screen, last.number)), ...outcome].join(' '), tone };
 }

@@ -23,3 +23,9 @@ export const itemsOf = ({ stores }: Screen, kind: StoreKind): Item[] => stores.f
 
 export const uses = ({ settings }: Screen, choice: Choice): boolean =>
   settings.some(({ choices }) => choices.some(({ name, is_selected }) => is_selected && name === choice));
+
+/** The producer's ID of an update or an order. Only a design with a new ID for each publish shows the message's own. */
+export function idOf(screen: Screen, number: number): string {
+  if (screen.pattern === 'upsert') return `u${number}`;
+  return `${uses(screen, 'new-id') ? 'm' : 'o'}${number}`;
+}

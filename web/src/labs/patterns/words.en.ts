@@ -7,8 +7,6 @@ import { decisions } from './decision/words.en.ts';
 import { city, diagram } from './diagram/words.en.ts';
 import { lessons, rebalanceGuide } from './lessons/words.en.ts';
 
-const messageId = (id: number): string => `m${id}`;
-
 export const words = {
   patterns: lessons,
   guide: rebalanceGuide,
@@ -104,7 +102,7 @@ export const words = {
     mark_sent: 'Relay: mark the event as sent',
     ship: 'Consumer: handle a message',
     receive: 'Receive an update',
-    save_id: 'Save the message ID; skip if it exists',
+    save_id: 'Save the update’s ID; skip if it exists',
     upsert: 'Write the address; skip if no row is written',
     send_sms: 'Send the SMS',
     commit: 'Commit the transaction',
@@ -120,14 +118,14 @@ export const words = {
     order_committed: () => 'The order is committed.',
     order_and_event_committed: () => 'The order and its outbox row are committed in one transaction.',
     outbox_read: () => 'The relay read the unsent event.',
-    published: (id: number) => `The broker confirmed message ${messageId(id)}.`,
+    published: (_: number, id: string) => `The broker confirmed message ${id}.`,
     marked_sent: () => 'The outbox row is marked as sent.',
-    shipped: (id: number) => `The consumer shipped a parcel for message ${messageId(id)}.`,
-    duplicate_skipped: (id: number) => `ID ${messageId(id)} was already processed, so the message is skipped.`,
+    shipped: (_: number, id: string) => `The consumer shipped a parcel for message ${id}.`,
+    duplicate_skipped: (_: number, id: string) => `ID ${id} was already processed, so the message is skipped.`,
     service_crashed: () => 'The service crashed. Nothing records that one step is still to do.',
     relay_crashed: () => 'After the crash, the relay takes only outbox rows that are not marked as sent.',
     received: (version: number) => `Received version ${version}: ${city(version)}.`,
-    id_saved: (id: number) => `ID ${messageId(id)} is inserted, but not yet committed.`,
+    id_saved: (_: number, id: string) => `ID ${id} is inserted, but not yet committed.`,
     address_written: (version: number) => `${city(version)} is written, but not yet committed.`,
     write_rejected: (version: number) => `Version ${version} is not newer than the row, so the update is skipped.`,
     sms_sent: (version: number) => `The SMS about ${city(version)} is sent. No rollback can undo that.`,
@@ -147,7 +145,7 @@ export const words = {
     applied: (offset: number) => `Record ${offset} is applied.`,
     record_skipped: (offset: number) => `Record ${offset} was already applied, so it is skipped.`,
     rebalanced: (offset: number) => `The consumer missed its poll deadline. The other one takes over at offset ${offset}.`,
-  } satisfies Record<EventKind, (number: number) => string>,
+  } satisfies Record<EventKind, (number: number, id: string) => string>,
 };
 
 export type PatternsText = Shape<typeof words>;

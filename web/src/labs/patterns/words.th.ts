@@ -4,8 +4,6 @@ import { city, diagram } from './diagram/words.th.ts';
 import { lessons, rebalanceGuide } from './lessons/words.th.ts';
 import type { PatternsText } from './words.en.ts';
 
-const messageId = (id: number): string => `m${id}`;
-
 export const words: PatternsText = {
   patterns: lessons,
   guide: rebalanceGuide,
@@ -96,7 +94,7 @@ export const words: PatternsText = {
     mark_sent: 'Relay: mark ว่าส่งแล้ว',
     ship: 'Consumer: ประมวลผลข้อความ',
     receive: 'รับข้อความ',
-    save_id: 'บันทึก message ID ถ้ามีอยู่แล้วให้ข้าม',
+    save_id: 'บันทึก ID ของการแก้ไขนี้ ถ้ามีอยู่แล้วให้ข้าม',
     upsert: 'เขียนที่อยู่ ถ้าไม่มีแถวถูกเขียนให้ข้าม',
     send_sms: 'ส่ง SMS',
     commit: 'Commit transaction',
@@ -112,14 +110,14 @@ export const words: PatternsText = {
     order_committed: () => 'commit ออเดอร์แล้ว',
     order_and_event_committed: () => 'commit ออเดอร์และแถว outbox ใน transaction เดียวกันแล้ว',
     outbox_read: () => 'relay อ่าน event ที่ยังไม่ได้ส่ง',
-    published: (id) => `broker ยืนยันข้อความ ${messageId(id)} แล้ว`,
+    published: (_, id) => `broker ยืนยันข้อความ ${id} แล้ว`,
     marked_sent: () => 'แถว outbox ถูก mark ว่าส่งแล้ว',
-    shipped: (id) => `consumer ส่งพัสดุตามข้อความ ${messageId(id)}`,
-    duplicate_skipped: (id) => `ID ${messageId(id)} ประมวลผลไปแล้ว จึงข้ามข้อความนี้`,
+    shipped: (_, id) => `consumer ส่งพัสดุตามข้อความ ${id}`,
+    duplicate_skipped: (_, id) => `ID ${id} ประมวลผลไปแล้ว จึงข้ามข้อความนี้`,
     service_crashed: () => 'service crash และไม่มีที่ใดบันทึกไว้ว่ายังเหลืออีกหนึ่งขั้น',
     relay_crashed: () => 'หลัง crash ตัว relay จะหยิบเฉพาะแถว outbox ที่ยังไม่ได้ mark ว่าส่งแล้ว',
     received: (version) => `ได้รับ version ${version}: ${city(version)}`,
-    id_saved: (id) => `insert ID ${messageId(id)} แล้ว แต่ยังไม่ commit`,
+    id_saved: (_, id) => `insert ID ${id} แล้ว แต่ยังไม่ commit`,
     address_written: (version) => `เขียน${city(version)}แล้ว แต่ยังไม่ commit`,
     write_rejected: (version) => `version ${version} ไม่ได้ใหม่กว่าแถวที่มีอยู่ จึงข้าม`,
     sms_sent: (version) => `ส่ง SMS เรื่อง${city(version)}แล้ว และการ rollback เรียกคืนไม่ได้`,

@@ -20,7 +20,7 @@ import { BAHT } from '../../ui/text/money.ts';
 import { DeliveryEngine } from '../delivery/index.ts';
 import { decisions, refund } from './decisions.ts';
 import { allRuns, choiceOf, crashPointsOf, paymentsAt, type RefundRun } from './outcomes.ts';
-import { HOLD, HOLD_MOMENT, type KeyVariant, keyVariants, type Moment, moments, runTo, type Step } from './runs.ts';
+import { HOLD, HOLD_MOMENT, type KeyVariant, keyVariants, type Moment, moments, runTo, type Step, type Variant } from './runs.ts';
 import { type RefundStep, sequence } from './sequence.ts';
 import { KEYED_REQUEST } from './snippets.ts';
 import { sources } from './sources.ts';
@@ -43,6 +43,7 @@ export class RefundLabElement extends LabShell {
 
   protected async boot(): Promise<void> {
     this.#runs = allRuns(await DeliveryEngine.load());
+    this.#decision.pointsOf = ({ option = 'plain' }) => crashPointsOf(option as Variant, this.#runs, refundTexts[this.language]);
     if (this.start.link) this.#open(this.start.link);
   }
 

@@ -19,7 +19,7 @@ export const decisionDurations = (screen: ScreenView, { option }: Choice, words:
 interface DecisionRun {
   choice: Choice;
   screen: ScreenView;
-  points: CrashPoint[];
+  points: readonly CrashPoint[];
   /** The crashes of the design without a fix: one after each step. */
   unfixed: CrashRun[];
 }
@@ -32,6 +32,7 @@ export function decisionPicture(
 ): TemplateResult {
   const { player } = step;
   const { view } = screen;
+  const { lost, hasRunTwice } = outcomeOf(screen);
   const sequence = decisionSequence(screen, choice.option, words);
   const { rows } = sequence;
   for (const [index, run] of (choice.phase === 'start' ? unfixed.slice(0, OFFERED_CRASHES) : []).entries()) {
@@ -42,7 +43,7 @@ export function decisionPicture(
   const figure: Headline = {
     label: words.headline,
     value: `${played.filter(({ isFirstRun }) => isFirstRun).length}/${view.rows.length}`,
-    tone: !player.isAtEnd || view.verdict === 'absorbed' ? undefined : outcomeOf(screen).lost > 0 ? 'bad' : 'good',
+    tone: !player.isAtEnd || hasRunTwice ? undefined : lost > 0 ? 'bad' : 'good',
     caption: captionOf(choice, words.decision),
   };
   return html`<div class="card sequence-card">

@@ -25,7 +25,9 @@ const DESIGNS: { option: string | undefined; variant: VariantName; successor: nu
 /** The second timer's crash points repeat the first's, so only a link opens them. */
 export const OFFERED_CRASHES = 3;
 
-export const outcomeOf = ({ view: { rows }, scenes }: ScreenView): Outcome => ({
+export const outcomeOf = ({ view: { rows, verdict }, scenes }: ScreenView): Outcome => ({
+  // This design has a unique constraint, but the learner did not add one, and it could not stop a send.
+  hasRunTwice: verdict === 'absorbed',
   lost: rows.filter(({ verdict }) => verdict === 'silent').length,
   hadClaimed: scenes.some(({ answer, status }) => answer === 'died' && status.includes('CLAIMED')),
 });
@@ -51,11 +53,9 @@ function stepName(answer: Answer, { steps }: TimersText['crashPoint']): string {
 
 export function crashPointOf({ screen }: CrashRun, words: TimersText['crashPoint']): CrashPoint {
   const { scenes, view, link } = screen;
-  const { lost, hadClaimed } = outcomeOf(screen);
+  const { lost, hadClaimed, hasRunTwice } = outcomeOf(screen);
   const last = scenes[scenes.findIndex(({ answer }) => answer === 'died') - 1];
   if (!last?.answer) throw new Error(`No step precedes a crash in ${link}`);
-  // This design has a unique constraint, but the learner did not add one, and it could not stop a send.
-  const hasRunTwice = view.verdict === 'absorbed';
   const recovery = hasRunTwice ? words.rerun : view.rows.some(({ attempts }) => attempts > 1) ? words.reclaimed : words.late;
   return {
     link: link ?? '',

@@ -73,6 +73,7 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
   override load = async (): Promise<TimersEngine> => {
     const engine = await TimersEngine.load();
     this.#crashRuns = crashRuns(engine);
+    this.#decision.pointsOf = ({ option }) => runsOf(option, this.#crashRuns).map((run) => crashPointOf(run, this.#words.crashPoint));
     engine.open(starts.lease);
     this.mode = this.#modeOf(starts.lease);
     return engine;
@@ -237,7 +238,7 @@ export class TimersLabElement extends SteppedElement<TimersEngine, ScreenView> {
   #question(choice: Choice, screen: ScreenView): TemplateResult {
     const words = this.#words;
     const onward = this.onward(() => this.#decision.restart(lostTimers));
-    const points = runsOf(choice.option, this.#crashRuns).map((run) => crashPointOf(run, words.crashPoint));
+    const points = this.#decision.pointsOf(choice);
     const unfixed = runsOf(undefined, this.#crashRuns);
     const around = { code: pollQuery(screen.view), takeaway: { words: words.takeaway, sources }, experiment: this.#experiment };
     return html`${decisionPicture({ choice, screen, points, unfixed }, this.#decision, words, this.text)}

@@ -9,6 +9,7 @@ import { translated } from '../../ui/text/language.ts';
 /** What the decision reads from a run. */
 export interface Outcome {
   lost: number;
+  hasRunTwice: boolean;
   /** Whether the crash left a row CLAIMED. */
   hadClaimed: boolean;
 }
@@ -42,19 +43,20 @@ export const words = {
     },
     failure: () => 'The worker crashed before it had fired all that it claimed. After the restart, nothing fires the rest.',
     question: 'What fires them all, wherever it crashes?',
-    // The options crash at different points, so their counts cannot be compared.
+    // One option crashes at another point, so the counts cannot be compared.
     result: ({ lost }) => (lost > 0 ? 'Still lost' : 'None lost'),
     options: {
       reclaim: {
         label: 'Also poll for old claims',
         verdict: 'This is a lease:',
         isPartial: true,
-        why: () => 'a claim that expires, so the poll takes the row back. A job can now run twice: try “After sending”.',
+        why: ({ hasRunTwice }) =>
+          `a claim that expires, so the poll takes the row back. ${hasRunTwice ? 'But one reminder went out twice, so make the job idempotent.' : 'A job can now run twice: try “After sending”.'}`,
       },
       standby: {
         label: 'Run the same poll on a standby',
         verdict: 'No help.',
-        why: ({ lost }) => `With a crash right after the claim, ${lost} timers stay CLAIMED: the standby also polls only for PENDING rows.`,
+        why: ({ lost }) => `The standby also polls only for PENDING rows, so ${counted(lost, 'claimed timer')} will never fire.`,
       },
       done: {
         label: 'Mark each row DONE before sending',

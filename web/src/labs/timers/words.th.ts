@@ -37,12 +37,13 @@ export const words: TimersText = {
         label: 'ให้ poll หยิบแถวที่จองค้างนานมาทำใหม่',
         verdict: 'Claim ที่หมดอายุได้เรียกว่า lease:',
         isPartial: true,
-        why: () => 'พอหมดอายุ worker จะหยิบแถวนั้นมาทำใหม่\nแต่งานอาจรันสองรอบ ลองกด “หลังส่ง” ดู',
+        why: ({ hasRunTwice }) =>
+          `พอหมดอายุ worker จะหยิบแถวนั้นมาทำใหม่\n${hasRunTwice ? 'แต่รอบนี้ส่งซ้ำไป 1 ข้อความ งานจึงต้อง idempotent ด้วย' : 'แต่งานอาจรันสองรอบ ลองกด “หลังส่ง” ดู'}`,
       },
       standby: {
         label: 'เพิ่ม worker สำรองที่ poll แบบเดิม',
         verdict: 'ไม่ช่วย:',
-        why: ({ lost }) => `ถ้าล่มทันทีหลังจอง ทั้ง ${lost} ตัวจะค้างเป็น CLAIMED เพราะตัวสำรองก็ poll เฉพาะแถว PENDING`,
+        why: ({ lost }) => `ตัวสำรองก็ poll เฉพาะแถว PENDING จึงไม่มีใครส่ง timer ${lost} ตัวที่จองค้างไว้`,
       },
       done: {
         label: 'บันทึกแถวเป็น DONE ก่อนส่ง',

@@ -13,6 +13,7 @@ import { type Cause, causeButton, crashPointButtons, type Faults, type Tried, tr
 import type { CrashPoint } from './crash-points.ts';
 import { type Ending, endingParts } from './ending.ts';
 import { optionButtons } from './options.ts';
+import { type PointsOf, withOwnCrash } from './own-crash.ts';
 import { decisionStyles } from './styles.ts';
 import { type Choice, choiceAt, type Decision, type DecisionWords, isRight, linkOf, startOf } from './table.ts';
 
@@ -40,6 +41,8 @@ const ATTEMPTS_BEFORE_HINT = 2;
 export class DecisionStep {
   /** The lab plays each run on this. The verdict waits for its end. */
   readonly player: Player;
+  /** A stop in which the learner chooses the crash sets this, so that each option answers that crash. */
+  pointsOf: PointsOf = () => [];
 
   readonly #host: LabShell;
   readonly #decisions: readonly Decision[];
@@ -49,8 +52,8 @@ export class DecisionStep {
   #history: Choice[] = [];
   /** The facts of each option that has run, by decision. */
   readonly #runs = new Map<Decision, Map<string, unknown>>();
-  /** The facts of each failure that has been shown. */
-  readonly #failures = new Map<Decision, unknown>();
+  /** The latest failure that has been shown. */
+  readonly #failures = new Map<Decision, { facts: unknown; link: string }>();
   #isComparing = false;
   #isEndingOpen = false;
   /** The latest choice's run has not reached its end yet. A replay does not hide the verdict again. */
@@ -111,8 +114,9 @@ export class DecisionStep {
   crashPoints(choice: Choice, points: readonly CrashPoint[], faults?: Faults): unknown {
     const { decision, option } = choice;
     if (!option || points.length === 0) return nothing;
+    const first = this.#history.findLast((it) => it.decision === decision && it.option === option && it.crash) ?? { decision, option };
     const open = (link: string) => this.#go({ decision, option, link });
-    const state = { shown: linkOf(choice), own: linkOf({ decision, option }), isPending: this.#isPending && !choice.link };
+    const state = { shown: linkOf(choice), own: linkOf(first), isPending: this.#isPending && (!choice.link || choice === first) };
     return crashPointButtons(points, { ...state, ...faults, open }, this.#host.text);
   }
 
@@ -134,7 +138,7 @@ export class DecisionStep {
       reset: { run: () => reopenStart?.() || this.restart(this.#decisions.find(({ followUp }) => followUp === decision.id) ?? decision) },
       share: { run: share },
     };
-    const verdict = facts === undefined ? undefined : announcement(choice, words, facts, points);
+    const verdict = facts === undefined ? undefined : announcement(choice, words, facts, host.text, points);
     const result = view.note ? { code: '', words: view.note, tone: '' as const } : verdict;
     const setup = words.cause?.setup ?? '';
     const parts = isAsking
@@ -172,7 +176,10 @@ export class DecisionStep {
   #answerControls<Facts>({ choice, words, onward }: DecisionView<Facts>): Controls {
     if (!this.#hasRunRight(choice)) return { due: words.question };
     const next = this.#followUp(choice.decision);
-    const ask = (decision: Decision) => this.#go(startOf(decision), '[data-cause], .due');
+    // A follow-up without a start of its own is about the right option's run.
+    const solved = () => this.#firstRun({ decision: choice.decision, option: choice.decision.right });
+    const ask = (decision: Decision) =>
+      this.#go(decision.start ? startOf(decision) : { decision, option: undefined, link: linkOf(solved()) }, '[data-cause], .due');
     return { forward: next ? { name: 'question', label: this.#host.text.decision.next, run: () => ask(next) } : onward };
   }
 
@@ -185,14 +192,14 @@ export class DecisionStep {
 
   #record(choice: Choice, facts: unknown): void {
     const { decision, option, phase } = choice;
-    if (!option && !phase) this.#failures.set(decision, facts);
-    if (option && linkOf(choice) === decision.options[option])
+    if (!option && !phase) this.#failures.set(decision, { facts, link: linkOf(choice) });
+    if (option && (choice.crash || linkOf(choice) === decision.options[option]))
       this.#runs.set(decision, (this.#runs.get(decision) ?? new Map()).set(option, facts));
   }
 
   /** The failure stays above the question once a verdict has replaced it as the result. */
   #story<Facts>(choice: Choice, words: DecisionWords<Facts>): unknown {
-    const failure = this.#failures.get(choice.decision) as Facts | undefined;
+    const failure = this.#failures.get(choice.decision)?.facts as Facts | undefined;
     return choice.option && failure !== undefined && !this.#hasRunRight(choice)
       ? html`<p class="setup">${words.failure(failure)}</p>`
       : nothing;
@@ -228,8 +235,13 @@ export class DecisionStep {
     if (this.player.isPlaying) this.player.skip();
   }
 
+  #firstRun(choice: Choice): Choice {
+    const failure = this.#failures.get(choice.decision);
+    return failure ? withOwnCrash(choice, failure.link, this.pointsOf) : choice;
+  }
+
   #choose(choice: Choice): void {
-    this.#go(choice, isRight(choice) ? '[data-forward]' : undefined);
+    this.#go(this.#firstRun(choice), isRight(choice) ? '[data-forward]' : undefined);
     if (isRight(choice)) layoutOf(this.#host)?.onDecided?.(choice.decision.id);
   }
 

@@ -51,6 +51,8 @@ export interface Choice {
   readonly phase?: 'start' | 'harmless' | undefined;
   /** A run that is not in the table: the learner's own, or an option at another crash point. */
   readonly link?: string | undefined;
+  /** On an option's first run: whether it has the learner's crash. */
+  readonly crash?: 'own' | 'other';
 }
 
 export const startOf = (decision: Decision): Choice =>

@@ -146,10 +146,10 @@ export class Player implements ReactiveController {
     return { play: { isPlaying, run: isPlaying ? this.pause : this.resume }, step: { run: this.step } };
   }
 
-  /** Replay, or Skip until the run has ended. */
+  /** Replay, or Show result until the run has ended. */
   replayButton({ actions }: Text): unknown {
     if (this.#durations.length === 0) return nothing;
-    const [sign, label, run] = this.isAtEnd ? [icons.reset, actions.replay, this.resume] : [icons.step, actions.skip, this.skip];
+    const [sign, label, run] = this.isAtEnd ? [icons.reset, actions.replay, this.resume] : [icons.step, actions.showResult, this.skip];
     return html`<button class="replay" data-action="replay" @click=${run}>${icon(sign)}${label}</button>`;
   }
 

@@ -24,6 +24,7 @@ export class CrashDecision {
   constructor(session: Session) {
     this.#session = session;
     this.step = new DecisionStep(session.host, decisions, (link, choice) => this.open(link, choice), session.player);
+    this.step.pointsOf = ({ option }) => crashPointsOf(option, this.#runs, decisionTexts[session.host.language], session.words.column);
   }
 
   /** This changes the core's state, so it comes before anything is opened. */
@@ -53,9 +54,9 @@ export class CrashDecision {
   }
 
   render(choice: Choice, around: Pick<DecisionView<unknown>, 'onward' | 'share' | 'takeaway' | 'experiment'>): TemplateResult {
-    const { host, screen, words } = this.#session;
+    const { host, screen } = this.#session;
     const own = decisionTexts[host.language];
-    const points = crashPointsOf(choice.option, this.#runs, own, words.column);
+    const points = this.step.pointsOf(choice);
     const facts = { balance: baht(lastScene(screen.run).balance) };
     const crashAfter = (count: number) => {
       const point = points[count - 1];

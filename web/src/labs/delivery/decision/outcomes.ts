@@ -53,6 +53,7 @@ export function crashPointsOf(
       result: baht(balance),
       tone: verdict === 'exact' ? 'good' : 'bad',
       sentence: words.points[crashState(run) ?? 'early'],
+      isDistinct: crashState(run) === 'saved',
     };
   };
   return runs.filter(({ choice }) => choice.option === option && choice.phase !== 'start').map(point);

@@ -25,7 +25,7 @@ export const words = {
         label: 'Commit payment and ID together',
         verdict: 'This is an idempotent consumer.',
         why: () =>
-          'The redelivery finds the saved ID, and skips the payment. That works because this account is inside the transaction, unlike an external bank.',
+          'A crash before the commit undoes both. After it, the redelivery finds the operation’s ID, r1, and skips. An external bank is outside the transaction.',
       },
       ackFirst: {
         label: 'Ack first, then pay',

@@ -17,7 +17,7 @@ export const words: DecisionText = {
       together: {
         label: 'Commit ยอดเงินพร้อมกับ ID',
         verdict: 'แบบนี้เรียกว่า idempotent consumer:',
-        why: () => 'ข้อความที่กลับมาเจอ ID เดิม จึงไม่จ่ายซ้ำ\nทำได้เพราะบัญชีนี้อยู่ใน transaction ต่างจากธนาคารภายนอก',
+        why: () => 'ถ้า crash ก่อน commit จะยกเลิกทั้งคู่ ถ้าหลังจากนั้นจะเจอ r1 แล้วข้าม\nแต่ธนาคารภายนอกอยู่นอก transaction',
       },
       ackFirst: {
         label: 'Ack ก่อน แล้วจึงจ่าย',

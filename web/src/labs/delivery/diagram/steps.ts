@@ -21,11 +21,16 @@ export interface RunContext {
 /** Four hexadecimal digits, which differ for different keys. */
 export const keyName = (key: number): string => (0x1000 + ((key * 0x6f3a) % 0xefff)).toString(16);
 
-export const messageName = (message: number): string => `m${message}`;
+/** A message is drawn with its operation's ID, which survives a second publish and a redrive. */
+export const messageName = (message: number): string => `r${message}`;
 
 export const setsBalance = ({ effect }: DeliveryView): boolean => effect === 'set' || effect === 'guarded_set';
 
-const idOf = ({ key, message }: TraceEntry): string => (key ? keyName(key) : messageName(message));
+function idOf({ key, message }: TraceEntry, view: DeliveryView): string {
+  if (!key) return messageName(message);
+  // The trace numbers the broker's IDs from 2.
+  return view.key === 'broker' ? `m${key - 1}` : keyName(key);
+}
 
 /** An arrow from the consumer. What it writes is dashed until its commit, and struck out after a rollback. */
 function send(to: Actor, label: unknown, lands: Thing, { result }: TraceEntry): Step {
@@ -44,7 +49,7 @@ function payment(entry: TraceEntry, { view, own }: RunContext): Step {
   const action = (isSet ? own.set : isRun(view.name) ? own.refund : own.pay)(amount);
   const labels = { duplicate: own.again(action), stale: own.overwrites, unapproved: `${action} ${own.unapproved}` };
   const said = labels[result as keyof typeof labels] ?? action;
-  const label = key === null ? said : html`${said} <b>key=${isRun(view.name) && !key ? 'op1' : idOf(entry)}</b>`;
+  const label = key === null ? said : html`${said} <b>key=${isRun(view.name) && !key ? 'op1' : idOf(entry, view)}</b>`;
   if (answer === 'failed') return send(to, label, note(`✕ ${own.fails}`, 'bad'), entry);
   if (result === 'ignored') return send(to, label, note(isSet ? own.older : own.alreadyPaid, 'good'), entry);
   if (result === 'uncounted') return send(to, label, note(own.uncounted, 'bad'), entry);
@@ -63,7 +68,7 @@ function consumerStep(entry: TraceEntry, previous: TraceEntry | undefined, conte
   const { step, message, attempt, answer } = entry;
   const name = messageName(message);
   const label = step ? words.column[step] : '';
-  const skip = answer === 'swallowed' && note(own.exists(idOf(entry)), skipTone(entry));
+  const skip = answer === 'swallowed' && note(own.exists(idOf(entry, view)), skipTone(entry));
   switch (step) {
     case 'fetch': {
       const deliver = attempt === 1 ? own.deliver : previous?.answer === 'delivered' ? own.deliverAgain : own.noAck;
@@ -75,9 +80,9 @@ function consumerStep(entry: TraceEntry, previous: TraceEntry | undefined, conte
       };
     }
     case 'look_up':
-      return send('database', label, skip || note(own.notFound(idOf(entry))), entry);
+      return send('database', label, skip || note(own.notFound(idOf(entry, view))), entry);
     case 'record':
-      return send('database', own.saveId, skip || record(idOf(entry)), entry);
+      return send('database', own.saveId, skip || record(idOf(entry, view)), entry);
     case 'apply':
     case 'call':
       return payment(entry, context);

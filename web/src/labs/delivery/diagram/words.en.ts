@@ -35,7 +35,7 @@ export const words = {
   requeued: (message: string) => `${message} returns to the queue`,
   redriven: (message: string) => `${message} is redriven, with a new broker ID`,
   expired: 'Saved IDs expire',
-  overtakes: 'm2 overtakes m1',
+  overtakes: 'r2 overtakes r1',
   reworded: 'The model will reword it',
   reason: 'The model’s reason',
   approved: 'Approved',

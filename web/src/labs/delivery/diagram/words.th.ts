@@ -33,7 +33,7 @@ export const words: DiagramText = {
   requeued: (message) => `${message} กลับเข้าคิว`,
   redriven: (message) => `Redrive ${message} ได้ broker ID ใหม่`,
   expired: 'ID ที่บันทึกไว้หมดอายุ',
-  overtakes: 'm2 แซง m1',
+  overtakes: 'r2 แซง r1',
   reworded: 'Model จะเปลี่ยนถ้อยคำ',
   reason: 'เหตุผลที่ model เขียน',
   approved: 'อนุมัติแล้ว',

@@ -30,7 +30,8 @@ export const decisions = {
         publishFirst: {
           label: 'Publish before the commit',
           verdict: 'The gap only moved.',
-          why: ({ parcels, orders }: Facts) => `The same crash now ships ${counted(parcels, 'parcel')} for ${counted(orders, 'order')}.`,
+          why: ({ parcels, orders }: Facts) =>
+            `A crash between the two writes now ships ${counted(parcels, 'parcel')} for ${counted(orders, 'order')}.`,
         },
         dedup: {
           label: 'Make the consumer idempotent',

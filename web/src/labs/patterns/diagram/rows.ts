@@ -3,7 +3,7 @@ import type { Event, EventKind, Screen, StoreKind } from '../../../core/types/pa
 import type { SequenceRow, SequenceStep, SequenceTransaction } from '../../../ui/picture/sequence/model.ts';
 import { note, record, type Thing, type Tone } from '../../../ui/picture/sequence/things.ts';
 import type { Text } from '../../../ui/text/en.ts';
-import { endOf, eventsOf, itemsOf, type Run, uses } from '../run.ts';
+import { endOf, eventsOf, idOf, itemsOf, type Run, uses } from '../run.ts';
 import type { PatternsText } from '../words.en.ts';
 import { rebalance } from './rebalance.ts';
 
@@ -42,16 +42,17 @@ function call(screen: Screen, label: string, tone: Tone, words: Words): string {
 
 const outbox: Adapter = ({ number, screen }, words) => {
   const { things } = words;
+  const id = idOf(screen, number);
   const saveOrder = arrow('service', 'database', words.save, record(things.order));
   const crashed = crash(senderOf(screen), words);
   return {
     order_committed: saveOrder,
     order_and_event_committed: [saveOrder, arrow('service', 'database', words.saveEvent, message)],
     outbox_read: arrow('database', 'relay', words.unsentRow, message),
-    published: arrow(senderOf(screen), 'broker', words.publish(number), message),
+    published: arrow(senderOf(screen), 'broker', words.publish(id), message),
     marked_sent: arrow('relay', 'database', words.markSent, record(things.sent)),
-    shipped: arrow('broker', 'consumer', words.deliver(number), { kind: 'parcel', text: things.parcel, tone: toneOf(screen, 'shipments') }),
-    duplicate_skipped: arrow('broker', 'consumer', words.deliver(number), note(words.known, 'good')),
+    shipped: arrow('broker', 'consumer', words.deliver(id), { kind: 'parcel', text: things.parcel, tone: toneOf(screen, 'shipments') }),
+    duplicate_skipped: arrow('broker', 'consumer', words.deliver(id), note(words.known, 'good')),
     service_crashed: crashed,
     relay_crashed: crashed,
   };
@@ -70,21 +71,22 @@ function neverDone(end: Screen, words: Words): Drawn[] {
 
 const upsert: Adapter = ({ number, screen }, words, isBrief) => {
   const write = (label: string, lands: Thing) => arrow('consumer', 'database', label, lands);
+  const id = idOf(screen, number);
   const address = `${words.city(number)}${uses(screen, 'version-guard') ? ` (v${number})` : ''}`;
   const isOld = screen.log.some((it) => it.kind === 'address_written' && it.number > number);
   const action = isOld ? words.overwrite : words.write;
   const tone = toneOf(screen, 'sms');
   const details = {
-    id_saved: write(words.saveId, record(`m${number}`)),
+    id_saved: write(words.saveId, record(id)),
     sms_sent: arrow('consumer', 'sms', call(screen, 'SMS', tone, words), { kind: 'message', text: words.city(number), tone }),
     key_recognized: arrow('consumer', 'sms', call(screen, 'SMS', undefined, words), note(words.keyRecognized, 'good')),
     acknowledged: arrow('consumer', 'queue', 'Ack', note(words.things.deleted)),
   };
   return {
     ...(isBrief ? {} : details),
-    received: arrow('queue', 'consumer', `m${number}: ${address}`, message),
+    received: arrow('queue', 'consumer', `${id}: ${address}`, message),
     address_written: write(
-      isBrief && !uses(screen, 'no-table') ? words.idIsNew(number, action) : action,
+      isBrief && !uses(screen, 'no-table') ? words.idIsNew(id, action) : action,
       record(address, isOld ? 'bad' : undefined),
     ),
     duplicate_skipped: write(words.saveId, note(words.known, 'good')),

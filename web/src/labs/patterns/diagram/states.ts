@@ -1,7 +1,7 @@
 // The live status of a run that is stepped by hand: what the queue and the database hold now.
 import { html } from 'lit';
 import type { Mark, Screen, StoreKind } from '../../../core/types/patterns.ts';
-import { itemsOf, uses } from '../run.ts';
+import { idOf, itemsOf, uses } from '../run.ts';
 import type { Actor, Words } from './rows.ts';
 
 export function statesOf(screen: Screen, words: Words): Partial<Record<Actor, unknown>> {
@@ -10,7 +10,7 @@ export function statesOf(screen: Screen, words: Words): Partial<Record<Actor, un
     itemsOf(screen, store)
       .map(({ number, mark }) => label(number, mark))
       .join(', ');
-  const messages = (store: StoreKind) => list(store, (id) => `m${id}`) || things.empty;
+  const messages = (store: StoreKind) => list(store, (number) => idOf(screen, number)) || things.empty;
   const lines = (...all: (string | false)[]) => all.map((line) => (line ? html`<span>${line}</span>` : ''));
   switch (screen.pattern) {
     case 'outbox':
