@@ -138,7 +138,7 @@ const giveUp = (variant: string): Answer[] => [pressing('close-incident', 'confi
 /** The stops without a decision, each with a wrong answer first. Every run is played to its end. */
 export const answersWithMistakes: Partial<Record<StopId, Answer[]>> = {
   lifecycle: ['unchecked', 'hold', 'unchecked', 'unchecked', 'unchecked'].map(decision),
-  lesson: after(pressing('enqueued'), 'lesson').toSpliced(2, 0, pressing('check')),
+  lesson: after(pressing('redrive', 'try-again'), 'lesson').toSpliced(2, 0, pressing('check')),
   'first-incident-v2': giveUp('first-incident-v2-7'),
   'missing-row': giveUp('missing-row-7'),
   handlers: after(pressing('check'), 'handlers'),

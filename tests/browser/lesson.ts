@@ -4,7 +4,12 @@ import { expect, type Locator, type Page } from '@playwright/test';
 const press = (lab: Locator, action: string): Promise<void> => lab.page().locator(`dlq-panel [data-action=${action}]`).click();
 
 const answers: Record<string, (lab: Locator) => Promise<void>> = {
-  'last-tick': (lab) => press(lab, 'created'),
+  'last-tick': async (lab) => {
+    await lab.getByRole('slider').fill('11');
+    await press(lab, 'redrive');
+    await lab.getByRole('slider').fill('12');
+    await press(lab, 'consume');
+  },
   'hold-note': async (lab) => {
     await lab.locator('.note-form select').selectOption('unknown_effect');
     for (const index of [2, 3]) await lab.locator('.note-form input').nth(index).check();

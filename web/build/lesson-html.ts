@@ -66,7 +66,7 @@ function row(marked: Marked, part: Part): string {
 
 function card(marked: Marked, part: Part): string {
   const [heading, ...body] = part;
-  return `<div><div class="actors">${CARD_PICTURES[pictureOf(part)]}</div><h3>${inline(marked, heading)}</h3>${marked.parser(body)}</div>`;
+  return `<div><div class="actors">${CARD_PICTURES[pictureOf(part)]}</div><h2>${inline(marked, heading)}</h2>${marked.parser(body)}</div>`;
 }
 
 function step(marked: Marked, language: Language, part: Part): string {
@@ -76,12 +76,17 @@ function step(marked: Marked, language: Language, part: Part): string {
     return `<section class="step" id="${first.text}">${lab}</section>`;
   }
   const [[heading, ...story] = part, ...items] = split(part, (token) => depthOf(token) === 3);
-  const isPair = items.every((item) => pictureOf(item) in CARD_PICTURES);
-  const { dlq, inDlq } = pageWords[language].course;
-  const picture = isPair
-    ? `<div class="pair"><small>${dlq}</small>${items.map((item) => card(marked, item)).join('')}</div>`
-    : `<div class="checklist"><p class="start">${written(cast('message', 36))}${inDlq}</p>${items.map((item) => row(marked, item)).join('')}</div>`;
-  return `<section class="step" id="${isPair ? 'two-holds' : 'checklist'}">${marked.parser([heading])}<div class="story">${marked.parser(story)}</div>${picture}</section>`;
+  const start = `<p class="start">${written(cast('message', 36))}${pageWords[language].course.inDlq}</p>`;
+  const picture = `<div class="checklist">${start}${items.map((item) => row(marked, item)).join('')}</div>`;
+  return `<section class="step" id="checklist">${marked.parser([heading])}<div class="story">${marked.parser(story)}</div>${picture}</section>`;
+}
+
+/** Its subheadings are the cards of the two ways to stay in the DLQ. */
+function fold(marked: Marked, language: Language, part: Part): string {
+  const [[heading, ...body] = part, ...items] = split(part, (token) => depthOf(token) === 3);
+  const cards = items.map((item) => card(marked, item)).join('');
+  const pair = cards && `<div class="pair"><small>${pageWords[language].course.dlq}</small>${cards}</div>`;
+  return `<details class="optional"${pair && ' id="two-holds"'}><summary>${inline(marked, heading)}</summary>${marked.parser(body)}${pair}</details>`;
 }
 
 export function lessonHtml(markdown: string, language: Language, addresses: Addresses): string {
@@ -90,8 +95,6 @@ export function lessonHtml(markdown: string, language: Language, addresses: Addr
   const rule = blocks.findIndex(({ type }) => type === 'hr');
   const parts = (tokens: Token[]): Part[] => split(tokens, (token) => depthOf(token) < 3 || isExercise(token));
   const steps = parts(blocks.slice(0, rule)).map((part) => step(marked, language, part));
-  const folds = parts(blocks.slice(rule + 1)).map(
-    ([heading, ...body]) => `<details class="optional"><summary>${inline(marked, heading)}</summary>${marked.parser(body)}</details>`,
-  );
+  const folds = parts(blocks.slice(rule + 1)).map((part) => fold(marked, language, part));
   return `${steps.join('\n')}\n<div class="folds">${folds.join('\n')}</div>`;
 }

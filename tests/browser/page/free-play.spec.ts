@@ -61,6 +61,27 @@ test('Free play reproduces every scenario of the course’s tests without a ques
   }
 });
 
+test('on the first screen, a gate’s control opens Free play with that change, and moves and stores nothing', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 657 });
+  const lab = new Lab(page, 'en');
+  await lab.open();
+  const read = async () => ({
+    stored: await page.evaluate(() => JSON.stringify([localStorage, sessionStorage])),
+    controls: await page.locator('.gates :is(input, button)').evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON())),
+  });
+  const before = await read();
+  await lab.supports(2);
+  await expect(page).toHaveURL(/#1\.lifecycle\.s1-2\.\.f$/);
+  await expect(lab.picker).toHaveValue('story-free');
+  await lab.approve();
+  expect(await read()).toEqual(before);
+  await lab.button(lab.words.modes.cases).click();
+  await lab.forward.click();
+  await expect(lab.state).toHaveText('QUARANTINED');
+  await expect(lab.gate('remediation').locator('.reading')).toHaveText(lab.words.inputs.supports('v1'));
+  await expect(page.locator('.gates input')).toHaveCount(0);
+});
+
 test('Free play survives a reload', async ({ page }) => {
   const lab = new Lab(page, 'en');
   await page.goto('./#story-free');

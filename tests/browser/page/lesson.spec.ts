@@ -5,7 +5,7 @@ import { lessonPage } from '../../../web/src/site/registry.ts';
 import { type Language, languages } from '../../../web/src/ui/text/language.ts';
 import { faults } from '../axe.ts';
 import { expectSolved, forward } from '../exercise.ts';
-import { expect, Lab, listen, moving, speak, test, whole } from '../lab.ts';
+import { expect, listen, speak, test, whole } from '../lab.ts';
 import { solveLessonExercise } from '../lesson.ts';
 import { windows } from '../stop-window.ts';
 import { briefTexts } from '../words.ts';
@@ -27,7 +27,7 @@ async function expectCopyableBrief(page: Page, language: Language): Promise<void
 
 const current = (page: Page): Locator => page.locator('.lesson .step:visible');
 
-test('the forward button leads through four steps, and the exercises count as solved', async ({ page }) => {
+test('the forward button leads through three steps, and the exercises count as solved', async ({ page }) => {
   await page.setViewportSize(windows.phone);
   const heard = listen(page);
   await page.goto(`./${lessonPage('en')}`);
@@ -46,16 +46,13 @@ test('the forward button leads through four steps, and the exercises count as so
     await expect(page.locator('dlq-panel .due')).toBeVisible();
     await expect(forward(page)).toHaveCount(0);
     await solveLessonExercise(page);
-    if (name === lessonExercises.at(-1)) break;
-    await forward(page).click();
-    await expect(current(page).getByRole('heading', { level: 2 })).toBeFocused();
     expect(await faults(page)).toEqual([]);
   }
   expect(read.match(/\p{L}\S*/gu)?.length).toBeLessThanOrEqual(200);
   await expect(forward(page)).toHaveAttribute('data-action', 'next-page');
   await test.step('the folds follow the last step', async () => {
     const brokerLink = page.getByRole('link', { name: 'StartMessageMoveTask' });
-    await expect(page.locator('.optional:visible')).toHaveCount(4);
+    await expect(page.locator('.optional:visible')).toHaveCount(5);
     await expect(brokerLink).toBeHidden();
     await page.locator('.optional > summary', { hasText: 'SQS' }).press('Enter');
     await expect(brokerLink).toBeVisible();
@@ -88,6 +85,8 @@ test('on a laptop, the story column opens a fold in place of the step, and leads
   await page.setViewportSize(windows.laptop);
   await page.goto(`./${lessonPage('en')}#two-holds`);
   await whole(page);
+  await expect(page.locator('#two-holds .pair')).toContainText('It stays QUARANTINED');
+  await expect(page.locator('#two-holds .pair')).toBeInViewport({ ratio: 1 });
   const link = page.locator('dlq-panel').getByRole('button', { name: 'The six states' });
   await link.press('Enter');
   await expect(link).toHaveAttribute('aria-expanded', 'true');
@@ -96,7 +95,7 @@ test('on a laptop, the story column opens a fold in place of the step, and leads
   await expect(page.locator('.optional:visible')).toContainText('calls both HOLD');
   expect(await faults(page)).toEqual([]);
   await forward(page).click();
-  await expect(current(page)).toHaveId('two-holds');
+  await expect(current(page)).toHaveId('checklist');
   await expect(page.locator('.optional:visible')).toHaveCount(0);
 });
 
@@ -115,54 +114,27 @@ test('a gate’s released anchor opens its row, with its reason code and its cas
   }
 });
 
-test('the TTL question plays each timestamp, and only the creation time solves it', async ({ page }) => {
+test('the TTL exercise has only its first hint, and pressing its buttons earns nothing', async ({ page }) => {
   await page.setViewportSize(windows.phone);
   await page.goto(`./${lessonPage('en')}#last-tick`);
   await whole(page);
   const panel = page.locator('dlq-panel');
-  const expectRun = async (state: string, age: string) => {
-    await expect(current(page).locator('.state.current .name')).toHaveText(state);
-    await expect(current(page).locator('li.gate .status')).toHaveText(new RegExp(`\\b${age} old, expires at 12$`));
-    await expect(current(page).locator('li.gate')).toBeInViewport({ ratio: 1 });
-  };
-  await expectRun('REDRIVEN', '11 ticks');
-  await panel.locator('[data-action=enqueued]').press('Enter');
-  await expectRun('SUCCEEDED', '1 tick');
-  await expect(current(page).locator('.diagram.harmed')).toBeVisible();
-  await expect(panel.locator('.banner.held')).toContainText('an expired message is processed');
-  await expect(panel.locator('.banner.good, [data-forward]')).toHaveCount(0);
-  expect(await page.evaluate(() => localStorage.getItem('dlq-lab-levels') ?? '')).not.toContain('last-tick');
+  const codes = () => page.evaluate(() => localStorage.getItem('dlq-lab-levels') ?? '');
+  await expect(page.getByRole('slider')).toBeInViewport({ ratio: 1 });
+  for (const _ of [1, 2]) await panel.getByRole('button', { name: 'Hint 1/1' }).click();
+  await expect(page.locator('.hints li')).toHaveText(['The age must be less than the TTL.']);
+  await panel.locator('[data-action=redrive]').click();
+  await panel.locator('[data-action=consume]').click();
+  expect(await codes()).not.toContain('last-tick');
+  await panel.locator('[data-action=try-again]').click();
+  await solveLessonExercise(page);
+  await expect(panel.locator('.banner.good')).toContainText('An SQS redrive resets the enqueue time');
+  expect(await codes()).toContain('dlq1.last-tick.1.');
   expect(await faults(page)).toEqual([]);
-  await panel.locator('[data-action=created]').press('Enter');
-  await expectRun('HELD', '12 ticks');
-  await expect(panel.locator('.banner.good')).toContainText('Solved');
-  await expect(forward(page)).toBeFocused();
-  expect(await page.evaluate(() => localStorage.getItem('dlq-lab-levels'))).toContain('dlq1.last-tick.1.n11~d~t~k');
-});
-
-test.describe('with motion', () => {
-  test.use(moving);
-
-  test('each verdict of the TTL question appears after its run', async ({ page }) => {
-    await page.goto(`./${lessonPage('en')}#last-tick`);
-    await whole(page);
-    const lab = new Lab(page, 'en');
-    await lab.holdTime();
-    for (const [option, tone] of [
-      ['enqueued', 'held'],
-      ['created', 'good'],
-    ]) {
-      const verdict = page.locator(`dlq-panel .banner.${tone}`);
-      await page.locator(`dlq-panel [data-action=${option}]`).press('Enter');
-      await expect(verdict).toHaveCSS('opacity', '0');
-      await lab.let(5_000);
-      await expect(verdict).toHaveCSS('opacity', '1');
-    }
-  });
 });
 
 test('the steps before the last can be skipped for the next drill, which solves nothing', async ({ page }) => {
-  for (const step of ['', 'last-tick', 'two-holds']) {
+  for (const step of ['', 'last-tick']) {
     await page.goto(`./${lessonPage('th')}#${step}`);
     await whole(page);
     await page.locator('dlq-panel [data-action=skip]').press('Enter');
@@ -221,8 +193,8 @@ test.describe('without a script', () => {
       await page.goto(`./${lesson}`);
       await expect(page.getByRole('navigation').first().getByRole('link')).toHaveCount(5);
       await expect(page.locator('.gate-icon:visible')).toHaveCount(8);
-      await expect(page.locator('.story:visible')).toHaveCount(2);
-      await expect(page.locator('.optional:visible')).toHaveCount(4);
+      await expect(page.locator('.story:visible')).toHaveCount(1);
+      await expect(page.locator('.optional:visible')).toHaveCount(5);
       await page.locator('#gate-4 summary').click();
       await expect(page.getByText('HELD:unknown_effect')).toBeVisible();
       await expect(page.getByRole('article').getByRole('button')).toHaveCount(0);

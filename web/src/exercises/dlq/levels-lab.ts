@@ -23,7 +23,6 @@ import { counterexamples, ruleSwitches } from './rules-task.ts';
 import { styles } from './styles.ts';
 import { clockGrade, clockTask, noteTask } from './task.ts';
 import { tracePanel } from './trace.ts';
-import { questionStart, resetsAge, ttlQuestion } from './ttl-question.ts';
 import { storageKey } from './manifest.json';
 
 @customElement('dlq-lab-levels')
@@ -99,18 +98,12 @@ export class LevelsLabElement extends LevelsElement<Level> {
   protected begin(chosen: NamedLevel): void {
     this.#kept = undefined;
     this.attempt = new Attempt(chosen, this.#engine, this.learner, (name, code) => this.pass(name, code));
-    if (this.#isQuestion) this.attempt.begin = { link: questionStart(this.attempt) };
-  }
-
-  get #isQuestion(): boolean {
-    return this.isNested && this.attempt.name === 'last-tick';
   }
 
   protected standing(chosen: NamedLevel): Standing {
     const { name, level } = chosen;
     const { note, draft, trace, isChecked } = this.attempt;
     const words = levelsTexts[this.language];
-    if (this.#isQuestion) return ttlQuestion({ attempt: this.attempt, lab: this.nestedDock, text: this.text, words, consumeAt: this.#consumeAt });
     const grade = name === 'last-tick' ? clockGrade(this.attempt) : this.attempt.grade;
     const outside = grade?.outside ?? 'not_replayed';
     const canCheck = level.kind === 'rules' || (note && draft.isComplete);
@@ -132,6 +125,8 @@ export class LevelsLabElement extends LevelsElement<Level> {
       ...(name === 'last-tick' ? clockTask(this.attempt, words) : { due }),
       judging: isChecked && isIncomplete ? `${words.incomplete} ${due}` : mistake,
       score: this.#custom && grade && customWords[this.language].used(grade.used, level.par),
+      // In the lesson it earns a mark, and its second hint is the solution.
+      maxHints: this.isNested && name === 'last-tick' ? 1 : undefined,
       isDraftUnsaved: draft.isUnsaved,
       hasOwnReset: level.kind !== 'trace',
       refusal: outside === 'not_replayed' ? words.notReplayed : words.notAllowed,
@@ -154,32 +149,19 @@ export class LevelsLabElement extends LevelsElement<Level> {
     void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLElement>('.ask')?.focus());
   }
 
-  async #open(link: string): Promise<LifecycleLabElement | null> {
+  /** Plays a counterexample on the diagram. */
+  async #play(link: string): Promise<void> {
     this.#try((attempt) => {
       attempt.begin = { link };
     });
     await this.updateComplete;
     const lab = this.renderRoot.querySelector<LifecycleLabElement>('dlq-lab-lifecycle');
     await lab?.updateComplete;
-    return lab;
-  }
-
-  /** An opened link appears at once, so the last step is taken in the lab, which plays it. */
-  readonly #consumeAt = async (link: string): Promise<void> => {
-    await this.#open(link);
-    this.nestedDock.dock?.controls?.actions?.find(({ name }) => name === 'consume')?.run();
-  };
-
-  /** Plays a counterexample on the diagram. */
-  async #play(link: string): Promise<void> {
-    const lab = await this.#open(link);
     lab?.play();
     this.renderRoot.querySelector('.switches')?.scrollIntoView({ block: 'nearest' });
   }
 
   #onStep(step: Step): void {
-    // The core would grade these steps by the course's rules, which they were not played by.
-    if (this.#isQuestion && resetsAge(step.link)) return;
     this.#try((attempt) => attempt.hear(step));
     if (step.answer === 'restarted' && this.attempt.level.kind === 'rules') this.begin(this.attempt);
   }
@@ -221,9 +203,8 @@ export class LevelsLabElement extends LevelsElement<Level> {
         .kept=${this.#kept}
         .compact=${this.compact}
         .hasPinnedDock=${this.learner !== undefined}
-        .allowed=${this.#isQuestion ? (['consume'] as const) : controlsOf(level)}
-        .goal=${this.#isQuestion ? undefined : goalState(level)}
-        .question=${this.#isQuestion ? { gate: 'age', isHarm: resetsAge(begin.link) } : undefined}
+        .allowed=${controlsOf(level)}
+        .goal=${goalState(level)}
         @dlq-lab-step=${({ detail }: CustomEvent<Step>) => this.#onStep(detail)}
       >${slotted}</dlq-lab-lifecycle>`,
     )}`;

@@ -33,6 +33,8 @@ export interface LabContext {
   /** Whether this is the lab itself, and not a part of an exercise or another view. */
   isFree: boolean;
   isFreePlay: boolean;
+  /** A gate's control has opened Free play, so the controls keep their form until the first move. */
+  keepsCaseControls: boolean;
   mode: 'operate' | 'replay';
   /** Nothing has happened yet to the course's message or the agent's call. */
   isOpening: boolean;

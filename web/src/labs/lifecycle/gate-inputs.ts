@@ -32,7 +32,7 @@ export const hasControl = (gate: Gate, { allows }: LabContext): boolean => (CONT
 export const showsWholeInput = (gate: Gate, { screen, allows }: LabContext): boolean =>
   (CONTROLS[gate] ?? []).every(allows) && !(gate === 'body' && screen.view.request.candidate);
 
-function schemas({ screen: { view }, run, allows, words, hasCases, isFreePlay }: LabContext): unknown {
+function schemas({ screen: { view }, run, allows, words, hasCases, isFreePlay, keepsCaseControls }: LabContext): unknown {
   if (!allows('supported')) return nothing;
   const { supported } = view;
   const choices = COURSE_SCHEMAS.map((it, index) => ({
@@ -43,7 +43,7 @@ function schemas({ screen: { view }, run, allows, words, hasCases, isFreePlay }:
   const needed = [view.record.body.schema, view.request.candidate?.schema].filter((schema) => /^\d{1,9}$/.test(schema ?? '')).map(Number);
   const offered = [...new Set([1, 2, ...needed, ...supported])].sort((a, b) => a - b);
   // The mode decides, and not the step, so that a press never replaces the control.
-  if (hasCases && !isFreePlay && offered.length === 2 && choices.some(({ isOn }) => isOn))
+  if (hasCases && (!isFreePlay || keepsCaseControls) && offered.length === 2 && choices.some(({ isOn }) => isOn))
     return segments('radio', words.inputs.schemas, choices);
   const version = (schema: number) => ({
     label: `v${schema}`,

@@ -103,7 +103,7 @@ function item(row: GateRow, { deciding, explained, inView }: Emphasis, context: 
   const onClick = ({ target }: Event) => target instanceof HTMLInputElement || point(gate);
   return html`<li class="gate ${classMap(kinds)}" data-gate=${gate} @click=${onClick} @keyup=${() => point(gate)} ${keepInView(gate === inView)}>
     <b>${numberedName(gate, text.gates.names)}</b>
-    <span class="inputs">${step?.hasReadings ? reading(gate, context) : gateInput(gate, context, Boolean(step?.isStory))}</span>
+    <span class="inputs">${step?.hasReadings ? reading(gate, context) : gateInput(gate, context, step?.isStory || context.keepsCaseControls)}</span>
     <small class="status">${verdict ? html`<span class="verdict ${verdict}">${words.verdicts[verdict]}:</span> ` : nothing}${sentence}</small>
   </li>`;
 }

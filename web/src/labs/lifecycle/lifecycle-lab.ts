@@ -15,10 +15,11 @@ import type { LabControl } from './allowed.ts';
 import type { CaseNavigator } from './cases/navigator.ts';
 import { isOver, RESUME, savedAnchor } from './cases/progress.ts';
 import type { LabContext, Tools } from './context.ts';
+import { changedGate } from './gate-list.ts';
 import { LifecycleEngine } from './lifecycle-client.ts';
 import { asksTimeout, optionsIn } from './link-options.ts';
 import { entryOf, FIRST_CASE, FORM, firstEntry, isCustom, modeEntries } from './menu.ts';
-import { type ExerciseQuestion, exerciseMode, reachesGates } from './modes/exercise.ts';
+import { exerciseMode, reachesGates } from './modes/exercise.ts';
 import { firstStep, mainMode } from './modes/main.ts';
 import { replayMode } from './modes/replay.ts';
 import type { DialogName, PanelName } from './panels.ts';
@@ -59,8 +60,6 @@ export class LifecycleLabElement extends LabShell {
   @property({ attribute: false }) allowed: readonly LabControl[] | undefined;
   /** The state that an exercise asks for. */
   @property({ attribute: false }) goal: StateName | undefined;
-  /** What an exercise that asks a question adds to the picture. */
-  @property({ attribute: false }) question: ExerciseQuestion | undefined;
   /** `replay` has Play and Step in place of the actions, and the slot `side` in place of the gates. */
   @property({ attribute: false }) mode: 'operate' | 'replay' = 'operate';
   /** The forward button of a replay, from the lab around it. */
@@ -99,6 +98,9 @@ export class LifecycleLabElement extends LabShell {
   /** The count of the last result that was rendered. */
   #shown: number | undefined;
   #firstStep: number | undefined;
+  #showsSiteOpening = false;
+  /** The run's count of opened links when a gate's control opened Free play. */
+  #freePlayByControl: number | undefined;
   /** The beginning of the scenario that `start` opened. */
   #startHome = COURSE;
   #form: ScenarioForm | undefined;
@@ -265,6 +267,11 @@ export class LifecycleLabElement extends LabShell {
   }
 
   #onResult(): void {
+    // A changed input could win the first case without a dead letter.
+    if (this.#showsSiteOpening && changedGate(this.#run.last)) {
+      this.#run.playFreely(this.#run.last);
+      this.#freePlayByControl = this.#run.opened;
+    }
     const { screen, predictions, last, count } = this.#run;
     this.#shown = count;
     this.pointed = undefined;
@@ -341,6 +348,7 @@ export class LifecycleLabElement extends LabShell {
       hasCases: this.#hasCases,
       caseName: this.#hasCases ? this.cases?.caseName : undefined,
       isFree: this.#isFree,
+      keepsCaseControls: run.opened === this.#freePlayByControl && screen.path.length === 0,
       ...{ isFreePlay, isOpening, showsNext, mode: this.mode },
       isUntouched: isOpening && run.last === 'start' && Boolean(layoutOf(this)),
       entryTitle: this.cases?.title,
@@ -377,7 +385,7 @@ export class LifecycleLabElement extends LabShell {
 
   #renderMode(context: LabContext): unknown {
     if (this.mode === 'replay') return replayMode(context, this.#replay, this.forward, this.verdict);
-    if (this.allowed) return exerciseMode(context, this.question);
+    if (this.allowed) return exerciseMode(context);
     const { cases, language, picks } = this;
     const step = context.later((_, loaded) => cases?.step(loaded)) ?? firstStep(context);
     // Most actions leave the long list as it is.
@@ -388,6 +396,7 @@ export class LifecycleLabElement extends LabShell {
   protected content(): TemplateResult | undefined {
     const context = this.#context();
     if (!context) return undefined;
+    this.#showsSiteOpening = context.isOpening && context.isOnSite;
     const dialog = context.later((tools, loaded) => this.dialog && tools.dialog(this.dialog, loaded));
     return html`${this.#renderMode(context)}${dialog ?? nothing}`;
   }

@@ -175,10 +175,10 @@ export class LabRun {
   }
 
   /** Continues the current run in Free play. */
-  playFreely(): void {
+  playFreely(last: Last = 'start'): void {
     this.#leaveCase();
     this.setOptions({ isFreePlay: true });
-    this.announce('start');
+    this.announce(last);
   }
 
   #leaveCase(): void {

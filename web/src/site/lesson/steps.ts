@@ -56,11 +56,14 @@ export class LessonSteps {
     this.#openAddress();
   }
 
-  /** An anchor names a step, or a gate's row in one. */
+  /** An anchor names a step, a gate's row in one, or a fold. */
   #openAddress(): void {
     const target = document.getElementById(location.hash.slice(1));
     const index = this.#steps.findIndex(({ section }) => section.contains(target));
-    this.#show(Math.max(index, 0));
+    this.#show(
+      Math.max(index, 0),
+      this.#folds.find((fold) => fold === target),
+    );
     if (!(target instanceof HTMLDetailsElement)) return;
     target.open = true;
     // In the next frame, the panel has its height.
@@ -119,14 +122,15 @@ export class LessonSteps {
     });
     const isSolved = this.#solved.has(step.section.id);
     const nextStop = next && !isSolved && !this.#fold ? nextPageAction() : undefined;
-    const skip = nextStop && { help: [{ ...nextStop, name: 'skip', label: words.skip, icon: icons.skip }] };
+    const skip = nextStop ? [{ ...nextStop, name: 'skip', label: words.skip, icon: icons.skip }] : [];
     if (step.exercise) {
       const header = stopWindow.hasColumn ? storyTitle(titleOf(step)) : undefined;
       const { dock } = step.exercise.layout.dock;
-      setForward(onward, { ...dock, header, controls: { ...dock?.controls, ...skip } }, isSolved ? undefined : words.answer);
+      const help = [...(dock?.controls?.help ?? []), ...skip];
+      setForward(onward, { ...dock, header, controls: { ...dock?.controls, help } }, isSolved ? undefined : words.answer);
     } else {
       const story = storyOf(step.section, titleOf(step), { all: this.#folds, shown: this.#fold, toggle: (fold) => this.#toggle(fold) });
-      setForward(onward, { ...story, controls: skip });
+      setForward(onward, { ...story, controls: { help: skip } });
     }
   }
 }

@@ -54,8 +54,8 @@ export interface Standing {
   isUntried?: boolean;
   /** What is said while it is judged. */
   judging?: string | undefined;
-  /** Whether the hints name controls that are not shown. */
-  hidesHints?: boolean;
+  /** Offers only the first so many hints. */
+  maxHints?: number | undefined;
   /** Whether the lab's own Reset returns to the start of the exercise, so that the frame needs none. */
   hasOwnReset?: boolean;
   /** Whether text that the learner typed could not be stored. */
@@ -269,7 +269,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
       ],
       play: lab.play && plain(lab.play),
       step: lab.step && plain(lab.step),
-      help: isPassed || standing.hidesHints ? [] : this.#help(story, onward),
+      help: isPassed ? [] : this.#help(story, onward),
       undo: lab.undo,
       reset: (standing.hasOwnReset ? lab.reset : undefined) ?? { run: () => this.again(present) },
       // A course platform's package has no page that a link could open.
@@ -358,11 +358,12 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
   protected content(): TemplateResult | undefined {
     const { present, language, compact, layout } = this;
     const levels = this.#levels;
-    const story = levels?.stories[language][present?.name ?? ''];
-    if (!levels || !present || !story) return undefined;
+    const whole = levels?.stories[language][present?.name ?? ''];
+    if (!levels || !present || !whole) return undefined;
     const words = levelsTexts[language];
     const entries = this.menu()?.entries;
     const standing = this.standing(present);
+    const story = { ...whole, hints: whole.hints.slice(0, standing.maxHints) };
     const result = feedback(standing, story, words);
     if (result.tone === 'good' && entries?.every(({ id }) => this.#isSolved(id))) result.text += ` ${words.allSolved}`;
     // Without a panel, the hints are below their button.

@@ -58,13 +58,6 @@ export const words = {
   completeEvidence: 'In the note, select the missing evidence. Then press Check.',
   checkNote: 'When you have selected all the missing evidence, press Check.',
   incomplete: 'The note is incomplete.',
-  ttl: {
-    setup: 'Amazon SQS gives every redriven message a new enqueue time. This one is about to expire.',
-    question: 'Which time should your consumer check?',
-    enqueued: 'Enqueue time',
-    created: 'Creation time',
-    wrong: 'Every check passes, because it looks one tick old. So an expired message is processed.',
-  },
   clock: {
     redrive: 'First drag the slider at gate 5 to the last valid tick. Then press Redrive.',
     consume: 'Now drag the slider at gate 5 until the message expires. Then press Consume.',

@@ -22,7 +22,7 @@ const cases: Record<CaseName, CaseWords & { title: string }> = {
       'The bank was down for two attempts, and did not answer the third.',
       'It is up again, but takes no idempotency key. The redrive is approved.',
     ],
-    hold: 'The bank later confirms that the third call had gone through.',
+    hold: 'It stays QUARANTINED, and the bank later confirms that the third call had gone through.',
     harm: 'Charged twice.',
     redrive: 'The third call had gone through; only its reply was lost.',
     gated: 'Gate 4 refuses: it may have been charged.',

@@ -3,15 +3,11 @@ import type { TemplateResult } from 'lit';
 import type { Gate } from '../../../core/view.ts';
 import type { LabAction } from '../../../ui/shell/control-bar.ts';
 import type { LabControl } from '../allowed.ts';
-import type { CaseStep } from '../case-step.ts';
 import type { LabContext } from '../context.ts';
 import { hasControl } from '../gate-inputs.ts';
 import { gateList } from '../gate-list.ts';
 import { firstMove, moveButtons } from '../move-buttons.ts';
 import { board, standardControls } from './board.ts';
-
-/** Below the narrow picture, only its gate is listed. */
-export type ExerciseQuestion = Pick<CaseStep, 'gate' | 'isHarm'>;
 
 /** An exercise that only receives never reaches the gates. */
 export const reachesGates = (allowed: readonly LabControl[] | undefined): boolean =>
@@ -27,10 +23,9 @@ function actions(context: LabContext): LabAction[] {
 }
 
 /** In a host page, listed controls come before the picture, because the exercise would look complete without them. */
-function gates(context: LabContext, only: Gate | undefined): { first?: unknown; side: unknown } {
+function gates(context: LabContext): { first?: unknown; side: unknown } {
   const { screen, allowed, isOnSite, hasColumns, hasControlsInPicture } = context;
   if (!reachesGates(allowed)) return { side: undefined };
-  if (only && context.isNarrow) return { side: gateList(context, undefined, (gate) => gate === only) };
   const isControl = (gate: Gate): boolean => hasControl(gate, context);
   if (isOnSite || hasColumns || hasControlsInPicture || !screen.view.redrive_gates.some(({ gate }) => isControl(gate)))
     return { side: gateList(context) };
@@ -39,10 +34,9 @@ function gates(context: LabContext, only: Gate | undefined): { first?: unknown; 
   return { first: gateList(context, undefined, isControl), side: gateList(context, undefined, (gate) => !isControl(gate)) };
 }
 
-export const exerciseMode = (context: LabContext, step?: ExerciseQuestion): TemplateResult =>
+export const exerciseMode = (context: LabContext): TemplateResult =>
   board(context, {
     controls: context.allowed?.length ? { actions: actions(context), ...standardControls(context) } : undefined,
-    ...gates(context, step?.gate),
-    ...(step && { step }),
+    ...gates(context),
     hasToolbar: true,
   });

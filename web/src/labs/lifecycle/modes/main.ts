@@ -11,7 +11,7 @@ import { AGENT, FREE_PLAY } from '../menu.ts';
 import { afterRefusal, deliverAction, firstMove, moveAction, moveButtons } from '../move-buttons.ts';
 import { taskLine } from '../task-line.ts';
 import { board, standardControls } from './board.ts';
-import { shownMessage } from './stage.ts';
+import { shownMessage, shownScreen } from './stage.ts';
 
 /** The step until the cases have loaded. */
 export function firstStep(context: LabContext): CaseStep {
@@ -66,12 +66,14 @@ function columnHeader({ entryTitle, words }: LabContext, { isOpening }: CaseStep
   return html`<p class="story-title lab-header ${isOpening ? 'hero' : ''}" aria-hidden="true">${isOpening ? words.title.replace('. ', '.\n') : (entryTitle ?? words.title)}</p>`;
 }
 
-/** What is under the gates. A question has its document there, or in a text column its message. */
+/** What is under the gates. A question has its document there, in a text column its message, or else the gates' values. */
 function side(context: LabContext, step: CaseStep): unknown {
   const { panel, isColumn, later } = context;
   const note = panel === 'note' && !step.copy ? later((tools, loaded) => tools.decisionNote(loaded)) : undefined;
   const place = () => html`<div class="exhibit-place">${isColumn ? shownMessage(context, step) : nothing}</div>`;
-  return step.evidence?.card ?? note ?? (step.options ? place() : gateList(context, step));
+  const readings = () => gateList({ ...context, screen: shownScreen(context, step) }, { ...step, hasReadings: true });
+  const asked = context.isOnSite && context.hasControlsInPicture ? readings : place;
+  return step.evidence?.card ?? note ?? (step.options ? asked() : gateList(context, step));
 }
 
 export function mainMode(context: LabContext, given: CaseStep, picker: unknown): TemplateResult {
