@@ -7,7 +7,9 @@ import { path } from '../../../web/src/site/path.ts';
 import { questions } from '../../../web/src/site/review/questions.ts';
 import type { LabName } from '../../../web/src/site/structure.ts';
 import { navigationTexts } from '../../../web/src/site/text/navigation.ts';
+import course from '../../released/14914917/course.json' with { type: 'json' };
 import released from '../../released/level-codes.json' with { type: 'json' };
+import { referenceLink } from '../drill-reference.ts';
 import { dist } from '../elsewhere.ts';
 import { expect, test, whole } from '../lab.ts';
 import { open, restore } from '../released-links.ts';
@@ -76,7 +78,9 @@ test('the review alone does not finish the course', async ({ page }) => {
   await openWith(page, 'learn.html#end', { 'dlq-lab-review-v1': answers, 'dlq-lab-course-v1': 'page.end=1' });
   await expect(page.locator('.remaining summary')).toHaveText('Still open: 25 stops');
   await expect(page.locator('body')).not.toContainText(map.finished);
-  await expect(page.getByText(map.leads.bonus)).toBeVisible();
+  await expect(page.locator('.total')).toHaveText(map.marks(0, 7));
+  await expect(page.locator('main')).not.toContainText(/teacher/i);
+  await expect(page.getByRole('link', { name: endings.handIn })).not.toHaveClass(/primary/);
 });
 
 test('a drill that was passed on a replay has no mark on the map, its ending, Practice and the hand-in', async ({ page }) => {
@@ -95,6 +99,22 @@ test('the main lab’s recap says what follows, and the bonus leads back to the 
   await expect(page.locator('.pager [rel=next]')).toHaveText(`${navigation.backToCourse} ${navigation.stops['second-reader']}`);
 });
 
+test('Next skips the finished stops, for the first open one or else the finish', async ({ page }) => {
+  const finished = Object.assign({}, ...course.map(({ changes }) => changes));
+  const reopened = { ...finished, 'dlq-lab-course-v1': finished['dlq-lab-course-v1'].replace(/&(decision|page)\.clocks=1/g, '') };
+  for (const [stored, stop] of [
+    [finished, navigation.stops.end],
+    [reopened, navigation.stops.clocks],
+  ]) {
+    for (const address of ['index.html#story-recap', 'learn.html#dlq-recap']) {
+      await openWith(page, address, stored);
+      await expect(page.locator('[data-forward]'), address).toHaveText(`${navigation.next}: ${stop}`);
+    }
+    await open(page, `incident.html#${await referenceLink('missing-row-3')}`);
+    await expect(page.locator('[data-forward]')).toHaveText(`${navigation.next}: ${stop}`);
+  }
+});
+
 test('the single file leads from the map through an ending to the hand-in', async ({ page }) => {
   await open(page, `file://${dist}/dlq-lab-course.html?lab=learn`);
   await expect(page.locator('.tile')).toHaveCount(29);
@@ -102,5 +122,5 @@ test('the single file leads from the map through an ending to the hand-in', asyn
   await expect(page.locator('.pins > g')).toHaveCount(4);
   await page.getByRole('link', { name: navigation.handIn }).click();
   await whole(page);
-  await expect(page.locator('.total')).toContainText('0 of 9');
+  await expect(page.locator('.total')).toContainText('0 of 7');
 });

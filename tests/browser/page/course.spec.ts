@@ -61,6 +61,7 @@ function inspector(page: Page, stop: Stop, walk: string): (isUnchanged: boolean)
   let screen = 0;
   return async (isUnchanged) => {
     await expectStopFits(page, isUnchanged);
+    if (walk === 'en, laptop') await expect(page.locator('main').getByText(/teacher/i)).toHaveCount(0);
     if (checksLabels) await expectLabelsClear(page, `stop ${stop.id} ${screen++}`);
     if (stop.decisions && walk === 'en, laptop') await expectFillsStage();
     if (stop.decisions && walk === 'th, sideways') await expectNumberInView(page);
@@ -123,10 +124,10 @@ for (const [language, window] of [
         await whole(page);
         await expect(page.locator('main.complete')).toHaveCount(Number(!path[part].some(staysOpen)));
         await expect(page.locator('[data-forward]')).toBeInViewport({ ratio: 1 });
-        await page.locator('[data-forward]').click();
+        await page.locator(isChapter(part) ? '[data-forward]' : '.split-actions [href$="#codes"]').click();
       }
       // The English walk passes its first drill on a replay.
-      await expect(page.locator('.marks h2 span')).toHaveText([language === 'en' ? '6 / 7' : '4 / 7', '0 / 2']);
+      await expect(page.locator('.total')).toHaveText(language === 'en' ? /\b6 of 7/ : /4 จาก 7/);
       await page.goBack();
       await page.locator('a.bonus').click();
       await walkPart('bonus');

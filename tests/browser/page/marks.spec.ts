@@ -51,9 +51,10 @@ function learner(seed: number, codes: Record<string, string[]>): { stored: Recor
 }
 
 /** Runs in the page. */
-function readScreen(): { totals: string[]; credited: string[]; lines: string; isSorted: boolean } {
+function readScreen(): { totals: string[]; bonus: number; credited: string[]; lines: string; isSorted: boolean } {
   return {
     totals: document.querySelector('.total')?.textContent?.match(/\d+ of \d+/g) ?? [],
+    bonus: Number(/Bonus: (\d) of 2/.exec(document.body.textContent ?? '')?.[1]),
     credited: [...document.querySelectorAll('.marks .credited .name')].map((it) => it.textContent ?? '').sort(),
     lines: document.querySelector<HTMLTextAreaElement>('.hand-in-form textarea')?.value ?? '',
     isSorted: !document.querySelector('.marks .credited + :not(.credited)'),
@@ -116,25 +117,51 @@ test(`${LEARNERS} generated learners see the marks that the gradebook gives them
   await open(page, 'teach.html#codes');
   await replace(page.getByRole('textbox', { name: gradebook.field }), screens.map(({ lines }) => lines).join('\n'));
   await page.getByRole('button', { name: gradebook.grade, exact: true }).click();
-  expect(await downloadGrades(page)).toEqual(screens.map(({ totals, credited }) => ({ total: totals[0], credited })));
-  await page.getByLabel(gradebook.assign.bonus).uncheck();
+  await page.getByRole('button', { name: gradebook.assign.askBonus.no }).click();
   await expect(page.locator('thead .total small')).toHaveText('/ 7');
-  expect((await downloadGrades(page)).map(({ total }) => total)).toEqual(screens.map(({ totals }) => totals[1]));
+  expect((await downloadGrades(page)).map(({ total }) => [total])).toEqual(screens.map(({ totals }) => totals));
+  await page.getByLabel(gradebook.assign.bonus).check();
+  await expect(page.locator('thead .total small')).toHaveText('/ 9');
+  expect(await downloadGrades(page)).toEqual(
+    screens.map(({ totals, bonus, credited }) => ({ total: `${Number.parseInt(totals[0] ?? '', 10) + bonus} of 9`, credited })),
+  );
 });
 
-test('the bonus checkbox belongs to the course and chapter 2, and stores only the exercises', async ({ page }) => {
+test('the bonus checkbox starts clear, keeps its state in the course and chapter 2, and stores only the exercises', async ({ page }) => {
   await open(page, 'teach.html#codes');
   const [choice, bonus] = [page.getByRole('combobox', { name: gradebook.assign.label }), page.getByLabel(gradebook.assign.bonus)];
+  await expect(bonus).not.toBeChecked();
   await choice.selectOption('Chapter 2: Idempotent consumers');
-  await expect(bonus).toBeChecked();
-  await bonus.uncheck();
-  await page.reload();
-  await expect(choice).toHaveValue('Chapter 2: Idempotent consumers');
   await expect(bonus).not.toBeChecked();
   expect(await page.evaluate(() => ({ ...localStorage }))).toEqual({
     'dlq-lab-story': 'seen',
     'dlq-lab-assigned-v1': 'pattern-exercises outbox-relay\ncode idempotency-key\ncode inbox',
   });
+  await bonus.check();
+  await page.reload();
+  await expect(choice).toHaveValue('Chapter 2: Idempotent consumers');
+  await expect(bonus).toBeChecked();
   await choice.selectOption('Chapter 1: Dead-letter queues');
   await expect(bonus).toHaveCount(0);
+  await choice.selectOption({ index: 0 });
+  await expect(bonus).toBeChecked();
+});
+
+test('the gradebook asks about the bonus before any total, only if a hand-in has its codes, and only once', async ({ page }) => {
+  const [question, totals] = [page.getByText(gradebook.assign.askBonus.question), page.locator('thead .total small')];
+  const grade = async (drill: string) => {
+    await page.goto('about:blank');
+    await open(page, 'teach.html#codes');
+    await page.getByRole('textbox', { name: gradebook.field }).fill(`Student A ${await referenceCode(`${drill}-7`)}`);
+    await page.getByRole('button', { name: gradebook.grade, exact: true }).click();
+  };
+  await grade('missing-row');
+  await expect(totals).toHaveText('/ 7');
+  await grade('agent-v2');
+  await expect(question).toBeVisible();
+  await expect(totals.or(page.getByRole('button', { name: gradebook.downloadGrades }))).toHaveCount(0);
+  await page.getByRole('button', { name: gradebook.assign.askBonus.yes }).click();
+  await expect(totals).toHaveText('/ 9');
+  await grade('agent-v2');
+  await expect(totals).toHaveText('/ 9');
 });

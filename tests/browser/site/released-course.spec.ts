@@ -1,6 +1,7 @@
 // What a release stored at each of its 29 stops opens in today's order, and its hand-in gets the same grades.
 import { readFileSync } from 'node:fs';
 import { words as ownWords } from '../../../web/src/exercises/dlq/own-words/words.en.ts';
+import { assigned, courseExercises } from '../../../web/src/site/assigned.ts';
 import type { StopId } from '../../../web/src/site/path.ts';
 import { words as navigation } from '../../../web/src/site/text/navigation.en.ts';
 import { words as gradebook } from '../../../web/src/teach/gradebook/words.en.ts';
@@ -21,11 +22,14 @@ const BUTTONS: Record<string, Record<string, string>> = {
 test.use({ isNew: true });
 
 for (const [release, buttons] of Object.entries(BUTTONS)) {
-  test(`progress from each stop of ${release} keeps every tick, and Continue skips no open stop`, { tag: '@gate' }, async ({ page }) => {
+  test(`progress from each stop of ${release} keeps every tick and mark, and Continue skips no open stop`, { tag: '@gate' }, async ({
+    page,
+  }) => {
     const course: { stop: string; changes: object; newTicks: string[] }[] = recorded(`${release}/course.json`);
     expect(course).toHaveLength(30);
     await open(page, 'learn.html');
     const ticks: string[] = [];
+    const stored = {};
     for (const { stop, changes, newTicks } of course) {
       await restore(page, changes);
       await page.evaluate(() => dispatchEvent(new StorageEvent('storage')));
@@ -33,18 +37,23 @@ for (const [release, buttons] of Object.entries(BUTTONS)) {
       ticks.push(...newTicks);
       const shown = await page.locator('.path .done a').evaluateAll((all) => all.map((it) => it.getAttribute('href')));
       expect(shown.sort(), stop).toEqual(ticks.sort());
+      const codes = JSON.stringify(Object.assign(stored, changes));
+      const marks = (names: string[]) => names.filter((name) => codes.includes(`dlq1.${name}.`)).length;
+      await expect(page.locator('.score'), stop).toContainText(`${marks(courseExercises)} of 7`);
+      await expect(page.locator('#bonus hgroup'), stop).toContainText(`Bonus: ${marks(assigned.bonus)} of 2`);
       await expect(page.locator('.summary .primary')).toHaveText(buttons[stop] ?? `Continue: ${navigation.stops[stop as StopId]}`);
     }
     expect(ticks).toHaveLength(29);
     await page.locator('.summary .primary').click();
-    await expect(page.locator('.total')).toContainText('8 of 9');
+    await expect(page.locator('.marks .credited')).toHaveCount(8);
   });
 
-  test(`a hand-in of ${release} gets the same CSV by default, and for each assignment`, { tag: '@gate' }, async ({ page }) => {
+  test(`a hand-in of ${release} gets the same CSV with the bonus counted, for each assignment`, { tag: '@gate' }, async ({ page }) => {
     const grades: { handIn: string; csv: string[] } = recorded(`${release}/grades.json`);
     await open(page, 'teach.html#codes');
     await page.getByRole('textbox', { name: gradebook.field }).fill(grades.handIn);
     await page.getByRole('button', { name: gradebook.grade, exact: true }).click();
+    await page.getByRole('button', { name: gradebook.assign.askBonus.yes }).click();
     const download = page.getByRole('button', { name: gradebook.downloadGrades });
     for (const [index, csv] of grades.csv.entries()) {
       if (index > 0) await page.getByRole('combobox', { name: gradebook.assign.label }).selectOption({ index });

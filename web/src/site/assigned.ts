@@ -5,7 +5,7 @@ export const assigned = {
   idempotency: ['outbox-relay'],
   streams: ['ten-thousand-letters'],
   project: ['payments-v2'],
-  /** The course and chapter 2 also have these, unless the teacher leaves them out. */
+  /** The course and chapter 2 also have these, if the teacher counts them. */
   bonus: ['expired-keys', 'agent-v2'],
   rubric: ['schema-three', 'last-tick', 'changed-later', 'hold-note'],
 };

@@ -2,9 +2,9 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { NextPage } from '../ui/lab.ts';
 import type { SiteContext } from './context.ts';
-import { coursePath, endingOf, handInOf, type Link, type Part, partOf } from './course.ts';
+import { type CourseStop, coursePath, endingOf, handInOf, type Link, type Part, partOf, partsOf } from './course.ts';
 import { isChapter, minutesOf, type Stop } from './path.ts';
-import { nextOnPath, resumeStop } from './resume.ts';
+import { firstOpenOf, nextOnPath, resumeStop } from './resume.ts';
 import { type Completion, lacksMark, openStops, stopStatus, unverifiedCompletion } from './status.ts';
 import type { Position } from './stop-bar.ts';
 import { navigationTexts } from './text/navigation.ts';
@@ -27,10 +27,24 @@ function neighborsOf(site: SiteContext, stop: Stop | undefined): Neighbors {
   return { previous, next: isChapter(part.id) ? endingOf(site, part) : handInOf(site), isReturn: false };
 }
 
+/** Skips the finished stops, and a chapter's ending if the next chapter is finished. */
+function onwardOf(site: SiteContext, stop: Stop | undefined): Neighbors {
+  const [neighbors, completion, parts] = [neighborsOf(site, stop), unverifiedCompletion(), partsOf(site)];
+  const index = parts.findIndex(({ stops }) => stops.some(({ id }) => id === stop?.id));
+  const part = parts[index];
+  if (!stop || !part || stop.id === 'end') return neighbors;
+  const later = (stops: CourseStop[]) => stops.slice(stops.findIndex(({ id }) => id === stop.id) + 1);
+  const isChapterEnd = isChapter(part.id) && later(part.stops).length === 0;
+  if (isChapterEnd && openStops(parts[index + 1]?.stops ?? [], completion).length > 0) return neighbors;
+  if (part.id !== 'bonus') return { next: firstOpenOf(site, completion, later(coursePath(site)), stop), isReturn: false };
+  const [next] = openStops(later(part.stops), completion);
+  return { next: next ?? nextOnPath(site, completion), isReturn: !next };
+}
+
 /** Where the forward button finally leads. Within a stop, the lab itself leads from entry to entry. */
 export function nextPageOf(site: SiteContext, stop: Stop | undefined, entry?: string): NextPage | undefined {
   const words = navigationTexts[site.language];
-  const { next, isReturn } = neighborsOf(site, stop);
+  const { next, isReturn } = onwardOf(site, stop);
   const isOnPath = entry !== undefined && entry === stop?.entries?.at(-1);
   const left = stop?.id === 'lifecycle' ? openStops(partOf(site, stop)?.stops.slice(1) ?? [], unverifiedCompletion()) : [];
   const note = left.length > 0 ? words.courseFollows(left.length, minutesOf(left)) : undefined;

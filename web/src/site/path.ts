@@ -97,6 +97,8 @@ export const furtherTopics: Record<ChapterId, Place[]> = {
     { id: 'dlq-ack', page: 'crash-levels', entries: ['poison-gone'] },
   ],
   streams: [
+    { id: 'dlq-ack', page: 'crash-levels', entries: ['poison-gone'] },
+    { id: 'runbook', page: 'learn', entries: ['checklist'] },
     { id: 'lag-metric', page: 'flow', entries: ['lag-in-time'] },
     { id: 'drain', page: 'flow-levels', entries: ['drain-in-an-hour'] },
     { id: 'replay', page: 'flow', entries: ['replay'] },

@@ -2,6 +2,7 @@
 import { RESUME } from '../labs/lifecycle/cases/progress.ts';
 import type { SiteContext } from './context.ts';
 import { allStops, type CourseStop, coursePath } from './course.ts';
+import type { Stop } from './path.ts';
 import { type Completion, isStarted, openStops } from './status.ts';
 import { lastPosition } from './visits.ts';
 
@@ -15,7 +16,13 @@ export const resumable = (stop: CourseStop): CourseStop => (stop.id === 'lifecyc
 export function nextOnPath(site: SiteContext, completion: Completion, position?: string): CourseStop | undefined {
   const stops = coursePath(site);
   const from = stops.find(({ id }) => id === position) ?? stops.findLast((stop) => isStarted(stop, completion));
-  const next = openStops([...stops.slice(from && stops.indexOf(from)), ...stops], completion)[0] ?? stops.at(-1);
+  return firstOpenOf(site, completion, stops.slice(from && stops.indexOf(from)));
+}
+
+/** The first open stop of `stops`. If they are all done, it is the first open stop of the path, or else the finish. */
+export function firstOpenOf(site: SiteContext, completion: Completion, stops: CourseStop[], leaving?: Stop): CourseStop | undefined {
+  const path = coursePath(site);
+  const next = openStops([...stops, ...path], completion).find(({ id }) => id !== leaving?.id) ?? path.at(-1);
   return next && resumable(next);
 }
 

@@ -8,13 +8,13 @@ import { assigned } from '../assigned.ts';
 import { exercisesOf } from '../completion.ts';
 import type { SiteContext } from '../context.ts';
 import { coursePath, handInOf, type Link, type Part, partsOf } from '../course.ts';
-import { marks } from '../hand-in/marks.ts';
 import { mapTexts } from '../map/words.en.ts';
 import { endingPosition } from '../pager.ts';
 import { lessonExercises, minutesOf } from '../path.ts';
-import { resumable } from '../resume.ts';
+import { firstOpenOf, resumable } from '../resume.ts';
 import { misses, score } from '../review/answers.ts';
 import { questions } from '../review/questions.ts';
+import { courseScore } from '../score.ts';
 import { type Screen, splitScreen, textLink } from '../screen.ts';
 import { type Completion, gradedAt, openStops, unverifiedCompletion } from '../status.ts';
 import { type ChapterId, chapters, tools } from '../structure.ts';
@@ -35,8 +35,7 @@ function bonusLink(site: SiteContext, completion: Completion | undefined): Templ
   if (!bonus || !open[0]) return nothing;
   return html`<a class="bonus" href=${open[0].href}>
       ${cast('agent', 26)}<b>${bonus.label}: ${bonus.title}</b><small>${overviewTexts[site.language].minutes(minutesOf(open))}</small>
-    </a>
-    <small>${mapTexts[site.language].leads.bonus}</small>`;
+    </a>`;
 }
 
 /** The agent's mode, and the rubric's exercises that the lesson does not have. */
@@ -55,7 +54,8 @@ function chapterWays(site: SiteContext, id: ChapterId, completion: Completion | 
   const parts = partsOf(site);
   // The final project follows every chapter, in every build.
   const { title, stops } = parts[parts.findIndex((part) => part.id === id) + 1] as Part;
-  const label = `${navigationTexts[language].next}: ${title} · ${overviewTexts[language].minutes(minutesOf(stops))}`;
+  const next = firstOpenOf(site, completion ?? unverifiedCompletion(), stops);
+  const name = next?.id === stops[0]?.id ? `${title} · ${overviewTexts[language].minutes(minutesOf(stops))}` : next?.name;
   const bonus = parts
     .filter((it) => it.id === 'bonus' && id === 'idempotency')
     .map((it) => ({ name: it.label, href: `${site.href('learn')}#${it.id}` }));
@@ -66,7 +66,7 @@ function chapterWays(site: SiteContext, id: ChapterId, completion: Completion | 
   ];
   return {
     actions: html`<p>${words.onward[id]}</p>
-      <div class="buttons"><a class="button primary" data-forward data-action="next-page" href=${stops[0]?.href}>${label}</a></div>
+      <div class="buttons"><a class="button primary" data-forward data-action="next-page" href=${next?.href}>${navigationTexts[language].next}: ${name}</a></div>
       <div class="rest"><small>${localStore.read(storageKeys.course) ? words.rest : nothing}</small>${[...bonus, handInOf(site)].map(textLink)}</div>`,
     later: [id === 'idempotency' ? bonusLink(site, completion) : nothing, links.map(textLink)],
   };
@@ -74,14 +74,14 @@ function chapterWays(site: SiteContext, id: ChapterId, completion: Completion | 
 
 function finishWays(site: SiteContext, completion: Completion | undefined): Ways {
   const words = endingsTexts[site.language];
-  const [handIn, missed] = [handInOf(site), misses().length];
+  const missed = misses().length;
   const hasTools = tools.some((tool) => site.labs.includes(tool));
   return {
-    actions: html`<p class="total">${completion && marks(site, completion).total}</p>
+    actions: html`<p class="total">${completion && courseScore(site, completion, mapTexts[site.language].marks)}</p>
       <p class="review-score">${words.score(score(), questions.length)} ${missed > 0 ? textLink({ name: words.missed(missed), href: `${site.href('learn')}#missed` }) : nothing}</p>
       <div class="buttons">
-        <a class="button primary" data-forward data-action="next-page" href=${handIn.href}>${handIn.name}</a>
-        <a class="button" href="${site.href('learn')}#checklist">${words.checklist}</a>
+        <a class="button primary" data-forward data-action="next-page" href="${site.href('learn')}#checklist">${words.checklist}</a>
+        <a class="button" href=${handInOf(site).href}>${words.handIn}</a>
       </div>`,
     later: [bonusLink(site, completion), hasTools ? textLink({ name: words.tools, href: site.href('tools') }) : nothing],
   };

@@ -5,6 +5,7 @@ import { type Exercise, exercisesOf } from '../completion.ts';
 import type { SiteContext } from '../context.ts';
 import { lessonExercises } from '../path.ts';
 import { allTasksOf } from '../progress.ts';
+import { courseScore, marksOf } from '../score.ts';
 import type { Completion } from '../status.ts';
 import { navigationTexts } from '../text/navigation.ts';
 import { overviewTexts } from '../text/overview.ts';
@@ -33,7 +34,7 @@ function card(site: SiteContext, title: string, exercises: Exercise[]): Template
   if (exercises.length === 0) return nothing;
   const credited = exercises.filter(isCredited);
   return html`<section class="site-card marks">
-    <h2>${title} <span>${credited.length} / ${exercises.length}</span></h2>
+    <h2>${title}</h2>
     <ul>${[...exercises.filter((it) => !isCredited(it)), ...credited].map((it) => row(site, it))}</ul>
   </section>`;
 }
@@ -60,15 +61,10 @@ export function marks(site: SiteContext, completion: Completion): Record<'total'
   const all = exercisesOf(site, completion);
   const named = (names: string[]) => names.flatMap((name) => all.filter((it) => it.name === name));
   const [course, bonus] = [named(courseExercises), named(assigned.bonus)];
-  const both = [...course, ...bonus];
-  const others = all.filter((it) => !both.includes(it));
-  const count = (exercises: Exercise[]) => words.count(exercises.filter(isCredited).length, exercises.length);
+  const others = all.filter((it) => ![...course, ...bonus].includes(it));
+  const bonusTitle = overviewTexts[language].bonusMarks(...marksOf(assigned.bonus, completion));
   return {
-    // The small single file lacks most of the graded exercises.
-    total:
-      course.length < courseExercises.length
-        ? overviewTexts[language].singleFile
-        : html`<b>${words.total(count(both))}</b> <b>${words.withoutBonus(count(course))}</b>`,
-    lists: [card(site, words.course, course), card(site, navigationTexts[language].parts.bonus.label, bonus), otherWork(site, others)],
+    total: courseScore(site, completion, words.total),
+    lists: [card(site, words.course, course), card(site, bonusTitle, bonus), otherWork(site, others)],
   };
 }

@@ -3,9 +3,7 @@ import { translated } from '../../ui/text/language.ts';
 
 export const words = {
   title: 'Hand in your work',
-  count: (marks: number, total: number) => `${marks} of ${total}`,
-  total: (count: string) => `Your teacher will see ${count},`,
-  withoutBonus: (count: string) => `or ${count} if they leave out the bonus.`,
+  total: (marks: number, total: number) => `Your teacher will see ${marks} of ${total} marks.`,
   course: 'The course',
   inStop: (stop: string) => `in “${stop}”`,
   replayed: 'you passed after seeing its answers',

@@ -3,9 +3,7 @@ import type { MarksText } from './words.en.ts';
 
 export const words: MarksText = {
   title: 'ส่งงาน',
-  count: (marks, total) => `${marks} จาก ${total}`,
-  total: (count) => `ผู้สอนจะเห็น ${count} คะแนน`,
-  withoutBonus: (count) => `หรือ ${count} ถ้าผู้สอนไม่นับบทเสริม`,
+  total: (marks, total) => `ผู้สอนจะเห็น ${marks} จาก ${total} คะแนน`,
   course: 'เนื้อหาหลัก',
   inStop: (stop) => `ในตอน “${stop}”`,
   replayed: 'ผ่านหลังเห็นเฉลย',

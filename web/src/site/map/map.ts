@@ -1,9 +1,11 @@
 // The map of the course: a card for each part, with a tile for each stop.
 import { html, nothing, type TemplateResult } from 'lit';
+import { assigned } from '../assigned.ts';
 import type { SiteContext } from '../context.ts';
 import { type CourseStop, coursePath, endingOf, handInOf, type Part, partsOf } from '../course.ts';
 import { isChapter, minutesOf, path, type Stop } from '../path.ts';
 import { resumable, resumeStop } from '../resume.ts';
+import { courseScore, hasEveryMark, marksOf } from '../score.ts';
 import { textLink } from '../screen.ts';
 import { type Completion, gradedAt, lacksMark, openStops, stopStatus, unverifiedCompletion } from '../status.ts';
 import { order } from '../structure.ts';
@@ -84,11 +86,13 @@ export class CourseMap {
     const { id, label, title, stops } = part;
     const { isOpen, toggle } = this.#fold(id, location.hash === `#${id}` || stops.some((stop) => stop.id === view.next?.id));
     const unmarked = stops.filter((stop) => view.completion && lacksMark(stop, view.completion));
+    const { site, completion } = view;
+    const caption = id === 'bonus' && completion ? overviewTexts[site.language].bonusMarks(...marksOf(assigned.bonus, completion)) : label;
     const number = (index: number) => (isChapter(id) ? `${Object.keys(path).indexOf(id) + 1}.${index + 1}` : '');
     return html`<section class="site-card chapter ${isOpen ? '' : 'folded'}" id=${id}>
       <header>
         <hgroup>
-          <p><small>${label} · ${partProgress(view, part)}</small></p>
+          <p><small>${caption} · ${partProgress(view, part)}</small></p>
           <h2 tabindex="-1">${title}</h2>
           <p>${mapTexts[view.site.language].leads[id]}</p>
         </hgroup>
@@ -115,6 +119,7 @@ export class CourseMap {
         <hgroup>
           <h1 tabindex="-1">${words.title}</h1>
           <p>${left === 0 ? html`<b class="solved">✓ ${words.finished}</b>` : lead} ${left ? words.left(Math.floor(left / 60), left % 60) : nothing}</p>
+          <p class="score">${completion && hasEveryMark(site) ? courseScore(site, completion, words.marks) : nothing}</p>
         </hgroup>
         <a class="text-link" href="${site.href('learn')}#glossary">${navigation.glossary}</a>
         ${next ? textLink(handIn) : nothing}

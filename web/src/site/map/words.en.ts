@@ -9,6 +9,7 @@ export const words = {
   lead: 'Four chapters and an outage, each one sitting.',
   left: (hours: number, minutes: number) => `About ${hours > 0 ? `${hours} h ` : ''}${minutes > 0 ? `${minutes} min ` : ''}left.`,
   finished: 'You finished the course',
+  marks: (marks: number, total: number) => `Your score: ${marks} of ${total} marks`,
   start: 'Start chapter 1',
   done: 'done',
   count: (done: number, total: number) => `${done} of ${total} done`,
@@ -30,7 +31,7 @@ export const words = {
     streams: 'What breaks with many messages?',
     schedulers: 'What breaks with many machines?',
     project: 'Can you handle a whole outage?',
-    bonus: 'In a class, its drills count unless your teacher leaves them out.',
+    bonus: 'What if a key expires, or an AI agent retries?',
   },
 };
 

@@ -6,6 +6,7 @@ export const words: MapText = {
   lead: 'บทเรียน 4 บท กับ 1 โปรเจกต์',
   left: (hours, minutes) => `เหลือราว${hours > 0 ? ` ${hours} ชม.` : ''}${minutes > 0 ? ` ${minutes} นาที` : ''}`,
   finished: 'คุณเรียนจบคอร์สแล้ว',
+  marks: (marks, total) => `คุณได้ ${marks} จาก ${total} คะแนน`,
   start: 'เริ่มบทที่ 1',
   done: 'จบแล้ว',
   count: (done, total) => `ทำแล้ว ${done} จาก ${total}`,
@@ -27,6 +28,6 @@ export const words: MapText = {
     streams: 'ข้อความเยอะแล้วอะไรจะพัง?',
     schedulers: 'มีหลายเครื่องแล้วอะไรจะพัง?',
     project: 'รับมือเหตุระบบล่มเองได้ไหม?',
-    bonus: 'ถ้าเรียนในชั้น บทนี้นับคะแนนด้วย เว้นแต่ผู้สอนยกเว้นให้',
+    bonus: 'ถ้า key หมดอายุ หรือ AI agent ลองซ้ำ จะเกิดอะไรขึ้น?',
   },
 };

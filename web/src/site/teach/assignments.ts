@@ -16,7 +16,7 @@ export function assignmentsOf(site: SiteContext): Assignment[] {
     exercises: keysOf(assigned[id]),
   });
   const [bonus, coding] = [keysOf(assigned.bonus), assignedCodingTasks.map((task) => exerciseKey('code', task))];
-  const withExtras = ({ title, exercises }: Assignment) => ({ title, exercises: [...exercises, ...coding, ...bonus], bonus });
+  const withExtras = ({ title, exercises }: Assignment) => ({ title, exercises: [...exercises, ...coding], bonus });
   return [
     withExtras({ title: words.course, exercises: keysOf(courseExercises) }),
     part('dlq'),

@@ -66,6 +66,7 @@ export const words = {
     rebalance: 'Rebalancing',
     reordering: 'Out-of-order messages',
     'dlq-ack': 'A crash on the way to the DLQ',
+    runbook: 'A DLQ’s owner and runbook',
     'lag-metric': 'Lag in messages or in time',
     drain: 'Drain a backlog in an hour',
     replay: 'Replaying a log',

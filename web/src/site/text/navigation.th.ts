@@ -61,6 +61,7 @@ export const words: typeof en = {
     rebalance: 'Rebalance',
     reordering: 'ข้อความมาผิดลำดับ',
     'dlq-ack': 'Crash ระหว่างย้ายเข้า DLQ',
+    runbook: 'ผู้รับผิดชอบ DLQ และคู่มือรับมือ (runbook)',
     'lag-metric': 'Lag เป็นจำนวนข้อความหรือเป็นเวลา',
     drain: 'ระบาย backlog ในหนึ่งชั่วโมง',
     replay: 'การ replay log',

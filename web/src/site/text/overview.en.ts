@@ -24,6 +24,7 @@ export const words = {
   continue: 'Continue',
   completed: 'Completed',
   noMark: 'No mark yet',
+  bonusMarks: (marks: number, total: number) => `Bonus: ${marks} of ${total}`,
   solved: 'Solved',
   solvedOf: (solved: number, total: number) => `${solved} of ${total} solved`,
   reviewed: 'Reviewed',

@@ -24,6 +24,7 @@ export const words: typeof en = {
   continue: 'ทำต่อ',
   completed: 'ทำครบแล้ว',
   noMark: 'ยังไม่ได้คะแนน',
+  bonusMarks: (marks, total) => `บทเสริม: ${marks} จาก ${total} คะแนน`,
   solved: 'ผ่านแล้ว',
   solvedOf: (solved, total) => `ผ่าน ${solved} จาก ${total} ข้อ`,
   reviewed: 'ทบทวนแล้ว',

@@ -1,6 +1,7 @@
 // The choice of which exercises are in the total: a part of the course, whole sets, or single exercises.
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
+import { exerciseOf } from '../../core/links.ts';
 import { checkbox } from './reading.ts';
 import { type Assignment, exerciseKey, type GradedSet } from './sets.ts';
 import type { GradebookWords } from './words.en.ts';
@@ -25,16 +26,20 @@ export function assignmentPanel(
   sets: GradedSet[],
   assigned: ReadonlySet<string>,
   assign: Assign,
+  checkboxState: { countsBonus: boolean },
   words: GradebookWords,
 ): TemplateResult {
   const wholeSet = (set: GradedSet): Assignment => ({ title: set.title, exercises: keysOf(set) });
   const choices: Assignment[] = [...parts, ...sets.map(wholeSet), { title: words.assign.submitted, exercises: [] }];
   const isAssigned = (keys: string[]) => keys.length === assigned.size && keys.every((key) => assigned.has(key));
-  const chosen = choices.findIndex(
-    ({ exercises, bonus }) => isAssigned(exercises) || isAssigned(exercises.filter((key) => !bonus?.includes(key))),
-  );
+  const chosen = choices.findIndex(({ exercises, bonus = [] }) => isAssigned(exercises) || isAssigned([...exercises, ...bonus]));
   const bonus = choices[chosen]?.bonus;
-  const choose = ({ target }: Event) => assign(new Set(choices[(target as HTMLSelectElement).selectedIndex]?.exercises ?? assigned));
+  const choose = ({ target }: Event) => {
+    const choice = choices[(target as HTMLSelectElement).selectedIndex];
+    // The checkbox is hidden for some choices, and returns as it was.
+    if (bonus) checkboxState.countsBonus = bonus.every((key) => assigned.has(key));
+    if (choice) assign(new Set([...choice.exercises, ...((checkboxState.countsBonus && choice.bonus) || [])]));
+  };
   const titlesOf = (isCoding: boolean) =>
     sets
       .filter(({ name }) => (name === 'code') === isCoding)
@@ -63,4 +68,18 @@ export function assignmentPanel(
       <div class="columns">${parts.slice(1).map((part) => group(part, assigned, assign))}</div>
       ${sets.map(single)}
     </details>`;
+}
+
+/** Until the teacher has chosen an assignment, bonus codes may be from a class that was told that they count. */
+export function bonusQuestion({ exercises, bonus = [] }: Assignment, codes: string[], assign: Assign, words: GradebookWords): unknown {
+  const submitted = new Set(codes.map(exerciseOf));
+  if (!bonus.some((key) => submitted.has(key.split(' ')[1] ?? ''))) return undefined;
+  const { question, yes, no } = words.assign.askBonus;
+  return html`<div class="bonus-question" role="group" aria-label=${question}>
+    <p class="warning" role="alert">${question}</p>
+    <div class="buttons">
+      <button @click=${() => assign(new Set([...exercises, ...bonus]))}>${yes}</button>
+      <button @click=${() => assign(new Set(exercises))}>${no}</button>
+    </div>
+  </div>`;
 }

@@ -9,7 +9,7 @@ import { download } from '../../ui/download.ts';
 import { fileButton } from '../../ui/shell/file-button.ts';
 import type { Language } from '../../ui/text/language.ts';
 import { levelsTexts } from '../../ui/text/levels.ts';
-import { assignmentPanel } from './assignment.ts';
+import { assignmentPanel, bonusQuestion } from './assignment.ts';
 import { findings, warnings } from './findings.ts';
 import { gradesCsv } from './grades-csv.ts';
 import { gradesTable } from './grades-table.ts';
@@ -43,6 +43,7 @@ export class GradebookElement extends LitElement {
   @state() private search = '';
   @state() private pages: Paging['pages'] = {};
 
+  readonly #bonusCheckbox = { countsBonus: false };
   readonly #grading = new Grading(() => this.requestUpdate());
   readonly #own = new OwnExercises({ redraw: () => this.requestUpdate(), regrade: () => this.#regrade() });
 
@@ -135,18 +136,25 @@ export class GradebookElement extends LitElement {
       ${attachment ? html`<p class="attachment">${attachment instanceof File ? words.file(attachment.name) : words.longPaste}</p>` : nothing}`;
   }
 
+  readonly #assign = (assigned: ReadonlySet<string>): void => {
+    this.assigned = assigned;
+    storeAssignment(assigned);
+    this.#regrade();
+  };
+
+  /** The pressed button goes away, and so would the focus. */
+  readonly #answerBonus = (assigned: ReadonlySet<string>): void => {
+    this.querySelector<HTMLElement>('.actions .primary')?.focus();
+    this.#assign(assigned);
+  };
+
   #assignment(words: GradebookWords): TemplateResult {
-    const assign = (assigned: ReadonlySet<string>) => {
-      this.assigned = assigned;
-      storeAssignment(assigned);
-      this.#regrade();
-    };
     const { earlier } = this.course;
     const sets = this.#sets.flatMap((set) => {
       if (set.name !== earlier.name) return set.name === 'own' ? [] : [set];
       return earlier.isOffered || this.hasEarlierCodes ? [{ ...set, title: earlier.title }] : [];
     });
-    return assignmentPanel(this.course.assignments, sets, this.#assigned, assign, words);
+    return assignmentPanel(this.course.assignments, sets, this.#assigned, this.#assign, this.#bonusCheckbox, words);
   }
 
   #actions(grades: Grades | undefined, words: GradebookWords): TemplateResult {
@@ -201,7 +209,9 @@ export class GradebookElement extends LitElement {
     const words = gradebookWords[this.language];
     const { outcome, progress } = this.#grading;
     const grades = outcome && 'grades' in outcome ? outcome.grades : undefined;
-    const results = () => (grades ? this.#results(grades, words) : nothing);
+    const [whole] = this.course.assignments;
+    const question = () => grades && whole && !this.assigned && bonusQuestion(whole, grades.codes, this.#answerBonus, words);
+    const results = () => question() || (grades ? this.#results(grades, words) : nothing);
     return html`<h2>${words.title}</h2>
       <p>${words.lead}</p>
       ${this.#input(words)} ${this.#assignment(words)} ${this.#own.render(this.language)} ${this.#actions(grades, words)} ${this.#error(words)}

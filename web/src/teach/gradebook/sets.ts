@@ -28,7 +28,7 @@ export interface Assignment {
   title: string;
   /** By {@link exerciseKey}. */
   exercises: string[];
-  /** Those of its exercises that one checkbox leaves out. */
+  /** The exercises that one checkbox adds. */
   bonus?: string[];
 }
 

@@ -32,6 +32,11 @@ export const words = {
     'Codes are replayed in your browser, and nothing is uploaded or stored. A code proves that its steps solve the exercise, not who took them. The name in a hand-in is what the student typed; it is not authenticated. The input limit is 10 MB.',
   assign: {
     bonus: 'Count the bonus’s two drills (expired keys and AI agents)',
+    askBonus: {
+      question: 'These hand-ins have codes from the bonus. Should its two drills count in the total? Your answer is saved in this browser.',
+      yes: 'Count the bonus',
+      no: 'Leave it out',
+    },
     label: 'Assigned',
     lead: (titles: string[]) =>
       `Graded (${titles.length}): ${titles.join(' · ')}. Your own exercises count too. Other solved work is shown, but is in no total.`,

@@ -41,7 +41,7 @@ export const words = {
   },
   notRecorded: 'This code came from a link, so the pass is not recorded.',
   handIn: 'Hand in',
-  proof: 'Your file is the proof: hand it in, and your teacher can check it again.',
+  proof: 'For a class, your file is the proof: it can be checked again.',
   download: 'Download your file',
   gates: {
     title: (working: number, total: number) => `Gate checks that work: ${working} of ${total}`,
