@@ -58,6 +58,23 @@ test('the report opens on its group’s name and on what it covers', async ({ pa
   await expect(page.locator('.result')).toHaveCount(0);
 });
 
+test('the report shows at least five rows', async ({ page, opened }) => {
+  await opened('2.incident.l..p.missing-row-7');
+  for (const name of ['show-provider', 'request_report']) await action(page, name).click();
+  await expect(page.locator('.evidence tbody tr').nth(4)).toBeInViewport({ ratio: 0.99 });
+  const [row, buttons] = [await page.locator('.evidence tbody tr').nth(4).boundingBox(), await action(page, 'redrive').boundingBox()];
+  expect(row && row.y + row.height).toBeLessThanOrEqual(buttons?.y ?? 0);
+});
+
+test('five groups of the final drill fit, with one selected', async ({ page, opened }) => {
+  await opened('2.incident.l~f..p.payments-v2-7');
+  await page.locator('.lane').nth(1).click();
+  for (const name of ['switch-pane', 'look-up']) await action(page, name).click();
+  await expect(page.locator('.result')).toBeVisible();
+  await expect(page.locator('.group .decisions')).toHaveCount(1);
+  for (const index of [0, 4]) await expect(page.locator('.lane').nth(index)).toBeInViewport({ ratio: 0.99 });
+});
+
 test('each group’s question follows its evidence, and a lookup settles a complaint', async ({ page, opened }) => {
   const question = page.locator('dlq-panel .due');
   const lane = (answer: string) => page.locator('.group', { has: page.locator('.known', { hasText: answer }) }).last();

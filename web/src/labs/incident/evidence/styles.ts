@@ -211,12 +211,12 @@ export const styles = css`
     align-items: baseline;
   }
   .facts {
-    grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
+    grid-template-columns: minmax(0, 1fr) fit-content(40%);
     gap: 2px;
     align-items: stretch;
   }
   .facts div {
-    padding: var(--space-1) var(--space-2);
+    padding: 2px var(--space-2);
     background: var(--page);
     border-radius: var(--radius-small);
   }
@@ -243,6 +243,10 @@ export const styles = css`
   th,
   td span {
     font-family: var(--font);
+  }
+  /* A phone has one line for a row, so a translated status goes without its code. */
+  :host(:not([wide])) td code {
+    display: none;
   }
   td code {
     display: block;

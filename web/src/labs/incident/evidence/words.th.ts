@@ -105,7 +105,7 @@ export const words: EvidenceText = {
     obtain: 'ขอรายงาน',
     report: 'รายงานครอบคลุม',
     notRequested: 'ยังไม่ได้ขอรายงาน',
-    coverage: (cutoff, account) => `request ถึง ${cutoff}${account ? ` ของ account=${account}` : ''}`,
+    coverage: (cutoff, account) => `request ถึง ${cutoff}${account ? `, account=${account}` : ''}`,
     failed: 'กลุ่มนี้ล้มเหลวเมื่อ',
     period: (first, last) => (first === last ? first : `${first}–${last}`),
     keys: 'เก็บ idempotency key ไว้',

@@ -4,11 +4,11 @@ import { guard } from 'lit/directives/guard.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Group } from '../../../core/types/incident.ts';
 import { envelope, scatter } from '../../../ui/picture/envelope.ts';
-import type { DrillContext } from '../context.ts';
+import { type DrillContext, isFullDrill } from '../context.ts';
 import { groupCheckbox, selectionDecisions, selectionTools } from '../group-actions.ts';
 import { groupSummary, typeName } from '../group-text.ts';
 
-/** More lanes take one line each on a wide screen. */
+/** More lanes take one row each. */
 const MAX_TALL_LANES = { site: 3, embedded: 2 };
 
 const CELL = { width: 40, height: 28 };
@@ -22,7 +22,9 @@ interface Belt {
 }
 
 export const hasThinLanes = ({ screen, isNarrow, isEmbedded }: DrillContext): boolean =>
-  !isNarrow && screen.groups.length > MAX_TALL_LANES[isEmbedded ? 'embedded' : 'site'];
+  isNarrow
+    ? !screen.debrief && (isFullDrill(screen) || screen.groups.length > MAX_TALL_LANES.site)
+    : screen.groups.length > MAX_TALL_LANES[isEmbedded ? 'embedded' : 'site'];
 
 /** The scale follows the largest group as it was before any split or redrive, so that a lane visibly drains. */
 function beltOf(context: DrillContext): Belt {

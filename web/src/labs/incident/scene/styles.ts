@@ -337,6 +337,57 @@ const lanes = css`
       background: var(--hand-soft);
     }
   }
+  /* A phone gives its room to the groups: the picture is one line, and only the open lane has envelopes. */
+  .narrow .scene.thin {
+    --lane-gap: 0px;
+    grid-template: auto 2rem minmax(0, 1fr) / minmax(0, 1fr) 5rem minmax(0, 1.3fr);
+    row-gap: var(--space-2);
+    & .tray {
+      display: flex;
+      gap: var(--space-1);
+      align-items: center;
+      font-size: var(--text-xs);
+    }
+    & .tray b {
+      font-size: 1rem;
+    }
+    & .road {
+      --actor: 1.75rem;
+      grid-template-rows: 0 var(--actor) 0;
+      align-content: center;
+    }
+    & .gate-sign {
+      scale: 0.8;
+    }
+    & .in-flight {
+      translate: 0 1.25rem;
+    }
+    & .failing:has(span) {
+      height: 0.375rem;
+    }
+    & .groups {
+      margin-block-start: -4px;
+    }
+    & .more-lanes {
+      height: 1.125rem;
+      margin-block: calc(-1 * var(--space-2));
+    }
+    & .group {
+      background-clip: padding-box;
+    }
+    & .lane {
+      padding-block: 0;
+    }
+    & .summary {
+      font-size: var(--text-sm);
+    }
+    & .summary small {
+      display: inline;
+    }
+    & .group:not(.open) .envelopes {
+      display: none;
+    }
+  }
   .wide .thin {
     --belt: 20%;
     --lane-gap: 2px;
