@@ -147,6 +147,16 @@ const frame = css`
     & [data-pending] {
       visibility: hidden;
     }
+    & [data-fitted='hidden'] {
+      opacity: 0;
+    }
+    & [data-fitted='pinned'] {
+      z-index: 4;
+      background: var(--card);
+      outline: 2px solid var(--card);
+      box-shadow: 0 3px 0 0 var(--line-strong);
+      translate: 0 var(--pin);
+    }
     & [data-shaded] {
       --behind: var(--page);
     }
