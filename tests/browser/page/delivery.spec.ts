@@ -55,7 +55,7 @@ test('each fix of the crash leaves the balance that its sentence says', async ({
     failure: { figure: '฿200', says: 'Redelivery makes it ฿200', more: shows(2, 'Ack') },
     ackFirst: { figure: '฿0', says: 'leaves ฿0', result: '฿0', more: shows(1, 'Pay') },
     remember: { figure: '฿200', says: 'still gives ฿200', result: '฿200', more: shows(2, 'Save ID') },
-    together: { figure: '฿100', says: 'finds the saved ID, and skips the payment', more: shows(2, 'Ack') },
+    together: { figure: '฿100', says: 'finds the operation’s ID, r1, and skips', more: shows(2, 'Ack') },
   });
   await openExperiment(page);
   await page.getByText(words.otherWays(23)).click();
@@ -383,7 +383,7 @@ test('the crash points under a reworded retry do not call it paid once', async (
 test('a fix saves the operation’s ID, and the broker’s is drawn only by a design that depends on it', async ({ page, opened }) => {
   await opened('crash');
   for (const [link, saved] of Object.entries({
-    '1.delivery.s6~d0~s6...one-transaction': ['r1'],
+    '1.delivery.s5~x~s4...one-transaction': ['r1'],
     '1.delivery.s6~d0~s6...key-broker-id': ['m1', 'm2'],
   })) {
     await turnTo(page, link);

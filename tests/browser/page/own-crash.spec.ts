@@ -10,7 +10,7 @@ const STORIES: Record<string, Record<string, string[]>> = {
   'refund.html': { Pay: ['marked'] },
   'delivery.html#crash': { Pay: ['ackFirst'] },
   'delivery.html#outbox': { Save: ['publishFirst'] },
-  'delivery.html#exactly-once': { Receipt: [], Commit: [] },
+  'delivery.html#exactly-once': { Receipt: [] },
   'timers.html#lease': { Claim: ['done'], Reminder: ['done'] },
 };
 

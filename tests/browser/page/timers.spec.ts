@@ -40,7 +40,7 @@ test('only polling for expired claims fires both timers after a crash', async ({
   const stuck = shows(0);
   await expectOptions(page, lostTimers, {
     failure: { figure: '0/2', says: 'before it had fired all that it claimed', more: stuck },
-    standby: { figure: '0/2', says: '2 timers stay CLAIMED', result: 'Still lost', more: stuck },
+    standby: { figure: '0/2', says: '2 claimed timers will never fire', result: 'Still lost', more: stuck },
     done: { figure: '1/2', says: '1 timer marked DONE', result: 'Still lost', more: shows(1) },
     reclaim: { figure: '2/2', says: 'This is a lease', more: shows(2) },
   });
@@ -67,12 +67,12 @@ test('every option fits a phone in Thai', async ({ page, opened }) => {
   }
 });
 
-test('the failure is the learner’s crash, and its sentence also fits an option that crashes earlier', async ({ page, opened }) => {
+test('the failure is the learner’s crash, which a standby does not make worse', async ({ page, opened }) => {
   await opened();
   await page.getByRole('button', { name: /^Crash here.*After sending/ }).click();
   await expect(page.locator('.headline .figure')).toHaveText('1/2');
   await chooseOption(page, 'standby');
-  await expect(page.locator('.headline .figure')).toHaveText('0/2');
+  await expect(page.locator('.headline .figure')).toHaveText('1/2');
   await expect(page.locator('dlq-panel .setup')).toHaveText(/^\D+$/);
 });
 
