@@ -20,6 +20,7 @@ import type { WallsText } from '../../web/src/labs/view-3d/words.en.ts';
 import type { WallsLevelsText } from '../../web/src/exercises/view-3d/words.en.ts';
 import type { WorkflowText } from '../../web/src/labs/workflow/words.en.ts';
 import type { BriefText } from '../../web/src/site/text/brief.ts';
+import { withoutMarks } from '../../web/src/ui/picture/cast.ts';
 import type { Text } from '../../web/src/ui/text/en.ts';
 import { byLanguage, type Language, languages, texts } from '../../web/src/ui/text/language.ts';
 import type { LevelsText, Story } from '../../web/src/ui/text/levels.ts';
@@ -29,15 +30,15 @@ import type { ToolsText, ToolsWords } from '../../web/src/ui/text/tools.ts';
 const files = (words: string, kind: string) =>
   languages.map((language) => new URL(`../../web/src/${words}.${language}.${kind}`, import.meta.url)).filter((file) => existsSync(file));
 
-/** A catalog with the word joiners that the build inserts. */
+/** A catalog with the word joiners that the build inserts, and without the marks of icons and terms. */
 export function displayed<Words>(words: Words): Words {
-  if (typeof words === 'string') return joinWords(words) as Words;
+  if (typeof words === 'string') return withoutMarks(joinWords(words)) as Words;
   if (typeof words === 'function') return ((...values: unknown[]) => displayed(words(...values))) as Words;
   if (Array.isArray(words)) return words.map(displayed) as Words;
   return words && typeof words === 'object' ? (Object.fromEntries(Object.entries(words).map(([key, it]) => [key, displayed(it)])) as Words) : words;
 }
 
-const built = <Words>(file: string, words: Words): Words => (isJoined(file) ? displayed(words) : words);
+const built = <Words>(file: string, words: Words): Words => (isJoined(file.replace('.en.', '.th.')) ? displayed(words) : words);
 
 async function read<Words extends object, Others = unknown>(words: string, others?: Record<Language, Others>): Promise<Record<Language, Words & Others>> {
   const found = files(words, 'ts').map(async ({ href }) => [href, built(href, ((await import(href)) as { words: Words }).words)] as const);

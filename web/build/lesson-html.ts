@@ -35,6 +35,7 @@ function markdownFor(language: Language, addresses: Addresses): Marked {
   return new Marked({
     renderer: {
       link({ href, tokens }) {
+        if (href.startsWith('term:')) return `<dlq-term name="${href.slice('term:'.length)}">${this.parser.parseInline(tokens)}</dlq-term>`;
         if (href.startsWith('https://')) return `<a href="${href}" rel="noreferrer">${this.parser.parseInline(tokens)}</a>`;
         const [page, anchor = ''] = href.split(/(?=#)/);
         const lab = names.find((name) => page === `./${pageFile(name)}`);

@@ -21,7 +21,8 @@ function shape(markdown: string): string[] {
   marked.walkTokens(marked.lexer(markdown), (token: Token) => {
     if (['heading', 'paragraph', 'list_item', 'hr'].includes(token.type)) parts.push(token.type);
     if (token.type === 'code') parts.push(token.lang === 'text' ? 'code' : `${token.lang} ${token.text}`);
-    if (token.type === 'link' || token.type === 'image') parts.push(`link to ${(token as Tokens.Link).href}`);
+    if ((token.type === 'link' || token.type === 'image') && !token.href.startsWith('term:'))
+      parts.push(`link to ${(token as Tokens.Link).href}`);
   });
   return parts;
 }

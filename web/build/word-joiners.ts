@@ -22,5 +22,5 @@ export const joinWords = (text: string): string =>
 
 /** The tools, the teacher's pages, the shared texts and the agent's version of them write users' notes and files, so they get none. */
 export const isJoined = (file: string): boolean =>
-  /\/web\/src\/(labs|exercises|site)\/.*\.th\.(ts|json)$|\/check-handler\.th\.json$/.test(file) &&
+  /\/web\/src\/(labs|exercises|site|ui\/glossary)\/.*\.th\.(ts|json)$|\/check-handler\.th\.json$/.test(file) &&
   !/\/(csv-columns|scorm|lifecycle\/agent)\/|\/brief\./.test(file);

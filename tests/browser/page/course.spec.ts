@@ -13,6 +13,7 @@ import { expectNumberInView, fillsStage } from '../decision-picture.ts';
 import { expect, listen, test, whole } from '../lab.ts';
 import { expectLabelsClear } from '../label-judge.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
+import { expectMarkedOnce, expectOpensInPlace, markedTerms, unexplainedWords } from '../terms.ts';
 import { displayed, labWords } from '../words.ts';
 
 const WORDS_PER_MINUTE = 150;
@@ -53,6 +54,18 @@ function checkQuestions(rows: (Stop & Effort)[]): void {
     expect.soft(decisions.filter(({ labels, right }) => guess(labels) === right).length, name).toBeLessThanOrEqual(decisions.length / 2);
 }
 
+const openedTerms = new Set<string | null>();
+
+/** Also opens each term of the path once. */
+async function expectExplained(page: Page, place: string): Promise<void> {
+  expect.soft(await unexplainedWords(page), `the English words of ${place}`).toEqual([]);
+  for (const term of await markedTerms(page.locator('dlq-panel')).all()) {
+    const name = await term.getAttribute('name');
+    if (!openedTerms.has(name)) await expectOpensInPlace(page, term);
+    openedTerms.add(name);
+  }
+}
+
 /** What must hold on each screen of a stop. */
 function inspector(page: Page, stop: Stop, walk: string): (isUnchanged: boolean) => Promise<void> {
   const expectFillsStage = fillsStage(page);
@@ -61,6 +74,8 @@ function inspector(page: Page, stop: Stop, walk: string): (isUnchanged: boolean)
   let screen = 0;
   return async (isUnchanged) => {
     await expectStopFits(page, isUnchanged);
+    await expectMarkedOnce(page);
+    if (walk === 'th, phone') await expectExplained(page, stop.id);
     if (walk === 'en, laptop') await expect(page.locator('main').getByText(/teacher/i)).toHaveCount(0);
     if (checksLabels) await expectLabelsClear(page, `stop ${stop.id} ${screen++}`);
     if (stop.decisions && walk === 'en, laptop') await expectFillsStage();
@@ -122,6 +137,7 @@ for (const [language, window] of [
         await walkPart(part);
         await expect(page).toHaveURL(new RegExp(isChapter(part) ? `#${part}-recap$` : '#end$'));
         await whole(page);
+        if (window === 'phone') await expectExplained(page, `the end of ${part}`);
         await expect(page.locator('main.complete')).toHaveCount(Number(!path[part].some(staysOpen)));
         await expect(page.locator('[data-forward]')).toBeInViewport({ ratio: 1 });
         await page.locator(isChapter(part) ? '[data-forward]' : '.split-actions [href$="#codes"]').click();

@@ -1,13 +1,16 @@
 // What a lab must say when it stands alone in a page of the course.
 import type { Page } from '@playwright/test';
 import { words as ownWords } from '../../../web/src/exercises/dlq/own-words/words.en.ts';
-import { words as cases } from '../../../web/src/labs/lifecycle/cases/words.en.ts';
+import { words as casesSource } from '../../../web/src/labs/lifecycle/cases/words.en.ts';
 import { words as lifecycle } from '../../../web/src/labs/lifecycle/words.en.ts';
 import { type Embed, embedSnippet } from '../../../web/src/ui/embed/snippet.ts';
 import { choose } from '../decision.ts';
 import { expect, page as hostPage, test } from '../elsewhere.ts';
 import { whole } from '../lab.ts';
 import { windows } from '../stop-window.ts';
+import { displayed } from '../words.ts';
+
+const cases = displayed(casesSource);
 
 test.use({ viewport: windows.phone });
 

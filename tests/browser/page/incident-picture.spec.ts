@@ -129,7 +129,7 @@ test.describe('on a laptop', () => {
     expect(await page.locator('[data-forward]').boundingBox()).toEqual(place);
     await action(page, 'goals').click();
     await expect(page.getByRole('dialog')).toContainText(words.rules.items[1] ?? '');
-    await expect(page.getByRole('dialog').getByRole('term')).toHaveCount(words.terms.items.length);
+    await expect(page.getByRole('dialog').getByRole('term')).toContainText(['DLQ', 'Redrive', 'Hold', 'Archive', 'Canary']);
   });
 
   test('new failures fall, a group splits, and a redrive passes the gates, unless motion is reduced', async ({ page, opened }) => {

@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { cases, mainCases } from '../../../web/src/labs/lifecycle/cases/cases.ts';
 import { deadLetter } from '../../../web/src/labs/lifecycle/cases/decisions.ts';
-import { words as en } from '../../../web/src/labs/lifecycle/cases/words.en.ts';
+import { words as enSource } from '../../../web/src/labs/lifecycle/cases/words.en.ts';
 import { words as thSource } from '../../../web/src/labs/lifecycle/cases/words.th.ts';
 import { navigationTexts } from '../../../web/src/site/text/navigation.ts';
 import { gates } from '../../../web/src/ui/gates.ts';
@@ -11,7 +11,7 @@ import { choose } from '../decision.ts';
 import { expect, Lab, test, turnTo } from '../lab.ts';
 import { displayed } from '../words.ts';
 
-const th = displayed(thSource);
+const [en, th] = [displayed(enSource), displayed(thSource)];
 
 test.use({ isNew: true });
 

@@ -7,6 +7,7 @@ import { words as map } from '../../../web/src/site/map/words.en.ts';
 import { path, type StopId } from '../../../web/src/site/path.ts';
 import { order, overviews } from '../../../web/src/site/structure.ts';
 import { words as course } from '../../../web/src/site/text/course.en.ts';
+import { words as glossary } from '../../../web/src/ui/glossary/words.en.ts';
 import { texts } from '../../../web/src/ui/text/language.ts';
 import { words as navigation } from '../../../web/src/site/text/navigation.en.ts';
 import { words as overview } from '../../../web/src/site/text/overview.en.ts';
@@ -248,7 +249,7 @@ test('every glossary term links to a state that its lab accepts', async ({ page 
   test.slow();
   await page.goto('./learn.html#glossary');
   const links = page.locator('dt a');
-  await expect(links).toHaveText(Object.values(course.terms).map(({ name }) => name));
+  await expect(links).toHaveText(Object.values(glossary).map(({ name }) => name));
   for (const address of new Set(await links.evaluateAll((all: HTMLAnchorElement[]) => all.map(({ href }) => href)))) {
     await page.goto(address);
     await whole(page);

@@ -7,12 +7,12 @@ import { storageKeys } from '../core/storage.ts';
 import type { Scene } from '../core/types/flow.ts';
 import { type Copied, copy } from '../ui/clipboard.ts';
 import { download } from '../ui/download.ts';
+import { glossaryTexts, type Term } from '../ui/glossary/words.en.ts';
 import { hasFailedWrite, keepTexts, keptTexts } from '../ui/kept-texts.ts';
 import { withoutJoiners } from '../ui/text/joiners.ts';
 import type { SiteContext } from './context.ts';
 import { termHref } from './glossary.ts';
 import { namesIn } from './lab-names.ts';
-import type { Term } from './terms.ts';
 import { courseTexts } from './text/course.ts';
 
 const STORAGE_KEY = storageKeys.checklist;
@@ -55,7 +55,7 @@ function itemsOf(site: SiteContext): Item[] {
   const review = (topic: Term | 'crontab') =>
     topic === 'crontab'
       ? { topic: namesIn(site.language)[topic], href: site.labs.includes(topic) ? site.href(topic) : undefined }
-      : { topic: courseTexts.en.terms[topic].name, href: termHref(site, topic) };
+      : { topic: glossaryTexts.en[topic].name, href: termHref(site, topic) };
   return (Object.keys(topics) as Row[]).map((row) => {
     const { topic, href } = review(topics[row]);
     const scenario = site.labs.includes('flow') ? scenarios[row] : undefined;

@@ -131,6 +131,7 @@ class StopWindow implements StopLayout {
   }
 
   #observe(event: Event): void {
+    if (isIn(event, 'dlq-term, .definition')) return;
     const isOutside = isIn(event, 'dlq-panel, .stop-bar .standard, .stop-bar .picker');
     if (isOutside) this.onInput?.();
     const startsRun = isIn(event, '[data-cause], [data-point], [data-action=replay]');

@@ -1,6 +1,7 @@
 // The answer to the last action in words, with its code; read out once, politely.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
+import { withCast } from './picture/cast.ts';
 import { spoken } from './shell/spoken.ts';
 
 export const answerStyles = css`
@@ -72,13 +73,13 @@ export interface Announcement {
 }
 
 /** The line under the picture; it is empty while the picture still tells what happened. A new `count` is read out even in equal words. */
-export function answerLine(told: Announcement | undefined, count: number, title: string): TemplateResult {
-  return html`<div class="banner ${told?.isPartial ? 'partial' : (told?.tone ?? '')}" ?data-empty=${!told?.code && !told?.verdict && !told?.words} role="status" aria-live=${told?.isSilent ? 'off' : 'polite'} aria-label=${title}>${keyed(count, html`<p ${spoken(told, told?.isSilent)}>${answerWords(told)}</p>`)}</div>`;
+export function answerLine(told: Announcement | undefined, count: number, title: string, hasTerms = false): TemplateResult {
+  return html`<div class="banner ${told?.isPartial ? 'partial' : (told?.tone ?? '')}" ?data-empty=${!told?.code && !told?.verdict && !told?.words} role="status" aria-live=${told?.isSilent ? 'off' : 'polite'} aria-label=${title}>${keyed(count, html`<p ${spoken(told, told?.isSilent)}>${answerWords(told, hasTerms ? withCast : String)}</p>`)}</div>`;
 }
 
 /** Without roles, the parts are one text, which is spoken once. */
-function answerWords(told: Announcement | undefined): TemplateResult {
+function answerWords(told: Announcement | undefined, format: (sentence: string) => unknown): TemplateResult {
   const { code = '', verdict, words = '', graded } = told ?? {};
-  return html`${code ? html`<code role="none">${code} </code>` : nothing} ${verdict ? html`<b role="none">${verdict}</b>` : nothing} <span role="none">${words}</span>
+  return html`${code ? html`<code role="none">${code} </code>` : nothing} ${verdict ? html`<b role="none">${format(verdict)}</b>` : nothing} <span role="none">${format(words)}</span>
     ${graded ? html`<strong class=${graded.right ? 'same' : 'changed'}>${graded.words}</strong>` : nothing}`;
 }

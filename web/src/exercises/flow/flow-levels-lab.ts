@@ -8,6 +8,7 @@ import type { FlowGrade, FlowLevel } from './flow-levels-view.ts';
 import type { Named } from '../../core/level-files.ts';
 import { experiment } from '../../ui/shell/experiment.ts';
 import type { Fault, Step } from '../../ui/lab.ts';
+import { withCast } from '../../ui/picture/cast.ts';
 import { goalList } from '../../ui/exercise/level.ts';
 import { type Levels, LevelsElement, type Standing } from '../../ui/exercise/levels-element.ts';
 import { Player } from '../../ui/picture/player.ts';
@@ -208,7 +209,7 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
     const story = flowStories[language][chosen.name];
     const content =
       isExperimenting && begins && story
-        ? html`<p>${story.story}</p>
+        ? html`<p>${withCast(story.story)}</p>
             ${goalList(this.standing(chosen).goals, this.grade?.goals ?? [], story, levelsTexts[language])} ${this.#lab(chosen, begins)}
             <button data-action="check" @click=${() => this.#check(chosen)}>${text.actions.check}</button>
             ${this.#judged(chosen.level)}`

@@ -7,6 +7,7 @@ import { interventionText } from '../../labs/flow/flow-client.ts';
 import type { Units } from '../../labs/flow/units.ts';
 import { causeButton } from '../../ui/decision/cause.ts';
 import { headline } from '../../ui/decision/headline.ts';
+import { withCast } from '../../ui/picture/cast.ts';
 import { decisionPace, type Player } from '../../ui/picture/player.ts';
 import type { Dock } from '../../ui/shell/dock.ts';
 import { keepInView, layoutOf } from '../../ui/shell/stop-layout.ts';
@@ -119,12 +120,12 @@ export class RedriveTask {
   dock(text: Text, words: FlowLevelsText, units: Units): Dock {
     const { backlog, lateLive } = this.#failure;
     if (this.#phase === 'failing' && this.#player.isAtEnd) void this.#ask();
-    if (this.#phase !== 'question')
-      return { result: { code: '', words: words.redrive.setup(units.count(backlog)), tone: '' }, count: 0, controls: undefined, text };
+    const base = { count: 0, controls: undefined, text, hasTerms: true };
+    if (this.#phase !== 'question') return { ...base, result: { code: '', words: words.redrive.setup(units.count(backlog)), tone: '' } };
     const failure = { code: '', words: words.redrive.failure(units.count(backlog), units.count(lateLive)), tone: '' } as const;
     const inputs = this.#slider(words, units);
-    const story = this.isUntried ? undefined : html`<p class="setup">${failure.words}</p>`;
-    return { story, result: this.isUntried ? failure : undefined, count: 0, controls: undefined, text, inputs, styles: sliderStyles };
+    const story = this.isUntried ? undefined : html`<p class="setup">${withCast(failure.words)}</p>`;
+    return { ...base, story, result: this.isUntried ? failure : undefined, inputs, styles: sliderStyles };
   }
 
   picture(text: Text, words: FlowLevelsText, units: Units): TemplateResult {

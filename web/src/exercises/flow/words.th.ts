@@ -15,11 +15,11 @@ export const words: FlowLevelsText = {
   notReplayed: 'จำลองค่าชุดนี้ไม่ได้ ให้กด “เริ่มใหม่”',
   notAllowed: 'มีค่าหรือคำสั่งที่เกินขอบเขตของข้อนี้',
   redrive: {
-    setup: (backlog) => `แก้บั๊กแล้ว ออเดอร์ใหม่จึงเสร็จทันเวลา แต่ยังมีออเดอร์เก่าค้างใน DLQ อีก ${backlog} รายการ`,
+    setup: (backlog) => `แก้บั๊กแล้ว ออเดอร์ใหม่จึงเสร็จทันเวลา แต่ยังมีออเดอร์เก่าค้างใน [#dlq:DLQ] อีก ${backlog} รายการ`,
     ask: 'ลองส่งออเดอร์เก่ากลับเข้าคิว',
     button: 'Redrive ทั้งหมด',
     before: 'ก่อน redrive',
-    failure: (backlog, late) => `คุณ redrive ออเดอร์เก่า ${backlog} รายการรวดเดียว จนออเดอร์ใหม่ ${late} รายการล่าช้า`,
+    failure: (backlog, late) => `คุณ [#redrive:redrive] ออเดอร์เก่า ${backlog} รายการรวดเดียว จนออเดอร์ใหม่ ${late} รายการล่าช้า`,
     question: (deadline) => `อัตราเท่าไรจึงส่งครบใน ${deadline} โดยออเดอร์ใหม่ไม่ช้า?`,
     rate: 'อัตรา redrive',
     perSecond: (rate) => `วินาทีละ ${rate}`,

@@ -24,12 +24,12 @@ export const words = {
       sequence: {
         label: 'Number the writes; the higher number wins',
         verdict: 'Better.',
-        why: ({ lost }: Edits) => `That fixes clock skew, and suits one writer. With two, one edit overwrites the other: ${lost} is lost.`,
+        why: ({ lost }: Edits) => `That fixes [#skew:clock skew], and suits one writer. With two, one edit overwrites the other: ${lost} is lost.`,
       },
       versions: {
         label: 'Write only if unchanged since you read it',
-        verdict: 'This is optimistic locking.',
-        why: ({ rejected }: Edits) => `It uses no clock, so clock skew is harmless. It rejects ${rejected} stale edit with an error, so B can read again and retry.`,
+        verdict: 'This is [#optimistic:optimistic locking].',
+        why: ({ rejected }: Edits) => `It uses no clock, so [#skew:clock skew] is harmless. It rejects ${rejected} stale edit with an error, so B can read again and retry.`,
       },
     },
   },
@@ -73,7 +73,7 @@ export const words = {
   },
   takeaway: {
     summary:
-      'Clocks on different machines never agree exactly (clock skew), so last write wins can silently discard the newer write. Instead, use a version check (compare-and-set, or optimistic locking): a stale write is rejected and can be retried.',
+      'Clocks on different machines never agree exactly ([#skew:clock skew]), so [#lww:last write wins] can silently discard the newer write. Instead, use a version check (compare-and-set, or [#optimistic:optimistic locking]): a stale write is rejected and can be retried.',
     systems: {
       PostgreSQL: 'UPDATE … SET version = version + 1 WHERE id = :id AND version = :expected; zero rows updated means a conflict.',
       Kafka: 'Offsets order a partition. CreateTime timestamps come from the producer’s clock.',
@@ -109,7 +109,7 @@ export const words = {
   tick: 'Times are seconds after 12:00.',
   stamp: {
     wall_clock: (wall: string) => `timestamp ${wall}`,
-    version: (version: number) => `based on version ${version}`,
+    version: (version: number) => `based on version\u00a0${version}`,
     arrival: (place: number) => `sequence ${place}`,
     counter: (counter: number) => `counter ${counter}`,
     vector: (known: string) => `vector ${known}`,

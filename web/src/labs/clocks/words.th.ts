@@ -3,7 +3,7 @@ import type { ClocksText } from './words.en.ts';
 
 export const words: ClocksText = {
   decision: {
-    unfixed: 'เก็บค่าที่ timestamp สูงสุด',
+    unfixed: 'เก็บค่าที่มี timestamp ใหม่ที่สุด',
     failure: ({ lost }) => `เซิร์ฟเวอร์ 2 เครื่องอ่านแล้วแก้ราคาเดียวกัน โดยใช้เวลาจากนาฬิกาของตัวเอง\nทุกครั้งได้ “OK” แต่ราคาที่แก้หายไป ${lost} ครั้ง`,
     question: 'ทำอย่างไรไม่ให้มีค่าใดหายเงียบ ๆ เลย?',
     result: ({ lost }) => `หาย ${lost}`,
@@ -16,18 +16,18 @@ export const words: ClocksText = {
       sequence: {
         label: 'ใส่เลขลำดับให้การแก้ เลขสูงกว่าชนะ',
         verdict: 'ดีขึ้น:',
-        why: ({ lost }) => `วิธีนี้แก้ clock skew และใช้ได้ถ้าเขียนจากเครื่องเดียว แต่สองเครื่องยังเขียนทับกัน ค่าหาย ${lost} ครั้ง`,
+        why: ({ lost }) => `วิธีนี้แก้ [#skew:clock skew] และใช้ได้ถ้าเขียนจากเครื่องเดียว แต่สองเครื่องยังเขียนทับกัน ค่าหาย ${lost} ครั้ง`,
       },
       versions: {
         label: 'เขียนได้เฉพาะถ้าค่ายังเหมือนตอนที่อ่าน',
-        verdict: 'วิธีนี้เรียกว่า optimistic locking:',
-        why: ({ rejected }) => `เราไม่ได้ใช้นาฬิกา เลยไม่มีปัญหา clock skew\nการแก้ ${rejected} ครั้งที่อิงค่าเก่าจะได้ error ให้อ่านใหม่แล้ว retry`,
+        verdict: 'วิธีนี้เรียกว่า [#optimistic:optimistic locking]:',
+        why: () => 'เราไม่ได้ใช้นาฬิกา เลยไม่มีปัญหา [#skew:clock skew]\nถ้าแก้โดยอิงค่าเก่า จะได้ error ให้อ่านใหม่แล้ว retry',
       },
     },
   },
   causes: {
     skew: {
-      setup: 'เซิร์ฟเวอร์ 2 เครื่องแก้ราคาเดียวกัน โดย [database:ฐานข้อมูล] เก็บค่าที่ timestamp สูงสุด\nตอนนี้ A บันทึกแล้ว และ B กำลังจะแก้ต่อ',
+      setup: 'เซิร์ฟเวอร์ 2 เครื่องแก้ราคาเดียวกัน โดย [database:ฐานข้อมูล] เก็บค่าที่มี timestamp ใหม่ที่สุด\nตอนนี้ A บันทึกแล้ว และ B กำลังจะแก้ต่อ',
       ask: 'ถ้านาฬิกาของ B ช้า จะเกิดอะไรขึ้น?',
       label: 'ย้อนนาฬิกาของ B',
     },
@@ -47,7 +47,7 @@ export const words: ClocksText = {
     stepByStep: 'ดูรอบนี้ทีละขั้น',
   },
   title: 'Clock skew กับ last write wins',
-  setup: 'เซิร์ฟเวอร์สองเครื่องรับราคาใหม่จากคิว แล้วใส่ timestamp จากนาฬิกาของตัวเอง ฐานข้อมูลเก็บค่าที่ timestamp สูงสุด',
+  setup: 'เซิร์ฟเวอร์สองเครื่องรับราคาใหม่จากคิว แล้วใส่ timestamp จากนาฬิกาของตัวเอง ฐานข้อมูลเก็บค่าที่มี timestamp ใหม่ที่สุด',
   logicalClocks: [
     'Lamport clock เป็นตัวนับ ไม่ใช่เวลา ทุกครั้งที่เขียน เซิร์ฟเวอร์จะใช้เลขสูงสุดที่เคยเห็นบวกหนึ่ง',
     'Vector clock มีตัวนับแยกของแต่ละเซิร์ฟเวอร์ เช่น “A 1, B 0” คือรวมการเขียนของ A ไว้หนึ่งครั้ง และยังไม่มีของ B ถ้าสองค่าต่างมีการเขียนที่อีกฝ่ายยังไม่เห็น จะถือว่าเขียนพร้อมกัน (concurrent)',
@@ -65,7 +65,7 @@ export const words: ClocksText = {
   },
   takeaway: {
     summary:
-      'นาฬิกาของแต่ละเครื่องคลาดเคลื่อนกันเสมอ (clock skew) last write wins จึงอาจทิ้งค่าที่ใหม่กว่าโดยไม่แจ้ง error อย่าใช้ wall clock ตัดสินลำดับการเขียน ให้ใช้ version check (compare-and-set หรือ optimistic locking) ซึ่งปฏิเสธการเขียนที่อิงข้อมูลเก่า เพื่อให้อ่านใหม่แล้ว retry ได้',
+      'นาฬิกาของแต่ละเครื่องคลาดเคลื่อนกันเสมอ ([#skew:clock skew]) วิธี [#lww:last write wins] จึงอาจทิ้งค่าที่ใหม่กว่าโดยไม่แจ้ง error อย่าใช้นาฬิกาตัดสินลำดับการเขียน ให้ตรวจ version แทน ([#optimistic:optimistic locking]) ซึ่งปฏิเสธการเขียนที่อิงข้อมูลเก่า เพื่อให้อ่านใหม่แล้ว retry ได้',
     systems: {
       PostgreSQL: 'UPDATE … SET version = version + 1 WHERE id = :id AND version = :expected ถ้าได้ 0 แถวแปลว่าเกิด conflict',
       Kafka: 'ลำดับใน partition ดูจาก offset ส่วน timestamp แบบ CreateTime มาจากนาฬิกาของ producer',
@@ -101,8 +101,8 @@ export const words: ClocksText = {
   tick: 'เวลาเป็นวินาทีหลัง 12:00',
   stamp: {
     wall_clock: (wall) => `timestamp ${wall}`,
-    version: (version) => `อิงจาก version ${version}`,
-    arrival: (place) => `sequence ${place}`,
+    version: (version) => `อิง version\u00a0${version}`,
+    arrival: (place) => `sequence\u00a0${place}`,
     counter: (counter) => `counter ${counter}`,
     vector: (known) => `vector ${known}`,
   },
@@ -178,7 +178,7 @@ export const words: ClocksText = {
     'vector-clock': 'Vector clock',
   },
   policyRule: {
-    'newest-timestamp-wins': 'เก็บค่าที่ timestamp สูงสุด',
+    'newest-timestamp-wins': 'เก็บค่าที่มี timestamp ใหม่ที่สุด',
     'version-compare-and-set': 'ปฏิเสธการเขียนที่อิงข้อมูลเก่า',
     'database-sequence': 'เก็บค่าที่มาถึงหลังสุด',
     'logical-clock': 'เก็บค่าที่ counter สูงสุด',

@@ -6,6 +6,7 @@ import { type CodeLanguage, codeLanguages } from '../../core/code-language.ts';
 import type { CodeReport } from '../../core/types/code.ts';
 import { Passes } from '../../ui/exercise/code-passes.ts';
 import { tell } from '../../ui/lab.ts';
+import { withCast } from '../../ui/picture/cast.ts';
 import { icons, type LabAction } from '../../ui/shell/control-bar.ts';
 import { labHeading } from '../../ui/shell/heading.ts';
 import { labLink } from '../../ui/shell/lab-link.ts';
@@ -352,7 +353,7 @@ export class CodeLabElement extends ToolShell {
     if (kind !== 'passed') return details;
     return html`<div class="lesson" ${keepInView(isReading)}>
         <h3>${this.text.takeaway.title}</h3>
-        <p>${withCode(words.tasks[this.#workspace.task].takeaway)}</p>
+        <p>${withCode(words.tasks[this.#workspace.task].takeaway, withCast)}</p>
       </div>
       ${this.#sqlLink(words)} ${details} ${passNote(this.check?.submission, this.#passWords)}`;
   }
@@ -416,7 +417,7 @@ export class CodeLabElement extends ToolShell {
       <div class="workspace ${layout ? 'growing' : 'bounded'} ${compact ? 'compact' : ''}" data-task=${task} ?data-reading=${this.isReading}>
         <div class="work">
           ${layout ? html`<p class="task-title" aria-hidden="true">${words.tasks[task].title}</p>` : nothing}
-          <p class="task" tabindex="-1">${withCode(words.tasks[task].task)}</p>
+          <p class="task" tabindex="-1">${withCode(words.tasks[task].task, withCast)}</p>
           ${layout ? controls : nothing} ${notices(this.#view)}
           <span id="editor-label" hidden>${editing.editor(codeLanguages[language].name)}</span>
           <div class="editor" ${keepInView(!this.isReading)} @focusin=${this.#onEdit}>${editor.element}</div>

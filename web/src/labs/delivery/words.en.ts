@@ -10,7 +10,7 @@ export const words = {
   stepThrough: 'Run step by step',
   edit: 'Edit the steps',
   takeaway: {
-    summary: 'Ack first (at-most-once) and a crash can lose the message; ack last (at-least-once) and it can be processed twice. Ack last, with an idempotent consumer: save the event ID in the same transaction as the change.',
+    summary: '[#ack:Ack] first ([#atMostOnce:at-most-once]) and a crash can lose the message; ack last ([#atLeastOnce:at-least-once]) and it can be processed twice. Ack last, with an [#idempotent:idempotent consumer]: save the [#operationId:operation ID] in the same [#transaction:transaction] as the change.',
     more: 'Put a unique key on the ID, and roll back if it is already there. A call to an external API needs its own idempotency key.',
     systems: {
       SQS: 'DeleteMessage is the ack. Without it, the message is redelivered after the visibility timeout.',

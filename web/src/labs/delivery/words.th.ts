@@ -7,7 +7,7 @@ export const words: DeliveryText = {
   stepThrough: 'รันทีละขั้น',
   edit: 'แก้ลำดับขั้นตอน',
   takeaway: {
-    summary: 'ถ้า ack ก่อนทำงาน (at-most-once) ข้อความอาจหายเมื่อ crash ถ้า ack ทีหลัง (at-least-once) ข้อความอาจถูกประมวลผลซ้ำ จึงควรใช้ at-least-once คู่กับ idempotent consumer คือบันทึก event ID ใน transaction เดียวกับการแก้ข้อมูล',
+    summary: 'ถ้า [#ack:ack] ก่อนทำงาน ([#atMostOnce:at-most-once]) ข้อความอาจหายเมื่อ crash ถ้า ack ทีหลัง ([#atLeastOnce:at-least-once]) ข้อความอาจถูกประมวลผลซ้ำ จึงควรใช้ at-least-once คู่กับ [#idempotent:idempotent consumer] คือบันทึก [#operationId:operation ID] ใน [#transaction:transaction] เดียวกับการแก้ข้อมูล',
     more: 'ตั้ง unique key ให้ ID และ rollback เมื่อมี ID นั้นอยู่แล้ว ส่วนการเรียก API ภายนอกต้องส่ง idempotency key ไปด้วย',
     systems: {
       SQS: 'ack ด้วย DeleteMessage ถ้าไม่เรียก ข้อความจะถูกส่งซ้ำเมื่อหมด visibility timeout',

@@ -1,6 +1,7 @@
 // The drill's dock: one question and its buttons. The story column adds the title, the latest post and the result.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Announcement } from '../../ui/answer.ts';
+import { withCast } from '../../ui/picture/cast.ts';
 import type { Control } from '../../ui/shell/control-bar.ts';
 import { dock } from '../../ui/shell/dock.ts';
 import { renamedRegion } from '../../ui/shell/renamed.ts';
@@ -185,8 +186,8 @@ export function drillDock(context: DrillContext, { result, isResultShown, count,
   const isCrowded = isResultShown && hasKnownHarm(screen);
   const hint = hasColumn && !isCrowded && (rowQuestions(context) || (where !== sentence && where));
   const title = html`<p class="story-title" aria-hidden="true">${words.drills[screen.drill]}</p>`;
-  const messages = html`<p class="drill-question ${sentence ? 'due' : ''} ${hasColumn && isResultShown ? 'with-result' : ''}" aria-live="polite">${sentence ? html`<span ${spoken(sentence)}>${sentence}</span>` : nothing}</p>
-    ${hint ? html`<p class="note" role="note">${hint}</p>` : nothing}${hasColumn ? closeFailedLink(context) : nothing}`;
+  const messages = html`<p class="drill-question ${sentence ? 'due' : ''} ${hasColumn && isResultShown ? 'with-result' : ''}" aria-live="polite">${sentence ? html`<span ${spoken(sentence)}>${withCast(sentence)}</span>` : nothing}</p>
+    ${hint ? html`<p class="note" role="note">${withCast(hint)}</p>` : nothing}${hasColumn ? closeFailedLink(context) : nothing}`;
   const choice = () => (runningRedrive(context) ? playback(context) : offersDecisions(context) ? decisions(context) : nothing);
   const footer = html`<div class="drill-controls ${isBrief ? 'at-brief' : ''}">
     ${mainRow(context)}${isNarrow ? nothing : html`<div class="choice">${choice()}</div>`}

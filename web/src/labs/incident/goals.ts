@@ -1,5 +1,7 @@
 // What the learner is asked to do: the brief that a drill opens on, and Goals, which adds the rules and the terms.
 import { css, html, nothing, type TemplateResult } from 'lit';
+import { glossaryTexts, type Term } from '../../ui/glossary/words.en.ts';
+import { withCast, withoutMarks } from '../../ui/picture/cast.ts';
 import { type DrillContext, isUntouched, keyHours } from './context.ts';
 
 export const goalStyles = css`
@@ -27,6 +29,8 @@ export const goalStyles = css`
   }
 `;
 
+const TERMS: Term[] = ['dlq', 'effect', 'redrive', 'gate', 'hold', 'archive', 'canary', 'ttl'];
+
 /** It leaves with the first press. A resumed drill has none. */
 export const showsBrief = ({ screen, view }: DrillContext): boolean => !view.hasStarted && isUntouched(screen);
 
@@ -42,22 +46,22 @@ const practiceRule = ({ screen, words }: DrillContext): unknown =>
 export function brief(context: DrillContext): TemplateResult {
   const { screen, words } = context;
   return html`<section class="brief" aria-label=${words.task} tabindex="-1">
-    <p>${words.setup[screen.drill]}</p>
+    <p>${withCast(words.setup[screen.drill])}</p>
     ${ruleList(context, words.brief.goals)}
     <p class="note">${screen.is_practice ? words.practiceRule : `${words.brief.time}\n${words.brief.mark}`}</p>
   </section>`;
 }
 
 export function goals(context: DrillContext): TemplateResult {
-  const { screen, words } = context;
-  const { terms } = words;
-  const items = [...(keyHours(screen) ? [terms.key] : []), ...(screen.brief.can_resume ? [terms.checkpoint] : []), ...terms.items];
+  const { screen, words, language } = context;
+  const own: Term[] = screen.brief.can_resume ? ['checkpoint'] : keyHours(screen) ? ['idempotencyKey'] : [];
+  const entry = (term: Term) => html`<dt lang="en">${glossaryTexts.en[term].name}</dt><dd>${glossaryTexts[language][term].definition}</dd>`;
   return html`<div class="goals-sheet">
-    <p>${words.setup[screen.drill]}</p>
+    <p>${withoutMarks(words.setup[screen.drill])}</p>
     <h3>${words.rules.title}</h3>
     ${ruleList(context, words.rules.items)}${practiceRule(context)}
-    <h3>${terms.title}</h3>
-    <dl>${items.map(([term, meaning]) => html`<dt>${term}</dt><dd>${meaning}</dd>`)}</dl>
+    <h3>${words.terms}</h3>
+    <dl>${[...own, ...TERMS].map(entry)}</dl>
     <p class="note">${words.invented}</p>
   </div>`;
 }

@@ -9,16 +9,18 @@ const are = (count: number) => `${messages(count)} ${count === 1 ? 'is' : 'are'}
 export const words = {
   setup: {
     'first-incident-v2':
-      'You are on call for a shop, and its orders keep failing into the DLQ. Each asks an outside provider for a side effect, such as a charge.',
-    'missing-row': 'The provider’s outage is over, and it offers a report of the calls. The orders that timed out are still in the DLQ.',
-    'expired-keys': 'Calls to the provider timed out in three waves today. This consumer sends an idempotency key with each call.',
+      'You are [#onCall:on call] for a shop, and its orders keep failing into the [#dlq:DLQ]. Each asks an outside provider for a [#effect:side effect], such as a charge.',
+    'missing-row':
+      'The provider’s outage is over, and it offers a report of the calls. The orders that timed out are still in the [#dlq:DLQ].',
+    'expired-keys':
+      'Calls to the provider timed out in three waves today. This [#consumer:consumer] sends an idempotency key with each call.',
     'agent-v2':
-      'An AI agent makes several writes for each ticket, and an outage sent its runs to the DLQ. Finish them, and repeat no write.',
+      'An [#agent:AI agent] makes several writes for each ticket, and notes each finished one in a [#checkpoint:checkpoint]. An outage sent its runs to the [#dlq:DLQ]. Finish them, and repeat no write.',
     'payments-v2':
-      'Orders are failing. A call that may have run is safe to repeat only if it carried an idempotency key that the provider still keeps.',
-    'first-incident': 'You are on call, and orders are failing. Redrive (resend) what is safe, and run nothing twice.',
+      'Orders are failing. A call that may have run is safe to repeat only if it carried an [#idempotencyKey:idempotency key] that the provider still keeps.',
+    'first-incident': 'You are [#onCall:on call], and orders are failing. [#redrive:Redrive] (resend) what is safe, and run nothing twice.',
     payments: 'Recover what you safely can, and charge nobody twice.',
-    agent: 'Recover an AI agent’s failed runs, and repeat no tool call.',
+    agent: 'Recover an [#agent:AI agent]’s failed runs, and repeat no tool call.',
   },
   drills: {
     'first-incident-v2': 'Your first alert',
@@ -89,18 +91,18 @@ export const words = {
     show: { deploys: 'Open the deploys', database: 'Open the Database tab', provider: 'Open the Provider tab' },
     showLog: 'Open its log',
     showFailure: 'Open a failed message',
-    fix: 'Choose a rollback or a fix in the Deploys tab.',
+    fix: 'Choose a [#deployRollback:rollback] or a fix in the Deploys tab.',
     query: 'Query our database in the Database tab.',
     nameFix: (field: string) => `Choose the ${field} to fix, with the buttons under the message.`,
     unreported: 'This group is not in the report.',
     answered: (answer: string) => `The provider says “${answer}”.`,
     choose: 'Now choose Redrive, Hold or Archive.',
     whatNow: 'What will you do with each group?',
-    afterCanary: 'The canary has ended. Is it safe to send the rest?',
-    testFix: 'Send a canary to test it.',
+    afterCanary: 'The [#canary:canary] has ended. Is it safe to send the rest?',
+    testFix: 'Send a [#canary:canary] to test it.',
     sendRest: (count: number) => `Send the rest (${count})…`,
     canary: (count: number) => `Send a new canary (${count})`,
-    selectForCanary: 'Send a canary to test it: choose the group, then Redrive.',
+    selectForCanary: 'Send a [#canary:canary] to test it: choose the group, then Redrive.',
     showEvidence: 'Recheck the evidence',
     afterComplaint: 'Find what you missed before you send more of this group.',
     afterFailure: 'Find out why it failed before you send more.',
@@ -108,24 +110,24 @@ export const words = {
   tasks: {
     read_logs: 'How far did each group of messages get before it failed?',
     read_deploys: 'New messages are still failing. What changed?',
-    remediate: 'Does any deploy explain the exception? What would stop it?',
+    remediate: 'Does any [#deploy:deploy] explain the exception? What would stop it?',
     fix_rest: 'Some messages failed again. What do they have in common?',
     read_database: 'Is all of this work still wanted?',
     meet_deadline: 'Which group cannot wait, and what do you know about it?',
     request_report: 'What became of the calls that timed out?',
-    decide: 'For each group: did its side effect happen, and how do you know?',
-    watch: 'Is the redrive doing what you expected, or should you stop it?',
+    decide: 'For each group: did its [#effect:side effect] happen, and how do you know?',
+    watch: 'Is the [#redrive:redrive] doing what you expected, or should you stop it?',
   },
   rollbacks: {
     recheck: 'Recheck your rollbacks in the Deploys tab.',
     reported: (service: string) => `Rolling back ${service} caused new failures. Should you undo it?`,
-    which: 'Which rollback had nothing to do with the first exception?',
+    which: 'Which [#deployRollback:rollback] had nothing to do with the first exception?',
   },
   /** A drill's own question, in place of the two about side effects. */
   questions: {
     'missing-row': 'For each group: when were its calls made, and to which account? Does the report cover them?',
     'expired-keys': 'For each group: how old are its calls, and does the provider still keep their keys?',
-    'agent-v2': 'For each group: which writes happened, and which would a redrive make?',
+    'agent-v2': 'For each group: which writes are in its [#checkpoint:checkpoint], and which would a [#redrive:redrive] make?',
   },
   /** The questions that separate the groups without a row in the provider's report. */
   noRow: {
@@ -305,21 +307,7 @@ export const words = {
     needs_approval: 'Request an approval first.',
     out_of_range: 'That deploy, rate or number of messages is not available.',
   },
-  terms: {
-    title: 'Terms',
-    key: [
-      'Idempotency key',
-      'An ID sent with a call. While the provider keeps it, a repeat has no further effect, and gets the first response again, even an error.',
-    ],
-    checkpoint: ['Checkpoint', 'A saved record of the steps that a run has finished.'],
-    items: [
-      ['DLQ', 'The dead-letter queue: messages that the consumer gave up on wait here (QUARANTINED).'],
-      ['Side effect', 'What a call does outside our system, such as a charge. It must not happen twice.'],
-      ['Redrive', 'Send a message to its consumer again: once per operation, before its TTL (expiry).'],
-      ['Gates', 'Eight checks before a redrive. Five final gates check again just before the message runs.'],
-      ['Hold, Archive', 'Leave it in the DLQ with a reason, or remove it for good. HELD means that a gate refused it.'],
-    ],
-  },
+  terms: 'Terms',
   timeline: 'Timeline',
   rules: {
     title: 'To pass',

@@ -11,6 +11,10 @@ export interface CaseStep extends Staging {
   task?: readonly string[] | undefined;
   /** What the picture shows at the consumer, where the question is about it. It is only spoken. */
   remark?: string;
+  /** The task has only our own words, with marked terms. Another one can quote the user's text. */
+  hasTerms?: boolean;
+  /** So has the result. */
+  hasTermsInResult?: boolean;
   /** The task introduces the lab. */
   isOpening?: boolean;
   /** The run follows a case, so the screen has only what the case needs: one button, and no result without a verdict. */

@@ -153,15 +153,14 @@ export const taskStyles = css`
 
 /** The live region stays when there is no task, because a new one would not be announced. It takes the focus before any option. */
 export function taskLine(step: CaseStep, words: LabWords): TemplateResult {
-  const { task, why, remark, isOpening, isStory, result, evidence, options } = step;
+  const { task, why, remark, hasTerms, isStory, result, evidence, options } = step;
   const unseen = evidence?.spoken ?? remark;
   const [title, ...sentences] = task ?? [];
   const kinds = { story: Boolean(isStory), coded: Boolean(isStory && result?.code.includes(':')) };
-  // Only our own opening has icons; another task can quote the user's text.
-  const sentence = (words: string | undefined) =>
-    words ? html` <span role="none">${isOpening ? withCast(words) : words}</span>` : nothing;
+  const format = (words: string) => (hasTerms ? withCast(words) : words);
+  const sentence = (words: string | undefined) => (words ? html` <span role="none">${format(words)}</span>` : nothing);
   const line = html`<div class="task ${classMap(kinds)}" role="group" tabindex="-1" ?data-refocus=${options} aria-label=${words.guide.title}>
-    <p class=${task?.length ? '' : 'unseen'} ${spoken([task, why, unseen])}>${title ? html`<b>${title}</b>` : nothing}${task?.length ? [...sentences, why].map(sentence) : nothing}${unseen ? html` <span class="unseen">${unseen}.</span>` : nothing}</p>
+    <p class=${task?.length ? '' : 'unseen'} ${spoken([task, why, unseen])}>${title ? html`<b>${format(title)}</b>` : nothing}${task?.length ? [...sentences, why].map(sentence) : nothing}${unseen ? html` <span class="unseen">${unseen}.</span>` : nothing}</p>
   </div>`;
   return html`<div class="guide" aria-live="polite" aria-atomic="true">${task ? line : nothing}</div>`;
 }

@@ -6,7 +6,7 @@ import { translated } from '../../ui/text/language.ts';
 export const words = {
   title: 'An order keeps failing. Is it safe to send it again?',
   setup: 'A dead-letter queue (DLQ) holds messages that keep failing. A redrive sends one back for another attempt.',
-  opening: ['A customer orders a video review for ฿100.', 'Your [worker:consumer] must charge it once.'],
+  opening: ['A ฿100 order waits in a queue as a [message:message].', 'Your [worker#consumer:consumer], the program that takes orders from it, must charge once.'],
   simulation: 'A simulation: no real queue, and no real money.',
   deliver: 'Send the order',
   message: 'The message',

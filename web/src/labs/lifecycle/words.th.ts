@@ -4,7 +4,7 @@ import type { LabWords } from './words.en.ts';
 export const words: LabWords = {
   title: 'ออเดอร์ล้มเหลวซ้ำ ส่งใหม่ได้เลยไหม?',
   setup: 'Dead-letter queue (DLQ) คือคิวเก็บข้อความที่ล้มเหลวซ้ำ ๆ ส่วน redrive คือการส่งกลับไปลองอีกครั้ง',
-  opening: ['ลูกค้าส่ง [message:ออเดอร์] จ้างตรวจวิดีโอ ราคา ฿100', '[worker:Consumer] ของคุณต้องตัดเงินแค่ครั้งเดียว'],
+  opening: ['ออเดอร์ ฿100 ถูกส่งมารอในคิวเป็น [message:ข้อความ]', '[worker#consumer:Consumer] คือโปรแกรมที่หยิบออเดอร์จากคิว และต้องตัดเงินแค่ครั้งเดียว'],
   simulation: 'เป็นแบบจำลอง ไม่มีคิวจริงและเงินจริง',
   deliver: 'ส่งออเดอร์',
   message: 'ข้อความนี้',

@@ -27,10 +27,10 @@ const result = ({ duplicated, missing }: Invoices) => (missing > 0 ? `${missing}
 export const words = {
   decisions: {
     replicas: {
-      cause: { setup: 'A billing job sends [customer:a customer] one invoice every 5 minutes. You deploy it on three replicas, in case one crashes.', ask: 'Start the replicas, and count the invoices.' },
+      cause: { setup: 'A billing job sends [customer:a customer] one invoice every 5 minutes. You [#deploy:deploy] it on three [#replica:replicas], in case one crashes.', ask: 'Start the [#replica:replicas], and count the invoices.' },
       unfixed: 'Every replica runs the billing job',
-      failure: ({ duplicated }) => `All three replicas run the billing job. In 20 minutes, the customer gets ${duplicated} duplicate invoices.`,
-      question: 'What runs each job on one replica, even if a server crashes for good?',
+      failure: ({ duplicated }) => `All three [#replica:replicas] run the billing job. In 20 minutes, the customer gets ${duplicated} duplicate invoices.`,
+      question: 'What runs each job on one [#replica:replica], even if a server crashes for good?',
       result,
       options: {
         single: {
@@ -40,38 +40,38 @@ export const words = {
         },
         lease: {
           label: 'Share one lock that expires',
-          verdict: 'This is leader election.',
-          why: () => 'Only the replica that holds the lease, a lock that expires, runs the job. When it crashes, another takes over.',
+          verdict: 'This is [#leader:leader election].',
+          why: () => 'Only the [#replica:replica] that holds the [#lease:lease], a lock that expires, runs the job. When it crashes, another takes over.',
         },
         delay: {
           label: 'Shift the schedule by a random delay',
           verdict: 'No change.',
-          why: ({ duplicated }) => `A delay moves the load off the minute, but every replica still runs the job: ${duplicated} duplicates.`,
+          why: ({ duplicated }) => `A delay moves the load off the minute, but every [#replica:replica] still runs the job: ${duplicated} duplicates.`,
         },
       },
     } satisfies DecisionWords<Invoices>,
     frozen: {
-      cause: { setup: 'Only the leader runs the job, and it keeps renewing its lease. It is about to send the 12:00 invoice through [bank:billing].', ask: 'Freeze it, as a long garbage collection (GC) pause would.' },
+      cause: { setup: 'Only the [#leader:leader] runs the job, and it keeps renewing its [#lease:lease]. It is about to send the 12:00 invoice through [bank:billing].', ask: 'Freeze it, as when its machine stalls for a while.' },
       unfixed: 'One leader, with a short lease',
-      failure: ({ duplicated }) => `The leader freezes mid-run, and another takes over. Then it wakes and sends ${counted(duplicated, 'duplicate invoice')}.`,
+      failure: ({ duplicated }) => `The [#leader:leader] freezes mid-run, and another takes over. Then it wakes and sends ${counted(duplicated, 'duplicate invoice')}.`,
       question: 'What prevents this duplicate, and misses no run after a crash?',
       result,
       options: {
         longer: {
           label: 'Lengthen the lease to an hour',
           verdict: 'Billing stalls.',
-          why: ({ missing }) => `The lease outlasts this freeze. But after a crash, the others wait for it to expire and miss ${missing} runs.`,
+          why: ({ missing }) => `The [#lease:lease] outlasts this freeze. But after a crash, the others wait for it to expire and miss ${missing} runs.`,
         },
         renew: {
           label: 'Renew the lease four times as often',
           verdict: 'No change.',
-          why: () => 'A frozen process renews nothing. Its lease still expires, and it still sends the invoice when it wakes.',
+          why: () => 'A frozen process renews nothing. Its [#lease:lease] still expires, and it still sends the invoice when it wakes.',
         },
         fenced: {
           label: 'Check a lease number on writes',
-          verdict: 'This is a fencing token.',
+          verdict: 'This is a [#fencing:fencing token].',
           isPartial: true,
-          why: () => 'Each new leader gets a higher number, and billing rejects a number below the highest it has seen. It has a gap: try “Late freeze”.',
+          why: () => 'Each new [#leader:leader] gets a higher number, and billing rejects a number below the highest it has seen. It has a gap: try “Late freeze”.',
         },
       },
     } satisfies DecisionWords<Invoices>,
@@ -148,7 +148,7 @@ export const words = {
   } satisfies Record<GuidedScene, { seen: ((figures: Figures) => string)[]; presses: string[]; summary: string }>,
   takeaway: {
     summary:
-      'Leader election picks one replica to run the job, and a fencing token rejects an old leader once the new one has written. Neither stops a new leader from repeating work that was done but not recorded, so make the job idempotent too.',
+      '[#leader:Leader election] picks one [#replica:replica] to run the job, and a [#fencing:fencing token] rejects an old leader once the new one has written. Neither stops a new leader from repeating work that was done but not recorded, so make the job [#idempotent:idempotent] too.',
     more: 'An idempotent email job needs a provider that honors an idempotency key; without one, a crash can duplicate or lose the email. Then choose an overrun policy for slow runs, and add jitter to spread the load.',
     systems: {
       PostgreSQL: 'pg_try_advisory_lock admits one replica at a time, but a late one can take the released lock and repeat the job, so record finished runs and skip them. Unlike a lease, the lock lasts until it is released or the session ends. A UNIQUE constraint protects only the writes that commit together with the unique row, not an external call.',

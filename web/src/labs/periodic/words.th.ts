@@ -6,9 +6,9 @@ const result = ({ duplicated, missing }: Invoices) => (missing > 0 ? `ขาด 
 export const words: PeriodicText = {
   decisions: {
     replicas: {
-      cause: { setup: 'Job นี้ส่งใบแจ้งหนี้ให้ [customer:ลูกค้า] 1 ฉบับทุก 5 นาที\nคุณ deploy ไว้บน replica 3 ตัว เผื่อมีตัวไหน crash', ask: 'ลองเริ่มรัน replica แล้วนับใบแจ้งหนี้ดู' },
+      cause: { setup: 'Job นี้ส่งใบแจ้งหนี้ให้ [customer:ลูกค้า] 1 ฉบับทุก 5 นาที\nคุณ [#deploy:deploy] ไว้บน [#replica:replica] 3 ตัว เผื่อมีตัวไหน crash', ask: 'ลองเริ่มรัน [#replica:replica] แล้วนับใบแจ้งหนี้ดู' },
       unfixed: 'ทุก replica รัน job ออกใบแจ้งหนี้',
-      failure: ({ duplicated }) => `Replica ทั้ง 3 ตัวต่างก็รัน job เดียวกัน\nแค่ 20 นาที ลูกค้าได้ใบแจ้งหนี้ซ้ำไป ${duplicated} ฉบับ`,
+      failure: ({ duplicated }) => `[#replica:Replica] ทั้ง 3 ตัวต่างก็รัน job เดียวกัน\nแค่ 20 นาที ลูกค้าได้ใบแจ้งหนี้ซ้ำไป ${duplicated} ฉบับ`,
       question: 'ทำอย่างไรให้มีตัวเดียวที่รัน แม้จะมีเครื่องล่มถาวร?',
       result,
       options: {
@@ -19,38 +19,38 @@ export const words: PeriodicText = {
         },
         lease: {
           label: 'ใช้ lock ร่วมที่หมดอายุได้',
-          verdict: 'วิธีนี้เรียกว่า leader election:',
-          why: () => 'ตัวที่ถือ lease (lock ที่หมดอายุได้) เท่านั้นที่รัน job ถ้าตัวนั้นล่ม ตัวอื่นจะรับช่วงต่อ',
+          verdict: 'วิธีนี้เรียกว่า [#leader:leader election]:',
+          why: () => 'ตัวที่ถือ [#lease:lease] (lock ที่หมดอายุได้) เท่านั้นที่รัน job ถ้าตัวนั้นล่ม ตัวอื่นจะรับช่วงต่อ',
         },
         delay: {
           label: 'สุ่มเลื่อนเวลารันออกไปเล็กน้อย',
           verdict: 'ไม่ช่วย:',
-          why: ({ duplicated }) => `เวลารันเลื่อนไป แต่ทุก replica ยังรัน job อยู่ดี ลูกค้าได้ใบซ้ำ ${duplicated} ฉบับเท่าเดิม`,
+          why: ({ duplicated }) => `เวลารันเลื่อนไป แต่ทุก [#replica:replica] ยังรัน job อยู่ดี ลูกค้าได้ใบซ้ำ ${duplicated} ฉบับเท่าเดิม`,
         },
       },
     },
     frozen: {
-      cause: { setup: 'Leader เป็นตัวเดียวที่รัน job และต้องคอยต่ออายุ lease\nตอนนี้กำลังจะส่งใบแจ้งหนี้รอบ 12:00 ผ่าน [bank:ระบบ billing]', ask: 'ลองทำให้ leader ค้าง เหมือนตอนเจอ GC pause' },
+      cause: { setup: '[#leader:Leader] เป็นตัวเดียวที่รัน job และต้องคอยต่ออายุ [#lease:lease]\nตอนนี้กำลังจะส่งใบแจ้งหนี้รอบ 12:00 ผ่าน [bank:ระบบ billing]', ask: 'ลองทำให้ [#leader:leader] ค้าง เหมือนตอนเครื่องหยุดชะงักไปชั่วครู่' },
       unfixed: 'มี leader ตัวเดียว ใช้ lease อายุสั้น',
-      failure: ({ duplicated }) => `Leader ค้างกลางงานจนตัวอื่นรับช่วงไปแล้ว\nพอหายค้าง ตัวเก่าก็ส่งใบแจ้งหนี้ซ้ำอีก ${duplicated} ฉบับ`,
-      question: 'กันใบซ้ำอย่างไร โดยงานไม่ขาดแม้ leader ล่ม?',
+      failure: ({ duplicated }) => `[#leader:Leader] ค้างกลางงานจนตัวอื่นรับช่วงไปแล้ว\nพอหายค้าง ตัวเก่าก็ส่งใบแจ้งหนี้ซ้ำอีก ${duplicated} ฉบับ`,
+      question: 'กันใบซ้ำอย่างไร โดยงานไม่ขาดแม้ [#leader:leader] ล่ม?',
       result,
       options: {
         longer: {
           label: 'ยืดอายุ lease เป็น 1 ชั่วโมง',
           verdict: 'งานสะดุด:',
-          why: ({ missing }) => `ตอนค้างไม่มีใบซ้ำ แต่พอ leader เกิด crash ตัวอื่นต้องรอ lease หมดอายุ งานขาดไป ${missing} รอบ`,
+          why: ({ missing }) => `ตอนค้างไม่มีใบซ้ำ แต่พอ [#leader:leader] เกิด crash ตัวอื่นต้องรอ [#lease:lease] หมดอายุ งานขาดไป ${missing} รอบ`,
         },
         renew: {
           label: 'ต่ออายุ lease ให้บ่อยขึ้นเป็น 4 เท่า',
           verdict: 'ไม่ช่วย:',
-          why: () => 'ตัวที่ค้างต่ออายุ lease ไม่ได้อยู่ดี และพอหายค้างก็ยังส่งซ้ำ',
+          why: () => 'ตัวที่ค้างต่ออายุ [#lease:lease] ไม่ได้อยู่ดี และพอหายค้างก็ยังส่งซ้ำ',
         },
         fenced: {
           label: 'ให้ระบบ billing ตรวจเลขรุ่นของ lease',
-          verdict: 'เลขนี้เรียกว่า fencing token:',
+          verdict: 'เลขนี้เรียกว่า [#fencing:fencing token]:',
           isPartial: true,
-          why: () => 'leader ใหม่ได้เลขสูงกว่า ระบบ billing เลยปฏิเสธเลขเก่า\nแต่ยังกันได้ไม่หมด ลองกด “ค้างหลังส่ง” ดู',
+          why: () => '[#leader:leader] ใหม่ได้เลขสูงกว่า ระบบ billing เลยปฏิเสธเลขเก่า\nแต่ยังกันได้ไม่หมด ลองกด “ค้างหลังส่ง” ดู',
         },
       },
     },
@@ -126,7 +126,7 @@ export const words: PeriodicText = {
   },
   takeaway: {
     summary:
-      'Leader election เลือก replica ตัวเดียวให้รัน job ส่วน fencing token ใช้ปฏิเสธ leader ตัวเก่าที่กลับมาหลังจากตัวใหม่เขียนไปแล้ว แต่ตัวใหม่ยังอาจทำซ้ำงานที่ทำแล้วแต่ยังไม่ได้บันทึก จึงต้องทำให้ job idempotent ด้วย',
+      '[#leader:Leader election] เลือก [#replica:replica] ตัวเดียวให้รัน job ส่วน [#fencing:fencing token] ใช้ปฏิเสธ leader ตัวเก่าที่กลับมาหลังจากตัวใหม่เขียนไปแล้ว แต่ตัวใหม่ยังอาจทำซ้ำงานที่ทำแล้วแต่ยังไม่ได้บันทึก จึงต้องทำให้ job [#idempotent:idempotent] ด้วย',
     more: 'ถ้าจะให้งานอีเมล idempotent ผู้ให้บริการต้องรองรับ idempotency key ไม่เช่นนั้น crash อาจทำให้อีเมลซ้ำหรือหาย จากนั้นกำหนด overrun policy สำหรับรอบที่รันนาน และเพิ่ม jitter เพื่อกระจายโหลด',
     systems: {
       PostgreSQL: 'pg_try_advisory_lock ให้ replica รันได้ทีละตัว แต่ตัวที่มาช้าอาจได้ lock ที่ปลดแล้วและรันซ้ำ จึงต้องบันทึกและข้ามรอบที่เสร็จแล้ว ตัว lock ไม่หมดอายุเองแบบ lease แต่อยู่จนกว่าจะปลดหรือจบ session ส่วน UNIQUE constraint กันซ้ำได้เฉพาะการเขียนที่ commit พร้อมกับแถวนั้น ไม่ครอบคลุมการเรียกระบบภายนอก',

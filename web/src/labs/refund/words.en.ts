@@ -15,12 +15,12 @@ export const words = {
     unfixed: 'Call the bank, then save the result',
     cause: {
       setup:
-        'An [agent:AI agent] refunds an order through a [bank:bank], and records it in its [database:database]. After a crash, it starts again.',
+        'An [agent#agent:AI agent] refunds an order through a [bank:bank], and records it in its [database:database]. After a crash, it starts again.',
       ask: 'Can you make it pay twice? Choose where it crashes.',
       harmless: ({ paid }: Payments) => `Paid once, ฿${paid}. Nothing had been paid before the crash, so the retry was safe.`,
     },
     failure: ({ paid, owed }: Payments) =>
-      `The agent crashed after paying, so nothing recorded it. The retry made it ฿${paid} instead of ฿${owed}.`,
+      `The [#agent:agent] crashed after paying, so nothing recorded it. The retry made it ฿${paid} instead of ฿${owed}.`,
     question: 'What pays once, wherever it crashes?',
     result: ({ paid }: Payments) => `฿${paid}`,
     options: {
@@ -28,11 +28,11 @@ export const words = {
         label: 'Wrap it in a database transaction',
         verdict: 'No change.',
         why: ({ paid }: Payments) =>
-          `The bank is outside the transaction. A rollback undoes the record but not the payment, so it pays ฿${paid}.`,
+          `The bank is outside the [#transaction:transaction]. A [#rollback:rollback] undoes the record but not the payment, so it pays ฿${paid}.`,
       },
       keyed: {
         label: 'Give the bank the same reference',
-        verdict: 'This is an idempotency key.',
+        verdict: 'This is an [#idempotencyKey:idempotency key].',
         why: ({ paid }: Payments) =>
           `The bank recognizes the retry and pays ฿${paid} once. Every attempt must send the same key and arguments, and the bank remembers a key only for a time.`,
       },
@@ -86,7 +86,7 @@ export const words = {
   },
   takeaway: {
     summary:
-      'After a crash or a timeout, the caller cannot know whether its call took effect, so a retry can duplicate the side effect. Give each operation one idempotency key, save it with the arguments, and resend both unchanged on every attempt. The receiver stores it with the result and applies the operation only once.',
+      'After a crash or a timeout, the caller cannot know whether its call took effect, so a retry can duplicate the [#effect:side effect]. Give each operation one [#idempotencyKey:idempotency key], save it with the arguments, and resend both unchanged on every attempt. The receiver stores it with the result and applies the operation only once.',
     systems: {
       Stripe:
         'The Idempotency-Key header replays the first response, even a 500. The same key with other parameters is an error. Keys can be pruned after 24 hours.',

@@ -7,35 +7,35 @@ export const words: RefundText = {
   decision: {
     unfixed: 'เรียกธนาคาร แล้วบันทึกผล',
     cause: {
-      setup: '[agent:AI agent] คืนเงินผ่าน [bank:ธนาคาร] แล้วบันทึกลง [database:ฐานข้อมูล] ถ้า crash จะเริ่มงานใหม่ตั้งแต่ต้น',
+      setup: '[agent#agent:AI agent] คืนเงินผ่าน [bank:ธนาคาร] แล้วบันทึกลง [database:ฐานข้อมูล] ถ้า crash จะเริ่มงานใหม่ตั้งแต่ต้น',
       ask: 'ทำให้จ่ายซ้ำได้ไหม? เลือกจุดที่จะให้ crash',
       harmless: ({ paid }) => `จ่าย ฿${paid} ครั้งเดียว เพราะก่อน crash ยังไม่ได้จ่าย การ retry จึงปลอดภัย`,
     },
-    failure: ({ paid, owed }) => `Agent จ่ายแล้ว crash ก่อนบันทึก\nพอ retry ลูกค้าเลยได้เงินรวม ฿${paid} แทนที่จะเป็น ฿${owed}`,
+    failure: ({ paid, owed }) => `[#agent:Agent] จ่ายแล้ว crash ก่อนบันทึก\nพอ retry ลูกค้าเลยได้เงินรวม ฿${paid} แทนที่จะเป็น ฿${owed}`,
     question: 'แก้อย่างไรให้จ่ายครั้งเดียว ไม่ว่า crash ตอนไหน?',
     result: ({ paid }) => `฿${paid}`,
     options: {
       transaction: {
         label: 'ครอบด้วย transaction ของฐานข้อมูล',
         verdict: 'ไม่ช่วย:',
-        why: ({ paid }) => `ธนาคารอยู่นอก transaction การ rollback ลบแค่บันทึก จึงยังจ่าย ฿${paid}`,
+        why: ({ paid }) => `ธนาคารอยู่นอก [#transaction:transaction] การ [#rollback:rollback] ลบแค่บันทึก จึงยังจ่าย ฿${paid}`,
       },
       keyed: {
         label: 'ส่งเลขอ้างอิงเดิมให้ธนาคารทุกครั้ง',
-        verdict: 'เลขนี้เรียกว่า idempotency key:',
+        verdict: 'เลขนี้เรียกว่า [#idempotencyKey:idempotency key]:',
         why: ({ paid }) => `ธนาคารรู้ว่าเป็น retry เลยจ่าย ฿${paid} ครั้งเดียว\nเราต้องส่ง key และ argument เดิมทุกครั้ง และธนาคารจำ key ไว้แค่ช่วงหนึ่ง`,
       },
       marked: {
         label: 'บันทึกว่าคืนแล้ว ก่อนเรียกธนาคาร',
         verdict: 'เงินไม่ถึงลูกค้า:',
-        why: ({ paid }) => `agent บันทึกแล้ว crash ก่อนจ่าย รอบ retry เลยข้ามไป ลูกค้าได้ ฿${paid}`,
+        why: ({ paid }) => `[#agent:agent] บันทึกแล้ว crash ก่อนจ่าย รอบ retry เลยข้ามไป ลูกค้าได้ ฿${paid}`,
       },
     },
   },
   points: {
     before: { call: 'ก่อนจ่าย', commit: 'ก่อน commit', other: 'ก่อนบันทึก' },
     after: { call: 'หลังจ่าย', commit: 'หลัง commit', other: 'ตอนเริ่ม' },
-    early: 'ก่อน crash ยังไม่ได้จ่ายและยังไม่ได้ commit รอบ retry จึงจ่ายครั้งเดียว',
+    early: 'ก่อน crash ยังไม่ได้จ่ายและยังไม่ได้ [#commit:commit] รอบ retry จึงจ่ายครั้งเดียว',
     late: 'ทั้งจ่ายและบันทึกเสร็จก่อน crash รอบ retry จึงข้ามรายการนี้',
     deduplicated: 'ธนาคารจำ key ของรอบ retry ได้ จึงจ่ายครั้งเดียว',
     twice: 'ธนาคารจ่ายแล้ว แต่หลัง crash ไม่เหลือบันทึก รอบ retry จึงจ่ายอีก',
@@ -75,7 +75,7 @@ export const words: RefundText = {
   },
   takeaway: {
     summary:
-      'หลัง crash หรือ timeout ฝั่งที่เรียกไม่รู้ว่า request สำเร็จไปแล้วหรือยัง การ retry จึงอาจทำให้ side effect เกิดซ้ำ ให้กำหนด idempotency key หนึ่งค่าต่อหนึ่ง operation บันทึกไว้คู่กับ argument แล้วส่งทั้งสองอย่างตามเดิมทุกครั้ง ฝั่งรับจะเก็บค่านี้ไว้คู่กับผลลัพธ์ และทำ operation นั้นเพียงครั้งเดียว',
+      'หลัง crash หรือ timeout ฝั่งที่เรียกไม่รู้ว่า request สำเร็จไปแล้วหรือยัง การ retry จึงอาจทำให้ [#effect:side effect] เกิดซ้ำ ให้กำหนด [#idempotencyKey:idempotency key] หนึ่งค่าต่อหนึ่ง operation บันทึกไว้คู่กับ argument แล้วส่งทั้งสองอย่างตามเดิมทุกครั้ง ฝั่งรับจะเก็บค่านี้ไว้คู่กับผลลัพธ์ และทำ operation นั้นเพียงครั้งเดียว',
     systems: {
       Stripe: 'header Idempotency-Key ทำให้ได้ response แรกซ้ำ แม้จะเป็น 500 ถ้าใช้ key เดิมกับ parameter อื่นจะได้ error และ key อาจถูกลบหลัง 24 ชั่วโมง',
       SQS: 'MessageDeduplicationId ของ FIFO queue กันการส่งซ้ำภายใน 5 นาที แต่ consumer ยังต้อง idempotent',

@@ -20,11 +20,11 @@ const crashPoint = {
   before: (step: string) => `Before ${step}`,
   lost: (count: number) => `${count} lost`,
   ranTwice: 'ran twice',
-  early: 'The claim was not committed, so the rows stay PENDING and the next poll takes them.',
+  early: 'The claim was not committed, so the rows stay PENDING and the next [#poll:poll] takes them.',
   late: 'Every timer had already fired. The last row stays CLAIMED, but nothing is lost.',
-  stuck: (count: number) => `No poll takes a CLAIMED row, so ${counted(count, 'timer')} will never fire.`,
-  reclaimed: 'The lease expires, and the next poll claims what has not fired yet.',
-  rerun: 'The crash came before DONE, so the job ran twice. To make that harmless, give a send an idempotency key, and a write a unique constraint.',
+  stuck: (count: number) => `No [#poll:poll] takes a CLAIMED row, so ${counted(count, 'timer')} will never fire.`,
+  reclaimed: 'The [#lease:lease] expires, and the next [#poll:poll] claims what has not fired yet.',
+  rerun: 'The crash came before DONE, so the job ran twice. To make that harmless, give a send an [#idempotencyKey:idempotency key], and a write a [#unique:unique constraint].',
 };
 
 export const words = {
@@ -37,26 +37,26 @@ export const words = {
   decision: {
     unfixed: 'Poll, claim, send, then mark DONE',
     cause: {
-      setup: 'A [worker:worker] polls a [database:table] for timers that are due, and claims them. It fires each one to send a [message:payment reminder], then marks it DONE.',
-      ask: 'Can you lose a timer? Choose where the worker crashes.',
+      setup: 'A [worker#worker:worker] [#poll:polls] a [database:table] for timers that are due, and claims them. It fires each one to send a [message:payment reminder], then marks it DONE.',
+      ask: 'Can you lose a timer? Choose where the [#worker:worker] crashes.',
       harmless: ({ hadClaimed }) => (hadClaimed ? crashPoint.late : crashPoint.early),
     },
-    failure: () => 'The worker crashed before it had fired all that it claimed. After the restart, nothing fires the rest.',
+    failure: () => 'The [#worker:worker] crashed before it had fired all that it claimed. After the restart, nothing fires the rest.',
     question: 'What fires them all, wherever it crashes?',
     // One option crashes at another point, so the counts cannot be compared.
     result: ({ lost }) => (lost > 0 ? 'Still lost' : 'None lost'),
     options: {
       reclaim: {
         label: 'Also poll for old claims',
-        verdict: 'This is a lease:',
+        verdict: 'This is a [#lease:lease]:',
         isPartial: true,
         why: ({ hasRunTwice }) =>
-          `a claim that expires, so the poll takes the row back. ${hasRunTwice ? 'But one reminder went out twice, so make the job idempotent.' : 'A job can now run twice: try “After sending”.'}`,
+          `a claim that expires, so the [#poll:poll] takes the row back. ${hasRunTwice ? 'But one reminder went out twice, so make the job [#idempotent:idempotent].' : 'A job can now run twice: try “After sending”.'}`,
       },
       standby: {
         label: 'Run the same poll on a standby',
         verdict: 'No help.',
-        why: ({ lost }) => `The standby also polls only for PENDING rows, so ${counted(lost, 'claimed timer')} will never fire.`,
+        why: ({ lost }) => `The standby also [#poll:polls] only for PENDING rows, so ${counted(lost, 'claimed timer')} will never fire.`,
       },
       done: {
         label: 'Mark each row DONE before sending',
@@ -103,7 +103,7 @@ export const words = {
   },
   takeaway: {
     summary:
-      'Claim work with a lease, and make the polling query reclaim expired leases. A crash before DONE or a slow worker can then run a job twice, so make each job idempotent, and renew the lease during long ones.',
+      'Claim work with a [#lease:lease], and make the [#poll:polling] query reclaim expired leases. A crash before DONE or a slow [#worker:worker] can then run a job twice, so make each job [#idempotent:idempotent], and renew the lease during long ones.',
     more: 'A unique constraint covers a write to the same database, and an external call needs an idempotency key. Limit attempts, then move the job to a DLQ. When polling cannot keep up, partition the table by time bucket, or use a delay queue or a durable execution engine.',
     systems: {
       PostgreSQL: 'FOR UPDATE SKIP LOCKED lets workers claim different rows. The lock ends at commit, so save the lease’s expiry in the same transaction, and poll for expired leases too.',

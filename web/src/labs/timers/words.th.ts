@@ -8,11 +8,11 @@ const crashPoint: TimersText['crashPoint'] = {
   before: (step) => `ก่อน${step}`,
   lost: (count) => (count === 0 ? 'ไม่หาย' : `หาย ${count} ตัว`),
   ranTwice: 'รันสองรอบ',
-  early: 'Worker ล่มก่อนจองสำเร็จ แถวเลยยังเป็น PENDING\nพอ poll ครั้งถัดไปก็หยิบมารันได้',
+  early: '[#worker:Worker] ล่มก่อนจองสำเร็จ แถวเลยยังเป็น PENDING\nพอ [#poll:poll] ครั้งถัดไปก็หยิบมารันได้',
   late: 'Timer ทำงานครบก่อน crash แล้ว\nแถวสุดท้ายค้างเป็น CLAIMED แต่ไม่มีงานหาย',
-  stuck: (count) => `Worker ไม่ poll แถวที่เป็น CLAIMED\nทำให้มี timer ${count} ตัวที่จะไม่ทำงานเลย`,
-  reclaimed: 'พอ lease หมดอายุ worker จะ claim ตัวที่ยังไม่ได้รันมาทำต่อ',
-  rerun: 'Worker ล่มก่อนบันทึก DONE งานเลยรันสองรอบ\nถ้าเป็นการส่ง ต้องกันด้วย idempotency key\nถ้าเป็นการเขียนฐานข้อมูล ใช้ unique constraint',
+  stuck: (count) => `[#worker:Worker] ไม่ [#poll:poll] แถวที่เป็น CLAIMED\nทำให้มี timer ${count} ตัวที่จะไม่ทำงานเลย`,
+  reclaimed: 'พอ [#lease:lease] หมดอายุ [#worker:worker] จะ claim ตัวที่ยังไม่ได้รันมาทำต่อ',
+  rerun: '[#worker:Worker] ล่มก่อนบันทึก DONE งานเลยรันสองรอบ\nถ้าเป็นการส่ง ต้องกันด้วย [#idempotencyKey:idempotency key]\nถ้าเป็นการเขียนฐานข้อมูล ใช้ [#unique:unique constraint]',
 };
 
 export const words: TimersText = {
@@ -25,25 +25,25 @@ export const words: TimersText = {
   decision: {
     unfixed: 'Poll แล้ว claim จากนั้นส่งและบันทึก DONE',
     cause: {
-      setup: 'Timer คืองานตั้งเวลาที่เก็บไว้ใน [database:ตาราง]\n[worker:Worker] คอยหา (poll) ตัวที่ถึงเวลา แล้วจอง (claim) ไว้ จากนั้นส่ง [message:ข้อความเตือนชำระเงิน] และบันทึกเป็น DONE',
-      ask: 'ลองทำให้ timer หาย: จะให้ worker ล่มตอนไหน?',
+      setup: 'Timer คืองานตั้งเวลาที่เก็บไว้ใน [database:ตาราง]\n[worker#worker:Worker] คอยหา ([#poll:poll]) ตัวที่ถึงเวลา แล้วจอง (claim) ไว้ จากนั้นส่ง [message:ข้อความเตือนชำระเงิน] และบันทึกเป็น DONE',
+      ask: 'ลองทำให้ timer หาย: จะให้ [#worker:worker] ล่มตอนไหน?',
       harmless: ({ hadClaimed }) => (hadClaimed ? crashPoint.late : crashPoint.early),
     },
-    failure: () => 'Worker ล่มหลังจอง timer ไว้ แต่ยังส่งไม่ครบ\nถึงจะ restart ก็ไม่มีใครหยิบมาส่งอีกเลย',
+    failure: () => '[#worker:Worker] ล่มหลังจอง timer ไว้ แต่ยังส่งไม่ครบ\nถึงจะ restart ก็ไม่มีใครหยิบมาส่งอีกเลย',
     question: 'ทำอย่างไรให้ส่งครบ ไม่ว่าจะ crash ตอนไหน?',
     result: ({ lost }) => (lost > 0 ? 'ยังหาย' : 'ไม่หาย'),
     options: {
       reclaim: {
         label: 'ให้ poll หยิบแถวที่จองค้างนานมาทำใหม่',
-        verdict: 'Claim ที่หมดอายุได้เรียกว่า lease:',
+        verdict: 'Claim ที่หมดอายุได้เรียกว่า [#lease:lease]:',
         isPartial: true,
         why: ({ hasRunTwice }) =>
-          `พอหมดอายุ worker จะหยิบแถวนั้นมาทำใหม่\n${hasRunTwice ? 'แต่รอบนี้ส่งซ้ำไป 1 ข้อความ งานจึงต้อง idempotent ด้วย' : 'แต่งานอาจรันสองรอบ ลองกด “หลังส่ง” ดู'}`,
+          `พอหมดอายุ [#worker:worker] จะหยิบแถวนั้นมาทำใหม่\n${hasRunTwice ? 'แต่รอบนี้ส่งซ้ำไป 1 ข้อความ งานจึงต้อง [#idempotent:idempotent] ด้วย' : 'แต่งานอาจรันสองรอบ ลองกด “หลังส่ง” ดู'}`,
       },
       standby: {
         label: 'เพิ่ม worker สำรองที่ poll แบบเดิม',
         verdict: 'ไม่ช่วย:',
-        why: ({ lost }) => `ตัวสำรองก็ poll เฉพาะแถว PENDING จึงไม่มีใครส่ง timer ${lost} ตัวที่จองค้างไว้`,
+        why: ({ lost }) => `ตัวสำรองก็ [#poll:poll] เฉพาะแถว PENDING จึงไม่มีใครส่ง timer ${lost} ตัวที่จองค้างไว้`,
       },
       done: {
         label: 'บันทึกแถวเป็น DONE ก่อนส่ง',
@@ -90,7 +90,7 @@ export const words: TimersText = {
   },
   takeaway: {
     summary:
-      'ให้ worker จองงานพร้อม lease และ poll แถวที่ lease หมดอายุด้วย\nถ้า worker ล่มก่อน DONE หรือแค่ทำงานช้า งานอาจรันสองรอบ\nเราต้องทำให้งาน idempotent และต่ออายุ lease ระหว่างรันงานที่นาน',
+      'ให้ [#worker:worker] จองงานพร้อม [#lease:lease] และ [#poll:poll] แถวที่ lease หมดอายุด้วย\nถ้า worker ล่มก่อน DONE หรือแค่ทำงานช้า งานอาจรันสองรอบ\nเราต้องทำให้งาน [#idempotent:idempotent] และต่ออายุ lease ระหว่างรันงานที่นาน',
     more: 'Unique constraint กันได้เฉพาะการเขียนในฐานข้อมูลเดียวกัน ถ้าเรียกระบบภายนอกต้องใช้ idempotency key นอกจากนี้ให้จำกัดจำนวน retry แล้วย้ายงานที่ retry ครบแล้วเข้า DLQ ส่วนกรณีที่ poll ตามไม่ทัน ให้แบ่งตารางตามช่วงเวลา (time bucket) หรือใช้ delay queue หรือ durable execution engine',
     systems: {
       PostgreSQL: 'FOR UPDATE SKIP LOCKED ทำให้ worker แต่ละตัวได้คนละแถว แต่ lock จะปลดเมื่อ commit จึงต้องบันทึกเวลาหมดอายุของ lease ใน transaction เดียวกัน และ poll หางานที่ lease หมดอายุด้วย',

@@ -16,12 +16,12 @@ export const words = {
   decision: {
     unfixed: 'Send the payout, and wait',
     cause: {
-      setup: 'A loan [worker:workflow] tells [bank:the bank] to pay the customer, and records the debt when the response arrives.',
-      ask: 'Can you make the bank pay without the workflow knowing?',
-      harmless: () => 'The request never arrived, so no money moved. The workflow sees only a timeout.',
+      setup: 'A loan [worker#workflow:workflow] tells [bank:the bank] to pay the customer, and records the debt when the response arrives.',
+      ask: 'Can you make the bank pay without the [#workflow:workflow] knowing?',
+      harmless: () => 'The request never arrived, so no money moved. The [#workflow:workflow] sees only a timeout.',
     },
-    failure: () => 'The bank paid, but its response was lost. To the workflow, a lost request looks the same.',
-    question: 'The payout timed out, and this bank takes no idempotency key. What now?',
+    failure: () => 'The bank paid, but its response was lost. To the [#workflow:workflow], a lost request looks the same.',
+    question: 'The payout timed out, and this bank takes no [#idempotencyKey:idempotency key]. What now?',
     result: ({ payouts, place }: TimeoutView): string => {
       if (place === 'undone') return payouts > 0 ? 'Paid, but canceled' : 'Unpaid, canceled';
       return payouts === 1 ? 'Paid once' : `Paid ${payouts} times`;
@@ -34,8 +34,8 @@ export const words = {
       },
       reconcile: {
         label: 'Suspend the loan and compare records',
-        verdict: 'This is reconciliation.',
-        why: () => 'The workflow acts on the bank’s records, so both agree whichever message was lost.',
+        verdict: 'This is [#reconciliation:reconciliation].',
+        why: () => 'The [#workflow:workflow] acts on the bank’s records, so both agree whichever message was lost.',
       },
       retry: {
         label: 'Retry the payout with backoff',
@@ -51,7 +51,7 @@ export const words = {
   setup: 'A worker processes a ฿5,000 loan in six steps and saves its progress after each one. If it crashes midway, where does the next worker resume?',
   takeaway: {
     summary:
-      'With durable execution, a workflow engine records each completed step and replays that history after a crash. A step that ran but was not recorded runs again (at-least-once), so every side effect still needs an idempotency key.',
+      'With [#durable:durable execution], a [#workflow:workflow] engine records each completed step and replays that history after a crash. A step that ran but was not recorded runs again ([#atLeastOnce:at-least-once]), so every [#effect:side effect] still needs an [#idempotencyKey:idempotency key].',
     more: 'A status column can also resume, and also repeats such a step, but you write the polling, leases, retries and timers that an engine provides.',
     systems: {
       Temporal: 'A workflow resumes from its event history. By default, a step (activity) that fails or times out is retried without limit. If a payout has no idempotency key, set Maximum Attempts to 1 and reconcile.',
@@ -68,7 +68,7 @@ export const words = {
     keyed: 'With an idempotency key',
     unkeyed: 'No idempotency key',
     takeaway: {
-      summary: 'A timeout is an unknown outcome, not a failure. Without an idempotency key, reconcile before you retry or compensate (undo earlier steps).',
+      summary: 'A timeout is an unknown outcome, not a failure. Without an [#idempotencyKey:idempotency key], [#reconciliation:reconcile] before you retry or [#saga:compensate] (undo earlier steps).',
       more: '“Not found” is final only when the first request can no longer arrive; until then, hold the loan. A workflow engine resumes from its recorded steps (durable execution), but cannot know what the bank did.',
     },
     picture: 'Messages between the workflow and the bank',

@@ -5,7 +5,7 @@ const incidents = {
   'first-incident-v2': 'Alert แรกของคุณ',
   'missing-row': 'รายงานของผู้ให้บริการ',
   'expired-keys': 'Timeout ตลอดวัน',
-  'agent-v2': 'Run ของ agent ที่ค้างกลางทาง',
+  'agent-v2': 'งานของ agent ที่ค้างกลางทาง',
   'payments-v2': 'ระบบออเดอร์ล่ม',
 };
 

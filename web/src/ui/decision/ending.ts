@@ -1,5 +1,6 @@
 // What follows a decision's right option: its code and its takeaway. The story column shows one of them, and a link opens the rest.
 import { html, nothing } from 'lit';
+import { withCast } from '../picture/cast.ts';
 import { realSystems, type Sources, type Takeaway } from '../shell/takeaway.ts';
 import type { Text } from '../text/en.ts';
 import { snippet } from './snippet.ts';
@@ -20,7 +21,7 @@ interface EndingParts {
 
 export function endingParts({ code, codeTitle, takeaway }: Ending, hasColumn: boolean, text: Text): EndingParts {
   const listing = code && html`<div class="fix-code">${codeTitle && html`<b>${codeTitle}</b>`}${snippet(code)}</div>`;
-  const summary = takeaway && html`<p class="summary">${takeaway.words.summary}</p>`;
+  const summary = takeaway && html`<p class="summary">${withCast(takeaway.words.summary)}</p>`;
   const inStory = hasColumn ? (listing ?? summary) : nothing;
   const card =
     takeaway &&

@@ -1,5 +1,6 @@
 // A decision's options as buttons, each with its result once it has run.
 import { html, nothing, type TemplateResult } from 'lit';
+import { withoutMarks } from '../picture/cast.ts';
 import type { Choice } from './table.ts';
 
 interface OptionButton {
@@ -18,5 +19,5 @@ export function optionButtons(
     html`<button data-option=${id} aria-current=${id === option} @click=${() => choose(id)}>
       <span>${label}</span> ${result === undefined ? nothing : html`<span class="result"><span aria-hidden="true">✕</span> ${result}</span>`}
     </button>`;
-  return html`<div class="decision-options" role="group" aria-label=${question} data-decision=${decision.id}>${options.map(button)}</div>`;
+  return html`<div class="decision-options" role="group" aria-label=${withoutMarks(question)} data-decision=${decision.id}>${options.map(button)}</div>`;
 }

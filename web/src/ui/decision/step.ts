@@ -155,7 +155,7 @@ export class DecisionStep {
     };
     const { inStory, fold } = endingParts(ending, layoutOf(host)?.hasColumn ?? false, host.text);
     const links = this.#links(isShowingFix, fold?.title, view.experiment);
-    return html`${dock(result, this.#count, controls, host.text, { ...parts, ...(isShowingFix && { inputs: nothing, messages: inStory }), links, styles: decisionStyles })}
+    return html`${dock(result, this.#count, controls, host.text, { ...parts, ...(isShowingFix && { inputs: nothing, messages: inStory }), links, hasTerms: true, styles: decisionStyles })}
       ${isShowingFix && fold ? disclosure('decision-ending', fold.title, fold.content, this.#endingState) : nothing}`;
   }
 
@@ -201,7 +201,7 @@ export class DecisionStep {
   #story<Facts>(choice: Choice, words: DecisionWords<Facts>): unknown {
     const failure = this.#failures.get(choice.decision)?.facts as Facts | undefined;
     return choice.option && failure !== undefined && !this.#hasRunRight(choice)
-      ? html`<p class="setup">${words.failure(failure)}</p>`
+      ? html`<p class="setup">${withCast(words.failure(failure))}</p>`
       : nothing;
   }
 

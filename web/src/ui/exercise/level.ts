@@ -53,9 +53,13 @@ export interface Feedback {
   lang?: string | undefined;
 }
 
-export function feedbackLine({ tone, text, lang }: Feedback, words: LevelsText): TemplateResult {
+export function feedbackLine(
+  { tone, text, lang }: Feedback,
+  words: LevelsText,
+  format: (text: string) => unknown = String,
+): TemplateResult {
   const label = tone === 'good' ? words.passed : tone === 'held' && words.wrongWay;
   return html`<div class="banner feedback ${tone === 'quiet' ? 'unseen' : tone}" role="status" aria-label=${words.state}>
-    <p ${spoken([label, text])}>${label ? html`<b>${label}</b>` : nothing} <span lang=${lang ?? nothing}>${text}</span></p>
+    <p ${spoken([label, text])}>${label ? html`<b>${label}</b>` : nothing} <span lang=${lang ?? nothing}>${format(text)}</span></p>
   </div>`;
 }

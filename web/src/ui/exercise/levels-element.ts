@@ -4,6 +4,7 @@ import { property, state } from 'lit/decorators.js';
 import type { Named } from '../../core/level-files.ts';
 import type { Grade, GradeView, Row } from '../../core/types/levels.ts';
 import { type Fault, tell } from '../lab.ts';
+import { withCast, withoutMarks } from '../picture/cast.ts';
 import { type Control, type Controls, icons, type LabAction } from '../shell/control-bar.ts';
 import { composedDock, type Dock, DockSlot, slottedDock } from '../shell/dock.ts';
 import { labHeading } from '../shell/heading.ts';
@@ -284,15 +285,19 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     return dock ? nothing : goalList(goals, grade?.goals ?? [], story, levelsTexts[this.language], due);
   }
 
+  /** An author's text is never parsed. */
+  readonly #withTerms = (text: string): unknown => (this.#levels?.isCustom ? text : withCast(text));
+
   /** A bottom panel would drop the story after the first action, so it is in the picture. */
   #brief(standing: Standing, { title, story, lang }: Story): TemplateResult {
     const { layout, compact } = this;
     const setup = standing.dock ? '' : story;
+    const description = this.#levels?.isCustom ? setup : withoutMarks(setup);
     const isTitleInBar = layout?.setHeading !== undefined;
     // A new exercise focuses this heading, which comes after the story column.
-    return html`<section class="brief" aria-label=${title} aria-description=${(layout?.hasColumn && setup) || nothing} lang=${lang ?? nothing}>
-      ${labHeading(title, isTitleInBar ? '' : setup, compact ? nothing : this.picker())}
-      ${isTitleInBar && setup && !layout.hasColumn ? html`<p>${setup}</p>` : nothing}
+    return html`<section class="brief" aria-label=${title} aria-description=${(layout?.hasColumn && description) || nothing} lang=${lang ?? nothing}>
+      ${labHeading(title, isTitleInBar || !setup ? '' : this.#withTerms(setup), compact ? nothing : this.picker())}
+      ${isTitleInBar && setup && !layout.hasColumn ? html`<p>${this.#withTerms(setup)}</p>` : nothing}
     </section>`;
   }
 
@@ -303,7 +308,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     const words = levelsTexts[this.language];
     // In the story column, the closing feedback takes the room of the story and the hints.
     const isSolved = result.tone === 'good';
-    const setup = isSolved ? nothing : html`<p class="setup" lang=${story.lang ?? nothing}>${story.story}</p>`;
+    const setup = isSolved ? nothing : html`<p class="setup" lang=${story.lang ?? nothing}>${this.#withTerms(story.story)}</p>`;
     const hints = this.layout?.hasColumn ? hintList(story, isSolved ? 0 : this.hints, false) : nothing;
     const controls = this.#controls(present, standing, story, lab?.controls ?? {});
     // The column highlights the open goal, instead of repeating it.
@@ -314,7 +319,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
       result: standing.hidesResult ? undefined : lab?.result,
       count: lab?.count ?? 0,
       text: this.text,
-      messages: [lab?.messages, feedbackLine(result, words), hints],
+      messages: [lab?.messages, feedbackLine(result, words, this.#withTerms), hints],
       controls: dueGoal < 0 ? controls : { ...controls, due: undefined },
     };
   }

@@ -91,12 +91,23 @@ export const drawing = (shape: SVGTemplateResult, size: number, mood: Mood = fal
 /** A mood shows by shape as well as by colour. */
 export const cast = (name: CastName, size: number, mood: Mood = false): TemplateResult => drawing(SHAPES[name](mood), size, mood);
 
-/** A sentence of ours in which `[bank:the bank]` is drawn with its icon. */
+const MARKS = /\[(\w*(?:#\w+)?:[^\]]+)\]/g;
+
+/**
+ * A sentence of ours, never a user's text. `[bank:the bank]` is drawn with its icon, `[#ack:acks]` is a term of the glossary, and
+ * `[queue#broker:the broker]` is both.
+ */
 export const withCast = (sentence: string): unknown[] =>
-  sentence.split(/\[(\w+:[^\]]+)\]/).map((part, index) => {
-    const [name, label] = part.split(':');
-    return index % 2 === 0 ? part : html`<b class="cast-name">${cast(name as CastName, 20)}${label}</b>`;
+  sentence.split(MARKS).map((part, index) => {
+    if (index % 2 === 0) return part;
+    const [marks = '', label] = part.split(':');
+    const [name, term] = marks.split('#');
+    const words = term ? html`<dlq-term name=${term}>${label}</dlq-term>` : label;
+    return name ? html`<b class="cast-name">${cast(name as CastName, 20)}${words}</b>` : words;
   });
+
+/** The same sentence as plain text. */
+export const withoutMarks = (sentence: string): string => sentence.replace(MARKS, (_, mark: string) => mark.split(':')[1] ?? '');
 
 /** One side effect. An `unknown` one may have happened, and an `extra` one should not have. */
 export const coin = (amount: string, kind: '' | 'unknown' | 'extra' = ''): TemplateResult =>

@@ -2,6 +2,7 @@
 import { type CSSResult, css, html, nothing, type TemplateResult } from 'lit';
 import { AsyncDirective, type ChildPart, directive } from 'lit/async-directive.js';
 import { type Announcement, answerLine } from '../answer.ts';
+import { withCast } from '../picture/cast.ts';
 import type { Text } from '../text/en.ts';
 import { type Controls, controlBar } from './control-bar.ts';
 import { spoken } from './spoken.ts';
@@ -93,6 +94,8 @@ export interface DockOptions {
   story?: unknown;
   /** The picture is still on its way to the result, which is not shown until then. */
   isPending?: boolean | undefined;
+  /** The result and the question are our own sentences, whose terms are marked. */
+  hasTerms?: boolean | undefined;
   /** Paragraphs after the result, such as the task or an exercise's feedback. */
   messages?: unknown;
   /** Above the buttons, such as a question's options. */
@@ -119,10 +122,10 @@ export const spokenLine = (kind: 'setup' | 'due', words: string, content: unknow
 
 /** In the story column, the options are directly beneath their question, and scroll with it. */
 export function dockTemplate(dock: Dock, setup: unknown = nothing, column?: { takeaway: unknown }): TemplateResult {
-  const { header, footer, story, result, count, controls, text, messages, inputs, links, isPending, onKey } = dock;
-  const due = controls?.due ? spokenLine('due', controls.due) : nothing;
+  const { header, footer, story, result, count, controls, text, messages, inputs, links, isPending, hasTerms, onKey } = dock;
+  const due = controls?.due ? spokenLine('due', controls.due, hasTerms ? withCast(controls.due) : undefined) : nothing;
   return html`<div class="dock ${isPending ? 'pending' : ''}" @keydown=${onKey}>
-    <div class="messages">${header}${setup}${column && story}${answerLine(result, count, text.answer.title)}${messages}${due}${column && html`<div class="answers">${inputs}</div>${column.takeaway}`}</div>
+    <div class="messages">${header}${setup}${column && story}${answerLine(result, count, text.answer.title, hasTerms)}${messages}${due}${column && html`<div class="answers">${inputs}</div>${column.takeaway}`}</div>
     ${column ? nothing : inputs}${links}${controls ? controlBar(controls, text) : nothing}${footer}
   </div>`;
 }

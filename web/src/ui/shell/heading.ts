@@ -28,14 +28,14 @@ export const headingStyles = css`
 `;
 
 class LabHeading extends Directive {
-  render(title: string, setup: string, choices: unknown = nothing): unknown {
+  render(title: string, setup: unknown, choices: unknown = nothing): unknown {
     return html`<div class="lab-heading"><hgroup><h2>${title}</h2>${setup ? html`<p>${setup}</p>` : nothing}</hgroup>${choices}</div>`;
   }
 
-  override update({ options }: ChildPart, [title, setup, choices = nothing]: [string, string, unknown?]): unknown {
+  override update({ options }: ChildPart, [title, setup, choices = nothing]: [string, unknown, unknown?]): unknown {
     const layout = (options?.host as { layout?: StopLayout } | undefined)?.layout;
     if (!layout?.setHeading) return this.render(title, setup, choices);
-    layout.setHeading(title, setup);
+    layout.setHeading(title, String(setup));
     return html`<h2 class="unseen">${title}</h2>${choices === nothing ? nothing : html`<div class="lab-heading">${choices}</div>`}`;
   }
 }

@@ -4,6 +4,7 @@ import { property, state } from 'lit/decorators.js';
 import { fieldOf } from '../../core/links.ts';
 import type { LabId, Manifest } from '../../core/manifest.ts';
 import type { Refused } from '../../core/refused.ts';
+import { loadDefinitions } from '../glossary/term.ts';
 import { type NextPage, tell } from '../lab.ts';
 import type { Text } from '../text/en.ts';
 import type { Language } from '../text/language.ts';
@@ -194,7 +195,7 @@ export abstract class LabShell extends LitElement {
       await this.boot();
       this.phase = 'shown';
       await this.updateComplete;
-      await Promise.all([this.bootRest(), import('./share-dialog.ts')]);
+      await Promise.all([this.bootRest(), import('./share-dialog.ts'), loadDefinitions()]);
       this.phase = 'ready';
       await this.updateComplete;
       if (!this.#hasReportedLink) this.setLink('');

@@ -1,6 +1,7 @@
 // How a teaching page ends: the takeaway in standard terms, and what real systems call the mechanism.
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { AsyncDirective, type ChildPart, directive } from 'lit/async-directive.js';
+import { withCast } from '../picture/cast.ts';
 import type { Text } from '../text/en.ts';
 import { layoutOf, type StopLayout, type TakeawayOffer } from './stop-layout.ts';
 
@@ -73,7 +74,7 @@ export const realSystems = ({ more, systems }: Takeaway, sources: Sources): Temp
 /** Always renders in place. */
 export const takeawayCard = (words: Takeaway, text: Text, sources: Sources): TemplateResult =>
   html`<section class="card takeaway">
-    <div><h3>${text.takeaway.title}</h3><p>${words.summary}</p></div>
+    <div><h3>${text.takeaway.title}</h3><p>${withCast(words.summary)}</p></div>
     <details><summary>${text.takeaway.systems}</summary>${realSystems(words, sources)}</details>
   </section>`;
 

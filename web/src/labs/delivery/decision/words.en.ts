@@ -12,25 +12,26 @@ export const words = {
     unfixed: 'Pay, then ack',
     cause: {
       setup:
-        'A [worker:consumer] pays into an account in its own [database:database], then acknowledges (acks) the [message:message]. Without an ack, the [queue:broker] delivers it again.',
+        'A [worker#consumer:consumer] pays into an account in its own [database:database], then acknowledges ([#ack:acks]) the [message:message]. Without an ack, the [queue#broker:broker] delivers it again.',
       ask: 'Can you make it pay twice? Choose where it crashes.',
       harmless: ({ balance }: Balance) => `No harm: it had not paid yet, so the redelivery paid ${balance} once.`,
     },
     failure: ({ balance }: Balance) =>
-      `A consumer pays into an account in its own database, but crashes before it acknowledges (acks) the message. Redelivery makes it ${balance}.`,
+      `A [#consumer:consumer] pays into an account in its own database, but crashes before it acknowledges ([#ack:acks]) the message. Redelivery makes it ${balance}.`,
     question: 'Which change pays once, wherever it crashes?',
     result: ({ balance }: Balance) => balance,
     options: {
       together: {
         label: 'Commit payment and ID together',
-        verdict: 'This is an idempotent consumer.',
+        verdict: 'This is an [#idempotent:idempotent consumer].',
         why: () =>
-          'A crash before the commit undoes both. After it, the redelivery finds the operation’s ID, r1, and skips. An external bank is outside the transaction.',
+          'A crash before the [#commit:commit] undoes both. After it, the redelivery finds the operation’s ID, r1, and skips. An external bank is outside the [#transaction:transaction].',
       },
       ackFirst: {
         label: 'Ack first, then pay',
         verdict: 'Now it is lost.',
-        why: ({ balance }: Balance) => `This is at-most-once: no duplicates, but a crash after the ack leaves ${balance} for good.`,
+        why: ({ balance }: Balance) =>
+          `This is [#atMostOnce:at-most-once]: no duplicates, but a crash after the [#ack:ack] leaves ${balance} for good.`,
       },
       remember: {
         label: 'Pay, then remember the payment’s ID',
@@ -43,10 +44,10 @@ export const words = {
   before: (step: string) => `Before ${step}`,
   points: {
     early: 'Nothing was paid or acked yet, so the redelivery pays once.',
-    unacked: 'It paid but did not ack, so the redelivery pays again.',
+    unacked: 'It paid but did not [#ack:ack], so the redelivery pays again.',
     unpaid: 'It acked before paying, so nothing is redelivered or paid.',
     unsaved: 'It paid but did not save the ID, so the redelivery pays again.',
-    rolledBack: 'The crash rolls the transaction back, so the redelivery pays once.',
+    rolledBack: 'The crash rolls the [#transaction:transaction] back, so the redelivery pays once.',
     saved: 'The redelivery finds the saved ID, and skips the payment.',
   },
 };

@@ -6,23 +6,24 @@ export const words: DecisionText = {
     unfixed: 'จ่ายก่อน แล้วค่อย ack',
     cause: {
       setup:
-        '[worker:Consumer] จ่ายเงินเข้าบัญชีใน [database:ฐานข้อมูล] ของตัวเอง แล้วตอบรับ (ack) [message:ข้อความ]\nถ้าไม่มี ack ตัว [queue:broker] จะส่งข้อความนั้นซ้ำ',
-      ask: 'ลองทำให้ consumer จ่ายซ้ำ: จะให้ crash ตรงไหน?',
-      harmless: ({ balance }) => `ไม่เสียหาย: ตอน crash ตัว consumer ยังไม่ได้จ่าย\nพอข้อความกลับมาก็จ่าย ${balance} ครั้งเดียว`,
+        '[worker#consumer:Consumer] จ่ายเงินเข้าบัญชีใน [database:ฐานข้อมูล] ของตัวเอง แล้วตอบรับ ([#ack:ack]) [message:ข้อความ]\nถ้าไม่มี ack ตัว [queue#broker:broker] จะส่งข้อความนั้นซ้ำ',
+      ask: 'ลองทำให้ [#consumer:consumer] จ่ายซ้ำ: จะให้ crash ตรงไหน?',
+      harmless: ({ balance }) => `ไม่เสียหาย: ตอน crash ตัว [#consumer:consumer] ยังไม่ได้จ่าย\nพอข้อความกลับมาก็จ่าย ${balance} ครั้งเดียว`,
     },
-    failure: ({ balance }) => `Consumer จ่ายเงินเข้าบัญชีในฐานข้อมูลของตัวเอง แต่ crash ก่อนตอบรับ (ack)\nBroker ส่งข้อความซ้ำ ยอดเลยกลายเป็น ${balance}`,
+    failure: ({ balance }) =>
+      `[#consumer:Consumer] จ่ายเงินเข้าบัญชีในฐานข้อมูลของตัวเอง แต่ crash ก่อนตอบรับ ([#ack:ack])\n[#broker:Broker] ส่งข้อความซ้ำ ยอดเลยกลายเป็น ${balance}`,
     question: 'แก้อย่างไรให้จ่ายครั้งเดียว ไม่ว่า crash ตอนไหน?',
     result: ({ balance }) => balance,
     options: {
       together: {
         label: 'Commit ยอดเงินพร้อมกับ ID',
-        verdict: 'แบบนี้เรียกว่า idempotent consumer:',
-        why: () => 'ถ้า crash ก่อน commit จะยกเลิกทั้งคู่ ถ้าหลังจากนั้นจะเจอ r1 แล้วข้าม\nแต่ธนาคารภายนอกอยู่นอก transaction',
+        verdict: 'แบบนี้เรียกว่า [#idempotent:idempotent consumer]:',
+        why: () => 'ถ้า crash ก่อน [#commit:commit] จะยกเลิกทั้งคู่ ถ้าหลังจากนั้นจะเจอ r1 แล้วข้าม\nแต่ธนาคารภายนอกอยู่นอก [#transaction:transaction]',
       },
       ackFirst: {
         label: 'Ack ก่อน แล้วจึงจ่าย',
         verdict: 'เงินหาย:',
-        why: ({ balance }) => `แบบ at-most-once ไม่จ่ายซ้ำ แต่ถ้า crash หลัง ack ยอดจะค้างที่ ${balance} ตลอดไป`,
+        why: ({ balance }) => `แบบ [#atMostOnce:at-most-once] ไม่จ่ายซ้ำ แต่ถ้า crash หลัง [#ack:ack] ยอดจะค้างที่ ${balance} ตลอดไป`,
       },
       remember: {
         label: 'จ่าย แล้วบันทึก ID ของรายการไว้',
@@ -34,11 +35,11 @@ export const words: DecisionText = {
   after: (step) => `หลัง “${step}”`,
   before: (step) => `ก่อน “${step}”`,
   points: {
-    early: 'ยังไม่ได้จ่ายและยังไม่ได้ ack เมื่อข้อความกลับมาจึงจ่ายครั้งเดียว',
-    unacked: 'จ่ายแล้วแต่ยังไม่ได้ ack ข้อความจึงกลับมาและจ่ายซ้ำ',
-    unpaid: 'Ack ไปก่อนจ่าย ข้อความจึงไม่กลับมาและไม่ได้จ่าย',
+    early: 'ยังไม่ได้จ่ายและยังไม่ได้ [#ack:ack] เมื่อข้อความกลับมาจึงจ่ายครั้งเดียว',
+    unacked: 'จ่ายแล้วแต่ยังไม่ได้ [#ack:ack] ข้อความจึงกลับมาและจ่ายซ้ำ',
+    unpaid: '[#ack:Ack] ไปก่อนจ่าย ข้อความจึงไม่กลับมาและไม่ได้จ่าย',
     unsaved: 'จ่ายแล้วแต่ยังไม่ได้บันทึก ID เมื่อข้อความกลับมาจึงจ่ายซ้ำ',
-    rolledBack: 'Crash ทำให้ rollback ทั้ง transaction เมื่อข้อความกลับมาจึงจ่ายครั้งเดียว',
+    rolledBack: 'Crash ทำให้ [#rollback:rollback] ทั้ง [#transaction:transaction] เมื่อข้อความกลับมาจึงจ่ายครั้งเดียว',
     saved: 'เมื่อข้อความกลับมาก็พบ ID ที่บันทึกไว้ จึงไม่จ่ายซ้ำ',
   },
 };

@@ -7,7 +7,7 @@ export const lessons: Lessons = {
     setup: 'A poison message fails on every attempt, so retrying it blocks the messages behind it in its partition.',
     worlds: ['Unlimited retries', 'Retry queue + DLQ'],
     summary:
-      'Retrying a poison message in place without a limit blocks its whole partition: head-of-line blocking. Retry from a separate delay queue with growing waits (backoff), and move the message to a dead-letter queue (DLQ) after a limit, here 6 attempts. The trade-off: later messages can overtake a message that is retried, so they finish out of order.',
+      'Retrying a [#poison:poison message] in place without a limit blocks its whole [#partition:partition]: [#blocking:head-of-line blocking]. Retry from a separate delay queue with growing waits ([#backoff:backoff]), and move the message to a [#dlq:dead-letter queue (DLQ)] after a limit, here 6 attempts. The trade-off: later messages can overtake a message that is retried, so they finish out of order.',
     systems: {
       SQS: 'A RedrivePolicy moves a message to the DLQ after maxReceiveCount receives. Head-of-line blocking occurs only within a FIFO message group, not in standard queues.',
       Kafka:
@@ -25,7 +25,7 @@ export const lessons: Lessons = {
     setup: 'Billing reads every message. Analytics subscribes one minute late and needs the earlier ones.',
     worlds: ['Queue', 'Log'],
     summary:
-      'A queue deletes a message once it is acknowledged. A log, such as a Kafka topic, retains it, and each service’s consumers (a consumer group) track their own offset. Use a queue for tasks, and a log for events that several services read or replay.',
+      'A queue deletes a message once it is acknowledged. A [#log:log], such as a [#kafka:Kafka] topic, retains it, and each service’s [#consumer:consumers] (a [#offset:consumer group]) track their own offset. Use a queue for tasks, and a log for [#event:events] that several services read or replay.',
     systems: {
       SQS: 'A queue: after DeleteMessage, no other service can read the message. Each service needs its own queue, created before the messages are sent.',
       Kafka:
@@ -88,7 +88,7 @@ export const lessons: Lessons = {
     setup: 'The API is down for two seconds, and every failed call retries exactly eight seconds later.',
     worlds: ['Fixed backoff', 'Backoff with jitter'],
     summary:
-      'Calls that fail together retry together and overload the service again: a retry storm. Use exponential backoff and jitter together.',
+      'Calls that fail together retry together and overload the service again: a retry storm. Use [#backoff:exponential backoff] and jitter together.',
     more: 'Jitter randomizes each delay, which spreads the retries out. Backoff makes the attempts last through a long outage, where jitter alone does worse.',
     systems: {
       SQS: 'After a failure, call ChangeMessageVisibility with a random delay whose upper limit doubles with each attempt.',
@@ -130,7 +130,7 @@ export const lessons: Lessons = {
     setup: 'Messages are partitioned by merchant, and merchant A sends 40% of the traffic.',
     worlds: ['One hot key', 'Evenly spread keys'],
     summary:
-      'All messages with the same partition key go to one partition, so adding partitions does not relieve a hot key. Choose a finer key, such as the customer ID. Order is then guaranteed only within that key.',
+      'All messages with the same [#partition:partition] key go to one partition, so adding partitions does not relieve a [#hot:hot key]. Choose a finer key, such as the customer ID. Order is then guaranteed only within that key.',
     systems: {
       Kafka:
         'The producer hashes the record’s key to choose a partition. Use the customer ID as that key to spread one merchant’s traffic.',
@@ -171,7 +171,7 @@ export const lessons: Lessons = {
     setup: 'After a two-hour outage, most of the backlog is stale one-time codes and notifications.',
     worlds: ['Process everything', 'Skip expired messages'],
     summary:
-      'Kafka counts consumer lag in messages. Alert on the age of the oldest waiting one instead. To catch up, give each message type a time to live (TTL). Acknowledge and count expired messages without processing them, so that useful work catches up sooner. A payment request can go stale too: hold it and ask the customer again. A ledger event records money that has already moved, so it must be processed however late it is.',
+      '[#kafka:Kafka] counts [#lag:consumer lag] in messages. Alert on the age of the oldest waiting one instead. To catch up, give each message type a time to live ([#ttl:TTL]). Acknowledge and count expired messages without processing them, so that useful work catches up sooner. A payment request can go stale too: hold it and ask the customer again. A [#ledger:ledger] [#event:event] records money that has already moved, so it must be processed however late it is.',
     systems: {
       Kafka:
         'In a share group (Kafka 4.2), several consumers can read one partition. Adding consumers then helps, but messages are no longer processed in order.',
@@ -203,7 +203,7 @@ export const lessons: Lessons = {
     setup: 'Messages reach the DLQ every day, but the alert fires only when there are more than 100.',
     worlds: ['Alert above 100', 'Alert above 0'],
     summary:
-      'Alert when a quiet DLQ grows; do not wait for a threshold. A busier DLQ should open a ticket instead, and page on the age of its oldest message.',
+      'Alert when a quiet [#dlq:DLQ] grows; do not wait for a threshold. A busier DLQ should open a ticket instead, and page on the age of its oldest message.',
     more: 'An alarm on the message count (depth) above zero also works, but only until you hold a message. A CloudWatch alarm notifies only when its state changes, and a held message keeps it in ALARM. An unmonitored DLQ is silent data loss, so give the queue an owner and a runbook. If the alert fires often, fix the cause instead of raising the threshold.',
     systems: {
       SQS: 'Set a CloudWatch alarm on the metric math DIFF(m1) > 0, where m1 is the DLQ’s ApproximateNumberOfMessagesVisible. A removal in the same period can hide an arrival. An empty, unused queue stops reporting after six hours, and DIFF then has no earlier value, so also alarm on m1 > 0. Do not use NumberOfMessagesSent: it does not count automatic moves to a DLQ.',

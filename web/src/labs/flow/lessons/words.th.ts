@@ -7,7 +7,7 @@ export const lessons: Lessons = {
     setup: 'poison message ล้มเหลวทุกครั้ง ระหว่างที่ consumer ยัง retry อยู่ ข้อความข้างหลังใน partition เดียวกันต้องรอทั้งหมด',
     worlds: ['Retry ไม่จำกัด', 'Retry queue + DLQ'],
     summary:
-      'การ retry poison message ใน partition เดิมโดยไม่จำกัดครั้งจะบล็อกทั้ง partition เรียกว่า head-of-line blocking ให้แยกไป retry ใน delay queue โดยรอนานขึ้นทุกครั้ง (backoff) แล้วย้ายเข้า dead-letter queue (DLQ) เมื่อครบกำหนด ในที่นี้คือ 6 ครั้งรวมครั้งแรก ข้อเสียคือข้อความที่มาทีหลังอาจแซงข้อความที่รอ retry จึงเสร็จผิดลำดับ',
+      'การ retry [#poison:poison message] ใน [#partition:partition] เดิมโดยไม่จำกัดครั้งจะบล็อกทั้ง partition เรียกว่า [#blocking:head-of-line blocking] ให้แยกไป retry ในอีกคิวหนึ่งโดยรอนานขึ้นทุกครั้ง ([#backoff:backoff]) แล้วย้ายเข้า [#dlq:dead-letter queue (DLQ)] เมื่อครบกำหนด ในที่นี้คือ 6 ครั้งรวมครั้งแรก ข้อเสียคือข้อความที่มาทีหลังอาจแซงข้อความที่รอ retry จึงเสร็จผิดลำดับ',
     systems: {
       SQS: 'RedrivePolicy ย้ายข้อความเข้า DLQ เมื่อรับครบ maxReceiveCount ครั้งแล้วยังไม่สำเร็จ ส่วน head-of-line blocking เกิดเฉพาะใน message group ของคิว FIFO ไม่เกิดกับคิวแบบ standard',
       Kafka:
@@ -25,7 +25,7 @@ export const lessons: Lessons = {
     setup: 'service billing อ่านอยู่ก่อนแล้ว ส่วน analytics เริ่มอ่านช้าไปหนึ่งนาที และต้องการข้อความก่อนหน้านั้นด้วย',
     worlds: ['Queue', 'Log'],
     summary:
-      'queue ลบข้อความทันทีที่ ack ส่วน log เช่น topic ของ Kafka จะเก็บไว้ โดยกลุ่มผู้อ่านของแต่ละ service (consumer group) จำ offset ของตัวเอง งานที่ทำแล้วจบให้ใช้ queue ส่วน event ที่หลาย service ต้องอ่านหรือ replay ให้ใช้ log',
+      'queue ลบข้อความทันทีที่ [#ack:ack] ส่วน [#log:log] เช่น topic ของ [#kafka:Kafka] จะเก็บไว้ โดยกลุ่มผู้อ่านของแต่ละ service ([#offset:consumer group]) จำ offset ของตัวเอง งานที่ทำแล้วจบให้ใช้ queue ส่วน [#event:event] ที่หลาย service ต้องอ่านหรือ replay ให้ใช้ log',
     systems: {
       SQS: 'เป็น queue เมื่อเรียก DeleteMessage แล้ว service อื่นจะอ่านข้อความนั้นไม่ได้อีก แต่ละ service จึงต้องมีคิวของตัวเองตั้งแต่ก่อนส่งข้อความ',
       Kafka:
@@ -81,7 +81,7 @@ export const lessons: Lessons = {
     title: 'Retry storm',
     setup: 'API ล่มสองวินาที แล้วทุก call ที่ล้มเหลวก็ retry ในอีกแปดวินาทีพอดี',
     worlds: ['Backoff คงที่', 'Backoff พร้อม jitter'],
-    summary: 'call ที่ล้มเหลวพร้อมกันจะ retry พร้อมกันจนระบบรับไม่ไหวอีกรอบ เรียกว่า retry storm ให้ใช้ exponential backoff คู่กับ jitter',
+    summary: 'request ที่ล้มเหลวพร้อมกันจะ retry พร้อมกันจนระบบรับไม่ไหวอีกรอบ เรียกว่า retry storm ให้ใช้ [#backoff:exponential backoff] คู่กับ jitter',
     more: 'Jitter สุ่มเวลารอให้ retry กระจายออกไป ส่วน backoff ช่วยให้ยังเหลือโอกาส retry เมื่อระบบล่มนาน ซึ่งเป็นกรณีที่ jitter อย่างเดียวได้ผลแย่กว่า',
     systems: {
       SQS: 'เมื่อล้มเหลว ให้เรียก ChangeMessageVisibility โดยสุ่มเวลารอ และเพิ่มเพดานของเวลาที่สุ่มเป็นสองเท่าทุกครั้ง',
@@ -122,7 +122,7 @@ export const lessons: Lessons = {
     setup: 'แบ่ง partition ตามร้านค้า แต่ 40% ของข้อความมาจากร้าน A',
     worlds: ['มี hot key', 'Key กระจายเท่ากัน'],
     summary:
-      'ข้อความที่มี partition key เดียวกันไปลง partition เดียวกันเสมอ เพิ่ม partition จึงไม่ช่วยแก้ hot key ให้เลือก key ที่ละเอียดขึ้น เช่น ID ของลูกค้า โดยจะรับประกันลำดับได้เฉพาะภายใน key นั้น',
+      'ข้อความที่มี [#partition:partition] key เดียวกันไปลง partition เดียวกันเสมอ เพิ่ม partition จึงไม่ช่วยแก้ [#hot:hot key] ให้เลือก key ที่ละเอียดขึ้น เช่น ID ของลูกค้า โดยจะรับประกันลำดับได้เฉพาะภายใน key นั้น',
     systems: {
       Kafka: 'producer เลือก partition จาก hash ของ key ใน record จึงควรใช้ ID ของลูกค้าเป็น key เพื่อกระจายข้อความของร้านเดียวไปหลาย partition',
       SQS: 'คิว FIFO ส่งข้อความที่มี MessageGroupId เดียวกันให้ consumer ทีละตัว ให้ตั้งค่านี้เป็น ID ของลูกค้า เพื่อประมวลผลรายการของลูกค้าหลายคนพร้อมกัน',
@@ -160,7 +160,7 @@ export const lessons: Lessons = {
     setup: 'หลังระบบล่มสองชั่วโมง backlog ส่วนใหญ่เป็น OTP และการแจ้งเตือนที่หมดอายุ',
     worlds: ['ประมวลผลทั้งหมด', 'ข้ามข้อความหมดอายุ'],
     summary:
-      'Kafka นับ consumer lag เป็นจำนวนข้อความ แต่ควรตั้ง alert จากอายุของข้อความที่รอนานที่สุด เมื่อต้องตามให้ทัน ให้กำหนดอายุ (TTL) แก่ข้อความแต่ละชนิด ข้อความที่หมดอายุให้ ack และนับไว้โดยไม่ต้องประมวลผล งานที่ยังมีประโยชน์จะได้เสร็จเร็วขึ้น คำขอชำระเงินก็หมดอายุได้ ให้ Hold ไว้แล้วถามลูกค้าอีกครั้ง ส่วน ledger event บันทึกเงินที่เคลื่อนไปแล้ว จึงต้องประมวลผลให้ครบไม่ว่าจะช้าเพียงใด',
+      '[#kafka:Kafka] นับ [#lag:consumer lag] เป็นจำนวนข้อความ แต่ควรตั้ง alert จากอายุของข้อความที่รอนานที่สุด เมื่อต้องตามให้ทัน ให้กำหนดอายุ ([#ttl:TTL]) แก่ข้อความแต่ละชนิด ข้อความที่หมดอายุให้ [#ack:ack] และนับไว้โดยไม่ต้องประมวลผล งานที่ยังมีประโยชน์จะได้เสร็จเร็วขึ้น คำขอชำระเงินก็หมดอายุได้ ให้ [#hold:Hold] ไว้แล้วถามลูกค้าอีกครั้ง ส่วน [#ledger:ledger] event บันทึกเงินที่เคลื่อนไปแล้ว จึงต้องประมวลผลให้ครบไม่ว่าจะช้าเพียงใด',
     systems: {
       Kafka:
         'ถ้าใช้ share group (Kafka 4.2) จะให้ consumer หลายตัวอ่าน partition เดียวกันได้ การเพิ่ม consumer จึงช่วยได้ แต่ข้อความจะไม่ถูกประมวลผลตามลำดับ',
@@ -190,7 +190,7 @@ export const lessons: Lessons = {
     setup: 'มีข้อความเข้า DLQ ทุกวัน แต่ alert เตือนเมื่อเกิน 100 ข้อความเท่านั้น',
     worlds: ['เตือนเมื่อเกิน 100', 'เตือนตั้งแต่ข้อความแรก'],
     summary:
-      'ถ้านาน ๆ ครั้งจึงมีข้อความเข้า DLQ ให้ตั้ง alert ตั้งแต่ข้อความแรก\nถ้าเข้าบ่อยกว่านี้ ให้เปิด ticket แทน และเรียก on-call เมื่อข้อความเก่าสุดรอนานเกินกำหนด',
+      'ถ้านาน ๆ ครั้งจึงมีข้อความเข้า [#dlq:DLQ] ให้ตั้ง alert ตั้งแต่ข้อความแรก\nถ้าเข้าบ่อยกว่านี้ ให้เปิด ticket แทน และเรียก [#onCall:on-call] เมื่อข้อความเก่าสุดรอนานเกินกำหนด',
     more: 'จะเตือนเมื่อจำนวนที่ค้าง (depth) มากกว่า 0 ก็ได้ แต่พอมีข้อความที่ Hold ค้างไว้ จะไม่เตือนอีก เพราะ CloudWatch alarm เตือนเฉพาะตอนที่สถานะเปลี่ยน และข้อความที่ Hold ไว้ทำให้สถานะค้างที่ ALARM ส่วน DLQ ที่ไม่มีใครดูเท่ากับข้อมูลหายโดยไม่รู้ตัว จึงต้องกำหนดผู้รับผิดชอบพร้อม runbook ถ้า alert เตือนบ่อย ให้แก้ต้นเหตุแทนการขยับเกณฑ์ขึ้น',
     systems: {
       SQS: 'ตั้ง CloudWatch alarm ด้วย metric math DIFF(m1) > 0 โดย m1 คือ ApproximateNumberOfMessagesVisible ของ DLQ ถ้ามีการลบข้อความในช่วงเดียวกัน อาจมองไม่เห็นข้อความที่เข้ามาใหม่ ส่วนคิวที่ว่างและไม่มีใครใช้เกิน 6 ชั่วโมงจะหยุดส่ง metric ทำให้ DIFF ไม่มีค่าก่อนหน้าให้เทียบ จึงควรตั้ง alarm ที่ m1 > 0 ไว้ด้วย และอย่าใช้ NumberOfMessagesSent เพราะไม่นับข้อความที่ย้ายเข้า DLQ โดยอัตโนมัติ',

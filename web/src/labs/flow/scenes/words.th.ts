@@ -35,7 +35,7 @@ export const words: SceneText = {
     accepted: 'รับ',
     refused: 'ปฏิเสธ',
     limit: 'ลิมิตของ API',
-    scale: 'แกนตั้งย่อสัดส่วน',
+    scale: 'แกนตั้งไม่ตรงตามสัดส่วนจริง',
   },
   pager: {
     seen: '✓ เห็นทัน',

@@ -4,6 +4,7 @@ import { classMap } from 'lit/directives/class-map.js';
 import type { Debrief } from '../../../core/types/drill.ts';
 import type { Destination, FateResult, MessageRow } from '../../../core/types/incident.ts';
 import type { Announcement } from '../../../ui/answer.ts';
+import { withCast } from '../../../ui/picture/cast.ts';
 import { keepInView } from '../../../ui/shell/stop-layout.ts';
 import type { DrillContext } from '../context.ts';
 import { typeName } from '../group-text.ts';
@@ -140,7 +141,7 @@ export function takeaway({ screen, language }: DrillContext, { score, is_passed,
   const lesson = hasSkippedReport ? { rule, reason: reason(countLookups(screen.timeline), unreported) } : takeaways[screen.drill];
   if (!lesson) return nothing;
   const bonus = way && !is_passed && screen.drill === 'payments-v2' ? html`<a href="${way('learn')}#bonus">${words.bonus}</a>` : nothing;
-  return html`<p class="drill-takeaway"><b>${lesson.rule}</b> ${lesson.reason} ${score.deduplicated > 0 ? words.deduplicated(score.deduplicated) : nothing}${bonus}</p>`;
+  return html`<p class="drill-takeaway"><b>${withCast(lesson.rule)}</b> ${withCast(lesson.reason)} ${score.deduplicated > 0 ? words.deduplicated(score.deduplicated) : nothing}${bonus}</p>`;
 }
 
 function fateRow({ kind, fate, messages }: MessageRow, context: DrillContext): TemplateResult {

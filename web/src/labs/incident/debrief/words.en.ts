@@ -46,26 +46,27 @@ export const words = {
     'first-incident-v2': {
       rule: 'a timeout is an unknown outcome, not a failure',
       reason:
-        'Ask the provider, and redrive only what it did not do. A crash can lose log lines, so a log is proof only if it shows a failure before the call.',
+        'Ask the provider, and [#redrive:redrive] only what it did not do. A crash can lose [#appLog:log] lines, so a log is proof only if it shows a failure before the call.',
     },
     'missing-row': {
       rule: 'a missing row proves nothing outside the report’s coverage',
-      reason: 'This reconciliation report covers one account, up to its cutoff. For a later call or another account, look up the ID.',
+      reason:
+        'This [#reconciliation:reconciliation] report covers one account, up to its cutoff. For a later call or another account, look up the ID.',
     },
     'expired-keys': {
-      rule: 'idempotency keys expire',
+      rule: '[#idempotencyKey:idempotency keys] expire',
       reason:
         'A call is safe to repeat only within the provider’s key retention period. After that it runs as a new request, so look up older calls first. A provider may also replay a stored error for a key, so check the response.',
     },
     'agent-v2': {
-      rule: 'resume from the checkpoint, because a restart repeats finished writes',
+      rule: 'resume from the [#checkpoint:checkpoint], because a restart repeats finished writes',
       reason:
-        'Resuming (durable execution) skips only what the checkpoint recorded. A write that timed out is still unknown, so ask the provider first.',
+        'Resuming ([#durable:durable execution]) skips only what the [#checkpoint:checkpoint] recorded. A write that timed out is still unknown, so ask the provider first.',
     },
     'payments-v2': {
-      rule: 'mitigate, reconcile, then redrive',
+      rule: 'mitigate, [#reconciliation:reconcile], then [#redrive:redrive]',
       reason:
-        'Stop the new failures first. Redrive, starting with a canary, only what the evidence shows is still wanted and either not executed or safe to repeat.',
+        'Stop the new failures first. [#redrive:Redrive], starting with a [#canary:canary], only what the evidence shows is still wanted and either not executed or safe to repeat.',
     },
   },
   withoutReport: {

@@ -37,25 +37,28 @@ export const words: DebriefText = {
   takeaways: {
     'first-incident-v2': {
       rule: 'timeout แปลว่าไม่รู้ผล ไม่ได้แปลว่าล้มเหลว',
-      reason: 'ให้ถามผู้ให้บริการ แล้ว redrive เฉพาะที่ยังไม่ได้ทำ\nการ crash อาจทำให้ log หายได้ จึงใช้ log เป็นหลักฐานได้เฉพาะเมื่อเห็นว่าล้มเหลวก่อนเรียกปลายทาง',
+      reason:
+        'ให้ถามผู้ให้บริการ แล้ว [#redrive:redrive] เฉพาะรายการที่ยังไม่ได้ทำ\nทั้งนี้ [#appLog:log] อาจหายเมื่อโปรแกรม crash จึงใช้เป็นหลักฐานได้เฉพาะเมื่อเห็นว่าล้มเหลวก่อนเรียกปลายทาง',
     },
     'missing-row': {
       rule: 'ถ้ารายงานไม่ครอบคลุม การไม่พบในรายงานก็พิสูจน์อะไรไม่ได้',
       reason:
-        'รายงานกระทบยอด (reconciliation) ฉบับนี้ครอบคลุม account เดียว และถึงแค่เวลาตัดยอด (cutoff) ส่วน request หลังจากนั้นหรือของ account อื่นต้องเช็กสถานะด้วย ID',
+        'รายงานกระทบยอด ([#reconciliation:reconciliation]) ฉบับนี้ครอบคลุมบัญชี (account) เดียว และถึงแค่เวลาตัดยอด ส่วน request หลังจากนั้นหรือของบัญชีอื่นต้องเช็กสถานะด้วย ID',
     },
     'expired-keys': {
-      rule: 'idempotency key หมดอายุได้',
+      rule: '[#idempotencyKey:idempotency key] หมดอายุได้',
       reason:
-        'ส่งซ้ำได้อย่างปลอดภัยเฉพาะช่วงที่ผู้ให้บริการยังเก็บ key ไว้ (retention period) พ้นจากนั้นจะนับเป็น request ใหม่ ดังนั้นถ้าเก่ากว่านั้นต้องเช็กสถานะด้วย ID ก่อน นอกจากนี้ผู้ให้บริการอาจตอบ error เดิมที่เก็บไว้กับ key นั้น จึงต้องตรวจคำตอบด้วย',
+        'ส่งซ้ำได้อย่างปลอดภัยเฉพาะช่วงที่ผู้ให้บริการยังเก็บ key ไว้ พ้นจากนั้นจะนับเป็น request ใหม่ ดังนั้นถ้าเก่ากว่านั้นต้องเช็กสถานะด้วย ID ก่อน นอกจากนี้ผู้ให้บริการอาจตอบ error เดิมที่เก็บไว้กับ key นั้น จึงต้องตรวจคำตอบด้วย',
     },
     'agent-v2': {
-      rule: 'ให้ resume ต่อจาก checkpoint เพราะการ restart จะทำรายการที่เสร็จแล้วซ้ำ',
-      reason: 'การ resume (durable execution) ข้ามเฉพาะขั้นที่ checkpoint บันทึกไว้ ส่วน write ที่ timeout ยังไม่รู้ผล จึงต้องถามผู้ให้บริการก่อน',
+      rule: 'ให้ทำต่อ (resume) จาก [#checkpoint:checkpoint] เพราะการ restart จะทำรายการที่เสร็จแล้วซ้ำ',
+      reason:
+        'การ resume ([#durable:durable execution]) ข้ามเฉพาะขั้นที่ [#checkpoint:checkpoint] บันทึกไว้ ส่วนรายการที่ timeout ยังไม่รู้ผล จึงต้องถามผู้ให้บริการก่อน',
     },
     'payments-v2': {
-      rule: 'หยุดปัญหา (mitigate) กระทบยอด (reconcile) แล้วจึง redrive',
-      reason: 'หยุดไม่ให้ล้มเหลวเพิ่มก่อน แล้ว redrive (เริ่มจาก canary) เฉพาะงานที่หลักฐานยืนยันว่ายังต้องทำ โดยงานนั้นต้องยังไม่เกิดผล หรือไม่ก็ต้องส่งซ้ำได้อย่างปลอดภัย',
+      rule: 'หยุดปัญหา กระทบยอด ([#reconciliation:reconcile]) แล้วจึง [#redrive:redrive]',
+      reason:
+        'หยุดไม่ให้ล้มเหลวเพิ่มก่อน แล้ว [#redrive:redrive] (เริ่มจาก [#canary:canary]) เฉพาะงานที่หลักฐานยืนยันว่ายังต้องทำ โดยงานนั้นต้องยังไม่เกิดผล หรือไม่ก็ต้องส่งซ้ำได้อย่างปลอดภัย',
     },
   },
   withoutReport: {
@@ -224,7 +227,7 @@ export const words: DebriefText = {
   actions: {
     withoutGates: (subject) => `คุณข้าม gate แล้ว redrive ชุดที่มี ${subject} รวมอยู่ด้วย`,
     none: (subject) => `คุณระบุว่าไม่มี side effect แล้ว redrive ชุดที่มี ${subject} รวมอยู่ด้วย`,
-    noneButDone: (subject) => `คุณระบุว่าไม่มี side effect แล้ว redrive ชุดที่มี ${subject} ทำไปแล้ว`,
+    noneButDone: (subject) => `คุณระบุว่าไม่มี side effect แล้ว redrive ทั้งกลุ่ม ทั้งที่ ${subject} ในนั้นทำไปแล้ว`,
     safe_to_repeat: (subject) => `คุณระบุว่าส่งซ้ำได้อย่างปลอดภัย แล้ว redrive ชุดที่มี ${subject} รวมอยู่ด้วย`,
     restarted: (subject) => `คุณ restart ${subject}`,
     redrove: (subject) => `คุณ redrive ชุดที่มี ${subject} รวมอยู่ด้วย`,
@@ -333,7 +336,7 @@ export const words: DebriefText = {
       failed_before_call: 'ล้มเหลวก่อนเรียกปลายทาง',
       not_executed: 'Timeout และยังไม่ได้ทำ',
       reply_lost: 'ทำไปแล้ว แต่คำตอบหาย',
-      failed_after_call: 'ทำไปแล้ว แล้วจึงล้มเหลว',
+      failed_after_call: 'ทำรายการสำเร็จ แต่บันทึกผลไม่ได้',
       unwanted: 'ไม่ต้องทำแล้ว',
     },
     decisions: {

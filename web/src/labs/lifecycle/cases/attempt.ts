@@ -107,6 +107,7 @@ export class Attempt {
       return {
         task: ['', ...own.setup],
         isStory: true,
+        hasTerms: true,
         hasNoGates: true,
         isTimeout,
         result,
@@ -130,7 +131,7 @@ export class Attempt {
       run: to(stage),
     });
     const next = this.#nextStage;
-    const step = { task: own.takeaway, forward: next ? action(next) : onward, hidesTakeaway: next !== undefined };
+    const step = { task: own.takeaway, hasTerms: true, forward: next ? action(next) : onward, hidesTakeaway: next !== undefined };
     if (this.isExploring) return step;
     const unchecked = this.#unchecked;
     const gate = unchecked && [...screen.gates, ...unchecked.gates].find(({ passes }) => !passes)?.gate;
@@ -140,6 +141,14 @@ export class Attempt {
     const isHarm = unchecked !== undefined || (isHeld && this.case.correct === 'redrive');
     const shown = { isStory: true, hasReadings: true, hasNoGates: isHeld || unchecked !== undefined, isTimeout, isHarm, unchecked, gate };
     const played = { checksChoice: this.#stage === 'redrive', sendsCopy: name === 'quarantined' };
-    return { ...step, ...shown, ...played, task, result, actions: isHeld && !next ? [action('redrive')] : [] };
+    return {
+      ...step,
+      ...shown,
+      ...played,
+      task,
+      result,
+      hasTermsInResult: Boolean(anchor),
+      actions: isHeld && !next ? [action('redrive')] : [],
+    };
   }
 }

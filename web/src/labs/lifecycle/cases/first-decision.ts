@@ -91,7 +91,7 @@ export class FirstDecision {
       const needsApproval = context.screen.guide?.advice === 'approve';
       const lines = [isRewound && first.rewound, needsApproval && words].filter(Boolean);
       const result = { code: codeOf(context.screen.view.record), verdict, words: lines.join('\n'), tone: 'good' } as const;
-      return { ...advised, ...(needsApproval && { task: [] }), why: '', result };
+      return { ...advised, ...(needsApproval && { task: [] }), why: '', result, hasTermsInResult: true };
     }
     if (!isUndecided(context)) return advised;
     if (context.screen.guide?.advice !== 'deploy') return { ...advised, hidesTakeaway: true };
@@ -104,6 +104,8 @@ export class FirstDecision {
     const asked = {
       task: ['', ...first.setup],
       isStory: true,
+      hasTerms: true,
+      hasTermsInResult: true,
       due: first.question,
       hidesTakeaway: true,
       options: { inputs, styles: dockStyles },

@@ -1,5 +1,6 @@
 // The recap: each case's rule, with the learner's first choice.
 import { type CSSResult, css, html, nothing, type TemplateResult } from 'lit';
+import { withoutMarks } from '../../../ui/picture/cast.ts';
 import { icon } from '../../../ui/shell/icon.ts';
 import { keepInView } from '../../../ui/shell/stop-layout.ts';
 import { FIRST_CASE } from '../menu.ts';
@@ -85,7 +86,7 @@ export function recap(answers: Answers, words: CasesText, open: (anchor: string)
   const listed = [firstCase, ...cases.filter((it) => mainCases.includes(it) || answers.has(it.name))];
   const rows = listed.map((it, index) => {
     const grade = gradeOf(it, answers);
-    const [topic, rule] = it.name === firstCase.name ? words.firstTakeaway : words.cases[it.name].takeaway;
+    const [topic, rule] = (it.name === firstCase.name ? words.firstTakeaway : words.cases[it.name].takeaway).map(withoutMarks);
     const label = `${index + 1}. ${topic} (${words.grades[grade]})`;
     return html`<li>
       <button class="case ${grade}" aria-label=${label} title=${label} @click=${() => open(it.anchor)}>

@@ -33,7 +33,7 @@ export function missingSchemaStep(context: PanelContext): CaseStep | undefined {
 }
 
 /** It has no forward action where the run has ended. */
-function stepOf(context: PanelContext): { task: readonly string[]; gate?: Gate; forward?: LabAction | undefined } {
+function stepOf(context: PanelContext): { task: readonly string[]; hasTerms?: boolean; gate?: Gate; forward?: LabAction | undefined } {
   const { screen, run, words, guideWords, panel } = context;
   const { steps, blocked, actions } = guideWords;
   const { advice = 'receive', blocked_by } = screen.guide ?? {};
@@ -63,9 +63,9 @@ function stepOf(context: PanelContext): { task: readonly string[]; gate?: Gate; 
     case 'approve':
       return work(steps.approve, actions.approve, 'approval');
     case 'redrive':
-      return { task: steps.redrive, forward: moveAction(advice, context) };
+      return { task: steps.redrive, hasTerms: true, forward: moveAction(advice, context) };
     case 'consume':
-      return { task: blocked_by ? because(blocked.consume) : steps.consume, forward: moveAction(advice, context) };
+      return { task: blocked_by ? because(blocked.consume) : steps.consume, hasTerms: !blocked_by, forward: moveAction(advice, context) };
     case 'hold':
       return { task: because(blocked.hold), forward: moveAction(advice, context) };
     case 'rewind':
@@ -112,7 +112,7 @@ export function advisedStep(context: PanelContext, onward: () => LabAction): Cas
   const { screen, guideWords, showsNext, form } = context;
   const missingSchema = missingSchemaStep(context);
   if (missingSchema) return missingSchema;
-  const { task, gate, forward = onward() } = stepOf(context);
+  const { task, hasTerms = false, gate, forward = onward() } = stepOf(context);
   // Advice would give away a prediction, and would work against an experiment with other rules.
   if (!showsNext || screen.view.altered) {
     const move = firstMove(context);
@@ -120,9 +120,9 @@ export function advisedStep(context: PanelContext, onward: () => LabAction): Cas
   }
   // A hold that nothing forces leaves the next action open.
   if (screen.is_holding && !screen.guide?.blocked_by) return { task: guideWords.steps.holding, gate, forward };
-  if (!followsCase(context)) return { task: form.shareTask(context) ?? task, gate, why: whyThisGate(gate, context), forward };
-  if (screen.task !== 'done') return { task, gate, forward, isStory: true, hidesTakeaway: screen.task === 'receive' };
+  if (!followsCase(context)) return { task: form.shareTask(context) ?? task, hasTerms, gate, why: whyThisGate(gate, context), forward };
+  if (screen.task !== 'done') return { task, hasTerms, gate, forward, isStory: true, hidesTakeaway: screen.task === 'receive' };
   const [verdict = '', words = ''] = task;
   const result = { code: codeOf(screen.view.record), verdict, words, tone: 'good' } as const;
-  return { task: ['', ...guideWords.closing], result, forward, isStory: true };
+  return { task: ['', ...guideWords.closing], hasTerms: true, result, forward, isStory: true };
 }

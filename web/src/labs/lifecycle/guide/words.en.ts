@@ -7,8 +7,8 @@ export const words = {
     deploy: ['Fix the cause.', 'Gate 3 needs a consumer that reads this schema.'],
     confirm_fix: ['Confirm the fix.', 'The new consumer passes your test, so mark gate 3 as fixed.'],
     approve: ['Get an approval.', 'Gate 2 needs the owner to agree.'],
-    redrive: ['It is fixed and approved.', 'Now send it back through the gates: that is a redrive.'],
-    consume: ['It is sent, but not processed yet.', 'Gates 3 to 7 check it again before the consumer takes it.'],
+    redrive: ['It is fixed and approved.', 'Now send it back through the [#gate:gates]: that is a [#redrive:redrive].'],
+    consume: ['It is sent, but not processed yet.', '[#gate:Gates] 3 to 7 check it again before the [#consumer:consumer] takes it.'],
     done: ['Charged once.', 'You fixed the consumer, and left the order as it was.'],
     duplicated: ['Processed, but not safely.', 'An earlier charge was not ruled out. The next case shows what to do instead.'],
     noSchema: ['This message has no "schema_version".', 'The lab’s consumer needs that field. Add it to the scenario, and start again.'],
@@ -30,7 +30,7 @@ export const words = {
     ],
   },
   /** After case 1. */
-  closing: ['In real life, check SUCCEEDED against the bank’s records.', 'A real queue has no gates until you build them.'],
+  closing: ['In real life, check SUCCEEDED against the bank’s records.', 'A real queue has no [#gate:gates] until you build them.'],
   /** The reason goes between the title and the instruction. */
   blocked: {
     hold: ['Do not redrive.'],

@@ -90,6 +90,7 @@ export function board(context: LabContext, parts: Parts): TemplateResult {
     isPending: context.travel.leg !== undefined,
     messages,
     styles: messages ? taskStyles : undefined,
+    hasTerms: step?.hasTermsInResult,
     onKey: onKeydown,
     ...step?.options,
   };

@@ -80,7 +80,7 @@ export function mainMode(context: LabContext, given: CaseStep, picker: unknown):
   const { run, text, words, compact, hasCases, hasBar, isOnSite, isColumn, hasStoryColumn } = context;
   const { right, wrong } = run.predictions.tally;
   const isStaged = isOnSite || hasBar;
-  const opening = isStaged && context.isOpening && { task: ['', ...words.opening], isOpening: true };
+  const opening = isStaged && context.isOpening && { task: ['', ...words.opening], isOpening: true, hasTerms: true };
   const step = { ...given, ...(hasCases ? opening : { task: undefined }) };
   const all = controls(context, step);
   // A case has one button, or its options. The lab's other moves are then under Experiment.

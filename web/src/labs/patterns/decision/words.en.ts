@@ -3,29 +3,31 @@ import { counted } from '../../../ui/text/counted.ts';
 import { city } from '../diagram/words.en.ts';
 import type { Facts } from './facts.ts';
 
-const KEY = 'Send the bank an idempotency key';
+const KEY = 'Have the bank skip repeats (idempotency key)';
 
 const paymentSentence = ({ payments, receipts }: Facts): string =>
-  `The bank makes ${counted(payments, 'payment')}, and downstream reads ${counted(receipts, 'receipt')}.`;
+  `The bank makes ${counted(payments, 'payment')}, and the reader gets ${counted(receipts, 'receipt')}.`;
 
 export const decisions = {
   questions: {
     outbox: {
       unfixed: 'Save the order, then publish',
       cause: {
-        setup: '[worker:A service] saves an order in [database:its database], then publishes [message:an event] to have it shipped.',
+        setup:
+          '[worker:A service] saves an order in [database:its database], then [#publish:publishes] [message#event:an event] to have it shipped.',
         ask: 'Crash the service between the two writes.',
       },
-      failure: () => 'The service saved the order, but crashed before publishing its event: a dual write that ships nothing.',
+      failure: () =>
+        'The service saved the order, but crashed before publishing its [#event:event]: a [#dualWrite:dual write] that ships nothing.',
       question: 'What ships every saved order, and only those?',
       result: ({ orders }: Facts) => (orders > 0 ? 'No parcel' : 'No order'),
       options: {
         outbox: {
           label: 'Save both, and publish later',
-          verdict: 'This is a transactional outbox.',
+          verdict: 'This is a [#outbox:transactional outbox].',
           isPartial: true,
           why: () =>
-            'No event is lost. But the process that publishes them (the relay) can repeat one after a crash, so the consumer must skip duplicates.',
+            'No [#event:event] is lost. But the process that [#publish:publishes] them (the [#relay:relay]) can repeat one after a crash, so the [#consumer:consumer] must skip duplicates.',
         },
         publishFirst: {
           label: 'Publish before the commit',
@@ -36,7 +38,7 @@ export const decisions = {
         dedup: {
           label: 'Make the consumer idempotent',
           verdict: 'No change.',
-          why: ({ parcels }: Facts) => `The event was never published, so ${counted(parcels, 'parcel')} ship.`,
+          why: ({ parcels }: Facts) => `The [#event:event] was never published, so ${counted(parcels, 'parcel')} ship.`,
         },
       },
     },
@@ -44,7 +46,7 @@ export const decisions = {
       unfixed: 'Upsert: insert the row, or overwrite it',
       cause: {
         setup: `[customer:A customer] moves to ${city(1)}, then to ${city(2)}. Each [message:update] overwrites the address in [database:the database].`,
-        ask: 'Delay the first update, as a stay in a DLQ would.',
+        ask: 'Delay the first update, as a stay in a [#dlq:DLQ] would.',
       },
       failure: ({ version }: Facts) =>
         `A customer moved twice, and the first update arrived last. The address goes back to ${city(version)}.`,
@@ -64,7 +66,7 @@ export const decisions = {
         },
         guard: {
           label: 'Compare versions on write',
-          verdict: 'This is a version guard.',
+          verdict: 'This is a [#versionGuard:version guard].',
           why: ({ version }: Facts) =>
             `Only a newer version is written, so ${city(version)} stays, with no table of IDs. It suits messages that carry the whole new state.`,
         },
@@ -74,12 +76,12 @@ export const decisions = {
       unfixed: 'Kafka transactions are on',
       cause: {
         setup:
-          '[worker:A worker] pays through [bank:a bank], and writes a receipt to [queue:Kafka]. A Kafka transaction (exactly-once) saves the receipt and marks the request as done: both, or neither.',
-        ask: 'Crash it so that downstream reads two receipts.',
+          '[worker#worker:A worker] pays through [bank:a bank], and writes a receipt to [queue#kafka:Kafka], a [#broker:broker]. A [#transaction:transaction] saves the receipt and marks the message as read: both, or neither.',
+        ask: 'Crash it so that the receipts’ reader gets two.',
         harmless: (facts: Facts) => `${paymentSentence(facts)} No receipt had been written yet, so try a later crash.`,
       },
       failure: ({ receipts, payments }: Facts) =>
-        `The worker crashed after writing its receipt, and ran again. Exactly-once transactions are on, yet there are ${receipts} receipts and ${payments} payments.`,
+        `The crash cancelled the first receipt, and the [#worker:worker] ran again. Yet the reader gets ${receipts} receipts, and there are ${payments} payments.`,
       question: 'First, what makes readers see one receipt?',
       result: ({ receipts }: Facts) => `Still ${receipts}`,
       options: {
@@ -87,35 +89,35 @@ export const decisions = {
           label: KEY,
           verdict: 'That fixes the other half.',
           why: ({ payments, receipts }: Facts) =>
-            `The bank makes ${counted(payments, 'payment')}, but downstream still reads ${receipts} receipts, including the aborted one.`,
+            `The bank makes ${counted(payments, 'payment')}, but the reader still gets ${receipts} receipts, including the cancelled one.`,
         },
         isolation: {
-          label: 'Change readers’ isolation level',
+          label: 'Hide cancelled receipts (read_committed)',
           verdict: 'This is read_committed.',
           isPartial: true,
           why: ({ payments }: Facts) =>
-            `It hides aborted records, which the Java client reads by default. But the bank still made ${payments} payments.`,
+            `The reader now skips what a cancelled [#transaction:transaction] wrote. But the bank still made ${payments} payments.`,
         },
       },
     },
     'exactly-once-payments': {
       unfixed: 'Transactions, with read_committed',
       failure: ({ receipts, payments }: Facts) =>
-        `Downstream now reads ${counted(receipts, 'receipt')}, but the bank made ${payments} payments.`,
+        `The reader now gets ${counted(receipts, 'receipt')}, but the bank made ${payments} payments.`,
       question: 'What leaves one payment?',
       result: ({ payments }: Facts) => `Still ${payments}`,
       options: {
         key: {
           label: KEY,
-          verdict: 'This is effectively-once.',
+          verdict: 'This is [#effectivelyOnce:effectively-once].',
           why: ({ payments }: Facts) =>
-            `The retry calls again, but there is ${counted(payments, 'payment')}. Exactly-once ends at Kafka: every call outside it must be idempotent.`,
+            `The retry calls again, but there is ${counted(payments, 'payment')}. [#exactlyOnce:Exactly-once] ends at [#kafka:Kafka]: every call outside it must be [#idempotent:idempotent].`,
         },
         idempotence: {
-          label: 'Make the Kafka producer idempotent',
+          label: 'Have Kafka skip repeats (enable.idempotence)',
           verdict: 'No change.',
           why: ({ payments }: Facts) =>
-            `Transactions already require that, and it covers only writes to Kafka. The bank makes ${payments} payments.`,
+            `[#transaction:Transactions] already turn that on, and it covers only writes to [#kafka:Kafka]. The bank makes ${payments} payments.`,
         },
       },
     },
@@ -138,10 +140,12 @@ export const decisions = {
     outbox: {
       result: ({ orders, parcels }: Facts) => `${counted(orders, 'order')}, ${counted(parcels, 'parcel')}`,
       sentence: ({ orders, parcels }: Facts): string => {
-        if (parcels > 1) return `The row was not marked as sent, so the relay publishes it again: ${parcels} parcels ship.`;
-        if (parcels === orders) return 'The unsent row survives the crash, so the relay publishes it, and the order ships once.';
+        if (parcels > 1)
+          return `The row was not marked as sent, so the [#relay:relay] [#publish:publishes] it again: ${parcels} parcels ship.`;
+        if (parcels === orders)
+          return 'The unsent row survives the crash, so the [#relay:relay] [#publish:publishes] it, and the order ships once.';
         return orders > 0
-          ? 'The event was never published, so the order never ships.'
+          ? 'The [#event:event] was never published, so the order never ships.'
           : 'A parcel ships for an order that was never saved.';
       },
     },

@@ -4,7 +4,7 @@ import { city } from '../diagram/words.th.ts';
 import type { Facts } from './facts.ts';
 import type { decisions as english } from './words.en.ts';
 
-const KEY = 'ส่ง idempotency key ให้ธนาคาร';
+const KEY = 'ให้ธนาคารกันซ้ำ (idempotency key)';
 
 const paymentSentence = ({ payments, receipts }: Facts): string => `ธนาคารจ่าย ${payments} ครั้ง ส่วนระบบปลายทางอ่านใบเสร็จได้ ${receipts} ใบ`;
 
@@ -13,28 +13,28 @@ export const decisions: Shape<typeof english> = {
     outbox: {
       unfixed: 'บันทึกออเดอร์ แล้วค่อย publish',
       cause: {
-        setup: '[worker:Service] บันทึกออเดอร์ลง [database:ฐานข้อมูล] แล้ว publish [message:event] เพื่อสั่งจัดส่ง',
+        setup: '[worker:Service] บันทึกออเดอร์ลง [database:ฐานข้อมูล] แล้ว [#publish:publish] [message#event:event] เพื่อสั่งจัดส่ง',
         ask: 'ลองทำให้ service crash ระหว่างการเขียนสองแห่งนี้',
       },
-      failure: () => 'Service บันทึกออเดอร์แล้ว แต่ crash ก่อนส่ง event\nร้านเลยไม่ได้จัดส่ง ปัญหานี้เรียกว่า dual write',
+      failure: () => 'Service บันทึกออเดอร์แล้ว แต่ crash ก่อนส่ง [#event:event]\nร้านเลยไม่ได้จัดส่ง ปัญหานี้เรียกว่า [#dualWrite:dual write]',
       question: 'ทำอย่างไรให้ทุกออเดอร์ได้ส่ง และไม่ส่งของที่ไม่มีออเดอร์?',
       result: ({ orders }) => (orders > 0 ? 'ไม่ได้ส่ง' : 'ไม่มีออเดอร์'),
       options: {
         outbox: {
           label: 'บันทึก event คู่ออเดอร์ แล้วค่อยส่ง',
-          verdict: 'วิธีนี้เรียกว่า transactional outbox:',
+          verdict: 'วิธีนี้เรียกว่า [#outbox:transactional outbox]:',
           isPartial: true,
-          why: () => 'ไม่มี event หายแล้ว แต่ตัวส่ง event (relay) อาจส่งซ้ำหลัง crash\nฝั่ง consumer ต้องข้ามตัวที่ซ้ำเอง',
+          why: () => 'ไม่มี [#event:event] หายแล้ว แต่ตัวส่ง event ([#relay:relay]) อาจส่งซ้ำหลัง crash\nฝั่ง [#consumer:consumer] ต้องข้ามตัวที่ซ้ำเอง',
         },
         publishFirst: {
           label: 'Publish ก่อน commit',
           verdict: 'แค่ย้ายช่องโหว่:',
-          why: ({ parcels }) => `คราวนี้ event ไม่หาย แต่ถ้า crash ก่อน commit ร้านส่งพัสดุ ${parcels} ชิ้นโดยไม่มีออเดอร์`,
+          why: ({ parcels }) => `คราวนี้ [#event:event] ไม่หาย แต่ถ้า crash ก่อน [#commit:commit] ร้านส่งพัสดุ ${parcels} ชิ้นโดยไม่มีออเดอร์`,
         },
         dedup: {
           label: 'ทำ consumer ให้ idempotent',
           verdict: 'ไม่ช่วย:',
-          why: ({ parcels }) => `วิธีนี้กันข้อความซ้ำได้ แต่ event นี้ไม่เคยถูก publish ร้านจึงส่งพัสดุ ${parcels} ชิ้นเหมือนเดิม`,
+          why: ({ parcels }) => `วิธีนี้กันข้อความซ้ำได้ แต่ [#event:event] นี้ไม่เคยถูก [#publish:publish] ร้านจึงส่งพัสดุ ${parcels} ชิ้นเหมือนเดิม`,
         },
       },
     },
@@ -42,7 +42,7 @@ export const decisions: Shape<typeof english> = {
       unfixed: 'Upsert: เพิ่มหรือเขียนทับแถว',
       cause: {
         setup: `[customer:ลูกค้า] ย้ายไป${city(1)} แล้วย้ายไป${city(2)}\nแต่ละ [message:ข้อความ] จะเขียนทับที่อยู่ลูกค้าใน [database:ฐานข้อมูล]`,
-        ask: 'ลองทำให้ข้อความแรกมาช้า เหมือนไปค้างใน DLQ',
+        ask: 'ลองทำให้ข้อความแรกมาช้า เหมือนไปค้างใน [#dlq:DLQ]',
       },
       failure: ({ version }) => `ลูกค้าย้ายบ้านสองครั้ง แต่ข้อความของครั้งแรกมาถึงทีหลัง\nที่อยู่เลยกลับไปเป็น${city(version)}`,
       question: 'แก้อย่างไรให้ที่อยู่ล่าสุดไม่ถูกทับ?',
@@ -61,7 +61,7 @@ export const decisions: Shape<typeof english> = {
         },
         guard: {
           label: 'เทียบ version ตอนเขียน',
-          verdict: 'วิธีนี้เรียกว่า version guard:',
+          verdict: 'วิธีนี้เรียกว่า [#versionGuard:version guard]:',
           why: ({ version }) =>
             `เราเขียนเฉพาะ version ที่ใหม่กว่า ที่อยู่เลยยังเป็น${city(version)} โดยไม่ต้องมีตาราง ID\nเหมาะกับข้อความที่มีข้อมูลล่าสุดครบทุกฟิลด์`,
         },
@@ -71,25 +71,25 @@ export const decisions: Shape<typeof english> = {
       unfixed: 'เปิดใช้ Kafka transaction',
       cause: {
         setup:
-          '[worker:Worker] สั่ง [bank:ธนาคาร] จ่ายเงิน แล้วเขียนใบเสร็จลง [queue:Kafka]\nKafka transaction (exactly-once) บันทึกใบเสร็จพร้อมกับปิดคำสั่งจ่าย คือสำเร็จทั้งคู่ หรือไม่สำเร็จเลย',
+          '[worker#worker:Worker] สั่ง [bank:ธนาคาร] จ่ายเงิน แล้วเขียนใบเสร็จลงระบบคิวชื่อ [queue#kafka:Kafka]\nโดย [#transaction:transaction] จะบันทึกใบเสร็จ พร้อมกับบันทึกว่าอ่านข้อความนี้แล้ว ถ้า crash ก็ยกเลิกทั้งคู่',
         ask: 'เลือกจุด crash ที่ทำให้ปลายทางได้ใบเสร็จ 2 ใบ',
         harmless: (facts) => `${paymentSentence(facts)} เพราะตอน crash ยังไม่ได้เขียนใบเสร็จ ลองให้ crash ช้ากว่านี้`,
       },
       failure: ({ receipts, payments }) =>
-        `Worker เขียนใบเสร็จแล้ว crash จากนั้นก็เริ่มใหม่\nแม้เปิด exactly-once ก็ยังได้ใบเสร็จ ${receipts} ใบ และจ่าย ${payments} ครั้ง`,
+        `Crash ทำให้ใบแรกถูกยกเลิก แล้ว [#worker:worker] ก็เริ่มใหม่\nแต่ปลายทางยังอ่านได้ ${receipts} ใบ และธนาคารจ่าย ${payments} ครั้ง`,
       question: 'ข้อแรก แก้อย่างไรให้ปลายทางเห็นใบเสร็จใบเดียว?',
       result: ({ receipts }) => `${receipts} ใบ`,
       options: {
         key: {
           label: KEY,
           verdict: 'แก้คนละเรื่อง:',
-          why: ({ payments, receipts }) => `ธนาคารจ่าย ${payments} ครั้ง แต่ปลายทางยังอ่านใบเสร็จได้ ${receipts} ใบ รวมใบที่ถูก abort`,
+          why: ({ payments, receipts }) => `ธนาคารจ่าย ${payments} ครั้ง แต่ปลายทางยังอ่านใบเสร็จได้ ${receipts} ใบ รวมใบที่ยกเลิกไปแล้ว`,
         },
         isolation: {
-          label: 'เปลี่ยน isolation level ฝั่งอ่าน',
+          label: 'ซ่อนใบที่ยกเลิก (read_committed)',
           verdict: 'ตั้งเป็น read_committed:',
           isPartial: true,
-          why: ({ payments }) => `ค่านี้ซ่อน record ที่ถูก abort ซึ่งปกติ Java client จะอ่านด้วย\nแต่ธนาคารยังจ่าย ${payments} ครั้ง`,
+          why: ({ payments }) => `ปลายทางจะข้ามใบที่ยกเลิกไปแล้ว\nแต่ธนาคารยังจ่าย ${payments} ครั้ง`,
         },
       },
     },
@@ -101,14 +101,15 @@ export const decisions: Shape<typeof english> = {
       options: {
         key: {
           label: KEY,
-          verdict: 'ผลแบบนี้เรียกว่า effectively-once:',
+          verdict: 'เรียกว่า [#effectivelyOnce:effectively-once]:',
           why: ({ payments }) =>
-            `worker เรียกซ้ำแต่ธนาคารจ่าย ${payments} ครั้ง\nExactly-once มีผลแค่ใน Kafka ทุก request ที่ออกไปข้างนอกต้อง idempotent เอง`,
+            `เรียกซ้ำแต่จ่าย ${payments} ครั้ง\nคำว่า [#exactlyOnce:exactly-once] มีผลแค่ใน [#kafka:Kafka] ส่วนการเรียกข้างนอกต้องกันซ้ำเอง`,
         },
         idempotence: {
-          label: 'ทำ Kafka producer ให้ idempotent',
+          label: 'ให้ Kafka กันซ้ำ (enable.idempotence)',
           verdict: 'ไม่ช่วย:',
-          why: ({ payments }) => `เมื่อใช้ transaction ค่านี้จะเปิดอยู่แล้ว และครอบคลุมแค่การเขียนลง Kafka ธนาคารจึงยังจ่าย ${payments} ครั้ง`,
+          why: ({ payments }) =>
+            `เมื่อใช้ [#transaction:transaction] ค่านี้จะเปิดอยู่แล้ว และครอบคลุมแค่การเขียนลง [#kafka:Kafka] ธนาคารจึงยังจ่าย ${payments} ครั้ง`,
         },
       },
     },
@@ -125,15 +126,15 @@ export const decisions: Shape<typeof english> = {
       poll: 'รับคำสั่ง',
       call_bank: 'จ่าย',
       produce_receipt: 'เขียนใบเสร็จ',
-      commit_offset: 'ส่ง offset',
+      commit_offset: 'บันทึกว่าอ่านแล้ว',
       commit: 'จบ transaction',
     },
     outbox: {
       result: ({ orders, parcels }) => `${orders} ออเดอร์ พัสดุ ${parcels} ชิ้น`,
       sentence: ({ orders, parcels }) => {
-        if (parcels > 1) return `แถวนี้ยังไม่ถูก mark ว่าส่งแล้ว ตัว relay จึง publish ซ้ำ และร้านส่งพัสดุ ${parcels} ชิ้น`;
-        if (parcels === orders) return 'แถวที่รอส่งยังอยู่หลัง crash ตัว relay จึง publish ได้ และร้านจัดส่งครั้งเดียว';
-        return orders > 0 ? 'Event ไม่ถูก publish ร้านจึงไม่ได้จัดส่งออเดอร์' : 'ร้านส่งพัสดุไปแล้ว แต่ไม่ได้บันทึกออเดอร์';
+        if (parcels > 1) return `แถวนี้ยังไม่ได้บันทึกว่าส่งแล้ว ตัว [#relay:relay] จึง [#publish:publish] ซ้ำ และร้านส่งพัสดุ ${parcels} ชิ้น`;
+        if (parcels === orders) return 'แถวที่รอส่งยังอยู่หลัง crash ตัว [#relay:relay] จึง [#publish:publish] ได้ และร้านจัดส่งครั้งเดียว';
+        return orders > 0 ? '[#event:Event] ไม่ถูก [#publish:publish] ร้านจึงไม่ได้จัดส่งออเดอร์' : 'ร้านส่งพัสดุไปแล้ว แต่ไม่ได้บันทึกออเดอร์';
       },
     },
     payment: { result: ({ receipts, payments }) => `${receipts} ใบ จ่าย ${payments} ครั้ง`, sentence: paymentSentence },

@@ -23,7 +23,7 @@ export const lessons: Record<PatternName, Lesson> = {
     title: 'The dual-write problem',
     takeaway: {
       summary:
-        'An outbox saves the event in the same transaction as the data, and gives it a stable ID. A relay publishes it at least once, so the consumer must be idempotent.',
+        'An [#outbox:outbox] saves the [#event:event] in the same [#transaction:transaction] as the data, and gives it a stable ID. A [#relay:relay] [#publish:publishes] it at least once, so the [#consumer:consumer] must be [#idempotent:idempotent].',
       more: 'A relay either polls the table (a polling publisher) or reads the database’s log (log tailing). Both can crash before they record their progress. A second publish gets a new broker ID but keeps its outbox ID, so deduplicate by the outbox ID.',
       systems: {
         Debezium: 'The outbox event router is a log-tailing relay. It puts the row’s id in a header, for deduplication.',
@@ -36,7 +36,7 @@ export const lessons: Record<PatternName, Lesson> = {
     title: 'An old message arrives late',
     takeaway: {
       summary:
-        'After a retry or a redrive, an old message can arrive late for the first time, and no table of IDs stops it. If each message carries the whole new state, write it only when its version is newer.',
+        'After a retry or a [#redrive:redrive], an old message can arrive late for the first time, and no table of IDs stops it. If each message carries the whole new state, write it only when its version is newer.',
       more: 'A deduplication table stops duplicates of any write, including “add ฿100”, but it grows, and a pruned ID protects nothing. Neither a table nor a version guard covers an external call: that needs an idempotency key that the provider honors.',
       systems: {
         PostgreSQL:
@@ -50,7 +50,7 @@ export const lessons: Record<PatternName, Lesson> = {
     title: 'What exactly-once covers',
     takeaway: {
       summary:
-        'A Kafka transaction commits output records and input offsets together, so exactly-once holds from topic to topic, for consumers that use read_committed. The code still runs again after a crash, and so does every call outside Kafka.',
+        'A [#kafkaTransaction:Kafka transaction] [#commit:commits] output records and input [#offset:offsets] together, so [#exactlyOnce:exactly-once] holds from topic to topic, for [#consumer:consumers] that use read_committed. The code still runs again after a crash, and so does every call outside [#kafka:Kafka].',
       more: 'End to end, the honest promise is effectively-once: at-least-once delivery plus idempotent processing.',
       systems: {
         Kafka:

@@ -7,7 +7,7 @@ export const lessons: Record<PatternName, Lesson> = {
     title: 'ปัญหา dual write',
     takeaway: {
       summary:
-        'outbox บันทึก event ใน transaction เดียวกับข้อมูล และให้ ID ที่คงที่ จากนั้น relay จึง publish แบบ at-least-once ฝั่ง consumer จึงต้องเป็น idempotent',
+        '[#outbox:outbox] บันทึก [#event:event] ใน [#transaction:transaction] เดียวกับข้อมูล และให้ ID ที่คงที่ จากนั้น [#relay:relay] จึง [#publish:publish] แบบ [#atLeastOnce:at-least-once] ฝั่ง [#consumer:consumer] จึงต้องเป็น [#idempotent:idempotent]',
       more: 'Relay ทำงานโดย poll ตาราง (polling publisher) หรืออ่าน log ของฐานข้อมูล (log tailing) ทั้งสองแบบ crash ก่อนบันทึกความคืบหน้าได้ ข้อความที่ publish ซ้ำจะได้ ID ใหม่จาก broker แต่ outbox ID ไม่เปลี่ยน จึงให้กันรายการซ้ำด้วย outbox ID',
       systems: {
         Debezium: 'outbox event router เป็น relay แบบ log tailing และใส่ id ของแถวไว้ใน header เพื่อใช้กรองข้อความซ้ำ',
@@ -20,7 +20,7 @@ export const lessons: Record<PatternName, Lesson> = {
     title: 'ข้อความเก่ามาถึงช้า',
     takeaway: {
       summary:
-        'หลัง retry หรือ redrive ข้อความเก่าอาจเพิ่งมาถึงเป็นครั้งแรก ซึ่งตาราง ID กันไม่ได้ ถ้าแต่ละข้อความมีข้อมูลล่าสุดครบทุกฟิลด์ ให้เขียนเฉพาะเมื่อ version ใหม่กว่า',
+        'หลัง retry หรือ [#redrive:redrive] ข้อความเก่าอาจเพิ่งมาถึงเป็นครั้งแรก ซึ่งตาราง ID กันไม่ได้ ถ้าแต่ละข้อความมีข้อมูลล่าสุดครบทุกฟิลด์ ให้เขียนเฉพาะเมื่อ version ใหม่กว่า',
       more: 'ตาราง deduplication กันข้อความซ้ำได้กับการเขียนทุกแบบ รวมถึง “เพิ่ม ฿100” แต่ตารางจะโต และ ID ที่ลบไปแล้วป้องกันอะไรไม่ได้ ทั้งตารางและ version guard ไม่ครอบคลุมการเรียกระบบภายนอก ซึ่งต้องใช้ idempotency key ที่ผู้ให้บริการรองรับ',
       systems: {
         PostgreSQL: 'INSERT INTO t … ON CONFLICT (id) DO UPDATE … WHERE t.version < EXCLUDED.version จะแก้แถวก็ต่อเมื่อข้อความมี version ใหม่กว่า',
@@ -33,7 +33,7 @@ export const lessons: Record<PatternName, Lesson> = {
     title: 'Exactly-once ครอบคลุมแค่ไหน',
     takeaway: {
       summary:
-        'Transaction ของ Kafka บันทึกผลลัพธ์ที่เขียนออกไปพร้อมกับตำแหน่งที่อ่านถึง (offset) ดังนั้น exactly-once จึงเป็นจริงจาก topic ถึง topic สำหรับ consumer ที่ใช้ read_committed แต่โค้ดยังรันซ้ำหลัง crash รวมถึงทุกการเรียกที่อยู่นอก Kafka',
+        '[#transaction:Transaction] ของ [#kafka:Kafka] บันทึกผลลัพธ์ที่เขียนออกไปพร้อมกับตำแหน่งที่อ่านถึง ([#offset:offset]) ดังนั้น [#exactlyOnce:exactly-once] จึงเป็นจริงจาก topic ถึง topic สำหรับ [#consumer:consumer] ที่ใช้ read_committed แต่โค้ดยังรันซ้ำหลัง crash รวมถึงทุกการเรียกที่อยู่นอก Kafka',
       more: 'สิ่งที่รับประกันได้จริงแบบ end-to-end คือ effectively-once: การส่งแบบ at-least-once บวกการประมวลผลแบบ idempotent',
       systems: {
         Kafka:

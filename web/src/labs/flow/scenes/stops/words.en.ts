@@ -17,7 +17,7 @@ const storm: StopWords<StormFacts> = {
   headline: 'Orders not confirmed in a minute',
   button: 'Start the sale',
   cause: {
-    setup: 'Each [message:order] calls a [bank:payment API] that has a rate limit. A refused call waits, then retries.',
+    setup: 'Each [message:order] calls a [bank:payment API] that has a [#rateLimit:rate limit]. A refused call waits, then retries.',
     ask: 'What happens when everyone orders at once?',
   },
   unfixed: 'Retrying at a fixed interval',
@@ -33,8 +33,8 @@ const storm: StopWords<StormFacts> = {
     },
     randomize: {
       label: 'Randomize each wait',
-      verdict: 'This is jitter.',
-      why: () => 'It spreads the retries out. Combine it with exponential backoff, which handles a long outage.',
+      verdict: 'This is [#backoff:jitter].',
+      why: () => 'It spreads the retries out. Combine it with [#backoff:exponential backoff], which handles a long outage.',
     },
     immediate: {
       label: 'Retry without waiting',
@@ -48,17 +48,18 @@ const monitoring: StopWords<MonitoringFacts> = {
   headline: 'Longest that a failed order went unseen',
   button: 'Let three days pass',
   cause: {
-    setup: 'Now and then an [message:order] fails every attempt and moves to the [queue:DLQ]. Its [customer:customer] is still waiting.',
-    ask: 'How long until an alert calls (pages) the on-call engineer?',
+    setup:
+      'Now and then an [message:order] fails every attempt and moves to the [queue#dlq:DLQ]. Its [customer:customer] is still waiting.',
+    ask: 'How long until an alert calls (pages) the [#onCall:on-call] engineer?',
   },
   unfixed: 'Nobody watches the DLQ',
-  failure: ({ failed }) => `In three days ${failed} orders failed into the DLQ, and nobody noticed.`,
+  failure: ({ failed }) => `In three days ${failed} orders failed into the [#dlq:DLQ], and nobody noticed.`,
   question: `How does the team see each one within ${MAX_UNSEEN / HOUR} hours?`,
   result: ({ longestHours }) => `${longestHours} h`,
   options: {
     any: {
       label: 'Page on each new dead letter',
-      verdict: 'This is alerting on DLQ growth.',
+      verdict: 'This is alerting on [#dlq:DLQ] growth.',
       why: ({ pages }) => `Failures are rare here, so it costs ${pages} pages in three days. Each page is a reason to fix the cause.`,
     },
     threshold: {
@@ -80,30 +81,31 @@ const history: StopWords<HistoryFacts> = {
   button: 'Start the new service on day 6',
   cause: {
     setup:
-      '[worker:Billing] reads each [message:order] from a [queue:queue] and acks it. After five days, a [worker:new service] needs all those orders for a report.',
+      '[worker:Billing] reads each [message:order] from a [queue:queue] and [#ack:acks] it. After five days, a [worker:new service] needs all those orders for a report.',
     ask: 'How many will it find?',
   },
   unfixed: 'A queue with 4-day retention',
   failure: ({ read, orders }) =>
-    `The new service finds ${count(read)} of ${count(orders)} orders. A broker offers queues or logs (append-only lists), each with a time limit (retention).`,
+    `The new service finds ${count(read)} of ${count(orders)} orders. A [#broker:broker] offers queues or logs (append-only lists), each with a time limit (retention).`,
   question: 'Which setup would have kept all five days?',
   result: ({ missing }) => `${count(missing)} missing`,
   options: {
     queue: {
       label: 'The same queue, with 14-day retention',
       verdict: 'No change.',
-      why: () => 'A queue retains only unacknowledged messages. Billing’s ack deleted each order at once.',
+      why: () => 'A queue retains only unacknowledged messages. Billing’s [#ack:ack] deleted each order at once.',
     },
     shortLog: {
       label: 'A log with 3-day retention',
       verdict: 'Only the last three days.',
       why: ({ missing }) =>
-        `A log keeps orders after an ack, but only for its retention, so ${count(missing)} are gone when the new service starts.`,
+        `A log keeps orders after an [#ack:ack], but only for its retention, so ${count(missing)} are gone when the new service starts.`,
     },
     log: {
       label: 'A log with 7-day retention',
-      verdict: 'This is replay from a log.',
-      why: () => 'An ack only moves that service’s position (offset), so a new service can read everything within the retention.',
+      verdict: 'This is replay from a [#log:log].',
+      why: () =>
+        'An [#ack:ack] only moves that service’s position ([#offset:offset]), so a new service can read everything within the [#retention:retention].',
     },
   },
 };

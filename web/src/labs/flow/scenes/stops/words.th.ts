@@ -8,7 +8,7 @@ export const words: StopText = {
     headline: 'ออเดอร์ที่ยืนยันไม่ทันใน 1 นาที',
     button: 'เริ่มลดราคา',
     cause: {
-      setup: 'ทุก [message:ออเดอร์] ต้องเรียก [bank:API ชำระเงิน] ที่มี rate limit\nถ้า API ปฏิเสธ ระบบของเราจะรอสักพักแล้ว retry',
+      setup: 'ทุก [message:ออเดอร์] ต้องเรียก [bank:API ชำระเงิน] ที่มี [#rateLimit:rate limit]\nถ้า API ปฏิเสธ ระบบของเราจะรอสักพักแล้ว retry',
       ask: 'ถ้าทุกคนสั่งพร้อมกันจะเกิดอะไรขึ้น?',
     },
     unfixed: 'Retry โดยรอเท่ากันทุกครั้ง',
@@ -24,8 +24,8 @@ export const words: StopText = {
       },
       randomize: {
         label: 'สุ่มเวลารอทุกครั้ง',
-        verdict: 'วิธีนี้เรียกว่า jitter:',
-        why: () => 'การสุ่มทำให้ retry กระจายออกไป\nเราควรใช้คู่กับ exponential backoff เผื่อระบบล่มนาน',
+        verdict: 'วิธีนี้เรียกว่า [#backoff:jitter]:',
+        why: () => 'การสุ่มทำให้ retry กระจายออกไป\nเราควรใช้คู่กับ [#backoff:exponential backoff] เผื่อระบบล่มนาน',
       },
       immediate: {
         label: 'Retry ทันทีโดยไม่รอ',
@@ -38,17 +38,17 @@ export const words: StopText = {
     headline: 'เวลานานสุดที่ไม่มีใครเห็น',
     button: 'ปล่อยให้ผ่านไปสามวัน',
     cause: {
-      setup: 'นาน ๆ ครั้งจะมี [message:ออเดอร์] ที่ลองจนครบแล้วยังล้มเหลว\nออเดอร์นั้นย้ายเข้า [queue:DLQ] ทั้งที่ [customer:ลูกค้า] ยังรออยู่',
+      setup: 'นาน ๆ ครั้งจะมี [message:ออเดอร์] ที่ลองจนครบแล้วยังล้มเหลว\nออเดอร์นั้นย้ายเข้า [queue#dlq:DLQ] ทั้งที่ [customer:ลูกค้า] ยังรออยู่',
       ask: 'นานแค่ไหนกว่าจะมีคนรู้?',
     },
     unfixed: 'ไม่มีใครเฝ้า DLQ',
-    failure: ({ failed }) => `ในสามวันมี ${failed} ออเดอร์ล้มเหลวและเข้า DLQ โดยไม่มีใครรู้`,
+    failure: ({ failed }) => `ในสามวันมี ${failed} ออเดอร์ล้มเหลวและเข้า [#dlq:DLQ] โดยไม่มีใครรู้`,
     question: `ทำอย่างไรให้ทีมเห็นทุกออเดอร์ภายใน ${MAX_UNSEEN / HOUR} ชั่วโมง?`,
     result: ({ longestHours }) => `${longestHours} ชม.`,
     options: {
       any: {
         label: 'เรียก on-call ทุกครั้งที่เข้า DLQ',
-        verdict: 'ตั้ง alert เมื่อ DLQ เพิ่มขึ้น:',
+        verdict: 'ตั้ง alert เมื่อ [#dlq:DLQ] เพิ่มขึ้น:',
         why: ({ pages }) => `ระบบนี้ล้มเหลวไม่บ่อย ทีมจึงได้ alert ${pages} ครั้งในสามวัน\nทุกครั้งให้ตามไปแก้ต้นเหตุ`,
       },
       threshold: {
@@ -68,7 +68,7 @@ export const words: StopText = {
     button: 'เปิด service ใหม่ในวันที่ 6',
     cause: {
       setup:
-        '[worker:ระบบ billing] อ่าน [message:ออเดอร์] จาก [queue:queue] แล้วตอบ ack\nพอครบห้าวัน จะมี [worker:service ใหม่] มาอ่านออเดอร์ทั้งหมดไปทำรายงาน',
+        '[worker:ระบบ billing] อ่าน [message:ออเดอร์] จาก [queue:queue] แล้วตอบ [#ack:ack]\nพอครบห้าวัน จะมี [worker:service ใหม่] มาอ่านออเดอร์ทั้งหมดไปทำรายงาน',
       ask: 'Service ใหม่จะอ่านได้กี่ออเดอร์?',
     },
     unfixed: 'Queue ที่มี retention 4 วัน',
@@ -80,17 +80,18 @@ export const words: StopText = {
       queue: {
         label: 'Queue เดิม แต่ retention 14 วัน',
         verdict: 'ไม่ช่วย:',
-        why: () => 'queue เก็บเฉพาะข้อความที่ยังไม่ ack\nพอ billing ตอบ ack ออเดอร์นั้นก็ถูกลบทันที',
+        why: () => 'queue เก็บเฉพาะข้อความที่ยังไม่ [#ack:ack]\nพอ billing ตอบ ack ออเดอร์นั้นก็ถูกลบทันที',
       },
       shortLog: {
         label: 'Log ที่มี retention 3 วัน',
         verdict: 'ได้แค่สามวันหลัง:',
-        why: ({ missing }) => `log ยังเก็บออเดอร์หลัง ack แต่เก็บแค่เท่า retention\nตอน service ใหม่เริ่มอ่าน ก็หายไปแล้ว ${count(missing)} ออเดอร์`,
+        why: ({ missing }) =>
+          `log ยังเก็บออเดอร์หลัง [#ack:ack] แต่เก็บแค่เท่า retention\nตอน service ใหม่เริ่มอ่าน ก็หายไปแล้ว ${count(missing)} ออเดอร์`,
       },
       log: {
         label: 'Log ที่มี retention 7 วัน',
-        verdict: 'Log ทำให้อ่านย้อนหลัง (replay) ได้:',
-        why: () => 'การ ack แค่เลื่อนตำแหน่งอ่าน (offset) ของ billing\nService ใหม่ยังอ่านได้ทุกข้อความที่ไม่เกิน retention',
+        verdict: '[#log:Log] ทำให้อ่านย้อนหลัง (replay) ได้:',
+        why: () => 'การ [#ack:ack] แค่เลื่อนตำแหน่งอ่าน ([#offset:offset]) ของ billing\nService ใหม่ยังอ่านได้ทุกข้อความที่ไม่เกิน [#retention:retention]',
       },
     },
   },
