@@ -16,8 +16,8 @@ test('code reads every key of every TypeScript catalog', () => {
     source.replace(/^export const (\w+) = \{$/gm, (line, name) => {
       // Some catalogs are merged, so each needs a key of its own.
       const key = `neverRead${added.length}`;
-      // This whole catalog is indexed by `keyof`, which reads any key.
-      if (file !== 'web/src/ui/omitted/words.en.ts') added.push(`${file}: ${name}.${key}`);
+      // These whole catalogs are indexed by `keyof`, which reads any key.
+      if (!/^web\/src\/ui\/(omitted|glossary)\//.test(file)) added.push(`${file}: ${name}.${key}`);
       return `${line} ${key}: '',`;
     }),
   );
