@@ -6,7 +6,7 @@ import { expect } from './lab.ts';
 const SENTENCES = 'dlq-panel .messages, .brief > p, .brief li, .verdict, .drill-takeaway, main.ending';
 
 /** The words that a computer science student knows. */
-const KNOWN = `account alert argument billing body checklist claim connection crash dashboard debug editor error final insert job lock
+const KNOWN = `account argument billing body checklist claim connection crash dashboard debug editor error final insert job lock
   refused replay request response restart resume retry scheduler service stream tick timer timestamp video`;
 
 /** Such as r1, read_committed, refundId, SQS, worker B or the name of a drill’s queue. */

@@ -2,11 +2,14 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import type { IncidentDebriefElement } from '../../../web/src/labs/incident/debrief/debrief.ts';
-import { words } from '../../../web/src/labs/incident/debrief/words.en.ts';
+import { words as wordsSource } from '../../../web/src/labs/incident/debrief/words.en.ts';
 import { faults } from '../axe.ts';
 import { leaveBrief, selectEveryGroup } from '../drill-player.ts';
 import { forward } from '../exercise.ts';
 import { expect, testOf, turnTo } from '../lab.ts';
+import { displayed } from '../words.ts';
+
+const words = displayed(wordsSource);
 
 const test = testOf('incident');
 

@@ -2,10 +2,13 @@
 import type { Page } from '@playwright/test';
 import { words as debriefWords } from '../../../web/src/labs/incident/debrief/words.en.ts';
 import { words as evidenceWords } from '../../../web/src/labs/incident/evidence/words.en.ts';
-import { words } from '../../../web/src/labs/incident/words.en.ts';
+import { words as wordsSource } from '../../../web/src/labs/incident/words.en.ts';
 import { referenceLink } from '../drill-reference.ts';
 import { expect, Lab, testOf, turnTo } from '../lab.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
+import { displayed } from '../words.ts';
+
+const words = displayed(wordsSource);
 
 const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
 const action = (page: Page, name: string) => page.locator(`[data-action=${name}]`);

@@ -106,7 +106,7 @@ test('a pass after a wrong rollback and a long wait lists both, in the note too'
   // The rollback is undone at once, so the few messages that it broke can be held.
   await opened(`2.incident.d~u-0~n-0~w7~${steps}~h0-3..p.missing-row-3`);
   const debrief = page.locator('dlq-incident-debrief');
-  await expect(page.locator('.verdict')).toContainText(debriefWords.headlines.passedWith(2));
+  await expect(page.locator('.verdict')).toContainText(debriefWords.headlines.passedWithRest(3, 2));
   await action(page, 'full-debrief').click();
   await expect(debrief.locator('.conduct li b')).toHaveText([/not at fault\. That sent \d+ healthy message/, /You waited 35 minutes/]);
   await expect(debrief.locator('pre')).toContainText(/## To do differently\s+- .*not at fault/);

@@ -1,12 +1,15 @@
 // Playing the incident drills: the reference's clicks, the dialogs, the keyboard, and what stays in view during a redrive.
 import type { Locator, Page } from '@playwright/test';
-import { words } from '../../../web/src/labs/incident/words.en.ts';
+import { words as wordsSource } from '../../../web/src/labs/incident/words.en.ts';
 import { texts } from '../../../web/src/ui/text/language.ts';
 import { faults } from '../axe.ts';
 import { DrillPlayer, selectEveryGroup } from '../drill-player.ts';
 import { referenceLink } from '../drill-reference.ts';
 import { expect, Lab, testOf, turnTo } from '../lab.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
+import { displayed } from '../words.ts';
+
+const words = displayed(wordsSource);
 
 const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
 

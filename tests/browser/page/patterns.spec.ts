@@ -100,10 +100,10 @@ test('exactly-once needs one fix for the receipts and another for the payments',
   const { crash, again, pay } = words.diagram;
   await opened('exactly-once');
   await expectOptions(page, receipts, {
-    failure: { figure: '2', says: '2 receipts and 2 payments', more: harms(page, crash, again(pay), diagram.readsAborted) },
+    failure: { figure: '2', says: '2 receipts, and there are 2 payments', more: harms(page, crash, again(pay), diagram.readsAborted) },
     key: {
       figure: '2',
-      says: /makes 1 payment.*reads 2 receipts/,
+      says: /makes 1 payment.*gets 2 receipts/,
       result: 'Still 2',
       more: harms(page, crash, diagram.readsAborted),
     },
@@ -111,7 +111,7 @@ test('exactly-once needs one fix for the receipts and another for the payments',
   });
   await page.locator('[data-forward]').click();
   await expectOptions(page, payments, {
-    failure: { figure: '2', says: 'reads 1 receipt, but the bank made 2 payments' },
+    failure: { figure: '2', says: 'gets 1 receipt, but the bank made 2 payments' },
     idempotence: {
       figure: '2',
       says: 'makes 2 payments',

@@ -1,10 +1,13 @@
 // The story column, which is the panel of a wide window.
 import type { Page } from '@playwright/test';
-import { words } from '../../../web/src/labs/refund/words.en.ts';
+import { words as wordsSource } from '../../../web/src/labs/refund/words.en.ts';
 import { words as navigation } from '../../../web/src/site/text/navigation.en.ts';
 import { causeFailure, choose } from '../decision.ts';
 import { expect, test, whole } from '../lab.ts';
 import { windows } from '../stop-window.ts';
+import { displayed } from '../words.ts';
+
+const words = displayed(wordsSource);
 
 test.use({ viewport: windows.laptop });
 

@@ -62,7 +62,7 @@ test.describe('the decision of case 1', () => {
     await expect(lab.answer).toContainText(en.first.wrong.rewrite.why);
     await expect(page.locator('.checkpoint .stopped')).toHaveAttribute('data-icon', 'body');
     await expect(page.locator('[data-option] .result')).toHaveText(['✕ Gate 3', '✕ Gate 7']);
-    await expect(page.locator('.gate')).toHaveCount(0);
+    await expect(page.locator('.gate :is(button, input, select)')).toHaveCount(0);
     await expect(page.locator('body')).not.toContainClass('stepped');
     expect(await faults(page)).toEqual([]);
 
@@ -90,9 +90,7 @@ test.describe('the decision of case 1', () => {
   });
 
   test('nothing gives its answer away, before or after a wrong option', async ({ lab, page }) => {
-    const hints = page.locator('[data-forward], .gate, .edge.ahead, .edge.refusal, .takeaway');
-    // An approval is no answer.
-    await lab.approve();
+    const hints = page.locator('[data-forward], .gate :is(button, input, select), .edge.ahead, .edge.refusal, .takeaway');
     await lab.forward.click();
     await expect(lab.due).toHaveText(en.first.question);
     await expect(hints).toHaveCount(0);

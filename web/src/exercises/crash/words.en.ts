@@ -20,7 +20,7 @@ export const words = {
   repeats: (count: number, redrives: boolean) => `${count === 1 ? 'one redelivery' : `${count} redeliveries`}${redrives ? ' or redrive' : ''}`,
   rewords: 'reworded arguments',
   nothing: 'no faults',
-  byEventId: 'Deduplicate by the producer’s event ID',
+  byEventId: 'Deduplicate by the producer’s operation ID',
   why: 'Reason',
   noReason: 'Select why it works…',
   allGood: 'In every run checked, everything takes effect exactly once.',

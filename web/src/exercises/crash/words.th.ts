@@ -19,7 +19,7 @@ export const words: CrashLevelsText = {
   repeats: (count, redrives) => `ส่งซ้ำ${redrives ? 'หรือ redrive' : ''} ${count} ครั้ง`,
   rewords: 'argument เปลี่ยนถ้อยคำ',
   nothing: 'ไม่มีเหตุขัดข้อง',
-  byEventId: 'กันซ้ำด้วย event ID ของ producer',
+  byEventId: 'กันซ้ำด้วย operation ID ของ producer',
   why: 'เหตุผล',
   noReason: 'เลือกเหตุผลที่วิธีนี้ได้ผล…',
   allGood: 'ทุกกรณีที่ตรวจเกิดผลครั้งเดียวพอดี',

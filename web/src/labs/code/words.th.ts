@@ -144,11 +144,11 @@ export const words: CodeWords = {
     calls: {
       'db.get(key)': 'คืนค่าของแถว หรือ `undefined` โดยไม่ lock',
       'db.put(key, value)': 'สร้างหรือเขียนทับแถว',
-      'db.insert(key, value)': 'สร้างแถวแบบ atomic แล้วคืน `true` ถ้ามีอยู่แล้วจะคืน `false`',
+      'db.insert(key, value)': 'ตรวจและสร้างแถวในขั้นเดียว แล้วคืน `true` ถ้ามีอยู่แล้วจะคืน `false`',
       'db.add(key, amount)': 'บวกจำนวนเต็มเข้าแถวแบบ atomic',
       'db.delete(key)': 'ลบแถว',
       'db.transaction(fn)':
-        'เรียก `fn(tx)` โดย `tx` มีห้าคำสั่งข้างต้น ซึ่งจะ commit ทั้งหมดหรือไม่ commit เลย ใช้ isolation แบบ read committed และการเขียนจะ lock แถวไว้จนจบ',
+        'เรียก `fn(tx)` โดย `tx` มีห้าคำสั่งข้างต้น ซึ่งจะ commit ทั้งหมดหรือไม่ commit เลย การอ่านเห็นเฉพาะสิ่งที่ commit แล้ว (read committed) และการเขียนจะ lock แถวไว้จนจบ',
       'uuid(), now(), sleep(ms)': 'ID ใหม่ เวลาจำลองเป็นมิลลิวินาที และการรอแบบจำลอง',
     },
   },
@@ -211,7 +211,7 @@ export const words: CodeWords = {
       body: (keys) => `dict ที่มี key ${keys}`,
       find: 'คืนรายการจ่ายเงินเป็น dict หรือ `None` ถ้ายังไม่มี',
       get: 'คืนค่าของแถว หรือ `None` โดยไม่ lock',
-      insert: 'สร้างแถวแบบ atomic แล้วคืน `True` ถ้ามีอยู่แล้วจะคืน `False`',
+      insert: 'ตรวจและสร้างแถวในขั้นเดียว แล้วคืน `True` ถ้ามีอยู่แล้วจะคืน `False`',
       transaction:
         '`tx` มีห้าคำสั่งข้างต้น ซึ่งจะ commit พร้อมกันเมื่อจบ block หรือ rollback ถ้าเกิด exception ใช้ isolation แบบ read committed และการเขียนจะ lock แถวไว้จนจบ',
     },
@@ -255,7 +255,7 @@ export const words: CodeWords = {
     violations: handler.violations,
     ackTimedOut: 'การ ack เกิด timeout แต่ broker ลบข้อความไปแล้ว',
     noFault: handler.no_fault,
-    fault: (name) => `Fault: ${name}`,
+    fault: (name) => `เหตุขัดข้อง: ${name}`,
     faults: handler.faults,
     events: {
       deliver: (subject, id, attempt) => `ส่ง ${subject} (ข้อความ ${id} ครั้งที่ ${attempt})`,

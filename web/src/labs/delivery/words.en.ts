@@ -16,7 +16,7 @@ export const words = {
       SQS: 'DeleteMessage is the ack. Without it, the message is redelivered after the visibility timeout.',
       Kafka: 'Commit the offset after processing for at-least-once, before it for at-most-once.',
       RabbitMQ: 'A manual basic.ack after processing is at-least-once; auto-ack is at-most-once.',
-      PostgreSQL: 'INSERT a unique event ID with ON CONFLICT DO NOTHING in the payment’s transaction. If no row was inserted, ROLLBACK and ack.',
+      PostgreSQL: 'INSERT a unique operation ID with ON CONFLICT DO NOTHING in the payment’s transaction. If no row was inserted, ROLLBACK and ack.',
     } as Record<string, string>,
   },
   strategies: {
@@ -162,7 +162,7 @@ export const words = {
   /** The result of a comparison, by how its two runs end. */
   beside: {
     'paid_twice never_paid': 'At-least-once paid twice: with no ack, the broker redelivered. At-most-once lost the payment: it had already acked, so nothing was redelivered.',
-    'paid_twice once': 'The idempotent consumer pays and saves the event ID in one transaction. On redelivery it finds the ID and skips the duplicate.',
+    'paid_twice once': 'The idempotent consumer pays and saves the operation ID in one transaction. On redelivery it finds the ID and skips the duplicate.',
     'once once': 'No harm: nothing was paid or acked yet, so redelivery is safe. Move the crash point to the right and crash again.',
   } as Record<string, string>,
   otherWays: (count: number) => `Compare all ${count} strategies`,

@@ -13,7 +13,7 @@ export const words: DeliveryText = {
       SQS: 'ack ด้วย DeleteMessage ถ้าไม่เรียก ข้อความจะถูกส่งซ้ำเมื่อหมด visibility timeout',
       Kafka: 'commit offset หลังประมวลผลคือ at-least-once ถ้า commit ก่อนคือ at-most-once',
       RabbitMQ: 'เรียก basic.ack หลังประมวลผลคือ at-least-once ส่วน auto-ack คือ at-most-once',
-      PostgreSQL: 'INSERT event ID ที่เป็น unique ด้วย ON CONFLICT DO NOTHING ใน transaction เดียวกับการจ่าย ถ้าไม่มีแถวเพิ่ม ให้ ROLLBACK แล้ว ack',
+      PostgreSQL: 'INSERT operation ID ที่เป็น unique ด้วย ON CONFLICT DO NOTHING ใน transaction เดียวกับการจ่าย ถ้าไม่มีแถวเพิ่ม ให้ ROLLBACK แล้ว ack',
     },
   },
   strategies: {
@@ -156,7 +156,7 @@ export const words: DeliveryText = {
   },
   beside: {
     'paid_twice never_paid': 'At-least-once จ่ายซ้ำ เพราะ broker ไม่ได้รับ ack จึงส่งมาอีก ส่วน at-most-once ไม่ได้จ่ายเลย เพราะ ack ไปก่อนแล้ว ข้อความจึงหาย',
-    'paid_twice once': 'ส่งสองครั้ง แต่จ่ายครั้งเดียว idempotent consumer บันทึก event ID ใน transaction เดียวกับการจ่าย จึงรู้ว่าซ้ำและข้ามไป',
+    'paid_twice once': 'ส่งสองครั้ง แต่จ่ายครั้งเดียว idempotent consumer บันทึก operation ID ใน transaction เดียวกับการจ่าย จึงรู้ว่าซ้ำและข้ามไป',
     'once once': 'ไม่เสียหาย เพราะยังไม่ได้จ่ายหรือ ack ลองเลื่อนจุดที่ crash ไปทางขวา แล้วจำลองอีกครั้ง',
   },
   otherWays: (count) => `เปรียบเทียบทั้ง ${count} วิธี`,

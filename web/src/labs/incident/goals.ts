@@ -29,7 +29,7 @@ export const goalStyles = css`
   }
 `;
 
-const TERMS: Term[] = ['dlq', 'effect', 'redrive', 'gate', 'hold', 'archive', 'canary', 'ttl'];
+const TERMS: Term[] = ['dlq', 'effect', 'redrive', 'gate', 'hold', 'archive', 'canary', 'ttl', 'operationId', 'deployRollback', 'incident'];
 
 /** It leaves with the first press. A resumed drill has none. */
 export const showsBrief = ({ screen, view }: DrillContext): boolean => !view.hasStarted && isUntouched(screen);
@@ -37,7 +37,7 @@ export const showsBrief = ({ screen, view }: DrillContext): boolean => !view.has
 function ruleList({ screen, words }: DrillContext, items: readonly string[]): TemplateResult {
   const { stop_within, may_be_unwanted } = screen.brief;
   const rules = [stop_within && words.stopLimit(stop_within), ...items, may_be_unwanted && words.rules.stillWanted];
-  return html`<ul>${rules.filter(Boolean).map((rule) => html`<li>${rule}</li>`)}</ul>`;
+  return html`<ul>${rules.filter(Boolean).map((rule) => html`<li>${withCast(String(rule))}</li>`)}</ul>`;
 }
 
 const practiceRule = ({ screen, words }: DrillContext): unknown =>

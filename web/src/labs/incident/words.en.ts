@@ -65,7 +65,7 @@ export const words = {
   } as Record<string, string>,
   brief: {
     goals: ['Recover the work, and run nothing twice.', 'Decide from evidence only.'],
-    time: 'Time passes only when you act, or while a redrive runs.',
+    time: 'Time passes only as you act, or a redrive runs.',
     mark: 'A replay earns no mark, but a new variant does.',
     start: 'Open the DLQ',
   },

@@ -45,7 +45,7 @@ export const words = {
   } satisfies Record<Fault, string>,
   settings: {
     publishing: 'Publishing',
-    'message-id': 'Message ID',
+    'message-id': 'The event’s ID',
     consumer: 'Consumer',
     write: 'Write',
     'dedup-table': 'Deduplication table',
@@ -62,7 +62,7 @@ export const words = {
     'relay-publishes-first': 'Outbox: publish, then mark',
     'relay-marks-first': 'Outbox: mark, then publish',
     'new-id': 'New for each publish',
-    'stable-id': 'Stored with the event',
+    'stable-id': 'The stored operation ID',
     'no-dedup': 'Ships every message',
     dedup: 'Skips known IDs',
     'plain-upsert': 'Upsert by customer ID',

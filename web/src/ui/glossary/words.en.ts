@@ -5,6 +5,9 @@ export const words = {
   consumer: { name: 'Consumer', definition: 'The program that takes messages from a queue and does the work. It is not the customer.' },
   producer: { name: 'Producer', definition: 'The program that creates a message and puts it in a queue.' },
   broker: { name: 'Broker', definition: 'The server that keeps the queues, and hands each message to a consumer.' },
+  sqs: { name: 'SQS', definition: 'Amazon’s queue service, a widely used broker.' },
+  schema: { name: 'Schema', definition: 'The format of a message’s data. Its versions are numbered, such as v1 and v2.' },
+  hash: { name: 'Hash', definition: 'A short fingerprint of data, such as SHA-256. It changes if even one byte does.' },
   dlq: {
     name: 'Dead-letter queue (DLQ)',
     definition: 'A separate queue for messages that have failed every attempt. They wait there (QUARANTINED) for a person to decide.',
@@ -32,6 +35,7 @@ export const words = {
   },
   ttl: { name: 'Time to live (TTL)', definition: 'The age at which a message expires and should no longer be processed.' },
   onCall: { name: 'On-call', definition: 'The engineer whose turn it is to respond when the system fails.' },
+  alert: { name: 'Alert', definition: 'An automatic warning to the on-call engineer that something is wrong.' },
   incident: { name: 'Incident', definition: 'A failure of a live system that affects customers, from its alert until it is resolved.' },
   appLog: { name: 'Log (of a program)', definition: 'The lines that a program writes about what it is doing.' },
   deploy: { name: 'Deploy', definition: 'Putting a new version of a program into use.' },

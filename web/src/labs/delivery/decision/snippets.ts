@@ -2,7 +2,7 @@
 
 export const ONE_TRANSACTION = `BEGIN;
 INSERT INTO processed_messages (id)
-  VALUES (:event_id)
+  VALUES (:operation_id)
   ON CONFLICT DO NOTHING;
 -- 0 rows: ROLLBACK, ack, return
 UPDATE accounts

@@ -5,7 +5,7 @@ export const UNIQUE_ID = `CREATE TABLE processed_messages
 
 BEGIN;
 INSERT INTO processed_messages (id)
-  VALUES (:event_id)
+  VALUES (:operation_id)
   ON CONFLICT DO NOTHING;
 -- 0 rows: ROLLBACK, ack, return
 UPDATE accounts

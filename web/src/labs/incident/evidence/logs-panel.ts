@@ -20,7 +20,7 @@ export function logsPanel(context: PanelContext): TemplateResult {
   const tokens = Object.entries(context.words.tokens).filter(([token]) => selection.log?.some(({ text }) => text.includes(token)));
   return html`${pager(context, selection)}
     ${block(words.name, selection.log.map(logLine), 'log')}
-    <p class="legend soft">${words.arrows}</p>
     ${tokens.map(([token, meaning]) => html`<p class="legend token soft"><b class="mono" lang="en">${token}</b>: ${meaning}</p>`)}
+    <p class="legend soft">${words.arrows}</p>
     <p class="legend soft">${words.sameStep}</p>`;
 }

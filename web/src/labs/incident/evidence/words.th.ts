@@ -86,7 +86,7 @@ export const words: EvidenceText = {
     rolledBack: 'Rollback แล้ว',
     fix: 'แก้โค้ดแล้ว deploy',
     undoRollback: 'ยกเลิก rollback',
-    whatFails: (field) => `บางข้อความที่ redrive ล้มเหลวซ้ำ ต้องแก้โค้ดของ ${field} ใด?`,
+    whatFails: (field) => `บางข้อความที่ redrive ล้มเหลวซ้ำ ต้องแก้โค้ดสำหรับค่า ${field} ใด?`,
     fixFor: (segment) => `แก้ ${segment}`,
     fixesLive: (times) => `โค้ดที่คุณแก้ขึ้นระบบเมื่อ ${times.join(' และ ')}`,
     needsLogs: (tab) => `ต้องอ่านแท็บ ${tab} ก่อนจึงจะแก้โค้ดได้`,
@@ -100,7 +100,7 @@ export const words: EvidenceText = {
   },
   provider: {
     outage: (from, until) => `ตอบช้าช่วง ${from} ถึง ${until} ตอนนี้ปกติแล้ว`,
-    rateLimit: (limit) => `Rate limit: นาทีละ ${limit} request`,
+    rateLimit: (limit) => `รับได้ (rate limit) นาทีละ ${limit} request`,
     offer: 'ผู้ให้บริการคือระบบภายนอกที่เราเรียกใช้ รายงานของเขาบอกว่า request ใดทำรายการไปแล้ว',
     obtain: 'ขอรายงาน',
     report: 'รายงานครอบคลุม',

@@ -78,7 +78,7 @@ const cases: CasesText['cases'] = {
     harm: 'ลูกค้าจ่ายค่าตรวจผิดคลิป',
     redrive: 'มีคนแก้ video ID ไปหนึ่งตัวอักษร',
     gated: 'ติด [#gate:gate] 7 เพราะเนื้อหาไม่ตรงกับต้นฉบับ',
-    takeaway: ['เนื้อหาที่ถูกแก้ถือเป็นคนละคำขอ', 'ให้ต้นทางส่งออเดอร์ใหม่แทน'],
+    takeaway: ['เนื้อหาที่ถูกแก้ถือเป็นคนละคำขอ', 'ให้ [#producer:producer] ส่งออเดอร์ใหม่แทน'],
   },
   same_hash: {
     title: 'กู้คืนจาก log',
@@ -115,7 +115,7 @@ export const words: CasesText = {
     options: { resend: 'ส่งอีกครั้งแบบเดิม', deploy: 'แก้ consumer ให้อ่าน v2 ได้', rewrite: 'แก้ออเดอร์ให้เป็น v1' },
     right: { verdict: 'ถูกต้อง ต้องแก้ที่ต้นเหตุ', words: 'เหลือ [#gate:gate] 2 ที่ต้องให้เจ้าของระบบอนุมัติ' },
     wrong: {
-      resend: { verdict: 'ติด [#gate:gate] 3', why: 'ถึงจะอนุมัติก็ส่งไม่ได้ เพราะ [#consumer:consumer] ยังอ่าน v2 ไม่ได้', result: 'Gate 3' },
+      resend: { verdict: 'ติด [#gate:gate] 3', why: 'ถึงจะอนุมัติก็ส่งไม่ได้ เพราะ [#consumer:consumer] ยังอ่าน [#schema:v2] ไม่ได้', result: 'Gate 3' },
       rewrite: { verdict: 'ติด [#gate:gate] 7', why: 'ถึงจะอนุมัติก็ส่งไม่ได้ เพราะไม่ใช่ออเดอร์เดิมของลูกค้า', result: 'Gate 7' },
     },
     again: 'ย้อนเวลากลับไป แล้วเลือกใหม่',

@@ -12,7 +12,7 @@ export const snippets: Record<string, string> = {
 INSERT INTO orders (id)
   VALUES (:order_id);
 INSERT INTO outbox (id, body)
-  VALUES (:event_id, :body);
+  VALUES (:operation_id, :body);
 COMMIT;
 
 // consumer

@@ -6,7 +6,7 @@ import type { decisions as english } from './words.en.ts';
 
 const KEY = 'ให้ธนาคารกันซ้ำ (idempotency key)';
 
-const paymentSentence = ({ payments, receipts }: Facts): string => `ธนาคารจ่าย ${payments} ครั้ง ส่วนระบบปลายทางอ่านใบเสร็จได้ ${receipts} ใบ`;
+const paymentSentence = ({ payments, receipts }: Facts): string => `ธนาคารจ่าย ${payments} ครั้ง ส่วนผู้อ่านเห็นใบเสร็จ ${receipts} ใบ`;
 
 export const decisions: Shape<typeof english> = {
   questions: {
@@ -72,30 +72,30 @@ export const decisions: Shape<typeof english> = {
       cause: {
         setup:
           '[worker#worker:Worker] สั่ง [bank:ธนาคาร] จ่ายเงิน แล้วเขียนใบเสร็จลงระบบคิวชื่อ [queue#kafka:Kafka]\nโดย [#transaction:transaction] จะบันทึกใบเสร็จ พร้อมกับบันทึกว่าอ่านข้อความนี้แล้ว ถ้า crash ก็ยกเลิกทั้งคู่',
-        ask: 'เลือกจุด crash ที่ทำให้ปลายทางได้ใบเสร็จ 2 ใบ',
+        ask: 'เลือกจุด crash ที่ทำให้ผู้อ่านได้ใบเสร็จ 2 ใบ',
         harmless: (facts) => `${paymentSentence(facts)} เพราะตอน crash ยังไม่ได้เขียนใบเสร็จ ลองให้ crash ช้ากว่านี้`,
       },
       failure: ({ receipts, payments }) =>
-        `Crash ทำให้ใบแรกถูกยกเลิก แล้ว [#worker:worker] ก็เริ่มใหม่\nแต่ปลายทางยังอ่านได้ ${receipts} ใบ และธนาคารจ่าย ${payments} ครั้ง`,
-      question: 'ข้อแรก แก้อย่างไรให้ปลายทางเห็นใบเสร็จใบเดียว?',
+        `Crash ทำให้ใบแรกถูกยกเลิก แล้ว [#worker:worker] ก็เริ่มใหม่\nแต่ผู้อ่านยังเห็น ${receipts} ใบ และธนาคารจ่าย ${payments} ครั้ง`,
+      question: 'ข้อแรก แก้อย่างไรให้ผู้อ่านเห็นใบเสร็จใบเดียว?',
       result: ({ receipts }) => `${receipts} ใบ`,
       options: {
         key: {
           label: KEY,
           verdict: 'แก้คนละเรื่อง:',
-          why: ({ payments, receipts }) => `ธนาคารจ่าย ${payments} ครั้ง แต่ปลายทางยังอ่านใบเสร็จได้ ${receipts} ใบ รวมใบที่ยกเลิกไปแล้ว`,
+          why: ({ payments, receipts }) => `ธนาคารจ่าย ${payments} ครั้ง แต่ผู้อ่านยังเห็นใบเสร็จ ${receipts} ใบ รวมใบที่ยกเลิกไปแล้ว`,
         },
         isolation: {
           label: 'ซ่อนใบที่ยกเลิก (read_committed)',
           verdict: 'ตั้งเป็น read_committed:',
           isPartial: true,
-          why: ({ payments }) => `ปลายทางจะข้ามใบที่ยกเลิกไปแล้ว\nแต่ธนาคารยังจ่าย ${payments} ครั้ง`,
+          why: ({ payments }) => `ผู้อ่านจะข้ามใบที่ยกเลิกไปแล้ว\nแต่ธนาคารยังจ่าย ${payments} ครั้ง`,
         },
       },
     },
     'exactly-once-payments': {
       unfixed: 'ใช้ transaction และ read_committed',
-      failure: ({ receipts, payments }) => `ตอนนี้ปลายทางอ่านใบเสร็จได้ ${receipts} ใบแล้ว แต่ธนาคารยังจ่าย ${payments} ครั้ง`,
+      failure: ({ receipts, payments }) => `ตอนนี้ผู้อ่านเห็นใบเสร็จ ${receipts} ใบแล้ว แต่ธนาคารยังจ่าย ${payments} ครั้ง`,
       question: 'แก้อย่างไรให้จ่ายครั้งเดียว?',
       result: ({ payments }) => `${payments} ครั้ง`,
       options: {
@@ -103,7 +103,7 @@ export const decisions: Shape<typeof english> = {
           label: KEY,
           verdict: 'เรียกว่า [#effectivelyOnce:effectively-once]:',
           why: ({ payments }) =>
-            `เรียกซ้ำแต่จ่าย ${payments} ครั้ง\nคำว่า [#exactlyOnce:exactly-once] มีผลแค่ใน [#kafka:Kafka] ส่วนการเรียกข้างนอกต้องกันซ้ำเอง`,
+            `เรียกซ้ำแต่จ่าย ${payments} ครั้ง\n[#kafka:Kafka] รับประกัน [#exactlyOnce:exactly-once] แค่ภายในตัวเอง การเรียกข้างนอกต้องกันซ้ำเอง`,
         },
         idempotence: {
           label: 'ให้ Kafka กันซ้ำ (enable.idempotence)',

@@ -13,7 +13,7 @@ export const diagram: Shape<typeof english> = {
     consumer: 'Consumer',
     queue: 'คิว',
     sms: 'ระบบ SMS',
-    downstream: 'ปลายทาง',
+    downstream: 'ผู้อ่าน',
     kafka: 'Kafka',
     worker: 'Worker',
     bank: 'ธนาคาร',

@@ -34,7 +34,7 @@ export const lessons: Record<PatternName, Lesson> = {
     takeaway: {
       summary:
         '[#transaction:Transaction] ของ [#kafka:Kafka] บันทึกผลลัพธ์ที่เขียนออกไปพร้อมกับตำแหน่งที่อ่านถึง ([#offset:offset]) ดังนั้น [#exactlyOnce:exactly-once] จึงเป็นจริงจาก topic ถึง topic สำหรับ [#consumer:consumer] ที่ใช้ read_committed แต่โค้ดยังรันซ้ำหลัง crash รวมถึงทุกการเรียกที่อยู่นอก Kafka',
-      more: 'สิ่งที่รับประกันได้จริงแบบ end-to-end คือ effectively-once: การส่งแบบ at-least-once บวกการประมวลผลแบบ idempotent',
+      more: 'สิ่งที่รับประกันได้จริงตลอดทั้งระบบคือ effectively-once: การส่งแบบ at-least-once บวกการประมวลผลแบบ idempotent',
       systems: {
         Kafka:
           'ตั้ง transactional.id ที่ producer และ commit offset ด้วย sendOffsetsToTransaction แทน auto-commit ส่วน consumer ต้องตั้ง isolation.level=read_committed เพราะโดยค่าเริ่มต้น Java client จะอ่าน record ที่ถูก abort ด้วย ส่วน librdkafka ใช้ read_committed เป็นค่าเริ่มต้น',
