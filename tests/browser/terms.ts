@@ -17,7 +17,8 @@ const wordsOf = (text: string): string[] =>
 
 const explained = new Set(wordsOf([KNOWN, ...Object.values(glossary).map(({ name }) => name)].join(' ').toLowerCase()));
 
-export const markedTerms = (place: Pick<Locator, 'locator'>): Locator => place.locator('dlq-term[role=button]').locator('visible=true');
+export const markedTerms = (place: Pick<Locator, 'locator'>): Locator =>
+  place.locator('dlq-term[role=doc-glossref]').locator('visible=true');
 
 /** The English words of a Thai screen that are neither a term, an identifier nor known. */
 export async function unexplainedWords(page: Page): Promise<string[]> {

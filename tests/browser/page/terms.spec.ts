@@ -37,12 +37,8 @@ test.describe('in Thai, on a phone', () => {
 
   test('a term opens by tap and by keyboard, and changes nothing else', async ({ page }) => {
     await open(page, 'delivery.html#crash');
-    const [address, term, definition] = [
-      page.url(),
-      page.getByRole('button', { name: 'broker', exact: true }),
-      page.locator('.definition'),
-    ];
-    await page.getByRole('button', { name: 'ack', exact: true }).click();
+    const [address, term, definition] = [page.url(), markedTerms(page).getByText('broker'), page.locator('.definition')];
+    await markedTerms(page).getByText('ack').click();
     await expect(definition).toHaveAccessibleName(en.ack.name);
     await term.click();
     await expect(definition).toContainText(displayed(th.broker.definition));

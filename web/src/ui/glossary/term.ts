@@ -53,8 +53,9 @@ class TermElement extends HTMLElement {
   }
 
   mark(isMarked: boolean): void {
-    if (isMarked === (this.role === 'button')) return;
-    this.role = isMarked ? 'button' : null;
+    if (isMarked === Boolean(this.role)) return;
+    // Orca leaves a button's text out of a sentence that it announces, but not that of this kind of link.
+    this.role = isMarked ? 'doc-glossref' : null;
     this.style.cssText = isMarked ? MARK : '';
     if (isMarked) this.tabIndex = 0;
     else this.removeAttribute('tabindex');
