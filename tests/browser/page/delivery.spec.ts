@@ -389,8 +389,8 @@ test('a fix saves the operation’s ID, and the broker’s is drawn only by a de
     await turnTo(page, link);
     await expect(page.locator('.seq-step', { hasText: 'Save its ID' }).locator('[data-kind=record]')).toHaveText(saved);
   }
-  for (const [design, published] of Object.entries({ 'stable-id': ['o1', 'o1'], 'new-id': ['m1', 'm2'] })) {
-    await turnTo(page, `1.patterns.s3~x~s5...outbox_relay-publishes-first_${design}_dedup`);
+  for (const [design, published] of Object.entries({ 'stable-id_dedup': ['o1', 'o1'], 'new-id_no-dedup': ['o1', 'o1'], 'new-id_dedup': ['m1', 'm2'] })) {
+    await turnTo(page, `1.patterns.s3~x~s5...outbox_relay-publishes-first_${design}`);
     await expect(page.locator('.seq-label', { hasText: 'Publish' })).toHaveText(published.map((id) => `Publish ${id}`));
   }
 });

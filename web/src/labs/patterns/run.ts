@@ -24,8 +24,10 @@ export const itemsOf = ({ stores }: Screen, kind: StoreKind): Item[] => stores.f
 export const uses = ({ settings }: Screen, choice: Choice): boolean =>
   settings.some(({ choices }) => choices.some(({ name, is_selected }) => is_selected && name === choice));
 
-/** The producer's ID of an update or an order. Only a design with a new ID for each publish shows the message's own. */
+/** The producer's ID of an update or an order. The broker's is shown only if the consumer relies on it. */
 export function idOf(screen: Screen, number: number): string {
   if (screen.pattern === 'upsert') return `u${number}`;
-  return `${uses(screen, 'new-id') ? 'm' : 'o'}${number}`;
+  if (!uses(screen, 'new-id')) return `o${number}`;
+  // Every message of the outbox is about its one order.
+  return uses(screen, 'dedup') ? `m${number}` : 'o1';
 }
