@@ -38,7 +38,7 @@ test('each fix of the dual write ships what its sentence says', async ({ page, o
       figure: '1',
       says: 'ships 1 parcel for 0 orders',
       result: 'No order',
-      more: harms(page, crash, diagram.deliver('m1'), diagram.neverSaved),
+      more: harms(page, crash, diagram.deliver('o1'), diagram.neverSaved),
     },
     dedup: {
       figure: '0',
