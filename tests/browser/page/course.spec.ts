@@ -10,7 +10,7 @@ import { words as formWords } from '../../../web/src/ui/hand-in-form/words.th.ts
 import { type Effort, fileOf, walkStop } from '../course-walk.ts';
 import { allDecisions } from '../decision.ts';
 import { expectNumberInView, fillsStage } from '../decision-picture.ts';
-import { expect, listen, test, whole } from '../lab.ts';
+import { expect, listen, speak, test, whole } from '../lab.ts';
 import { expectLabelsClear } from '../label-judge.ts';
 import { expectStopFits, windows } from '../stop-window.ts';
 import { expectMarkedOnce, expectOpensInPlace, markedTerms, unexplainedWords } from '../terms.ts';
@@ -180,6 +180,17 @@ test('focusing a button of an exercise’s dock does not scroll the picture', as
   await whole(page);
   await page.locator('[data-action=redrive]').focus();
   expect(await page.locator('.stop > .picture').evaluate((picture) => picture.scrollTop)).toBe(0);
+});
+
+test('the result of a gate’s control does not cover that control', async ({ page }) => {
+  await page.setViewportSize(windows.phone);
+  await page.goto('./levels.html#last-tick');
+  await whole(page);
+  await speak(page, 'th');
+  const plusOne = page.locator('[data-gate=age] button');
+  await plusOne.click();
+  await expect(page.locator('dlq-panel .banner')).toContainText('REDRIVEN');
+  await expect(plusOne).toBeInViewport({ ratio: 0.99 });
 });
 
 test('Consume stays in place when a redrive brings up the final gates', async ({ page }) => {

@@ -26,7 +26,10 @@ function focusPicture(): void {
   picture?.focus();
 }
 
-const isIn = (event: Event, selector: string): boolean => event.composedPath().some((it) => it instanceof Element && it.matches(selector));
+const find = (event: Event, selector: string): Element | undefined =>
+  event.composedPath().find((it): it is Element => it instanceof Element && it.matches(selector));
+
+const isIn = (event: Event, selector: string): boolean => find(event, selector) !== undefined;
 
 class StopWindow implements StopLayout {
   readonly dock = new DockSlot();
@@ -48,12 +51,18 @@ class StopWindow implements StopLayout {
   readonly #followed = new Set<Element>();
   /** False once the learner scrolls or works in the picture, until their next press outside it. */
   #isFollowing = true;
+  /** The gate whose control was just used. The panel that grows with its result must not cover it. */
+  #usedGate: Element | undefined;
   #frame = 0;
 
   start(): void {
     this.dock.onChange = () => this.#schedule();
     for (const type of ['pointerdown', 'click', 'keydown', 'keyup', 'wheel', 'change']) {
       addEventListener(type, (event) => this.#observe(event), { capture: true, passive: true });
+    }
+    for (const type of ['click', 'input', 'pointerdown', 'wheel']) {
+      const isUse = type === 'click' || type === 'input';
+      addEventListener(type, (event) => (this.#usedGate = isUse ? find(event, '.gate') : undefined), { capture: true, passive: true });
     }
     // The keys that scroll a page scroll only the element that has the focus. Not captured, so that a lab's shortcut comes first.
     addEventListener('keydown', ({ target, key }) => {
@@ -174,6 +183,7 @@ class StopWindow implements StopLayout {
       this.#frame = 0;
       const picture = pictureElement();
       for (const element of this.#followed) if (!element.isConnected) this.#followed.delete(element);
+      this.#usedGate?.querySelector('.inputs')?.scrollIntoView({ block: 'nearest' });
       if (!this.#isFollowing || this.#followed.size === 0 || !picture || picture.scrollHeight <= picture.clientHeight) return;
       for (const element of this.#followed) element.scrollIntoView({ block: 'nearest' });
       // If several cannot fit, the headline above them matters more than the legend below. A low window shows only the change.

@@ -145,7 +145,7 @@ export const words: CodeWords = {
       'db.get(key)': 'คืนค่าของแถว หรือ `undefined` โดยไม่ lock',
       'db.put(key, value)': 'สร้างหรือเขียนทับแถว',
       'db.insert(key, value)': 'ตรวจและสร้างแถวในขั้นเดียว แล้วคืน `true` ถ้ามีอยู่แล้วจะคืน `false`',
-      'db.add(key, amount)': 'บวกจำนวนเต็มเข้าแถวแบบ atomic',
+      'db.add(key, amount)': 'บวกจำนวนเต็มเข้ากับค่าของแถวในขั้นเดียว',
       'db.delete(key)': 'ลบแถว',
       'db.transaction(fn)':
         'เรียก `fn(tx)` โดย `tx` มีห้าคำสั่งข้างต้น ซึ่งจะ commit ทั้งหมดหรือไม่ commit เลย การอ่านเห็นเฉพาะสิ่งที่ commit แล้ว (read committed) และการเขียนจะ lock แถวไว้จนจบ',

@@ -58,7 +58,7 @@ export const words: LevelsText = {
   checkNote: 'เมื่อติ๊กหลักฐานที่ยังขาดครบแล้ว ให้กด “ตรวจ”',
   incomplete: 'บันทึกยังไม่ครบ:',
   clock: {
-    redrive: 'ลากแถบเวลาที่ gate 5 ไปยัง tick สุดท้ายที่ยังผ่านก่อน แล้วจึงกด “Redrive”',
+    redrive: 'ลากแถบเวลาที่ gate 5 ไปที่ tick สุดท้ายก่อนหมดอายุ แล้วกด “Redrive”',
     consume: 'ลากแถบเวลาที่ gate 5 ต่อจนข้อความหมดอายุ แล้วจึงกด “Consume”',
   },
   wrongReason: 'ไล่ดู gate ตามลำดับ ตัวไหนไม่ผ่านเป็นตัวแรก?',

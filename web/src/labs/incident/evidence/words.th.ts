@@ -100,7 +100,7 @@ export const words: EvidenceText = {
   },
   provider: {
     outage: (from, until) => `ตอบช้าช่วง ${from} ถึง ${until} ตอนนี้ปกติแล้ว`,
-    rateLimit: (limit) => `รับได้ (rate limit) นาทีละ ${limit} request`,
+    rateLimit: (limit) => `รับได้ไม่เกินนาทีละ ${limit} request`,
     offer: 'ผู้ให้บริการคือระบบภายนอกที่เราเรียกใช้ รายงานของเขาบอกว่า request ใดทำรายการไปแล้ว',
     obtain: 'ขอรายงาน',
     report: 'รายงานครอบคลุม',
