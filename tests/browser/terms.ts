@@ -9,11 +9,11 @@ const SENTENCES = 'dlq-panel .messages, .brief > p, .brief li, .verdict, .drill-
 const KNOWN = `account argument billing body checklist claim connection crash dashboard debug editor error final insert job lock
   refused replay request response restart resume retry scheduler service stream tick timer timestamp video`;
 
-/** Such as r1, read_committed, refundId, SQS, worker B or the name of a drill’s queue. */
+/** Such as r1, /charges, read_committed, refundId, SQS, worker B or the name of a drill’s queue. */
 const IDENTIFIER = /[\d_./]|.[A-Z]|^[A-Z]$|^(orders|agent-runs)$/;
 
 const wordsOf = (text: string): string[] =>
-  (text.match(/[a-z](?:[\w./-]*\w)?/gi) ?? []).flatMap((word) => (IDENTIFIER.test(word) ? [] : word.toLowerCase().split('-')));
+  (text.match(/\/?[a-z](?:[\w./-]*\w)?/gi) ?? []).flatMap((word) => (IDENTIFIER.test(word) ? [] : word.toLowerCase().split('-')));
 
 const explained = new Set(wordsOf([KNOWN, ...Object.values(glossary).map(({ name }) => name)].join(' ').toLowerCase()));
 

@@ -132,7 +132,7 @@ test('from the chapter, each handler fails as its task says and passes with the 
     await page.getByText(words.solution).press('Enter');
     await write(page, await page.locator('.panel pre').innerText());
     await check(page, 'passed');
-    await expect(page.locator('.lesson')).toContainText(words.tasks[task].takeaway.replaceAll('`', ''));
+    await expect(page.locator('.lesson')).toContainText(displayed(words.tasks[task].takeaway).replaceAll('`', ''));
     await expect(page.locator('.lesson')).toBeInViewport({ ratio: 0.99 });
     await expect(forward(page)).toHaveAttribute('data-action', /^next-/);
     await expect(page.locator('.bounds + p')).toHaveText(words.handler.teachingTool);
@@ -231,7 +231,7 @@ test('pasted Python is checked as Python, counts as a pass, and leaves the JavaS
   await page.goto('./practice.html?lang=en');
   await expect(page.locator('#handlers .badge')).toHaveText('1 of 8 passed (self-reported)');
   await page.getByRole('link', { name: 'Hand in' }).click();
-  await expect(page.locator('.total')).toContainText('0 of 9');
+  await expect(page.locator('.total')).toContainText('0 of 7');
 });
 
 test('by keyboard: an error marks its line, Tab leaves the editor, and Cancel returns the focus', async ({ page, opened }) => {

@@ -33,7 +33,7 @@ export const replicaTableStyles = css`
     }
     /* The last event stays at the bottom. */
     & tbody tr:not(:last-child) > * {
-      height: max(var(--row), (0.8 * var(--senders) + 0.8) * var(--sign), (var(--drawing-height) - 2.5 * var(--row)) / (var(--rows) - 1));
+      height: max(var(--row), (0.8 * var(--senders) + 0.8) * var(--sign), (var(--drawing-height) - 2.6 * var(--row)) / (var(--rows) - 1));
     }
     & tr > :first-child {
       width: 6ch;

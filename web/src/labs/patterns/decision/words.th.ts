@@ -29,7 +29,7 @@ export const decisions: Shape<typeof english> = {
         publishFirst: {
           label: 'Publish ก่อน commit',
           verdict: 'แค่ย้ายช่องโหว่:',
-          why: ({ parcels }) => `คราวนี้ [#event:event] ไม่หาย แต่ถ้า crash ก่อน [#commit:commit] ร้านส่งพัสดุ ${parcels} ชิ้นโดยไม่มีออเดอร์`,
+          why: ({ parcels }) => `ถ้า crash ก่อน [#commit:commit] จะส่งพัสดุ ${parcels} ชิ้นโดยไม่มีออเดอร์`,
         },
         dedup: {
           label: 'ทำ consumer ให้ idempotent',
