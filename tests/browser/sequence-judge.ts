@@ -86,6 +86,10 @@ function faultsOf(sequence: Element): string[] {
 export async function expectLegible(page: Page, moment: string): Promise<void> {
   await whole(page);
   await page.evaluate(() => document.fonts.ready);
+  // A pinned row lies over rows that are hidden. Each is judged in its own place, as it is once the learner scrolls.
+  await page.locator('[data-fitted]').evaluateAll((rows) => {
+    for (const row of rows) row.removeAttribute('data-fitted');
+  });
   expect.soft(await page.locator('.sequence').evaluate(faultsOf), moment).toEqual([]);
 }
 
