@@ -44,9 +44,9 @@ test('every page has a link preview, which is in both languages for the home pag
   for (const { labs } of Object.values(pageWords)) expect(property('index.html', 'description')).toContain(labs.lifecycle.description);
 });
 
-test('the course lists nine graded exercises apart from its two coding tasks', async ({ page }) => {
+test('the course lists seven graded exercises apart from its two coding tasks', async ({ page }) => {
   await page.goto('./teach.html#codes');
-  await expect(page.getByText('Graded (9):')).toBeVisible();
+  await expect(page.getByText('Graded (7):')).toBeVisible();
   await expect(page.getByText(`${gradebook.codingSet}:`)).toHaveText(/^[^·]+·[^·]+$/);
 });
 

@@ -141,7 +141,7 @@ test('the clocks show the skew, and the lost update stays beside its fix, all in
   await turnTo(page, link);
   await expect(page.locator('select.picker')).toHaveValue('concurrent');
   await expect(told(page)).toContainText(words.told.stale('Server B', '฿20'));
-  await expect(scene).toContainText(/based on version 0\s+฿20 gets an error/);
+  await expect(scene).toContainText(/based on version\s0\s+฿20 gets an error/);
   await expect(forward(page)).toHaveAttribute('data-action', /^next-/);
   await beside(page, 'database-sequence').click();
   await expect(told(page)).toContainText(words.lost('฿10', false));

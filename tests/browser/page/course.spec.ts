@@ -189,7 +189,7 @@ test('the result of a gate’s control does not cover that control', async ({ pa
   await speak(page, 'th');
   const plusOne = page.locator('[data-gate=age] button');
   await plusOne.click();
-  await expect(page.locator('dlq-panel .banner')).toContainText('REDRIVEN');
+  await expect(page.locator('dlq-panel .banner').first()).toContainText('REDRIVEN');
   await expect(plusOne).toBeInViewport({ ratio: 0.99 });
 });
 

@@ -5,6 +5,7 @@ import { allRuns, crashPointsOf } from '../../../web/src/labs/delivery/decision/
 import { words } from '../../../web/src/labs/delivery/decision/words.en.ts';
 import { crash, crashAfterCommit } from '../../../web/src/labs/delivery/decisions.ts';
 import { MARKS } from '../../../web/src/ui/decision/crash-points.ts';
+import { withoutMarks } from '../../../web/src/ui/picture/cast.ts';
 import { coreModule } from '../core-module.ts';
 import { deliveryTexts } from '../words.ts';
 
@@ -38,7 +39,7 @@ const EXPECTED: Record<string, Record<string, string>> = {
 for (const option of [undefined, ...Object.keys(crash.options)]) {
   test(`each crash point of the ${option ?? 'unfixed'} consumer has its mark and sentence`, async () => {
     const points = crashPointsOf(option, await offeredRuns(), words, deliveryTexts.en.column);
-    const shown = points.map(({ after, tone, result, sentence }) => [after, `${MARKS[tone]} ${result} ${sentence}`]);
+    const shown = points.map(({ after, tone, result, sentence }) => [after, `${MARKS[tone]} ${result} ${withoutMarks(sentence)}`]);
     expect(shown).toEqual(Object.entries(EXPECTED[option ?? 'unfixed'] ?? {}));
   });
 }

@@ -55,7 +55,7 @@ test('each fix of the crash leaves the balance that its sentence says', async ({
     failure: { figure: '฿200', says: 'Redelivery makes it ฿200', more: shows(2, 'Ack') },
     ackFirst: { figure: '฿0', says: 'leaves ฿0', result: '฿0', more: shows(1, 'Pay') },
     remember: { figure: '฿200', says: 'still gives ฿200', result: '฿200', more: shows(2, 'Save ID') },
-    together: { figure: '฿100', says: 'finds the operation’s ID, r1, and skips', more: shows(2, 'Commit') },
+    together: { figure: '฿100', says: 'finds operation ID r1, and skips', more: shows(2, 'Commit') },
   });
   await openExperiment(page);
   await page.getByText(words.otherWays(23)).click();

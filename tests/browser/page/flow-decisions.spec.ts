@@ -82,9 +82,11 @@ for (const decision of flowDecisions) {
   test(`once ${decision.id} is answered, every value of its dials runs its own picture, unscored`, async ({ page, opened }) => {
     await opened(decision.start);
     await page.locator('[data-action=experiment]').click();
-    await expect(page.locator('.experiment.inner')).toBeVisible();
-    await expect(page.locator('.dials, .panels')).toHaveCount(0);
+    await expect(page.locator('.panels')).toBeVisible();
+    await expect(page.locator('.dials')).toHaveCount(0);
+    await page.locator('[data-action=experiment]').click();
     await choose(page, decision.right);
+    await page.locator('[data-action=experiment]').click();
     await expect(page.getByRole('radio', { checked: true })).toHaveCount(2);
     const stored = () => page.evaluate(() => ({ ...localStorage }));
     const before = await stored();

@@ -53,7 +53,6 @@ test('each retry policy leaves as many orders unconfirmed as its sentence says',
 
 test('each way to watch the DLQ leaves an order unseen for as long as its sentence says', async ({ page, opened }) => {
   await opened('run-book');
-  await expect(page.locator('[data-action=experiment]')).toHaveCount(0);
   await expectOptions(page, monitoring, {
     failure: { figure: '71 h', says: '11 orders failed', more: shows(page, { seen: '0', unseen: '11', pages: '0 pages' }) },
     threshold: {

@@ -76,7 +76,7 @@ test('an embedded exercise shows that it is solved, and its hand-in is graded fo
   await page.goto('./teach.html?lang=en#codes');
   await page.getByRole('textbox', { name: gradebook.field }).fill(lines);
   await page.getByRole('button', { name: gradebook.grade, exact: true }).click();
-  await expect(page.locator('thead .total small')).toHaveText('/ 9');
+  await expect(page.locator('thead .total small')).toHaveText('/ 7');
   await page.getByRole('combobox', { name: gradebook.assign.label }).selectOption({ index: 1 });
   await expect(page.locator('thead .total small')).toHaveText('/ 4');
   await expect(page.getByRole('row', { name: 'Malee' }).getByRole('cell').first()).toHaveText('1');

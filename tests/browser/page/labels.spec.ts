@@ -39,6 +39,8 @@ async function inspectLinks(page: Page, lab: string, language: Language): Promis
 
 test('every page that is linked beside the path has a solver', async ({ page }) => {
   const labs = new Set((await linksOf(page)).map((link) => link.replace(/#.*/, '')));
+  // The checklist has no picture.
+  labs.delete('learn');
   expect([...labs].sort()).toEqual(Object.keys(solvers).sort());
 });
 

@@ -25,7 +25,7 @@ for (const language of ['en', 'th'] as const) {
         await page.locator(`[data-action=${action}], [data-option=${action}]`).click();
         await expectStopFits(page);
         const side = page.locator(action === 'next' ? '.exhibit' : 'li[data-gate]');
-        await expect(side).toHaveCount({ next: 1, receive_cycle: 0, resend: 0, rewrite: 0 }[action] ?? 8);
+        await expect(side).toHaveCount(action === 'next' ? 1 : 8);
         await expectInView(lab.picture, lab.outcome, lab.message, page.locator('.dock .messages'), ...(await side.all()));
       }
     });

@@ -8,6 +8,7 @@ import { decisions } from '../../../web/src/labs/patterns/decisions.ts';
 import { type FaultRun, faultRuns } from '../../../web/src/labs/patterns/fault-runs.ts';
 import { endOf } from '../../../web/src/labs/patterns/run.ts';
 import { MARKS } from '../../../web/src/ui/decision/crash-points.ts';
+import { withoutMarks } from '../../../web/src/ui/picture/cast.ts';
 
 async function runsOf(link: string): Promise<FaultRun[]> {
   const module = await import(`${target}/bindings/patterns.js`);
@@ -17,9 +18,9 @@ async function runsOf(link: string): Promise<FaultRun[]> {
 }
 
 const SHIPS_ONCE = '1 order, 1 parcel: The unsent row survives the crash, so the relay publishes it, and the order ships once.';
-const ONCE = '1 receipt, 1 payment: The bank makes 1 payment, and downstream reads 1 receipt.';
-const PAID_TWICE = '1 receipt, 2 payments: The bank makes 2 payments, and downstream reads 1 receipt.';
-const READ_TWICE = '2 receipts, 1 payment: The bank makes 1 payment, and downstream reads 2 receipts.';
+const ONCE = '1 receipt, 1 payment: The bank makes 1 payment, and the reader gets 1 receipt.';
+const PAID_TWICE = '1 receipt, 2 payments: The bank makes 2 payments, and the reader gets 1 receipt.';
+const READ_TWICE = '2 receipts, 1 payment: The bank makes 1 payment, and the reader gets 2 receipts.';
 
 const POINTS: Record<string, Record<string, string[]>> = {
   outbox: {
@@ -58,6 +59,8 @@ for (const decision of decisions) {
   for (const [option, link] of Object.entries(decision.options))
     test(`${decision.id}, ${option}: each crash point has its result`, async () => {
       const points = crashPointsOf(decision, await runsOf(link), words);
-      expect(points.map(({ tone, result, sentence }) => `${MARKS[tone]} ${result}: ${sentence}`)).toEqual(POINTS[decision.id]?.[option]);
+      expect(points.map(({ tone, result, sentence }) => `${MARKS[tone]} ${result}: ${withoutMarks(sentence)}`)).toEqual(
+        POINTS[decision.id]?.[option],
+      );
     });
 }

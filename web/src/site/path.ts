@@ -94,7 +94,6 @@ export const furtherTopics: Record<ChapterId, Place[]> = {
   idempotency: [
     { id: 'agent-lab', page: 'delivery', entries: ['agent'] },
     { id: 'reordering', page: 'crash-levels', entries: ['order-stays-yours'] },
-    { id: 'dlq-ack', page: 'crash-levels', entries: ['poison-gone'] },
   ],
   streams: [
     { id: 'dlq-ack', page: 'crash-levels', entries: ['poison-gone'] },

@@ -189,7 +189,8 @@ export class FlowLabElement extends LabShell {
     const isLinked = decisions?.scene !== undefined;
     const onToggle = (isOpen: boolean): void => {
       this.showsDials = isOpen;
-      if (!isOpen || !isLinked) analysis.onToggle(isOpen);
+      // Until the question is answered there are no dials, so the panels open at once.
+      if (!isOpen || !isLinked || !decisions?.isAnswered) analysis.onToggle(isOpen);
     };
     return { isOpen: analysis.isOpen || (isLinked && this.showsDials), isLinked, onToggle };
   }
@@ -215,9 +216,7 @@ export class FlowLabElement extends LabShell {
       return timeline.shown ? this.#stage(timeline.shown, {}, form) : html`<p class="card">${this.text.chrome.loading}</p>`;
     }
     if (decisions?.scene) {
-      // Its dials would give the answer away.
-      const isOffered = !this.compact && (decisions.isAnswered || this.#fold.isOpen);
-      const around = { takeaway: this.#ending(scene), experiment: isOffered ? this.#fold : undefined };
+      const around = { takeaway: this.#ending(scene), experiment: this.compact ? undefined : this.#fold };
       return decisions.render({ ...around, onward: this.#onwardFrom(scene, decisions.restart), share: this.share });
     }
     if (timeline.shown) return this.#comparison(timeline.shown);

@@ -25,7 +25,7 @@ export const words = {
         label: 'Commit payment and ID together',
         verdict: 'This is an [#idempotent:idempotent consumer].',
         why: () =>
-          'A crash before the [#commit:commit] undoes both. After it, the redelivery finds the operation’s ID, r1, and skips. An external bank is outside the [#transaction:transaction].',
+          'A crash before the [#commit:commit] undoes both. After it, a retry finds operation ID r1, and skips. No [#transaction:transaction] covers a bank.',
       },
       ackFirst: {
         label: 'Ack first, then pay',
