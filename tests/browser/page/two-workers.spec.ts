@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test';
 import { twoWorkers } from '../../../web/src/labs/delivery/two-workers/decisions.ts';
 import { words as own } from '../../../web/src/labs/delivery/two-workers/words.en.ts';
+import { withoutMarks } from '../../../web/src/ui/picture/cast.ts';
 import { en as text } from '../../../web/src/ui/text/en.ts';
 import { faults } from '../axe.ts';
 import { causeFailure, choose, expectOptions } from '../decision.ts';
@@ -52,7 +53,7 @@ test('a safe order explains why it paid once', async ({ page, opened }) => {
   await opened('two-workers');
   await step(page, 'BBBA');
   await expect(balance(page)).toHaveText('฿100');
-  await expect(result(page)).toContainText(own.decision.cause.harmless());
+  await expect(result(page)).toContainText(withoutMarks(own.decision.cause.harmless()));
 });
 
 test('the address has the name until a worker steps', async ({ page, opened }) => {
