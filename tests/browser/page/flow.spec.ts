@@ -82,7 +82,7 @@ test('a scene runs beside its twins with the figures that it has natively, and t
     expect(expected.length, scene).toBeGreaterThan(1);
     await expect.poll(() => page.evaluate(() => (window as unknown as { runs: unknown[] }).runs), scene).toEqual(expected);
     await ran(page);
-    await expect(page.locator('.takeaway')).toContainText(lessons[scene].summary);
+    await expect(page.locator('.takeaway')).toContainText(displayed(lessons[scene].summary));
     for (const figure of about[scene].figures) await expect(cells(page, figure)).toHaveCount(expected.length);
     // The closer lab is one press away.
     if (scene === 'guarantees') await expect(page.getByRole('link', { name: words.deeper.delivery })).toHaveAttribute('href', /^\.\/delivery\.html/);

@@ -25,13 +25,12 @@ export const words = {
         label: 'Commit payment and ID together',
         verdict: 'This is an [#idempotent:idempotent consumer].',
         why: () =>
-          'A crash before the [#commit:commit] undoes both. After it, a retry finds operation ID r1, and skips. No [#transaction:transaction] covers a bank.',
+          'A crash before the [#commit:commit] undoes both. After it, the redelivery finds operation ID r1, and skips. An external bank is outside the [#transaction:transaction].',
       },
       ackFirst: {
         label: 'Ack first, then pay',
         verdict: 'Now it is lost.',
-        why: ({ balance }: Balance) =>
-          `This is [#atMostOnce:at-most-once]: no duplicates, but a crash after the [#ack:ack] leaves ${balance} for good.`,
+        why: ({ balance }: Balance) => `With [#atMostOnce:at-most-once], a crash after the [#ack:ack] leaves ${balance}.`,
       },
       remember: {
         label: 'Pay, then remember the payment’s ID',

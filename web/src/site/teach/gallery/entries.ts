@@ -56,7 +56,7 @@ function placeEntries({ id, page, entries = [page === 'lifecycle' ? RESUME : '']
 
 const chapter = (id: ChapterId, ...more: Entry[]): Group => ({
   id,
-  entries: [...[...path[id], ...furtherTopics[id]].flatMap(placeEntries), ...more],
+  entries: [...[...path[id], ...furtherTopics[id].filter(({ page }) => page !== 'learn')].flatMap(placeEntries), ...more],
 });
 
 /** The course's text has sections that the path has no stop for. Chapter 1's drills and lesson belong to no section. */
