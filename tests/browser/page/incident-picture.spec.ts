@@ -129,6 +129,7 @@ test.describe('on a laptop', () => {
     expect(await page.locator('[data-forward]').boundingBox()).toEqual(place);
     await action(page, 'goals').click();
     await expect(page.getByRole('dialog')).toContainText(words.rules.items[1] ?? '');
+    await expect(page.getByRole('dialog').getByRole('term')).toHaveCount(11);
     await expect(page.getByRole('dialog').getByRole('term')).toContainText(['DLQ', 'Redrive', 'Hold', 'Archive', 'Canary']);
   });
 
