@@ -3,14 +3,15 @@ import type { Locator, Page } from '@playwright/test';
 import { words as glossary } from '../../web/src/ui/glossary/words.en.ts';
 import { expect } from './lab.ts';
 
-const SENTENCES = 'dlq-panel .messages, .brief > p, .brief li, .verdict, .drill-takeaway, main.ending';
+const SENTENCES = `dlq-panel .messages, .brief > p, .brief li, .verdict, .drill-takeaway, main.ending, .setup, .task, .lesson p,
+  .review :is(.story, h3, .explained)`;
 
 /** The words that a computer science student knows. */
 const KNOWN = `account argument billing body checklist claim connection crash dashboard debug editor error final insert job lock
   refused replay request response restart resume retry scheduler service stream tick timer timestamp video`;
 
-/** Such as r1, /charges, read_committed, refundId, SQS, worker B or the name of a drill’s queue. */
-const IDENTIFIER = /[\d_./]|.[A-Z]|^[A-Z]$|^(orders|agent-runs)$/;
+/** Such as r1, /charges, read_committed, refundId, SQS, worker B, a company or the name of a drill’s queue. */
+const IDENTIFIER = /[\d_./]|.[A-Z]|^[A-Z]$|^(Stripe|orders|agent-runs)$/;
 
 const wordsOf = (text: string): string[] =>
   (text.match(/\/?[a-z](?:[\w./-]*\w)?/gi) ?? []).flatMap((word) => (IDENTIFIER.test(word) ? [] : word.toLowerCase().split('-')));

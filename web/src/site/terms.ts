@@ -33,6 +33,7 @@ export const terms: Record<Term, { chapter: ChapterId; lab: LabName; link: strin
   checker: { chapter: 'dlq', lab: 'check', link: '' },
   invariant: { chapter: 'dlq', lab: 'check', link: '' },
   agent: { chapter: 'idempotency', lab: 'refund', link: '' },
+  toolCall: { chapter: 'idempotency', lab: 'refund', link: '' },
   transaction: { chapter: 'idempotency', lab: 'delivery', link: 'crash' },
   commit: { chapter: 'idempotency', lab: 'delivery', link: 'crash' },
   rollback: { chapter: 'idempotency', lab: 'delivery', link: 'crash' },

@@ -1,5 +1,6 @@
 // A question of the final review. A missed one links to the stop that teaches it.
 import { html, nothing, type TemplateResult } from 'lit';
+import { withCast } from '../../ui/picture/cast.ts';
 import type { SiteContext } from '../context.ts';
 import { coursePath } from '../course.ts';
 import { misses } from './answers.ts';
@@ -30,11 +31,11 @@ export function questionCard(
   const explained = ([id, { label, why }]: [string, Option]) => {
     const [tone, sign, name] =
       id === question.right ? ['right', '✓', words.rightAnswer] : id === chosen ? ['wrong', '✕', words.yourAnswer] : [];
-    return html`<li class="explained ${tone}"><b>${sign ? html`<span role="img" aria-label=${name}>${sign}</span> ` : nothing}${label}</b><p>${why}</p></li>`;
+    return html`<li class="explained ${tone}"><b>${sign ? html`<span role="img" aria-label=${name}>${sign}</span> ` : nothing}${label}</b><p>${withCast(why)}</p></li>`;
   };
   return html`<section class="site-card review" data-question=${question.id}>
     <header><h2 tabindex="-1" aria-describedby="review-story review-question">${words.number(index + 1, round.length)}</h2><progress aria-hidden="true" max=${round.length} value=${chosen ? index + 1 : index}></progress></header>
-    <p class="story" id="review-story">${text.story}</p>
+    <p class="story" id="review-story">${withCast(text.story)}</p>
     <div data-in-view>
       <h3 id="review-question">${text.question}</h3>
       <ul>${Object.entries(optionsOf(site, question)).map(chosen ? explained : button)}</ul>

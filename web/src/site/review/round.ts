@@ -1,5 +1,6 @@
 // One round of the final review: every unanswered question, or the misses again. The finish follows it.
 import { html, nothing, type TemplateResult } from 'lit';
+import { loadDefinitions } from '../../ui/glossary/term.ts';
 import type { Dock } from '../../ui/shell/dock.ts';
 import { texts } from '../../ui/text/language.ts';
 import type { SiteContext } from '../context.ts';
@@ -21,6 +22,7 @@ export class ReviewRound {
   constructor(isRetry: boolean, redraw: () => void) {
     this.#retries = isRetry ? misses() : [];
     this.#redraw = redraw;
+    void loadDefinitions();
   }
 
   /** Read from storage each time, because another tab can answer or clear the questions. */

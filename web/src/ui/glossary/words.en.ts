@@ -61,6 +61,7 @@ export const words = {
     name: 'AI agent',
     definition: 'A program in which a language model decides which functions (tools) to call, such as one that pays a refund.',
   },
+  toolCall: { name: 'Tool call', definition: 'An AI agent’s request to run one of its tools, with the arguments that the model wrote.' },
   transaction: { name: 'Transaction', definition: 'Several database writes that take effect together, or not at all.' },
   commit: { name: 'Commit', definition: 'Making a transaction’s writes permanent.' },
   rollback: { name: 'Rollback (of a transaction)', definition: 'Undoing the writes of a transaction that did not commit.' },
