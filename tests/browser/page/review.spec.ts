@@ -2,9 +2,12 @@
 import type { Page } from '@playwright/test';
 import { words as endings } from '../../../web/src/site/endings/words.en.ts';
 import { questions } from '../../../web/src/site/review/questions.ts';
-import { words } from '../../../web/src/site/review/words.en.ts';
+import { words as marked } from '../../../web/src/site/review/words.en.ts';
 import { faults } from '../axe.ts';
 import { expect, test } from '../lab.ts';
+import { displayed } from '../words.ts';
+
+const words = displayed(marked);
 
 test.use({ isNew: true });
 
