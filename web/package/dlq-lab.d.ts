@@ -22,6 +22,8 @@ export declare class DlqLab extends HTMLElement {
   python: string;
   /** Resumes the main lab's cases, unless they were finished or left, or `start` names a state. */
   story: boolean;
+  /** The attribute `self-study`: nothing mentions a hand-in, a completion code, a grade or a teacher. */
+  selfStudy: boolean;
   bare: boolean;
   /** The language in use: that of `lang`, the page or the browser. */
   readonly language: 'th' | 'en';
@@ -48,6 +50,7 @@ export type LabAttributes = Partial<Pick<DlqLab, 'theme' | 'start' | 'level' | '
   lang?: 'th' | 'en';
   subject?: 'agent';
   python?: string;
+  'self-study'?: boolean;
 };
 
 /** The element's events by their names. */

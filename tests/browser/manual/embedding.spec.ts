@@ -108,7 +108,7 @@ test("the element's example: its moment, its colours, its events, and the text i
     const reference = read('docs/reference/element.md');
     for (const attribute of attributes) {
       expect(reference).toContain(`| \`${attribute}\` |`);
-      expect(types).toContain(`  ${attribute}: `);
+      expect(types).toContain(`  ${attribute.replace(/-(.)/, (_, letter) => letter.toUpperCase())}: `);
     }
     for (const event of names('events')) {
       expect(reference).toContain(`\`${event}\``);

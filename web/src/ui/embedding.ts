@@ -56,10 +56,10 @@ const keepWithin = (event: Event) => event.stopPropagation();
 export function embeddingPanel(embedding: Embedding, shared: Omit<Embed, 'isCompact'>, text: ToolsText): TemplateResult {
   const { kind, isCompact, isPreviewed, copied } = embedding;
   const { embed: words, share } = text;
-  const { lab, language, level = '', start = '' } = shared;
+  const { lab, language, level = '', start = '', selfStudy } = shared;
   const folder = snippetFolder();
   if (!folder) return html`<p class="note">${words.unpublished}</p>`;
-  const code = kind === 'link' ? linkSnippet(pageAddress(lab, start || level, language), 'DLQ Lab') : embedSnippet(kind, { ...shared, isCompact, python: lab === 'code' }, folder);
+  const code = kind === 'link' ? linkSnippet(pageAddress(lab, start || level, language, selfStudy), 'DLQ Lab') : embedSnippet(kind, { ...shared, isCompact, python: lab === 'code' }, folder);
   const press = (event: Event) => {
     const field = (event.currentTarget as HTMLElement).closest('.embedding')?.querySelector('textarea');
     if (field) embedding.copy(field);
@@ -72,7 +72,7 @@ export function embeddingPanel(embedding: Embedding, shared: Omit<Embed, 'isComp
         (it) => html`<button aria-pressed=${it === kind ? 'true' : 'false'} @click=${() => embedding.choose({ kind: it })}>${words.kinds[it]}</button>`,
       )}
     </div>
-    ${kind === 'link' ? nothing : [hostingNotes(kind, lab, language), embedWarnings(lab, folder, language)]}
+    ${kind === 'link' ? nothing : [hostingNotes(kind, shared, language), embedWarnings(lab, folder, language)]}
     ${kind === 'link' ? nothing : checkbox(level ? words.onlyThis : words.compact, isCompact, (isCompact) => embedding.choose({ isCompact }), 'compact')}
     <label class="field"><span>HTML</span><textarea rows="4" readonly spellcheck="false" .value=${code}></textarea></label>
     <div class="buttons">
@@ -95,7 +95,7 @@ export function embeddingPanel(embedding: Embedding, shared: Omit<Embed, 'isComp
           @dlq-lab-play=${keepWithin}
           @dlq-lab-error=${keepWithin}
         >
-          <dlq-lab lab=${lab} lang=${language} bare ?compact=${isCompact} level=${level} start=${start}></dlq-lab>
+          <dlq-lab lab=${lab} lang=${language} bare ?compact=${isCompact} ?self-study=${selfStudy} level=${level} start=${start}></dlq-lab>
         </div>`
       : nothing}
   </section>`;

@@ -32,6 +32,7 @@ export interface LabElement extends LitElement {
   subject?: string;
   /** Resumes the main lab's cases. */
   story?: boolean;
+  selfStudy?: boolean;
   /** The page around the lab has the forward button. */
   isNested?: boolean;
   nextPage?: NextPage | undefined;

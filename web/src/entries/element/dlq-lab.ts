@@ -1,4 +1,4 @@
-// The element <dlq-lab lab lang theme level exercise solved predict bare compact subject python start addressed story>: sets language and theme, loads a lab, and shows errors.
+// The element <dlq-lab lab lang theme level exercise solved predict bare compact subject python start addressed story self-study>: sets language and theme, loads a lab, and shows errors.
 import elements from 'virtual:elements';
 import { html, LitElement, nothing, type PropertyValues, render, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
@@ -81,6 +81,9 @@ export class DlqLab extends LitElement {
 
   /** Resumes the main lab's cases, unless they were finished or left in this browser or `start` names a state. */
   @property({ type: Boolean }) story = false;
+
+  /** For readers outside a class: nothing mentions a hand-in, a completion code, a grade or a teacher. */
+  @property({ type: Boolean, attribute: 'self-study' }) selfStudy = false;
 
   /** Where the lesson and the other labs are; only the site's pages know, and they have their own header. */
   @property({ attribute: false }) addresses: Addresses | undefined;
@@ -171,8 +174,8 @@ export class DlqLab extends LitElement {
     const isNew = changed.has('lab') || previous !== this.#exerciseSnapshot || previousLink !== this.#exerciseLink;
     if (isNew || (changed.has('layout') && this.within)) void track(this.#load());
     if (!this.within) return;
-    const { language, compact, nextPage, python } = this;
-    Object.assign(this.within, { text: texts[language], language, compact, nextPage, python, way: this.#way, story: this.story });
+    const { language, compact, nextPage, python, selfStudy } = this;
+    Object.assign(this.within, { text: texts[language], language, compact, nextPage, python, selfStudy, way: this.#way, story: this.story });
     if (changed.has('subject')) this.within.subject = this.subject;
     // The learner may have chosen otherwise since: only what the page has just said is given again.
     if (changed.has('start')) this.within.start = { link: this.start };
@@ -212,7 +215,7 @@ export class DlqLab extends LitElement {
   /** A fresh lab; `kept` is what one that crashed has left. */
   #place(tag: string, link: string, kept?: unknown): void {
     const { language, level, solved, learner, predict, compact, subject, python } = this;
-    const given: Partial<LabElement> = { kind: this.#known && manifests[this.#known].kind, text: texts[language], language, level, exercise: this.exercise || undefined, solved, learner, compact, subject, python, way: this.#way, predicting: predict, start: { link }, kept, story: this.story, isNested: this.isNested, layout: this.layout };
+    const given: Partial<LabElement> = { kind: this.#known && manifests[this.#known].kind, text: texts[language], language, level, exercise: this.exercise || undefined, solved, learner, compact, subject, python, way: this.#way, predicting: predict, start: { link }, kept, story: this.story, selfStudy: this.selfStudy, isNested: this.isNested, layout: this.layout };
     const lab = Object.assign(document.createElement(tag) as LabElement, given);
     lab.addEventListener('dlq-lab-step', () => {
       this.trouble = undefined;

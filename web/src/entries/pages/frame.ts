@@ -47,6 +47,7 @@ const lab = Object.assign(new DlqLab(), {
   compact: told.has('compact'),
   predict: told.has('predict'),
   story: told.has('story'),
+  selfStudy: told.has('self-study'),
   subject: told.get('subject') ?? '',
   python: told.get('python') ?? '',
   start: location.hash.slice(1),
@@ -71,7 +72,8 @@ document.documentElement.lang = lab.language;
 showName();
 
 // The frame's own address has the host's settings, and may have this learner's completion codes.
-resolveAddressesWith((link, name) => `${new URL(`?lab=${name}&lang=${lab.language}`, location.href)}${fragment(link)}`);
+const selfStudy = lab.selfStudy ? '&self-study' : '';
+resolveAddressesWith((link, name) => `${new URL(`?lab=${name}&lang=${lab.language}${selfStudy}`, location.href)}${fragment(link)}`);
 addEventListener('hashchange', () => {
   lab.start = location.hash.slice(1);
 });

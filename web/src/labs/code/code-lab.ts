@@ -355,7 +355,7 @@ export class CodeLabElement extends ToolShell {
         <h3>${this.text.takeaway.title}</h3>
         <p>${withCode(words.tasks[this.#workspace.task].takeaway, withCast)}</p>
       </div>
-      ${this.#sqlLink(words)} ${details} ${passNote(this.check?.submission, this.#passWords)}`;
+      ${this.#sqlLink(words)} ${details} ${this.selfStudy ? nothing : passNote(this.check?.submission, this.#passWords)}`;
   }
 
   #sqlLink(words: CodeWords): unknown {
@@ -375,9 +375,10 @@ export class CodeLabElement extends ToolShell {
     const { task, language } = this.#workspace;
     // The event does not bubble.
     const onToggle = { capture: true, handleEvent: () => this.#passes.recordSolutionViewed(task) };
+    const warns = solutionOf(task, language) && !this.#passes.best(task) && !this.selfStudy;
     return html`<div class="hint-panel" ${keepInView(this.isReading)} @toggle=${onToggle}>
       ${hint(task, words, language, this.#useSolution)}
-      ${solutionOf(task, language) && !this.#passes.best(task) ? html`<p class="note">${this.#passWords.solutionWarning}</p>` : nothing}
+      ${warns ? html`<p class="note">${this.#passWords.solutionWarning}</p>` : nothing}
     </div>`;
   }
 

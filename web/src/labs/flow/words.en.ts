@@ -355,7 +355,8 @@ export const words = {
     hours_until: 'On-call hours end',
   } satisfies Record<Parameter, string>,
   units: { count: '', micros: 'µs', millis: '', per_minute: 'per minute', per_second: 'per second', share: '%', percent: '%', hour: 'o’clock' } satisfies Record<Extract<Unit, string>, string>,
-  dialed: 'These are your own settings. They are not scored.',
+  dialed: 'These are your own settings.',
+  notScored: 'They are not scored.',
   /** The names of settings whose dial offers no 0. */
   dials: { limit: 'API rate limit', retention: 'Retention', response: 'Response time' } as Partial<Record<Parameter, string>>,
   details: 'All settings, metrics and CSV',

@@ -337,7 +337,8 @@ export const words: FlowText = {
     hours_until: 'เวลาสิ้นสุดเวร on-call',
   },
   units: { count: '', micros: 'µs', millis: '', per_minute: 'ต่อนาที', per_second: 'ต่อวินาที', share: '%', percent: '%', hour: 'น.' },
-  dialed: 'รอบนี้ใช้ค่าที่คุณปรับเอง ไม่มีผลต่อคะแนน',
+  dialed: 'รอบนี้ใช้ค่าที่คุณปรับเอง',
+  notScored: 'ไม่มีผลต่อคะแนน',
   dials: { limit: 'Rate limit ของ API', retention: 'Retention', response: 'เวลาตอบสนอง' },
   details: 'ค่าทั้งหมด metric และ CSV',
   choices: {

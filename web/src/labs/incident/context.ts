@@ -79,8 +79,9 @@ export interface DrillContext {
   isNarrow: boolean;
   /** In a host page or a SCORM package. */
   isEmbedded: boolean;
-  /** The learner has a completion code for this drill, from any variant. */
-  hasMark: boolean;
+  selfStudy: boolean;
+  /** The drill has a mark to earn, and the learner has no completion code for it, from any variant. */
+  lacksMark: boolean;
   /** How many lanes of a narrow screen are not wholly in view. */
   hiddenLanes: { above: number; below: number };
   autoplay: Autoplay;

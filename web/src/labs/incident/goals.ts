@@ -40,15 +40,16 @@ function ruleList({ screen, words }: DrillContext, items: readonly string[]): Te
   return html`<ul>${rules.filter(Boolean).map((rule) => html`<li>${withCast(String(rule))}</li>`)}</ul>`;
 }
 
-const practiceRule = ({ screen, words }: DrillContext): unknown =>
-  screen.is_practice ? html`<p class="note">${words.practiceRule}</p>` : nothing;
+const practiceRule = ({ screen, words, selfStudy }: DrillContext): unknown =>
+  screen.is_practice && !selfStudy ? html`<p class="note">${words.practiceRule}</p>` : nothing;
 
 export function brief(context: DrillContext): TemplateResult {
-  const { screen, words } = context;
+  const { screen, words, selfStudy } = context;
+  const grading = screen.is_practice ? words.practiceRule : `${words.brief.time}\n${words.brief.mark}`;
   return html`<section class="brief" aria-label=${words.task} tabindex="-1">
     <p>${withCast(words.setup[screen.drill])}</p>
     ${ruleList(context, words.brief.goals)}
-    <p class="note">${screen.is_practice ? words.practiceRule : `${words.brief.time}\n${words.brief.mark}`}</p>
+    <p class="note">${selfStudy ? words.brief.time : grading}</p>
   </section>`;
 }
 

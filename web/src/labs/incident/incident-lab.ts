@@ -217,7 +217,12 @@ export class IncidentLabElement extends LabShell {
       hasColumn: Boolean(layout?.hasColumn),
       isNarrow: this.#width.isNarrow,
       isEmbedded: !layout,
-      hasMark: Boolean(this.#session.view?.code || this.#completion.get(setOf(screen.drill))?.progress?.solved.has(screen.drill)),
+      selfStudy: this.selfStudy,
+      lacksMark: !(
+        this.selfStudy ||
+        this.#session.view?.code ||
+        this.#completion.get(setOf(screen.drill))?.progress?.solved.has(screen.drill)
+      ),
       hiddenLanes: this.#hiddenLanes,
       autoplay: this.#autoplay,
       query: this.#session.query,
@@ -269,7 +274,7 @@ export class IncidentLabElement extends LabShell {
   }
 
   /** After a failure, the forward button replays from before the action that caused it, and the way onward is Skip. */
-  #waysOn({ screen, language, hasMark }: DrillContext, debrief: Debrief): { forward: LabAction; others: LabAction[] } {
+  #waysOn({ screen, language, lacksMark }: DrillContext, debrief: Debrief): { forward: LabAction; others: LabAction[] } {
     const words = debriefTexts[language];
     const again = () => this.#open(this.#session.newVariant());
     const next = this.onward(again, (entry) => setOf(screen.drill).drills.some((drill) => drill === entry));
@@ -291,7 +296,7 @@ export class IncidentLabElement extends LabShell {
       this.#setView({ showsFullDebrief: true });
       this.#focus.showPart('dlq-incident-debrief');
     };
-    const replayLabel = hasMark ? words.replay : words.noMark.replay;
+    const replayLabel = lacksMark ? words.noMark.replay : words.replay;
     const skip = link && next.name !== 'again' ? [leave('skip', levelsTexts[language].skip, next.run)] : [];
     return {
       forward: link ? leave('replay', replayLabel, () => replay(link)) : leave(next.name, next.label, next.run),
@@ -318,10 +323,10 @@ export class IncidentLabElement extends LabShell {
   }
 
   #debrief(context: DrillContext, debrief: Debrief, share: Control | undefined): TemplateResult {
-    const { screen, language, view, hasColumn, isEmbedded } = context;
+    const { screen, language, view, hasColumn, isEmbedded, selfStudy } = context;
     const { run } = this.#session;
     const { forward, others } = this.#waysOn(context, debrief);
-    const canHandIn = this.#session.view?.code && isEmbedded && this.learner === undefined;
+    const canHandIn = this.#session.view?.code && isEmbedded && this.learner === undefined && !selfStudy;
     const controls = canHandIn ? withHandIn({ forward }, () => this.renderRoot, levelsTexts[language]) : { forward, share };
     const lesson = takeaway(context, debrief, this.way);
     const options = { messages: hasColumn ? lesson : undefined, footer: links(others), styles: summaryDockStyles };
@@ -329,10 +334,10 @@ export class IncidentLabElement extends LabShell {
       this.#open(detail.link);
       this.#focus.showStart();
     };
-    const full = html`<dlq-incident-debrief tabindex="-1" .screen=${screen} .language=${language} .run=${run} .way=${this.way} @incident-open=${open}></dlq-incident-debrief>`;
+    const full = html`<dlq-incident-debrief tabindex="-1" .screen=${screen} .language=${language} .run=${run} .way=${this.way} .selfStudy=${selfStudy} @incident-open=${open}></dlq-incident-debrief>`;
     return html`${verdictScene(context, debrief)}${dock(verdictLine(context, debrief), 0, controls, this.text, options)}
       ${hasColumn || lesson === nothing ? nothing : html`<div class="card">${lesson}</div>`}${fateTable(context, debrief)}
-      ${debrief.is_passed ? this.#completionCode(context) : nothing}${view.showsFullDebrief ? keyed(run, full) : nothing}`;
+      ${debrief.is_passed && !selfStudy ? this.#completionCode(context) : nothing}${view.showsFullDebrief ? keyed(run, full) : nothing}`;
   }
 
   protected content(): TemplateResult | undefined {

@@ -189,7 +189,7 @@ export class CasesLabElement extends ToolShell {
   }
 
   #result(answer: GradedAnswer | undefined): Announcement {
-    const status = this.#statusOf(this.current);
+    const status = this.selfStudy ? undefined : this.#statusOf(this.current);
     return answer ? result(answer, status, this.#ending(), this.text, this.language) : prompt(status, this.isAskingGate, this.language);
   }
 
@@ -250,12 +250,12 @@ export class CasesLabElement extends ToolShell {
       ? html`<div class="lesson" ${keepInView()}><h4>${text.takeaway.title}</h4><p>${story.takeaway}</p></div>`
       : html`<p class="note">${words.assumptions}</p>`;
     const inputs = this.isAskingGate ? gateQuestion((gate) => void this.#answer(gate), text, words) : nothing;
-    const canHandIn = answer && progress?.solved.has(current.name) && !this.layout && !this.#isOnPlatform;
+    const canHandIn = answer && progress?.solved.has(current.name) && !this.layout && !this.#isOnPlatform && !this.selfStudy;
     const controls = canHandIn ? withHandIn(this.#controls(), () => this.renderRoot, setWords) : this.#controls();
     const docked = dock(this.#result(answer), this.answers.size, controls, text, { inputs, styles: questionStyles });
     const setup = this.#isOnPlatform ? words.onPlatform.setup(cases.length) : words.setup(CORE_CASES);
     return html`${compact ? this.picker() : labHeading(words.heading, setup, this.picker())}
-      ${storageWarning(progress, false, setWords)}
+      ${storageWarning(progress, this, setWords)}
       <div class=${compact ? 'compact' : 'panels'}>
         <section class="card case">
           <h3 tabindex="-1">${story.title}</h3>

@@ -16,12 +16,13 @@ export interface GradedAnswer extends CaseVerdict {
   wasOpen: boolean;
 }
 
-export function prompt(status: CaseStatus, isAskingGate: boolean, language: Language): Announcement {
+/** Without a `status`, neither this nor the result mentions the completion code. */
+export function prompt(status: CaseStatus | undefined, isAskingGate: boolean, language: Language): Announcement {
   const words = casesTexts[language];
-  return { code: '', words: isAskingGate ? words.stakes[status] : `${words.prompt} ${words.stakes[status]}`, tone: '' };
+  return { code: '', words: [!isAskingGate && words.prompt, status && words.stakes[status]].filter(Boolean).join(' '), tone: '' };
 }
 
-export function result(answer: GradedAnswer, status: CaseStatus, ending: string, text: Text, language: Language): Announcement {
+export function result(answer: GradedAnswer, status: CaseStatus | undefined, ending: string, text: Text, language: Language): Announcement {
   const { given, isCorrect, wasOpen, gates } = answer;
   const words = casesTexts[language];
   const { names } = text.gates;

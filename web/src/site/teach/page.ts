@@ -95,8 +95,9 @@ function downloads(site: SiteContext): TemplateResult {
 }
 
 /** The gallery loads its preview only once it has been opened. From then on it stays, with what the author has entered. */
-export function teachViews({ language }: SiteContext, { view, hasOpenedGallery, offersEarlierDrills }: TeachState): TemplateResult {
-  const gallery = html`<dlq-embed-gallery ?hidden=${view !== 'embed'} .language=${language} .offersEarlierDrills=${offersEarlierDrills}></dlq-embed-gallery>`;
+export function teachViews(site: SiteContext, { view, hasOpenedGallery, offersEarlierDrills }: TeachState): TemplateResult {
+  const { language } = site;
+  const gallery = html`<dlq-embed-gallery ?hidden=${view !== 'embed'} .language=${language} .offersEarlierDrills=${offersEarlierDrills} .checklist=${`${site.href('learn')}#checklist`}></dlq-embed-gallery>`;
   return html`${hasOpenedGallery ? gallery : nothing} ${view === 'differences' ? differencesPage(language) : nothing}`;
 }
 

@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { LabId } from '../../core/manifest.ts';
 import { isDevelopmentServer } from '../shell/published.ts';
 import type { Language } from '../text/language.ts';
-import type { EmbedFormat } from './snippet.ts';
+import type { Embed, EmbedFormat } from './snippet.ts';
 import { embedTexts } from './words.en.ts';
 
 export const LOOPBACK = /^https?:\/\/(localhost|127(\.\d+){3}|\[::1\])[:/]/i;
@@ -12,9 +12,10 @@ export const LOOPBACK = /^https?:\/\/(localhost|127(\.\d+){3}|\[::1\])[:/]/i;
 /** The delivery lab's messaging patterns are in a lab file. */
 const quickestBuild = (lab: LabId): 'embed' | 'full' => (inlineLabs.includes(lab) && lab !== 'delivery' ? 'embed' : 'full');
 
-export function hostingNotes(format: EmbedFormat, lab: LabId, language: Language): TemplateResult {
-  const { formats, python } = embedTexts[language];
-  return html`<p class="note">${formats[format]}</p> ${lab === 'code' ? html`<p class="note">${python}</p>` : nothing}`;
+export function hostingNotes(format: EmbedFormat, { lab, selfStudy }: Omit<Embed, 'isCompact'>, language: Language): TemplateResult {
+  const { formats, handInFirst, python } = embedTexts[language];
+  return html`<p class="note">${formats[format]} ${format === 'frame' && !selfStudy ? handInFirst : nothing}</p>
+    ${lab === 'code' ? html`<p class="note">${python}</p>` : nothing}`;
 }
 
 /** Why the snippet will not work as it is. */

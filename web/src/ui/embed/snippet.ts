@@ -16,6 +16,7 @@ export interface Embed {
   start?: string | undefined;
   subject?: 'agent';
   story?: boolean;
+  selfStudy?: boolean;
   /** Whether the editor offers Python. It always does for a `start` in Python. */
   python?: boolean;
 }
@@ -35,7 +36,7 @@ const attributes = (values: Record<string, string | boolean | undefined>): strin
 const needsPython = ({ python, start = '' }: Embed): boolean => python || /^2\.code\.[\w-]+\.python/.test(start);
 
 export function frameAddress(embed: Embed, folder: string): string {
-  const { lab, level, language, isCompact, subject, story, start = '' } = embed;
+  const { lab, level, language, isCompact, subject, story, selfStudy, start = '' } = embed;
   const query = [
     `lab=${lab}`,
     level && `level=${level}`,
@@ -44,6 +45,7 @@ export function frameAddress(embed: Embed, folder: string): string {
     `lang=${language}`,
     needsPython(embed) && 'python=python/',
     isCompact && 'compact',
+    selfStudy && 'self-study',
   ];
   return `${folder}embed.html?${query.filter(Boolean).join('&')}${fragment(start)}`;
 }
@@ -58,7 +60,7 @@ export const linkSnippet = (href: string, text: string): string => `<a ${attribu
  * The link comes after the element, because Moodle's editor splits an unknown element around a link, which gives two labs.
  */
 export function embedSnippet(format: EmbedFormat, embed: Embed, folder: string): string {
-  const { lab, level, start, subject, story, language, isCompact } = embed;
+  const { lab, level, start, subject, story, selfStudy, language, isCompact } = embed;
   const address = frameAddress(embed, folder);
   const height = typicalHeight(lab, isCompact);
   if (format === 'frame') {
@@ -68,7 +70,7 @@ export function embedSnippet(format: EmbedFormat, embed: Embed, folder: string):
   const python = needsPython(embed) && `${folder}python/`;
   return [
     `<script ${attributes({ type: 'module', src: `${folder}dlq-lab.js` })}></script>`,
-    `<dlq-lab ${attributes({ lab, level, subject, story, lang: language, start, python, compact: isCompact, bare: true })}>`,
+    `<dlq-lab ${attributes({ lab, level, subject, story, lang: language, start, python, compact: isCompact, bare: true, 'self-study': selfStudy })}>`,
     `  <svg width="1" height="${height}" display="block" aria-hidden="true"></svg>`,
     '</dlq-lab>',
     linkSnippet(address, embedTexts[language].fallback),

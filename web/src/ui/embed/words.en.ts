@@ -8,9 +8,9 @@ export const words = {
   formats: {
     element:
       'The web component fits your page and remembers solved exercises and drills. An LMS’s editor, such as Moodle’s, can remove it: use the iframe or SCORM there.',
-    frame:
-      'Use the iframe in an LMS that removes scripts. It is sandboxed, so it cannot store progress: exercises show a warning, and students must hand in before they reload or leave.',
+    frame: 'Use the iframe in an LMS that removes scripts. It is sandboxed, so it cannot store progress, and exercises show a warning.',
   },
+  handInFirst: 'Students must hand in before they reload or leave.',
   python: 'For Python, the folder python/ must be published beside the lab’s files, and sent with CORS (Access-Control-Allow-Origin: *).',
   unbuilt: {
     lead: 'The development server does not have the files that this HTML loads.',

@@ -6,9 +6,9 @@ export const words: EmbedText = {
   formats: {
     element:
       'Web component ปรับขนาดตามหน้าเว็บ และจำแบบฝึกหัดกับการซ้อมที่ผ่านแล้วได้ editor ของ LMS เช่น Moodle อาจลบแท็กนี้ออก ในกรณีนั้นให้ใช้ iframe หรือ SCORM',
-    frame:
-      'ใช้ iframe กับ LMS ที่ลบ script ออก แต่ iframe นี้อยู่ใน sandbox จึงเก็บความคืบหน้าไม่ได้ แบบฝึกหัดจะแสดงคำเตือน และผู้เรียนต้องส่งงานก่อนโหลดหน้าใหม่หรือออกจากหน้า',
+    frame: 'ใช้ iframe กับ LMS ที่ลบ script ออก แต่ iframe นี้อยู่ใน sandbox จึงเก็บความคืบหน้าไม่ได้ แบบฝึกหัดจะแสดงคำเตือน',
   },
+  handInFirst: 'และผู้เรียนต้องส่งงานก่อนโหลดหน้าใหม่หรือออกจากหน้า',
   python: 'หากจะใช้ Python ต้องเผยแพร่โฟลเดอร์ python/ ไว้ข้างไฟล์ของแล็บ และเปิด CORS (Access-Control-Allow-Origin: *)',
   unbuilt: {
     lead: 'เซิร์ฟเวอร์สำหรับพัฒนาไม่มีไฟล์ที่ HTML นี้ต้องใช้',

@@ -71,7 +71,7 @@ interface HandInView {
 }
 
 /** Only a lab on the site has a `way` to its other pages. */
-type Host = ReactiveControllerHost & { way?: AddressOf };
+type Host = ReactiveControllerHost & { way?: AddressOf; selfStudy: boolean };
 
 export class HandIn {
   readonly #host: Host;
@@ -113,6 +113,7 @@ export class HandIn {
     { code, note, count, codes, isOnPlatform, language, footer, isOpen }: HandInView,
     words: LevelsText,
   ): TemplateResult | typeof nothing {
+    if (this.#host.selfStudy) return count ? html`<div class="buttons"><p class="note">${count}</p>${footer}</div>` : nothing;
     if (!code && !count) return nothing;
     const loaded = this.#form;
     const entries = () => [...(loaded?.storedEntries() ?? []), ...codes];

@@ -18,12 +18,17 @@ export const isUnsaved = (progress: Progress | undefined): boolean =>
 /** Warns that progress or a draft could not be written to browser storage. */
 export function storageWarning(
   progress: Progress | undefined,
-  isDraftUnsaved: boolean,
+  { isDraftUnsaved, selfStudy }: { isDraftUnsaved?: boolean | undefined; selfStudy: boolean },
   words: LevelsText,
 ): TemplateResult | typeof nothing {
   const isProgressUnsaved = isUnsaved(progress);
   if (!isProgressUnsaved && !isDraftUnsaved) return nothing;
-  return html`<p class="problem unsaved" role="alert">${isProgressUnsaved ? words.notKept : nothing} ${isDraftUnsaved ? words.draftNotKept : nothing}</p>`;
+  const sentences = [
+    isProgressUnsaved && words.notKept,
+    isProgressUnsaved && !selfStudy && words.copyCodes,
+    isDraftUnsaved && words.draftNotKept,
+  ];
+  return html`<p class="problem unsaved" role="alert">${sentences.filter(Boolean).join(' ')}</p>`;
 }
 
 export const HINT_ICON = 'M9 17h6M10 21h4M9 17v-3a6 6 0 1 1 6 0v3';

@@ -276,7 +276,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
       // A course platform's package has no page that a link could open.
       share: this.learner === undefined && this.menu() ? { run: this.share } : undefined,
     };
-    const canHandIn = isPassed && !this.layout && !this.isNested && this.learner === undefined;
+    const canHandIn = isPassed && !this.layout && !this.isNested && this.learner === undefined && !this.selfStudy;
     const all = canHandIn ? withHandIn(controls, () => this.renderRoot, levelsTexts[this.language]) : controls;
     return isPassed ? { ...all, actions: all.actions?.filter((action) => !WAYS_BACK.includes(action?.name ?? '')) ?? [] } : all;
   }
@@ -361,7 +361,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
   }
 
   protected content(): TemplateResult | undefined {
-    const { present, language, compact, layout } = this;
+    const { present, language, compact, layout, selfStudy } = this;
     const levels = this.#levels;
     const whole = levels?.stories[language][present?.name ?? ''];
     if (!levels || !present || !whole) return undefined;
@@ -370,13 +370,14 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     const standing = this.standing(present);
     const story = { ...whole, hints: whole.hints.slice(0, standing.maxHints) };
     const result = feedback(standing, story, words);
+    if (result.tone === 'good' && story.handIn && !selfStudy) result.text += ` ${story.handIn}`;
     if (result.tone === 'good' && entries?.every(({ id }) => this.#isSolved(id))) result.text += ` ${words.allSolved}`;
     // Without a panel, the hints are below their button.
     const hints = hintList(story, this.hints, this.isHintNew);
     const dock = composedDock(() => this.#dock(present, standing, story, result), this.nestedDock);
     return html`<div class="frame ${compact ? 'compact' : ''}" @dlq-lab-link=${stop} @dlq-lab-ready=${this.#onLabReady} @dlq-lab-failed=${this.#failed} @dlq-lab-crashed=${this.#crashed}>
         ${this.#brief(standing, story)}
-        ${storageWarning(this.#set.progress, standing.isDraftUnsaved ?? false, words)}
+        ${storageWarning(this.#set.progress, { isDraftUnsaved: standing.isDraftUnsaved, selfStudy }, words)}
         ${isPinned(this) && this.#isSolved(present.name) && result.tone !== 'good' ? html`<p class="note">${words.alreadySolved}</p>` : nothing}
         ${layout?.hasColumn ? nothing : [this.#goals(standing, story), layout && hints]}
         <div class="played">${this.within(present, layout ? nothing : slottedDock([dock, hints]))}</div>

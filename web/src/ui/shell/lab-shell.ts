@@ -30,6 +30,8 @@ export abstract class LabShell extends LitElement {
   @property({ attribute: false }) start = { link: '' };
   /** Shows only the main part of the lab. */
   @property({ attribute: false }) compact = false;
+  /** Leaves out everything about hand-ins, completion codes, grades and teachers. Events and storage are the same. */
+  @property({ attribute: false }) selfStudy = false;
   /** Returns the address of another lab; undefined where there are no other pages. */
   @property({ attribute: false }) way: ((lab: LabId) => string) | undefined;
   @property({ attribute: false }) nextPage: NextPage | undefined;
@@ -239,7 +241,7 @@ export abstract class LabShell extends LitElement {
     const content = phase === 'loading' ? undefined : this.content();
     if (content === undefined) return html`<p class="card" role="status" aria-busy="true">${text.chrome.loading}</p>`;
     const dialog = () =>
-      html`<dlq-share .lab=${this.labToShare()} .kind=${this.kind} .link=${this.#sharedLink} .omitted=${this.omitted()} .language=${this.language} .way=${this.way} @close=${this.#closeShare}></dlq-share>`;
+      html`<dlq-share .lab=${this.labToShare()} .kind=${this.kind} .link=${this.#sharedLink} .omitted=${this.omitted()} .language=${this.language} .way=${this.way} .selfStudy=${this.selfStudy} @close=${this.#closeShare}></dlq-share>`;
     return html`<div class="lab" aria-busy=${phase !== 'ready'}>
         ${linkError ? html`<p class="problem" role="alert">${text.errors.of[linkError.code](linkError.detail)}</p>` : nothing}
         ${content}

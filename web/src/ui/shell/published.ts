@@ -26,13 +26,13 @@ export function publishedFolder(): string | undefined {
 export const snippetFolder = (): string | undefined => (isDevelopmentServer && !site ? './' : publishedFolder());
 
 /** The lab as a page of its own. A single-file form may be published without the site's pages. */
-export function pageAddress(lab: LabId, link: string, language: Language): string {
-  if (form && !site) return frameAddress({ lab, language, start: link, isCompact: false }, publishedFolder() ?? PLACEHOLDER);
+export function pageAddress(lab: LabId, link: string, language: Language, selfStudy = false): string {
+  if (form && !site) return frameAddress({ lab, language, start: link, isCompact: false, selfStudy }, publishedFolder() ?? PLACEHOLDER);
   return `${publishedFolder() ?? PLACEHOLDER}${pageFile(lab).replace('index.html', '')}?lang=${language}${fragment(link)}`;
 }
 
 /** The address to give to somebody else; empty where none is known. `way` finds the lab's page from other pages of the site. */
-export function shareAddress(lab: LabId, link: string, language: Language, way?: (lab: LabId) => string): string {
+export function shareAddress(lab: LabId, link: string, language: Language, way?: (lab: LabId) => string, selfStudy = false): string {
   if (way && !document.querySelector(`dlq-lab[addressed][lab="${lab}"]`)) return `${new URL(way(lab), location.href)}${fragment(link)}`;
-  return address(link, lab) || (publishedFolder() ? pageAddress(lab, link, language) : '');
+  return address(link, lab) || (publishedFolder() ? pageAddress(lab, link, language, selfStudy) : '');
 }

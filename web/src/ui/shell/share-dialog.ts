@@ -65,6 +65,7 @@ export class ShareDialog extends LitElement {
   @property({ attribute: false }) omitted = '';
   @property({ attribute: false }) language!: Language;
   @property({ attribute: false }) way: ((lab: LabId) => string) | undefined;
+  @property({ attribute: false }) selfStudy = false;
 
   readonly #sharing = new ShareLink(this);
   readonly #embedding = new Embedding(this);
@@ -87,9 +88,9 @@ export class ShareDialog extends LitElement {
   }
 
   #outputs(link: string, text: ToolsText): TemplateResult {
-    const { lab, language, way } = this;
-    const address = shareAddress(lab, link, language, way);
-    const hasPoll = this.#moves && link && pollAddress('', language, way);
+    const { lab, language, way, selfStudy } = this;
+    const address = shareAddress(lab, link, language, way, selfStudy);
+    const hasPoll = !selfStudy && this.#moves && link && pollAddress('', language, way);
     const level = this.#level;
     // A drill's link names a variant, but each student should get their own.
     const start = this.kind === 'exercises' || link === level ? '' : link;
@@ -97,7 +98,7 @@ export class ShareDialog extends LitElement {
       <p class="note">${contents(this, link, text)} ${this.omitted}</p>
       ${sharePanel(address, this.#sharing, text)}
       ${hasPoll ? html`<dlq-ask-class .link=${link} .moves=${this.#moves} .language=${language} .way=${way}></dlq-ask-class>` : nothing}
-      ${embeddingPanel(this.#embedding, { lab, language, level, start }, text)}`;
+      ${embeddingPanel(this.#embedding, { lab, language, level, start, selfStudy }, text)}`;
   }
 
   protected override render(): TemplateResult {

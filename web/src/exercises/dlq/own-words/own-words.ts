@@ -25,7 +25,7 @@ export const ownWordsStyles = css`
 
 const hasQuestion = (exercise: string): exercise is 'last-tick' | 'hold-note' => exercise === 'last-tick' || exercise === 'hold-note';
 
-type Host = ReactiveControllerHost & { learner: string | undefined; language: Language };
+type Host = ReactiveControllerHost & { learner: string | undefined; language: Language; selfStudy: boolean };
 
 export class OwnWords {
   readonly #host: Host;
@@ -60,6 +60,6 @@ export class OwnWords {
         <span role="status">${toldCopied(copied, words.copied, words.notCopied)}</span>
       </div>
       ${fold(words.compare, html`<p>${answer}</p>`)}`;
-    return html`<div class="own-words">${fold(words.title, content)}</div>`;
+    return html`<div class="own-words">${fold(this.#host.selfStudy ? words.title : `${words.title} (${words.notGraded})`, content)}</div>`;
   }
 }

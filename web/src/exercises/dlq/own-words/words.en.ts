@@ -3,7 +3,8 @@ import type { Shape } from '../../../ui/text/en.ts';
 import { translated } from '../../../ui/text/language.ts';
 
 export const words = {
-  title: 'In your own words (not graded)',
+  title: 'In your own words',
+  notGraded: 'not graded',
   compare: 'Compare with a model answer',
   copy: 'Copy my answer',
   copied: 'Copied.',

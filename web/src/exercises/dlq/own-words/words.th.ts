@@ -2,7 +2,8 @@
 import type { OwnWordsText } from './words.en.ts';
 
 export const words: OwnWordsText = {
-  title: 'เขียนด้วยคำของคุณเอง (ไม่นับคะแนน)',
+  title: 'เขียนด้วยคำของคุณเอง',
+  notGraded: 'ไม่นับคะแนน',
   compare: 'เทียบกับคำตอบตัวอย่าง',
   copy: 'คัดลอกคำตอบของฉัน',
   copied: 'คัดลอกแล้ว',

@@ -163,11 +163,12 @@ export class FlowDecisions {
     const shown = this.#shown;
     if (!shown) return nothing;
     const { step } = this;
-    const { language, text } = this.#session.host;
+    const { language, text, selfStudy } = this.#session.host;
     const topic = topicOf(shown);
     const words = topic.words(language);
     const unfixed = shown.option && !this.#dialed ? topic.headline(this.#frame(failureOf(shown), topic.times.length - 1)) : undefined;
-    const note = this.#dialed && flowTexts[language].dialed;
+    const { dialed, notScored } = flowTexts[language];
+    const note = this.#dialed && (selfStudy ? dialed : `${dialed} ${notScored}`);
     const top = (figure: Figure) => {
       const was = unfixed?.label === figure.label ? unfixed.value : undefined;
       return headline({ ...figure, caption: note ? text.experiment : captionOf(shown, words), was }, text, step.player);

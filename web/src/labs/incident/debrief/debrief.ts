@@ -58,6 +58,7 @@ export class IncidentDebriefElement extends LitElement {
   @property({ attribute: false }) language!: Language;
   @property({ attribute: false }) run!: DrillRun;
   @property({ attribute: false }) way: Way;
+  @property({ attribute: false }) selfStudy = false;
 
   @state() private noteCopied: Copied;
 
@@ -86,7 +87,7 @@ export class IncidentDebriefElement extends LitElement {
   }
 
   protected override render(): unknown {
-    const { screen, language, way, run } = this;
+    const { screen, language, way, run, selfStudy } = this;
     const { debrief } = screen;
     if (!debrief) return nothing;
     const words = this.#words;
@@ -98,7 +99,7 @@ export class IncidentDebriefElement extends LitElement {
         <ul class="criteria" aria-label=${words.criteria.title}>${criteriaOf(screen, debrief, words).map((it) => criterion(it, words))}</ul>
         ${lookups ? html`<p class="lookups">${lookups}</p>` : nothing}
       </section>
-      ${findingsPanel(debrief, { screen, language, way, open: this.#open })}${conduct(screen, debrief, words)}
+      ${findingsPanel(debrief, { screen, language, way, selfStudy, open: this.#open })}${conduct(screen, debrief, words)}
       ${debrief.example ? harmExample(debrief.example, language) : nothing}${comparisonPanel(debrief, language)}
       <section class="card appendix">
         ${fold(words.truth.title, [truthPanel(screen, debrief, language), allPosts(screen, language)])}

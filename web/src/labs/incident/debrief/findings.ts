@@ -12,6 +12,7 @@ export interface FindingsContext {
   screen: Screen;
   language: Language;
   way: Way;
+  selfStudy: boolean;
   open(link: string): void;
 }
 
@@ -112,8 +113,9 @@ export function findingsPanel(debrief: Debrief, context: FindingsContext): Templ
   if (isLate) mistakes.push(lateStop(debrief, mistakes.length === 0, context));
   const remarks = findings.filter(({ is_remark }) => is_remark).map((it) => remark(it, context));
   if (findings.some(({ kind }) => failedRedrives.includes(kind))) remarks.push(html`<li>${words.brokerNote}</li>`);
+  const note = context.selfStudy ? nothing : html`<p class="note">${words.replayNote}</p>`;
   return html`<section class="card findings">
-    ${mistakes.length > 0 ? html`<h3>${is_passed ? words.titleAfterPass : words.title}</h3><div>${mistakes}</div><p class="note">${words.replayNote}</p>` : nothing}
+    ${mistakes.length > 0 ? html`<h3>${is_passed ? words.titleAfterPass : words.title}</h3><div>${mistakes}</div>${note}` : nothing}
     ${remarks.length > 0 ? html`<h3>${words.remarks}</h3><ul class="note remarks">${remarks}</ul>` : nothing}
   </section>`;
 }

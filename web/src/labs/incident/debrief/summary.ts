@@ -123,13 +123,13 @@ export function verdictScene(context: DrillContext, debrief: Debrief): TemplateR
   return scene(context, html`<h2 class="verdict ${classMap(kinds)}" tabindex="-1" ${keepInView()}>${text}</h2>`);
 }
 
-export function verdictLine({ language, hasMark }: DrillContext, debrief: Debrief): Announcement {
+export function verdictLine({ language, lacksMark }: DrillContext, debrief: Debrief): Announcement {
   const words = debriefTexts[language];
   const mistake = mistakeOf(debrief);
   const cause = mistake ? words.cause(mistake.found.time, describeAction(mistake, language)) : '';
   const late = debrief.stopped_in_time === false ? words.findings.lateStop : '';
   const { is_passed } = debrief;
-  if (is_passed && !hasMark) return { code: '', verdict: words.noMark.passed, words: words.noMark.how, tone: 'good', isPartial: true };
+  if (is_passed && lacksMark) return { code: '', verdict: words.noMark.passed, words: words.noMark.how, tone: 'good', isPartial: true };
   return { code: '', verdict: words.verdicts[is_passed ? 'passed' : 'notPassed'], words: cause || late, tone: is_passed ? 'good' : 'held' };
 }
 

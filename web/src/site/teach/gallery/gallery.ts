@@ -4,6 +4,7 @@ import { customElement, property, state } from 'lit/decorators.js';
 import { pageFile, pageLab } from '../../../core/manifest.ts';
 import { fragment } from '../../../ui/address.ts';
 import { type Copied, copy, toldCopied } from '../../../ui/clipboard.ts';
+import { checkbox } from '../../../ui/controls.ts';
 import { embedWarnings, hostingNotes } from '../../../ui/embed/notes.ts';
 import { type Embed, type EmbedFormat, embedSnippet, frameAddress } from '../../../ui/embed/snippet.ts';
 import { isDevelopmentServer, snippetFolder } from '../../../ui/shell/published.ts';
@@ -29,12 +30,15 @@ const select = (label: string, options: string[][], current: string, choose: (va
 export class GalleryElement extends LitElement {
   @property({ attribute: false }) language: Language = 'en';
   @property({ attribute: false }) offersEarlierDrills = false;
+  /** The address of the production checklist, which is a page and has no embed. */
+  @property({ attribute: false }) checklist = '';
 
   @state() private entry = chapterGroups[0]?.entries[0] as Entry;
   @state() private query = '';
   /** Of the embedded lab. Until the author chooses one, it is the page's. */
   @state() private labLanguage: Language | undefined;
   @state() private format: EmbedFormat = 'element';
+  @state() private collectsHandIns = false;
   /** Where the author publishes their own copy; empty uses this site. */
   @state() private ownFolder = '';
   @state() private showsHosting = false;
@@ -64,7 +68,7 @@ export class GalleryElement extends LitElement {
     const { language, format } = this;
     return html`<div class="site-card gallery-hosting" id="hosting" ?hidden=${!this.showsHosting}>
       <label class="field"><span>HTML</span><textarea rows="5" readonly .value=${code}></textarea></label>
-      ${hostingNotes(format, embed.lab, language)}
+      ${hostingNotes(format, embed, language)}
       <dlq-link-field .words=${teachWords[language].link} .label=${words.link} .link=${frameAddress(embed, folder)}></dlq-link-field>
       <label class="field"><span>${words.folder}</span>
         <input type="text" inputmode="url" autocapitalize="off" spellcheck="false" aria-describedby="embed-files" placeholder=${snippetFolder() ?? ''}
@@ -85,7 +89,8 @@ export class GalleryElement extends LitElement {
 
   #stage(words: GalleryText): TemplateResult {
     const { entry, language, format, ownFolder, lastCopy, showsHosting } = this;
-    const embed = { ...entry.embed, python: entry.embed.lab === 'code', language: this.labLanguage ?? language };
+    const selfStudy = format === 'element' && !this.collectsHandIns;
+    const embed = { ...entry.embed, selfStudy, python: entry.embed.lab === 'code', language: this.labLanguage ?? language };
     // A pasted URL may be that of a file in the folder.
     const folder = ownFolder ? ownFolder.replace(/[\w-]+\.(html|js)([?#].*)?$/, '').replace(/[^/]$/, '$&/') : (snippetFolder() ?? '');
     const code = embedSnippet(format, embed, folder);
@@ -94,9 +99,10 @@ export class GalleryElement extends LitElement {
     const names = languages.map((it) => [it, texts[it].language]);
     return html`<section class="gallery-stage" aria-label=${title}>
       <div class="gallery-bar">
-        <hgroup><h2 tabindex="-1">${title}</h2><p>${words.about(minutes, isExerciseSet(embed.lab))}</p></hgroup>
+        <hgroup><h2 tabindex="-1">${title}</h2><p>${words.about(minutes, isExerciseSet(embed.lab) && !selfStudy)}</p></hgroup>
         ${select(words.language, names, embed.language, (it) => (this.labLanguage = it as Language))}
         ${select(words.format, Object.entries(words.formats), format, (it) => (this.format = it as EmbedFormat))}
+        ${format === 'element' ? checkbox(words.collect, this.collectsHandIns, (it) => (this.collectsHandIns = it)) : nothing}
         <button class="text-link" aria-expanded=${showsHosting} aria-controls="hosting" @click=${() => (this.showsHosting = !showsHosting)}>${words.hosting}</button>
         <button class="primary" @click=${() => this.#copy(code)}>${words.copy}</button>
       </div>
@@ -114,7 +120,7 @@ export class GalleryElement extends LitElement {
     return html`<section class="gallery-list" aria-label=${words.title}>
         <h1 tabindex="-1">${words.title}</h1>
         <input type="search" aria-label=${words.find} placeholder=${words.find} maxlength="200" @input=${(event: Event) => (this.query = valueIn(event).trim())} />
-        ${entryList({ groups: allGroups(this.offersEarlierDrills), chosen: entry, query, language, choose: this.#choose })}
+        ${entryList({ groups: allGroups(this.offersEarlierDrills), chosen: entry, query, language, checklist: this.checklist, choose: this.#choose })}
         <a class="text-link" href="#differences">${words.differences}</a>
       </section>
       ${this.#stage(words)}`;

@@ -13,6 +13,7 @@ interface ListView {
   chosen: Entry;
   query: string;
   language: Language;
+  checklist: string;
   choose(entry: Entry): void;
 }
 
@@ -26,15 +27,16 @@ function describe(entry: Entry, language: Language): TopicText {
   return topic ?? (isWholeLab(entry) ? { line: wholeLab, terms: lab?.description ?? '' } : { line: lab?.name ?? '', terms: '' });
 }
 
-const textOf = (entry: Entry): string => languages.flatMap((it) => [entry.title(it), ...Object.values(describe(entry, it))]).join('\n');
+const textsOf = (item: Entry | 'checklist', language: Language): string[] =>
+  item === 'checklist'
+    ? Object.values(galleryTexts[language].checklist)
+    : [item.title(language), ...Object.values(describe(item, language))];
 
-export function entryList({ groups, chosen, query, language, choose }: ListView): TemplateResult {
+const textOf = (item: Entry | 'checklist'): string => languages.flatMap((it) => textsOf(item, it)).join('\n');
+
+export function entryList({ groups, chosen, query, language, checklist, choose }: ListView): TemplateResult {
   const words = galleryTexts[language];
-  const { items, isExact } = search(
-    groups.flatMap(({ entries }) => entries),
-    textOf,
-    query,
-  );
+  const { items, isExact } = search([...groups.flatMap(({ entries }) => entries), 'checklist' as const], textOf, query);
   const item = (entry: Entry) =>
     html`<li><button data-entry=${entry.id} aria-current=${entry.id === chosen.id} @click=${() => choose(entry)}>
       ${entry.title(language)} <small>${describe(entry, language).line}</small>
@@ -48,5 +50,7 @@ export function entryList({ groups, chosen, query, language, choose }: ListView)
     </details>`;
   };
   const status = items.length === 0 ? words.notFound : isExact ? words.found(items.length) : words.closest;
-  return html`<p class="note" role="status">${query ? status : nothing}</p>${groups.map(group)}`;
+  const page = html`<ul><li><a href=${checklist}>${words.checklist.title} <small>${words.checklist.line}</small></a></li></ul>`;
+  return html`<p class="note" role="status">${query ? status : nothing}</p>
+    ${query && items.includes('checklist') ? page : nothing}${groups.map(group)}`;
 }

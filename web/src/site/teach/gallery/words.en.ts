@@ -27,11 +27,13 @@ export const words = {
   notFound: 'Nothing found. Try one technical term, such as retry.',
   rest: 'All exercises, labs and tools',
   wholeLab: 'The whole lab',
+  checklist: { title: 'Production checklist', line: 'A page to link to. It cannot be embedded.', terms: 'operability, readiness' },
   about: (minutes: string, isGraded: boolean) =>
     `${minutes ? `${minutes}, ${isGraded ? 'graded' : 'not graded'}` : isGraded ? 'Graded' : 'Not graded'}. Try it here.`,
   language: 'Language of the lab',
   format: 'Format',
   formats: { element: 'For my own site', frame: 'For an LMS (iframe)' },
+  collect: 'Collect hand-ins',
   hosting: 'HTML and hosting',
   link: 'A plain link instead',
   state: 'To embed a particular state, play the lab up to it, select Share in the lab, and open “Embed in your page”.',
