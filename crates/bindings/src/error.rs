@@ -7,9 +7,11 @@ use lifecycle::{MAX_OPERATION_ID_BYTES, MAX_SCHEMAS, MAX_SIDE_EFFECT_CHARS, Oper
 use machine::{HistoryFull, LinkFault, MAX_LINK, MAX_MOMENTS};
 use wasm_bindgen::JsValue;
 
-/// The error for a malformed argument. `reason` is an untranslated hint for developers.
+/// The error for a malformed argument. `reason` is an untranslated hint for developers, which the error's message repeats.
 pub fn bad_argument(reason: &str) -> Error {
-    error("bad_argument", &[("reason", reason.into())])
+    let error = error("bad_argument", &[("reason", reason.into())]);
+    error.set_message(&["bad_argument: ", reason].concat());
+    error
 }
 
 /// The error for a list of supported schemas that is too long.

@@ -11,6 +11,14 @@ use lifecycle::{
 use wasm_bindgen::convert::TryFromJsValue as _;
 use wasm_bindgen::{JsCast as _, JsValue};
 
+const ACTIONS: &str = "an action is 'receive_once', 'receive_cycle', 'redrive', 'consume', 'tick', 'change_one_byte', \
+    'restore_body', 'restore_operation_id', 'no_candidate', { approved: boolean }, { remediation_fixed: boolean }, \
+    { effect_unknown: boolean }, { supported: number[] }, { clock: number }, { operation_id: string }, \
+    { body: Uint8Array }, { candidate: Uint8Array } or { state: StateName }";
+
+const COMMANDS: &str = "a command is 'show', 'hold', 'effect_happened', 'rewind', 'follow_guide', 'undo', 'redo', \
+    { act: Action }, { jump: number } or { open: string }";
+
 /// Parses an action, such as `"redrive"`, `{ clock: 11 }` or `{ body: bytes }`.
 ///
 /// # Errors
@@ -27,12 +35,12 @@ pub fn action(value: &JsValue) -> Result<Action, Error> {
             "restore_body" => Fixture::RestoreBody,
             "restore_operation_id" => Fixture::RestoreOperationId,
             "no_candidate" => Fixture::Candidate(None),
-            _ => return Err(error::bad_argument("no such action")),
+            _ => return Err(error::bad_argument(ACTIONS)),
         }
     } else {
         let members = members(value)?;
         let [(name, value)] = members.as_slice() else {
-            return Err(error::bad_argument("an action is one name with one value"));
+            return Err(error::bad_argument(ACTIONS));
         };
         match name.as_str() {
             "clock" => Fixture::Clock(number(value)?),
@@ -49,7 +57,7 @@ pub fn action(value: &JsValue) -> Result<Action, Error> {
             "state" => Fixture::State(
                 StateName::from_code(&text(value)?).ok_or_else(|| error::bad_argument("no such state"))?,
             ),
-            _ => return Err(error::bad_argument("no such action")),
+            _ => return Err(error::bad_argument(ACTIONS)),
         }
     };
     Ok(Action::Turn(fixture))
@@ -60,7 +68,7 @@ pub fn action(value: &JsValue) -> Result<Action, Error> {
 /// # Errors
 /// When the value is not a command, or its action is invalid.
 pub fn command(value: &JsValue) -> Result<Command, Error> {
-    let unknown = || error::bad_argument("no such command");
+    let unknown = || error::bad_argument(COMMANDS);
     let (name, value) = match value.as_string() {
         Some(name) => (name, JsValue::UNDEFINED),
         None => <[_; 1]>::try_from(members(value)?).map(|[member]| member).map_err(|_| unknown())?,
@@ -90,7 +98,7 @@ pub fn one_move(value: &JsValue) -> Result<Move, Error> {
         "receive_cycle" => Ok(Move::ReceiveCycle),
         "redrive" => Ok(Move::Redrive),
         "consume" => Ok(Move::Consume),
-        _ => Err(error::bad_argument("no such move")),
+        _ => Err(error::bad_argument("a move is 'receive_once', 'receive_cycle', 'redrive' or 'consume'")),
     }
 }
 

@@ -1,4 +1,4 @@
-//! The lifecycle of one message: states, gates, budgets and body hash. Outcomes match the course's Python state machine.
+//! The lifecycle of one message: states, gates, budgets and body hash. Outcomes match the DLQ chapter's Python state machine.
 //!
 //! A failing message is retried until its receive budget is exhausted. It is then QUARANTINED (moved to the dead-letter queue,
 //! or DLQ), and an operator decides whether to [hold it](operator) or redrive it. A redrive must pass
@@ -35,7 +35,7 @@
 //! - **Rules read [`Evidence`], never a record.** The lab derives the evidence from a full record, and the model checker from
 //!   a few bits. Both call the same functions, so the checker verifies the lab's own code. A native test replays the path to
 //!   every state on full records and compares each outcome.
-//! - **Approval, remediation and the candidate body are fixtures.** The course passes them as arguments to `redrive`. Here,
+//! - **Approval, remediation and the candidate body are fixtures.** The chapter passes them as arguments to `redrive`. Here,
 //!   setting each one is a separate, visible step before the redrive.
 //! - **An evaluated gate keeps its inputs.** After a redrive, the gate table shows the inputs at that time and the controls
 //!   show the current ones. Changing the clock later must not rewrite why a message was refused.
@@ -44,7 +44,7 @@
 //! - **Values are bounded**: an operation ID has at most 256 bytes, and the clock runs from 0 to 2³² − 1. An age may be
 //!   negative.
 //!
-//! # Differences from the course's Python
+//! # Differences from the chapter's Python
 //!
 //! Each difference has a test in `crates/lifecycle/tests/lifecycle/differences.rs`.
 //!

@@ -91,18 +91,37 @@ function printed(program: string, ...words: string[]): string[] {
 
 const sample = (name: string) => readFileSync(new URL(`../../intake/samples/${name}`, import.meta.url));
 
-test('in Node the example of docs/library.md leads a message, and checks every run', () => {
-  const [, example] = /```js engine\n(.*?)```/s.exec(contract) ?? [];
-  writeFileSync(`${project}/example.js`, `${example}
-    lab.act({ supported: [1, 2] });
-    lab.act({ approved: true });
-    lab.act({ remediation_fixed: true });
-    console.log(lab.act('redrive').answer.moved, lab.act('consume').answer.moved);
+test('in Node the first example of docs/library.md prints what its comments say', { tag: '@gate' }, () => {
+  const [, example = ''] = /```js engine\n(.*?)```/s.exec(contract) ?? [];
+  writeFileSync(`${project}/redrive.mjs`, example);
+  expect(printed('redrive.mjs')).toEqual(example.match(/(?<=^console.*\/\/ ).*/gm));
+  expect(example).toMatch(/'unfixed'.*'SUCCEEDED'/s);
+});
+
+test('in Node a message is held, and every run is checked', () => {
+  writeFileSync(`${project}/example.js`, `import { Lifecycle, check } from 'dlq-lab/engine';
+    const lab = await Lifecycle.load();
+    lab.act('receive_cycle');
+    console.log(lab.view().record.state, lab.link(''));
+    console.log(lab.run('hold').link);
+    const report = await check();
+    console.log(report.states, report.ended);
     try { lab.open('1.lifecycle.nonsense'); } catch (error) { console.log(error.name, typeof error.code); }`);
-  const { stdout, stderr, status } = spawnSync('node', ['example.js'], { cwd: project, encoding: 'utf8' });
-  expect(stderr).toBe('');
-  expect(status).toBe(0);
-  expect(stdout.trim().split('\n')).toEqual(['QUARANTINED 1.lifecycle.c', '3.lifecycle.c..o', '3360 states: done', 'REDRIVEN SUCCEEDED', 'DlqLabError string']);
+  expect(printed('example.js')).toEqual(['QUARANTINED 1.lifecycle.c', '3.lifecycle.c..o', '3360 done', 'DlqLabError string']);
+});
+
+test('the error for an unknown action or command lists only valid ones', () => {
+  writeFileSync(`${project}/guess.js`, `import { Lifecycle } from 'dlq-lab/engine';
+    const values = { boolean: true, number: 0, 'number[]': [1], string: '1.lifecycle.c', Uint8Array: Buffer.from('{}'), StateName: 'READY', Action: 'tick' };
+    const lab = await Lifecycle.load();
+    for (const method of ['act', 'run']) {
+      try { lab[method]('approval'); } catch ({ code, message }) {
+        const listed = [...message.matchAll(/'(\\w+)'|{ (\\w+): (\\S+) }/g)];
+        for (const [, name, key, type] of listed) lab[method](name ?? { [key]: values[type] });
+        console.log(code, listed.length, message.includes('{ approved: boolean }'));
+      }
+    }`);
+  expect(printed('guess.js')).toEqual(['bad_argument 18 true', 'bad_argument 10 false']);
 });
 
 test('in Node the example of docs/reference/library.md writes the link of a scenario', () => {
