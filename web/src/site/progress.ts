@@ -2,17 +2,15 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { outline } from '../../build/outline.ts';
 import { CORE_CASES } from '../labs/triage-cases/core-cases.ts';
-import { FirstAnswers } from '../labs/triage-cases/first-answers.ts';
 import { Passes, type PassKind } from '../ui/exercise/code-passes.ts';
 import { exercisesOf } from './completion.ts';
 import type { SiteContext } from './context.ts';
 import type { Link } from './course.ts';
 import { namesIn } from './lab-names.ts';
 import { isPractice } from './registry.ts';
-import type { Completion } from './status.ts';
+import { type Completion, isPracticed } from './status.ts';
 import { type ChapterId, chapters, type LabName } from './structure.ts';
 import { overviewTexts } from './text/overview.ts';
-import { isCaseAnswered } from './visits.ts';
 
 /** The code lab has two sets: `code` is chapter 1's assignment, and `handlers` chapter 2's exercises. */
 export interface PracticeSet extends Link {
@@ -24,7 +22,7 @@ export interface Task {
   name: string;
   title: string;
   href: string;
-  /** Whether Continue passes it by. A case is done once it is answered, rightly or not. */
+  /** Whether Continue passes it by. */
   isDone: boolean;
   /** Whether it has a verified completion code. */
   isSolved: boolean;
@@ -51,19 +49,18 @@ export function practiceSetsOf({ labs, language, href }: SiteContext, chapter: C
 /** The exercises or cases of a set; none for a lab or a text. */
 export function allTasksOf(site: SiteContext, id: string, completion: Completion | undefined): Task[] {
   if (!isCoding(id)) {
-    const isAnswered = (name: string) => id === 'cases' && (isCaseAnswered(name) || new FirstAnswers().get(name) !== undefined);
     return exercisesOf(site, completion)
       .filter(({ set }) => set === id)
       .map(({ status, ...exercise }) => {
         const isSolved = status === 'credited';
-        return { ...exercise, isSolved, lacksMark: status === 'done', isDone: isSolved || isAnswered(exercise.name) };
+        return { ...exercise, isSolved, lacksMark: status === 'done', isDone: isPracticed(id, exercise.name, completion) };
       });
   }
   return (outline[site.language].code?.exercises ?? [])
     .filter(({ name }) => (name === 'state-machine') === (id === 'code'))
     .map(({ name, title }) => {
       const pass = new Passes().best(name);
-      return { name, title, href: `${site.href('code')}#${name}`, isSolved: false, isDone: pass !== undefined, pass };
+      return { name, title, href: `${site.href('code')}#${name}`, isSolved: false, isDone: isPracticed('code', name, completion), pass };
     });
 }
 

@@ -1,12 +1,13 @@
 // Whether an exercise or a stop is open, done or credited. The bar, the map, the endings, Practice and the hand-in all ask here.
 import { exerciseOf } from '../core/links.ts';
 import { isComplete, savedAnswers } from '../labs/lifecycle/cases/progress.ts';
+import { FirstAnswers } from '../labs/triage-cases/first-answers.ts';
 import { Passes } from '../ui/exercise/code-passes.ts';
 import { wasPassedOnReplay } from '../ui/exercise/replay-passes.ts';
 import { storedCodes } from '../ui/progress.ts';
 import { lessonExercises, type Stop } from './path.ts';
 import { exerciseSets, isExerciseSet, storageKeyOf } from './registry.ts';
-import { wasDecided, wasVisited } from './visits.ts';
+import { isCaseAnswered, wasDecided, wasVisited } from './visits.ts';
 
 /** Only `credited` work has a completion code, which the gradebook counts. A drill that was passed on a replay is just `done`. */
 export type Status = 'open' | 'done' | 'credited';
@@ -24,6 +25,13 @@ export function exerciseStatus(name: string, completion: Completion): Status {
   return wasPassedOnReplay(name) ? 'done' : 'open';
 }
 
+/** Practice passes by a triage case that was answered, rightly or not. It leads back to a drill that has no mark yet. */
+export function isPracticed(set: string, name: string, completion: Completion | undefined): boolean {
+  if (set === 'code') return new Passes().best(name) !== undefined;
+  const isAnswered = set === 'cases' && (isCaseAnswered(name) || new FirstAnswers().get(name) !== undefined);
+  return isAnswered || (completion !== undefined && exerciseStatus(name, completion) === 'credited');
+}
+
 /** The exercises of a stop that earn a mark. */
 export function gradedAt({ page, entries = [] }: Stop): string[] {
   if (page === 'lesson') return lessonExercises;
@@ -32,7 +40,7 @@ export function gradedAt({ page, entries = [] }: Stop): string[] {
 
 function isAnswered({ id, page, entries = [], decisions }: Stop): boolean {
   if (page === 'lifecycle') return isComplete();
-  if (page === 'code') return entries.every((task) => new Passes().best(task));
+  if (page === 'code') return entries.every((task) => isPracticed(page, task, undefined));
   // The review is stored as a visit, as were the decisions of earlier releases.
   return decisions?.every(wasDecided) || wasVisited(id);
 }
