@@ -192,6 +192,30 @@ test('a topic of the course finds its lab first, in either language', async ({ p
   await expect(found).toHaveCount(chapterGroups[0]?.entries.length ?? 0);
 });
 
+test('a search for the checklist leads to its page', async ({ page, baseURL }) => {
+  await skipPreviews(page, baseURL);
+  await openGallery(page);
+  const link = page.getByRole('link', { name: words.checklist.title });
+  for (const [query, count] of Object.entries({ '': 0, outbox: 0, เช็กลิสต์: 1, checklist: 1 })) {
+    await page.getByRole('searchbox').fill(query);
+    await expect(link).toHaveCount(count);
+  }
+  await link.click();
+  await expect(page.locator('h1')).toHaveText(words.checklist.title);
+});
+
+test('a snippet for one’s own site is for self-study, unless it collects hand-ins', async ({ page, baseURL }) => {
+  await skipPreviews(page, baseURL);
+  await openGallery(page);
+  expect(await snippetOf(page, 'levels:last-tick')).toMatch(/ self-study>.*&amp;self-study"/s);
+  await page.getByLabel(words.collect).check();
+  expect(await snippetOf(page, 'levels:last-tick')).not.toContain('self-study');
+  await page.getByLabel(words.collect).uncheck();
+  await page.getByLabel(words.format).selectOption('frame');
+  await expect(page.getByLabel(words.collect)).toHaveCount(0);
+  expect(await snippetOf(page, 'levels:last-tick')).not.toContain('self-study');
+});
+
 test('Teach loads no lab before the gallery, and keeps what was entered behind it', async ({ page, elsewhere }) => {
   await page.goto('teach.html?lang=en');
   await whole(page);
@@ -212,6 +236,7 @@ test('solving an exercise in the preview stores nothing', async ({ page }) => {
   const stored = () => page.evaluate(() => [{ ...localStorage }, { ...sessionStorage }]);
   const before = await stored();
   await page.getByRole('button', { name: words.hosting }).click();
+  await page.getByLabel(words.collect).check();
   await snippetOf(page, 'levels:first-contact');
   const lab = page.frameLocator('dlq-embed-preview iframe').locator('dlq-lab');
   await solveFirstContact(lab);

@@ -1,0 +1,139 @@
+// With `self-study`, no set of exercises speaks of grading, and each stores and reports a pass as it does without.
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { exerciseSets } from '../../../web/src/site/registry.ts';
+import { referenceLink } from '../drill-reference.ts';
+import { embed, hosts } from '../embedded-view.ts';
+import { feedback, forward, stored } from '../exercise.ts';
+import { expect, openLabMenu, test, turnTo, whole } from '../lab.ts';
+import { solvers } from '../solvers/linked.ts';
+import { labWords } from '../words.ts';
+
+const GRADING =
+  /hand(ed|s)?.in\b|completion code|\bgrad(e|ed|es|ing)\b|teacher|student ID|\bscored?\b|\bno\smark\b|\bclass\b|self-reported|ส่งงาน|รหัสยืนยัน|คะแนน|ผู้สอน|นักศึกษา|ชั้นเรียน|รายงานเอง/gi;
+
+const EXERCISES: Record<string, string> = {
+  levels: 'last-tick',
+  'walls-levels': 'yes-then-no',
+  'crash-levels': 'second-time',
+  'pattern-exercises': 'outbox-relay',
+  'flow-levels': 'poison-in-the-way',
+  'schedule-levels': 'never-rings',
+  cases: 'retry-all',
+  code: 'idempotency-key',
+  incident: 'first-incident',
+  'incident-v2': 'first-incident-v2',
+};
+
+/** Runs in the page: every text and label, in closed folds too. */
+function allText(): string {
+  const textOf = (node: Node): string =>
+    node instanceof Element
+      ? [node.ariaLabel, ...[...node.childNodes, ...(node.shadowRoot?.childNodes ?? [])].map(textOf)].join(' ')
+      : ((node instanceof Text && !node.parentElement?.matches('style, script') && node.data) || '').replaceAll('\u2060', '');
+  return textOf(document.body);
+}
+
+async function gradingPhrases(page: Page): Promise<string[]> {
+  await whole(page);
+  return (await page.evaluate(allText)).match(GRADING) ?? [];
+}
+
+const expectNone = async (page: Page): Promise<void> => expect(await gradingPhrases(page)).toEqual([]);
+
+/** The same screen has such a phrase without the attribute, so the search can find one. */
+async function expectNoneOnlyInSelfStudy(page: Page): Promise<void> {
+  const lab = page.locator('dlq-lab').first();
+  for (const compact of [true, false]) {
+    await lab.evaluate((it, values) => Object.assign(it, values), { compact });
+    await expectNone(page);
+  }
+  await lab.evaluate((it) => Object.assign(it, { selfStudy: false }));
+  expect(await gradingPhrases(page)).not.toEqual([]);
+}
+
+const press = async (page: Page, ...actions: string[]): Promise<void> => {
+  for (const action of actions) await page.locator(`[data-action=${action}]`).press('Enter');
+};
+
+test('every set has an exercise here', () => {
+  expect(Object.keys(EXERCISES).sort()).toEqual([...exerciseSets, 'code'].sort());
+});
+
+for (const language of ['en', 'th'] as const) {
+  test.describe(language, () => {
+    test.use({ language });
+
+    for (const [lab, level] of Object.entries(EXERCISES)) {
+      test(`self-study: an exercise of ${lab} is solved without a word about grading`, async ({ page }) => {
+        await page.goto(`./embed.html?lab=${lab}&level=${level}&lang=${language}&self-study`);
+        await expectNone(page);
+        await solvers[lab.replace('-v2', '')]?.(page, level, language, () => expectNone(page));
+        await expect(forward(page)).toHaveAttribute('data-action', /^(again|next-entry)$/);
+        await expectNoneOnlyInSelfStudy(page);
+      });
+    }
+
+    test('self-study: a failed drill and its replay say nothing about marks', async ({ page }) => {
+      await page.goto(`./embed.html?lab=incident-v2&lang=${language}&self-study#first-incident-v2-7`);
+      await press(page, 'start', 'more-options', 'redrive-all', 'confirm', 'wait');
+      await page.locator('[data-action=close-incident]').first().press('Enter');
+      await press(page, 'confirm', 'full-debrief');
+      await expectNone(page);
+      await press(page, 'replay');
+      await expectNone(page);
+      await turnTo(page, await referenceLink('first-incident-v2-7'));
+      await expectNoneOnlyInSelfStudy(page);
+    });
+
+    test('self-study: blocked storage and an author’s exercise ask for no code', async ({ page }) => {
+      const guide = readFileSync(new URL('../../../EMBEDDING.md', import.meta.url), 'utf8');
+      await page.goto(`./embed.html?lang=${language}&self-study`);
+      await page.locator('dlq-lab').evaluate(
+        (lab, exercise) => {
+          Storage.prototype.setItem = () => {
+            throw new Error('full');
+          };
+          Object.assign(lab, { exercise });
+        },
+        /```json exercise-file\n(.*?)```/s.exec(guide)?.[1],
+      );
+      await expect(page.locator('.goals')).toBeVisible();
+      const { approved, fixed } = labWords[language].inputs;
+      for (const input of ['v2', approved, fixed]) await page.getByLabel(input, { exact: true }).press(' ');
+      await press(page, 'redrive', 'consume');
+      await expect(feedback(page)).toHaveClass(/good/);
+      await expect(page.locator('.unsaved')).toBeVisible();
+      await expectNoneOnlyInSelfStudy(page);
+    });
+
+    for (const host of hosts) {
+      test(`self-study: Share in the ${host} offers no poll, and passes the attribute on`, async ({ page }) => {
+        const frame = await embed(page, host, { lab: 'lifecycle', lang: language, start: '1.lifecycle.c', 'self-study': '' });
+        await openLabMenu(frame.locator('dlq-lab'));
+        await frame.locator('[data-action=share]').press('Enter');
+        await expect(frame.locator('dlq-share .share input')).toHaveValue(/&self-study#/);
+        for (const format of await frame.locator('.embedding .segments button').all()) {
+          await format.click();
+          await expect(frame.locator('.embedding textarea')).toHaveValue(/self-study/);
+          expect((await frame.evaluate(allText)).match(GRADING)).toBeNull();
+        }
+      });
+    }
+  });
+}
+
+test('self-study: a pass is stored and reported with its code, as without the attribute', async ({ page }) => {
+  const passes = [];
+  for (const attributes of [{}, { 'self-study': '' }] as Record<string, string>[]) {
+    await embed(page, 'element', { lab: 'levels', level: 'first-contact', compact: '', ...attributes });
+    const passed = page.evaluate(
+      () => new Promise((resolve) => addEventListener('dlq-lab-level-passed', (event) => resolve((event as CustomEvent).detail))),
+    );
+    await press(page, 'receive_cycle');
+    passes.push([await passed, await stored(page)]);
+    await page.evaluate(() => [localStorage.clear(), sessionStorage.clear()]);
+  }
+  expect(passes[0]?.[1]).toContain('dlq1.first-contact.');
+  expect(passes[1]).toEqual(passes[0]);
+});
