@@ -12,6 +12,8 @@ import { order } from '../../../web/src/site/structure.ts';
 import { texts } from '../../../web/src/ui/text/language.ts';
 import { launchFirefox, withoutFirefox } from '../firefox.ts';
 import { archive } from '../installed-package.ts';
+import { whole } from '../lab.ts';
+import { windows } from '../stop-window.ts';
 import { launchWebKit, withoutWebKit } from '../webkit.ts';
 import { labWords, storiesOf, timersTexts, wallsTexts } from '../words.ts';
 
@@ -167,6 +169,45 @@ test('the example course works in Chromium, and loads only the labs that it show
   expect(logged).toEqual([]);
   const loaded = order.filter((lab) => requested.some((url) => url.includes(`/${lab}.`)));
   expect(loaded).toEqual(['walls', 'flow', 'flow-levels', 'timers']);
+});
+
+test('the main lab fits below the example course’s header', async ({ page }) => {
+  await page.setViewportSize(windows.laptop);
+  await page.goto(home);
+  const lab = page.locator('dlq-lab[lab=lifecycle]');
+  await lab.evaluate((it) => it.setAttribute('start', 'story'));
+  const header = (await page.locator('.VPNav').boundingBox())?.height ?? 0;
+  expect(header).toBe(64);
+  for (const button of ['[data-forward]', '[data-option=deploy]', '[data-action=work]']) {
+    await whole(page);
+    await lab.evaluate((it, top) => scrollBy(0, it.getBoundingClientRect().top - top), header);
+    await expect(lab.locator('.frame')).toBeInViewport({ ratio: 0.999 });
+    await lab.locator(button).click();
+  }
+});
+
+test('the dark example course prints its labs in light colours, whole, and with each control under its gate', async ({ page }) => {
+  await page.setViewportSize(windows.laptop);
+  await page.goto(home);
+  await whole(page);
+  const labs = page.locator('dlq-lab');
+  const inks = () => labs.evaluateAll((all) => all.map((it) => getComputedStyle(it).color));
+  const light = await inks();
+  await page.locator('.VPSwitchAppearance').first().click();
+  await expect.poll(inks).not.toEqual(light);
+  // As when printing, the column gets wider, and no script of the lab runs before the layout is used.
+  const offsets = await labs.first().evaluate((lab) => {
+    dispatchEvent(new Event('beforeprint'));
+    lab.style.width = '790px';
+    const root = lab.shadowRoot?.querySelector('dlq-lab-lifecycle')?.shadowRoot;
+    const centres = (selector: string) =>
+      [...(root?.querySelectorAll(selector) ?? [])].map((it) => it.getBoundingClientRect()).map(({ x, width }) => x + width / 2);
+    return centres('.gate').map((x, index) => Math.abs(x - (centres('.checkpoint.redrive .tile')[index] ?? 0)) < 4);
+  });
+  expect(offsets).toEqual(Array(8).fill(true));
+  await page.emulateMedia({ media: 'print' });
+  expect(await inks()).toEqual(light);
+  for (const lab of await labs.all()) await expect(lab).toHaveCSS('break-inside', 'avoid');
 });
 
 test('the example course works in Firefox', async () => {

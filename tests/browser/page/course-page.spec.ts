@@ -9,6 +9,9 @@ import { labWords } from '../words.ts';
 /** The host page's margins leave a column of 700 px. */
 const COLUMN = { width: 732, height: 657 };
 
+/** Of a documentation site's sticky header. */
+const HEADER_HEIGHT = 64;
+
 const PARTS = '.lab-bar, .scene, .exhibit, .wide-stage .inputs, .message-card, .dock .messages, .dock button';
 
 /** Runs in the page: the parts that end below a window of this height, or whose text is cut. */
@@ -21,21 +24,21 @@ function misfits(lab: Element, { parts, height }: { parts: string; height: numbe
     .map((part) => `${part.className}: ${part.textContent?.trim().slice(0, 40)}`);
 }
 
-async function expectInView(frame: Frame, moment: string): Promise<void> {
+async function expectInView(frame: Frame, moment: string, parts = PARTS): Promise<void> {
   await whole(frame);
-  const window = { parts: PARTS, height: frame.page().viewportSize()?.height ?? 0 };
+  const window = { parts, height: frame.page().viewportSize()?.height ?? 0 };
   expect.soft(await frame.locator('dlq-lab-lifecycle').evaluate(misfits, window), moment).toEqual([]);
 }
 
 const open = (page: Page, link: string) => page.locator('dlq-lab').evaluate((lab, start) => lab.setAttribute('start', start), link);
 
 /** Presses every option of the six cases, and every button that follows it. */
-async function walk(page: Page, frame: Frame): Promise<void> {
+async function walk(page: Page, frame: Frame, parts: string): Promise<void> {
   const press = async (selector: string, name: string) => {
     await frame.locator(selector).first().press('Enter');
-    await expectInView(frame, `${name} after ${selector}`);
+    await expectInView(frame, `${name} after ${selector}`, parts);
   };
-  await expectInView(frame, 'the opening');
+  await expectInView(frame, 'the opening', parts);
   await press('[data-forward]', 'case 1');
   await expect(frame.locator('.dock button')).toHaveCount(3);
   for (const option of ['resend', 'rewrite', 'deploy']) await press(`[data-option=${option}]`, 'case 1');
@@ -48,19 +51,21 @@ async function walk(page: Page, frame: Frame): Promise<void> {
       await open(page, anchor);
       await expect(frame.locator('.exhibit')).toBeVisible();
       await expect(frame.locator('.dock button')).toHaveCount(2);
-      await expectInView(frame, anchor);
+      await expectInView(frame, anchor, parts);
       await press(`[data-action=${choice}]`, anchor);
       while ((await frame.locator('[data-action^="show-"]').count()) > 0) await press('[data-action^="show-"]', `${anchor} ${choice}`);
     }
   }
+  await open(page, 'story-recap');
+  await expectInView(frame, 'the recap', parts);
 }
 
 for (const lang of ['th', 'en']) {
-  test(`in ${lang}, every step of the six cases fits a column of 700 px`, async ({ page }) => {
-    await page.setViewportSize(COLUMN);
+  test(`in ${lang}, every step of the six cases fits a column of 700 px, below a header`, async ({ page }) => {
+    await page.setViewportSize({ ...COLUMN, height: COLUMN.height - HEADER_HEIGHT });
     const frame = await embed(page, 'element', { lab: 'lifecycle', lang, compact: '', story: '' });
     await expect(frame.locator('.checkpoint .actor')).toHaveCount(8);
-    await walk(page, frame);
+    await walk(page, frame, `${PARTS}, .frame`);
   });
 
   test(`in ${lang}, both answers of each later case are in view on a phone`, async ({ page }) => {
@@ -87,6 +92,32 @@ for (const host of hosts) {
     }
   });
 }
+
+/** Runs in the page: the words of a button that are on two lines. Thai has no spaces, so these are its English words. */
+function brokenWords(buttons: Element[]): string[] {
+  return buttons.flatMap((button) => {
+    const texts = [button, ...button.querySelectorAll('*')].flatMap((it) => [...it.childNodes].filter((node) => node instanceof Text));
+    return texts.flatMap((node) =>
+      [...node.data.matchAll(/\w+/g)].flatMap(({ 0: word, index }) => {
+        const range = new Range();
+        range.setStart(node, index);
+        range.setEnd(node, index + word.length);
+        return range.getClientRects().length > 1 || button.scrollWidth > button.clientWidth ? word : [];
+      }),
+    );
+  });
+}
+
+test('no word breaks inside a button of Free play', async ({ page }) => {
+  for (const lang of ['th', 'en']) {
+    await embed(page, 'element', { lab: 'lifecycle', lang, start: 'story-free', compact: '' });
+    for (const width of [320, 360, 375, 390]) {
+      await page.setViewportSize({ width, height: 664 });
+      await expect.poll(() => page.locator('.dock button').evaluateAll(brokenWords), `${lang} ${width}`).toEqual([]);
+      expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width);
+    }
+  }
+});
 
 test('Reset, Share, the language and the theme are behind one button', async ({ page }) => {
   await page.setViewportSize(COLUMN);

@@ -47,6 +47,9 @@ async function walk(frame: Frame, name: string, limit: number): Promise<void> {
   for (let count = 1; count <= limit && (await press(frame, ...NEXT)); count++) await expectOneView(frame, `${name} after press ${count}`);
 }
 
+const overflows = (scrollers: Element[]): string[] =>
+  scrollers.filter((it) => it.scrollHeight > it.clientHeight + 1).map((it) => it.ariaLabel ?? '');
+
 type Step = string | ((frame: Frame) => Promise<unknown>);
 
 const fill = (selector: string, value: string) => (frame: Frame) => frame.locator(selector).fill(value);
@@ -112,6 +115,26 @@ for (const host of hosts) {
     });
   }
 }
+
+test('a decision’s picture does not scroll inside a column', async ({ page }) => {
+  const errors: string[] = [];
+  await page.exposeFunction('report', (message: string) => errors.push(message));
+  await page.addInitScript(`addEventListener('error', ({ message }) => report(message))`);
+  for (const [width, lang] of [
+    [375, 'th'],
+    [732, 'en'],
+  ] as const) {
+    await page.setViewportSize({ width, height: 664 });
+    for (const [lab, start] of Object.entries({ timers: 'lease', delivery: 'crash', periodic: 'lead-lost', workflow: 'timeout' })) {
+      const frame = await embedNext(page, { lab, start, lang, compact: '' });
+      do {
+        await whole(frame);
+        await expect.poll(() => frame.locator('.seq-scroll').evaluateAll(overflows), `${lab} at ${width} px`).toEqual([]);
+      } while (await press(frame, ...NEXT));
+    }
+  }
+  expect(errors).toEqual([]);
+});
 
 test('the screens that are longer in English fit a phone too', async ({ page }) => {
   for (const [lab, start] of Object.entries({ lifecycle: 'story', delivery: 'crash' }))

@@ -14,6 +14,7 @@ export const controlStyles = css`
     padding: 0.35rem 0.9rem;
     font: inherit;
     color: inherit;
+    overflow-wrap: normal;
     background: var(--card);
     border: 1.5px solid var(--line-strong);
     border-radius: var(--radius-control);

@@ -6,6 +6,7 @@ import { pageFile } from '../../core/manifest.ts';
 import { writeFragment } from './fragment.ts';
 import { fragment, inThisPage, resolveAddressesWith } from '../../ui/address.ts';
 import { containKeys } from './host-keys.ts';
+import { keepWidthInPrint } from './print-width.ts';
 import { holdReservedHeight } from './reserved-height.ts';
 import { fitToSlide } from './slide-fit.ts';
 import { guestStyles } from './styles.ts';
@@ -57,7 +58,9 @@ class Guest implements ReactiveController {
     const content = this.#lab.renderRoot.querySelector('div');
     if (this.#isFitting || !content || !this.#lab.isConnected) return;
     this.#isFitting = true;
-    fitToSlide(this.#lab, content, this.#connection.signal);
+    const { signal } = this.#connection;
+    fitToSlide(this.#lab, content, signal);
+    keepWidthInPrint(content, { signal });
   }
 
   hostDisconnected(): void {

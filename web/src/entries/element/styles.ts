@@ -9,6 +9,12 @@ export const guestStyles = css`
     /* A margin in the same colour that takes no room from a narrow column. */
     box-shadow: 0 0 0 0.5rem var(--page);
   }
+  @media print {
+    :host {
+      background: none;
+      box-shadow: none;
+    }
+  }
   :host([hidden]) {
     display: none;
   }

@@ -1,6 +1,7 @@
 // The lab in a frame: its address says what to show, and it reports events to the page around it.
 import type { CodePass, Step } from '../../ui/lab.ts';
 import { DlqLab, type Theme } from '../element/dlq-lab.ts';
+import { keepWidthInPrint } from '../element/print-width.ts';
 import { namesIn } from '../../site/lab-names.ts';
 import { fragment, resolveAddressesWith } from '../../ui/address.ts';
 import { dispatchSubmitEvents } from './frame-forms.ts';
@@ -103,4 +104,5 @@ main.append(title, lab);
 document.body.replaceChildren(main);
 dispatchSubmitEvents();
 followSight(lab);
+keepWidthInPrint(main);
 tellHeight((height) => tell({ type: 'height', height }), origin);

@@ -139,6 +139,38 @@ export const embeddedStyles = css`
       text-align: center;
     }
   }
+  /* With a mouse, the compact lab fits 593 px, which a laptop has below a site's header. A long verdict takes the room of the controls. */
+  @media (pointer: fine) {
+    .run.compact.column.framed {
+      & :is(.lab-bar > *, .lab-bar select, .dock button) {
+        min-height: 2rem;
+      }
+      & .lab-bar > h2 {
+        min-height: 0;
+      }
+      & .board:has(.task.story) {
+        min-height: 34.8rem;
+      }
+      & .card.wide-stage {
+        justify-content: start;
+        padding-block-start: 0;
+      }
+      & .board:has(.task.story) :is(.card.wide-stage, .exhibit-place) {
+        --controls-height: 0;
+        flex-grow: 1;
+      }
+      & .top {
+        margin: 0;
+      }
+      & .dock {
+        gap: var(--space-1);
+        padding-block: var(--space-1);
+      }
+      & .dock button {
+        padding-block: 0;
+      }
+    }
+  }
   /* On a second line, they would move the picture after each answer. */
   @container (width < 680px) {
     .run.column:has(.task.story) .counters {

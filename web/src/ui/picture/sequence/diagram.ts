@@ -107,7 +107,7 @@ export function sequenceDiagram(sequence: Sequence, text: Text, isCurrent = fals
   const style = `--actors: ${actors.length}; --time: ${timeWidth}`;
   return html`<div class="sequence" data-actors=${actors.length} ?data-spread=${!minRows && steps.some(({ step }) => step.control)} .style=${style} @click=${player?.onTap} ${keepInView(isCurrent)}>
     <div class="seq-actors">${actors.map(actorHead)}</div>
-    <div class="seq-scroll" role="group" aria-label=${title} ${scrollToMarked(`${title} ${tracks} ${marked?.top}`)}>
+    <div class="seq-scroll" role="group" aria-label=${title} ${scrollToMarked(`${title} ${tracks} ${marked?.top}`, !minRows)}>
       <div class="seq-grid" .style=${`grid-template-rows: ${tracks}; flex-basis: calc(${rowCount} * var(--row))`}>
         ${spansOf(sequence, steps, shown.length).map((it) => span(it, columns))}
         <ol role="list">${steps.map(item)}</ol>

@@ -1,6 +1,8 @@
-// Scrolls a run that is longer than its picture to the row that matters now.
+// Fits a run that is longer than its picture: the picture scrolls to the row that matters now, or grows in a host page.
 import { noChange } from 'lit';
 import { AsyncDirective, directive, type ElementPart } from 'lit/async-directive.js';
+import type { LabElement } from '../../lab.ts';
+import { hostsOf } from '../../shell/stop-layout.ts';
 
 /** In pixels, by which a row may cross an edge. */
 const TOLERANCE = 3;
@@ -26,22 +28,33 @@ function fitRows(scroller: HTMLElement, rows: HTMLElement[]): void {
     if (row.offsetTop < top - TOLERANCE || bottomOf(row) > bottom + TOLERANCE) row.dataset['fitted'] = 'hidden';
 }
 
+/** Makes the card high enough for every row, so that a swipe on it scrolls the host page. */
+function growCard(scroller: HTMLElement, grows: boolean): void {
+  const style = scroller.closest<HTMLElement>('.sequence-card')?.style;
+  style?.removeProperty('--overflow');
+  if (grows) style?.setProperty('--overflow', `${scroller.scrollHeight - scroller.clientHeight}px`);
+}
+
 class ScrollToMarked extends AsyncDirective {
-  #scroller: HTMLElement | undefined;
+  #scroller!: HTMLElement;
+  #grows = false;
   #position: string | undefined;
   #scrollTop = 0;
-  /** Undoes the fitting, once the learner scrolls. */
-  #showAll = (): void => {};
   /** It reports a new observation too, once the layout is known. */
   readonly #observer = new ResizeObserver(() => this.#scroll());
 
-  render(_position: string): typeof noChange {
+  render(_position: string, _isWhole: boolean): typeof noChange {
     return noChange;
   }
 
-  override update({ element }: ElementPart, [position]: [string]): typeof noChange {
+  override update({ element, options }: ElementPart, [position, isWhole]: [string, boolean]): typeof noChange {
     this.#scroller = element as HTMLElement;
-    if (position !== this.#position) this.reconnected();
+    if (position === this.#position) return noChange;
+    const lab = hostsOf(options?.host).at(-1) as LabElement | undefined;
+    const grew = this.#grows;
+    this.#grows = isWhole && !lab?.layout && lab?.kind !== 'exercises';
+    if (this.#grows || grew) queueMicrotask(this.#grow);
+    this.reconnected();
     this.#position = position;
     return noChange;
   }
@@ -52,18 +65,24 @@ class ScrollToMarked extends AsyncDirective {
 
   protected override reconnected(): void {
     this.#observer.disconnect();
-    if (this.#scroller) this.#observer.observe(this.#scroller);
+    this.#observer.observe(this.#scroller);
+  }
+
+  readonly #grow = (): void => growCard(this.#scroller, this.#grows);
+
+  /** Undoes the fitting of the rows. */
+  #showAll(): void {
+    for (const row of this.#scroller.querySelectorAll('[data-fitted]')) row.removeAttribute('data-fitted');
   }
 
   #scroll(): void {
-    const scroller = this.#scroller as HTMLElement;
+    const scroller = this.#scroller;
+    // A size that changes in an observer's callback is reported as an error.
+    if (this.#grows) requestAnimationFrame(this.#grow);
     // Only what scrolls needs the keyboard's focus.
     if (scroller.scrollHeight > scroller.clientHeight + 1) scroller.tabIndex = 0;
     else scroller.removeAttribute('tabindex');
     const rows = [...scroller.querySelectorAll<HTMLElement>('.seq-step:not([data-pending]), .seq-attempt')];
-    this.#showAll = () => {
-      for (const row of rows) row.removeAttribute('data-fitted');
-    };
     this.#showAll();
     fitRows(scroller, rows);
     this.#scrollTop = scroller.scrollTop;
@@ -71,9 +90,12 @@ class ScrollToMarked extends AsyncDirective {
   }
 
   readonly #onScroll = (): void => {
-    if (this.#scroller?.scrollTop !== this.#scrollTop) this.#showAll();
+    if (this.#scroller.scrollTop !== this.#scrollTop) this.#showAll();
   };
 }
 
-/** Shows the row with `data-marked` whenever `position` or the element's size changes. */
+/**
+ * Shows the row with `data-marked` whenever `position` or the element's size changes. Only a run that `isWhole` can grow, and not in an
+ * exercise: one that gains a row with each press would move its buttons.
+ */
 export const scrollToMarked = directive(ScrollToMarked);

@@ -15,13 +15,13 @@ for (const name of LENGTHS) {
 }
 
 const frame = css`
-  /* The card has one height, so nothing around it moves. A longer run scrolls under the actors. */
+  /* The card has one height, so nothing around it moves. A longer run scrolls under the actors, or sets --overflow. */
   .card.sequence-card {
     display: flex;
     flex-direction: column;
     gap: var(--space-1);
     box-sizing: border-box;
-    height: max(17rem, var(--stage-height, var(--embedded-height)) - var(--reserved, 0rem));
+    height: calc(max(17rem, var(--stage-height, var(--embedded-height)) - var(--reserved, 0rem)) + var(--overflow, 0px));
     min-height: 0;
     padding: clamp(6px, 1.5cqi, var(--space-4));
     --embedded-height: clamp(25rem, 66cqi, 30rem);
