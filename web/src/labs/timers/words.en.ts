@@ -115,7 +115,7 @@ export const words = {
   variant: 'Strategy',
   variants: {
     'claimed-without-lease': ['No lease', 'Nothing releases a CLAIMED row. If its worker crashes, the timer never fires.'],
-    'as-the-course-writes-it': ['Lease, polling only PENDING rows', 'The course’s query checks leases only on PENDING rows. A crashed worker’s row is CLAIMED, so it is never reclaimed.'],
+    'as-the-course-writes-it': ['Lease, polling only PENDING rows', 'The source chapter’s query checks leases only on PENDING rows. A crashed worker’s row is CLAIMED, so it is never reclaimed.'],
     lease: ['Lease, unique constraint, attempt limit', 'Polling reclaims rows whose lease has expired, and a unique constraint prevents a second side effect.'],
     'lease-shorter-than-work': ['Short lease, no unique constraint', 'A second worker reclaims the row while the first is still running, and both fire the timer.'],
     'lease-shorter-than-work-with-constraint': ['Short lease with a unique constraint', 'Both workers run the job, but the database accepts its side effect only once.'],

@@ -1,4 +1,4 @@
-// The page that says where the labs differ from the course's text. In English it is the manual's page.
+// The page that says where the labs differ from the source chapters. In English it is the manual's page.
 import { html, nothing, type TemplateResult } from 'lit';
 import en from '../../../../../docs/reference/differences.md?raw';
 import { withCode } from '../../../labs/code/texts.ts';
@@ -16,7 +16,7 @@ function block(markdown: string): TemplateResult {
 
 const blocksOf = (language: Language): string[] => ({ en, th })[language].trim().split(/(?:\r?\n){2,}/);
 
-/** By an entry's ID, the English heading of the section on a lab that rejects the course's advice or code. */
+/** By an entry's ID, the English heading of the section on a lab that rejects its chapter's advice or code. */
 const CONTRADICTIONS: Record<string, string> = {
   'code:idempotency-key': "The handler's database",
   'code:inbox': "The handler's database",

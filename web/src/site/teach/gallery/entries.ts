@@ -59,7 +59,7 @@ const chapter = (id: ChapterId, ...more: Entry[]): Group => ({
   entries: [...[...path[id], ...furtherTopics[id].filter(({ page }) => page !== 'learn')].flatMap(placeEntries), ...more],
 });
 
-/** The course's text has sections that the path has no stop for. Chapter 1's drills and lesson belong to no section. */
+/** The source chapters have sections that the path has no stop for. Chapter 1's drills and lesson belong to no section. */
 export const chapterGroups: Group[] = [
   {
     id: 'dlq',

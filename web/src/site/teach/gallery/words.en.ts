@@ -40,8 +40,8 @@ export const words = {
   preview: (title: string) => `Preview: ${title}`,
   noPreview: 'The development server has no preview. Run “cargo xtask build”, and serve dist/site/.',
   open: (title: string) => `Open “${title}”`,
-  differences: 'Where the labs differ from the course’s text',
-  differs: (topic: string) => `This lab differs from the course’s text: ${topic}`,
+  differences: 'Where the labs differ from the source chapters',
+  differs: (topic: string) => `This lab differs from its source chapter: ${topic}`,
   back: 'Back to the gallery',
   /** By an entry's ID. Each entry of a chapter has one. */
   topics: {

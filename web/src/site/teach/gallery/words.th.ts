@@ -31,8 +31,8 @@ export const words: GalleryText = {
   preview: (title) => `ตัวอย่าง: ${title}`,
   noPreview: 'เซิร์ฟเวอร์สำหรับพัฒนาแสดงตัวอย่างไม่ได้ ให้รัน “cargo xtask build” แล้วเปิดเว็บจาก dist/site/',
   open: (title) => `เปิด “${title}”`,
-  differences: 'จุดที่แล็บต่างจากเนื้อหาของคอร์ส',
-  differs: (topic) => `แล็บนี้ต่างจากเนื้อหาของคอร์ส: ${topic}`,
+  differences: 'จุดที่แล็บต่างจากบทเรียนต้นฉบับ',
+  differs: (topic) => `แล็บนี้ต่างจากบทเรียนต้นฉบับ: ${topic}`,
   back: 'กลับไปเลือกแล็บ',
   topics: {
     'lifecycle:story-continue': {
