@@ -208,6 +208,8 @@ test('the dark example course prints its labs in light colours, whole, and with 
   await page.emulateMedia({ media: 'print' });
   expect(await inks()).toEqual(light);
   for (const lab of await labs.all()) await expect(lab).toHaveCSS('break-inside', 'avoid');
+  // A filled button has white text, so it needs its background on paper.
+  await expect(page.locator('.primary').first()).toHaveCSS('print-color-adjust', 'exact');
 });
 
 test('the example course works in Firefox', async () => {

@@ -25,6 +25,8 @@ export const guestStyles = css`
     /* Chromium and WebKit store the lang attribute in this property. */
     -webkit-locale: revert-layer;
     color-scheme: inherit;
+    print-color-adjust: inherit;
+    -webkit-print-color-adjust: inherit;
     visibility: inherit;
     interactivity: inherit;
     pointer-events: inherit;
