@@ -24,7 +24,7 @@ fn a_starter_fails_its_generated_test_and_the_solution_passes_it() {
             1,
             &[
                 "Breaks a rule:",
-                "Differs from the course:",
+                "Differs from the DLQ chapter:",
                 "Expected",
                 "https://example.com/lab/#1.lifecycle.",
             ],

@@ -43,7 +43,8 @@ export const words = {
     checking: 'Checking…',
     passed: 'No issues found within the checker’s bounds.',
     broken: (invariant: string) => `Broken invariant: ${invariant}`,
-    differs: (field: string, actual: string, expected: string) => `Differs from the course: ${field} is ${actual}, expected ${expected}.`,
+    differs: (field: string, actual: string, expected: string) =>
+      `Differs from the DLQ chapter: ${field} is ${actual}, expected ${expected}.`,
     syntax: (message: string) => `Syntax error (${message})`,
     atLine: (line: number, error: string) => `Line ${line}: ${error}`,
     otherTask: (task: string) => `The file is for “${task}”.`,
