@@ -118,7 +118,7 @@ async function takeCourse(page: Evaluate, frame: Evaluate): Promise<void> {
     await site.click('a.next');
     for (const control of ['[data-cause]', '[data-action=retry]', '[data-cause]', '[data-option=ackFirst]'])
       await lab('delivery').click(control);
-    await lab('delivery').shows('This is at-most-once');
+    await lab('delivery').shows('With at-most-once');
     await lab('crash-levels').shows(storiesOf('crash-levels').en['second-time']?.title as string, 'h2');
     await site.click('a.next');
     await lab('flow').shows('retries each until it succeeds', '.setup');
