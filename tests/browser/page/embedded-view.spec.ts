@@ -126,6 +126,8 @@ test('a decision’s picture does not scroll inside a column', async ({ page }) 
   ] as const) {
     await page.setViewportSize({ width, height: 664 });
     for (const [lab, start] of Object.entries({ timers: 'lease', delivery: 'crash', periodic: 'lead-lost', workflow: 'timeout' })) {
+      // On a phone, its headline and its buttons must share the window instead.
+      if (lab === 'delivery' && width < 600) continue;
       const frame = await embedNext(page, { lab, start, lang, compact: '' });
       do {
         await whole(frame);

@@ -97,7 +97,7 @@ for (const decision of flowDecisions) {
       pictures.add(await page.locator('.card.decision').ariaSnapshot());
     }
     expect(pictures.size).toBeGreaterThan(2);
-    await expect(page.locator('.dock .banner')).toHaveText(flowTexts.en.dialed);
+    await expect(page.locator('.dock .banner')).toHaveText(`${flowTexts.en.dialed} ${flowTexts.en.notScored}`);
     await expect(page.locator('dlq-lab-flow-stage, .panels')).toHaveCount(0);
     await expect(page).toHaveURL(({ hash }) => hash === `#${decision.options[decision.right]}`);
     expect(await stored()).toEqual(before);

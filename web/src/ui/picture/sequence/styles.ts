@@ -25,6 +25,10 @@ const frame = css`
     min-height: 0;
     padding: clamp(6px, 1.5cqi, var(--space-4));
     --embedded-height: clamp(25rem, 66cqi, 30rem);
+    /* On narrower paper it would cut a row that the screen showed. */
+    @media print {
+      --embedded-height: 30rem;
+    }
   }
   .sequence {
     display: flex;
