@@ -25,7 +25,7 @@ async function openAndFillStorage(page: Page, exercise: string): Promise<void> {
 test('progress that does not fit is reported, and saved with the next write', async ({ page }) => {
   await openAndFillStorage(page, 'first-contact');
   await solveFirstContact(page);
-  await expect(page.getByRole('alert')).toHaveText(words.notKept);
+  await expect(page.getByRole('alert')).toHaveText(`${words.notKept} ${words.copyCodes}`);
   await expect(page.getByText(words.kept)).toHaveCount(0);
   await page.evaluate(() => localStorage.clear());
   await forward(page).click();
@@ -53,5 +53,5 @@ test('blocked storage is reported once there is a code to lose', async ({ page }
   await expectSolved(page, 0);
   await expect(page.getByRole('alert')).toHaveCount(0);
   await solveFirstContact(page);
-  await expect(page.getByRole('alert')).toHaveText(words.notKept);
+  await expect(page.getByRole('alert')).toHaveText(`${words.notKept} ${words.copyCodes}`);
 });

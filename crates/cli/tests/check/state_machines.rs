@@ -119,7 +119,7 @@ fn a_guarded_enum_state_a_pruned_list_and_an_example_with_schema_3_pass() {
     Project::new()
         .write("a.py", &source)
         .check(&["a.py"])
-        .assert_prints(0, &["other values than the course's example"]);
+        .assert_prints(0, &["other values than the chapter's example"]);
 }
 
 #[test]
