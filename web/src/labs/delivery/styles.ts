@@ -33,6 +33,12 @@ const own = css`
   [data-mode='guided'] {
     --reserved: 3.25rem;
   }
+  /* A higher picture would push the buttons out of a phone's window. */
+  @container (width < 600px) {
+    .sequence-card[data-verdict] {
+      --overflow: 0px !important;
+    }
+  }
   .more > .view {
     margin-block: 0.5rem;
   }

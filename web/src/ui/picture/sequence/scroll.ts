@@ -28,17 +28,11 @@ function fitRows(scroller: HTMLElement, rows: HTMLElement[]): void {
     if (row.offsetTop < top - TOLERANCE || bottomOf(row) > bottom + TOLERANCE) row.dataset['fitted'] = 'hidden';
 }
 
-/** In pixels. A narrower card is on a phone. */
-const COLUMN_WIDTH = 600;
-
 /** Makes the card high enough for every row, so that a swipe on it scrolls the host page. */
 function growCard(scroller: HTMLElement, grows: boolean): void {
-  const card = scroller.closest<HTMLElement>('.sequence-card');
-  card?.style.removeProperty('--overflow');
-  if (!card || !grows) return;
-  // A headline that must share a phone's window with the buttons leaves no room to grow.
-  if (card.offsetWidth < COLUMN_WIDTH && card.querySelector('.headline[data-in-view]')) return;
-  card.style.setProperty('--overflow', `${scroller.scrollHeight - scroller.clientHeight}px`);
+  const style = scroller.closest<HTMLElement>('.sequence-card')?.style;
+  style?.removeProperty('--overflow');
+  if (grows) style?.setProperty('--overflow', `${scroller.scrollHeight - scroller.clientHeight}px`);
 }
 
 class ScrollToMarked extends AsyncDirective {
