@@ -323,10 +323,10 @@ export class IncidentLabElement extends LabShell {
   }
 
   #debrief(context: DrillContext, debrief: Debrief, share: Control | undefined): TemplateResult {
-    const { screen, language, view, hasColumn, isEmbedded, selfStudy } = context;
+    const { screen, language, view, hasColumn, selfStudy } = context;
     const { run } = this.#session;
     const { forward, others } = this.#waysOn(context, debrief);
-    const canHandIn = this.#session.view?.code && isEmbedded && this.learner === undefined && !selfStudy;
+    const canHandIn = this.#session.view?.code && this.#handIn.isInDock;
     const controls = canHandIn ? withHandIn({ forward }, () => this.renderRoot, levelsTexts[language]) : { forward, share };
     const lesson = takeaway(context, debrief, this.way);
     const options = { messages: hasColumn ? lesson : undefined, footer: links(others), styles: summaryDockStyles };

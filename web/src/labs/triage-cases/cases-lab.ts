@@ -250,7 +250,7 @@ export class CasesLabElement extends ToolShell {
       ? html`<div class="lesson" ${keepInView()}><h4>${text.takeaway.title}</h4><p>${story.takeaway}</p></div>`
       : html`<p class="note">${words.assumptions}</p>`;
     const inputs = this.isAskingGate ? gateQuestion((gate) => void this.#answer(gate), text, words) : nothing;
-    const canHandIn = answer && progress?.solved.has(current.name) && !this.layout && !this.#isOnPlatform && !this.selfStudy;
+    const canHandIn = answer && progress?.solved.has(current.name) && this.#handIn.isInDock;
     const controls = canHandIn ? withHandIn(this.#controls(), () => this.renderRoot, setWords) : this.#controls();
     const docked = dock(this.#result(answer), this.answers.size, controls, text, { inputs, styles: questionStyles });
     const setup = this.#isOnPlatform ? words.onPlatform.setup(cases.length) : words.setup(CORE_CASES);

@@ -5,6 +5,7 @@ import { type Copied, copy, toldCopied } from '../clipboard.ts';
 import type { HandInForm } from '../hand-in-form/form.ts';
 import type { Controls } from '../shell/control-bar.ts';
 import type { AddressOf } from '../shell/lab-link.ts';
+import type { StopLayout } from '../shell/stop-layout.ts';
 import type { Language } from '../text/language.ts';
 import type { LevelsText } from '../text/levels.ts';
 
@@ -71,7 +72,7 @@ interface HandInView {
 }
 
 /** Only a lab on the site has a `way` to its other pages. */
-type Host = ReactiveControllerHost & { way?: AddressOf; selfStudy: boolean };
+type Host = ReactiveControllerHost & { way?: AddressOf; layout: StopLayout | undefined; learner: string | undefined; selfStudy: boolean };
 
 export class HandIn {
   readonly #host: Host;
@@ -82,6 +83,12 @@ export class HandIn {
   constructor(host: Host) {
     this.#host = host;
     void track(this.#load());
+  }
+
+  /** Whether the dock of a solved exercise has Hand in. The site has a screen for that, and a course platform has the score. */
+  get isInDock(): boolean {
+    const { layout, learner, selfStudy } = this.#host;
+    return !layout && learner === undefined && !selfStudy;
   }
 
   /** The form's code is not needed for the first screen. */

@@ -276,7 +276,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
       // A course platform's package has no page that a link could open.
       share: this.learner === undefined && this.menu() ? { run: this.share } : undefined,
     };
-    const canHandIn = isPassed && !this.layout && !this.isNested && this.learner === undefined && !this.selfStudy;
+    const canHandIn = isPassed && !this.isNested && this.#handIn.isInDock;
     const all = canHandIn ? withHandIn(controls, () => this.renderRoot, levelsTexts[this.language]) : controls;
     return isPassed ? { ...all, actions: all.actions?.filter((action) => !WAYS_BACK.includes(action?.name ?? '')) ?? [] } : all;
   }
