@@ -8,6 +8,7 @@ mod cron_charts;
 mod cron_mistakes;
 mod cron_projects;
 mod cron_unchecked;
+mod cron_users;
 mod cron_verdicts;
 mod durations;
 mod framework;

@@ -6,6 +6,7 @@ use super::entry::{Entry, empty_variable, text, word};
 use super::fault::Field;
 use super::look_alike;
 use super::table::Crontab;
+use super::user_column::{is_common_user, lacks_user};
 use serde::Serialize;
 
 /// How much of a crontab a cron implementation runs.
@@ -54,7 +55,7 @@ pub enum FindingCode {
     ReturnAlone,
     /// The command begins with a user name, which only a system crontab allows.
     UserColumn,
-    /// The word in the user column is not a valid user name.
+    /// The word in the user column is not a valid user name, or is the start of the command.
     NoUser,
     /// The first word of the command looks like a sixth schedule field.
     FieldAsCommand,
@@ -112,60 +113,6 @@ pub struct Finding {
     pub code: FindingCode,
     /// The line numbers, from 1, in ascending order.
     pub lines: Vec<u32>,
-}
-
-/// Common user names that are unlikely to be the name of a program.
-const USERS: [&str; 44] = [
-    "root",
-    "daemon",
-    "nobody",
-    "www-data",
-    "www",
-    "apache",
-    "nginx",
-    "http",
-    "caddy",
-    "ubuntu",
-    "debian",
-    "centos",
-    "fedora",
-    "rocky",
-    "ec2-user",
-    "vagrant",
-    "pi",
-    "admin",
-    "administrator",
-    "deploy",
-    "deployer",
-    "app",
-    "postgres",
-    "redis",
-    "mongodb",
-    "elasticsearch",
-    "rabbitmq",
-    "jenkins",
-    "gitlab-runner",
-    "tomcat",
-    "oracle",
-    "zabbix",
-    "nagios",
-    "prometheus",
-    "grafana",
-    "munin",
-    "smmsp",
-    "logcheck",
-    "amavis",
-    "clamav",
-    "asterisk",
-    "nextcloud",
-    "backuppc",
-    "operator",
-];
-
-/// Whether `word` is a valid user name.
-fn is_user(word: &str) -> bool {
-    let is_sign = |byte: u8| byte.is_ascii_alphanumeric() || b"_-.$@\\".contains(&byte);
-    !word.is_empty() && word.bytes().all(is_sign) && !word.starts_with('-')
 }
 
 /// Whether the first word of a command looks like a day-of-week field.
@@ -325,7 +272,11 @@ impl Crontab {
         if has_users && is_name(first) {
             found(FindingCode::UserColumn);
         }
-        if entry.user.clone().is_some_and(|user| !is_user(text(&self.bytes, &user))) {
+        if entry
+            .user
+            .as_ref()
+            .is_some_and(|it| lacks_user(text(&self.bytes, it), &String::from_utf8_lossy(command)))
+        {
             found(FindingCode::NoUser);
         }
         if !self.has_user && is_field(first) {
@@ -357,7 +308,7 @@ impl Crontab {
         let command = text(&self.bytes, &entry.command);
         let Some((first, rest)) = command.split_once([' ', '\t']) else { return false };
         let is_program = rest.trim_start().starts_with('-');
-        !is_program && (USERS.contains(&first) || rest.contains(&format!("/home/{first}/")))
+        !is_program && (is_common_user(first) || rest.contains(&format!("/home/{first}/")))
     }
 }
 

@@ -33,6 +33,7 @@ mod entry;
 mod fault;
 mod field;
 mod finding;
+mod user_column;
 mod hand;
 mod job;
 mod look_alike;

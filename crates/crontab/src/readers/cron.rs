@@ -8,6 +8,7 @@ use crate::fault::{FaultCode, Field};
 use crate::finding::is_data;
 use crate::table::Variable;
 use crate::times::Times;
+use crate::user_column::lacks_user;
 
 /// Whether the text is one or more cron expressions without commands.
 pub(crate) fn is_bare(text: &str) -> bool {
@@ -73,12 +74,27 @@ pub(super) fn read(text: &str, options: &ReadOptions, out: &mut Output) {
                     Diagnostic::warning("random_range")
                         .with("value", value)
                         .with_fault(fault.field, fault.code)
+                } else if has_user
+                    && fault.code == FaultCode::Missing
+                    && matches!(fault.field, Field::User | Field::Command)
+                {
+                    short_line(line, fault.field)
                 } else {
                     Diagnostic::invalid(fault.field, fault.code, value)
                 };
                 out.report(offset + column, diagnostic);
             }
         }
+    }
+}
+
+/// The error for a system crontab's line that ends where `field`, the user or the command, belongs.
+fn short_line(line: &str, field: Field) -> Diagnostic {
+    let user = line.split_whitespace().next_back().filter(|_| field == Field::Command).unwrap_or_default();
+    if lacks_user(user, "") {
+        Diagnostic::error("no_user").with_fault(field, FaultCode::Missing)
+    } else {
+        Diagnostic::invalid(field, FaultCode::Missing, "").with("user", user)
     }
 }
 

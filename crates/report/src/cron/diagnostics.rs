@@ -23,6 +23,9 @@ pub fn diagnostic(diagnostic: &Diagnostic, language: Language) -> String {
     let arguments: Vec<_> = values.iter().map(|(name, value)| (*name, value as &dyn Display)).collect();
     let message = match diagnostic.code {
         code if code.starts_with("systemd_") => SYSTEMD.format(language, code, &arguments),
+        "missing" if diagnostic.arguments.contains_key("user") => {
+            MESSAGES.format(language, "only_user", &arguments)
+        }
         code => MESSAGES.format(language, &format!("code.{code}"), &arguments),
     };
     match diagnostic.arguments.get("fix") {

@@ -42,6 +42,9 @@ fn write_job(summary: &Summary, job: &Job, output: &mut dyn Write) -> io::Result
     let title =
         [line, options.paint(Color::Cyan, &options.display(&job.schedule)), options.display(&job.command)];
     writeln!(output, "\n  {}\n    {}", title.join("  ").trim_end(), description(job, options.language))?;
+    if let Some(user) = &job.user {
+        writeln!(output, "    {}", summary.message("runs_as", &[("user", &options.display(user))]))?;
+    }
     if !job.next_runs.is_empty() {
         writeln!(output, "    {}: {}", summary.next_runs_label(), summary.next_runs(job))?;
     }
