@@ -73,3 +73,34 @@ fn a_tag_in_a_comment_makes_no_manifest_a_template() {
     let broken = "kind: CronJob # rendered from {{ name }}\nspec:\n  schedule: [\n";
     assert_prints(&project(&[("job.yaml", broken)]), ".", 1, "error[yaml_syntax]");
 }
+
+#[test]
+fn a_cron_jobs_schedule_is_checked_under_any_key() {
+    assert_prints(&case("helm-values-key"), ".", 1, "The check failed: values.yaml:2 (out_of_range)");
+    for (values, before, action) in [
+        ("when: @", "", ".Values.when | quote"),
+        ("a:\n  when: @", "", "$.Values.a.when | default .Values.schedule"),
+        ("a:\n  when: @", "{{- with .Values.a }}", ".when"),
+        ("jobs:\n- at:\n    time: @", "{{- range $job := .Values.jobs }}", "$job.at.time"),
+        ("jobs:\n- when: @", "{{- range .Values.jobs }}{{ $at := .when }}", "$at"),
+        ("schedule:\n  weekly: @", "{{- range $name, $at := .Values.schedule }}", "quote $at"),
+        ("times:\n- @", "{{- range .Values.times }}", "."),
+        ("times:\n  every-week: @", "", "index .Values.times \"every-week\""),
+    ] {
+        let cron_job = format!("{before}\nkind: CronJob\nspec:\n  schedule: {{{{ {action} }}}}\n");
+        let with = |hour| chart(&values.replace('@', &format!("\"0 {hour} * * 0\"\n")), &cron_job, "");
+        assert_prints(&with(25), ".", 1, "error[out_of_range]");
+        assert_prints(&with(2), "values.yaml --strict", 0, "The check passed");
+    }
+}
+
+#[test]
+fn a_value_that_is_not_the_whole_schedule_of_a_cron_job_is_not_checked() {
+    let values = format!("job:\n  when: 0 2 * * *\n  other: {SECONDS}\n  rest: 2 * * *\n");
+    for action in [".when", "printf \"%d %s\" (randInt 0 59) .rest"] {
+        let cron_job =
+            format!("{{{{- with .Values.job }}}}\nkind: CronJob\nspec:\n  schedule: {{{{ {action} }}}}\n");
+        let other = "kind: Backup\nspec:\n  schedule: {{ .Values.job.other }}\n";
+        assert_prints(&chart(&values, &cron_job, other), ".", 0, "incomplete");
+    }
+}

@@ -127,8 +127,11 @@ fn parse(
 ) -> Result<Vec<Crontab>, (usize, Refusal)> {
     let units = UnitFiles::find(inputs);
     let crontabs = inputs.iter().enumerate().map(|(index, input)| {
-        let whole_chart =
-            options.charts.get(input.name).map(|it| ValueUse { path: Vec::new(), reader: Some(*it) });
+        let whole_chart = options.charts.get(input.name).map(|it| ValueUse {
+            path: Vec::new(),
+            reader: Some(*it),
+            printed: None,
+        });
         let options = ReadOptions {
             system: options.system.as_deref(),
             has_user: options.has_user || is_system_crontab(input.name),

@@ -25,15 +25,38 @@ pub struct ValueUse {
     pub path: Vec<String>,
     /// `None` for a dependency, whose templates are unknown.
     pub reader: Option<Chart>,
+    /// The last keys of the value that the template prints as a schedule. If there are none, it prints the value at `path` or
+    /// one of its items. `None` stands for any key that is named `schedule`.
+    pub printed: Option<Vec<String>>,
 }
 
 impl ValueUse {
+    fn covers(&self, path: &[&str]) -> bool {
+        let Some((start, rest)) = path.split_at_checked(self.path.len()) else { return false };
+        self.path == start
+            && self.printed.as_ref().is_none_or(|keys| match rest.len().checked_sub(keys.len()) {
+                Some(above) => *keys == rest[above..] && (above <= 1 || !keys.is_empty()),
+                None => false,
+            })
+    }
+
+    /// Whether a `CronJob` has the value at `path` as its schedule, whatever its key is.
+    pub(crate) fn is_printed(uses: &[ValueUse], path: &[&str]) -> bool {
+        uses.iter().any(|it| it.printed.is_some() && it.reader == Some(Chart::CronJobs) && it.covers(path))
+            && ValueUse::reader_of(uses, path) == Some(Chart::CronJobs)
+    }
+
     /// What reads the value at `path`. The most specific use decides, and among equals the one that says least.
     pub(crate) fn reader_of(uses: &[ValueUse], path: &[&str]) -> Option<Chart> {
-        let matching =
-            uses.iter().filter(|it| path.get(..it.path.len()).is_some_and(|start| it.path == start));
+        let matching = uses.iter().filter(|it| it.covers(path));
         matching
-            .max_by_key(|it| (it.path.len(), it.reader == Some(Chart::Other), it.reader.is_none()))?
+            .max_by_key(|it| {
+                (
+                    it.path.len() + it.printed.as_ref().map_or(0, Vec::len),
+                    it.reader == Some(Chart::Other),
+                    it.reader.is_none(),
+                )
+            })?
             .reader
     }
 }

@@ -42,12 +42,27 @@ fn may_be_renovate(schedule: &Node, path: &Path, out: &Output) -> bool {
 }
 
 pub(super) fn visit(path: &Path, out: &mut Output) {
+    let [ancestors @ .., (_, map)] = path else { return };
+    check_structure(Scope { root: path[0].1, map }, ancestors, out);
+    let keys = |last| path[1..].iter().map(|it| it.0).chain([last]).collect::<Vec<_>>();
+    if let Some((key, schedule)) = map.member("schedule") {
+        read_job(path, schedule, "", ValueUse::reader_of(&out.value_uses, &keys(key)), out);
+    }
+    for (key, value) in map.children() {
+        if !out.value_uses.is_empty()
+            && !tree::is_key(key, "schedule")
+            && ValueUse::is_printed(&out.value_uses, &keys(key))
+            && !out.is_full()
+        {
+            read_job(path, value, key, Some(Chart::CronJobs), out);
+        }
+    }
+}
+
+/// Reads a schedule of the map at `path`, with the settings beside it. `label` is its key, unless that is `schedule`.
+fn read_job(path: &Path, schedule: &Node, label: &str, chart: Option<Chart>, out: &mut Output) {
     let [ancestors @ .., (key, map)] = path else { return };
     let scope = Scope { root: path[0].1, map };
-    check_structure(scope, ancestors, out);
-    let Some((schedule_key, schedule)) = map.member("schedule") else { return };
-    let keys: Vec<_> = path[1..].iter().map(|it| it.0).chain([schedule_key]).collect();
-    let chart = ValueUse::reader_of(&out.value_uses, &keys);
     let is_manifest = *key == "spec" && ancestors.last().is_some_and(|(_, parent)| is_cron_job(parent));
     let is_known = is_manifest || map.get("jobtemplate").is_some();
     // A resource of another kind has its own scheduler, whatever its keys are called.
@@ -72,8 +87,9 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
 
     let spec = if is_manifest { without_misspelled_keys(map, out) } else { without_unset_values(map) };
     let scope = Scope { map: &spec, ..scope };
-    let mut settings =
-        Settings { name: tree::name(path), zone: scope.text("timezone", out), ..Settings::default() };
+    let mut name = tree::name(path);
+    name.extend([if name.is_empty() || label.is_empty() { "" } else { "." }, label]);
+    let mut settings = Settings { name, zone: scope.text("timezone", out), ..Settings::default() };
     settings.policy.is_suspended = scope.read("suspend", out, boolean) == Some(true);
     settings.policy.concurrency = scope.read("concurrencypolicy", out, concurrency).unwrap_or_default();
     for (_, map) in path {

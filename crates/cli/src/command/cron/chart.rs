@@ -20,7 +20,11 @@ pub(super) fn uses_of_values(path: &str, context: &Context<'_>) -> Option<Vec<Va
         }
     }
     let manifest = read(&format!("{directory}/Chart.yaml")).unwrap_or_default();
-    uses.extend(dependencies(&manifest).map(|it| ValueUse { path: vec![it.to_owned()], reader: None }));
+    uses.extend(dependencies(&manifest).map(|it| ValueUse {
+        path: vec![it.to_owned()],
+        reader: None,
+        printed: None,
+    }));
     Some(uses)
 }
 
@@ -47,15 +51,25 @@ fn dependencies(manifest: &str) -> impl Iterator<Item = &str> {
 
 fn add_template(template: &str, uses: &mut Vec<ValueUse>) {
     // A `range` or a variable can precede the `---` of the document that uses it.
-    let (mut scopes, mut paths) = (Vec::new(), Vec::new());
+    let (mut scopes, mut paths, mut printed) = (Vec::new(), Vec::new(), Vec::new());
+    let schedules = actions(template).filter(|it| is_after_schedule_key(it.0));
+    let variables: Vec<_> = schedules.flat_map(|it| words(it.1)).filter(|it| it.starts_with('$')).collect();
     for document in template.split("\n---") {
         for (before, action) in actions(document) {
             add_action(before, action, &mut scopes, &mut paths);
+            match action.split_once(":=") {
+                Some((variable, value)) if variables.contains(&variable.trim()) => {
+                    add_printed(value, &scopes, &mut printed);
+                }
+                _ if is_after_schedule_key(before) => add_printed(action, &scopes, &mut printed),
+                _ => {}
+            }
         }
         if let Some(kind) = document.lines().find_map(|line| line.strip_prefix("kind:")) {
             let is_cron_job = kind.trim().trim_matches(['"', '\'']) == "CronJob";
             let reader = Some(if is_cron_job { Chart::CronJobs } else { Chart::Other });
-            uses.extend(paths.drain(..).map(|path| ValueUse { path, reader }));
+            uses.extend(paths.drain(..).map(|path| ValueUse { path, reader, printed: None }));
+            uses.extend(printed.drain(..).map(|(path, keys)| ValueUse { path, reader, printed: Some(keys) }));
         }
     }
 }
@@ -68,10 +82,41 @@ fn actions(document: &str) -> impl Iterator<Item = (&str, &str)> {
     })
 }
 
+fn is_after_schedule_key(before: &str) -> bool {
+    before.trim_end_matches([' ', '"', '\'']).ends_with(" schedule:")
+}
+
+fn words(action: &str) -> Vec<&str> {
+    action
+        .split(|it: char| !it.is_alphanumeric() && !"_.$".contains(it))
+        .filter(|it| !it.is_empty())
+        .collect()
+}
+
+/// Adds the values that an action prints as a whole schedule: each as a path, and the last keys below that path.
+fn add_printed(action: &str, scopes: &[Vec<String>], printed: &mut Vec<(Vec<String>, Vec<String>)>) {
+    let words = words(action);
+    let has = |functions: &[&str]| words.iter().any(|it| functions.contains(it));
+    // These build a schedule from parts.
+    if has(&["include", "template", "print", "printf", "cat", "replace", "join", "if"]) {
+        return;
+    }
+    let lookup = action.split('|').next().filter(|_| has(&["index", "get"])).unwrap_or_default();
+    let quoted = || lookup.split('"').skip(1).step_by(2).map(str::to_owned);
+    for word in words.iter().filter(|it| it.starts_with(['.', '$']) && **it != "$") {
+        if let Some(path) = value_path(word) {
+            printed.push((path, quoted().collect()));
+        } else {
+            let keys = word.split('.').skip(1).filter(|it| !it.is_empty()).map(str::to_owned);
+            let keys: Vec<_> = keys.chain(quoted()).collect();
+            printed.extend(scopes.iter().map(|it| (it.clone(), keys.clone())));
+        }
+    }
+}
+
 /// Adds to `paths` the values whose schedule an action may print. `scopes` are those that `.` or a variable may stand for.
 fn add_action(before: &str, action: &str, scopes: &mut Vec<Vec<String>>, paths: &mut Vec<Vec<String>>) {
-    let is_separator = |it: char| !it.is_alphanumeric() && !"_.$".contains(it);
-    let words: Vec<_> = action.split(is_separator).filter(|it| !it.is_empty()).collect();
+    let words = words(action);
     if matches!(words[..], [] | ["if" | "end", ..] | ["else"] | ["else", "if", ..]) {
         return;
     }
@@ -84,9 +129,9 @@ fn add_action(before: &str, action: &str, scopes: &mut Vec<Vec<String>>, paths: 
     let is_dump =
         words.iter().any(|it| it.starts_with("to") && (it.ends_with("Yaml") || it.ends_with("Json")));
     let is_indirect = words.iter().any(|it| is_schedule(it) && value_path(it).is_none())
-        || (exact.is_empty() && before.trim_end_matches([' ', '"', '\'']).ends_with(" schedule:"));
+        || (exact.is_empty() && is_after_schedule_key(before));
     if matches!(words[0], "with" | "range") || action.contains(":=") {
-        scopes.extend(sections.clone());
+        scopes.extend(sections.iter().chain(&exact).cloned());
     }
     if is_indirect {
         paths.extend(scopes.iter().cloned());

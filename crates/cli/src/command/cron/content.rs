@@ -136,7 +136,9 @@ fn classify(name: &str, kind: Kind, bytes: Vec<u8>, context: &Context<'_>) -> Co
     }
     let has = |words: &[&str]| code_lines(&text).any(|line| words.iter().any(|it| line.contains(it)));
     let unread = || if mentions_schedule(name, &text) { Content::Unsupported } else { Content::Unrelated };
+    let uses = chart::uses_of_values(name, context);
     let is_candidate = match kind {
+        Kind::Structured if uses.iter().flatten().any(|it| it.printed.is_some()) => true,
         Kind::Schedule => !text.trim().is_empty(),
         Kind::Structured => has(&["cron", "Cron", "schedul", "Schedul", "pollSCM"]),
         Kind::Text => name.contains("cron") || has(&[" * ", "\t*\t"]),
@@ -147,7 +149,7 @@ fn classify(name: &str, kind: Kind, bytes: Vec<u8>, context: &Context<'_>) -> Co
     }
     let is_declared = kind == Kind::Schedule || (kind == Kind::Structured && has(&DECLARATIONS));
     let mut project = Project::default();
-    project.charts.extend(chart::uses_of_values(name, context).map(|it| (name.to_owned(), it)));
+    project.charts.extend(uses.map(|it| (name.to_owned(), it)));
     let Ok(analysis) =
         analyze_project(&[Input::new(name, &bytes)], &Options::default(), &project, &|_, _, _| None)
     else {
