@@ -180,7 +180,7 @@ impl<'a> Engine<'a> {
             let readers = detect(file, &sources).unwrap_or_else(|mut error| {
                 let is_silent =
                     error.kind == ErrorKind::NotRecognized && self.options.discovered.contains(&file.name);
-                if is_silent && !is_test && filter::has_unread_queue(file, &sources) {
+                if is_silent && !is_test && filter::has_unread_queue(file, context) {
                     error.kind = ErrorKind::UnreadQueue;
                 }
                 analysis.errors.push(error.in_file(file));

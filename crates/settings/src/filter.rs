@@ -4,7 +4,7 @@ use crate::collect::CollectTree as _;
 use crate::declaration::{declares_queue, has_queue_resource};
 use crate::directives::Directives;
 use crate::layout::{Layout, Role, common_path};
-use crate::readers::{is_application, is_included};
+use crate::readers::{Context, is_application, is_included};
 use crate::relevance::{FileType, mentions_queue, names_queue_system};
 use crate::source::{SourceFile, Sources, normalize};
 use crate::{
@@ -134,14 +134,14 @@ pub(crate) fn findings(analysis: &mut Analysis, sources: &Sources, options: &Opt
 }
 
 /// Whether a file that no reader took declares a queue, and is not read as a part of another file either.
-pub(crate) fn has_unread_queue(file: &SourceFile, sources: &Sources) -> bool {
+pub(crate) fn has_unread_queue(file: &SourceFile, context: Context) -> bool {
     // Code that only imports a task or consumes a queue has none of its settings.
     let only_uses = matches!(FileType::of(&file.name), Some(FileType::Python | FileType::JavaScript))
         && !["Celery(", "@shared_task", "new Queue", "new Bull", "registerQueue"]
             .iter()
             .any(|it| file.text().contains(it));
     let is_declared = !only_uses && declares_queue(&Input::new(&file.name, file.text().as_bytes()));
-    (is_declared || has_queue_resource(file.text())) && !is_included(file, sources)
+    (is_declared || has_queue_resource(file.text())) && !is_included(file, context)
 }
 
 /// Keeps each error, lowers it to a warning, or drops it. A problem in a file that the user named is always reported. One in a

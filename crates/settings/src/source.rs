@@ -8,7 +8,7 @@ use crate::{json, yaml};
 use scanner::{Input, blank_fences, decode};
 use serde::Serialize;
 use std::cell::{Cell, OnceCell};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 pub(crate) use syntax::span::{FileId, Span};
@@ -193,6 +193,8 @@ pub(crate) struct Sources {
     pub(crate) programs: crate::program::Programs,
     /// The queues that Sidekiq serves, which are read when a job needs them.
     pub(crate) sidekiq: OnceCell<crate::readers::SidekiqProcesses>,
+    /// The files that a Serverless service includes.
+    pub(crate) serverless_parts: OnceCell<BTreeSet<FileId>>,
     /// The files that start a Celery worker with a time limit.
     pub(crate) celery_launchers: OnceCell<Vec<FileId>>,
     /// For each Python file, the files that combine it with others through star imports.

@@ -164,3 +164,44 @@ fn a_queue_in_a_document_that_no_reader_takes_is_named() {
         );
     }
 }
+
+#[test]
+fn a_file_that_a_service_includes_from_anywhere_is_not_called_unchecked() {
+    let directory = super::checkout("tests/settings/cases/serverless-deep-include");
+    super::Run::new(&directory, ". --strict").assert_prints(0, &["No issues found"]);
+    let [service, functions, queues] = ["serverless.yml", "src/a/b/c/functions.yml", "queues.yml"]
+        .map(|it| std::fs::read_to_string(directory.join(it)).unwrap());
+    for (name, include, path) in [
+        ("api/serverless.yml", "../shared/functions.yml", "shared/functions.yml"),
+        ("api/serverless.prod.yml", "functions.yml", "api/functions.yml"),
+        ("api/serverless.yml", "${sls:stage}/functions.yml", "api/dev/functions.yml"),
+        ("api/serverless.yml", "index.yml", "api/functions.yml"),
+    ] {
+        let service = service.replace("src/a/b/c/functions.yml", include).replace("(queues", "(../a/queues")
+            + "custom: { name: '${self:service}' }\n";
+        let index = ("api/index.yml", "ship: ${file(functions.yml):ship}\n");
+        let repository =
+            Repository::new(&[(name, &service), (path, &functions), ("a/queues.yml", &queues), index]);
+        repository.run(". --strict").assert_prints(0, &["No issues found"]);
+        assert_eq!(repository.run(". --json").json()["queues"].as_array().unwrap().len(), 1, "{include}");
+    }
+}
+
+#[test]
+fn a_stack_from_which_a_service_takes_one_value_is_still_checked() {
+    let resources = "Resources:\n  A: { Type: AWS::SQS::Queue }\n";
+    let other =
+        "service: b\nprovider: { name: aws }\nresources:\n  Resources:\n    A: { Type: AWS::SQS::Queue }\n";
+    for (name, text, address) in [
+        ("b/stack.yml", resources, ":Description"),
+        ("b/stack.yml", resources, ""),
+        ("b/serverless.yml", other, ""),
+    ] {
+        let service = format!(
+            "service: a\nprovider: {{ name: aws }}\nfunctions: {{}}\ncustom:\n  b: ${{file(../{name}){address}}}\n"
+        );
+        Repository::new(&[("a/serverless.yml", &service), (name, text)])
+            .run(".")
+            .assert_prints(1, &["[no_letters]"]);
+    }
+}

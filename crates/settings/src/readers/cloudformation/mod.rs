@@ -21,7 +21,7 @@ pub(super) fn is_template(root: &Node) -> bool {
 }
 
 fn read(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
-    if serverless::is_included(file, context.sources) {
+    if serverless::is_included(file, *context) {
         return Vec::new();
     }
     let documents = context.sources.documents(file);

@@ -8,14 +8,13 @@ use super::cloudformation::{Template, members};
 use super::{Context, Reader, Scope};
 use crate::error::{Error, ErrorKind, SyntaxError};
 use crate::model::QueueModel;
-use crate::source::{SourceFile, Sources, Span};
+use crate::relevance::FileType;
+use crate::source::{SourceFile, Span};
 use crate::tree::{Node, Value};
+use std::collections::BTreeSet;
 use variables::Variables;
 
 pub(super) static READER: Reader = Reader { system: "serverless", scope: Scope::File(read) };
-
-/// How many directories are searched for an included file's service, from the file's own directory upwards.
-const MAX_INCLUDE_DEPTH: usize = 4;
 
 pub(super) fn is_service(root: &Node) -> bool {
     let provider = root.at(&["provider", "name"]).and_then(Node::text);
@@ -27,18 +26,34 @@ pub(super) fn is_service(root: &Node) -> bool {
 }
 
 /// Whether a service among the inputs includes this file, which is then checked as a part of it.
-pub(crate) fn is_included(file: &SourceFile, sources: &Sources) -> bool {
-    let paths = (0..MAX_INCLUDE_DEPTH)
-        .flat_map(|depth| ["yml", "yaml"].map(|it| format!("{}serverless.{it}", "../".repeat(depth))));
-    paths.filter_map(|path| sources.find(file, &path)).filter(|it| it.id != file.id).any(|service| {
-        let lines = service.text().lines().filter_map(|it| it.split('#').next());
-        let mut included = lines.filter_map(|it| Some(it.split_once("${file(")?.1.split_once(')')?.0));
-        included.any(|path| variables::find_file(service, path, sources).is_some_and(|it| it.id == file.id))
-    })
+pub(crate) fn is_included(file: &SourceFile, context: Context) -> bool {
+    let sources = context.sources;
+    let parts = sources.serverless_parts.get_or_init(|| {
+        let mut parts = BTreeSet::new();
+        let is_code = |it: &SourceFile| FileType::of(&it.name).is_some_and(FileType::is_code);
+        for service in sources.files().iter().filter(|it| !is_code(it) && it.text().contains("${file(")) {
+            for root in sources.documents(service).roots.iter().filter(|it| is_service(it)) {
+                let mut variables = Variables::new(root, service, context);
+                for section in root.members() {
+                    variables.resolve(&section.node, 0);
+                    // Elsewhere, a file outside the service's directory may only supply values, and be deployed by itself.
+                    let is_deployed = matches!(&*section.name, "functions" | "resources" | "constructs");
+                    let is_part = |it: &SourceFile| {
+                        it.id != service.id
+                            && (is_deployed || it.directory().starts_with(service.directory()))
+                    };
+                    parts
+                        .extend(variables.parts.drain(..).filter(|it| sources.get(*it).is_some_and(is_part)));
+                }
+            }
+        }
+        parts
+    });
+    parts.contains(&file.id)
 }
 
 fn read(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
-    if is_included(file, context.sources) {
+    if is_included(file, *context) {
         return Vec::new();
     }
     let documents = context.sources.documents(file);
@@ -52,7 +67,7 @@ fn read(file: &SourceFile, context: &Context) -> Vec<QueueModel> {
 
 /// An error for each unresolved `file()` that may hide a whole queue, function or event.
 pub(crate) fn missing_includes(file: &SourceFile, context: Context) -> Vec<Error> {
-    if !file.text().contains("${file(") || is_included(file, context.sources) {
+    if !file.text().contains("${file(") || is_included(file, context) {
         return Vec::new();
     }
     let mut errors = Vec::new();

@@ -3,7 +3,8 @@
 use crate::caveat::{ENV_FALLBACK, PARAMETER_DEFAULT, STAGE};
 use crate::readers::Context;
 use crate::readers::cloudformation::Origins;
-use crate::source::{Documents, FileId, SourceFile, Sources, Span};
+use crate::relevance::base_name;
+use crate::source::{Documents, FileId, SourceFile, Span};
 use crate::tree::{DEEPEST, Member, Node, Value, number};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -13,6 +14,8 @@ pub(super) struct Variables<'a> {
     file: &'a SourceFile,
     context: Context<'a>,
     included: BTreeMap<FileId, Rc<Documents>>,
+    /// The included files that are a part of this service, and are not deployed by themselves.
+    pub(super) parts: Vec<FileId>,
     pub(super) origins: Origins,
 }
 
@@ -23,14 +26,6 @@ enum Missing {
     Unset,
     /// It is defined outside the inputs.
     Unknown,
-}
-
-pub(super) fn find_file<'a>(
-    service: &SourceFile,
-    path: &str,
-    sources: &'a Sources,
-) -> Option<&'a SourceFile> {
-    sources.find(service, path.trim_matches([' ', '"', '\'']))
 }
 
 /// Splits at the first delimiter outside quotes, braces and parentheses.
@@ -51,7 +46,14 @@ fn split_outer(text: &str, delimiter: char) -> Option<(&str, &str)> {
 
 impl<'a> Variables<'a> {
     pub(super) fn new(root: &'a Node, file: &'a SourceFile, context: Context<'a>) -> Self {
-        Variables { root, file, context, included: BTreeMap::new(), origins: Origins::default() }
+        Variables {
+            root,
+            file,
+            context,
+            included: BTreeMap::new(),
+            parts: Vec::new(),
+            origins: Origins::default(),
+        }
     }
 
     pub(super) fn resolve(&mut self, node: &Node, depth: u32) -> Node {
@@ -145,18 +147,27 @@ impl<'a> Variables<'a> {
                 new(Value::Unknown(address.replace(".dlqArn", "-dlq").replace(".dlqUrl", "-dlq")))
             }
             (source, address) => {
-                let documents = self.include(source).ok_or(Missing::Unknown)?;
+                let documents = self.include(source, address).ok_or(Missing::Unknown)?;
                 self.look_up(documents.roots.first().ok_or(Missing::Unknown)?, address, depth)
             }
         }
     }
 
     /// The contents of a `file(PATH)` source, if that is a YAML or JSON file among the inputs.
-    fn include(&mut self, source: &str) -> Option<Rc<Documents>> {
-        let sources = self.context.sources;
-        let file = find_file(self.file, source.strip_prefix("file(")?.strip_suffix(')')?, sources)?;
-        matches!(file.extension()?, "yml" | "yaml" | "json")
-            .then(|| Rc::clone(self.included.entry(file.id).or_insert_with(|| sources.documents(file))))
+    fn include(&mut self, source: &str, address: &str) -> Option<Rc<Documents>> {
+        let (sources, path) = (self.context.sources, source.strip_prefix("file(")?.strip_suffix(')')?);
+        let file = sources.find(self.file, path.trim_matches([' ', '"', '\'']))?;
+        let documents = matches!(file.extension()?, "yml" | "yaml" | "json")
+            .then(|| Rc::clone(self.included.entry(file.id).or_insert_with(|| sources.documents(file))))?;
+        let has = |key| documents.roots.iter().any(|it| it.get(key).is_some());
+        let is_service =
+            has("service") && matches!(base_name(&file.name), "serverless.yml" | "serverless.yaml");
+        // Another stack may only supply a value.
+        let takes_resources =
+            matches!(address.split('.').collect::<Vec<_>>()[..], ["" | "Resources"] | ["Resources", _]);
+        let is_other_stack = is_service || (has("Resources") && !takes_resources);
+        self.parts.extend((!is_other_stack).then_some(file.id));
+        Some(documents)
     }
 
     fn look_up(&mut self, node: &Node, address: &str, depth: u32) -> Result<Node, Missing> {
