@@ -111,6 +111,42 @@ fn failures_that_are_nested_in_the_response_are_ignored() {
 }
 
 #[test]
+fn failures_that_may_not_be_a_list_of_identifiers_are_asked_about() {
+    let enabled = format!("{TEMPLATE}            FunctionResponseTypes: [ReportBatchItemFailures]\n");
+    for (body, is_asked) in [
+        ("return { batchItemFailures: JSON.stringify(list) };", true),
+        ("return { batchItemFailures: [list] };", true),
+        ("const text = JSON.stringify(list); return { batchItemFailures: text };", true),
+        ("const r = { batchItemFailures: list.join() }; return r;", true),
+        ("const r = { batchItemFailures: [] }; r.batchItemFailures = `${list}`; return r;", true),
+        ("return { batchItemFailures: list.length };", true),
+        ("return { batchItemFailures: list.map((r) => r.messageId) };", true),
+        ("return { batchItemFailures: list.map((id) => ({ id })) };", true),
+        ("const all = []; all.push(r.messageId); return { batchItemFailures: all };", true),
+        ("py return {'batchItemFailures': json.dumps(failed)}", true),
+        ("py return {'batchItemFailures': [failed]}", true),
+        ("py return {'batchItemFailures': [r['messageId'] for r in failed]}", true),
+        ("py a = []; a.append({'itemId': i}); return {'batchItemFailures': a}", true),
+        ("return { batchItemFailures: [...list, { itemIdentifier: id }] };", false),
+        ("const one = { itemIdentifier: id }; return { batchItemFailures: [one] };", false),
+        (
+            "ids.push(r.messageId); return { batchItemFailures: ids.map((id) => ({ itemIdentifier: id })) };",
+            false,
+        ),
+        ("const all = []; all.push(await run(r), failure); return { batchItemFailures: all };", false),
+        ("py return {'batchItemFailures': [{'itemIdentifier': r['messageId']} for r in failed]}", false),
+    ] {
+        let file = match body.strip_prefix("py ") {
+            Some(body) => ("src/worker.py", format!("def handler(e, c):\n    {body}\n")),
+            None => ("src/worker.js", format!("exports.handler = async (e) => {{ {body} }};")),
+        };
+        let run = |template| Repository::new(&[("template.yaml", template), (file.0, &file.1)]).run(".");
+        assert_eq!(run(&enabled).text.contains("handler_answers"), is_asked, "{body}");
+        run(TEMPLATE).assert_prints(1, &["error[failures_ignored]"]);
+    }
+}
+
+#[test]
 fn a_terraform_handler_is_matched_only_where_one_file_can_be_meant() {
     let check = |module: &str, files: &[&str]| {
         let config = TERRAFORM.replace("worker.handler", &format!("{module}.handler"));

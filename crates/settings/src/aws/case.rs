@@ -248,7 +248,7 @@ impl<'a> Case<'a> {
         let is_in_code = match self.on_failure() {
             Some(OnFailure::Reports | OnFailure::Nests) => true,
             // Which path runs matters only if the mapping reads the response.
-            Some(OnFailure::SometimesNests) => known.partial.known() != Some(1),
+            Some(OnFailure::MayReport) => known.partial.known() != Some(1),
             Some(OnFailure::Throws) | None => false,
         };
         self.answers.truth("handler_answers").or(is_in_code.then_some(true))

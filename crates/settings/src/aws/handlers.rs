@@ -1,5 +1,6 @@
 //! Finds the Lambda handlers whose source code returns `batchItemFailures`, or throws part-way through a batch.
 
+use super::failure_list::may_be_malformed;
 use crate::collect::CollectTree as _;
 use crate::relevance::FileType;
 use crate::source::{SourceFile, rootless};
@@ -10,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use syntax::ast::{Entry, Expr, ExprKind, Function, Stmt, StmtKind};
 use syntax::walk::{Visit, walk};
 
-const FAILURES: &str = "batchItemFailures";
+pub(super) const FAILURES: &str = "batchItemFailures";
 
 /// The functions of Powertools for AWS Lambda that return a partial batch response.
 const POWERTOOLS: [&str; 4] = [
@@ -51,8 +52,8 @@ impl Handler {
 pub(super) enum OnFailure {
     /// It returns `batchItemFailures` at the top level of its response.
     Reports,
-    /// It may do so, or nest them.
-    SometimesNests,
+    /// It may do so, but may also nest them, or return something other than a list of identifiers.
+    MayReport,
     /// It returns them only inside another value, where Lambda does not look.
     Nests,
     Throws,
@@ -108,7 +109,7 @@ impl HandlerIndex {
             *uses.entry(&handler.name).or_insert(0_usize) += 1;
         }
         let behavior = |it: &'a Handler| {
-            let kinds = [OnFailure::Reports, OnFailure::SometimesNests, OnFailure::Nests, OnFailure::Throws];
+            let kinds = [OnFailure::Reports, OnFailure::MayReport, OnFailure::Nests, OnFailure::Throws];
             let kind = kinds.into_iter().find(|kind| self.contains(it, *kind, uses[&it.name] > 1))?;
             Some((it.function.as_str(), kind))
         };
@@ -145,7 +146,7 @@ fn last_part(path: &str) -> &str {
 }
 
 /// The variable or member that a statement sets, and its value.
-fn assigned(statement: &Stmt) -> Option<(&str, &Expr)> {
+pub(super) fn assigned(statement: &Stmt) -> Option<(&str, &Expr)> {
     let (target, value) = match &statement.kind {
         StmtKind::Declare(it) => (&it.target, it.value.as_ref()?),
         StmtKind::Expr(Expr { kind: ExprKind::Assign("=", target, value), .. }) => (&**target, &**value),
@@ -154,7 +155,7 @@ fn assigned(statement: &Stmt) -> Option<(&str, &Expr)> {
     Some((name_of(target)?, value))
 }
 
-fn name_of(expression: &Expr) -> Option<&str> {
+pub(super) fn name_of(expression: &Expr) -> Option<&str> {
     let (ExprKind::Name(name) | ExprKind::Member(_, name)) = &expression.kind else { return None };
     Some(name)
 }
@@ -190,7 +191,7 @@ fn flatten<'a>(body: &'a [Stmt], all: &mut Vec<&'a Stmt>) {
 }
 
 /// The value of `batchItemFailures`, if `response` is a map literal with that key.
-fn failures(response: &Expr) -> Option<&Expr> {
+pub(super) fn failures(response: &Expr) -> Option<&Expr> {
     let ExprKind::Map(entries) = &response.kind else { return None };
     let is_failures = |key: &Expr| matches!(&key.kind, ExprKind::String(it) if it == FAILURES);
     entries.iter().find(|it| it.key.as_ref().is_some_and(is_failures)).map(|it| &it.value)
@@ -278,8 +279,8 @@ fn response(function: &Function) -> Option<OnFailure> {
     // An exception fails the whole batch, and a decorator can replace the response.
     is_certain &= function.written_decorators().is_empty() && !walk(&function.body).any(is_throw);
     match (reports, nests) {
-        (true, false) => Some(OnFailure::Reports),
-        (true, true) => Some(OnFailure::SometimesNests),
+        (true, false) if !may_be_malformed(&function.body) => Some(OnFailure::Reports),
+        (true, _) => Some(OnFailure::MayReport),
         (false, _) => (nests && is_certain).then_some(OnFailure::Nests),
     }
 }

@@ -4,6 +4,7 @@ mod case;
 mod dlq;
 mod editor;
 mod handlers;
+mod failure_list;
 mod index;
 mod inputs;
 mod limits;
