@@ -117,6 +117,7 @@ impl FileType {
                 "attempts",
                 "lockduration",
                 "queue.add",
+                "queue().add",
                 "queue('",
                 "queue(\"",
                 "worker('",

@@ -7,6 +7,7 @@ mod ci;
 mod deliveries;
 mod findings;
 mod fixes;
+mod jobs;
 mod losses;
 mod permissions;
 mod projects;

@@ -1,11 +1,13 @@
 //! BullMQ: models a queue from the options of the queue, its jobs and its workers in source code.
 
 use super::bullmq_project::{Queue, queues};
+use super::bullmq_unlinked::{JOB_OPTIONS, Link, may_delete};
 use super::bullmq_usage::is_root;
 use super::{Reader, Scope, applications, job_severity};
 use crate::Applicability;
 use crate::analysis::{Answer, AnswerKind, Measure};
 use crate::edit::{Edit, Patch, Remedy, indent};
+use crate::expression::unknown;
 use crate::fact::{Answers, Fact};
 use crate::model::{Ask, QueueModel};
 use crate::order::{Behavior, Hazard};
@@ -14,14 +16,11 @@ use crate::readers::Context;
 use crate::rules::ignored_setting::{Cause, IgnoredSetting};
 use crate::setting::SettingId;
 use crate::source::{SourceFile, Sources, Span};
-use crate::spelling::{Spelling, spellings};
 use crate::tree::{Node, Value};
 use syntax::ast::{Expr, ExprKind};
 
 /// The default `lockDuration`: how long a worker's lock on a job lasts unless renewed, in milliseconds.
 const LOCK: i64 = 30_000;
-
-const JOB_OPTIONS: &[Spelling] = spellings!["attempts", "backoff", "removeOnFail"];
 
 pub(super) static READER: Reader = Reader {
     system: "bullmq",
@@ -32,11 +31,10 @@ pub(super) static READER: Reader = Reader {
 };
 
 fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
-    let mut models: Vec<QueueModel> = Vec::new();
+    let (mut models, mut repeats) = (Vec::<QueueModel>::new(), Vec::new());
     for queue in queues(files, context.sources) {
         let first = models.len();
-        let jobs = if queue.jobs.is_empty() { &[None][..] } else { &queue.jobs };
-        for job in jobs {
+        for (job, is_presumed) in jobs(&queue) {
             let model = model(&queue, job.as_ref(), context);
             let is_same = |it: &QueueModel| {
                 (it.behavior, it.asks.len(), it.qualifiers.len(), &it.ignored)
@@ -44,14 +42,36 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
             };
             if !models[first..].iter().any(is_same) {
                 models.push(model);
+            } else if is_presumed {
+                repeats.push(model);
             }
         }
         if let Some(model) = models.get_mut(first) {
             model.ignored.extend(misplaced(&queue));
+            for (call, _) in
+                queue.unlinked.iter().filter(|it| it.1 != Link::Possible && it.0.job(it.1).is_none())
+            {
+                model.ignore_misspelled(&call.options, JOB_OPTIONS);
+            }
         }
     }
+    // Each unlinked call is a place where the application makes its choice, but equal ones are listed once.
+    let listed = models.len();
+    models.append(&mut repeats);
     job_severity::rate_convention(&mut models);
+    models.truncate(listed);
     models
+}
+
+/// The options of each job to check, and whether it is only presumed to be this queue's. `None` stands for a
+/// job that has only the queue's defaults.
+fn jobs(queue: &Queue) -> Vec<(Option<Node>, bool)> {
+    let presumed: Vec<_> =
+        queue.unlinked.iter().filter_map(|(call, link)| Some((Some(call.job(*link)?), true))).collect();
+    // A presumed job must not hide what the queue itself sets.
+    let deletes = queue.defaults.iter().chain(&queue.worker).any(|it| may_delete(it.get("removeOnFail")));
+    let plain = (queue.jobs.is_empty() && (presumed.is_empty() || deletes)).then_some(None);
+    queue.jobs.iter().cloned().chain(plain).map(|it| (it, false)).chain(presumed).collect()
 }
 
 /// The job options that have no effect because they are given only to a queue or a worker, and not also to a job.
@@ -93,11 +113,34 @@ fn removes(node: Option<&Node>, answers: &Answers) -> Fact {
     }
 }
 
+/// A job's attempts, of which `written` is the setting, and the code to ask about if they are unknown and that matters.
+fn attempts(
+    queue: &Queue,
+    job: Option<&Node>,
+    written: Option<&Node>,
+    answers: &Answers,
+) -> (Fact, Option<Span>) {
+    let count = |node: Option<&Node>| Fact::count(node, "attempts", Some(1), answers);
+    let own = count(written);
+    // If no call is known to add this queue's jobs, an unlinked one may, with its own attempts.
+    let unlinked =
+        queue.unlinked.iter().filter(|_| queue.jobs.is_empty() && job.is_none() && own.known().is_some());
+    let others: Vec<_> =
+        unlinked.filter_map(|it| Some((&it.0, option(&it.0.options, "attempts")?))).collect();
+    let Some((call, other)) = others.iter().find(|it| count(Some(&it.1)).known() != own.known()) else {
+        return (own, written.map(|it| it.span));
+    };
+    // If every job is retried, the exact number changes no finding.
+    let always_retries = own.known() > Some(1) && others.iter().all(|it| it.1.thousandths() > Some(1000));
+    let either = unknown(format!("{}.attempts", call.variable), other.span);
+    (count(Some(&either)), (!always_retries).then_some(other.span))
+}
+
 fn model(queue: &Queue, job: Option<&Node>, context: &Context) -> QueueModel {
     let (answers, worker) = (context.answers, queue.worker.as_ref());
     let get = |name: &str| job.into_iter().chain(&queue.defaults).find_map(|it| option(it, name));
     let written = |name: &str| job.into_iter().chain(&queue.defaults).find_map(|it| it.get(name));
-    let attempts = Fact::count(get("attempts").as_ref(), "attempts", Some(1), answers);
+    let (attempts, attempts_question) = attempts(queue, job, get("attempts").as_ref(), answers);
     let removal = get("removeOnFail").or_else(|| option(worker?, "removeOnFail"));
     let removed = removes(removal.as_ref(), answers);
     let age = removal
@@ -138,10 +181,11 @@ fn model(queue: &Queue, job: Option<&Node>, context: &Context) -> QueueModel {
         let longer = Behavior { run_may_outlive: true, ..behavior };
         model.asks.push(Ask::new(id, AnswerKind::Seconds, vec![(Answer::More, longer, lock.known())]));
     }
-    let places = [get("attempts"), removal.clone(), age.clone()].map(|it| it.map(|it| it.span));
-    for (fact, span) in
-        [&attempts, &removed, &retention].into_iter().zip(places).chain(run.and(Some((&lock, None))))
-    {
+    if attempts_question.is_some() {
+        model.ask(&attempts, attempts_question);
+    }
+    let places = [&removal, &age].map(|it| it.as_ref().map(|it| it.span));
+    for (fact, span) in [&removed, &retention].into_iter().zip(places).chain(run.and(Some((&lock, None)))) {
         model.ask(fact, span);
     }
     if !removal.as_ref().is_some_and(Node::is_map) {

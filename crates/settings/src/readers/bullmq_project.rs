@@ -1,10 +1,13 @@
 //! Finds an application's BullMQ queues, and connects them with their workers and the calls that add jobs.
 
+use super::bullmq_unlinked::{Link, UnlinkedAdd, may_delete};
+use super::bullmq_usage::is_library;
 use crate::expression::unknown;
 use crate::program::{self, Definition, Given, Language, Program, Role, Statement, nearest, option};
 use crate::source::{FileId, SourceFile, Sources, Span};
 use crate::tree::{Member, Node, Value};
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 /// The calls and options whose imported values matter.
 const WANTED: [&str; 21] = [
@@ -46,6 +49,8 @@ pub(super) struct Queue {
     pub(super) worker: Option<Node>,
     /// The options of each call that adds a job.
     pub(super) jobs: Vec<Option<Node>>,
+    /// The calls that may add a job to it, but whose queue could not be identified.
+    pub(super) unlinked: Vec<(Rc<UnlinkedAdd>, Link)>,
     /// Whether a `failed` listener sees the job before it is removed.
     pub(super) has_listener: bool,
     /// Whether a job with its own `attempts` is added to a queue that could not be identified.
@@ -60,6 +65,8 @@ type Index<'a> = BTreeMap<String, Vec<(&'a SourceFile, usize)>>;
 #[derive(Default)]
 struct Project<'a> {
     queues: Vec<Queue>,
+    /// The file of each queue.
+    files: Vec<&'a SourceFile>,
     names: Index<'a>,
     /// The queue that each call returns, by the span of the call's name.
     created: BTreeMap<Span, usize>,
@@ -75,7 +82,9 @@ struct Project<'a> {
     listeners: BTreeSet<FileId>,
     /// The names that each file imports.
     imported: BTreeSet<(FileId, &'a str)>,
-    has_untraced_attempts: bool,
+    unlinked: Vec<(&'a SourceFile, UnlinkedAdd)>,
+    /// The files that import BullMQ.
+    importers: BTreeSet<FileId>,
     /// The file, config key and options of each `BullModule.forRoot` or `forRootAsync` call.
     roots: Vec<(&'a SourceFile, Option<&'a str>, Node)>,
 }
@@ -98,8 +107,13 @@ pub(super) fn queues(files: &[&SourceFile], sources: &Sources) -> Vec<Queue> {
     // A worker may be all that is known of an injected queue.
     statements().for_each(|(file, it)| project.inject(file, it));
     statements().for_each(|(file, it)| project.add_jobs(file, it));
+    let has_attempts = project.unlinked.iter().any(|it| it.1.options.get("attempts").is_some());
+    let known = project.queues.len();
+    for (file, call) in std::mem::take(&mut project.unlinked) {
+        project.place(file, call, known);
+    }
     for queue in &mut project.queues {
-        queue.may_get_attempts = project.has_untraced_attempts;
+        queue.may_get_attempts = has_attempts;
     }
     project.queues
 }
@@ -157,6 +171,7 @@ fn misplaced(options: Option<&Node>, names: &[&str]) -> Option<Member> {
 impl<'a> Project<'a> {
     fn index(&mut self, file: &'a SourceFile, program: &'a Program) {
         self.imported.extend(program.imports.iter().filter_map(|it| Some((file.id, it.local.as_deref()?))));
+        self.importers.extend(program.imports.iter().any(|it| is_library(&it.module)).then_some(file.id));
         for statement in &program.statements {
             let Given::Call(arguments, _) = &statement.given else { continue };
             if let Some(([key @ .., options], _)) = statement.call_of(&["forRoot", "forRootAsync"])
@@ -189,12 +204,14 @@ impl<'a> Project<'a> {
     fn add(&mut self, file: &'a SourceFile, name: &str, span: Span, defaults: Option<Node>) -> usize {
         let index = self.queues.len();
         self.names.entry(name.to_owned()).or_default().push((file, index));
+        self.files.push(file);
         self.queues.push(Queue {
             name: name.to_owned(),
             span,
             defaults,
             worker: None,
             jobs: Vec::new(),
+            unlinked: Vec::new(),
             has_listener: false,
             may_get_attempts: false,
             misplaced: Vec::new(),
@@ -364,7 +381,6 @@ impl<'a> Project<'a> {
 
     fn add_job(&mut self, file: &'a SourceFile, call: &Statement, options: Option<Node>) {
         let variable = call.receiver().rsplit('.').next().filter(|it| !it.is_empty()).unwrap_or("queue");
-        let sets = |name: &str| options.as_ref().is_some_and(|it| it.get(name).is_some());
         let is_visible = || {
             let is_shadowed = owner_of(call, call.receiver()).is_some_and(|it| it.name != "constructor");
             !is_shadowed
@@ -376,14 +392,44 @@ impl<'a> Project<'a> {
             (Some(index), _) => *index,
             (None, [index]) if is_visible() => *index,
             _ => {
-                self.has_untraced_attempts |= sets("attempts");
-                if !sets("removeOnFail") {
-                    return;
-                }
-                // The job's own options apply whichever queue this is.
-                self.add(file, variable, call.span, Some(unknown("defaultJobOptions", call.span)))
+                let has_library = self.importers.contains(&file.id);
+                let call = options.and_then(|it| UnlinkedAdd::new(file, call, variable, it, has_library));
+                return self.unlinked.extend(call.map(|it| (file, it)));
             }
         };
         self.queues[index].jobs.push(options);
+    }
+
+    /// Gives an unlinked call to each of the first `known` queues that it may be for.
+    fn place(&mut self, file: &'a SourceFile, call: UnlinkedAdd, known: usize) {
+        let mut candidates: Vec<_> =
+            (0..known).filter(|it| call.is_named_after(&self.queues[*it].name)).collect();
+        let may_fit = !candidates.is_empty() || call.has_plain_name();
+        if candidates.is_empty() {
+            candidates.extend(0..known);
+        }
+        // The variable may be injected by the name of a queue that is defined outside the inputs.
+        let is_foreign = self.variables.get(&call.variable).is_some_and(Vec::is_empty);
+        let is_presumed = may_fit && candidates.len() == 1 && !is_foreign;
+        // Its finding needs a queue, and must not be put under one that it may not concern.
+        let needs_queue = if known == 0 {
+            call.options.get("removeOnFail").is_some()
+                || (call.is_misspelled() && self.importers.contains(&file.id))
+        } else {
+            !is_presumed && may_delete(call.options.get("removeOnFail"))
+        };
+        let mut link = if is_presumed { Link::Presumed } else { Link::Nearest };
+        if needs_queue {
+            let index =
+                self.add(file, &call.variable, call.span, Some(unknown("defaultJobOptions", call.span)));
+            self.queues[index].jobs.push(Some(call.options.clone()));
+            link = Link::Possible;
+        }
+        let defined = candidates.iter().filter_map(|it| Some((*self.files.get(*it)?, *it)));
+        let (first, call) = (nearest(file, defined).first().copied(), Rc::new(call));
+        for index in candidates {
+            let link = if Some(index) == first { link } else { Link::Possible };
+            self.queues[index].unlinked.push((Rc::clone(&call), link));
+        }
     }
 }

@@ -20,7 +20,8 @@ pub(super) fn is_program(file: &SourceFile, sources: &Sources) -> bool {
     ]
     .into_iter()
     .any(has);
-    let is_possible = if has("Queue") { has("add") || has_options } else { has("add") && has_options };
+    let is_possible =
+        if has("Queue") { has("add") || has_options } else { has("add") && has_options || has("queue.add") };
     if !is_likely && !is_possible {
         return false;
     }
@@ -55,7 +56,7 @@ pub(super) fn is_root(file: &SourceFile, sources: &Sources) -> bool {
 }
 
 struct Call<'m> {
-    /// The last name before the method, or an empty string.
+    /// The last name before the method, such as `getQueue` in `getQueue().add`, or an empty string.
     receiver: &'m str,
     method: &'m str,
     arguments: &'m [Entry],
@@ -82,7 +83,13 @@ fn expressions(module: &Module) -> impl Iterator<Item = &Expr> {
 fn calls(module: &Module) -> impl Iterator<Item = Call<'_>> {
     expressions(module).filter_map(|it| {
         let ExprKind::Call { callee, arguments } = &it.kind else { return None };
-        let receiver = if let ExprKind::Member(object, _) = &callee.kind { last_name(object) } else { "" };
+        let receiver = match &callee.kind {
+            ExprKind::Member(object, _) => match &object.kind {
+                ExprKind::Call { callee, .. } => last_name(callee),
+                _ => last_name(object),
+            },
+            _ => "",
+        };
         Some(Call { receiver, method: last_name(callee), arguments })
     })
 }
@@ -96,7 +103,7 @@ fn local_names<'m>(module: &'m Module, name: &'m str) -> Vec<&'m str> {
     aliases.chain([name]).collect()
 }
 
-fn is_library(module: &str) -> bool {
+pub(super) fn is_library(module: &str) -> bool {
     matches!(
         module.split('/').collect::<Vec<_>>()[..],
         ["bullmq", ..] | ["@nestjs", "bullmq", ..] | [_, "bullmq-pro", ..]
@@ -117,11 +124,19 @@ fn uses_library(module: &Module) -> bool {
     let (removes, retries, has_defaults) =
         (sets("removeOnFail"), sets("attempts"), sets("defaultJobOptions"));
     let queues = local_names(module, "Queue");
+    // A file that creates a queue without BullMQ uses another library.
+    let passes_options = |call: &Call| {
+        call.receiver == "queue"
+            && (call.arguments.len() == 3 || call.method == "addBulk")
+            && !calls(module).any(|it| matches!(it.method, "Queue" | "Bull"))
+    };
     module.body.iter().any(|it| matches!(&it.kind, StmtKind::Import(import) if is_library(&import.module)))
         || calls(module).any(|call| match call.method {
             "require" | "import" => call.text().is_some_and(is_library),
             "upsertJobScheduler" | "InjectQueue" => true,
-            "add" | "addBulk" => removes || retries || call.receiver.ends_with("Queue"),
+            "add" | "addBulk" => {
+                removes || retries || call.receiver.ends_with("Queue") || passes_options(&call)
+            }
             method => {
                 call.receiver == "BullModule" || (queues.contains(&method) && (removes || has_defaults))
             }

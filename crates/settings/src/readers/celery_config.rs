@@ -54,13 +54,28 @@ impl Naming {
 /// Where a setting is written, in ascending precedence.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum Site {
-    /// A variable or dictionary that is presumably loaded as configuration.
+    /// A variable, an attribute or a dictionary that may be loaded as configuration.
     Module,
     Constructor,
     /// Set on `app.conf`.
     Conf,
     /// A task's decorator or class.
     Task,
+}
+
+/// What a setting of [`Site::Module`] is a part of. It applies only if the app loads that.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) enum Holder {
+    /// The app's source, whatever that is: a dictionary that is passed as one, or a placeholder.
+    Source,
+    /// A dictionary that is passed to `add_defaults`.
+    Defaults,
+    /// Its module, as a variable.
+    Module,
+    /// The class or object of this name, as an attribute.
+    Object(String),
+    /// Any other dictionary.
+    Dictionary,
 }
 
 /// One occurrence of a setting in a source file.
@@ -89,6 +104,7 @@ pub(super) struct Found {
     /// The scheme for a setting that is added next to it.
     pub(super) naming: Naming,
     pub(super) site: Site,
+    pub(super) holder: Holder,
     /// The text before and after the name in an assignment's target; `None` for an argument or dictionary entry.
     pub(super) target: Option<(String, String)>,
     pub(super) at: usize,
@@ -134,6 +150,7 @@ impl Found {
             is_amended: false,
             naming: Naming::Current,
             site,
+            holder: Holder::Source,
             target: None,
             at,
             position: 0,

@@ -1,6 +1,6 @@
 //! Reads what one Python file contributes to a Celery project: an app, settings, tasks and delays.
 
-use super::celery_config::{Found, NAMES, Site, TRANSPORT_OPTIONS, entries, intended, unresolved};
+use super::celery_config::{Found, Holder, NAMES, Site, TRANSPORT_OPTIONS, entries, intended, unresolved};
 use super::celery_delays::{delays, retry_delay};
 use super::celery_tasks::{Task, program_at};
 use super::celery_usage::{Names, Schedule, creates_app};
@@ -27,6 +27,8 @@ pub(super) struct Module<'a> {
     pub(super) source: Option<Node>,
     /// The file that defines that object, if it is certain.
     pub(super) source_file: Option<FileId>,
+    /// The definition of that object, if it is a class or an instance of one.
+    pub(super) source_class: Option<Span>,
     /// The conditions under which the app loads that object.
     pub(super) source_guard: Guard,
     /// The settings module that `DJANGO_SETTINGS_MODULE` defaults to.
@@ -53,6 +55,27 @@ fn is_on_conf(statement: &Statement) -> bool {
     statement.receiver().ends_with("conf") || (owner == Some("conf") && !statement.receiver().is_empty())
 }
 
+/// Whether a statement may give an app an object to load its settings from.
+fn is_loading(statement: &Statement) -> bool {
+    matches!(statement.method(), "config_from_object" | "config_from_envvar" | "add_defaults")
+        || creates_app(statement)
+}
+
+/// What holds a setting that a statement writes.
+fn holder(statement: &Statement, setting: &Found) -> Holder {
+    let Some((before, _)) = &setting.target else { return Holder::Dictionary };
+    let object = before.trim_end_matches(['.', '[', '"', '\'', ' ']);
+    match statement.class() {
+        Some(class)
+            if matches!(object, "self" | "cls") || (object.is_empty() && statement.function().is_none()) =>
+        {
+            Holder::Object(class.name.clone())
+        }
+        _ if object.is_empty() => Holder::Module,
+        _ => Holder::Object(object.to_owned()),
+    }
+}
+
 impl<'a> Module<'a> {
     pub(super) fn read(file: &'a SourceFile, sources: &Sources) -> Self {
         let program = program::read(file, Language::Python, sources);
@@ -65,6 +88,7 @@ impl<'a> Module<'a> {
             namespace: None,
             source: None,
             source_file: None,
+            source_class: None,
             source_guard: Guard::default(),
             django_settings: None,
             settings: Vec::new(),
@@ -89,6 +113,9 @@ impl<'a> Module<'a> {
                 Given::Call(listed, named) => module.call(statement, (listed, named), &guard, sources),
             }
             for setting in &mut module.settings[known..] {
+                if setting.key != SPREAD && !is_loading(statement) {
+                    setting.holder = holder(statement, setting);
+                }
                 setting.guard = guard.clone();
                 setting.position = schedule.position(statement);
                 if setting.site != Site::Constructor {
@@ -262,13 +289,36 @@ impl<'a> Module<'a> {
         }
     }
 
+    fn set_namespace(&mut self, arguments: &Node) {
+        self.namespace =
+            arguments.get("namespace").and_then(Node::text).map(str::to_owned).or(self.namespace.take());
+    }
+
     fn load_from(&mut self, statement: &Statement, source: Option<&Node>, guard: &Guard) {
         // Celery reads only the last object, but an earlier one applies if this call does not run.
         if let Some(earlier) = self.source.as_ref().filter(|_| !guard.is_certain()) {
             self.settings.extend(unresolved(earlier.name().unwrap_or("config"), earlier.span, Site::Module));
         }
+        if guard.is_certain() {
+            for earlier in self.settings.iter_mut().filter(|it| it.holder == Holder::Source) {
+                earlier.holder = Holder::Dictionary;
+            }
+        }
         (self.source, self.source_guard) = (source.cloned(), guard.clone());
-        self.source_file = source.and_then(|it| statement.reference(it)?.definition).map(|it| it.file);
+        self.source_class = source.and_then(|it| statement.reference(it)?.definition);
+        self.source_file = self.source_class.map(|it| it.file);
+        self.settings
+            .extend(source.filter(|it| it.is_map()).into_iter().flat_map(|it| entries(it, Site::Module)));
+    }
+
+    /// Applies `add_defaults`, which does not replace the object that the app loads.
+    fn add_defaults(&mut self, statement: &Statement, defaults: &Node, guard: &Guard) {
+        if self.source.is_none() && !defaults.is_map() {
+            return self.load_from(statement, Some(defaults), guard);
+        }
+        self.source.get_or_insert_with(|| defaults.clone());
+        let settings = entries(defaults, Site::Module).into_iter();
+        self.settings.extend(settings.map(|it| Found { holder: Holder::Defaults, ..it }));
     }
 
     fn call(
@@ -294,20 +344,18 @@ impl<'a> Module<'a> {
                 if let Some(source) = named.get("config_source") {
                     self.load_from(statement, Some(source), guard);
                 }
+                self.set_namespace(named);
                 Site::Constructor
             }
-            "config_from_object" | "config_from_envvar" | "add_defaults" => {
-                self.load_from(statement, listed.first().or(named.get("obj")), guard);
-                Site::Module
+            "add_defaults" => return listed.iter().for_each(|it| self.add_defaults(statement, it, guard)),
+            "config_from_object" | "config_from_envvar" => {
+                self.set_namespace(named);
+                return self.load_from(statement, listed.first().or(named.get("obj")), guard);
             }
             "update" if is_on_conf(statement) => Site::Conf,
             "update" | "dict" | "from_mapping" => Site::Module,
             _ => return self.hand_over(statement),
         };
-        if site == Site::Constructor || method == "config_from_object" {
-            self.namespace =
-                named.get("namespace").and_then(Node::text).map(str::to_owned).or(self.namespace.take());
-        }
         let maps = statement.nodes().filter(|it| it.is_map() || site == Site::Conf);
         self.settings.extend(maps.flat_map(|it| entries(it, site)).filter(|it| {
             it.key != SPREAD

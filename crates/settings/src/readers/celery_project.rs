@@ -1,12 +1,12 @@
 //! Combines a project's Python files into configurations: one for each app and each settings module that it can load.
 
-use super::celery_config::{Found, NAMES, Naming, Site, entries, unresolved};
+use super::celery_config::{Found, Holder, NAMES, Naming, Site, entries, unresolved};
+use super::celery_loading::{Loaded, is_django, is_never_loaded};
 use super::celery_module::Module;
 use super::celery_stars::{Expansion, base_classes, is_combining};
 use super::celery_tasks::Task;
 use crate::program::{self, Language, Reference, SPREAD, is_module, nearest};
 use crate::source::{SourceFile, Sources, Span};
-use crate::tree::Node;
 use std::collections::BTreeSet;
 
 /// The most base classes of a task that are followed.
@@ -28,8 +28,14 @@ impl<'a> Config<'a> {
         let has_app = module.app.is_some() || module.source.is_some();
         let namespace = if has_app { module.namespace.as_deref() } else { guess_namespace(written) };
         let mut settings: Vec<_> = written.iter().filter_map(|it| it.in_namespace(namespace)).collect();
-        settings
-            .sort_by_key(|it| (it.site, matches!(it.naming, Naming::Namespaced(_)), it.deferred.is_some()));
+        settings.sort_by_key(|it| {
+            (
+                it.site,
+                it.holder != Holder::Defaults,
+                matches!(it.naming, Naming::Namespaced(_)),
+                it.deferred.is_some(),
+            )
+        });
         let first =
             settings.iter().find(|it| it.key != SPREAD).map(|it| Span { from: it.at, ..it.node.span });
         Config {
@@ -75,12 +81,13 @@ pub(super) fn configs<'a>(modules: &'a [Module<'a>], sources: &Sources) -> Vec<C
     let changes: Vec<_> = changes.filter(|it| it.1.site == Site::Conf).collect();
     for app in &apps {
         let mut own = app.settings.clone();
-        if app.source.as_ref().and_then(Node::name) == Some("__name__") {
+        let source = Loaded::by(app, &others, sources);
+        if source == Loaded::OwnModule {
             let mut expansion = Expansion::new(&others, sources);
             own = expansion.settings(app.file, &own);
             loaded.extend(expansion.parts);
         }
-        own.retain(|it| it.site != Site::Module || app.source.is_some());
+        own.retain(|it| source.has_own(it, app));
         for (file, setting) in changes.iter().filter(|it| it.0 != app.file.id) {
             let Reference { created_by, passed, parameter, .. } = setting.owner;
             if apps.len() == 1
@@ -114,7 +121,7 @@ pub(super) fn configs<'a>(modules: &'a [Module<'a>], sources: &Sources) -> Vec<C
             }
             loaded.extend(variants.iter().flat_map(|it| &it.1).map(|it| it.node.span.file));
             loaded.extend(variants.iter().map(|it| it.0.file.id));
-            let is_local = name == "__name__"
+            let is_local = source == Loaded::OwnModule
                 || app.defines_class(name)
                 || own.iter().any(|it| it.site == Site::Module && it.key == "broker_url");
             // A config module may create an app of its own, whose settings do not apply to this one.
@@ -129,6 +136,7 @@ pub(super) fn configs<'a>(modules: &'a [Module<'a>], sources: &Sources) -> Vec<C
                     settings.retain(|it| it.site == Site::Module);
                 }
             }
+            source.narrow(&mut variants);
             if variants.is_empty() && !is_local {
                 own.splice(..0, unresolved(name.rsplit(':').next().unwrap_or(name), span, Site::Module));
             }
@@ -148,6 +156,7 @@ pub(super) fn configs<'a>(modules: &'a [Module<'a>], sources: &Sources) -> Vec<C
         .iter()
         .copied()
         .filter(|it| !loaded.contains(&it.file.id) && is_settings_module(it, None, &others))
+        .filter(|it| !is_never_loaded(it, &apps, modules, sources))
         .collect();
     configs.extend(
         environments(&rest, &others, sources).iter().map(|(module, settings)| Config::new(module, settings)),
@@ -197,8 +206,7 @@ fn reexported_module<'a>(app: &Module, modules: &[&Module], sources: &'a Sources
 
 /// Whether `config_from_object(source)` can refer to a module.
 fn loads(app: &Module, source: &str, module: &Module) -> bool {
-    let imports_django = || app.program.imports.iter().any(|it| it.module == "django.conf");
-    if source.ends_with("settings") && (source.starts_with("django.conf") || imports_django()) {
+    if is_django(app, source) {
         return ["settings", "conf", "env"].iter().any(|it| module.file.name.contains(it));
     }
     if let Some(file) = app.source_file {

@@ -2,7 +2,7 @@
 
 use super::flow::located;
 use super::sidekiq_code::{Application, Job, methods};
-use super::sidekiq_options::{Timing, Values};
+use super::sidekiq_options::{Options, Timing, Values};
 use super::{Reader, Scope, applications, job_severity, sidekiq_routing};
 use crate::Assumption;
 use crate::analysis::{Answer, AnswerKind, Measure};
@@ -14,7 +14,6 @@ use crate::order::{Behavior, Hazard};
 use crate::program::{Language, parse};
 use crate::readers::Context;
 use crate::relevance::base_name;
-use crate::rules::ignored_setting::{Cause, IgnoredSetting};
 use crate::rules::no_letters;
 use crate::setting::SettingId;
 use crate::source::{SourceFile, Sources, Span};
@@ -92,6 +91,8 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
                     .configured_retries
                     .set(retries.clone(), if is_first { Timing::Certain } else { Timing::Deferred });
             }
+            let sections = setting(root, "production").into_iter().chain([root]);
+            sections.filter(|_| retries.is_none()).for_each(|it| server.defaults.note_misnamed_limit(it));
             server.has_environment |= setting(root, "production").is_some();
             server.span.get_or_insert(root.span);
         } else {
@@ -100,7 +101,7 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
     }
     let server = &application.server;
     let defaults = server.span.map(|span| model(&[&Job::unnamed()], span, &application, context));
-    let (mut own, mut inherited) = (Vec::new(), Vec::new());
+    let (mut own, mut inherited, mut clean) = (Vec::new(), Vec::new(), Vec::new());
     for job in &application.jobs {
         let lineage = application.lineage(job);
         let queue_as = Values::of([&job.queue_as]).all().next().map(|it| it.span);
@@ -118,24 +119,30 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
         if job.span().is_some() || model.unserved.is_some() || !model.asks.is_empty() {
             let inherits = job.options.retry.is_empty() && job.options.dead.is_empty();
             if inherits && !model.behavior.has_letters { &mut inherited } else { &mut own }.push(model);
+        } else if server.is_active_job_adapter && is_active_job(&lineage) {
+            clean.push(model);
         }
     }
     // Count inheriting jobs separately. Otherwise, giving one of them its own setting could raise a severity.
     job_severity::rate_convention(&mut own);
     job_severity::rate_convention(&mut inherited);
     let mut models: Vec<_> = defaults.into_iter().chain(own).chain(inherited).collect();
+    // Active Job classes without a finding are listed only if the application would otherwise seem to have no queue.
+    if models.is_empty() {
+        models = clean;
+    }
     if let Some(model) = models.first_mut().filter(|_| server.has_environment) {
         model.caveat(SIDEKIQ_ENVIRONMENT.about("production"));
     }
     models
 }
 
-/// A retry count under a name that `sidekiq_options` does not read.
-fn misnamed_retry(job: &Job) -> Option<IgnoredSetting> {
-    let (member, timing) = job.misnamed.as_ref().filter(|_| job.options.retry.is_empty())?;
-    let span = Span { from: member.at, to: member.node.span.from, ..member.node.span };
-    let patch = Patch::of(Remedy::UseValidValue, vec![Edit { at: span, text: "retry: ".to_owned() }], None);
-    Some(IgnoredSetting { cause: Cause::Name, span, patch: patch.filter(|_| *timing == Timing::Certain) })
+/// Whether a class is a job of Active Job that uses the application's adapter.
+fn is_active_job(lineage: &[&Job]) -> bool {
+    let base = lineage.last().and_then(|it| it.parent.as_deref());
+    matches!(base, Some("ApplicationJob" | "ActiveJob::Base"))
+        && (lineage[0].has_perform || !lineage[0].queue_as.is_empty())
+        && lineage.iter().all(|it| !it.has_adapter)
 }
 
 /// Builds a job's model. `lineage` is the job's class followed by its superclasses.
@@ -181,7 +188,8 @@ fn model(lineage: &[&Job], span: Span, application: &Application, context: &Cont
         ..Behavior::default()
     };
     let mut model = QueueModel::new(job.name.clone(), span, behavior);
-    model.ignored.extend(misnamed_retry(job));
+    let own = if server.span == Some(span) { &server.defaults } else { &job.options };
+    model.ignored.extend([own].into_iter().chain(application.overrides_of(job)).flat_map(Options::ignored));
     // `retry: false` skips `sidekiq_retries_exhausted`, but not the death handlers.
     let is_discard_intended = server.has_death_handler
         || ["Schedul", "Cron", "Periodic"].iter().any(|it| job.name.contains(it))

@@ -67,8 +67,6 @@ pub(super) struct Job {
     pub(super) options: Options,
     /// The queue of `queue_as` alone.
     pub(super) queue_as: Setting,
-    /// A retry count under a name that `sidekiq_options` does not read.
-    pub(super) misnamed: Option<(Member, Timing)>,
     /// Whether it selects its own Active Job adapter.
     pub(super) has_adapter: bool,
     pub(super) handles_exhaustion: bool,
@@ -188,14 +186,7 @@ impl Application {
             "sidekiq_options" => {
                 let job = self.job(class);
                 job.options_span.get_or_insert(statement.span);
-                for hash in statement.nodes() {
-                    job.options.merge(hash, timing);
-                    let misnamed = hash.members().iter().find(|it| {
-                        matches!(&*it.name, "retries" | "max_retries")
-                            || strsim::osa_distance(&it.name, "retry") == 1
-                    });
-                    job.misnamed = job.misnamed.take().or(misnamed.map(|it| (it.clone(), timing)));
-                }
+                statement.nodes().for_each(|it| job.options.merge(it, timing));
                 if statement.receiver().starts_with(char::is_uppercase) {
                     statement.nodes().for_each(|it| self.add_override(statement, statement.receiver(), it));
                 }
@@ -289,6 +280,11 @@ impl Application {
     pub(super) fn overrides<'a>(&'a self, lineage: &[&'a Job]) -> impl Iterator<Item = &'a Options> {
         let names = lineage.iter().filter_map(|it| it.name.rsplit("::").next()).chain([""]);
         names.filter_map(|it| self.overrides.get(it))
+    }
+
+    /// The options that other code gives this very class.
+    pub(super) fn overrides_of(&self, job: &Job) -> Option<&Options> {
+        self.overrides.get(job.name.rsplit("::").next()?)
     }
 
     /// The possible values of a job's option. `lineage` is the job's class followed by its superclasses.

@@ -2,11 +2,18 @@
 //!
 //! A value is known only if the code that sets it certainly runs, and nothing that might change it follows.
 
+use crate::edit::{Edit, Patch, Remedy};
 use crate::program::option;
-use crate::tree::{Node, Value};
+use crate::rules::ignored_setting::{Cause, IgnoredSetting};
+use crate::source::Span;
+use crate::spelling::{Spelling, spellings};
+use crate::tree::{Member, Node, Value};
 
 /// The most uncertain values that are kept for one option.
 const MAX_VALUES: usize = 8;
+
+/// The options of a job, and the config file's limit on retries.
+const NAMES: &[Spelling; 4] = spellings!["retry", "dead", "queue", "max_retries"];
 
 /// When a statement runs.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -25,6 +32,8 @@ pub(super) struct Setting {
     certain: Option<Node>,
     /// The assignments that may not run, except those that the certain one replaces.
     uncertain: Vec<(Timing, Node)>,
+    /// The first entry that is meant for the option but has a name that Sidekiq does not read, with the right name.
+    misnamed: Option<(Member, Timing, Spelling)>,
 }
 
 impl Setting {
@@ -55,9 +64,10 @@ pub(super) struct Options {
 
 impl Options {
     pub(super) fn merge(&mut self, hash: &Node, timing: Timing) {
-        for (name, setting) in
-            [("retry", &mut self.retry), ("dead", &mut self.dead), ("queue", &mut self.queue)]
-        {
+        for (spelling, setting) in NAMES.iter().zip([&mut self.retry, &mut self.dead, &mut self.queue]) {
+            let name = spelling.0;
+            let misnamed = hash.members().iter().find(|it| is_meant_as(name, it));
+            setting.misnamed = setting.misnamed.take().or(misnamed.map(|it| (it.clone(), timing, *spelling)));
             // `retry: nil` disables retries.
             let nil = hash.members().iter().rfind(|it| it.name == name && name == "retry");
             let nil = nil.map(|it| Node { value: Value::Bool(false), span: it.node.span });
@@ -66,6 +76,42 @@ impl Options {
             }
         }
     }
+
+    /// Records a misspelled `max_retries` in a section of `sidekiq.yml`.
+    pub(super) fn note_misnamed_limit(&mut self, section: &Node) {
+        let misnamed = section.members().iter().find(|it| {
+            it.name.contains("max") && !it.name.ends_with("max_retries") && is_meant_as("retry", it)
+        });
+        let misnamed = misnamed.map(|it| (it.clone(), Timing::Deferred, NAMES[3]));
+        self.retry.misnamed = self.retry.misnamed.take().or(misnamed);
+    }
+
+    /// The options that are set only under a wrong name.
+    pub(super) fn ignored(&self) -> impl Iterator<Item = IgnoredSetting> {
+        [&self.retry, &self.dead, &self.queue].into_iter().filter(|it| it.is_empty()).filter_map(|setting| {
+            let (member, timing, (name, message)) = setting.misnamed.as_ref()?;
+            let span = Span { from: member.at, to: member.node.span.from, ..member.node.span };
+            let edit = Edit { at: span, text: format!("{name}: ") };
+            let patch =
+                Patch::of(Remedy::UseValidValue, vec![edit], None).filter(|_| *timing == Timing::Certain);
+            // Without a fix, the message gives the name.
+            let cause = if patch.is_some() { Cause::Name } else { Cause::Misspelled(*message) };
+            Some(IgnoredSetting { cause, span, patch })
+        })
+    }
+}
+
+/// Whether an entry has another name than `option`, but is at most one typo from a name that people give that option.
+fn is_meant_as(option: &str, entry: &Member) -> bool {
+    let name = entry.name.to_ascii_lowercase().replace(['_', '-', ':'], "");
+    let names: &[&str] = match option {
+        "retry" => &["retry", "retries", "maxretry", "maxretries"],
+        // Many words are one letter from `dead`.
+        "dead" if !name.starts_with('d') || entry.node.truth().is_none() => &[],
+        "queue" if entry.node.truth().is_some() => &[],
+        _ => &[option],
+    };
+    entry.name != option && names.iter().any(|it| strsim::osa_distance(&name, it) <= 1)
 }
 
 /// The possible values of an option.

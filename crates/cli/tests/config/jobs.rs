@@ -1,0 +1,189 @@
+//! Celery, BullMQ and Sidekiq: only what the library reads counts, and correcting a finding gives status 0.
+
+use super::{Repository, Run, checkout};
+
+fn case(line: &str) -> Run {
+    Run::new(&checkout("tests/settings/cases"), line)
+}
+
+fn case_file(name: &str) -> String {
+    std::fs::read_to_string(checkout("tests/settings/cases").join(name)).unwrap()
+}
+
+/// The distinct values of a setting in all queues, or `null` where it is unknown.
+#[track_caller]
+fn values(run: &Run, setting: &str) -> String {
+    let report = run.json();
+    let settings =
+        report["queues"].as_array().unwrap().iter().flat_map(|it| it["settings"].as_array().unwrap());
+    let mut values: Vec<_> =
+        settings.filter(|it| it["id"] == setting).map(|it| it["value"].to_string()).collect();
+    values.dedup();
+    values.join(" ")
+}
+
+#[test]
+fn only_what_celery_loads_is_a_setting() {
+    const DJANGO: &str = "app.config_from_object('django.conf:settings', namespace='CELERY')";
+    case("celery-unloaded-variable").assert_prints(1, &["[wait_outlives_lease]"]);
+    // `GOOD` sets a time limit of 60 seconds, and `STRAY` one of 7200.
+    for (app, name, module, expected) in [
+        ("app.config_from_object('config')\nSTRAY", "config.py", "GOOD", "60000"),
+        ("import config\napp.config_from_object(config)\nclass Old:\n  STRAY", "config.py", "GOOD", "60000"),
+        ("app.config_from_object('config')\nold = dict(STRAY)", "config.py", "GOOD", "60000"),
+        (
+            "app.config_from_object('config')",
+            "config.py",
+            "GOOD\nclass Old:\n  STRAY\nold = dict(STRAY)",
+            "60000",
+        ),
+        (
+            "app.config_from_object('config:A')",
+            "config.py",
+            "class A:\n  GOOD\nclass B:\n  STRAY\nSTRAY",
+            "60000",
+        ),
+        (
+            "from config import B\napp.config_from_object(B())",
+            "config.py",
+            "class A:\n  GOOD\nclass B(A): ...\nSTRAY",
+            "60000",
+        ),
+        ("class A:\n  GOOD\nclass B:\n  STRAY\napp.config_from_object(A)\nSTRAY", "a.py", "", "60000"),
+        ("class A:\n  STRAY\nA.GOOD\napp.config_from_object(A)", "a.py", "", "60000"),
+        ("a = dict(GOOD)\nb = dict(STRAY)\napp.config_from_object(a)\nSTRAY", "a.py", "", "60000"),
+        (
+            "app.config_from_object(dict(STRAY))\napp.config_from_object('config')",
+            "config.py",
+            "GOOD",
+            "60000",
+        ),
+        ("GOOD\nclass Old:\n  STRAY\napp.config_from_object(__name__)", "a.py", "", "60000"),
+        ("GOOD\napp.config_from_object(sys.modules[__name__])", "a.py", "", "60000"),
+        ("GOOD\napp.config_from_object(__name__)\napp.add_defaults(dict(STRAY))", "a.py", "", "60000"),
+        ("app.config_from_object('config')", "config.py", "globals().update(dict(GOOD))", "60000"),
+        ("app.config_from_object(dict(GOOD))", "celeryconfig.py", "STRAY", "60000"),
+        ("app.conf.GOOD", "tasks.py", "STRAY\n@shared_task\ndef work(): ...", "60000"),
+        (
+            DJANGO,
+            "settings.py",
+            "CELERY_TASK_TIME_LIMIT = 60\nold = dict(CELERY_TASK_TIME_LIMIT=7200)",
+            "60000",
+        ),
+        (DJANGO, "settings.py", "class Live(Configuration):\n  CELERY_TASK_TIME_LIMIT = 60", "60000"),
+        (DJANGO, "settings.py", "CELERY_TASK_ACKS_LATE = True\nSTRAY", "null"),
+        ("class A:\n  STRAY\napp.config_from_object(choose())", "a.py", "", "null"),
+        (
+            "class A:\n  GOOD\nweb.config.from_object(A)\napp.config_from_object(web.config)",
+            "a.py",
+            "",
+            "60000",
+        ),
+        ("app.config_from_object('absent')\nSTRAY", "a.py", "", "null"),
+        ("app.config_from_object(load())\nSTRAY", "a.py", "", "null"),
+    ] {
+        let code = |text: &str| {
+            text.replace("GOOD", "task_time_limit=60").replace("STRAY", "task_time_limit=7200") + "\n"
+        };
+        let app =
+            format!("from celery import Celery\napp = Celery('shop', broker='redis://')\n{}", code(app));
+        let run = Repository::new(&[("app.py", &app), (name, &code(module))]).run(". --json");
+        assert_eq!(values(&run, "timeout"), expected, "{app}{name}: {module}");
+    }
+}
+
+#[test]
+fn an_active_job_app_whose_queues_are_served_passes() {
+    case("active-job-exit-2 --strict").assert_prints(0, &["No issues found"]);
+    let [application, job] = ["config/application.rb", "app/jobs/report_job.rb"]
+        .map(|it| case_file(&format!("active-job-exit-2/{it}")));
+    let run = |job: &str, flags: &str, line: &str| {
+        let procfile = format!("worker: bundle exec sidekiq {flags}\n");
+        Repository::new(&[
+            ("config/application.rb", &application),
+            ("app/jobs/a.rb", job),
+            ("Procfile", &procfile),
+        ])
+        .run(line)
+    };
+    run(&job, "-q default", ".").assert_prints(1, &["[unserved_queue]"]);
+    run(&job.replace("queue_as :reports", ""), "-q default", ".").assert_prints(0, &[]);
+    run(&job.replace(":reports", "queue_for_region"), "-q default", ". --answer queue_served=yes")
+        .assert_prints(0, &[]);
+}
+
+#[test]
+fn an_add_that_cannot_be_linked_is_checked_but_is_no_queue() {
+    case("bullmq-unlinked-add").assert_prints(1, &["warning[ignored_setting]", "Write attempts."]);
+    let [module, service] =
+        ["module", "service"].map(|it| case_file(&format!("bullmq-unlinked-add/src/mail.{it}.ts")));
+    let run = |options: &str, line: &str| {
+        let service = service.replace("{ attemps: 3 }", options);
+        let other =
+            "import { Queue } from 'bullmq';\nnew Queue('sms', { defaultJobOptions: { attempts: 2 } });\n";
+        Repository::new(&[("module.ts", &module), ("service.ts", &service), ("sms.ts", other)]).run(line)
+    };
+    for options in ["{ attempts: 3 }", "{ attempts: 3, removeOnFail: 9 }", "options", "{ ...options }"] {
+        let json = run(options, ". --json");
+        assert_eq!(values(&json, "tries"), "null 2", "{options}");
+        assert!(
+            json.json()["queues"].as_array().unwrap().len() == 2
+                && !json.text.contains("\"rule\": \"one_try")
+        );
+        run(options, ". --strict").assert_prints(1, &["incomplete"]);
+    }
+    run("{ attempts: 3 }", ". --strict --answer value:mailQueue.attempts=3")
+        .assert_prints(0, &["No issues found"]);
+    run("{ delay: 3 }", ". --strict").assert_prints(0, &["note[one_try]"]);
+    run("{ attempts: 3, removeOnFial: 9 }", ".").assert_prints(1, &["Write removeOnFail."]);
+    let deleting = run("{ attempts: 3, removeOnFail: true }", ". --json");
+    deleting.assert_prints(1, &["no_letters"]);
+    assert_eq!(deleting.json()["queues"].as_array().unwrap().len(), 2);
+
+    for (code, status) in [
+        ("this.queue.add('a', {}, { attemps: 3 });", 1),
+        ("getQueue().addBulk([{ name: 'a', opts: { attemps: 3 } }]);", 1),
+        ("import 'bullmq';\nhistory.add(user, 1, { attempt: 3 }); cart.add(a, b, c);", 0),
+    ] {
+        Repository::new(&[("module.ts", &module), ("send.ts", code)])
+            .run(". --strict")
+            .assert_prints(status, &[]);
+    }
+}
+
+#[test]
+fn unlinked_adds_that_delete_failures_keep_their_name_and_their_severity() {
+    let module = case_file("bullmq-unlinked-add/src/mail.module.ts");
+    for (variable, name) in [("mailQueue", "mail"), ("queue", "mail"), ("deployQueue", "deployQueue")] {
+        let code = format!("{variable}.add('a', {{}}, {{ attempts: 2, removeOnFail: true }});\n");
+        let run =
+            |times| Repository::new(&[("module.ts", &module), ("send.ts", &code.repeat(times))]).run(".");
+        run(1).assert_prints(1, &["warning[no_letters]", &format!("^ {name}\n")]);
+        run(3).assert_prints(0, &[&format!("note[no_letters] {name}:")]);
+    }
+}
+
+#[test]
+fn a_misspelled_sidekiq_option_is_reported_wherever_it_is_set() {
+    let run = |options: &str, other: (&str, &str)| {
+        let job = format!("class A\n  include Sidekiq::Job\n  sidekiq_options {options}\nend\n");
+        Repository::new(&[("a.rb", &job), other]).run(".")
+    };
+    for options in
+        ["retires: 3", "max_retires: 3", "max_retry: 3", "'retrys' => 3", "daed: false", "qeue: 'low'"]
+    {
+        run(options, ("b.rb", "")).assert_prints(1, &["warning[ignored_setting]"]);
+    }
+    for other in [
+        ("b.rb", "Sidekiq.default_job_options = { 'retires' => 3 }\n"),
+        ("b.rb", "A.set(retires: 3).perform_async\n"),
+        ("sidekiq.yml", ":queues: [default]\n:max_retires: 3\n"),
+    ] {
+        run("backtrace: true", other).assert_prints(1, &["warning[ignored_setting]"]);
+    }
+    for options in
+        ["max_entries: 3, entries: 2, read: true, head: false, unique: true", "retry: 3, retries: 3"]
+    {
+        run(options, ("b.rb", "Cache.set(retries: 3)\nA.set(wait: 3).perform_async\n")).assert_prints(0, &[]);
+    }
+}
