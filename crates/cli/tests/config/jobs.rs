@@ -79,6 +79,7 @@ fn only_what_celery_loads_is_a_setting() {
             "",
             "60000",
         ),
+        ("app.config_from_object('config:A')", "config.py", "A = dict(GOOD)\nSTRAY", "60000"),
         ("app.config_from_object('absent')\nSTRAY", "a.py", "", "null"),
         ("app.config_from_object(load())\nSTRAY", "a.py", "", "null"),
     ] {

@@ -23,6 +23,8 @@ pub(super) enum Loaded {
     Django,
     /// A class or its instance, with the names of the class and its bases.
     Class(Vec<String>),
+    /// Another attribute of a module, named as in `config:SETTINGS`.
+    Attribute,
     /// Any object but a module of the inputs, such as Flask's config.
     Unknown,
 }
@@ -85,6 +87,8 @@ impl Loaded {
             Loaded::OwnModule
         } else if is_whole || (is_path && !name.contains(':')) {
             Loaded::OtherModule
+        } else if is_path {
+            Loaded::Attribute
         } else {
             Loaded::Unknown
         }
@@ -104,7 +108,7 @@ impl Loaded {
                     || app.django_settings == Some(app.file.id);
                 (is_settings || text.contains("settings.configure(")) && self.has(setting, app, true)
             }
-            (Loaded::Dictionary | Loaded::OtherModule, _) => false,
+            (Loaded::Dictionary | Loaded::OtherModule | Loaded::Attribute, _) => false,
             // Flask copies a module's variables, a class or a dictionary into the config that it passes on.
             (Loaded::Unknown, Holder::Module) => text.contains(".from_object(__name__"),
             (Loaded::Unknown, _) => text.contains(".config.") || text.contains(".config["),
@@ -119,8 +123,8 @@ impl Loaded {
             (Loaded::Django, _) if setting.written.contains(char::is_lowercase) => false,
             _ if is_any_holder => true,
             (Loaded::Class(names), Holder::Object(name)) => names.contains(name),
-            (Loaded::Class(_), _) => false,
-            (Loaded::Unknown, _) | (_, Holder::Module) => true,
+            (Loaded::Class(_), _) | (Loaded::Attribute, Holder::Module) => false,
+            (Loaded::Unknown | Loaded::Attribute, _) | (_, Holder::Module) => true,
             // Libraries such as django-configurations take the settings from a subclass of their own class.
             (Loaded::Django, Holder::Object(_))
                 if module.program.definitions.iter().any(|it| !it.bases.is_empty()) =>
