@@ -343,7 +343,8 @@ pub struct Text<'a> {
 
 /// Decodes one level of escapes in the contents of a well-formed JSON string, given without its quotes.
 pub fn unescape(raw: &str) -> Text<'_> {
-    if !raw.contains('\\') {
+    // Most strings are short, and `plain` is faster on those.
+    if plain(raw.as_bytes()) == raw.len() || !raw.contains('\\') {
         return Text { value: Cow::Borrowed(raw), is_lossy: false };
     }
     let mut value = String::with_capacity(raw.len());

@@ -263,7 +263,8 @@ impl<'a> Object<'a> {
     // Kept out of line, so that the check above is inlined with a constant name.
     #[inline(never)]
     fn search(&self, name: &str) -> Option<Node<'a>> {
-        self.members.iter().rev().find(|(it, _)| self.is(it, name)).map(|(_, node)| *node)
+        let mut alike = self.members.iter().rev().filter(|(it, _)| it.len() == name.len());
+        alike.find(|(it, _)| self.is(it, name)).map(|(_, node)| *node)
     }
 
     pub(crate) fn has(&self, name: &str) -> bool {
