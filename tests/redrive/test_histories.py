@@ -14,6 +14,7 @@ from operator_shell import YES
 from redrive.console import RefusalError
 from redrive.identity import Identity
 from redrive.ledger import Ledger
+from redrive.likeness import Likeness
 from redrive.plan import Planned
 from redrive.rabbitmq_message import Delivery
 from redrive.records import json_line, rfc3339
@@ -69,7 +70,7 @@ def history(rng, operation):
 def is_sent_by_script(identity, operation, live):
     names = {"key": "", "number": 1, "message_id": None, "operation_id": operation, "source": "work"}
     unset = dict.fromkeys(["fingerprint", "fifo_group", "cause", "origin", "destination"])
-    payload = {"payload_sha256": None, "one_per_payload": False}
+    payload = {"payload_sha256": None, "one_per_payload": False, "likeness": Likeness(None, None, None), "hold_copies": False}
     flags = dict.fromkeys(["is_unanswered", "independent_queues", "idempotent_consumer"], False)
     try:
         identity.check(

@@ -21,7 +21,18 @@ use std::collections::BinaryHeap;
 /// # Errors
 /// The same as [`object`], except that there is no size limit and the value need not be an object.
 pub fn canonical_json(text: &[u8]) -> Result<String, BodyError> {
-    Ok(Parser::read(text, None)?.out)
+    Ok(Parser::read(text, None, None)?.out)
+}
+
+/// Decides on an object member, given its name and its canonical value.
+type Keep<'a> = &'a mut dyn FnMut(&str, &str) -> bool;
+
+/// Like [`canonical_json`], with only the object members, at any depth, for which `keep` is true.
+///
+/// # Errors
+/// The same as [`canonical_json`].
+pub fn canonical_json_keeping<'a>(text: &'a [u8], keep: Keep<'a>) -> Result<String, BodyError> {
+    Ok(Parser::read(text, None, Some(keep))?.out)
 }
 
 /// Returns the canonical form of an object of at most [`MAX_BODY_BYTES`], and of the value of its top-level member `wanted`.
@@ -42,7 +53,7 @@ pub fn object(text: &[u8], wanted: &str) -> Result<(String, Option<String>), Bod
     if text.len() > MAX_BODY_BYTES {
         return Err(BodyError::without_position(BodyFault::TooLarge));
     }
-    let parser = Parser::read(text, Some(wanted))?;
+    let parser = Parser::read(text, Some(wanted), None)?;
     if !parser.out.starts_with('{') {
         return Err(BodyError::without_position(BodyFault::NotObject));
     }
@@ -62,6 +73,7 @@ struct Parser<'a> {
     wanted: Option<&'a str>,
     /// The canonical value of the member `wanted`.
     found: Option<String>,
+    keep: Option<Keep<'a>>,
 }
 
 /// The byte offsets of one object member in the output.
@@ -78,7 +90,7 @@ struct Member {
 type Read<T = ()> = Result<T, BodyFault>;
 
 impl<'a> Parser<'a> {
-    fn read(text: &'a [u8], wanted: Option<&'a str>) -> Result<Self, BodyError> {
+    fn read(text: &'a [u8], wanted: Option<&'a str>, keep: Option<Keep<'a>>) -> Result<Self, BodyError> {
         let text = std::str::from_utf8(text)
             .map_err(|error| BodyError::at(BodyFault::NotUtf8, &text[..error.valid_up_to()]))?;
         let mut parser = Parser {
@@ -87,10 +99,11 @@ impl<'a> Parser<'a> {
             at: 0,
             depth: 0,
             out: String::with_capacity(text.len()),
-            members: Vec::new(),
+            members: Vec::with_capacity(16),
             scratch: String::new(),
             wanted,
             found: None,
+            keep,
         };
         match parser.document() {
             Ok(()) => Ok(parser),
@@ -200,14 +213,18 @@ impl<'a> Parser<'a> {
             self.at += 1;
         } else {
             loop {
-                self.member()?;
-                if let [.., previous, last] = self.members[first..] {
+                let before = self.out.len();
+                if before > start {
+                    self.out.push(',');
+                }
+                if !self.member()? {
+                    self.out.truncate(before);
+                } else if let [.., previous, last] = self.members[first..] {
                     in_order &= compare_keys(&self.out, previous, last) == Ordering::Less;
                 }
                 if self.separator(b'}')? {
                     break;
                 }
-                self.out.push(',');
             }
         }
         if !in_order {
@@ -218,7 +235,8 @@ impl<'a> Parser<'a> {
         Ok(())
     }
 
-    fn member(&mut self) -> Read {
+    /// Returns whether the member is kept.
+    fn member(&mut self) -> Read<bool> {
         if self.peek_after_space() != Some(b'"') {
             return Err(BodyFault::NotJson);
         }
@@ -231,11 +249,15 @@ impl<'a> Parser<'a> {
         self.at += 1;
         self.out.push(':');
         self.value()?;
-        if self.depth == 1 && self.wanted == Some(part(&self.out, start + 1..key_end - 1)) {
-            self.found = Some(part(&self.out, key_end + 1..).to_owned());
+        let (name, value) = (|| part(&self.out, start + 1..key_end - 1), || part(&self.out, key_end + 1..));
+        if self.depth == 1 && self.wanted == Some(name()) {
+            self.found = Some(value().to_owned());
+        }
+        if self.keep.as_mut().is_some_and(|keep| !keep(name(), value())) {
+            return Ok(false);
         }
         self.members.push(Member { start, key_end, end: self.out.len(), escaped });
-        Ok(())
+        Ok(true)
     }
 
     /// Rewrites the output from `start` with `members[first..]` sorted by key, keeping only the last of duplicate keys.
@@ -244,6 +266,7 @@ impl<'a> Parser<'a> {
         let members = &mut self.members[first..];
         sort(members, out);
         self.scratch.clear();
+        self.scratch.reserve(out.len() - start);
         for (index, member) in members.iter().enumerate() {
             let next = members.get(index + 1);
             if next.is_some_and(|next| compare_keys(out, *member, *next) == Ordering::Equal) {

@@ -38,7 +38,7 @@ pub use compat::*;
 pub use crowd::crowd;
 pub use decide::cause::Cause;
 #[doc(hidden)]
-pub use decide::payload::EqualPayloads;
+pub use decide::publishes::EqualPayloads;
 pub use decide::question::{Inquiry, Light, Question, Standing};
 pub use decide::reason::{Reason, Why};
 pub use decide::resend::{Caveat, Console, NoCommand, Resend};
@@ -82,6 +82,16 @@ pub use summary::grouping::GroupValue;
 pub use summary::held::{BlockedGroup, FirstDeletion};
 pub use summary::overview::{MessageGroup, Notice, OpenQuestion, Outcome, Overview};
 pub use summary::tool_call::{CallOutcome, ToolCall};
+
+/// For the CLI and the reports. It is not released.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::decide::likeness::{Labels, Likeness};
+    pub use crate::evidence::terms::{HOLD_COPIES, NOT_COPIES, ONE_PER_PAYLOAD};
+    pub use crate::summary::copies::{
+        blocking_copies, checks_copies, differences, has_per_publish_id, held_sets,
+    };
+}
 
 /// The deprecated name of [`RedriveSign`]: an indication of an earlier redrive.
 #[deprecated(note = "it is `RedriveSign`: evidence is what gates judge")]

@@ -73,7 +73,7 @@ class Identity:
             raise RefusalError("duplicate")
         if message and own and not self.came_back(message, own[-1]):
             raise RefusalError("duplicate")
-        if entry.one_per_payload and not (own or parent):
+        if (entry.one_per_payload or entry.hold_copies) and not (own or parent):
             self.check_payload(entry, destination)
         redrives = max((it.redrive for it in (*own, parent) if it), default=0)
         if redrives > entry.redrives:
@@ -83,9 +83,11 @@ class Identity:
         return self.broker.has_unique_ids and request_id(message.record) == entry.operation_id
 
     def check_payload(self, entry: Planned, destination: str | None) -> None:
-        """For a message whose ID cannot show duplicates: raises if an equal body or payload was sent."""
-        equal = (it for name in (entry.sha256, entry.payload_sha256) if name for it in self.ledger.by_body[name])
-        if any(self.counts_for(it, entry.source, destination) for it in equal):
+        """For a message whose ID cannot show duplicates: raises if it may be a copy of an earlier send."""
+        equal = [self.ledger.by_body[name] for name in (entry.sha256, entry.payload_sha256) if name]
+        equal += [self.ledger.by_content[entry.likeness.content_sha256]] if entry.hold_copies else []
+        alike = (it for attempts in equal for it in attempts if entry.likeness.agrees_with(it.likeness))
+        if any(self.counts_for(it, entry.source, destination) for it in alike):
             raise RefusalError("duplicate")
 
     def came_back(self, message: Message, attempt: Attempt) -> bool:

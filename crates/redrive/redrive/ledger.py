@@ -12,6 +12,7 @@ from .broker import Broker, Message
 from .console import RedriveError
 from .jobs import Job
 from .journal import Journal, lock, open_private
+from .likeness import Likeness
 from .records import Json, digest, optional, required, timestamp
 
 LEDGER_HEADER = {"format": "dlq-lab-redrive-ledger", "version": 1}
@@ -32,6 +33,7 @@ class Attempt:
     message_id: str | None
     sha256: str | None
     payload_sha256: str | None
+    likeness: Likeness
     fingerprint: str
     # How many messages in the DLQ had this fingerprint.
     copies: int
@@ -57,6 +59,7 @@ class Ledger:
         self.by_fingerprint: dict[str, list[Attempt]] = defaultdict(list)
         # A send is also under the hash of its payload.
         self.by_body: dict[str | None, list[Attempt]] = defaultdict(list)
+        self.by_content: dict[str | None, list[Attempt]] = defaultdict(list)
         self.by_lineage: dict[str | None, Attempt] = {}
         self.by_job: dict[str, list[Attempt]] = defaultdict(list)
         self.delete_times: list[datetime] = []
@@ -88,6 +91,7 @@ class Ledger:
                 message_id=optional(record, "message_id"),
                 sha256=optional(record, "sha256"),
                 payload_sha256=optional(record, "payload_sha256"),
+                likeness=Likeness.from_json(record),
                 fingerprint=fingerprint,
                 copies=required(record, "copies", int),
                 origin=optional(record, "origin"),
@@ -121,6 +125,7 @@ class Ledger:
             self.by_fingerprint[attempt.fingerprint],
             self.by_body[attempt.sha256],
             *([self.by_body[attempt.payload_sha256]] if attempt.payload_sha256 else []),
+            *([self.by_content[content]] if (content := attempt.likeness.content_sha256) else []),
             *([self.by_job[attempt.job.id]] if attempt.job else []),
         ]
 

@@ -7,10 +7,11 @@ from datetime import datetime
 from pathlib import Path
 
 from .console import RedriveError
+from .likeness import Likeness
 from .origin import Origin
 from .records import Json, check_header, optional, required, timestamp
 
-PLAN_VERSIONS = (1, 2, 3)
+PLAN_VERSIONS = (1, 2, 3, 4)
 # How an operation ID starts if it only labels a message that has none.
 LABEL_PREFIX = "message:"
 # The causes of messages that triage did not hold.
@@ -54,6 +55,9 @@ class Planned(Entry):
     # The payload's hash, and whether an equal payload under another ID is the same operation.
     payload_sha256: str | None
     one_per_payload: bool
+    # Whether an earlier send that is alike is the same operation too.
+    likeness: Likeness
+    hold_copies: bool
     size: int
     # What the script's own export showed, and the queue that the operator named for it.
     origin: Origin | None
@@ -121,6 +125,8 @@ class Plan:
             idempotent_consumer=record.get("idempotent_consumer") is True,
             payload_sha256=optional(record, "payload_sha256"),
             one_per_payload=record.get("one_per_payload") is True,
+            likeness=Likeness.from_json(record),
+            hold_copies=record.get("hold_copies") is True,
             size=required(record, "size", int) if record.get("size") else 0,
             origin=Origin.from_json(record["origin"]) if record.get("origin") else None,
             destination=optional(record, "destination"),

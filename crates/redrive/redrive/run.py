@@ -220,6 +220,7 @@ class Redrive:
             redrive_id=redrive_id,
             connection=self.broker.connection_name,
             **({"payload_sha256": entry.payload_sha256} if entry.payload_sha256 else {}),
+            **{name: value for name, value in entry.likeness._asdict().items() if value},
             **({"job": message.job._asdict()} if message.job else {}),
         )
         try:

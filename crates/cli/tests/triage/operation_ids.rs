@@ -3,10 +3,10 @@
 use super::Run;
 use serde_json::{Value, json};
 
-const ALL: &str = "--dead --approved --fixed --schema-supported --effect-known --unedited --ttl 9999d --budget 1 --redrives 0 \
+pub(super) const ALL: &str = "--dead --approved --fixed --schema-supported --effect-known --unedited --ttl 9999d --budget 1 --redrives 0 \
                    --created 2026-03-14T12:00:00Z --now 2026-03-14T13:00:00Z --who on-call --source INC-1";
 
-fn triage(records: impl IntoIterator<Item = Value>, line: &str) -> Run {
+pub(super) fn triage(records: impl IntoIterator<Item = Value>, line: &str) -> Run {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("export.json");
     std::fs::write(&path, records.into_iter().map(|it| it.to_string()).collect::<Vec<_>>().join("\n"))
@@ -14,16 +14,16 @@ fn triage(records: impl IntoIterator<Item = Value>, line: &str) -> Run {
     Run::new("", line, &[&path])
 }
 
-fn suggestion(records: impl IntoIterator<Item = Value>) -> Value {
+pub(super) fn suggestion(records: impl IntoIterator<Item = Value>) -> Value {
     triage(records, "--json").json()["likely_operation_path"].clone()
 }
 
-fn sqs(number: usize, body: &Value) -> Value {
+pub(super) fn sqs(number: usize, body: &Value) -> Value {
     let attributes = json!({"DeadLetterQueueSourceArn": "arn:aws:sqs:eu-west-1:123456789012:orders"});
     json!({"MessageId": format!("m-{number}"), "Body": body.to_string(), "Attributes": attributes})
 }
 
-fn rabbitmq(properties: &Value, body: &Value) -> Value {
+pub(super) fn rabbitmq(properties: &Value, body: &Value) -> Value {
     json!({"properties": properties, "payload": body.to_string(), "payload_encoding": "string"})
 }
 

@@ -89,6 +89,8 @@ pub struct Record {
     has_only_expired: bool,
     #[serde(skip)]
     header_names: Vec<(String, String)>,
+    #[serde(skip)]
+    types: Vec<String>,
 }
 
 /// Builds a `Record` from a `Message` or the reverse, moving the fields that they share.
@@ -128,6 +130,7 @@ macro_rules! convert {
             exported_origin: $from.exported_origin,
             has_only_expired: $from.has_only_expired,
             header_names: $from.header_names,
+            types: $from.types,
         }
     };
 }

@@ -1,6 +1,7 @@
 //! Looks up a message in the ledger: the redrive attempts for its operation and queue, and the attempt that produced it.
 
-use crate::decide::identity::label;
+use crate::decide::identity::{is_compared, label, operation_of};
+use crate::decide::likeness::{Likeness, MAX_LABELS};
 use crate::decide::payload;
 use crate::decide::route::{Broker, sqs_queue_name};
 use crate::decide::suggestion::is_named_as_key;
@@ -29,23 +30,23 @@ pub(crate) struct History<'a> {
     pub(crate) lineage: Option<(&'a str, i64)>,
     has_similar_id: bool,
     /// Whether its body was redriven to its queue under another operation ID.
-    has_same_body: bool,
-    /// The first send of its payload to its queue under another ID, unless it was sent itself.
-    pub(crate) same_payload: Option<&'a Attempt>,
+    pub(crate) has_same_body: bool,
+    /// The first send to its queue that it may be a copy of, unless it was sent itself.
+    pub(crate) copy_of: Option<&'a Attempt>,
+    /// Whether the term `one-per-payload` makes it a copy of that send.
+    pub(crate) has_same_payload: bool,
 }
 
 impl<'a> History<'a> {
-    /// Looks up a message's history in the ledger. `operation` is `None` for a message without a usable operation ID, and
-    /// `payload` if that ID shows every copy.
+    /// Looks up a message's history in the ledger. `operation` is `None` for a message without a usable operation ID.
     pub(crate) fn new(
         ledger: &'a Ledger,
         message: &Message,
         operation: Option<&str>,
-        payload: Option<[u8; 32]>,
         policy: &Policy,
     ) -> Self {
         if !ledger.attempts.is_empty() {
-            return History::from_attempts(ledger, message, operation, payload, policy);
+            return History::from_attempts(ledger, message, operation, policy);
         }
         let entry = match (operation, &message.broker_id) {
             (Some(operation), _) => ledger.of(operation),
@@ -64,7 +65,6 @@ impl<'a> History<'a> {
         ledger: &'a Ledger,
         message: &Message,
         operation: Option<&str>,
-        payload: Option<[u8; 32]>,
         policy: &Policy,
     ) -> Self {
         let (attempts, broker, queue) = (&ledger.attempts, message.broker(), message.queue_name());
@@ -87,22 +87,37 @@ impl<'a> History<'a> {
 
         let entry = related().next().map(|_| Attempt::total(own()));
         let digest = message.to_send().and_then(Body::digest);
-        // A job's retries rewrite its body.
-        let has_other_body = retried.is_none()
-            && digest.as_ref().is_some_and(|own| {
-                sent().filter_map(|it| it.sha256.as_ref()).any(|it| !it.eq_ignore_ascii_case(own))
-            });
-        let is_unsent = operation.is_some() && sent().next().is_none();
-        let has_same_body = is_unsent && digest.is_some_and(|own| attempts.with_body(&own).any(is_here));
-        // Whatever the ID field is now, a copy may have been sent under a per-publish ID. An identical body is held already.
-        let has_key = || policy.operation.as_deref().is_some_and(|it| is_named_as_key(message.name_at(it)));
-        let compares_payload = payload.is_some() || !(has_same_body || has_key());
-        let same_payload = || {
-            let own = hexadecimal(&payload.or_else(|| payload::digest(message))?);
-            // An older ledger has only the hash of the exact bytes.
-            let hashes = [Some(own), message.body().and_then(Body::digest)];
-            hashes.iter().flatten().find_map(|hash| attempts.with_payload(hash).find(|it| is_here(it)))
+        let likeness = Likeness::of(message);
+        let labels = likeness.as_ref().map(|it| &it.labels);
+        let (is_unsent, is_new) = (sent().next().is_none(), source.or(sent_as).is_none());
+        let is_other = |it: &Attempt| {
+            digest.as_ref().zip(it.sha256.as_ref()).is_some_and(|(own, it)| !it.eq_ignore_ascii_case(own))
+                || is_new && labels.is_some_and(|own| !own.is_kind_of(&it.labels))
         };
+        // A job's retries rewrite its body.
+        let has_other_body = retried.is_none() && sent().any(is_other);
+        // Labels past the limit are unknown, and so they match.
+        let first = |equal: &mut dyn Iterator<Item = &'a Attempt>| {
+            let mut here =
+                equal.filter(|it| is_here(it) && (is_unsent || Some(&*it.operation) == operation)).zip(0..);
+            here.find(|(it, at)| *at == MAX_LABELS || labels.is_none_or(|own| own.agree(&it.labels)))
+                .map(|it| it.0)
+        };
+        let has_same_body = is_unsent
+            && operation.and(digest).is_some_and(|own| first(&mut attempts.with_body(&own)).is_some());
+        let id = operation_of(message, policy);
+        let has_key = || policy.operation.as_deref().is_some_and(|it| is_named_as_key(message.name_at(it)));
+        let has_payload = || id.as_ref().is_some_and(|it| payload::to_compare(message, it).is_some());
+        // Whatever the ID field is now, a copy may have been sent under another. An identical body is held already.
+        let compares = (is_unsent || is_new && has_other_body)
+            && is_compared(id.as_deref(), policy)
+            && (!has_same_body || has_key() || has_payload());
+        let alike = || first(&mut attempts.with_content(&likeness.as_ref().filter(|_| compares)?.sha256()));
+        // An older entry has only the hash of the exact payload or bytes.
+        let hashes = compares.then(|| {
+            [payload::digest(message).map(|it| hexadecimal(&it)), message.body().and_then(Body::digest)]
+        });
+        let exact = hashes.iter().flatten().flatten().find_map(|it| first(&mut attempts.with_payload(it)));
         let is_leftover = sent_as.is_some()
             || match source {
                 Some(source) => sent().any(|it| it.redrive > source.redrive || it.at > source.at),
@@ -118,7 +133,10 @@ impl<'a> History<'a> {
             in_other_queue: operation.is_some() && related().any(|it| it.redrives() > 0 && !is_here(it)),
             has_other_body,
             has_same_body,
-            same_payload: (is_unsent && compares_payload).then(same_payload).flatten(),
+            copy_of: exact.or_else(alike),
+            has_same_payload: exact.is_some()
+                && is_unsent
+                && (!(has_same_body || has_key()) || has_payload()),
             lineage: source.map(|it| (&*it.operation, sent().map(|it| it.at).fold(it.at, i64::min))),
             has_similar_id: entry.is_none() && operation.is_some_and(|id| ledger.has_similar(id, message)),
         }
@@ -131,20 +149,24 @@ impl<'a> History<'a> {
     }
 
     /// The reason why the ledger's evidence fails `gate`, regardless of the user's statements; `None` if it does not.
-    pub(crate) fn holds(&self, gate: Gate, policy: &Policy, scope: &Scope) -> Option<Reason> {
+    pub(crate) fn holds(
+        &self,
+        gate: Gate,
+        policy: &Policy,
+        scope: &Scope,
+        holds_copies: bool,
+    ) -> Option<Reason> {
+        let is_copy =
+            holds_copies && self.copy_of.is_some() || scope.one_per_payload && self.has_same_payload;
         match gate {
             // A redrive resets timestamps, but the message is at least as old as its first send.
             Gate::Age => {
                 let age = policy.now.saturating_sub(self.lineage?.1);
                 (age >= i64::from(policy.ttl_seconds?) * 1_000_000).then_some(Reason::TooOld)
             }
-            Gate::Body if self.has_other_body => Some(Reason::LedgerOtherBody),
+            Gate::Body if self.has_other_body && !is_copy => Some(Reason::LedgerOtherBody),
             Gate::RedriveBudget if self.is_leftover && self.is_pending => Some(Reason::RedrivePending),
-            Gate::RedriveBudget
-                if self.is_leftover || scope.one_per_payload && self.same_payload.is_some() =>
-            {
-                Some(Reason::AlreadyRedriven)
-            }
+            Gate::RedriveBudget if self.is_leftover || is_copy => Some(Reason::AlreadyRedriven),
             Gate::RedriveBudget if self.has_similar_id => Some(Reason::LedgerSimilarId),
             _ => None,
         }

@@ -1,8 +1,12 @@
 //! Finds a message's operation ID, and decides when copies in other source queues hold the message.
 
+use crate::decide::likeness::PER_PUBLISH;
+use crate::decide::suggestion::is_named_as_key;
 use crate::evidence::path::{Path, Target, in_json};
 use crate::evidence::scope::Scope;
-use crate::read::inside::scalar_at;
+use crate::read::envelope::Envelope;
+use crate::read::inside::{NormalizedKey, scalar_at};
+use crate::read::json::Object;
 use crate::{Candidate, Doubt, FoundIn, Message, Policy, Reason};
 use lifecycle::Gate;
 use std::borrow::Cow;
@@ -88,6 +92,41 @@ fn is_set_by_producer(path: &str) -> bool {
 
 pub(crate) fn changes_on_redrive(doubt: Option<Doubt>) -> bool {
     matches!(doubt, Some(Doubt::ChangesOnRedrive | Doubt::ChangesOnEdit | Doubt::ReplacedOnTheMove))
+}
+
+/// Whether each publish of an operation gets a new value of this ID. A header's name can have a prefix, as `x-request-id` does.
+pub(crate) fn is_per_publish(message: &Message, id: &Candidate) -> bool {
+    let path = without_value_suffix(message.name_at(&id.path));
+    let (parent, name) = path.rsplit_once('.').unwrap_or(("", path));
+    if id.found_in == FoundIn::Body {
+        let envelope = || Envelope::of(&Object::of(message.body()?.text()?, "")?);
+        return NormalizedKey::of(name).among(&PER_PUBLISH).is_some()
+            || parent == "body" && envelope().is_some_and(|it| it.adds(name));
+    }
+    id.warning == Some(Doubt::NamesOneJob)
+        || NormalizedKey::of(name).among(&["id", "ceid"]).is_some()
+        || ends_with_name(path, &PER_PUBLISH[..5])
+}
+
+/// Whether a message is compared with others: it has an ID that survives a redrive, or lacks the key that they have.
+pub(crate) fn is_compared(id: Option<&Candidate>, policy: &Policy) -> bool {
+    id.map_or_else(
+        || policy.operation.as_deref().is_some_and(is_named_as_key),
+        |it| !changes_on_redrive(it.warning),
+    )
+}
+
+/// Whether the ID tells apart messages with equal content. A key does so as a label.
+pub(crate) fn is_beside_content(message: &Message, id: &Candidate) -> bool {
+    id.found_in != FoundIn::Body
+        && !is_per_publish(message, id)
+        && !is_named_as_key(message.name_at(&id.path))
+}
+
+/// Whether a path's letters end with one of these lowercase names.
+pub(crate) fn ends_with_name(path: &str, names: &[&str]) -> bool {
+    let letters = path.bytes().rev().filter(u8::is_ascii_alphanumeric).map(|it| it.to_ascii_lowercase());
+    names.iter().any(|name| letters.clone().take(name.len()).eq(name.bytes().rev()))
 }
 
 /// Whether a path is that of the FIFO deduplication ID, which `redrive.py` replaces.

@@ -14,7 +14,9 @@ pub(crate) mod cause;
 pub(crate) mod history;
 pub(crate) mod identity;
 pub(crate) mod intern;
+pub(crate) mod likeness;
 pub(crate) mod payload;
+pub(crate) mod publishes;
 pub(crate) mod question;
 pub(crate) mod reason;
 pub(crate) mod resend;
@@ -26,7 +28,10 @@ pub(crate) mod suggestion;
 pub(crate) mod verdict;
 
 use crate::decide::history::History;
-use crate::decide::identity::{BatchEvidence, changes_on_redrive, is_own_operation, label, operation_of};
+use crate::decide::identity::{
+    BatchEvidence, changes_on_redrive, is_beside_content, is_compared, is_own_operation, label, operation_of,
+};
+use crate::decide::likeness::Likeness;
 use crate::decide::siblings::BatchContext;
 use crate::evidence::ledger::Ledger;
 use crate::evidence::path::Target;
@@ -138,9 +143,13 @@ pub(crate) fn evaluate(
     let is_own = is_own_operation(operation.as_deref(), scope);
     let operation = operation.filter(|_| !is_own);
     let id = operation.as_ref().map(|it| it.value.as_str());
-    let payload = operation.as_deref().and_then(|it| payload::to_compare(message, it));
-    let history = ledger.map(|it| History::new(it, message, id, payload, policy)).unwrap_or_default();
-    let payload = payload.or_else(|| history.same_payload.and_then(|_| payload::digest(message)));
+    let history = ledger.map(|it| History::new(it, message, id, policy)).unwrap_or_default();
+    let payload = operation.as_deref().filter(|_| cites || scope.one_per_payload).and_then(|it| {
+        if history.has_same_payload { payload::digest(message) } else { payload::to_compare(message, it) }
+    });
+    let holds_copies = scope.hold_copies_except.as_ref().is_some_and(|names| {
+        names.is_empty() || Likeness::of(message).is_some_and(|it| !names.contains(&it.name(message)))
+    });
     let batch = BatchEvidence { in_other_queue: batch.in_other_queue || history.in_other_queue, ..batch };
     // Use the later time, so that a statement cannot end a deduplication window early.
     let last_sent = said.last_sent.as_ref().map(|said| said.value).max(history.entry.and_then(|it| it.last));
@@ -190,8 +199,9 @@ pub(crate) fn evaluate(
     let independent = scope.independent.as_ref();
     let grounds = REDRIVE_GATES.map(|gate| {
         let hold = scope.conflict(gate).map(|why| Grounds::supplied(why, None));
-        let hold =
-            hold.or_else(|| Some(Grounds::supplied(history.holds(gate, policy, scope)?, Some("ledger"))));
+        let hold = hold.or_else(|| {
+            Some(Grounds::supplied(history.holds(gate, policy, scope, holds_copies)?, Some("ledger")))
+        });
         let duplicate = context.sibling.fails(gate, hold.unwrap_or(*own(gate)).why, batch.copies);
         let hold = duplicate.map(|why| Grounds::shown(why, operation_path(operation.as_deref()))).or(hold);
         let mut grounds = hold.unwrap_or(*own(gate));
@@ -231,7 +241,14 @@ pub(crate) fn evaluate(
             .then(|| history.lineage.map_or_else(|| label(message), |(id, _)| id.to_owned())),
         independent_queues: independent.is_some_and(|it| it.value),
         payload,
-        same_payload: history.same_payload.map(|it| Box::new((it.operation.clone(), it.at))),
+        has_same_payload: history.has_same_payload,
+        copy_of: history.copy_of.map(|it| Box::new((it.operation.clone(), it.at))),
+        holds_copies,
+        // An identical body in the ledger is held, unless a rule says that it is another operation.
+        checks_copies: holds_copies
+            && !history.has_same_body
+            && is_compared(operation.as_deref(), policy)
+            && operation.is_none_or(|it| !is_beside_content(message, &it)),
         is_one_per_payload: scope.one_per_payload && payload.is_some(),
     }
 }

@@ -2,9 +2,11 @@
 
 use crate::analyze::refused;
 use crate::decide::evaluate;
-use crate::decide::identity::{BatchEvidence, changes_on_redrive, is_own_operation, operation_of};
+use crate::decide::identity::{
+    BatchEvidence, changes_on_redrive, is_compared, is_own_operation, operation_of,
+};
 use crate::decide::intern::Interner;
-use crate::decide::payload::{self, EqualPayloads, Publish};
+use crate::decide::publishes::{EqualPayloads, Publish, sets};
 use crate::decide::question::GateState;
 use crate::decide::row::Profile;
 use crate::decide::siblings::{BatchContext, Copies, Fingerprint, compare, copies};
@@ -51,6 +53,10 @@ pub(crate) struct Results {
     /// When the broker deletes each row's message, or `i64::MAX` if unknown. The list ends at the last known time.
     pub(crate) deletions: Vec<i64>,
     pub(crate) equal_payloads: Vec<EqualPayloads>,
+    /// The sets whose copies the terms hold.
+    pub(crate) held_sets: Vec<EqualPayloads>,
+    /// The sets of copies in which a side effect is unknown.
+    pub(crate) doubtful_sets: Vec<Vec<usize>>,
 }
 
 impl Results {
@@ -121,6 +127,10 @@ struct Pass<'a> {
     /// Whether any message so far has a value at the operation ID path.
     has_operation: bool,
     publishes: Vec<Publish>,
+    /// The same messages, for the term `one-per-payload`.
+    exact: Vec<Publish>,
+    /// For each row, whether the term `hold-copies` covers it.
+    holds_copies: Vec<bool>,
 }
 
 impl<'a> Pass<'a> {
@@ -141,6 +151,8 @@ impl<'a> Pass<'a> {
             unseen_paths: settings.rules.paths.iter().collect(),
             has_operation: false,
             publishes: Vec::new(),
+            exact: Vec::new(),
+            holds_copies: Vec::new(),
         }
     }
 
@@ -213,16 +225,12 @@ impl<'a> Pass<'a> {
         fingerprint.failed_again = verdict.failed_again;
         // Until a path is chosen, the warning is about the likeliest one.
         let mut stable = message.operations.iter().filter(|it| !changes_on_redrive(it.warning));
-        let publish = match policy.operation {
-            Some(_) => operation.as_deref().zip(verdict.payload),
-            None => stable.next().and_then(|id| Some((id, payload::to_compare(&message, id)?))),
-        };
-        self.publishes.extend(publish.map(|(id, payload)| Publish {
-            row: index,
-            payload,
-            id: id.value.as_str().into(),
-            redriven: verdict.same_payload,
-        }));
+        let id = if policy.operation.is_some() { operation.as_deref() } else { stable.next() };
+        let publish = is_compared(id, policy).then(|| Publish::new(index, &fields, id, &verdict)).flatten();
+        let exact = publish.as_ref().zip(id).filter(|_| scope.one_per_payload);
+        self.exact.extend(exact.and_then(|(it, id)| it.exact(&message, id, &verdict)));
+        self.publishes.extend(publish);
+        self.holds_copies.push(verdict.holds_copies);
         for (rank, candidate) in std::mem::take(&mut message.operations).into_iter().enumerate() {
             let stats = results.operation_paths.entry(candidate.path);
             let stats = stats.or_insert_with_key(|path| CandidateStats::new(message.name_at(path)));
@@ -274,16 +282,23 @@ impl<'a> Pass<'a> {
             stats.count_conflicts(&fingerprints);
         }
         let mut copies = copies(&fingerprints);
-        results.equal_payloads = payload::sets(self.publishes, &fingerprints);
-        if rules.blanket.one_per_payload {
-            copies.by_payload = results.equal_payloads.iter().map(|set| set.rows.clone()).collect();
-        }
+        results.equal_payloads = sets(&self.publishes, &fingerprints, true);
+        results.held_sets = if rules.blanket.hold_copies_except.is_some() {
+            let is_held = |set: &&EqualPayloads| set.rows.iter().any(|row| self.holds_copies[*row]);
+            results.equal_payloads.iter().filter(is_held).cloned().collect()
+        } else {
+            sets(&self.exact, &fingerprints, false)
+        };
+        copies.by_payload = results.held_sets.iter().map(|set| set.rows.clone()).collect();
         let contexts = compare(&fingerprints, &copies);
         let has_unmatched_input = !results.unconfirmed.is_empty();
         let mut evidence: Vec<_> = evidence_of_copies(&results.rows, &copies, rules.has_effect_rules())
             .into_iter()
             .map(|copies| BatchEvidence { copies, in_other_queue: false, has_unmatched_input })
             .collect();
+        let is_doubtful = |set: &Vec<usize>| evidence[set[0]].copies == Some(Reason::CopyEffectUnknown);
+        results.doubtful_sets =
+            copies.at_one_consumer.into_iter().chain(copies.by_payload).filter(is_doubtful).collect();
         for at in copies.at_several {
             evidence[at].in_other_queue = true;
         }

@@ -11,6 +11,7 @@ use crate::{Broker, Candidate, Doubt, Message, Part, Reason};
 use lifecycle::Gate;
 use serde::Serialize;
 use sha2::{Digest as _, Sha256};
+use std::collections::BTreeMap;
 use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher, Hash};
 use std::sync::Arc;
 
@@ -152,7 +153,7 @@ pub(crate) struct Copies {
     pub(crate) at_one_consumer: Vec<Vec<usize>>,
     /// The messages whose operation also failed at another consumer.
     pub(crate) at_several: Vec<usize>,
-    /// Each set that is one operation because its payloads are equal. Its envelopes may differ.
+    /// Each set that the terms say is one operation. Its IDs and bodies may differ.
     pub(crate) by_payload: Vec<Vec<usize>>,
 }
 
@@ -204,7 +205,12 @@ pub(crate) fn compare(messages: &[&Fingerprint], copies: &Copies) -> Vec<BatchCo
         let first = |is: fn(&Fingerprint) -> bool| group.iter().copied().find(|at| is(messages[*at]));
         first(|it| it.is_live).or_else(|| first(|it| it.failed_again)).unwrap_or(group[0])
     };
-    for group in &copies.at_one_consumer {
+    let set_of: BTreeMap<_, _> =
+        copies.by_payload.iter().flat_map(|set| set.iter().map(|at| (*at, set[0]))).collect();
+    let is_in_one_set = |group: &[usize]| {
+        set_of.get(&group[0]).is_some_and(|set| group.iter().all(|at| set_of.get(at) == Some(set)))
+    };
+    for group in copies.at_one_consumer.iter().filter(|it| !is_in_one_set(it)) {
         let bodies_differ = group.iter().any(|at| messages[*at].body != messages[group[0]].body);
         let original = original(group);
         for &at in group {
@@ -242,15 +248,18 @@ pub(crate) fn compare(messages: &[&Fingerprint], copies: &Copies) -> Vec<BatchCo
     contexts
 }
 
+pub(crate) fn short_hash(value: impl Hash) -> u64 {
+    BuildHasherDefault::<DefaultHasher>::default().hash_one(value)
+}
+
 /// The ascending indexes of each set of two or more messages that have the same key.
 fn groups<'a, K: Ord + Hash>(
     messages: &[&'a Fingerprint],
     key: impl Fn(&'a Fingerprint) -> Option<K>,
 ) -> Vec<Vec<usize>> {
     // Most keys are unique, and sorting by hash discards those without following pointers. Collisions do not affect the result.
-    let hasher = BuildHasherDefault::<DefaultHasher>::default();
     let mut by_hash: Vec<(u64, usize)> =
-        messages.iter().enumerate().filter_map(|(at, it)| Some((hasher.hash_one(key(it)?), at))).collect();
+        messages.iter().enumerate().filter_map(|(at, it)| Some((short_hash(key(it)?), at))).collect();
     by_hash.sort_unstable_by_key(|(hash, _)| *hash);
     let candidates = by_hash.chunk_by(|a, b| a.0 == b.0).filter(|group| group.len() > 1).flatten();
     let mut keyed: Vec<(K, usize)> =

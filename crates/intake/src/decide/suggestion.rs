@@ -1,7 +1,9 @@
 //! Chooses the path to suggest as the operation ID, from what each candidate would do over all messages.
 
 use crate::Doubt;
-use crate::decide::identity::{changes_on_redrive, is_deduplication_id, without_value_suffix};
+use crate::decide::identity::{
+    changes_on_redrive, ends_with_name, is_deduplication_id, without_value_suffix,
+};
 use crate::decide::results::Results;
 use crate::decide::siblings::{Fingerprint, by_consumer};
 use crate::read::families::tool_calls::THREAD;
@@ -10,6 +12,9 @@ use std::collections::BTreeMap;
 
 /// How many messages, from the first, are searched for different bodies that share a candidate's value.
 const MAX_COMPARED: usize = 10_000;
+
+/// How the names of keys end, in lowercase and without punctuation.
+pub(crate) const KEYS: [&str; 3] = ["operationid", "idempotencykey", "idempotencytoken"];
 
 /// Statistics about a candidate path of the operation ID, over all messages.
 #[derive(Debug, Default)]
@@ -55,8 +60,7 @@ impl CandidateStats {
 /// Whether a field's name declares it an idempotency key or operation ID. Two bodies for one value are then a real conflict.
 #[doc(hidden)]
 pub fn is_named_as_key(path: &str) -> bool {
-    let name = without_value_suffix(path).to_ascii_lowercase().replace(['_', '-'], "");
-    ["operationid", "idempotencykey", "idempotencytoken"].iter().any(|it| name.ends_with(it))
+    ends_with_name(without_value_suffix(path), &KEYS)
 }
 
 impl Results {
@@ -76,7 +80,7 @@ impl Results {
         self.likeliest(&|path| !self.is_shared(path))
     }
 
-    /// The likeliest allowed path that survives a redrive. Most messages must have it, unless it is named as their key.
+    /// The likeliest allowed path that survives a redrive, a key first. Most messages must have it, unless it is named as their key.
     pub(crate) fn likeliest(&self, is_allowed: &dyn Fn(&str) -> bool) -> Option<&str> {
         let is_common = |it: &CandidateStats| it.messages * 2 > self.rows.len();
         let is_rare = |it: &CandidateStats| it.messages == 1 && self.rows.len() > 2;
@@ -90,7 +94,7 @@ impl Results {
                 && (is_common(it) || !is_rare(it) && it.is_key && self.id_argument.is_none())
         });
         let best = usable.min_by_key(|(_, it)| {
-            (!is_common(it), it.doubt == Some(Doubt::MayBeShared), it.rank, Reverse(it.messages))
+            (!is_common(it), !it.is_key, it.doubt == Some(Doubt::MayBeShared), it.rank, Reverse(it.messages))
         });
         best.map(|(path, _)| path.as_str()).or(self.id_argument.as_deref())
     }

@@ -7,6 +7,7 @@ use serde::Serialize;
 /// Whether a message can be redriven, and the evidence at each gate.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent findings")]
 pub struct Verdict {
     /// The gates, in evaluation order.
     pub gates: Vec<GateResult>,
@@ -44,12 +45,21 @@ pub struct Verdict {
     /// Whether the message's side effects are stated to be independent of those of its copies in other queues.
     #[serde(skip)]
     pub independent_queues: bool,
-    /// The payload's digest, if the operation ID cannot show every copy.
+    /// The other operation ID under which a copy may have been redriven to the same queue, and when.
+    #[serde(skip)]
+    pub(crate) copy_of: Option<Box<(String, i64)>>,
+    /// Whether the term `hold-copies` covers the message.
+    #[serde(skip)]
+    pub(crate) holds_copies: bool,
+    /// Whether the script must also look for a copy before it sends.
+    #[serde(skip)]
+    pub(crate) checks_copies: bool,
+    /// The exact payload's digest, if the operation ID cannot show every copy. Only a plan and `one-per-payload` need it.
     #[serde(skip)]
     pub(crate) payload: Option<[u8; 32]>,
-    /// The other operation ID under which that payload was redriven to the same queue, and when.
+    /// Whether `copy_of` had exactly that payload.
     #[serde(skip)]
-    pub(crate) same_payload: Option<Box<(String, i64)>>,
+    pub(crate) has_same_payload: bool,
     #[serde(skip)]
     pub(crate) is_one_per_payload: bool,
 }

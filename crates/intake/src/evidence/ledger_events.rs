@@ -10,12 +10,14 @@
 //! | | `entry` | The plan's hash and the message's number in it |
 //! | | `sha256` | The hash of the bytes to send |
 //! | | `payload_sha256` | The hash of their payload, with JSON in canonical form, if the plan has it |
+//! | | `content_sha256`, `kind`, `key` | What the rule for copies compares, if the plan has it |
 //! | | `origin`, `destination` | The source queue, which may be `null`, and the queue sent to. They differ after a reroute. |
 //! | | `redrive_id` | The copy's `x-dlq-lab-redrive-id`. If absent, it is the SHA-256 of Python's `json.dumps([queue, fingerprint, redrive])`, with the header's `queue`. |
 //! | | `connection` | The name of the RabbitMQ connection that sends it |
 //! | | `job` | A Celery or Dramatiq job's ID and retry count. A message with that ID and more retries came back from this send. |
 //! | `sent` | `sent_id` | The copy's SQS `MessageId` |
 
+use crate::decide::likeness::Labels;
 use crate::evidence::ledger::Entry;
 use crate::read::body::hexadecimal;
 use crate::read::time::read_time;
@@ -49,6 +51,10 @@ struct Event {
     message_id: Option<String>,
     sha256: Option<String>,
     payload_sha256: Option<String>,
+    content_sha256: Option<String>,
+    #[serde(rename = "kind")]
+    message_kind: Option<String>,
+    key: Option<String>,
     fingerprint: Option<String>,
     origin: Option<String>,
     destination: Option<String>,
@@ -86,6 +92,8 @@ pub(crate) struct Attempt {
     pub(crate) is_deleted: bool,
     pub(crate) sha256: Option<String>,
     payload_sha256: Option<String>,
+    content_sha256: Option<String>,
+    pub(crate) labels: Labels,
     pub(crate) origin: Option<String>,
     pub(crate) destination: Option<String>,
     /// The message ID and fingerprint of the message in the DLQ.
@@ -117,6 +125,7 @@ pub(crate) struct Attempts {
     by_copy: BTreeMap<String, usize>,
     by_body: BTreeMap<String, Vec<usize>>,
     by_payload: BTreeMap<String, Vec<usize>>,
+    by_content: BTreeMap<String, Vec<usize>>,
 }
 
 impl Attempts {
@@ -126,11 +135,12 @@ impl Attempts {
             for id in attempt.original_ids.iter().flatten() {
                 attempts.by_original.entry(id.clone()).or_default().push(index);
             }
-            if let Some(sha256) = &attempt.sha256 {
-                attempts.by_body.entry(sha256.to_ascii_lowercase()).or_default().push(index);
-            }
-            if let Some(sha256) = &attempt.payload_sha256 {
-                attempts.by_payload.entry(sha256.to_ascii_lowercase()).or_default().push(index);
+            let Attempts { by_body, by_payload, by_content, .. } = &mut attempts;
+            let hashes = [&attempt.sha256, &attempt.payload_sha256, &attempt.content_sha256];
+            for (by_hash, sha256) in [by_body, by_payload, by_content].into_iter().zip(hashes) {
+                if let Some(sha256) = sha256 {
+                    by_hash.entry(sha256.to_ascii_lowercase()).or_default().push(index);
+                }
             }
             attempts.by_copy.extend(attempt.copy_ids.iter().flatten().map(|id| (id.clone(), index)));
         }
@@ -164,6 +174,11 @@ impl Attempts {
     pub(crate) fn with_payload(&self, sha256: &str) -> impl Iterator<Item = &Attempt> + use<'_> {
         let enveloped = self.by_payload.get(sha256).into_iter().flatten().map(|index| &self.all[*index]);
         enveloped.chain(self.with_body(sha256))
+    }
+
+    /// The attempts that sent, or may have sent, content with this SHA-256.
+    pub(crate) fn with_content(&self, sha256: &str) -> impl Iterator<Item = &Attempt> + use<'_> {
+        self.by_content.get(sha256).into_iter().flatten().map(|index| &self.all[*index])
     }
 
     /// The attempt whose copy has this redrive ID or SQS message ID.
@@ -208,6 +223,8 @@ fn record(attempts: &mut Vec<Attempt>, event: Event, at: i64, dlq: Option<&str>)
         is_deleted,
         sha256: event.sha256,
         payload_sha256: event.payload_sha256,
+        content_sha256: event.content_sha256,
+        labels: Labels { kind: event.message_kind.unwrap_or_default(), key: event.key },
         origin: event.origin.filter(|it| !it.is_empty()),
         destination: event.destination.filter(|it| !it.is_empty()),
         original_ids: [event.message_id, event.fingerprint],

@@ -124,7 +124,7 @@ pub(crate) enum Field<'a> {
 
 /// A message with its evidence rows. Its JSON is parsed at most once, and only if a path needs it.
 pub(crate) struct Fields<'a> {
-    message: &'a Message,
+    pub(crate) message: &'a Message,
     text: &'a str,
     joins: &'a [Join],
     policy: &'a Policy,
@@ -208,7 +208,7 @@ impl<'a> Fields<'a> {
         }
     }
 
-    fn body(&self) -> Option<&Object<'a>> {
+    pub(crate) fn body(&self) -> Option<&Object<'a>> {
         self.body.get_or_init(|| Object::of(self.message.body()?.text()?, "")).as_ref()
     }
 

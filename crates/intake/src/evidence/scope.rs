@@ -6,6 +6,7 @@ use crate::evidence::path::{Field, Fields, Path, Target};
 use crate::{Effect, Join, Options, Reason, Said, Statement};
 use lifecycle::Gate;
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 /// All statements that apply to a message. It extends [`Statement`], which is a released type and cannot gain fields.
 #[derive(Clone, Debug, Default)]
@@ -16,8 +17,10 @@ pub(crate) struct Scope {
     pub(crate) unedited: Option<Said<bool>>,
     pub(crate) independent: Option<Said<bool>>,
     pub(crate) idempotent: Option<Said<bool>>,
-    /// Whether equal payloads with different per-publish IDs count as copies of one operation.
+    /// Whether identical payloads with different per-publish IDs count as copies of one operation.
     pub(crate) one_per_payload: bool,
+    /// If all messages that may be copies count as copies: the names of those that do not.
+    pub(crate) hold_copies_except: Option<Arc<BTreeSet<String>>>,
     pub(crate) created_path: Option<Said<Path>>,
     /// Whether `statement.created` was read at `created_path`.
     pub(crate) is_created_from_path: bool,
@@ -238,6 +241,7 @@ impl RuleSet {
             independent: scope.independent.or_else(|| blanket.independent.clone()),
             idempotent: scope.idempotent.or_else(|| blanket.idempotent.clone()),
             one_per_payload: blanket.one_per_payload,
+            hold_copies_except: blanket.hold_copies_except.clone(),
             statement: scope.statement.or(&blanket.statement),
             effect: scope.effect.or_else(|| blanket.effect.clone()),
             unedited: scope.unedited.or_else(|| blanket.unedited.clone()),

@@ -10,21 +10,30 @@ use scanner::Input;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 /// The newest file version. All versions up to it are parsed the same way.
-const VERSION: u32 = 3;
+const VERSION: u32 = 4;
 
 /// The terms that need a later version than 1. A file gets the lowest version that has its terms, so that earlier releases read it.
-const LATER_TERMS: [(&str, u32); 5] = [
+const LATER_TERMS: [(&str, u32); 7] = [
     ("independent-queues", 2),
     ("idempotent-consumer", 2),
     (EXPECT_UNMATCHED, 2),
     ("id-column", 2),
     (ONE_PER_PAYLOAD, 3),
+    (HOLD_COPIES, 4),
+    (NOT_COPIES, 4),
 ];
 
-/// The term in which `dlq-lab redrive` records that equal payloads are to be sent once.
-const ONE_PER_PAYLOAD: &str = "one-per-payload";
+/// The term in which `dlq-lab redrive` records that identical payloads are to be sent once.
+pub const ONE_PER_PAYLOAD: &str = "one-per-payload";
+
+/// The term in which it records that each set of messages that may be copies is to be sent once.
+pub const HOLD_COPIES: &str = "hold-copies";
+
+/// The term that lists the exceptions to [`HOLD_COPIES`].
+pub const NOT_COPIES: &str = "not-copies";
 
 /// The term that names the evidence files and paths that are expected to match no message. It needs `who` and `source`.
 pub(crate) const EXPECT_UNMATCHED: &str = "expect-unmatched";
@@ -45,6 +54,8 @@ const SETTINGS: &[&str] = &[
     "id-column",
     EXPECT_UNMATCHED,
     ONE_PER_PAYLOAD,
+    HOLD_COPIES,
+    NOT_COPIES,
 ];
 
 /// The terms that are statements. Each needs `who` and `source`, except in a draft or if `created` is a path.
@@ -326,6 +337,8 @@ impl Terms {
             independent: author.states(boolean("independent-queues")?),
             idempotent: author.states(boolean("idempotent-consumer")?),
             one_per_payload: boolean(ONE_PER_PAYLOAD)? == Some(true),
+            hold_copies_except: (boolean(HOLD_COPIES)? == Some(true))
+                .then(|| Arc::new(self.items(NOT_COPIES).map(str::to_owned).collect())),
             created_path: author.states(created_path),
             ..Scope::default()
         })
@@ -377,7 +390,9 @@ fn parse_rule(value: &Value, origin: Origin<'_>) -> Result<Rule, Error> {
 fn typed(name: &str, text: &str) -> Value {
     let value = match name {
         "budget" | "redrives" | "message" => text.parse::<u32>().ok().map(Value::from),
-        _ if STATEMENTS.contains(&name) || name == ONE_PER_PAYLOAD => parse_boolean(text).map(Value::from),
+        _ if STATEMENTS.contains(&name) || [ONE_PER_PAYLOAD, HOLD_COPIES].contains(&name) => {
+            parse_boolean(text).map(Value::from)
+        }
         _ => None,
     };
     value.unwrap_or_else(|| text.into())

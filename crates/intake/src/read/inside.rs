@@ -3,6 +3,7 @@
 //! The scan is a single pass without recursion, so its cost is linear in the body's length at any nesting depth.
 
 use crate::decide::body_time::BodyTime;
+use crate::decide::suggestion::is_named_as_key;
 use crate::read::body::{Body, Loss};
 use crate::read::json::{Node, Object, duplicates};
 use crate::read::local_time::Readings;
@@ -28,10 +29,17 @@ const OPERATIONS: [&str; 9] = [
     "id",
 ];
 
+/// The index of `idempotencykey` in [`OPERATIONS`]. That name counts with any prefix.
+const KEY: usize = 1;
+
 /// The index of the generic `id` key in [`OPERATIONS`].
 const ID: usize = OPERATIONS.len() - 1;
 
 const SCHEMAS: [&str; 5] = ["schema", "schemaversion", "schemaname", "eventtype", "messagetype"];
+
+/// The other headers that name a message's kind. `typeid` is Spring's `__TypeId__`.
+const TYPES: [&str; 9] =
+    ["type", "kind", "topic", "event", "eventname", "xeventtype", "xmessagetype", "cetype", "typeid"];
 
 const TIMES: [&str; 9] = [
     "createdat",
@@ -144,13 +152,13 @@ pub(crate) fn scalar_at(body: &Body, path: &str) -> Option<String> {
 }
 
 /// A key in lowercase without `_` and `-`, cut to 64 bytes. One is built for every key in every body, so it avoids allocating.
-struct NormalizedKey {
+pub(crate) struct NormalizedKey {
     bytes: [u8; 64],
     length: usize,
 }
 
 impl NormalizedKey {
-    fn of(name: &str) -> Self {
+    pub(crate) fn of(name: &str) -> Self {
         let mut plain = NormalizedKey { bytes: [0; 64], length: 0 };
         let letters = name.bytes().filter(|it| !matches!(it, b'_' | b'-'));
         for (place, letter) in plain.bytes.iter_mut().zip(letters) {
@@ -164,7 +172,11 @@ impl NormalizedKey {
         self.bytes[..self.length] == *name.as_bytes()
     }
 
-    fn among(&self, names: &[&str]) -> Option<usize> {
+    pub(crate) fn ends_with(&self, name: &str) -> bool {
+        self.bytes[..self.length].ends_with(name.as_bytes())
+    }
+
+    pub(crate) fn among(&self, names: &[&str]) -> Option<usize> {
         names.iter().position(|name| self.is(name))
     }
 }
@@ -183,11 +195,13 @@ pub(crate) fn read_producer_header(record: &mut Message, name: &str, found: Foun
     let offered = plain.among(&OPERATIONS).filter(|rank| *rank != ID);
     if plain.is("traceparent") || plain.is("diagnosticid") {
         record.trace_id.get_or_insert(found);
-    } else if offered.is_some() {
+    } else if offered.is_some() || is_named_as_key(name) {
         let doubt = plain.is("correlationid").then_some(Doubt::MayBeShared);
         record.operation(Some(found), FoundIn::Header, doubt);
     } else if plain.among(&SCHEMAS).is_some() {
         record.schema(Some(found), FoundIn::Header);
+    } else if plain.among(&TYPES).is_some() {
+        record.types.push(found.value);
     }
 }
 
@@ -266,7 +280,8 @@ impl<'a> Parts<'a> for BodyVisitor<'a> {
             let is_short = !value.is_empty() && value.len() <= 512 && it.has_short_path();
             is_short.then(|| Found { value: value.into_owned(), path: it.path() })
         };
-        if let Some(rank) = name.among(&OPERATIONS)
+        let has_prefix = name.ends_with(OPERATIONS[KEY]);
+        if let Some(rank) = name.among(&OPERATIONS).or(has_prefix.then_some(KEY))
             && self.has_room(rank, depth)
         {
             let found = found(self);

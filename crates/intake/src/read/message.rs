@@ -136,6 +136,9 @@ pub struct Message {
     /// The path and name of each producer's header whose path lacks its name, such as kcat's `headers[1]`.
     #[serde(skip)]
     pub(crate) header_names: Vec<(String, String)>,
+    /// The values of the producer's headers that name a type, but are no schema.
+    #[serde(skip)]
+    pub(crate) types: Vec<String>,
 }
 
 /// The fields of a message as originally parsed, before the user chose a body encoding.
@@ -249,6 +252,7 @@ impl Message {
             exported_origin: None,
             has_only_expired: false,
             header_names: Vec::new(),
+            types: Vec::new(),
         }
     }
 

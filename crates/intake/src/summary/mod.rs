@@ -1,6 +1,7 @@
 //! Views of a whole analysis: groups, counts, excerpts and tool calls.
 
 pub(crate) mod batch;
+pub(crate) mod copies;
 pub(crate) mod differences;
 pub(crate) mod excerpt;
 pub(crate) mod grouping;

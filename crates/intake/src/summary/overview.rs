@@ -1,7 +1,7 @@
 //! Summarizes an analysis: groups, results by cause, open questions and suggested values for the options.
 
 use crate::decide::identity::is_deduplication_id;
-use crate::decide::payload::{self, EqualPayloads};
+use crate::decide::publishes::EqualPayloads;
 use crate::evidence::path::{body_paths, in_json};
 use crate::evidence::terms::EXPECT_UNMATCHED;
 use crate::sort::SortByIndex as _;
@@ -190,14 +190,10 @@ impl Analysis<'_> {
         let joins = results.joins.iter();
         let replaced_id = self.policy().operation.iter().filter(|path| is_deduplication_id(path));
         let failure_id = self.policy().operation.iter().filter(|path| results.is_failure_attribute(path));
-        let equal = Some(self.equal_payloads()).filter(|it| !it.is_empty());
-        let equal = equal.map(|sets| payload::describe(sets, |at| self.rows()[at].place().number));
-        let equal_code =
-            if self.settings.rules.blanket.one_per_payload { "one_per_payload" } else { "equal_payloads" };
         let others = (paths.into_iter().map(|path| ("unknown_path", path.to_owned())))
             .chain(replaced_id.map(|path| ("deduplication_id", path.clone())))
             .chain(failure_id.map(|path| ("failure_attribute", path.clone())))
-            .chain(equal.map(|sets| (equal_code, sets)))
+            .chain(super::copies::notices(self))
             .chain(rules.map(|(rule, _)| ("unmatched_rule", rule.selector.to_string())))
             .chain(
                 joins.clone().filter(|it| it.matched_rows == 0).map(|it| ("unmatched_join", it.file.clone())),

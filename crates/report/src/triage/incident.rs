@@ -10,7 +10,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 
 /// The terms that set limits.
-const POLICY: &[&str] = &["ttl", "budget", "supports", "retention", "dedupe", "id-column", "one-per-payload"];
+const POLICY: &[&str] = &[
+    "ttl",
+    "budget",
+    "supports",
+    "retention",
+    "dedupe",
+    "id-column",
+    "one-per-payload",
+    "hold-copies",
+    "not-copies",
+];
 
 pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
     let overview = report.analysis.overview();

@@ -5,6 +5,7 @@ use super::groups::lacks_operation;
 use super::terminal::{Answer, BACK};
 use super::triage::{Triage, is_settled};
 use crate::command::Error;
+use intake::internal::has_per_publish_id;
 use intake::{Overview, Question, Reason, Row};
 use lifecycle::Gate;
 use report::Table;
@@ -77,8 +78,15 @@ impl Incident<'_> {
                 (Some(word @ ("yes" | "no" | "dead_letter_time")), _) => {
                     self.text(&format!("values.{word}"), &[])
                 }
-                (Some(path), "operation") => match rows.iter().find_map(Row::operation) {
-                    Some(id) => self.text("values.example", &[("path", &path), ("id", &options.display(id))]),
+                (Some(path), "operation") => match (0..)
+                    .zip(rows)
+                    .find_map(|(at, it)| Some((at, it.operation()?)))
+                {
+                    Some((at, id)) => {
+                        let key =
+                            if has_per_publish_id(&triage.analysis, at) { "per_publish" } else { "example" };
+                        self.text(&format!("values.{key}"), &[("path", &path), ("id", &options.display(id))])
+                    }
                     None => options.display(path),
                 },
                 (Some(value), _) => options.display(value),

@@ -10,8 +10,9 @@ use std::io::ErrorKind;
 
 const STATE_NAME: &str = "answers.json";
 /// Version 1 kept canaries with their round, and resumed any plan that was not sent whole. Version 2 had no splits by kind.
-/// Version 3 did not record which returns were reported. Version 4 had no answer about equal payloads.
-const STATE_VERSION: u32 = 5;
+/// Version 3 did not record which returns were reported. Version 4 had no answer about equal payloads,
+/// and version 5 had one only for all sets of identical payloads.
+const STATE_VERSION: u32 = 6;
 
 /// How many characters of the queue's name a folder's name has.
 const MAX_NAME: usize = 60;
@@ -108,6 +109,7 @@ impl Round {
 
 /// What lasts for the whole incident.
 #[derive(Default, Serialize, Deserialize)]
+#[expect(clippy::struct_excessive_bools, reason = "they are keys of the file")]
 pub(super) struct Progress {
     version: u32,
     dlq: Value,
@@ -128,9 +130,12 @@ pub(super) struct Progress {
     pub(super) reported_returns: BTreeSet<(u32, u32)>,
     /// The confirmed field that identifies an operation.
     pub(super) operation: Option<String>,
-    /// Whether the latest answer about equal payloads holds the copies. It also covers those that an export did not show.
+    /// Whether the latest answers about copies hold any. They also cover those that an export did not show.
     #[serde(default)]
     pub(super) holds_copies: bool,
+    /// Whether those answers need the term `hold-copies`: they were not one answer for all identical payloads.
+    #[serde(default)]
+    pub(super) holds_similar: bool,
     /// Whether the operator said that this is a DLQ, although it has a dead-letter route.
     #[serde(default)]
     pub(super) is_route_confirmed: bool,

@@ -10,6 +10,7 @@ use canonical::BodyHash;
 use intake::{Cause, Differences, Question, Reason, Row, Selector};
 use lifecycle::Gate;
 use serde_json::json;
+use std::collections::BTreeSet;
 
 /// A question for a group: the triage term that it sets, and a test for the messages that need it.
 struct GroupQuestion {
@@ -79,12 +80,14 @@ pub(super) fn narrowed(selector: &Selector, rows: &[&Row]) -> Option<Selector> {
 }
 
 impl Incident<'_> {
-    /// Shows a part's contents and asks its questions. `place` is its position among all parts.
+    /// Shows a part's contents and asks its questions. `place` is its position among all parts. The question about the side
+    /// effect also covers the held `copies` at these indexes.
     pub(super) fn ask_part(
         &mut self,
         triage: &mut Triage<'_>,
         part: &Part,
         place: (usize, usize),
+        copies: &BTreeSet<usize>,
     ) -> Result<(), Error> {
         let Some(selector) = &part.rule else {
             self.show_part(triage, part, place)?;
@@ -92,8 +95,9 @@ impl Incident<'_> {
         };
         let (mut differences, mut keys) = (None, Vec::new());
         for GroupQuestion { term, applies, values } in QUESTIONS {
-            let rows: Vec<_> =
-                part.members.iter().map(|at| &triage.analysis.rows()[*at]).filter(|it| applies(it)).collect();
+            let row = |at: &usize| &triage.analysis.rows()[*at];
+            let is_asked = |at: &&usize| applies(row(at)) || term == "effect" && copies.contains(at);
+            let rows: Vec<_> = part.members.iter().filter(is_asked).map(row).collect();
             if rows.is_empty() {
                 continue;
             }

@@ -15,7 +15,7 @@ mod note;
 mod operation;
 mod part;
 mod pass;
-mod payloads;
+mod copies;
 mod resolve;
 mod returns;
 mod round;

@@ -3,7 +3,8 @@
 use super::Incident;
 use super::triage::Triage;
 use crate::command::Error;
-use intake::{Reason, Row, is_named_as_key};
+use intake::internal::{HOLD_COPIES, Likeness};
+use intake::{Analysis, Reason, Row, is_named_as_key};
 use lifecycle::Gate;
 use std::collections::BTreeMap;
 
@@ -27,7 +28,7 @@ impl Incident<'_> {
             if !is_likely && (count * 2 <= rows.len() || separates_equal_bodies(rows)) {
                 continue;
             }
-            if is_named_as_key(&path) || !rows.iter().any(has_conflict) {
+            if is_named_as_key(&path) || !joins_operations(triage).map_err(|it| self.invalid(&it))? {
                 return Ok(Some(path));
             }
             // Whatever replaces a field of the message must show duplicates.
@@ -38,7 +39,32 @@ impl Incident<'_> {
     }
 }
 
-fn has_conflict(row: &Row) -> bool {
+/// Whether different messages have one ID. Those that may be copies get a question instead.
+fn joins_operations(triage: &mut Triage<'_>) -> Result<bool, intake::Error> {
+    let has_conflicts = |triage: &Triage<'_>| triage.analysis.rows().iter().any(has_conflict);
+    let mut is_joined = has_conflicts(triage);
+    if is_joined && !triage.analysis.equal_payloads().is_empty() {
+        triage.state(None, HOLD_COPIES, Some("yes"))?;
+        is_joined = has_conflicts(triage);
+        triage.state(None, HOLD_COPIES, None)?;
+    }
+    Ok(is_joined || joins_kinds(&triage.analysis))
+}
+
+/// Such a field, like an order ID, would turn a refund into a copy of its payment.
+fn joins_kinds(analysis: &Analysis<'_>) -> bool {
+    let mut sharing: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for (at, row) in analysis.rows().iter().enumerate().filter(|(_, it)| it.operation().is_some()) {
+        sharing.entry(row.operation()).or_default().push(at);
+    }
+    sharing.values().filter(|rows| rows.len() > 1).any(|rows| {
+        let labels = rows.iter().filter_map(|at| Some(Likeness::of(&analysis.message(*at)?.message)?.labels));
+        let known: Vec<_> = labels.filter(|it| !it.kind.is_empty()).collect();
+        known.iter().any(|it| !it.is_kind_of(&known[0]))
+    })
+}
+
+pub(super) fn has_conflict(row: &Row) -> bool {
     matches!(row.reason(Gate::Body), Some(Reason::TwoBodies | Reason::LedgerOtherBody))
 }
 

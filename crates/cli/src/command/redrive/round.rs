@@ -12,9 +12,11 @@ use super::terminal::{BACK, REPLAY, wrap};
 use super::triage::Triage;
 use crate::command::context::Source;
 use crate::command::{Error, Status};
+use intake::internal::blocking_copies;
 use jiff::Timestamp;
 use serde::Deserialize;
 use serde_json::json;
+use std::collections::BTreeSet;
 
 pub(super) const EXPORT_NAME: &str = "export.json";
 pub(super) const TERMS_NAME: &str = "terms.json";
@@ -128,7 +130,7 @@ impl Incident<'_> {
     fn decide(&mut self, triage: &mut Triage<'_>) -> Result<Vec<Step>, Error> {
         self.print("")?;
         self.show_sample(triage, 0, MAX_EXCERPT)?;
-        // Equal payloads get a question of their own.
+        // Possible copies get a question of their own.
         for notice in triage.analysis.notices().iter().filter(|it| it.code != "equal_payloads") {
             let subject = self.context.options.display(&notice.subject);
             self.print(&wrap(&report::interpolate(
@@ -137,16 +139,29 @@ impl Incident<'_> {
             )))?;
         }
         self.ask_facts(triage)?;
-        self.ask_equal_payloads(triage)?;
+        self.ask_copies(triage)?;
 
         let (parts, mut destinations, mut groups) = (self.parts(triage), ByNumber::new(), Vec::new());
         for (part, position) in parts.iter().zip(1..) {
-            self.ask_part(triage, part, (position, parts.len()))?;
+            self.ask_part(triage, part, (position, parts.len()), &BTreeSet::new())?;
             destinations.extend(self.ask_destinations(&without_queue(triage, &part.members))?);
             groups.push(Group {
                 key: json!(part.selector).to_string(),
                 numbers: part.numbers(triage).collect(),
             });
+        }
+        // A held copy got no question, but it may have caused the side effect. Its original's other questions wait for that.
+        let [originals, copies] = blocking_copies(&triage.analysis);
+        for (asked, covered) in
+            [(&copies, &copies), (&originals, &BTreeSet::new())].into_iter().filter(|_| !copies.is_empty())
+        {
+            for (part, position) in
+                parts.iter().zip(1..).filter(|(it, _)| it.members.iter().any(|at| asked.contains(at)))
+            {
+                self.ask_part(triage, part, (position, parts.len()), covered)?;
+                let own: Vec<_> = part.members.iter().copied().filter(|at| asked.contains(at)).collect();
+                destinations.extend(self.ask_destinations(&without_queue(triage, &own))?);
+            }
         }
         let (who, source) = self.author()?;
         for (term, value) in [("who", &who), ("source", &source)] {

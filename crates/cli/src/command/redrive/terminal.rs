@@ -18,6 +18,7 @@ pub(super) enum Answer {
     Unknown,
     Wait,
     Samples,
+    Each,
     Back,
 }
 
@@ -40,6 +41,7 @@ impl Answer {
             }
             "w" | "wait" | "รอ" => Some(Answer::Wait),
             "s" | "samples" => Some(Answer::Samples),
+            "e" | "each" => Some(Answer::Each),
             "b" | "back" | "ย้อน" => Some(Answer::Back),
             _ => None,
         }
@@ -53,6 +55,7 @@ impl Answer {
             Answer::Unknown => "unknown",
             Answer::Wait => "wait",
             Answer::Samples => "samples",
+            Answer::Each => "each",
             Answer::Back => "back",
         }
     }

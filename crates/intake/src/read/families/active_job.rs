@@ -1,7 +1,14 @@
 //! Parses Rails' `ActiveJob` payload, which several queue backends share.
 
+use crate::read::envelope::Envelope;
 use crate::read::json::Object;
 use crate::{Count, Doubt, FoundIn, Meaning, Message, Part, WarningCode};
+
+pub(super) const ENVELOPE: Envelope = Envelope {
+    marks: &["job_class", "job_id"],
+    payload: "arguments",
+    added: &["job_id", "provider_job_id", "enqueued_at", "executions", "exception_executions"],
+};
 
 /// Whether `object` is a serialized `ActiveJob` job.
 pub(super) fn is_job(object: &Object<'_>) -> bool {

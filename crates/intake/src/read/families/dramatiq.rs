@@ -2,6 +2,7 @@
 
 use super::{Again, Family};
 use crate::read::body::{Body, Loss};
+use crate::read::envelope::Envelope;
 use crate::read::json::Object;
 use crate::read::message::{Content, LARGEST};
 use crate::read::recognize::{DetectionReason, Item};
@@ -15,6 +16,12 @@ pub(super) const FAMILY: Family = Family {
     read,
     again: Again::NoTool,
     pieces: None,
+};
+
+pub(super) const ENVELOPE: Envelope = Envelope {
+    marks: &["actor_name", "message_id"],
+    payload: "kwargs",
+    added: &["message_id", "message_timestamp", "options"],
 };
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {

@@ -2,6 +2,7 @@
 
 use super::{Again, Family, sqs};
 use crate::read::body::Loss;
+use crate::read::envelope::Envelope;
 use crate::read::json::Object;
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
@@ -15,6 +16,12 @@ pub(super) const FAMILY: Family = Family {
     read,
     again: Again::NoTool,
     pieces: None,
+};
+
+pub(super) const ENVELOPE: Envelope = Envelope {
+    marks: &["detail-type", "source", "detail"],
+    payload: "detail",
+    added: &["version", "id", "account", "time", "region", "resources", "replay-name"],
 };
 
 /// Error codes meaning that the last attempt did not invoke the target.

@@ -33,6 +33,12 @@ fn is_function_queue(item: &Item<'_>) -> bool {
         && sqs::attribute(item, "ErrorCode").is_none_or(|code| code.value.parse::<u16>().is_ok())
 }
 
+/// The notification in the event with which SNS invokes a function. That event always has one record.
+pub(crate) fn notification<'a>(event: &Object<'a>) -> Option<Object<'a>> {
+    let records = event.get("Records")?.items()?;
+    records.first().filter(|_| records.len() == 1)?.object("")?.object("Sns")
+}
+
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {
     if item.json().is_some_and(is_destination) {
         return Some(DetectionReason::fields("requestContext.condition"));

@@ -2,6 +2,7 @@
 
 use super::{Again, Family};
 use crate::read::body::{Body, Loss};
+use crate::read::envelope::Envelope;
 use crate::read::json::Object;
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
@@ -26,6 +27,12 @@ pub(super) const FAMILY: Family = Family {
         ],
     ),
     pieces: None,
+};
+
+pub(super) const ENVELOPE: Envelope = Envelope {
+    marks: &["displayName", "job", "data"],
+    payload: "data",
+    added: &["uuid", "id", "attempts", "createdAt", "pushedAt", "retryUntil", "timeoutAt"],
 };
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {

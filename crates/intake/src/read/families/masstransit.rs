@@ -1,6 +1,7 @@
 //! Parses MassTransit messages in RabbitMQ or SQS. The body is the whole envelope, and the headers describe the failure.
 
 use super::{Again, Family, rabbitmq, read_producer_headers, sqs};
+use crate::read::envelope;
 use crate::read::json::{Node, Object, Scalar};
 use crate::read::message::Content;
 use crate::read::recognize::{DetectionReason, Item};
@@ -16,6 +17,16 @@ pub(super) const FAMILY: Family = Family {
     read,
     again: Again::NoTool,
     pieces: None,
+};
+
+#[rustfmt::skip]
+pub(super) const ENVELOPE: envelope::Envelope = envelope::Envelope {
+    marks: &["messageType", "messageId", "message"],
+    payload: "message",
+    added: &[
+        "messageId", "requestId", "correlationId", "conversationId", "initiatorId", "sourceAddress", "responseAddress",
+        "faultAddress", "sentTime", "expirationTime", "headers", "host",
+    ],
 };
 
 fn recognizes(item: &Item<'_>) -> Option<DetectionReason> {

@@ -2,6 +2,7 @@
 
 use crate::decide::route::ExportedOrigin;
 use crate::read::body::{Body, Loss};
+use crate::read::envelope::Envelope;
 use crate::read::inside::read_producer_header;
 use crate::read::json::{Node, Object};
 use crate::read::message::Content;
@@ -29,7 +30,7 @@ mod hangfire;
 mod ibm_mq;
 pub(crate) mod interruption;
 pub(crate) mod kafka;
-mod lambda;
+pub(crate) mod lambda;
 pub(crate) mod lambda_event;
 mod langchain;
 mod langgraph;
@@ -107,6 +108,16 @@ pub(crate) static FAMILIES: [Family; System::ALL.len()] = [
     pydantic_ai::FAMILY,
     ai_sdk::FAMILY,
     opentelemetry::FAMILY,
+];
+
+pub(crate) const ENVELOPES: &[Envelope] = &[
+    sns::ENVELOPE,
+    eventbridge::ENVELOPE,
+    cloudevents::ENVELOPE,
+    masstransit::ENVELOPE,
+    laravel::ENVELOPE,
+    dramatiq::ENVELOPE,
+    active_job::ENVELOPE,
 ];
 
 /// The functions that detect, parse and redrive one system's messages.

@@ -2,6 +2,7 @@
 
 use super::{Again, Family, sqs};
 use crate::read::body::{Body, Layer, Loss};
+use crate::read::envelope::Envelope;
 use crate::read::inside::read_producer_header;
 use crate::read::json::Object;
 use crate::read::message::Content;
@@ -11,6 +12,12 @@ use crate::{Doubt, FoundIn, Meaning, Message, Part, Place, System, VariantId};
 
 pub(super) const FAMILY: Family =
     Family { system: System::SNS, name: "Amazon SNS", recognizes, read, again: Again::NoTool, pieces: None };
+
+pub(super) const ENVELOPE: Envelope = Envelope {
+    marks: &["MessageId", "Message"],
+    payload: "Message",
+    added: &["MessageId", "Timestamp", "SequenceNumber", "Signature", "SigningCertURL", "UnsubscribeURL"],
+};
 
 fn is_envelope(object: &Object<'_>) -> bool {
     object.value("Type").as_deref() == Some("Notification") && object.has("TopicArn") && object.has("Message")

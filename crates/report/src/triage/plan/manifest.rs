@@ -1,7 +1,7 @@
 //! The contents of `plan.json`, the input of `redrive.py`. Unknown keys are ignored, and times are RFC 3339.
 //!
-//! So that an older script refuses the plan, the version is 3 if an entry has `one_per_payload`, and else 2 if one has
-//! `independent_queues` or `idempotent_consumer`. Otherwise it is 1.
+//! So that an older script refuses the plan, the version is 4 if an entry has `hold_copies`, 3 if one has `one_per_payload`,
+//! and 2 if one has `independent_queues` or `idempotent_consumer`. Otherwise it is 1.
 //!
 //! | Key | Meaning |
 //! |---|---|
@@ -20,6 +20,8 @@
 //! | `independent_queues`, `idempotent_consumer` | In `messages`: `true` if the first is stated, or the message passed by the second; otherwise absent |
 //! | `payload_sha256` | In `messages`, for the ledger: the hash of the payload, with JSON in canonical form, if the message has an envelope or a per-publish ID and that is not `sha256` |
 //! | `one_per_payload` | In `messages`: `true` if the message must not be sent once another with its payload has been; otherwise absent |
+//! | `content_sha256`, `kind`, `key` | In `messages`, for the ledger: the hash of the payload without its per-publish fields, lines such as `type=OrderPaid`, and the idempotency key. Each is absent if unknown. |
+//! | `hold_copies` | In `messages`: like `one_per_payload`, but an equal `content_sha256` counts too |
 //! | `deadline` | When the decision to redrive expires |
 //! | `redrives` | The operation's redrive count that the decision assumed |
 //!
@@ -29,6 +31,7 @@
 //! On SQS and RabbitMQ, `broker` is also `null` for wrapped messages, for a framework's SQS address that cannot be
 //! resolved, and when the operation ID is the FIFO deduplication ID, which a redrive replaces.
 
+use intake::internal::{Labels, Likeness, checks_copies};
 use intake::message::Body;
 use intake::{Broker, Detail, Route};
 use jiff::Timestamp;
@@ -50,14 +53,14 @@ pub(super) struct Manifest<'a> {
 impl<'a> Manifest<'a> {
     /// A later version is written only if it is needed: an older script would ignore its statements.
     pub(super) fn new(now: i64, messages: Vec<Planned>, held: Vec<Held<'a>>) -> io::Result<Self> {
-        let has_statement = messages.iter().any(|it| it.independent_queues || it.idempotent_consumer);
+        let version = |it: &Planned| match it {
+            Planned { hold_copies: true, .. } => 4,
+            Planned { one_per_payload: true, .. } => 3,
+            _ => 1 + u32::from(it.independent_queues || it.idempotent_consumer),
+        };
         Ok(Manifest {
             format: "dlq-lab-redrive-plan",
-            version: if messages.iter().any(|it| it.one_per_payload) {
-                3
-            } else {
-                1 + u32::from(has_statement)
-            },
+            version: messages.iter().map(version).max().unwrap_or(1),
             created_at: rfc3339(now)?,
             messages,
             held,
@@ -115,6 +118,7 @@ impl Held<'_> {
 
 /// A message that passed every gate.
 #[derive(Serialize)]
+#[expect(clippy::struct_excessive_bools, reason = "they are keys of the file")]
 pub(super) struct Planned {
     #[serde(flatten)]
     pub(super) identity: Identity,
@@ -132,6 +136,12 @@ pub(super) struct Planned {
     payload_sha256: Option<String>,
     #[serde(skip_serializing_if = "Not::not")]
     one_per_payload: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    content_sha256: Option<String>,
+    #[serde(flatten)]
+    labels: Labels,
+    #[serde(skip_serializing_if = "Not::not")]
+    hold_copies: bool,
     /// The body's length in bytes, and the origin in the script's own export. A dry run checks with these.
     size: Option<usize>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -151,6 +161,7 @@ impl Planned {
             let is_identifiable = route.broker != Broker::Sqs || route.message_id.is_some();
             body.is_some() && is_identifiable && keeps_operation_id(detail)
         });
+        let likeness = Likeness::of(&detail.message);
         Ok(Planned {
             identity,
             broker: route.map(|route| route.broker),
@@ -161,6 +172,9 @@ impl Planned {
             idempotent_consumer: detail.verdict.label.is_some(),
             payload_sha256: detail.message.payload_sha256(&detail.verdict),
             one_per_payload: detail.verdict.is_one_per_payload(),
+            content_sha256: likeness.as_ref().map(Likeness::sha256),
+            labels: likeness.map(|it| it.labels).unwrap_or_default(),
+            hold_copies: checks_copies(&detail.verdict),
             size: detail.message.to_send().map(|body| body.bytes.len()),
             origin: route.and_then(|route| serde_json::from_str(route.origin.as_ref()?).ok()),
             destination: None,

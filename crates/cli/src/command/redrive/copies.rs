@@ -1,0 +1,182 @@
+//! Asks whether the messages that may be copies of each other are one operation.
+
+use super::Incident;
+use super::groups::{SAME_BODY, answer_key, narrowed};
+use super::terminal::{Answer, YES_NO_UNKNOWN};
+use super::triage::Triage;
+use crate::command::Error;
+use intake::internal::{HOLD_COPIES, Likeness, NOT_COPIES, ONE_PER_PAYLOAD, differences, held_sets};
+use intake::{EqualPayloads, Reason, Row, Selector};
+use jiff::Timestamp;
+use lifecycle::Gate;
+use std::collections::BTreeSet;
+
+/// How many characters of a body are shown. An EventBridge event has about 300 before its `detail`.
+const MAX_SHOWN: usize = 1_000;
+
+/// How many fields are shown in which a pair differs.
+const MAX_DIFFERENCES: usize = 8;
+
+/// The name of the answer about one set. That about several has the name that earlier releases saved.
+const ONE_SET: &str = "one-operation";
+
+impl Incident<'_> {
+    pub(super) fn ask_copies(&mut self, triage: &mut Triage<'_>) -> Result<(), Error> {
+        let (rows, answers) = (triage.analysis.rows(), &self.folder.state.answers);
+        let mut sets = triage.analysis.equal_payloads().to_vec();
+        // An earlier release asked each group about the bodies that the ledger has.
+        let has_answer = |name: &str| answers.keys().any(|key| key.starts_with(name));
+        if has_answer(SAME_BODY) && !has_answer(ONE_PER_PAYLOAD) {
+            sets.retain(|set| set.rows.len() > 1 || !has_same_body(&rows[set.rows[0]]));
+        }
+        let different = if sets.is_empty() { Vec::new() } else { self.ask_sets(&sets, triage)? };
+        self.state_answers(&different, triage).map_err(|error| self.invalid(&error))
+    }
+
+    /// Returns the sets that are different operations.
+    fn ask_sets<'s>(
+        &mut self,
+        sets: &'s [EqualPayloads],
+        triage: &mut Triage<'_>,
+    ) -> Result<Vec<&'s EqualPayloads>, Error> {
+        let identical = identical_sets(triage).map_err(|error| self.invalid(&error))?;
+        let is_identical = |set: &&EqualPayloads| {
+            identical
+                .binary_search_by_key(&set.rows[0], |it| it.rows[0])
+                .is_ok_and(|at| identical[at] == **set)
+        };
+        // An earlier release asked only about identical payloads, and its answer covers no others.
+        let (asked, others): (Vec<_>, Vec<_>) = sets.iter().partition(is_identical);
+        let are_identical = others.is_empty();
+        let is_answered = self.folder.state.answers.contains_key(&key(ONE_PER_PAYLOAD, &asked, triage));
+        let mut answers = Vec::new();
+        for sets in if is_answered { [asked, others] } else { [sets.iter().collect(), Vec::new()] } {
+            let answer = if sets.is_empty() { Answer::No } else { self.ask_about(&sets, None, triage)? };
+            for (set, position) in sets.iter().zip(1..) {
+                let place = (answer == Answer::Each).then_some((position, sets.len()));
+                answers.push((
+                    *set,
+                    if place.is_some() { self.ask_about(&[set], place, triage)? } else { answer },
+                ));
+            }
+        }
+        let (different, held): (Vec<_>, Vec<_>) = answers.into_iter().partition(|it| it.1 == Answer::No);
+        let progress = &mut self.folder.progress;
+        progress.holds_copies = !held.is_empty();
+        progress.holds_similar = progress.holds_copies && !(are_identical && different.is_empty());
+        if !held.is_empty() {
+            self.say("copies.held", &[])?;
+            if held.iter().any(|(set, _)| triage.analysis.rows()[set.rows[0]].is_fifo()) {
+                self.say("copies.fifo", &[])?;
+            }
+        }
+        Ok(different.into_iter().map(|(set, _)| set).collect())
+    }
+
+    /// The terms keep the answers, so that they also hold when a script uses the terms file.
+    fn state_answers(
+        &self,
+        different: &[&EqualPayloads],
+        triage: &mut Triage<'_>,
+    ) -> Result<(), intake::Error> {
+        let progress = &self.folder.progress;
+        let members = || different.iter().flat_map(|set| &set.rows);
+        let rows = members().map(|at| &triage.analysis.rows()[*at]);
+        let rows: Vec<_> = rows.filter(|row| has_same_body(row)).collect();
+        if let Some(own) = narrowed(&Selector::default(), &rows).filter(|_| !rows.is_empty()) {
+            let count = triage.options.terms.get("redrives").unwrap_or("0").to_owned();
+            triage.state(Some(&own), "redrives", Some(&count))?;
+        }
+        if progress.holds_similar && !different.is_empty() {
+            let messages = members().filter_map(|at| Some(triage.analysis.message(*at)?.message));
+            let names: BTreeSet<_> = messages.filter_map(|it| Some(Likeness::of(&it)?.name(&it))).collect();
+            triage.state(None, NOT_COPIES, Some(&Vec::from_iter(names).join(",")))?;
+        }
+        let term = if progress.holds_similar { HOLD_COPIES } else { ONE_PER_PAYLOAD };
+        if progress.holds_copies { triage.state(None, term, Some("yes")) } else { Ok(()) }
+    }
+
+    /// `place` is the position of a set that is asked about alone, and the number of sets.
+    fn ask_about(
+        &mut self,
+        sets: &[&EqualPayloads],
+        place: Option<(usize, usize)>,
+        triage: &Triage<'_>,
+    ) -> Result<Answer, Error> {
+        self.start_section();
+        self.print("")?;
+        let (name, question) = if let Some((position, count)) = place {
+            self.say(
+                "copies.set",
+                &[("position", &position), ("count", &count), ("size", &sets[0].rows.len())],
+            )?;
+            (ONE_SET, self.text("copies.set_question", &[]))
+        } else {
+            self.say("copies.found", &[("count", &sets.len())])?;
+            (ONE_PER_PAYLOAD, self.text("copies.question", &[]))
+        };
+        // No would also release the copies that an earlier round held, so one of those is the example.
+        self.show_pair(sets.iter().find(|it| it.redriven.is_some()).unwrap_or(&sets[0]), triage)?;
+        let key = key(name, sets, triage);
+        let choices: Vec<_> =
+            YES_NO_UNKNOWN.iter().copied().chain((sets.len() > 1).then_some(Answer::Each)).collect();
+        let answer = match self.recall(&key, &question)?.as_deref().and_then(Answer::parse) {
+            Some(saved) => saved,
+            None => self.choose_or_go_back(&question, &choices)?,
+        };
+        self.remember(&key, answer.id()).map(|()| answer)
+    }
+
+    fn show_pair(&self, set: &EqualPayloads, triage: &Triage<'_>) -> Result<(), Error> {
+        let (analysis, options) = (&triage.analysis, &self.context.options);
+        let (rows, first) = (analysis.rows(), set.rows[0]);
+        let identity = |at: usize| (rows[at].operation(), rows[at].sha256());
+        let second = set.rows.iter().copied().find(|at| identity(*at) != identity(first));
+        let none = self.text("values.none", &[]);
+        for at in [first].into_iter().chain(second) {
+            self.show_sample(triage, at, MAX_SHOWN)?;
+            self.say("copies.id", &[("id", &options.display(rows[at].operation().unwrap_or(&none)))])?;
+            let likeness = analysis.message(at).and_then(|it| Likeness::of(&it.message));
+            for line in likeness.iter().flat_map(|it| it.labels.kind.lines()) {
+                self.say("copies.kind", &[("kind", &options.display(line))])?;
+            }
+        }
+        let fields = second.map(|it| differences(analysis, [first, it])).unwrap_or_default();
+        for (path, values) in fields.iter().take(MAX_DIFFERENCES) {
+            let [a, b] = values
+                .each_ref()
+                .map(|it| options.display_field(path, if it.is_empty() { &none } else { it }));
+            self.say("copies.differs", &[("path", &options.display(path)), ("first", &a), ("second", &b)])?;
+        }
+        if fields.len() > MAX_DIFFERENCES {
+            self.say("copies.more", &[("count", &(fields.len() - MAX_DIFFERENCES))])?;
+        }
+        if let Some((id, at)) = &set.redriven {
+            let time = Timestamp::from_second(at / 1_000_000).unwrap_or_default();
+            self.say("copies.redriven", &[("id", &options.display(id)), ("time", &time)])?;
+        }
+        if set.rows.iter().any(|at| super::operation::has_conflict(&rows[*at])) {
+            self.say("copies.conflict", &[])?;
+        }
+        Ok(())
+    }
+}
+
+fn key(name: &str, sets: &[&EqualPayloads], triage: &Triage<'_>) -> String {
+    answer_key(
+        name,
+        sets.iter().flat_map(|set| &set.rows).map(|at| triage.analysis.rows()[*at].place().number),
+    )
+}
+
+/// The sets that the term `one-per-payload` would hold.
+fn identical_sets(triage: &mut Triage<'_>) -> Result<Vec<EqualPayloads>, intake::Error> {
+    triage.state(None, ONE_PER_PAYLOAD, Some("yes"))?;
+    let sets = held_sets(&triage.analysis).to_vec();
+    triage.state(None, ONE_PER_PAYLOAD, None).map(|()| sets)
+}
+
+/// Whether triage holds the message until it is stated to be another operation than the one in the ledger.
+fn has_same_body(row: &Row) -> bool {
+    row.reason(Gate::RedriveBudget) == Some(Reason::LedgerSameBody)
+}

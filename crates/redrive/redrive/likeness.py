@@ -1,0 +1,24 @@
+"""What triage found out about a message, to compare it with earlier sends."""
+
+from typing import NamedTuple
+
+from .records import Json, optional
+
+
+class Likeness(NamedTuple):
+    """Plans and ledger entries of older releases have none of these."""
+
+    content_sha256: str | None
+    # Lines such as `type=OrderPaid`.
+    kind: str | None
+    key: str | None
+
+    @classmethod
+    def from_json(cls, record: Json) -> "Likeness":
+        return cls(*(optional(record, name) for name in cls._fields))
+
+    def agrees_with(self, other: "Likeness") -> bool:
+        """Whether neither's kind or key contradicts the other's. What one of them lacks is no contradiction."""
+        own, others = (set((it.kind or "").split("\n")) for it in (self, other))
+        names = [{line.partition("=")[0] for line in only} for only in (own - others, others - own)]
+        return (not (self.key and other.key) or self.key == other.key) and names[0].isdisjoint(names[1])
