@@ -20,8 +20,10 @@ PERMITTED = {
     "no_consumer": lambda case: case.has_ttl and not case.is_consuming,
     "no_source": lambda case: case.failure in {"bare", "delay"} or (case.failure == "spring" and case.exchange),
 }
-# How long a worker may be silent before its missing tasks count as lost.
+# How long a worker with an empty queue may be silent before its missing tasks count as lost.
 SILENCE_SECONDS = 15
+# Ends the test if a worker has crashed.
+STALL_SECONDS = 300
 
 
 @dataclass(frozen=True)
@@ -161,18 +163,24 @@ class Twin:
                 self.stack.enter_context(self.service.running(self.folder))
             wait_until(lambda: self.channel.queue_declare(self.source, passive=True).method.consumer_count)
 
-    def outcome(self):
+    def outcome(self, silence=SILENCE_SECONDS):
         """Returns what the consumer processed, in its order, and how many messages are in the DLQ."""
         if self.case.has_ttl and not self.is_started:
             wait_until(lambda: self.depth(self.source) == 0)
         self.start_consumer()
         # Only a worker can hold a message where no queue counts it.
-        silence = 1 if self.case.consumer == "plain" and self.case.has_ttl else SILENCE_SECONDS
-        count, deadline = -1, 0
-        while count < self.case.count and (count < 0 or time.monotonic() < deadline):
+        silence = 1 if self.case.consumer == "plain" and self.case.has_ttl else silence
+        count = -1
+        while count < self.case.count:
             self.connection.process_data_events(0.02)
+            now, is_waiting = time.monotonic(), self.depth(self.source) > 0
             if (found := len(self.service.processed()) + self.depth(self.dlq)) > count:
-                count, deadline = found, time.monotonic() + silence
+                count, progress_at, silent_since = found, now, now
+            elif is_waiting:
+                assert now - progress_at < STALL_SECONDS, "The consumer has stopped, but its queue has messages"
+                silent_since = now
+            elif now - silent_since >= silence:
+                break
         return self.service.processed(), self.depth(self.dlq)
 
     def shovel(self):
