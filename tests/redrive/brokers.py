@@ -64,6 +64,7 @@ class Message:
     attributes: dict[str, Any] = field(default_factory=dict)
     # SendMessage parameters or AMQP properties when seeding; what the broker returns when draining.
     extra: dict[str, Any] = field(default_factory=dict)
+    routing_key: str = "order.created"
 
 
 def order(operation: str, **extra: Any) -> Message:
@@ -218,7 +219,7 @@ class RabbitQueues:
 
         for message in messages:
             properties = pika.BasicProperties(message_id=message.id, headers=message.attributes, **message.extra)
-            self.channel.basic_publish("amq.topic", "order.created", message.body, properties, mandatory=True)
+            self.channel.basic_publish("amq.topic", message.routing_key, message.body, properties, mandatory=True)
         self.reject(len(messages))
         return messages
 
@@ -249,7 +250,8 @@ class RabbitQueues:
         while (delivery := self.channel.basic_get(queue, auto_ack=True))[0]:
             method, properties, body = delivery
             headers = {name: value for name, value in (properties.headers or {}).items() if not name.startswith("x-")}
-            messages.append(Message(body, properties.message_id, headers, vars(properties) | vars(method)))
+            extra = vars(properties) | vars(method)
+            messages.append(Message(body, properties.message_id, headers, extra, method.routing_key))
         return messages
 
     def delete_source(self) -> None:
