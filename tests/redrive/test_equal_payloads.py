@@ -7,7 +7,7 @@ import shutil
 import subprocess
 
 import pytest
-from publishes import ENVELOPES, ONE_OPERATION, fail_orders, process, processed_orders, publish
+from publishes import ENVELOPES, ONE_OPERATION, SETS, fail_orders, process, processed_orders, publish
 from test_guided import fail, folder_of
 from test_guided_accounts import run
 from test_guided_pass import APPROVE
@@ -30,7 +30,7 @@ def test_a_copy_is_held_in_every_later_run_until_it_is_released(shell: Shell, pr
     status, output = run(shell, queues, {ONE_OPERATION: "y"})
     assert (status, processed_orders(queues)) == (1, ["o-1", "o-2", "o-3"]), output
     question = next(screen for screen in output.splitlines() if ONE_OPERATION in screen)
-    assert all(it in question for it in ("different IDs: 1.", "#1 ", "#4 ", "o-1")), question
+    assert all(it in question for it in (f"{SETS} 1.", "#1 ", "#4 ", "o-1")), question
     assert ("answer n" in output, "FIFO" in output) == (True, False), output
     saved = json.loads((folder_of(shell) / "answers.json").read_bytes())
     assert saved["operation"] == ID_FIELDS.get(envelope, "body.id")
@@ -92,7 +92,7 @@ def test_a_saved_answer_about_a_body_in_the_ledger_is_not_asked_again(shell: She
 def test_no_sends_every_message(shell: Shell, sqs: SqsQueues) -> None:
     fail_orders(sqs, "sns", ["o-1", "o-1", "o-2", "o-2"])
     status, output = run(shell, sqs, {ONE_OPERATION: "n"})
-    assert (status, "different IDs: 2." in output, processed_orders(sqs)) == (0, True, ["o-1", "o-1", "o-2", "o-2"])
+    assert (status, f"{SETS} 2." in output, processed_orders(sqs)) == (0, True, ["o-1", "o-1", "o-2", "o-2"])
 
 
 def test_a_copy_in_a_later_fifo_round_blocks_its_group_until_it_is_archived(shell: Shell, fifo: SqsQueues) -> None:

@@ -78,7 +78,12 @@ def test_each_operation_has_one_side_effect(
 
     def redrive(answers: dict[str, object]) -> str:
         replies.clear()
-        answers |= {ONE_OPERATION: answer_sets, THIS_SET: answer_set, IDEMPOTENT: "n"}
+        answers |= {
+            ONE_OPERATION: answer_sets,
+            THIS_SET: answer_set,
+            IDEMPOTENT: "n",
+            "its own, separate side effect": "y",
+        }
         status, output = run(shell, queues, answers | {NEW_INCIDENT: rng.choice("yn?")})
         shop.consume(output)
         assert status in (None, int(shop.in_dlq() > 0)), output
