@@ -70,7 +70,8 @@ def history(rng, operation):
 def is_sent_by_script(identity, operation, live):
     names = {"key": "", "number": 1, "message_id": None, "operation_id": operation, "source": "work"}
     unset = dict.fromkeys(["fingerprint", "fifo_group", "cause", "origin", "destination"])
-    payload = {"payload_sha256": None, "one_per_payload": False, "likeness": Likeness(None, None, None), "hold_copies": False}
+    payload = {"payload_sha256": None, "likeness": Likeness(None, None, None)}
+    payload |= dict.fromkeys(["one_per_payload", "hold_copies"], False)
     flags = dict.fromkeys(["is_unanswered", "independent_queues", "idempotent_consumer"], False)
     try:
         identity.check(
