@@ -157,13 +157,7 @@ impl<'a> Analysis<'a> {
 
     /// The message of the row at `index`, and the text of its export.
     pub(crate) fn reread(&self, index: usize) -> Option<(Message, &str)> {
-        let row = self.rows().get(index)?;
-        let export = &self.sources[row.input()].export;
-        let number = row.place.number - self.results.records_before[row.input()];
-        let mut message = export.message_at(Place { number, ..row.place })?;
-        message.place = row.place;
-        self.settings.prepare(index, &mut message, export.text());
-        Some((message, export.text()))
+        self.results.reread(index, &self.sources, &self.settings)
     }
 
     /// The indexes of the rows that reports cover.

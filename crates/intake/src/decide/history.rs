@@ -1,6 +1,6 @@
 //! Looks up a message in the ledger: the redrive attempts for its operation and queue, and the attempt that produced it.
 
-use crate::decide::identity::{is_compared, label, operation_of};
+use crate::decide::identity::{is_beside_content, is_compared, label, operation_of};
 use crate::decide::likeness::{Likeness, MAX_LABELS};
 use crate::decide::payload;
 use crate::decide::route::{Broker, sqs_queue_name};
@@ -9,7 +9,7 @@ use crate::evidence::ledger::{Entry, Ledger};
 use crate::evidence::ledger_events::{Attempt, State};
 use crate::evidence::scope::Scope;
 use crate::read::body::{Body, hexadecimal};
-use crate::{Message, Policy, Reason};
+use crate::{Candidate, Message, Policy, Reason};
 use lifecycle::Gate;
 
 /// A message's earlier redrives. The default is that of a message without a ledger.
@@ -30,7 +30,7 @@ pub(crate) struct History<'a> {
     pub(crate) lineage: Option<(&'a str, i64)>,
     has_similar_id: bool,
     /// Whether its body was redriven to its queue under another operation ID.
-    pub(crate) has_same_body: bool,
+    has_same_body: bool,
     /// The first send to its queue that it may be a copy of, unless it was sent itself.
     pub(crate) copy_of: Option<&'a Attempt>,
     /// Whether the term `one-per-payload` makes it a copy of that send.
@@ -140,6 +140,18 @@ impl<'a> History<'a> {
             lineage: source.map(|it| (&*it.operation, sent().map(|it| it.at).fold(it.at, i64::min))),
             has_similar_id: entry.is_none() && operation.is_some_and(|id| ledger.has_similar(id, message)),
         }
+    }
+
+    /// The exact payload's digest, if the ID cannot show every copy.
+    pub(crate) fn payload(&self, message: &Message, id: Option<&Candidate>) -> Option<[u8; 32]> {
+        let id = id?;
+        if self.has_same_payload { payload::digest(message) } else { payload::to_compare(message, id) }
+    }
+
+    /// Whether the script would agree with triage about copies. It cannot see a rule that releases an identical body, or
+    /// that an ID tells messages apart.
+    pub(crate) fn can_check(&self, message: &Message, id: Option<&Candidate>, policy: &Policy) -> bool {
+        !self.has_same_body && is_compared(id, policy) && id.is_none_or(|it| !is_beside_content(message, it))
     }
 
     /// Why the ledger leaves the message's redrive count unknown; `None` if it does not.

@@ -5,6 +5,7 @@ use crate::decide::suggestion::is_named_as_key;
 use crate::evidence::path::{Path, Target, in_json};
 use crate::evidence::scope::Scope;
 use crate::read::envelope::Envelope;
+use crate::read::families::ENVELOPES;
 use crate::read::inside::{NormalizedKey, scalar_at};
 use crate::read::json::Object;
 use crate::{Candidate, Doubt, FoundIn, Message, Policy, Reason};
@@ -101,7 +102,9 @@ pub(crate) fn is_per_publish(message: &Message, id: &Candidate) -> bool {
     if id.found_in == FoundIn::Body {
         let envelope = || Envelope::of(&Object::of(message.body()?.text()?, "")?);
         return NormalizedKey::of(name).among(&PER_PUBLISH).is_some()
-            || parent == "body" && envelope().is_some_and(|it| it.adds(name));
+            || parent == "body"
+                && ENVELOPES.iter().any(|it| it.adds(name))
+                && envelope().is_some_and(|it| it.adds(name));
     }
     id.warning == Some(Doubt::NamesOneJob)
         || NormalizedKey::of(name).among(&["id", "ceid"]).is_some()

@@ -28,9 +28,7 @@ pub(crate) mod suggestion;
 pub(crate) mod verdict;
 
 use crate::decide::history::History;
-use crate::decide::identity::{
-    BatchEvidence, changes_on_redrive, is_beside_content, is_compared, is_own_operation, label, operation_of,
-};
+use crate::decide::identity::{BatchEvidence, changes_on_redrive, is_own_operation, label, operation_of};
 use crate::decide::likeness::Likeness;
 use crate::decide::siblings::BatchContext;
 use crate::evidence::ledger::Ledger;
@@ -144,12 +142,8 @@ pub(crate) fn evaluate(
     let operation = operation.filter(|_| !is_own);
     let id = operation.as_ref().map(|it| it.value.as_str());
     let history = ledger.map(|it| History::new(it, message, id, policy)).unwrap_or_default();
-    let payload = operation.as_deref().filter(|_| cites || scope.one_per_payload).and_then(|it| {
-        if history.has_same_payload { payload::digest(message) } else { payload::to_compare(message, it) }
-    });
-    let holds_copies = scope.hold_copies_except.as_ref().is_some_and(|names| {
-        names.is_empty() || Likeness::of(message).is_some_and(|it| !names.contains(&it.name(message)))
-    });
+    let payload = history.payload(message, operation.as_deref().filter(|_| cites || scope.one_per_payload));
+    let holds_copies = holds_copies(message, scope);
     let batch = BatchEvidence { in_other_queue: batch.in_other_queue || history.in_other_queue, ..batch };
     // Use the later time, so that a statement cannot end a deduplication window early.
     let last_sent = said.last_sent.as_ref().map(|said| said.value).max(history.entry.and_then(|it| it.last));
@@ -198,10 +192,9 @@ pub(crate) fn evaluate(
     };
     let independent = scope.independent.as_ref();
     let grounds = REDRIVE_GATES.map(|gate| {
+        let in_ledger = || history.holds(gate, policy, scope, holds_copies);
         let hold = scope.conflict(gate).map(|why| Grounds::supplied(why, None));
-        let hold = hold.or_else(|| {
-            Some(Grounds::supplied(history.holds(gate, policy, scope, holds_copies)?, Some("ledger")))
-        });
+        let hold = hold.or_else(|| Some(Grounds::supplied(in_ledger()?, Some("ledger"))));
         let duplicate = context.sibling.fails(gate, hold.unwrap_or(*own(gate)).why, batch.copies);
         let hold = duplicate.map(|why| Grounds::shown(why, operation_path(operation.as_deref()))).or(hold);
         let mut grounds = hold.unwrap_or(*own(gate));
@@ -221,7 +214,6 @@ pub(crate) fn evaluate(
     });
     let (gates, stopped) = gate_results(&evidence, &grounds);
     let created = created(message, said).map(|it| it.at());
-    let first_sent = history.lineage.map(|(_, at)| at);
     let known = if_known(redrives);
     Verdict {
         gates,
@@ -229,7 +221,7 @@ pub(crate) fn evaluate(
         hold_code: stopped.map(|gate| gate.reason().code()),
         operation: id.filter(|_| cites).map(str::to_owned),
         age_seconds: created.map(|created| (policy.now.saturating_sub(created)).div_euclid(MICROS)),
-        deadline: deadline(message, policy, scope, [created, first_sent]),
+        deadline: deadline(message, policy, scope, [created, history.lineage.map(|(_, at)| at)]),
         created,
         redrives: known,
         redrives_after: known.filter(|_| stopped.is_none()).map(|redrives| redrives.saturating_add(1)),
@@ -237,20 +229,22 @@ pub(crate) fn evaluate(
         deletion: deletion(message, policy),
         waiting: context.waiting,
         failed_again: history.lineage.is_some() && !history.is_leftover,
-        label: (is_own && cites)
-            .then(|| history.lineage.map_or_else(|| label(message), |(id, _)| id.to_owned())),
+        label: (is_own && cites).then(|| history.lineage.map_or_else(|| label(message), |it| it.0.into())),
         independent_queues: independent.is_some_and(|it| it.value),
         payload,
         has_same_payload: history.has_same_payload,
         copy_of: history.copy_of.map(|it| Box::new((it.operation.clone(), it.at))),
         holds_copies,
-        // An identical body in the ledger is held, unless a rule says that it is another operation.
-        checks_copies: holds_copies
-            && !history.has_same_body
-            && is_compared(operation.as_deref(), policy)
-            && operation.is_none_or(|it| !is_beside_content(message, &it)),
+        checks_copies: holds_copies && history.can_check(message, operation.as_deref(), policy),
         is_one_per_payload: scope.one_per_payload && payload.is_some(),
     }
+}
+
+/// Whether the term `hold-copies` covers the message.
+fn holds_copies(message: &Message, scope: &Scope) -> bool {
+    scope.hold_copies_except.as_ref().is_some_and(|names| {
+        names.is_empty() || Likeness::of(message).is_some_and(|it| !names.contains(&it.name(message)))
+    })
 }
 
 fn if_known<T>(fact: Fact<T>) -> Option<T> {

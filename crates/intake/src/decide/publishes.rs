@@ -1,12 +1,14 @@
 //! Finds the sets of messages that may be one operation, although their IDs or bodies differ.
 
-use crate::decide::identity::is_beside_content;
+use crate::decide::identity::{
+    changes_on_redrive, is_beside_content, is_compared, is_per_publish, operation_of,
+};
 use crate::decide::likeness::{Labels, Likeness, MAX_LABELS};
 use crate::decide::payload;
 use crate::decide::siblings::{Fingerprint, by_consumer, short_hash};
 use crate::evidence::path::Fields;
 use crate::sort::SortByIndex as _;
-use crate::{Candidate, Doubt, Message, Verdict};
+use crate::{Doubt, Verdict};
 
 /// Messages from one source queue that may be copies of each other.
 #[doc(hidden)]
@@ -20,39 +22,98 @@ pub struct EqualPayloads {
 }
 
 /// A message that is compared. The hashes are short to save time: a collision in `content` would only cost a question.
-pub(crate) struct Publish {
+struct Publish {
     row: usize,
     content: u64,
-    labels: Labels,
+    labels: Option<Box<Labels>>,
     /// `None` if it has no operation ID. All jobs have the same, since identical jobs are held in any case.
     id: Option<u64>,
     redriven: Option<Box<(String, i64)>>,
 }
 
-impl Publish {
-    pub(crate) fn new(row: usize, fields: &Fields<'_>, id: Option<&Candidate>, it: &Verdict) -> Option<Self> {
-        let Likeness { content, labels } = Likeness::with_body(fields.message, fields.body())?;
-        let own = id.filter(|it| is_beside_content(fields.message, it)).map(|it| &it.value);
-        let id = id.map(|it| if it.warning == Some(Doubt::NamesOneJob) { 0 } else { short_hash(&it.value) });
-        Some(Publish { row, content: short_hash((content, own)), labels, id, redriven: it.copy_of.clone() })
+#[derive(Default)]
+pub(crate) struct Publishes {
+    all: Vec<Publish>,
+    /// The same messages, as the term `one-per-payload` compares them.
+    exact: Vec<Publish>,
+    /// The ID and row of each message whose copies would have its ID. Most have none, so their content is not needed.
+    postponed: Vec<(u64, usize)>,
+}
+
+impl Publishes {
+    /// `verdict` is `None` for a message that was postponed.
+    pub(crate) fn push(
+        &mut self,
+        row: usize,
+        fields: &Fields<'_>,
+        verdict: Option<&Verdict>,
+        is_exact: bool,
+    ) {
+        let Fields { message, policy, .. } = *fields;
+        // Until a path is chosen, the warning is about the likeliest one.
+        let stable = || message.operations.iter().find(|it| !changes_on_redrive(it.warning));
+        let chosen = operation_of(message, policy);
+        let own = if policy.operation.is_some() { chosen.as_deref() } else { stable() };
+        let id = own.map(|it| if it.warning == Some(Doubt::NamesOneJob) { 0 } else { short_hash(&it.value) });
+        let redriven = verdict.and_then(|it| it.copy_of.clone());
+        let can_wait = verdict.is_some() && redriven.is_none() && !is_exact;
+        if !is_compared(own, policy) {
+            return;
+        }
+        if can_wait && own.is_some_and(|it| !is_per_publish(message, it)) {
+            self.postponed.extend(id.map(|id| (id, row)));
+        } else if let Some(Likeness { content, labels }) = Likeness::with_body(message, fields.body()) {
+            let labels = (labels != Labels::default()).then(|| Box::new(labels));
+            if let Some((verdict, own)) = verdict.zip(own).filter(|_| is_exact)
+                && let Some(payload) = verdict.payload.or_else(|| payload::to_compare(message, own))
+            {
+                let redriven = redriven.clone().filter(|_| verdict.has_same_payload);
+                self.exact.push(Publish {
+                    row,
+                    content: short_hash(payload),
+                    labels: labels.clone(),
+                    id,
+                    redriven,
+                });
+            }
+            let content =
+                short_hash((content, id.filter(|_| own.is_some_and(|it| is_beside_content(message, it)))));
+            self.all.push(Publish { row, content, labels, id, redriven });
+        }
     }
 
-    /// The same message as the term `one-per-payload` compares it.
-    pub(crate) fn exact(&self, message: &Message, id: &Candidate, verdict: &Verdict) -> Option<Self> {
-        let content = short_hash(verdict.payload.or_else(|| payload::to_compare(message, id))?);
-        let redriven = self.redriven.clone().filter(|_| verdict.has_same_payload);
-        Some(Publish { content, redriven, labels: self.labels.clone(), ..*self })
+    /// The postponed rows that share their ID with another body, or all if a message without that kind of ID may be a copy.
+    pub(crate) fn postponed(&mut self, messages: &[&Fingerprint]) -> Vec<usize> {
+        let differ =
+            |same: &[(u64, usize)]| same.iter().any(|it| messages[it.1].body != messages[same[0].1].body);
+        let is_mixed = self.all.iter().any(|it| it.redriven.is_none() || it.id.is_none());
+        self.postponed.extend(self.all.iter().filter(|_| !is_mixed).filter_map(|it| Some((it.id?, it.row))));
+        self.postponed.sort_unstable();
+        let needed =
+            self.postponed.chunk_by(|a, b| a.0 == b.0).filter(|it| is_mixed || it.len() > 1 && differ(it));
+        let is_new = |row: &usize| self.all.binary_search_by_key(row, |it| it.row).is_err();
+        needed.flatten().map(|it| it.1).filter(is_new).collect()
+    }
+
+    /// The sets that may be copies, and those that `one-per-payload` holds. `messages` has every row.
+    pub(crate) fn sets(mut self, messages: &[&Fingerprint]) -> [Vec<EqualPayloads>; 2] {
+        if !self.postponed.is_empty() {
+            self.all.sort_by_index(|it| it.row);
+        }
+        [sets(&self.all, messages, true), sets(&self.exact, messages, false)]
     }
 }
 
-/// The sets in the order of their first messages. `all` is in row order, and `messages` has every row. Messages with one ID
-/// form a set only if their bodies differ, and `by_body` is true.
-pub(crate) fn sets(all: &[Publish], messages: &[&Fingerprint], by_body: bool) -> Vec<EqualPayloads> {
+/// The sets in the order of their first messages. `all` is in row order. Messages with one ID form a set only if their
+/// bodies differ, and `by_body` is true.
+fn sets(all: &[Publish], messages: &[&Fingerprint], by_body: bool) -> Vec<EqualPayloads> {
     let identity = |it: &Publish| (it.id, messages[it.row].body.filter(|_| by_body));
     let publish = |row: &usize| &all[all.partition_point(|it| it.row < *row)];
-    let mut hashes: Vec<_> = all.iter().map(|it| (it.content, it.row, it.redriven.is_some())).collect();
+    let mut hashes: Vec<_> = all.iter().map(|it| (it.content, it.row)).collect();
     hashes.sort_unstable();
-    let equal = hashes.chunk_by(|a, b| a.0 == b.0).filter(|it| it.len() > 1 || it[0].2);
+    let has_ledger = all.iter().any(|it| it.redriven.is_some());
+    let equal = hashes.chunk_by(|a, b| a.0 == b.0);
+    let equal = equal.filter(|it| it.len() > 1 || has_ledger && publish(&it[0].1).redriven.is_some());
     let queues = equal.flat_map(|it| by_consumer(it.iter().map(|it| it.1).collect(), messages));
     let mut sets = Vec::new();
     for mut set in queues.flat_map(|rows| by_labels(rows.iter().map(publish).collect())) {
@@ -71,11 +132,11 @@ pub(crate) fn sets(all: &[Publish], messages: &[&Fingerprint], by_body: bool) ->
 /// Splits messages with equal content. One that lacks a label joins a single set, as a copy if there are several.
 fn by_labels<'a>(mut equal: Vec<&'a Publish>) -> Vec<Vec<&'a Publish>> {
     let fullest_first = |it: &'a Labels| (it.key.is_none(), usize::MAX - it.kind.lines().count(), it);
-    equal.sort_by_index(|it| fullest_first(&it.labels));
+    equal.sort_by_index(|it| (it.labels.is_none(), it.labels.as_deref().map(fullest_first)));
     let mut sets: Vec<Vec<&[&Publish]>> = Vec::new();
     for same in equal.chunk_by(|a, b| a.labels == b.labels) {
-        let agrees = |set: &&mut Vec<&[&Publish]>| set.iter().all(|it| it[0].labels.agree(&same[0].labels));
-        match sets.iter_mut().take(MAX_LABELS).find(agrees) {
+        let agree = |it: &&[&Publish]| it[0].labels.iter().zip(&same[0].labels).all(|(a, b)| a.agree(b));
+        match sets.iter_mut().take(MAX_LABELS).find(|set| set.iter().all(agree)) {
             Some(set) => set.push(same),
             None => sets.push(vec![same]),
         }

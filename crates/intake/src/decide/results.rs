@@ -2,11 +2,9 @@
 
 use crate::analyze::refused;
 use crate::decide::evaluate;
-use crate::decide::identity::{
-    BatchEvidence, changes_on_redrive, is_compared, is_own_operation, operation_of,
-};
+use crate::decide::identity::{BatchEvidence, is_own_operation, operation_of};
 use crate::decide::intern::Interner;
-use crate::decide::publishes::{EqualPayloads, Publish, sets};
+use crate::decide::publishes::{EqualPayloads, Publishes};
 use crate::decide::question::GateState;
 use crate::decide::row::Profile;
 use crate::decide::siblings::{BatchContext, Copies, Fingerprint, compare, copies};
@@ -99,7 +97,23 @@ impl Results {
                 Err(error) => return Err(refused(&source.name, error)),
             }
         }
-        pass.finish(results)
+        pass.finish(results, sources)
+    }
+
+    /// The message of the row at `index`, and the text of its export.
+    pub(crate) fn reread<'s>(
+        &self,
+        index: usize,
+        sources: &'s [Source<'_>],
+        settings: &Settings,
+    ) -> Option<(Message, &'s str)> {
+        let row = self.rows.get(index)?;
+        let export = &sources[row.input()].export;
+        let number = row.place.number - self.records_before[row.input()];
+        let mut message = export.message_at(Place { number, ..row.place })?;
+        message.place = row.place;
+        settings.prepare(index, &mut message, export.text());
+        Some((message, export.text()))
     }
 
     /// The index range of the row with this message number, or of all rows if `number` is `None`.
@@ -126,9 +140,7 @@ struct Pass<'a> {
     unseen_paths: Vec<&'a Path>,
     /// Whether any message so far has a value at the operation ID path.
     has_operation: bool,
-    publishes: Vec<Publish>,
-    /// The same messages, for the term `one-per-payload`.
-    exact: Vec<Publish>,
+    publishes: Publishes,
     /// For each row, whether the term `hold-copies` covers it.
     holds_copies: Vec<bool>,
 }
@@ -150,8 +162,7 @@ impl<'a> Pass<'a> {
                 .collect(),
             unseen_paths: settings.rules.paths.iter().collect(),
             has_operation: false,
-            publishes: Vec::new(),
-            exact: Vec::new(),
+            publishes: Publishes::default(),
             holds_copies: Vec::new(),
         }
     }
@@ -223,13 +234,7 @@ impl<'a> Pass<'a> {
         self.has_operation |= operation.is_some();
         let mut fingerprint = Fingerprint::new(&message, operation.as_deref(), is_own, strings);
         fingerprint.failed_again = verdict.failed_again;
-        // Until a path is chosen, the warning is about the likeliest one.
-        let mut stable = message.operations.iter().filter(|it| !changes_on_redrive(it.warning));
-        let id = if policy.operation.is_some() { operation.as_deref() } else { stable.next() };
-        let publish = is_compared(id, policy).then(|| Publish::new(index, &fields, id, &verdict)).flatten();
-        let exact = publish.as_ref().zip(id).filter(|_| scope.one_per_payload);
-        self.exact.extend(exact.and_then(|(it, id)| it.exact(&message, id, &verdict)));
-        self.publishes.extend(publish);
+        self.publishes.push(index, &fields, Some(&verdict), scope.one_per_payload);
         self.holds_copies.push(verdict.holds_copies);
         for (rank, candidate) in std::mem::take(&mut message.operations).into_iter().enumerate() {
             let stats = results.operation_paths.entry(candidate.path);
@@ -247,7 +252,7 @@ impl<'a> Pass<'a> {
         });
     }
 
-    fn finish(mut self, mut results: Results) -> Result<Results, Error> {
+    fn finish(mut self, mut results: Results, sources: &[Source<'_>]) -> Result<Results, Error> {
         let Settings { policy, rules, terms, .. } = self.settings;
         // If `created` is a word that names no field, such as `yesterday`, report it as an invalid timestamp.
         if let Some(path) = rules.blanket.created_path.as_ref().map(|it| &it.value)
@@ -282,12 +287,18 @@ impl<'a> Pass<'a> {
             stats.count_conflicts(&fingerprints);
         }
         let mut copies = copies(&fingerprints);
-        results.equal_payloads = sets(&self.publishes, &fingerprints, true);
+        for row in self.publishes.postponed(&fingerprints) {
+            if let Some((message, text)) = results.reread(row, sources, self.settings) {
+                self.publishes.push(row, &self.settings.fields(&message, text), None, false);
+            }
+        }
+        let [alike, identical] = self.publishes.sets(&fingerprints);
+        results.equal_payloads = alike;
         results.held_sets = if rules.blanket.hold_copies_except.is_some() {
             let is_held = |set: &&EqualPayloads| set.rows.iter().any(|row| self.holds_copies[*row]);
             results.equal_payloads.iter().filter(is_held).cloned().collect()
         } else {
-            sets(&self.exact, &fingerprints, false)
+            identical
         };
         copies.by_payload = results.held_sets.iter().map(|set| set.rows.clone()).collect();
         let contexts = compare(&fingerprints, &copies);

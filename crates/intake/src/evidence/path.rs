@@ -127,7 +127,7 @@ pub(crate) struct Fields<'a> {
     pub(crate) message: &'a Message,
     text: &'a str,
     joins: &'a [Join],
-    policy: &'a Policy,
+    pub(crate) policy: &'a Policy,
     /// The matching rows in each evidence file.
     pub(crate) rows: Vec<MatchedRows>,
     operation: OnceCell<Option<Cow<'a, Candidate>>>,
