@@ -73,6 +73,9 @@ fn publishes_that_share_a_business_id_may_differ_in_per_publish_fields_at_any_de
         "sent_at",
         "occurredOn",
         "CreatedAt",
+        "event_uuid",
+        "timestamp_ms",
+        "CreationDate",
     ] {
         let top = [1, 2].map(|it| json!({"order_id": "o-1", name: it}));
         let deep = [1, 2].map(|it| json!({"items": [{"orderId": 7, "meta": {name: {"seconds": it}}}]}));
@@ -83,7 +86,8 @@ fn publishes_that_share_a_business_id_may_differ_in_per_publish_fields_at_any_de
 
 #[test]
 fn any_other_field_counts_and_a_business_id_is_needed() {
-    let bodies: [fn(u8) -> Value; 10] = [
+    let bodies: [fn(u8) -> Value; 11] = [
+        |it| json!({"order_id": "o-1", "event_date": it}),
         |it| json!({"order_id": "o-1", "created": {"line_id": it}}),
         |it| json!({"order_id": "o-1", "starts_at": it}),
         |it| json!({"order_id": "o-1", "send_at": it}),

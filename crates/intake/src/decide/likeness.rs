@@ -11,13 +11,15 @@ use crate::{FoundIn, Message, Part};
 use serde::Serialize;
 use sha2::{Digest as _, Sha256};
 
-/// The five IDs, and then the times, that each publish sets again, in lowercase and without `_` and `-`.
-/// A scheduled time, such as `send_at`, is not one.
+/// The IDs, and then the times, that each publish sets again, in lowercase and without `_` and `-`. The first five also
+/// name a header. A scheduled time, such as `send_at`, is not one.
 #[rustfmt::skip]
-pub(crate) const PER_PUBLISH: [&str; 25] = [
-    "eventid", "messageid", "msgid", "requestid", "correlationid", "timestamp", "ts", "publishedat", "publishedon", "publishtime",
-    "publishedtime", "sentat", "senton", "senttime", "senttimestamp", "emittedat", "occurredat", "occurredon", "eventtime",
-    "eventtimestamp", "created", "createdat", "createdon", "createdtime", "creationtime",
+pub(crate) const PER_PUBLISH: [&str; 38] = [
+    "eventid", "messageid", "msgid", "requestid", "correlationid", "eventuuid", "messageuuid", "timestamp", "timestampms", "ts",
+    "publishedat", "publishedon", "publishtime", "publishedtime", "publishtimestamp", "publishedtimestamp", "producedat",
+    "sentat", "senton", "senttime", "senttimestamp", "emittedat", "occurredat", "occurredon", "occurredonutc", "eventtime",
+    "eventtimestamp", "eventts", "created", "createdat", "createdatutc", "createdon", "createdtime", "createdtimestamp",
+    "createddate", "createtime", "creationtime", "creationdate",
 ];
 
 /// How many different labels of one content are compared, so that the time stays linear.
