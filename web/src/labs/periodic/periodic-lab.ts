@@ -182,7 +182,7 @@ export class PeriodicLabElement extends LabShell {
       this.#day.chosen && phase !== 'start'
         ? this.#lanes(view)
         : billingPicture({ choice, view, caption, player: step.player, cause, footer }, words, this.text);
-    const onward = this.onward(() => step.restart(firstDecision));
+    const onward = this.onward(() => step.restart(step.firstOf(decision)));
     const around = { takeaway: { words: words.takeaway, sources }, experiment: this.#experiment };
     return html`${picture} ${step.dock({ ...around, choice, words: decisionWords, facts: invoicesIn(billingEvents(choice, view)), points, onward, share: this.share })}`;
   }

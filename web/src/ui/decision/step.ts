@@ -89,6 +89,14 @@ export class DecisionStep {
     this.#go(startOf(decision));
   }
 
+  /** Where a stop starts again from this decision. A follow-up that was opened by its own link starts at itself. */
+  firstOf(decision: Decision): Decision {
+    const previous = this.#decisions.find(({ followUp }) => followUp === decision.id);
+    if (!previous) return decision;
+    const wasOpenedDirectly = Boolean(decision.start) && !this.#runs.has(previous);
+    return wasOpenedDirectly ? decision : previous;
+  }
+
   /** The forward button of a run that is neither the failure nor an option. */
   backTo(decision: Decision): LabAction {
     return { name: 'question', label: this.#host.text.decision.back, run: () => this.#go({ decision, option: undefined }) };
@@ -135,7 +143,7 @@ export class DecisionStep {
     const controls: Controls = {
       ...(isAsking ? this.#answerControls(view) : this.#causeControls(view)),
       undo: { isEnabled: linkOf(choice) !== linkOf(startOf(decision)) || this.#history.length > 1, run: () => this.#undo(choice) },
-      reset: { run: () => reopenStart?.() || this.restart(this.#decisions.find(({ followUp }) => followUp === decision.id) ?? decision) },
+      reset: { run: () => reopenStart?.() || this.restart(this.firstOf(decision)) },
       share: { run: share },
     };
     const verdict = facts === undefined ? undefined : announcement(choice, words, facts, host.text, points);
