@@ -13,12 +13,21 @@ export const barStyles = css`
     font-size: 0.875rem;
     color: var(--ink-soft);
     border-block-end: 1px solid var(--line);
-    & h2 {
+    & .title {
       flex: 1;
       min-width: 0;
-      font-size: clamp(0.875rem, 2.4cqi, 1rem);
       line-height: 1.35;
+      align-content: center;
+    }
+    & h2 {
+      display: inline;
+      margin-inline-end: var(--space-1);
+      font-size: clamp(0.875rem, 2.4cqi, 1rem);
       color: var(--ink);
+    }
+    & .title small {
+      font-size: var(--text-xs);
+      white-space: nowrap;
     }
     & button {
       display: flex;
@@ -104,7 +113,7 @@ interface Bar {
 export function bar({ title, picker, controls: { undo, reset, share } }: Bar, context: LabContext): TemplateResult {
   const { text, words, isColumn, isOpening, caseNumber } = context;
   return html`<div class="lab-bar">
-    <h2>${title}</h2>
+    <div class="title"><h2>${title}</h2> ${isOpening ? nothing : html`<small>${words.simulationLabel}</small>`}</div>
     <span class="cases"><span aria-hidden="true">${caseNumber ?? words.modes.cases}</span>${icon(ICONS.open)}${picker}</span>
     ${isColumn && !isOpening ? standardButtons({ undo }, text) : nothing}
     <button data-action="more" popovertarget="more" aria-label=${words.more}>${icon(ICONS.more)}</button>

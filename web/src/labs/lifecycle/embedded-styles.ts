@@ -145,9 +145,6 @@ export const embeddedStyles = css`
       & :is(.lab-bar > *, .lab-bar select, .dock button) {
         min-height: 2rem;
       }
-      & .lab-bar > h2 {
-        min-height: 0;
-      }
       & .board:has(.task.story) {
         min-height: 34.8rem;
       }

@@ -27,6 +27,11 @@ export const taskStyles = css`
       border: 0;
     }
   }
+  .small-print {
+    margin: 0;
+    font-size: var(--text-sm);
+    color: var(--ink-soft);
+  }
   .modes {
     display: flex;
     flex-wrap: wrap;
@@ -59,8 +64,6 @@ export const taskStyles = css`
     }
     & .small-print {
       margin-block-start: var(--space-1);
-      font-size: var(--text-sm);
-      color: var(--ink-soft);
     }
   }
   .dock:has(.task.story) .control-bar .own:has(.option) {

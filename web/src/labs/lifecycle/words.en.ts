@@ -8,6 +8,7 @@ export const words = {
   setup: 'A dead-letter queue (DLQ) holds messages that keep failing. A redrive sends one back for another attempt.',
   opening: ['A ฿100 order waits in a queue as a [message:message].', 'Your [worker#consumer:consumer], the program that takes orders from it, must charge once.'],
   simulation: 'A simulation: no real queue, and no real money.',
+  simulationLabel: 'Simulation',
   deliver: 'Send the order',
   message: 'The message',
   modes: { title: 'Mode', cases: 'Cases', agent: 'Try it with an AI agent', free: 'Free play' },

@@ -6,6 +6,7 @@ export const words: LabWords = {
   setup: 'Dead-letter queue (DLQ) คือคิวเก็บข้อความที่ล้มเหลวซ้ำ ๆ ส่วน redrive คือการส่งกลับไปลองอีกครั้ง',
   opening: ['ออเดอร์ ฿100 ถูกส่งมารอในคิวเป็น [message:ข้อความ]', '[worker#consumer:Consumer] คือโปรแกรมที่หยิบออเดอร์จากคิว และต้องตัดเงินแค่ครั้งเดียว'],
   simulation: 'เป็นแบบจำลอง ไม่มีคิวจริงและเงินจริง',
+  simulationLabel: 'แบบจำลอง',
   deliver: 'ส่งออเดอร์',
   message: 'ข้อความนี้',
   modes: { title: 'โหมด', cases: 'กรณีศึกษา', agent: 'ลองกับ AI agent', free: 'เล่นอิสระ' },

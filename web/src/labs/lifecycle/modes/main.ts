@@ -91,6 +91,11 @@ export function mainMode(context: LabContext, given: CaseStep, picker: unknown):
   // A phone has room for the message only where a question is about it, or the model has written another.
   const isAboutMessage = step.options && (!step.copy || (run.options.isAgent && step.copy.candidate_fields));
   const hasMessageInDock = !step.recap && (hasStoryColumn || (isStory && isAboutMessage && !isColumn));
+  const simulation = html`<p class="small-print">${words.simulation}</p>`;
+  // A host page may not say that this is a simulation. After the opening, the bar does, if there is one.
+  const isAlone = context.isFree && !isOnSite && !context.isNested;
+  const hasNoticeInDock = hasBar && context.isOpening;
+  const embeddedFooter = isAlone && !hasBar ? simulation : undefined;
   return board(context, {
     step,
     above: heading(context, picker),
@@ -98,10 +103,10 @@ export function mainMode(context: LabContext, given: CaseStep, picker: unknown):
       hasStoryColumn ? columnHeader(context, step) : nothing,
       areMovesFirst ? controlBar({ actions: all.actions ?? [] }, text) : nothing,
     ],
-    footer: hasStoryColumn ? [step.isOpening ? html`<p class="small-print">${words.simulation}</p>` : nothing, modes(context)] : undefined,
+    footer: hasStoryColumn ? [step.isOpening ? simulation : nothing, modes(context)] : embeddedFooter,
     switches: step.isOpening && isOnSite && !hasStoryColumn ? modes(context) : nothing,
     omitsMessage: hasStoryColumn || isStory,
-    messages: [taskLine(step, words), hasMessageInDock ? shownMessage(context, step) : nothing],
+    messages: [taskLine(step, words), hasNoticeInDock ? simulation : nothing, hasMessageInDock ? shownMessage(context, step) : nothing],
     caption: run.options.isPredicting ? html`<p class="note tally">${text.predict.tally(right, wrong)}</p>` : nothing,
     controls: isCrowded || areMovesFirst ? { ...all, actions: [] } : all,
     moreActions: isCrowded ? all.actions : undefined,
