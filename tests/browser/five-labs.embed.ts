@@ -11,14 +11,14 @@ test.use({ isNew: true });
 test('the embed build plays the six cases, has five labs, and says how to get the others', async ({ page, elsewhere }) => {
   const output = `${root}/dist-embed`;
   const files = readdirSync(output).sort();
-  expect(files).toEqual(['dlq-lab.js', 'embed.html', 'index.html']);
+  expect(files).toEqual(['dlq-lab-loader.js', 'dlq-lab.js', 'embed.html', 'index.html']);
   const answer = (file: string) => ({
     type: file.endsWith('.js') ? 'text/javascript' : 'text/html',
     body: readFileSync(`${output}/${file}`),
   });
   const origin = await elsewhere.serve({
     ...Object.fromEntries(files.map((file) => [`/${file}`, answer(file)])),
-    '/other': htmlPage('<script type="module" src="dlq-lab.js"></script><dlq-lab lab="flow"></dlq-lab>'),
+    '/other': htmlPage('<script defer src="dlq-lab-loader.js"></script><dlq-lab lab="flow"></dlq-lab>'),
   });
 
   await page.goto(`${origin}/index.html`);

@@ -2,7 +2,7 @@
 import { mergeConfig, type UserConfig } from 'vite';
 import { languages } from '../src/ui/text/language.ts';
 import type { Chunks } from './chunks.ts';
-import { entries, frameFile, moduleFile } from './form-files.ts';
+import { entries, frameFile, loaderFile, moduleFile } from './form-files.ts';
 import { forms } from './forms.ts';
 import { inForms, locatedManifests } from './manifests.ts';
 import { pageWords } from './words.ts';
@@ -39,6 +39,7 @@ async function embedFiles(root: string, chunks: Chunks): Promise<Record<string, 
   const form = { labs: inForms, files: {}, needsFullBuild };
   return {
     'dlq-lab.js': moduleFile(chunks, chunks.neededBy(entries.module, inForms), { file: 'dlq-lab.js', ...form }),
+    'dlq-lab-loader.js': loaderFile(`${root}/web`),
     'embed.html': frameFile(`${root}/web`, chunks, chunks.neededBy(entries.frame, inForms), form),
     'index.html': examplePage(),
   };

@@ -9,6 +9,7 @@ import { type Chunks, digest } from './chunks.ts';
 import { inlinePage, readStyles } from './inline-page.ts';
 import { inForms } from './manifests.ts';
 import { labMain, lessonMain, overviewMain } from './pages.ts';
+import { plainScript } from './plain-script.ts';
 import { withTokens } from './token-sheet.ts';
 import { pageWords } from './words.ts';
 
@@ -42,6 +43,8 @@ type Contents = Omit<Form, 'url' | 'hasChunk'>;
 
 export const moduleFile = (chunks: Chunks, contained: string[], form: Contents, importsFiles = false): string =>
   `${withoutPage}\n${chunks.register(contained)}${chunks.start(entries.module, form, importsFiles)}export const DlqLab = main.DlqLab;\n`;
+
+export const loaderFile = (web: string): string => plainScript(`${web}/src/entries/element/loader.ts`);
 
 export const frameFile = (web: string, chunks: Chunks, contained: string[], form: Omit<Contents, 'file'>): string =>
   inlinePage(web, {
@@ -80,6 +83,7 @@ export async function formFiles(root: string, chunks: Chunks): Promise<Record<st
 
   const main = { file: 'dlq-lab.js', labs: names, files };
   written['dlq-lab.js'] = moduleFile(chunks, inModule, main);
+  written['dlq-lab-loader.js'] = loaderFile(web);
   written['dlq-lab-walls.js'] = moduleFile(chunks, inWalls, { file: 'dlq-lab-walls.js', labs: ['walls', ...others], files: wallsFiles });
   written['package/dlq-lab.js'] = moduleFile(chunks, inModule, main, true);
   for (const { path } of Object.values(files).flat()) written[`package/${path}`] = written[path] as string;

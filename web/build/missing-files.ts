@@ -1,7 +1,6 @@
 // Adds the script that reports missing files to every page, with its text in data attributes.
-import { readFileSync } from 'node:fs';
-import ts from 'typescript';
 import type { Plugin } from 'vite';
+import { plainScript } from './plain-script.ts';
 import { pageWords } from './words.ts';
 
 const fileName = 'missing-files.js';
@@ -14,8 +13,7 @@ export function missingFiles(web: string): Plugin {
   return {
     name: 'missing-files',
     generateBundle() {
-      const typed = readFileSync(`${web}/src/entries/pages/missing-files.ts`, 'utf8');
-      this.emitFile({ type: 'asset', fileName, source: ts.transpile(typed, { target: ts.ScriptTarget.ES2023, removeComments: true }) });
+      this.emitFile({ type: 'asset', fileName, source: plainScript(`${web}/src/entries/pages/missing-files.ts`) });
     },
     transformIndexHtml: () => [
       { tag: 'script', attrs: { defer: true, src: `./${fileName}`, ...Object.fromEntries(words) }, injectTo: 'head' },

@@ -31,9 +31,10 @@ const SITE_SUMMARY: &str =
   dist/package/              the npm package
 Next: try the site with `cargo xtask preview`, or copy dist/site/ to a static host. See EMBEDDING.md.";
 
-const EMBED_SUMMARY: &str = "  dist-embed/dlq-lab.js   the <dlq-lab> element, with the labs lifecycle, levels, check, delivery and crash-levels
-  dist-embed/embed.html   the same labs, for an iframe
-  dist-embed/index.html   an example page
+const EMBED_SUMMARY: &str = "  dist-embed/dlq-lab.js          the <dlq-lab> element, with the labs lifecycle, levels, check, delivery and crash-levels
+  dist-embed/embed.html          the same labs, for an iframe
+  dist-embed/dlq-lab-loader.js   loads the element in a documentation site
+  dist-embed/index.html          an example page
 Next: copy the first two files next to your own page, and serve it over HTTP. To try the example, run
   python3 -m http.server --bind 127.0.0.1 --directory dist-embed";
 

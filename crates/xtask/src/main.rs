@@ -70,7 +70,7 @@ usage: cargo xtask COMMAND
   api --record RELEASE  record this checkout's interfaces in tests/released/api
   types                 write the page's types from the Rust types
   build                 the static site, into dist/
-  build --embed         only dlq-lab.js and embed.html with five labs, into dist-embed/
+  build --embed         only dlq-lab.js, its loader and embed.html, with five labs, into dist-embed/
   build MODULE          one module of the core alone, for who works on its lab
   package               the npm package alone, into dist/package/
   dist                  the files of a release with their checksums, into dist/release/

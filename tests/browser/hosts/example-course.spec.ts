@@ -1,6 +1,6 @@
 // Builds web/example-course outside the checkout, from the packed archive, and works through it in three browsers.
 import { execFile } from 'node:child_process';
-import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -10,6 +10,7 @@ import { expect, test } from '@playwright/test';
 import handler from 'serve-handler';
 import { order } from '../../../web/src/site/structure.ts';
 import { texts } from '../../../web/src/ui/text/language.ts';
+import { expectLabsAfterNavigation, expectLinkedHeading, links, withoutScrollAnchoring } from '../documentation-site.ts';
 import { launchFirefox, withoutFirefox } from '../firefox.ts';
 import { archive } from '../installed-package.ts';
 import { whole } from '../lab.ts';
@@ -31,6 +32,8 @@ test.beforeAll(async () => {
   project = mkdtempSync(`${tmpdir()}/dlq-lab-course-`);
   cpSync(source, project, { recursive: true, filter: (path) => !/\/(node_modules|public|cache|dist)$/.test(path) });
   cpSync(`${root}dist/site`, `${project}/docs/public/lab`, { recursive: true });
+  // Every page of the example has a lab.
+  writeFileSync(`${project}/docs/preface.md`, `# Preface\n\n[${links.chapter}](./index.md) [${links.heading}](./index.md#exercise)\n`);
   const npm = (...args: string[]) => promisify(execFile)('npm', args, { cwd: project });
   await npm('install', '--include=dev', '--no-save', '--prefer-offline', '--ignore-scripts', '--no-audit', archive);
   await npm('run', 'build', '--', '--base', '/course/', '--outDir', `${project}/host/course`);
@@ -170,6 +173,21 @@ test('the example course works in Chromium, and loads only the labs that it show
   const loaded = order.filter((lab) => requested.some((url) => url.includes(`/${lab}.`)));
   expect(loaded).toEqual(['walls', 'flow', 'flow-levels', 'timers']);
 });
+
+for (const name of ['laptop', 'phone'] as const) {
+  test(`on a ${name}, the example course opens its labs after a page without one, and shows a linked heading`, async ({ page }) => {
+    const preface = home.replace('index.html', 'preface.html');
+    await page.setViewportSize(windows[name]);
+    await page.goto(preface, { waitUntil: 'networkidle' });
+    await expectLabsAfterNavigation(page, 3, async () => {
+      await page.locator('a.next').click();
+      await expect(page.locator('dlq-lab')).toHaveCount(2);
+    });
+    await withoutScrollAnchoring(page);
+    await page.goto(preface, { waitUntil: 'networkidle' });
+    await expectLinkedHeading(page, '#exercise');
+  });
+}
 
 test('the main lab fits below the example course’s header', async ({ page }) => {
   await page.setViewportSize(windows.laptop);

@@ -14,8 +14,8 @@ const cases = displayed(casesSource);
 
 test.use({ viewport: windows.phone });
 
-async function embed(page: Page, what: Omit<Embed, 'language' | 'isCompact'>): Promise<void> {
-  const { type, body } = hostPage(embedSnippet('element', { ...what, language: 'en', isCompact: true }, './'));
+async function embed(page: Page, what: Omit<Embed, 'title' | 'language' | 'isCompact'>): Promise<void> {
+  const { type, body } = hostPage(embedSnippet('element', { ...what, title: 'Lab', language: 'en', isCompact: true }, './'));
   await page.route('**/chapter.html', (route) => route.fulfill({ contentType: type, body }));
   await page.goto('chapter.html');
   await whole(page);
@@ -40,6 +40,33 @@ for (const [name, first] of [
     await expect(page.locator('.stage .counters dd')).toHaveText(['1 of 3', '4', '1 of 1']);
   });
 }
+
+test('each first screen of the main lab says that it is a simulation', async ({ page }) => {
+  for (const viewport of [windows.phone, windows.laptop]) {
+    await page.setViewportSize(viewport);
+    for (const what of [{ start: 'story' }, { start: 'story4' }, { start: 'story-free' }, { start: '1.lifecycle.c' }, {}]) {
+      await embed(page, { lab: 'lifecycle', ...what });
+      await expect(page.getByText(/simulation/i), JSON.stringify(what)).toBeVisible();
+    }
+  }
+});
+
+test('the second part of the periodic jobs starts again at the part that the page opened', async ({ page }) => {
+  const entry = () => page.locator('dlq-lab').evaluate((lab: HTMLElement & { entry?: string }) => lab.entry);
+  for (const restart of ['again', 'reset']) {
+    await embed(page, { lab: 'periodic', start: 'lead-lost' });
+    await choose(page, 'fenced');
+    await action(page, restart).click();
+    expect(await entry()).toBe('lead-lost');
+
+    await embed(page, { lab: 'periodic', start: 'every-replica' });
+    await choose(page, 'lease');
+    await action(page, 'question').click();
+    await choose(page, 'fenced');
+    await action(page, restart).click();
+    expect(await entry()).toBe('every-replica');
+  }
+});
 
 test('the fix alone rewinds nothing', async ({ page }) => {
   await embed(page, { lab: 'lifecycle', start: 'story' });
@@ -78,7 +105,7 @@ test('the takeaway of the poison messages explains those that are out of order',
   await embed(page, { lab: 'flow', start: 'poison' });
   await choose(page, 'park');
   await action(page, 'systems').click();
-  await expect(page.getByText('so they finish out of order')).toBeVisible();
+  await expect(page.getByText('so they finish out of order')).toContainText('keeps the order, but the partition waits');
 });
 
 test('the evidence of the wrong fix comes before its answers, and once solved it has only Undo and Reset', async ({ page }) => {

@@ -2,6 +2,7 @@
 import type { Frame } from '@playwright/test';
 import { lessonExercises, path, type Stop } from '../../../web/src/site/path.ts';
 import { packagedSets } from '../../../web/src/site/scorm/sets.ts';
+import { chapterGroups } from '../../../web/src/site/teach/gallery/entries.ts';
 import { solutionOf } from '../code-driver.ts';
 import { fixRelay } from '../course-answers.ts';
 import { allDecisions } from '../decision.ts';
@@ -115,6 +116,19 @@ for (const host of hosts) {
     });
   }
 }
+
+test('Run it again returns to the topic that the gallery’s snippet opened', async ({ page }) => {
+  const entry = () => page.locator('dlq-lab').evaluate((lab: HTMLElement & { entry?: string }) => lab.entry);
+  const topics = chapterGroups.flatMap(({ entries }) => entries).filter(({ embed }) => embed.start && embed.lab !== 'lifecycle');
+  for (const { id, embed } of topics) {
+    const frame = await embedNext(page, { lab: embed.lab, start: embed.start ?? '', lang: 'en', compact: '' });
+    const opened = await entry();
+    for (let count = 0; count < MAX_PRESSES && (await press(frame, ...NEXT)); count++) await whole(frame);
+    expect.soft(await press(frame, action('again')), `${id} has ended`).toBe(true);
+    await whole(frame);
+    expect.soft(await entry(), id).toBe(opened);
+  }
+});
 
 test('a decision’s picture does not scroll inside a column', async ({ page }) => {
   const errors: string[] = [];

@@ -277,12 +277,21 @@ test('a lab that rejects the course’s advice or code says so beside its previe
     'code:idempotency-key': 'SQL',
     'code:inbox': 'SQL',
     'crash-levels:unstable-key': 'new broker ID',
-    'delivery:upsert': 'late duplicate',
+    'code:inbox-sql': 'psycopg2',
+    'delivery:two-workers': 'late write',
+    'delivery:upsert': 'late write',
+    'flow:poison': 'in place',
+    'flow-levels:poison-in-the-way': 'in place',
+    'flow:retry-storm': 'jitter',
+    'flow:run-book': 'above zero',
+    'flow:useful-age': 'ledger event',
+    'incident-v2:payments-v2': 'safe to repeat',
+    'incident-v2:expired-keys': 'safe to repeat',
     'clocks:skew': 'Lamport',
     'timers:lease': 'PENDING',
   })) {
     await snippetOf(page, id);
-    await expect(note, id).toContainText(text);
+    await expect(note.last(), id).toContainText(text);
   }
   await page.getByRole('button', { name: 'ไทย' }).click();
   await expect(note).toContainText(/Query.*timer.*PENDING/s);

@@ -123,6 +123,20 @@ for (const language of ['en', 'th'] as const) {
   });
 }
 
+test('self-study: every nested lab follows the attribute', async ({ page }) => {
+  const nested = page.locator('dlq-lab > div > * :is(dlq-lab-patterns, dlq-lab-lifecycle, dlq-lab-flow, dlq-lab-delivery, dlq-lab-walls)');
+  const embeds = [
+    { lab: 'delivery', start: 'outbox' },
+    ...['check', 'levels', 'walls-levels', 'crash-levels', 'pattern-exercises', 'flow-levels'].map((lab) => ({ lab, start: '' })),
+  ];
+  for (const attributes of embeds) {
+    await embed(page, 'element', { ...attributes, 'self-study': '' });
+    await expect(nested, attributes.lab).toHaveJSProperty('selfStudy', true);
+    await page.locator('dlq-lab').evaluate((lab) => lab.removeAttribute('self-study'));
+    await expect(nested, attributes.lab).toHaveJSProperty('selfStudy', false);
+  }
+});
+
 test('self-study: a pass is stored and reported with its code, as without the attribute', async ({ page }) => {
   const passes = [];
   for (const attributes of [{}, { 'self-study': '' }] as Record<string, string>[]) {

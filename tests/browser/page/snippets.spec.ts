@@ -31,7 +31,7 @@ function publish(elsewhere: Elsewhere, ...blocks: string[]): Promise<string> {
 }
 
 const snippet = (embed: Pick<Embed, 'lab' | 'level' | 'start'>) =>
-  embedSnippet('element', { ...embed, language: 'en', isCompact: true }, FOLDER);
+  embedSnippet('element', { ...embed, title: 'A lab', language: 'en', isCompact: true }, FOLDER);
 const entryOf = (lab: Locator) => lab.evaluate((element: HTMLElement & { entry?: string }) => element.entry);
 const heightOf = (element: Locator) => element.evaluate((element) => element.getBoundingClientRect().height);
 
@@ -58,7 +58,7 @@ test('every lab’s snippet loads without a warning, keeps its exercise, and sha
   for (const lab of order) snippets.push(await snippetOf(page, ids.find((id) => id.startsWith(`${lab}:${levelOf(lab) ?? ''}`)) ?? ''));
   for (const [index, lab] of order.entries()) expect(snippets[index]).toContain(`embed.html?lab=${lab}&`);
   await open(page, await publish(elsewhere, ...snippets));
-  await expect(page.getByRole('link', { name: words.fallback })).toHaveCount(order.length);
+  await expect(page.getByRole('link', { name: /^Open “.+” in DLQ Lab$/ })).toHaveCount(order.length);
   await expect(page.getByRole('alert').filter({ hasText: /./ })).toHaveCount(0);
   const links = new Map<LabName, string>();
   for (const name of order) {
@@ -67,11 +67,10 @@ test('every lab’s snippet loads without a warning, keeps its exercise, and sha
       expect(await entryOf(lab)).toBe(levelOf(name));
       await expect(lab.locator('select.picker')).toHaveCount(0);
     }
-    const reserved = Number(await lab.locator('> svg').getAttribute('height'));
-    expect.soft(Math.abs(1 - reserved / (await heightOf(lab))), `${name} in ui/embed/heights.ts`).toBeLessThan(0.4);
     await openLabMenu(lab);
     await lab.locator('[data-action=share]').press('Enter');
     links.set(name, await lab.locator('dlq-share .share input').inputValue());
+    await expect(lab.locator('.embedding textarea')).toHaveValue(/>Open “.+” in DLQ Lab</);
     await page.keyboard.press('Escape');
   }
   for (const [name, link] of links) {
@@ -95,7 +94,11 @@ test('the gallery names the guide’s files, and states each limit', async ({ pa
     expect(read('EMBEDDING.md')).toContain(await snippetOf(page, 'levels:first-contact'));
   }
   await expect(gallery).not.toContainText(words.local);
-  await gallery.getByRole('combobox', { name: 'Format' }).selectOption({ index: 1 });
+  await gallery.getByRole('combobox', { name: 'Format' }).selectOption('documentation');
+  await expect(gallery.getByLabel('add this line')).toHaveValue('<script defer src="https://lab.example/dlq-lab-loader.js"></script>');
+  await expect(gallery.locator('textarea')).toHaveValue(/^<p><a [^\n]*\n<dlq-lab [^\n]* self-study>\n[^\n]*\n<\/dlq-lab>$/);
+  await expect(gallery).toContainText(words.loaderFile);
+  await gallery.getByRole('combobox', { name: 'Format' }).selectOption('frame');
   await expect(gallery.locator('textarea')).toHaveValue(/^<iframe/);
   await expect(gallery).toContainText(words.formats.frame);
 });
@@ -150,7 +153,10 @@ test('a snippet has a link and its height until the lab is ready, and leaves no 
   await page.route('**/dlq-lab.js', (route) => route.abort());
   await page.goto(host);
   expect(await heightOf(page.locator('body'))).toBeGreaterThan(6000);
-  await page.getByRole('link', { name: words.fallback }).first().click();
+  await page
+    .getByRole('link', { name: words.fallback('A lab') })
+    .first()
+    .click();
   await expect.poll(() => entryOf(lab)).toBe('retry-all');
   await page.unrouteAll();
 
@@ -162,6 +168,26 @@ test('a snippet has a link and its height until the lab is ready, and leaves no 
   await open(page, host);
   expect(heightWhileLoading).toBe(3000);
   for (const it of await page.locator('dlq-lab').all()) expect(await heightOf(it)).toBe(await heightOf(it.locator('> div')));
+});
+
+test('the snippet of ebef5562 still gives its lab, with its link after it', async ({ page, elsewhere }) => {
+  const released = `<script type="module" src="${FOLDER}dlq-lab.js"></script>
+<dlq-lab lab="levels" level="first-contact" lang="en" compact bare self-study>
+  <svg width="1" height="800" display="block" aria-hidden="true"></svg>
+</dlq-lab>
+<a href="${FOLDER}embed.html?lab=levels&amp;level=first-contact&amp;lang=en&amp;compact&amp;self-study">Open this lab in DLQ Lab</a>`;
+  await open(page, await publish(elsewhere, released));
+  const lab = page.locator('dlq-lab');
+  expect(await heightOf(lab)).toBe(await heightOf(lab.locator('> div')));
+  await lab.locator('[data-action=receive_cycle]').press('Enter');
+  await expect(lab.locator('.dock')).toContainText('Solved.');
+  await page.getByRole('link', { name: 'Open this lab' }).click();
+  await expect.poll(() => entryOf(lab)).toBe('first-contact');
+});
+
+test('a title stays text in a snippet', () => {
+  const html = embedSnippet('documentation', { lab: 'flow', title: '<b>{x} & y', language: 'en', isCompact: true }, FOLDER);
+  expect(html).toContain('>Open “&#60;b&#62;&#123;x&#125; &#38; y” in DLQ Lab</a>');
 });
 
 test('a coding task in Python names the runtime', () => {
@@ -187,9 +213,9 @@ test('each snippet gives one lab after Moodle’s editor', async ({ page, elsewh
     const init = JSON.stringify({ selector: 'textarea', skin: false, content_css: false, ...options });
     return page.evaluate(`tinymce.init(${init}).then(([editor]) => (editor.setContent(${JSON.stringify(html)}), editor.getContent()))`);
   };
-  const embed = { lab: 'levels', level: 'first-contact', language: 'en', isCompact: true } as const;
+  const embed = { lab: 'levels', level: 'first-contact', title: 'A lab', language: 'en', isCompact: true } as const;
   const [element, frame] = [embedSnippet('element', embed, FOLDER), embedSnippet('frame', embed, FOLDER)];
-  const withLinkInside = element.replace(/\n<\/dlq-lab>(.*)/s, '$1\n</dlq-lab>').replace('<svg', 'Lab <a href="/">link</a> <svg');
+  const withLinkInside = element.replace('<svg', 'Lab <a href="/">link</a> <svg');
   expect((await edit(patched, withLinkInside)).match(/<dlq-lab/g)?.length).toBeGreaterThan(1);
 
   await open(page, await publish(elsewhere, await edit(patched, element)));

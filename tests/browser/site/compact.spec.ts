@@ -72,6 +72,9 @@ test('every compact lab fits one screen and has no site links', async ({ page })
     expect.soft(await heightOf(lab), `${address} at its start`).toBeLessThanOrEqual(MAX_HEIGHT);
     for (let action = 1; action <= FIRST_ACTIONS && (await next.count()) > 0; action++) {
       await next.first().dispatchEvent('click');
+      await whole(page);
+      // A coding exercise's result makes it higher, until the reader closes that.
+      for (const result of await lab.locator('details[data-panel=result][open] > summary').all()) await result.dispatchEvent('click');
       expect.soft(await heightOf(lab), `${address} after action ${action}`).toBeLessThanOrEqual(MAX_HEIGHT);
     }
     expect.soft(await lab.locator('a[href]:not([href^="https:"], [download])').count(), `site links in ${address}`).toBe(0);

@@ -217,7 +217,7 @@ test('a missing or stale lab file names itself, and other labs still load from a
   const broken = ['timers', 'clocks'];
   const expectNamed = async (lab: Locator, name: string) => {
     const file = `${host}/labs/${name}.js`;
-    await expect(lab.getByRole('alert')).toContainText(`${texts.en.chrome.missingFile} ${file}`);
+    await expect(lab.locator('.trouble details')).toContainText(`${texts.en.chrome.missingFile} ${file}`);
     await expect.poll(() => reported(page, 'error')).toContainEqual(expect.objectContaining({ code: 'failed', file }));
   };
   const elements = [...broken, 'refund'].map((name) => `<dlq-lab lab="${name}"></dlq-lab>`);

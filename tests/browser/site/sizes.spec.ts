@@ -91,13 +91,14 @@ test('every page opens without an error; the main lab’s first load is at most 
   heard.check();
 });
 
-test('the forms of one file are at most 580 KB by gzip, the whole course 3.9 MB, and the table of sizes names every file', { tag: '@gate' }, () => {
+test('the forms of one file are at most 580 KB by gzip, the whole course 3.9 MB, the loader 3 KB, and the table of sizes names every file', { tag: '@gate' }, () => {
   for (const file of ['dlq-lab.html', 'embed.html', 'dlq-lab.js', 'dlq-lab-walls.js']) {
     const size = sizes.get(`/${file}`);
     expect(size?.gzip).toBe(gzipSync(readFileSync(`${dist}/${file}`), { level: 9 }).length);
     expect(size?.gzip).toBeLessThanOrEqual(580_000);
   }
   expect(sizes.get('/dlq-lab-course.html')?.gzip).toBeLessThanOrEqual(3_900_000);
+  expect(sizes.get('/dlq-lab-loader.js')?.gzip).toBeLessThanOrEqual(3000);
   const page = readFileSync(`${dist}/index.html`);
   expect(sizeOf('/index.html')).toBe(brotliCompressSync(page, { params: { [constants.BROTLI_PARAM_QUALITY]: 11 } }).length);
   expect([...sizes.keys()].sort()).toEqual(filesIn(dist).filter((file) => file !== '/sizes.md' && !/^\/(site|release)\//.test(file)));

@@ -22,6 +22,8 @@ function afterPageScripts(): Promise<unknown> {
 
 function runScript({ path, integrity }: LabFile, { url, file }: Form): Promise<unknown> {
   const script = document.createElement('script');
+  // A classic script is otherwise decoded like its page, which may not be in UTF-8.
+  script.setAttribute('charset', 'utf-8');
   // A pinned module pins its labs too. Browsers check a digest only with CORS, which a module needs anyway and a frame lacks.
   if (file.endsWith('.js')) Object.assign(script, { integrity, crossOrigin: 'anonymous' });
   // The query keeps a cached file of an earlier build out.

@@ -10,6 +10,8 @@ export interface LabElement extends LitElement {
   kind?: Manifest['kind'] | undefined;
   text: Text;
   language: Language;
+  /** In that language. */
+  labName?: string;
   /** A link to begin at, without the `#`; a new object is opened again. */
   start: { link: string };
   level: string;
@@ -33,6 +35,8 @@ export interface LabElement extends LitElement {
   /** Resumes the main lab's cases. */
   story?: boolean;
   selfStudy?: boolean;
+  /** The lab is in a host page's text, where it can grow: not on the site, on a slide or in a SCORM package. */
+  isInText?: boolean;
   /** The page around the lab has the forward button. */
   isNested?: boolean;
   nextPage?: NextPage | undefined;
@@ -77,6 +81,8 @@ export interface Fault {
   link: string;
   /** There when the lab cannot go on by itself: it is thrown away, and this is what the next one is given. */
   kept?: unknown;
+  /** Loads what failed again. Without it, another attempt loads the whole lab. */
+  retry?: (() => void) | undefined;
 }
 
 /** Events that the page around a lab hears too. */
@@ -85,8 +91,8 @@ const loud = { bubbles: true, composed: true };
 /** How a lab tells what happens. */
 export const tell = {
   /** The core did not load: there is no lab. */
-  failed: (lab: HTMLElement, error: unknown) =>
-    lab.dispatchEvent(new CustomEvent<Fault>('dlq-lab-failed', { detail: { error, link: '' } })),
+  failed: (lab: HTMLElement, error: unknown, retry?: () => void) =>
+    lab.dispatchEvent(new CustomEvent<Fault>('dlq-lab-failed', { detail: { error, link: '', retry } })),
   /** The core hit a fault of its own. */
   crashed: (lab: HTMLElement, fault: Fault) => lab.dispatchEvent(new CustomEvent('dlq-lab-crashed', { detail: fault })),
   /** The lab stands whole and can be used. */

@@ -84,4 +84,28 @@ export const chromeStyles = css`
     border-inline-start: 6px solid var(--held);
     border-radius: 10px;
   }
+  .trouble:has(button) p {
+    margin: 0 0 0.5rem;
+  }
+  .trouble button {
+    min-height: 44px;
+    padding-inline: 1.25rem;
+    font: inherit;
+    font-weight: 600;
+    color: var(--on-strong);
+    background: var(--strong);
+    border: 0;
+    border-radius: var(--radius-control);
+    cursor: pointer;
+  }
+  .trouble summary {
+    min-height: 44px;
+    font-size: var(--text-sm);
+    cursor: pointer;
+    align-content: center;
+  }
+  .trouble :focus-visible {
+    outline: 3px solid var(--focus);
+    outline-offset: 2px;
+  }
 `;

@@ -3,11 +3,13 @@ import elements from 'virtual:elements';
 import { html, LitElement, nothing, type PropertyValues, render, type TemplateResult } from 'lit';
 import { customElement, property, state } from 'lit/decorators.js';
 import { chromeStyles } from './chrome.ts';
+import { type Trouble, troubleNotice } from './trouble.ts';
 import { form } from '../../core/form.ts';
 import { isExerciseLink } from '../../core/links.ts';
 import { track } from '../../core/pending-work.ts';
 import { loadLabFiles, MissingLabFile } from '../../core/lab-files.ts';
 import { type Fault, type LabElement, type NextPage, tell } from '../../ui/lab.ts';
+import { namesIn } from '../../site/lab-names.ts';
 import { type Addresses, type LabName, manifests, names } from '../../site/registry.ts';
 import { choices, type Theme } from '../../ui/shell/choices.ts';
 import { ignoreDoublePresses } from '../../ui/shell/double-press.ts';
@@ -93,14 +95,19 @@ export class DlqLab extends LitElement {
   /** The page around the lab has the forward button. */
   @property({ attribute: false }) isNested = false;
 
+  /** The element is fitted to a slide's height. */
+  @property({ attribute: false }) isOnSlide = false;
+
+  /** The element is all of a SCORM package's page. */
+  @property({ attribute: false }) isPackaged = false;
+
   /** The learner's ID under a course platform, which then stores the progress. The SCORM page sets it before the lab loads. */
   @property({ attribute: false }) learner: string | undefined;
 
   /** The lab within; a lab that crashed is replaced by a fresh one. */
   @state() private within: LabElement | undefined;
 
-  /** What went wrong, and the fault's own words for a report. */
-  @state() private trouble: { kind: 'failed' | 'crashed'; fault: string; link: string; isMissing: boolean } | undefined;
+  @state() private trouble: Trouble | undefined;
 
   /** Loads what the page shows around the lab. It runs after the first screen, and the ready event waits for it. */
   beforeReady: (() => Promise<void>) | undefined;
@@ -174,14 +181,21 @@ export class DlqLab extends LitElement {
     const isNew = changed.has('lab') || previous !== this.#exerciseSnapshot || previousLink !== this.#exerciseLink;
     if (isNew || (changed.has('layout') && this.within)) void track(this.#load());
     if (!this.within) return;
-    const { language, compact, nextPage, python, selfStudy } = this;
-    Object.assign(this.within, { text: texts[language], language, compact, nextPage, python, selfStudy, way: this.#way, story: this.story });
+    Object.assign(this.within, this.#settings, { nextPage: this.nextPage });
     if (changed.has('subject')) this.within.subject = this.subject;
     // The learner may have chosen otherwise since: only what the page has just said is given again.
     if (changed.has('start')) this.within.start = { link: this.start };
     if (changed.has('level')) this.within.level = this.level;
     if (changed.has('solved')) this.within.solved = this.solved;
     if (changed.has('predict')) this.within.predicting = this.predict;
+  }
+
+  /** What the lab gets when it is placed, and again at each update. */
+  get #settings(): Partial<LabElement> {
+    const { language, compact, python, story, selfStudy } = this;
+    const isInText = !this.addresses && !this.isOnSlide && !this.isPackaged;
+    const labName = this.#known ? namesIn(language)[this.#known] : '';
+    return { text: texts[language], language, labName, compact, python, story, selfStudy, isInText, way: this.#way };
   }
 
   get #known(): LabName | undefined {
@@ -214,8 +228,8 @@ export class DlqLab extends LitElement {
 
   /** A fresh lab; `kept` is what one that crashed has left. */
   #place(tag: string, link: string, kept?: unknown): void {
-    const { language, level, solved, learner, predict, compact, subject, python } = this;
-    const given: Partial<LabElement> = { kind: this.#known && manifests[this.#known].kind, text: texts[language], language, level, exercise: this.exercise || undefined, solved, learner, compact, subject, python, way: this.#way, predicting: predict, start: { link }, kept, story: this.story, selfStudy: this.selfStudy, isNested: this.isNested, layout: this.layout };
+    const { level, solved, learner, predict, subject } = this;
+    const given: Partial<LabElement> = { ...this.#settings, kind: this.#known && manifests[this.#known].kind, level, exercise: this.exercise || undefined, solved, learner, subject, predicting: predict, start: { link }, kept, isNested: this.isNested, layout: this.layout };
     const lab = Object.assign(document.createElement(tag) as LabElement, given);
     lab.addEventListener('dlq-lab-step', () => {
       this.trouble = undefined;
@@ -248,7 +262,8 @@ export class DlqLab extends LitElement {
   #tell(kind: 'failed' | 'crashed', fault: Fault): void {
     const { error, link } = fault;
     const isMissing = error instanceof MissingLabFile;
-    this.trouble = { kind, fault: isMissing ? error.message : String(error), link, isMissing };
+    const retry = isMissing ? () => this.#retry(fault) : undefined;
+    this.trouble = { kind, fault: isMissing ? error.message : String(error), link, retry };
     if (kind === 'failed') void this.#complete();
     if ('kept' in fault && this.within) {
       // The fresh lab must not be led to the same fault.
@@ -256,6 +271,21 @@ export class DlqLab extends LitElement {
     }
     const detail = { code: kind, link, ...(isMissing && { file: error.message }) };
     this.dispatchEvent(new CustomEvent('dlq-lab-error', { detail, bubbles: true, composed: true }));
+  }
+
+  /** Downloads a missing file again. The pressed button goes away, so the focus moves to what replaces it. */
+  #retry({ retry }: Fault): void {
+    const listeners = new AbortController();
+    const moveFocus = async (): Promise<void> => {
+      listeners.abort();
+      await this.updateComplete;
+      const hasReaderMovedOn = document.activeElement !== document.body;
+      if (!hasReaderMovedOn) (this.renderRoot.querySelector<HTMLElement>('.trouble button') ?? this.within)?.focus({ preventScroll: true });
+    };
+    for (const type of ['dlq-lab-ready', 'dlq-lab-error']) this.addEventListener(type, moveFocus, { signal: listeners.signal });
+    this.trouble = undefined;
+    if (retry) retry();
+    else void track(this.#load());
   }
 
   /** Undefined where the page has its own header, or wants none. */
@@ -271,16 +301,9 @@ export class DlqLab extends LitElement {
   protected override render(): TemplateResult {
     const { language } = this;
     const text = texts[language];
-    const { chrome } = text;
     return html`<div lang=${language} aria-busy=${Boolean(this.beforeReady) && !this.isComplete}>
       ${this.#choices ? html`<header><h1>DLQ Lab</h1>${this.#choices}</header>` : nothing}
-      ${this.trouble
-        ? html`<div class="trouble" role="alert">
-            <p>${this.trouble.kind === 'failed' ? chrome.failed : chrome.crashed}</p>
-            ${this.trouble.kind === 'failed' ? html`<p>${this.trouble.isMissing ? (form?.needsFullBuild?.[language] ?? chrome.missingFile) : chrome.failedNext}</p>` : ''}
-            <p><code>${this.trouble.fault}</code> <code>${this.trouble.link}</code></p>
-          </div>`
-        : ''}
+      ${this.trouble ? troubleNotice(this.trouble, language) : nothing}
       ${this.#body(text)}
     </div>`;
   }

@@ -6,9 +6,10 @@ import { pageFile } from '../../core/manifest.ts';
 import { writeFragment } from './fragment.ts';
 import { fragment, inThisPage, resolveAddressesWith } from '../../ui/address.ts';
 import { containKeys } from './host-keys.ts';
+import { keepLinkedHeadingInView } from './linked-heading.ts';
 import { keepWidthInPrint } from './print-width.ts';
-import { holdReservedHeight } from './reserved-height.ts';
-import { fitToSlide } from './slide-fit.ts';
+import { ReservedHeight } from './reserved-height.ts';
+import { fitToSlide, isOnSlide } from './slide-fit.ts';
 import { guestStyles } from './styles.ts';
 
 /** The elements that lead the address of this page: in practice one. */
@@ -22,12 +23,14 @@ resolveAddressesWith((link, lab) => {
 class Guest implements ReactiveController {
   readonly #lab: DlqLab;
   readonly #resizes = new ResizeObserver(([entry]) => this.#reportHeight(entry?.borderBoxSize[0]?.blockSize ?? 0));
+  readonly #reservedHeight: ReservedHeight;
   #connection = new AbortController();
   #isFitting = false;
   #height = 0;
 
   constructor(lab: DlqLab) {
     this.#lab = lab;
+    this.#reservedHeight = new ReservedHeight(lab);
     lab.addController(this);
     lab.addEventListener('dlq-lab-link', ({ detail }: CustomEventInit<{ link: string }>) => {
       if (leading.has(lab)) writeFragment(detail?.link ?? '');
@@ -42,6 +45,10 @@ class Guest implements ReactiveController {
     if (styleSheet && !root.adoptedStyleSheets.includes(styleSheet)) root.adoptedStyleSheets.push(styleSheet);
     this.#connection = new AbortController();
     containKeys(root, this.#connection.signal);
+    // A router scrolls to a heading right after it has inserted the page, before the first update.
+    this.#reservedHeight.hold(root);
+    keepLinkedHeadingInView(this.#lab, this.#connection.signal);
+    this.#lab.isOnSlide = isOnSlide(this.#lab);
     this.#isFitting = false;
     if (!this.#lab.addressed) return;
     leading.add(this.#lab);
@@ -49,8 +56,9 @@ class Guest implements ReactiveController {
     if (location.hash) this.#open();
   }
 
+  /** Some frameworks add the element's content after they have connected it. */
   hostUpdate(): void {
-    if (!this.#lab.hasUpdated) holdReservedHeight(this.#lab, this.#lab.renderRoot as ShadowRoot);
+    if (!this.#lab.hasUpdated) this.#reservedHeight.hold(this.#lab.renderRoot as ShadowRoot);
   }
 
   /** The element updates after every connection, and has content only then. */

@@ -1,12 +1,35 @@
-// Keeps the height that a snippet reserved while the lab loads. The element's own content stops taking room once the script has run.
+// Keeps an element's height while its lab loads. The element's own content stops taking room as soon as it has a shadow tree.
 
-/** Holds the height of the empty `svg` in `element` until the lab is ready or has failed. */
-export function holdReservedHeight(element: HTMLElement, root: ShadowRoot): void {
-  const height = Number(element.querySelector('svg:empty')?.getAttribute('height'));
-  if (!height) return;
-  const sheet = new CSSStyleSheet();
-  sheet.replaceSync(`:host { min-height: ${height}px }`);
-  root.adoptedStyleSheets.push(sheet);
-  for (const type of ['dlq-lab-ready', 'dlq-lab-error'])
-    element.addEventListener(type, () => sheet.replaceSync(''), { once: true, capture: true });
+/** After the other errors, such as a broken `start`, the lab still opens. */
+const FINAL_ERRORS = ['failed', 'unknown_lab'];
+
+export class ReservedHeight {
+  readonly #element: HTMLElement;
+  readonly #sheet = new CSSStyleSheet();
+  /** Of the content that the page showed before the script ran. */
+  readonly #heightOfFallback: number;
+  #isReleased = false;
+
+  constructor(element: HTMLElement) {
+    this.#element = element;
+    this.#heightOfFallback = element.getBoundingClientRect().height;
+    element.addEventListener('dlq-lab-ready', () => this.#release());
+    element.addEventListener('dlq-lab-error', ({ detail }: CustomEventInit<{ code: string }>) => {
+      if (FINAL_ERRORS.includes(detail?.code ?? '')) this.#release();
+    });
+  }
+
+  /** Holds the height of a snippet's empty `svg`, or else of the fallback content, until the lab is ready or has failed. */
+  hold(root: ShadowRoot): void {
+    if (this.#isReleased) return;
+    const height = Number(this.#element.querySelector('svg:empty')?.getAttribute('height')) || this.#heightOfFallback;
+    // A browser's scroll anchoring then keeps the page's text in place, and not this element's top edge.
+    this.#sheet.replaceSync(`:host { min-height: ${height}px; overflow-anchor: none }`);
+    if (!root.adoptedStyleSheets.includes(this.#sheet)) root.adoptedStyleSheets.push(this.#sheet);
+  }
+
+  #release(): void {
+    this.#isReleased = true;
+    this.#sheet.replaceSync('');
+  }
 }

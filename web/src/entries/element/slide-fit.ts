@@ -5,6 +5,13 @@ const MIN_SCALE = 0.6;
 /** On a slide that is already full, the lab overflows rather than vanishes. */
 const MIN_HEIGHT = 240;
 
+const slideOf = (element: HTMLElement): Element | null => element.closest('.reveal .slides section');
+
+/** NaN if the page sets none. */
+const fitHeightOf = (element: HTMLElement): number => Number.parseFloat(getComputedStyle(element).getPropertyValue('--fit-height'));
+
+export const isOnSlide = (element: HTMLElement): boolean => slideOf(element) !== null || fitHeightOf(element) > 0;
+
 /** The height that the rest of a reveal.js slide leaves for the element; NaN until the deck is initialized. */
 function roomOn(slide: Element, element: HTMLElement): number {
   // reveal.js sets the first in its layout, which the PDF view skips.
@@ -28,8 +35,8 @@ function fit(content: HTMLElement, room: number): void {
 }
 
 /** Keeps `content` within the element's `--fit-height`, or else its reveal.js slide, until `signal` aborts. */
-export function fitToSlide(element: HTMLElement, content: HTMLElement, signal: AbortSignal): void {
-  const slide = element.closest('.reveal .slides section');
+export function fitToSlide(element: HTMLElement & { isOnSlide: boolean }, content: HTMLElement, signal: AbortSignal): void {
+  const slide = slideOf(element);
   let frame = 0;
   let centeredHeight = 0;
   const update = () => {
@@ -37,7 +44,8 @@ export function fitToSlide(element: HTMLElement, content: HTMLElement, signal: A
       centeredHeight = 0;
       return;
     }
-    const room = Number.parseFloat(getComputedStyle(element).getPropertyValue('--fit-height')) || (slide && roomOn(slide, element));
+    element.isOnSlide = isOnSlide(element);
+    const room = fitHeightOf(element) || (slide && roomOn(slide, element));
     if (room) fit(content, room);
     else reset();
     if (!slide || slide.scrollHeight === centeredHeight) return;

@@ -27,6 +27,7 @@ const lab = Object.assign(document.createElement('dlq-lab') as DlqLab, {
   lang: preferredLanguage(runtime, learner ?? '', parameters.get('lang')) ?? '',
   python: set === 'code' ? 'python/' : '',
   learner,
+  isPackaged: true,
 });
 
 const note = document.createElement('p');

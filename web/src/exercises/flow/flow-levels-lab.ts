@@ -61,6 +61,8 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
   #edited: Element | null = null;
   /** The link to the redrive that ran last. */
   #redriveLink = '';
+  /** Resolves when the latest exercise has what its picture needs. */
+  #opening: Promise<void> | undefined;
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
@@ -77,6 +79,13 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
     return { place: storageKey, all: flowLevels, stories: flowStories, roster: (list) => this.#worker.call.roster(list) };
   }
 
+  /** A host page keeps the lab's room until it is ready, so that must wait for the picture. */
+  protected override async bootRest(): Promise<void> {
+    await this.#opening;
+    await this.updateComplete;
+    await this.#flowLab?.loaded;
+  }
+
   protected begin({ name, level }: Named<FlowLevel>): void {
     this.#limits = { settings: new Map(level.settings), deeds: new Map(level.deeds), from: level.from ?? 0, hasOwnPicture: name === REDRIVE_EXERCISE };
     this.#tries += 1;
@@ -90,9 +99,9 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
     this.isExperimenting = false;
     this.#ungraded = undefined;
     this.said = (level.jobs ?? []).map(() => ({ others: false, past: false }));
-    void this.#worker.call.level(name).then((link) => {
+    this.#opening = this.#worker.call.level(name).then(async (link) => {
       if (link === null || tries !== this.#tries) return;
-      if (name === REDRIVE_EXERCISE) void this.#runRedrive({ name, level }, linkAt(link));
+      if (name === REDRIVE_EXERCISE) await this.#runRedrive({ name, level }, linkAt(link));
       else this.begins = { link };
     });
   }

@@ -21,6 +21,7 @@ import { verdictDock } from './dock.ts';
 import { choices, notices, taskMenu, type View } from './editing/controls.ts';
 import { passNote } from './editing/pass-note.ts';
 import { type EditingWords, editingWords } from './editing/words.en.ts';
+import { FoldedPanels } from './folds.ts';
 import { gateSummary } from './gate-progress.ts';
 import { handlerResult } from './handler-result.ts';
 import { hint, instructions } from './instructions.ts';
@@ -69,6 +70,9 @@ export class CodeLabElement extends ToolShell {
   /** The folder of a copy of the Python runtime, for a lab outside the site. */
   @property({ attribute: false }) python: string | undefined;
 
+  /** In a host page's text, the panels are folds below the editor instead of tabs. */
+  @property({ attribute: false }) isInText = false;
+
   @state() private check: Check | undefined;
   @state() private panel: (typeof PANELS)[number] = 'instructions';
   @state() private selectedRun = 0;
@@ -80,6 +84,8 @@ export class CodeLabElement extends ToolShell {
   #platformPasses: PlatformPasses | undefined;
   /** The state machine's latest complete report, if it failed. An error or a cancelled check leaves it in place. */
   #lastFailure: CodeReport | undefined;
+
+  readonly #folds = new FoldedPanels(this);
 
   readonly #workspace = new Workspace({
     learner: () => this.learner,
@@ -226,6 +232,7 @@ export class CodeLabElement extends ToolShell {
     }
     this.requestUpdate();
     await this.updateComplete;
+    this.#folds.openResult();
     if (kind === 'failed' && this.isReading && !this.layout && !this.compact) this.#revealResult();
   }
 
@@ -376,13 +383,31 @@ export class CodeLabElement extends ToolShell {
     // The event does not bubble.
     const onToggle = { capture: true, handleEvent: () => this.#passes.recordSolutionViewed(task) };
     const warns = solutionOf(task, language) && !this.#passes.best(task) && !this.selfStudy;
-    return html`<div class="hint-panel" ${keepInView(this.isReading)} @toggle=${onToggle}>
+    return html`<div class="hint-panel" ${keepInView(this.isReading && !this.isInText)} @toggle=${onToggle}>
       ${hint(task, words, language, this.#useSolution)}
       ${warns ? html`<p class="note">${this.#passWords.solutionWarning}</p>` : nothing}
     </div>`;
   }
 
-  #side(verdict: Verdict, words: CodeWords): TemplateResult {
+  #instructions(words: CodeWords): TemplateResult {
+    const { task, language } = this.#workspace;
+    return html`<div class="instructions" ${keepInView(this.isReading && !this.isInText)}>${instructions(task, words, language)}${this.#sqlLink(words)}</div>`;
+  }
+
+  #foldedPanels(verdict: Verdict, words: CodeWords): TemplateResult {
+    const { task, language } = this.#workspace;
+    const hasReport = this.check?.outcome?.kind === 'report';
+    const content = {
+      key: `${task} ${language}`,
+      result: hasReport ? this.#result(verdict, words) : undefined,
+      isChecking: verdict.kind === 'running',
+      instructions: this.#instructions(words),
+      hint: () => this.#hint(words),
+    };
+    return this.#folds.render(content, words);
+  }
+
+  #tabbedPanels(verdict: Verdict, words: CodeWords): TemplateResult {
     const { panel } = this;
     const { task, language } = this.#workspace;
     const tabs = PANELS.map((name) => ({
@@ -395,8 +420,7 @@ export class CodeLabElement extends ToolShell {
       },
     }));
     const content = {
-      instructions: () =>
-        html`<div class="instructions" ${keepInView(this.isReading)}>${instructions(task, words, language)}${this.#sqlLink(words)}</div>`,
+      instructions: () => this.#instructions(words),
       result: () => this.#result(verdict, words),
       hint: () => this.#hint(words),
     }[panel]();
@@ -407,6 +431,8 @@ export class CodeLabElement extends ToolShell {
 
   protected content(): TemplateResult {
     const { compact, layout } = this;
+    const isFolded = this.isInText && !layout;
+    const arrangement = isFolded ? 'folded' : layout ? 'growing' : 'bounded';
     const workspace = this.#workspace;
     const { task, language, editor, drafts } = workspace;
     const words = codeWords[this.language];
@@ -415,7 +441,7 @@ export class CodeLabElement extends ToolShell {
     const controls = choices(this.picker(), this.#view);
     const heading = layout ? labHeading(words.tasks[task].title, '') : labHeading(words.title, editing.setup, controls);
     return html`${compact ? html`<div class="compact-heading"><h2>${words.tasks[task].title}</h2>${controls}</div>` : heading}
-      <div class="workspace ${layout ? 'growing' : 'bounded'} ${compact ? 'compact' : ''}" data-task=${task} ?data-reading=${this.isReading}>
+      <div class="workspace ${arrangement} ${compact ? 'compact' : ''}" data-task=${task} ?data-reading=${this.isReading}>
         <div class="work">
           ${layout ? html`<p class="task-title" aria-hidden="true">${words.tasks[task].title}</p>` : nothing}
           <p class="task" tabindex="-1">${withCode(words.tasks[task].task, withCast)}</p>
@@ -426,7 +452,7 @@ export class CodeLabElement extends ToolShell {
           ${drafts.isUnsaved ? html`<p class="problem" role="alert">${words.unsaved}</p>` : nothing}
           ${this.#dock(verdict)}
         </div>
-        ${this.#side(verdict, words)}
+        ${isFolded ? this.#foldedPanels(verdict, words) : this.#tabbedPanels(verdict, words)}
       </div>`;
   }
 }

@@ -1,5 +1,6 @@
 // The dock: the verdict or Python's loading state, the progress bar and the controls.
 import { css, html, nothing } from 'lit';
+import { fold, foldStyles } from '../../ui/fold.ts';
 import { isMotionReduced } from '../../ui/picture/player.ts';
 import type { Controls, LabAction } from '../../ui/shell/control-bar.ts';
 import { dock } from '../../ui/shell/dock.ts';
@@ -12,6 +13,7 @@ import type { Verdict } from './verdict.ts';
 import { codeWords } from './words.en.ts';
 
 export const verdictStyles = css`
+  ${foldStyles}
   .dock:has(.verdict) {
     position: var(--dlq-dock-position, relative);
   }
@@ -82,7 +84,7 @@ export function verdictDock(view: DockView): unknown {
   // The size changes too often to be announced.
   const size = download && html`<span aria-hidden="true">${loader.size(megabytes(download.loaded), megabytes(download.total))}</span>`;
   const status = state
-    ? html`${withCode(loader.states[state])} ${size} ${state === 'failed' && pythonFolder ? withCode(loader.hosting(pythonFolder)) : nothing}`
+    ? html`${withCode(loader.states[state])} ${size}`
     : html`${isStale ? words.verdict.stale : nothing} ${verdict.title ? html`<b>${verdict.title}:</b>` : nothing} ${verdict.detail}`;
   // Browsers animate a bar without a value, even with reduced motion.
   const unknown = isMotionReduced() ? 0 : nothing;
@@ -104,6 +106,8 @@ export function verdictDock(view: DockView): unknown {
     data-python=${python?.state ?? nothing}
   >${status}</p>`;
   const due = isFailed && !isStale && !edit ? editing.due : undefined;
-  const inputs = !isMissing && (isRunning || state) ? bar : nothing;
+  const authorAdvice = state === 'unavailable' ? loader.adding : state === 'failed' && pythonFolder && loader.hosting(pythonFolder);
+  const forAuthor = authorAdvice ? fold(texts[language].chrome.forAuthor, html`<p class="note">${withCode(authorAdvice)}</p>`) : nothing;
+  const inputs = !isMissing && (isRunning || state) ? bar : forAuthor;
   return dock(undefined, 0, { ...controls, forward, actions, due }, texts[language], { messages, inputs, styles: verdictStyles });
 }

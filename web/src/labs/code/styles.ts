@@ -7,6 +7,7 @@ import { labLinkStyles } from '../../ui/shell/lab-link.ts';
 import { segmentStyles } from '../../ui/shell/segments.ts';
 import { shellStyles } from '../../ui/shell/shell-styles.ts';
 import { verdictStyles } from './dock.ts';
+import { foldedPanelStyles } from './folds.ts';
 
 const layout = css`
   .lab,
@@ -265,7 +266,7 @@ const layout = css`
   }
   /* The code and the panel share one height, and the one in use has most of it. */
   @container (width < 960px) {
-    .compact {
+    .bounded.compact {
       --shared-height: 23.5rem;
       --editor-height: 15rem;
       &[data-task='state-machine'] {
@@ -285,13 +286,13 @@ const layout = css`
     }
   }
   @container (width >= 960px) {
-    .workspace {
+    .workspace:not(.folded) {
       grid-template-columns: repeat(2, minmax(0, 1fr));
     }
     .bounded {
       grid-template-rows: clamp(24rem, 100vh - 18.5rem, 60rem);
     }
-    .workspace.compact {
+    .workspace.compact:not(.folded) {
       grid-template-rows: 40rem;
     }
     .bounded :is(.editor, .panel) {
@@ -338,6 +339,7 @@ export const styles: CSSResult[] = [
   foldStyles,
   verdictStyles,
   layout,
+  foldedPanelStyles,
   sequenceStyles,
   playerStyles,
 ];

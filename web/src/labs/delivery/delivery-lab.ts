@@ -70,6 +70,7 @@ export class DeliveryLabElement extends LabShell {
   protected override async bootRest(): Promise<void> {
     this.hasMatrix = true;
     if (this.#isFullPage) await Promise.all([this.#topics.preload(), this.#fullHandler.preload()]);
+    await this.#topics.settled();
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {

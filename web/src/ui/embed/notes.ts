@@ -12,7 +12,11 @@ export const LOOPBACK = /^https?:\/\/(localhost|127(\.\d+){3}|\[::1\])[:/]/i;
 /** The delivery lab's messaging patterns are in a lab file. */
 const quickestBuild = (lab: LabId): 'embed' | 'full' => (inlineLabs.includes(lab) && lab !== 'delivery' ? 'embed' : 'full');
 
-export function hostingNotes(format: EmbedFormat, { lab, selfStudy }: Omit<Embed, 'isCompact'>, language: Language): TemplateResult {
+export function hostingNotes(
+  format: EmbedFormat,
+  { lab, selfStudy }: Pick<Embed, 'lab' | 'selfStudy'>,
+  language: Language,
+): TemplateResult {
   const { formats, handInFirst, python } = embedTexts[language];
   return html`<p class="note">${formats[format]} ${format === 'frame' && !selfStudy ? handInFirst : nothing}</p>
     ${lab === 'code' ? html`<p class="note">${python}</p>` : nothing}`;

@@ -1,15 +1,19 @@
 // The HTML that embeds a lab, as Share and Teach write it.
 import type { LabId } from '../../core/manifest.ts';
 import { fragment } from '../address.ts';
+import { withoutJoiners } from '../text/joiners.ts';
 import type { Language } from '../text/language.ts';
 import { typicalHeight } from './heights.ts';
 import { embedTexts } from './words.en.ts';
 
-export type EmbedFormat = 'element' | 'frame';
+/** `documentation` is the element without its script, for a site whose head has the loader. */
+export type EmbedFormat = 'element' | 'documentation' | 'frame';
 
 /** What to embed. `level` and those after it are the element's attributes. */
 export interface Embed {
   lab: LabId;
+  /** Names the lab in the snippet's link, in its language. */
+  title: string;
   language: Language;
   isCompact: boolean;
   level?: string | undefined;
@@ -33,9 +37,9 @@ const attributes = (values: Record<string, string | boolean | undefined>): strin
     })
     .join(' ');
 
-const needsPython = ({ python, start = '' }: Embed): boolean => python || /^2\.code\.[\w-]+\.python/.test(start);
+const needsPython = ({ python, start = '' }: Omit<Embed, 'title'>): boolean => python || /^2\.code\.[\w-]+\.python/.test(start);
 
-export function frameAddress(embed: Embed, folder: string): string {
+export function frameAddress(embed: Omit<Embed, 'title'>, folder: string): string {
   const { lab, level, language, isCompact, subject, story, selfStudy, start = '' } = embed;
   const query = [
     `lab=${lab}`,
@@ -50,17 +54,26 @@ export function frameAddress(embed: Embed, folder: string): string {
   return `${folder}embed.html?${query.filter(Boolean).join('&')}${fragment(start)}`;
 }
 
-export const linkSnippet = (href: string, text: string): string => `<a ${attributes({ href })}>${text}</a>`;
+/** Also escapes the braces with which MDX and Vue begin an expression. */
+const escapeText = (text: string): string => withoutJoiners(text).replace(/[&<>{}]/g, (character) => `&#${character.charCodeAt(0)};`);
+
+export const linkSnippet = (href: string, text: string, target?: string): string =>
+  `<a ${attributes({ href, target })}>${escapeText(text)}</a>`;
+
+/** The one line for a documentation site's head. */
+export const loaderSnippet = (folder: string): string =>
+  `<script ${attributes({ defer: true, src: `${folder}dlq-lab-loader.js` })}></script>`;
 
 /**
  * `folder` is the URL of the lab's files, with its final slash.
  *
  * A strict Content Security Policy blocks `style`, so an empty `svg` reserves the height. For Markdown, the opening tag has its own line,
  * and the content has no blank line and no block element, which would close the paragraph that some parsers put around it.
- * The link comes after the element, because Moodle's editor splits an unknown element around a link, which gives two labs.
+ * The link comes first, so that no gap does if the script never runs. It is outside the element, because Moodle's editor splits an
+ * unknown element around a link, which gives two labs.
  */
 export function embedSnippet(format: EmbedFormat, embed: Embed, folder: string): string {
-  const { lab, level, start, subject, story, selfStudy, language, isCompact } = embed;
+  const { lab, title, level, start, subject, story, selfStudy, language, isCompact } = embed;
   const address = frameAddress(embed, folder);
   const height = typicalHeight(lab, isCompact);
   if (format === 'frame') {
@@ -68,11 +81,14 @@ export function embedSnippet(format: EmbedFormat, embed: Embed, folder: string):
     return `<iframe ${attributes({ src: address })} title="DLQ Lab" sandbox="allow-scripts allow-downloads" allow="clipboard-write" ${size}></iframe>`;
   }
   const python = needsPython(embed) && `${folder}python/`;
+  // With a target, VitePress's router does not take the link for one of its own pages.
+  const target = format === 'documentation' ? '_self' : undefined;
+  const script = `<script ${attributes({ type: 'module', src: `${folder}dlq-lab.js` })}></script>`;
   return [
-    `<script ${attributes({ type: 'module', src: `${folder}dlq-lab.js` })}></script>`,
+    ...(format === 'element' ? [script] : []),
+    `<p>${linkSnippet(address, embedTexts[language].fallback(title), target)}</p>`,
     `<dlq-lab ${attributes({ lab, level, subject, story, lang: language, start, python, compact: isCompact, bare: true, 'self-study': selfStudy })}>`,
     `  <svg width="1" height="${height}" display="block" aria-hidden="true"></svg>`,
     '</dlq-lab>',
-    linkSnippet(address, embedTexts[language].fallback),
   ].join('\n');
 }

@@ -10,7 +10,7 @@ import type { Text } from '../text/en.ts';
 import type { Language } from '../text/language.ts';
 import type { LabAction } from './control-bar.ts';
 import { isPinned, type Menu, picker } from './picker.ts';
-import { LAYOUT_EVENT, layoutOf, type StopLayout } from './stop-layout.ts';
+import { hostsOf, LAYOUT_EVENT, layoutOf, type StopLayout } from './stop-layout.ts';
 
 /** The refusal of a link that the page reads without the core. */
 export const brokenLink = (): Refused => Object.assign(new Error(), { name: 'DlqLabError', code: 'link_broken', detail: {} }) as Refused;
@@ -26,11 +26,13 @@ export abstract class LabShell extends LitElement {
   kind: Manifest['kind'] | undefined;
   @property({ attribute: false }) text!: Text;
   @property({ attribute: false }) language!: Language;
+  /** Empty inside another lab. */
+  labName = '';
   /** A link to start at. A new object is opened again. */
   @property({ attribute: false }) start = { link: '' };
   /** Shows only the main part of the lab. */
   @property({ attribute: false }) compact = false;
-  /** Leaves out everything about hand-ins, completion codes, grades and teachers. Events and storage are the same. */
+  /** Leaves out everything about hand-ins, completion codes, grades and teachers. A nested lab follows the one around it. */
   @property({ attribute: false }) selfStudy = false;
   /** Returns the address of another lab; undefined where there are no other pages. */
   @property({ attribute: false }) way: ((lab: LabId) => string) | undefined;
@@ -42,6 +44,9 @@ export abstract class LabShell extends LitElement {
   /** The menu's current entry, as last rendered. A change emits `dlq-lab-entry`, which does not leave the element. */
   entry: string | undefined;
 
+  /** Resolves when loading has ended, with or without success. It is undefined until the lab is first connected. */
+  loaded: Promise<void> | undefined;
+
   @state() private phase: 'loading' | 'shown' | 'ready' | 'failed' = 'loading';
   @state() private linkError: Refused | undefined;
   @state() private isSharing = false;
@@ -50,11 +55,12 @@ export abstract class LabShell extends LitElement {
   /** The link when Share was pressed: a lab that is playing must not change it while it is being copied. */
   #sharedLink: string | null = '';
   #hasReportedLink = false;
-  #hasStarted = false;
   #isUntouched = true;
   #rejectedLink: string | undefined;
   /** The `start` that Reset set, which is the learner's step. */
   #reopened: object | undefined;
+  #outerLab: LabShell | undefined;
+  readonly #nestedLabs = new Set<LabShell>();
 
   /** Loads the core and computes the first screen. */
   protected abstract boot(): Promise<void>;
@@ -146,6 +152,13 @@ export abstract class LabShell extends LitElement {
     return name === 'patterns' ? 'delivery' : name;
   }
 
+  /** What a snippet's link calls this lab: its current entry, or else its name. */
+  get #sharedTitle(): string {
+    if (this.#outerLab) return this.#outerLab.#sharedTitle;
+    const menu = this.menu();
+    return menu?.entries.find(({ id }) => id === menu.current)?.title ?? this.labName;
+  }
+
   /** Says what is on screen but not in the link. */
   protected omitted(): string {
     return '';
@@ -180,19 +193,24 @@ export abstract class LabShell extends LitElement {
     this.#isUntouched = true;
     for (const type of INPUT_EVENTS) this.renderRoot.addEventListener(type, this.noteInput, true);
     addEventListener(LAYOUT_EVENT, this.#onLayout);
+    this.#outerLab = hostsOf(this).find((host): host is LabShell => host !== this && host instanceof LabShell);
+    if (this.#outerLab) {
+      this.#outerLab.#nestedLabs.add(this);
+      this.selfStudy = this.#outerLab.selfStudy;
+    }
     // An element that is moved while it loads must load only once.
-    if (!this.#hasStarted) void this.#start();
+    this.loaded ??= this.#start();
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     removeEventListener(LAYOUT_EVENT, this.#onLayout);
+    if (this.#outerLab) this.#outerLab.#nestedLabs.delete(this);
   }
 
   readonly #onLayout = (): void => this.requestUpdate();
 
   async #start(): Promise<void> {
-    this.#hasStarted = true;
     try {
       await this.boot();
       this.phase = 'shown';
@@ -225,6 +243,7 @@ export abstract class LabShell extends LitElement {
   protected override update(changed: PropertyValues): void {
     const focused = this.shadowRoot?.activeElement?.closest('.control-bar button');
     super.update(changed);
+    if (changed.has('selfStudy')) for (const lab of this.#nestedLabs) lab.selfStudy = this.selfStudy;
     if (focused && (!focused.isConnected || (focused.ariaDisabled === 'true' && !focused.checkVisibility())))
       this.focus({ preventScroll: true });
     const menu = this.phase === 'shown' || this.phase === 'ready' ? this.menu() : undefined;
@@ -241,7 +260,7 @@ export abstract class LabShell extends LitElement {
     const content = phase === 'loading' ? undefined : this.content();
     if (content === undefined) return html`<p class="card" role="status" aria-busy="true">${text.chrome.loading}</p>`;
     const dialog = () =>
-      html`<dlq-share .lab=${this.labToShare()} .kind=${this.kind} .link=${this.#sharedLink} .omitted=${this.omitted()} .language=${this.language} .way=${this.way} .selfStudy=${this.selfStudy} @close=${this.#closeShare}></dlq-share>`;
+      html`<dlq-share .lab=${this.labToShare()} .labTitle=${this.#sharedTitle} .kind=${this.kind} .link=${this.#sharedLink} .omitted=${this.omitted()} .language=${this.language} .way=${this.way} .selfStudy=${this.selfStudy} @close=${this.#closeShare}></dlq-share>`;
     return html`<div class="lab" aria-busy=${phase !== 'ready'}>
         ${linkError ? html`<p class="problem" role="alert">${text.errors.of[linkError.code](linkError.detail)}</p>` : nothing}
         ${content}

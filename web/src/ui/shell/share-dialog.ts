@@ -58,6 +58,7 @@ export class ShareDialog extends LitElement {
   static override styles = [base, controlStyles, dialogStyles, shareStyles, embeddingStyles, layout];
 
   @property({ attribute: false }) lab!: LabId;
+  @property({ attribute: false }) labTitle = '';
   @property({ attribute: false }) kind: Manifest['kind'] | undefined;
   /** Null when the state does not fit into a link. */
   @property({ attribute: false }) link: string | null = '';
@@ -98,7 +99,7 @@ export class ShareDialog extends LitElement {
       <p class="note">${contents(this, link, text)} ${this.omitted}</p>
       ${sharePanel(address, this.#sharing, text)}
       ${hasPoll ? html`<dlq-ask-class .link=${link} .moves=${this.#moves} .language=${language} .way=${way}></dlq-ask-class>` : nothing}
-      ${embeddingPanel(this.#embedding, { lab, language, level, start, selfStudy }, text)}`;
+      ${embeddingPanel(this.#embedding, { lab, title: this.labTitle, language, level, start, selfStudy }, text)}`;
   }
 
   protected override render(): TemplateResult {

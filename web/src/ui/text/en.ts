@@ -32,6 +32,9 @@ export const en = {
     failed: 'The lab could not start.',
     failedNext:
       'It needs WebAssembly and its own files. If a school or company blocks them, ask the administrator to allow this site\'s scripts, "wasm-unsafe-eval" and workers.',
+    notDownloaded: 'This lab did not load, so check your connection and try again.',
+    tryAgain: 'Try again',
+    forAuthor: 'For the page’s author',
     missingFile: 'This file is missing, blocked or from another version. Publish the labs folder of the same build, with the same CORS header as dlq-lab.js:',
     crashed: 'The lab hit an internal error and was reset. Please report what you did just before.',
     unknownLab: (lab: string) => `There is no lab named "${lab}".`,

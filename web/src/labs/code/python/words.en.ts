@@ -8,10 +8,10 @@ export const words = {
     starting: 'Starting Python… This can take several seconds.',
     failed: 'Python did not load. Check your connection, then select Retry.',
     unavailable:
-      'This copy of the lab does not include Python. Use the full DLQ Lab site, or save your code and run `dlq-lab check FILE.py`. A page’s author can add Python with the `python` attribute.',
+      'This copy of the lab does not include Python. Use the full DLQ Lab site, or save your code and run `dlq-lab check FILE.py`.',
   },
-  hosting: (folder: string) =>
-    `If it fails again, the page’s author must publish \`${folder}\` with CORS (\`Access-Control-Allow-Origin: *\`).`,
+  adding: 'Add Python with the `python` attribute.',
+  hosting: (folder: string) => `If it fails again, publish \`${folder}\` with CORS (\`Access-Control-Allow-Origin: *\`).`,
   size: (loaded: string, total: string) => `${loaded} of ${total} MB (unpacked)`,
   retry: 'Retry',
 };

@@ -6,10 +6,10 @@ export const words: LoaderWords = {
     downloading: 'กำลังดาวน์โหลด Python ซึ่งทำเพียงครั้งเดียว ระหว่างนี้แก้โค้ดได้เลย',
     starting: 'กำลังเริ่ม Python… อาจใช้เวลาหลายวินาที',
     failed: 'โหลด Python ไม่สำเร็จ โปรดตรวจการเชื่อมต่อแล้วกดลองอีกครั้ง',
-    unavailable:
-      'แล็บชุดนี้ไม่มี Python ให้ใช้เว็บไซต์ DLQ Lab ฉบับเต็ม หรือบันทึกโค้ดแล้วรัน `dlq-lab check FILE.py` ผู้สร้างหน้าเว็บเพิ่ม Python ได้ด้วย attribute `python`',
+    unavailable: 'แล็บชุดนี้ไม่มี Python ให้ใช้เว็บไซต์ DLQ Lab ฉบับเต็ม หรือบันทึกโค้ดแล้วรัน `dlq-lab check FILE.py`',
   },
-  hosting: (folder) => `ถ้ายังไม่ได้ ผู้สร้างหน้าเว็บต้องเผยแพร่ \`${folder}\` และเปิด CORS (\`Access-Control-Allow-Origin: *\`)`,
+  adding: 'เพิ่ม Python ได้ด้วย attribute `python`',
+  hosting: (folder) => `ถ้ายังไม่ได้ ให้เผยแพร่ \`${folder}\` และเปิด CORS (\`Access-Control-Allow-Origin: *\`)`,
   size: (loaded, total) => `${loaded} จาก ${total} MB (ขนาดหลังแตกไฟล์)`,
   retry: 'ลองอีกครั้ง',
 };

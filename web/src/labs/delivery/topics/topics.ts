@@ -31,6 +31,8 @@ export class Topics {
   /** Undefined until the patterns have loaded. */
   #texts: PatternsTexts | undefined;
   #isFocusDue = false;
+  /** The latest download of the patterns. */
+  #loading: Promise<void> | undefined;
 
   constructor(host: LabShell, showDelivery: () => void) {
     this.#host = host;
@@ -63,17 +65,33 @@ export class Topics {
     this.#start = { link: patternNames.some((name) => name === link) ? startOf(link) : link };
     // In the embed build, the failed load tells the author which build has the pattern.
     this.pattern = hasLab(LAB) || form?.needsFullBuild ? patternOf(this.#start.link) : undefined;
-    if (this.pattern && !this.#texts) void this.#load();
+    if (this.pattern && !this.#texts) this.#loading = this.#load();
     this.#host.requestUpdate();
     return this.pattern !== undefined;
   }
 
+  /** Resolves once a pattern that is being opened is on screen, or has failed. */
+  async settled(): Promise<void> {
+    await this.#loading;
+    await this.#host.updateComplete;
+    await this.#element?.loaded;
+  }
+
+  get #element(): LabShell | null {
+    return this.#host.renderRoot.querySelector<LabShell>('dlq-lab-patterns');
+  }
+
   async #load(): Promise<void> {
+    const { link } = this.#start;
+    const retry = (): void => {
+      this.#isFocusDue = true;
+      this.open(link);
+    };
     try {
       this.#texts = await loadPatterns();
       this.#host.requestUpdate();
     } catch (error) {
-      tell.failed(this.#host, error);
+      tell.failed(this.#host, error, retry);
       this.pattern = undefined;
       this.#showDelivery();
     }
@@ -81,7 +99,7 @@ export class Topics {
 
   /** Focuses the pattern's forward button, as soon as it exists. */
   focus(): void {
-    const element = this.#host.renderRoot.querySelector<LabShell>('dlq-lab-patterns');
+    const element = this.#element;
     this.#isFocusDue = !element?.hasLoaded;
     element?.focus({ preventScroll: true });
   }

@@ -16,24 +16,36 @@ function block(markdown: string): TemplateResult {
 
 const blocksOf = (language: Language): string[] => ({ en, th })[language].trim().split(/(?:\r?\n){2,}/);
 
-/** By an entry's ID, the English heading of the section on a lab that rejects its chapter's advice or code. */
-const CONTRADICTIONS: Record<string, string> = {
-  'code:idempotency-key': "The handler's database",
-  'code:inbox': "The handler's database",
-  'crash-levels:unstable-key': "The broker's message ID as a key",
-  'delivery:upsert': 'Setting a value',
-  'timers:lease': 'The timer query',
-  'clocks:skew': 'A database sequence',
+/** By an entry's ID, the English headings of the sections on a lab that rejects its chapter's advice or code. */
+const CONTRADICTIONS: Record<string, string[]> = {
+  'code:idempotency-key': ["The broker's message ID as a key", "The handler's database"],
+  'code:inbox': ["The handler's database"],
+  'code:inbox-sql': ['The connection after a transaction'],
+  'crash-levels:unstable-key': ["The broker's message ID as a key"],
+  'delivery:two-workers': ['Setting a value'],
+  'delivery:upsert': ['Setting a value'],
+  'flow:poison': ['Where a poison message is retried'],
+  'flow-levels:poison-in-the-way': ['Where a poison message is retried'],
+  'flow:retry-storm': ['Backoff and jitter'],
+  'flow:run-book': ["The DLQ's alert"],
+  'flow:useful-age': ['Money that expires'],
+  'timers:lease': ['The timer query'],
+  'clocks:skew': ['A database sequence'],
+  'incident-v2:payments-v2': ['Redriving when the side effect is unknown'],
+  'incident-v2:expired-keys': ['Redriving when the side effect is unknown'],
 };
 
-/** An author should know this before they put the lab beside that text. */
-export function differenceNote(entry: string, language: Language): unknown {
-  const index = blocksOf('en').indexOf(`## ${CONTRADICTIONS[entry]}`);
+function section(englishHeading: string, language: Language): unknown {
+  const index = blocksOf('en').indexOf(`## ${englishHeading}`);
   if (index < 0) return nothing;
   const [heading = '', text = ''] = blocksOf(language).slice(index);
   const summary = galleryTexts[language].differs(heading.replace('## ', ''));
   return html`<details class="gallery-difference"><summary>${summary}</summary>${block(text)}</details>`;
 }
+
+/** An author should know these before they put the lab beside that text. */
+export const differenceNotes = (entry: string, language: Language): unknown[] =>
+  CONTRADICTIONS[entry]?.map((heading) => section(heading, language)) ?? [];
 
 export const differencesPage = (language: Language): TemplateResult =>
   html`<article class="differences">

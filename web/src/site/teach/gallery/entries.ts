@@ -11,7 +11,7 @@ import { navigationTexts } from '../../text/navigation.ts';
 export interface Entry {
   /** `LAB:NAME`, where the name is empty for a whole lab. */
   id: string;
-  embed: Omit<Embed, 'language'> & { lab: LabName };
+  embed: Omit<Embed, 'language' | 'title'> & { lab: LabName };
   title(language: Language): string;
   /** Only a stop of the path has an estimate. */
   minutes?: number | undefined;

@@ -6,14 +6,15 @@ import { fragment } from '../../../ui/address.ts';
 import { type Copied, copy, toldCopied } from '../../../ui/clipboard.ts';
 import { checkbox } from '../../../ui/controls.ts';
 import { embedWarnings, hostingNotes } from '../../../ui/embed/notes.ts';
-import { type Embed, type EmbedFormat, embedSnippet, frameAddress } from '../../../ui/embed/snippet.ts';
+import { type Embed, type EmbedFormat, embedSnippet, frameAddress, loaderSnippet } from '../../../ui/embed/snippet.ts';
+import { embedTexts } from '../../../ui/embed/words.en.ts';
 import { isDevelopmentServer, snippetFolder } from '../../../ui/shell/published.ts';
 import { type Language, languages, texts } from '../../../ui/text/language.ts';
 import { isExerciseSet } from '../../registry.ts';
 import { overviewTexts } from '../../text/overview.ts';
 import { teachWords } from '../cards.ts';
 import '../link-field.ts';
-import { differenceNote } from './differences.ts';
+import { differenceNotes } from './differences.ts';
 import { allGroups, chapterGroups, type Entry } from './entries.ts';
 import { entryList } from './list.ts';
 import './preview.ts';
@@ -74,9 +75,18 @@ export class GalleryElement extends LitElement {
         <input type="text" inputmode="url" autocapitalize="off" spellcheck="false" aria-describedby="embed-files" placeholder=${snippetFolder() ?? ''}
           @input=${(event: Event) => (this.ownFolder = valueIn(event).trim())} />
       </label>
-      <p class="note" id="embed-files">${isDevelopmentServer ? words.besidePage : html`${words.thisSite}<br />${words.ownFiles}`}</p>
+      <p class="note" id="embed-files">${isDevelopmentServer ? words.besidePage : html`${words.thisSite}<br />${words.ownFiles}`}
+        ${format === 'documentation' ? embedTexts[language].loaderFile : nothing}</p>
       <p class="note">${words.state}</p>
     </div>`;
+  }
+
+  /** The step that a documentation site needs once. */
+  #loader(folder: string, words: GalleryText): unknown {
+    if (this.format !== 'documentation') return nothing;
+    const { label, ...copying } = words.loader;
+    const fieldWords = { ...teachWords[this.language].link, ...copying };
+    return html`<dlq-link-field class="gallery-loader" .words=${fieldWords} .label=${label} .link=${loaderSnippet(folder)}></dlq-link-field>`;
   }
 
   /** The development server has no `embed.html`. */
@@ -89,8 +99,10 @@ export class GalleryElement extends LitElement {
 
   #stage(words: GalleryText): TemplateResult {
     const { entry, language, format, ownFolder, lastCopy, showsHosting } = this;
-    const selfStudy = format === 'element' && !this.collectsHandIns;
-    const embed = { ...entry.embed, selfStudy, python: entry.embed.lab === 'code', language: this.labLanguage ?? language };
+    const isElement = format !== 'frame';
+    const selfStudy = isElement && !this.collectsHandIns;
+    const labLanguage = this.labLanguage ?? language;
+    const embed = { ...entry.embed, title: entry.title(labLanguage), selfStudy, python: entry.embed.lab === 'code', language: labLanguage };
     // A pasted URL may be that of a file in the folder.
     const folder = ownFolder ? ownFolder.replace(/[\w-]+\.(html|js)([?#].*)?$/, '').replace(/[^/]$/, '$&/') : (snippetFolder() ?? '');
     const code = embedSnippet(format, embed, folder);
@@ -102,7 +114,7 @@ export class GalleryElement extends LitElement {
         <hgroup><h2 tabindex="-1">${title}</h2><p>${words.about(minutes, isExerciseSet(embed.lab) && !selfStudy)}</p></hgroup>
         ${select(words.language, names, embed.language, (it) => (this.labLanguage = it as Language))}
         ${select(words.format, Object.entries(words.formats), format, (it) => (this.format = it as EmbedFormat))}
-        ${format === 'element' ? checkbox(words.collect, this.collectsHandIns, (it) => (this.collectsHandIns = it)) : nothing}
+        ${isElement ? checkbox(words.collect, this.collectsHandIns, (it) => (this.collectsHandIns = it)) : nothing}
         <button class="text-link" aria-expanded=${showsHosting} aria-controls="hosting" @click=${() => (this.showsHosting = !showsHosting)}>${words.hosting}</button>
         <button class="primary" @click=${() => this.#copy(code)}>${words.copy}</button>
       </div>
@@ -110,7 +122,7 @@ export class GalleryElement extends LitElement {
         ${embedWarnings(embed.lab, folder, language)}
         ${lastCopy?.code === code ? html`<p class="note">${toldCopied(lastCopy.result, words.copied, words.notCopied)}</p>` : nothing}
       </div>
-      ${differenceNote(entry.id, language)} ${this.#hosting(embed, folder, code, words)} ${this.#preview(embed, title, words)}
+      ${this.#loader(folder, words)} ${differenceNotes(entry.id, language)} ${this.#hosting(embed, folder, code, words)} ${this.#preview(embed, title, words)}
     </section>`;
   }
 

@@ -1,0 +1,113 @@
+// Keeps the heading that the page's address names in view while the labs above it change their height.
+//
+// A page may have been scrolled before this script ran, by the reader or by a browser that restored its position. So the heading's
+// own position decides: it is brought back only if it would be at the top of the window but for the labs.
+
+/** The part of the window's height, from its top, in which a link leaves a heading below the page's sticky bars. */
+const TOP_PART = 1 / 3;
+/** In pixels, for rounding. */
+const TOLERANCE = 1;
+const MAX_STICKY_BARS = 3;
+
+/** The events with which a reader scrolls, or uses a lab. */
+const READER_EVENTS = ['wheel', 'touchmove', 'pointerdown', 'keydown'];
+
+/** Each connected lab's height when the heading was last known to be in its place. */
+const knownHeights = new Map<Element, number>();
+/** The page's address at the reader's latest input. A link that they follow changes it. */
+let addressAtInput: string | undefined;
+let resizes: ResizeObserver | undefined;
+
+const heightOf = (lab: Element): number => lab.getBoundingClientRect().height;
+
+function linkedHeading(): Element | null {
+  const name = location.hash.slice(1);
+  if (!name) return null;
+  try {
+    return document.getElementById(name) ?? document.getElementById(decodeURIComponent(name));
+  } catch {
+    // The fragment is not percent-encoded text, so it names no element.
+    return null;
+  }
+}
+
+/** How far the labs have pushed the heading down. It is negative if they have shrunk. */
+function shiftOf(heading: Element): number {
+  let shift = 0;
+  for (const [lab, known] of knownHeights) {
+    const isAbove = Boolean(lab.compareDocumentPosition(heading) & Node.DOCUMENT_POSITION_FOLLOWING);
+    if (isAbove) shift += heightOf(lab) - known;
+  }
+  return shift;
+}
+
+/** Whether the heading, without this shift, would be where a link to it leaves it. */
+function isAtTop(heading: Element, shift: number): boolean {
+  const top = heading.getBoundingClientRect().top - shift;
+  const isInWindow = top >= -TOLERANCE && top < innerHeight;
+  // A heading near the end of a page cannot reach the top.
+  const isPageAtEnd = document.documentElement.scrollHeight - shift - scrollY - innerHeight <= TOLERANCE;
+  return isInWindow && (top < innerHeight * TOP_PART || isPageAtEnd);
+}
+
+/** How many pixels of the heading a sticky bar covers. */
+function coveredPart(heading: Element): number {
+  const { left, top } = heading.getBoundingClientRect();
+  const stack = document.elementsFromPoint(left + TOLERANCE, top + TOLERANCE);
+  const others = stack.filter((it) => !it.contains(heading) && !heading.contains(it));
+  const bottoms = others.map((it) => it.getBoundingClientRect().bottom).filter((bottom) => bottom < innerHeight * TOP_PART);
+  return Math.max(0, ...bottoms.map((bottom) => bottom - top));
+}
+
+function scrollBackTo(heading: Element): void {
+  heading.scrollIntoView({ behavior: 'instant' });
+  // Some sites, such as VitePress, leave room for their bars in a script and not with `scroll-margin`.
+  for (let bar = 0; bar < MAX_STICKY_BARS && coveredPart(heading) > 0; bar++) scrollBy({ top: -coveredPart(heading), behavior: 'instant' });
+}
+
+function acceptHeights(): void {
+  for (const lab of knownHeights.keys()) knownHeights.set(lab, heightOf(lab));
+}
+
+function keepHeading(): void {
+  const hasReaderActed = addressAtInput === location.href;
+  const heading = hasReaderActed ? null : linkedHeading();
+  const shift = heading ? shiftOf(heading) : 0;
+  if (!heading || shift === 0) {
+    acceptHeights();
+    return;
+  }
+  const isStillAtTop = isAtTop(heading, 0);
+  // A smooth scroll that is passing the heading would go on to where it was before the shift.
+  const mayBePassing = getComputedStyle(document.documentElement).scrollBehavior === 'smooth';
+  if (isStillAtTop && !mayBePassing && coveredPart(heading) === 0) {
+    acceptHeights();
+  } else if (isStillAtTop || isAtTop(heading, shift)) {
+    scrollBackTo(heading);
+    acceptHeights();
+  }
+  // Otherwise a smooth scroll may be on its way to the heading, and the shift counts again at its end.
+}
+
+function listenToPage(): ResizeObserver {
+  const noteInput = (): void => {
+    addressAtInput = location.href;
+  };
+  for (const type of READER_EVENTS) addEventListener(type, noteInput, { capture: true, passive: true });
+  addEventListener('scrollend', () => {
+    keepHeading();
+    acceptHeights();
+  });
+  return new ResizeObserver(keepHeading);
+}
+
+/** Follows this lab's height, starting from the present one, until `signal` aborts. */
+export function keepLinkedHeadingInView(lab: Element, signal: AbortSignal): void {
+  resizes ??= listenToPage();
+  knownHeights.set(lab, heightOf(lab));
+  resizes.observe(lab);
+  signal.addEventListener('abort', () => {
+    knownHeights.delete(lab);
+    resizes?.unobserve(lab);
+  });
+}
