@@ -42,18 +42,20 @@ addEventListener('popstate', show);
 history.scrollRestoration = 'manual';
 show();`;
 
+const text = (height: number): string => `<p style="height: ${height}px">Text</p>`;
+
 interface Site {
   head?: string;
   chapter?: string;
-  /** The height of the text below the heading. */
-  rest?: number;
+  /** What is below the heading. */
+  rest?: string;
 }
 
 async function publish(elsewhere: Elsewhere, site: Site = {}): Promise<string> {
-  const { head = loaderSnippet(FOLDER), chapter = snippets('documentation'), rest = 2000 } = site;
+  const { head = loaderSnippet(FOLDER), chapter = snippets('documentation'), rest = text(2000) } = site;
   const pages = {
     '/course/': `<p><a href="chapter">${links.chapter}</a> <a href="chapter#${HEADING}">${links.heading}</a></p>`,
-    '/course/chapter': `<h1>Chapter</h1>${chapter}<h2 id="${HEADING}">${HEADING}</h2><p style="height: ${rest}px">Text</p>`,
+    '/course/chapter': `<h1>Chapter</h1>${chapter}<h2 id="${HEADING}">${HEADING}</h2>${rest}`,
   };
   const shell = hostPage(`${head}
     <style>h2 { scroll-margin-top: 72px } main { max-width: 700px; margin: auto }</style>
@@ -85,7 +87,11 @@ for (const name of ['laptop', 'phone'] as const) {
     const sites: Record<string, Site> = {
       'two snippets': {},
       'two labs that reserve no height': { chapter: snippets('documentation').replace(/<svg.*svg>/g, '') },
-      'two snippets at the end of the page': { rest: windows[name].height * 0.7 },
+      'two labs, with a third as the rest of the page': {
+        chapter: snippets('documentation').replace(/<svg.*svg>/g, ''),
+        rest: '<dlq-lab lab="levels" compact></dlq-lab>',
+      },
+      'two snippets at the end of the page': { rest: text(windows[name].height * 0.7) },
       'two snippets, with smooth scrolling': { head: `${loaderSnippet(FOLDER)}<style>html { scroll-behavior: smooth }</style>` },
     };
     for (const [labs, site] of Object.entries(sites)) {

@@ -188,7 +188,7 @@ labTest.describe('in Thai', () => {
     await lab.panel('share');
     const panel = page.getByRole('region', { name: embed.title });
     const code = panel.getByRole('textbox', { name: 'HTML' });
-    await expect(code).toHaveValue(/^<script type="module" src="[^"]*"><\/script>\n<dlq-lab /);
+    await expect(code).toHaveValue(/^<script type="module" src="[^"]*"><\/script>\n<p><a .*<\/p>\n<dlq-lab /);
     await panel.getByRole('button', { name: embed.kinds.frame }).click();
     await expect(panel).toContainText('sandbox');
     await expect(code).toHaveValue(/^<iframe src="http:\/\/127[^"]*\/embed\.html\?lab=lifecycle&amp;lang=th&amp;compact#1\.lifecycle\.c"/);

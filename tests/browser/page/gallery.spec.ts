@@ -172,7 +172,8 @@ test('a host without the Python folder is told what to publish', async ({ page, 
   await expect(page.getByRole('heading', { name: 'The redrive state machine' })).toBeVisible();
   expect((await page.locator('.editor').boundingBox())?.height).toBeGreaterThan(300);
   await page.getByText('Python', { exact: true }).click();
-  await expect(page.locator('[data-python=failed]')).toContainText(`publish ${files}/python/ with CORS`);
+  await expect(page.locator('[data-python=failed]')).not.toContainText('CORS');
+  await expect(page.locator('.dock details')).toContainText(`publish ${files}/python/ with CORS`);
 });
 
 test('a topic of the course finds its lab first, in either language', async ({ page, baseURL }) => {
@@ -207,7 +208,7 @@ test('a search for the checklist leads to its page', async ({ page, baseURL }) =
 test('a snippet for one’s own site is for self-study, unless it collects hand-ins', async ({ page, baseURL }) => {
   await skipPreviews(page, baseURL);
   await openGallery(page);
-  expect(await snippetOf(page, 'levels:last-tick')).toMatch(/ self-study>.*&amp;self-study"/s);
+  expect(await snippetOf(page, 'levels:last-tick')).toMatch(/&amp;self-study".* self-study>/s);
   await page.getByLabel(words.collect).check();
   expect(await snippetOf(page, 'levels:last-tick')).not.toContain('self-study');
   await page.getByLabel(words.collect).uncheck();

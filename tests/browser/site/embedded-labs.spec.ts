@@ -165,7 +165,11 @@ for (const [index, name] of names.entries()) {
     const state =
       isExerciseSet(name) || name === 'code' ? `level="${level}" lang="${language}"` : `lang="${language}"${link && ` start="${link}"`}`;
     const python = name === 'code' ? ` python="${host}/python/"` : '';
-    expect(shared.element.split('\n', 2)).toEqual([script(`${host}/dlq-lab.js`), `<dlq-lab lab="${name}" ${state}${python} compact bare>`]);
+    expect(shared.element.split('\n', 3)).toEqual([
+      script(`${host}/dlq-lab.js`),
+      expect.stringMatching(/^<p><a /),
+      `<dlq-lab lab="${name}" ${state}${python} compact bare>`,
+    ]);
     await element.evaluate((lab) => lab.setAttribute('start', 'no.such.state'));
     await expect.poll(() => latest(page, 'error')).toMatchObject({ code: expect.stringMatching(/^link_|^unknown_level$/) });
 

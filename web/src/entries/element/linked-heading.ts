@@ -31,22 +31,21 @@ function linkedHeading(): Element | null {
   }
 }
 
-/** How far the labs have pushed the heading down. It is negative if they have shrunk. */
-function shiftOf(heading: Element): number {
-  let shift = 0;
+/** How much the labs above and below the heading have grown. It is negative if they have shrunk. */
+function growthAround(heading: Element): { above: number; below: number } {
+  const growth = { above: 0, below: 0 };
   for (const [lab, known] of knownHeights) {
     const isAbove = Boolean(lab.compareDocumentPosition(heading) & Node.DOCUMENT_POSITION_FOLLOWING);
-    if (isAbove) shift += heightOf(lab) - known;
+    growth[isAbove ? 'above' : 'below'] += heightOf(lab) - known;
   }
-  return shift;
+  return growth;
 }
 
-/** Whether the heading, without this shift, would be where a link to it leaves it. */
-function isAtTop(heading: Element, shift: number): boolean {
-  const top = heading.getBoundingClientRect().top - shift;
+/** Whether a link could have left its heading at `top`, with this much of the page left to scroll. */
+function isPlaceOfLink(top: number, restOfPage: number): boolean {
   const isInWindow = top >= -TOLERANCE && top < innerHeight;
   // A heading near the end of a page cannot reach the top.
-  const isPageAtEnd = document.documentElement.scrollHeight - shift - scrollY - innerHeight <= TOLERANCE;
+  const isPageAtEnd = restOfPage <= TOLERANCE;
   return isInWindow && (top < innerHeight * TOP_PART || isPageAtEnd);
 }
 
@@ -72,21 +71,23 @@ function acceptHeights(): void {
 function keepHeading(): void {
   const hasReaderActed = addressAtInput === location.href;
   const heading = hasReaderActed ? null : linkedHeading();
-  const shift = heading ? shiftOf(heading) : 0;
-  if (!heading || shift === 0) {
+  const { above, below } = heading ? growthAround(heading) : { above: 0, below: 0 };
+  if (!heading || (above === 0 && below === 0)) {
     acceptHeights();
     return;
   }
-  const isStillAtTop = isAtTop(heading, 0);
-  // A smooth scroll that is passing the heading would go on to where it was before the shift.
+  const { top } = heading.getBoundingClientRect();
+  const restOfPage = document.documentElement.scrollHeight - scrollY - innerHeight;
+  // A browser with scroll anchoring may already have made up for the labs above.
+  const wasAnchored = isPlaceOfLink(top, restOfPage - below);
+  const wasPushed = isPlaceOfLink(top - above, restOfPage - above - below);
+  // A smooth scroll may still be on its way to the heading, so the growth counts again at its end.
+  if (!wasAnchored && !wasPushed) return;
+  // Such a scroll can also be passing the heading, toward where that was before.
   const mayBePassing = getComputedStyle(document.documentElement).scrollBehavior === 'smooth';
-  if (isStillAtTop && !mayBePassing && coveredPart(heading) === 0) {
-    acceptHeights();
-  } else if (isStillAtTop || isAtTop(heading, shift)) {
-    scrollBackTo(heading);
-    acceptHeights();
-  }
-  // Otherwise a smooth scroll may be on its way to the heading, and the shift counts again at its end.
+  const isShownAtTop = top >= -TOLERANCE && top < innerHeight * TOP_PART && coveredPart(heading) === 0;
+  if (!isShownAtTop || mayBePassing) scrollBackTo(heading);
+  acceptHeights();
 }
 
 function listenToPage(): ResizeObserver {
