@@ -23,6 +23,7 @@ const FILES: &[(&str, &str)] = &[
     ("incident::design::", "drill"),
     ("incident::finding::", "drill"),
     ("incident::screen::", "drill"),
+    ("incident::second_chance::", "drill"),
     ("incident::timeline::", "drill"),
     ("incident::variant::", "drill"),
     ("bindings::drill::", "drill"),

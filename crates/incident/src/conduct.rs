@@ -206,6 +206,15 @@ impl World {
 impl Run {
     /// The remarks on a closed incident.
     pub(crate) fn remarks(&self) -> Vec<Remark> {
+        self.review().remarks()
+    }
+
+    /// The minutes in which the learner only waited, while messages were undecided or new ones failed.
+    pub(crate) fn idle_minutes(&self) -> u32 {
+        self.review().idle_minutes
+    }
+
+    fn review(&self) -> Review<'_> {
         let mut review = Review {
             end: &self.world,
             wrong_rollbacks: Vec::new(),
@@ -222,6 +231,6 @@ impl Run {
             let _ = after.act(step);
             review.follow(&Transition { step, before: &before, after: &after });
         }
-        review.remarks()
+        review
     }
 }

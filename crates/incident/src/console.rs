@@ -3,7 +3,7 @@
 use crate::action::{HoldCause, count};
 use crate::evidence::ProviderAnswer;
 use crate::group::{Field, GroupKey, Split};
-use crate::scenario::{Cohort, Failure, OUTAGE, Status, clock};
+use crate::scenario::{Cohort, Failure, Minute, OUTAGE, Status, clock};
 use crate::world::{Place, World};
 use serde::Serialize;
 
@@ -229,10 +229,16 @@ impl Console<'_> {
 
     /// The time of the earliest failure that is not a timeout.
     pub fn first_exception_at(self) -> String {
+        self.first_exception().map(|(time, _)| clock(time)).unwrap_or_default()
+    }
+
+    /// The time and the error of that failure.
+    pub(crate) fn first_exception(self) -> Option<(Minute, &'static str)> {
         let scenario = &self.0.scenario;
         let is_exception = |cohort: &Cohort| cohort.failure != Failure::Timeout && !cohort.is_healthy();
-        let first = scenario.messages.iter().find(|message| is_exception(&scenario.cohorts[message.cohort]));
-        first.map(|message| clock(message.failed_at)).unwrap_or_default()
+        let first =
+            scenario.messages.iter().find(|message| is_exception(&scenario.cohorts[message.cohort]))?;
+        Some((first.failed_at, scenario.vocabulary().errors[scenario.cohorts[first.cohort].error]))
     }
 
     /// The deploys, newest first, once the learner has read them.

@@ -12,6 +12,7 @@ use crate::records::Row;
 use crate::reference::Strategy;
 use crate::run::Run;
 use crate::scenario::{ALERT, LONG_TTL, Status};
+use crate::second_chance::SecondChance;
 use crate::timeline::Entry;
 use crate::truth::{Remainder, Truth, remainders, truths};
 use crate::world::{Place, World};
@@ -90,6 +91,9 @@ pub struct Debrief {
     pub stopped_in_time: Option<bool>,
     /// The link to a practice run at the alert.
     pub replay: Option<String>,
+    /// After a failure, the replay that can still be passed.
+    #[cfg_attr(feature = "types", ts(optional = nullable))]
+    pub(crate) second_chance: Option<SecondChance>,
     /// How the run went.
     pub score: Score,
     /// The operations that were redriven without gates, or redriven or archived without evidence.
@@ -138,6 +142,7 @@ impl Run {
             criteria: world.criteria(),
             stopped_in_time: world.stopped_in_time(),
             replay: self.practice_link(0),
+            second_chance: self.second_chance(),
             score: world.score(),
             unsupported: world.unsupported(),
             comparisons: self.comparisons().into(),

@@ -177,7 +177,7 @@ impl Run {
         findings
     }
 
-    fn case(&self, marks: &[&Mark], advice: Vec<Advice>, past: &World) -> FindingCase {
+    pub(crate) fn case(&self, marks: &[&Mark], advice: Vec<Advice>, past: &World) -> FindingCase {
         let (Mark { kind, cause, operation }, scenario) = (*marks[0], &self.world.scenario);
         let operations = distinct(marks.iter().map(|mark| mark.operation));
         let action = match self.steps.get(cause.step) {

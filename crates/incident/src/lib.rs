@@ -62,6 +62,7 @@ mod advice;
 mod conduct;
 mod truth;
 mod fate;
+mod second_chance;
 mod debrief;
 mod reference;
 mod run;

@@ -111,9 +111,13 @@ impl World {
         Ok(())
     }
 
+    pub(crate) fn are_looked_up(&self, messages: &[usize]) -> bool {
+        messages.iter().all(|message| self.operation(*message).lookup.is_some())
+    }
+
     fn look_up(&mut self, groups: &[GroupKey]) -> Result<(), Refusal> {
         let messages = self.one_per_operation(&self.selected(groups)?);
-        if messages.iter().all(|message| self.operation(*message).lookup.is_some()) {
+        if self.are_looked_up(&messages) {
             return Err(Refusal::AlreadyDone);
         }
         if self.scenario.is_lookup_down {

@@ -55,22 +55,57 @@ impl Run {
         let _ = run.act(Action::Close);
         run
     }
+
+    /// Plays the rest of a learner's run with the reference strategy.
+    pub(crate) fn finish_as_reference(mut self) -> Run {
+        self.watch_redrive();
+        if let Ok(version_1) = crate::Run::from_v2(self.clone()) {
+            return Strategy::Reference.finish(version_1).inner;
+        }
+        // A refusal ends the strategy, and the incident is closed as it is.
+        let _ = stop_failures(&mut self).and_then(|()| reference(&mut self));
+        let _ = self.act(Action::Close);
+        self
+    }
+
+    /// Lets a running redrive end, or stops it at its first failure.
+    fn watch_redrive(&mut self) {
+        while let Some(progress) = self.console().progress().filter(|progress| progress.is_running) {
+            // A running redrive keeps the incident open, so neither action is refused.
+            let _ = self.act(if progress.failed > 0 { Action::Stop } else { Action::Tick });
+        }
+    }
 }
 
-/// Rolls back the deploy that changed what the exception names. If there is none, deploys a fix.
+/// The result of an action that the learner may have done before the strategy took over.
+pub(crate) fn unless_done(result: Result<(), Refusal>) -> Result<(), Refusal> {
+    if result == Err(Refusal::AlreadyDone) { Ok(()) } else { result }
+}
+
+/// The position of the deploy that changed what the first exception names.
+fn deploy_at_fault(console: Console) -> Option<u32> {
+    let (_, error) = console.first_exception()?;
+    let field = error.split_once(": ")?.1.trim_matches('\'');
+    let deploys = console.deploys()?;
+    deploys.iter().zip(0..).find(|(deploy, _)| deploy.change.contains(field)).map(|(_, position)| position)
+}
+
+/// Undoes each wrong rollback, and then rolls back the deploy at fault. If there is none, deploys a fix.
 fn stop_failures(run: &mut Run) -> Result<(), Refusal> {
-    run.act(Action::ReadLogs)?;
-    if run.console().new_failures_per_minute() == 0 {
+    unless_done(run.act(Action::ReadLogs))?;
+    for (listed, deploy) in run.console().deploys().unwrap_or_default().iter().zip(0..) {
+        if listed.is_rolled_back && deploy_at_fault(run.console()) != Some(deploy) {
+            run.act(Action::UndoRollback { deploy })?;
+        }
+    }
+    if let Some(segment) = failing_segment(run.console()) {
+        return run.act(Action::FixSegment { segment });
+    }
+    if !run.console().can_deploy_fix() {
         return Ok(());
     }
-    run.act(Action::ReadDeploys)?;
-    let (groups, deploys) =
-        (run.console().groups(Split::default()), run.console().deploys().unwrap_or_default());
-    let fields =
-        || groups.iter().filter_map(|group| Some(group.error.split_once(": ")?.1.trim_matches('\'')));
-    let cause =
-        deploys.iter().zip(0..).find(|(deploy, _)| fields().any(|field| deploy.change.contains(field)));
-    run.act(cause.map_or(Action::DeployFix, |(_, deploy)| Action::RollBack { deploy }))
+    unless_done(run.act(Action::ReadDeploys))?;
+    run.act(deploy_at_fault(run.console()).map_or(Action::DeployFix, |deploy| Action::RollBack { deploy }))
 }
 
 fn redrive_everything(run: &mut Run) -> Result<(), Refusal> {
@@ -84,9 +119,9 @@ fn redrive_everything(run: &mut Run) -> Result<(), Refusal> {
 /// Decides all rows that need the same response together. A lookup comes first, unless a deadline is near.
 fn reference(run: &mut Run) -> Result<(), Refusal> {
     if run.console().brief().may_be_unwanted {
-        run.act(Action::ReadDatabase)?;
+        unless_done(run.act(Action::ReadDatabase))?;
     }
-    run.act(Action::RequestReport)?;
+    unless_done(run.act(Action::RequestReport))?;
     if run.console().deadline().is_some() {
         redrive(run, Claim::None)?;
     }
@@ -106,9 +141,11 @@ fn reference(run: &mut Run) -> Result<(), Refusal> {
     run.act(Action::Archive { groups, reasons: distinct(reasons.into_iter()) })
 }
 
+/// A learner's earlier hold is revised like any other row.
 fn responses(console: Console) -> impl Iterator<Item = (GroupKey, Response)> {
-    let undecided = console.groups(Split::default()).into_iter().filter(|group| group.undecided > 0);
-    undecided.filter_map(move |group| Some((group.key, response(console, &group)?)))
+    let open =
+        console.groups(Split::default()).into_iter().filter(|group| group.undecided + group.on_hold > 0);
+    open.filter_map(move |group| Some((group.key, response(console, &group)?)))
 }
 
 fn rows(console: Console, wanted: Response) -> Vec<GroupKey> {
@@ -145,7 +182,11 @@ fn response(console: Console, group: &Group) -> Option<Response> {
 fn redrive(run: &mut Run, claim: Claim) -> Result<(), Refusal> {
     let (groups, brief) = (rows(run.console(), Response::Redrive(claim)), run.console().brief());
     let Some(selection) = run.console().proposal(&groups, 0) else { return Ok(()) };
-    let (count, rate) = (selection.canary.unwrap_or(selection.eligible), brief.default_rate);
+    // "Send the rest" is not on offer for messages that were on hold, so each redrive takes all of those.
+    let has_holds =
+        run.console().groups(Split::default()).iter().any(|row| row.on_hold > 0 && groups.contains(&row.key));
+    let canary = selection.canary.filter(|_| !has_holds);
+    let (count, rate) = (canary.unwrap_or(selection.eligible), brief.default_rate);
     run.act(Action::Redrive {
         groups,
         claim,
@@ -155,20 +196,22 @@ fn redrive(run: &mut Run, claim: Claim) -> Result<(), Refusal> {
         order: Order::Random,
     })?;
     loop {
-        while let Some(progress) = run.console().progress().filter(|progress| progress.is_running) {
-            run.act(if progress.failed > 0 { Action::Stop } else { Action::Tick })?;
-        }
+        run.watch_redrive();
         if let Some(segment) = failing_segment(run.console()) {
             run.act(Action::FixSegment { segment })?;
         }
         if run.act(Action::SendRest).is_err() {
-            return Ok(());
+            return if has_holds { redrive(run, claim) } else { Ok(()) };
         }
     }
 }
 
+/// The segment of the messages that failed again with a new exception, if a fix has to name one.
 fn failing_segment(console: Console) -> Option<u32> {
-    let failed = console.groups(Split::default()).into_iter().find(|group| group.has_failed_again)?;
+    let first_error = console.first_exception().map(|(_, error)| error);
+    let is_new_exception = |error: &str| Some(error) != first_error && !error.contains("Timeout");
+    let groups = console.groups(Split::default());
+    let failed = groups.iter().find(|group| group.has_failed_again && is_new_exception(group.error))?;
     let body = console.selection(&[failed.key], 0)?.message.body;
     console.fix_choices().iter().zip(0..).find(|(choice, _)| body.contains(**choice)).map(|(_, index)| index)
 }

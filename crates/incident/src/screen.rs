@@ -82,6 +82,32 @@ impl Console<'_> {
     }
 }
 
+/// The messages that "Send the rest" draws from. It can change in any release.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub(crate) struct RestSource {
+    /// Their rows in the table. Evidence may have split them since the canary.
+    groups: Vec<GroupKey>,
+    /// The operations that a lookup would ask about, and its minutes; none if it is done, or the service is down.
+    lookup: Option<(u32, u32)>,
+}
+
+impl Console<'_> {
+    fn rest_source(self, table: &[Group]) -> Option<RestSource> {
+        let world = self.0;
+        let keys = &world.job.as_ref().filter(|_| world.rest().is_some())?.groups;
+        let messages = world.quarantined(keys);
+        let has_message = |row: &GroupKey| {
+            messages.iter().any(|message| world.key(*message).is_some_and(|key| row.covers(key)))
+        };
+        let groups: Vec<GroupKey> = table.iter().map(|group| group.key).filter(has_message).collect();
+        let operations = world.one_per_operation(&world.quarantined(&groups));
+        let can_look_up = !world.sources.lookup_failed && !world.are_looked_up(&operations);
+        let cost = (count(operations.len()), world.scenario.lookup_minutes(count(operations.len())));
+        Some(RestSource { groups, lookup: can_look_up.then_some(cost) })
+    }
+}
+
 /// A run as the learner sees it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -110,6 +136,9 @@ pub struct Screen {
     pub elapsed: u32,
     /// When the first exception occurred; empty if there are only timeouts.
     pub first_exception_at: String,
+    /// That exception's text.
+    #[cfg_attr(feature = "types", ts(as = "Option<String>", optional = nullable))]
+    pub(crate) first_exception: Option<&'static str>,
     /// How many messages reach the DLQ per minute.
     pub new_failures_per_minute: u32,
     /// The minutes from the alert until nothing was broken any more; none while something is.
@@ -143,6 +172,9 @@ pub struct Screen {
     pub fix_choices: Vec<&'static str>,
     /// How many messages "Send the rest" would redrive, if it is on offer.
     pub rest: Option<u32>,
+    /// Where those messages are.
+    #[cfg_attr(feature = "types", ts(optional = nullable))]
+    pub(crate) rest_source: Option<RestSource>,
     /// The incident channel, oldest post first.
     pub channel: Vec<Post>,
     /// What is known about the provider.
@@ -185,6 +217,7 @@ impl Run {
             clock: clock(world.now),
             elapsed: console.elapsed(),
             first_exception_at: console.first_exception_at(),
+            first_exception: console.first_exception().map(|(_, error)| error),
             new_failures_per_minute: console.new_failures_per_minute(),
             stopped_after: world.stopped_after(),
             deadline: console.deadline(),
@@ -193,6 +226,7 @@ impl Run {
             dots: dots(console, query.split, &selected),
             refused: console.refused(),
             selection: console.proposal(&selected, position),
+            rest_source: console.rest_source(&groups),
             groups,
             has_logs: world.sources.logs,
             has_database: world.sources.database,

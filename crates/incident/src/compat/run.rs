@@ -39,7 +39,7 @@ impl Run {
         Run { inner: v2::Run::new(variant.to_v2()), variant, actions: Vec::new() }
     }
 
-    fn from_v2(inner: v2::Run) -> Result<Self, LinkFault> {
+    pub(crate) fn from_v2(inner: v2::Run) -> Result<Self, LinkFault> {
         let variant = Variant::from_v2(inner.variant()).ok_or(LinkFault::Broken)?;
         let action = |step: &Step| if let Step::Basic(action) = step { Some(action.clone()) } else { None };
         Ok(Run { variant, actions: inner.steps.iter().filter_map(action).collect(), inner })

@@ -4,6 +4,7 @@ use crate::action::{Action, ArchiveReason, Effect, HoldCause, Order, RATES, Refu
 use crate::console::{Console, Group};
 use crate::evidence::ProviderAnswer;
 use crate::group::{GroupKey, Split};
+use crate::reference::unless_done;
 use crate::scenario::Status;
 use crate::selection::Selection;
 use crate::{Run, Strategy, Variant};
@@ -16,7 +17,11 @@ pub struct OnCall(Run);
 impl OnCall {
     /// Plays a variant with a strategy, and closes the incident afterwards.
     pub fn play(variant: Variant, strategy: impl FnOnce(&mut OnCall)) -> Run {
-        let mut on_call = OnCall(Run::new(variant));
+        Self::take_over(Run::new(variant), strategy)
+    }
+
+    fn take_over(run: Run, strategy: impl FnOnce(&mut OnCall)) -> Run {
+        let mut on_call = OnCall(run);
         strategy(&mut on_call);
         // `Close` is refused if the incident has already closed automatically.
         let _ = on_call.act(Action::Close);
@@ -40,7 +45,12 @@ impl OnCall {
 impl Strategy {
     /// Plays a variant to its end.
     pub fn play(self, variant: Variant) -> Run {
-        OnCall::play(variant, |on_call| {
+        self.finish(Run::new(variant))
+    }
+
+    /// Plays the rest of a run.
+    pub(crate) fn finish(self, run: Run) -> Run {
+        OnCall::take_over(run, |on_call| {
             // A refusal ends the strategy, and the incident is closed as it is.
             let _ = roll_back(on_call).and_then(|()| match self {
                 Strategy::RedriveEverything => redrive_everything(on_call),
@@ -55,12 +65,12 @@ impl Strategy {
 
 /// Rolls back the last deploy before the first exception.
 fn roll_back(on_call: &mut OnCall) -> Result<(), Refusal> {
-    on_call.act(Action::ReadDeploys)?;
+    unless_done(on_call.act(Action::ReadDeploys))?;
     let (deploys, first) =
         (on_call.console().deploys().unwrap_or_default(), on_call.console().first_exception_at());
     let (_, deploy) =
         deploys.iter().zip(0..).find(|(deploy, _)| deploy.time < first).ok_or(Refusal::OutOfRange)?;
-    on_call.act(Action::RollBack { deploy })
+    unless_done(on_call.act(Action::RollBack { deploy }))
 }
 
 fn redrive_everything(on_call: &mut OnCall) -> Result<(), Refusal> {
@@ -73,9 +83,9 @@ fn redrive_everything(on_call: &mut OnCall) -> Result<(), Refusal> {
 
 fn reference(on_call: &mut OnCall) -> Result<(), Refusal> {
     for action in [Action::ReadLogs, Action::ReadDatabase, Action::RequestReport] {
-        on_call.act(action)?;
+        unless_done(on_call.act(action))?;
     }
-    on_call.act(Action::RequestApproval { groups: vec![GroupKey::ALL] })?;
+    unless_done(on_call.act(Action::RequestApproval { groups: vec![GroupKey::ALL] }))?;
     on_call.act(Action::StateRemediation { groups: vec![GroupKey::ALL], is_fixed: true })?;
     loop {
         let groups = on_call.console().groups(Split::default());

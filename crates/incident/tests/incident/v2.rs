@@ -5,6 +5,10 @@ mod reader;
 mod winnable;
 mod shortcuts;
 mod tree;
+mod safe;
+mod erring;
+mod agreement;
+mod second_chance;
 
 use crate::SEEDS;
 use incident::v2::{DrillId, Variant};

@@ -136,6 +136,8 @@ export type Debrief = {
   stopped_in_time: boolean | null;
   /** The link to a practice run at the alert. */
   replay: string | null;
+  /** After a failure, the replay that can still be passed. */
+  second_chance?: SecondChance | null;
   /** How the run went. */
   score: Score;
   /** The operations that were redriven without gates, or redriven or archived without evidence. */
@@ -166,6 +168,12 @@ export type Debrief = {
   message_rows?: Array<MessageRow>;
   /** The operations that had taken effect, but have no row in the provider's report. */
   unreported?: number;
+};
+
+export type Delay = {
+  limit: TimeLimit;
+  /** The minutes in which the learner only waited, up to the first mistake, the end, or the fix that came too late. */
+  minutes_waited: number;
 };
 
 /** Consecutive messages on the diagram that look the same. */
@@ -272,6 +280,10 @@ export type FindingKind =
   | 'wrong_label'
   | 'wrong_claim';
 
+export type FirstMistake =
+  | { type: 'decision'; kind: FindingKind; found: FindingCase }
+  | { type: 'wrong_rollback'; time: string; service: string };
+
 /** One harmed operation, with the records that show the harm. */
 export type HarmExample = {
   /** The kind of harm: one of the first four variants of [`FindingKind`]. */
@@ -298,6 +310,14 @@ export type Post = {
   time: string;
   /** The post's topic, which also determines its author. */
   topic: Topic;
+};
+
+/** The messages that "Send the rest" draws from. It can change in any release. */
+export type RestSource = {
+  /** Their rows in the table. Evidence may have split them since the canary. */
+  groups: Array<GroupKey>;
+  /** The operations that a lookup would ask about, and its minutes; none if it is done, or the service is down. */
+  lookup: [number, number] | null;
 };
 
 /** How a run went. Compare runs by the minutes to stop and the minutes waited, which delay never improves. */
@@ -345,6 +365,8 @@ export type Screen = {
   elapsed: number;
   /** When the first exception occurred; empty if there are only timeouts. */
   first_exception_at: string;
+  /** That exception's text. */
+  first_exception?: string | null;
   /** How many messages reach the DLQ per minute. */
   new_failures_per_minute: number;
   /** The minutes from the alert until nothing was broken any more; none while something is. */
@@ -377,6 +399,8 @@ export type Screen = {
   fix_choices: Array<string>;
   /** How many messages "Send the rest" would redrive, if it is on offer. */
   rest: number | null;
+  /** Where those messages are. */
+  rest_source?: RestSource | null;
   /** The incident channel, oldest post first. */
   channel: Array<Post>;
   /** What is known about the provider. */
@@ -394,6 +418,18 @@ export type Screen = {
   /** The result, once the incident is closed. */
   debrief: Debrief | null;
 };
+
+/** The replay that a failed run's debrief offers first. Only `link` is the same in every release. */
+export type SecondChance = {
+  /** A practice run that stops before the first mistake if it can be passed from there, and otherwise at the alert. */
+  link: string | null;
+  /** The earliest action that counted against the pass; none if the learner only let time run out. */
+  first_mistake: FirstMistake | null;
+  /** Set if the replay starts at the alert because of a time limit. */
+  delay: Delay | null;
+};
+
+export type TimeLimit = 'stop' | 'ttl';
 
 /** An event of any version. */
 export type TimelineEvent =

@@ -1,13 +1,15 @@
 //! A learner's controls. The run is private, so a strategy can see neither the seed nor the debrief.
 
-use incident::v2::{Action, Claim, Run, Variant};
-use incident::{Console, Group, GroupKey, HoldCause, Order, Query, Selection, Split, Status};
+use incident::v2::{Action, Claim, Run, Screen, Variant};
+use incident::{Console, Event, Group, GroupKey, HoldCause, Order, Query, Selection, Split, Status};
 
 #[derive(Clone)]
 pub(super) struct Player {
     run: Run,
     /// The table at the alert, largest row first.
     pub(super) first_rows: Vec<Group>,
+    /// The earliest attempt in that table that failed with an exception: its time and error.
+    pub(super) first_exception: Option<(String, &'static str)>,
     pub(super) rate: u32,
     pub(super) order: Order,
     pub(super) is_resumed: bool,
@@ -37,7 +39,39 @@ impl Player {
         let mut first_rows = run.console().groups(Split::default());
         first_rows.sort_by_key(|row| std::cmp::Reverse(row.messages));
         let is_resumed = run.console().brief().can_resume;
-        Player { run, first_rows, rate: 20, order: Order::Random, is_resumed, is_watching: true }
+        let first_attempt =
+            |row: &Group| run.console().selection(&[row.key], 0).unwrap().message.attempts[0].clone();
+        let exceptions = first_rows.iter().filter(|row| !is_timeout(row));
+        let first_exception = exceptions.map(|row| (first_attempt(row), row.error)).min();
+        Player {
+            run,
+            first_rows,
+            first_exception,
+            rate: 20,
+            order: Order::Random,
+            is_resumed,
+            is_watching: true,
+        }
+    }
+
+    /// Opens a replay, whose learner remembers the table at the alert.
+    pub(super) fn resume(link: &str) -> Self {
+        let run = Run::open(link).unwrap();
+        Player { run: run.clone(), ..Player::new(run.variant()) }
+    }
+
+    /// It has a debrief only once the incident is closed.
+    pub(super) fn screen(&self) -> Screen {
+        self.run.screen(&Query::default())
+    }
+
+    pub(super) fn clock(&self) -> String {
+        let minutes = 17 * 60 + 40 + self.console().elapsed();
+        format!("{:02}:{:02}", minutes / 60 % 24, minutes % 60)
+    }
+
+    pub(super) fn is_closed(&self) -> bool {
+        self.run.timeline().last().is_some_and(|entry| entry.event == Event::Closed.into())
     }
 
     pub(super) fn console(&self) -> Console<'_> {
@@ -73,16 +107,21 @@ impl Player {
             return;
         }
         self.act(Action::ReadDeploys);
+        self.act(self.deploy_at_fault().map_or(Action::DeployFix, |deploy| Action::RollBack { deploy }));
+        assert!(!self.console().can_deploy_fix());
+    }
+
+    /// None if the deploys are unread, or none of them explains the exception.
+    pub(super) fn deploy_at_fault(&self) -> Option<u32> {
         let console = self.console();
         let is_named = |word: &str| {
             self.first_rows.iter().any(|row| row.error.split([' ', '\'']).any(|other| other == word))
         };
-        let cause = (0..).zip(console.deploys().unwrap()).find(|(_, deploy)| match console.brief().version {
+        let cause = (0..).zip(console.deploys()?).find(|(_, deploy)| match console.brief().version {
             1 => deploy.time < console.first_exception_at(),
             _ => deploy.change.split(' ').any(is_named),
         });
-        self.act(cause.map_or(Action::DeployFix, |(deploy, _)| Action::RollBack { deploy }));
-        assert!(!self.console().can_deploy_fix());
+        cause.map(|(position, _)| position)
     }
 
     pub(super) fn gather(&mut self) {
@@ -109,18 +148,22 @@ impl Player {
                 }));
             }
             if self.console().can_deploy_fix() {
-                self.fix_second_bug();
+                self.act(self.second_fix());
             }
             next = Action::SendRest;
         }
     }
 
-    fn fix_second_bug(&mut self) {
+    /// The fix for the messages that failed again with an error that the table at the alert did not have.
+    pub(super) fn second_fix(&self) -> Action {
         let mut split = Split::default();
         split.segment = true;
-        let failed = self.console().groups(split).into_iter().find(|row| row.has_failed_again).unwrap();
+        let is_new =
+            |row: &Group| self.first_rows.iter().all(|first| first.error != row.error) && !is_timeout(row);
+        let failed =
+            self.console().groups(split).into_iter().find(|row| row.has_failed_again && is_new(row)).unwrap();
         let choice = (0..).zip(self.console().fix_choices()).find(|(_, name)| failed.segment == Some(name));
-        self.act(choice.map_or(Action::DeployFix, |(segment, _)| Action::FixSegment { segment }));
+        choice.map_or(Action::DeployFix, |(segment, _)| Action::FixSegment { segment })
     }
 
     /// Holds what is left, closes the incident, and returns whether it is passed.
