@@ -56,7 +56,7 @@ for (const hasMark of [false, true]) {
     await page.evaluate((code) => localStorage.setItem('dlq-lab-incident-v2', code), code);
     await opened(await beforeLastDecision());
     await press(page, 'close-incident', 'confirm');
-    await expect(page.locator('[data-forward]')).toHaveText(hasMark ? words.replay : words.noMark.replay);
+    await expect(page.locator('[data-forward]')).toHaveText(hasMark ? words.replay : words.noMark.replay(words.replay));
     await press(page, 'replay', 'archive');
     await page.locator('dialog [value=already_done]').check();
     await press(page, 'confirm');

@@ -95,7 +95,7 @@ test('a complaint after a canary replaces "Send the rest" with the evidence', as
   for (const answer of ['none', 'restart']) await page.locator(`dialog [value=${answer}]`).check();
   for (const name of ['confirm', 'next-minute', 'send-rest']) await action(page, name).click();
   await expect(page.getByRole('dialog')).toContainText(/14 × .*503/);
-  await action(page, 'recommended').click();
+  await action(page, 'wait-for-complaints').click();
   await expect(forward(page)).toHaveText(words.forward.showEvidence);
   await forward(page).click();
   await expect(page.locator('dlq-panel .due')).toHaveText(words.forward.afterComplaint);
@@ -112,26 +112,30 @@ test('a pass after a wrong rollback and a long wait lists both, in the note too'
   await expect(debrief.locator('pre')).toContainText(/## To do differently\s+- .*not at fault/);
 });
 
-test('after a wrong rollback, the debrief and its replay are about the redrive that did the harm', async ({ page, opened }) => {
+test('after a wrong rollback, the verdict is about the redrive that did the harm, and the replay starts before both', async ({
+  page,
+  opened,
+}) => {
   await opened('2.incident.l~d~u-0~x~w~c..p.first-incident-v2-7');
   const result = page.locator('dlq-panel').getByRole('status');
   await expect(page.locator('.verdict')).toHaveText('8 refunds were paid twice');
   await expect(result).toContainText('At 17:46 you skipped the gates in a redrive that included 8 operations (refund.pay).');
   await expect(page.locator('.fates tbody tr').nth(1)).toHaveText(/× 8\s+Done; the reply was lost\s+Redrove, without gates\s+Done twice/);
-  await expect(page.getByText(/roll(ed)? ?back/i).filter({ visible: true })).toHaveCount(0);
+  await expect(result).not.toContainText(/roll(ed)? ?back/i);
   await forward(page).click();
-  await expect(page).toHaveURL(/#2\.incident\.l~d~u-0\.\.p\./);
-  await expect(result).toContainText('before you skipped the gates in a redrive that included 8 operations (refund.pay)');
+  await expect(page).toHaveURL(/#2\.incident\.l~d\.\.p\./);
+  await expect(result).toContainText('before you rolled back customer-api, which was not at fault');
   await expect(result).toBeInViewport({ ratio: 1 });
 });
 
 test('a clean canary offers the wait once', async ({ page, opened }) => {
   const link = await referenceLink('first-incident-v2-1');
   await opened(link.replace(/(~r[^~]+~t\d*)~[^.]+/, '$1'));
-  for (const name of ['send-rest', 'recommended']) await action(page, name).click();
+  for (const name of ['send-rest', 'wait-for-complaints']) await action(page, name).click();
   await expect(page.locator('dlq-panel')).toContainText(words.result.noComplaint);
   await action(page, 'send-rest').click();
-  await expect(page.locator('dialog .primary')).toHaveAttribute('data-action', 'confirm');
+  await expect(page.getByRole('dialog')).toBeVisible();
+  await expect(action(page, 'wait-for-complaints')).toHaveCount(0);
 });
 
 test('"Recheck the evidence" opens the group of the complaint, among several that were sent', async ({ page, opened }) => {

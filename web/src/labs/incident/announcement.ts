@@ -1,16 +1,16 @@
 // What the result line says about the latest action.
-import type { Action, Entry } from '../../core/types/drill.ts';
+import type { Action, Entry, FirstMistake } from '../../core/types/drill.ts';
 import type { Refusal } from '../../core/types/incident.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import type { DrillContext } from './context.ts';
-import { describeAction as describeMistake, type Mistake } from './debrief/findings.ts';
+import { describeCause, describeMistake } from './debrief/causes.ts';
 import { describeEvent } from './debrief/timeline.ts';
 import { hasNewComplaint, redriveOffer } from './redrive-offer.ts';
 
 /** What happened last. It is put into words when it is shown, so it follows a change of language. */
 export type Outcome =
   | { type: 'opened' }
-  | { type: 'replayed'; mistake: Mistake }
+  | { type: 'replayed'; mistake: FirstMistake }
   | { type: 'explained'; reason: string }
   | { type: 'refused'; refusal: Refusal }
   | { type: 'acted'; action: Action; entries: Entry[] };
@@ -40,8 +40,10 @@ export function announcement(outcome: Outcome, isPlaying: boolean, context: Dril
   const { progress } = screen;
   if (outcome.type === 'explained') return { code: '', words: outcome.reason, tone: 'held' };
   if (outcome.type === 'refused') return { code: '', words: words.refusals[outcome.refusal], tone: 'held' };
-  if (outcome.type === 'replayed')
-    return { code: '', words: words.result.replayed(describeMistake(outcome.mistake, context.language)), tone: '' };
+  if (outcome.type === 'replayed') {
+    const [, instead] = describeCause(outcome.mistake, context);
+    return { code: '', words: words.join([words.result.replayed(describeMistake(outcome.mistake, context)), instead]), tone: '' };
+  }
   if (outcome.type === 'opened') {
     const state =
       screen.timeline.length > 1 ? words.result.resumed(screen.undecided) : words.result.alert(screen.counts.quarantined, screen.queue);

@@ -45,6 +45,9 @@ export const INITIAL_VIEW: ViewState = {
 /** A full drill has about 300 messages, more ways to group them, and its task only on request. */
 export const isFullDrill = ({ drill }: Screen): boolean => drill === 'payments-v2' || drill === 'payments' || drill === 'agent';
 
+/** An agent's drill has transcripts in place of logs. */
+export const hasTranscripts = ({ drill, brief }: Screen): boolean => drill === 'agent' || brief.can_resume;
+
 /** The agent's calls carry no idempotency key, although its provider would keep one. */
 export const keyHours = ({ brief }: Screen): number | null => (brief.can_resume ? null : brief.key_hours);
 
@@ -58,6 +61,10 @@ export const needsDatabase = ({ brief, has_database }: Screen): boolean => brief
 export const hasKnownHarm = ({ channel }: Screen): boolean => channel.some(({ topic }) => topic.type === 'complaint');
 
 export const hasTimedOut = ({ error }: Screen['groups'][number]): boolean => error.includes('Timeout');
+
+/** The groups that a decision applies to. */
+export const selectedGroups = ({ groups, selection }: Screen): Screen['groups'] =>
+  groups.filter(({ key }) => selection?.groups.includes(key));
 
 export type Redrive = Extract<Action, { type: 'redrive' }>;
 

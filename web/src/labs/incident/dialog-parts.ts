@@ -22,15 +22,28 @@ export const decisionDialogStyles = css`
     font-size: var(--text-sm);
     list-style: none;
   }
+  .decide .answer {
+    display: block;
+    font-size: var(--text-md);
+  }
   .decide .caution {
     padding: var(--space-1) var(--space-2);
     font-size: var(--text-sm);
     background: var(--aside-soft);
     border-radius: var(--radius-control);
   }
-  .decide [data-action='recommended'] {
-    width: 100%;
-    margin-block-start: var(--space-2);
+  .decide .hold-warning {
+    margin-block: var(--space-1) var(--space-2);
+  }
+  .decide .alternatives {
+    display: flex;
+    flex-wrap: wrap;
+    column-gap: var(--space-2);
+    & button {
+      flex: 1 1 16rem;
+      margin-block-start: var(--space-2);
+      font-weight: 600;
+    }
   }
   .decide fieldset {
     min-width: 0;
@@ -152,8 +165,12 @@ export interface DialogContent {
   action: Action | string;
   /** Replaces that sentence once the action is possible. */
   note?: string;
-  /** What to do first. It becomes the main button. */
-  recommended?: { label: string; action: Action };
+  /** Whether to confirm is the test, or the course teaches against it, so no button is highlighted. */
+  isUnadvised?: boolean;
+  /** What else the learner can do from here. */
+  alternatives?: { name: string; label: string; action: Action }[];
+  /** How many messages the action leaves on hold, if the dialog is to warn of them. */
+  onHold?: number;
 }
 
 /** Each answer is a label and an explanation. None is chosen at first. */

@@ -3,19 +3,20 @@ import { html, nothing } from 'lit';
 import type { ArchiveReason, Group, Selection } from '../../core/types/incident.ts';
 import { close } from '../../ui/dialog.ts';
 import { fold } from '../../ui/fold.ts';
-import { type DrillContext, hasKnownHarm, redrivenGroups } from './context.ts';
+import { type DialogName, type DrillContext, hasKnownHarm, selectedGroups } from './context.ts';
 import { type DialogContent, type DialogState, question } from './dialog-parts.ts';
 import { describeGroup } from './group-text.ts';
-import { textWithMeanings } from './meaning.ts';
+import { dialogWarning, onHoldAfterHolding, onHoldAfterTaking } from './holds.ts';
 import { redriveDialog } from './redrive-dialog.ts';
-import { isWaitDue } from './redrive-offer.ts';
+import { sendRestDialog } from './send-rest-dialog.ts';
 
-function hold({ groups, quarantined }: Selection, { choices, choose }: DialogState, { words }: DrillContext): DialogContent {
+function hold({ groups, quarantined }: Selection, { choices, choose }: DialogState, { screen, words }: DrillContext): DialogContent {
   return {
     title: words.hold.title,
     body: html`<p>${words.hold.lead}</p>${question('radio', words.hold.reason, words.hold.reasons, (hold) => choose({ hold }))}`,
     confirm: words.hold.confirm(quarantined),
     action: choices.hold ? { type: 'hold', groups, reason: choices.hold } : words.needsReason,
+    onHold: onHoldAfterHolding(screen, selectedGroups(screen)),
   };
 }
 
@@ -29,6 +30,7 @@ function archive(selection: Selection, { choices, choose }: DialogState, { scree
     confirm: words.archive.confirm(selection.quarantined),
     action: reasons.length > 0 ? { type: 'archive', groups: selection.groups, reasons } : words.needsReason,
     note: selection.is_approved ? '' : words.approvalTakes(screen.durations.approval),
+    onHold: onHoldAfterTaking(screen, selectedGroups(screen), selection.quarantined),
   };
 }
 
@@ -38,26 +40,6 @@ function groupList(groups: Group[], context: DrillContext): unknown {
     ${groups.map((group) => html`<li><b>${group.messages} ×</b> ${describeGroup(group, context)}</li>`)}
   </ul>`;
   return context.isNarrow && groups.length > 1 ? fold(context.words.table.selected(groups.length), list) : list;
-}
-
-function sendRest(context: DrillContext): DialogContent | undefined {
-  const { screen, words } = context;
-  const redriven = redrivenGroups(context);
-  const { rest, progress } = screen;
-  if (!rest || !progress) return undefined;
-  const groups =
-    redriven.length > 0
-      ? groupList(redriven, context)
-      : html`<p><b>${rest} ×</b> ${textWithMeanings(progress.types, context.language)}</p>`;
-  const body = html`${groups}<p>${words.sendRest.canary(progress.succeeded)}</p><p>${words.sendRest.lead}</p>`;
-  const recommended = { label: words.sendRest.wait(screen.durations.wait), action: { type: 'wait' } } as const;
-  return {
-    title: words.sendRest.title,
-    body,
-    confirm: words.redriveAll.confirm(rest),
-    action: { type: 'send_rest' },
-    ...(isWaitDue(screen) && { recommended }),
-  };
 }
 
 function content(state: DialogState, context: DrillContext): DialogContent | undefined {
@@ -71,21 +53,29 @@ function content(state: DialogState, context: DrillContext): DialogContent | und
   }
   if (name === 'redrive_all') {
     const { title, lead, confirm } = words.redriveAll;
-    return { title, body: html`<p>${lead}</p>`, confirm: confirm(screen.counts.quarantined), action: { type: name } };
+    return { title, body: html`<p>${lead}</p>`, confirm: confirm(screen.counts.quarantined), action: { type: name }, isUnadvised: true };
   }
-  if (name === 'send_rest') return sendRest(context);
+  if (name === 'send_rest') return sendRestDialog(context);
   if (!selection) return undefined;
   const decision = { redrive: redriveDialog, hold, archive }[name](selection, state, context);
   const isLast = screen.groups.every(({ key, undecided }) => undecided === 0 || selection.groups.includes(key));
-  const ending = isLast ? html`<small>${words.lastDecision}</small>` : nothing;
-  const selected = screen.groups.filter(({ key }) => selection.groups.includes(key));
-  return { ...decision, body: html`${groupList(selected, context)}${decision.body}${ending}` };
+  const onHold = isLast || name === 'hold' ? (decision.onHold ?? 0) : 0;
+  const ending = isLast && onHold === 0 ? html`<small>${words.lastDecision}</small>` : nothing;
+  return { ...decision, onHold, body: html`${groupList(selectedGroups(screen), context)}${decision.body}${ending}` };
+}
+
+/** Opens the evidence of the messages that a dialog has warned of. In Hold's dialog, those are the selected ones. */
+function showHeld(name: DialogName, { screen, query, look, goTo }: DrillContext): void {
+  const held = screen.groups.filter(({ on_hold }) => on_hold > 0).map(({ key }) => key);
+  const others = held.filter((key) => !query.groups.includes(key));
+  if (name !== 'hold') look({ groups: (others.length > 0 ? others : held).slice(0, 1), position: 0 }, []);
+  goTo('evidence');
 }
 
 export function decisionDialog(state: DialogState, context: DrillContext): unknown {
   const shown = content(state, context);
   if (!shown) return nothing;
-  const { title, body, confirm, action, note, recommended } = shown;
+  const { title, body, confirm, action, note, isUnadvised, alternatives = [], onHold } = shown;
   const isReady = typeof action !== 'string';
   const run = (chosen: DialogContent['action']) => (event: Event) => {
     if (typeof chosen === 'string') return;
@@ -93,14 +83,19 @@ export function decisionDialog(state: DialogState, context: DrillContext): unkno
     state.onClose();
     context.act(chosen);
   };
+  const goBack = (event: Event): void => {
+    close(event);
+    state.onClose();
+    showHeld(state.name, context);
+  };
   return html`<dialog class="decide" aria-labelledby="decide-title" tabindex="-1" @close=${state.onClose}>
     <h2 id="decide-title">${title}</h2>
-    ${body}
-    ${recommended ? html`<button data-action="recommended" class="primary" @click=${run(recommended.action)}>${recommended.label}</button>` : nothing}
+    ${onHold ? dialogWarning(onHold, state.name, context, goBack) : nothing}${body}
+    <div class="alternatives">${alternatives.map((it) => html`<button data-action=${it.name} @click=${run(it.action)}>${it.label}</button>`)}</div>
     <div class="confirmation">
       <p id="missing" role="status">${isReady ? note : action}</p>
       <div class="buttons">
-        <button data-action="confirm" class=${isReady && !recommended ? 'primary' : ''} aria-disabled=${!isReady} aria-describedby="missing" @click=${run(action)}>${confirm}</button>
+        <button data-action="confirm" class=${isReady && !isUnadvised ? 'primary' : ''} aria-disabled=${!isReady} aria-describedby="missing" @click=${run(action)}>${confirm}</button>
         <button @click=${close}>${context.words.cancel}</button>
       </div>
     </div>

@@ -10,6 +10,7 @@ import { latestPost, postStyles } from './channel/channel.ts';
 import { type DrillContext, hasKnownHarm, isFullDrill } from './context.ts';
 import { brief, goalStyles, showsBrief } from './goals.ts';
 import { decisionStyles, decisions, offersDecisions } from './group-actions.ts';
+import { holdWarningStyles, standingWarning } from './holds.ts';
 import { closeFailedLink, incidentLinks, linkStyles } from './links.ts';
 import { playbackActions, runningRedrive } from './playback.ts';
 import { redriveOffer } from './redrive-offer.ts';
@@ -18,6 +19,7 @@ import { type DrillAction, nextStep, question, rowQuestions } from './task-line.
 export const drillDockStyles = css`
   ${decisionStyles}
   ${goalStyles}
+  ${holdWarningStyles}
   ${linkStyles}
   ${postStyles}
   /* The result is announced here, and shown only where the story column has room for it. */
@@ -58,6 +60,14 @@ export const drillDockStyles = css`
     & > .choice {
       display: grid;
     }
+    & > .hold-warning {
+      flex-basis: 100%;
+      margin-block-end: var(--space-1);
+    }
+  }
+  /* In a host page, it would otherwise move the buttons. */
+  .embedded .drill-controls > .hold-warning {
+    order: 1;
   }
   .drill-row {
     display: flex;
@@ -190,7 +200,7 @@ export function drillDock(context: DrillContext, { result, isResultShown, count,
     ${hint ? html`<p class="note" role="note">${withCast(hint)}</p>` : nothing}${hasColumn ? closeFailedLink(context) : nothing}`;
   const choice = () => (runningRedrive(context) ? playback(context) : offersDecisions(context) ? decisions(context) : nothing);
   const footer = html`<div class="drill-controls ${isBrief ? 'at-brief' : ''}">
-    ${mainRow(context)}${isNarrow ? nothing : html`<div class="choice">${choice()}</div>`}
+    ${standingWarning(context, nextStep(context).forward?.sends)}${mainRow(context)}${isNarrow ? nothing : html`<div class="choice">${choice()}</div>`}
     ${hasColumn || (isEmbedded && !isBrief) ? incidentLinks(context) : nothing}
   </div>`;
   const header = hasColumn ? [title, isBrief ? brief(context) : nothing, latestPost(context)] : undefined;

@@ -43,7 +43,10 @@ export class DrillFocus implements ReactiveController {
   /** On a narrow screen, scrolls the evidence to the button that answers the task, or else back to the group's name. */
   #revealAnswer(): void {
     const card = this.#find('.narrow .evidence');
-    const answer = card?.querySelector('dlq-incident-evidence')?.shadowRoot?.querySelector('.offer, .action-row');
+    // A lookup's answer comes before the offer of the report, and stays in view.
+    const answer = card
+      ?.querySelector('dlq-incident-evidence')
+      ?.shadowRoot?.querySelector('.offer:not(:is(.block, .problem) ~ *), .action-row');
     if (!answer) card?.scrollTo(0, 0);
     if (!card || !answer) return;
     const edge = card.querySelector('.selection-decisions')?.getBoundingClientRect().top ?? card.getBoundingClientRect().bottom;

@@ -2,29 +2,32 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Group } from '../../core/types/incident.ts';
 import type { DrillContext } from './context.ts';
-import { textWithMeanings } from './meaning.ts';
+import { meaningOf } from './meaning.ts';
 import { spotsOf } from './scene/trips.ts';
 
 interface Column {
+  field: keyof Group;
   title: string;
   value(group: Group): string;
 }
 
+const providerColumn = ({ screen, language, words: { table } }: DrillContext): Column => ({
+  field: 'provider',
+  title: screen.brief.can_resume ? table.lastWrite : table.provider,
+  value: (group) => meaningOf(group.provider_text, language) || (group.provider ? table.noRow : table.notAsked),
+});
+
 /** The optional columns that at least one group has. */
-function columns({ screen, words: { table } }: DrillContext): Column[] {
-  const all: [keyof Group, Column][] = [
-    [
-      'provider',
-      {
-        title: screen.brief.can_resume ? table.lastWrite : table.provider,
-        value: (group) => group.provider_text || (group.provider ? table.noRow : table.notAsked),
-      },
-    ],
-    ['database', { title: table.database, value: (group) => group.database_text }],
-    ['segment', { title: screen.segment_field, value: (group) => group.segment ?? '' }],
-    ['is_repeat', { title: table.operation, value: (group) => (group.is_repeat ? table.repeated : table.firstSeen) }],
+function columns(context: DrillContext): Column[] {
+  const { screen, language } = context;
+  const { table } = context.words;
+  const all: Column[] = [
+    providerColumn(context),
+    { field: 'database', title: table.database, value: (group) => meaningOf(group.database_text, language, screen.types[group.kind]) },
+    { field: 'segment', title: screen.segment_field, value: (group) => group.segment ?? '' },
+    { field: 'is_repeat', title: table.operation, value: (group) => (group.is_repeat ? table.repeated : table.firstSeen) },
   ];
-  return all.filter(([field]) => screen.groups.some((group) => group[field] !== null)).map(([, column]) => column);
+  return all.filter(({ field }) => screen.groups.some((group) => group[field] !== null));
 }
 
 /** Says how many of a HELD group a final gate refused, and how many failed again. */
@@ -62,11 +65,9 @@ export function groupSummary(group: Group, context: DrillContext, isShort = fals
   const { screen, words } = context;
   const { kind, error, expires_in, expired } = group;
   const shown = columns(context);
-  const fact = ({ title, value }: Column): TemplateResult => {
-    const known = value(group);
-    // The provider's answers say whose they are.
-    return html` · <span class=${[words.table.provider, words.table.lastWrite].includes(title) ? 'unseen' : ''}>${title}: </span><b class="known">${words.meanings[known] ?? known.replaceAll('_', ' ')}</b>`;
-  };
+  // The provider's answers say whose they are.
+  const fact = ({ field, title, value }: Column): TemplateResult =>
+    html` · <span class=${field === 'provider' ? 'unseen' : ''}>${title}: </span><b class="known">${value(group).replaceAll('_', ' ')}</b>`;
   const decided = decision(group, context);
   const ttl = [expires_in && words.table.expiresIn(expires_in), expired && words.table.expired(expired)].filter(Boolean).join(', ');
   return html`<span class="summary">
@@ -77,9 +78,13 @@ export function groupSummary(group: Group, context: DrillContext, isShort = fals
   </span>`;
 }
 
+const describeFact = ({ title, value }: Column, group: Group): string => `${title}: ${value(group)}`;
+
 /** A group, for where its lane is out of sight. */
-export function describeGroup(group: Group, context: DrillContext): string {
-  const named = (code = '') => textWithMeanings([code], context.language);
-  const evidence = columns(context).map(({ title, value }) => `${title}: ${named(value(group))}`);
-  return [named(context.screen.types[group.kind]), group.error, ...evidence].join(' · ');
+export function describeGroup(group: Group, context: DrillContext, omitted?: keyof Group): string {
+  const evidence = columns(context).flatMap((column) => (column.field === omitted ? [] : describeFact(column, group)));
+  return [meaningOf(context.screen.types[group.kind] ?? '', context.language), group.error, ...evidence].join(' · ');
 }
+
+/** What the provider has said of a group, even if nobody has asked it. */
+export const providerAnswer = (group: Group, context: DrillContext): string => describeFact(providerColumn(context), group);

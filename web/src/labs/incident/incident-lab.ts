@@ -19,8 +19,7 @@ import { announcement, DEPLOYS, needsWords, type Outcome } from './announcement.
 import { Autoplay } from './autoplay.ts';
 import { type DialogName, type DrillContext, INITIAL_VIEW, isUntouched, type ViewState } from './context.ts';
 import './debrief/debrief.ts';
-import { fateTable, summaryDockStyles, takeaway, verdictLine, verdictScene } from './debrief/summary.ts';
-import { mistakeOf } from './debrief/verdict.ts';
+import { earlierCauses, fateTable, summaryDockStyles, takeaway, verdictLine, verdictScene } from './debrief/summary.ts';
 import { debriefTexts } from './debrief/words.en.ts';
 import type { Choices } from './dialog-parts.ts';
 import { decisionDialog } from './dialogs.ts';
@@ -273,13 +272,17 @@ export class IncidentLabElement extends LabShell {
       ${drillDock(context, { result, isResultShown, count: this.#announcements, share })}${this.#dialog(context)}`;
   }
 
-  /** After a failure, the forward button replays from before the action that caused it, and the way onward is Skip. */
-  #waysOn({ screen, language, lacksMark }: DrillContext, debrief: Debrief): { forward: LabAction; others: LabAction[] } {
+  /** After a failure, the forward button replays from where the run can still be passed, and the way onward is Skip. */
+  #waysOn(
+    { screen, language, lacksMark }: DrillContext,
+    debrief: Debrief,
+  ): Record<'actions' | 'others', LabAction[]> & { forward: LabAction } {
     const words = debriefTexts[language];
     const again = () => this.#open(this.#session.newVariant());
     const next = this.onward(again, (entry) => setOf(screen.drill).drills.some((drill) => drill === entry));
-    const mistake = mistakeOf(debrief);
-    const link = debrief.is_passed ? null : (mistake?.found.replay ?? debrief.replay);
+    const mistake = debrief.second_chance?.first_mistake;
+    // A run can be too long for a link to its first mistake.
+    const link = debrief.is_passed ? null : (debrief.second_chance?.link ?? debrief.replay);
     const replay = (link: string): void => {
       this.#open(link);
       if (mistake && link !== debrief.replay) this.#announce({ type: 'replayed', mistake });
@@ -296,11 +299,14 @@ export class IncidentLabElement extends LabShell {
       this.#setView({ showsFullDebrief: true });
       this.#focus.showPart('dlq-incident-debrief');
     };
-    const replayLabel = lacksMark ? words.noMark.replay : words.replay;
+    const start = link === debrief.replay ? words.findings.replayFromAlert : words.replay;
+    const replayLabel = lacksMark ? words.noMark.replay(start) : start;
+    const newVariant = leave('new-variant', lacksMark ? words.noMark.newVariant : words.newVariant, again);
     const skip = link && next.name !== 'again' ? [leave('skip', levelsTexts[language].skip, next.run)] : [];
     return {
       forward: link ? leave('replay', replayLabel, () => replay(link)) : leave(next.name, next.label, next.run),
-      others: [{ name: 'full-debrief', label: words.analysis, run: showFull }, leave('new-variant', words.newVariant, again), ...skip],
+      actions: lacksMark ? [newVariant] : [],
+      others: [{ name: 'full-debrief', label: words.analysis, run: showFull }, ...(lacksMark ? [] : [newVariant]), ...skip],
     };
   }
 
@@ -325,9 +331,9 @@ export class IncidentLabElement extends LabShell {
   #debrief(context: DrillContext, debrief: Debrief, share: Control | undefined): TemplateResult {
     const { screen, language, view, hasColumn, selfStudy } = context;
     const { run } = this.#session;
-    const { forward, others } = this.#waysOn(context, debrief);
+    const { forward, actions, others } = this.#waysOn(context, debrief);
     const canHandIn = this.#session.view?.code && this.#handIn.isInDock;
-    const controls = canHandIn ? withHandIn({ forward }, () => this.renderRoot, levelsTexts[language]) : { forward, share };
+    const controls = canHandIn ? withHandIn({ forward }, () => this.renderRoot, levelsTexts[language]) : { forward, actions, share };
     const lesson = takeaway(context, debrief, this.way);
     const options = { messages: hasColumn ? lesson : undefined, footer: links(others), styles: summaryDockStyles };
     const open = ({ detail }: CustomEvent<{ link: string }>): void => {
@@ -336,7 +342,7 @@ export class IncidentLabElement extends LabShell {
     };
     const full = html`<dlq-incident-debrief tabindex="-1" .screen=${screen} .language=${language} .run=${run} .way=${this.way} .selfStudy=${selfStudy} @incident-open=${open}></dlq-incident-debrief>`;
     return html`${verdictScene(context, debrief)}${dock(verdictLine(context, debrief), 0, controls, this.text, options)}
-      ${hasColumn || lesson === nothing ? nothing : html`<div class="card">${lesson}</div>`}${fateTable(context, debrief)}
+      ${earlierCauses(context, debrief)}${hasColumn || lesson === nothing ? nothing : html`<div class="card">${lesson}</div>`}${fateTable(context, debrief)}
       ${debrief.is_passed && !selfStudy ? this.#completionCode(context) : nothing}${view.showsFullDebrief ? keyed(run, full) : nothing}`;
   }
 

@@ -3,9 +3,10 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Claim } from '../../core/types/drill.ts';
 import type { Selection } from '../../core/types/incident.ts';
 import { segments } from '../../ui/shell/segments.ts';
-import { type DrillContext, keyHours, needsDatabase } from './context.ts';
+import { type DrillContext, keyHours, needsDatabase, selectedGroups } from './context.ts';
 import { type DialogContent, type DialogState, question } from './dialog-parts.ts';
 import { gateList } from './gates.ts';
+import { onHoldAfterTaking } from './holds.ts';
 import { cautiousRate } from './redrive-offer.ts';
 
 function setting<Value>(
@@ -38,7 +39,10 @@ export function redriveDialog(selection: Selection, state: DialogState, context:
   const { screen, words } = context;
   const { choices, choose } = state;
   const { groups, eligible, canary, quarantined } = selection;
-  const { effect, recovery, isCanary = true, rate = cautiousRate(screen) } = choices;
+  const selected = selectedGroups(screen);
+  // After a canary, the other messages would still be on hold, and the incident could close before they are sent.
+  const wouldCanaryClose = screen.undecided === 0;
+  const { effect, recovery, isCanary = !wouldCanaryClose, rate = cautiousRate(screen) } = choices;
   const text = words.redrive;
   const count = (isCanary && canary) || eligible;
   const action = (): DialogContent['action'] => {
@@ -57,5 +61,12 @@ export function redriveDialog(selection: Selection, state: DialogState, context:
   const approval = selection.is_approved ? '' : words.approvalTakes(screen.durations.approval);
   const staying = quarantined > eligible ? words.gates.stay(quarantined - eligible) : '';
   const note = words.join([staying, text.statesFixed, approval].filter(Boolean));
-  return { title: text.title, body, confirm: text.confirm(count), action: action(), note };
+  return {
+    title: text.title,
+    body,
+    confirm: text.confirm(count),
+    action: action(),
+    note,
+    onHold: onHoldAfterTaking(screen, selected, count),
+  };
 }

@@ -1,7 +1,7 @@
 // The open run and what the learner is looking at.
 
 import { isRefused, type Refused } from '../../core/refused.ts';
-import type { Action, DrillId, DrillView, Entry, Screen } from '../../core/types/drill.ts';
+import type { Action, Debrief, DrillId, DrillView, Entry, Screen } from '../../core/types/drill.ts';
 import type { Group, GroupKey, Query } from '../../core/types/incident.ts';
 import { CoreClient } from '../../ui/core-client.ts';
 import { isOwnRun, saveReplay } from '../../ui/exercise/replay-passes.ts';
@@ -14,6 +14,10 @@ import type { DrillContext, Redrive } from './context.ts';
 import { complaints } from './redrive-offer.ts';
 
 const INITIAL_QUERY: Query = { split: { provider: true, database: true, segment: false, repeat: false }, groups: [], position: 0 };
+
+/** The links that a debrief offers into its own run. */
+const replaysOf = (debrief: Debrief | null | undefined): (string | null | undefined)[] =>
+  debrief ? [debrief.second_chance?.link, ...debrief.findings.flatMap(({ cases }) => cases.map(({ replay }) => replay))] : [];
 
 export class Session {
   run: DrillRun | undefined;
@@ -56,7 +60,7 @@ export class Session {
       throw brokenLink();
     });
     if (!run || isRefused(run)) return run;
-    const isReplay = this.view?.screen.debrief?.findings.some(({ cases }) => cases.some(({ replay }) => replay === link));
+    const isReplay = replaysOf(this.view?.screen.debrief).includes(link);
     this.run?.free();
     this.run = run;
     this.lastRedrive = undefined;

@@ -10,6 +10,8 @@ import { needsUndo, reportedRollback } from './rollbacks.ts';
 export interface DrillAction extends LabAction {
   /** What it applies to, below its label. */
   subject?: string;
+  /** How many messages it sends, without a dialog. */
+  sends?: number;
 }
 
 /** What the task needs next: a press of the forward button, or an answer. */
@@ -101,8 +103,11 @@ export function nextStep(context: DrillContext): NextStep {
       selectRedriven(context);
       act(lastRedrive);
     };
-    const label = labels.canary(Math.min(lastRedrive.count, rest));
-    return { forward: { name: 'canary', label, subject: nameGroups(redriven, context), run }, instead: labels.testFix };
+    const sends = Math.min(lastRedrive.count, rest);
+    return {
+      forward: { name: 'canary', label: labels.canary(sends), sends, subject: nameGroups(redriven, context), run },
+      instead: labels.testFix,
+    };
   }
   if (task === 'read_logs') return read('logs', labels[screen.drill.startsWith('agent') ? 'transcripts' : 'logs']);
   const failed = screen.groups.findLast((group) => group.has_failed_again);

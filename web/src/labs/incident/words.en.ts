@@ -46,7 +46,7 @@ export const words = {
   /** Joins sentences. A timeline entry has no full stop of its own. */
   join: (sentences: string[]) => sentences.map((text) => (text.endsWith('.') ? text : `${text}.`)).join(' '),
   panes: { groups: 'All groups', evidence: 'Evidence' },
-  /** What each message type and status means. English needs none. */
+  /** What each message type and status means, and under `TYPE STATUS`, what a status means for one type. English needs none. */
   meanings: {} as Record<string, string>,
   /** A lane's name, where it is not the type's meaning. */
   typeNames: {
@@ -194,6 +194,13 @@ export const words = {
   needsReason: 'Choose a reason.',
   cancel: 'Cancel',
   lastDecision: 'No other group is undecided. Once every message has a decision and new failures have stopped, the debrief opens.',
+  holds: {
+    are: (count: number) => `${are(count)} on hold.`,
+    willBe: (count: number) => `This leaves ${messages(count)} on hold.`,
+    canClose: ' The incident can close itself once the rest are finished.',
+    goBack: 'Go back to the held messages',
+    goBackBefore: 'Go back to their evidence',
+  },
   redrive: {
     open: 'Redrive…',
     gloss: 'send again',
@@ -226,7 +233,7 @@ export const words = {
     open: 'Hold…',
     gloss: 'keep here',
     title: 'Hold in DLQ',
-    lead: 'The messages stay in QUARANTINED, and you can still redrive or archive them. You hold these; HELD means that a gate refused a message.',
+    lead: 'The messages stay in QUARANTINED, and you can redrive or archive them until the incident closes. You hold these; HELD means that a gate refused a message.',
     reason: 'Reason',
     reasons: {
       missing_evidence: ['Missing evidence', 'The provider cannot say whether the side effect happened.'],

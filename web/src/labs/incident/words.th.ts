@@ -77,6 +77,8 @@ export const words: IncidentWords = {
     queued: 'รอส่ง',
     open: 'ยังไม่ปิดงาน',
     cancelled: 'ลูกค้ายกเลิกแล้ว',
+    'refund.pay cancelled': 'ลูกค้าถอนคำขอคืนเงินแล้ว',
+    'issue_refund cancelled': 'ลูกค้าถอนคำขอคืนเงินแล้ว',
     done_by_support: 'ทีม support ทำให้แล้ว',
     completed: 'เสร็จแล้ว',
   },
@@ -210,6 +212,13 @@ export const words: IncidentWords = {
   needsReason: 'เลือกเหตุผลก่อน',
   cancel: 'ยกเลิก',
   lastDecision: 'ไม่เหลือกลุ่มอื่นให้ตัดสินใจแล้ว เมื่อตัดสินใจครบทุกข้อความและไม่มีข้อความล้มเหลวเพิ่ม หน้าสรุปผลจะเปิดขึ้น',
+  holds: {
+    are: (count) => `ยัง Hold อยู่ ${count} ข้อความ`,
+    willBe: (count) => `จะมี ${count} ข้อความที่ Hold ค้างไว้`,
+    canClose: '\nเมื่อข้อความอื่นเสร็จแล้ว incident อาจปิดเองทันที',
+    goBack: 'กลับไปดูข้อความที่ Hold ไว้',
+    goBackBefore: 'กลับไปดูหลักฐานก่อน',
+  },
   redrive: {
     open: 'Redrive…',
     gloss: 'ส่งใหม่',
@@ -238,7 +247,7 @@ export const words: IncidentWords = {
     open: 'Hold…',
     gloss: 'เก็บไว้ก่อน',
     title: 'Hold ใน DLQ',
-    lead: 'ข้อความจะยังอยู่ใน QUARANTINED และยัง redrive หรือ archive ภายหลังได้ ส่วน HELD คือข้อความที่ติด gate',
+    lead: 'ข้อความจะยังอยู่ใน QUARANTINED และยัง redrive หรือ archive ได้จนกว่า incident จะปิด ส่วน HELD คือข้อความที่ติด gate',
     reason: 'เหตุผล',
     reasons: {
       missing_evidence: ['ขาดหลักฐาน', 'ผู้ให้บริการบอกไม่ได้ว่าเกิด side effect แล้วหรือยัง'],

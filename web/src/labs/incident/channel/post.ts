@@ -2,7 +2,7 @@
 import type { Topic } from '../../../core/types/drill.ts';
 import type { Language } from '../../../ui/text/language.ts';
 import { evidenceTexts } from '../evidence/words.en.ts';
-import { textWithMeanings } from '../meaning.ts';
+import { meaningsOf } from '../meaning.ts';
 import { formatMoney } from '../money.ts';
 import { type ChannelText, channelTexts } from './words.en.ts';
 
@@ -39,7 +39,7 @@ export function describePost(topic: Topic, queue: string, language: Language): [
     case 'still_failing':
       return [monitoring, words.stillFailing];
     case 'rollback_broke':
-      return [monitoring, words.rollbackBroke(topic.service, textWithMeanings([topic.message_type], language))];
+      return [monitoring, words.rollbackBroke(topic.service, meaningsOf([topic.message_type], language))];
     case 'redrive_failing':
       return [monitoring, words.redriveFailing(topic.error)];
     case 'redrive_request':

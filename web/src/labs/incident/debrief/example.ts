@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { HarmExample } from '../../../core/types/drill.ts';
 import type { LogLine, Row } from '../../../core/types/incident.ts';
 import type { Language } from '../../../ui/text/language.ts';
-import { textWithMeanings, withMeaning } from '../meaning.ts';
+import { meaningOf, withCode, withoutCode } from '../meaning.ts';
 import { formatMoney } from '../money.ts';
 import { debriefTexts } from './words.en.ts';
 
@@ -11,7 +11,7 @@ import { debriefTexts } from './words.en.ts';
 const logLine = ({ time, text }: LogLine): TemplateResult => html`<li><time>${time}</time> ${text.split('\n')[0]}</li>`;
 
 const providerRow = ({ time, operation_id, status, amount }: Row, language: Language): TemplateResult =>
-  html`<li><time>${time}</time> ${operation_id} <b>${withMeaning(status, language)}</b> ${formatMoney(amount)}</li>`;
+  html`<li><time>${time}</time> ${operation_id} <b>${withCode(status, language)}</b> ${formatMoney(amount)}</li>`;
 
 export function harmExample(example: HarmExample, language: Language): TemplateResult {
   const words = debriefTexts[language].example;
@@ -22,8 +22,8 @@ export function harmExample(example: HarmExample, language: Language): TemplateR
     <dl>
       <dt class="label">${words.log}</dt>
       <dd><ul lang="en">${lastAttempt.map(logLine)}</ul></dd>
-      ${harm === 'ran_superseded' ? html`<dt class="label">${words.database}</dt><dd lang="en">${operation_id} <b>${withMeaning(database_status, language)}</b></dd>` : nothing}
-      <dt class="label">${words.provider(textWithMeanings([effect], language))}</dt>
+      ${harm === 'ran_superseded' ? html`<dt class="label">${words.database}</dt><dd lang="en">${operation_id} <b>${withoutCode(database_status, language, effect)}</b></dd>` : nothing}
+      <dt class="label">${words.provider(meaningOf(effect, language))}</dt>
       <dd class="harm">${provider_rows.length > 0 ? html`<ul lang="en">${provider_rows.map((row) => providerRow(row, language))}</ul>` : words.neverExecuted}</dd>
     </dl>
   </section>`;

@@ -3,7 +3,8 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Advice, Basis, Debrief, Finding, FindingCase, FindingKind, Screen } from '../../../core/types/drill.ts';
 import { fold } from '../../../ui/fold.ts';
 import type { Language } from '../../../ui/text/language.ts';
-import { textWithMeanings } from '../meaning.ts';
+import { hasTranscripts } from '../context.ts';
+import { meaningsOf } from '../meaning.ts';
 import { eventTexts } from './events/words.en.ts';
 import { lessonLink, type Way } from './lessons.ts';
 import { type DebriefText, debriefTexts } from './words.en.ts';
@@ -20,7 +21,7 @@ export interface FindingsContext {
 const MAX_EXPANDED_CASES = 2;
 
 /** Other findings come from a redrive, or from archiving. */
-const actionOf: Partial<Record<FindingKind, Exclude<keyof DebriefText['actions'], 'archived'>>> = {
+const actionOf: Partial<Record<FindingKind, Exclude<keyof DebriefText['actions'], 'archived' | 'rolledBack'>>> = {
   undecided: 'closed',
   missed_ttl: 'expired',
   held_recoverable: 'held',
@@ -29,10 +30,9 @@ const actionOf: Partial<Record<FindingKind, Exclude<keyof DebriefText['actions']
 const failedRedrives: FindingKind[] = ['not_fixed', 'partial_fix', 'rate_limit', 'canary_failure'];
 
 /** A basis or a step of advice in this drill's terms: an agent has transcripts, and version 1 cannot undo a rollback. */
-function sentence(id: Basis | Advice, { screen: { drill, brief }, language }: FindingsContext): string {
+function sentence(id: Basis | Advice, { screen, language }: FindingsContext): string {
   const { bases, advice, forAgents, forVersion1 } = debriefTexts[language];
-  const isAgent = drill === 'agent' || brief.can_resume;
-  return { ...bases, ...advice, ...(isAgent && forAgents), ...(brief.version === 1 && forVersion1) }[id];
+  return { ...bases, ...advice, ...(hasTranscripts(screen) && forAgents), ...(screen.brief.version === 1 && forVersion1) }[id];
 }
 
 /** The claim at gate 4, if that is what the finding disputes. */
@@ -47,7 +47,7 @@ export interface Mistake {
 
 export function describeAction({ kind, found }: Mistake, language: Language): string {
   const { actions, findings } = debriefTexts[language];
-  const subject = findings.subject(found.operation_ids.length, textWithMeanings(found.message_types, language));
+  const subject = findings.subject(found.operation_ids.length, meaningsOf(found.message_types, language));
   if (found.archive_reason) return actions.archived(subject, eventTexts[language].archiveReasons[found.archive_reason]);
   if (found.skipped_gates) return actions.withoutGates(subject);
   if (found.basis === 'checkpoint_had_writes') return actions.restarted(subject);

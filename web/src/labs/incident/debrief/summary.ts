@@ -10,16 +10,39 @@ import type { DrillContext } from '../context.ts';
 import { typeName } from '../group-text.ts';
 import { linkStyles } from '../links.ts';
 import { scene } from '../scene/scene.ts';
-import { describeAction } from './findings.ts';
+import { causesOf, describeCause } from './causes.ts';
 import type { Way } from './lessons.ts';
 import { countLookups } from './lookups.ts';
-import { headline, leftInDlq, mistakeOf } from './verdict.ts';
+import { describeRemarks } from './remarks.ts';
+import { headline, leftInDlq } from './verdict.ts';
 import { debriefTexts } from './words.en.ts';
 
 export const summaryDockStyles = css`
   ${linkStyles}
   :host([column]) :not(.drill-controls) > .links {
     padding-inline: calc(var(--gutter) - var(--space-1));
+  }
+  /* The way to the mark stays beside the main button, however narrow the dock. */
+  .dock .control-bar:has([data-action='new-variant']) {
+    flex-wrap: nowrap;
+    align-items: stretch;
+    & button {
+      white-space: pre-line;
+    }
+    & > [data-forward] {
+      flex: 3 1 0;
+      font-size: var(--text-md);
+    }
+    & > [data-forward] + .own {
+      flex: 2 1 0;
+      order: 0;
+      align-items: stretch;
+    }
+    & .own button {
+      flex: 1;
+      padding-inline: var(--space-2);
+      line-height: 1.3;
+    }
   }
   .drill-takeaway {
     margin: 0;
@@ -50,8 +73,20 @@ export const summaryStyles = css`
     display: none;
   }
   .drill.wide > .card.scene {
-    grid-template-rows: auto minmax(0, 1fr);
-    height: 18rem;
+    grid-template-rows: auto 13.75rem;
+  }
+  .with-advice {
+    display: grid;
+    gap: var(--space-1);
+    margin: 0 0 var(--space-2);
+    padding: 0;
+    font-size: var(--text-md);
+    list-style: none;
+  }
+  .earlier h3 {
+    margin: 0;
+    font-size: 1rem;
+    color: var(--held-ink);
   }
   .verdict {
     padding-block: var(--space-1);
@@ -117,20 +152,35 @@ export const summaryStyles = css`
 
 const HARMS: FateResult[] = ['duplicated', 'ran_unwanted', 'lost'];
 
+const withAdvice = (items: [string, string][]): TemplateResult =>
+  html`<ul class="with-advice">${items.map(([what, instead]) => html`<li><b>${what}</b><br />${instead}</li>`)}</ul>`;
+
 export function verdictScene(context: DrillContext, debrief: Debrief): TemplateResult {
   const text = headline(context.screen, debrief, debriefTexts[context.language]);
   const kinds = { passed: debrief.is_passed, unfinished: leftInDlq(context.screen) > 0 };
-  return scene(context, html`<h2 class="verdict ${classMap(kinds)}" tabindex="-1" ${keepInView()}>${text}</h2>`);
+  const counted = debrief.is_passed ? describeRemarks(context.screen, debriefTexts[context.language]) : [];
+  return scene(
+    context,
+    html`<div><h2 class="verdict ${classMap(kinds)}" tabindex="-1" ${keepInView()}>${text}</h2>${counted.length > 0 ? withAdvice(counted) : nothing}</div>`,
+  );
 }
 
-export function verdictLine({ language, lacksMark }: DrillContext, debrief: Debrief): Announcement {
+/** The mistake or the delay that the replay has to undo too, unless it is the headline's. */
+export function earlierCauses(context: DrillContext, debrief: Debrief): unknown {
+  const causes = causesOf(debrief).earlier.map((cause) => describeCause(cause, context));
+  return causes.length > 0
+    ? html`<section class="card earlier"><h3>${debriefTexts[context.language].earlier}</h3>${withAdvice(causes)}</section>`
+    : nothing;
+}
+
+export function verdictLine(context: DrillContext, debrief: Debrief): Announcement {
+  const { language, lacksMark } = context;
   const words = debriefTexts[language];
-  const mistake = mistakeOf(debrief);
-  const cause = mistake ? words.cause(mistake.found.time, describeAction(mistake, language)) : '';
-  const late = debrief.stopped_in_time === false ? words.findings.lateStop : '';
+  const { main } = causesOf(debrief);
+  const cause = main ? describeCause(main, context).join('\n') : '';
   const { is_passed } = debrief;
   if (is_passed && lacksMark) return { code: '', verdict: words.noMark.passed, words: words.noMark.how, tone: 'good', isPartial: true };
-  return { code: '', verdict: words.verdicts[is_passed ? 'passed' : 'notPassed'], words: cause || late, tone: is_passed ? 'good' : 'held' };
+  return { code: '', verdict: words.verdicts[is_passed ? 'passed' : 'notPassed'], words: cause, tone: is_passed ? 'good' : 'held' };
 }
 
 export function takeaway({ screen, language }: DrillContext, { score, is_passed, unreported = 0 }: Debrief, way: Way): unknown {

@@ -1,7 +1,7 @@
 // Describes an entry of the timeline in one phrase.
 import type { TimelineEvent } from '../../../core/types/drill.ts';
 import type { Language } from '../../../ui/text/language.ts';
-import { textWithMeanings } from '../meaning.ts';
+import { meaningsOf } from '../meaning.ts';
 import { eventTexts } from './events/words.en.ts';
 
 export function describeEvent(event: TimelineEvent, language: Language): string {
@@ -23,14 +23,14 @@ export function describeEvent(event: TimelineEvent, language: Language): string 
       return words[event.is_resumed ? 'choseResume' : 'choseRestart'](event.messages);
     case 'redrive_started':
       return event.has_gates
-        ? words.redrive_started(event.messages, textWithMeanings(event.types, language), event.rate)
+        ? words.redrive_started(event.messages, meaningsOf(event.types, language), event.rate)
         : words.redriveWithoutGates(event.messages);
     case 'redrive_ended':
       return words.redrive_ended(event.succeeded, event.failed, event.unsent);
     case 'held':
-      return words.held(event.messages, textWithMeanings(event.types, language), words.holdReasons[event.reason]);
+      return words.held(event.messages, meaningsOf(event.types, language), words.holdReasons[event.reason]);
     case 'archived':
-      return words.archived(event.messages, textWithMeanings(event.types, language), words.archiveReasons[event.reason]);
+      return words.archived(event.messages, meaningsOf(event.types, language), words.archiveReasons[event.reason]);
     default:
       return words[event.type];
   }

@@ -3,7 +3,7 @@ import { html, type TemplateResult } from 'lit';
 import type { Complication, Debrief, Screen } from '../../../core/types/drill.ts';
 import type { Truth } from '../../../core/types/incident.ts';
 import type { Language } from '../../../ui/text/language.ts';
-import { textWithMeanings } from '../meaning.ts';
+import { meaningsOf } from '../meaning.ts';
 import { debriefTexts } from './words.en.ts';
 
 export function truthPanel({ brief }: Screen, { truth, complications }: Debrief, language: Language): TemplateResult {
@@ -11,7 +11,7 @@ export function truthPanel({ brief }: Screen, { truth, complications }: Debrief,
   const words = text.truth;
   const columns = (['executed', 'unwanted', 'outstanding'] as const).filter((column) => truth.some((group) => group[column] > 0));
   const row = (group: Truth) => html`<tr>
-    <th scope="row">${textWithMeanings([group.message_type], language)} <code>${group.error}</code></th>
+    <th scope="row">${meaningsOf([group.message_type], language)} <code>${group.error}</code></th>
     ${columns.map((column) => html`<td>${group[column]}</td>`)}
   </tr>`;
   const item = (complication: Complication) => {

@@ -1,5 +1,5 @@
 // The result in words: the headline and the criteria. The page and the incident note both use them.
-import type { Debrief, Finding, Screen } from '../../../core/types/drill.ts';
+import type { Debrief, Finding, FindingCase, Screen } from '../../../core/types/drill.ts';
 import type { Mistake } from './findings.ts';
 import type { DebriefText } from './words.en.ts';
 
@@ -30,11 +30,17 @@ export function headline(screen: Screen, debrief: Debrief, words: DebriefText): 
   return headlines.notStopped;
 }
 
+/** Closing the incident is one action, although its groups needed different things. */
+function asOneCase(cases: FindingCase[]): FindingCase | undefined {
+  const message_types = [...new Set(cases.flatMap((found) => found.message_types))];
+  return cases[0] && { ...cases[0], message_types, operation_ids: cases.flatMap((found) => found.operation_ids) };
+}
+
 /** The first action behind a failure's headline. A late stop has none, whatever else went less than perfectly. */
 export function mistakeOf({ criteria, findings }: Debrief): Mistake | undefined {
   const { did_no_harm, acted_on_evidence, decided_all, recovered_enough } = criteria;
   const finding = findings.find(({ is_remark }) => !is_remark);
-  const found = finding?.cases[0];
+  const found = finding?.kind === 'undecided' ? asOneCase(finding.cases) : finding?.cases[0];
   const isLateOnly = did_no_harm && acted_on_evidence && decided_all && recovered_enough;
   return finding && found && !isLateOnly ? { kind: finding.kind, found } : undefined;
 }

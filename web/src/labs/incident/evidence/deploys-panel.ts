@@ -1,7 +1,6 @@
 // The deploy list, with the controls to roll back, undo a rollback or deploy a fix.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Deploy } from '../../../core/types/incident.ts';
-import { hasTimedOut } from '../context.ts';
 import { needsUndo } from '../rollbacks.ts';
 import { actionButton, logWords, offer, type PanelContext } from './parts.ts';
 
@@ -59,12 +58,11 @@ function plainFix(context: PanelContext): TemplateResult {
 }
 
 export function deploysPanel(context: PanelContext): TemplateResult {
-  const { deploys, groups, counts, progress, first_exception_at, new_failures_per_minute: rate } = context.screen;
+  const { deploys, counts, progress, first_exception, first_exception_at, new_failures_per_minute: rate } = context.screen;
   const words = context.words.deploys;
   if (!deploys) return offer(context, words, 'deploys');
-  const errors = [...new Set(groups.filter((group) => !hasTimedOut(group)).map(({ error }) => error))];
   return html`<p>
-      ${first_exception_at ? words.firstException(first_exception_at, errors.length === 1 ? errors[0] : undefined) : nothing} <b class=${rate > 0 ? 'problem' : ''}>${words.newFailures(rate)}</b>
+      ${first_exception ? words.firstException(first_exception_at, first_exception) : nothing} <b class=${rate > 0 ? 'problem' : ''}>${words.newFailures(rate)}</b>
       ${counts.succeeded > 0 && !progress ? words.retried(counts.succeeded) : nothing}
     </p>
     <ul class="deploys">${deploys.map((deploy, index) => deployItem(context, deploy, index))}</ul>

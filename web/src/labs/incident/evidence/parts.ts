@@ -1,10 +1,10 @@
 // The parts that several evidence tabs share: action buttons, the message pager and tables of rows.
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Action, Screen } from '../../../core/types/drill.ts';
-import type { Row, Selection } from '../../../core/types/incident.ts';
+import type { Group, Row, Selection } from '../../../core/types/incident.ts';
 import { icon } from '../../../ui/shell/icon.ts';
 import type { Language } from '../../../ui/text/language.ts';
-import { withMeaning } from '../meaning.ts';
+import { hasTranscripts } from '../context.ts';
 import { type SourceName, sources } from './sources.ts';
 import type { EvidenceText } from './words.en.ts';
 
@@ -28,8 +28,7 @@ interface ActionButton {
 }
 
 /** The words for the logs, which are transcripts in the agent drills. */
-export const logWords = ({ screen, words }: PanelContext): EvidenceText['logs'] =>
-  screen.drill === 'agent' || screen.brief.can_resume ? words.transcript : words.logs;
+export const logWords = ({ screen, words }: PanelContext): EvidenceText['logs'] => (hasTranscripts(screen) ? words.transcript : words.logs);
 
 /** A button with its duration. It stays focusable while disabled. A double click acts once, or it would undo its own rollback. */
 export function actionButton({ screen, words, act }: PanelContext, button: ActionButton): TemplateResult {
@@ -52,6 +51,10 @@ export const offer = (context: PanelContext, words: { offer: string; obtain: str
 
 export const nothingSelected = ({ words }: PanelContext): TemplateResult => html`<div class="offer"><p>${words.nothingSelected}</p></div>`;
 
+/** The evidence is about one group. */
+export const openGroup = ({ screen: { groups, selection } }: PanelContext): Group | undefined =>
+  groups.find(({ key }) => selection?.groups.includes(key));
+
 /** Steps through the selected messages. */
 export function pager({ screen, words, open }: PanelContext, { position, messages, message }: Selection): TemplateResult {
   const step = (label: string, path: string, target: number) => {
@@ -70,11 +73,11 @@ export function pager({ screen, words, open }: PanelContext, { position, message
 export const block = (label: string, content: unknown, kind = ''): TemplateResult =>
   html`<div class="block ${kind}" role="group" tabindex="0" aria-label=${label}>${content}</div>`;
 
-export function rowTable(rows: Row[], { language, words: { columns } }: PanelContext): TemplateResult {
+export function rowTable(rows: Row[], status: (code: string) => unknown, { words: { columns } }: PanelContext): TemplateResult {
   const hasAmounts = rows.some((row) => row.amount);
   const line = (row: Row) =>
     html`<tr lang="en">
-      <td>${row.operation_id}</td><td>${row.time}</td><td><b>${withMeaning(row.status, language)}</b></td>${hasAmounts ? html`<td>${row.amount}</td>` : nothing}
+      <td>${row.operation_id}</td><td>${row.time}</td><td><b>${status(row.status)}</b></td>${hasAmounts ? html`<td>${row.amount}</td>` : nothing}
     </tr>`;
   const headers = [columns.operation, columns.time, columns.status, ...(hasAmounts ? [columns.amount] : [])];
   return html`<table>

@@ -1,0 +1,170 @@
+// What a drill tells a learner who has made a mistake, and where its buttons lead.
+import type { Page } from '@playwright/test';
+import { drills } from '../../../web/src/core/types/drill.ts';
+import { drills as version1Drills } from '../../../web/src/core/types/incident.ts';
+import { causesOf } from '../../../web/src/labs/incident/debrief/causes.ts';
+import { words as debriefWords } from '../../../web/src/labs/incident/debrief/words.en.ts';
+import { words as evidenceWords } from '../../../web/src/labs/incident/evidence/words.en.ts';
+import { words } from '../../../web/src/labs/incident/words.en.ts';
+import { faults } from '../axe.ts';
+import { closingMove } from '../drill-learners.ts';
+import { expect, speak, testOf, turnTo } from '../lab.ts';
+import { windows } from '../stop-window.ts';
+
+const test = testOf('incident', (page) => expect(page.locator('.drill')).toBeVisible());
+const action = (page: Page, name: string) => page.locator(`[data-action=${name}]`);
+const verdict = (page: Page) => page.locator('dlq-panel').getByRole('status');
+/** Without the joiners that keep Thai words whole. */
+const plainText = async (page: Page, selector: string) => (await page.locator(selector).first().innerText()).replaceAll('\u2060', '');
+
+const BOTH = '11631_13611';
+const GUESSED_CANARY = `l~b~p~a${BOTH}~m${BOTH}-1~e${BOTH}-0~r${BOTH}-3-3-1~t`;
+const GUESSED_REST = `2.incident.${GUESSED_CANARY}~m${BOTH}-1~e${BOTH}-0~r${BOTH}-999-3-1~w2~t2~a13621~z13621-0...missing-row-21`;
+
+for (const drill of [...drills, ...version1Drills]) {
+  test(`every generated failure of ${drill} has a cause and what to do instead`, async ({ page, opened }) => {
+    // One run for each combination of causes and advice.
+    const examples = new Map<string, { link: string; earlier: number }>();
+    for (let seed = 1; seed <= 60; seed++) {
+      const { debrief, link } = (await closingMove(drill, seed)).after;
+      if (!debrief || !link || debrief.is_passed) continue;
+      const { main, earlier } = causesOf(debrief);
+      expect(main, link).toBeDefined();
+      const kinds = [main, ...earlier].map((cause) => (cause?.type === 'decision' ? [cause.kind, cause.found.advice.at(-1)] : cause?.type));
+      examples.set(kinds.join(), { link, earlier: earlier.length });
+    }
+    expect(examples.size).toBeGreaterThan(3);
+    await opened(drill);
+    const cause = /(At \d\d:\d\d (you|the TTL)|You) (?!.*(undefined|\b0 )).*\.\s*Instead, [a-z].{10,}\.\s*$/;
+    for (const { link, earlier } of examples.values()) {
+      await turnTo(page, link);
+      await expect(verdict(page), link).toHaveText(cause);
+      await expect(page.locator('.earlier li'), link).toHaveText(Array(earlier).fill(cause));
+    }
+  });
+}
+
+const VERDICTS: [string, string, string][] = [
+  [
+    'a hold that a lookup would have settled',
+    'l~p~h1163-0~a1361~m1361-1~e1361-0~r1361-16-20-1~t~a1362~z1362-0...missing-row-21',
+    'you held a batch in which 8 operations (card.charge) could have been redriven. Instead, first look up their IDs, then redrive what is not done yet.',
+  ],
+  [
+    'an early close',
+    'l~p~c...missing-row-21',
+    'you closed the incident with no decision for 50 operations (parcel.ship, card.charge). Instead, decide every group before you close',
+  ],
+  [
+    'a wrong archive',
+    'l~a136~z136-0~c...missing-row-21',
+    'with the reason “already done”. Instead, first request the provider’s report, then redrive what is not done yet.',
+  ],
+];
+
+for (const [name, link, text] of VERDICTS) {
+  test(`the verdict of ${name} says what was missing`, async ({ page, opened }) => {
+    await opened(`2.incident.${link}`);
+    await expect(verdict(page)).toContainText(text);
+    await expect(page.locator('.earlier')).toHaveCount(0);
+  });
+}
+
+test('the replay starts before a guess in a canary, which the debrief names beside the harm', async ({ page, opened }) => {
+  await page.setViewportSize(windows.phone);
+  await opened(GUESSED_REST);
+  await expect(verdict(page)).toContainText('At 17:52 you stated “no side effect” for a redrive that repeated 14 operations');
+  await expect(page.locator('.earlier li')).toHaveText(/^At 17:51 .* without supporting evidence\.Instead, first look up their IDs/);
+  await expect(page.locator('.earlier b')).toBeInViewport({ ratio: 1 });
+  expect(await faults(page)).toEqual([]);
+  await action(page, 'replay').click();
+  await expect(page).toHaveURL(/#2\.incident\.l~b~p\.\.p\.missing-row-21$/);
+  await expect(page.locator('.result')).toContainText('Instead, first look up their IDs');
+});
+
+test('after too long a wait, the replay starts at the alert, and the page names the delay', async ({ page, opened }) => {
+  await opened('2.incident.l~w6~c...first-incident-v2-1');
+  await expect(page.locator('.earlier li')).toContainText(`${debriefWords.delays.stop}, and spent 30 minutes only waiting.`);
+  await expect(action(page, 'replay')).toHaveText(debriefWords.noMark.replay(debriefWords.findings.replayFromAlert));
+  await action(page, 'replay').click();
+  await expect(page.locator('.clock time')).toHaveText('17:40');
+});
+
+test('a wrong rollback that was never undone is the verdict’s cause, or comes before it', async ({ page, opened }) => {
+  await opened('2.incident.l~d~u-1~u-0~w6~c...first-incident-v2-1');
+  await expect(page.locator('.earlier li')).toContainText('you rolled back customer-api, which was not at fault.');
+  await action(page, 'replay').click();
+  await expect(page).toHaveURL(/#2\.incident\.l~d\.\.p\./);
+});
+
+for (const [name, viewport] of Object.entries(windows)) {
+  test(`the way to the mark is a button beside the replay, in the ${name} window`, async ({ page, opened }) => {
+    await page.setViewportSize(viewport);
+    await opened(GUESSED_REST);
+    await expect(action(page, 'new-variant')).toHaveText(debriefWords.noMark.newVariant);
+    for (const button of ['replay', 'new-variant']) await expect(action(page, button)).toBeInViewport({ ratio: 1 });
+    expect((await action(page, 'new-variant').boundingBox())?.y).toBe((await action(page, 'replay').boundingBox())?.y);
+    await action(page, 'new-variant').click();
+    await expect(page).toHaveURL(/#missing-row-(?!21$)\d+$/);
+  });
+}
+
+test('"Send the rest" highlights nothing, repeats the provider’s answer, and offers the lookup once', async ({ page, opened }) => {
+  await opened('2.incident.l~p~a1163~m1163-1~e1163-0~r1163-3-3-1~t...missing-row-21');
+  await action(page, 'send-rest').click();
+  await expect(page.locator('dialog .answer')).toHaveText('Provider: not in report');
+  await expect(page.locator('dialog .primary')).toHaveCount(0);
+  expect(await faults(page)).toEqual([]);
+  await action(page, 'look-up-rest').click();
+  await opened('2.incident.l~a116~m116-1~e116-0~r116-3-3-1~t...missing-row-21');
+  await action(page, 'send-rest').click();
+  await expect(page.locator('dialog .answer')).toHaveText(`Provider: ${words.table.notAsked}`);
+  await opened('2.incident.l~p~k1163~a1161~m1161-1~e1161-0~r1161-3-3-1~t...missing-row-21');
+  await action(page, 'send-rest').click();
+  await expect(page.locator('dialog .answer')).toHaveText('Provider: not_charged');
+  await expect(page.locator('dialog :is(.primary, [data-action=look-up-rest])')).toHaveCount(0);
+});
+
+test('what a pass’s headline counts is under it', async ({ page, opened }) => {
+  const groups = '1251_1313_1483';
+  await opened(
+    `2.incident.l~d~u-1~u-0~n-1~p~a${groups}~m${groups}-1~e${groups}-0~r${groups}-99-20-1~w~a1252~z1252-0...first-incident-v2-1`,
+  );
+  await expect(page.locator('.verdict')).toHaveText(debriefWords.headlines.passedWith(1));
+  await expect(page.locator('.verdict + ul li')).toHaveText([/you rolled back customer-api, which was not at fault.*Roll back only/]);
+  await expect(page.locator('.verdict + ul')).toBeInViewport({ ratio: 1 });
+});
+
+test('the first exception keeps its name when its group has left the DLQ', async ({ page, opened }) => {
+  await opened('2.incident.l~d~u-1~u-0~n-1~a141~z141-0...first-incident-v2-5');
+  await page.locator('#tab-deploys').click();
+  await expect(page.getByRole('tabpanel')).toContainText(evidenceWords.deploys.firstException('17:18', "KeyError: 'tax_id'"));
+});
+
+test('a lookup’s rows are in view on a laptop, before the offer of the report', async ({ page, opened }) => {
+  await page.setViewportSize(windows.laptop);
+  await opened('2.incident.l~f...first-incident-v2-1');
+  await page.locator('.group', { hasText: 'Timeout' }).getByRole('button').click();
+  await action(page, 'show-provider').click();
+  await action(page, 'look-up').click();
+  await expect(page.getByRole('tabpanel').locator('tbody tr').first()).toBeInViewport({ ratio: 1 });
+  await expect(action(page, 'request_report')).toBeAttached();
+});
+
+test('in Thai, only a refund is "withdrawn", and only the provider’s report has codes', async ({ page, opened }) => {
+  await opened('2.incident.l~b~p...payments-v2-2');
+  await speak(page, 'th');
+  await page.locator('[data-key^="142"][data-key$="2"] .lane').first().click();
+  await page.locator('#tab-database').click();
+  for (const place of ['.group.open', '[role=tabpanel] tbody']) expect(await plainText(page, place)).toContain('ลูกค้าถอนคำขอคืนเงินแล้ว');
+  expect(await plainText(page, '[role=tabpanel] tbody')).not.toContain('cancelled');
+  await opened('2.incident.l~p~h1163-0...missing-row-21');
+  await speak(page, 'th');
+  await page.locator('#tab-provider').click();
+  expect(await plainText(page, '[role=tabpanel] tbody')).toContain('not_shipped');
+  for (const name of ['redrive', 'hold', 'archive', 'more-options']) {
+    await action(page, name).click();
+    expect(await plainText(page, 'dialog')).not.toMatch(/shipped|parcel\.ship|card\.charge/);
+    await page.keyboard.press('Escape');
+  }
+});

@@ -1,0 +1,58 @@
+// The warning that an incident can close itself with messages on hold. It depends only on what the learner can see.
+import { css, html, nothing, type TemplateResult } from 'lit';
+import type { Screen } from '../../core/types/drill.ts';
+import type { Group } from '../../core/types/incident.ts';
+import type { DialogName, DrillContext } from './context.ts';
+
+export const holdWarningStyles = css`
+  .hold-warning {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-1) var(--space-2);
+    align-items: center;
+    padding: var(--space-1) var(--space-2);
+    font-size: var(--text-sm);
+    white-space: pre-line;
+    background: var(--aside-soft);
+    border-radius: var(--radius-control);
+    & span {
+      flex: 99 1 18rem;
+    }
+    & button {
+      flex: auto;
+    }
+  }
+`;
+
+const sum = (groups: Group[], field: 'on_hold' | 'undecided'): number => groups.reduce((total, group) => total + group[field], 0);
+
+/** Those that wait in a redrive are included, because stopping it leaves them on hold. */
+export const onHold = ({ dots }: Screen): number =>
+  dots.reduce((total, { ids, place, is_on_hold }) => total + (is_on_hold && place === 'quarantined' ? ids.length : 0), 0);
+
+export const onHoldAfterHolding = (screen: Screen, selected: Group[]): number => onHold(screen) + sum(selected, 'undecided');
+
+/** How many can still be on hold once `count` of the selected messages have left the DLQ. */
+export const onHoldAfterTaking = (screen: Screen, selected: Group[], count: number): number =>
+  onHold(screen) - Math.min(sum(selected, 'on_hold'), Math.max(0, count - sum(selected, 'undecided')));
+
+function warning(count: string, { words }: DrillContext, button: unknown = nothing): TemplateResult {
+  return html`<div class="hold-warning" role="note"><span><b>${count}</b>${words.holds.canClose}</span>${button}</div>`;
+}
+
+/** For a dialog whose action leaves `count` messages on hold. */
+export function dialogWarning(count: number, name: DialogName, context: DrillContext, goBack: (event: Event) => void): TemplateResult {
+  const { holds } = context.words;
+  return warning(
+    holds.willBe(count),
+    context,
+    html`<button data-action="back-to-held" @click=${goBack}>${name === 'hold' ? holds.goBackBefore : holds.goBack}</button>`,
+  );
+}
+
+/** Stays beside the controls while nothing is undecided, except the `sent` messages that one of them sends without a dialog. */
+export function standingWarning(context: DrillContext, sent = 0): unknown {
+  const { screen, words } = context;
+  const count = onHold(screen);
+  return count > 0 && screen.undecided <= sent ? warning(words.holds.are(count), context) : nothing;
+}

@@ -1,0 +1,36 @@
+// The dialog after a canary: what the provider has said of the rest, and the ways to find out more. It advises none of them.
+import { html, type TemplateResult } from 'lit';
+import type { Group } from '../../core/types/incident.ts';
+import type { DrillContext } from './context.ts';
+import type { DialogContent } from './dialog-parts.ts';
+import { describeGroup, providerAnswer } from './group-text.ts';
+import { onHold } from './holds.ts';
+import { isWaitDue } from './redrive-offer.ts';
+
+const groupItem = (group: Group, context: DrillContext): TemplateResult =>
+  html`<li><b>${group.messages} ×</b> ${describeGroup(group, context, 'provider')} <b class="answer">${providerAnswer(group, context)}</b></li>`;
+
+export function sendRestDialog(context: DrillContext): DialogContent | undefined {
+  const { screen, words } = context;
+  const { rest, rest_source, progress } = screen;
+  if (!rest || !rest_source || !progress) return undefined;
+  const { groups, lookup } = rest_source;
+  const items = screen.groups.filter(({ key }) => groups.includes(key)).map((group) => groupItem(group, context));
+  const alternatives: DialogContent['alternatives'] = [];
+  if (lookup) {
+    const label = `${words.lookUp.label} (${words.lookUp.cost(...lookup)})`;
+    alternatives.push({ name: 'look-up-rest', label, action: { type: 'look_up', groups } });
+  }
+  if (isWaitDue(screen)) {
+    alternatives.push({ name: 'wait-for-complaints', label: words.sendRest.wait(screen.durations.wait), action: { type: 'wait' } });
+  }
+  return {
+    title: words.sendRest.title,
+    body: html`<ul class="selection">${items}</ul><p>${words.sendRest.canary(progress.succeeded)}</p><p>${words.sendRest.lead}</p>`,
+    confirm: words.redriveAll.confirm(rest),
+    action: { type: 'send_rest' },
+    isUnadvised: true,
+    alternatives,
+    onHold: onHold(screen),
+  };
+}
