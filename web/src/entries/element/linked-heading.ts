@@ -2,6 +2,7 @@
 //
 // A page may have been scrolled before this script ran, by the reader or by a browser that restored its position. So the heading's
 // own position decides: it is brought back only if it would be at the top of the window but for the labs.
+import type { LitElement } from 'lit';
 
 /** The part of the window's height, from its top, in which a link leaves a heading below the page's sticky bars. */
 const TOP_PART = 1 / 3;
@@ -12,8 +13,12 @@ const MAX_STICKY_BARS = 3;
 /** The events with which a reader scrolls, or uses a lab. */
 const READER_EVENTS = ['wheel', 'touchmove', 'pointerdown', 'keydown'];
 
+/** A router measures a new page either before a lab's first update, or after it. Later on, the two heights are the same. */
+const STAGES = ['connected', 'updated'] as const;
+type Stage = (typeof STAGES)[number];
+
 /** Each connected lab's height when the heading was last known to be in its place. */
-const knownHeights = new Map<Element, number>();
+const knownHeights = new Map<Element, Record<Stage, number>>();
 /** The page's address at the reader's latest input. A link that they follow changes it. */
 let addressAtInput: string | undefined;
 let resizes: ResizeObserver | undefined;
@@ -32,11 +37,11 @@ function linkedHeading(): Element | null {
 }
 
 /** How much the labs above and below the heading have grown. It is negative if they have shrunk. */
-function growthAround(heading: Element): { above: number; below: number } {
+function growthAround(heading: Element, stage: Stage): { above: number; below: number } {
   const growth = { above: 0, below: 0 };
   for (const [lab, known] of knownHeights) {
     const isAbove = Boolean(lab.compareDocumentPosition(heading) & Node.DOCUMENT_POSITION_FOLLOWING);
-    growth[isAbove ? 'above' : 'below'] += heightOf(lab) - known;
+    growth[isAbove ? 'above' : 'below'] += heightOf(lab) - known[stage];
   }
   return growth;
 }
@@ -64,23 +69,28 @@ function scrollBackTo(heading: Element): void {
   for (let bar = 0; bar < MAX_STICKY_BARS && coveredPart(heading) > 0; bar++) scrollBy({ top: -coveredPart(heading), behavior: 'instant' });
 }
 
+function acceptHeight(lab: Element): void {
+  const height = heightOf(lab);
+  knownHeights.set(lab, { connected: height, updated: height });
+}
+
 function acceptHeights(): void {
-  for (const lab of knownHeights.keys()) knownHeights.set(lab, heightOf(lab));
+  for (const lab of knownHeights.keys()) acceptHeight(lab);
 }
 
 function keepHeading(): void {
   const hasReaderActed = addressAtInput === location.href;
   const heading = hasReaderActed ? null : linkedHeading();
-  const { above, below } = heading ? growthAround(heading) : { above: 0, below: 0 };
-  if (!heading || (above === 0 && below === 0)) {
+  const growths = heading ? STAGES.map((stage) => growthAround(heading, stage)) : [];
+  if (!heading || growths.every(({ above, below }) => above === 0 && below === 0)) {
     acceptHeights();
     return;
   }
   const { top } = heading.getBoundingClientRect();
   const restOfPage = document.documentElement.scrollHeight - scrollY - innerHeight;
   // A browser with scroll anchoring may already have made up for the labs above.
-  const wasAnchored = isPlaceOfLink(top, restOfPage - below);
-  const wasPushed = isPlaceOfLink(top - above, restOfPage - above - below);
+  const wasAnchored = growths.some(({ below }) => isPlaceOfLink(top, restOfPage - below));
+  const wasPushed = growths.some(({ above, below }) => isPlaceOfLink(top - above, restOfPage - above - below));
   // A smooth scroll may still be on its way to the heading, so the growth counts again at its end.
   if (!wasAnchored && !wasPushed) return;
   // Such a scroll can also be passing the heading, toward where that was before.
@@ -103,9 +113,13 @@ function listenToPage(): ResizeObserver {
 }
 
 /** Follows this lab's height, starting from the present one, until `signal` aborts. */
-export function keepLinkedHeadingInView(lab: Element, signal: AbortSignal): void {
+export function keepLinkedHeadingInView(lab: LitElement, signal: AbortSignal): void {
   resizes ??= listenToPage();
-  knownHeights.set(lab, heightOf(lab));
+  acceptHeight(lab);
+  void lab.updateComplete.then(() => {
+    const known = knownHeights.get(lab);
+    if (known) known.updated = heightOf(lab);
+  });
   resizes.observe(lab);
   signal.addEventListener('abort', () => {
     knownHeights.delete(lab);
