@@ -38,7 +38,8 @@ test.beforeAll(async () => {
   await npm('install', '--include=dev', '--no-save', '--prefer-offline', '--ignore-scripts', '--no-audit', archive);
   await npm('run', 'build', '--', '--base', '/course/', '--outDir', `${project}/host/course`);
   // A static host without CORS headers.
-  server = createServer((request, response) => handler(request, response, { public: `${project}/host`, cleanUrls: false }));
+  const rewrites = [{ source: '/course', destination: '/course/index.html' }];
+  server = createServer((request, response) => handler(request, response, { public: `${project}/host`, cleanUrls: false, rewrites }));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   home = `http://127.0.0.1:${(server.address() as AddressInfo).port}/course/index.html`;
 });
