@@ -58,7 +58,7 @@ const VERDICTS: [string, string, string][] = [
   [
     'a wrong archive',
     'l~a136~z136-0~c...missing-row-21',
-    'with the reason “already done”. Instead, first request the provider’s report, then redrive what is not done yet.',
+    '16 operations (parcel.ship) that still had to run, with the reason “already done”. Instead, first request the provider’s report, then redrive what is not done yet.',
   ],
 ];
 
@@ -80,6 +80,12 @@ test('the replay starts before a guess in a canary, which the debrief names besi
   await action(page, 'replay').click();
   await expect(page).toHaveURL(/#2\.incident\.l~b~p\.\.p\.missing-row-21$/);
   await expect(page.locator('.result')).toContainText('Instead, first look up their IDs');
+});
+
+test('a verdict about a canary says how many the whole run harmed', async ({ page, opened }) => {
+  await opened('2.incident.l~f~a125~m125-1~e125-0~r125-3-3-1~t~r125-15-20-0~t~c...first-incident-v2-1');
+  await expect(page.locator('.verdict')).toHaveText('15 invoices were issued twice');
+  await expect(verdict(page)).toContainText(/repeated [123] operations? \(invoice\.create\)\. The whole run had 15 like this\./);
 });
 
 test('after too long a wait, the replay starts at the alert, and the page names the delay', async ({ page, opened }) => {

@@ -65,6 +65,18 @@ for (const hasMark of [false, true]) {
   });
 }
 
+test('a first attempt that passes says that it has earned the mark', async ({ page, opened }) => {
+  await opened('missing-row-1');
+  const attempt = new URLSearchParams({ [`first.${VARIANT}`]: `open:${await beforeLastDecision()}` }).toString();
+  await page.evaluate((entries) => void Object.assign(localStorage, entries), { [storageKeys.drills(undefined)]: attempt });
+  await opened(VARIANT);
+  await press(page, 'archive');
+  await page.locator('dialog [value=already_done]').check();
+  await press(page, 'confirm');
+  await expect(page.locator('dlq-panel').getByRole('status')).toHaveText(words.verdicts.marked);
+  await expect(page.locator('.control-bar [data-action=new-variant]')).toHaveCount(0);
+});
+
 test('new-DRILL starts a run that can earn a mark, or resumes one that is unfinished', async ({ page, opened }) => {
   await opened('missing-row-1');
   await press(page, 'read-logs', 'close-incident', 'confirm', 'replay');

@@ -89,6 +89,8 @@ export interface DrillContext {
   selfStudy: boolean;
   /** The drill has a mark to earn, and the learner has no completion code for it, from any variant. */
   lacksMark: boolean;
+  /** The drill has a mark to earn, and this run has a completion code. */
+  hasEarnedMark: boolean;
   /** How many lanes of a narrow screen are not wholly in view. */
   hiddenLanes: { above: number; below: number };
   autoplay: Autoplay;

@@ -222,6 +222,7 @@ export class IncidentLabElement extends LabShell {
         this.#session.view?.code ||
         this.#completion.get(setOf(screen.drill))?.progress?.solved.has(screen.drill)
       ),
+      hasEarnedMark: !this.selfStudy && Boolean(this.#session.view?.code),
       hiddenLanes: this.#hiddenLanes,
       autoplay: this.#autoplay,
       query: this.#session.query,

@@ -236,7 +236,7 @@ export const words = {
     lead: 'The messages stay in QUARANTINED, and you can redrive or archive them until the incident closes. You hold these; HELD means that a gate refused a message.',
     reason: 'Reason',
     reasons: {
-      missing_evidence: ['Missing evidence', 'The provider cannot say whether the side effect happened.'],
+      missing_evidence: ['Missing evidence', 'Even a lookup cannot show whether the side effect happened.'],
       no_fix: ['No fix yet', 'They would fail again.'],
       expired: ['Expired', 'They are past their TTL.'],
       needs_owner: ['Needs its owner', 'The team that owns this work has to decide.'],

@@ -48,7 +48,8 @@ export interface Mistake {
 export function describeAction({ kind, found }: Mistake, language: Language): string {
   const { actions, findings } = debriefTexts[language];
   const subject = findings.subject(found.operation_ids.length, meaningsOf(found.message_types, language));
-  if (found.archive_reason) return actions.archived(subject, eventTexts[language].archiveReasons[found.archive_reason]);
+  const archived = kind === 'lost' ? findings.stillWanted(subject) : subject;
+  if (found.archive_reason) return actions.archived(archived, eventTexts[language].archiveReasons[found.archive_reason]);
   if (found.skipped_gates) return actions.withoutGates(subject);
   if (found.basis === 'checkpoint_had_writes') return actions.restarted(subject);
   const claim = disputedClaim(kind, found);

@@ -173,14 +173,23 @@ export function earlierCauses(context: DrillContext, debrief: Debrief): unknown 
     : nothing;
 }
 
-export function verdictLine(context: DrillContext, debrief: Debrief): Announcement {
-  const { language, lacksMark } = context;
-  const words = debriefTexts[language];
+/** The headline counts the whole run, and the cause is only the first action behind it. */
+function describeMainCause(context: DrillContext, debrief: Debrief): string {
   const { main } = causesOf(debrief);
-  const cause = main ? describeCause(main, context).join('\n') : '';
+  if (!main) return '';
+  const [what, instead] = describeCause(main, context);
+  const total = main.type === 'decision' ? (debrief.findings.find(({ kind }) => kind === main.kind)?.operations ?? 0) : 0;
+  const hasMore = main.type === 'decision' && total > main.found.operation_ids.length;
+  return `${what}${hasMore ? ` ${debriefTexts[context.language].inAll(total)}` : ''}\n${instead}`;
+}
+
+export function verdictLine(context: DrillContext, debrief: Debrief): Announcement {
+  const { language, lacksMark, hasEarnedMark } = context;
+  const words = debriefTexts[language];
   const { is_passed } = debrief;
   if (is_passed && lacksMark) return { code: '', verdict: words.noMark.passed, words: words.noMark.how, tone: 'good', isPartial: true };
-  return { code: '', verdict: words.verdicts[is_passed ? 'passed' : 'notPassed'], words: cause, tone: is_passed ? 'good' : 'held' };
+  if (is_passed) return { code: '', verdict: words.verdicts[hasEarnedMark ? 'marked' : 'passed'], words: '', tone: 'good' };
+  return { code: '', verdict: words.verdicts.notPassed, words: describeMainCause(context, debrief), tone: 'held' };
 }
 
 export function takeaway({ screen, language }: DrillContext, { score, is_passed, unreported = 0 }: Debrief, way: Way): unknown {

@@ -11,8 +11,9 @@ const toImprove = (count: number) => `${['one thing', 'two things', 'three thing
 export const words = {
   passed: 'Passed',
   notPassed: 'Not passed',
-  verdicts: { passed: 'Passed.', notPassed: 'Not passed.' },
+  verdicts: { passed: 'Passed.', notPassed: 'Not passed.', marked: 'Passed. You have earned the mark.' },
   cause: (time: string, action: string) => `At ${time} ${action}.`,
+  inAll: (count: number) => `The whole run had ${count} like this.`,
   guessed: (action: string) => `${action}, without supporting evidence`,
   delays: {
     stop: 'You let the new failures go on for too long',
@@ -197,6 +198,7 @@ export const words = {
     replayNote: 'A replay is practice, and earns no completion code.',
     brokerNote: 'This model shows a failed redrive as HELD. A real broker would dead-letter it again.',
     subject: (count: number, types: string) => `${operations(count)} (${types})`,
+    stillWanted: (subject: string) => `${subject} that still had to run`,
     guess: 'These came to no harm, but you could not have known that. A lucky guess fails too.',
     cutoff: (time: string) => `Its cutoff was ${time}.`,
     retention: (hours: number) => `It keeps them for ${hours} hours.`,

@@ -4,8 +4,9 @@ import type { DebriefText } from './words.en.ts';
 export const words: DebriefText = {
   passed: 'ผ่าน',
   notPassed: 'ยังไม่ผ่าน',
-  verdicts: { passed: 'ผ่าน', notPassed: 'ยังไม่ผ่าน:' },
+  verdicts: { passed: 'ผ่าน', notPassed: 'ยังไม่ผ่าน:', marked: 'ผ่าน และได้คะแนนแล้ว' },
   cause: (time, action) => `ตอน ${time} ${action}`,
+  inAll: (count) => `(ทั้งรอบพลาดแบบนี้ ${count} รายการ)`,
   guessed: (action) => `${action} ซึ่งเป็นการเดา เพราะยังไม่มีหลักฐาน`,
   delays: {
     stop: 'คุณปล่อยให้เกิด error ใหม่นานเกินไป',
@@ -46,7 +47,7 @@ export const words: DebriefText = {
     replay: (label) => `${label}\n(ยังไม่ได้คะแนน)`,
     newVariant: 'โจทย์ชุดใหม่\n(เก็บคะแนน)',
     passed: 'ผ่าน แต่ยังไม่ได้คะแนน:',
-    how: 'ให้กด “โจทย์ชุดใหม่” แล้วทำให้ผ่านในครั้งแรก',
+    how: 'ให้กด “โจทย์ชุดใหม่” แล้วทำชุดนั้นให้ผ่านในรอบเดียว',
   },
   summary: (variant, minutes) => `${variant} ปิด incident หลังเกิด alert ${minutes} นาที`,
   headlines: {
@@ -180,6 +181,7 @@ export const words: DebriefText = {
     replayNote: 'การเล่นใหม่นับเป็นรอบฝึก จึงไม่ได้รหัสยืนยันการผ่าน',
     brokerNote: 'แบบจำลองนี้แสดงข้อความที่ redrive แล้วล้มเหลวเป็น HELD ส่วน broker จริงจะย้ายกลับเข้า DLQ อีกรอบ',
     subject: (count, types) => `${count} รายการ (${types})`,
+    stillWanted: (subject) => `${subject} ที่ยังต้องทำ`,
     guess: 'งานกลุ่มนี้ไม่เสียหาย แต่หลักฐานที่คุณมีตอนนั้นบอกไม่ได้ เดาถูกจึงไม่ผ่านเช่นกัน',
     cutoff: (time) => `(ตัดยอดเวลา ${time})`,
     retention: (hours) => `(${hours} ชั่วโมง)`,
@@ -263,12 +265,12 @@ export const words: DebriefText = {
   actions: {
     withoutGates: (subject) => `คุณข้าม gate แล้ว redrive ชุดที่มี ${subject} รวมอยู่ด้วย`,
     none: (subject) => `คุณระบุว่าไม่มี side effect แล้ว redrive ชุดที่มี ${subject} รวมอยู่ด้วย`,
-    noneButDone: (subject) => `คุณระบุว่าไม่มี side effect แล้ว redrive ทั้งกลุ่ม ทั้งที่ ${subject} ในนั้นทำไปแล้ว`,
+    noneButDone: (subject) => `คุณระบุว่าไม่มี side effect แล้ว redrive ชุดที่มี ${subject} ซึ่งทำไปแล้ว`,
     safe_to_repeat: (subject) => `คุณระบุว่าส่งซ้ำได้อย่างปลอดภัย แล้ว redrive ชุดที่มี ${subject} รวมอยู่ด้วย`,
     restarted: (subject) => `คุณ restart ${subject}`,
     redrove: (subject) => `คุณ redrive ชุดที่มี ${subject} รวมอยู่ด้วย`,
-    archived: (subject, reason) => `คุณ archive ชุดที่มี ${subject} รวมอยู่ด้วย โดยให้เหตุผล “${reason}”`,
-    held: (subject) => `คุณ Hold ทั้งกลุ่ม ทั้งที่ ${subject} ในนั้น redrive ได้`,
+    archived: (subject, reason) => `คุณ archive ชุดที่มี ${subject} โดยให้เหตุผล “${reason}”`,
+    held: (subject) => `คุณ Hold ชุดที่มี ${subject} ซึ่ง redrive ได้`,
     rolledBack: (service) => `คุณสั่ง rollback ให้ ${service} ซึ่งไม่ใช่ต้นเหตุ`,
     expired: (subject) => `งาน ${subject} พ้น TTL`,
     closed: (subject) => `คุณปิด incident โดยยังไม่ได้ตัดสินใจ ${subject}`,
