@@ -59,9 +59,10 @@ for (const [index, drill] of drills.entries()) {
       const shown = Number(/\d+/.exec(await warning.innerText())?.[0]);
       expect(shown, move.before.link ?? '').toBeGreaterThanOrEqual(heldIn(move.after));
       expect(shown, move.before.link ?? '').toBeLessThanOrEqual(isDialog ? heldIn(move.after) : heldIn(move.before) + queued);
+      const isAtOnce = move.action.type === 'hold' || move.action.type === 'archive';
       const goBack = move.action.type === 'hold' ? words.holds.goBackBefore : words.holds.goBack;
       const [count, button] = isDialog ? [words.holds.willBe(shown), goBack] : [words.holds.are(shown), ''];
-      await expect(warning).toHaveText(count + words.holds.canClose + button);
+      await expect(warning).toHaveText(count + (isAtOnce ? words.holds.canCloseAtOnce : words.holds.canClose) + button);
       await expect(warning).toBeInViewport({ ratio: 1 });
     }
   });

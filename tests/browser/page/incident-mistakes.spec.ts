@@ -24,22 +24,23 @@ const GUESSED_REST = `2.incident.${GUESSED_CANARY}~m${BOTH}-1~e${BOTH}-0~r${BOTH
 for (const drill of [...drills, ...version1Drills]) {
   test(`every generated failure of ${drill} has a cause and what to do instead`, async ({ page, opened }) => {
     // One run for each combination of causes and advice.
-    const examples = new Map<string, { link: string; earlier: number }>();
+    const examples = new Map<string, { link: string; others: number }>();
     for (let seed = 1; seed <= 60; seed++) {
-      const { debrief, link } = (await closingMove(drill, seed)).after;
+      const screen = (await closingMove(drill, seed)).after;
+      const { debrief, link } = screen;
       if (!debrief || !link || debrief.is_passed) continue;
-      const { main, earlier } = causesOf(debrief);
+      const { main, others } = causesOf(screen, debrief);
       expect(main, link).toBeDefined();
-      const kinds = [main, ...earlier].map((cause) => (cause?.type === 'decision' ? [cause.kind, cause.found.advice.at(-1)] : cause?.type));
-      examples.set(kinds.join(), { link, earlier: earlier.length });
+      const kinds = [main, ...others].map((cause) => (cause?.type === 'decision' ? [cause.kind, cause.found.advice.at(-1)] : cause?.type));
+      examples.set(kinds.join(), { link, others: others.length });
     }
     expect(examples.size).toBeGreaterThan(3);
     await opened(drill);
     const cause = /(At \d\d:\d\d (you|the TTL)|You) (?!.*(undefined|\b0 )).*\.\s*Instead, [a-z].{10,}\.\s*$/;
-    for (const { link, earlier } of examples.values()) {
+    for (const { link, others } of examples.values()) {
       await turnTo(page, link);
       await expect(verdict(page), link).toHaveText(cause);
-      await expect(page.locator('.earlier li'), link).toHaveText(Array(earlier).fill(cause));
+      await expect(page.locator('.other-causes li'), link).toHaveText(Array(others).fill(cause));
     }
   });
 }
@@ -66,7 +67,7 @@ for (const [name, link, text] of VERDICTS) {
   test(`the verdict of ${name} says what was missing`, async ({ page, opened }) => {
     await opened(`2.incident.${link}`);
     await expect(verdict(page)).toContainText(text);
-    await expect(page.locator('.earlier')).toHaveCount(0);
+    await expect(page.locator('.other-causes')).toHaveCount(0);
   });
 }
 
@@ -74,8 +75,8 @@ test('the replay starts before a guess in a canary, which the debrief names besi
   await page.setViewportSize(windows.phone);
   await opened(GUESSED_REST);
   await expect(verdict(page)).toContainText('At 17:52 you stated “no side effect” for a redrive that repeated 14 operations');
-  await expect(page.locator('.earlier li')).toHaveText(/^At 17:51 .* without supporting evidence\.Instead, first look up their IDs/);
-  await expect(page.locator('.earlier b')).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.other-causes li')).toHaveText(/^At 17:51 .* without supporting evidence\.Instead, first look up their IDs/);
+  await expect(page.locator('.other-causes b')).toBeInViewport({ ratio: 1 });
   expect(await faults(page)).toEqual([]);
   await action(page, 'replay').click();
   await expect(page).toHaveURL(/#2\.incident\.l~b~p\.\.p\.missing-row-21$/);
@@ -88,9 +89,15 @@ test('a verdict about a canary says how many the whole run harmed', async ({ pag
   await expect(verdict(page)).toContainText(/repeated [123] operations? \(invoice\.create\)\. The whole run had 15 like this\./);
 });
 
+test('a hold that follows a worse mistake is named too, and a close that the page offered is not', async ({ page, opened }) => {
+  await opened('2.incident.l~p~a1361~z1361-3~h1163-0~c...missing-row-21');
+  await expect(verdict(page)).toContainText('you archived a batch');
+  await expect(page.locator('.other-causes li')).toHaveText([/you held a batch in which 8 operations.*Instead, first look up their IDs/]);
+});
+
 test('after too long a wait, the replay starts at the alert, and the page names the delay', async ({ page, opened }) => {
   await opened('2.incident.l~w6~c...first-incident-v2-1');
-  await expect(page.locator('.earlier li')).toContainText(`${debriefWords.delays.stop}, and spent 30 minutes only waiting.`);
+  await expect(page.locator('.other-causes li')).toContainText(`${debriefWords.delays.stop}, and spent 30 minutes only waiting.`);
   await expect(action(page, 'replay')).toHaveText(debriefWords.noMark.replay(debriefWords.findings.replayFromAlert));
   await action(page, 'replay').click();
   await expect(page.locator('.clock time')).toHaveText('17:40');
@@ -98,7 +105,7 @@ test('after too long a wait, the replay starts at the alert, and the page names 
 
 test('a wrong rollback that was never undone is the verdict’s cause, or comes before it', async ({ page, opened }) => {
   await opened('2.incident.l~d~u-1~u-0~w6~c...first-incident-v2-1');
-  await expect(page.locator('.earlier li')).toContainText('you rolled back customer-api, which was not at fault.');
+  await expect(page.locator('.other-causes li')).toContainText('you rolled back customer-api, which was not at fault.');
   await action(page, 'replay').click();
   await expect(page).toHaveURL(/#2\.incident\.l~d\.\.p\./);
 });

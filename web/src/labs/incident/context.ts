@@ -66,6 +66,10 @@ export const hasTimedOut = ({ error }: Screen['groups'][number]): boolean => err
 export const selectedGroups = ({ groups, selection }: Screen): Screen['groups'] =>
   groups.filter(({ key }) => selection?.groups.includes(key));
 
+/** Only the selected groups are undecided. */
+export const isLastDecision = ({ groups, selection }: Screen): boolean =>
+  groups.every(({ key, undecided }) => undecided === 0 || selection?.groups.includes(key));
+
 export type Redrive = Extract<Action, { type: 'redrive' }>;
 
 /** The groups of the latest redrive that are still in the DLQ. */

@@ -3,7 +3,7 @@ import { html, nothing } from 'lit';
 import type { ArchiveReason, Group, Selection } from '../../core/types/incident.ts';
 import { close } from '../../ui/dialog.ts';
 import { fold } from '../../ui/fold.ts';
-import { type DialogName, type DrillContext, hasKnownHarm, selectedGroups } from './context.ts';
+import { type DialogName, type DrillContext, hasKnownHarm, isLastDecision, selectedGroups } from './context.ts';
 import { type DialogContent, type DialogState, question } from './dialog-parts.ts';
 import { describeGroup } from './group-text.ts';
 import { dialogWarning, onHoldAfterHolding, onHoldAfterTaking } from './holds.ts';
@@ -58,7 +58,7 @@ function content(state: DialogState, context: DrillContext): DialogContent | und
   if (name === 'send_rest') return sendRestDialog(context);
   if (!selection) return undefined;
   const decision = { redrive: redriveDialog, hold, archive }[name](selection, state, context);
-  const isLast = screen.groups.every(({ key, undecided }) => undecided === 0 || selection.groups.includes(key));
+  const isLast = isLastDecision(screen);
   const onHold = isLast || name === 'hold' ? (decision.onHold ?? 0) : 0;
   const ending = isLast && onHold === 0 ? html`<small>${words.lastDecision}</small>` : nothing;
   return { ...decision, onHold, body: html`${groupList(selectedGroups(screen), context)}${decision.body}${ending}` };

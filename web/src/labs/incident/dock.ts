@@ -68,6 +68,7 @@ export const drillDockStyles = css`
   /* In a host page, it would otherwise move the buttons. */
   .embedded .drill-controls > .hold-warning {
     order: 1;
+    margin-block: var(--space-2) 0;
   }
   .drill-row {
     display: flex;

@@ -2,7 +2,7 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Screen } from '../../core/types/drill.ts';
 import type { Group } from '../../core/types/incident.ts';
-import type { DialogName, DrillContext } from './context.ts';
+import { type DialogName, type DrillContext, isLastDecision } from './context.ts';
 
 export const holdWarningStyles = css`
   .hold-warning {
@@ -36,23 +36,21 @@ export const onHoldAfterHolding = (screen: Screen, selected: Group[]): number =>
 export const onHoldAfterTaking = (screen: Screen, selected: Group[], count: number): number =>
   onHold(screen) - Math.min(sum(selected, 'on_hold'), Math.max(0, count - sum(selected, 'undecided')));
 
-function warning(count: string, { words }: DrillContext, button: unknown = nothing): TemplateResult {
-  return html`<div class="hold-warning" role="note"><span><b>${count}</b>${words.holds.canClose}</span>${button}</div>`;
-}
+const warning = (count: string, ending: string, button: unknown = nothing): TemplateResult =>
+  html`<div class="hold-warning" role="note"><span><b>${count}</b>${ending}</span>${button}</div>`;
 
 /** For a dialog whose action leaves `count` messages on hold. */
 export function dialogWarning(count: number, name: DialogName, context: DrillContext, goBack: (event: Event) => void): TemplateResult {
   const { holds } = context.words;
-  return warning(
-    holds.willBe(count),
-    context,
-    html`<button data-action="back-to-held" @click=${goBack}>${name === 'hold' ? holds.goBackBefore : holds.goBack}</button>`,
-  );
+  const sendsNothing = name === 'hold' || name === 'archive';
+  const ending = sendsNothing && isLastDecision(context.screen) ? holds.canCloseAtOnce : holds.canClose;
+  const label = name === 'hold' ? holds.goBackBefore : holds.goBack;
+  return warning(holds.willBe(count), ending, html`<button data-action="back-to-held" @click=${goBack}>${label}</button>`);
 }
 
 /** Stays beside the controls while nothing is undecided, except the `sent` messages that one of them sends without a dialog. */
 export function standingWarning(context: DrillContext, sent = 0): unknown {
   const { screen, words } = context;
   const count = onHold(screen);
-  return count > 0 && screen.undecided <= sent ? warning(words.holds.are(count), context) : nothing;
+  return count > 0 && screen.undecided <= sent ? warning(words.holds.are(count), words.holds.canClose) : nothing;
 }

@@ -19,7 +19,7 @@ import { announcement, DEPLOYS, needsWords, type Outcome } from './announcement.
 import { Autoplay } from './autoplay.ts';
 import { type DialogName, type DrillContext, INITIAL_VIEW, isUntouched, type ViewState } from './context.ts';
 import './debrief/debrief.ts';
-import { earlierCauses, fateTable, summaryDockStyles, takeaway, verdictLine, verdictScene } from './debrief/summary.ts';
+import { fateTable, otherCauses, summaryDockStyles, takeaway, verdictLine, verdictScene } from './debrief/summary.ts';
 import { debriefTexts } from './debrief/words.en.ts';
 import type { Choices } from './dialog-parts.ts';
 import { decisionDialog } from './dialogs.ts';
@@ -343,7 +343,7 @@ export class IncidentLabElement extends LabShell {
     };
     const full = html`<dlq-incident-debrief tabindex="-1" .screen=${screen} .language=${language} .run=${run} .way=${this.way} .selfStudy=${selfStudy} @incident-open=${open}></dlq-incident-debrief>`;
     return html`${verdictScene(context, debrief)}${dock(verdictLine(context, debrief), 0, controls, this.text, options)}
-      ${earlierCauses(context, debrief)}${hasColumn || lesson === nothing ? nothing : html`<div class="card">${lesson}</div>`}${fateTable(context, debrief)}
+      ${otherCauses(context, debrief)}${hasColumn || lesson === nothing ? nothing : html`<div class="card">${lesson}</div>`}${fateTable(context, debrief)}
       ${debrief.is_passed && !selfStudy ? this.#completionCode(context) : nothing}${view.showsFullDebrief ? keyed(run, full) : nothing}`;
   }
 

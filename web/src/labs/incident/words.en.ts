@@ -198,6 +198,7 @@ export const words = {
     are: (count: number) => `${are(count)} on hold.`,
     willBe: (count: number) => `This leaves ${messages(count)} on hold.`,
     canClose: ' The incident can close itself once the rest are finished.',
+    canCloseAtOnce: ' No other group is undecided, so the incident can close itself at once.',
     goBack: 'Go back to the held messages',
     goBackBefore: 'Go back to their evidence',
   },
@@ -233,7 +234,7 @@ export const words = {
     open: 'Hold…',
     gloss: 'keep here',
     title: 'Hold in DLQ',
-    lead: 'The messages stay in QUARANTINED, and you can redrive or archive them until the incident closes. You hold these; HELD means that a gate refused a message.',
+    lead: 'The messages stay in the DLQ (QUARANTINED), and nothing is sent.',
     reason: 'Reason',
     reasons: {
       missing_evidence: ['Missing evidence', 'Even a lookup cannot show whether the side effect happened.'],

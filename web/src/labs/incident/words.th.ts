@@ -215,7 +215,8 @@ export const words: IncidentWords = {
   holds: {
     are: (count) => `ยัง Hold อยู่ ${count} ข้อความ`,
     willBe: (count) => `จะมี ${count} ข้อความที่ Hold ค้างไว้`,
-    canClose: '\nเมื่อข้อความอื่นเสร็จแล้ว incident อาจปิดเองทันที',
+    canClose: '\nเมื่อข้อความอื่นเสร็จแล้ว incident อาจปิดเอง',
+    canCloseAtOnce: '\nไม่เหลือกลุ่มอื่นแล้ว พอยืนยัน incident อาจปิดเองทันที',
     goBack: 'กลับไปดูข้อความที่ Hold ไว้',
     goBackBefore: 'กลับไปดูหลักฐานก่อน',
   },
@@ -247,7 +248,7 @@ export const words: IncidentWords = {
     open: 'Hold…',
     gloss: 'เก็บไว้ก่อน',
     title: 'Hold ใน DLQ',
-    lead: 'ข้อความจะยังอยู่ใน QUARANTINED และยัง redrive หรือ archive ได้จนกว่า incident จะปิด ส่วน HELD คือข้อความที่ติด gate',
+    lead: 'ข้อความจะค้างอยู่ใน DLQ (QUARANTINED) โดยยังไม่ถูกส่ง',
     reason: 'เหตุผล',
     reasons: {
       missing_evidence: ['ขาดหลักฐาน', 'เช็กสถานะแล้วก็ยังไม่รู้ว่าเกิด side effect หรือยัง'],

@@ -1,5 +1,5 @@
 // Why a run failed, in this learner's terms: what they did or left too long, and what to do instead.
-import type { Advice, Debrief, Delay, FindingKind, FirstMistake } from '../../../core/types/drill.ts';
+import type { Advice, Debrief, Delay, FindingKind, FirstMistake, Screen } from '../../../core/types/drill.ts';
 import { type DrillContext, hasTranscripts } from '../context.ts';
 import { describeAction, type Mistake } from './findings.ts';
 import { mistakeOf } from './verdict.ts';
@@ -10,20 +10,40 @@ export type Cause = FirstMistake | ({ type: 'delay' } & Delay);
 export interface Causes {
   /** The one behind the headline. */
   main: Cause | undefined;
-  /** Those that make the replay start earlier than that. */
-  earlier: Cause[];
+  /** Whatever else would fail the replay again. It starts with the reason for where the replay starts. */
+  others: Cause[];
 }
 
-export function causesOf(debrief: Debrief): Causes {
-  if (!debrief.second_chance) return { main: undefined, earlier: [] };
+/** These fail a run only if it recovered too little. */
+const MISSED_WORK: FindingKind[] = ['not_fixed', 'partial_fix', 'rate_limit', 'missed_ttl', 'held_recoverable'];
+
+/** The first action of each kind. Closing is left out, because the page offers it for a run that has already failed. */
+function failingDecisions({ findings, criteria }: Debrief): FirstMistake[] {
+  return findings.flatMap(({ kind, is_remark, cases: [found] }) => {
+    const isForgiven = is_remark || kind === 'undecided' || (criteria.recovered_enough && MISSED_WORK.includes(kind));
+    return found && !isForgiven ? [{ type: 'decision', kind, found }] : [];
+  });
+}
+
+/** The wrong rollbacks that were still in place at the end. */
+function lastingRollbacks({ deploys }: Screen, { remarks = [] }: Debrief): FirstMistake[] {
+  const isLasting = (service: string): boolean => Boolean(deploys?.some((deploy) => deploy.service === service && deploy.is_rolled_back));
+  return remarks.flatMap((remark) => (remark.type === 'wrong_rollback' && isLasting(remark.service) ? [remark] : []));
+}
+
+/** One action can be behind several findings. */
+const actionOf = (cause: Cause): unknown =>
+  cause.type === 'decision' ? cause.found.replay : cause.type === 'wrong_rollback' ? cause.service : cause.limit;
+
+export function causesOf(screen: Screen, debrief: Debrief): Causes {
+  if (!debrief.second_chance) return { main: undefined, others: [] };
   const { first_mistake: first, delay } = debrief.second_chance;
   const worst = mistakeOf(debrief);
-  const isWorstFirst = first?.type === 'decision' && first.found.replay === worst?.found.replay;
-  const oldestFirst: Cause[] = [];
-  if (delay) oldestFirst.push({ type: 'delay', ...delay });
-  if (first && !isWorstFirst) oldestFirst.push(first);
-  if (worst) oldestFirst.push({ type: 'decision', ...worst });
-  return { main: oldestFirst.at(-1), earlier: oldestFirst.slice(0, -1) };
+  const late: Cause | null = delay && { type: 'delay', ...delay };
+  const main: Cause | null = worst ? { type: 'decision', ...worst } : (first ?? late);
+  const all = [main, late, first, ...lastingRollbacks(screen, debrief), ...failingDecisions(debrief)].filter((cause) => cause !== null);
+  const distinct = all.filter((cause, index) => all.findIndex((other) => actionOf(other) === actionOf(cause)) === index);
+  return { main: distinct[0], others: distinct.slice(1) };
 }
 
 /** The core's advice in one sentence: the steps that were missing, then the response. Some mistakes are in how that was done. */

@@ -31,6 +31,7 @@ export const summaryDockStyles = css`
     }
     & > [data-forward] {
       flex: 3 1 0;
+      padding-block: var(--space-1);
       font-size: var(--text-md);
     }
     & > [data-forward] + .own {
@@ -83,7 +84,7 @@ export const summaryStyles = css`
     font-size: var(--text-md);
     list-style: none;
   }
-  .earlier h3 {
+  .other-causes h3 {
     margin: 0;
     font-size: 1rem;
     color: var(--held-ink);
@@ -165,17 +166,16 @@ export function verdictScene(context: DrillContext, debrief: Debrief): TemplateR
   );
 }
 
-/** The mistake or the delay that the replay has to undo too, unless it is the headline's. */
-export function earlierCauses(context: DrillContext, debrief: Debrief): unknown {
-  const causes = causesOf(debrief).earlier.map((cause) => describeCause(cause, context));
+export function otherCauses(context: DrillContext, debrief: Debrief): unknown {
+  const causes = causesOf(context.screen, debrief).others.map((cause) => describeCause(cause, context));
   return causes.length > 0
-    ? html`<section class="card earlier"><h3>${debriefTexts[context.language].earlier}</h3>${withAdvice(causes)}</section>`
+    ? html`<section class="card other-causes"><h3>${debriefTexts[context.language].otherCauses}</h3>${withAdvice(causes)}</section>`
     : nothing;
 }
 
 /** The headline counts the whole run, and the cause is only the first action behind it. */
 function describeMainCause(context: DrillContext, debrief: Debrief): string {
-  const { main } = causesOf(debrief);
+  const { main } = causesOf(context.screen, debrief);
   if (!main) return '';
   const [what, instead] = describeCause(main, context);
   const total = main.type === 'decision' ? (debrief.findings.find(({ kind }) => kind === main.kind)?.operations ?? 0) : 0;

@@ -50,7 +50,7 @@ export const words = {
     rollBack: 'roll back only a deploy that explains the exception, and undo a wrong rollback at once',
     stopFirst: (limit: number | null) => `stop them first${limit === null ? '' : `, within ${limit} minutes of the alert`}`,
   },
-  earlier: 'Where it first went wrong',
+  otherCauses: 'What else went wrong',
   replay: 'Replay from before the mistake',
   noMark: {
     replay: (label: string) => `${label}\n(practice, no mark yet)`,
