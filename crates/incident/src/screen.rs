@@ -93,12 +93,12 @@ pub(crate) struct RestSource {
 }
 
 impl Console<'_> {
-    fn rest_source(self, table: &[Group]) -> Option<RestSource> {
+    fn rest_source(self, table: &[Group], split: Split) -> Option<RestSource> {
         let world = self.0;
         let keys = &world.job.as_ref().filter(|_| world.rest().is_some())?.groups;
         let messages = world.quarantined(keys);
         let has_message = |row: &GroupKey| {
-            messages.iter().any(|message| world.key(*message).is_some_and(|key| row.covers(key)))
+            messages.iter().any(|message| world.key(*message).is_some_and(|key| key.within(split) == *row))
         };
         let groups: Vec<GroupKey> = table.iter().map(|group| group.key).filter(has_message).collect();
         let operations = world.one_per_operation(&world.quarantined(&groups));
@@ -226,7 +226,7 @@ impl Run {
             dots: dots(console, query.split, &selected),
             refused: console.refused(),
             selection: console.proposal(&selected, position),
-            rest_source: console.rest_source(&groups),
+            rest_source: console.rest_source(&groups, query.split),
             groups,
             has_logs: world.sources.logs,
             has_database: world.sources.database,

@@ -90,15 +90,32 @@ impl Run {
             let delay = self.delay(self.world.missed_limit(), self.steps.len());
             return Some(SecondChance { link: self.practice_link(0), first_mistake: None, delay });
         };
-        let preparations = self.steps[..step].iter().rev().take_while(|earlier| is_preparation(earlier));
-        let start = step - preparations.count();
-        let rescue = self.prefix(start).finish_as_reference();
-        let first_mistake = Some(mistake);
-        if rescue.is_passed() {
-            return Some(SecondChance { link: self.practice_link(start), first_mistake, delay: None });
+        Some(self.replay_before(step, mistake))
+    }
+
+    fn replay_before(&self, mut step: usize, mut mistake: FirstMistake) -> SecondChance {
+        loop {
+            let preparations = self.steps[..step].iter().rev().take_while(|earlier| is_preparation(earlier));
+            let start = step - preparations.count();
+            let rescue = self.prefix(start).finish_as_reference();
+            if rescue.is_passed() {
+                return SecondChance {
+                    link: self.practice_link(start),
+                    first_mistake: Some(mistake),
+                    delay: None,
+                };
+            }
+            let delay = self.delay(rescue.world.missed_limit(), start);
+            // A needless hold leaves no finding once another decision replaces it, but the replay would bring it back.
+            match rescue.first_wrong_decision() {
+                Some((earlier, hold)) if delay.is_none() && earlier < start => {
+                    (step, mistake) = (earlier, hold)
+                }
+                _ => {
+                    return SecondChance { link: self.practice_link(0), first_mistake: Some(mistake), delay };
+                }
+            }
         }
-        let delay = self.delay(rescue.world.missed_limit(), start);
-        Some(SecondChance { link: self.practice_link(0), first_mistake, delay })
     }
 
     /// This run after its first `steps` steps.

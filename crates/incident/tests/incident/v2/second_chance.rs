@@ -166,3 +166,31 @@ fn a_drill_of_version_1_is_replayed_from_before_its_mistake_too() {
         assert!(second_chance_of(&Strategy::Reference.play(variant).link().unwrap()).is_null());
     }
 }
+
+#[test]
+fn a_replay_starts_before_a_replaced_hold_that_would_fail_it() {
+    let cases = [
+        (
+            "2.incident.p~w~h1353-2~h1253-2~a1353~z1353-0~c...expired-keys-29",
+            "2.incident.p~w..p.expired-keys-29",
+        ),
+        (
+            "1.incident.l~f~h112-3~h112-1~a112~z112-0~c...first-incident-206",
+            "1.incident.l~f..p.first-incident-206",
+        ),
+    ];
+    for (run, replay) in cases {
+        let chance = second_chance_of(run);
+        assert_eq!(chance["link"], replay);
+        assert_eq!(chance["first_mistake"]["kind"], "held_recoverable");
+        assert!(chance["delay"].is_null());
+    }
+}
+
+#[test]
+fn the_rest_of_a_canary_leaves_out_the_messages_that_arrived_after_its_lookup() {
+    let link = "2.incident.l~k143~f~a1431~m1431-1~e1431-0~r1431-3-3-1~t...first-incident-v2-308";
+    let screen = serde_json::to_value(Player::resume(link).screen()).unwrap();
+    assert!(screen["groups"].as_array().unwrap().iter().any(|group| group["key"] == "143"));
+    assert_eq!(screen["rest_source"], serde_json::json!({ "groups": ["1431"], "lookup": null }));
+}
