@@ -120,3 +120,17 @@ test('Hold warns before any other group is decided, and "Send the rest" repeats 
   await press(page, 'back-to-held');
   await expect(page.locator('.group.open')).toHaveAttribute('data-key', '1163');
 });
+
+test('a decision on messages that arrived after a lookup lists the answered ones too, and warns as the last one', async ({
+  page,
+  opened,
+}) => {
+  await opened('2.incident.l~h116-3~k143~f...first-incident-v2-308');
+  await page.locator('[data-key="143"] .lane').click();
+  await press(page, 'archive');
+  await expect(page.locator('dialog .selection li')).toHaveCount(2);
+  await expect(page.locator('dialog .hold-warning')).toContainText(words.holds.canCloseAtOnce);
+  await page.locator('dialog [value=already_done]').check();
+  await press(page, 'confirm');
+  await expect(page.locator('.verdict')).toBeVisible();
+});

@@ -62,13 +62,18 @@ export const hasKnownHarm = ({ channel }: Screen): boolean => channel.some(({ to
 
 export const hasTimedOut = ({ error }: Screen['groups'][number]): boolean => error.includes('Timeout');
 
-/** The groups that a decision applies to. */
+/** A key has a digit for each field, and a zero or a missing digit matches every value. */
+const covers = (key: GroupKey, other: GroupKey): boolean => [...key].every((digit, field) => digit === '0' || digit === other[field]);
+
+/** The groups that a decision applies to. The key of messages that arrived after a lookup also covers those that it answered. */
 export const selectedGroups = ({ groups, selection }: Screen): Screen['groups'] =>
-  groups.filter(({ key }) => selection?.groups.includes(key));
+  groups.filter(({ key }) => selection?.groups.some((selected) => covers(selected, key)));
 
 /** Only the selected groups are undecided. */
-export const isLastDecision = ({ groups, selection }: Screen): boolean =>
-  groups.every(({ key, undecided }) => undecided === 0 || selection?.groups.includes(key));
+export function isLastDecision(screen: Screen): boolean {
+  const selected = selectedGroups(screen);
+  return screen.groups.every((group) => group.undecided === 0 || selected.includes(group));
+}
 
 export type Redrive = Extract<Action, { type: 'redrive' }>;
 
