@@ -83,6 +83,19 @@ test('the replay starts before a guess in a canary, which the debrief names besi
   await expect(page.locator('.result')).toContainText('Instead, first look up their IDs');
 });
 
+test('a failure says what a missing row meant for that group', async ({ page, opened }) => {
+  const { bases } = debriefWords;
+  const evidence = page.locator('.overlooked');
+  await opened(GUESSED_REST);
+  await expect(evidence).toHaveText(`card.charge: ${bases.after_cutoff}`);
+  await opened('2.incident.l~p~a1163~m1163-1~e1163-0~r1163-30-20-1~w~c...missing-row-8374');
+  await expect(evidence).toHaveText(`card.charge: ${bases.other_account}`);
+  await opened('2.incident.l~p~k1163~a1161~m1161-1~e1161-0~r1161-21-10-1~t3~a1162~z1162-0~a1252~z1252-0~h1253-0...missing-row-8374');
+  await expect(evidence).toHaveText(`invoice.create: ${bases.report_had_no_row}`);
+  await opened('2.incident.l~p~c...missing-row-21');
+  await expect(evidence).toHaveCount(0);
+});
+
 test('a verdict about a canary says how many the whole run harmed', async ({ page, opened }) => {
   await opened('2.incident.l~f~a125~m125-1~e125-0~r125-3-3-1~t~r125-15-20-0~t~c...first-incident-v2-1');
   await expect(page.locator('.verdict')).toHaveText('15 invoices were issued twice');
@@ -180,4 +193,15 @@ test('in Thai, only a refund is "withdrawn", and only the provider’s report ha
     expect(await plainText(page, 'dialog')).not.toMatch(/shipped|parcel\.ship|card\.charge/);
     await page.keyboard.press('Escape');
   }
+});
+
+test.describe('on a touch screen', () => {
+  test.use({ viewport: windows.phone, hasTouch: true, isMobile: true });
+
+  test('the decision under the last tap looks like the others', async ({ page, opened }) => {
+    await opened('2.incident.l~p...missing-row-21');
+    const colors = (name: string) => action(page, name).evaluate((it) => [getComputedStyle(it).background, getComputedStyle(it).border]);
+    await action(page, 'archive').hover();
+    expect(await colors('archive')).toEqual(await colors('hold'));
+  });
 });

@@ -29,8 +29,11 @@ export const controlStyles = css`
     border-style: dashed;
     cursor: default;
   }
-  :is(button, summary.button):hover {
-    border-color: var(--ink);
+  /* On a touch screen, whichever button comes under the last tap would look recommended. */
+  @media (hover: hover) {
+    :is(button, summary.button):hover {
+      border-color: var(--ink);
+    }
   }
   ${optionStyles}
   :is(button, select, input, textarea, summary):focus-visible {

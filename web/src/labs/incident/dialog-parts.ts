@@ -88,6 +88,10 @@ export const decisionDialogStyles = css`
     font-size: var(--text-sm);
     color: var(--ink-soft);
   }
+  .decide > small {
+    margin-block-start: var(--space-2);
+    color: var(--ink);
+  }
   .decide .confirmation {
     position: sticky;
     bottom: 0;

@@ -19,8 +19,10 @@ export const decisionStyles = css`
       color: var(--hand);
       border-color: color-mix(in srgb, var(--hand) 55%, transparent);
     }
-    & button:hover {
-      background: var(--hand-soft);
+    @media (hover: hover) {
+      & button:hover {
+        background: var(--hand-soft);
+      }
     }
     & small {
       display: block;

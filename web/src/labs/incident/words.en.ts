@@ -296,7 +296,7 @@ export const words = {
     resumed: (count: number) => `The run continues here. ${are(count)} undecided.`,
     replayed: (action: string) => `You are back at the moment before ${action}.`,
     waited: (minutes: number) => `You waited ${minutes} minutes.`,
-    noComplaint: 'Nobody has complained about the canary.',
+    noComplaint: 'Nobody has complained, which does not prove the rest safe.',
     newFailures: (perMinute: number) => (perMinute ? `New failures continue, at ${perMinute} a minute.` : 'No new failures are arriving.'),
     complaint: 'Support has reported harm from a redrive.',
     failedAgain: 'To see why, read a failed message in Evidence.',

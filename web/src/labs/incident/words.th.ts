@@ -308,7 +308,7 @@ export const words: IncidentWords = {
     resumed: (count) => `ทำต่อจากจุดนี้ ยังไม่ได้ตัดสินใจ ${count} ข้อความ`,
     replayed: (action) => `ย้อนกลับมาตอนก่อนที่${action}`,
     waited: (minutes) => `รอไปแล้ว ${minutes} นาที`,
-    noComplaint: 'ยังไม่มีใครร้องเรียนเรื่อง canary ชุดนี้',
+    noComplaint: 'ยังไม่มีใครร้องเรียน แต่ไม่ได้แปลว่าที่เหลือปลอดภัย',
     newFailures: (perMinute) => (perMinute ? `ยังมีข้อความล้มเหลวเพิ่มนาทีละ ${perMinute} ข้อความ` : 'ไม่มีข้อความล้มเหลวเพิ่มแล้ว'),
     complaint: 'ทีม support แจ้งว่าลูกค้าเสียหายจากการ redrive',
     failedAgain: 'ดูสาเหตุได้จากข้อความที่ล้มเหลวในส่วนหลักฐาน',

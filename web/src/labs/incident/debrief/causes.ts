@@ -1,7 +1,8 @@
 // Why a run failed, in this learner's terms: what they did or left too long, and what to do instead.
-import type { Advice, Debrief, Delay, FindingKind, FirstMistake, Screen } from '../../../core/types/drill.ts';
+import type { Advice, Basis, Debrief, Delay, FindingKind, FirstMistake, Screen } from '../../../core/types/drill.ts';
 import { type DrillContext, hasTranscripts } from '../context.ts';
-import { describeAction, type Mistake } from './findings.ts';
+import { meaningsOf } from '../meaning.ts';
+import { describeAction, type Mistake, sentence } from './findings.ts';
 import { mistakeOf } from './verdict.ts';
 import { type DebriefText, debriefTexts } from './words.en.ts';
 
@@ -59,6 +60,29 @@ function advice({ kind, found }: Mistake, { instead, forAgents }: DebriefText, i
 /** As a phrase, such as "you held …". */
 export function describeMistake(mistake: FirstMistake, { language }: Pick<DrillContext, 'language'>): string {
   return mistake.type === 'decision' ? describeAction(mistake, language) : debriefTexts[language].actions.rolledBack(mistake.service);
+}
+
+/** What tells apart groups that look alike. Any other basis is in the group's lane, or the advice says to obtain it. */
+const DECIDING_EVIDENCE: Basis[] = [
+  'log_showed_no_call',
+  'log_showed_response',
+  'after_cutoff',
+  'report_had_no_row',
+  'other_account',
+  'key_expired',
+  'checkpoint_had_writes',
+  'run_unfinished',
+];
+
+/** The evidence that the learner had and overlooked, and the messages that it is about. */
+export function overlookedEvidence(
+  cause: Cause | undefined,
+  context: Pick<DrillContext, 'screen' | 'language'>,
+): { types: string; evidence: string } | undefined {
+  if (cause?.type !== 'decision' || cause.kind === 'undecided') return undefined;
+  const { basis, message_types } = cause.found;
+  if (!DECIDING_EVIDENCE.includes(basis)) return undefined;
+  return { types: meaningsOf(message_types, context.language), evidence: sentence(basis, context) };
 }
 
 /** What happened, and what to do instead: a sentence each. */

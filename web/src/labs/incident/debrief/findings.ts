@@ -30,7 +30,7 @@ const actionOf: Partial<Record<FindingKind, Exclude<keyof DebriefText['actions']
 const failedRedrives: FindingKind[] = ['not_fixed', 'partial_fix', 'rate_limit', 'canary_failure'];
 
 /** A basis or a step of advice in this drill's terms: an agent has transcripts, and version 1 cannot undo a rollback. */
-function sentence(id: Basis | Advice, { screen, language }: FindingsContext): string {
+export function sentence(id: Basis | Advice, { screen, language }: Pick<FindingsContext, 'screen' | 'language'>): string {
   const { bases, advice, forAgents, forVersion1 } = debriefTexts[language];
   return { ...bases, ...advice, ...(hasTranscripts(screen) && forAgents), ...(screen.brief.version === 1 && forVersion1) }[id];
 }

@@ -10,7 +10,7 @@ import type { DrillContext } from '../context.ts';
 import { typeName } from '../group-text.ts';
 import { linkStyles } from '../links.ts';
 import { scene } from '../scene/scene.ts';
-import { causesOf, describeCause } from './causes.ts';
+import { causesOf, describeCause, overlookedEvidence } from './causes.ts';
 import type { Way } from './lessons.ts';
 import { countLookups } from './lookups.ts';
 import { describeRemarks } from './remarks.ts';
@@ -84,6 +84,10 @@ export const summaryStyles = css`
     font-size: var(--text-md);
     list-style: none;
   }
+  .overlooked {
+    margin: 0 0 var(--space-1);
+    font-size: var(--text-md);
+  }
   .other-causes h3 {
     margin: 0;
     font-size: 1rem;
@@ -156,13 +160,22 @@ const HARMS: FateResult[] = ['duplicated', 'ran_unwanted', 'lost'];
 const withAdvice = (items: [string, string][]): TemplateResult =>
   html`<ul class="with-advice">${items.map(([what, instead]) => html`<li><b>${what}</b><br />${instead}</li>`)}</ul>`;
 
+/** What a pass's headline counts, or the evidence behind a failure's. */
+function underHeadline(context: DrillContext, debrief: Debrief): unknown {
+  if (debrief.is_passed) {
+    const counted = describeRemarks(context.screen, debriefTexts[context.language]);
+    return counted.length > 0 ? withAdvice(counted) : nothing;
+  }
+  const overlooked = overlookedEvidence(causesOf(context.screen, debrief).main, context);
+  return overlooked ? html`<p class="overlooked"><b>${overlooked.types}:</b> ${overlooked.evidence}</p>` : nothing;
+}
+
 export function verdictScene(context: DrillContext, debrief: Debrief): TemplateResult {
   const text = headline(context.screen, debrief, debriefTexts[context.language]);
   const kinds = { passed: debrief.is_passed, unfinished: leftInDlq(context.screen) > 0 };
-  const counted = debrief.is_passed ? describeRemarks(context.screen, debriefTexts[context.language]) : [];
   return scene(
     context,
-    html`<div><h2 class="verdict ${classMap(kinds)}" tabindex="-1" ${keepInView()}>${text}</h2>${counted.length > 0 ? withAdvice(counted) : nothing}</div>`,
+    html`<div><h2 class="verdict ${classMap(kinds)}" tabindex="-1" ${keepInView()}>${text}</h2>${underHeadline(context, debrief)}</div>`,
   );
 }
 
