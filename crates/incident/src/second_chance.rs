@@ -109,7 +109,7 @@ impl Run {
             // A needless hold leaves no finding once another decision replaces it, but the replay would bring it back.
             match rescue.first_wrong_decision() {
                 Some((earlier, hold)) if delay.is_none() && earlier < start => {
-                    (step, mistake) = (earlier, hold)
+                    (step, mistake) = (earlier, hold);
                 }
                 _ => {
                     return SecondChance { link: self.practice_link(0), first_mistake: Some(mistake), delay };
