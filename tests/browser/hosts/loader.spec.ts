@@ -133,6 +133,37 @@ test('a router that scrolls in a script and has no scroll margin gets its headin
   await expectHeadingInView(page, 'main > h2');
 });
 
+test.describe('when a script scrolls while labs grow', () => {
+  test.beforeEach(async ({ page, elsewhere }) => {
+    await withoutScrollAnchoring(page);
+    await page.goto(await publish(elsewhere));
+    await page.getByRole('link', { name: links.heading }).click();
+    await expectHeadingInView(page, 'main > h2');
+  });
+
+  test('a router that measured between two labs’ growth still gets its heading', async ({ page }) => {
+    await page.locator('main > h2').evaluate(async (heading) => {
+      const [first, second] = document.querySelectorAll<HTMLElement>('dlq-lab');
+      first?.style.setProperty('min-height', '2000px');
+      const top = scrollY + heading.getBoundingClientRect().top - 72;
+      second?.style.setProperty('min-height', '2000px');
+      // VitePress scrolls in the next frame.
+      await new Promise(requestAnimationFrame);
+      scrollTo({ top });
+    });
+    await expectHeadingInView(page, 'main > h2');
+  });
+
+  test('a scroll without an input event, as by a screen reader, is not undone', async ({ page }) => {
+    await page.evaluate(async () => {
+      scrollTo({ top: 0 });
+      document.querySelector<HTMLElement>('dlq-lab')?.style.setProperty('min-height', '2000px');
+      for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+    });
+    expect(await page.evaluate(() => scrollY)).toBe(0);
+  });
+});
+
 test('the loader also works as a module', async ({ page, elsewhere }) => {
   await page.goto(await publish(elsewhere, { head: loaderSnippet(FOLDER).replace('defer', 'type="module"') }));
   await expectLabsAfterNavigation(page, 2, () => goHome(page));

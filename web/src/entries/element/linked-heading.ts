@@ -21,6 +21,8 @@ type Stage = (typeof STAGES)[number];
 const knownHeights = new Map<Element, Record<Stage, number>>();
 /** The page's address at the reader's latest input. A link that they follow changes it. */
 let addressAtInput: string | undefined;
+/** The linked heading, if it was in its place at the latest scroll event or resize. */
+let placedHeading: Element | null = null;
 let resizes: ResizeObserver | undefined;
 
 const heightOf = (lab: Element): number => lab.getBoundingClientRect().height;
@@ -78,26 +80,56 @@ function acceptHeights(): void {
   for (const lab of knownHeights.keys()) acceptHeight(lab);
 }
 
-function keepHeading(): void {
+function headingToKeep(): Element | null {
   const hasReaderActed = addressAtInput === location.href;
-  const heading = hasReaderActed ? null : linkedHeading();
-  const growths = heading ? STAGES.map((stage) => growthAround(heading, stage)) : [];
-  if (!heading || growths.every(({ above, below }) => above === 0 && below === 0)) {
-    acceptHeights();
-    return;
-  }
+  return hasReaderActed ? null : linkedHeading();
+}
+
+/** Whether the heading is where a link leaves it, or would be but for the labs' growth. */
+function isInPlaceButForLabs(heading: Element): boolean {
+  const growths = STAGES.map((stage) => growthAround(heading, stage));
   const { top } = heading.getBoundingClientRect();
   const restOfPage = document.documentElement.scrollHeight - scrollY - innerHeight;
   // A browser with scroll anchoring may already have made up for the labs above.
   const wasAnchored = growths.some(({ below }) => isPlaceOfLink(top, restOfPage - below));
   const wasPushed = growths.some(({ above, below }) => isPlaceOfLink(top - above, restOfPage - above - below));
+  return wasAnchored || wasPushed;
+}
+
+function isShownAtTop(heading: Element): boolean {
+  const { top } = heading.getBoundingClientRect();
+  return top >= -TOLERANCE && top < innerHeight * TOP_PART && coveredPart(heading) === 0;
+}
+
+function keepHeading(): void {
+  const heading = headingToKeep();
+  const growths = heading ? STAGES.map((stage) => growthAround(heading, stage)) : [];
+  if (!heading || growths.every(({ above, below }) => above === 0 && below === 0)) {
+    acceptHeights();
+    return;
+  }
   // A smooth scroll may still be on its way to the heading, so the growth counts again at its end.
-  if (!wasAnchored && !wasPushed) return;
+  if (!isInPlaceButForLabs(heading)) return;
   // Such a scroll can also be passing the heading, toward where that was before.
   const mayBePassing = getComputedStyle(document.documentElement).scrollBehavior === 'smooth';
-  const isShownAtTop = top >= -TOLERANCE && top < innerHeight * TOP_PART && coveredPart(heading) === 0;
-  if (!isShownAtTop || mayBePassing) scrollBackTo(heading);
+  if (!isShownAtTop(heading) || mayBePassing) scrollBackTo(heading);
   acceptHeights();
+}
+
+function notePlace(): void {
+  const heading = headingToKeep();
+  placedHeading = heading && isInPlaceButForLabs(heading) ? heading : null;
+}
+
+/**
+ * A router can measure the heading while the labs load, and scroll to that stale position in the next frame.
+ * That scroll comes after the frame's scroll events and before this call, whereas a reader's has been noted by now.
+ */
+function onResize(): void {
+  const heading = headingToKeep();
+  if (heading && heading === placedHeading && !isShownAtTop(heading)) scrollBackTo(heading);
+  keepHeading();
+  notePlace();
 }
 
 function listenToPage(): ResizeObserver {
@@ -105,17 +137,20 @@ function listenToPage(): ResizeObserver {
     addressAtInput = location.href;
   };
   for (const type of READER_EVENTS) addEventListener(type, noteInput, { capture: true, passive: true });
+  // Capturing also hears a page whose text scrolls in a container.
+  addEventListener('scroll', notePlace, { capture: true, passive: true });
   addEventListener('scrollend', () => {
     keepHeading();
     acceptHeights();
   });
-  return new ResizeObserver(keepHeading);
+  return new ResizeObserver(onResize);
 }
 
 /** Follows this lab's height, starting from the present one, until `signal` aborts. */
 export function keepLinkedHeadingInView(lab: LitElement, signal: AbortSignal): void {
   resizes ??= listenToPage();
   acceptHeight(lab);
+  notePlace();
   void lab.updateComplete.then(() => {
     const known = knownHeights.get(lab);
     if (known) known.updated = heightOf(lab);
