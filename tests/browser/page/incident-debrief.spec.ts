@@ -20,9 +20,8 @@ test('the debrief credits the lookups of a learner who never opened the report',
   await leaveBrief(page);
   await page.locator('[data-action=read-logs]').click();
   await selectEveryGroup(page);
-  const before = page.url();
   await page.locator('[data-action=look-up]').click();
-  await expect(page).not.toHaveURL(before);
+  await expect(page).toHaveURL(/~k\d/);
   await turnTo(page, new URL(page.url()).hash.slice(1).replace(/\.\.\./, '~c...'));
   await expect(page.locator('.drill-takeaway')).toContainText(/You looked up \d+ IDs.*did not open.*no row for \d+ calls/);
 });
