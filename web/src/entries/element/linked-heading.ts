@@ -27,6 +27,8 @@ let resizes: ResizeObserver | undefined;
 
 const heightOf = (lab: Element): number => lab.getBoundingClientRect().height;
 
+const scrollsSmoothly = (): boolean => getComputedStyle(document.documentElement).scrollBehavior === 'smooth';
+
 function linkedHeading(): Element | null {
   const name = location.hash.slice(1);
   if (!name) return null;
@@ -108,17 +110,22 @@ function keepHeading(): void {
     acceptHeights();
     return;
   }
-  // A smooth scroll may still be on its way to the heading, so the growth counts again at its end.
+  // A smooth scroll may still be on its way to the heading, so the growth counts again when it arrives.
   if (!isInPlaceButForLabs(heading)) return;
   // Such a scroll can also be passing the heading, toward where that was before.
-  const mayBePassing = getComputedStyle(document.documentElement).scrollBehavior === 'smooth';
-  if (!isShownAtTop(heading) || mayBePassing) scrollBackTo(heading);
+  if (!isShownAtTop(heading) || scrollsSmoothly()) scrollBackTo(heading);
   acceptHeights();
 }
 
 function notePlace(): void {
   const heading = headingToKeep();
   placedHeading = heading && isInPlaceButForLabs(heading) ? heading : null;
+}
+
+/** A smooth scroll is corrected as it arrives. By its end, scroll anchoring may have made up for some labs and not for others. */
+function onScroll(): void {
+  notePlace();
+  if (placedHeading && scrollsSmoothly()) keepHeading();
 }
 
 /**
@@ -138,7 +145,7 @@ function listenToPage(): ResizeObserver {
   };
   for (const type of READER_EVENTS) addEventListener(type, noteInput, { capture: true, passive: true });
   // Capturing also hears a page whose text scrolls in a container.
-  addEventListener('scroll', notePlace, { capture: true, passive: true });
+  addEventListener('scroll', onScroll, { capture: true, passive: true });
   addEventListener('scrollend', () => {
     keepHeading();
     acceptHeights();
