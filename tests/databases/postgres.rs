@@ -151,6 +151,19 @@ impl Drop for Server {
     }
 }
 
+/// The interpreter that has psycopg.
+pub(crate) fn python() -> PathBuf {
+    Path::new(env!("CARGO_TARGET_TMPDIR")).with_file_name("python").join("bin/python")
+}
+
+/// Keeps the developer's own connection settings from a program that uses a driver, and Python's caches from the checkout.
+pub(crate) fn isolate_driver(command: &mut Command) {
+    command.env("PYTHONDONTWRITEBYTECODE", "1");
+    for (name, _) in std::env::vars_os().filter(|(name, _)| name.as_encoded_bytes().starts_with(b"PG")) {
+        command.env_remove(name);
+    }
+}
+
 /// Runs a command in `/`, which every user can access.
 fn output(line: &[&str]) -> Result<Output, String> {
     let (program, arguments) = line.split_first().ok_or("no command")?;

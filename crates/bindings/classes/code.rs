@@ -2,8 +2,8 @@
 
 use bindings::{error, to_js};
 use codecheck::handler::{self, HandlerCheck};
-use codecheck::internal;
 use codecheck::lifecycle::Check;
+use codecheck::{SourceLanguage, internal};
 use js_sys::Error;
 use wasm_bindgen::prelude::*;
 
@@ -21,6 +21,21 @@ pub fn recognize_code(file_name: Option<String>, source: &str) -> Result<JsValue
 #[wasm_bindgen]
 pub fn other_code_language(source: &str) -> Option<String> {
     internal::other_language(source).map(str::to_owned)
+}
+
+/// The source without what a chat or a web page added to it. Every line keeps its number.
+#[wasm_bindgen]
+pub fn unwrapped_code(source: &str, is_python: bool) -> String {
+    internal::unwrapped_source(
+        source,
+        if is_python { SourceLanguage::Python } else { SourceLanguage::JavaScript },
+    )
+}
+
+/// Whether the source has one of Markdown's fences.
+#[wasm_bindgen]
+pub fn has_code_fence(source: &str) -> bool {
+    internal::has_code_fence(source)
 }
 
 /// A check of the learner's state machine.
@@ -120,5 +135,13 @@ impl HandlerCodeCheck {
     /// If JavaScript cannot allocate the value.
     pub fn report(&self) -> Result<JsValue, Error> {
         to_js(&self.0.report())
+    }
+
+    /// What to change, if the report is a refusal, and otherwise null.
+    ///
+    /// # Errors
+    /// If JavaScript cannot allocate the value.
+    pub fn advice(&self) -> Result<JsValue, Error> {
+        to_js(&internal::sql_advice(&self.0))
     }
 }

@@ -40,6 +40,7 @@ fn code(to: &mut Declarations) {
     to.add::<codecheck::lifecycle::Report>();
     to.add::<codecheck::handler::HandlerReport>();
     to.add::<codecheck::handler::HandlerProgress>();
+    to.add::<codecheck::internal::SqlAdvice>();
 }
 
 fn incident(to: &mut Declarations) {

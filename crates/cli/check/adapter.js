@@ -2,7 +2,7 @@
 // The first line of standard input is the JSON array [runtime, source, seemsTyped], because a Windows command line is too short for them.
 import nodeCrypto from 'node:crypto';
 import { writeFileSync } from 'node:fs';
-import { syncBuiltinESMExports } from 'node:module';
+import Module, { syncBuiltinESMExports } from 'node:module';
 import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { Writable } from 'node:stream';
@@ -36,10 +36,29 @@ nodeCrypto.randomUUID = () => globalThis.crypto.randomUUID();
 nodeCrypto.randomBytes = (size) => globalThis.crypto.getRandomValues(Buffer.alloc(size));
 syncBuiltinESMExports();
 
+/**
+ * Makes every `require` and `import` take the simulated modules, also in a neighboring file or an installed package.
+ * @param {{ names: RegExp, get(name: string): object }} modules
+ */
+function replaceInstalled(modules) {
+  const { _load: load } = Module;
+  Module._load = (name, ...rest) => (modules.names.test(name) ? modules.get(name) : load(name, ...rest));
+  const members = Object.keys(modules.get('pg'));
+  const shim = `import Module from 'node:module'; const all = Module._load(NAME); export default all; export const { ${members} } = all;`;
+  // A hook runs in another thread, so it can only name a module that asks this one.
+  const hook = `export function resolve(name, context, next) {
+    if (!${modules.names}.test(name)) return next(name, context);
+    const source = ${JSON.stringify(shim)}.replace('NAME', () => JSON.stringify(name));
+    return { url: 'data:text/javascript,' + encodeURIComponent(source), shortCircuit: true };
+  }`;
+  Module.register(`data:text/javascript,${encodeURIComponent(hook)}`);
+}
+
 /** @param {[runtime: string, source: string, seemsTyped: boolean]} job */
 async function start([runtime, source, seemsTyped]) {
   const body = `'use strict';${runtime.replace(/^export /gm, '')}\nreturn { createRuntime, modules: typeof modules === 'object' ? modules : undefined };`;
   const { createRuntime, modules } = compileFunction(body, ['addEventListener'], { filename: 'dlq-lab-runtime' })(addEventListener);
+  if (modules) replaceInstalled(modules);
   const evaluate = await compileModule(path, source, { modules, seemsTyped });
   const load = (globals = {}) => {
     Object.assign(globalThis, globals);

@@ -107,7 +107,9 @@ export function createRuntime(load, lineOf, sha256) {
       }
       const problem = fresh.problem ?? (verify || doubt?.kind !== 'shared_state' ? doubt : undefined);
       const sharesState = doubt?.kind === 'shared_state' || undefined;
-      return stringify({ calls: fresh.calls, pending: fresh.pending(), lines: fresh.lines, thrown: fresh.thrown, problem, sharesState });
+      const { calls, lines, thrown } = fresh;
+      const pending = fresh.pending();
+      return stringify({ calls, pending, lines, thrown, problem, sharesState, ...(pending.length === 0 && fresh.finalFacts()) });
     } finally {
       restore();
     }
@@ -140,6 +142,8 @@ export class Replay {
   thrown;
   /** The calls that the database rejects, whose lines the error needs. @type {Set<number>} */
   rejected;
+  /** What sql.js adds to the reply once the delivery is over. @type {() => object} */
+  finalFacts = () => ({});
   draws = 0;
   locating = false;
   finished = false;

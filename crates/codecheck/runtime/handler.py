@@ -72,7 +72,7 @@ def create_runtime(load: Callable[[Variables], Variables], filename: str) -> Cal
         remove_log_handlers()
         problem = fresh.problem or ({"kind": "shared_state"} if verify and shares_state else None)
         reply = {"calls": fresh.calls, "pending": fresh.pending, "lines": fresh.lines, "sharesState": shares_state}
-        return dumps({**reply, "thrown": fresh.thrown, "problem": problem}, separators=(",", ":"))
+        return dumps({**reply, **fresh.driver_facts, "thrown": fresh.thrown, "problem": problem}, separators=(",", ":"))
 
     return answer
 
@@ -144,6 +144,8 @@ class Replay:
         self.pending: list[int] = []
         self.thrown: Json | None = None
         self.problem: Json | None = None
+        # What sql.py adds to the reply.
+        self.driver_facts: Json = {}
         self.now: int = request["now"]
         self.takes_reason = "reason" in request["msg"]["body"]
         self.over = False

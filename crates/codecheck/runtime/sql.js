@@ -5,8 +5,10 @@ import { contracts } from './handler.js';
 /**
  * @typedef {import('./handler.js').Replay} SqlReplay
  * @typedef {{ code: string, message: string }} SqlError
- * @typedef {{ command: string, rowCount: number | null, columns: [name: string, isBigint: boolean][], rows: unknown[][], error: SqlError | null, constraint: string | null, inTransaction: boolean }} SqlResponse
+ * @typedef {{ command: string, rowCount: number | null, columns: [name: string, isBigint: boolean][], rows: unknown[][], error: SqlError | null, constraint: string | null, detail: string | null, inTransaction: boolean }} SqlResponse
  * @typedef {{ id: number, inTransaction: boolean, isClosed?: boolean }} Connection
+ * @typedef {{ connect: Error, lastCall?: number, release?: Error, isDestroyed: boolean, queryAfterRelease?: Error }} ClientUse
+ *   What the handler did with one client. Each error only records a place, whose line is slow to find.
  */
 
 /** The default size of a pool. A real one would make the next caller wait. */
@@ -52,14 +54,22 @@ const types = Object.fromEntries(
   ['PoolClient', 'ClientBase', 'QueryResult', 'QueryResultRow', 'QueryConfig'].map((name) => [name, undefined]),
 );
 
-/** The modules that a handler can import. */
-export const modules = new Map([['pg', closed('pg', { Pool, Client, DatabaseError, ...types })]]);
+const pg = closed('pg', { Pool, Client, DatabaseError, ...types });
+
+/** The modules that a host must take from here. A real driver could connect, and its errors would match none of the stand-in's. */
+export const modules = {
+  names: /^(pg|pg[-/].+|postgres)$/,
+  /** @param {string} name */
+  get: (name) => (name === 'pg' ? pg : refuse(`import '${name}'`)),
+};
 
 /** @param {SqlResponse} response */
-function resultOf({ command, rowCount, columns, rows, error, constraint }) {
+function resultOf({ command, rowCount, columns, rows, error, constraint, detail }) {
   if (error) {
     const message = constraint ? `${error.message} "${constraint}"` : error.message;
-    const details = constraint ? { constraint, table: constraint.replace(/_pkey$/, '') } : {};
+    const details = constraint
+      ? { constraint, detail, schema: 'public', table: constraint.replace(/_pkey$/, ''), routine: '_bt_check_unique' }
+      : {};
     throw Object.assign(new DatabaseError(message), { severity: 'ERROR', code: error.code, ...details });
   }
   // The driver returns a bigint as a string, because a number could lose digits.
@@ -85,8 +95,8 @@ function send(connection, driver, args) {
   });
 }
 
-/** Each delivery has its own pool, which closes when the delivery ends. */
-function createPool() {
+/** Each delivery has its own pool, which closes when the delivery ends. @param {ClientUse[]} uses Gets an entry for each client. */
+function createPool(uses) {
   /** @type {Connection[]} */
   const idle = [];
   let opened = 0;
@@ -107,13 +117,22 @@ function createPool() {
 
   /** @param {Connection} connection */
   function clientOf(connection) {
-    let isReleased = false;
+    /** @type {ClientUse} */
+    const use = { connect: new Error(), isDestroyed: false };
+    uses.push(use);
     const client = {
-      query: (/** @type {unknown[]} */ ...args) =>
-        connection.isClosed ? sqlReplay.misuse('the client was closed, and is not queryable') : send(connection, 'pg_client', args),
+      query(/** @type {unknown[]} */ ...args) {
+        if (connection.isClosed) sqlReplay.misuse('the client was closed, and is not queryable');
+        const call = sqlReplay.calls.length;
+        const result = send(connection, 'pg_client', args);
+        if (use.release) use.queryAfterRelease ??= new Error();
+        else use.lastCall = call;
+        return result;
+      },
       release(/** @type {unknown} */ error) {
-        if (isReleased) sqlReplay.misuse('the client has already been released to the pool');
-        isReleased = true;
+        if (use.release) sqlReplay.misuse('the client has already been released to the pool');
+        use.release = new Error();
+        use.isDestroyed = Boolean(error);
         release(connection, error);
       },
     };
@@ -135,6 +154,12 @@ function createPool() {
   return closed('pool', Object.setPrototypeOf(pool, Pool.prototype));
 }
 
+/** @param {ClientUse} use @param {SqlReplay} replay */
+function withLines(use, replay) {
+  const place = (/** @type {Error | undefined} */ error) => error && { line: replay.lineOf(error) };
+  return { ...use, connect: place(use.connect), release: place(use.release), queryAfterRelease: place(use.queryAfterRelease) };
+}
+
 contracts['sql'] = {
   name: 'handleMessage',
   missing: 'no_sql_handler',
@@ -143,7 +168,10 @@ contracts['sql'] = {
   },
   async deliver(handleMessage, replay) {
     const { refundId, account, amount } = /** @type {Record<string, unknown>} */ (replay.request.msg.body);
-    await handleMessage(createPool(), { id: refundId, accountId: account, amount });
+    /** @type {ClientUse[]} */
+    const uses = [];
+    replay.finalFacts = () => ({ clients: uses.map((use) => withLines(use, replay)) });
+    await handleMessage(createPool(uses), { id: refundId, accountId: account, amount });
     await replay.call({ op: 'ack' });
   },
 };

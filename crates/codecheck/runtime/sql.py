@@ -23,9 +23,17 @@ def refuse(replay: Replay | None, name: str) -> NoReturn:
     replay.suspend()
 
 
+DIAGNOSTICS = ("severity", "sqlstate", "message_primary", "message_detail", "message_hint")
+DIAGNOSED_NAMES = ("schema_name", "table_name", "column_name", "constraint_name")
+
+
+def diagnostic(**fields: str | None) -> SimpleNamespace:
+    return SimpleNamespace(**dict.fromkeys(DIAGNOSTICS + DIAGNOSED_NAMES) | fields)
+
+
 class Error(DriverError):
     sqlstate: str | None = None
-    diag = SimpleNamespace(sqlstate=None, constraint_name=None)
+    diag = diagnostic()
 
 
 # Each exception's base class and SQLSTATE. The database raises only some of them, but a handler may catch any.
@@ -58,10 +66,14 @@ ERRORS = create_errors()
 
 
 def error_of(response: Json) -> Error:
-    code, constraint = response["error"]["code"], response["constraint"]
+    code, constraint, detail = response["error"]["code"], response["constraint"], response["detail"]
     message = response["error"]["message"] + (f' "{constraint}"' if constraint else "")
-    error = next(it for it in ERRORS.values() if it.sqlstate == code)(message)
-    error.diag = SimpleNamespace(sqlstate=code, constraint_name=constraint, message_primary=message)
+    error_class = next(it for it in ERRORS.values() if it.sqlstate == code)
+    error = error_class(f"{message}\nDETAIL:  {detail}" if detail else message)
+    error.diag = diagnostic(severity="ERROR", sqlstate=code, message_primary=message, message_detail=detail)
+    if constraint:
+        table = constraint.removesuffix("_pkey")
+        vars(error.diag).update(schema_name="public", table_name=table, constraint_name=constraint)
     return error
 
 
@@ -90,6 +102,9 @@ def scalar_row(_names: list[str]) -> RowMaker:
 
 
 ROW_FACTORIES = (tuple_row, dict_row, namedtuple_row, scalar_row)
+
+# How a trace shows the rows of each factory, unless it names their columns.
+ROW_FORMS: dict[RowFactory, str] = {tuple_row: "tuple", scalar_row: "scalar"}
 
 
 class Simulated:
@@ -178,7 +193,7 @@ class Connection(Simulated):
     def transaction(self, *args: object, **options: object) -> Iterator[SimpleNamespace]:
         self._refuse_options("transaction", args, options)
         if self._in_transaction or self._in_block:
-            refuse(self._replay, "SAVEPOINT (conn.transaction())")
+            refuse(self._replay, "conn.transaction()")
         self._send("BEGIN")
         self._in_block = True
         try:
@@ -206,15 +221,15 @@ class Connection(Simulated):
         if self._in_transaction:
             self._send(statement)
 
-    def _execute(self, statement: str, values: object) -> Json:
+    def _execute(self, statement: str, values: object, rows: str) -> Json:
         if not self._autocommit and not self._in_transaction:
             self._send("BEGIN")
-        return self._send(statement, values)
+        return self._send(statement, values, rows)
 
-    def _send(self, statement: str, values: object = None) -> Json:
+    def _send(self, statement: str, values: object = None, rows: str = "named") -> Json:
         self._require_open()
         text = statement.encode(errors="replace").decode()
-        response: Json = self._replay.call("sql", key=text, value=dumps(values), tx=0, driver="psycopg")
+        response: Json = self._replay.call("sql", key=text, value=dumps(values), tx=0, driver="psycopg", rows=rows)
         self._in_transaction = response["inTransaction"]
         if response["error"]:
             raise error_of(response)
@@ -249,10 +264,12 @@ class Cursor(Simulated):
 
     @property
     def rowcount(self) -> int:
+        if self._is_closed and not self._replay.over:
+            self._replay.driver_facts.setdefault("closedRowcountLine", self._replay.line())
         return self._rowcount
 
     def close(self) -> None:
-        self._is_closed, self._names = True, []
+        self._is_closed, self._rowcount, self._names = True, -1, []
 
     def execute(self, query: object, params: object = None, **options: object) -> Self:
         self._refuse_options("execute", (), options)
@@ -261,7 +278,7 @@ class Cursor(Simulated):
         if not isinstance(query, str) or isinstance(params, str | bytes):
             self._replay.misuse("execute takes a statement and a tuple of values, such as (msg.id,)")
         self._rowcount, self._names = -1, []
-        response = self._connection._execute(query, self._values(params))
+        response = self._connection._execute(query, self._values(params), ROW_FORMS.get(self.row_factory, "named"))
         self._names, self._rows = [name for name, _ in response["columns"]], list(response["rows"])
         self._rowcount = -1 if response["rowCount"] is None else response["rowCount"]
         if self._names:
@@ -319,6 +336,18 @@ def create_modules() -> dict[str, ModuleType]:
     return {it.__name__: it for it in (package, errors, rows)}
 
 
+class OtherDrivers:
+    """Refuses to import a real driver, installed or not. Its errors would match none of the stand-in's."""
+
+    PACKAGES = re.compile(r"psycopg\w*|aiopg|asyncpg|pg8000|pgdb|sqlalchemy|sqlite3|pymysql|MySQLdb")
+
+    @classmethod
+    def find_spec(cls, name: str, _path: object, _target: object = None, /) -> None:
+        package = name.partition(".")[0]
+        if cls.PACKAGES.fullmatch(package):
+            refuse(running(), name if package == "psycopg" else f"import {name}")
+
+
 class SqlContract(Contract):
     """The handler gets a connection and the producer's message. The runtime acknowledges when it returns."""
 
@@ -329,6 +358,8 @@ class SqlContract(Contract):
 
     def prepare(self) -> None:
         sys.modules.update(self.modules)
+        if OtherDrivers not in sys.meta_path:
+            sys.meta_path.insert(0, OtherDrivers)
 
     def arguments(self, replay: Replay) -> tuple[object, ...]:
         body = replay.request["msg"]["body"]

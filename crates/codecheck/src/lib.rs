@@ -7,6 +7,7 @@
 
 pub mod handler;
 pub mod lifecycle;
+mod pasted;
 mod recognize;
 mod sources;
 
@@ -16,7 +17,10 @@ pub use sources::{PYTHON_SET_ORDER, TaskSources, task_sources};
 /// For the CLI, the page and the tests. It is not released.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::handler::advice::SqlAdvice;
     pub use crate::handler::connections::Connections;
+    pub use crate::handler::search::sql_advice;
     pub use crate::lifecycle::unit_tests::{PYTHON_UNIT_TESTS, add_unit_tests, unit_test_request};
+    pub use crate::pasted::{has_code_fence, unwrapped_source};
     pub use crate::recognize::other_language;
 }

@@ -46,7 +46,7 @@ pub fn tasks() -> impl Iterator<Item = &'static str> {
 /// Recognizes a file, or pasted text if there is no name.
 ///
 /// The task comes from a comment `dlq-lab task: NAME` in the first lines, else from the file's name, else from the
-/// functions that it defines. A handler in the form of `inbox-sql` can solve no other task, so it outweighs the name.
+/// functions that it defines. A handler that takes a connection or sends SQL can solve only `inbox-sql`, so it outweighs the name.
 pub fn recognize(file_name: Option<&str>, source: &str) -> Recognized {
     let name =
         file_name.and_then(|path| path.rsplit(['/', '\\']).next()).unwrap_or_default().to_ascii_lowercase();
@@ -63,13 +63,17 @@ pub fn recognize(file_name: Option<&str>, source: &str) -> Recognized {
     // A name can contain a task by chance, so it does not outweigh code that can only belong to the other kind of task.
     let by_name = task_in_name(&name)
         .filter(|&task| defines_handler == defines_lifecycle || (task == STATE_MACHINE) == defines_lifecycle);
-    let defines_sql_handler =
-        !defines_handler && !defines("Demo") && lines.iter().any(|it| is_sql_handler(it));
+    let parameter = sql_handlers_parameter(&lines).filter(|_| !defines_handler && !defines("Demo"));
+    let is_surely_sql = parameter.is_some_and(|it| is_connection(it) || sends_sql(&lines));
+    // A function of that name that takes the message first is another exercise's handler, under an alias or as the default export.
+    let is_likely_sql = parameter.is_some_and(|it| !it.starts_with(['m', 'M', '{']));
+    let is_named_sql = is_likely_sql && has_words(&name, INBOX_SQL.id);
     Recognized {
         language: language_of_name(&name).or_else(|| language_of_source(&lines)),
         task: task_in_comment(&lines)
-            .or(defines_sql_handler.then_some(INBOX_SQL.id))
+            .or((is_surely_sql || is_named_sql).then_some(INBOX_SQL.id))
             .or(by_name)
+            .or(is_likely_sql.then_some(INBOX_SQL.id))
             .or(by_functions),
         defines_handler,
     }
@@ -83,18 +87,35 @@ fn task_in_comment(lines: &[&str]) -> Option<&'static str> {
 
 /// The only task whose words are in the name, as in `6501234_ack_order (1).py`. The words of `inbox-sql` name `inbox`.
 fn task_in_name(name: &str) -> Option<&'static str> {
-    let words = format!("-{}-", name.replace(|it: char| !it.is_ascii_alphabetic(), "-"));
-    let has = |task: &str| words.contains(&format!("-{task}-"));
+    let has = |task: &str| has_words(name, task);
     let mut named = tasks()
         .filter(|&task| (has(task) && task != INBOX_SQL.id) || (task == STATE_MACHINE && has("lifecycle")));
     named.next().filter(|_| named.next().is_none())
 }
 
-/// A function of that name that takes the message first is another exercise's handler, under an alias or as the default export.
-fn is_sql_handler(line: &str) -> bool {
-    let first_parameter = line.split_once('(').map_or("", |(_, parameters)| parameters.trim_start());
-    ["handle_message", "handleMessage"].iter().any(|name| is_definition(line, name))
-        && !first_parameter.starts_with(['m', 'M', '{'])
+fn has_words(name: &str, task: &str) -> bool {
+    format!("-{}-", name.replace(|it: char| !it.is_ascii_alphabetic(), "-")).contains(&format!("-{task}-"))
+}
+
+/// The text from the first parameter of `handle_message` or `handleMessage` to the end of its line, if either is defined.
+fn sql_handlers_parameter<'a>(lines: &[&'a str]) -> Option<&'a str> {
+    let is_sql_handler = |line| is_definition(line, "handle_message") || is_definition(line, "handleMessage");
+    let index = lines.iter().position(|line| is_sql_handler(line))?;
+    match lines[index].split_once('(').map(|(_, parameters)| parameters.trim_start()) {
+        Some("") => Some(lines.get(index + 1).copied().unwrap_or_default()),
+        parameters => Some(parameters.unwrap_or_default()),
+    }
+}
+
+fn is_connection(parameter: &str) -> bool {
+    let name =
+        parameter.split(|it: char| !it.is_alphanumeric() && !"_$".contains(it)).next().unwrap_or_default();
+    ["conn", "pool", "db", "client"].iter().any(|word| name.to_ascii_lowercase().contains(word))
+}
+
+fn sends_sql(lines: &[&str]) -> bool {
+    let mut code = lines.iter().filter(|line| !starts_with_any(line, &["#", "//", "/*", "*"]));
+    code.any(|line| line.contains(".execute(") || line.contains(".query("))
 }
 
 /// The name of a language that the checker cannot run, if the source seems to be in it. Ask only about code that does not parse.

@@ -2,4 +2,6 @@
 
 mod handler;
 mod lifecycle;
+mod pasted;
 mod recognize;
+mod statements;

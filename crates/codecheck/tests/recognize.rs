@@ -68,6 +68,24 @@ fn the_sql_handlers_function_names_its_exercise_unless_something_else_does() {
 }
 
 #[test]
+fn a_task_in_the_name_outweighs_a_function_that_only_has_the_sql_handlers_name() {
+    for (name, source, task) in [
+        ("no-keys.js", "export default async function handleMessage(event, api) {\n}", "no-keys"),
+        ("no-keys.js", "function handleMessage(event, db) {\n// pool.query(\n}", "no-keys"),
+        ("no-keys.js", "function handleMessage({ db }, api) {\n}", "no-keys"),
+        ("no-keys.js", "function handleMessage(myPool, msg) {\n}", "inbox-sql"),
+        ("no-keys.js", "function handleMessage(p, msg) {\nreturn p.query('');\n}", "inbox-sql"),
+        ("no-keys.py", "def handle_message(\n    my_conn,\n    msg,\n):\n    pass", "inbox-sql"),
+        ("a.py", "def handle_message(my_conn, msg):\n    pass", "inbox-sql"),
+        ("a.py", "def handle_message(main, msg):\n    main.execute('')", "inbox-sql"),
+        ("a.py", "def handle_message(c, msg):\n    pass", "inbox-sql"),
+        ("inbox-sql.py", "def handle_message(c, msg):\n    pass", "inbox-sql"),
+    ] {
+        assert_eq!(recognize(Some(name), source).task, Some(task), "{name} {source}");
+    }
+}
+
+#[test]
 fn code_in_a_language_that_does_not_run_is_named() {
     for (source, language) in [
         ("// Credits once.\nfunc Credit(db *sql.DB) error {\n}", Some("Go")),

@@ -1,3 +1,5 @@
+/** @typedef {{ names: RegExp, get(name: string): object }} Modules Simulated modules, which replace installed ones. */
+
 /**
  * Runs a script and returns its lifecycle functions, whether it exports them or only declares them.
  * @param {string} filename An absolute path.
@@ -36,9 +38,9 @@ async function stripTypes(filename, text) {
  * Compiles a file that may have types, whatever its extension.
  * @param {string} filename An absolute path.
  * @param {string} text
- * @param {{ modules?: Map<string, object>, seemsTyped?: boolean }} options `seemsTyped` decides whose syntax error is reported.
+ * @param {{ modules?: Modules, seemsTyped?: boolean }} options `seemsTyped` decides whose syntax error is reported.
  */
-async function compileModule(filename, text, { modules = new Map(), seemsTyped = false } = {}) {
+async function compileModule(filename, text, { modules, seemsTyped = false } = {}) {
   if (/\.[cm]?ts$/i.test(filename)) return compileJavaScript(filename, await stripTypes(filename, text), modules);
   try {
     return await compileJavaScript(filename, text, modules);
@@ -50,15 +52,14 @@ async function compileModule(filename, text, { modules = new Map(), seemsTyped =
 }
 
 /**
- * The variables that an import's clause takes from a simulated module.
+ * The variables that an import's clause declares, each with the name that it takes from the module.
  * @param {string} clause
- * @param {object} module
  */
-function bindingsOf(clause, module) {
+function bindingsOf(clause) {
   const [outside, inside = ''] = clause.split('{');
-  const whole = (outside.match(/[\w$]+(?=\s*(?:,|$))/g) ?? []).map((local) => [local, module]);
+  const whole = (outside.match(/[\w$]+(?=\s*(?:,|$))/g) ?? []).map((local) => [local, 'default']);
   const members = (inside.match(/[\w$]+(?:\s+as\s+[\w$]+)?/g) ?? []).map((entry) => entry.split(/\s+as\s+/));
-  return Object.fromEntries([...whole, ...members.map(([name, local = name]) => [local, name === 'default' ? module : module[name]])]);
+  return [...whole, ...members.map(([name, local = name]) => [local, name])];
 }
 
 /**
@@ -66,7 +67,7 @@ function bindingsOf(clause, module) {
  * Node.js evaluates an ES module only once and hides what it does not export, so the module syntax is rewritten.
  * @param {string} filename An absolute path.
  * @param {string} text
- * @param {Map<string, object>} modules Simulated modules, which replace installed ones.
+ * @param {Modules | undefined} modules
  * @returns {Promise<() => Record<string, Function | undefined>>}
  */
 async function compileJavaScript(filename, text, modules) {
@@ -76,7 +77,7 @@ async function compileJavaScript(filename, text, modules) {
     import('node:url'),
     import('node:path'),
   ]);
-  const require = new Proxy(createRequire(filename), { apply: (real, _, [name]) => modules.get(name) ?? real(name) });
+  const require = createRequire(filename);
   const url = pathToFileURL(filename).href;
   const { source, links } = rewriteModule(text);
   // Compiled alone first, so that an unclosed block is reported at a line of the file.
@@ -86,12 +87,20 @@ async function compileJavaScript(filename, text, modules) {
   const meta = { url, filename, dirname: dirname(filename) };
   const scope = { require, __filename: filename, __dirname: meta.dirname, __dlqMeta: meta };
   const reexports = {};
+  const simulatedImports = [];
   for (const { keyword, clause, specifier, attributes, line } of links) {
+    if (modules?.names.test(specifier)) {
+      const bindings = bindingsOf(clause);
+      for (const [local] of bindings) scope[local] = undefined;
+      const bindAll = () => {
+        const simulated = modules.get(specifier);
+        for (const [local, name] of bindings) scope[local] = name === 'default' ? simulated : simulated[name];
+      };
+      // The runtime can refuse an import only while the code runs, and finds its line in the stack.
+      simulatedImports.push(vm.compileFunction('bindAll();', [], { filename, lineOffset: line - 1, contextExtensions: [{ bindAll }] }));
+      continue;
+    }
     try {
-      if (modules.has(specifier)) {
-        Object.assign(scope, bindingsOf(clause, modules.get(specifier)));
-        continue;
-      }
       const resolved = isBuiltin(specifier) ? specifier : pathToFileURL(require.resolve(specifier)).href;
       const locals = keyword === 'import' ? (clause.match(/[\w$]+(?=\s*(?:[,}]|$))/g) ?? []) : [];
       const link = `${keyword} ${clause && `${clause} from`} ${JSON.stringify(resolved)} ${attributes}; export { ${locals} };`;
@@ -108,6 +117,7 @@ async function compileJavaScript(filename, text, modules) {
   const body = `return function () { 'use strict';${source}\n;return { ${members} }; };`;
   const bind = vm.compileFunction(body, ['module', 'exports', '__dlqExports', ...Object.keys(scope)], { filename });
   return () => {
+    for (const runImport of simulatedImports) runImport();
     const getters = {};
     module.exports = {};
     const declared = bind(module, module.exports, getters, ...Object.values(scope))();

@@ -1,10 +1,10 @@
 // Code in the source chapters' forms: an SQL handler, TypeScript, and a state machine with its unit tests.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Frame, Page } from '@playwright/test';
 import { words as editing } from '../../../web/src/labs/code/editing/words.en.ts';
 import { words } from '../../../web/src/labs/code/words.en.ts';
 import { solutionOf } from '../code-driver.ts';
+import { check, open, paste } from '../code-editor.ts';
 import { test } from '../elsewhere.ts';
 import { embed } from '../embedded-view.ts';
 import { expect, turnTo, whole } from '../lab.ts';
@@ -33,29 +33,6 @@ class Cases(unittest.TestCase):
     def test_quarantines(self):
         self.assertEqual(Demo().receive_cycle(), "QUARANTINED")
 `;
-
-async function paste(lab: Page | Frame, source: string): Promise<void> {
-  const editor = lab.locator('.editor').getByRole('textbox');
-  await editor.press('ControlOrMeta+a');
-  await editor.evaluate((element, text) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData('text/plain', text);
-    element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
-  }, source);
-  await whole(lab);
-}
-
-async function check(lab: Page | Frame, expected: string, text = ''): Promise<void> {
-  await lab.locator('.editor').getByRole('textbox').press('ControlOrMeta+Enter');
-  await whole(lab);
-  await expect(lab.locator('.verdict')).toHaveAttribute('data-verdict', expected);
-  await expect(lab.locator('.verdict')).toContainText(text);
-}
-
-async function open(page: Page, task: string): Promise<void> {
-  await page.goto(`./code.html?lang=en#${task}`);
-  await whole(page);
-}
 
 test('stop 2.5 leads to the SQL exercise, whose run has the starter’s statements', async ({ page }) => {
   await open(page, 'inbox');
@@ -129,8 +106,7 @@ test('a state machine’s unit tests run after its check, pasted or opened toget
   await check(page, 'failed', words.messages.unit_tests.failed_test);
   await expect(page.locator('.unit-tests li')).toContainText([/Failed: Cases.test_starts_ready.*'READY' != 'HELD'/s, 'Passed']);
   await page.setViewportSize({ width: 390, height: 664 });
-  await page.locator('[data-action=check]').click();
-  await whole(page);
+  await check(page, 'failed');
   await expect(page.locator('.unit-tests li').first()).toBeInViewport();
   await paste(page, `${MACHINE}\n${TESTS}        while True: pass`);
   await check(page, 'could_not_check', words.messages.errors.unfinished_tests);

@@ -60,7 +60,8 @@ struct Comparison {
 impl Comparison {
     fn interleave(&mut self, seed: u64) {
         self.history = vec![format!("{:?}, seed {seed}", self.driver)];
-        self.real.reset();
+        let has_time = seed % 2 == 1;
+        self.real.reset(has_time);
         self.model.reset();
         self.model.counts.add("interleavings");
         let mut random = Random(seed);
@@ -70,7 +71,7 @@ impl Comparison {
             let worker = random.below(workers);
             if !self.waiting.contains_key(&worker) {
                 let (state, others_wait) = (&self.model.states[worker], !self.waiting.is_empty());
-                let step = steps::generate(&mut random, self.driver, &rows, state, others_wait);
+                let step = steps::generate(&mut random, self.driver, &rows, has_time, state, others_wait);
                 self.run(worker, &step);
             } else if random.one_in(8) {
                 // This also ends every deadlock.

@@ -1,6 +1,7 @@
 //! Runs `workers.py` or `workers.js`, and exchanges lines of JSON with it.
 
 use super::Driver;
+use crate::postgres::{isolate_driver, python};
 use serde_json::Value;
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::path::Path;
@@ -17,18 +18,15 @@ impl Process {
     /// `side` is `real` with the folder of the server's socket, or `stand-in` with that of the checker's runtime.
     #[expect(clippy::disallowed_methods, reason = "a test waits for a process with a time limit")]
     pub(super) fn start(driver: Driver, side: &str, folder: &Path) -> Self {
-        let python = Path::new(env!("CARGO_TARGET_TMPDIR")).with_file_name("python").join("bin/python");
+        let python = python();
         let (program, script) = match driver {
             Driver::Psycopg => (python.as_path(), "workers.py"),
             Driver::Pg => (Path::new("node"), "workers.js"),
         };
         let mut command = Command::new(program);
         command.arg(Path::new(env!("CARGO_MANIFEST_DIR")).join("databases/sql").join(script));
-        command.arg(side).arg(folder).env("PYTHONDONTWRITEBYTECODE", "1");
-        // The developer's own connection settings would reach both drivers.
-        for (name, _) in std::env::vars_os().filter(|(name, _)| name.as_encoded_bytes().starts_with(b"PG")) {
-            command.env_remove(name);
-        }
+        command.arg(side).arg(folder);
+        isolate_driver(&mut command);
         let mut child =
             command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap_or_else(|error| {
                 panic!("{}: {error}. Run `cargo xtask ci databases`.", program.display());

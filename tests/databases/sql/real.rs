@@ -10,15 +10,13 @@ use std::time::Duration;
 
 /// The test ends each deadlock itself, because the server's choice of a victim depends on timing.
 const SETUP: &str = "
-    CREATE TABLE processed_messages (id text PRIMARY KEY);
     CREATE TABLE accounts (id text PRIMARY KEY, balance integer NOT NULL);
     ALTER ROLE lab SET deadlock_timeout = '1h';
     ALTER ROLE lab SET lock_timeout = 0;
     PREPARE active AS SELECT application_name, cardinality(pg_blocking_pids(pid)) > 0 FROM pg_stat_activity
         WHERE state = 'active' AND application_name ~ '^[0-9]$' ORDER BY 1;";
 
-const RESET: &str =
-    "DELETE FROM processed_messages; DELETE FROM accounts; INSERT INTO accounts VALUES ('a', 0);";
+const RESET: &str = "SET client_min_messages = error; DROP TABLE IF EXISTS processed_messages; DELETE FROM accounts; INSERT INTO accounts VALUES ('a', 0);";
 
 pub(super) struct Real {
     /// Each worker's connections have its number as their `application_name`.
@@ -38,8 +36,9 @@ impl Real {
         Real { workers, busy: BTreeSet::new(), admin, _server: server }
     }
 
-    pub(super) fn reset(&mut self) {
-        self.admin.ask(RESET);
+    pub(super) fn reset(&mut self, has_time: bool) {
+        let time = if has_time { ", processed_at timestamptz" } else { "" };
+        self.admin.ask(&format!("{RESET} CREATE TABLE processed_messages (id text PRIMARY KEY{time});"));
     }
 
     pub(super) fn run(&mut self, worker: usize, request: &Value) -> Results {

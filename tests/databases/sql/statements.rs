@@ -22,6 +22,17 @@ pub(super) const BEGIN: [&str; 6] = [
 pub(super) const COMMIT: [&str; 5] = ["commit", "commit work", "commit transaction", "end", "end work"];
 pub(super) const ROLLBACK: [&str; 4] = ["rollback", "rollback work", "abort", "abort transaction"];
 
+// An insert's columns and its values.
+const ACCOUNT_VALUES: [(&str, &str); 3] =
+    [("( id , balance )", "ID , AMOUNT"), ("( balance , id )", "AMOUNT , ID"), ("", "ID , AMOUNT")];
+const MESSAGE_VALUES: [(&str, &str); 5] = [
+    ("( id )", "ID"),
+    ("", "ID"),
+    ("( id , processed_at )", "ID , now ( )"),
+    ("( processed_at , id )", "current_timestamp , ID"),
+    ("", "ID , now ( )"),
+];
+
 /// The rows of one interleaving. They are few, so that workers meet. Only the first exists at the start.
 pub(super) fn rows(random: &mut Random) -> Vec<Row> {
     let others = [(MESSAGES, "m1"), (MESSAGES, "a"), (MESSAGES, "it's ก"), (ACCOUNTS, "b"), (ACCOUNTS, "A")];
@@ -30,23 +41,40 @@ pub(super) fn rows(random: &mut Random) -> Vec<Row> {
     rows
 }
 
-/// The template of a statement on one row of this table.
-pub(super) fn on_row(random: &mut Random, table: &str) -> String {
-    let (list, lock) = (columns(random, table), random.pick(&["", "for update"]));
+/// The template of a statement on one row of this table. `has_time` says whether `processed_messages` has `processed_at`.
+pub(super) fn on_row(random: &mut Random, table: &str, has_time: bool) -> String {
+    let has_time = has_time && table == MESSAGES;
+    let list = columns(random, table, has_time);
+    let lock = random.pick(&[
+        "",
+        "",
+        "limit 1",
+        "for update",
+        "for update",
+        "limit 1 for update",
+        "for update limit 1",
+    ]);
     let from = format!("from {table} where id = ID");
     let write = match random.below(if table == ACCOUNTS { 16 } else { 11 }) {
         0..=2 => return format!("select {list} {from} {lock}"),
         3 => {
             let (counted, cast) = (random.pick(&["*", "1", "id"]), random.pick(&["", "", ":: int"]));
-            return format!("select count ( {counted} ) {cast} {} {from}", alias(random));
+            return format!(
+                "select count ( {counted} ) {cast} {} {from} {}",
+                alias(random),
+                random.pick(&["", "limit 1"])
+            );
         }
         4 => return format!("select exists ( select {list} {from} {lock} ) {}", alias(random)),
         5 => format!("delete {from}"),
         6..=10 => {
-            let (names, values) =
-                if table == ACCOUNTS { ("( id , balance )", "ID , AMOUNT") } else { ("( id )", "ID") };
+            let (names, values) = match (table, has_time) {
+                (ACCOUNTS, _) => random.pick(&ACCOUNT_VALUES),
+                (_, true) => random.pick(&MESSAGE_VALUES),
+                (_, false) => random.pick(&MESSAGE_VALUES[..2]),
+            };
             let conflict = random.pick(&["", "on conflict do nothing", "on conflict ( id ) do nothing"]);
-            format!("insert into {table} {} values ( {values} ) {conflict}", random.pick(&[names, names, ""]))
+            format!("insert into {table} {names} values ( {values} ) {conflict}")
         }
         _ => {
             let sum = random.pick(&["balance + AMOUNT", "balance - AMOUNT", "AMOUNT + balance", "AMOUNT"]);
@@ -56,8 +84,15 @@ pub(super) fn on_row(random: &mut Random, table: &str) -> String {
     if random.one_in(2) { format!("{write} returning {list}") } else { write }
 }
 
-fn columns(random: &mut Random, table: &str) -> String {
-    let names = ["*", "id", "1", "42", if table == ACCOUNTS { "balance" } else { "id" }];
+/// The checker's `*` leaves out `processed_at`, which nothing can read.
+fn columns(random: &mut Random, table: &str, has_time: bool) -> String {
+    let names = [
+        if has_time { "id" } else { "*" },
+        "id",
+        "1",
+        "42",
+        if table == ACCOUNTS { "balance" } else { "id" },
+    ];
     let columns = (0..random.pick(&[1, 1, 1, 2, 3])).map(|_| match random.pick(&names) {
         "*" => "*".to_owned(),
         name => format!("{name} {}", alias(random)),
@@ -93,7 +128,9 @@ pub(super) fn spell(random: &mut Random, driver: Driver, template: &str, id: &st
                 };
                 written + if random.one_in(6) { cast } else { "" }
             }
-            "id" | "balance" | ACCOUNTS | MESSAGES if random.one_in(8) => format!("\"{token}\""),
+            "id" | "balance" | "processed_at" | ACCOUNTS | MESSAGES if random.one_in(8) => {
+                format!("\"{token}\"")
+            }
             _ if random.one_in(2) => token.to_uppercase(),
             _ => token.to_owned(),
         };

@@ -17,7 +17,8 @@ impl Step {
     }
 
     pub(super) fn read(row: Row) -> Self {
-        let text = format!("SELECT * FROM {} WHERE id = '{}'", row.0, row.1.replace('\'', "''"));
+        let columns = if row.0 == "accounts" { "*" } else { "id" };
+        let text = format!("SELECT {columns} FROM {} WHERE id = '{}'", row.0, row.1.replace('\'', "''"));
         Step { row: Some(row), ..Self::call("query", json!({ "text": text, "fetch": "all" })) }
     }
 
@@ -31,6 +32,7 @@ pub(super) fn generate(
     random: &mut Random,
     driver: Driver,
     rows: &[Row],
+    has_time: bool,
     state: &Value,
     others_wait: bool,
 ) -> Step {
@@ -61,7 +63,7 @@ pub(super) fn generate(
         }
         (Driver::Psycopg, 10..=12) | (Driver::Pg, 3..=9) => query(random, driver, control, None),
         (_, number) => {
-            let template = on_row(random, row.0);
+            let template = on_row(random, row.0, has_time);
             let mut step = query(random, driver, &template, Some(row));
             step.request["argument"]["client"] = (number < 35).into();
             step

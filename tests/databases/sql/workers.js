@@ -43,6 +43,7 @@ async function standIn() {
   // As much of the checker's replay as the stand-in uses.
   const replay = {
     request: { msg: { body: {} } },
+    calls: [],
     async call(call) {
       const worker = current.getStore();
       if (refused.has(worker)) return new Promise(() => {});
@@ -94,8 +95,8 @@ function describe(error) {
   if (error instanceof Stop) return error.message;
   if (/not queryable|already been released/.test(error.message)) return 'misuse';
   if (!(error instanceof DatabaseError)) throw error;
-  const { name, code, message, severity, constraint, table } = error;
-  return { name, code, message, severity, constraint, table };
+  const { name, code, message, severity, constraint, detail, schema, table } = error;
+  return { name, code, message, severity, constraint, detail, schema, table, routine: constraint && error.routine };
 }
 
 const deliveries = new Map();

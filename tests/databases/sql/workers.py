@@ -24,6 +24,9 @@ factories = importlib.import_module("psycopg.rows")
 # psycopg logs a warning for each rollback that it skips.
 logging.disable()
 
+DIAGNOSTICS = ["severity", "sqlstate", "message_primary", "message_detail", "message_hint"]
+DIAGNOSTICS += ["schema_name", "table_name", "column_name", "constraint_name"]
+
 
 class Stop(BaseException):
     """The stand-in has ended the check. The argument is the reason."""
@@ -40,6 +43,7 @@ class Replay:
 
     def __init__(self, worker):
         self.worker = worker
+        self.driver_facts = {}
         self.request = {"msg": {"body": {"refundId": "", "account": "", "amount": 0}}}
 
     def call(self, op, **arguments):
@@ -82,7 +86,8 @@ class Delivery:
         arguments = query["text"], query.get("values")
         if query.get("cursor") == "new":
             with self.conn.cursor(row_factory=factory) as cursor:
-                return read(cursor.execute(*arguments), query["fetch"])
+                seen = read(cursor.execute(*arguments), query["fetch"])
+            return {**seen, "rowcount when closed": cursor.rowcount}
         if query.get("cursor") == "kept":
             self.cursor.row_factory = factories.tuple_row
             self.cursor.execute(*arguments).row_factory = factory
@@ -142,8 +147,9 @@ def observe(action, argument):
         return {
             "code": error.sqlstate,
             "classes": [it.__name__ for it in type(error).__mro__ if issubclass(it, psycopg.Error)],
-            "message": str(error).splitlines()[0],
-            "diag": [error.diag.sqlstate, error.diag.constraint_name, error.diag.message_primary],
+            # Only a cancelled statement has a context, which names the row that it waited for.
+            "message": str(error).partition("\nCONTEXT:")[0],
+            "diag": [getattr(error.diag, name) for name in DIAGNOSTICS],
         }
     except (HandlerError, psycopg.Rollback) as error:
         return {"raised": type(error).__name__}

@@ -31,6 +31,14 @@ const find = (event: Event, selector: string): Element | undefined =>
 
 const isIn = (event: Event, selector: string): boolean => find(event, selector) !== undefined;
 
+/** Ctrl+Enter or Cmd+Enter, which does from an editor what the panel's button does. */
+const isSubmitShortcut = (event: Event): boolean =>
+  event instanceof KeyboardEvent && event.key === 'Enter' && (event.ctrlKey || event.metaKey);
+
+/** That shortcut's keys are released after it has started its run. */
+const mayEndShortcut = (event: Event): boolean =>
+  event.type === 'keyup' && ['Enter', 'Control', 'Meta'].includes((event as KeyboardEvent).key);
+
 class StopWindow implements StopLayout {
   readonly dock = new DockSlot();
   hasColumn = false;
@@ -143,11 +151,11 @@ class StopWindow implements StopLayout {
     if (isIn(event, 'dlq-term, .definition')) return;
     const isOutside = isIn(event, 'dlq-panel, .stop-bar .standard, .stop-bar .picker');
     if (isOutside) this.onInput?.();
-    const startsRun = isIn(event, '[data-cause], [data-point], [data-action=replay]');
+    const startsRun = isIn(event, '[data-cause], [data-point], [data-action=replay]') || isSubmitShortcut(event);
     // These controls scroll the picture to what they open.
     if (isIn(event, '.decision-links [aria-expanded], [data-action=revise]')) this.#isFollowing = false;
     else if ((isOutside || startsRun) && event.type !== 'wheel') this.#isFollowing = true;
-    else if (isIn(event, '.stop > .picture')) this.#isFollowing = false;
+    else if (isIn(event, '.stop > .picture') && !mayEndShortcut(event)) this.#isFollowing = false;
     // Not on pointerdown: the setup must not collapse between press and release.
     const isAction = event.type === 'change' || (event.type === 'click' && isIn(event, 'button, [role=button]'));
     if (!isAction) return;

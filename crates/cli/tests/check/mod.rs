@@ -6,7 +6,10 @@ mod handlers;
 mod journey;
 mod judges;
 mod mutants;
+mod pasted;
 mod sql;
+mod sql_clients;
+mod sql_refusals;
 mod state_machines;
 mod unit_tests;
 

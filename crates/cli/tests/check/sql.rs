@@ -12,7 +12,7 @@ const CREDIT: &str = "UPDATE accounts SET balance = balance + AMOUNT WHERE id = 
 fn handlers(statements: &[&str]) -> [(&'static str, String); 2] {
     let mut python = "import psycopg\ndef handle_message(conn, msg):\n conn.autocommit = True\n".to_owned();
     let mut javascript =
-        "import pg from 'pg';\nasync function handleMessage(pool, msg) {\nconst db = await pool.connect();\n"
+        "import pg from 'pg';\nasync function handleMessage(pool, msg) {\nconst db = await pool.connect(); try {\n"
             .to_owned();
     for statement in statements {
         let text = statement.trim_start_matches(['?', '!', '~']);
@@ -39,7 +39,7 @@ fn handlers(statements: &[&str]) -> [(&'static str, String); 2] {
         python.extend([" ", &lines[0], "\n"]);
         javascript.extend([&lines[1], "\n"]);
     }
-    [("a.py", python), ("a.js", javascript + "}")]
+    [("a.py", python), ("a.js", javascript + "} finally { db.release(true); } }")]
 }
 
 fn reports(statements: &[&str], status: i32) -> [Value; 2] {
@@ -92,7 +92,7 @@ fn another_statement_is_not_checked_even_if_its_error_is_caught() {
             let error = &report["error"];
             assert_eq!(json!([error["code"], error["line"]]), json!(["unsupported_sql", 6]), "{statement}");
             let message = error["message"].as_str().unwrap();
-            assert!(message.contains(statement) && message.contains("ON CONFLICT DO NOTHING"), "{message}");
+            assert!(message.contains(statement), "{message}");
         }
     }
 }
@@ -131,4 +131,22 @@ fn a_trace_has_the_handlers_own_statements() {
             .check(&[file])
             .assert_prints(1, &["begin  (line 4)", credit, "Rolled back"]);
     }
+}
+
+#[test]
+fn a_trace_shows_rows_as_the_code_got_them() {
+    let statements = ["SELECT count(*) FROM processed_messages WHERE id = ID"];
+    let [python, javascript] = reports(&statements, 1);
+    let result = |report: &Value| report["counterexamples"][0]["steps"][1]["event"]["result"].clone();
+    assert_eq!(result(&python), "[[0]]");
+    assert_eq!(result(&javascript), r#"[{"count":"0"}]"#);
+}
+
+#[test]
+fn a_balance_is_named_by_its_account_in_text_and_by_its_row_in_json() {
+    let project = Project::new();
+    project.check(&["--init=python", "--task=inbox-sql"]);
+    project.check(&["inbox-sql.py"]).assert_prints(1, &["Total for account a: expected 100, actual 200."]);
+    let report = project.check(&["inbox-sql.py", "--json"]).json(1);
+    assert_eq!(report["counterexamples"][0]["money"]["subject"], "balance:a");
 }

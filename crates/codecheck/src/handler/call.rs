@@ -47,10 +47,24 @@ pub(super) struct Call {
     pub(super) reason: Text,
     /// The transaction or SQL connection, numbered within its delivery.
     pub(super) tx: Option<u8>,
-    driver: Option<Driver>,
+    pub(super) driver: Option<Driver>,
+    /// The form in which the handler gets a statement's rows.
+    #[serde(default)]
+    pub(super) rows: RowForm,
     /// Set by [`Self::interpret`].
     #[serde(skip)]
     pub(super) statement: Option<Statement>,
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum RowForm {
+    /// Values by their columns' names.
+    #[default]
+    Named,
+    Tuple,
+    /// Only the first value.
+    Scalar,
 }
 
 fn text<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Text, D::Error> {
@@ -68,7 +82,7 @@ pub(super) enum Outcome {
     /// `add` found, or would produce, something other than a 32-bit integer.
     NotAnInteger,
     Sql(Rc<Response>),
-    /// The database cannot tell what `PostgreSQL` would do. It ends the check.
+    /// A transaction inserts a row that it has deleted, so the database cannot tell what `PostgreSQL` would do. It ends the check.
     Unsupported,
 }
 
@@ -91,15 +105,17 @@ impl Call {
     pub(super) fn interpret(&mut self) -> Result<(), Refusal> {
         if self.op == Operation::Sql {
             let values = serde_json::from_str(&self.value).map_err(|_| Refusal::Parameters)?;
-            self.statement =
-                Some(statement::parse(&self.key, &values, self.driver.ok_or(Refusal::Unsupported)?)?);
+            let driver = self.driver.ok_or(Refusal::Parameters)?;
+            self.statement = Some(statement::parse(&self.key, &values, driver)?);
         }
         Ok(())
     }
 
-    pub(super) fn problem(&self, refusal: Refusal, line: Option<u32>) -> HandlerProblem {
+    pub(super) fn problem(&self, refusal: &Refusal, line: Option<u32>) -> HandlerProblem {
         match refusal {
-            Refusal::Unsupported => HandlerProblem::UnsupportedSql { statement: one_line(&self.key), line },
+            Refusal::Unsupported(_) => {
+                HandlerProblem::UnsupportedSql { statement: one_line(&self.key), line }
+            }
             Refusal::Parameters => {
                 HandlerProblem::SqlParameters { statement: self.statement_with_values(), line }
             }

@@ -40,6 +40,11 @@ pub(super) fn unawaited_line(deliveries: &[Delivery], tree: &ReplayTree) -> Opti
     })
 }
 
+/// The line that reads a cursor's `rowcount` when closing has reset it.
+pub(super) fn closed_rowcount_line(deliveries: &[Delivery], tree: &ReplayTree) -> Option<u32> {
+    deliveries.iter().find_map(|delivery| tree.replay(delivery.node).closed_rowcount_line)
+}
+
 /// An ack waits for the work, and a write for the check before it. Timers and reads may run in parallel on purpose.
 fn should_wait(pending: Operation, next: Operation) -> bool {
     use Operation::{Ack, Find, Get, Insert, Sleep, Sql};

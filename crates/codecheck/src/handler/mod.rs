@@ -4,8 +4,10 @@
 //! message and the results of the calls so far, it replays the handler from its start and reports the pending calls.
 //! Replays are cached in a tree, so a worker's state is one node and equal states merge.
 
+pub(crate) mod advice;
 mod call;
 mod cause;
+mod clients;
 pub(crate) mod connections;
 mod database;
 mod exercises;
@@ -17,7 +19,7 @@ mod provider;
 mod replay;
 mod report;
 mod scope;
-mod search;
+pub(crate) mod search;
 mod state;
 mod statement;
 mod trace;
@@ -26,9 +28,9 @@ mod world;
 pub use exercises::{EXERCISES, HandlerExercise, exercise};
 pub(crate) use exercises::{INBOX_SQL, all_exercises};
 pub use report::{
-    HandlerBounds, HandlerCounterexample, HandlerEvent, HandlerFault, HandlerMoney, HandlerProblem,
-    HandlerProgress, HandlerReport, HandlerScope, HandlerService, HandlerSituation, HandlerStep,
-    HandlerThrow, HandlerVariant, HandlerVariantScope, HandlerViolation,
+    HandlerBounds, HandlerCounterexample, HandlerEvent, HandlerFault, HandlerLeftTransaction, HandlerMoney,
+    HandlerProblem, HandlerProgress, HandlerReport, HandlerScope, HandlerService, HandlerSituation,
+    HandlerStep, HandlerThrow, HandlerVariant, HandlerVariantScope, HandlerViolation,
 };
 pub use search::HandlerCheck;
 pub use world::HandlerWorld;

@@ -10,7 +10,8 @@
 //! - `outcomes` completes calls in order: `[call,"ok",value?]`, `[call,"timeout"]` or `[call,"not_an_integer"]`.
 //!   If the body has a `reason`, a refund reports its own, and can end in `[call,"refused"]`: an `IdempotencyError`.
 //! - `contract` is `"sql"` if the handler gets a database driver instead of the API. Its statements are `sql` calls, each of
-//!   whose outcomes is `"ok"` with a [`Response`](super::database::Response), even for an error.
+//!   whose outcomes is `"ok"` with a [`Response`], even for an error. Once the delivery is over,
+//!   the reply also has `clients`, which says what became of each client of the pool.
 //!
 //! A reply is `{"calls","pending","lines","thrown"?,"problem"?,"sharesState"?}`, as in [`Replay`]. An uncaught exception
 //! is one of:
@@ -21,7 +22,10 @@
 //! - A mistake: an error from the language or its library, an invalid argument to the API, anything thrown while the
 //!   source loads, or an exception whose cause is one of these. `problem` is `{"kind":"exception","message","line"}`.
 
+use super::advice::SqlAdvice;
 use super::call::{Call, Operation, Outcome};
+use super::clients::Client;
+use super::database::Response;
 use super::messages::Message;
 use super::statement::Refusal;
 use super::world::MAX_DELIVERIES;
@@ -48,6 +52,14 @@ pub(super) struct Replay {
     /// By now, a variable from an earlier delivery has changed the handler's calls.
     #[serde(default, rename = "sharesState")]
     shares_state: bool,
+    #[serde(default)]
+    pub(super) clients: Vec<Client>,
+    /// The line that reads the `rowcount` of a closed psycopg cursor.
+    #[serde(rename = "closedRowcountLine")]
+    pub(super) closed_rowcount_line: Option<u32>,
+    /// What to change, if the problem is a refusal.
+    #[serde(skip)]
+    pub(super) advice: Option<SqlAdvice>,
 }
 
 impl Replay {
@@ -122,6 +134,19 @@ impl ReplayTree {
         &self.replays[node]
     }
 
+    /// What the database answered to one of the node's calls, if that has completed.
+    pub(super) fn response(&self, mut node: NodeId, index: usize) -> Option<&Response> {
+        loop {
+            match &self.nodes[node].edge {
+                Edge::Completion { call, outcome: Outcome::Sql(response), .. } if *call == index => {
+                    return Some(response);
+                }
+                Edge::Completion { parent, .. } => node = *parent,
+                Edge::Delivery(_) => return None,
+            }
+        }
+    }
+
     pub(super) fn root(&mut self, start: Start) -> NodeId {
         self.intern(None, Edge::Delivery(start))
     }
@@ -193,15 +218,21 @@ impl ReplayTree {
             if replay.calls.starts_with(&parent.calls) {
                 // Stack traces are slow, so the runtime locates only the calls that are new in this replay.
                 replay.lines[..parent.lines.len()].copy_from_slice(&parent.lines);
-                refused =
-                    (*outcome == Outcome::Unsupported).then_some((*call, Refusal::Unsupported)).or(refused);
+                if *outcome == Outcome::Unsupported {
+                    refused = Some((*call, Refusal::Unsupported(SqlAdvice::new("inserted_again"))));
+                }
             } else {
                 replay.problem.get_or_insert(HandlerProblem::Nondeterministic);
             }
         }
         // Whatever the handler did next, it did without this statement's real result.
         if let Some((call, refusal)) = refused {
-            replay.problem = Some(replay.calls[call].problem(refusal, replay.lines[call]));
+            replay.problem = Some(replay.calls[call].problem(&refusal, replay.lines[call]));
+            if let Refusal::Unsupported(advice) = refusal {
+                replay.advice = Some(advice);
+            }
+        } else if let Some(HandlerProblem::UnsupportedSql { statement, .. }) = &replay.problem {
+            replay.advice = Some(SqlAdvice::for_driver(statement));
         }
         self.replays.push(replay);
         Ok(())

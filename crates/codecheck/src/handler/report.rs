@@ -56,6 +56,21 @@ pub struct HandlerBounds {
     pub states: usize,
     /// Distinct replays of the handler.
     pub replays: usize,
+    /// A transaction that a Python SQL handler can leave behind. It is no failure, because a pool may roll it back.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub left_transaction: Option<HandlerLeftTransaction>,
+}
+
+/// A transaction that has not ended when its handler has.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct HandlerLeftTransaction {
+    /// Whether an error has aborted it. Otherwise it is open.
+    pub aborted: bool,
+    /// The line of its last statement.
+    pub line: Option<u32>,
 }
 
 /// The faults that an exercise is about.
@@ -154,10 +169,15 @@ pub struct HandlerCounterexample {
     pub unawaited_line: Option<u32>,
     /// The mistake in an agent's tool, if the run shows it: `no_key`, `key_from_call_id`, `key_from_wording`,
     /// `key_changed`, `shared_key` or `arguments_changed`. In any exercise, `lost_variable` means that the code
-    /// relies on a variable from an earlier delivery.
+    /// relies on a variable from an earlier delivery. An SQL handler's mistake is `client_not_released`,
+    /// `client_in_transaction`, `client_used_after_release` or `rowcount_after_close`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub cause: Option<&'static str>,
+    /// The line of an SQL handler's mistake.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub line: Option<u32>,
 }
 
 /// An amount at the end of a run.
@@ -197,6 +217,8 @@ pub enum HandlerViolation {
     NeedlessHold,
     /// An agent's refund was paid without a reason, or with one that the model did not write for it.
     WrongReason,
+    /// A delivery kept a client of the pool, released one inside a transaction, or used one after its release.
+    MisusedClient,
 }
 
 /// A kind of injected fault.

@@ -1,13 +1,15 @@
 //! A breadth-first search that pauses whenever it needs replays from the runtime.
 
+use super::advice::SqlAdvice;
 use super::cause::Cause;
+use super::clients::{self, ClientMistake};
 use super::replay::{MAX_CALLS, NodeId, ReplayTree};
 use super::scope::{self, OUTAGE_CALLS, Scope};
 use super::state::{Action, State};
 use super::world::{MAX_DELIVERIES, WORKERS};
 use super::{
-    HandlerBounds, HandlerCounterexample, HandlerFault, HandlerMoney, HandlerProblem, HandlerProgress,
-    HandlerReport, HandlerStep, HandlerViolation, HandlerWorld, hints, invariants, trace,
+    HandlerBounds, HandlerCounterexample, HandlerFault, HandlerLeftTransaction, HandlerMoney, HandlerProblem,
+    HandlerProgress, HandlerReport, HandlerStep, HandlerViolation, HandlerWorld, hints, invariants, trace,
 };
 use std::collections::{BTreeSet, VecDeque};
 
@@ -25,6 +27,12 @@ struct Candidate {
     path: Path,
     /// The path's latest fault.
     fault: Option<HandlerFault>,
+}
+
+/// What is wrong at the end of a run.
+enum Harm {
+    Invariant(HandlerViolation, Option<HandlerMoney>),
+    Client(ClientMistake),
 }
 
 /// One check of one handler.
@@ -50,7 +58,14 @@ pub struct HandlerCheck {
     /// One for each counterexample.
     causes: Vec<Option<Cause>>,
     held: Option<Vec<HandlerStep>>,
+    left_transaction: Option<HandlerLeftTransaction>,
     report: Option<HandlerReport>,
+    advice: Option<SqlAdvice>,
+}
+
+/// What to change, if the check ended with [`HandlerProblem::UnsupportedSql`]. That variant is released, so it cannot hold this.
+pub fn sql_advice(check: &HandlerCheck) -> Option<&SqlAdvice> {
+    check.advice.as_ref()
 }
 
 impl HandlerCheck {
@@ -70,7 +85,9 @@ impl HandlerCheck {
             counterexamples: Vec::new(),
             causes: Vec::new(),
             held: None,
+            left_transaction: None,
             report: None,
+            advice: None,
         };
         check.start_scope();
         check
@@ -167,20 +184,26 @@ impl HandlerCheck {
         for (run, cause) in counterexamples.iter_mut().zip(&self.causes) {
             // The author of such code expects other calls than the run shows, so any other cause would mislead.
             let lost_variable = self.tree.shares_state().then_some("lost_variable");
-            run.cause = lost_variable.or_else(|| cause.as_ref().map(|cause| cause.code(&self.tree)));
+            run.cause =
+                run.cause.or(lost_variable).or_else(|| cause.as_ref().map(|cause| cause.code(&self.tree)));
         }
         self.report = Some(HandlerReport::Failed { counterexamples });
     }
 
     fn visit(&mut self, Candidate { mut state, path, fault }: Candidate) {
-        if let Some(problem) =
-            state.running().find_map(|(_, delivery)| self.tree.replay(delivery.node).problem.clone())
+        let mut replays = state.running().map(|(_, delivery)| self.tree.replay(delivery.node));
+        if let Some((problem, advice)) = replays.find_map(|it| Some((it.problem.clone()?, it.advice.clone())))
         {
+            self.advice = advice;
             self.report = Some(HandlerReport::CouldNotCheck { problem, steps: self.steps(path) });
             return;
         }
+        let client_mistake = self.inspect_connections(&state);
         state.finish_deliveries(&self.tree);
-        if !self.visited.insert((state.canonical(), fault.filter(|_| self.per_fault))) {
+        // A state does not say how its finished deliveries left their clients, so a clean run may have reached it before.
+        if client_mistake.is_none()
+            && !self.visited.insert((state.canonical(), fault.filter(|_| self.per_fault)))
+        {
             return;
         }
         let index = self.paths.len();
@@ -188,8 +211,10 @@ impl HandlerCheck {
         let scope = self.scopes[self.phase];
         let actions = state.actions(&self.tree);
         let at_rest = actions.iter().all(|action| action.fault().is_some());
-        if let Some((violation, money)) = invariants::violation(&state, at_rest) {
-            self.record(violation, money, &Candidate { state, path, fault });
+        let broken = invariants::violation(&state, at_rest)
+            .map(|(violation, money)| Harm::Invariant(violation, money));
+        if let Some(harm) = broken.or(client_mistake.map(Harm::Client)) {
+            self.record(harm, &Candidate { state, path, fault });
             if !self.per_fault && scope.faults > 0 {
                 self.per_fault = true;
                 self.start_scope();
@@ -212,8 +237,20 @@ impl HandlerCheck {
         }
     }
 
+    /// Looks at the connections of a delivery that has just ended. One action can end only one.
+    fn inspect_connections(&mut self, state: &State) -> Option<ClientMistake> {
+        let mut nodes = state.running().map(|(_, delivery)| delivery.node);
+        let end = nodes.find(|&node| self.tree.replay(node).pending.is_empty())?;
+        self.left_transaction = self.left_transaction.or_else(|| clients::left_transaction(&self.tree, end));
+        clients::mistake(&self.tree, end)
+    }
+
     /// Keeps the first, and therefore a shortest, run for each violation and kind of fault.
-    fn record(&mut self, violation: HandlerViolation, money: Option<HandlerMoney>, end: &Candidate) {
+    fn record(&mut self, harm: Harm, end: &Candidate) {
+        let (violation, money, client_mistake) = match harm {
+            Harm::Invariant(violation, money) => (violation, money, None),
+            Harm::Client(mistake) => (HandlerViolation::MisusedClient, None, Some(mistake)),
+        };
         if self
             .counterexamples
             .iter()
@@ -232,6 +269,11 @@ impl HandlerCheck {
         let start = State::new(self.world, self.scopes[self.phase]);
         let deliveries = hints::deliveries(start, &actions, &mut self.tree);
         let cause = Cause::find(violation, &end.state, &steps, &deliveries, &mut self.tree);
+        let (sql_cause, line) = match (client_mistake, hints::closed_rowcount_line(&deliveries, &self.tree)) {
+            (Some(ClientMistake { cause, line }), _) => (Some(cause), line),
+            (None, Some(line)) => (Some("rowcount_after_close"), Some(line)),
+            (None, None) => (None, None),
+        };
         let run = HandlerCounterexample {
             outside_transaction: hints::outside_transaction(&steps),
             keyed_by_broker_id: violation == HandlerViolation::Duplicated
@@ -240,7 +282,8 @@ impl HandlerCheck {
             // A call that loses a race against a timer was awaited.
             unawaited_line: hints::unawaited_line(&deliveries, &self.tree)
                 .filter(|_| !faults.contains(&HandlerFault::SlowCall)),
-            cause: None,
+            cause: sql_cause,
+            line,
             violation,
             faults,
             variant,
@@ -276,6 +319,7 @@ impl HandlerCheck {
             max_calls: MAX_CALLS,
             states: self.paths.len(),
             replays: self.tree.len(),
+            left_transaction: self.left_transaction,
         }
     }
 }

@@ -60,10 +60,10 @@ fn step(state: &mut State, action: Action, tree: &mut ReplayTree) -> (HandlerSte
         Action::Complete { worker, call, .. } | Action::TimeOut { worker, call } => {
             let replay = tree.replay(before.delivery(worker).node);
             let (name, args) = replay.calls[call].label();
-            let result = match (&outcome, &replay.calls[call].statement) {
-                (Some(Outcome::Returned(Some(value))), _) => Some(abbreviate(value)),
-                (Some(Outcome::Sql(response)), Some(statement)) => {
-                    response.summary(statement).as_deref().map(abbreviate)
+            let result = match &outcome {
+                Some(Outcome::Returned(Some(value))) => Some(abbreviate(value)),
+                Some(Outcome::Sql(response)) => {
+                    response.summary(&replay.calls[call]).as_deref().map(abbreviate)
                 }
                 _ => None,
             };

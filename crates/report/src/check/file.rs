@@ -4,8 +4,9 @@ use super::handler::{self, HandlerText, code};
 use super::{Document, JSON_VERSION, SHARED, Subject, text};
 use crate::{Color, Options, printable};
 use codecheck::SourceLanguage;
-use codecheck::handler::{HandlerBounds, HandlerCounterexample, HandlerReport, HandlerStep};
-use codecheck::lifecycle::{Report, Verdict};
+use codecheck::handler::{HandlerBounds, HandlerCheck, HandlerCounterexample, HandlerReport, HandlerStep};
+use codecheck::internal::{SqlAdvice, has_code_fence, sql_advice};
+use codecheck::lifecycle::{ErrorCode, Report, Verdict};
 use scanner::Input;
 use serde::Serialize;
 
@@ -27,6 +28,14 @@ pub struct FileResult {
     pub handler: Option<HandlerReport>,
     /// Why the host refused the file or ended the check. For people, it replaces a lifecycle report's error.
     pub error: Option<FileError>,
+    /// What to change, if the handler's report is a refusal.
+    advice: Option<SqlAdvice>,
+}
+
+/// Stores a finished check's report, with the advice that the report itself cannot hold.
+pub fn set_handler_result(file: &mut FileResult, check: &HandlerCheck) {
+    file.handler = check.report().cloned();
+    file.advice = sql_advice(check).cloned();
 }
 
 /// Why a file could not be checked.
@@ -95,18 +104,31 @@ impl FileResult {
         }
     }
 
+    fn may_have_text_around_code(&self) -> bool {
+        let of_lifecycle = self.lifecycle.as_ref().and_then(|it| Some(it.error.as_ref()?.code.code()));
+        let code = self.error.as_ref().map(|it| it.code.as_str()).or(of_lifecycle);
+        code == Some(ErrorCode::SyntaxError.code()) && has_code_fence(&scanner::decode(&self.bytes).text)
+    }
+
     /// The error from any of its sources, with a message.
     pub(super) fn explained_error(&self, options: Options) -> Option<FileError> {
         let mut error = if let Some(error) = &self.error {
             error.clone()
         } else if let Some(HandlerReport::CouldNotCheck { problem, .. }) = &self.handler {
             let (detail, line) = handler::location(problem);
-            FileError::new(&code(problem), &HandlerText(options).problem(problem), detail, line)
+            FileError::new(
+                &code(problem),
+                &HandlerText(options).problem(problem, self.advice.as_ref()),
+                detail,
+                line,
+            )
         } else {
             let error = self.lifecycle.as_ref()?.error.as_ref()?;
             FileError::new(error.code.code(), "", &error.detail, error.line)
         };
-        if error.message.is_empty() {
+        if self.may_have_text_around_code() {
+            error.message = SHARED.format(options.language, "text_around_code", &[]);
+        } else if error.message.is_empty() {
             let message = SHARED.find(options.language, &format!("errors.{}", error.code));
             message.unwrap_or_default().clone_into(&mut error.message);
         }
@@ -153,7 +175,8 @@ impl FileResult {
     }
 
     pub(super) fn text(&self, site: Option<&str>, options: Options) -> String {
-        let host_error = self.error.as_ref().and_then(|_| self.explained_error(options));
+        let has_host_error = self.error.is_some() || self.may_have_text_around_code();
+        let host_error = if has_host_error { self.explained_error(options) } else { None };
         let mut paragraphs: Vec<_> = (host_error.iter())
             .map(|it| handler::error(&it.code, &it.message, &it.detail, it.line, self.input(), options))
             .collect();
@@ -161,10 +184,15 @@ impl FileResult {
             report.error.take_if(|_| host_error.is_some());
             paragraphs.push(text::render(&report, Subject::new(self.input(), site), options));
         } else {
-            paragraphs
-                .extend(self.handler.iter().flat_map(|it| HandlerText(options).paragraphs(it, self.input())));
-            if self.task == Some("agent-tool") {
-                paragraphs.extend(self.handler.iter().map(|it| HandlerText(options).agent_note(it)));
+            let text = HandlerText(options);
+            if let Some(report) = &self.handler {
+                paragraphs.extend(text.paragraphs(report, self.advice.as_ref(), self.input()));
+                paragraphs.extend((self.task == Some("agent-tool")).then(|| text.agent_note(report)));
+            }
+            if let (Some("inbox-sql"), Some(language), Some(error)) =
+                (self.task, self.language, self.explained_error(options))
+            {
+                paragraphs.extend(text.sql_setting(&error.code, language));
             }
             let task = self.task.map(|task| format!(" ({task})")).unwrap_or_default();
             paragraphs.push(format!("{}{task}: {}\n", printable(&self.name), self.painted_verdict(options)));

@@ -1,10 +1,12 @@
 //! A handler's report for a terminal: the shortest failing run, or the bounds of a pass.
 
 use crate::{Catalog, Color, Excerpt, Options, Table, printable};
+use codecheck::SourceLanguage;
 use codecheck::handler::{
     HandlerBounds, HandlerCounterexample, HandlerEvent, HandlerFault, HandlerProblem, HandlerReport,
     HandlerScope, HandlerStep,
 };
+use codecheck::internal::SqlAdvice;
 use scanner::Input;
 use serde::Serialize;
 use serde_json::Value;
@@ -62,7 +64,26 @@ impl HandlerText {
         self.message("line", &[("line", &line)])
     }
 
-    pub(super) fn problem(&self, problem: &HandlerProblem) -> String {
+    fn at_line(&self, line: Option<u32>, text: String) -> String {
+        line.map(|line| self.message("at_line", &[("line", &line), ("text", &text)])).unwrap_or(text)
+    }
+
+    /// A refund's ID, or the account of a balance's row.
+    fn subject(&self, subject: &str) -> String {
+        match subject.strip_prefix("balance:") {
+            Some(name) => self.message("account", &[("name", &printable(name))]),
+            None => printable(subject).into_owned(),
+        }
+    }
+
+    pub(super) fn problem(&self, problem: &HandlerProblem, advice: Option<&SqlAdvice>) -> String {
+        if let (HandlerProblem::UnsupportedSql { statement, .. }, Some(advice)) = (problem, advice) {
+            let (statement, word, expected) =
+                (printable(statement), printable(&advice.word), advice.expected.join(" | "));
+            let values: [(_, &dyn Display); 3] =
+                [("statement", &statement), ("word", &word), ("expected", &expected)];
+            return self.message(&format!("advice.{}", advice.code), &values);
+        }
         misuse(location(problem).0).map_or_else(
             || self.describe("problems", problem),
             |key| self.message(&format!("misuse.{key}"), &[]),
@@ -82,20 +103,31 @@ impl HandlerText {
     }
 
     /// Everything but the verdict.
-    pub(super) fn paragraphs(&self, report: &HandlerReport, source: Input<'_>) -> Vec<String> {
+    pub(super) fn paragraphs(
+        &self,
+        report: &HandlerReport,
+        advice: Option<&SqlAdvice>,
+        source: Input<'_>,
+    ) -> Vec<String> {
         match report {
             HandlerReport::Passed { bounds, held, .. } => {
                 let held = held.as_ref().map(|_| self.message("held", &[]));
+                let left_transaction = bounds.left_transaction.map(|it| {
+                    let key = if it.aborted { "left_transaction.aborted" } else { "left_transaction.open" };
+                    self.0.paint(Color::Yellow, &self.at_line(it.line, self.message(key, &[])))
+                });
                 [self.bounds(bounds)]
                     .into_iter()
                     .chain(held)
                     .chain([self.message("teaching_tool", &[])])
+                    .chain(left_transaction)
                     .collect()
             }
             HandlerReport::Failed { counterexamples, .. } => self.failure(counterexamples),
             HandlerReport::CouldNotCheck { problem, steps, .. } => {
                 let (detail, line) = location(problem);
-                let error = error(&code(problem), &self.problem(problem), detail, line, source, self.0);
+                let error =
+                    error(&code(problem), &self.problem(problem, advice), detail, line, source, self.0);
                 let run = (!steps.is_empty())
                     .then(|| format!("{}\n{}", self.message("run_to_error", &[]), self.run(steps)));
                 [error].into_iter().chain(run).collect()
@@ -110,6 +142,15 @@ impl HandlerText {
         self.message(key, &[])
     }
 
+    /// What an SQL handler gets. Code that was written for another program often has to change in several places.
+    pub(super) fn sql_setting(&self, error_code: &str, language: SourceLanguage) -> Option<String> {
+        let may_not_fit =
+            ["exception", "no_sql_handler", "unsupported_sql", "sql_parameters"].contains(&error_code);
+        let key =
+            if language == SourceLanguage::Python { "sql_setting.python" } else { "sql_setting.javascript" };
+        may_not_fit.then(|| self.message(key, &[]))
+    }
+
     fn failure(&self, runs: &[HandlerCounterexample]) -> Vec<String> {
         let [run, others @ ..] = runs else { return Vec::new() };
         let mut lines = vec![
@@ -118,11 +159,12 @@ impl HandlerText {
         ];
         lines.extend(run.variant.iter().map(|variant| self.describe("variants", variant)));
         lines.extend(run.money.iter().map(|it| {
-            let (subject, actual) = (printable(&it.subject), self.0.display(&it.actual));
+            let (subject, actual) = (self.subject(&it.subject), self.0.display(&it.actual));
             self.message("money", &[("subject", &subject), ("expected", &it.expected), ("actual", &actual)])
         }));
         let mut paragraphs = vec![lines.join("\n"), self.run(&run.steps)];
-        paragraphs.extend(run.cause.iter().map(|cause| self.describe("causes", cause)));
+        paragraphs
+            .extend(run.cause.iter().map(|cause| self.at_line(run.line, self.describe("causes", cause))));
         paragraphs.extend(run.outside_transaction.map(|_| self.message("outside_transaction", &[])));
         paragraphs.extend(run.unawaited_line.map(|line| self.message("unawaited", &[("line", &line)])));
         if run.keyed_by_broker_id {
@@ -169,7 +211,7 @@ impl HandlerText {
             let totals = step.money.iter().map(|it| {
                 self.message(
                     "total",
-                    &[("subject", &printable(&it.subject)), ("amount", &self.0.display(&it.actual))],
+                    &[("subject", &self.subject(&it.subject)), ("amount", &self.0.display(&it.actual))],
                 )
             });
             let thrown = step.thrown.iter().map(|it| {
@@ -240,6 +282,7 @@ mod tests {
         let runtimes = [
             include_str!("../../../codecheck/runtime/handler.js"),
             include_str!("../../../codecheck/runtime/handler.py"),
+            include_str!("../../../codecheck/runtime/sql.js"),
             include_str!("../../../codecheck/runtime/sql.py"),
         ];
         let signatures = "def handler(msg, api) def handle_message(conn, msg)";

@@ -85,7 +85,11 @@ impl Reason {
         }
         let (code, text) = match (result.verdict(), result.counterexamples().first(), broken, difference) {
             (Verdict::BreaksInvariant, Some(run), ..) => {
-                (code(&run.violation), HandlerText(options).title(run))
+                return Reason {
+                    code: code(&run.violation),
+                    text: HandlerText(options).title(run),
+                    line: run.line,
+                };
             }
             (Verdict::BreaksInvariant, _, Some((_, code)), _) => {
                 (code.to_owned(), SHARED.format(options.language, &format!("invariants.{code}"), &[]))

@@ -22,6 +22,8 @@ export type HandlerBounds = {
   states: number;
   /** Distinct replays of the handler. */
   replays: number;
+  /** A transaction that a Python SQL handler can leave behind. It is no failure, because a pool may roll it back. */
+  left_transaction?: HandlerLeftTransaction;
 };
 
 /** A run that breaks an invariant. */
@@ -45,9 +47,12 @@ export type HandlerCounterexample = {
   /**
    * The mistake in an agent's tool, if the run shows it: `no_key`, `key_from_call_id`, `key_from_wording`,
    * `key_changed`, `shared_key` or `arguments_changed`. In any exercise, `lost_variable` means that the code
-   * relies on a variable from an earlier delivery.
+   * relies on a variable from an earlier delivery. An SQL handler's mistake is `client_not_released`,
+   * `client_in_transaction`, `client_used_after_release` or `rowcount_after_close`.
    */
   cause?: string;
+  /** The line of an SQL handler's mistake. */
+  line?: number;
 };
 
 /** What happens in a step. Strings can come from the learner's code: show them as text. */
@@ -114,6 +119,14 @@ export type HandlerFault =
   | 'duplicate_message'
   | 'keys_expired'
   | 'outage';
+
+/** A transaction that has not ended when its handler has. */
+export type HandlerLeftTransaction = {
+  /** Whether an error has aborted it. Otherwise it is open. */
+  aborted: boolean;
+  /** The line of its last statement. */
+  line: number | null;
+};
 
 /** An amount at the end of a run. */
 export type HandlerMoney = {
@@ -265,4 +278,15 @@ export type HandlerViolation =
   | 'unfinished'
   | 'unacknowledged'
   | 'needless_hold'
-  | 'wrong_reason';
+  | 'wrong_reason'
+  | 'misused_client';
+
+/** The edit that a refusal asks for. Its sentence is `advice.CODE` in the report's messages. */
+export type SqlAdvice = {
+  /** The kind of edit. */
+  code: string;
+  /** The first word that the checker does not know, from the learner's code. It may be empty. */
+  word: string;
+  /** What may stand in its place. */
+  expected: Array<string>;
+};

@@ -34,7 +34,7 @@ import { styles } from './styles.ts';
 import type { Submission } from './submission.ts';
 import { isScored, solutionOf, type TaskName } from './tasks.ts';
 import { withCode } from './texts.ts';
-import { type CheckOutcome, isLifecycleReport, type Verdict, verdictOf } from './verdict.ts';
+import { type CheckOutcome, isLifecycleReport, mayNotFitSql, type Verdict, verdictOf } from './verdict.ts';
 import { type CodeWords, codeWords } from './words.en.ts';
 import { Workspace } from './workspace.ts';
 
@@ -45,8 +45,6 @@ interface Check {
   source: string;
   /** From 0 to 1. */
   progress: number;
-  /** A learner who checks with the shortcut stays in the editor. */
-  isFromEditor: boolean;
   /** Undefined while it runs. */
   outcome?: CheckOutcome;
   /** How it differs from the failing report before it. */
@@ -55,7 +53,8 @@ interface Check {
   submission?: Submission;
 }
 
-const isSyntaxError = (outcome: CheckOutcome): boolean => outcome.kind === 'failure' && outcome.failure.code === 'syntax';
+const isSyntaxError = (outcome: CheckOutcome): boolean =>
+  outcome.kind === 'failure' && ['syntax', 'text_around_code'].includes(outcome.failure.code);
 
 @customElement('dlq-lab-code')
 export class CodeLabElement extends ToolShell {
@@ -92,7 +91,7 @@ export class CodeLabElement extends ToolShell {
     recognize: (fileName, source) => this.#client.recognize(fileName, source),
     onOpen: (link) => this.#onOpen(link),
     onChange: () => this.#onEdit(),
-    onSubmit: () => void this.#runCheck(true),
+    onSubmit: () => void this.#runCheck(),
   });
 
   #onEdit(): void {
@@ -188,19 +187,18 @@ export class CodeLabElement extends ToolShell {
       : this.#client.checkHandler(task, check.source, ({ done, total }) => advance(done / total), { language });
   }
 
-  async #runCheck(isFromEditor = false): Promise<void> {
+  async #runCheck(): Promise<void> {
     const workspace = this.#workspace;
     if (workspace.pendingPaste) {
       this.check = undefined;
       await workspace.pendingPaste;
     }
     const { task, language, editor } = workspace;
-    const check: Check = { source: editor.source, progress: 0, isFromEditor };
+    const check: Check = { source: editor.source, progress: 0 };
     this.check = check;
     try {
       const outcome = await this.#search(check, task, language);
-      if (outcome && isSyntaxError(outcome) && this.check === check && (await workspace.correctLanguage()))
-        return await this.#runCheck(isFromEditor);
+      if (outcome && isSyntaxError(outcome) && this.check === check && (await workspace.correctLanguage())) return await this.#runCheck();
       if (this.check !== check) return;
       if (outcome) await this.#finish(check, outcome);
       else this.check = undefined;
@@ -223,8 +221,8 @@ export class CodeLabElement extends ToolShell {
     check.changes = this.#compareWithLastFailure(outcome);
     this.selectedRun = 0;
     if (outcome.kind === 'report') this.panel = 'result';
-    if (check.source === editor.source) editor.mark(line);
-    this.isReading = check.source === editor.source && !check.isFromEditor && (kind === 'failed' || kind === 'passed');
+    this.isReading = check.source === editor.source && (kind === 'failed' || kind === 'passed');
+    if (check.source === editor.source) editor.mark(line, !this.isReading);
     if (kind === 'passed' && shared === undefined) {
       check.submission = { task, language, source: check.source, kind: this.#passes.record(task, language) };
       tell.codePassed(this, { task, language, ...(check.submission.kind === 'after-solution' && { solutionViewed: true }) });
@@ -346,7 +344,11 @@ export class CodeLabElement extends ToolShell {
 
   #result({ kind }: Verdict, words: CodeWords): unknown {
     const outcome = this.check?.outcome;
-    if (outcome?.kind !== 'report') return html`<p class="note">${kind === 'running' ? words.verdict.running : words.noRun}</p>`;
+    const needsSetting = this.#workspace.task === 'inbox-sql' && outcome !== undefined && mayNotFitSql(outcome);
+    const setting = needsSetting
+      ? html`<p class="sql-setting">${withCode(words.handler.sqlSetting[this.#workspace.language])}</p>`
+      : undefined;
+    if (outcome?.kind !== 'report') return setting ?? html`<p class="note">${kind === 'running' ? words.verdict.running : words.noRun}</p>`;
     const { report } = outcome;
     const select = (index: number) => {
       this.selectedRun = index;
@@ -357,7 +359,7 @@ export class CodeLabElement extends ToolShell {
     const { language, isReading } = this;
     const context = { language, codeLanguage, words, selected: this.selectedRun, select, labAddress, isInView: isReading };
     const details = isLifecycleReport(report) ? lifecycleResult(report, context, this.check?.changes) : handlerResult(report, context);
-    if (kind !== 'passed') return details;
+    if (kind !== 'passed') return [setting, details];
     return html`<div class="lesson" ${keepInView(isReading)}>
         <h3>${this.text.takeaway.title}</h3>
         <p>${withCode(words.tasks[this.#workspace.task].takeaway, withCast)}</p>

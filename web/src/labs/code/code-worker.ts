@@ -2,6 +2,7 @@
 import wasm from 'core:code';
 import init, * as core from 'bindings/code.js';
 import { pause } from '../../core/pause.ts';
+import type { SqlAdvice } from '../../core/types/code-handler.ts';
 import { expose } from '../../core/worker-replies.ts';
 import { SandboxConnection } from './sandbox/connection.ts';
 import { isSyntaxError, SandboxError, type SandboxFailure } from './sandbox/failure.ts';
@@ -30,7 +31,8 @@ type SandboxedCheck = CheckRequest & { sandbox: Sandbox | 'python' };
 
 export type ProgressMessage = { run: number; progress: unknown } | { loaded: number; total: number };
 
-export type Outcome<Report> = { kind: 'report'; report: Report } | { kind: 'failure'; failure: SandboxFailure } | { kind: 'cancelled' };
+export type Outcome<Report> =
+  { kind: 'report'; report: Report; advice?: SqlAdvice | null } | { kind: 'failure'; failure: SandboxFailure } | { kind: 'cancelled' };
 
 const PROGRESS_INTERVAL_MS = 100;
 
@@ -100,7 +102,7 @@ async function reportWithUnitTests(check: core.LifecycleCodeCheck, sandbox: Sand
   return check.report_with_unit_tests(replies);
 }
 
-async function search(request: SandboxedCheck, signal: AbortSignal): Promise<unknown> {
+async function search(request: SandboxedCheck, signal: AbortSignal): Promise<Outcome<unknown>> {
   const { run, task } = request;
   const sandbox = await connect(request, signal);
   const check = task.runtime === 'handler' ? new core.HandlerCodeCheck(task.exercise) : new core.LifecycleCodeCheck();
@@ -115,11 +117,19 @@ async function search(request: SandboxedCheck, signal: AbortSignal): Promise<unk
       postMessage({ run, progress: check.progress() } satisfies ProgressMessage);
       progressDue = performance.now() + PROGRESS_INTERVAL_MS;
     }
-    const hasUnitTests = check instanceof core.LifecycleCodeCheck && request.sandbox === 'python';
-    return hasUnitTests ? await reportWithUnitTests(check, sandbox) : check.report();
+    if (check instanceof core.HandlerCodeCheck) return { kind: 'report', report: check.report(), advice: check.advice() };
+    return { kind: 'report', report: request.sandbox === 'python' ? await reportWithUnitTests(check, sandbox) : check.report() };
   } finally {
     check.free();
   }
+}
+
+/** Names the likely cause of a syntax error, if that is not the code's own syntax. `source` is as the learner entered it. */
+function explained(failure: SandboxFailure, source: string): SandboxFailure {
+  if (failure.code !== 'syntax') return failure;
+  const language = core.other_code_language(core.unwrapped_code(source, false));
+  if (language) return { code: 'other_language', message: language };
+  return core.has_code_fence(source) ? { ...failure, code: 'text_around_code' } : failure;
 }
 
 async function check(request: SandboxedCheck): Promise<Outcome<unknown>> {
@@ -127,11 +137,10 @@ async function check(request: SandboxedCheck): Promise<Outcome<unknown>> {
   const controller = new AbortController();
   running = controller;
   try {
-    return { kind: 'report', report: await search(request, controller.signal) };
+    const source = core.unwrapped_code(request.source, request.sandbox === 'python');
+    return await search({ ...request, source }, controller.signal);
   } catch (error) {
-    const language = isSyntaxError(error) && core.other_code_language(request.source);
-    if (language) return { kind: 'failure', failure: { code: 'other_language', message: language } };
-    if (error instanceof SandboxError) return { kind: 'failure', failure: error.failure };
+    if (error instanceof SandboxError) return { kind: 'failure', failure: explained(error.failure, request.source) };
     if (controller.signal.aborted) return { kind: 'cancelled' };
     throw error;
   } finally {

@@ -20,6 +20,9 @@ export const verdictStyles = css`
   .verdict code {
     overflow-wrap: anywhere;
   }
+  .dock .messages > .verdict-note {
+    margin-block-start: var(--space-1);
+  }
   .dock > progress {
     position: absolute;
     inset: 0 0.75rem auto;
@@ -99,12 +102,13 @@ export function verdictDock(view: DockView): unknown {
   const forward = verdict.kind === 'passed' && !isStale ? onward : (editAction ?? checkAction);
   const actions = isRunning ? [{ name: 'cancel', label: editing.stop, run: stop }] : shortcuts;
   const kind = isMissing ? 'could_not_check' : verdict.kind;
+  const note = verdict.note && !isStale ? html`<p class="verdict-note partial" role="status">${withCode(verdict.note)}</p>` : nothing;
   const messages = html`<p
     class="verdict ${isStale ? '' : TONES[kind]}"
     role="status"
     data-verdict=${kind}
     data-python=${python?.state ?? nothing}
-  >${status}</p>`;
+  >${status}</p>${note}`;
   const due = isFailed && !isStale && !edit ? editing.due : undefined;
   const authorAdvice = state === 'unavailable' ? loader.adding : state === 'failed' && pythonFolder && loader.hosting(pythonFolder);
   const forAuthor = authorAdvice ? fold(texts[language].chrome.forAuthor, html`<p class="note">${withCode(authorAdvice)}</p>`) : nothing;

@@ -181,7 +181,7 @@ export class CodeEditor {
   }
 
   /** Marks a line and puts the cursor on it. A line that does not exist removes the mark. */
-  mark(line: number | undefined): void {
+  mark(line: number | undefined, scrolls: boolean): void {
     const { doc } = this.#view.state;
     if (line === undefined || line < 1 || line > doc.lines) {
       this.#view.dispatch({ effects: setMark.of(Decoration.none) });
@@ -189,7 +189,8 @@ export class CodeEditor {
     }
     const { from, to } = doc.line(line);
     const mark = Decoration.set(Decoration.line({ class: 'cm-marked' }).range(from));
-    this.#view.dispatch({ selection: { anchor: to }, effects: [setMark.of(mark), EditorView.scrollIntoView(from, { yMargin: 60 })] });
+    const scroll = scrolls ? [EditorView.scrollIntoView(from, { yMargin: 60 })] : [];
+    this.#view.dispatch({ selection: { anchor: to }, effects: [setMark.of(mark), ...scroll] });
   }
 
   /** Scrolls the page to the cursor. One that has not moved yet goes to the first TODO. */

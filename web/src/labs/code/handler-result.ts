@@ -3,9 +3,10 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { HandlerBounds, HandlerCounterexample, HandlerFault, HandlerReport, HandlerStep } from '../../core/types/code-handler.ts';
 import { fold } from '../../ui/fold.ts';
 import { keepInView } from '../../ui/shell/stop-layout.ts';
-import { handlerSequence, harmfulSteps } from './handler-sequence.ts';
+import { handlerSequence, harmfulSteps, subjectOf } from './handler-sequence.ts';
 import { dropdown, type ResultContext } from './result-context.ts';
 import { withCode } from './texts.ts';
+import { causeOf } from './verdict.ts';
 import type { CodeWords } from './words.en.ts';
 
 const isTimedOutAck = ({ event, fault }: HandlerStep): boolean =>
@@ -21,14 +22,13 @@ function failingRuns(runs: HandlerCounterexample[], context: ResultContext): unk
   const run = runs[selected];
   if (!run) return nothing;
   const { violation, variant, money, steps } = run;
-  const causes: Record<string, string> = handler.causes;
-  const cause = causes[run.cause ?? ''];
+  const cause = causeOf(run, words);
   const label = ({ violation, faults, steps }: HandlerCounterexample) =>
     `${handler.violations[violation].name}: ${faults.map((fault) => faultName(fault, steps, words)).join(' + ') || handler.noFault}`;
   // The verdict already says this, unless the runs fail in different ways.
   const { name, meaning } = handler.violations[violation];
   const isOnlyKind = runs.every((other) => other.violation === violation);
-  const amounts = money && handler.money(money.subject, money.expected, money.actual);
+  const amounts = money && handler.money(subjectOf(money, words), money.expected, money.actual);
   const headline = isOnlyKind ? (amounts ?? name) : `${meaning} ${amounts ?? ''}`;
   return html`<label class="field runs"><span>${handler.runs(runs.length)}</span>${dropdown(handler.runs(runs.length), runs.map(label), selected, select)}</label>
     <div class="failing-run" ${keepInView(context.isInView)}>
@@ -40,7 +40,7 @@ function failingRuns(runs: HandlerCounterexample[], context: ResultContext): unk
       ${run.keyed_by_broker_id ? html`<p class="note">${withCode(handler.brokerId)}</p>` : nothing}
       ${handlerSequence(steps, context, harmfulSteps(run))}
     </div>
-    ${steps.some(({ event }) => event.kind === 'call' && event.name === 'sql') ? html`<p class="note">${withCode(words.sql.reading)}</p>` : nothing}`;
+    ${steps.some(({ event }) => event.kind === 'call' && event.name === 'sql') ? html`<p class="note">${withCode(words.sql.reading[context.codeLanguage])}</p>` : nothing}`;
 }
 
 const boundsOfPass = (bounds: HandlerBounds, { handler, boundsTitle }: CodeWords): TemplateResult =>

@@ -68,6 +68,10 @@ function describe({ event, money }: HandlerStep, undone: string | undefined, wor
   }
 }
 
+/** A refund's ID, or the account of a balance's row. */
+export const subjectOf = ({ subject }: HandlerMoney, { handler }: CodeWords): string =>
+  subject.startsWith('balance:') ? handler.account(subject.slice('balance:'.length)) : subject;
+
 /** The steps that pay too much. Any other harm shows only when the run ends. */
 export function harmfulSteps({ steps, money: owed }: HandlerCounterexample): HandlerStep[] {
   const isTooMuch = ({ subject, actual }: HandlerMoney): boolean => subject === owed?.subject && Number(actual) > owed.expected;
@@ -92,7 +96,7 @@ function row(step: HandlerStep, isHarmful: boolean, undone: string | undefined, 
     fault && fault !== 'timeout_done' && event.kind === 'call' && html`<p class="fault">${handler.fault(handler.faults[fault])}</p>`,
     thrown &&
       html`<p class="thrown">${handler.threw(thrown.message)} ${thrown.line ? html`<small>${words.line(thrown.line)}</small>` : nothing}</p>`,
-    ...money.map(({ subject, actual }) => html`<p class="money">${handler.total(subject, actual)}</p>`),
+    ...money.map((it) => html`<p class="money">${handler.total(subjectOf(it, words), it.actual)}</p>`),
   ].filter(Boolean);
   const isLost = fault === 'timeout_not_done' || fault === 'late_payment' || event.kind === 'blocked';
   return {
@@ -160,5 +164,5 @@ export function handlerSequence(steps: HandlerStep[], { words, language }: Resul
       };
     }),
   );
-  return playedSequence(steps, { title: words.steps, actors, rows }, text);
+  return playedSequence(steps, { title: words.steps, actors, rows }, text, words.wholeRun);
 }

@@ -163,6 +163,15 @@ const layout = css`
     display: flex;
     flex-direction: column;
     max-height: max(20rem, var(--stage-height, 40rem) - 5rem);
+    outline: none;
+    &[data-whole] {
+      max-height: none;
+    }
+  }
+  .run-buttons {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: space-between;
   }
   .sequence small {
     color: var(--ink-soft);
@@ -307,7 +316,7 @@ const layout = css`
     }
     /* A handler's failing run scrolls by itself, so that the title, the code and the explanation stay in view. */
     @media screen and (height >= 520px) {
-      .growing .side:has(.failing-run .played-run) {
+      .growing .side:has(.failing-run .played-run:not([data-whole])) {
         position: sticky;
         top: 0;
         box-sizing: border-box;

@@ -1,7 +1,7 @@
 // The result of a check in one or two sentences, beside the editor.
 import misuses from '../../../../crates/report/src/check/misuse.json' with { type: 'json' };
 import type { CodeInvariantResult, CodeReport } from '../../core/types/code.ts';
-import type { HandlerProblem, HandlerReport } from '../../core/types/code-handler.ts';
+import type { HandlerCounterexample, HandlerProblem, HandlerReport, SqlAdvice } from '../../core/types/code-handler.ts';
 import type { Language } from '../../ui/text/language.ts';
 import { type Changes, describeChanges } from './changes.ts';
 import type { Outcome } from './code-client.ts';
@@ -16,6 +16,8 @@ export interface Verdict {
   detail: string;
   /** The line of an error in the learner's code. */
   line?: number | undefined;
+  /** A warning beside a pass. Backticks mark code. */
+  note?: string | undefined;
 }
 
 export const isLifecycleReport = (report: CodeReport | HandlerReport): report is CodeReport => 'invariants' in report;
@@ -64,30 +66,60 @@ function adviceFor(exception: string, words: CodeWords): string | undefined {
   return advice[key];
 }
 
-function ofProblem(problem: HandlerProblem, words: CodeWords): Verdict {
+/** Fills a message of the CLI's. The values are the learner's text, so none is searched for placeholders. */
+const filled = (template: string, values: Record<string, string>): string =>
+  template.replace(/\{(\w+)\}/g, (placeholder, name: string) => values[name] ?? placeholder);
+
+function refusal(statement: string, { code, word, expected }: SqlAdvice, words: CodeWords): string {
+  const templates: Record<string, string> = words.handler.advice;
+  return filled(templates[code] ?? words.handler.problems.unsupported_sql, { statement, word, expected: expected.join(' | ') });
+}
+
+function ofProblem(problem: HandlerProblem, advice: SqlAdvice | null | undefined, words: CodeWords): Verdict {
   const { problems } = words.handler;
   if (problem.kind === 'exception')
     return couldNotCheck(words, adviceFor(problem.message, words) ?? problems.exception, problem.line, problem.message);
   if (problem.kind === 'unsupported') return couldNotCheck(words, problems.unsupported(problem.name), problem.line);
   if ('statement' in problem) {
     // The line comes first, because a long statement can push the rest out of a low window.
-    const message = problems[problem.kind].replace('{statement}', () => problem.statement);
+    const { statement } = problem;
+    const message = advice ? refusal(statement, advice, words) : filled(problems[problem.kind], { statement });
     return couldNotCheck(words, '', problem.line, message);
   }
   return couldNotCheck(words, problem.kind === 'too_many_calls' ? problems.too_many_calls(problem.limit) : problems[problem.kind]);
 }
 
-function ofHandler(report: HandlerReport, words: CodeWords): Verdict {
+/** The mistake that a run shows, with its line if that is known. Backticks mark code. */
+export function causeOf({ cause, line }: HandlerCounterexample, { handler }: CodeWords): string | undefined {
+  const causes: Record<string, string> = handler.causes;
+  const sentence = causes[cause ?? ''];
+  return sentence && handler.atLine(line, sentence);
+}
+
+function ofHandler(report: HandlerReport, advice: SqlAdvice | null | undefined, words: CodeWords): Verdict {
   switch (report.verdict) {
-    case 'passed':
-      return { kind: 'passed', title: words.messages.verdicts.passes, detail: words.handler.passed };
+    case 'passed': {
+      const left = report.bounds.left_transaction;
+      const note = left && words.handler.atLine(left.line, words.handler.leftTransaction[left.aborted ? 'aborted' : 'open']);
+      return { kind: 'passed', title: words.messages.verdicts.passes, detail: words.handler.passed, note };
+    }
     case 'failed': {
       const sentences = new Set(report.counterexamples.map(({ violation }) => words.handler.violations[violation].meaning));
-      return { kind: 'failed', title: words.messages.verdicts.breaks_invariant, detail: [...sentences].join(' ') };
+      const line = report.counterexamples[0]?.line;
+      return { kind: 'failed', title: words.messages.verdicts.breaks_invariant, detail: [...sentences].join(' '), line };
     }
     case 'could_not_check':
-      return ofProblem(report.problem, words);
+      return ofProblem(report.problem, advice, words);
   }
+}
+
+const MAY_NOT_FIT: HandlerProblem['kind'][] = ['exception', 'no_sql_handler', 'unsupported_sql', 'sql_parameters'];
+
+/** Whether an SQL handler may have been written for another program. It then often has to change in several places. */
+export function mayNotFitSql(outcome: CheckOutcome): boolean {
+  if (outcome.kind === 'failure') return outcome.failure.code === 'import';
+  if (outcome.kind !== 'report' || isLifecycleReport(outcome.report)) return false;
+  return outcome.report.verdict === 'could_not_check' && MAY_NOT_FIT.includes(outcome.report.problem.kind);
 }
 
 export function verdictOf(outcome: CheckOutcome | undefined, language: Language, changes?: Changes): Verdict {
@@ -100,6 +132,8 @@ export function verdictOf(outcome: CheckOutcome | undefined, language: Language,
     case 'failure':
       return { ...couldNotCheck(words, describeFailure(outcome.failure, language)), line: outcome.failure.line };
     case 'report':
-      return isLifecycleReport(outcome.report) ? ofLifecycle(outcome.report, words, changes) : ofHandler(outcome.report, words);
+      return isLifecycleReport(outcome.report)
+        ? ofLifecycle(outcome.report, words, changes)
+        : ofHandler(outcome.report, outcome.advice, words);
   }
 }

@@ -15,6 +15,7 @@ export const words = {
   useSolution: 'Use this solution',
   line: (line: number) => `Line ${line}`,
   steps: 'Steps of the run',
+  wholeRun: (steps: number) => `${counted(steps, 'step')} above: show the whole run`,
   noRun: 'If Check finds a failing run, it appears here.',
   runToError: 'The run that led to the error',
   boundsTitle: 'What was checked',
@@ -160,11 +161,14 @@ export const words = {
   },
   sql: {
     link: 'Do this in SQL',
-    reading:
-      'The checker acks when your function returns. Outside a transaction, a statement commits at once. psycopg sends `BEGIN` for you, and `COMMIT` at the end of `with conn:`.',
+    reading: {
+      javascript: 'The checker acks when your function returns. Outside a transaction, a statement commits at once.',
+      python:
+        'The checker acks when your function returns. psycopg sends `BEGIN` for you, and `COMMIT` at the end of a `with` block on `conn`.',
+    },
     intro: {
       javascript:
-        'Define `handleMessage(pool, msg)` in JavaScript or TypeScript. Each delivery has its own node-postgres pool. You can import `pg` for its errors and types.',
+        'Define `handleMessage(pool, msg)` in JavaScript or TypeScript. It gets a node-postgres pool, and must release each client outside a transaction. You can import `pg` for its errors and types.',
       python:
         'Define `handle_message(conn, msg)`. Each delivery has its own psycopg 3 connection. You can import `psycopg` for its errors, row factories and types.',
     },
@@ -176,11 +180,11 @@ export const words = {
     cursor: 'Returns the cursor, which has `rowcount`, `fetchone` and `fetchall`. Placeholders are `%s` or `%(name)s`.',
     statementsTitle: 'Accepted SQL',
     tables:
-      'The tables are `processed_messages (id)` and `accounts (id, balance)`. In both, `id` is the primary key. Send one statement at a time.',
+      'The tables are `processed_messages (id)` and `accounts (id, balance)`. In both, `id` is the primary key. Send one statement at a time. An `INSERT` into `processed_messages` can also set `processed_at` to `now()`.',
     statements: {
       'BEGIN, COMMIT, ROLLBACK': 'Isolation is read committed. What is not committed is lost. There are no savepoints.',
       'INSERT INTO … VALUES (…)': 'Waits for another insert of that ID, and then raises 23505 unless it has `ON CONFLICT DO NOTHING`.',
-      'SELECT … WHERE id = …': 'Can have `count(*)`, `EXISTS` or `FOR UPDATE`, which locks only a row that exists.',
+      'SELECT … WHERE id = …': 'Can have `count(*)`, `EXISTS`, `LIMIT 1` or `FOR UPDATE`, which locks only a row that exists.',
       'UPDATE accounts … WHERE id = …': 'Adds to `balance`, or sets it.',
       'DELETE FROM … WHERE id = …': 'Like `INSERT` and `UPDATE`, it can have `RETURNING`.',
     },
@@ -247,6 +251,12 @@ export const words = {
       `An outage affects the first ${calls} calls of each delivery, and parallel calls then complete in order.`,
     unawaited: (line: number) => handler.unawaited.replace('{line}', String(line)),
     causes: handler.causes,
+    advice: handler.advice,
+    sqlSetting: handler.sql_setting,
+    leftTransaction: handler.left_transaction,
+    atLine: (line: number | null | undefined, text: string) =>
+      line ? handler.at_line.replace('{line}', String(line)).replace('{text}', () => text) : text,
+    account: (name: string) => handler.account.replace('{name}', () => name),
     modelWrites: (reason: string) => handler.model_writes.replace('{reason}', reason),
     refused: (error: string) => handler.refused.replace('{error}', error),
     brokerId: handler.broker_id,
@@ -282,8 +292,7 @@ export const words = {
     problems: {
       exception: messages.errors.exception,
       no_sql_handler: handler.problems.no_sql_handler,
-      unsupported_sql:
-        '“{statement}” is not simulated. Use BEGIN, COMMIT and ROLLBACK on one connection, and INSERT, SELECT, UPDATE or DELETE of one row, as in the API reference.',
+      unsupported_sql: handler.problems.unsupported_sql,
       sql_parameters: handler.problems.sql_parameters,
       no_handler: 'Define a function named handler, as the starter does.',
       foreign_promise: 'The handler waits for a promise that the checker does not control. Await only API calls and timers.',

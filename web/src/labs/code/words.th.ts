@@ -13,6 +13,7 @@ export const words: CodeWords = {
   useSolution: 'ใช้เฉลยนี้',
   line: (line) => `บรรทัด ${line}`,
   steps: 'ลำดับเหตุการณ์',
+  wholeRun: (steps) => `ด้านบนมีอีก ${steps} ขั้น: ดูทั้งหมด`,
   noRun: 'ถ้าตรวจพบลำดับเหตุการณ์ที่ทำให้โค้ดผิด จะแสดงที่นี่',
   runToError: 'ลำดับเหตุการณ์ก่อนเกิดข้อผิดพลาด',
   boundsTitle: 'ขอบเขตที่ตรวจ',
@@ -154,11 +155,13 @@ export const words: CodeWords = {
   },
   sql: {
     link: 'ทำข้อนี้ด้วย SQL',
-    reading:
-      'ตัวตรวจจะ ack ให้เมื่อฟังก์ชัน return คำสั่งที่อยู่นอก transaction จะ commit ทันที ส่วน psycopg จะส่ง `BEGIN` ให้เอง และส่ง `COMMIT` เมื่อจบ `with conn:`',
+    reading: {
+      javascript: 'ตัวตรวจจะ ack ให้เมื่อฟังก์ชัน return ส่วนคำสั่งที่อยู่นอก transaction จะ commit ทันที',
+      python: 'ตัวตรวจจะ ack ให้เมื่อฟังก์ชัน return ส่วน psycopg จะส่ง `BEGIN` ให้เอง และส่ง `COMMIT` เมื่อจบ block `with` ของ `conn`',
+    },
     intro: {
       javascript:
-        'ให้ประกาศ `handleMessage(pool, msg)` ด้วย JavaScript หรือ TypeScript การรับแต่ละครั้งได้ pool ของ node-postgres เป็นของตัวเอง และ import `pg` มาใช้ error กับ type ได้',
+        'ให้ประกาศ `handleMessage(pool, msg)` ด้วย JavaScript หรือ TypeScript ฟังก์ชันจะได้ pool ของ node-postgres และต้องจบ transaction ก่อนคืน client ทุกตัว คุณ import `pg` มาใช้ error กับ type ได้',
       python:
         'ให้ประกาศ `handle_message(conn, msg)` การรับแต่ละครั้งได้ connection ของ psycopg 3 เป็นของตัวเอง และ import `psycopg` มาใช้ error, row factory และ type ได้',
     },
@@ -169,11 +172,12 @@ export const words: CodeWords = {
     connection: 'และมี `execute`, `commit`, `rollback`, `transaction` กับ `autocommit` ส่วน `with conn:` จะ commit และปิดเมื่อจบ block',
     cursor: 'คืน cursor ซึ่งมี `rowcount`, `fetchone` และ `fetchall` ให้ใช้ `%s` หรือ `%(name)s` เป็น placeholder',
     statementsTitle: 'SQL ที่ใช้ได้',
-    tables: 'ตารางมี `processed_messages (id)` กับ `accounts (id, balance)` ทั้ง 2 ตารางใช้ `id` เป็น primary key ให้ส่งทีละคำสั่ง',
+    tables:
+      'ตารางมี `processed_messages (id)` กับ `accounts (id, balance)` ทั้ง 2 ตารางใช้ `id` เป็น primary key ให้ส่งทีละคำสั่ง ส่วนการ `INSERT` ลง `processed_messages` จะตั้ง `processed_at` เป็น `now()` ด้วยก็ได้',
     statements: {
       'BEGIN, COMMIT, ROLLBACK': 'ใช้ isolation แบบ read committed สิ่งที่ไม่ได้ commit จะหายไป และไม่มี savepoint',
       'INSERT INTO … VALUES (…)': 'ถ้า worker อื่น insert ค่า ID เดียวกันอยู่จะรอ แล้วได้ error 23505 เว้นแต่มี `ON CONFLICT DO NOTHING`',
-      'SELECT … WHERE id = …': 'ใช้ `count(*)`, `EXISTS` หรือ `FOR UPDATE` ได้ โดยจะ lock ได้เฉพาะแถวที่มีอยู่แล้ว',
+      'SELECT … WHERE id = …': 'ใช้ `count(*)`, `EXISTS`, `LIMIT 1` หรือ `FOR UPDATE` ได้ โดยจะ lock ได้เฉพาะแถวที่มีอยู่แล้ว',
       'UPDATE accounts … WHERE id = …': 'บวกเพิ่มหรือกำหนดค่า `balance`',
       'DELETE FROM … WHERE id = …': 'ใช้ `RETURNING` ได้ เช่นเดียวกับ `INSERT` และ `UPDATE`',
     },
@@ -237,6 +241,11 @@ export const words: CodeWords = {
     outageLimit: (calls) => `บริการล่มมีผลกับ ${calls} คำสั่งแรกของการรับแต่ละครั้ง และระหว่างนั้นคำสั่งที่เรียกพร้อมกันจะเสร็จตามลำดับ`,
     unawaited: (line) => handler.unawaited.replace('{line}', String(line)),
     causes: handler.causes,
+    advice: handler.advice,
+    sqlSetting: handler.sql_setting,
+    leftTransaction: handler.left_transaction,
+    atLine: (line, text) => (line ? handler.at_line.replace('{line}', String(line)).replace('{text}', () => text) : text),
+    account: (name) => handler.account.replace('{name}', () => name),
     modelWrites: (reason: string) => handler.model_writes.replace('{reason}', reason),
     refused: (error: string) => handler.refused.replace('{error}', error),
     brokerId: handler.broker_id,
@@ -247,8 +256,8 @@ export const words: CodeWords = {
     held: handler.held,
     showHeld: 'ดูตัวอย่างลำดับเหตุการณ์',
     runs: (count) => `ตัวอย่างที่ทำให้โค้ดพัง (${count})`,
-    money: (subject, expected, actual) => `ยอดของ ${subject} ควรเป็น ${expected} แต่ได้ ${actual}`,
-    total: (subject, amount) => `ยอดของ ${subject}: ${amount}`,
+    money: (subject, expected, actual) => `${subject} ควรมียอด ${expected} แต่ได้ ${actual}`,
+    total: (subject, amount) => `${subject} มียอด ${amount}`,
     worker: (number) => `Worker ${number}`,
     services: handler.services,
     agent: 'Agent',
@@ -272,8 +281,7 @@ export const words: CodeWords = {
     problems: {
       exception: messages.errors.exception,
       no_sql_handler: handler.problems.no_sql_handler,
-      unsupported_sql:
-        'ไม่ได้จำลอง “{statement}” ให้ใช้ BEGIN, COMMIT และ ROLLBACK บน connection เดียว กับ INSERT, SELECT, UPDATE หรือ DELETE ทีละแถว ตามคู่มือ API',
+      unsupported_sql: handler.problems.unsupported_sql,
       sql_parameters: handler.problems.sql_parameters,
       no_handler: 'ต้องประกาศฟังก์ชันชื่อ handler เหมือนในโค้ดตั้งต้น',
       foreign_promise: 'handler รอ promise ที่ตัวตรวจควบคุมไม่ได้ ให้ await เฉพาะคำสั่งใน API และ timer',

@@ -132,12 +132,18 @@ export class Workspace {
     const { source } = this.editor;
     const { language, task, definesHandler } = await this.#host.recognize(undefined, text);
     const isProgram = isWholeDocument || task || definesHandler;
-    // Its function fits no other exercise.
-    const movesTo = task === 'inbox-sql' && task !== this.task ? task : undefined;
+    const movesTo = task === 'inbox-sql' && (await this.#belongsToSql(text)) ? task : undefined;
     if (!isProgram || !language || (language === this.language && !movesTo) || source !== this.editor.source) return;
     revert();
     this.#save(this.editor.source);
     this.#moveTo(language, text, movesTo);
+  }
+
+  /** The open exercise counts as a file's name does, so a handler leaves it only if it can be for nothing but SQL. */
+  async #belongsToSql(source: string): Promise<boolean> {
+    if (this.task === 'inbox-sql') return false;
+    const name = this.task === 'state-machine' ? undefined : this.task;
+    return (await this.#host.recognize(name, source)).task === 'inbox-sql';
   }
 
   #moveTo(language: CodeLanguage, source: string, task?: TaskName): void {

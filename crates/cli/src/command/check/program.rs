@@ -3,7 +3,7 @@
 use crate::command::context::MIB;
 use crate::command::{Arguments, Context, Error};
 use crate::host::{Child, Host};
-use codecheck::internal::{PYTHON_UNIT_TESTS, other_language};
+use codecheck::internal::{PYTHON_UNIT_TESTS, other_language, unwrapped_source};
 use codecheck::lifecycle::ErrorCode;
 use codecheck::{PYTHON_SET_ORDER, STATE_MACHINE, SourceLanguage, recognize, task_sources, tasks};
 use report::check::{FileResult, JAVASCRIPT_LOADER};
@@ -44,7 +44,7 @@ pub(super) fn language_error(file: &FileResult) -> Option<Error> {
     let (_, detail) = (file.error.as_ref().map(|it| (it.code.as_str(), &it.detail)).or(of_lifecycle))
         .filter(|(code, _)| *code == ErrorCode::SyntaxError.code())?;
     let error = Error::new("unknown_language", &file.name);
-    match other_language(&scanner::decode(&file.bytes).text) {
+    match other_language(&unwrapped_source(&scanner::decode(&file.bytes).text, file.language?)) {
         Some(language) => Some(error.explained_by("other_language").with("language", language)),
         // The loader's own words.
         None => detail.contains("TypeScript needs Node.js").then(|| error.explained_by("typescript")),
@@ -82,14 +82,14 @@ impl Program {
             (&["node"], owned(&["--input-type=module", "--eval", &module, "--", path]))
         };
         file.bytes = context.read(Some(path), MAX_SOURCE_BYTES, 0)?.bytes;
-        let decoded = scanner::decode(&file.bytes);
-        let found = recognize(Some(path), &decoded.text);
+        let source = &unwrapped_source(&scanner::decode(&file.bytes).text, language);
+        let found = recognize(Some(path), source);
         // The lifecycle check explains what a file without any known function lacks.
         file.task = file.task.or(found.task).or((!found.defines_handler).then_some(STATE_MACHINE));
         let sources = file.task.and_then(|task| task_sources(task, language)).ok_or_else(|| {
             Error::new("unknown_task", path).with("choices", tasks().skip(1).collect::<Vec<_>>().join(", "))
         })?;
-        let (runtime, source) = (sources.runtime, &decoded.text);
+        let runtime = sources.runtime;
         let job = match (language, file.task) {
             (SourceLanguage::Python, Some(STATE_MACHINE)) => {
                 json!([runtime, source, PYTHON_SET_ORDER, PYTHON_UNIT_TESTS])

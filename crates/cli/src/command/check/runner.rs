@@ -6,6 +6,7 @@ use codecheck::SourceLanguage;
 use codecheck::handler::{HandlerCheck, HandlerWorld, exercise};
 use codecheck::internal::{add_unit_tests, unit_test_request};
 use codecheck::lifecycle::{Check, ErrorCode, Report, Verdict};
+use report::check::internal::set_handler_result;
 use report::check::{FileError, FileResult};
 use serde::Deserialize;
 use std::io::{self, ErrorKind};
@@ -116,7 +117,7 @@ impl<'a> Runner<'a> {
             }
         }
         if file.error.is_none() {
-            file.handler = check.report().cloned();
+            set_handler_result(file, &check);
         }
         // Standard error is a separate pipe, so its last lines may still be on their way.
         drop(self.child.wait(GRACE));

@@ -1,8 +1,8 @@
 //! Runs SQL statements on the database's rows, as `PostgreSQL` does under read committed.
 
 use super::{Database, Owner};
-use crate::handler::call::{Outcome, Text};
-use crate::handler::statement::{Expression, RowStatement, Statement, Table, Verb};
+use crate::handler::call::{Call, Outcome, RowForm, Text};
+use crate::handler::statement::{Driver, Expression, RowStatement, Statement, Table, Verb};
 use serde::Serialize;
 use serde_json::{Map, Value};
 use std::rc::Rc;
@@ -54,6 +54,8 @@ pub(in crate::handler) struct Response {
     error: Option<SqlError>,
     /// The constraint that the error is about.
     constraint: Option<&'static str>,
+    /// The error's second line.
+    detail: Option<String>,
     in_transaction: bool,
 }
 
@@ -71,17 +73,36 @@ impl Response {
         self.error.filter(|it| *it != TIMEOUT).map(|it| it.label)
     }
 
-    /// What a trace shows: the rows or their count, or that a `COMMIT` rolled back.
-    pub(in crate::handler) fn summary(&self, statement: &Statement) -> Option<String> {
+    /// What a trace shows: the rows as the handler got them, or their count, or that a `COMMIT` rolled back.
+    pub(in crate::handler) fn summary(&self, call: &Call) -> Option<String> {
         if self.columns.is_empty() {
-            let rolled_back = *statement == Statement::Commit && self.command == "ROLLBACK";
+            let rolled_back = call.statement == Some(Statement::Commit) && self.command == "ROLLBACK";
             let count = self.row_count.map(|count| format!(r#"{{"rowCount":{count}}}"#));
             return count.or_else(|| rolled_back.then(|| r#""ROLLBACK""#.to_owned()));
         }
-        let object = |row: &Vec<Value>| {
-            self.columns.iter().map(|(name, _)| name.clone()).zip(row.iter().cloned()).collect::<Map<_, _>>()
-        };
-        Some(self.rows.iter().map(object).collect::<Value>().to_string())
+        Some(self.rows.iter().map(|row| self.row_as_received(row, call)).collect::<Value>().to_string())
+    }
+
+    fn row_as_received(&self, row: &[Value], call: &Call) -> Value {
+        let is_node_postgres = call.driver != Some(Driver::Psycopg);
+        let mut fields = self.columns.iter().zip(row).map(|((name, is_bigint), value)| {
+            let is_text = *is_bigint && is_node_postgres;
+            (name.clone(), if is_text { value.to_string().into() } else { value.clone() })
+        });
+        match call.rows {
+            RowForm::Named => fields.collect::<Map<_, _>>().into(),
+            RowForm::Tuple => fields.map(|(_, value)| value).collect(),
+            RowForm::Scalar => fields.next().map_or(Value::Null, |(_, value)| value),
+        }
+    }
+
+    pub(in crate::handler) fn is_error(&self) -> bool {
+        self.error.is_some()
+    }
+
+    /// Whether the connection is inside a transaction after the statement.
+    pub(in crate::handler) fn is_in_transaction(&self) -> bool {
+        self.in_transaction
     }
 
     /// Whether the statement changed a row inside a transaction.
@@ -233,7 +254,8 @@ impl Database {
             (Verb::Insert { .. }, Some(_)) => {
                 let is_account = statement.table == Table::Accounts;
                 let constraint = Some(if is_account { "accounts_pkey" } else { "processed_messages_pkey" });
-                return Some(Response { constraint, ..Response::failure(UNIQUE_VIOLATION) });
+                let detail = Some(format!("Key (id)=({}) already exists.", statement.id));
+                return Some(Response { constraint, detail, ..Response::failure(UNIQUE_VIOLATION) });
             }
             (Verb::Insert { .. }, None) if self.committed(&key).is_some() => return None,
             (Verb::Insert { balance, .. }, None) | (Verb::Set(balance), Some(_)) => Some(balance),

@@ -2,6 +2,7 @@
 
 export const failureCodes = [
   'syntax',
+  'text_around_code',
   'other_language',
   'import',
   'exception',

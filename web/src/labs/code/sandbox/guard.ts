@@ -72,19 +72,22 @@ export class Guard {
   }
 
   /** The runtime's own modules. */
-  modules: ReadonlyMap<string, object> = new Map();
+  modules: { names: RegExp; get(name: string): object } | undefined;
 
   readonly #builtIn = createRequire((name) => this.abort('import', this.#importLine, name));
 
-  readonly require = (specifier: string): unknown => this.modules.get(specifier) ?? this.#builtIn(specifier);
+  readonly require = (specifier: string): unknown =>
+    this.modules?.names.test(specifier) ? this.modules.get(specifier) : this.#builtIn(specifier);
 
   /** Takes the line, because imports are moved to the first one. */
   import(line: number, specifier: string, name: string): unknown {
     this.#importLine = line;
-    const module = this.require(specifier);
-    const value = name === 'default' ? module : Reflect.get(Object(module), name);
-    this.#importLine = undefined;
-    return value;
+    try {
+      const module = this.require(specifier);
+      return name === 'default' ? module : Reflect.get(Object(module), name);
+    } finally {
+      this.#importLine = undefined;
+    }
   }
 
   /** Remembers the line, because a thrown string has no stack. */
@@ -95,6 +98,7 @@ export class Guard {
 
   /** The line of the innermost stack frame in the learner's source. */
   readonly lineOf = (error: unknown): number | undefined => {
+    if (this.#importLine !== undefined) return this.#importLine;
     const frames = String(Object(error).stack).matchAll(/(?:^ +at |@).*:(\d+):\d+\)?$/gm);
     const line = [...frames].map(([, line]) => Number(line)).find((line) => line <= this.#lineCount);
     return line ?? (this.#thrown && Object.is(this.#thrown.value, error) ? this.#thrown.line : undefined);

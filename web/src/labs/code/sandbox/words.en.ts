@@ -1,8 +1,11 @@
 // The sandbox's error messages in English.
+import messages from '../../../../../crates/report/messages/check.en.json' with { type: 'json' };
+
 export const words = {
   atLine: (line: number, text: string) => `Line ${line}: ${text}`,
   failures: {
     syntax: (message: string) => `Syntax error (${message}). Fix it and check again.`,
+    text_around_code: () => messages.text_around_code,
     other_language: (name: string) =>
       `This looks like ${name}. The checker runs Python, JavaScript and TypeScript.${name === 'SQL' ? ' Send SQL from a handler, as the starter of “The same credit, in SQL” does.' : ''}`,
     import: (name: string) =>

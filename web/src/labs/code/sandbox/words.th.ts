@@ -1,10 +1,12 @@
 // The sandbox's error messages in Thai.
+import messages from '../../../../../crates/report/messages/check.th.json' with { type: 'json' };
 import type { SandboxText } from './texts.ts';
 
 export const words: SandboxText = {
   atLine: (line, text) => `บรรทัด ${line}: ${text}`,
   failures: {
     syntax: (message) => `มี syntax error (${message}) แก้แล้วตรวจอีกครั้ง`,
+    text_around_code: () => messages.text_around_code,
     other_language: (name) =>
       `โค้ดนี้น่าจะเป็นภาษา ${name} แต่ตัวตรวจรันได้เฉพาะ Python, JavaScript และ TypeScript${name === 'SQL' ? ' ให้ส่งคำสั่ง SQL จาก handler เหมือนโค้ดตั้งต้นของข้อ “เครดิตรายการเดียว ด้วย SQL”' : ''}`,
     import: (name) =>

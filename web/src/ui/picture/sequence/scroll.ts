@@ -28,6 +28,13 @@ function fitRows(scroller: HTMLElement, rows: HTMLElement[]): void {
     if (row.offsetTop < top - TOLERANCE || bottomOf(row) > bottom + TOLERANCE) row.dataset['fitted'] = 'hidden';
 }
 
+/** How many steps of a scrolled run are out of view above it. */
+export function stepsAbove(scroller: HTMLElement): number {
+  const steps = [...scroller.querySelectorAll<HTMLElement>('.seq-step:not([data-fitted=pinned])')];
+  const isInView = (row: HTMLElement): boolean => row.offsetTop >= scroller.scrollTop - TOLERANCE && !row.hasAttribute('data-fitted');
+  return Math.max(0, steps.findIndex(isInView));
+}
+
 /** Makes the card high enough for every row, so that a swipe on it scrolls the host page. */
 function growCard(scroller: HTMLElement, grows: boolean): void {
   const style = scroller.closest<HTMLElement>('.sequence-card')?.style;
