@@ -1,6 +1,7 @@
 //! The transaction, timer and SQL models compared with real databases.
 
 mod claim_cost;
+mod handlers;
 mod limit;
 mod postgres;
 mod sql;

@@ -18,7 +18,7 @@ const TEACHING_CRATE: &str = "native judges api wasm";
 /// Stage lists by path prefix. The first matching prefix decides. A path without a rule selects every stage.
 ///
 /// Under `web/src`, `native` is listed where a Rust test reads a file, and `api` where the package's declarations may come from.
-const RULES: [(&str, &[&str]); 38] = [
+const RULES: [(&str, &[&str]); 40] = [
     // Every lab and every tool is built on these.
     ("crates/canonical/", &[EVERY_PAGE, TOOL_CRATE, "vectors databases wasm"]),
     ("crates/machine/", &[EVERY_PAGE, TOOL_CRATE, "vectors databases wasm"]),
@@ -32,6 +32,7 @@ const RULES: [(&str, &[&str]); 38] = [
     ("crates/intake/", &[TOOL_CRATE]),
     ("crates/settings/", &[TOOL_CRATE]),
     ("crates/report/", &[TOOL_CRATE, "code"]),
+    ("crates/cli/check/", &[TOOL_CRATE, "code databases"]),
     ("crates/cli/", &[TOOL_CRATE, "code"]),
     ("crates/redrive/", &["lint native api brokers tools site manual"]),
     ("crates/delivery/", &[LAB, TEACHING_CRATE, "databases"]),
@@ -46,6 +47,8 @@ const RULES: [(&str, &[&str]); 38] = [
     // The SQL judge takes psycopg from the broker tests' environment.
     ("tests/redrive/requirements.txt", &["lint brokers databases"]),
     ("tests/redrive/", &["lint brokers"]),
+    // The CLI's tests check these handlers too.
+    ("tests/databases/handlers/", &["lint judges databases"]),
     ("tests/databases/", &["lint databases"]),
     ("tests/compatibility/", &["lint api"]),
     ("tests/wasm/", &["lint vectors wasm"]),
