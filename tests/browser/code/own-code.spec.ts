@@ -7,7 +7,7 @@ import { solutionOf } from '../code-driver.ts';
 import { check, open, paste } from '../code-editor.ts';
 import { test } from '../elsewhere.ts';
 import { embed } from '../embedded-view.ts';
-import { expect, turnTo, whole } from '../lab.ts';
+import { expect, turnTo } from '../lab.ts';
 import { nativeCli } from '../native-cli.ts';
 
 const TYPED_SQL = `import { type Pool, PoolClient } from 'pg';
