@@ -103,7 +103,8 @@ pub(crate) fn unwrapped(text: &str) -> String {
         if kind == Kind::HandIn || !is_in_word {
             result.extend([&text[copied..first], &joined[start..end]]);
             result.extend(wrapped.matches('\n'));
-            copied = last + 1;
+            // A hand-in's checksum is right either way, so the next line's ID or time keeps that character too.
+            copied = if is_in_word { last } else { last + 1 };
         }
     }
     result + &text[copied..]

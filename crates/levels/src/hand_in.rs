@@ -27,6 +27,9 @@ pub(crate) const MARK: &str = "dlqh1.";
 const CHECKSUM_LENGTH: usize = 10;
 const BATCH_LENGTH: usize = 8;
 
+/// How many characters of a payload it takes to hold the batch ID.
+pub(crate) const ENCODED_BATCH_LENGTH: usize = (BATCH_LENGTH * 4).div_ceil(3);
+
 /// The maximum payload size in bytes, which keeps an encoded line under 1,000 characters.
 const MAX_PAYLOAD: usize = 735;
 
@@ -119,13 +122,19 @@ impl Part {
     }
 }
 
-/// The student's name decoded from a damaged line. No checksum confirms it.
-pub(crate) fn claimed_name(text: &str) -> Option<String> {
-    let payload = text.get(MARK.len()..)?.split('.').next()?;
+/// The student that a damaged line names. No checksum confirms it, and a field that was cut is empty.
+pub(crate) struct Claim {
+    pub(crate) name: String,
+    pub(crate) id: String,
+}
+
+pub(crate) fn claim(text: &str) -> Claim {
+    let payload = text.get(MARK.len()..).and_then(|it| it.split('.').next()).unwrap_or_default();
     let quads = payload.as_bytes().chunks_exact(4).take(MAX_PAYLOAD / 3);
     let bytes = quads.map_while(|quad| Base64UrlUnpadded::decode_vec(str::from_utf8(quad).ok()?).ok());
     let text = String::from_utf8_lossy(&bytes.flatten().collect::<Vec<_>>()).into_owned();
-    Some(plain(text.split_once('\n')?.1.split_once('\n')?.0))
+    let mut fields = text.split_inclusive('\n').skip(1).filter(|field| field.ends_with('\n')).map(plain);
+    Claim { name: fields.next().unwrap_or_default(), id: fields.next().unwrap_or_default() }
 }
 
 /// The lines of one hand-in that were found.

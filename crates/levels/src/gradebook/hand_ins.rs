@@ -1,9 +1,10 @@
 //! Extracts hand-ins from chat lines and spreadsheet rows, and turns each into a submission by the student it names.
 
+use super::damaged::Line;
 use super::names::{differ_clearly, id_key, key};
 use super::students::Identity;
 use super::{Submission, excerpt};
-use crate::finder::{Found, Kind};
+use crate::finder::Found;
 use crate::hand_in::{self, HandIn, Part};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,31 +22,37 @@ pub struct BrokenHandIn {
     pub missing_lines: usize,
 }
 
-/// Moves each hand-in into its own submission. Returns the broken hand-ins, and pairs of submission indexes (a spreadsheet
-/// row, and a hand-in in that row) that may belong to different students.
-pub(super) fn extract(
-    submissions: &mut Vec<Submission>,
-    is_sheet: bool,
-) -> (Vec<BrokenHandIn>, Vec<[usize; 2]>) {
-    let mut found: Vec<(u32, Found)> = Vec::new();
-    // Maps an input line number to the spreadsheet row that contains it.
-    let mut rows = BTreeMap::new();
-    for (row, submission) in submissions.iter_mut().enumerate() {
-        let before = found.len();
-        found.extend(submission.codes.extract_if(.., |(_, it)| it.kind.is_hand_in()));
-        submission.has_hand_in = found.len() > before;
+/// What [`extract`] found.
+pub(super) struct Extracted {
+    pub(super) lines: Vec<Line>,
+    /// The hand-ins that lack a line.
+    pub(super) incomplete: Vec<BrokenHandIn>,
+    /// Pairs of submission indexes (a spreadsheet row, and a hand-in in that row) that may belong to different students.
+    pub(super) disagreements: Vec<[usize; 2]>,
+}
+
+/// Moves each hand-in into its own submission.
+pub(super) fn extract(submissions: &mut Vec<Submission>, is_sheet: bool) -> Extracted {
+    let mut lines: Vec<Line> = Vec::new();
+    for (index, submission) in submissions.iter_mut().enumerate() {
         // A guessed sender never overrides the name in a hand-in, and gets no gradebook row just for forwarding one.
         let has_id = is_sheet && submission.identity.as_ref().is_some_and(|it| !it.id.is_empty());
-        if !submission.is_guessed || has_id {
-            rows.extend(found[before..].iter().map(|(line, _)| (*line, row)));
-        } else if submission.has_hand_in && submission.codes.is_empty() {
+        let row = (!submission.is_guessed || has_id).then_some(index);
+        let before = lines.len();
+        let found = submission.codes.extract_if(.., |(_, it)| it.kind.is_hand_in());
+        let sender = &submission.identity;
+        lines.extend(found.map(|(number, found)| Line { number, found, row, sender: sender.clone() }));
+        submission.has_hand_in = lines.len() > before;
+        if row.is_none() && submission.has_hand_in && submission.codes.is_empty() {
             submission.identity = None;
         }
     }
-    let mut broken = damaged(&found);
+    // Maps an input line number to the spreadsheet row that contains it.
+    let rows: BTreeMap<u32, usize> = lines.iter().filter_map(|it| Some((it.number, it.row?))).collect();
+    let mut incomplete = Vec::new();
     let mut disagreements = Vec::new();
     for hand_in in
-        hand_in::assemble(found.iter().filter_map(|(line, it)| Some((*line, it.hand_in()?))).collect())
+        hand_in::assemble(lines.iter().filter_map(|it| Some((it.number, it.found.hand_in()?))).collect())
     {
         let rows: BTreeSet<usize> = hand_in.lines.iter().filter_map(|line| rows.get(line).copied()).collect();
         let part = hand_in.first().1;
@@ -72,26 +79,14 @@ pub(super) fn extract(
             submissions.push(submission);
         }
         if missing_lines > 0 {
-            broken.push(BrokenHandIn { line: hand_in.first().0, name: excerpt(&part.name), missing_lines });
+            incomplete.push(BrokenHandIn {
+                line: hand_in.first().0,
+                name: excerpt(&part.name),
+                missing_lines,
+            });
         }
     }
-    broken.sort_by_key(|it| it.line);
-    (broken, disagreements)
-}
-
-/// The damaged lines, except chat previews, which are prefixes of an intact line.
-fn damaged(found: &[(u32, Found)]) -> Vec<BrokenHandIn> {
-    let payload = |it: &Found| it.text[hand_in::MARK.len()..].trim_end_matches('.').to_owned();
-    let of_kind = |kind| found.iter().filter(move |(_, it)| it.kind == kind);
-    let intact: BTreeSet<String> = of_kind(Kind::HandIn).map(|(_, it)| payload(it)).collect();
-    let is_preview =
-        |start: String| intact.range(start.clone()..).next().is_some_and(|it| it.starts_with(&start));
-    let describe = |(line, it): &(u32, Found)| BrokenHandIn {
-        line: *line,
-        name: excerpt(&hand_in::claimed_name(&it.text).unwrap_or_default()),
-        missing_lines: 0,
-    };
-    of_kind(Kind::DamagedHandIn).filter(|(_, it)| !is_preview(payload(it))).map(describe).collect()
+    Extracted { lines, incomplete, disagreements }
 }
 
 /// Whether a hand-in belongs to the student of `row`: by ID or, if the row has none, by name. True for a hand-in without an ID.

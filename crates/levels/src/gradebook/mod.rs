@@ -24,6 +24,7 @@ mod sheet;
 mod quotations;
 mod students;
 mod doubts;
+mod damaged;
 mod hand_ins;
 mod table;
 
@@ -199,12 +200,16 @@ impl Gradebook {
         if !is_sheet && !has_bare_codes && submissions.iter().any(|it| !it.codes.is_empty()) {
             reading.format = Format::HandIns;
         }
-        let (broken_hand_ins, disagreements) = hand_ins::extract(&mut submissions, is_sheet);
+        let hand_ins::Extracted { lines, incomplete, disagreements } =
+            hand_ins::extract(&mut submissions, is_sheet);
         let (mut students, mut owners) = students::group(&submissions);
         let doubts = doubts::resolve(&submissions, &disagreements, options, &mut students, &mut owners);
         if students.len() > MAX_STUDENTS {
             return Err(Refusal::TooLarge);
         }
+        let class = damaged::Class { lines: &lines, submissions: &submissions, owners: &owners };
+        let mut broken_hand_ins = [class.flag_damaged(&mut students), incomplete].concat();
+        broken_hand_ins.sort_by_key(|it| it.line);
         let mut verdicts = BTreeMap::new();
         for (_, found) in submissions.iter().flat_map(|it| &it.codes).filter(|(_, it)| it.kind == Kind::Code)
         {

@@ -147,7 +147,7 @@ pub struct StudentRow {
     pub problems: usize,
     /// The lines whose owner was guessed and that first passed an exercise that no line with a certain owner passed.
     pub guessed_lines: Vec<u32>,
-    /// Whether the student is in an unresolved [`Doubt`], or has an incomplete hand-in.
+    /// Whether the student is in an unresolved [`Doubt`], or may have sent a damaged or incomplete hand-in.
     pub is_in_doubt: bool,
 }
 

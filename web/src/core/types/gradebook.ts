@@ -164,7 +164,7 @@ export type StudentRow = {
   problems: number;
   /** The lines whose owner was guessed and that first passed an exercise that no line with a certain owner passed. */
   guessed_lines: Array<number>;
-  /** Whether the student is in an unresolved [`Doubt`], or has an incomplete hand-in. */
+  /** Whether the student is in an unresolved [`Doubt`], or may have sent a damaged or incomplete hand-in. */
   is_in_doubt: boolean;
 };
 

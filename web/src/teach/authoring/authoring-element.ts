@@ -13,7 +13,7 @@ import type { Language } from '../../ui/text/language.ts';
 import { exerciseAddress, type Site } from './address.ts';
 import { reference } from './reference.ts';
 import { loader, type SavedExercise, savedExercises } from './saved-exercises.ts';
-import { randomName, template } from './template.ts';
+import { isTemplate, randomName, template } from './template.ts';
 import { distinctTitle } from './titles.ts';
 import { type AuthoringWords, authoringWords } from './words.en.ts';
 
@@ -134,6 +134,12 @@ export class AuthoringElement extends LitElement {
   readonly #create = async (source: string, exercise: CustomExercise): Promise<void> => {
     const address = await exerciseAddress(source, this.site);
     const same = savedExercises.find(exercise);
+    // A teacher who only tries the button must not raise their class's maximum.
+    if (!same && isTemplate(source)) {
+      this.address = source === this.#source ? address : undefined;
+      this.notices = [{ text: (language) => authoringWords[language].unedited }];
+      return;
+    }
     const isRevision = savedExercises.list.some((saved) => saved.exercise && nameOf(saved.exercise) === nameOf(exercise));
     await savedExercises.save(source, exercise);
     if (source !== this.#source) return;

@@ -1,5 +1,5 @@
 // The exercise that a teacher starts from.
-import type { Language } from '../../ui/text/language.ts';
+import { type Language, languages } from '../../ui/text/language.ts';
 import { authoringWords } from './words.en.ts';
 
 /** Text is not part of an exercise's ID. With a fixed name, two teachers who change only the text would accept each other's codes. */
@@ -29,4 +29,11 @@ export function template(name: string, language: Language): string {
   "format": 1
 }
 `;
+}
+
+/** Whether only the random name and the spacing differ from the template, in either language. */
+export function isTemplate(source: string): boolean {
+  const bare = (text: string) => text.replace(/\s/g, '');
+  const [, name] = bare(source).match(/^\{"name":"(exercise-[a-z0-9]+)"/) ?? [];
+  return name !== undefined && languages.some((language) => bare(template(name, language)) === bare(source));
 }

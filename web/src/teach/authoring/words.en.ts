@@ -18,6 +18,7 @@ export const words = {
   containsSolution: 'The link contains the whole exercise, including its solution. A student who decodes it can read the solution.',
   onDisk: 'This link points to a file on your computer, which students cannot open. Create the link on the published site.',
   tooLong: 'The exercise is too long for a link. Shorten its text, or keep only one language.',
+  unedited: 'This is the unedited template. Its link is not graded until you edit the exercise and create the link again.',
   outcomes: {
     added: (title: string) => `“${title}” is in the gradebook.`,
     known: (title: string) => `“${title}” is already in the gradebook.`,

@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { exerciseOf } from '../../core/links.ts';
 import { checkbox } from './reading.ts';
-import { type Assignment, exerciseKey, type GradedSet } from './sets.ts';
+import { type Assignment, exerciseKey, type GradedSet, isAssignedIn } from './sets.ts';
 import type { GradebookWords } from './words.en.ts';
 
 type Assign = (assigned: ReadonlySet<string>) => void;
@@ -23,12 +23,14 @@ function group({ title, exercises }: Assignment, assigned: ReadonlySet<string>, 
 /** `parts` are the course, its chapters and its rubric. */
 export function assignmentPanel(
   parts: Assignment[],
-  sets: GradedSet[],
+  allSets: GradedSet[],
   assigned: ReadonlySet<string>,
   assign: Assign,
   checkboxState: { countsBonus: boolean },
   words: GradebookWords,
 ): TemplateResult {
+  // The teacher's own exercises have a list of their own.
+  const sets = allSets.filter(({ name }) => name !== 'own');
   const wholeSet = (set: GradedSet): Assignment => ({ title: set.title, exercises: keysOf(set) });
   const choices: Assignment[] = [...parts, ...sets.map(wholeSet), { title: words.assign.submitted, exercises: [] }];
   const isAssigned = (keys: string[]) => keys.length === assigned.size && keys.every((key) => assigned.has(key));
@@ -41,9 +43,9 @@ export function assignmentPanel(
     if (choice) assign(new Set([...choice.exercises, ...((checkboxState.countsBonus && choice.bonus) || [])]));
   };
   const titlesOf = (isCoding: boolean) =>
-    sets
+    allSets
       .filter(({ name }) => (name === 'code') === isCoding)
-      .flatMap(({ name, exercises }) => exercises.filter((it) => assigned.has(exerciseKey(name, it.name))))
+      .flatMap(({ name, exercises }) => exercises.filter((it) => isAssignedIn(assigned, name, it.name)))
       .map(({ title }) => title);
   const [graded, ungraded] = [titlesOf(false), titlesOf(true)];
   const single = (set: GradedSet) => html`<details>
@@ -75,7 +77,7 @@ export function bonusQuestion({ exercises, bonus = [] }: Assignment, codes: stri
   const submitted = new Set(codes.map(exerciseOf));
   if (!bonus.some((key) => submitted.has(key.split(' ')[1] ?? ''))) return undefined;
   const { question, yes, no } = words.assign.askBonus;
-  return html`<div class="bonus-question" role="group" aria-label=${question}>
+  return html`<div class="bonus-question" role="group" tabindex="-1" aria-label=${question}>
     <p class="warning" role="alert">${question}</p>
     <div class="buttons">
       <button @click=${() => assign(new Set([...exercises, ...bonus]))}>${yes}</button>

@@ -75,6 +75,21 @@ export class GradebookElement extends LitElement {
     if (focused instanceof HTMLElement && document.activeElement === document.body) focused.focus({ preventScroll: true });
   }
 
+  /** Grades at the teacher's request, and then shows the outcome, unless they have cancelled or moved on. */
+  async #gradeAndShow(): Promise<void> {
+    const focused = document.activeElement;
+    await this.#grade();
+    const { outcome, progress } = this.#grading;
+    const hasMovedOn = document.activeElement !== focused && document.activeElement !== document.body;
+    if (outcome && !progress && !hasMovedOn) this.#showOutcome();
+  }
+
+  #showOutcome(): void {
+    const target = this.querySelector<HTMLElement>('.bonus-question, .refusal') ?? this.querySelector<HTMLElement>('.grades-summary');
+    target?.focus({ preventScroll: true });
+    this.querySelector('.actions')?.scrollIntoView();
+  }
+
   #noteEarlierCodes(): void {
     const { outcome } = this.#grading;
     const submitted = new Set(outcome && 'grades' in outcome ? outcome.grades.codes.map(exerciseOf) : []);
@@ -95,7 +110,7 @@ export class GradebookElement extends LitElement {
     this.search = '';
     this.pages = {};
     this.#grading.clear();
-    if (attachment) this.#grade();
+    if (attachment) void this.#gradeAndShow();
   }
 
   readonly #onPaste = (event: ClipboardEvent): void => {
@@ -144,14 +159,16 @@ export class GradebookElement extends LitElement {
 
   /** The pressed button goes away, and so would the focus. */
   readonly #answerBonus = (assigned: ReadonlySet<string>): void => {
-    this.querySelector<HTMLElement>('.actions .primary')?.focus();
-    this.#assign(assigned);
+    this.querySelector<HTMLElement>('.grades-summary')?.focus({ preventScroll: true });
+    this.assigned = assigned;
+    storeAssignment(assigned);
+    void this.#gradeAndShow();
   };
 
   #assignment(words: GradebookWords): TemplateResult {
     const { earlier } = this.course;
     const sets = this.#sets.flatMap((set) => {
-      if (set.name !== earlier.name) return set.name === 'own' ? [] : [set];
+      if (set.name !== earlier.name) return [set];
       return earlier.isOffered || this.hasEarlierCodes ? [{ ...set, title: earlier.title }] : [];
     });
     return assignmentPanel(this.course.assignments, sets, this.#assigned, this.#assign, this.#bonusCheckbox, words);
@@ -164,17 +181,17 @@ export class GradebookElement extends LitElement {
       : html`<progress aria-label=${words.running}></progress>`;
     // One button for both actions, so that it keeps the focus.
     return html`<div class="buttons actions">
-        <button class="primary" @click=${() => (progress ? this.#grading.clear() : this.#grade())}>${progress ? words.cancel : words.grade}</button>
+        <button class="primary" @click=${() => (progress ? this.#grading.clear() : this.#gradeAndShow())}>${progress ? words.cancel : words.grade}</button>
         ${fileButton(words.open, false, ([file]) => this.#setInput('', file))} ${progress ? bar : nothing}
       </div>
-      <p role="status"><b>${progress ? words.running : grades && words.summary(grades.table)}</b></p>`;
+      <p class="grades-summary" role="status" tabindex="-1"><b>${progress ? words.running : grades && words.summary(grades.table)}</b></p>`;
   }
 
   #error(words: GradebookWords): unknown {
     const { outcome, progress } = this.#grading;
     if (!outcome || progress || 'grades' in outcome) return nothing;
-    if ('error' in outcome) return html`<p role="alert">${words.failed} <code>${outcome.error}</code></p>`;
-    return html`<p role="alert">${words.refusals(...outcome.limits)[outcome.refusal]}</p>`;
+    if ('error' in outcome) return html`<p class="refusal" role="alert" tabindex="-1">${words.failed} <code>${outcome.error}</code></p>`;
+    return html`<p class="refusal" role="alert" tabindex="-1">${words.refusals(...outcome.limits)[outcome.refusal]}</p>`;
   }
 
   #results(grades: Grades, words: GradebookWords): TemplateResult {

@@ -54,15 +54,17 @@ export function gradedSets(course: Course, own: OwnExercise[], language: Languag
   return sets.filter(({ exercises }) => exercises.length > 0);
 }
 
+/** The teacher added their own exercises in order to grade them, so those are part of every assignment. */
+export const isAssignedIn = (assigned: ReadonlySet<string>, set: string, exercise: string): boolean =>
+  set === 'own' ? assigned.size > 0 : assigned.has(exerciseKey(set, exercise));
+
 /** Each set is split into its assigned and its other exercises. With nothing assigned, whatever was submitted counts. */
 export const catalogOf = (sets: GradedSet[], assigned: ReadonlySet<string>): Catalog => ({
   sets: sets.flatMap(({ name, exercises }) => {
-    // The teacher added their own exercises in order to grade them.
-    const isAssigned = (exercise: string) => (name === 'own' ? assigned.size > 0 : assigned.has(exerciseKey(name, exercise)));
     return [true, false]
       .map((is_assigned) => ({
         name,
-        exercises: exercises.map((exercise) => exercise.name).filter((exercise) => isAssigned(exercise) === is_assigned),
+        exercises: exercises.map((exercise) => exercise.name).filter((exercise) => isAssignedIn(assigned, name, exercise) === is_assigned),
         is_assigned,
         is_self_reported: name === 'code',
       }))

@@ -38,8 +38,7 @@ export const words = {
       no: 'Leave it out',
     },
     label: 'Assigned',
-    lead: (titles: string[]) =>
-      `Graded (${titles.length}): ${titles.join(' · ')}. Your own exercises count too. Other solved work is shown, but is in no total.`,
+    lead: (titles: string[]) => `Graded (${titles.length}): ${titles.join(' · ')}. Other solved work is shown, but is in no total.`,
     submitted: 'Whatever was submitted',
     submittedLead: 'Every exercise that anybody submitted counts, so one keen student raises everyone’s maximum.',
     custom: 'Your own selection',

@@ -1,0 +1,65 @@
+// What the gradebook shows a teacher who does not look for it: the outcome, a cut hand-in, and what is in the total.
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { words as authoring } from '../../../web/src/teach/authoring/words.en.ts';
+import { words } from '../../../web/src/teach/gradebook/words.en.ts';
+import released from '../../released/level-codes.json' with { type: 'json' };
+import { referenceCode } from '../drill-reference.ts';
+import { expect, test, whole } from '../lab.ts';
+import { open } from '../released-links.ts';
+import { windows } from '../stop-window.ts';
+
+const SHEET = `Student ID,Name,Codes\n6501,Student A,${released.levels.join(' ')}`;
+
+test.use({ viewport: windows.laptop });
+
+async function grade(page: Page, text: string): Promise<void> {
+  await page.getByRole('textbox', { name: words.field }).fill(text);
+  await page.getByRole('button', { name: words.grade, exact: true }).click();
+  await whole(page);
+}
+
+test('Grade brings the result or the question into view, with the focus', async ({ page }) => {
+  await open(page, 'teach.html#codes');
+  await grade(page, SHEET);
+  await expect(page.locator('.grades-summary')).toBeFocused();
+  await expect(page.getByRole('row', { name: 'Student A' })).toBeInViewport();
+  await grade(page, `${SHEET} ${await referenceCode('agent-v2-7')}`);
+  await expect(page.locator('.bonus-question')).toBeFocused();
+  await expect(page.locator('.bonus-question')).toBeInViewport({ ratio: 1 });
+  await page.getByRole('button', { name: words.assign.askBonus.no }).click();
+  await expect(page.getByRole('row', { name: 'Student A' })).toBeInViewport();
+  await expect(page.locator('.grades-summary')).toBeFocused();
+});
+
+test('a cut hand-in is flagged in its row and in the download', async ({ page }) => {
+  await open(page, 'teach.html#codes');
+  await grade(page, `${SHEET}\n6502,Student B,dlqh1.NG`);
+  await expect(page.locator('tbody .total')).toHaveText(['2', '0?']);
+  const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: words.downloadGrades }).click()]);
+  const rows = readFileSync(await file.path(), 'utf8').split('\r\n');
+  expect(rows.filter((row) => row.includes(words.inDoubt))).toEqual([expect.stringContaining('Student B')]);
+});
+
+test('the unedited template is not graded, and an edited one is in the heading and the total', async ({ page }) => {
+  await open(page, 'teach.html#exercise');
+  await page.getByText(authoring.write).click();
+  const [editor, create] = [page.getByRole('textbox', { name: authoring.field }), page.getByRole('button', { name: authoring.create })];
+  const expectTotal = async (total: number) => {
+    await grade(page, SHEET);
+    await expect(page.locator('thead .total small')).toHaveText(`/ ${total}`);
+    await expect(page.getByText(`Graded (${total})`)).toBeVisible();
+  };
+  const template = await editor.inputValue();
+  for (const source of [template, `${template}\n`]) {
+    await editor.fill(source);
+    await create.click();
+    await expect(page.getByText(authoring.unedited)).toBeVisible();
+    await expect(page.getByRole('textbox', { name: authoring.link, exact: true })).toHaveValue(/#1\.exercise\./);
+    await expectTotal(7);
+  }
+  await editor.fill(template.replace(authoring.template.title, 'Our exercise'));
+  await create.click();
+  await expect(page.getByText(authoring.outcomes.added('Our exercise'))).toBeVisible();
+  await expectTotal(8);
+});
