@@ -84,7 +84,8 @@ function judgeRefusal({ refusal, view }: Run, { stopped, refusals, framed, state
   deepEqual(framed, [refusal.gate]);
   ok(refusal.at === 'receive' || refusals[0]?.path.includes(`Q${stopped[0]?.at} `), 'the arrow must turn at the gate that refused');
   if (view.record.hold) deepEqual(/gate (\d)/i.exec(result)?.[1], String(refusal.gate));
-  if (view.record.hold && refusal.gate === 1) match(result, new RegExp(`It (is|was) ${refusal.from}\\.`));
+  if (view.record.hold && refusal.gate === 1)
+    match(result, refusal.from === 'HELD' ? /HELD is final/ : new RegExp(`It was ${refusal.from}\\.`));
 }
 
 function judgeReadings({ view, effect, refusal, wasInDlq }: Run, { readings }: Drawn): void {
@@ -95,12 +96,12 @@ function judgeReadings({ view, effect, refusal, wasInDlq }: Run, { readings }: D
     'Was in the DLQ': !isInDlq && wasInDlq,
     'Never in the DLQ': !isInDlq && !wasInDlq,
     'Not yet': ['READY', 'RETRY'].includes(record.state) && !wasInDlq,
-    [`Was ${refusal?.from}`]: refusal?.gate === 1,
+    [refusal?.from === 'HELD' ? 'Already HELD' : `Was ${refusal?.from}`]: refusal?.gate === 1,
   };
   const [first = '', approval, remediation = '', known = '', ...facts] = readings;
   ok(isTrue[first], `gate 1 reads "${first}" in ${record.state}`);
   deepEqual(approval, request.approved ? 'Approved' : 'Not yet');
-  deepEqual([/v2/.test(remediation), /fixed/i.test(remediation)], [view.supported.includes(2), request.remediation_fixed]);
+  deepEqual([/v2/.test(remediation), /Fixed|Marked fixed/.test(remediation)], [view.supported.includes(2), request.remediation_fixed]);
   deepEqual(known.replace('Earlier: ', ''), effect);
   deepEqual(facts, [
     `${record.age} of ${policy.ttl} ticks`,

@@ -15,6 +15,7 @@ const COMPOUNDS = [
   'ต้น|เหตุ',
   'หาย|ค้าง',
   'รับ|ช่วง',
+  'รับ|ไม่|ไหว',
 ];
 
 export const joinWords = (text: string): string =>

@@ -46,7 +46,7 @@ const GROUPS: [Group; 9] = [
     Group {
         folders: &["labs/lifecycle", "exercises/dlq"],
         crates: &[],
-        tests: r"lifecycle|/(accessibility|agent|diagram|free-play|levels|one-view|operator|scenario|story)\.spec",
+        tests: r"lifecycle|/(accessibility|agent|case-history|diagram|free-play|gate-rings|levels|one-view|operator|scenario|story)\.spec",
     },
 ];
 

@@ -101,7 +101,7 @@ withoutInitStorage('the course file, opened from disk: every lab, Practice and T
   await solveFirstContact(page);
   await openSection(page, headerTexts.en.sections.practice);
   await expect(page.locator('.exercises .done')).toHaveCount(1);
-  await expect(page.locator('.exercises')).toHaveCount(12);
+  await expect(page.locator('.exercises')).toHaveCount(11);
   await page.getByRole('link', { name: headerTexts.en.sections.teach, exact: true }).click();
   const codes = Object.values(released).map(([first]) => first);
   await page.getByRole('textbox', { name: gradebook.field }).fill(`Malee: ${codes.join(' ')}`);

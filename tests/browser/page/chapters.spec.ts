@@ -7,6 +7,7 @@ import { path } from '../../../web/src/site/path.ts';
 import { questions } from '../../../web/src/site/review/questions.ts';
 import type { LabName } from '../../../web/src/site/structure.ts';
 import { navigationTexts } from '../../../web/src/site/text/navigation.ts';
+import { overviewTexts } from '../../../web/src/site/text/overview.ts';
 import course from '../../released/14914917/course.json' with { type: 'json' };
 import released from '../../released/level-codes.json' with { type: 'json' };
 import { referenceLink } from '../drill-reference.ts';
@@ -76,7 +77,7 @@ test('an ending names its open stops instead of saying that it is done, and each
 test('the review alone does not finish the course', async ({ page }) => {
   const answers = questions.map(({ id, right }) => `first.${id}=${right}`).join('&');
   await openWith(page, 'learn.html#end', { 'dlq-lab-review-v1': answers, 'dlq-lab-course-v1': 'page.end=1' });
-  await expect(page.locator('.remaining summary')).toHaveText('Still open: 25 stops');
+  await expect(page.locator('.remaining summary')).toHaveText(['Still open: 19 stops', 'No mark yet: 7 exercises']);
   await expect(page.locator('body')).not.toContainText(map.finished);
   await expect(page.locator('.total')).toHaveText(map.marks(0, 7));
   await expect(page.locator('main')).not.toContainText(/teacher/i);
@@ -94,7 +95,9 @@ test('a drill that was passed on a replay has no mark on the map, its ending, Pr
 
 test('the main lab’s recap says what follows, and the bonus leads back to the next open stop', async ({ page }) => {
   await open(page, 'index.html#story-recap');
-  await expect(page.locator('dlq-panel')).toContainText(navigation.courseFollows(3, 22));
+  await expect(page.locator('dlq-panel')).toContainText(navigation.outlook.text);
+  await page.getByRole('link', { name: navigation.outlook.link }).click();
+  await expect(page.locator('main.map')).toBeVisible();
   await openWith(page, 'incident.html#agent-v2', { 'dlq-lab-course-v1': 'decision.upsert=1' });
   await expect(page.locator('.pager [rel=next]')).toHaveText(`${navigation.backToCourse} ${navigation.stops['second-reader']}`);
 });
@@ -124,3 +127,44 @@ test('the single file leads from the map through an ending to the hand-in', asyn
   await whole(page);
   await expect(page.locator('.total')).toContainText('0 of 7');
 });
+
+test('an ending has the score so far, and the finish links to each missing mark', async ({ page }) => {
+  const finished = Object.assign({}, ...course.map(({ changes }) => changes));
+  const stored = { ...finished, 'dlq-lab-flow-levels': '', 'dlq-lab-pattern-exercises': '' };
+  await openWith(page, 'learn.html#dlq-recap', stored);
+  await expect(page.locator('.so-far')).toHaveText(endings.soFar(4, 7));
+  await open(page, 'learn.html#end');
+  const missing = page.locator('p.remaining', { hasText: overviewTexts.en.noMark }).getByRole('link');
+  // The first was passed only on a replay.
+  const stops = ['first-incident-v2', 'pattern-exercises', 'flow-levels'] as const;
+  await expect(missing).toHaveText(stops.map((it) => navigation.stops[it]));
+});
+
+test('Practice says which exercises earn a mark, and lists the earlier drills only for those who use them', async ({ page }) => {
+  const { marks, drills } = overviewTexts.en;
+  const earlier = page.getByText(drills.earlier.name);
+  await open(page, 'learn.html');
+  await expect(earlier).toHaveCount(0);
+  await open(page, 'practice.html');
+  await expect(page.getByText(marks.course.open)).toHaveCount(7);
+  await expect(page.getByText(marks.bonus.open)).toHaveCount(2);
+  await expect(earlier).toHaveCount(0);
+  await open(page, 'practice.html#incident');
+  await page.locator('#incident a').first().click();
+  await expect(page.locator('.brief, [data-forward]').first()).toBeVisible();
+  for (const address of ['practice.html', 'learn.html']) {
+    await openWith(page, address, { 'dlq-lab-assigned-v1': 'incident first-incident' });
+    await expect(earlier).toHaveCount(1);
+  }
+});
+
+for (const language of ['en', 'th'] as const)
+  test(`the map, Tools and the finish link to the checklist by its title, in ${language}`, async ({ page }) => {
+    const answers = questions.map(({ id, right }) => `first.${id}=${right}`).join('&');
+    await openWith(page, `learn.html?lang=${language}#checklist`, { 'dlq-lab-review-v1': answers });
+    const title = await page.locator('main h1').innerText();
+    for (const address of [`tools.html?lang=${language}`, `learn.html?lang=${language}`, `learn.html?lang=${language}#end`]) {
+      await open(page, address);
+      await expect(page.locator('main a[href$="#checklist"]')).toHaveText(title);
+    }
+  });

@@ -80,7 +80,7 @@ test('a case that was played alone does not make the six cases skip their first'
   await embed(page, { lab: 'lifecycle', start: 'story4' });
   await action(page, 'hold').click();
   await embed(page, { lab: 'lifecycle', start: 'story-continue' });
-  await expect(page.locator('.dock')).toContainText('A ฿100 order waits in a queue');
+  await expect(page.locator('.dock')).toContainText('A ฿100 order for a video review waits in a queue');
 });
 
 test('a design that passes is shown surviving a crash', async ({ page }) => {

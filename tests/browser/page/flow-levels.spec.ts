@@ -193,7 +193,7 @@ test('after a redrive of all at once, each release of the slider runs that rate'
   for (const rate of [12, 20, 40, 60]) {
     await slider(page).press('ArrowRight');
     await expectRun(`${rate} a second`, '0', [], [false, false]);
-    await expect(state(page)).toContainText(done);
+    await expect(state(page)).toContainText(rate < 60 ? done : 'Solved. But this rate leaves no headroom');
   }
   expect(await stored(page)).toContain(`dlq1.${REDRIVE}.1.r0-`);
   await expect(forward(page)).toBeVisible();

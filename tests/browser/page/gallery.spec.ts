@@ -14,7 +14,7 @@ import { windows } from '../stop-window.ts';
 
 /** By an entry's title, a part of the first screen that no other entry has. */
 const OPENS: Record<string, string> = {
-  'Six dead letters': 'A ฿100 order waits in a queue',
+  'Six dead letters': 'A ฿100 order for a video review waits in a queue',
   'An AI agent’s tool call': 'Run the agent',
   'Free play': 'The message is waiting in the main queue',
   'The wrong fix': 'marked the cause as fixed',

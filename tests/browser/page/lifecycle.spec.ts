@@ -91,7 +91,7 @@ test('a redrive is HELD by each gate that does not pass, with its reason', { tag
     await after(lab, redriven);
     await lab.key('d');
     await lab.key('d');
-    await expectHeld(lab, 'not_quarantined');
+    await expectHeld(lab, 'not_quarantined', 'HELD is final in this model.');
   });
   await test.step('beyond the budget gate 8 holds it, which no way of the course leads to', async () => {
     await lab.situation('budget_used');

@@ -224,3 +224,15 @@ testOf('pattern-exercises')('the solved relay exercise shows its consumer skippi
   await expect(page.locator('.seq-step').last()).toContainText(diagram.known);
   await expect(page.locator('.crash-points')).toHaveCount(0);
 });
+
+testOf('pattern-exercises')('on a phone, every check that a design fails is in view', async ({ page, opened }) => {
+  await page.setViewportSize(windows.phone);
+  await opened('outbox-relay');
+  for (const name of ['step', 'step', 'step', 'crash']) await control(page, name).press('Enter');
+  for (const choice of ['relay-publishes-first', 'relay-marks-first', 'publish-then-commit'] as const) {
+    await page.locator('select', { hasText: words.choices[choice] }).selectOption({ label: words.choices[choice] });
+    await control(page, 'check').click();
+    await expect(page.locator('.guarantees .changed').first()).toBeInViewport({ ratio: 1 });
+    for (const failing of await page.locator('.guarantees .failing').all()) await expect(failing).toBeInViewport({ ratio: 0.95 });
+  }
+});

@@ -4,7 +4,6 @@ import { cases, mainCases } from '../../../web/src/labs/lifecycle/cases/cases.ts
 import { deadLetter } from '../../../web/src/labs/lifecycle/cases/decisions.ts';
 import { words as enSource } from '../../../web/src/labs/lifecycle/cases/words.en.ts';
 import { words as thSource } from '../../../web/src/labs/lifecycle/cases/words.th.ts';
-import { navigationTexts } from '../../../web/src/site/text/navigation.ts';
 import { gates } from '../../../web/src/ui/gates.ts';
 import { faults } from '../axe.ts';
 import { choose } from '../decision.ts';
@@ -107,7 +106,7 @@ test.describe('the decision of case 1', () => {
     await choose(page, 'deploy');
     await press(page, 'work', 'redrive', 'consume', 'next');
     await turnTo(page, 'story-recap');
-    await expect(lab.answer).toHaveText(`${en.score(0, 1, 0, 0)} ${navigationTexts.en.courseFollows(3, 22)}`);
+    await expect(lab.answer).toHaveText(en.score(0, 1, 0, 0));
     await turnTo(page, 'story-continue');
     await expectCase(page, 'known_effect');
   });
@@ -207,7 +206,7 @@ test.describe('in Thai, by keyboard', () => {
     };
     await redriveAll(cases.slice(mainCases.length));
     await redriveAll(mainCases);
-    await expect(lab.answer).toHaveText(`${th.score(3, 12, 9, 0)} ${navigationTexts.th.courseFollows(3, 22)}`);
+    await expect(lab.answer).toHaveText(th.score(3, 12, 9, 0));
     expect(await faults(page)).toEqual([]);
   });
 });

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { words as en, type Term } from '../../../web/src/ui/glossary/words.en.ts';
 import { words as th } from '../../../web/src/ui/glossary/words.th.ts';
 import { faults } from '../axe.ts';
+import { allDecisions, choose } from '../decision.ts';
 import { embed, hosts } from '../embedded-view.ts';
 import { expect, test } from '../lab.ts';
 import { open } from '../released-links.ts';
@@ -79,3 +80,13 @@ for (const [name, viewport] of Object.entries(windows))
     await expect(markedTerms(page)).toHaveCount(4);
     for (const term of await markedTerms(page).all()) await expectOpensInPlace(page, term);
   });
+
+test('each term of the retry storm’s answer has its own definition', async ({ page }) => {
+  await open(page, 'flow.html#retry-storm');
+  await choose(page, allDecisions.find(({ id }) => id === 'retry-storm')?.right ?? '');
+  for (const term of ['backoff', 'jitter'] as const) {
+    await markedTerms(page).getByText(en[term].name).click();
+    await expect(page.locator('.definition')).toContainText(en[term].definition);
+    await page.keyboard.press('Escape');
+  }
+});

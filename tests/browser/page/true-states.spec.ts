@@ -6,7 +6,7 @@ test.use({ viewport: windows.laptop });
 
 test('a second redrive of a HELD message is refused at gate 1, and nowhere else', async ({ lab, page }) => {
   await turnTo(page, '1.lifecycle.c~d~s1-2~a~f~d');
-  await expect(lab.answer).toContainText('gate 1 (Quarantined). It is HELD. Only a QUARANTINED message can be redriven.');
+  await expect(lab.answer).toContainText('gate 1 (Quarantined). HELD is final in this model.');
   await expect(page.locator('.gate.decides')).toHaveAttribute('data-gate', 'quarantined');
   await expect(page.locator('[data-transition$=" HELD"]')).toHaveAttribute('data-transition', 'HELD HELD');
 });

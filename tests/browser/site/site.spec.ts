@@ -268,9 +268,7 @@ test('a case of the main lab opens without a request, and Back returns to the sa
 });
 
 test('Practice counts only codes that verify, continues at the first unsolved exercise, and follows other tabs', async ({ page, context }) => {
-  await page.goto('./practice.html');
-  await expect(page.locator('#incident a').first()).toBeHidden();
-  await page.locator('#incident summary').click();
+  await page.goto('./practice.html#incident');
   const sizes = { drills: 5, incident: 3, levels: 13, 'walls-levels': 3, 'crash-levels': 12, 'pattern-exercises': 4, 'flow-levels': 9, 'schedule-levels': 8, code: 1, handlers: 8 };
   for (const [id, size] of Object.entries(sizes)) await expect(page.locator(`#${id}`).getByRole('listitem')).toHaveCount(size);
   await expect(page.getByText('0 of 13 solved')).toBeVisible();

@@ -51,6 +51,12 @@ test('a single schedule is explained, with its system and next runs and no false
     }
     await expect(page.locator('.next-runs li').first()).toContainText('04:00 – 04:59');
   });
+  await test.step('a job in another zone has each time with its zone', async () => {
+    await enter(page, 'CRON_TZ=UTC\n0 2 * * * /bin/report\n');
+    await expect(page.locator('.summary .description')).toContainText('(UTC)');
+    await expect(page.locator('.dock')).toContainText('09:00 (Asia/Bangkok)');
+    await expect(page.locator('.dock')).toHaveCSS('box-shadow', 'none');
+  });
   await enter(page, '');
   await expect(page.getByText(words.summary.empty)).toBeVisible();
   await expect(page.getByRole('alert')).toHaveCount(0);

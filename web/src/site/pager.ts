@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { NextPage } from '../ui/lab.ts';
 import type { SiteContext } from './context.ts';
 import { type CourseStop, coursePath, endingOf, handInOf, type Link, type Part, partOf, partsOf } from './course.ts';
-import { isChapter, minutesOf, type Stop } from './path.ts';
+import { isChapter, type Stop } from './path.ts';
 import { firstOpenOf, nextOnPath, resumeStop } from './resume.ts';
 import { type Completion, lacksMark, openStops, stopStatus, unverifiedCompletion } from './status.ts';
 import type { Position } from './stop-bar.ts';
@@ -41,14 +41,19 @@ function onwardOf(site: SiteContext, stop: Stop | undefined): Neighbors {
   return { next: next ?? nextOnPath(site, completion), isReturn: !next };
 }
 
+/** The small single file has neither drills nor code. */
+function outlookOf({ language, labs, href }: SiteContext): TemplateResult | undefined {
+  const { text, link } = navigationTexts[language].outlook;
+  return labs.includes('code') ? html`<p class="outlook">${text} <a href=${href('learn')}>${link}</a></p>` : undefined;
+}
+
 /** Where the forward button finally leads. Within a stop, the lab itself leads from entry to entry. */
 export function nextPageOf(site: SiteContext, stop: Stop | undefined, entry?: string): NextPage | undefined {
   const words = navigationTexts[site.language];
   const { next, isReturn } = onwardOf(site, stop);
   const isOnPath = entry !== undefined && entry === stop?.entries?.at(-1);
-  const left = stop?.id === 'lifecycle' ? openStops(partOf(site, stop)?.stops.slice(1) ?? [], unverifiedCompletion()) : [];
-  const note = left.length > 0 ? words.courseFollows(left.length, minutesOf(left)) : undefined;
-  return next && { label: `${isReturn ? words.backToCourse : words.next}: ${next.name}`, href: next.href, isOnPath, note };
+  const outlook = stop?.id === 'lifecycle' ? outlookOf(site) : undefined;
+  return next && { label: `${isReturn ? words.backToCourse : words.next}: ${next.name}`, href: next.href, isOnPath, outlook };
 }
 
 export function pager(site: SiteContext, stop: Stop | undefined): TemplateResult {

@@ -1,22 +1,33 @@
 // The Practice page: every exercise by chapter, whether it is solved, and where to continue.
 import { html, nothing, type TemplateResult } from 'lit';
 import { icon } from '../ui/shell/icon.ts';
+import { assigned, courseExercises } from './assigned.ts';
 import { exercisesOf } from './completion.ts';
 import type { SiteContext } from './context.ts';
 import { exerciseSetsOf, handInOf, type Part, partsOf } from './course.ts';
 import { namesIn } from './lab-names.ts';
 import { isChapter } from './path.ts';
-import { allTasksOf, type PracticeSet, practiceSetsOf, statusBadge, type Task, tasksOf } from './progress.ts';
+import { allTasksOf, isOffered, type PracticeSet, practiceSetsOf, statusBadge, type Task, tasksOf } from './progress.ts';
 import { textLink } from './screen.ts';
 import type { Completion } from './status.ts';
-import { ungraded } from './structure.ts';
+import { type LabName, ungraded } from './structure.ts';
 import { overviewTexts } from './text/overview.ts';
 
 const TICK = 'M5 12.5l5 5L19 7';
 
+const offeredSets = (site: SiteContext): LabName[] => exerciseSetsOf(site).filter(isOffered);
+
+/** Whether the exercise earns a mark. */
+function markOf({ name, isSolved, lacksMark }: Task, words: (typeof overviewTexts)['en']): unknown {
+  const kind = courseExercises.includes(name) ? 'course' : assigned.bonus.includes(name) ? 'bonus' : undefined;
+  if (!kind) return nothing;
+  if (lacksMark) return html`<small class="no-mark">${words.noMark}</small>`;
+  return html`<small class="mark">${words.marks[kind][isSolved ? 'earned' : 'open']}</small>`;
+}
+
 /** The first open exercise in the order of the sets; what is behind a fold comes last. */
 function nextExercise(site: SiteContext, completion: Completion): Task | undefined {
-  const ids = exerciseSetsOf(site);
+  const ids = offeredSets(site);
   const shown = ids.filter((id) => id !== 'incident').flatMap((id) => tasksOf(site, id, completion));
   const tasks = [...shown, ...ids.flatMap((id) => allTasksOf(site, id, completion))];
   return tasks.find(({ isDone }) => !isDone);
@@ -26,12 +37,13 @@ export function practicePage(site: SiteContext, completion: Completion | undefin
   const words = overviewTexts[site.language];
   const next = completion && nextExercise(site, completion);
   const itemsOf = (tasks: Task[]) =>
-    tasks.map(({ href, title, isDone, isSolved, lacksMark, pass }, index) => {
+    tasks.map((task, index) => {
+      const { href, title, isDone, isSolved, pass } = task;
       const state = isSolved || pass === 'own' ? 'done' : isDone ? 'reviewed' : '';
       const note = pass ? words.codePasses[pass] : state === 'reviewed' && words.reviewed;
       return html`<li><a class=${state} aria-current=${href === next?.href ? 'step' : nothing} href=${href}>
         ${state === 'done' ? html`<b role="img" aria-label=${words.solved}>${icon(TICK)}</b>` : html`<b aria-hidden="true">${index + 1}</b>`}
-        <span>${title} ${note ? html`<small>${note}</small>` : nothing}${lacksMark ? html`<small class="no-mark">${words.noMark}</small>` : nothing}</span>
+        <span>${title} ${note ? html`<small>${note}</small>` : nothing}${markOf(task, words)}</span>
       </a></li>`;
     });
   const drills = html`<section class="site-card" id="drills">
@@ -54,7 +66,9 @@ export function practicePage(site: SiteContext, completion: Completion | undefin
   };
   const chapter = ({ id, label, title }: Part) =>
     isChapter(id) ? html`<h2 id=${id}>${label}: ${title}</h2>${practiceSetsOf(site, id).map(card)}` : nothing;
-  const credited = exercisesOf(site, completion).map(({ status }) => status === 'credited');
+  const credited = exercisesOf(site, completion)
+    .filter(({ set }) => isOffered(set))
+    .map(({ status }) => status === 'credited');
   const verb = credited.includes(true) ? words.continue : words.start;
   const finished = credited.includes(false) ? words.allAnswered : words.allSolved;
   const summary = next ? html`<a class="button primary" href=${next.href}>${verb}: ${next.title}</a>` : html`<b>${finished}</b>`;

@@ -10,6 +10,7 @@ import { namesIn } from './lab-names.ts';
 import { isPractice } from './registry.ts';
 import { type Completion, isPracticed } from './status.ts';
 import { type ChapterId, chapters, type LabName } from './structure.ts';
+import { usesEarlierDrills } from './teach/earlier-drills.ts';
 import { overviewTexts } from './text/overview.ts';
 
 /** The code lab has two sets: `code` is chapter 1's assignment, and `handlers` chapter 2's exercises. */
@@ -34,12 +35,15 @@ export interface Task {
 
 const isCoding = (set: string): set is 'code' | 'handlers' => set === 'code' || set === 'handlers';
 
+/** The earlier drills are listed only for someone who uses them, or has followed a link to their list. */
+export const isOffered = (set: string): boolean => set !== 'incident' || location.hash === '#incident' || usesEarlierDrills();
+
 /** The path's drills span the course, so they are in no chapter's list. */
 export function practiceSetsOf({ labs, language, href }: SiteContext, chapter: ChapterId): PracticeSet[] {
   const ids: PracticeSet['id'][] = chapters[chapter].filter((lab) => labs.includes(lab) && isPractice(lab) && lab !== 'incident-v2');
   if (chapter === 'idempotency' && labs.includes('code')) ids.push('handlers');
   const { coding, drills } = overviewTexts[language];
-  return ids.map((id) => {
+  return ids.filter(isOffered).map((id) => {
     if (isCoding(id)) return { id, ...coding[id], href: `${href('code')}#${id === 'code' ? 'state-machine' : 'ack-order'}` };
     if (id === 'incident') return { id, ...drills.earlier, href: `${href(id)}#first-incident` };
     return { id, name: namesIn(language)[id], description: outline[language][id]?.description ?? '', href: href(id) };

@@ -49,6 +49,8 @@ class StopWindow implements StopLayout {
   /** Called before a press in the bar or the panel takes effect. */
   onInput: (() => void) | undefined;
   onDecided: ((decision: string) => void) | undefined;
+  onNavigate: ((left: string, opened: string) => void) | undefined;
+  isRevisit: (() => boolean) | undefined;
 
   #setup = '';
   #resume: Link | undefined;
@@ -74,7 +76,8 @@ class StopWindow implements StopLayout {
     }
     // The keys that scroll a page scroll only the element that has the focus. Not captured, so that a lab's shortcut comes first.
     addEventListener('keydown', ({ target, key }) => {
-      if (target !== document.body || !SCROLL_KEYS.test(key)) return;
+      const isPage = target instanceof Element && target.matches('body, main.stop');
+      if (!isPage || !SCROLL_KEYS.test(key)) return;
       this.#isFollowing = false;
       focusPicture();
     });

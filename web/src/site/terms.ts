@@ -64,6 +64,7 @@ export const terms: Record<Term, { chapter: ChapterId; lab: LabName; link: strin
   blocking: { chapter: 'streams', lab: 'flow', link: 'poison' },
   rateLimit: { chapter: 'streams', lab: 'flow', link: 'retry-storm' },
   backoff: { chapter: 'streams', lab: 'flow', link: 'retry-storm' },
+  jitter: { chapter: 'streams', lab: 'flow', link: 'retry-storm' },
   lag: { chapter: 'streams', lab: 'flow', link: 'useful-age' },
   ledger: { chapter: 'streams', lab: 'flow', link: 'useful-age' },
   kafkaTransaction: { chapter: 'streams', lab: 'delivery', link: '1.patterns....exactly-once' },

@@ -4,6 +4,7 @@ import { outline } from '../../build/outline.ts';
 import type { SiteContext } from './context.ts';
 import { namesIn } from './lab-names.ts';
 import { type Tool, tools } from './structure.ts';
+import { courseTexts } from './text/course.ts';
 import { overviewTexts } from './text/overview.ts';
 
 export function toolsPage({ language, labs, href }: SiteContext): TemplateResult {
@@ -13,5 +14,7 @@ export function toolsPage({ language, labs, href }: SiteContext): TemplateResult
     <p>${outline[language][tool]?.description}</p>
     <figure><figcaption>${overviewTexts[language].exampleResult}</figcaption>${overviewTexts[language].results[tool]}</figure>
   </section>`;
-  return html`<div class="site-cards">${tools.filter((tool) => labs.includes(tool)).map(card)}</div>`;
+  const { title, lead } = courseTexts[language].checklist;
+  return html`<div class="site-cards">${tools.filter((tool) => labs.includes(tool)).map(card)}</div>
+    <section class="site-card entry"><h2><a href="${href('learn')}#checklist">${title}</a></h2><p>${lead}</p></section>`;
 }

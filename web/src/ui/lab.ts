@@ -1,4 +1,5 @@
 // What a lab's element receives from the element around it, and the events that it sends.
+import type { TemplateResult } from 'lit';
 import type { LitElement } from 'lit';
 import type { LabId, Manifest } from '../core/manifest.ts';
 import type { StopLayout } from './shell/stop-layout.ts';
@@ -52,8 +53,8 @@ export interface NextPage {
   href: string;
   /** Whether the lab's current entry is a stop of the course. If not, the lab's own next entry comes first. */
   isOnPath: boolean;
-  /** For the main lab's recap, because its bar does not show the course: how much of the chapter follows. */
-  note?: string | undefined;
+  /** For the main lab's recap, because its bar does not show the course: what follows, with a link to the map. */
+  outlook?: TemplateResult | undefined;
 }
 
 /** What is told of a step: its answer, the link to the moment after it, and what was predicted. */

@@ -13,7 +13,7 @@
     - img "3. แก้ต้นเหตุ"
     - img "4. Side effect"
     - img "5. อายุ": 5 อายุ
-    - img "6. ID ของงาน"
+    - img "6. Operation ID"
     - img "7. เนื้อหา": 7 เนื้อหา
     - img "8. โควตา redrive"
     - text: READY รอคิว RETRY QUARANTINED รอคุณตรวจ HELD ติด gate SUCCEEDED ประมวลผลแล้ว REDRIVEN ส่งกลับแล้ว
@@ -55,8 +55,8 @@
         - button "เวลา +1"
         - text: "/ไม่ผ่าน: อายุ \\d+ tick หมดอายุเมื่อครบ \\d+/"
       - listitem:
-        - text: 6. ID ของงาน
-        - radiogroup "ID ของงาน":
+        - text: 6. Operation ID
+        - radiogroup "Operation ID":
           - radio "เดิม" [checked]
           - text: เดิม
           - radio "ถูกแก้"

@@ -9,3 +9,15 @@ export function writeFragment(link: string): void {
   const { hash } = location;
   pending = setTimeout(() => location.hash === hash && history.replaceState(history.state, '', link ? `#${link}` : location.pathname + location.search), 250);
 }
+
+const VISITED = 'dlq-lab-visited';
+
+export const isPushedFragment = (): boolean => history.state === VISITED;
+
+/** Adds a history entry, so that Back returns to `left`. A frame adds none, because it shares its host's history. */
+export function pushFragment(left: string, opened: string): void {
+  if (parent !== window || left === opened) return;
+  clearTimeout(pending);
+  history.replaceState(VISITED, '', `#${left}`);
+  history.pushState(VISITED, '', `#${opened}`);
+}

@@ -5,6 +5,7 @@ import type { SiteContext } from '../../site/context.ts';
 import { header } from '../../site/header.ts';
 import { preferred, storePreference } from '../../site/preferences.ts';
 import { type Addresses, names } from '../../site/registry.ts';
+import { skipLink } from '../../site/skip-link.ts';
 import { type Position, startSheets, stopBar } from '../../site/stop-bar.ts';
 import { stopWindow } from '../../site/stop-window.ts';
 import type { PageName } from '../../site/structure.ts';
@@ -63,7 +64,8 @@ export function startNavigation(addresses: Addresses, renderContent?: RenderCont
     const isStop = top.classList.toggle('stop-bar', document.querySelector('main.stop, main.ending') !== null);
     const name = isStop && page !== 'lifecycle' && position && (position.stop?.title ?? title);
     speak(site.language, name || undefined);
-    render(isStop ? stopBar(site, { ...preferences, position, title, menu, dock: dock.dock }) : header(site, preferences), top);
+    const bar = isStop ? stopBar(site, { ...preferences, position, title, menu, dock: dock.dock }) : header(site, preferences);
+    render([skipLink(site.language), bar], top);
   };
   const update = (): void => {
     const site = context(chosenLanguage);

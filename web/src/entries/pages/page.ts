@@ -2,8 +2,9 @@
 import '../element/dlq-lab.ts';
 import type { DlqLab } from '../element/dlq-lab.ts';
 import type { Addresses } from '../../site/registry.ts';
+import { stopWindow } from '../../site/stop-window.ts';
 import { ignoreDoublePresses } from '../../ui/shell/double-press.ts';
-import { writeFragment } from '../element/fragment.ts';
+import { isPushedFragment, pushFragment, writeFragment } from '../element/fragment.ts';
 import { type RenderContent, startNavigation } from './navigation.ts';
 
 /** The lab whose present moment the address names. */
@@ -17,6 +18,7 @@ export function begin(addresses: Addresses, renderContent?: RenderContent): void
   open(location);
   // The event's own address: the present moment's may have been written over it since.
   window.addEventListener('hashchange', ({ newURL }) => open(new URL(newURL)));
+  if (addressed()) Object.assign(stopWindow, { onNavigate: pushFragment, isRevisit: isPushedFragment });
   addressed()?.addEventListener('dlq-lab-link', (event) => {
     const { link } = (event as CustomEvent<{ link: string }>).detail;
     writeFragment(link);

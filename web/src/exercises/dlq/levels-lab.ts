@@ -114,7 +114,7 @@ export class LevelsLabElement extends LevelsElement<Level> {
     const needsReset = name === 'last-tick' && Boolean(this.layout && grade?.distractor?.startsWith('too-'));
     const reset = { name: 'try-again', label: this.text.actions.reset, isPrimary: true, run: () => this.again(chosen) };
     const missed = isChecked && !grade?.distractor ? grade?.rubric.find(({ met }) => !met)?.name : undefined;
-    const mistake = missed && `${words.wrongWay} ${missed === 'reason' ? words.wrongReason : words.wrongEvidence}`;
+    const mistake = missed && (missed === 'reason' ? `${words.wrongWay} ${words.wrongReason}` : words.wrongEvidence);
     return {
       // Without a lab, the note is the whole task.
       grade: grade && isNoteOnly(name) ? { ...grade, goals: grade.goals.map(() => grade.passed) } : grade,

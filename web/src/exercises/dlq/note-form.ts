@@ -83,7 +83,7 @@ function reasonLabel(code: Reason, text: Text): string {
 function factList(note: NoteView, text: Text, { facts }: LevelsText): TemplateResult {
   const { names } = text.gates;
   const rows = [
-    [facts.operation, note.original_operation_id],
+    [html`<dlq-term name="operationId">${facts.operation}</dlq-term>`, note.original_operation_id],
     [facts.body, `SHA-256 ${note.original_body_hash.slice(0, HASH_DIGITS)}…, v${note.schema ?? '?'}`],
     [names.approval, facts.left(note.approved ? facts.approved : facts.none, note.remaining.redrives)],
     [names.remediation, note.remediation_fixed ? facts.fixed(note.supported.map((version) => `v${version}`).join(', ')) : facts.none],

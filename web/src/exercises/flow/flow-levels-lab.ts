@@ -185,7 +185,8 @@ export class FlowLevelsLabElement extends LevelsElement<FlowLevel> {
     if (name === REDRIVE_EXERCISE) {
       const { redrive, text } = this;
       const dock = redrive?.dock(text, words, units) ?? { result: undefined, count: 0, controls: undefined, text };
-      return { grade, goals, refusal, dock, due: redrive?.question(words, units) ?? '', isUntried: !redrive || (redrive.isUntried && !this.isChecked) };
+      const done = redrive?.lacksHeadroom ? words.redrive.noHeadroom : undefined;
+      return { grade, goals, refusal, dock, done, due: redrive?.question(words, units) ?? '', isUntried: !redrive || (redrive.isUntried && !this.isChecked) };
     }
     return {
       grade,

@@ -91,6 +91,12 @@ export class RedriveTask {
     return this.#run === this.#failure;
   }
 
+  /** Whether the redrive and the live messages together take all of the consumers' capacity. */
+  get lacksHeadroom(): boolean {
+    const { action, liveRate, capacity } = this.#run;
+    return (rateOf(action) ?? 0) + liveRate >= capacity;
+  }
+
   show(run: RedriveRun): void {
     this.#run = run;
     this.#phase = 'question';

@@ -22,6 +22,7 @@ export const words = {
     before: 'Before the redrive',
     failure: (backlog: string, late: string) => `You [#redrive:redrove] ${backlog} old orders at once. Behind them, ${late} live orders were late.`,
     question: (deadline: string) => `Which rate empties the [#dlq:DLQ] within ${deadline}, with no live order late?`,
+    noHeadroom: 'But this rate leaves no headroom: [#consumer:consumers] are at 100% load. [#redrive:Redriven] messages arrive after newer ones, so check versions where order matters.',
     rate: 'Redrive rate',
     perSecond: (rate: string) => `${rate} a second`,
     allAtOnce: 'All at once',

@@ -21,6 +21,7 @@ export const words: FlowLevelsText = {
     before: 'ก่อน redrive',
     failure: (backlog, late) => `คุณ [#redrive:redrive] ออเดอร์เก่า ${backlog} รายการรวดเดียว จนออเดอร์ใหม่ ${late} รายการล่าช้า`,
     question: (deadline) => `อัตราเท่าไรจึงส่งครบใน ${deadline} โดยออเดอร์ใหม่ไม่ช้า?`,
+    noHeadroom: 'แต่อัตรานี้ไม่เหลือกำลังเผื่อเลย เพราะ [#consumer:consumer] รับโหลดเต็ม 100% ส่วนข้อความที่ [#redrive:redrive] จะมาถึงหลังข้อความใหม่ ถ้าลำดับสำคัญต้องตรวจ version ด้วย',
     rate: 'อัตรา redrive',
     perSecond: (rate) => `วินาทีละ ${rate}`,
     allAtOnce: 'รวดเดียวทั้งหมด',

@@ -5,7 +5,7 @@ export const words: ClocksText = {
   decision: {
     unfixed: 'เก็บค่าที่มี timestamp ใหม่ที่สุด',
     failure: ({ lost }) => `เซิร์ฟเวอร์ 2 เครื่องอ่านแล้วแก้ราคาเดียวกัน โดยใช้เวลาจากนาฬิกาของตัวเอง\nทุกครั้งได้ “OK” แต่ราคาที่แก้หายไป ${lost} ครั้ง`,
-    question: 'ทำอย่างไรไม่ให้มีค่าใดหายเงียบ ๆ เลย?',
+    question: 'ทำอย่างไรไม่ให้มีค่าใดหายโดยไม่มี error?',
     result: ({ lost }) => `หาย ${lost}`,
     options: {
       sync: {
@@ -38,7 +38,7 @@ export const words: ClocksText = {
     },
   },
   edits: {
-    headline: 'ค่าที่หายเงียบ ๆ',
+    headline: 'ค่าที่หายโดยไม่มี error',
     together: 'ทั้งคู่อ่านราคาเดียวกัน แล้วแก้พร้อมกัน',
     saved: (price) => `บันทึก ${price}`,
     discarded: (price) => `✕ ${price} ถูกทิ้ง\nเพราะดูเก่ากว่า`,
@@ -120,7 +120,7 @@ export const words: ClocksText = {
     sent: (writer, value, stamp) => `${writer} เขียน ${value} (${stamp}) คำสั่งยังไปไม่ถึงฐานข้อมูล`,
     kept: (writer, value) => `ฐานข้อมูลบันทึก ${value} และตอบ OK ให้${writer}`,
     dropped: (writer) => `${writer} ได้รับ OK`,
-    stale: (writer, value) => `version check ปฏิเสธ ${value} เพราะราคาถูกแก้ไปก่อนแล้ว ${writer} ได้รับ error จึงอ่านใหม่แล้ว retry ได้ ข้อมูลไม่หายไปเงียบ ๆ`,
+    stale: (writer, value) => `version check ปฏิเสธ ${value} เพราะราคาถูกแก้ไปก่อนแล้ว ${writer} ได้รับ error จึงอ่านใหม่แล้ว retry ได้ ข้อมูลจึงไม่หายโดยไม่รู้ตัว`,
     conflict: (values) => `พบ conflict: ฐานข้อมูลเก็บทั้ง ${values} ไว้ให้ client ที่อ่านครั้งถัดไปตัดสิน`,
     started: (writer) => `${writer} เริ่มจับเวลา`,
     stopped: (writer, measured) => `${writer} หยุดจับเวลา: ${measured}`,
@@ -186,7 +186,7 @@ export const words: ClocksText = {
   },
   tradeOff: {
     'newest-timestamp-wins': 'ทำง่าย แต่นาฬิกาทุกเครื่องต้องตรงกัน',
-    'version-compare-and-set': 'ข้อมูลไม่หายเงียบ ๆ แต่ client ต้อง retry',
+    'version-compare-and-set': 'ไม่มีค่าที่หายโดยไม่มี error แต่ client ต้อง retry',
     'database-sequence': 'ไม่ต้อง retry แต่เขียนพร้อมกันแล้วค่าหาย',
     'logical-clock': 'ไม่ต้องมีตัวนับกลาง แต่เขียนพร้อมกันแล้วค่าหาย',
     'vector-clock': 'ข้อมูลไม่หาย แต่ client ต้อง merge เอง',

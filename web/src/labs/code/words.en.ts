@@ -172,7 +172,7 @@ export const words = {
       python:
         'Define `handle_message(conn, msg)`. Each delivery has its own psycopg 3 connection. You can import `psycopg` for its errors, row factories and types.',
     },
-    id: 'The producer’s ID, such as `r1`. A redelivery and a duplicate have the same one. It is not the broker’s `m1`.',
+    id: 'The operation ID, such as `r1`. A redelivery and a duplicate have the same one. It is not the broker’s `m1`.',
     credit: 'The account, whose row exists, and the integer to add to its balance.',
     pool: 'Gives a client, which has `query(text, values)` and `release()`. Use one client for a transaction.',
     result: 'A statement’s result has `rowCount` and `rows`. Placeholders are `$1` and `$2`. An error has a `code`.',
@@ -296,7 +296,7 @@ export const words = {
       sql_parameters: handler.problems.sql_parameters,
       no_handler: 'Define a function named handler, as the starter does.',
       foreign_promise: 'The handler waits for a promise that the checker does not control. Await only API calls and timers.',
-      unsupported: (name: string) => `The checker cannot simulate ${name} here. Use the business ID itself as the key.`,
+      unsupported: (name: string) => `The checker cannot simulate ${name} here. Use the operation ID itself as the key.`,
       nondeterministic: 'The same inputs led to different calls. Use only the message and the results of API calls.',
       shared_state:
         'The handler depends on a variable that outlives a delivery. A crash erases it and other workers cannot see it, so keep that state in the database.',

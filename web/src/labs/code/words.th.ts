@@ -165,7 +165,7 @@ export const words: CodeWords = {
       python:
         'ให้ประกาศ `handle_message(conn, msg)` การรับแต่ละครั้งได้ connection ของ psycopg 3 เป็นของตัวเอง และ import `psycopg` มาใช้ error, row factory และ type ได้',
     },
-    id: 'ID ที่ producer กำหนด เช่น `r1` ข้อความที่ส่งมาใหม่และข้อความซ้ำจะมีค่าเดิม ค่านี้ไม่ใช่ `m1` ของ broker',
+    id: 'Operation ID ที่ producer กำหนด เช่น `r1` ข้อความที่ส่งมาใหม่และข้อความซ้ำจะมีค่าเดิม ค่านี้ไม่ใช่ `m1` ของ broker',
     credit: 'บัญชีซึ่งมีแถวอยู่แล้ว และจำนวนเต็มที่ต้องบวกเข้า balance',
     pool: 'คืน client ซึ่งมี `query(text, values)` กับ `release()` ทั้ง transaction ต้องใช้ client ตัวเดียว',
     result: 'ผลของคำสั่งมี `rowCount` กับ `rows` ให้ใช้ `$1` และ `$2` เป็น placeholder ส่วน error มีฟิลด์ `code`',
@@ -285,7 +285,7 @@ export const words: CodeWords = {
       sql_parameters: handler.problems.sql_parameters,
       no_handler: 'ต้องประกาศฟังก์ชันชื่อ handler เหมือนในโค้ดตั้งต้น',
       foreign_promise: 'handler รอ promise ที่ตัวตรวจควบคุมไม่ได้ ให้ await เฉพาะคำสั่งใน API และ timer',
-      unsupported: (name) => `ตัวตรวจจำลอง ${name} ที่นี่ไม่ได้ ให้ใช้ business ID เป็น key โดยตรง`,
+      unsupported: (name) => `ตัวตรวจจำลอง ${name} ที่นี่ไม่ได้ ให้ใช้ operation ID เป็น key โดยตรง`,
       nondeterministic: 'input เดียวกันทำให้เรียกคำสั่งต่างกัน ให้ใช้เฉพาะข้อมูลจากข้อความและผลของ API',
       shared_state: 'handler พึ่งตัวแปรที่ค้างจากการรับครั้งก่อน ค่านี้จะหายเมื่อ crash และ worker อื่นมองไม่เห็น ให้เก็บในฐานข้อมูลแทน',
       too_many_calls: (limit) => `การรับหนึ่งครั้งเรียกเกิน ${limit} คำสั่ง ให้จำกัดจำนวนรอบของ polling หรือ retry`,

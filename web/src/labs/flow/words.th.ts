@@ -109,7 +109,7 @@ export const words: FlowText = {
   topics: { failures: 'Retry และ DLQ', delivery: 'การส่งข้อความและ replay', partitions: 'Partition', backlog: 'Consumer lag และ backlog' },
   csvColumns,
   customized: 'สถานการณ์นี้ถูกปรับค่าแล้ว กด “เริ่มใหม่” เพื่อยกเลิกสิ่งที่คุณเปลี่ยน',
-  checklist: 'ตรวจระบบของคุณด้วย checklist ก่อนขึ้น production',
+  checklist: 'ตรวจระบบของคุณด้วย checklist ก่อนใช้จริง',
   run: 'เริ่มจำลอง',
   stop: 'หยุด',
   hold: 'พักการจำลอง',

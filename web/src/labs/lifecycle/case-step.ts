@@ -48,6 +48,8 @@ export interface CaseStep extends Staging {
   hidesTakeaway?: boolean;
   /** A wrong option's run. The picture shows it, while the link, polls and events keep the learner's run. */
   copy?: LabScreen;
+  /** What follows the cases, with a link. */
+  outlook?: TemplateResult | undefined;
   /** Replaces the picture and the gates. */
   recap?: TemplateResult;
 }

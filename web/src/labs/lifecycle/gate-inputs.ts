@@ -6,7 +6,7 @@ import { icon } from '../../ui/shell/icon.ts';
 import { segments } from '../../ui/shell/segments.ts';
 import type { LabControl } from './allowed.ts';
 import type { LabContext } from './context.ts';
-import { readingOf } from './gate-readings.ts';
+import { readingOf, remediationFaults } from './gate-readings.ts';
 import { keyOf } from './keys.ts';
 
 const PENCIL = 'M4 20l1-4L16 5l3 3L8 19zM14 7l3 3';
@@ -32,8 +32,7 @@ export const hasControl = (gate: Gate, { allows }: LabContext): boolean => (CONT
 export const showsWholeInput = (gate: Gate, { screen, allows }: LabContext): boolean =>
   (CONTROLS[gate] ?? []).every(allows) && !(gate === 'body' && screen.view.request.candidate);
 
-function schemas({ screen: { view }, run, allows, words, hasCases, isFreePlay, keepsCaseControls }: LabContext): unknown {
-  if (!allows('supported')) return nothing;
+function schemas({ screen: { view }, run, words, hasCases, isFreePlay, keepsCaseControls }: LabContext): unknown {
   const { supported } = view;
   const choices = COURSE_SCHEMAS.map((it, index) => ({
     label: words.inputs.reads[index] ?? '',
@@ -71,7 +70,7 @@ function clock({ screen: { view }, run: { desk }, text, words }: LabContext, isS
 
 /** The gate's sentence has the same for screen readers. */
 export const reading = (gate: Gate, context: LabContext): unknown =>
-  html`<span class="reading" aria-hidden="true">${readingOf(gate, context).map((line) => html`<span>${line}</span> `)}</span>`;
+  html`<span class="reading" aria-hidden="true">${readingOf(gate, context).map(({ text, passes }) => html`<span class=${passes ? 'passing' : nothing}>${text}</span> `)}</span>`;
 
 /** A case has no +1 and no editor. */
 export function gateInput(gate: Gate, context: LabContext, isStory: boolean): unknown {
@@ -91,7 +90,12 @@ export function gateInput(gate: Gate, context: LabContext, isStory: boolean): un
       ]);
     case 'remediation': {
       const fixed = option(inputs.fixed, request.remediation_fixed, { remediation_fixed: !request.remediation_fixed });
-      return [schemas(context), allows('remediation') ? segments('checkbox', name, [fixed]) : nothing];
+      const { isUnreadable, isUnconfirmed } = remediationFaults(screen);
+      const part = (control: unknown, fails: boolean) => html`<span class="part ${fails ? '' : 'passing'}">${control}</span>`;
+      return [
+        allows('supported') ? part(schemas(context), isUnreadable) : nothing,
+        allows('remediation') ? part(segments('checkbox', name, [fixed]), isUnconfirmed) : nothing,
+      ];
     }
     case 'known_effect':
       if (!allows('effect')) return nothing;

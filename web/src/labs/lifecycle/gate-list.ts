@@ -40,9 +40,10 @@ export const isFolded = ({ isOnSite, isNarrow }: LabContext, step: CaseStep | un
 function describeInput({ gate, fact: input }: LiveGate, { screen, text, words }: LabContext): string {
   if (gate === 'known_effect') return words.effects[screen.effect];
   if ('body' in input && input.body.stored && input.body.candidate === false) return words.candidateDiffers;
-  if (!('remediation' in input) || input.remediation.of_candidate) return fact(input, text);
-  const { schema, covered, fixed } = input.remediation;
-  return covered && !fixed ? words.notMarkedFixed : text.facts.schema(schema, covered);
+  if (!('remediation' in input)) return fact(input, text);
+  const { schema, covered, fixed, of_candidate } = input.remediation;
+  const version = text.facts.schema(schema, covered) + (of_candidate ? ` (${text.facts.ofCandidate})` : '');
+  return covered && !fixed ? words.notMarkedFixed : version;
 }
 
 type Status = [verdict: keyof LabContext['words']['verdicts'] | undefined, sentence: string];
@@ -51,7 +52,9 @@ function statusOf(row: GateRow, context: LabContext): Status {
   const { screen, words } = context;
   const live = screen.gates.find(({ gate }) => redriveGateOf(gate) === row.gate);
   const isOff = live?.is_off ?? row.verdict === 'off';
-  const own = readingOf(row.gate, context).join(row.gate === 'remediation' ? '\n' : ' ');
+  const own = readingOf(row.gate, context)
+    .map(({ text }) => text)
+    .join(row.gate === 'remediation' ? '\n' : ' ');
   // After a redrive, three gates are not checked again, so their inputs may have changed since.
   if (!live)
     return isOff ? ['off', own] : [undefined, row.verdict === 'passed' && showsWholeInput(row.gate, context) ? words.passedBefore : own];
@@ -97,8 +100,9 @@ function item(row: GateRow, { deciding, explained, inView }: Emphasis, context: 
   const [judged, sentence] = statusOf(row, context);
   const isJudged = hasVerdicts(context, step) || gate === deciding;
   const verdict = judged === 'off' || (isJudged && !step?.hasNoGates) ? judged : undefined;
-  const isSpelled = !showsWholeInput(gate, context);
-  const kinds = { decides: gate === deciding, explained: explained.includes(gate) && !isSpelled, spelled: isSpelled };
+  const isSpelled = !step?.hasReadings && !showsWholeInput(gate, context);
+  const isRinged = gate === deciding && judged !== 'wouldPass';
+  const kinds = { decides: gate === deciding, ringed: isRinged, explained: explained.includes(gate) && !isSpelled, spelled: isSpelled };
   // Rendering during an input's click would restore its `checked`, and so cancel its change event.
   const onClick = ({ target }: Event) => target instanceof HTMLInputElement || point(gate);
   return html`<li class="gate ${classMap(kinds)}" data-gate=${gate} @click=${onClick} @keyup=${() => point(gate)} ${keepInView(gate === inView)}>

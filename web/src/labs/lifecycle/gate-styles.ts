@@ -51,9 +51,17 @@ export const gateStyles = css`
     font-weight: 600;
     color: var(--ink);
   }
-  .gate.decides .inputs {
+  /* The ring is around what fails: the whole input, one of gate 3's two, or the sentence that has what no control shows. */
+  .gate.ringed:not(.spelled) .inputs:not(:has(.passing)),
+  .gate.ringed:not(.spelled) .inputs:has(.passing) :is(.part:not(.passing) .segments, .reading > :not(.passing)),
+  .gate.ringed.spelled .status {
     outline: 2px solid var(--aside);
     border-radius: var(--radius-control);
+  }
+  .gate.ringed.spelled .status,
+  .gate.ringed .reading:has(.passing) > :not(.passing) {
+    margin-block: 2px;
+    padding-inline: var(--space-2);
   }
   .idle .gate:not(:hover, :focus-within) {
     --hand: var(--ink-soft);
@@ -62,7 +70,7 @@ export const gateStyles = css`
     display: flex;
     gap: 2px;
     align-items: center;
-    & .versions {
+    & :is(.part, .versions) {
       display: contents;
     }
     & .segments {
@@ -193,7 +201,7 @@ export const gateStyles = css`
       gap: 0;
       align-items: stretch;
     }
-    & .inputs > .segments {
+    & :is(.inputs, .part) > .segments {
       flex-flow: column;
     }
     & [type='range'] {

@@ -191,21 +191,24 @@ export class LifecycleLabElement extends LabShell {
 
   #openStart(link = this.start.link): void {
     if (!this.screen) return;
+    // Any other link without options keeps the current mode.
+    if (this.layout?.isRevisit?.() && !isTourLink(link) && !optionsIn(link))
+      this.#run.options = { ...this.#run.options, isAgent: false, isFreePlay: false };
     if (this.#isFree && (link === FORM || isTourLink(link) || asksTimeout(link))) {
-      this.#openEntry(link);
+      this.#openEntry(link, 'open');
       return;
     }
     this.#run.open(link);
     this.#startHome = this.#run.home;
   }
 
-  readonly #openEntry = (id: string): void => {
+  readonly #openEntry = (id: string, how: 'open' | 'visit' = 'visit'): void => {
     const { cases, start } = this;
     this.picks += 1;
     if (!cases) {
       // The shell reports a failed load.
       this.bootRest().then(
-        () => start === this.start && this.#openEntry(id),
+        () => start === this.start && this.#openEntry(id, how),
         () => undefined,
       );
     } else if (id === FORM) {
@@ -213,7 +216,7 @@ export class LifecycleLabElement extends LabShell {
       // The host's address must name the state again, so that a second link to the form opens it too.
       this.setLink(this.#run.address);
     } else {
-      cases.open(id);
+      cases[how](id);
     }
   };
 

@@ -3,6 +3,7 @@ import type { Refused } from '../../core/refused.ts';
 import type { Action, Answer, Forecast, HoldView, LabScreen, MomentView } from '../../core/view.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import { marksOf } from '../../ui/diagram/marks.ts';
+import { gateNumber } from '../../ui/picture/gate-number.ts';
 import type { Text } from '../../ui/text/en.ts';
 import { answerCode, codeOf } from './code.ts';
 import { stepName } from './steps.ts';
@@ -55,10 +56,18 @@ function expiry(screen: LabScreen, { expired }: LabWords): string {
   return screen.accepted?.at(-1)?.at === 'receive' ? `${expired.processed} ${expired.atReceive}` : expired.processed;
 }
 
+/** The gate that refused before gate 1 did, if it asked for work: an approval or a fix. The other gates refuse because of facts. */
+function awaitedWork({ path }: LabScreen): number | undefined {
+  const { at, refused_by } = path.findLast((it) => it.refused_by && it.refused_by !== 'quarantined') ?? {};
+  const isWork = refused_by === 'approval' || refused_by === 'remediation';
+  return at === 'redrive' && isWork ? gateNumber[refused_by] : undefined;
+}
+
 /** Gate 3 has two inputs. Like its card, this names the schema first, because only a deployed fix can be confirmed. */
 function causeOf({ at, reason }: HoldView, screen: LabScreen, { answer }: Text, words: LabWords): string {
   if (reason === 'unknown_effect' && screen.note_effect === 'happened') return `${words.effectAdvice.happened}\n${words.oneCode}`;
-  if (reason === 'not_quarantined' && screen.refusal) return words.notQuarantined(screen.refusal.from, answer.why[reason]);
+  if (reason === 'not_quarantined' && screen.refusal)
+    return words.notQuarantined(screen.refusal.from, answer.why[reason], awaitedWork(screen));
   if (rowsAt(at, screen.view).some(({ fact, verdict }) => verdict === 'stopped' && 'body' in fact && fact.body.stored))
     return words.candidateRefused;
   const isSupported = rowsAt(at, screen.view).some(({ fact }) => 'remediation' in fact && fact.remediation.covered);

@@ -32,6 +32,12 @@ export const taskStyles = css`
     font-size: var(--text-sm);
     color: var(--ink-soft);
   }
+  .outlook a {
+    /* A finger's height, without making the panel scroll. */
+    padding-block-start: 1.5rem;
+    color: var(--hand);
+    white-space: nowrap;
+  }
   .modes {
     display: flex;
     flex-wrap: wrap;

@@ -6,7 +6,7 @@ import { translated } from '../../ui/text/language.ts';
 export const words = {
   title: 'An order keeps failing. Is it safe to send it again?',
   setup: 'A dead-letter queue (DLQ) holds messages that keep failing. A redrive sends one back for another attempt.',
-  opening: ['A ฿100 order waits in a queue as a [message:message].', 'Your [worker#consumer:consumer], the program that takes orders from it, must charge once.'],
+  opening: ['A ฿100 order for a video review waits in a queue as a [message:message].', 'Your [worker#consumer:consumer], the program that takes orders from it, must charge once.'],
   simulation: 'A simulation: no real queue, and no real money.',
   simulationLabel: 'Simulation',
   deliver: 'Send the order',
@@ -58,7 +58,7 @@ export const words = {
   codeTool: 'Code the agent’s tool',
   verdicts: { passes: 'Passes', wouldPass: 'Would pass now', fails: 'Fails', failsAgain: 'Fails the second check', off: 'Turned off' },
   inputs: {
-    dlq: { notYet: 'Not yet', never: 'Never in the DLQ', inside: 'In the DLQ', left: 'Was in the DLQ', was: (state: string) => `Was ${state}` },
+    dlq: { notYet: 'Not yet', never: 'Never in the DLQ', inside: 'In the DLQ', left: 'Was in the DLQ', was: (state: string) => (state === 'HELD' ? 'Already HELD' : `Was ${state}`) },
     notYet: 'Not yet',
     approved: 'Approved',
     reads: ['Reads v1', 'v1 and v2'],
@@ -67,6 +67,7 @@ export const words = {
     supports: (versions: string) => `Reads ${versions || 'none'}`,
     version: (schema: string | null) => (schema === null ? 'No schema version' : `Sent as v${schema}`),
     markedFixed: 'Marked fixed',
+    candidateVersion: (schema: string | null) => (schema === null ? 'Now no version' : `Now sent as v${schema}`),
     earlier: 'Earlier:',
     schemas: 'Schemas that the consumer supports',
     effects: { none: 'None', unknown: 'Unknown', happened: 'Happened' },
@@ -106,7 +107,10 @@ export const words = {
   candidateDiffers: 'The candidate differs',
   candidateRefused: 'The candidate body differs from the original. Fix the consumer instead of editing the message.',
   passedBefore: 'Passed at the redrive, and not checked again',
-  notQuarantined: (state: string, why: string) => (state === 'HELD' ? `It is HELD. ${why}` : `It was ${state}. ${why} In this lab, every refusal ends in HELD.`),
+  notQuarantined: (state: string, why: string, gate: number | undefined): string =>
+    state === 'HELD'
+      ? `HELD is final in this model.${gate ? ` A real team would fix what gate ${gate} refused, and request a new redrive.` : ''}`
+      : `It was ${state}. ${why} In this lab, every refusal ends in HELD.`,
   placed: (state: string) => `This link has put the message in ${state}, as restoring a backup could.`,
   expired: { processed: 'It had expired, but was processed.', atReceive: 'Gate 5 guards only redrives; an ordinary delivery needs its own age check.' },
   passedAltered: 'Every gate that is turned on passed.',

@@ -4,7 +4,7 @@ import type { LabWords } from './words.en.ts';
 export const words: LabWords = {
   title: 'ออเดอร์ล้มเหลวซ้ำ ส่งใหม่ได้เลยไหม?',
   setup: 'Dead-letter queue (DLQ) คือคิวเก็บข้อความที่ล้มเหลวซ้ำ ๆ ส่วน redrive คือการส่งกลับไปลองอีกครั้ง',
-  opening: ['ออเดอร์ ฿100 ถูกส่งมารอในคิวเป็น [message:ข้อความ]', '[worker#consumer:Consumer] คือโปรแกรมที่หยิบออเดอร์จากคิว และต้องตัดเงินแค่ครั้งเดียว'],
+  opening: ['ออเดอร์จ้างตรวจวิดีโอ ฿100 รอในคิวเป็น [message:ข้อความ]', '[worker#consumer:Consumer] คือโปรแกรมที่หยิบออเดอร์จากคิว และต้องตัดเงินแค่ครั้งเดียว'],
   simulation: 'เป็นแบบจำลอง ไม่มีคิวจริงและเงินจริง',
   simulationLabel: 'แบบจำลอง',
   deliver: 'ส่งออเดอร์',
@@ -55,7 +55,7 @@ export const words: LabWords = {
   codeTool: 'ลองเขียน tool ของ agent',
   verdicts: { passes: 'ผ่าน', wouldPass: 'ถ้าตรวจตอนนี้จะผ่าน', fails: 'ไม่ผ่าน', failsAgain: 'ไม่ผ่านตอนตรวจซ้ำ', off: 'ข้ามการตรวจ' },
   inputs: {
-    dlq: { notYet: 'ยังไม่เข้า DLQ', never: 'ไม่เคยเข้า DLQ', inside: 'อยู่ใน DLQ', left: 'เคยอยู่ใน DLQ', was: (state) => `ตอนนั้นเป็น ${state}` },
+    dlq: { notYet: 'ยังไม่เข้า DLQ', never: 'ไม่เคยเข้า DLQ', inside: 'อยู่ใน DLQ', left: 'เคยอยู่ใน DLQ', was: (state) => (state === 'HELD' ? 'เป็น HELD แล้ว' : `ตอนนั้นเป็น ${state}`) },
     notYet: 'ยังไม่อนุมัติ',
     approved: 'อนุมัติแล้ว',
     reads: ['แค่ v1', 'v1 และ v2'],
@@ -64,6 +64,7 @@ export const words: LabWords = {
     supports: (versions) => (versions ? `อ่าน ${versions} ได้` : 'อ่านไม่ได้เลย'),
     version: (schema) => (schema === null ? 'ไม่ระบุ schema' : `ส่งมาเป็น v${schema}`),
     markedFixed: 'ระบุว่าแก้แล้ว',
+    candidateVersion: (schema) => (schema === null ? 'ตัวใหม่ไม่ระบุ schema' : `ตัวใหม่เป็น v${schema}`),
     earlier: 'ครั้งก่อน:',
     schemas: 'schema ที่ consumer รองรับ',
     effects: { none: 'ไม่เกิด', unknown: 'ไม่ทราบ', happened: 'เกิดแล้ว' },
@@ -103,7 +104,10 @@ export const words: LabWords = {
   candidateDiffers: 'candidate ไม่ตรงกับต้นฉบับ',
   candidateRefused: 'candidate ไม่ตรงกับต้นฉบับ ให้แก้ที่ consumer แทนการแก้ข้อความ',
   passedBefore: 'ผ่านแล้วตอน redrive และไม่ตรวจซ้ำ',
-  notQuarantined: (state, why) => (state === 'HELD' ? `สถานะเป็น HELD แต่ ${why}` : `ตอนนั้นเป็น ${state} แต่ ${why} ในแล็บนี้ถูกปฏิเสธแล้วจะเป็น HELD เสมอ`),
+  notQuarantined: (state, why, gate) =>
+    state === 'HELD'
+      ? `ในแบบจำลองนี้ HELD เป็นสถานะสุดท้าย${gate ? ` ส่วนทีมจริงจะแก้เรื่องที่ติด gate ${gate} แล้วขอ redrive ใหม่` : ''}`
+      : `ตอนนั้นเป็น ${state} แต่ ${why} ในแล็บนี้ถูกปฏิเสธแล้วจะเป็น HELD เสมอ`,
   placed: (state) => `ลิงก์นี้ย้ายข้อความมาไว้ที่ ${state} เหมือนถูกกู้คืนจาก backup`,
   expired: { processed: 'หมดอายุแล้ว แต่ยังถูกประมวลผล', atReceive: 'gate 5 ป้องกันเฉพาะการ redrive ส่วนการรับตามปกติต้องตรวจอายุเอง' },
   passedAltered: 'ผ่านทุก gate ที่ยังใช้ตรวจ',

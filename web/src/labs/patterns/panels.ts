@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { Cost, Growth, GuaranteeView, LineView, Screen } from '../../core/types/patterns.ts';
+import { keepInView } from '../../ui/shell/stop-layout.ts';
 import { bolt } from '../../ui/signs.ts';
 import type { Language } from '../../ui/text/language.ts';
 import type { PatternsText } from './words.en.ts';
@@ -30,7 +31,7 @@ export const design = ({ settings }: Screen, open: ((link: string) => void) | un
     )}
   </div>`;
 
-function guarantee(view: GuaranteeView, show: (link: string) => void, words: PatternsText): TemplateResult {
+function guarantee(view: GuaranteeView, isCheck: boolean, show: (link: string) => void, words: PatternsText): TemplateResult {
   const { counterexample } = view;
   const name = words.guarantees[view.guarantee].name;
   const verdict = !counterexample
@@ -38,11 +39,13 @@ function guarantee(view: GuaranteeView, show: (link: string) => void, words: Pat
     : view.is_broken
       ? html`<span class="changed">✕ ${words.broken}</span>`
       : html`<button aria-describedby=${view.guarantee} @click=${() => show(counterexample)}>${words.canFail}</button>`;
-  return html`<li><span id=${view.guarantee}>${name}</span> ${verdict}</li>`;
+  const fails = Boolean(counterexample);
+  return html`<li class=${fails ? 'failing' : nothing} ${keepInView(isCheck && fails)}><span id=${view.guarantee}>${name}</span> ${verdict}</li>`;
 }
 
-export const guarantees = (screen: Screen, show: (link: string) => void, words: PatternsText): TemplateResult =>
-  html`<ul class="guarantees" aria-label=${words.checks}>${screen.guarantees.map((it) => guarantee(it, show, words))}</ul>`;
+/** `isCheck`: they answer an exercise's Check, so those that fail stay in view. */
+export const guarantees = (screen: Screen, isCheck: boolean, show: (link: string) => void, words: PatternsText): TemplateResult =>
+  html`<ul class="guarantees" aria-label=${words.checks}>${screen.guarantees.map((it) => guarantee(it, isCheck, show, words))}</ul>`;
 
 function growthTable(growth: Growth, language: Language, words: PatternsText): TemplateResult {
   const count = new Intl.NumberFormat(language, { notation: 'compact', compactDisplay: 'long' });

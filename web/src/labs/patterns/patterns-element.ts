@@ -221,7 +221,7 @@ export class PatternsElement extends LabShell {
     const choose = exercise === 'reproduce' ? undefined : (link: string) => this.#do((engine) => engine.open(link));
     return html`<div class="side" ${keepInView(exercise === 'fix' && screen.log.length === 0)}>
       ${design(screen, choose, words)}
-      ${!exercise || exercise === 'checked' ? [commitCost(screen.cost, words), guarantees(screen, this.#play, words)] : nothing}
+      ${!exercise || exercise === 'checked' ? [commitCost(screen.cost, words), guarantees(screen, exercise === 'checked', this.#play, words)] : nothing}
     </div>`;
   }
 

@@ -89,6 +89,17 @@ const own = css`
     gap: 0.25rem 0.6rem;
     align-items: center;
   }
+  /* These Thai choices need the whole row, and say what they are about. */
+  .design:lang(th) {
+    position: relative;
+    & #publishing {
+      grid-column: 1 / -1;
+    }
+    & [for='publishing'] {
+      position: absolute;
+      clip-path: inset(50%);
+    }
+  }
   .design select:enabled {
     border-color: var(--hand);
   }
@@ -145,6 +156,13 @@ const own = css`
         position: sticky;
         top: calc(-1 * var(--space-1));
         z-index: 2;
+      }
+    }
+    /* What fails is next to its run. */
+    .exercise.checked .guarantees {
+      display: grid;
+      & .failing {
+        order: 1;
       }
     }
     .exercise:is(.fix, .checked) .program {

@@ -47,7 +47,7 @@ export const words: PeriodicText = {
           why: () => 'ตัวที่ค้างต่ออายุ [#lease:lease] ไม่ได้อยู่ดี และพอหายค้างก็ยังส่งซ้ำ',
         },
         fenced: {
-          label: 'ให้ระบบ billing ตรวจเลขรุ่นของ lease',
+          label: 'ให้ระบบ billing ตรวจหมายเลขลำดับของ lease',
           verdict: 'เลขนี้เรียกว่า [#fencing:fencing token]:',
           isPartial: true,
           why: () => '[#leader:leader] ใหม่ได้เลขสูงกว่า ระบบ billing เลยปฏิเสธเลขเก่า\nแต่ยังกันได้ไม่หมด ลองกด “ค้างหลังส่ง” ดู',
@@ -84,8 +84,8 @@ export const words: PeriodicText = {
     copies: (count) => `${count} ฉบับ`,
     duplicate: 'ได้ใบซ้ำ',
     missing: (count) => (count === 1 ? 'ไม่ได้รับ' : `ขาด ${count} ฉบับ`),
-    rejected: (token) => `ปฏิเสธรุ่น ${token}`,
-    token: (token) => `(รุ่น\u00a0${token})`,
+    rejected: (token) => `ปฏิเสธ #${token}`,
+    token: (token) => `#${token}`,
     skipped: 'key เดิม: ไม่ส่งซ้ำ',
   },
   lessons: {

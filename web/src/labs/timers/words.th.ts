@@ -47,7 +47,7 @@ export const words: TimersText = {
       },
       done: {
         label: 'บันทึกแถวเป็น DONE ก่อนส่ง',
-        verdict: 'หายเงียบ:',
+        verdict: 'หายโดยไม่มี error:',
         why: ({ lost }) => `พอ crash หลังบันทึก ก็มี timer ${lost} ตัวที่เป็น DONE ทั้งที่ยังไม่ได้ส่ง`,
       },
     },

@@ -4,7 +4,7 @@ import { keyed } from 'lit/directives/keyed.js';
 import { localStore, storageKeys } from '../../core/storage.ts';
 import { AGENT } from '../../labs/lifecycle/menu.ts';
 import { cast } from '../../ui/picture/cast.ts';
-import { assigned } from '../assigned.ts';
+import { assigned, courseExercises } from '../assigned.ts';
 import { exercisesOf } from '../completion.ts';
 import type { SiteContext } from '../context.ts';
 import { coursePath, handInOf, type Link, type Part, partsOf } from '../course.ts';
@@ -14,9 +14,9 @@ import { lessonExercises, minutesOf } from '../path.ts';
 import { firstOpenOf, resumable } from '../resume.ts';
 import { misses, score } from '../review/answers.ts';
 import { questions } from '../review/questions.ts';
-import { courseScore } from '../score.ts';
+import { courseScore, hasEveryMark } from '../score.ts';
 import { type Screen, splitScreen, textLink } from '../screen.ts';
-import { type Completion, gradedAt, openStops, unverifiedCompletion } from '../status.ts';
+import { type Completion, gradedAt, openStops, type Status, unverifiedCompletion } from '../status.ts';
 import { type ChapterId, chapters, tools } from '../structure.ts';
 import { navigationTexts } from '../text/navigation.ts';
 import { overviewTexts } from '../text/overview.ts';
@@ -65,7 +65,8 @@ function chapterWays(site: SiteContext, id: ChapterId, completion: Completion | 
     handInOf(site),
   ];
   return {
-    actions: html`<p>${words.onward[id]}</p>
+    actions: html`${hasEveryMark(site) ? html`<p class="so-far">${completion && courseScore(site, completion, words.soFar)}</p>` : nothing}
+      <p>${words.onward[id]}</p>
       <div class="buttons"><a class="button primary" data-forward data-action="next-page" href=${next?.href}>${navigationTexts[language].next}: ${name}</a></div>
       <div class="rest"><small>${localStore.read(storageKeys.course) ? words.rest : nothing}</small>${[...bonus, handInOf(site)].map(textLink)}</div>`,
     later: [id === 'idempotency' ? bonusLink(site, completion) : nothing, links.map(textLink)],
@@ -87,18 +88,20 @@ function finishWays(site: SiteContext, completion: Completion | undefined): Ways
   };
 }
 
-function unmarkedLinks(site: SiteContext, { stops }: Part, completion: Completion): Link[] {
-  const graded = stops.flatMap(gradedAt);
+/** A chapter lists its drills that were passed only on a replay, and the finish every mark that is missing. */
+function unmarkedLinks(site: SiteContext, { id, stops }: Part, completion: Completion): Link[] {
+  const graded = id === 'project' ? courseExercises : stops.flatMap(gradedAt);
+  const isListed = (status: Status) => status === 'done' || (status === 'open' && id === 'project');
   return exercisesOf(site, completion)
-    .filter(({ name, status }) => graded.includes(name) && status === 'done')
+    .filter(({ name, status }) => graded.includes(name) && isListed(status))
     .map(({ title, href }) => ({ name: title, href }));
 }
 
-function remaining({ language }: SiteContext, label: string, links: Link[]): TemplateResult | typeof nothing {
+function remaining(label: string, links: Link[], counted: (count: number) => string): TemplateResult | typeof nothing {
   if (links.length === 0) return nothing;
   if (links.length <= MAX_SHOWN_LINKS) return html`<p class="remaining"><b class="no-mark">${label}:</b> ${links.map(textLink)}</p>`;
   return html`<details class="remaining">
-    <summary class="no-mark">${label}: ${endingsTexts[language].stops(links.length)}</summary><p>${links.map(textLink)}</p>
+    <summary class="no-mark">${label}: ${counted(links.length)}</summary><p>${links.map(textLink)}</p>
   </details>`;
 }
 
@@ -107,15 +110,15 @@ export function endingScreen(site: SiteContext, part: Part, completion: Completi
   const [words, id] = [endingsTexts[language], part.id as EndingId];
   // Verification can only add to what remains, so the list need not wait for it, and push the button away later.
   const atBest = completion ?? unverifiedCompletion();
-  const open = openStops(id === 'project' ? coursePath(site) : part.stops, atBest).map((stop) => ({
-    ...resumable(stop),
-    name: gradedAt(stop).length > 0 ? words.graded(stop.name) : stop.name,
-  }));
+  const open = openStops(id === 'project' ? coursePath(site) : part.stops, atBest);
+  // The finish has the graded ones in its list of missing marks.
+  const listed = open.filter((stop) => id !== 'project' || gradedAt(stop).length === 0);
+  const links = listed.map((stop) => ({ ...resumable(stop), name: gradedAt(stop).length > 0 ? words.graded(stop.name) : stop.name }));
   const isDone = completion && open.length === 0;
   const done = `✓ ${id === 'project' ? mapTexts[language].finished : words.done(part.label, Object.keys(chapters).length)}`;
   const heading = html`${open.length > 0 ? nothing : html`<p class="done solved">${isDone ? done : nothing}</p>`}
     <h2 tabindex="-1">${open.length > 0 && id !== 'project' ? part.title : words.titles[id]}</h2>
-    ${remaining(site, words.open, open)}${remaining(site, overviewTexts[language].noMark, id === 'project' ? [] : unmarkedLinks(site, part, atBest))}`;
+    ${remaining(words.open, links, words.stops)}${remaining(overviewTexts[language].noMark, unmarkedLinks(site, part, atBest), words.exercises)}`;
   const ways = id === 'project' ? finishWays(site, completion) : chapterWays(site, id, completion);
   return {
     layout: `overview split ending ${isDone ? 'complete' : ''}`,

@@ -19,6 +19,8 @@ export const words = {
   done: (chapter: string, chapters: number) => `${chapter} of ${chapters} is done`,
   open: 'Still open',
   stops: (count: number) => counted(count, 'stop'),
+  exercises: (count: number) => counted(count, 'exercise'),
+  soFar: (marks: number, total: number) => `Your score so far: ${marks} of ${total} marks`,
   graded: (stop: string) => `${stop} (graded)`,
   rest: 'Need a break? Your place is saved.',
   practice: 'Practice this chapter',

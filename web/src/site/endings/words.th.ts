@@ -18,6 +18,8 @@ export const words: EndingsText = {
   done: (chapter, chapters) => `จบ${chapter} จาก ${chapters} บท`,
   open: 'ยังไม่ได้ทำ',
   stops: (count) => `${count} ตอน`,
+  exercises: (count) => `${count} ข้อ`,
+  soFar: (marks, total) => `ตอนนี้ได้ ${marks} จาก ${total} คะแนน`,
   graded: (stop) => `${stop} (มีคะแนน)`,
   rest: 'พักก่อนได้ บันทึกไว้แล้ว',
   practice: 'ฝึกบทนี้เพิ่ม',

@@ -69,7 +69,7 @@ export const words: ReviewText = {
     },
     booking: {
       story:
-        'คลินิก [#commit:commit] นัดหมายพร้อมแถวใน [#outbox:outbox] ตัว [#relay:relay] ส่ง [#event:event] และ [#broker:broker] [#publisherConfirm:ยืนยัน]แล้ว แต่ relay เกิด crash ก่อนบันทึกว่าส่งแล้ว จากนั้นเริ่มทำงานใหม่ ส่วน consumer ส่ง SMS ทุกครั้งที่ได้ event โดยไม่มีจุดใดกันซ้ำ',
+        'คลินิก [#commit:commit] นัดหมายพร้อมแถวใน [#outbox:outbox] ตัว [#relay:relay] ส่ง [#event:event] และ [#broker:broker] [#publisherConfirm:ยืนยัน]แล้ว แต่ relay เกิด crash ก่อนทำเครื่องหมายว่าส่งแล้ว จากนั้นเริ่มทำงานใหม่ ส่วน consumer ส่ง SMS ทุกครั้งที่ได้ event โดยไม่มีจุดใดกันซ้ำ',
       question: 'คนไข้ได้ SMS กี่ข้อความ?',
       options: {
         none: { label: 'ไม่ได้เลย', why: 'broker รับ event ไว้แล้ว การ crash จึงไม่ทำให้หาย' },

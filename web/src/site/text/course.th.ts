@@ -4,7 +4,7 @@ import type { words as en } from './course.en.ts';
 export const words: typeof en = {
   contents: 'สารบัญ',
   checklist: {
-    title: 'Checklist ก่อนขึ้น production',
+    title: 'Checklist ก่อนใช้จริง',
     lead: 'เขียนว่าระบบของคุณรับมือแต่ละข้ออย่างไร แล้วนำไปคุยใน design review คำตอบจะบันทึกไว้ในเบราว์เซอร์นี้',
     rows: {
       choice: 'เลือก queue หรือ log โดยดูว่าต้องมีหลาย consumer group หรือต้อง replay หรือไม่',

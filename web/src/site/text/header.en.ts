@@ -1,5 +1,6 @@
 // The site header's text, in English. It is part of every page's first load.
 export const words = {
+  skip: 'Skip to content',
   navigation: 'Site',
   sections: { lifecycle: 'Lab', learn: 'Learn', practice: 'Practice', tools: 'Tools', teach: 'Teach' },
   menu: 'Menu',

@@ -2,6 +2,7 @@
 import type { words as en } from './header.en.ts';
 
 export const words: typeof en = {
+  skip: 'ข้ามไปที่เนื้อหา',
   navigation: 'เมนูหลัก',
   sections: { lifecycle: 'แล็บ', learn: 'บทเรียน', practice: 'ฝึกทำ', tools: 'เครื่องมือ', teach: 'ผู้สอน' },
   menu: 'เมนู',

@@ -19,8 +19,7 @@ export const words = {
   handIn: 'Hand in',
   ending: (part: string) => `${part} summary`,
   counter: (stop: number, stops: number) => `Stop ${stop} of ${stops}`,
-  courseFollows: (stops: number, minutes: number) =>
-    `A course follows. Chapter 1 has ${stops} more ${stops === 1 ? 'stop' : 'stops'}, about ${minutes} min.`,
+  outlook: { text: 'A course of four chapters follows, with outages to handle and code to write.', link: 'See the map' },
   parts: {
     dlq: { label: 'Chapter 1', short: 'Ch. 1', title: 'Dead-letter queues' },
     idempotency: { label: 'Chapter 2', short: 'Ch. 2', title: 'Idempotent consumers', intro: 'Chapter 2 is about making retries safe.' },
@@ -66,7 +65,7 @@ export const words = {
     rebalance: 'Rebalancing',
     reordering: 'Out-of-order messages',
     'dlq-ack': 'A crash on the way to the DLQ',
-    runbook: 'A DLQ’s owner and runbook',
+    runbook: 'Production checklist',
     'lag-metric': 'Lag in messages or in time',
     drain: 'Drain a backlog in an hour',
     replay: 'Replaying a log',

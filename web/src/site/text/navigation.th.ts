@@ -21,7 +21,7 @@ export const words: typeof en = {
   handIn: 'ส่งงาน',
   ending: (part) => `สรุป${part}`,
   counter: (stop, stops) => `ตอนที่ ${stop} จาก ${stops} ตอน`,
-  courseFollows: (stops, minutes) => `คอร์สยังมีต่อ: บทที่ 1 เหลือ ${stops} ตอน ราว ${minutes} นาที`,
+  outlook: { text: 'คอร์สยังมีต่อ รวม 4 บท มีทั้งซ้อมรับมือระบบล่มและเขียนโค้ด', link: 'ดูสารบัญ' },
   parts: {
     dlq: { label: 'บทที่ 1', short: 'บทที่ 1', title: 'Dead-letter queue' },
     idempotency: { label: 'บทที่ 2', short: 'บทที่ 2', title: 'Idempotent consumer', intro: 'บทที่ 2 ว่าด้วยการทำให้ retry ได้อย่างปลอดภัย' },
@@ -61,7 +61,7 @@ export const words: typeof en = {
     rebalance: 'Rebalance',
     reordering: 'ข้อความมาผิดลำดับ',
     'dlq-ack': 'Crash ระหว่างย้ายเข้า DLQ',
-    runbook: 'ผู้รับผิดชอบ DLQ และคู่มือรับมือ (runbook)',
+    runbook: 'Checklist ก่อนใช้จริง',
     'lag-metric': 'Lag เป็นจำนวนข้อความหรือเป็นเวลา',
     drain: 'ระบาย backlog ในหนึ่งชั่วโมง',
     replay: 'การ replay log',

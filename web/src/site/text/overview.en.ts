@@ -2,7 +2,7 @@
 export const words = {
   leads: {
     learn: 'Four chapters on what goes wrong in queues and schedulers and how to fix it, and then an outage to handle.',
-    practice: 'Every exercise in the course, graded as you work. Your progress is stored in this browser.',
+    practice: 'Exercises that earn a mark say so, and the rest are extra practice. Your progress is stored in this browser.',
     tools: 'Check your own dead letters, queue configuration and crontab. Nothing you paste leaves your browser.',
     teach: 'Send the course to your class, then grade what they hand in. Students need no account.',
   },
@@ -24,6 +24,7 @@ export const words = {
   continue: 'Continue',
   completed: 'Completed',
   noMark: 'No mark yet',
+  marks: { course: { open: 'Earns a mark', earned: 'Mark earned' }, bonus: { open: 'Earns a bonus mark', earned: 'Bonus mark earned' } },
   bonusMarks: (marks: number, total: number) => `Bonus: ${marks} of ${total}`,
   solved: 'Solved',
   solvedOf: (solved: number, total: number) => `${solved} of ${total} solved`,

@@ -4,7 +4,7 @@ import type { words as en } from './overview.en.ts';
 export const words: typeof en = {
   leads: {
     learn: 'สี่บทว่าด้วยปัญหาที่เกิดกับคิวและ scheduler พร้อมวิธีแก้ แล้วปิดท้ายด้วยการรับมือเหตุระบบล่ม',
-    practice: 'แบบฝึกหัดทุกข้อของคอร์ส ตรวจให้ทันทีที่ทำ และบันทึกความคืบหน้าไว้ในเบราว์เซอร์นี้',
+    practice: 'ข้อที่มีคะแนนจะมีป้ายบอก ข้ออื่นเป็นแบบฝึกเพิ่มเติม ส่วนความคืบหน้าบันทึกไว้ในเบราว์เซอร์นี้',
     tools: 'ตรวจ dead letter, config ของคิว และ crontab ของคุณเอง ข้อมูลที่วางจะไม่ออกจากเบราว์เซอร์',
     teach: 'ส่งคอร์สให้ผู้เรียน แล้วตรวจงานที่ส่งกลับมา ผู้เรียนไม่ต้องสมัครบัญชี',
   },
@@ -24,6 +24,7 @@ export const words: typeof en = {
   continue: 'ทำต่อ',
   completed: 'ทำครบแล้ว',
   noMark: 'ยังไม่ได้คะแนน',
+  marks: { course: { open: 'มี 1 คะแนน', earned: 'ได้ 1 คะแนนแล้ว' }, bonus: { open: 'มีคะแนนบทเสริม', earned: 'ได้คะแนนบทเสริมแล้ว' } },
   bonusMarks: (marks, total) => `บทเสริม: ${marks} จาก ${total} คะแนน`,
   solved: 'ผ่านแล้ว',
   solvedOf: (solved, total) => `ผ่าน ${solved} จาก ${total} ข้อ`,

@@ -36,17 +36,19 @@ function result(view: View, preview: Preview | undefined, minutesOver: number): 
   if (!selected || week.peak.load === 0) return [words.idleWeek];
   if (proposal && form.spread && !preview) return spreadResult(view, proposal.spread);
   const { date, peak } = selected;
+  const hasOtherZone = jobs.some(({ zone }) => zone && zone !== analysis.zone);
+  const timeOf = (minute: number) => clockTime(minute) + (hasOtherZone ? ` ${analysis.zone}` : '');
   const moved = preview?.held ?? proposal?.week.days[day]?.peak;
   if (moved) {
     const [pair] = preview?.held.parted ?? proposal?.spread.swapped ?? [];
     return [
       pair && words.reordered(jobName(analysis, pair.first), jobName(analysis, pair.second)),
-      words.moved(clockTime(moved.minute), format.count(moved.load), format.count(peak.load)),
+      words.moved(timeOf(moved.minute), format.count(moved.load), format.count(peak.load)),
       load,
     ];
   }
   if (peak.load === 0) return [words.idleDay(format.day(date)), load];
-  return [words.peak(`${format.day(date)} ${clockTime(peak.minute)}`, format.count(peak.jobs.length), format.count(peak.load)), load];
+  return [words.peak(`${format.day(date)} ${timeOf(peak.minute)}`, format.count(peak.jobs.length), format.count(peak.load)), load];
 }
 
 function spreadResult({ words: { status: words }, format: { count } }: View, spread: Spread): string[] {
@@ -56,7 +58,12 @@ function spreadResult({ words: { status: words }, format: { count } }: View, spr
   return hasMoves ? [change, (spread.is_proven ? words.optimal : words.feasible)(count(spread.minutes))] : [change];
 }
 
-export function nextRun({ form, format, words: { summary } }: View, job: CronJob): string | undefined {
+export function nextRun({ analysis, form, format, words: { summary } }: View, job: CronJob): string | undefined {
   const run = job.next_runs[0];
-  return run && (form.week ? summary.firstRun : summary.nextRun)(`${format.runDay(run)} ${format.runTime(run, job.max_delay_seconds)}`);
+  return (
+    run &&
+    (form.week ? summary.firstRun : summary.nextRun)(
+      `${format.runDay(run)} ${format.runTime(run, job.max_delay_seconds)} (${analysis.zone})`,
+    )
+  );
 }

@@ -36,7 +36,7 @@ const layout = css`
     display: flex;
     flex-direction: column;
   }
-  .outcome .dock {
+  .card.outcome .dock {
     margin-block-start: auto;
     padding-inline: 0;
     border: 0;

@@ -286,20 +286,20 @@ export class DecisionStep {
       host.requestUpdate();
       this.#focus('[data-option]');
     };
-    const opener = (action: string, label: string, selector: string, { isOpen, onToggle }: FoldState) => {
+    const opener = (action: string, label: string, name: string, { isOpen, onToggle }: FoldState) => {
       const toggle = async (): Promise<void> => {
         onToggle(!isOpen);
         await host.updateComplete;
-        const fold = isOpen ? null : host.renderRoot.querySelector<HTMLDetailsElement>(selector);
+        const fold = isOpen ? null : host.renderRoot.querySelector<HTMLDetailsElement>(`.${name}`);
         fold?.querySelector('summary')?.focus({ preventScroll: true });
         if (fold) scrollToFold(fold);
       };
-      return html`<button data-action=${action} aria-expanded=${isOpen} @click=${toggle}>${label}</button>`;
+      return html`<button data-action=${action} data-opens=${name} aria-expanded=${isOpen} @click=${toggle}>${label}</button>`;
     };
     return html`<div class="decision-links" ?data-optional=${!isShowingFix && !experiment?.isOpen}>
       ${isShowingFix ? html`<button data-action="others" @click=${compare}>${host.text.decision.others}</button>` : nothing}
-      ${isShowingFix && endingTitle ? opener('systems', endingTitle, '.decision-ending', this.#endingState) : nothing}
-      ${experiment && opener('experiment', host.text.experiment, '.experiment', experiment)}
+      ${isShowingFix && endingTitle ? opener('systems', endingTitle, 'decision-ending', this.#endingState) : nothing}
+      ${experiment && opener('experiment', host.text.experiment, 'experiment', experiment)}
     </div>`;
   }
 }

@@ -6,8 +6,6 @@ import type { GateRowName } from './geometry.ts';
 export interface Staging {
   /** Nothing runs the gates. */
   hasNoGates?: boolean | undefined;
-  /** These gates pass only on a copy of the run. */
-  assumed?: Gate[];
   /** The earlier attempt is a call that timed out. */
   isTimeout?: boolean | undefined;
 }
@@ -57,7 +55,7 @@ export function marksOf(screen: LabScreen, staging: Staging = {}): Marks {
   const verdictsOf = (row: GateRowName): Verdict[] =>
     (row === 'redrive' ? view.redrive_gates : view.final_gates).map(({ gate, verdict }) => {
       if (row === refusedIn && gate === refusal?.refused_by) return 'stopped';
-      if (staging.hasNoGates || staging.assumed?.includes(gate)) return 'off';
+      if (staging.hasNoGates) return 'off';
       return verdict === 'stopped' ? 'not_reached' : verdict;
     });
   return {

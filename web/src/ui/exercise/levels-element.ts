@@ -61,6 +61,8 @@ export interface Standing {
   hasOwnReset?: boolean;
   /** Whether text that the learner typed could not be stored. */
   isDraftUnsaved?: boolean;
+  /** Replaces the story's closing words, where this solution needs others. */
+  done?: string | undefined;
   /** Replaces the sentence that compares a solution with the shortest one. */
   score?: string | undefined;
   /** Replaces the dock of the lab inside. The exercise then shows its story and its goals itself. */
@@ -76,10 +78,10 @@ const WAYS_BACK = ['rewind', 'again'];
 /** Starts the key of feedback on a state that a correct solution can pass through. */
 const GUIDANCE = 'next:';
 
-function feedback({ grade, refusal, judging, check, isUntried }: Standing, story: Story, words: LevelsText): Feedback {
+function feedback({ grade, refusal, judging, check, isUntried, done }: Standing, story: Story, words: LevelsText): Feedback {
   if (judging) return { tone: '', text: judging };
   if (!grade) return { tone: 'quiet', text: words.notTried };
-  if (grade.passed) return { tone: 'good', text: story.done, lang: story.lang };
+  if (grade.passed) return { tone: 'good', text: done ?? story.done, lang: story.lang };
   if (grade.outside) return { tone: 'held', text: refusal };
   if (grade.distractor && !isUntried) {
     const text = story.wrong[grade.distractor.replace(GUIDANCE, '')] ?? '';

@@ -22,7 +22,10 @@ export const words = {
       'One of the eight checks before a redrive; a message that fails one is HELD. Five final gates check again just before the work.',
   },
   hold: { name: 'Hold', definition: 'The decision to leave a message in the DLQ while you investigate.' },
-  effect: { name: 'Side effect', definition: 'A change outside the consumer, such as a charge or an email. It must not happen twice.' },
+  effect: {
+    name: 'Side effect',
+    definition: 'A lasting change that the consumer makes, such as a charge, an email or a database write. It must not happen twice.',
+  },
   operationId: {
     name: 'Operation ID',
     definition:
@@ -111,7 +114,7 @@ export const words = {
   upsert: {
     name: 'Upsert',
     definition:
-      'Inserting a row, or updating it if its business ID exists. Repeating the latest write changes nothing, but a late duplicate restores an old value.',
+      'Inserting a row, or updating it if its key exists. Repeating the latest write changes nothing, but a late duplicate restores an old value.',
   },
   versionGuard: {
     name: 'Version guard',
@@ -139,11 +142,8 @@ export const words = {
     definition: 'One stuck message delays every message behind it in an ordered queue or partition.',
   },
   rateLimit: { name: 'Rate limit', definition: 'The most requests that a service accepts in a given time. It refuses the rest.' },
-  backoff: {
-    name: 'Backoff with jitter',
-    definition:
-      'Backoff waits longer after each failure, often twice as long (exponential). Jitter randomizes each wait, so that retries do not arrive together as a retry storm.',
-  },
+  backoff: { name: 'Exponential backoff', definition: 'Waiting longer after each failure, often twice as long.' },
+  jitter: { name: 'Jitter', definition: 'Randomizing each wait, so that retries do not arrive together as a retry storm.' },
   lag: { name: 'Consumer lag', definition: 'How far a consumer is behind the producer, in messages or in time.' },
   ledger: { name: 'Ledger', definition: 'The accounting record of all money that has moved.' },
   kafkaTransaction: {

@@ -27,6 +27,10 @@ export interface StopLayout {
   offerTakeaway?(offer: TakeawayOffer, isOffered: boolean): void;
   /** Called when the learner chooses a decision's right option. */
   onDecided?: ((decision: string) => void) | undefined;
+  /** Called when the learner opens another case, with the addresses of the case that was left and of the new one. */
+  onNavigate?: ((left: string, opened: string) => void) | undefined;
+  /** Whether the address is one of those, which Back or Forward has returned to. */
+  isRevisit?: (() => boolean) | undefined;
   /** Adds an element to those that the picture scrolls to, or removes it. */
   follow(element: Element, isFollowed: boolean): void;
   /** Focuses the first match in the panel; without one, the forward button or the next best. */

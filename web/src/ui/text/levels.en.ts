@@ -64,7 +64,7 @@ export const words = {
     consume: 'Now drag the slider at gate 5 until the message expires. Then press Consume.',
   },
   wrongReason: 'Go through the gates in order. Which one fails first?',
-  wrongEvidence: 'The reason is right. More than one gate can fail: select the evidence for each, and no other.',
+  wrongEvidence: 'The reason is right, but not the evidence. Several gates can fail: select the evidence for each, and no other.',
   earlierDraft: 'Your earlier draft:',
   rules: 'Gates to turn on',
   counterexamples: 'Counterexamples',

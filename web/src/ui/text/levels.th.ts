@@ -63,7 +63,7 @@ export const words: LevelsText = {
     consume: 'ลากแถบเวลาที่ gate 5 ต่อจนข้อความหมดอายุ แล้วจึงกด “Consume”',
   },
   wrongReason: 'ไล่ดู gate ตามลำดับ ตัวไหนไม่ผ่านเป็นตัวแรก?',
-  wrongEvidence: 'เหตุผลถูกแล้ว แต่อาจติดมากกว่า 1 gate\nให้ติ๊กหลักฐานให้ครบ เฉพาะของ gate ที่ติด',
+  wrongEvidence: 'เหตุผลถูกแล้ว แต่หลักฐานยังไม่ตรง\nอาจติดหลาย gate ให้ติ๊กให้ครบ เฉพาะ gate ที่ติด',
   earlierDraft: 'ร่างเดิมของคุณ:',
   rules: 'Gate ที่จะเปิด',
   counterexamples: 'Counterexample',

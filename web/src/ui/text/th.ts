@@ -183,7 +183,7 @@ export const th: Text = {
       remediation: 'แก้ต้นเหตุ',
       known_effect: 'Side effect',
       age: 'อายุ',
-      identity: 'ID ของงาน',
+      identity: 'Operation ID',
       body: 'เนื้อหา',
       redrive_budget: 'โควตา redrive',
       schema: 'Schema',

@@ -33,7 +33,7 @@ export const words = {
         why: ({ balance }: Balance) => `With [#atMostOnce:at-most-once], a crash after the [#ack:ack] leaves ${balance}.`,
       },
       remember: {
-        label: 'Pay, then remember the payment’s ID',
+        label: 'Pay, then save the operation ID',
         verdict: 'A gap remains.',
         why: ({ balance }: Balance) => `It skips most duplicates, but a crash between the two writes still gives ${balance}.`,
       },

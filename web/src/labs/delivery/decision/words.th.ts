@@ -26,7 +26,7 @@ export const words: DecisionText = {
         why: ({ balance }) => `แบบ [#atMostOnce:at-most-once] ไม่จ่ายซ้ำ แต่ถ้า crash หลัง [#ack:ack] ยอดจะค้างที่ ${balance} ตลอดไป`,
       },
       remember: {
-        label: 'จ่าย แล้วบันทึก ID ของรายการไว้',
+        label: 'จ่าย แล้วค่อยบันทึก operation ID',
         verdict: 'ยังมีช่องโหว่:',
         why: ({ balance }) => `กันข้อความซ้ำได้เป็นส่วนใหญ่ แต่ถ้า crash ระหว่างการเขียนสองครั้งนี้ ยอดยังเป็น ${balance}`,
       },

@@ -238,4 +238,17 @@ const envelopes = css`
   }
 `;
 
-export const styles = [layout, lanes, boxes, envelopeStyles, envelopes];
+/** Forced colors remove the backgrounds that these are drawn with. */
+const outlines = css`
+  @media (forced-colors: active) {
+    .bed, .backlog, .box {
+      box-sizing: border-box;
+      border: 1px solid;
+    }
+    .jammed .bed {
+      border-width: 3px;
+    }
+  }
+`;
+
+export const styles = [layout, lanes, boxes, envelopeStyles, envelopes, outlines];

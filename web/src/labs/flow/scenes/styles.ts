@@ -46,6 +46,9 @@ export const sceneStyles = css`
       padding: calc(var(--unit) * 0.35) var(--space-2);
       background: var(--fill, var(--page));
       border-radius: var(--radius-control);
+      @media (forced-colors: active) {
+        outline: 1px solid;
+      }
     }
     & :is(.ends, .key) {
       display: flex;

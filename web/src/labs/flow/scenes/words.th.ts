@@ -23,7 +23,7 @@ export const words: SceneText = {
     waiting: 'รอ retry',
     overloaded: 'เกินลิมิต',
     normal: 'รับไหว',
-    wasOverloaded: 'เคยรับไม่ไหว',
+    wasOverloaded: 'มีช่วงที่รับไม่ไหว',
     done: 'เสร็จทัน',
     late: 'เสร็จแต่ช้า',
     dead: 'ล้มเหลว',

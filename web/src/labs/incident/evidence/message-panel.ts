@@ -14,7 +14,7 @@ export function messagePanel(context: PanelContext): TemplateResult {
     <dl>
       <dt>${words.messageId}</dt>
       <dd class="mono">${message.message_id}</dd>
-      <dt>${context.words.columns.operation}</dt>
+      <dt><dlq-term name="operationId">${context.words.columns.operation}</dlq-term></dt>
       <dd><span class="mono">${message.operation_id}</span> (${words.copies(message.copies)})</dd>
       <dt>${words.age}</dt>
       <dd>${words.ageAndTtl(message.age, message.ttl, message.created_at)}</dd>

@@ -79,7 +79,12 @@ export function rowTable(rows: Row[], status: (code: string) => unknown, { words
     html`<tr lang="en">
       <td>${row.operation_id}</td><td>${row.time}</td><td><b>${status(row.status)}</b></td>${hasAmounts ? html`<td>${row.amount}</td>` : nothing}
     </tr>`;
-  const headers = [columns.operation, columns.time, columns.status, ...(hasAmounts ? [columns.amount] : [])];
+  const headers = [
+    html`<dlq-term name="operationId">${columns.operation}</dlq-term>`,
+    columns.time,
+    columns.status,
+    ...(hasAmounts ? [columns.amount] : []),
+  ];
   return html`<table>
     <thead><tr>${headers.map((header) => html`<th scope="col">${header}</th>`)}</tr></thead>
     <tbody>${rows.map(line)}</tbody>

@@ -1,6 +1,6 @@
 // Case 1, or the agent's first case, once its message is in the DLQ: asks for the fix, and shows what a wrong one does to a copy of the run.
 import { css } from 'lit';
-import type { Gate, LabScreen } from '../../../core/view.ts';
+import type { LabScreen } from '../../../core/view.ts';
 import { optionButtons } from '../../../ui/decision/options.ts';
 import { decisionStyles } from '../../../ui/decision/styles.ts';
 import type { Decision } from '../../../ui/decision/table.ts';
@@ -112,7 +112,6 @@ export class FirstDecision {
     };
     if (!copy) return { ...asked, remark: `Consumer: ${context.words.remarks.unreadable(context.screen.view.record.body.schema)}` };
     const { verdict, why } = first.wrong[option as WrongOption];
-    const assumed: Gate[] = context.screen.view.request.remediation_fixed ? [] : ['remediation'];
-    return { ...asked, task: [], due: first.again, result: { code: '', verdict, words: why, tone: 'held' }, copy, assumed };
+    return { ...asked, task: [], due: first.again, result: { code: '', verdict, words: why, tone: 'held' }, copy };
   }
 }

@@ -11,6 +11,7 @@ import { decisionStyles } from '../../../ui/decision/styles.ts';
 import type { LabAction } from '../../../ui/shell/control-bar.ts';
 import type { LabShell } from '../../../ui/shell/lab-shell.ts';
 import type { MenuEntry } from '../../../ui/shell/picker.ts';
+import { layoutOf } from '../../../ui/shell/stop-layout.ts';
 import { toolsTexts } from '../../../ui/text/tools.ts';
 import type { CaseStep } from '../case-step.ts';
 import type { PanelContext } from '../context.ts';
@@ -163,9 +164,25 @@ export class CaseNavigator {
       const { opened } = run;
       run.open(id);
       this.#mark(asksTimeout(id) ? entryOf(run) : id);
-      if (asksTimeout(id) && run.opened !== opened) this.#timeout()?.run();
+      if (asksTimeout(id) && run.opened !== opened) this.#timeout()?.();
     }
   };
+
+  /** Opens an entry that the learner chose. On the site, Back then returns to the current one. */
+  readonly visit = (id: string): void => this.#navigate(() => this.open(id));
+
+  #navigate(open: () => void): void {
+    const left = this.#address;
+    open();
+    const opened = this.#address;
+    if (left && opened) layoutOf(this.#host)?.onNavigate?.(left, opened);
+  }
+
+  /** The core's link of a case that was operated would reopen as case 1. */
+  get #address(): string | null {
+    const id = this.#opened?.id;
+    return id && isTourLink(id) ? id : this.#run.address;
+  }
 
   /** Returns to the run that was left there, or else takes the current one along. */
   #playFreely(): void {
@@ -230,20 +247,27 @@ export class CaseNavigator {
     };
     const end = nextPage ? { name: 'next-page', label: nextPage.label, run: () => location.assign(nextPage.href) } : again;
     if (!hasCases) return again;
-    if (entryOf(this.#run) !== FIRST_CASE) return this.#timeout(focusTask) ?? end;
+    if (entryOf(this.#run) !== FIRST_CASE) {
+      const open = this.#timeout();
+      const run = () => {
+        if (open) this.#navigate(open);
+        focusTask();
+      };
+      return open ? { name: 'next', label: this.#words.actions.next, run } : end;
+    }
     const entries = this.entries();
     const [here, next] = entries.slice(entries.findIndex(({ id }) => id === current));
     if (!next || next.group !== here?.group) return end;
     const run = () => {
       if (current === FIRST_CASE && screen.task === 'done' && screen.charged === 1) this.#record(firstCase.name, 'redrive');
-      this.open(next.id);
+      this.visit(next.id);
       focusTask();
     };
     return { name: 'next', label: next.group || next.id === RECAP ? text.actions.next(next.title) : this.#words.actions.next, run };
   }
 
-  /** An agent's or an author's message has one more case, if it can be redriven at all. */
-  #timeout(onOpened?: () => void): LabAction | undefined {
+  /** An agent's or an author's message has one more case, if it can be redriven at all. Returns what opens it. */
+  #timeout(): (() => void) | undefined {
     const run = this.#run;
     const view = run.screen?.view;
     if (this.attempt || !view || view.altered) return undefined;
@@ -251,11 +275,7 @@ export class CaseNavigator {
     if (this.#ready?.home !== home) this.#ready = { home, steps: stepsToRedrive(home) };
     const { steps } = this.#ready;
     if (!steps) return undefined;
-    const open = () => {
-      this.#mark(this.current, new Attempt(timeoutCase(home, steps, view.policy), run, () => undefined));
-      onOpened?.();
-    };
-    return { name: 'next', label: this.#words.actions.next, run: open };
+    return () => this.#mark(this.current, new Attempt(timeoutCase(home, steps, view.policy), run, () => undefined));
   }
 
   step(context: PanelContext): CaseStep {
@@ -265,9 +285,9 @@ export class CaseNavigator {
     const onward = () => this.#onward(context);
     if (attempt) return attempt.step(context, words, onward(), this.#sentBody);
     if (id === RECAP) {
-      const lines = [score(this.#answers, words), this.#host.nextPage?.note].filter(Boolean);
-      const result = { code: '', words: lines.join('\n'), tone: '' } as const;
-      return { recap: recap(this.#answers, words, this.open), result, forward: onward(), actions: [] };
+      const result = { code: '', words: score(this.#answers, words), tone: '' } as const;
+      const outlook = this.#host.nextPage?.outlook;
+      return { recap: recap(this.#answers, words, this.visit), result, outlook, forward: onward(), actions: [] };
     }
     const challenge = challenges.find(({ anchor }) => anchor === id)?.name;
     if (challenge) {

@@ -82,7 +82,10 @@ const cases: Record<CaseName, CaseWords & { title: string }> = {
     harm: 'Charged for an expired order.',
     redrive: 'The customer no longer needed it.',
     gated: '[#gate:Gate] 5 refuses: the order has expired.',
-    takeaway: ['A request can go stale.', 'Count its age from its creation, not from the [#redrive:redrive].'],
+    takeaway: [
+      'A request can expire; a record of money that has moved cannot.',
+      'Count a request’s age from its creation, not from the [#redrive:redrive].',
+    ],
   },
   identity: {
     title: 'Exported and imported',
@@ -159,7 +162,7 @@ export const words = {
       resend: { verdict: '[#gate:Gate] 3 refuses.', why: 'This attempt was approved, but would only fail again.', result: 'Gate 3' },
       rewrite: {
         verdict: '[#gate:Gate] 7 refuses.',
-        why: 'This attempt was approved, but is not what the customer sent.',
+        why: 'This attempt was approved and readable, but is not what the customer sent.',
         result: 'Gate 7',
       },
     },

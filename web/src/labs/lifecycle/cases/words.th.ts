@@ -53,7 +53,7 @@ const cases: CasesText['cases'] = {
     harm: 'ตัดเงินออเดอร์ที่หมดอายุแล้ว',
     redrive: 'ลูกค้าไม่ต้องการรายการนี้แล้ว',
     gated: 'ติด [#gate:gate] 5 เพราะออเดอร์หมดอายุแล้ว',
-    takeaway: ['คำขอของลูกค้ามีวันหมดอายุ', 'ให้นับอายุจากเวลาที่สร้าง ไม่ใช่เวลาที่ [#redrive:redrive]'],
+    takeaway: ['คำขอหมดอายุได้ แต่บันทึกเงินที่โอนแล้วไม่หมดอายุ', 'ให้นับอายุคำขอจากเวลาที่สร้าง ไม่ใช่เวลาที่ [#redrive:redrive]'],
   },
   identity: {
     title: 'Export แล้ว import กลับ',
@@ -116,7 +116,7 @@ export const words: CasesText = {
     right: { verdict: 'ถูกต้อง ต้องแก้ที่ต้นเหตุ', words: 'เหลือ [#gate:gate] 2 ที่ต้องให้เจ้าของระบบอนุมัติ' },
     wrong: {
       resend: { verdict: 'ติด [#gate:gate] 3', why: 'ถึงจะอนุมัติก็ส่งไม่ได้ เพราะ [#consumer:consumer] ยังอ่าน [#schema:v2] ไม่ได้', result: 'Gate 3' },
-      rewrite: { verdict: 'ติด [#gate:gate] 7', why: 'ถึงจะอนุมัติก็ส่งไม่ได้ เพราะไม่ใช่ออเดอร์เดิมของลูกค้า', result: 'Gate 7' },
+      rewrite: { verdict: 'ติด [#gate:gate] 7', why: 'ถึงจะอนุมัติและอ่านได้ ก็ไม่ใช่ออเดอร์เดิมของลูกค้า', result: 'Gate 7' },
     },
     again: 'ย้อนเวลากลับไป แล้วเลือกใหม่',
     rewound: 'ย้อนเวลากลับไปตอนที่ออเดอร์เพิ่งเข้า DLQ',

@@ -106,7 +106,12 @@ export function mainMode(context: LabContext, given: CaseStep, picker: unknown):
     footer: hasStoryColumn ? [step.isOpening ? simulation : nothing, modes(context)] : embeddedFooter,
     switches: step.isOpening && isOnSite && !hasStoryColumn ? modes(context) : nothing,
     omitsMessage: hasStoryColumn || isStory,
-    messages: [taskLine(step, words), hasNoticeInDock ? simulation : nothing, hasMessageInDock ? shownMessage(context, step) : nothing],
+    messages: [
+      taskLine(step, words),
+      step.outlook ?? nothing,
+      hasNoticeInDock ? simulation : nothing,
+      hasMessageInDock ? shownMessage(context, step) : nothing,
+    ],
     caption: run.options.isPredicting ? html`<p class="note tally">${text.predict.tally(right, wrong)}</p>` : nothing,
     controls: isCrowded || areMovesFirst ? { ...all, actions: [] } : all,
     moreActions: isCrowded ? all.actions : undefined,

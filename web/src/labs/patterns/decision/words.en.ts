@@ -19,7 +19,7 @@ export const decisions = {
       },
       failure: () =>
         'The service saved the order, but crashed before publishing its [#event:event]: a [#dualWrite:dual write] that ships nothing.',
-      question: 'What ships every saved order, and only those?',
+      question: 'What ships every saved order, and nothing without an order?',
       result: ({ orders }: Facts) => (orders > 0 ? 'No parcel' : 'No order'),
       options: {
         outbox: {
@@ -76,7 +76,7 @@ export const decisions = {
       unfixed: 'Kafka transactions are on',
       cause: {
         setup:
-          '[worker#worker:A worker] pays through [bank:a bank], and writes a receipt to [queue#kafka:Kafka], a [#broker:broker]. A [#transaction:transaction] saves the receipt and marks the message as read: both, or neither.',
+          '[worker#worker:A worker] pays through [bank:a bank], and writes a receipt to [queue#kafka:Kafka], a [#broker:broker]. A [#kafkaTransaction:transaction] saves the receipt and marks the message as read: both, or neither.',
         ask: 'Crash it so that the receipts’ reader gets two.',
         harmless: (facts: Facts) => `${paymentSentence(facts)} No receipt had been written yet, so try a later crash.`,
       },
@@ -96,7 +96,7 @@ export const decisions = {
           verdict: 'This is read_committed.',
           isPartial: true,
           why: ({ payments }: Facts) =>
-            `The reader now skips what a cancelled [#transaction:transaction] wrote. But the bank still made ${payments} payments.`,
+            `The reader now skips what a cancelled [#kafkaTransaction:transaction] wrote. But the bank still made ${payments} payments.`,
         },
       },
     },
@@ -117,7 +117,7 @@ export const decisions = {
           label: 'Have Kafka skip repeats (enable.idempotence)',
           verdict: 'No change.',
           why: ({ payments }: Facts) =>
-            `[#transaction:Transactions] already turn that on, and it covers only writes to [#kafka:Kafka]. The bank makes ${payments} payments.`,
+            `[#kafkaTransaction:Transactions] already turn that on, and it covers only writes to [#kafka:Kafka]. The bank makes ${payments} payments.`,
         },
       },
     },

@@ -17,7 +17,7 @@ export const decisions: Shape<typeof english> = {
         ask: 'ลองทำให้ service crash ระหว่างการเขียนสองแห่งนี้',
       },
       failure: () => 'Service บันทึกออเดอร์แล้ว แต่ crash ก่อนส่ง [#event:event]\nร้านเลยไม่ได้จัดส่ง ปัญหานี้เรียกว่า [#dualWrite:dual write]',
-      question: 'ทำอย่างไรให้ส่งครบ และไม่ส่งเกินออเดอร์?',
+      question: 'ทำอย่างไรให้ส่งครบ และส่งแต่ที่มีออเดอร์?',
       result: ({ orders }) => (orders > 0 ? 'ไม่ได้ส่ง' : 'ไม่มีออเดอร์'),
       options: {
         outbox: {
@@ -71,7 +71,7 @@ export const decisions: Shape<typeof english> = {
       unfixed: 'เปิดใช้ Kafka transaction',
       cause: {
         setup:
-          '[worker#worker:Worker] สั่ง [bank:ธนาคาร] จ่ายเงิน แล้วเขียนใบเสร็จลงระบบคิวชื่อ [queue#kafka:Kafka]\nโดย [#transaction:transaction] จะบันทึกใบเสร็จ พร้อมกับบันทึกว่าอ่านข้อความนี้แล้ว ถ้า crash ก็ยกเลิกทั้งคู่',
+          '[worker#worker:Worker] สั่ง [bank:ธนาคาร] จ่ายเงิน แล้วเขียนใบเสร็จลงระบบคิวชื่อ [queue#kafka:Kafka]\nโดย [#kafkaTransaction:transaction] จะบันทึกใบเสร็จ พร้อมกับบันทึกว่าอ่านข้อความนี้แล้ว ถ้า crash ก็ยกเลิกทั้งคู่',
         ask: 'เลือกจุด crash ที่ทำให้ผู้อ่านได้ใบเสร็จ 2 ใบ',
         harmless: (facts) => `${paymentSentence(facts)} เพราะตอน crash ยังไม่ได้เขียนใบเสร็จ ลองให้ crash ช้ากว่านี้`,
       },
@@ -109,7 +109,7 @@ export const decisions: Shape<typeof english> = {
           label: 'ให้ Kafka กันซ้ำ (enable.idempotence)',
           verdict: 'ไม่ช่วย:',
           why: ({ payments }) =>
-            `เมื่อใช้ [#transaction:transaction] ค่านี้จะเปิดอยู่แล้ว และครอบคลุมแค่การเขียนลง [#kafka:Kafka] ธนาคารจึงยังจ่าย ${payments} ครั้ง`,
+            `เมื่อใช้ [#kafkaTransaction:transaction] ค่านี้จะเปิดอยู่แล้ว และครอบคลุมแค่การเขียนลง [#kafka:Kafka] ธนาคารจึงยังจ่าย ${payments} ครั้ง`,
         },
       },
     },
@@ -122,7 +122,7 @@ export const decisions: Shape<typeof english> = {
       commit_order_and_event: 'บันทึก',
       read_outbox: 'อ่าน',
       publish: 'ส่ง event',
-      mark_sent: 'บันทึกว่าส่งแล้ว',
+      mark_sent: 'ทำเครื่องหมายว่าส่งแล้ว',
       poll: 'รับคำสั่ง',
       call_bank: 'จ่าย',
       produce_receipt: 'เขียนใบเสร็จ',
@@ -132,7 +132,7 @@ export const decisions: Shape<typeof english> = {
     outbox: {
       result: ({ orders, parcels }) => `${orders} ออเดอร์ พัสดุ ${parcels} ชิ้น`,
       sentence: ({ orders, parcels }) => {
-        if (parcels > 1) return `แถวนี้ยังไม่ได้บันทึกว่าส่งแล้ว ตัว [#relay:relay] จึง [#publish:publish] ซ้ำ และร้านส่งพัสดุ ${parcels} ชิ้น`;
+        if (parcels > 1) return `แถวนี้ยังไม่ได้ทำเครื่องหมายว่าส่งแล้ว ตัว [#relay:relay] จึง [#publish:publish] ซ้ำ และร้านส่งพัสดุ ${parcels} ชิ้น`;
         if (parcels === orders) return 'แถวที่รอส่งยังอยู่หลัง crash ตัว [#relay:relay] จึง [#publish:publish] ได้ และร้านจัดส่งครั้งเดียว';
         return orders > 0 ? '[#event:Event] ไม่ถูก [#publish:publish] ร้านจึงไม่ได้จัดส่งออเดอร์' : 'ร้านส่งพัสดุไปแล้ว แต่ไม่ได้บันทึกออเดอร์';
       },

@@ -8,7 +8,7 @@ export const lessons: Record<PatternName, Lesson> = {
     takeaway: {
       summary:
         '[#outbox:outbox] บันทึก [#event:event] ใน [#transaction:transaction] เดียวกับข้อมูล และให้ ID ที่คงที่ จากนั้น [#relay:relay] จึง [#publish:publish] แบบ [#atLeastOnce:at-least-once] ฝั่ง [#consumer:consumer] จึงต้องเป็น [#idempotent:idempotent]',
-      more: 'Relay ทำงานโดย poll ตาราง (polling publisher) หรืออ่าน log ของฐานข้อมูล (log tailing) ทั้งสองแบบ crash ก่อนบันทึกความคืบหน้าได้ ข้อความที่ publish ซ้ำจะได้ ID ใหม่จาก broker แต่ outbox ID ไม่เปลี่ยน จึงให้กันรายการซ้ำด้วย outbox ID',
+      more: 'Relay ทำงานโดย poll ตาราง (polling publisher) หรืออ่าน log ของฐานข้อมูล (log tailing) ทั้งสองแบบ อาจ crash ก่อนทำเครื่องหมายว่าส่งแล้ว ข้อความที่ publish ซ้ำจะได้ ID ใหม่จาก broker แต่ outbox ID ไม่เปลี่ยน จึงให้กันรายการซ้ำด้วย outbox ID',
       systems: {
         Debezium: 'outbox event router เป็น relay แบบ log tailing และใส่ id ของแถวไว้ใน header เพื่อใช้กรองข้อความซ้ำ',
         SQS: 'FIFO queue ทิ้งข้อความที่มี MessageDeduplicationId ซ้ำ แต่เฉพาะภายใน 5 นาที',
@@ -33,7 +33,7 @@ export const lessons: Record<PatternName, Lesson> = {
     title: 'Exactly-once ครอบคลุมแค่ไหน',
     takeaway: {
       summary:
-        '[#transaction:Transaction] ของ [#kafka:Kafka] บันทึกผลลัพธ์ที่เขียนออกไปพร้อมกับตำแหน่งที่อ่านถึง ([#offset:offset]) ดังนั้น [#exactlyOnce:exactly-once] จึงเป็นจริงจาก topic ถึง topic สำหรับ [#consumer:consumer] ที่ใช้ read_committed แต่โค้ดยังรันซ้ำหลัง crash รวมถึงทุกการเรียกที่อยู่นอก Kafka',
+        '[#kafkaTransaction:Transaction ของ Kafka] บันทึกผลลัพธ์ที่เขียนออกไปพร้อมกับตำแหน่งที่อ่านถึง ([#offset:offset]) ดังนั้น [#exactlyOnce:exactly-once] จึงเป็นจริงจาก topic ถึง topic สำหรับ [#consumer:consumer] ที่ใช้ read_committed แต่โค้ดยังรันซ้ำหลัง crash รวมถึงทุกการเรียกที่อยู่นอก Kafka',
       more: 'สิ่งที่รับประกันได้จริงตลอดทั้งระบบคือ effectively-once: การส่งแบบ at-least-once บวกการประมวลผลแบบ idempotent',
       systems: {
         Kafka:

@@ -113,7 +113,7 @@ export const words = {
       terms: 'exercise, poison message, ack, gap, lost message',
     },
     'crash-levels:unstable-key': {
-      line: 'A random UUID, the broker’s ID or a business key',
+      line: 'A random UUID, the broker’s ID or an operation ID',
       terms: 'exercise, message ID, timestamp, common mistakes',
     },
     'crash-levels:late-copy': {

@@ -33,7 +33,7 @@ const storm: StopWords<StormFacts> = {
     },
     randomize: {
       label: 'Randomize each wait',
-      verdict: 'This is [#backoff:jitter].',
+      verdict: 'This is [#jitter:jitter].',
       why: () => 'It spreads the retries out. Combine it with [#backoff:exponential backoff], which handles a long outage.',
     },
     immediate: {

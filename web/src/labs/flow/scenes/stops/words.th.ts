@@ -24,7 +24,7 @@ export const words: StopText = {
       },
       randomize: {
         label: 'สุ่มเวลารอทุกครั้ง',
-        verdict: 'วิธีนี้เรียกว่า [#backoff:jitter]:',
+        verdict: 'วิธีนี้เรียกว่า [#jitter:jitter]:',
         why: () => 'การสุ่มทำให้ retry กระจายออกไป\nเราควรใช้คู่กับ [#backoff:exponential backoff] เผื่อระบบล่มนาน',
       },
       immediate: {

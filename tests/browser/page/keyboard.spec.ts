@@ -1,0 +1,60 @@
+// The way in to every page by keyboard, and the way back from a fold.
+import { pageFile } from '../../../web/src/core/manifest.ts';
+import { path } from '../../../web/src/site/path.ts';
+import { words } from '../../../web/src/site/text/header.en.ts';
+import { allDecisions, choose } from '../decision.ts';
+import { embed } from '../embedded-view.ts';
+import { expect, test, whole } from '../lab.ts';
+import { open } from '../released-links.ts';
+import { windows } from '../stop-window.ts';
+
+test('the first Tab stop of every kind of page skips to its content, and leaves the address', async ({ page }) => {
+  for (const address of [
+    'index.html#story5',
+    'flow.html#hot-key',
+    'course.en.html',
+    'learn.html#dlq-recap',
+    'tools.html',
+    'crontab.html',
+  ]) {
+    await open(page, address);
+    const [link, url] = [page.getByRole('link', { name: words.skip }), page.url()];
+    await expect(link).not.toBeInViewport();
+    await page.keyboard.press('Tab');
+    await expect(link, address).toBeFocused();
+    await expect(link).toBeInViewport({ ratio: 1 });
+    await page.keyboard.press('Enter');
+    await page.keyboard.press('Tab');
+    expect(await page.evaluate(() => Boolean(document.activeElement?.closest('main'))), address).toBe(true);
+    expect(page.url()).toBe(url);
+  }
+});
+
+for (const stop of Object.values(path).flat()) {
+  const decision = allDecisions.find(({ id }) => id === stop.decisions?.[0]);
+  if (!decision) continue;
+
+  test(`closing Experiment in ${stop.id} returns the focus to its button`, async ({ page }) => {
+    const button = page.locator('[data-action=experiment]');
+    const openAndClose = async () => {
+      await button.press('Enter');
+      await expect(page.locator('.experiment[data-linked] > summary')).toBeFocused();
+      await page.keyboard.press('Enter');
+      await expect(button).toBeFocused();
+    };
+    await page.setViewportSize(windows.laptop);
+    await open(page, `${pageFile(stop.page)}${stop.entries ? `#${stop.entries[0]}` : ''}`);
+    await openAndClose();
+    await choose(page, decision.right);
+    await page.setViewportSize(windows.phone);
+    await openAndClose();
+  });
+}
+
+test('an embedded lab returns the focus too', async ({ page }) => {
+  const frame = await embed(page, 'element', { lab: 'refund' });
+  await frame.locator('[data-opens=experiment]').press('Enter');
+  await whole(frame);
+  await frame.locator('.experiment > summary').press('Enter');
+  await expect(frame.locator('[data-opens=experiment]')).toBeFocused();
+});
