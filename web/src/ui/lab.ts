@@ -1,6 +1,5 @@
 // What a lab's element receives from the element around it, and the events that it sends.
-import type { TemplateResult } from 'lit';
-import type { LitElement } from 'lit';
+import type { LitElement, TemplateResult } from 'lit';
 import type { LabId, Manifest } from '../core/manifest.ts';
 import type { StopLayout } from './shell/stop-layout.ts';
 import type { Text } from './text/en.ts';
