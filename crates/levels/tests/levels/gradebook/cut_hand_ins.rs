@@ -1,6 +1,6 @@
 //! A hand-in that was cut at any length never leaves its student with a low total and no flag.
 
-use super::{Course, FIRST, SECOND, course, summary};
+use super::{FIRST, SECOND, course, summary};
 use levels::gradebook::{Options, Table};
 use levels::hand_in;
 
@@ -8,12 +8,6 @@ const MARK: &str = "dlqh1.";
 
 fn lines(name: &str, id: &str, codes: &str, seed: u32) -> String {
     hand_in::write(name, id, codes, seed).unwrap().join("\n")
-}
-
-fn grade(course: &Course, text: &str, class_list: &str) -> Table {
-    let mut options = Options::default();
-    class_list.clone_into(&mut options.class_list);
-    course.replay(text.as_bytes(), &options).grade(&course.catalog(false))
 }
 
 fn flagged(table: &Table) -> Vec<&str> {
@@ -45,9 +39,11 @@ fn a_cut_at_every_length_is_graded_in_full_or_flagged_or_listed_without_a_row() 
     {
         let whole = lines("Malee", "6501", &codes, 3);
         for (input, class_list) in inputs {
+            let mut options = Options::default();
+            options.class_list = (*class_list).to_owned();
             let with = |cut: &str| {
                 let text = input.replace("<OLD>", &old).replace("<ANAN>", &anan).replace("<FIRST>", FIRST);
-                grade(&course, &text.replace("<CUT>", cut), class_list)
+                course.replay(text.replace("<CUT>", cut).as_bytes(), &options).grade(&course.catalog(false))
             };
             let full = with(&whole).students.iter().map(|it| it.total).max().unwrap();
             for length in MARK.len()..whole.len() {
@@ -69,12 +65,12 @@ fn in_a_spreadsheet_only_the_same_students_hand_in_makes_a_preview() {
     let malee = lines("Malee", "6501", FIRST, 1);
     for length in [MARK.len(), 8, 60] {
         let cut = &malee[..length];
-        let other = grade(&course(), &format!("ID,Name,Code\n6502,Anan,{cut}\n6501,Malee,{malee}"), "");
+        let other = course().grade(&format!("ID,Name,Code\n6502,Anan,{cut}\n6501,Malee,{malee}"));
         assert_eq!((flagged(&other), other.broken_hand_ins.len()), (vec!["Anan"], 1));
-        let own = grade(&course(), &format!("ID,Name,Code\n6501,Malee,{cut}\n6501,Malee,{malee}"), "");
+        let own = course().grade(&format!("ID,Name,Code\n6501,Malee,{cut}\n6501,Malee,{malee}"));
         assert_eq!((flagged(&own), own.broken_hand_ins.len()), (vec![], 0));
     }
-    let nameless = grade(&course(), "ID,Name,Code\n6502,Anan,dlqh1.ZW", "");
+    let nameless = course().grade("ID,Name,Code\n6502,Anan,dlqh1.ZW");
     assert_eq!(nameless.broken_hand_ins[0].name, "Anan");
 }
 
@@ -82,7 +78,7 @@ fn in_a_spreadsheet_only_the_same_students_hand_in_makes_a_preview() {
 fn a_forwarded_cut_flags_only_the_student_that_it_names() {
     let (old, anan) = (lines("Malee", "6501", FIRST, 1), lines("Anan", "6502", SECOND, 2));
     let cut = &lines("Malee", "6501", SECOND, 3)[..60];
-    let table = grade(&course(), &format!("10:30\tKrit\t{old}\n10:31\tKrit\t{anan}\n10:32\tKrit\t{cut}"), "");
+    let table = course().grade(&format!("10:30\tKrit\t{old}\n10:31\tKrit\t{anan}\n10:32\tKrit\t{cut}"));
     assert_eq!(flagged(&table), ["Malee"]);
 }
 
@@ -91,5 +87,5 @@ fn a_hand_in_without_its_last_character_leaves_the_next_row_its_id() {
     let mut hand_ins = (0..).map(|seed| lines("Malee", "6501", FIRST, seed));
     let malee = hand_ins.find(|it| it.ends_with('6')).unwrap();
     let text = format!("ID,Name,Code\n6501,Malee,{}\n6502,Anan,{SECOND}", &malee[..malee.len() - 1]);
-    assert_eq!(summary(&grade(&course(), &text, "")), "6501|Malee=1, 6502|Anan=1");
+    assert_eq!(summary(&course().grade(&text)), "6501|Malee=1, 6502|Anan=1");
 }
