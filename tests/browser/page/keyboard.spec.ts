@@ -47,6 +47,8 @@ for (const stop of Object.values(path).flat()) {
     await openAndClose();
     await choose(page, decision.right);
     await page.setViewportSize(windows.phone);
+    // The panel takes the focus again when it leaves the column, which is a frame after the resize.
+    await expect(page.locator('dlq-panel')).not.toHaveAttribute('column');
     await openAndClose();
   });
 }
