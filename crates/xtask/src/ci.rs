@@ -16,7 +16,7 @@ use std::time::{Duration, Instant};
 /// The name of the page tests' job, and of its folder in `test-results`.
 const PAGES: &str = "pages";
 
-/// Runs what the arguments select; without any, the gate.
+/// Runs what the arguments select; without any, the short suite.
 pub(crate) fn command(arguments: &[String]) -> Outcome {
     let arguments: Vec<_> = arguments.iter().map(String::as_str).collect();
     let (selected, scope) = selection(&arguments)?;

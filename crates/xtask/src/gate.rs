@@ -1,15 +1,15 @@
-//! The gate: the part of CI that `.ci/run` runs. Its size is fixed, so that new tests do not make it longer.
+//! The short suite: the part of CI that `.ci/run` runs. Its size is fixed, so that new tests do not make it longer.
 
 use crate::failure::{Failure, Outcome};
 use crate::remarks;
 
-/// The gate's stages. Of the page and broker tests, it runs only the marked ones.
+/// The short suite's stages. Of the page and broker tests, it runs only the marked ones.
 pub(crate) const STAGES: [&str; 13] = [
     "vectors", "native", "journey", "lint", "types", "api", "brokers", "site", "page", "code", "tools",
     "hosts", "manual",
 ];
 
-/// One kind of test that is marked for the gate where it is written.
+/// One kind of test that is marked for the short suite where it is written.
 pub(crate) struct Marked {
     kind: &'static str,
     /// Playwright's tag, or pytest's marker.
@@ -24,13 +24,13 @@ impl Marked {
     /// Reports how many tests are marked, and fails if there are none or too many.
     pub(crate) fn check(&self, count: usize) -> Outcome {
         let Marked { kind, mark, limit } = self;
-        let line = format!("The gate has {count} {kind} tests, and its limit is {limit}.");
+        let line = format!("The short suite has {count} {kind} tests, and its limit is {limit}.");
         if (1..=*limit).contains(&count) {
             remarks::add(line);
             return Ok(());
         }
         let next = format!(
-            "Mark between 1 and {limit} tests with `{mark}`. tests/README.md says which belong in the gate."
+            "Mark between 1 and {limit} tests with `{mark}`. tests/README.md says which belong in the short suite."
         );
         Err(Failure::new(line, next))
     }

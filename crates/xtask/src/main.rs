@@ -57,10 +57,10 @@ usage: cargo xtask COMMAND
   test                  the course's vectors in wasm, the native tests, and a journey through the main lab
   test --page NAME      only the tests of the page whose file or title has NAME
   test --soak N         the tests of the page N times, with every core kept busy
-  ci                    the gate: the quick tests, the static checks, and the marked page and broker tests
+  ci                    the short suite: the quick tests, the static checks, and the marked page and broker tests
   ci --full             every test; `setup` installs what they need
   ci STAGE...           every test of these stages
-  ci [--full] --rest    the gate, or every test, without the stages of `test`
+  ci [--full] --rest    the short suite, or every test, without the stages of `test`
   ci --changed [BASE]   of every test, those for what has changed since BASE (default HEAD)
   ci --failed           what failed in the last run that failed
   setup                 list, then install, the browsers, brokers and other programs for `ci`

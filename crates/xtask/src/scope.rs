@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 /// By default, a stage runs all of its tests.
 #[derive(Default)]
 pub(crate) struct Scope {
-    /// Of the page and broker tests, runs only those that are marked for [`crate::gate`].
+    /// Of the page and broker tests, runs only those that are marked for [the short suite](crate::gate).
     pub(crate) is_gate: bool,
     /// A regular expression for the file or title of the page tests to run.
     pub(crate) pages: Option<String>,
