@@ -1,7 +1,8 @@
 //! The entry point: reads exports and decides on every message in one pass.
 
-use crate::decide::evaluate;
+use crate::decide::evaluate::evaluate;
 use crate::decide::results::Results;
+use crate::decide::subject::{Purpose, Subject};
 use crate::error::{Error, ErrorKind, Location};
 use crate::evidence::id_column;
 use crate::evidence::options::Settings;
@@ -149,9 +150,8 @@ impl<'a> Analysis<'a> {
         let fields = settings.fields(&message, text);
         let shared = settings.rules.combine(&settings.rules.matching(&fields));
         let scope = settings.scope(index, &fields, &shared);
-        let ledger = settings.ledger.as_ref();
-        let verdict =
-            evaluate(&message, &settings.policy, &scope, ledger, row.context, row.profile.batch, true);
+        let subject = Subject::new(&message, &settings.policy, &scope, Purpose::Report);
+        let verdict = evaluate(&subject, settings.ledger.as_ref(), row.context, row.profile.batch);
         Some(Detail { input: row.input(), message, verdict, inquiry: row.inquiry() })
     }
 

@@ -37,6 +37,8 @@ pub use analyze::{Analysis, Detail, Source, Unreadable, analyze, analyze_with_pr
 pub use compat::*;
 pub use crowd::crowd;
 pub use decide::cause::Cause;
+pub use decide::deadlines::Deletion;
+pub use decide::grounds::{Basis, Word};
 #[doc(hidden)]
 pub use decide::publishes::EqualPayloads;
 pub use decide::question::{Inquiry, Light, Question, Standing};
@@ -48,7 +50,6 @@ pub use decide::siblings::{BatchContext as Beside, Sibling};
 #[doc(hidden)]
 pub use decide::suggestion::is_named_as_key;
 pub use decide::verdict::{GateResult, Verdict};
-pub use decide::{Basis, Deletion, Word};
 pub use error::Error;
 pub use evidence::join::{Join, JoinSummary};
 pub use evidence::ledger::{BadLine, Entry, Ledger, LedgerMatches};
@@ -86,7 +87,8 @@ pub use summary::tool_call::{CallOutcome, ToolCall};
 /// For the CLI and the reports. It is not released.
 #[doc(hidden)]
 pub mod internal {
-    pub use crate::decide::likeness::{Labels, Likeness};
+    pub use crate::decide::labels::Labels;
+    pub use crate::decide::likeness::Likeness;
     pub use crate::evidence::terms::{HOLD_COPIES, NOT_COPIES, ONE_PER_PAYLOAD};
     pub use crate::summary::copies::{
         blocking_copies, checks_copies, differences, has_per_publish_id, held_sets,

@@ -1,10 +1,13 @@
 //! The backward-compatible decision API on [`Record`]. A newer [`Reason`](crate::Reason) maps to the closest [`Why`].
 
-use crate::decide::evaluate;
+use crate::decide::copies::Copies;
+use crate::decide::evaluate::evaluate;
+use crate::decide::fingerprint::Fingerprint;
 use crate::decide::identity::{BatchEvidence, operation_of};
 use crate::decide::intern::Interner;
 use crate::decide::question::GateState;
-use crate::decide::siblings::{Fingerprint, compare, copies};
+use crate::decide::siblings::compare;
+use crate::decide::subject::{Purpose, Subject};
 use crate::evidence::scope::Scope;
 use crate::{
     Basis, Batch, Beside, Deletion, Inquiry, Ledger, LedgerMatches, Message, Policy, Record, Statement,
@@ -103,8 +106,9 @@ pub fn decide(
     beside: Beside,
 ) -> Decision {
     let scope = Scope { statement: said.clone(), ..Scope::default() };
-    evaluate(&Message::from(record), policy, &scope, Some(ledger), beside, BatchEvidence::default(), true)
-        .into()
+    let message = Message::from(record);
+    let subject = Subject::new(&message, policy, &scope, Purpose::Report);
+    evaluate(&subject, Some(ledger), beside, BatchEvidence::default()).into()
 }
 
 /// The questions that can still change `decision`, which must come from the same record, policy and statements.
@@ -123,7 +127,7 @@ pub fn siblings(records: &[Record], policy: &Policy) -> Vec<Beside> {
     };
     let fingerprints: Vec<_> = records.iter().map(Message::from).map(fingerprint).collect();
     let fingerprints = Vec::from_iter(&fingerprints);
-    compare(&fingerprints, &copies(&fingerprints))
+    compare(&fingerprints, &Copies::find(&fingerprints))
 }
 
 impl Batch {

@@ -1,6 +1,6 @@
 //! Finds a message's operation ID, and decides when copies in other source queues hold the message.
 
-use crate::decide::likeness::PER_PUBLISH;
+use crate::decide::likeness::{PER_PUBLISH_IDS, is_per_publish_field};
 use crate::decide::suggestion::is_named_as_key;
 use crate::evidence::path::{Path, Target, in_json};
 use crate::evidence::scope::Scope;
@@ -67,6 +67,14 @@ pub(crate) fn operation_of<'a>(message: &'a Message, policy: &Policy) -> Option<
     Some(Cow::Owned(Candidate { value, path: path.to_owned(), found_in: FoundIn::Body, warning: None }))
 }
 
+/// The ID by which the messages of an export are compared. Until a path is chosen, that is the likeliest that survives a redrive.
+pub(crate) fn compared_id<'a>(message: &'a Message, policy: &Policy) -> Option<Cow<'a, Candidate>> {
+    if policy.operation.is_some() {
+        return operation_of(message, policy);
+    }
+    message.operations.iter().find(|it| !changes_on_redrive(it.warning)).map(Cow::Borrowed)
+}
+
 /// Builds an operation ID candidate for a path outside the body that the parser did not offer. A metadata field that the
 /// producer did not set is assumed to change on redrive.
 pub(crate) fn candidate_at(message: &Message, path: &Path, value: String) -> Candidate {
@@ -101,14 +109,14 @@ pub(crate) fn is_per_publish(message: &Message, id: &Candidate) -> bool {
     let (parent, name) = path.rsplit_once('.').unwrap_or(("", path));
     if id.found_in == FoundIn::Body {
         let envelope = || Envelope::of(&Object::of(message.body()?.text()?, "")?);
-        return NormalizedKey::of(name).among(&PER_PUBLISH).is_some()
+        return is_per_publish_field(&NormalizedKey::of(name))
             || parent == "body"
                 && ENVELOPES.iter().any(|it| it.adds(name))
                 && envelope().is_some_and(|it| it.adds(name));
     }
     id.warning == Some(Doubt::NamesOneJob)
         || NormalizedKey::of(name).among(&["id", "ceid"]).is_some()
-        || ends_with_name(path, &PER_PUBLISH[..5])
+        || ends_with_name(path, PER_PUBLISH_IDS)
 }
 
 /// Whether a message is compared with others: it has an ID that survives a redrive, or lacks the key that they have.

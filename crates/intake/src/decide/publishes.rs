@@ -1,11 +1,10 @@
 //! Finds the sets of messages that may be one operation, although their IDs or bodies differ.
 
-use crate::decide::identity::{
-    changes_on_redrive, is_beside_content, is_compared, is_per_publish, operation_of,
-};
-use crate::decide::likeness::{Labels, Likeness, MAX_LABELS};
-use crate::decide::payload;
-use crate::decide::siblings::{Fingerprint, by_consumer, short_hash};
+use crate::decide::fingerprint::Fingerprint;
+use crate::decide::grouping::{by_consumer, short_hash};
+use crate::decide::identity::{compared_id, is_beside_content, is_compared, is_per_publish};
+use crate::decide::labels::{Labels, MAX_LABELS};
+use crate::decide::likeness::Likeness;
 use crate::evidence::path::Fields;
 use crate::sort::SortByIndex as _;
 use crate::{Doubt, Verdict};
@@ -50,10 +49,8 @@ impl Publishes {
         is_exact: bool,
     ) {
         let Fields { message, policy, .. } = *fields;
-        // Until a path is chosen, the warning is about the likeliest one.
-        let stable = || message.operations.iter().find(|it| !changes_on_redrive(it.warning));
-        let chosen = operation_of(message, policy);
-        let own = if policy.operation.is_some() { chosen.as_deref() } else { stable() };
+        let compared = compared_id(message, policy);
+        let own = compared.as_deref();
         let id = own.map(|it| if it.warning == Some(Doubt::NamesOneJob) { 0 } else { short_hash(&it.value) });
         let redriven = verdict.and_then(|it| it.copy_of.clone());
         let can_wait = verdict.is_some() && redriven.is_none() && !is_exact;
@@ -64,10 +61,10 @@ impl Publishes {
             self.postponed.extend(id.map(|id| (id, row)));
         } else if let Some(Likeness { content, labels }) = Likeness::with_body(message, fields.body()) {
             let labels = (labels != Labels::default()).then(|| Box::new(labels));
-            if let Some((verdict, own)) = verdict.zip(own).filter(|_| is_exact)
-                && let Some(payload) = verdict.payload.or_else(|| payload::to_compare(message, own))
+            if let Some(verdict) = verdict
+                && let Some(payload) = verdict.exact_payload.for_term
             {
-                let redriven = redriven.clone().filter(|_| verdict.has_same_payload);
+                let redriven = redriven.clone().filter(|_| verdict.exact_payload.is_held_by_ledger);
                 self.exact.push(Publish {
                     row,
                     content: short_hash(payload),

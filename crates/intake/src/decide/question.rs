@@ -3,7 +3,7 @@
 //! Each question is a fact that a gate lacks. None is skipped, merged or assumed: only `evaluate` allows a redrive, and it needs
 //! them all. Once a gate is known to fail, no other answer can change the decision, so nothing more is asked.
 
-use crate::decide::is_support_known;
+use crate::decide::gates::remediation::is_support_known;
 use crate::{Message, Nature, Policy, Reason, Statement, Why};
 use lifecycle::Gate;
 use serde::Serialize;

@@ -1,13 +1,16 @@
 //! The single pass of an analysis: decides on each message, and keeps its row and the totals.
 
 use crate::analyze::refused;
-use crate::decide::evaluate;
-use crate::decide::identity::{BatchEvidence, is_own_operation, operation_of};
+use crate::decide::copies::Copies;
+use crate::decide::evaluate::evaluate;
+use crate::decide::fingerprint::Fingerprint;
+use crate::decide::identity::BatchEvidence;
 use crate::decide::intern::Interner;
 use crate::decide::publishes::{EqualPayloads, Publishes};
 use crate::decide::question::GateState;
 use crate::decide::row::Profile;
-use crate::decide::siblings::{BatchContext, Copies, Fingerprint, compare, copies};
+use crate::decide::siblings::{BatchContext, compare};
+use crate::decide::subject::{Purpose, Subject};
 use crate::decide::suggestion::CandidateStats;
 use crate::error::{Error, ErrorKind};
 use crate::evidence::join::JoinTally;
@@ -186,15 +189,8 @@ impl<'a> Pass<'a> {
         }
         let shared = self.scopes.entry(matching).or_insert_with_key(|it| rules.combine(it));
         let scope = settings.scope(index, &fields, shared);
-        let verdict = evaluate(
-            &message,
-            policy,
-            &scope,
-            ledger.as_ref(),
-            BatchContext::default(),
-            BatchEvidence::default(),
-            false,
-        );
+        let subject = Subject::new(&message, policy, &scope, Purpose::Row);
+        let verdict = evaluate(&subject, ledger.as_ref(), BatchContext::default(), BatchEvidence::default());
         if let Some(deletion) = &verdict.deletion {
             results.deletions.resize(index, i64::MAX);
             results.deletions.push(deletion.at);
@@ -229,10 +225,9 @@ impl<'a> Pass<'a> {
                 .map(|it| (it.code.as_str(), strings.intern(&it.path)))
                 .collect(),
         };
-        let operation = operation_of(&message, policy);
-        let is_own = is_own_operation(operation.as_deref(), &scope);
-        self.has_operation |= operation.is_some();
-        let mut fingerprint = Fingerprint::new(&message, operation.as_deref(), is_own, strings);
+        self.has_operation |= subject.chosen_id.is_some();
+        let mut fingerprint =
+            Fingerprint::new(&message, subject.chosen_id.as_deref(), subject.is_own_operation, strings);
         fingerprint.failed_again = verdict.failed_again;
         self.publishes.push(index, &fields, Some(&verdict), scope.one_per_payload);
         self.holds_copies.push(verdict.holds_copies);
@@ -286,7 +281,7 @@ impl<'a> Pass<'a> {
         for stats in results.operation_paths.values_mut() {
             stats.count_conflicts(&fingerprints);
         }
-        let mut copies = copies(&fingerprints);
+        let mut copies = Copies::find(&fingerprints);
         for row in self.publishes.postponed(&fingerprints) {
             if let Some((message, text)) = results.reread(row, sources, self.settings) {
                 self.publishes.push(row, &self.settings.fields(&message, text), None, false);
@@ -300,7 +295,7 @@ impl<'a> Pass<'a> {
         } else {
             identical
         };
-        copies.by_payload = results.held_sets.iter().map(|set| set.rows.clone()).collect();
+        copies.by_terms = results.held_sets.iter().map(|set| set.rows.clone()).collect();
         let contexts = compare(&fingerprints, &copies);
         let has_unmatched_input = !results.unconfirmed.is_empty();
         let mut evidence: Vec<_> = evidence_of_copies(&results.rows, &copies, rules.has_effect_rules())
@@ -309,8 +304,8 @@ impl<'a> Pass<'a> {
             .collect();
         let is_doubtful = |set: &Vec<usize>| evidence[set[0]].copies == Some(Reason::CopyEffectUnknown);
         results.doubtful_sets =
-            copies.at_one_consumer.into_iter().chain(copies.by_payload).filter(is_doubtful).collect();
-        for at in copies.at_several {
+            copies.at_one_consumer.into_iter().chain(copies.by_terms).filter(is_doubtful).collect();
+        for at in copies.at_several_consumers {
             evidence[at].in_other_queue = true;
         }
         for ((row, context), batch) in results.rows.iter_mut().zip(contexts).zip(evidence) {
@@ -342,7 +337,7 @@ fn evidence_of_copies(rows: &[Row], copies: &Copies, has_effect_rules: bool) -> 
     let mut evidence: Vec<_> = rows.iter().map(own).collect();
     let mut shared = vec![None; rows.len()];
     if evidence.iter().any(Option::is_some) {
-        for group in copies.at_one_consumer.iter().chain(copies.by_payload.iter().filter(|it| it.len() > 1)) {
+        for group in copies.at_one_consumer.iter().chain(copies.by_terms.iter().filter(|it| it.len() > 1)) {
             let worst =
                 group.iter().filter_map(|at| evidence[*at]).max_by_key(|it| *it == Reason::CopyTookEffect);
             for &at in group {

@@ -1,9 +1,10 @@
 //! The compact summary that an analysis keeps for each message.
 
+use crate::decide::fingerprint::Fingerprint;
 use crate::decide::identity::BatchEvidence;
 use crate::decide::intern::Interner;
 use crate::decide::question::GateState;
-use crate::decide::siblings::{BatchContext, Fingerprint};
+use crate::decide::siblings::BatchContext;
 use crate::read::body::hexadecimal;
 use crate::{Cause, Effect, Inquiry, Place, Question, Reason, System};
 use lifecycle::{Gate, REDRIVE_GATES};

@@ -1,11 +1,12 @@
 //! Chooses the path to suggest as the operation ID, from what each candidate would do over all messages.
 
 use crate::Doubt;
+use crate::decide::fingerprint::Fingerprint;
+use crate::decide::grouping::{bodies_differ, by_consumer};
 use crate::decide::identity::{
     changes_on_redrive, ends_with_name, is_deduplication_id, without_value_suffix,
 };
 use crate::decide::results::Results;
-use crate::decide::siblings::{Fingerprint, by_consumer};
 use crate::read::families::tool_calls::THREAD;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -51,8 +52,8 @@ impl CandidateStats {
         let compared: usize = values.values().map(Vec::len).sum();
         let shared = values.into_values().filter(|rows| rows.len() > 1);
         let copies = shared.flat_map(|rows| by_consumer(rows, messages));
-        let differ = |rows: &Vec<usize>| rows.iter().any(|row| messages[*row].body != messages[rows[0]].body);
-        let conflicts: usize = copies.filter(differ).map(|rows| rows.len()).sum();
+        let conflicts: usize =
+            copies.filter(|rows| bodies_differ(rows, messages)).map(|rows| rows.len()).sum();
         self.is_shared = conflicts > if self.doubt == Some(Doubt::MayBeShared) { 0 } else { compared / 2 };
     }
 }

@@ -1,5 +1,6 @@
 //! The result of evaluating the redrive gates for one message.
 
+use crate::decide::older::ExactPayload;
 use crate::{Basis, Deletion, Reason, Word};
 use lifecycle::Gate;
 use serde::Serialize;
@@ -54,22 +55,9 @@ pub struct Verdict {
     /// Whether the script must also look for a copy before it sends.
     #[serde(skip)]
     pub(crate) checks_copies: bool,
-    /// The exact payload's digest, if the operation ID cannot show every copy. Only a plan and `one-per-payload` need it.
+    /// What older ledger entries and the term `one-per-payload` compare.
     #[serde(skip)]
-    pub(crate) payload: Option<[u8; 32]>,
-    /// Whether `copy_of` had exactly that payload.
-    #[serde(skip)]
-    pub(crate) has_same_payload: bool,
-    #[serde(skip)]
-    pub(crate) is_one_per_payload: bool,
-}
-
-impl Verdict {
-    /// Whether the message must not be sent once another with its payload has been.
-    #[doc(hidden)]
-    pub fn is_one_per_payload(&self) -> bool {
-        self.is_one_per_payload
-    }
+    pub(crate) exact_payload: ExactPayload,
 }
 
 /// One gate's result and its evidence.

@@ -17,7 +17,7 @@
 //! | | `job` | A Celery or Dramatiq job's ID and retry count. A message with that ID and more retries came back from this send. |
 //! | `sent` | `sent_id` | The copy's SQS `MessageId` |
 
-use crate::decide::likeness::Labels;
+use crate::decide::labels::Labels;
 use crate::evidence::ledger::Entry;
 use crate::read::body::hexadecimal;
 use crate::read::time::read_time;
