@@ -146,9 +146,9 @@ fn an_add_that_cannot_be_linked_is_checked_but_is_no_queue() {
         ("getQueue().addBulk([{ name: 'a', opts: { attemps: 3 } }]);", 1),
         ("import 'bullmq';\nhistory.add(user, 1, { attempt: 3 }); cart.add(a, b, c);", 0),
     ] {
-        Repository::new(&[("module.ts", &module), ("send.ts", code)])
-            .run(". --strict")
-            .assert_prints(status, &[]);
+        let repository = Repository::new(&[("module.ts", &module), ("send.ts", code)]);
+        repository.run(". --strict").assert_prints(status, &[]);
+        repository.run(".").assert_prints(0, &[if status == 1 { "incomplete" } else { "No issues found" }]);
     }
 }
 
@@ -186,5 +186,70 @@ fn a_misspelled_sidekiq_option_is_reported_wherever_it_is_set() {
         ["max_entries: 3, entries: 2, read: true, head: false, unique: true", "retry: 3, retries: 3"]
     {
         run(options, ("b.rb", "Cache.set(retries: 3)\nA.set(wait: 3).perform_async\n")).assert_prints(0, &[]);
+    }
+}
+
+const MAIL_QUEUE: &str = "import { Queue } from 'bullmq';
+export const mailQueue = new Queue('mail', { defaultJobOptions: { attempts: 5 } });
+";
+
+#[test]
+fn an_add_that_is_not_known_to_be_a_queues_has_no_settings_to_misspell() {
+    let run = case("bullmq-other-add");
+    assert!(run.status == 0 && !run.text.contains("ignored_setting"), "{}", run.text);
+    let service = "import { Queue } from 'bullmq';
+export class QueueService {
+  constructor() { this.queue = new Queue('sms', { defaultJobOptions: { attempts: 5 } }); }
+  add(group, name, data) { return this.queue.add(name, data); }
+}
+export function createQueue(name) {
+  const inner = new Queue(name, { defaultJobOptions: { attempts: 5 } });
+  return { add: (group, job, data) => inner.add(job, data) };
+}
+";
+    for code in [
+        "import 'bullmq';\nmetrics.add('retried', 1, { attempt: 2, backof: 1 });",
+        "import PQueue from 'p-queue';\nconst queue = new PQueue();\nqueue.add('a', run, { attempt: 2 });",
+        "import { mailQueue } from '@shop/outbox';\nmailQueue.add('a', 'b', { attempt: 2 });",
+        "import { QueueService } from './service';\nconst jobs = new QueueService();\njobs.add('a', 'b', { attempt: 2 });",
+        "import { createQueue } from './service';\nconst jobs = createQueue('a');\njobs.add('a', 'b', { attempt: 2 });",
+        "import { Queue } from './own';\nexport const f = (queue: Queue) => queue.add('a', 'b', { attempt: 2 });",
+        "export const f = (queue: QueueService) => queue.add('a', 'b', { attempt: 2 });",
+    ] {
+        let run =
+            Repository::new(&[("queue.ts", MAIL_QUEUE), ("service.ts", service), ("send.ts", code)]).run(".");
+        assert!(run.status == 0 && !run.text.contains("ignored_setting"), "{code}\n{}", run.text);
+    }
+}
+
+#[test]
+fn a_misspelled_option_of_a_known_queue_fails() {
+    for code in [
+        "import { mailQueue } from './queue';\nmailQueue.add('a', {}, { attempt: 2 });",
+        "import 'bullmq';\nimport { mailQueue as q } from './queue';\nq.add('a', {}, { attempt: 2 });",
+        "import { Queue } from 'bullmq';\nexport const f = (jobs: Queue<Mail>) => jobs.add('a', {}, { attempt: 2 });",
+        "import { Queue } from 'bullmq';\nconst createQueue = (name) => new Queue(name);\n\
+         const jobs = createQueue('sms');\njobs.add('a', {}, { attempt: 2 });",
+        "import { Queue } from 'bullmq';\nclass A {\n  start() { this.jobs = new Queue('sms'); }\n  \
+         send() { this.jobs.add('a', {}, { attempt: 2 }); }\n}",
+        "import { InjectQueue } from '@nestjs/bullmq';\nclass A {\n  constructor(@InjectQueue('mail') private jobs) {}\n  \
+         send() { this.jobs.add('a', {}, { attempt: 2 }); }\n}",
+    ] {
+        let run = Repository::new(&[("queue.ts", MAIL_QUEUE), ("send.ts", code)]).run(".");
+        assert!(run.status == 1 && run.text.contains("Write attempts."), "{code}\n{}", run.text);
+    }
+}
+
+#[test]
+fn the_options_of_a_namesake_are_not_taken_for_bullmqs() {
+    for code in [
+        "import { Job } from 'bullmq';\nimport { Queue } from '@shop/jobs';\nnew Queue('a', { attempts: 3 });",
+        "import { Job } from 'bullmq';\nimport { Worker } from '@shop/jobs';\nnew Worker('mail', run, { attempts: 3 });",
+        "import { Queue } from 'bullmq';\nclass QueueService {\n  constructor() { this.inner = new Queue('sms'); }\n  \
+         add(group, name, data) { return this.inner.add(name, data); }\n}\n\
+         const jobs = new QueueService();\njobs.add('a', 'b', { backoff: 5 });",
+    ] {
+        let run = Repository::new(&[("queue.ts", MAIL_QUEUE), ("other.ts", code)]).run(".");
+        assert!(run.status == 0 && !run.text.contains("ignored_setting"), "{code}\n{}", run.text);
     }
 }

@@ -1,7 +1,8 @@
 //! BullMQ: models a queue from the options of the queue, its jobs and its workers in source code.
 
+use super::bullmq_candidates::PossibleAttempts;
 use super::bullmq_project::{Queue, queues};
-use super::bullmq_unlinked::{JOB_OPTIONS, Link, may_delete};
+use super::bullmq_unlinked::{JOB_OPTIONS, may_delete};
 use super::bullmq_usage::is_root;
 use super::{Reader, Scope, applications, job_severity};
 use crate::Applicability;
@@ -48,9 +49,7 @@ fn read(files: &[&SourceFile], context: &Context) -> Vec<QueueModel> {
         }
         if let Some(model) = models.get_mut(first) {
             model.ignored.extend(misplaced(&queue));
-            for (call, _) in
-                queue.unlinked.iter().filter(|it| it.1 != Link::Possible && it.0.job(it.1).is_none())
-            {
+            for (call, _) in queue.unlinked.iter().filter(|it| it.0.job(it.1).is_none()) {
                 model.ignore_misspelled(&call.options, JOB_OPTIONS);
             }
         }
@@ -123,16 +122,19 @@ fn attempts(
     let count = |node: Option<&Node>| Fact::count(node, "attempts", Some(1), answers);
     let own = count(written);
     // If no call is known to add this queue's jobs, an unlinked one may, with its own attempts.
-    let unlinked =
-        queue.unlinked.iter().filter(|_| queue.jobs.is_empty() && job.is_none() && own.known().is_some());
-    let others: Vec<_> =
-        unlinked.filter_map(|it| Some((&it.0, option(&it.0.options, "attempts")?))).collect();
-    let Some((call, other)) = others.iter().find(|it| count(Some(&it.1)).known() != own.known()) else {
+    if !queue.jobs.is_empty() || job.is_some() || own.known().is_none() {
+        return (own, written.map(|it| it.span));
+    }
+    let lists = || queue.possible_attempts.iter();
+    let differing =
+        lists().filter_map(|list| list.iter().find(|it| count(Some(&it.value)).known() != own.known()));
+    let Some(PossibleAttempts { variable, value: other, .. }) = differing.min_by_key(|it| it.position) else {
         return (own, written.map(|it| it.span));
     };
     // If every job is retried, the exact number changes no finding.
-    let always_retries = own.known() > Some(1) && others.iter().all(|it| it.1.thousandths() > Some(1000));
-    let either = unknown(format!("{}.attempts", call.variable), other.span);
+    let always_retries = own.known() > Some(1)
+        && lists().flat_map(|it| it.iter()).all(|it| it.value.thousandths() > Some(1000));
+    let either = unknown(format!("{variable}.attempts"), other.span);
     (count(Some(&either)), (!always_retries).then_some(other.span))
 }
 

@@ -1,7 +1,8 @@
 //! Finds an application's BullMQ queues, and connects them with their workers and the calls that add jobs.
 
-use super::bullmq_unlinked::{Link, UnlinkedAdd, may_delete};
-use super::bullmq_usage::is_library;
+use super::bullmq_candidates::{Candidates, PossibleAttempts};
+use super::bullmq_receiver::{KnownQueues, is_from_another_module};
+use super::bullmq_unlinked::{Link, UnlinkedAdd, may_delete, stem, without_misspellings};
 use crate::expression::unknown;
 use crate::program::{self, Definition, Given, Language, Program, Role, Statement, nearest, option};
 use crate::source::{FileId, SourceFile, Sources, Span};
@@ -49,8 +50,10 @@ pub(super) struct Queue {
     pub(super) worker: Option<Node>,
     /// The options of each call that adds a job.
     pub(super) jobs: Vec<Option<Node>>,
-    /// The calls that may add a job to it, but whose queue could not be identified.
-    pub(super) unlinked: Vec<(Rc<UnlinkedAdd>, Link)>,
+    /// The calls whose queue could not be identified, and whose findings are reported under this one.
+    pub(super) unlinked: Vec<(UnlinkedAdd, Link)>,
+    /// The attempts of all such calls that may add a job to it: those that are named after it, and those that fit no queue.
+    pub(super) possible_attempts: Vec<Rc<[PossibleAttempts]>>,
     /// Whether a `failed` listener sees the job before it is removed.
     pub(super) has_listener: bool,
     /// Whether a job with its own `attempts` is added to a queue that could not be identified.
@@ -83,8 +86,7 @@ struct Project<'a> {
     /// The names that each file imports.
     imported: BTreeSet<(FileId, &'a str)>,
     unlinked: Vec<(&'a SourceFile, UnlinkedAdd)>,
-    /// The files that import BullMQ.
-    importers: BTreeSet<FileId>,
+    known: KnownQueues,
     /// The file, config key and options of each `BullModule.forRoot` or `forRootAsync` call.
     roots: Vec<(&'a SourceFile, Option<&'a str>, Node)>,
 }
@@ -108,10 +110,7 @@ pub(super) fn queues(files: &[&SourceFile], sources: &Sources) -> Vec<Queue> {
     statements().for_each(|(file, it)| project.inject(file, it));
     statements().for_each(|(file, it)| project.add_jobs(file, it));
     let has_attempts = project.unlinked.iter().any(|it| it.1.options.get("attempts").is_some());
-    let known = project.queues.len();
-    for (file, call) in std::mem::take(&mut project.unlinked) {
-        project.place(file, call, known);
-    }
+    project.place_unlinked_calls();
     for queue in &mut project.queues {
         queue.may_get_attempts = has_attempts;
     }
@@ -171,7 +170,7 @@ fn misplaced(options: Option<&Node>, names: &[&str]) -> Option<Member> {
 impl<'a> Project<'a> {
     fn index(&mut self, file: &'a SourceFile, program: &'a Program) {
         self.imported.extend(program.imports.iter().filter_map(|it| Some((file.id, it.local.as_deref()?))));
-        self.importers.extend(program.imports.iter().any(|it| is_library(&it.module)).then_some(file.id));
+        self.known.add_typed_variables(file, program);
         for statement in &program.statements {
             let Given::Call(arguments, _) = &statement.given else { continue };
             if let Some(([key @ .., options], _)) = statement.call_of(&["forRoot", "forRootAsync"])
@@ -212,6 +211,7 @@ impl<'a> Project<'a> {
             worker: None,
             jobs: Vec::new(),
             unlinked: Vec::new(),
+            possible_attempts: Vec::new(),
             has_listener: false,
             may_get_attempts: false,
             misplaced: Vec::new(),
@@ -250,7 +250,10 @@ impl<'a> Project<'a> {
             let defaults = rest.last().and_then(|it| option(it, "defaultJobOptions"));
             let index = self.add(file, queue_name(file, name), name.span, defaults);
             self.created.insert(statement.span, index);
-            self.queues[index].misplaced.extend(misplaced(rest.last(), &JOB_OPTIONS));
+            if !is_from_another_module(statement) {
+                self.known.add_constructor(file, statement);
+                self.queues[index].misplaced.extend(misplaced(rest.last(), &JOB_OPTIONS));
+            }
             for alias in self.passed_names(statement, name).unwrap_or_default() {
                 self.names.entry(alias.to_owned()).or_default().push((file, index));
             }
@@ -314,6 +317,7 @@ impl<'a> Project<'a> {
         {
             let name = arguments.first().map_or(Some("default"), Node::name).unwrap_or("queue");
             let queues = find(&self.names, name, file).into_iter().take(1).map(|it| (file, it));
+            self.known.add_variable(file, variable);
             self.variables.entry(variable.clone()).or_default().extend(queues);
         }
     }
@@ -347,7 +351,9 @@ impl<'a> Project<'a> {
             };
             queue.has_listener |= self.listeners.contains(&file.id);
             // A worker has a `removeOnFail` of its own.
-            queue.misplaced.extend(misplaced(options, &JOB_OPTIONS[..2]));
+            if !is_from_another_module(statement) {
+                queue.misplaced.extend(misplaced(options, &JOB_OPTIONS[..2]));
+            }
         }
     }
 
@@ -379,57 +385,80 @@ impl<'a> Project<'a> {
         }
     }
 
-    fn add_job(&mut self, file: &'a SourceFile, call: &Statement, options: Option<Node>) {
+    fn add_job(&mut self, file: &'a SourceFile, call: &Statement, mut options: Option<Node>) {
         let variable = call.receiver().rsplit('.').next().filter(|it| !it.is_empty()).unwrap_or("queue");
-        let is_visible = || {
-            let is_shadowed = owner_of(call, call.receiver()).is_some_and(|it| it.name != "constructor");
-            !is_shadowed
-                && (self.variables[variable].iter().any(|it| it.0.id == file.id)
-                    || self.imported.contains(&(file.id, variable)))
-        };
-        let created = call.target.created_by.and_then(|it| self.created.get(&it));
-        let index = match (created, &find(&self.variables, variable, file)[..]) {
-            (Some(index), _) => *index,
-            (None, [index]) if is_visible() => *index,
-            _ => {
-                let has_library = self.importers.contains(&file.id);
-                let call = options.and_then(|it| UnlinkedAdd::new(file, call, variable, it, has_library));
-                return self.unlinked.extend(call.map(|it| (file, it)));
-            }
-        };
-        self.queues[index].jobs.push(options);
+        let method = call.target.definition.and_then(|it| self.definitions.get(&it));
+        let is_own_method = method.is_some_and(|it| it.name == call.method());
+        let is_known_queue = !is_own_method && self.known.is_receiver(file, call);
+        if !is_known_queue {
+            options = options.map(|it| without_misspellings(file, call, it));
+        }
+        // The application's own `add` may take a payload here, and `backoff` is an ordinary key of one.
+        if is_own_method && let Some(Node { value: Value::Map(members), .. }) = &mut options {
+            members.retain(|it| it.name != "backoff");
+        }
+        if let Some(index) = self.linked_queue(file, call, variable) {
+            self.queues[index].jobs.push(options);
+        } else if let Some(options) = options {
+            self.unlinked
+                .extend(UnlinkedAdd::new(file, call, variable, options, is_known_queue).map(|it| (file, it)));
+        }
     }
 
-    /// Gives an unlinked call to each of the first `known` queues that it may be for.
-    fn place(&mut self, file: &'a SourceFile, call: UnlinkedAdd, known: usize) {
-        let mut candidates: Vec<_> =
-            (0..known).filter(|it| call.is_named_after(&self.queues[*it].name)).collect();
-        let may_fit = !candidates.is_empty() || call.has_plain_name();
-        if candidates.is_empty() {
-            candidates.extend(0..known);
+    fn linked_queue(&self, file: &SourceFile, call: &Statement, variable: &str) -> Option<usize> {
+        if let Some(index) = call.target.created_by.and_then(|it| self.created.get(&it)) {
+            return Some(*index);
         }
+        if owner_of(call, call.receiver()).is_some_and(|it| it.name != "constructor") {
+            return None;
+        }
+        let [index] = find(&self.variables, variable, file)[..] else { return None };
+        let is_in_file = self.variables[variable].iter().any(|it| it.0.id == file.id);
+        (is_in_file || self.imported.contains(&(file.id, variable))).then_some(index)
+    }
+
+    /// An unlinked call may be for the queues that its variable is named after, or else for any.
+    fn place_unlinked_calls(&mut self) {
+        let (mut named, mut all) = (BTreeMap::<String, Candidates>::new(), Candidates::default());
+        for (index, (queue, file)) in self.queues.iter().zip(&self.files).enumerate() {
+            named.entry(stem(&queue.name)).or_default().add_queue(file, index);
+            all.add_queue(file, index);
+        }
+        for (position, (file, call)) in std::mem::take(&mut self.unlinked).into_iter().enumerate() {
+            let (candidates, may_fit) = match named.get_mut(&stem(&call.variable)) {
+                Some(candidates) if !call.has_plain_name() => (candidates, true),
+                _ => (&mut all, call.has_plain_name()),
+            };
+            candidates.add_call(position, &call);
+            self.place(file, call, candidates, may_fit);
+        }
+        for candidates in named.into_values().chain([all]) {
+            let attempts: Rc<[_]> = candidates.attempts.into();
+            for index in candidates.queues {
+                self.queues[index].possible_attempts.push(Rc::clone(&attempts));
+            }
+        }
+    }
+
+    /// Chooses the queue under which an unlinked call's findings are reported. `may_fit` is whether its name suits the candidates.
+    fn place(&mut self, file: &'a SourceFile, call: UnlinkedAdd, candidates: &Candidates<'a>, may_fit: bool) {
         // The variable may be injected by the name of a queue that is defined outside the inputs.
         let is_foreign = self.variables.get(&call.variable).is_some_and(Vec::is_empty);
-        let is_presumed = may_fit && candidates.len() == 1 && !is_foreign;
+        let is_presumed = may_fit && candidates.queues.len() == 1 && !is_foreign;
         // Its finding needs a queue, and must not be put under one that it may not concern.
-        let needs_queue = if known == 0 {
-            call.options.get("removeOnFail").is_some()
-                || (call.is_misspelled() && self.importers.contains(&file.id))
+        let needs_queue = if candidates.queues.is_empty() {
+            call.options.get("removeOnFail").is_some() || call.is_misspelled()
         } else {
             !is_presumed && may_delete(call.options.get("removeOnFail"))
         };
-        let mut link = if is_presumed { Link::Presumed } else { Link::Nearest };
         if needs_queue {
             let index =
                 self.add(file, &call.variable, call.span, Some(unknown("defaultJobOptions", call.span)));
-            self.queues[index].jobs.push(Some(call.options.clone()));
-            link = Link::Possible;
-        }
-        let defined = candidates.iter().filter_map(|it| Some((*self.files.get(*it)?, *it)));
-        let (first, call) = (nearest(file, defined).first().copied(), Rc::new(call));
-        for index in candidates {
-            let link = if Some(index) == first { link } else { Link::Possible };
-            self.queues[index].unlinked.push((Rc::clone(&call), link));
+            self.queues[index].jobs.push(Some(call.options));
+        } else if let Some(index) = candidates.nearest(file) {
+            self.queues[index]
+                .unlinked
+                .push((call, if is_presumed { Link::Presumed } else { Link::Nearest }));
         }
     }
 }

@@ -1,7 +1,7 @@
 //! A call that adds a BullMQ job to a queue that could not be identified, such as one that comes through a wrapper.
 
 use crate::expression::unknown;
-use crate::program::{Given, Statement, option, spread};
+use crate::program::{Statement, option, spread};
 use crate::source::{SourceFile, Span};
 use crate::spelling::{Spelling, misspelled, spellings};
 use crate::tree::{Node, Value};
@@ -22,7 +22,6 @@ pub(super) enum Link {
     Presumed,
     /// None fits, or several do. It is the nearest, and reports the call's misspellings.
     Nearest,
-    Possible,
 }
 
 /// Whether a `removeOnFail` may delete failed jobs at once or by their age.
@@ -34,36 +33,51 @@ pub(super) fn may_delete(removal: Option<&Node>) -> bool {
     })
 }
 
-fn stem(name: &str) -> String {
+/// A name without what may differ between a queue and its variable, such as `MAIL_QUEUE` and `mailQueue`.
+pub(super) fn stem(name: &str) -> String {
     name.to_ascii_lowercase().replace(['_', '-', '#'], "").replace("queue", "")
+}
+
+fn is_named_like_queue(file: &SourceFile, call: &Statement) -> bool {
+    let callee = file.text().get(call.whole.from..call.span.to).unwrap_or_default();
+    callee.to_ascii_lowercase().contains("queue")
+}
+
+/// Removes the keys that resemble job options from the argument of an `add` that may not be a queue's, and so may be a payload.
+/// If the call is named like a queue's, one that resembles `attempts` makes the attempts unknown.
+pub(super) fn without_misspellings(file: &SourceFile, call: &Statement, mut options: Node) -> Node {
+    let may_set_attempts = options.get("attempts").is_none() && is_named_like_queue(file, call);
+    if let Value::Map(members) = &mut options.value {
+        members.retain_mut(|member| match misspelled(&member.name, JOB_OPTIONS) {
+            Some(("attempts", _)) if may_set_attempts => {
+                member.node = unknown(format!("{}.attempts", call.receiver()), member.node.span);
+                "attempts".clone_into(&mut member.name);
+                true
+            }
+            resembled => resembled.is_none(),
+        });
+    }
+    options
 }
 
 impl UnlinkedAdd {
     /// Returns `None` if nothing suggests that this `add` is a queue's, or no rule reads its options.
-    /// `has_library` is whether its file imports BullMQ.
+    /// `is_known_queue` is whether the files establish that it is.
     pub(super) fn new(
         file: &SourceFile,
         call: &Statement,
         variable: &str,
         options: Node,
-        has_library: bool,
+        is_known_queue: bool,
     ) -> Option<Self> {
-        let callee = file.text().get(call.whole.from..call.span.to).unwrap_or_default();
-        let has_job_name =
-            matches!(&call.given, Given::Call(listed, _) if listed.first().and_then(Node::text).is_some());
-        let is_job = JOB_OPTIONS.iter().any(|it| options.get(it.0).is_some())
-            || callee.to_ascii_lowercase().contains("queue")
-            || (has_library && has_job_name);
+        let is_job = is_known_queue
+            || JOB_OPTIONS.iter().any(|it| options.get(it.0).is_some())
+            || is_named_like_queue(file, call);
         let call = UnlinkedAdd { variable: variable.to_owned(), span: call.span, options };
         let matters = option(&call.options, "attempts").is_some()
             || call.options.get("removeOnFail").is_some()
             || call.is_misspelled();
         (is_job && matters).then_some(call)
-    }
-
-    /// Whether the variable is named after a queue, as `mailQueue` is after `mail` or `MAIL_QUEUE`.
-    pub(super) fn is_named_after(&self, queue: &str) -> bool {
-        !self.has_plain_name() && stem(&self.variable) == stem(queue)
     }
 
     /// Whether the variable is called just `queue`, and so may be any.
