@@ -5,7 +5,8 @@ use crate::process::{cargo, output, run};
 use crate::{build, playwright, say, scope, test};
 use std::process::Command;
 
-const BENCHES: [&str; 4] = ["--bench=speed", "--bench=config", "--bench=triage_csv", "--bench=check_code"];
+const BENCHES: [&str; 5] =
+    ["--bench=speed", "--bench=config", "--bench=triage_csv", "--bench=check_code", "--bench=project_growth"];
 
 /// Runs the native benchmarks, then the wasm and browser benchmarks.
 pub(crate) fn bench() -> Outcome {
