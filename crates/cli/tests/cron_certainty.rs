@@ -97,8 +97,9 @@ fn what_is_wrong_for_every_scheduler_fails() {
 
 #[test]
 fn a_charts_templates_say_whether_its_scheduler_is_known() {
+    let cron_job = format!("{CRON_JOB}  timeZone: {{{{ .Values.timeZone }}}}\n");
     let chart = |values, template| {
-        project(&[("values.yaml", values), ("templates/a.yaml", CRON_JOB), ("templates/b.yaml", template)])
+        project(&[("values.yaml", values), ("templates/a.yaml", &cron_job), ("templates/b.yaml", template)])
     };
     let tolerant = "kind: Deployment\nspec:\n  schedulerName: a\n  effect: NoSchedule\n";
     for (values, code) in [

@@ -1,5 +1,6 @@
 //! A system crontab's line whose user column has the command.
 
+use crate::cron_doubts::assert_doubt;
 use crate::cron_projects::{assert_prints, project};
 use crate::cron_verdicts::case;
 
@@ -14,14 +15,9 @@ fn a_command_is_not_taken_for_the_user() {
     assert_prints(&case("cron-d-missing-user"), ".", 1, "shop:1 (no_user), etc/cron.d/shop:2 (no_user)");
     for rest in [
         ". /etc/profile; sync-stock",
-        "python3.12 /srv/sync.py",
-        "php /srv/artisan schedule:run",
-        "flock /tmp/lock sync-stock",
-        "sync.sh /srv",
-        "ruby /srv/sync.rb",
-        "docker exec shop sync-stock",
-        "certbot renew",
-        "service nginx reload",
+        "cd /srv && ./sync-stock",
+        "/usr/bin/yarn sync",
+        "yarn --cwd /srv sync",
         "nginx -s reload",
         "sync-stock --all",
         "sync-stock -n 5",
@@ -31,6 +27,22 @@ fn a_command_is_not_taken_for_the_user() {
         "sync-stock >> /var/log/sync.log",
     ] {
         assert_line(rest, 1, "[no_user]");
+    }
+}
+
+#[test]
+fn a_name_that_may_be_a_program_is_a_doubt() {
+    for rest in [
+        "python3.12 /srv/sync.py",
+        "php /srv/artisan schedule:run",
+        "flock /tmp/lock sync-stock",
+        "sync.sh /srv",
+        "ruby /srv/sync.rb",
+        "docker exec shop sync-stock",
+        "certbot renew",
+        "service nginx reload",
+    ] {
+        assert_doubt(&project(&[("cron.d/shop", &format!("15 3 * * * {rest}\n"))]), "cron.d/shop", "no_user");
     }
 }
 

@@ -5,6 +5,8 @@ mod config;
 mod cron;
 mod cron_certainty;
 mod cron_charts;
+mod cron_chart_rendering;
+mod cron_doubts;
 mod cron_mistakes;
 mod cron_projects;
 mod cron_unchecked;

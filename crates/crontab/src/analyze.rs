@@ -2,7 +2,7 @@
 
 use crate::date::{DAY, civil_date, monday};
 use crate::plan::Plan;
-use crate::project::{Project, ValueUse};
+use crate::project::Project;
 use crate::readers::{ReadOptions, UnitFiles};
 use crate::slot::{Slot, slots, zone_names};
 use crate::spread::Rewrite;
@@ -79,6 +79,7 @@ pub fn analyze_project(
     count_runs(&week, &mut jobs);
     report_idle_jobs(&jobs, &mut files);
     report_unknown_zones(&week, &mut files);
+    files.iter_mut().for_each(File::doubt_githubs_own_limits);
     files
         .iter_mut()
         .filter(|it| project.discovered.contains(&it.name))
@@ -127,17 +128,15 @@ fn parse(
 ) -> Result<Vec<Crontab>, (usize, Refusal)> {
     let units = UnitFiles::find(inputs);
     let crontabs = inputs.iter().enumerate().map(|(index, input)| {
-        let whole_chart = options.charts.get(input.name).map(|it| ValueUse {
-            path: Vec::new(),
-            reader: Some(*it),
-            printed: None,
-        });
         let options = ReadOptions {
             system: options.system.as_deref(),
             has_user: options.has_user || is_system_crontab(input.name),
+            is_for_one_user: is_users_crontab(input.name),
             is_snippet: options.typed,
             cron: options.cron(),
-            value_uses: project.charts.get(input.name).map_or(whole_chart.as_slice(), Vec::as_slice),
+            chart: project.charts.get(input.name),
+            has_default_values: input.name.rsplit(['/', '\\']).next() == Some("values.yaml"),
+            chart_reader: options.charts.get(input.name).copied(),
             may_be_patched: project.patches_schedule,
             unit: units.iter().find(|unit| unit.contains(index)).map(|unit| (unit, index)),
         };
@@ -150,6 +149,18 @@ fn parse(
 fn is_system_crontab(path: &str) -> bool {
     let mut parts = path.rsplit(['/', '\\']);
     matches!((parts.next(), parts.next()), (_, Some("cron.d")) | (Some("crontab"), Some("etc")))
+}
+
+/// Whether `path` is where a cron keeps the crontab of one user, which has no user column.
+fn is_users_crontab(path: &str) -> bool {
+    let parts: Vec<_> = path.split(['/', '\\']).collect();
+    matches!(
+        parts[..],
+        [.., "spool", "cron", _]
+            | [.., "spool" | "var", "cron", "crontabs" | "tabs", _]
+            | [.., "etc", "crontabs", _]
+            | [.., "crontabs", "root"]
+    )
 }
 
 fn read(inputs: &[Input<'_>], options: &Options, project: &Project) -> Result<Vec<Crontab>, Error> {

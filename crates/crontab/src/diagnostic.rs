@@ -19,6 +19,13 @@ pub enum Severity {
     Error,
 }
 
+/// Whether the files establish the facts of a finding.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum Certainty {
+    Doubt,
+    Certain,
+}
+
 /// A message about one location in a file. The `report` crate has a sentence for each code.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "CronDiagnostic"))]
@@ -39,7 +46,10 @@ pub struct Diagnostic {
     fault: Option<(Field, FaultCode)>,
     /// It holds for an assumed scheduler, but may not for another.
     #[serde(skip)]
-    pub(crate) is_doubtful: bool,
+    pub(crate) depends_on_scheduler: bool,
+    /// It rests on a guess, so it makes a check incomplete, and fails only a strict one.
+    #[serde(skip)]
+    pub(crate) is_doubt: bool,
     /// The input may well be meant, so this warning fails no check.
     #[serde(skip)]
     is_advisory: bool,
@@ -54,7 +64,8 @@ impl Diagnostic {
             column: 1,
             arguments: BTreeMap::new(),
             fault: None,
-            is_doubtful: false,
+            depends_on_scheduler: false,
+            is_doubt: false,
             is_advisory: false,
         }
     }
@@ -107,6 +118,10 @@ impl Diagnostic {
         Diagnostic { is_advisory: true, ..self }
     }
 
+    pub(crate) fn doubt(self) -> Self {
+        Diagnostic { severity: Severity::Warning, is_doubt: true, ..self }
+    }
+
     pub(crate) fn with_fault(self, field: Field, code: FaultCode) -> Self {
         Diagnostic { fault: Some((field, code)), ..self }
     }
@@ -116,11 +131,12 @@ impl Diagnostic {
         self.with_fault(Field::Minute, FaultCode::Unreadable)
     }
 
-    /// Whether this diagnostic fails a check. Notes and advisory warnings do not, nor do warnings about something valid that is not
-    /// applied (a setting, template, annotation or condition), an uneven step, an impossible date, or an empty variable that only
+    /// Whether this diagnostic fails a check. Notes, doubts and advisory warnings do not, nor do warnings about something valid that is
+    /// not applied (a setting, template, annotation or condition), an uneven step, an impossible date, or an empty variable that only
     /// Debian's cron rejects.
     pub(crate) fn is_problem(&self) -> bool {
         self.severity > Severity::Note
+            && !self.is_doubt
             && !self.is_advisory
             && (self.code, self.severity) != ("empty_value", Severity::Warning)
             && !matches!(

@@ -1,10 +1,10 @@
 //! Reports how much of a crontab each cron implementation runs, and finds likely mistakes in the file.
 
 use super::cron::Cron;
-use super::diagnostic::{Diagnostic, Severity};
+use super::diagnostic::{Certainty, Diagnostic, Severity};
 use super::entry::{Entry, empty_variable, text, word};
 use super::fault::Field;
-use super::look_alike;
+use super::invisible;
 use super::table::Crontab;
 use super::user_column::{is_common_user, lacks_user};
 use serde::Serialize;
@@ -234,8 +234,10 @@ impl Crontab {
             ) {
                 lines.truncate(1);
             }
-            diagnostics
-                .extend(lines.into_iter().map(|line| Diagnostic::new(severity, code.id()).on_line(line)));
+            for line in lines {
+                diagnostics
+                    .push(self.doubt_if_guessed(code, Diagnostic::new(severity, code.id()).on_line(line)));
+            }
         }
         // The error in a single typed line affects no other job.
         if self.is_snippet && self.entries.is_empty() && self.faults.len() == 1 {
@@ -263,6 +265,31 @@ impl Crontab {
         diagnostics
     }
 
+    /// Makes a finding's diagnostic a doubt, unless the file establishes its facts.
+    fn doubt_if_guessed(&self, code: FindingCode, diagnostic: Diagnostic) -> Diagnostic {
+        let Ok(index) = self.entries.binary_search_by_key(&diagnostic.line, |it| it.line) else {
+            return diagnostic;
+        };
+        let entry = &self.entries[index];
+        match code {
+            FindingCode::UserColumn if !self.is_for_one_user => diagnostic.doubt(),
+            FindingCode::NoUser if self.lacks_user(entry) == Some(Certainty::Doubt) => {
+                diagnostic.with("user", self.lossy(entry.user.clone().unwrap_or_default())).doubt()
+            }
+            FindingCode::BlankInCommand
+                if invisible::breaks_command(&self.lossy(entry.command.clone()))
+                    == Some(Certainty::Doubt) =>
+            {
+                diagnostic.doubt()
+            }
+            _ => diagnostic,
+        }
+    }
+
+    fn lacks_user(&self, entry: &Entry) -> Option<Certainty> {
+        lacks_user(text(&self.bytes, entry.user.as_ref()?), &self.lossy(entry.command.clone()))
+    }
+
     /// Calls `found` for each likely mistake in one entry. `has_users` is whether a user crontab seems to have a user column.
     fn check_entry(&self, entry: &Entry, has_users: bool, mut found: impl FnMut(FindingCode)) {
         let command = self.bytes.get(entry.command.clone()).unwrap_or_default();
@@ -272,11 +299,7 @@ impl Crontab {
         if has_users && is_name(first) {
             found(FindingCode::UserColumn);
         }
-        if entry
-            .user
-            .as_ref()
-            .is_some_and(|it| lacks_user(text(&self.bytes, it), &String::from_utf8_lossy(command)))
-        {
+        if self.lacks_user(entry).is_some() {
             found(FindingCode::NoUser);
         }
         if !self.has_user && is_field(first) {
@@ -297,8 +320,7 @@ impl Crontab {
         if entry.times.is_some_and(|times| times.is_either_day) {
             found(FindingCode::EitherDay);
         }
-        let is_odd = |sign: char| look_alike::is_invisible(sign) || (look_alike::plain(sign) == Some(' '));
-        if String::from_utf8_lossy(command).contains(is_odd) {
+        if invisible::breaks_command(&String::from_utf8_lossy(command)).is_some() {
             found(FindingCode::BlankInCommand);
         }
     }

@@ -35,6 +35,8 @@ mod field;
 mod finding;
 mod user_column;
 mod hand;
+mod helm;
+mod invisible;
 mod job;
 mod look_alike;
 mod mend;
@@ -84,7 +86,8 @@ pub use zone::{Clocks, Zone, ZoneLookup};
 #[doc(hidden)]
 pub mod internal {
     pub use crate::analyze::analyze_project;
+    pub use crate::helm::HelmChart;
     pub use crate::outcome::{Failure, Outcome};
-    pub use crate::project::{Project, ValueUse};
+    pub use crate::project::Project;
     pub use crate::readers::has_expression;
 }

@@ -2,9 +2,11 @@
 //!
 //! 1. The scheduler is known, and its schedule, or a setting or key that affects it, is wrong: [`MISTAKES`].
 //! 2. The scheduler is assumed, and the expression or time zone would be wrong for every scheduler. The readers mark the other
-//!    mistakes as doubtful.
+//!    mistakes as depending on the scheduler.
 //! 3. A file that [certainly declares a schedule](declares_schedule) cannot be read.
 //! 4. The user's own load limit or dependency is broken, which no diagnostic reports.
+//!
+//! A diagnostic that rests on a guess is a doubt, whatever its code is. It does not fail a named file either.
 
 use crate::template_tags::is_template;
 use crate::{Diagnostic, File, Severity};
@@ -50,9 +52,23 @@ fn is_java_or_posix(zone: &str) -> bool {
 impl File {
     /// Whether one of this file's diagnostics says that something was not evaluated, rather than that it is certainly wrong.
     pub fn is_unevaluated(&self, diagnostic: &Diagnostic) -> bool {
-        diagnostic.code == "template"
+        diagnostic.is_doubt
+            || diagnostic.code == "template"
             || (diagnostic.code == "no_schedule" && is_template(&self.text))
             || (diagnostic.is_problem() && !self.is_certain(diagnostic))
+    }
+
+    /// Gitea and Forgejo have GitHub's format, but take macros such as `@daily` and have no minimum interval.
+    pub(crate) fn doubt_githubs_own_limits(&mut self) {
+        let is_for_another = self.name.split(['/', '\\']).any(|it| matches!(it, ".gitea" | ".forgejo"));
+        if self.system != "github" || !is_for_another {
+            return;
+        }
+        for diagnostic in &mut self.diagnostics {
+            if matches!(diagnostic.code, "extension" | "minimum_interval") {
+                *diagnostic = diagnostic.clone().doubt();
+            }
+        }
     }
 
     /// Turns the errors that do not fail a directory into warnings.
@@ -66,16 +82,18 @@ impl File {
     }
 
     fn is_certain(&self, diagnostic: &Diagnostic) -> bool {
+        let is_assumed = || self.diagnostics.iter().any(|it| it.code == "assumed_system");
+        let zone = diagnostic.arguments.get("zone");
         match diagnostic.code {
             "yaml_syntax" | "too_complex" => self.system != "spring" && declares_schedule(&self.text),
-            "unknown_zone" | "offset_zone"
-                if diagnostic.arguments.get("zone").is_some_and(|it| is_java_or_posix(it)) =>
-            {
+            // Other schedulers have names of their own, such as `Eastern Standard Time` and `local`.
+            "unknown_zone" if zone.is_some_and(|it| !it.contains('/')) && is_assumed() => false,
+            "unknown_zone" | "offset_zone" if zone.is_some_and(|it| is_java_or_posix(it)) => {
                 let takes_only_names =
                     matches!(self.system, "kubernetes" | "github" | "eventbridge" | "systemd");
-                takes_only_names && !self.diagnostics.iter().any(|it| it.code == "assumed_system")
+                takes_only_names && !is_assumed()
             }
-            code => !diagnostic.is_doubtful && MISTAKES.split_whitespace().any(|it| it == code),
+            code => !diagnostic.depends_on_scheduler && MISTAKES.split_whitespace().any(|it| it == code),
         }
     }
 }

@@ -33,14 +33,14 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
         out.report(node.offset, Diagnostic::note("expression_in_code"));
         let first = out.diagnostics.len();
         eventbridge::read_schedule(&node, Settings::default(), out);
-        return out.doubt(first, &node.text);
+        return out.mark_assumed(first, &node.text);
     }
     out.claim(&node, System::Eventbridge);
     let diagnostic = match minutes(&node.text) {
         // The documentation lists no `hours`, and does not say that it is rejected.
         Some(0..=60) if node.text.ends_with("hours)") => {
             let mut warning = Diagnostic::warning("canary_rate").unread();
-            warning.is_doubtful = true;
+            warning.depends_on_scheduler = true;
             warning
         }
         Some(0) => Diagnostic::note("canary_once").with_fault(Field::Minute, FaultCode::Interval),

@@ -91,7 +91,7 @@ pub(super) fn read(text: &str, options: &ReadOptions, out: &mut Output) {
 /// The error for a system crontab's line that ends where `field`, the user or the command, belongs.
 fn short_line(line: &str, field: Field) -> Diagnostic {
     let user = line.split_whitespace().next_back().filter(|_| field == Field::Command).unwrap_or_default();
-    if lacks_user(user, "") {
+    if lacks_user(user, "").is_some() {
         Diagnostic::error("no_user").with_fault(field, FaultCode::Missing)
     } else {
         Diagnostic::invalid(field, FaultCode::Missing, "").with("user", user)

@@ -4,8 +4,8 @@ use super::detect::{self, Format};
 use super::settings::Settings;
 use super::tree::Node;
 use super::{
-    Output, ReadOptions, canary, cron, eventbridge, from_hcl, from_tokens, from_yaml, github, jenkins,
-    kubernetes, list, spring, systemd,
+    Output, ReadOptions, canary, cron, eventbridge, from_hcl, from_tokens, from_yaml, github, helm_jobs,
+    jenkins, kubernetes, list, spring, systemd,
 };
 use crate::diagnostic::{Diagnostic, Severity};
 use crate::system::System;
@@ -23,7 +23,8 @@ pub(crate) fn read(text: &str, options: &ReadOptions) -> Output {
     out.is_json = text.trim_start().starts_with('{');
     out.may_be_patched = options.may_be_patched;
     if chosen.is_none() {
-        out.value_uses = options.value_uses.to_vec();
+        out.chart = options.chart.cloned();
+        out.chart_reader = options.chart_reader;
     }
     match (chosen, detect::format(text)) {
         (Some(System::Systemd), _) | (None, Format::Systemd) => {
@@ -34,7 +35,7 @@ pub(crate) fn read(text: &str, options: &ReadOptions) -> Output {
         (_, Format::Unsupported(name)) => {
             out.report(0, Diagnostic::error("unsupported_format").with("value", name));
         }
-        (_, Format::Yaml) => read_yaml(text, &mut out),
+        (_, Format::Yaml) => read_yaml(text, options, &mut out),
         (_, Format::Other) => {
             read_code(text, &mut out);
             if out.claimed.is_empty() && out.system == chosen && detect::resembles_lines(text) {
@@ -92,9 +93,12 @@ fn read_tree(root: &Node, out: &mut Output) {
     });
 }
 
-fn read_yaml(text: &str, out: &mut Output) {
+fn read_yaml(text: &str, options: &ReadOptions, out: &mut Output) {
     let mut values = Vec::new();
     for document in from_yaml::documents(text, out) {
+        if let Some(chart) = out.chart.clone() {
+            helm_jobs::read(&document, &chart, options.has_default_values, out);
+        }
         read_tree(&document, out);
         document.walk(&mut |path| values.extend(path.last().map(|(_, node)| (*node).clone())));
     }
@@ -143,11 +147,13 @@ fn read_remaining(values: &[Node], out: &mut Output) {
             out.report(node.offset, Diagnostic::note("expression_in_code"));
             let first = out.diagnostics.len();
             eventbridge::read_schedule(node, Settings::default(), out);
-            out.doubt(first, &node.text);
+            out.mark_assumed(first, &node.text);
         } else if let Some(line) =
             node.text.lines().map(str::trim).filter(|line| !line.starts_with('#')).find(is_schedule)
         {
-            out.report(node.offset, Diagnostic::warning("unread_schedule").with("value", line));
+            let warning = Diagnostic::warning("unread_schedule").with("value", line);
+            // Beside the file's own schedules, it may be an argument of one of their programs.
+            out.report(node.offset, if claimed.is_empty() { warning } else { warning.doubt() });
         }
     }
 }

@@ -104,7 +104,7 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
             read_call(&node, settings.clone(), takes_any_unit, out);
         }
         if !is_known {
-            out.doubt(first, &node.text);
+            out.mark_assumed(first, &node.text);
             first = out.diagnostics.len();
         }
     }

@@ -54,7 +54,7 @@ pub(super) fn visit(path: &Path, out: &mut Output) {
             let first = out.diagnostics.len();
             read_schedule(cron, settings.clone(), out);
             if !is_workflow {
-                out.doubt(first, &cron.text);
+                out.mark_assumed(first, &cron.text);
             }
         }
     }

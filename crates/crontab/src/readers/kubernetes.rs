@@ -6,7 +6,6 @@ use super::{Output, detect, expression, placeholder};
 use crate::Chart;
 use crate::diagnostic::Diagnostic;
 use crate::job::ConcurrencyPolicy;
-use crate::project::ValueUse;
 use crate::system::System;
 
 const SPEC_KEYS: [&str; 5] =
@@ -44,23 +43,22 @@ fn may_be_renovate(schedule: &Node, path: &Path, out: &Output) -> bool {
 pub(super) fn visit(path: &Path, out: &mut Output) {
     let [ancestors @ .., (_, map)] = path else { return };
     check_structure(Scope { root: path[0].1, map }, ancestors, out);
-    let keys = |last| path[1..].iter().map(|it| it.0).chain([last]).collect::<Vec<_>>();
-    if let Some((key, schedule)) = map.member("schedule") {
-        read_job(path, schedule, "", ValueUse::reader_of(&out.value_uses, &keys(key)), out);
-    }
-    for (key, value) in map.children() {
-        if !out.value_uses.is_empty()
-            && !tree::is_key(key, "schedule")
-            && ValueUse::is_printed(&out.value_uses, &keys(key))
-            && !out.is_full()
-        {
-            read_job(path, value, key, Some(Chart::CronJobs), out);
-        }
+    if let Some(schedule) = map.get("schedule")
+        && !(out.chart.is_some() && out.claimed.contains(&schedule.offset))
+    {
+        read_job(path, schedule, reader(path, out), out);
     }
 }
 
-/// Reads a schedule of the map at `path`, with the settings beside it. `label` is its key, unless that is `schedule`.
-fn read_job(path: &Path, schedule: &Node, label: &str, chart: Option<Chart>, out: &mut Output) {
+/// What reads the `schedule` of the map at `path`, if that is known. Those of a chart's own `CronJob` objects are already read.
+fn reader(path: &Path, out: &Output) -> Option<Chart> {
+    let Some(chart) = &out.chart else { return out.chart_reader };
+    let section = path.get(1).map_or("", |it| it.0);
+    if chart.is_for_another_chart(section) { None } else { Some(Chart::Other) }
+}
+
+/// Reads the schedule of the map at `path`, with the settings beside it.
+fn read_job(path: &Path, schedule: &Node, chart: Option<Chart>, out: &mut Output) {
     let [ancestors @ .., (key, map)] = path else { return };
     let scope = Scope { root: path[0].1, map };
     let is_manifest = *key == "spec" && ancestors.last().is_some_and(|(_, parent)| is_cron_job(parent));
@@ -87,11 +85,7 @@ fn read_job(path: &Path, schedule: &Node, label: &str, chart: Option<Chart>, out
 
     let spec = if is_manifest { without_misspelled_keys(map, out) } else { without_unset_values(map) };
     let scope = Scope { map: &spec, ..scope };
-    let mut name = tree::name(path);
-    name.extend([if name.is_empty() || label.is_empty() { "" } else { "." }, label]);
-    let mut settings = Settings { name, zone: scope.text("timezone", out), ..Settings::default() };
-    settings.policy.is_suspended = scope.read("suspend", out, boolean) == Some(true);
-    settings.policy.concurrency = scope.read("concurrencypolicy", out, concurrency).unwrap_or_default();
+    let mut settings = Settings { name: tree::name(path), ..read_settings(scope, out) };
     for (_, map) in path {
         let scope = Scope { map, ..scope };
         scope.skip(&["count", "foreach", "when"], out);
@@ -117,15 +111,6 @@ fn read_job(path: &Path, schedule: &Node, label: &str, chart: Option<Chart>, out
     if !is_known {
         report_inherited(ancestors, scope, out);
     }
-    if let Some(seconds) = scope.read("startingdeadlineseconds", out, |text| text.parse::<u64>().ok()) {
-        let diagnostic = if seconds < 10 {
-            Diagnostic::warning("short_deadline")
-        } else {
-            Diagnostic::note("starting_deadline")
-        };
-        let offset = spec.get("startingdeadlineseconds").unwrap_or(schedule).offset;
-        out.report(offset, diagnostic.with("value", seconds));
-    }
     if let Some(map) = spec.get("jobtemplate").and_then(|template| template.get("spec")) {
         let is_reported = is_manifest || path.iter().any(|it| it.0.starts_with("kubernetes_cron_job"));
         let keys = if is_reported { &["suspend"][..] } else { &["suspend", "timezone", "concurrencypolicy"] };
@@ -143,8 +128,32 @@ fn read_job(path: &Path, schedule: &Node, label: &str, chart: Option<Chart>, out
     }
     read_schedule(&schedule, settings, out);
     if is_assumed {
-        out.doubt(first, &schedule.text);
+        out.mark_assumed(first, &schedule.text);
+        for diagnostic in &mut out.diagnostics[first..] {
+            // Only its name and place suggest that such a value is a setting of the schedule.
+            if matches!(diagnostic.code, "short_deadline" | "invalid_setting") {
+                *diagnostic = diagnostic.clone().doubt();
+            }
+        }
     }
+}
+
+/// Reads the settings in a `CronJob`'s spec.
+pub(super) fn read_settings(spec: Scope, out: &mut Output) -> Settings {
+    let mut settings = Settings { zone: spec.text("timezone", out), ..Settings::default() };
+    settings.policy.is_suspended = spec.read("suspend", out, boolean) == Some(true);
+    settings.policy.concurrency = spec.read("concurrencypolicy", out, concurrency).unwrap_or_default();
+    if let Some(deadline) = spec.map.get("startingdeadlineseconds")
+        && let Some(seconds) = spec.read("startingdeadlineseconds", out, |text| text.parse::<u64>().ok())
+    {
+        let diagnostic = if seconds < 10 {
+            Diagnostic::warning("short_deadline")
+        } else {
+            Diagnostic::note("starting_deadline")
+        };
+        out.report(deadline.offset, diagnostic.with("value", seconds));
+    }
+    settings
 }
 
 /// If a map is a `CronJob`, reports a missing schedule and settings at the wrong level.

@@ -35,7 +35,7 @@ pub(super) fn read(text: &str, system: System, is_assumed: bool, out: &mut Outpu
             _ => _ = expression::read(&node, system, &settings, out),
         }
         if is_assumed {
-            out.doubt(first, schedule);
+            out.mark_assumed(first, schedule);
         }
     }
 }

@@ -6,6 +6,7 @@ mod canary;
 mod cron;
 mod eventbridge;
 mod github;
+mod helm_jobs;
 mod jenkins;
 mod kubernetes;
 mod list;
@@ -19,6 +20,7 @@ mod fixed_offset;
 mod from_hcl;
 mod from_tokens;
 mod from_yaml;
+mod helm_values;
 mod mention;
 mod pitfalls;
 mod placeholder;
@@ -32,13 +34,15 @@ pub use mention::has_expression;
 pub(crate) use placeholder::is_placeholder;
 pub(crate) use systemd::UnitFiles;
 
+use crate::Chart;
 use crate::cron::Cron;
 use crate::diagnostic::Diagnostic;
 use crate::entry::Entry;
-use crate::project::ValueUse;
+use crate::helm::HelmChart;
 use crate::system::System;
 use crate::table::{Crontab, Variable};
 use std::collections::BTreeSet;
+use std::sync::Arc;
 use tree::{Kind, Node};
 
 /// The maximum number of jobs in one file.
@@ -50,17 +54,24 @@ pub const SYSTEMS: &[&str] =
 
 /// What the caller knows about a file.
 #[derive(Clone, Copy, Debug, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts about the file")]
 pub(crate) struct ReadOptions<'a> {
     /// One of [`SYSTEMS`], which overrides detection.
     pub(crate) system: Option<&'a str>,
     /// A user column precedes the command, as in `/etc/crontab`.
     pub(crate) has_user: bool,
+    /// The file's path shows that it is the crontab of one user.
+    pub(crate) is_for_one_user: bool,
     /// The text was typed or pasted, so it needs no final newline.
     pub(crate) is_snippet: bool,
     /// The cron implementation that runs the file.
     pub(crate) cron: Option<Cron>,
-    /// If the file is a Helm chart's values, what reads them.
-    pub(crate) value_uses: &'a [ValueUse],
+    /// If the file is a Helm chart's values, that chart.
+    pub(crate) chart: Option<&'a Arc<HelmChart>>,
+    /// Whether the file is the one from which a chart's other values files inherit.
+    pub(crate) has_default_values: bool,
+    /// What reads every `schedule` in the file, according to the caller.
+    pub(crate) chart_reader: Option<Chart>,
     /// Whether an overlay may replace the schedule of a `CronJob`.
     pub(crate) may_be_patched: bool,
     /// The systemd unit that the file is a part of, and the file's index among the inputs.
@@ -82,7 +93,8 @@ pub(crate) struct Output {
     is_line_based: bool,
     is_json: bool,
     may_be_patched: bool,
-    value_uses: Vec<ValueUse>,
+    chart: Option<Arc<HelmChart>>,
+    chart_reader: Option<Chart>,
     /// Whether the file is for another cloud, whose `cron(…)` is not read as AWS does.
     is_foreign: bool,
     pub(crate) entries: Vec<Entry>,
@@ -138,14 +150,14 @@ impl Output {
     }
 
     /// Marks the diagnostics since the `first` as depending on an assumed scheduler, unless every scheduler finds `schedule` wrong.
-    fn doubt(&mut self, first: usize, schedule: &str) {
+    fn mark_assumed(&mut self, first: usize, schedule: &str) {
         let is_wrong_anywhere = !expression::is_valid_somewhere(schedule);
         for it in self.diagnostics.iter_mut().skip(first) {
             let is_about_expression = it.arguments.contains_key("field")
                 || matches!(it.code, "field_count" | "aws_expression" | "invalid_interval");
             let is_certain = matches!(it.code, "every_minute" | "every_second" | "needs_quotes")
                 || (is_about_expression && is_wrong_anywhere);
-            it.is_doubtful = !is_certain;
+            it.depends_on_scheduler = !is_certain;
         }
     }
 

@@ -182,7 +182,7 @@ impl<'a> File<'a> {
                 let first = out.diagnostics.len();
                 expression::read(&cron, system, &settings, out);
                 if framework.is_some() {
-                    out.doubt(first, &cron.text);
+                    out.mark_assumed(first, &cron.text);
                 }
             }
             None => {}

@@ -26,6 +26,9 @@ pub fn diagnostic(diagnostic: &Diagnostic, language: Language) -> String {
         "missing" if diagnostic.arguments.contains_key("user") => {
             MESSAGES.format(language, "only_user", &arguments)
         }
+        "no_user" if diagnostic.arguments.contains_key("user") => {
+            MESSAGES.format(language, "user_or_program", &arguments)
+        }
         code => MESSAGES.format(language, &format!("code.{code}"), &arguments),
     };
     match diagnostic.arguments.get("fix") {

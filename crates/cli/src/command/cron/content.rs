@@ -1,6 +1,6 @@
 //! Decides whether a file in a directory is a schedule to analyze, one to name as not checked, or unrelated.
 
-use super::chart;
+use super::chart::Charts;
 use super::mentions::{DECLARATIONS, code_lines, mentions_schedule};
 use crate::command::Context;
 use crate::command::context::MIB;
@@ -79,6 +79,7 @@ pub(super) fn load(
     name: &str,
     absolute: &str,
     file_kind: FileKind,
+    charts: &mut Charts,
     context: &Context<'_>,
 ) -> io::Result<Content> {
     let Some(kind) = kind_of(absolute) else { return Ok(Content::Unrelated) };
@@ -91,7 +92,7 @@ pub(super) fn load(
     let is_source = is_code(name) || has_template_extension(name);
     let limit = if kind == Kind::Unread && !is_source { MIB } else { MAX_FILE_BYTES };
     match context.host.read(Some(name), limit) {
-        Ok(bytes) => Ok(classify(name, kind, bytes, context)),
+        Ok(bytes) => Ok(classify(name, kind, bytes, charts, context)),
         Err(cause) if cause.kind() == ErrorKind::FileTooLarge => Ok(match kind {
             // A text file of this size is a program or data.
             Kind::Text | Kind::Unread if !is_source => Content::Unrelated,
@@ -126,7 +127,7 @@ fn only_quotes_crontab(file: &File, kind: Kind) -> bool {
         && errors.any(|it| lines.get((it.line as usize).saturating_sub(1)).is_some_and(is_other_text))
 }
 
-fn classify(name: &str, kind: Kind, bytes: Vec<u8>, context: &Context<'_>) -> Content {
+fn classify(name: &str, kind: Kind, bytes: Vec<u8>, charts: &mut Charts, context: &Context<'_>) -> Content {
     let text = scanner::decode(&bytes).text;
     // The CDK's construct tree only repeats the schedules of the templates beside it.
     if text.contains('\0')
@@ -136,9 +137,9 @@ fn classify(name: &str, kind: Kind, bytes: Vec<u8>, context: &Context<'_>) -> Co
     }
     let has = |words: &[&str]| code_lines(&text).any(|line| words.iter().any(|it| line.contains(it)));
     let unread = || if mentions_schedule(name, &text) { Content::Unsupported } else { Content::Unrelated };
-    let uses = chart::uses_of_values(name, context);
+    let chart = charts.of_values(name, context);
     let is_candidate = match kind {
-        Kind::Structured if uses.iter().flatten().any(|it| it.printed.is_some()) => true,
+        Kind::Structured if chart.as_ref().is_some_and(|it| it.has_cron_jobs()) => true,
         Kind::Schedule => !text.trim().is_empty(),
         Kind::Structured => has(&["cron", "Cron", "schedul", "Schedul", "pollSCM"]),
         Kind::Text => name.contains("cron") || has(&[" * ", "\t*\t"]),
@@ -149,7 +150,7 @@ fn classify(name: &str, kind: Kind, bytes: Vec<u8>, context: &Context<'_>) -> Co
     }
     let is_declared = kind == Kind::Schedule || (kind == Kind::Structured && has(&DECLARATIONS));
     let mut project = Project::default();
-    project.charts.extend(uses.map(|it| (name.to_owned(), it)));
+    project.charts.extend(chart.map(|it| (name.to_owned(), it)));
     let Ok(analysis) =
         analyze_project(&[Input::new(name, &bytes)], &Options::default(), &project, &|_, _, _| None)
     else {

@@ -1,5 +1,6 @@
 //! Reads the files to analyze: those that the user names, and the schedules that are recognized in directories.
 
+use super::chart::Charts;
 use super::content::{Content, Kind, kind_of, load};
 use super::kustomize;
 use crate::command::context::{MIB, Source};
@@ -19,6 +20,9 @@ pub(super) struct Inputs {
     /// The files in a directory that may define a schedule but are not among the sources.
     pub(super) unread: Vec<String>,
     pub(super) project: Project,
+    pub(super) charts: Charts,
+    /// The size of the sources together.
+    total_bytes: usize,
 }
 
 impl Inputs {
@@ -34,6 +38,7 @@ impl Inputs {
         for path in files.into_iter().filter(|it| seen.insert(paths::absolute(it, host))) {
             inputs.sources.push(context.read((path != "-").then_some(path), MAX_TOTAL_BYTES, 0)?);
         }
+        inputs.total_bytes = inputs.sources.iter().map(|it| it.bytes.len()).sum();
         let working_directory = host.canonicalize(".").unwrap_or_default();
         let excludes = Excludes::new(arguments, &working_directory, ("", &[]))?;
         let mut entries = Vec::new();
@@ -65,14 +70,15 @@ impl Inputs {
             let pattern = excludes::pattern_for(&absolute, working_directory);
             context.notify(key, &[("path", &printable(&name)), ("pattern", &printable(&pattern))]);
         };
-        match kind.and_then(|kind| load(&name, &absolute, kind, context)) {
+        match kind.and_then(|kind| load(&name, &absolute, kind, &mut self.charts, context)) {
             Ok(Content::Schedule(_)) if is_sample => notify("skipped.test"),
             Ok(Content::Unrelated) => {}
             _ if is_sample => {}
             Ok(Content::Schedule(bytes)) => {
-                if self.sources.iter().map(|it| it.bytes.len()).sum::<usize>() > MAX_TOTAL_BYTES {
+                if self.total_bytes > MAX_TOTAL_BYTES {
                     return Err(Error::new("too_large", name).with("limit", MAX_TOTAL_BYTES / MIB));
                 }
+                self.total_bytes += bytes.len();
                 self.project.discovered.insert(name.clone());
                 self.sources.push(Source { name, bytes });
             }

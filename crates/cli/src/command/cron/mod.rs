@@ -53,14 +53,14 @@ fn flags() -> Vec<clap::Arg> {
 
 fn run(arguments: &mut Arguments, context: &Context<'_>) -> Result<Status, Error> {
     let mut options = options(arguments, context)?;
-    let Inputs { sources, unread, mut project } = Inputs::read(arguments, context)?;
+    let Inputs { sources, unread, mut project, mut charts, .. } = Inputs::read(arguments, context)?;
     project.is_strict = arguments.has("strict");
     // The analyzer sees only the names, which lack `cron.d` when that is the working directory.
     options.has_user |= context.host.canonicalize(".").is_ok_and(|it| it.ends_with("/cron.d"))
         && sources.iter().all(|it| !it.name.is_empty() && !it.name.trim_start_matches("./").contains('/'));
     options.unread_files = unread;
-    let uses_of = |it: &Source| Some((it.name.clone(), chart::uses_of_values(&it.name, context)?));
-    project.charts = sources.iter().filter_map(uses_of).collect();
+    let chart_of = |it: &Source| Some((it.name.clone(), charts.of_values(&it.name, context)?));
+    project.charts = sources.iter().filter_map(chart_of).collect();
     let inputs: Vec<_> = sources.iter().map(Source::input).collect();
     // A host that has no local zone runs on UTC.
     let zones = |name: &str, from, to| {
