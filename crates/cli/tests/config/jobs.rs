@@ -214,6 +214,9 @@ export function createQueue(name) {
         "import { QueueService } from './service';\nconst jobs = new QueueService();\njobs.add('a', 'b', { attempt: 2 });",
         "import { createQueue } from './service';\nconst jobs = createQueue('a');\njobs.add('a', 'b', { attempt: 2 });",
         "import { Queue } from './own';\nexport const f = (queue: Queue) => queue.add('a', 'b', { attempt: 2 });",
+        "import { Queue } from 'bullmq';\nconst jobs = new Queue('a');\nexport const f = (jobs) => jobs.add('a', 'b', { attempt: 2 });",
+        "import { Queue } from 'bullmq';\nconst jobs = new Queue('a');\n\
+         function f() { const jobs = openLog(); jobs.add('a', 'b', { attempt: 2 }); }",
         "export const f = (queue: QueueService) => queue.add('a', 'b', { attempt: 2 });",
     ] {
         let run =
@@ -232,6 +235,10 @@ fn a_misspelled_option_of_a_known_queue_fails() {
          const jobs = createQueue('sms');\njobs.add('a', {}, { attempt: 2 });",
         "import { Queue } from 'bullmq';\nclass A {\n  start() { this.jobs = new Queue('sms'); }\n  \
          send() { this.jobs.add('a', {}, { attempt: 2 }); }\n}",
+        "import type { Queue } from 'bullmq';\nconst jobs: Queue = open();\njobs.add('a', {}, { attempt: 2 });",
+        "const { Queue } = require('bullmq');\nlet jobs;\nfunction start() { jobs = new Queue('sms'); }\n\
+         function send() { jobs.add('a', {}, { attempt: 2 }); }",
+        "import Queue from 'bull';\nconst jobs = new Queue('sms', { defaultJobOptions: {} });\njobs.add({}, { attempt: 2 });",
         "import { InjectQueue } from '@nestjs/bullmq';\nclass A {\n  constructor(@InjectQueue('mail') private jobs) {}\n  \
          send() { this.jobs.add('a', {}, { attempt: 2 }); }\n}",
     ] {

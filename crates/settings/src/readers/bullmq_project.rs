@@ -75,6 +75,8 @@ struct Project<'a> {
     created: BTreeMap<Span, usize>,
     /// The queues by variable name, for variables that the evaluator cannot follow, such as an injected field.
     variables: Index<'a>,
+    /// The same by file and name, once all of them are known.
+    variables_by_file: BTreeMap<(FileId, String), Vec<usize>>,
     /// The queues by the name of the class or function that creates them, as in `Mail.getInstance()`.
     factories: Index<'a>,
     /// The string first arguments of the calls of each function or class whose name ends in `Queue` or `Worker`.
@@ -108,6 +110,11 @@ pub(super) fn queues(files: &[&SourceFile], sources: &Sources) -> Vec<Queue> {
     statements().for_each(|(file, it)| project.add_worker(file, it));
     // A worker may be all that is known of an injected queue.
     statements().for_each(|(file, it)| project.inject(file, it));
+    for (name, entries) in &project.variables {
+        for (file, index) in entries {
+            project.variables_by_file.entry((file.id, name.clone())).or_default().push(*index);
+        }
+    }
     statements().for_each(|(file, it)| project.add_jobs(file, it));
     let has_attempts = project.unlinked.iter().any(|it| it.1.options.get("attempts").is_some());
     project.place_unlinked_calls();
@@ -155,6 +162,11 @@ fn is_failed_listener(statement: &Statement) -> bool {
 /// The innermost function around a statement that has a parameter of this name.
 fn owner_of<'s>(statement: &'s Statement, parameter: &str) -> Option<&'s Definition> {
     statement.scope.as_ref()?.ancestors().find(|it| it.parameters.iter().any(|it| it == parameter))
+}
+
+/// A constructor's parameter does not count, because it may be an injected queue.
+fn has_parameter_as_receiver(call: &Statement) -> bool {
+    owner_of(call, call.receiver()).is_some_and(|it| it.name != "constructor")
 }
 
 /// The first of these job options that an options object has.
@@ -389,7 +401,8 @@ impl<'a> Project<'a> {
         let variable = call.receiver().rsplit('.').next().filter(|it| !it.is_empty()).unwrap_or("queue");
         let method = call.target.definition.and_then(|it| self.definitions.get(&it));
         let is_own_method = method.is_some_and(|it| it.name == call.method());
-        let is_known_queue = !is_own_method && self.known.is_receiver(file, call);
+        let is_known_queue =
+            !is_own_method && self.known.is_receiver(file, call, has_parameter_as_receiver(call));
         if !is_known_queue {
             options = options.map(|it| without_misspellings(file, call, it));
         }
@@ -409,12 +422,15 @@ impl<'a> Project<'a> {
         if let Some(index) = call.target.created_by.and_then(|it| self.created.get(&it)) {
             return Some(*index);
         }
-        if owner_of(call, call.receiver()).is_some_and(|it| it.name != "constructor") {
+        if has_parameter_as_receiver(call) {
             return None;
         }
-        let [index] = find(&self.variables, variable, file)[..] else { return None };
-        let is_in_file = self.variables[variable].iter().any(|it| it.0.id == file.id);
-        (is_in_file || self.imported.contains(&(file.id, variable))).then_some(index)
+        let queues = match self.variables_by_file.get(&(file.id, variable.to_owned())) {
+            Some(queues) => queues.clone(),
+            None if self.imported.contains(&(file.id, variable)) => find(&self.variables, variable, file),
+            None => return None,
+        };
+        if let [index] = queues[..] { Some(index) } else { None }
     }
 
     /// An unlinked call may be for the queues that its variable is named after, or else for any.

@@ -9,13 +9,20 @@ use std::collections::BTreeSet;
 pub(super) struct KnownQueues {
     /// The span of each `Queue` in `new Queue()`.
     constructors: BTreeSet<Span>,
-    /// The variables and fields of each file that get a queue from BullMQ, or are declared with its type.
-    variables: BTreeSet<(FileId, String)>,
+    /// The variables and fields of each file that get a queue from BullMQ.
+    assigned: BTreeSet<(FileId, String)>,
+    /// Those that are declared with its type.
+    typed: BTreeSet<(FileId, String)>,
+}
+
+/// Bull, the predecessor of BullMQ, has the same job options.
+fn has_job_options(module: &str) -> bool {
+    is_library(module) || matches!(module, "bull" | "@nestjs/bull")
 }
 
 /// Whether a constructor comes from a module that is neither BullMQ nor among the inputs, and so may take other options.
 pub(super) fn is_from_another_module(call: &Statement) -> bool {
-    call.target.origin.as_ref().is_some_and(|it| !is_library(&it.module))
+    call.target.origin.as_ref().is_some_and(|it| !has_job_options(&it.module))
 }
 
 impl KnownQueues {
@@ -27,12 +34,12 @@ impl KnownQueues {
     }
 
     pub(super) fn add_variable(&mut self, file: &SourceFile, name: &str) {
-        self.variables.insert((file.id, name.to_owned()));
+        self.assigned.insert((file.id, name.to_owned()));
     }
 
     /// Adds the names that a file declares with BullMQ's type, and with no other.
     pub(super) fn add_typed_variables(&mut self, file: &SourceFile, program: &Program) {
-        let imports = program.imports.iter().filter(|it| is_library(&it.module));
+        let imports = program.imports.iter().filter(|it| has_job_options(&it.module));
         let queue_types: Vec<_> = imports
             .filter(|it| matches!(it.name.as_deref(), Some("Queue" | "QueuePro")))
             .filter_map(|it| it.local.as_deref())
@@ -44,14 +51,22 @@ impl KnownQueues {
             annotations(file.text()).partition(|it| queue_types.contains(&it.1));
         let others: BTreeSet<_> = others.into_iter().map(|it| it.0).collect();
         for (name, _) in queues.into_iter().filter(|it| !others.contains(it.0)) {
-            self.add_variable(file, name);
+            self.typed.insert((file.id, name.to_owned()));
         }
     }
 
-    pub(super) fn is_receiver(&self, file: &SourceFile, call: &Statement) -> bool {
-        let variable = call.receiver().strip_prefix("this.").unwrap_or(call.receiver());
-        call.target.created_by.is_some_and(|it| self.constructors.contains(&it))
-            || self.variables.contains(&(file.id, variable.to_owned()))
+    /// `is_parameter` is whether the call's object is a parameter, which hides a variable of its name.
+    pub(super) fn is_receiver(&self, file: &SourceFile, call: &Statement, is_parameter: bool) -> bool {
+        let field = call.receiver().strip_prefix("this.");
+        let name = (file.id, field.unwrap_or(call.receiver()).to_owned());
+        if self.typed.contains(&name) {
+            return true;
+        }
+        match call.target.created_by {
+            Some(creator) if self.constructors.contains(&creator) => true,
+            Some(_) if field.is_none() => false,
+            _ => !is_parameter && self.assigned.contains(&name),
+        }
     }
 }
 
