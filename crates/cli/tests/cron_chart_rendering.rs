@@ -192,6 +192,14 @@ fn a_setting_that_is_certainly_rendered_is_checked_and_applied() {
 }
 
 #[test]
+fn a_template_can_suspend_its_job() {
+    for spec in ["suspend: {{ not .enabled }}", "{{- if not .enabled }}\nsuspend: true\n{{- end }}"] {
+        assert_eq!(jobs(&chart_with_setting("enabled: false", spec))[0]["suspended"], true);
+        assert_eq!(jobs(&chart_with_setting("enabled: true", spec))[0]["suspended"], false);
+    }
+}
+
+#[test]
 fn another_values_file_may_inherit_what_it_lacks() {
     let directory = chart("", "{{- if .Values.enabled }}", "schedule: {{ .Values.at }}");
     std::fs::write(directory.path().join("values-prod.yaml"), "at: 0 3 * * *\n").unwrap();

@@ -61,6 +61,7 @@ pub(super) fn read(root: &Node, chart: &HelmChart, is_complete: bool, out: &mut 
         } else {
             let spec = rendering.spec(&values, out);
             settings = kubernetes::read_settings(Scope { root, map: &spec }, out);
+            settings.policy.is_suspended |= rendering.suspends_job(&values);
         }
         kubernetes::read_schedule(schedule, Settings { name: name(&keys, &values), ..settings }, out);
         // The values that turn the `CronJob` off may give its schedule to another scheduler.
@@ -116,13 +117,13 @@ impl<'a> Rendering<'a> {
             .unwrap_or(Truth::Yes)
     }
 
-    /// The values that the spec may have under a key.
-    fn printed(&self, key: &str, values: &Values<'a>) -> Vec<Printed<'a>> {
+    /// What the spec may have under a key, each with whether it is the whole value.
+    fn outcomes(&self, key: &str, values: &Values<'a>) -> Vec<(Truth, Outcome<'a>)> {
         let fields = self.template.fields.iter().filter(|it| it.key == key);
-        fields.flat_map(|it| self.printed_in(it, values)).collect()
+        fields.flat_map(|it| self.outcomes_of_field(it, values)).collect()
     }
 
-    fn printed_in(&self, field: &'a Field, values: &Values<'a>) -> Vec<Printed<'a>> {
+    fn outcomes_of_field(&self, field: &'a Field, values: &Values<'a>) -> Vec<(Truth, Outcome<'a>)> {
         let mut outcomes = Vec::new();
         for piece in &field.pieces {
             let is_own =
@@ -137,11 +138,21 @@ impl<'a> Rendering<'a> {
         // Beside anything else, a value may be only a part of the field.
         let is_alone = outcomes.iter().filter(|it| it.0 != Truth::No).count() == 1;
         let at_most = if is_alone { Truth::Yes } else { Truth::Unknown };
-        let printed = outcomes.into_iter().filter_map(|(truth, outcome)| match outcome {
-            Outcome::Value(keys, node) => Some(Printed { truth: truth.min(at_most), keys, node }),
+        outcomes.into_iter().map(|(truth, outcome)| (truth.min(at_most), outcome)).collect()
+    }
+
+    /// The values of the file that the spec may have under a key.
+    fn printed(&self, key: &str, values: &Values<'a>) -> Vec<Printed<'a>> {
+        let printed = self.outcomes(key, values).into_iter().filter_map(|(truth, outcome)| match outcome {
+            Outcome::Value(keys, node) => Some(Printed { truth, keys, node }),
             _ => None,
         });
         printed.collect()
+    }
+
+    /// Whether the template itself writes `suspend: true`, as with `not .Values.enabled`.
+    fn suspends_job(&self, values: &Values<'a>) -> bool {
+        self.outcomes("suspend", values).iter().any(|it| matches!(it, (Truth::Yes, Outcome::Literal("true"))))
     }
 
     /// The settings that certainly come from the file. Reports those that only may.
