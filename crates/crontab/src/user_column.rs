@@ -11,10 +11,11 @@ const USERS: &str = "root daemon nobody www-data www apache nginx http caddy ubu
 const BUILTINS: &str = ". cd source export exec eval echo printf set umask ulimit command if for while true";
 
 /// Common programs. Those that are also common accounts, such as `git`, `mysql`, `node` and `sync`, are left out.
-const PROGRAMS: &str = "sleep sh bash zsh dash env sudo su runuser nice ionice nohup timeout time flock chronic run-parts systemctl \
-    curl wget ssh scp rsync rclone aws gcloud gsutil kubectl docker-compose find rm cp mv cat touch mkdir chmod chown \
-    tar gzip zip grep sed awk date df du kill pkill killall pgrep logger logrotate reboot apt apt-get yum dnf make \
-    mysqldump pg_dump pg_dumpall psql mongodump redis-cli python php perl java bundle rake npm npx yarn wp drush";
+const PROGRAMS: &str = "sleep sh bash zsh dash env sudo su runuser nice ionice nohup timeout time flock chronic \
+    run-parts systemctl curl wget ssh scp rsync rclone aws gcloud gsutil kubectl docker-compose find rm cp mv \
+    cat touch mkdir chmod chown tar gzip zip grep sed awk date df du kill pkill killall pgrep logger logrotate reboot \
+    apt apt-get yum dnf make mysqldump pg_dump pg_dumpall psql mongodump redis-cli python php perl java \
+    bundle rake npm npx yarn wp drush";
 
 /// Programs that can be accounts too, each with the arguments that show it to be the program.
 const SUBCOMMANDS: [(&str, &str); 3] =
