@@ -6,7 +6,7 @@ use super::terminal::{Answer, BACK};
 use super::triage::{Triage, is_settled};
 use crate::command::Error;
 use intake::internal::has_per_publish_id;
-use intake::{Overview, Question, Reason, Row};
+use intake::{Overview, Question, Reason, Row, is_named_as_key};
 use lifecycle::Gate;
 use report::Table;
 
@@ -96,7 +96,13 @@ impl Incident<'_> {
             };
             table.row([format!("  {number}"), self.text(&format!("terms.{term}.label"), &[]), value]);
         }
-        self.print(table.to_string().trim_end())?;
+        let table = table.to_string();
+        let (operation_line, other_lines) = table.trim_end().split_once('\n').unwrap_or_default();
+        self.print(operation_line)?;
+        if triage.options.terms.get("operation").is_some_and(|path| !is_named_as_key(path)) {
+            self.say("facts.not_a_key", &[])?;
+        }
+        self.print(other_lines)?;
         self.suggest_operation(triage)?;
         // A missing operation ID gets a question of its own.
         let held = rows
