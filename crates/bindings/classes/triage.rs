@@ -131,10 +131,11 @@ impl TriageAnalyzer {
         let number: u32 = from_js(number).map_err(|_| no_such_message())?;
         let language = from_js(language)?;
         let index = self.0.rows().binary_search_by_key(&number, |row| row.place().number).ok();
-        let detail = index.and_then(|index| self.0.message(index)).ok_or_else(no_such_message)?;
+        let index = index.ok_or_else(no_such_message)?;
+        let detail = self.0.message(index).ok_or_else(no_such_message)?;
         let gates = detail.verdict.gates.iter().map(|result| {
             let reason = result.reason.id();
-            let explanation = report::triage::sentence("why", reason, language).unwrap_or(reason);
+            let explanation = report::triage::internal::why(&self.0.rows()[index], result.reason, language);
             TriageGate { gate: result.gate, passes: result.passes, reason, explanation }
         });
         to_js(&gates.collect::<Vec<_>>())

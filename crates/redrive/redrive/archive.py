@@ -2,6 +2,7 @@
 
 import argparse
 
+from .advice import say_possible_copies
 from .console import RedriveError, RefusalError
 from .history import fates, unsettled_entries
 from .ledger import Ledger
@@ -48,6 +49,7 @@ class Archiver:
     def run(self) -> int:
         console = self.queue.console
         console.say("archive_path", path=self.queue.archive.path)
+        say_possible_copies(self.selected, {}, console)
         scan = Scan(self.queue) if self.options.execute else None
         if scan:
             for match in scan.match(self.plan.entries, unsettled_entries(self.plan, self.queue)):

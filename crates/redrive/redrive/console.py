@@ -58,7 +58,8 @@ class Console:
         return line
 
     def progress(self, done: int, total: int, number: int, name: str, outcome: str, /, **values: object) -> None:
-        text = self.text(outcome, **values)
+        """The value `wording` names a sentence to use in place of the outcome's own."""
+        text = self.text(str(values.get("wording", outcome)), **values)
         facts = {"number": number, "operation": name, "outcome": outcome}
         facts |= {key: values.get(key) for key in ("queue", "fifo_group")}
         self.say("progress", done=done, total=total, text=text, **facts)

@@ -88,7 +88,7 @@ class Identity:
         equal += [self.ledger.by_content[entry.likeness.content_sha256]] if entry.hold_copies else []
         alike = (it for attempts in equal for it in attempts if entry.likeness.agrees_with(it.likeness))
         if any(self.counts_for(it, entry.source, destination) for it in alike):
-            raise RefusalError("duplicate")
+            raise RefusalError("duplicate", wording="possible_copy")
 
     def came_back(self, message: Message, attempt: Attempt) -> bool:
         if parent := self.parent(message):

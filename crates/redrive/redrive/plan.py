@@ -37,6 +37,8 @@ class Entry:
     cause: str | None
     # Whether it is held only because a question is open.
     is_unanswered: bool
+    # Whether only a term holds it as a copy, so that it may be a separate operation.
+    may_be_copy: bool
 
     @property
     def name(self) -> str:
@@ -110,6 +112,7 @@ class Plan:
             fifo_group=optional(record, "fifo_group"),
             cause=optional(record, "cause") or cause,
             is_unanswered=record.get("unanswered", optional(record, "cause") in OPEN_CAUSES) is True,
+            may_be_copy=record.get("may_be_copy") is True,
         )
 
     @staticmethod

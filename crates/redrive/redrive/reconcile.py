@@ -5,6 +5,7 @@ from collections import Counter
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 
+from .advice import may_be_copy, say_possible_copies
 from .archive_file import Archived
 from .broker import Message
 from .console import printable
@@ -65,7 +66,7 @@ class Reconciliation:
     """The export compared with the ledger, the archive and the messages that a scan found in the DLQ."""
 
     def __init__(self, plan: Plan, queue: Queue, scan: Scan, reasons: dict[Entry, str]) -> None:
-        self.plan, self.queue, self.scan = plan, queue, scan
+        self.plan, self.queue, self.scan, self.reasons = plan, queue, scan, reasons
         identity = Identity(queue.ledger, queue.broker)
         live = {match.entry for match in scan.remaining.values()}
         strangers = [message for message, match in scan.remaining.items() if match.entry is None]
@@ -85,6 +86,8 @@ class Reconciliation:
                 reason = reasons.get(entry, entry.cause)
                 state = "unresolved" if reason == "unknown_effect" else "held" if reason else "pending"
                 account = Account(state, code_span(reason))
+                if may_be_copy(entry, reason):
+                    account.detail = queue.console.text("note_possible_copy", reason=account.detail)
             elif self.stock.is_cut_short or entry.message_id in self.stock.hidden:
                 account = Account("unread")
             else:
@@ -109,16 +112,14 @@ class Reconciliation:
             *self.stock.say_return_time(),
             *say_retention(list(scan.remaining), self.queue),
         ]
-        held = sum(
-            account.state == "held" and entry.cause not in NOT_HELD and not entry.is_unanswered
-            for entry, account in self.accounts.items()
-        )
+        held = [entry for entry, account in self.accounts.items() if account.state == "held"]
         states = {entry.number: account.state for entry, account in self.accounts.items()}
         console.event("states", states=states, left=left, others=others, unseen=unseen, **self.facts())
         self.stock.report_returns()
+        say_possible_copies(held, self.reasons, console)
         for advice, count in (
             ("next_run", self.counts["pending"] + self.count_unread_planned()),
-            ("next_archive", held),
+            ("next_archive", sum(entry.cause not in NOT_HELD and not entry.is_unanswered for entry in held)),
             ("next_round", max(0, others - max(len(self.stock.hidden), counts["unread"])) + counts["failed_again"]),
         ):
             if count:

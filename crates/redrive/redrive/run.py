@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Iterable
 from datetime import UTC, datetime
 
+from .advice import may_be_copy
 from .archive_file import Archived
 from .broker import Message, NotSentError
 from .console import RefusalError
@@ -252,6 +253,8 @@ class Redrive:
             self.warn("blocks_group_unsent", blocker=message_id, group=group)
         elif self.outcomes.get(entry) != "out_of_order":
             self.warn("blocks_group", blocker=message_id, group=group, number=entry.number)
+            if may_be_copy(entry, self.outcomes.get(entry)):
+                self.warn("possible_copies", numbers=f"#{entry.number}")
 
     def warn(self, code: str, **values: object) -> None:
         self.needs_attention = True

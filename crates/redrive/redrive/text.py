@@ -35,6 +35,12 @@ TEXT: dict[str, tuple[str, str]] = {
         "Another copy of this operation was redriven to the same queue. This copy was not sent; archive it.",
         "สำเนาอื่นของ operation นี้ถูก redrive ไปยังคิวเดียวกันแล้ว สำเนานี้จึงไม่ถูกส่ง ให้ archive ข้อความนี้",
     ),
+    "possible_copy": (
+        "Not sent: it may be a copy of a message that was redriven to the same queue, or a separate operation. "
+        "Check at the producer before you archive it.",
+        "ไม่ได้ส่ง: ข้อความนี้อาจเป็นสำเนาของข้อความที่เคย redrive ไปยังคิวเดียวกัน หรืออาจเป็นคนละ operation ก็ได้ "
+        "จึงให้ตรวจกับ producer ก่อน archive",
+    ),
     "not_found": (
         "Not received: it is gone, or another client holds it. Check --queue. After a crash on SQS, "
         "wait for the visibility timeout and run again.",
@@ -501,6 +507,14 @@ TEXT: dict[str, tuple[str, str]] = {
     "queue_unseen": (
         "Could not be read, because another client holds them: {count}.",
         "มี {count} ข้อความที่อ่านไม่ได้ เพราะ client อื่นถืออยู่",
+    ),
+    "possible_copies": (
+        "Check at the producer before you archive these. Each may be a copy, or a separate operation: {numbers}",
+        "ให้ตรวจกับ producer ก่อน archive ข้อความเหล่านี้ เพราะอาจเป็นสำเนา หรืออาจเป็นคนละ operation ก็ได้: {numbers}",
+    ),
+    "note_possible_copy": (
+        "{reason}: it may be a copy, so check before you archive it",
+        "{reason}: อาจเป็นสำเนา ให้ตรวจก่อน archive",
     ),
     "next_archive": (
         "Held messages ({count}) can stay. Archive them only if they must not be redriven: {script} archive {plan} "

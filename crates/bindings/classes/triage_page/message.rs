@@ -67,7 +67,7 @@ impl MessageView {
             GateView {
                 gate: result.gate,
                 passes: result.passes,
-                reason: sentence("why", result.reason, language),
+                reason: report::triage::internal::why(row, result.reason, language).to_owned(),
                 source: author.or(result.path).map(|source| options.display(&source)),
             }
         });

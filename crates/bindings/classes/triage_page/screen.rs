@@ -6,6 +6,7 @@ use super::message::MessageView;
 use super::{id, sentence};
 use intake::{Analysis, Cause, Overview, Row, Selector, ToolCall};
 use report::Options;
+use report::triage::internal::cause_label;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -169,14 +170,16 @@ impl TriageScreen {
                 sentence("flaw", record.flaw, language),
             )
         });
-        let causes = overview.outcomes.iter().map(|outcome| outcome.cause.id());
+        let causes = overview.outcomes.iter().map(|outcome| outcome.cause);
         let reasons = overview.outcomes.iter().filter_map(|outcome| outcome.reason);
         let calls = analysis.tool_calls();
         TriageScreen {
             systems: analysis.rows().iter().map(|row| row.system().name()).collect(),
             terms: terms.filter(|(_, value)| !value.is_empty()).collect(),
             rules: rules.collect(),
-            causes: causes.map(|id| (id, sentence("cause", id, language))).collect(),
+            causes: causes
+                .map(|cause| (cause.id(), cause_label(cause, &overview.outcomes, language)))
+                .collect(),
             reasons: reasons.map(|reason| (reason.id(), sentence("why", reason, language))).collect(),
             answer: stopped.map_or("redrive", |(gate, _)| gate.reason().code()),
             ledger: report::triage::ledger_summary(analysis, language),

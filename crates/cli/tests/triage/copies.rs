@@ -3,6 +3,7 @@
 use super::Run;
 use super::operation_ids::{ALL, rabbitmq, sqs, suggestion, triage};
 use serde_json::{Value, json};
+use tempfile::TempDir;
 
 /// The sets that triage warns of.
 fn sets(records: impl IntoIterator<Item = Value>, operation: &str) -> String {
@@ -16,7 +17,7 @@ fn are_paired(bodies: [&Value; 2]) -> bool {
     sets(export, "properties.message_id") == "#1 = #2"
 }
 
-fn sns(number: usize, topic: &str, payload: &Value, attributes: &[(&str, &str)]) -> Value {
+pub(super) fn sns(number: usize, topic: &str, payload: &Value, attributes: &[(&str, &str)]) -> Value {
     let attributes: Value = attributes.iter().map(|(name, value)| (*name, json!({"Value": value}))).collect();
     let (id, message) = (format!("n-{number}"), payload.to_string());
     let body = json!({"Type": "Notification", "MessageId": id, "TopicArn": topic, "Message": message,
@@ -24,13 +25,12 @@ fn sns(number: usize, topic: &str, payload: &Value, attributes: &[(&str, &str)])
     sqs(number, &body)
 }
 
-/// The `messages` and the `held` of the plan for an export and terms. `ledger` has the intents of earlier sends.
-fn plan(records: &[Value], operation: &str, terms: &Value, ledger: &[Value]) -> (Vec<Value>, Vec<Value>) {
+/// Runs triage in a new folder, on an export and terms. `ledger` has the intents of earlier sends.
+pub(super) fn with_files(records: &[Value], line: &str, terms: &Value, ledger: &[Value]) -> (Run, TempDir) {
     let folder = tempfile::tempdir().unwrap();
     let write = |name: &str, lines: &[Value]| {
         let path = folder.path().join(name);
         std::fs::write(&path, lines.iter().map(Value::to_string).collect::<Vec<_>>().join("\n")).unwrap();
-        path
     };
     let mut events = vec![json!({"format": "dlq-lab-redrive-ledger", "version": 1})];
     for (entry, event) in ledger.iter().flat_map(|it| [(it, "intent"), (it, "sent")]) {
@@ -40,15 +40,26 @@ fn plan(records: &[Value], operation: &str, terms: &Value, ledger: &[Value]) -> 
         }
         events.push(line);
     }
-    let files = [
-        write("export.json", records),
-        write("terms.json", std::slice::from_ref(terms)),
-        write("ledger.jsonl", &events),
-    ];
-    let (target, flag) = (folder.path().join("plan"), std::path::Path::new);
-    let paths = [&files[0], flag("--terms"), &files[1], flag("--ledger"), &files[2], flag("--plan"), &target];
-    let run = Run::new("", &format!("{ALL} --operation {operation}"), &paths);
+    write("export.json", records);
+    write("terms.json", std::slice::from_ref(terms));
+    write("ledger.jsonl", &events);
+    // A rule about the side effect cannot be combined with a statement about all messages.
+    let all = if terms["rules"].is_null() { ALL.to_owned() } else { ALL.replace("--effect-known", "") };
+    let line = format!("{all} export.json --terms terms.json --ledger ledger.jsonl {line}");
+    let run = Run::new(folder.path().to_str().unwrap(), &line, &[]);
     assert!(run.status < 2, "{}", run.stderr);
+    (run, folder)
+}
+
+/// The `messages` and the `held` of the plan.
+pub(super) fn plan(
+    records: &[Value],
+    operation: &str,
+    terms: &Value,
+    ledger: &[Value],
+) -> (Vec<Value>, Vec<Value>) {
+    let (_, folder) = with_files(records, &format!("--operation {operation} --plan plan"), terms, ledger);
+    let target = folder.path().join("plan");
     let plan: Value = serde_json::from_slice(&std::fs::read(target.join("plan.json")).unwrap()).unwrap();
     let list = |name: &str| plan[name].as_array().unwrap().clone();
     (list("messages"), list("held"))
@@ -58,7 +69,7 @@ fn sent(records: &[Value], operation: &str, terms: &Value, ledger: &[Value]) -> 
     plan(records, operation, terms, ledger).0.iter().map(|it| it["number"].as_u64().unwrap()).collect()
 }
 
-fn order(id: &str, second: usize) -> Value {
+pub(super) fn order(id: &str, second: usize) -> Value {
     json!({"order_id": id, "published_at": format!("2026-03-14T12:00:0{second}Z")})
 }
 

@@ -10,6 +10,7 @@ mod incident;
 mod kinds;
 mod ledger;
 mod operation_ids;
+mod possible_copies;
 mod regressions;
 
 use serde_json::Value;

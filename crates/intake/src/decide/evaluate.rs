@@ -64,6 +64,7 @@ pub(crate) fn evaluate(
         failed_again: history.has_failed_again(),
         independent_queues: scope.independent.as_ref().is_some_and(|it| it.value),
         copy_of: history.possible_original.map(|it| Box::new((it.operation.clone(), it.at))),
+        is_assumed_copy: history.is_assumed_copy(),
         holds_copies: history.holds_copies,
         checks_copies: history.can_script_check_copies(subject),
         exact_payload: history.exact_payload,

@@ -103,6 +103,11 @@ impl<'l> History<'l> {
         by_hold_copies || self.exact_payload.is_held_by_ledger
     }
 
+    /// Whether it is already redriven only according to such a term.
+    pub(super) fn is_assumed_copy(&self) -> bool {
+        self.is_held_as_copy() && !self.is_leftover
+    }
+
     /// Why the ledger leaves the message's redrive count unknown; `None` if it does not.
     pub(super) fn why_count_is_unknown(&self, scope: &Scope) -> Option<Reason> {
         if self.is_ledger_incomplete {

@@ -6,6 +6,7 @@ use crate::decide::evaluate::evaluate;
 use crate::decide::fingerprint::Fingerprint;
 use crate::decide::identity::BatchEvidence;
 use crate::decide::intern::Interner;
+use crate::decide::possible_copy::{Assumed, Relation};
 use crate::decide::publishes::{EqualPayloads, Publishes};
 use crate::decide::question::GateState;
 use crate::decide::row::Profile;
@@ -101,6 +102,43 @@ impl Results {
             }
         }
         pass.finish(results, sources)
+    }
+
+    /// Applies to each row what the other rows say about it.
+    fn compare_rows(&mut self, has_effect_rules: bool, profiles: &mut Interner<Profile>) {
+        let fingerprints: Vec<_> = self.rows.iter().map(|row| &row.fingerprint).collect();
+        let relate = |copies: &Copies| {
+            (compare(&fingerprints, copies), evidence_of_copies(&self.rows, copies, has_effect_rules))
+        };
+        let mut copies = Copies::find(&fingerprints);
+        let without_terms = if self.held_sets.is_empty() { None } else { Some(relate(&copies)) };
+        copies.by_terms = self.held_sets.iter().map(|set| set.rows.clone()).collect();
+        let (contexts, side_effects) = relate(&copies);
+
+        let mut in_other_queue = vec![false; self.rows.len()];
+        for at in copies.at_several_consumers {
+            in_other_queue[at] = true;
+        }
+        let is_doubtful = |set: &Vec<usize>| side_effects[set[0]] == Some(Reason::CopyEffectUnknown);
+        self.doubtful_sets =
+            copies.at_one_consumer.into_iter().chain(copies.by_terms).filter(is_doubtful).collect();
+
+        let has_unmatched_input = !self.unconfirmed.is_empty();
+        for (at, row) in self.rows.iter_mut().enumerate() {
+            let mut assumed = row.profile.assumed;
+            if let Some((plain_contexts, plain_side_effects)) = &without_terms {
+                assumed = assumed.with_change(
+                    Relation { sibling: plain_contexts[at].sibling, side_effect: plain_side_effects[at] },
+                    Relation { sibling: contexts[at].sibling, side_effect: side_effects[at] },
+                );
+            }
+            let batch = BatchEvidence {
+                copies: side_effects[at],
+                in_other_queue: in_other_queue[at],
+                has_unmatched_input,
+            };
+            row.set_context(contexts[at], batch, assumed, profiles);
+        }
     }
 
     /// The message of the row at `index`, and the text of its export.
@@ -215,6 +253,7 @@ impl<'a> Pass<'a> {
             effect: scope.stated_effect(),
             independent: scope.independent.as_ref().map(|it| it.value),
             batch: BatchEvidence::default(),
+            assumed: Assumed { copy_of_send: verdict.is_assumed_copy, ..Assumed::default() },
             is_fifo: message.ordering_key.is_some() && message.broker() == Some(Broker::Sqs),
             system: message.system,
             queue: queue(&message).map(|name| strings.intern(name)),
@@ -281,7 +320,6 @@ impl<'a> Pass<'a> {
         for stats in results.operation_paths.values_mut() {
             stats.count_conflicts(&fingerprints);
         }
-        let mut copies = Copies::find(&fingerprints);
         for row in self.publishes.postponed(&fingerprints) {
             if let Some((message, text)) = results.reread(row, sources, self.settings) {
                 self.publishes.push(row, &self.settings.fields(&message, text), None, false);
@@ -295,22 +333,7 @@ impl<'a> Pass<'a> {
         } else {
             identical
         };
-        copies.by_terms = results.held_sets.iter().map(|set| set.rows.clone()).collect();
-        let contexts = compare(&fingerprints, &copies);
-        let has_unmatched_input = !results.unconfirmed.is_empty();
-        let mut evidence: Vec<_> = evidence_of_copies(&results.rows, &copies, rules.has_effect_rules())
-            .into_iter()
-            .map(|copies| BatchEvidence { copies, in_other_queue: false, has_unmatched_input })
-            .collect();
-        let is_doubtful = |set: &Vec<usize>| evidence[set[0]].copies == Some(Reason::CopyEffectUnknown);
-        results.doubtful_sets =
-            copies.at_one_consumer.into_iter().chain(copies.by_terms).filter(is_doubtful).collect();
-        for at in copies.at_several_consumers {
-            evidence[at].in_other_queue = true;
-        }
-        for ((row, context), batch) in results.rows.iter_mut().zip(contexts).zip(evidence) {
-            row.set_context(context, batch, &mut self.profiles);
-        }
+        results.compare_rows(rules.has_effect_rules(), &mut self.profiles);
         Ok(results)
     }
 }

@@ -3,6 +3,7 @@
 use crate::decide::fingerprint::Fingerprint;
 use crate::decide::identity::BatchEvidence;
 use crate::decide::intern::Interner;
+use crate::decide::possible_copy::Assumed;
 use crate::decide::question::GateState;
 use crate::decide::siblings::BatchContext;
 use crate::read::body::hexadecimal;
@@ -37,6 +38,7 @@ pub(crate) struct Profile {
     pub(crate) effect: Option<Effect>,
     pub(crate) independent: Option<bool>,
     pub(crate) batch: BatchEvidence,
+    pub(crate) assumed: Assumed,
     /// Whether the message is in an SQS FIFO queue.
     pub(crate) is_fifo: bool,
     pub(crate) system: System,
@@ -158,6 +160,7 @@ impl Row {
         &mut self,
         context: BatchContext,
         batch: BatchEvidence,
+        assumed: Assumed,
         profiles: &mut Interner<Profile>,
     ) {
         self.context = context;
@@ -173,8 +176,8 @@ impl Row {
                     GateState { passes, reason, questions: [passes.is_none().then_some(question), None] };
             }
         }
-        if gates != self.profile.gates || batch.in_other_queue {
-            self.profile = profiles.share(Profile { gates, batch, ..Profile::clone(&self.profile) });
+        if gates != self.profile.gates || batch.in_other_queue || assumed != self.profile.assumed {
+            self.profile = profiles.share(Profile { gates, batch, assumed, ..Profile::clone(&self.profile) });
         }
     }
 }

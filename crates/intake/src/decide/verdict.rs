@@ -49,6 +49,9 @@ pub struct Verdict {
     /// The other operation ID under which a copy may have been redriven to the same queue, and when.
     #[serde(skip)]
     pub(crate) copy_of: Option<Box<(String, i64)>>,
+    /// Whether only a term makes it a copy of that send.
+    #[serde(skip)]
+    pub(crate) is_assumed_copy: bool,
     /// Whether the term `hold-copies` covers the message.
     #[serde(skip)]
     pub(crate) holds_copies: bool,

@@ -1,6 +1,7 @@
 //! Summarizes an analysis: groups, results by cause, open questions and suggested values for the options.
 
 use crate::decide::identity::is_deduplication_id;
+use crate::decide::possible_copy::may_be_copy;
 use crate::decide::publishes::EqualPayloads;
 use crate::evidence::path::{body_paths, in_json};
 use crate::evidence::terms::EXPECT_UNMATCHED;
@@ -113,6 +114,9 @@ pub struct Outcome {
     pub reason: Option<Reason>,
     /// The number of messages.
     pub count: usize,
+    /// How many of them only a term holds as copies.
+    #[serde(skip)]
+    pub(crate) possible_copies: usize,
 }
 
 /// A question whose answer can change a result.
@@ -250,7 +254,7 @@ impl Analysis<'_> {
             || rows().filter_map(Row::created).map(|at| self.now().saturating_sub(at).div_euclid(1_000_000));
         let outcomes = total(rows().map(|row| {
             let (gate, reason) = row.deciding().unzip();
-            Outcome { cause: row.cause(), gate, reason, count: 1 }
+            Outcome { cause: row.cause(), gate, reason, count: 1, possible_copies: may_be_copy(row).into() }
         }));
         MessageGroup {
             values: key.values.clone(),
@@ -287,7 +291,10 @@ fn total(outcomes: impl Iterator<Item = Outcome>) -> Vec<Outcome> {
             .iter_mut()
             .find(|it| (it.cause, it.gate, it.reason) == (outcome.cause, outcome.gate, outcome.reason))
         {
-            Some(total) => total.count += outcome.count,
+            Some(total) => {
+                total.count += outcome.count;
+                total.possible_copies += outcome.possible_copies;
+            }
             None => totals.push(outcome),
         }
     }

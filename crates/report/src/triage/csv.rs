@@ -1,7 +1,9 @@
 //! The triage report as CSV: one row per message, then one per unreadable record.
 
+use super::holds::why;
 use super::{Report, decision, id};
 use crate::CsvWriter;
+use intake::internal::is_assumed;
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 
@@ -29,11 +31,12 @@ pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<(
     let mut translated = BTreeMap::new();
     for row in report.rows() {
         let (gate, reason) = row.stopped().unzip();
-        let [decision, gate, why] = &*translated.entry(reason).or_insert_with(|| {
+        let may_be_copy = reason.is_some_and(|it| is_assumed(row, it));
+        let [decision, gate, why] = &*translated.entry((reason, may_be_copy)).or_insert_with(|| {
             [
                 decision(gate),
                 gate.map(|gate| report.lookup("gate", gate)).unwrap_or_default(),
-                reason.map(|reason| report.lookup("why", reason)).unwrap_or_default(),
+                reason.map(|reason| why(row, reason, report.options.language).to_owned()).unwrap_or_default(),
             ]
         });
         let mut warnings: Vec<&str> = row.warnings().map(|(code, _)| code).collect();

@@ -3,6 +3,7 @@
 use super::Report;
 use super::note::timestamp;
 use super::summary::{MAX_GROUPS, Quote, abbreviate};
+use intake::internal::may_be_copy;
 
 impl Report<'_> {
     /// The first deletion of a held message, then each blocked FIFO message group with the command that unblocks it.
@@ -15,7 +16,7 @@ impl Report<'_> {
         let groups = self.analysis.blocked_groups();
         let numbers = |numbers: &[u32]| abbreviate(numbers.iter().map(|it| quote(&format!("#{it}"))));
         lines.extend(groups.iter().take(MAX_GROUPS).map(|it| {
-            self.format(
+            let advice = self.format(
                 "held.blocked",
                 &[
                     ("group", &quote(&it.group)),
@@ -24,11 +25,22 @@ impl Report<'_> {
                     ("blocked", &numbers(&it.blocked)),
                     ("number", &it.held.first().copied().unwrap_or_default()),
                 ],
-            )
+            );
+            let possible: Vec<_> =
+                it.held.iter().copied().filter(|number| self.may_be_copy(*number)).collect();
+            if possible.is_empty() {
+                return advice;
+            }
+            self.format("held.check_first", &[("advice", &advice), ("numbers", &numbers(&possible))])
         }));
         if groups.len() > MAX_GROUPS {
             lines.push(self.format("held.more_blocked", &[("groups", &(groups.len() - MAX_GROUPS))]));
         }
         lines
+    }
+
+    fn may_be_copy(&self, number: u32) -> bool {
+        let rows = self.analysis.rows();
+        rows.binary_search_by_key(&number, |row| row.place().number).is_ok_and(|at| may_be_copy(&rows[at]))
     }
 }

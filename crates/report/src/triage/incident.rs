@@ -1,9 +1,11 @@
 //! The incident note on several messages, in Markdown: the groups, what was stated, and the held messages by cause.
 
+use super::holds::cause_label;
 use super::note::{quote, timestamp, write_list};
 use super::summary::{MAX_GROUPS, abbreviate};
 use super::{Report, describe_selector, tool_calls};
 use crate::markdown;
+use intake::internal::may_be_copy;
 use intake::{Cause, Overview, Reason, Row};
 use lifecycle::Gate;
 use std::collections::{BTreeMap, BTreeSet};
@@ -56,7 +58,7 @@ pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<(
     ] {
         write_list(report, heading, &items, output)?;
     }
-    write_held(report, output)
+    write_held(report, &overview, output)
 }
 
 fn groups(report: &Report<'_>, overview: &Overview) -> String {
@@ -140,7 +142,7 @@ fn statements(report: &Report<'_>, overview: &Overview) -> io::Result<Vec<String
 }
 
 /// Lists every held message once, by its ID or else by its position.
-fn write_held(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
+fn write_held(report: &Report<'_>, overview: &Overview, output: &mut dyn Write) -> io::Result<()> {
     let mut causes: BTreeMap<_, BTreeMap<_, (_, Vec<&Row>)>> = BTreeMap::new();
     for row in report.rows() {
         // No other answer can release a message that has no operation ID.
@@ -148,8 +150,11 @@ fn write_held(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
             .reason(Gate::Identity)
             .filter(|it| *it == Reason::IdNotChosen && row.cause() == Cause::Unanswered);
         if let Some((gate, reason)) = no_id.map(|it| (Gate::Identity, it)).or_else(|| row.deciding()) {
-            let (_, rows) =
-                causes.entry(row.cause()).or_default().entry(reason).or_insert((gate, Vec::new()));
+            let (_, rows) = causes
+                .entry(row.cause())
+                .or_default()
+                .entry((reason, may_be_copy(row)))
+                .or_insert((gate, Vec::new()));
             rows.push(row);
         }
     }
@@ -158,10 +163,11 @@ fn write_held(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
     }
     for (cause, reasons) in causes {
         let count = reasons.values().map(|(_, rows)| rows.len()).sum();
-        writeln!(output, "\n### {}: {}", report.lookup("cause", cause), report.count(count))?;
-        for (reason, (gate, rows)) in reasons {
+        let label = cause_label(cause, &overview.outcomes, report.options.language);
+        writeln!(output, "\n### {label}: {}", report.count(count))?;
+        for ((reason, may_be_copy), (gate, rows)) in reasons {
             let names: Vec<String> = rows.into_iter().map(|row| name(report, row)).collect();
-            writeln!(output, "\n{}\n\n{}", report.explain((gate, reason)), names.join(", "))?;
+            writeln!(output, "\n{}\n\n{}", report.explain((gate, reason), may_be_copy), names.join(", "))?;
         }
     }
     Ok(())

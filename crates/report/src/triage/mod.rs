@@ -4,6 +4,7 @@ mod command;
 mod csv;
 mod differences;
 mod held;
+mod holds;
 mod incident;
 mod json;
 mod note;
@@ -14,6 +15,12 @@ mod text;
 mod tool_calls;
 
 pub use command::{Unavailable, body, command};
+
+/// For the CLI and the page. It is not released.
+#[doc(hidden)]
+pub mod internal {
+    pub use super::holds::{cause_label, why};
+}
 
 use crate::redaction::secret_label;
 use crate::{Catalog, Format, Language, Options, Table, printable};
@@ -148,7 +155,7 @@ pub fn describe_body(message: &Message, options: &Options, max: usize) -> Option
 
 /// The gate that holds a message, and why.
 pub fn explain(analysis: &Analysis<'_>, hold: (Gate, Reason), options: &Options) -> String {
-    Report { analysis, options }.explain(hold)
+    Report { analysis, options }.explain(hold, false)
 }
 
 /// When the broker deletes the first held message, and which FIFO message groups held messages block.

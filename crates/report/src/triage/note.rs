@@ -1,14 +1,16 @@
 //! The decision note on one message, in Markdown. Of a queue message's body it contains only the operation ID and the hash.
 
+use super::holds::why;
 use super::{Report, id, tool_calls};
 use crate::markdown;
 use intake::message::Body;
-use intake::{Detail, GateResult};
+use intake::{Detail, GateResult, Row};
 use jiff::Timestamp;
 use std::io::{self, Write};
 
 pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<()> {
     let detail = report.details().next().ok_or(io::ErrorKind::InvalidData)??;
+    let row = report.rows().first().ok_or(io::ErrorKind::InvalidData)?;
     match detail.verdict.hold_code {
         Some(code) => writeln!(output, "# HOLD: {code}\n")?,
         None => writeln!(output, "# REDRIVE\n")?,
@@ -22,7 +24,7 @@ pub(super) fn write(report: &Report<'_>, output: &mut dyn Write) -> io::Result<(
     tool_calls::write_markdown(report, output)?;
     writeln!(output, "## {}\n", report.lookup("note", "gates"))?;
     for (number, result) in (1..).zip(&detail.verdict.gates) {
-        writeln!(output, "{number}. {}", gate(report, result))?;
+        writeln!(output, "{number}. {}", gate(report, row, result))?;
     }
     let overview = report.analysis.overview();
     let code = |value: &str| quote(report, value);
@@ -100,7 +102,7 @@ fn fields(
     fields
 }
 
-fn gate(report: &Report<'_>, result: &GateResult) -> String {
+fn gate(report: &Report<'_>, row: &Row, result: &GateResult) -> String {
     let mut evidence = vec![report.lookup("basis", result.basis)];
     evidence.extend(result.path.as_deref().map(|path| quote(report, path)));
     // The note exists to record who decided, so the author is not redacted. A source can be a URL with a token.
@@ -110,7 +112,7 @@ fn gate(report: &Report<'_>, result: &GateResult) -> String {
         report.lookup("gate", result.gate),
         id(result.gate),
         report.lookup("verdict", result.status),
-        report.lookup("why", result.reason),
+        why(row, result.reason, report.options.language),
         evidence.join(", ")
     )
 }

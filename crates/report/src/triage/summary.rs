@@ -1,5 +1,6 @@
 //! The phrases and tallies that the terminal report and the incident note share.
 
+use super::holds::{cause_label, reason_sentence};
 use super::{Report, ledger_summary};
 use intake::{Cause, MessageGroup, Outcome, Overview, Reason, Row};
 use lifecycle::{Gate, REDRIVE_GATES};
@@ -121,22 +122,22 @@ impl Report<'_> {
             *counts.entry(outcome.cause).or_default() += outcome.count;
         }
         let causes = counts.iter().map(|(cause, count)| {
-            let label = self.lookup("cause", cause);
+            let label = cause_label(*cause, outcomes, self.options.language);
             if counts.len() == 1 { label } else { format!("{label}: {count}") }
         });
         let total: usize = counts.values().sum();
         (total > 0).then(|| format!("{total} ({})", causes.collect::<Vec<_>>().join(", ")))
     }
 
-    /// The gate that holds a message, and why.
-    pub(super) fn explain(&self, (gate, reason): (Gate, Reason)) -> String {
+    /// The gate that holds a message, and why. `may_be_copy` says that only a term holds it as a copy.
+    pub(super) fn explain(&self, (gate, reason): (Gate, Reason), may_be_copy: bool) -> String {
         let number = REDRIVE_GATES.iter().take_while(|it| **it != gate).count() + 1;
         self.format(
             "summary.gate",
             &[
                 ("number", &number),
                 ("gate", &self.lookup("gate", gate)),
-                ("why", &self.lookup("why", reason)),
+                ("why", &reason_sentence(reason, may_be_copy, self.options.language)),
             ],
         )
     }

@@ -3,6 +3,7 @@
 use super::summary::MAX_GROUPS;
 use super::{Report, differences, questions, tool_calls};
 use crate::{Color, Table};
+use intake::internal::{may_be_copy, possible_copies};
 use intake::{Cause, MessageGroup, Overview};
 use std::io::{self, Write};
 use std::iter;
@@ -113,7 +114,11 @@ fn decisions(report: &Report<'_>) -> Vec<String> {
         let id = id.unwrap_or_else(|| "–".to_owned());
         match row.deciding() {
             None => cells.extend([options.paint(Color::Green, "REDRIVE"), id]),
-            Some(hold) => cells.extend([options.paint(Color::Yellow, "HOLD"), id, report.explain(hold)]),
+            Some(hold) => cells.extend([
+                options.paint(Color::Yellow, "HOLD"),
+                id,
+                report.explain(hold, may_be_copy(row)),
+            ]),
         }
         table.row(cells);
     }
@@ -124,11 +129,21 @@ fn decisions(report: &Report<'_>) -> Vec<String> {
 fn causes(report: &Report<'_>, overview: &Overview) -> Vec<String> {
     let mut table = Table::default();
     for outcome in overview.outcomes.iter().filter(|it| it.cause != Cause::Unanswered) {
-        if let Some(hold) = outcome.gate.zip(outcome.reason) {
+        let Some(hold) = outcome.gate.zip(outcome.reason) else { continue };
+        let possible = possible_copies(outcome);
+        let certain = outcome.count - possible;
+        if certain > 0 {
             table.row([
-                outcome.count.to_string(),
+                certain.to_string(),
                 report.lookup("cause", outcome.cause),
-                report.explain(hold),
+                report.explain(hold, false),
+            ]);
+        }
+        if possible > 0 {
+            table.row([
+                possible.to_string(),
+                report.lookup("possible_copy", "label"),
+                report.explain(hold, true),
             ]);
         }
     }

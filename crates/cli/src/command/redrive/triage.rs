@@ -5,6 +5,7 @@ use super::{COMMAND, Incident};
 use crate::command::Error;
 use crate::command::context::Source;
 use crate::command::triage::{diagnostic, read_evidence};
+use intake::internal::is_assumed;
 use intake::{Analysis, Ledger, Options, Question, Reason, Row, Selector, Standing};
 use lifecycle::Gate;
 use report::triage::sentence;
@@ -95,11 +96,16 @@ fn hold_reason(row: &Row) -> Option<Reason> {
 impl Incident<'_> {
     /// A line for each reason that holds some of these messages.
     pub(super) fn holds<'r>(&self, rows: impl Iterator<Item = &'r Row>) -> Vec<String> {
-        let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
-        for reason in rows.filter_map(hold_reason) {
-            *counts.entry(reason.id()).or_default() += 1;
+        let mut counts: BTreeMap<(&str, &str), usize> = BTreeMap::new();
+        for row in rows {
+            let Some(reason) = hold_reason(row) else { continue };
+            let kind = if is_assumed(row, reason) { "possible_copy" } else { "why" };
+            *counts.entry((reason.id(), kind)).or_default() += 1;
         }
-        counts.iter().map(|(reason, count)| self.hold_line(*count, self.sentence("why", reason))).collect()
+        counts
+            .iter()
+            .map(|((reason, kind), count)| self.hold_line(*count, self.sentence(kind, reason)))
+            .collect()
     }
 
     pub(super) fn hold_line(&self, count: usize, why: &str) -> String {

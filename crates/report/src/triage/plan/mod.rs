@@ -6,6 +6,7 @@ mod commands;
 mod manifest;
 
 use crate::{Format, Options, write_json};
+use intake::internal::may_be_copy;
 use intake::{Analysis, Broker, Cause, Standing};
 use manifest::{Held, Identity, Manifest, Planned};
 use serde::Serialize;
@@ -105,7 +106,8 @@ fn write_plan(
             (None, None) => (!analysis.selection().contains(&index)).then_some("not_selected"),
         };
         if let Some(cause) = cause {
-            held.push(Held { identity, cause, unanswered: row.inquiry().standing == Standing::Open });
+            let unanswered = row.inquiry().standing == Standing::Open;
+            held.push(Held { identity, cause, unanswered, may_be_copy: may_be_copy(row) });
             continue;
         }
         let destination = destinations.map(|named| named.get(&row.place().number).cloned());
@@ -114,7 +116,7 @@ fn write_plan(
         if let Some(cause) =
             refusals.get(&row.place().number).map(String::as_str).or(is_unnamed.then_some("no_source"))
         {
-            held.push(Held { identity, cause, unanswered: true });
+            held.push(Held { identity, cause, unanswered: true, may_be_copy: false });
             continue;
         }
         let mut planned = Planned::new(&detail, identity, route.as_ref())?;

@@ -1,0 +1,59 @@
+//! Which holds rest only on the term `hold-copies` or `one-per-payload`.
+//!
+//! An operator sets those terms also when they do not know. Such a message may be a real payment, so no report may call it a
+//! duplicate, although its cause and reason have a duplicate's codes.
+
+use crate::decide::siblings::Sibling;
+use crate::{Outcome, Reason, Row};
+
+/// What is true of a message only because a term pairs it with another.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub(crate) struct Assumed {
+    /// It is a copy of a send in the ledger.
+    pub(crate) copy_of_send: bool,
+    /// It is a second copy of another message in the export.
+    pub(crate) second_copy: bool,
+    /// Another message's side effect is its own.
+    pub(crate) side_effect: bool,
+}
+
+/// What a message's copies in the export say about it.
+#[derive(Clone, Copy)]
+pub(crate) struct Relation {
+    pub(crate) sibling: Sibling,
+    /// The worst evidence of a side effect among them.
+    pub(crate) side_effect: Option<Reason>,
+}
+
+impl Assumed {
+    /// Records what the terms change about a message's relation.
+    pub(crate) fn with_change(self, without_terms: Relation, with_terms: Relation) -> Self {
+        Assumed {
+            second_copy: with_terms.sibling != without_terms.sibling,
+            side_effect: with_terms.side_effect != without_terms.side_effect,
+            ..self
+        }
+    }
+}
+
+/// Whether this reason of a row holds only if the message is a copy, which nobody has established.
+pub fn is_assumed(row: &Row, reason: Reason) -> bool {
+    let assumed = row.profile.assumed;
+    match reason {
+        Reason::AlreadyRedriven => assumed.copy_of_send,
+        Reason::SecondCopy => assumed.second_copy,
+        Reason::CopyTookEffect | Reason::CopyEffectUnknown => assumed.side_effect,
+        _ => false,
+    }
+}
+
+/// Whether the reason that a row is reported with [is assumed](is_assumed).
+pub fn may_be_copy(row: &Row) -> bool {
+    row.profile.assumed != Assumed::default()
+        && row.deciding().is_some_and(|(_, reason)| is_assumed(row, reason))
+}
+
+/// How many of an outcome's messages [may be copies](may_be_copy).
+pub fn possible_copies(outcome: &Outcome) -> usize {
+    outcome.possible_copies
+}
