@@ -6,7 +6,7 @@ use super::part::MAX_EXCERPT;
 use super::round::EXPORT_NAME;
 use super::send::Comparison;
 use super::step::Step;
-use super::terminal::{Answer, YES_NO_UNKNOWN, wrap};
+use super::terminal::{Answer, Wording, YES_NO_UNKNOWN, wrap};
 use crate::command::Error;
 use intake::{Input, Options};
 use report::markdown::code;
@@ -87,7 +87,9 @@ impl Incident<'_> {
                     .iter()
                     .try_for_each(|it| self.print(&wrap(&format!("  {}", printable(it)))))?;
             }
-            match self.read_choice(&[Answer::Yes, Answer::No, Answer::Unknown, Answer::Wait])? {
+            match self
+                .read_choice(&[Answer::Yes, Answer::No, Answer::Unknown, Answer::Wait], Wording::Plain)?
+            {
                 Answer::Wait => {
                     *comparison = self.look(canary.round, self.canary_seconds)?.one("states")?;
                     waited += self.canary_seconds;

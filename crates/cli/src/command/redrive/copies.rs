@@ -2,7 +2,8 @@
 
 use super::Incident;
 use super::groups::{SAME_BODY, answer_key, narrowed};
-use super::terminal::{Answer, YES_NO_UNKNOWN};
+use super::operation::has_conflict;
+use super::terminal::{Answer, Wording, YES_NO_UNKNOWN};
 use super::triage::Triage;
 use crate::command::Error;
 use intake::internal::{HOLD_COPIES, Likeness, NOT_COPIES, ONE_PER_PAYLOAD, differences, held_sets};
@@ -120,9 +121,12 @@ impl Incident<'_> {
         let key = key(name, sets, triage);
         let choices: Vec<_> =
             YES_NO_UNKNOWN.iter().copied().chain((sets.len() > 1).then_some(Answer::Each)).collect();
+        let mut rows = sets.iter().flat_map(|set| &set.rows).map(|at| &triage.analysis.rows()[*at]);
+        let wording =
+            if rows.any(has_conflict) { Wording::HoldIfYesWithConflict } else { Wording::HoldIfYes };
         let answer = match self.recall(&key, &question)?.as_deref().and_then(Answer::parse) {
             Some(saved) => saved,
-            None => self.choose_or_go_back(&question, &choices)?,
+            None => self.choose_worded_or_go_back(&question, &choices, wording)?,
         };
         self.remember(&key, answer.id()).map(|()| answer)
     }
@@ -155,7 +159,7 @@ impl Incident<'_> {
             let time = Timestamp::from_second(at / 1_000_000).unwrap_or_default();
             self.say("copies.redriven", &[("id", &options.display(id)), ("time", &time)])?;
         }
-        if set.rows.iter().any(|at| super::operation::has_conflict(&rows[*at])) {
+        if set.rows.iter().any(|at| has_conflict(&rows[*at])) {
             self.say("copies.conflict", &[])?;
         }
         Ok(())

@@ -2,7 +2,7 @@
 
 use super::Incident;
 use super::groups::lacks_operation;
-use super::terminal::{Answer, BACK};
+use super::terminal::{Answer, BACK, Wording};
 use super::triage::{Triage, is_settled};
 use crate::command::Error;
 use intake::internal::has_per_publish_id;
@@ -167,7 +167,7 @@ impl Incident<'_> {
         loop {
             let hint = self.text(if is_statement { "statement_hint" } else { "value_hint" }, &[]);
             let line = self.read(&if selector.is_some() {
-                format!("{hint}, {}", self.labels(&[Answer::Back]))
+                format!("{hint}, {}", self.labels(&[Answer::Back], Wording::Plain))
             } else {
                 hint
             })?;

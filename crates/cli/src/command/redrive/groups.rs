@@ -3,7 +3,7 @@
 use super::Incident;
 use super::facts::lacks_creation;
 use super::part::Part;
-use super::terminal::{Answer, BACK, REPLAY};
+use super::terminal::{Answer, BACK, REPLAY, Wording};
 use super::triage::{Triage, is_settled};
 use crate::command::Error;
 use canonical::BodyHash;
@@ -24,6 +24,14 @@ const STATEMENT: Option<[Option<&str>; 3]> = Some([Some("yes"), Some("no"), None
 
 /// Whether a body that the ledger has under another ID is a different operation. Yes states its own redrive count.
 pub(super) const SAME_BODY: &str = "same-body";
+
+/// The questions about messages that may have copies say in each choice what it does.
+fn wording(term: &str) -> Wording {
+    match term {
+        "idempotent-consumer" | "independent-queues" | SAME_BODY => Wording::SendIfYes,
+        _ => Wording::Plain,
+    }
+}
 
 const QUESTIONS: [GroupQuestion; 7] = [
     GroupQuestion { term: "idempotent-consumer", applies: lacks_operation, values: STATEMENT },
@@ -122,7 +130,9 @@ impl Incident<'_> {
                 (saved, Some([yes, no, unknown])) => {
                     let answer = match saved.as_deref().and_then(Answer::parse) {
                         Some(answer) => answer,
-                        None => self.ask_or_split(&question, triage, part, differences, &keys)?,
+                        None => {
+                            self.ask_or_split(&question, wording(term), triage, part, differences, &keys)?
+                        }
                     };
                     self.remember(&key, answer.id())?;
                     match answer {
@@ -149,13 +159,14 @@ impl Incident<'_> {
     fn ask_or_split(
         &mut self,
         question: &str,
+        wording: Wording,
         triage: &Triage<'_>,
         part: &Part,
         differences: &Differences,
         keys: &[String],
     ) -> Result<Answer, Error> {
         let choices = self.with_back(&[Answer::Yes, Answer::No, Answer::Unknown, Answer::Samples]);
-        let mut hint = self.labels(&choices);
+        let mut hint = self.labels(&choices, wording);
         if !differences.fields.is_empty() {
             hint = self.text("part.split", &[("choices", &hint)]);
         }

@@ -22,6 +22,31 @@ pub(super) enum Answer {
     Back,
 }
 
+/// What the choices at a question say. Yes sends messages at one question about copies and holds them at another, so those
+/// choices say which.
+#[derive(Clone, Copy)]
+pub(super) enum Wording {
+    Plain,
+    SendIfYes,
+    HoldIfYes,
+    /// Like `HoldIfYes`, but some of the messages share an ID, so No leaves them held as a conflict.
+    HoldIfYesWithConflict,
+}
+
+impl Wording {
+    fn key(self, answer: Answer) -> String {
+        let group = match (self, answer) {
+            (Wording::Plain, _) | (_, Answer::Wait | Answer::Samples | Answer::Each | Answer::Back) => "",
+            (Wording::HoldIfYesWithConflict, Answer::No) => {
+                return "choices.hold_if_yes.no_with_conflict".to_owned();
+            }
+            (Wording::HoldIfYes | Wording::HoldIfYesWithConflict, _) => "hold_if_yes.",
+            (Wording::SendIfYes, _) => "send_if_yes.",
+        };
+        format!("choices.{group}{}", answer.id())
+    }
+}
+
 /// The choices at a question of fact.
 pub(super) const YES_NO_UNKNOWN: &[Answer] = &[Answer::Yes, Answer::No, Answer::Unknown];
 
@@ -129,12 +154,22 @@ impl Incident<'_> {
     /// Asks until the answer is one of `choices`.
     pub(super) fn choose(&self, question: &str, choices: &[Answer]) -> Result<Answer, Error> {
         self.print_question(question)?;
-        self.read_choice(choices)
+        self.read_choice(choices, Wording::Plain)
     }
 
     /// Like [`Incident::choose`], and the operator can also take back the previous answer.
     pub(super) fn choose_or_go_back(&self, question: &str, choices: &[Answer]) -> Result<Answer, Error> {
-        match self.choose(question, &self.with_back(choices))? {
+        self.choose_worded_or_go_back(question, choices, Wording::Plain)
+    }
+
+    pub(super) fn choose_worded_or_go_back(
+        &self,
+        question: &str,
+        choices: &[Answer],
+        wording: Wording,
+    ) -> Result<Answer, Error> {
+        self.print_question(question)?;
+        match self.read_choice(&self.with_back(choices), wording)? {
             Answer::Back => Err(Error::new(BACK, "")),
             answer => Ok(answer),
         }
@@ -144,18 +179,14 @@ impl Incident<'_> {
         choices.iter().copied().chain((!self.folder.state.order.is_empty()).then_some(Answer::Back)).collect()
     }
 
-    pub(super) fn labels(&self, choices: &[Answer]) -> String {
-        choices
-            .iter()
-            .map(|it| self.text(&format!("choices.{}", it.id()), &[]))
-            .collect::<Vec<_>>()
-            .join(", ")
+    pub(super) fn labels(&self, choices: &[Answer], wording: Wording) -> String {
+        choices.iter().map(|it| self.text(&wording.key(*it), &[])).collect::<Vec<_>>().join(", ")
     }
 
-    pub(super) fn read_choice(&self, choices: &[Answer]) -> Result<Answer, Error> {
+    pub(super) fn read_choice(&self, choices: &[Answer], wording: Wording) -> Result<Answer, Error> {
         loop {
             if let Some(answer) =
-                Answer::parse(&self.read(&self.labels(choices))?).filter(|it| choices.contains(it))
+                Answer::parse(&self.read(&self.labels(choices, wording))?).filter(|it| choices.contains(it))
             {
                 return Ok(answer);
             }
