@@ -85,7 +85,7 @@ class Identity:
     def check_payload(self, entry: Planned, destination: str | None) -> None:
         """For a message whose ID cannot show duplicates: raises if it may be a copy of an earlier send."""
         equal = [self.ledger.by_body[name] for name in (entry.sha256, entry.payload_sha256) if name]
-        equal += [self.ledger.by_content[entry.likeness.content_sha256]] if entry.hold_copies else []
+        equal += [self.ledger.by_content[name] for name in entry.likeness.hashes()] if entry.hold_copies else []
         alike = (it for attempts in equal for it in attempts if entry.likeness.agrees_with(it.likeness))
         if any(self.counts_for(it, entry.source, destination) for it in alike):
             raise RefusalError("duplicate", wording="possible_copy")

@@ -125,7 +125,7 @@ class Ledger:
             self.by_fingerprint[attempt.fingerprint],
             self.by_body[attempt.sha256],
             *([self.by_body[attempt.payload_sha256]] if attempt.payload_sha256 else []),
-            *([self.by_content[content]] if (content := attempt.likeness.content_sha256) else []),
+            *(self.by_content[sha256] for sha256 in attempt.likeness.hashes()),
             *([self.by_job[attempt.job.id]] if attempt.job else []),
         ]
 

@@ -9,6 +9,8 @@ class Likeness(NamedTuple):
     """Plans and ledger entries of older releases have none of these."""
 
     content_sha256: str | None
+    # The same without the trace context, if the message has one.
+    untraced_sha256: str | None
     # Lines such as `type=OrderPaid`.
     kind: str | None
     key: str | None
@@ -16,6 +18,10 @@ class Likeness(NamedTuple):
     @classmethod
     def from_json(cls, record: Json) -> "Likeness":
         return cls(*(optional(record, name) for name in cls._fields))
+
+    def hashes(self) -> list[str]:
+        """A message may be a copy of another if they share one of these."""
+        return [it for it in (self.content_sha256, self.untraced_sha256) if it]
 
     def agrees_with(self, other: "Likeness") -> bool:
         """Whether neither's kind or key contradicts the other's. What one of them lacks is no contradiction."""

@@ -12,7 +12,7 @@ fn sets(records: impl IntoIterator<Item = Value>, operation: &str) -> String {
     notice.map_or("", |it| it["subject"].as_str().unwrap()).to_owned()
 }
 
-fn are_paired(bodies: [&Value; 2]) -> bool {
+pub(super) fn are_paired(bodies: [&Value; 2]) -> bool {
     let export = (0..2).map(|at| rabbitmq(&json!({"message_id": format!("m-{at}")}), bodies[at]));
     sets(export, "properties.message_id") == "#1 = #2"
 }
@@ -35,7 +35,9 @@ pub(super) fn with_files(records: &[Value], line: &str, terms: &Value, ledger: &
     let mut events = vec![json!({"format": "dlq-lab-redrive-ledger", "version": 1})];
     for (entry, event) in ledger.iter().flat_map(|it| [(it, "intent"), (it, "sent")]) {
         let mut line = json!({"event": event, "redrive": 1, "at": "2026-03-14T12:30:00Z"});
-        for key in ["operation_id", "sha256", "payload_sha256", "content_sha256", "kind", "key"] {
+        for key in
+            ["operation_id", "sha256", "payload_sha256", "content_sha256", "untraced_sha256", "kind", "key"]
+        {
             line[key] = entry[key].clone();
         }
         events.push(line);
@@ -65,7 +67,7 @@ pub(super) fn plan(
     (list("messages"), list("held"))
 }
 
-fn sent(records: &[Value], operation: &str, terms: &Value, ledger: &[Value]) -> Vec<u64> {
+pub(super) fn sent(records: &[Value], operation: &str, terms: &Value, ledger: &[Value]) -> Vec<u64> {
     plan(records, operation, terms, ledger).0.iter().map(|it| it["number"].as_u64().unwrap()).collect()
 }
 

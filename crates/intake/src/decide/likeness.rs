@@ -6,7 +6,7 @@ use crate::Message;
 use crate::decide::labels::{Labels, sorted_words};
 use crate::decide::suggestion::KEYS;
 use crate::read::body::hexadecimal;
-use crate::read::envelope;
+use crate::read::envelope::{self, Trace};
 use crate::read::inside::NormalizedKey;
 use crate::read::json::Object;
 use sha2::{Digest as _, Sha256};
@@ -38,7 +38,9 @@ pub(super) fn is_per_publish_field(name: &NormalizedKey) -> bool {
 /// What a message is compared by.
 pub struct Likeness {
     /// The payload without its envelope. JSON is reduced to its [`JsonPayload::content`], and other bytes stay as they are.
-    pub(crate) content: Vec<u8>,
+    content: Vec<u8>,
+    /// The content without the envelope's `traceparent` and `tracestate`, if it has either. Each publish sets those again.
+    untraced: Option<Vec<u8>>,
     /// Its kind and key.
     pub labels: Labels,
 }
@@ -56,16 +58,28 @@ impl Likeness {
         if !body.is_complete {
             return None;
         }
-        let unwrapped = object.and_then(|it| envelope::unwrap(it, 0));
+        let unwrapped = object.and_then(|it| envelope::unwrap(it, Trace::Keep));
         let payload = JsonPayload::read(unwrapped.as_ref().map_or(&body.bytes, String::as_bytes));
         let labels = Labels::new(message, payload.keys.clone());
         let content = payload.content().map_or_else(|| body.bytes.clone(), String::into_bytes);
-        Some(Likeness { content, labels })
+        let untraced =
+            object.zip(unwrapped).and_then(|(object, unwrapped)| untraced_content(object, &unwrapped));
+        Some(Likeness { content, untraced, labels })
     }
 
-    /// The SHA-256 of the content, in hexadecimal.
+    /// What two messages that may be copies have in common.
+    pub(crate) fn compared_content(&self) -> &[u8] {
+        self.untraced.as_ref().unwrap_or(&self.content)
+    }
+
+    /// The SHA-256 of the content with its trace context, in hexadecimal. Ledger entries and names of every age have this one.
     pub fn sha256(&self) -> String {
         hexadecimal(&Sha256::digest(&self.content))
+    }
+
+    /// The SHA-256 of the content without its trace context; `None` if it has none.
+    pub fn untraced_sha256(&self) -> Option<String> {
+        Some(hexadecimal(&Sha256::digest(self.untraced.as_ref()?)))
     }
 
     /// The name by which the term `not-copies` lists the messages with this content, labels and source queue.
@@ -73,6 +87,21 @@ impl Likeness {
         let name = serde_json::json!([self.sha256(), self.labels, message.queue_name()]);
         hexadecimal(&Sha256::digest(name.to_string())[..8])
     }
+}
+
+/// The content of an envelope without its trace context; `None` if it has none. `unwrapped` is its text with that context.
+fn untraced_content(object: &Object<'_>, unwrapped: &str) -> Option<Vec<u8>> {
+    // This saves unwrapping most envelopes twice.
+    let mentions_trace =
+        unwrapped.as_bytes().windows("trace".len()).any(|it| it.eq_ignore_ascii_case(b"trace"));
+    if !mentions_trace {
+        return None;
+    }
+    let untraced = envelope::unwrap(object, Trace::Drop)?;
+    if untraced == unwrapped {
+        return None;
+    }
+    JsonPayload::read(untraced.as_bytes()).content().map(String::into_bytes)
 }
 
 /// A JSON payload, with its fields at any depth sorted by what their names say.

@@ -48,6 +48,7 @@ mod older;
 pub(crate) mod likeness;
 pub(crate) mod labels;
 pub(crate) mod publishes;
+mod exceptions;
 pub(crate) mod possible_copy;
 
 // The messages of an export.

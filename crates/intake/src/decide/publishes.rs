@@ -59,7 +59,10 @@ impl Publishes {
         }
         if can_wait && own.is_some_and(|it| !is_per_publish(message, it)) {
             self.postponed.extend(id.map(|id| (id, row)));
-        } else if let Some(Likeness { content, labels }) = Likeness::with_body(message, fields.body()) {
+        } else if let Some(likeness) = Likeness::with_body(message, fields.body()) {
+            let id_beside_content = id.filter(|_| own.is_some_and(|it| is_beside_content(message, it)));
+            let content = short_hash((likeness.compared_content(), id_beside_content));
+            let labels = likeness.labels;
             let labels = (labels != Labels::default()).then(|| Box::new(labels));
             if let Some(verdict) = verdict
                 && let Some(payload) = verdict.exact_payload.for_term
@@ -73,8 +76,6 @@ impl Publishes {
                     redriven,
                 });
             }
-            let content =
-                short_hash((content, id.filter(|_| own.is_some_and(|it| is_beside_content(message, it)))));
             self.all.push(Publish { row, content, labels, id, redriven });
         }
     }

@@ -3,9 +3,11 @@
 use crate::analyze::refused;
 use crate::decide::copies::Copies;
 use crate::decide::evaluate::evaluate;
+use crate::decide::exceptions::held_rows;
 use crate::decide::fingerprint::Fingerprint;
 use crate::decide::identity::BatchEvidence;
 use crate::decide::intern::Interner;
+use crate::decide::likeness::Likeness;
 use crate::decide::possible_copy::{Assumed, Relation};
 use crate::decide::publishes::{EqualPayloads, Publishes};
 use crate::decide::question::GateState;
@@ -328,8 +330,15 @@ impl<'a> Pass<'a> {
         let [alike, identical] = self.publishes.sets(&fingerprints);
         results.equal_payloads = alike;
         results.held_sets = if rules.blanket.hold_copies_except.is_some() {
-            let is_held = |set: &&EqualPayloads| set.rows.iter().any(|row| self.holds_copies[*row]);
-            results.equal_payloads.iter().filter(is_held).cloned().collect()
+            let likeness = |row| Likeness::of(&results.reread(row, sources, self.settings)?.0);
+            let held_part = |set: &EqualPayloads| {
+                let rows = held_rows(&set.rows, &|row| !self.holds_copies[row], &likeness);
+                // The ledger's send belongs to the first row.
+                let redriven = if rows.first() == set.rows.first() { set.redriven.clone() } else { None };
+                let has_copy = rows.len() > 1 || redriven.is_some();
+                has_copy.then_some(EqualPayloads { rows, redriven })
+            };
+            results.equal_payloads.iter().filter_map(held_part).collect()
         } else {
             identical
         };

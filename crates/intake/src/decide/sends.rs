@@ -177,8 +177,9 @@ impl<'l, 'm> Sends<'l, 'm> {
 
     /// Does an earlier send have its content, and labels that agree? Returns the first.
     pub(super) fn first_with_same_content(&self) -> Option<&'l Attempt> {
-        let sha256 = self.likeness.as_ref()?.sha256();
-        self.first_that_agrees(self.ledger.with_content(&sha256))
+        let likeness = self.likeness.as_ref()?;
+        let first_with = |sha256: String| self.first_that_agrees(self.ledger.with_content(&sha256));
+        first_with(likeness.sha256()).or_else(|| first_with(likeness.untraced_sha256()?))
     }
 
     /// The first of these sends that went to the message's queue, and whose kind and key agree with the message's.

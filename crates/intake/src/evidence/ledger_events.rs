@@ -10,7 +10,7 @@
 //! | | `entry` | The plan's hash and the message's number in it |
 //! | | `sha256` | The hash of the bytes to send |
 //! | | `payload_sha256` | The hash of their payload, with JSON in canonical form, if the plan has it |
-//! | | `content_sha256`, `kind`, `key` | What the rule for copies compares, if the plan has it |
+//! | | `content_sha256`, `untraced_sha256`, `kind`, `key` | What the rule for copies compares, if the plan has it |
 //! | | `origin`, `destination` | The source queue, which may be `null`, and the queue sent to. They differ after a reroute. |
 //! | | `redrive_id` | The copy's `x-dlq-lab-redrive-id`. If absent, it is the SHA-256 of Python's `json.dumps([queue, fingerprint, redrive])`, with the header's `queue`. |
 //! | | `connection` | The name of the RabbitMQ connection that sends it |
@@ -52,6 +52,7 @@ struct Event {
     sha256: Option<String>,
     payload_sha256: Option<String>,
     content_sha256: Option<String>,
+    untraced_sha256: Option<String>,
     #[serde(rename = "kind")]
     message_kind: Option<String>,
     key: Option<String>,
@@ -93,6 +94,7 @@ pub(crate) struct Attempt {
     pub(crate) sha256: Option<String>,
     payload_sha256: Option<String>,
     content_sha256: Option<String>,
+    untraced_sha256: Option<String>,
     pub(crate) labels: Labels,
     pub(crate) origin: Option<String>,
     pub(crate) destination: Option<String>,
@@ -135,13 +137,15 @@ impl Attempts {
             for id in attempt.original_ids.iter().flatten() {
                 attempts.by_original.entry(id.clone()).or_default().push(index);
             }
-            let Attempts { by_body, by_payload, by_content, .. } = &mut attempts;
-            let hashes = [&attempt.sha256, &attempt.payload_sha256, &attempt.content_sha256];
-            for (by_hash, sha256) in [by_body, by_payload, by_content].into_iter().zip(hashes) {
+            let add = |by_hash: &mut BTreeMap<String, Vec<usize>>, sha256: &Option<String>| {
                 if let Some(sha256) = sha256 {
                     by_hash.entry(sha256.to_ascii_lowercase()).or_default().push(index);
                 }
-            }
+            };
+            add(&mut attempts.by_body, &attempt.sha256);
+            add(&mut attempts.by_payload, &attempt.payload_sha256);
+            add(&mut attempts.by_content, &attempt.content_sha256);
+            add(&mut attempts.by_content, &attempt.untraced_sha256);
             attempts.by_copy.extend(attempt.copy_ids.iter().flatten().map(|id| (id.clone(), index)));
         }
         Attempts { all, ..attempts }
@@ -176,7 +180,7 @@ impl Attempts {
         enveloped.chain(self.with_body(sha256))
     }
 
-    /// The attempts that sent, or may have sent, content with this SHA-256.
+    /// The attempts that sent, or may have sent, content with this SHA-256, with or without its trace context.
     pub(crate) fn with_content(&self, sha256: &str) -> impl Iterator<Item = &Attempt> + use<'_> {
         self.by_content.get(sha256).into_iter().flatten().map(|index| &self.all[*index])
     }
@@ -224,6 +228,7 @@ fn record(attempts: &mut Vec<Attempt>, event: Event, at: i64, dlq: Option<&str>)
         sha256: event.sha256,
         payload_sha256: event.payload_sha256,
         content_sha256: event.content_sha256,
+        untraced_sha256: event.untraced_sha256,
         labels: Labels { kind: event.message_kind.unwrap_or_default(), key: event.key },
         origin: event.origin.filter(|it| !it.is_empty()),
         destination: event.destination.filter(|it| !it.is_empty()),

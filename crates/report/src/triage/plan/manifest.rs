@@ -22,7 +22,8 @@
 //! | `payload_sha256` | In `messages`, for the ledger: the hash of the payload, with JSON in canonical form, if the message has an envelope or a per-publish ID and that is not `sha256` |
 //! | `one_per_payload` | In `messages`: `true` if the message must not be sent once another with its payload has been; otherwise absent |
 //! | `content_sha256`, `kind`, `key` | In `messages`, for the ledger: the hash of the payload without its per-publish fields, lines such as `type=OrderPaid`, and the idempotency key. Each is absent if unknown. |
-//! | `hold_copies` | In `messages`: like `one_per_payload`, but an equal `content_sha256` counts too |
+//! | `untraced_sha256` | In `messages`, for the ledger: `content_sha256` without the envelope's `traceparent` and `tracestate`; absent if it has neither |
+//! | `hold_copies` | In `messages`: like `one_per_payload`, but an equal `content_sha256` or `untraced_sha256` counts too |
 //! | `deadline` | When the decision to redrive expires |
 //! | `redrives` | The operation's redrive count that the decision assumed |
 //!
@@ -146,6 +147,8 @@ pub(super) struct Planned {
     one_per_payload: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     content_sha256: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    untraced_sha256: Option<String>,
     #[serde(flatten)]
     labels: Labels,
     #[serde(skip_serializing_if = "Not::not")]
@@ -181,6 +184,7 @@ impl Planned {
             payload_sha256: detail.message.payload_sha256(&detail.verdict),
             one_per_payload: detail.verdict.is_one_per_payload(),
             content_sha256: likeness.as_ref().map(Likeness::sha256),
+            untraced_sha256: likeness.as_ref().and_then(Likeness::untraced_sha256),
             labels: likeness.map(|it| it.labels).unwrap_or_default(),
             hold_copies: checks_copies(&detail.verdict),
             size: detail.message.to_send().map(|body| body.bytes.len()),
