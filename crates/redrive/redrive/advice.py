@@ -1,8 +1,9 @@
 """What the operator must know before archiving held messages."""
 
+from collections import defaultdict
 from collections.abc import Iterable
 
-from .console import MAX_LISTED, Console
+from .console import MAX_LISTED, Console, listed
 from .plan import Entry, Planned
 
 
@@ -20,3 +21,18 @@ def numbers_of(entries: list[Entry]) -> str:
 def say_possible_copies(entries: Iterable[Entry], outcomes: dict[Entry, str], console: Console) -> None:
     if possible := [entry for entry in entries if may_be_copy(entry, outcomes.get(entry))]:
         console.say("possible_copies", numbers=numbers_of(possible))
+
+
+def say_conflicts(held: Iterable[Entry], console: Console) -> None:
+    """Archiving every held message would lose an operation whose messages have different bodies."""
+    by_operation: dict[str, list[Entry]] = defaultdict(list)
+    for entry in held:
+        if entry.cause == "conflict" and entry.operation_id:
+            by_operation[entry.operation_id].append(entry)
+    conflicts = [
+        f"{operation} ({numbers_of(entries)})"
+        for operation, entries in by_operation.items()
+        if len({entry.sha256 for entry in entries}) > 1
+    ]
+    if conflicts:
+        console.say("next_conflict", operations=listed(conflicts))

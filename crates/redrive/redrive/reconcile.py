@@ -5,7 +5,7 @@ from collections import Counter
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 
-from .advice import may_be_copy, say_possible_copies
+from .advice import may_be_copy, say_conflicts, say_possible_copies
 from .archive_file import Archived
 from .broker import Message
 from .console import printable
@@ -116,6 +116,7 @@ class Reconciliation:
         states = {entry.number: account.state for entry, account in self.accounts.items()}
         console.event("states", states=states, left=left, others=others, unseen=unseen, **self.facts())
         self.stock.report_returns()
+        say_conflicts(held, console)
         say_possible_copies(held, self.reasons, console)
         for advice, count in (
             ("next_run", self.counts["pending"] + self.count_unread_planned()),

@@ -508,6 +508,14 @@ TEXT: dict[str, tuple[str, str]] = {
         "Could not be read, because another client holds them: {count}.",
         "มี {count} ข้อความที่อ่านไม่ได้ เพราะ client อื่นถืออยู่",
     ),
+    "next_conflict": (
+        "These operation IDs have different bodies: {operations}. If the messages with one ID are one operation, "
+        "archive all but one, then export again to send it: {script} archive {plan} {options} --message NUMBER "
+        "--who {who} --reason TEXT",
+        "operation ID เหล่านี้มี body ต่างกัน: {operations} หากข้อความของ ID ใดเป็น operation เดียวกัน ให้ archive "
+        "จนเหลือข้อความเดียว แล้วจะส่งข้อความนั้นได้หลัง export ใหม่: {script} archive {plan} {options} --message NUMBER "
+        "--who {who} --reason TEXT",
+    ),
     "possible_copies": (
         "Check at the producer before you archive these. Each may be a copy, or a separate operation: {numbers}",
         "ให้ตรวจกับ producer ก่อน archive ข้อความเหล่านี้ เพราะอาจเป็นสำเนา หรืออาจเป็นคนละ operation ก็ได้: {numbers}",

@@ -46,7 +46,9 @@ impl Incident<'_> {
         let results = output.events.iter().filter(|it| RESULT.contains(&it.code.as_str()));
         for event in results {
             let text = printable(&event.text);
-            self.print(&if event.code == "next_archive" { text.into_owned() } else { wrap(&text) })?;
+            // A command is not wrapped, so that it can be copied.
+            let has_command = matches!(event.code.as_str(), "next_archive" | "next_conflict");
+            self.print(&if has_command { text.into_owned() } else { wrap(&text) })?;
         }
         if sent > 0 && !RETURN_TIME.iter().any(|it| has(it)) {
             self.say("ending.may_return", &[])?;

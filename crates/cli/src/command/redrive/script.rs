@@ -62,6 +62,7 @@ pub(super) const RESULT: &[&str] = &[
     "retention_unknown",
     "retention_length",
     "retention_reject",
+    "next_conflict",
     "possible_copies",
     "next_archive",
 ];
