@@ -9,6 +9,8 @@ from publishes import ONE_OPERATION, process, processed_orders, publish, questio
 from test_guided import fail, folder_of
 from test_guided_accounts import run
 
+from operator_shell import EXECUTE
+
 ORDERS = ["o-1", "o-2", "o-1"]
 YES = {ONE_OPERATION: "y"}
 
@@ -119,3 +121,17 @@ def test_messages_that_the_rule_does_not_pair_get_no_question(shell, sqs):
         status, output = run(shell, sqs, YES)
         assert (len(process(sqs, sqs.source)), status, questions(output)) == (4 * len(days), 0, []), output
         shutil.rmtree(folder_of(shell))
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "status"), [("ab", "a", 1), ("b", "ab", 1), ("ab", "ac", 0), ("ab", "c", 0)]
+)
+def test_the_script_takes_some_of_a_messages_keys_for_a_copy(shell, sqs, first, second, status):
+    # Triage gets no ledger, so only the script compares the two.
+    for keys, expected in ((first, 0), (second, status)):
+        attributes = dict(zip(("idempotency_key", "operation_id"), keys, strict=False))
+        fail(sqs, [publish("sns", stamped("o-1"), attributes=attributes)])
+        shutil.rmtree(shell.folder / "plan", ignore_errors=True)
+        shell.triage(sqs, operation="Body.MessageId", hold_copies=True)
+        shell.run(sqs, *EXECUTE, status=expected)
+        assert len(processed_orders(sqs)) == 1 - expected

@@ -25,6 +25,14 @@ class Likeness(NamedTuple):
 
     def agrees_with(self, other: "Likeness") -> bool:
         """Whether neither's kind or key contradicts the other's. What one of them lacks is no contradiction."""
+        return self.has_key_of(other) and self.is_kind_of(other)
+
+    def has_key_of(self, other: "Likeness") -> bool:
+        """Whether all the words of one's key are among the other's."""
+        own, others = (set(it.key.split(" ")) if it.key else set() for it in (self, other))
+        return own <= others or others <= own
+
+    def is_kind_of(self, other: "Likeness") -> bool:
         own, others = (set((it.kind or "").split("\n")) for it in (self, other))
-        names = [{line.partition("=")[0] for line in only} for only in (own - others, others - own)]
-        return (not (self.key and other.key) or self.key == other.key) and names[0].isdisjoint(names[1])
+        own_names, other_names = ({line.partition("=")[0] for line in only} for only in (own - others, others - own))
+        return own_names.isdisjoint(other_names)

@@ -12,6 +12,7 @@ mod ledger;
 mod operation_ids;
 mod possible_copies;
 mod regressions;
+mod several_keys;
 mod trace_attributes;
 
 use serde_json::Value;

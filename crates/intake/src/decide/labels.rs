@@ -4,6 +4,7 @@ use crate::decide::resend::part;
 use crate::decide::suggestion::is_named_as_key;
 use crate::{FoundIn, Message, Part};
 use serde::Serialize;
+use std::collections::BTreeSet;
 
 /// How many different labels of one content are compared, so that the time stays linear.
 pub(crate) const MAX_LABELS: usize = 64;
@@ -37,11 +38,27 @@ impl Labels {
         self.has_key_of(other) && self.is_kind_of(other)
     }
 
+    /// Whether all the words of one's key are among the other's. So `k-1` agrees with `k-1 k-2`, but `k-1 k-3` does not.
     fn has_key_of(&self, other: &Labels) -> bool {
-        match (&self.key, &other.key) {
-            (Some(own), Some(others)) => own == others,
-            _ => true,
+        self.has_all_keys_of(other) || other.has_all_keys_of(self)
+    }
+
+    fn has_all_keys_of(&self, other: &Labels) -> bool {
+        let own: BTreeSet<_> = self.key_words().collect();
+        other.key_words().all(|word| own.contains(word))
+    }
+
+    /// Whether a message with these labels can join a set of copies that have the labels of `members`.
+    pub(super) fn can_join<'a>(&self, mut members: impl Iterator<Item = &'a Labels> + Clone) -> bool {
+        // `k-1` and `k-2` do not agree, but both are copies of a message that has the two.
+        if members.clone().any(|it| it.has_all_keys_of(self)) {
+            return members.all(|it| it.is_kind_of(self));
         }
+        members.all(|it| it.agree(self))
+    }
+
+    pub(super) fn key_words(&self) -> impl Iterator<Item = &str> {
+        self.key.iter().flat_map(|key| key.split(' '))
     }
 
     /// Whether the two can be of one kind. They cannot if each has a line that the other lacks, and those lines have one

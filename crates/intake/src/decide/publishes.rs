@@ -8,6 +8,7 @@ use crate::decide::likeness::Likeness;
 use crate::evidence::path::Fields;
 use crate::sort::SortByIndex as _;
 use crate::{Doubt, Verdict};
+use std::cmp::Reverse;
 
 /// Messages from one source queue that may be copies of each other.
 #[doc(hidden)]
@@ -129,19 +130,34 @@ fn sets(all: &[Publish], messages: &[&Fingerprint], by_body: bool) -> Vec<EqualP
 
 /// Splits messages with equal content. One that lacks a label joins a single set, as a copy if there are several.
 fn by_labels<'a>(mut equal: Vec<&'a Publish>) -> Vec<Vec<&'a Publish>> {
-    let fullest_first = |it: &'a Labels| (it.key.is_none(), usize::MAX - it.kind.lines().count(), it);
+    let fullest_first = |it: &'a Labels| {
+        (it.key.is_none(), Reverse(it.kind.lines().count()), Reverse(it.key_words().count()), it)
+    };
     equal.sort_by_index(|it| (it.labels.is_none(), it.labels.as_deref().map(fullest_first)));
     let mut sets: Vec<Vec<&[&Publish]>> = Vec::new();
     for same in equal.chunk_by(|a, b| a.labels == b.labels) {
-        let agree = |it: &&[&Publish]| it[0].labels.iter().zip(&same[0].labels).all(|(a, b)| a.agree(b));
-        match sets.iter_mut().take(MAX_LABELS).find(|set| set.iter().all(agree)) {
+        let can_join = |set: &[&[&Publish]]| {
+            let members = set.iter().filter_map(|it| it[0].labels.as_deref());
+            same[0].labels.as_ref().is_none_or(|own| own.can_join(members))
+        };
+        match sets.iter_mut().take(MAX_LABELS).find(|set| can_join(set)) {
             Some(set) => set.push(same),
             None => sets.push(vec![same]),
         }
     }
     let mut sets: Vec<_> = sets.iter().map(|it| it.concat()).collect();
-    if let [only] = &mut sets[..] {
+    // If some have more keys than others, the fullest stays the original, because it stands for all those keys.
+    if let [only] = &mut sets[..]
+        && has_one_key(only)
+    {
         only.sort_by_index(|it| it.row);
     }
     sets
+}
+
+/// Whether those that have a key all have the same.
+fn has_one_key(set: &[&Publish]) -> bool {
+    let mut keys = set.iter().filter_map(|it| it.labels.as_ref()?.key.as_ref());
+    let first = keys.next();
+    keys.all(|key| Some(key) == first)
 }
