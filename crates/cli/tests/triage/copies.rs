@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 
 /// The sets that triage warns of.
-fn sets(records: impl IntoIterator<Item = Value>, operation: &str) -> String {
+pub(super) fn sets(records: impl IntoIterator<Item = Value>, operation: &str) -> String {
     let report = triage(records, &format!("{ALL} --json --operation {operation}")).json();
     let notice = report["notices"].as_array().unwrap().iter().find(|it| it["code"] == "equal_payloads");
     notice.map_or("", |it| it["subject"].as_str().unwrap()).to_owned()

@@ -1,6 +1,6 @@
 //! A message can have several keys, and its copy only some of them.
 
-use super::copies::{plan, sent};
+use super::copies::{plan, sent, sets};
 use super::operation_ids::sqs;
 use serde_json::{Value, json};
 
@@ -58,4 +58,13 @@ fn released_labels_hashes_and_names_keep_their_meaning() {
     let first = &plan(&export, ID, &json!({}), &[]).0[0];
     assert_eq!([&first["content_sha256"], &first["key"]], [RELEASED_HASH, "k-1 k-2"]);
     assert_eq!(sent(&export, ID, &json!({"hold-copies": true, "not-copies": RELEASED_NAME}), &[]), [1, 2, 3]);
+}
+
+#[test]
+fn a_released_answer_does_not_release_a_conflict() {
+    let export = export(&[&["k-1", "k-2"], &["k-1"]]);
+    let (sent, held) = plan(&export, "body.idempotency_key", &json!({"hold-copies": true}), &[]);
+    assert_eq!((sent.len(), [&held[0]["cause"], &held[1]["cause"]]), (0, [&json!("conflict"); 2]));
+    // No answer could send one, so there is no question.
+    assert_eq!(sets(export, "body.idempotency_key"), "");
 }

@@ -88,3 +88,19 @@ fn a_released_name_releases_the_same_messages() {
     let export = [lambda(0, 0, TRACE), lambda(1, 1, &other), lambda(2, 2, TRACE), lambda(3, 3, &other)];
     assert_eq!(sent(&export, ID, &terms, &[]), [1, 2, 3]);
 }
+
+#[test]
+fn a_released_answer_does_not_release_a_conflict() {
+    let terms = json!({"hold-copies": true});
+    // Both have the ID `n-0`.
+    let with_one_id = |second: &[(&str, &str)]| {
+        let mut export = vec![lambda(0, 0, TRACE), lambda(0, 1, second)];
+        export[1]["MessageId"] = "m-1".into();
+        export
+    };
+    assert_eq!(sent(&with_one_id(TRACE), ID, &terms, &[]), [1]);
+    let mut export = with_one_id(&[("traceparent", "t-2")]);
+    assert!(sent(&export, ID, &terms, &[]).is_empty());
+    export.push(lambda(2, 2, TRACE));
+    assert!(sent(&export, ID, &terms, &[]).is_empty());
+}

@@ -1,8 +1,11 @@
 //! Finds the messages of an export that are one operation, by their operation ID or as identical jobs.
 
 use crate::decide::fingerprint::Fingerprint;
-use crate::decide::grouping::{by_consumer, groups_by};
+use crate::decide::grouping::{bodies_differ, by_consumer, groups_by};
+use crate::decide::older::variants::are_one_variant;
+use crate::decide::publishes::EqualPayloads;
 use crate::sort::SortByIndex as _;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The messages that share an operation, by their indexes.
 pub(crate) struct Copies {
@@ -12,10 +15,12 @@ pub(crate) struct Copies {
     pub(crate) at_several_consumers: Vec<usize>,
     /// Each set that a term says is one operation. Its IDs and bodies may differ.
     pub(crate) by_terms: Vec<Vec<usize>>,
+    /// The positions in `at_one_consumer` of the sets that a term decides instead. Their different bodies are no conflict.
+    pub(crate) left_to_terms: BTreeSet<usize>,
 }
 
 impl Copies {
-    /// The sets `by_terms` are left empty.
+    /// What holds without any term.
     pub(crate) fn find(messages: &[&Fingerprint]) -> Self {
         let (mut at_one_consumer, mut at_several_consumers) = (Vec::new(), Vec::new());
         for same_id in groups_by(messages, |it| it.operation.as_deref()) {
@@ -23,7 +28,27 @@ impl Copies {
             at_one_consumer.extend(by_consumer(same_id, messages).into_iter().filter(|it| it.len() > 1));
         }
         at_one_consumer.extend(identical_jobs(messages));
-        Copies { at_one_consumer, at_several_consumers, by_terms: Vec::new() }
+        Copies { at_one_consumer, at_several_consumers, by_terms: Vec::new(), left_to_terms: BTreeSet::new() }
+    }
+
+    /// Adds the sets that the terms say are one operation each.
+    pub(crate) fn add_held_sets(&mut self, sets: &[EqualPayloads], messages: &[&Fingerprint]) {
+        let mut places = BTreeMap::new();
+        for (number, set) in sets.iter().enumerate() {
+            places
+                .extend(set.rows.iter().zip(&set.variants).map(|(row, variant)| (*row, (number, *variant))));
+            self.by_terms.push(set.rows.clone());
+        }
+        for (position, group) in self.at_one_consumer.iter().enumerate() {
+            let (numbers, variants): (Vec<_>, Vec<_>) =
+                group.iter().filter_map(|row| places.get(row).copied()).unzip();
+            let is_within_one_set =
+                numbers.len() == group.len() && numbers.iter().all(|it| *it == numbers[0]);
+            let stays_conflict = bodies_differ(group, messages) && !are_one_variant(&variants);
+            if is_within_one_set && !stays_conflict {
+                self.left_to_terms.insert(position);
+            }
+        }
     }
 }
 

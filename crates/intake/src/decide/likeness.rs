@@ -3,6 +3,7 @@
 //! The script's `likeness.py` compares the hash and the labels that the plan has.
 
 use crate::Message;
+use crate::decide::grouping::short_hash;
 use crate::decide::labels::{Labels, sorted_words};
 use crate::decide::suggestion::KEYS;
 use crate::read::body::hexadecimal;
@@ -70,6 +71,11 @@ impl Likeness {
     /// What two messages that may be copies have in common.
     pub(crate) fn compared_content(&self) -> &[u8] {
         self.untraced.as_ref().unwrap_or(&self.content)
+    }
+
+    /// Of messages with one compared content, those with one trace context have the same value here. `None` without a context.
+    pub(crate) fn trace_hash(&self) -> Option<u64> {
+        self.untraced.as_ref().map(|_| short_hash(&self.content))
     }
 
     /// The SHA-256 of the content with its trace context, in hexadecimal. Ledger entries and names of every age have this one.

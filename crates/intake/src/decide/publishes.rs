@@ -5,6 +5,7 @@ use crate::decide::grouping::{by_consumer, short_hash};
 use crate::decide::identity::{compared_id, is_beside_content, is_compared, is_per_publish};
 use crate::decide::labels::{Labels, MAX_LABELS};
 use crate::decide::likeness::Likeness;
+use crate::decide::older::variants::{Variant, are_one_variant};
 use crate::evidence::path::Fields;
 use crate::sort::SortByIndex as _;
 use crate::{Doubt, Verdict};
@@ -19,16 +20,25 @@ pub struct EqualPayloads {
     pub rows: Vec<usize>,
     /// The operation ID under which a copy was already redriven, and when.
     pub redriven: Option<(String, i64)>,
+    /// The variant of each row.
+    pub(crate) variants: Vec<Variant>,
 }
 
 /// A message that is compared. The hashes are short to save time: a collision in `content` would only cost a question.
 struct Publish {
     row: usize,
     content: u64,
+    trace: Option<u64>,
     labels: Option<Box<Labels>>,
     /// `None` if it has no operation ID. All jobs have the same, since identical jobs are held in any case.
     id: Option<u64>,
     redriven: Option<Box<(String, i64)>>,
+}
+
+impl Publish {
+    fn key(&self) -> Option<&str> {
+        self.labels.as_ref()?.key.as_deref()
+    }
 }
 
 #[derive(Default)]
@@ -63,7 +73,7 @@ impl Publishes {
         } else if let Some(likeness) = Likeness::with_body(message, fields.body()) {
             let id_beside_content = id.filter(|_| own.is_some_and(|it| is_beside_content(message, it)));
             let content = short_hash((likeness.compared_content(), id_beside_content));
-            let labels = likeness.labels;
+            let (trace, labels) = (likeness.trace_hash(), likeness.labels);
             let labels = (labels != Labels::default()).then(|| Box::new(labels));
             if let Some(verdict) = verdict
                 && let Some(payload) = verdict.exact_payload.for_term
@@ -72,12 +82,13 @@ impl Publishes {
                 self.exact.push(Publish {
                     row,
                     content: short_hash(payload),
+                    trace: None,
                     labels: labels.clone(),
                     id,
                     redriven,
                 });
             }
-            self.all.push(Publish { row, content, labels, id, redriven });
+            self.all.push(Publish { row, content, trace, labels, id, redriven });
         }
     }
 
@@ -119,9 +130,15 @@ fn sets(all: &[Publish], messages: &[&Fingerprint], by_body: bool) -> Vec<EqualP
         // An older ledger recognizes only some copies. One of those is then the original, so that none is sent.
         set.sort_by_index(|it| (it.redriven.is_none(), it.id.is_none()));
         let redriven = set[0].redriven.as_deref().cloned();
-        if redriven.is_some() || set[1..].iter().any(|it| it.id.is_none() || identity(it) != identity(set[0]))
-        {
-            sets.push(EqualPayloads { rows: set.iter().map(|it| it.row).collect(), redriven });
+        let variants: Vec<_> = set.iter().map(|it| Variant::new(it.trace, it.key())).collect();
+        let has_other_publish = set[1..].iter().any(|it| it.id.is_none() || identity(it) != identity(set[0]));
+        let operation = |it: &Publish| messages[it.row].operation.as_deref();
+        let has_one_id =
+            operation(set[0]).is_some() && set.iter().all(|it| operation(it) == operation(set[0]));
+        // No answer would send one of these.
+        let stays_conflict = has_one_id && !are_one_variant(&variants);
+        if redriven.is_some() || has_other_publish && !stays_conflict {
+            sets.push(EqualPayloads { rows: set.iter().map(|it| it.row).collect(), redriven, variants });
         }
     }
     sets.sort_by_index(|it| it.rows[0]);
@@ -157,7 +174,7 @@ fn by_labels<'a>(mut equal: Vec<&'a Publish>) -> Vec<Vec<&'a Publish>> {
 
 /// Whether those that have a key all have the same.
 fn has_one_key(set: &[&Publish]) -> bool {
-    let mut keys = set.iter().filter_map(|it| it.labels.as_ref()?.key.as_ref());
+    let mut keys = set.iter().filter_map(|it| it.key());
     let first = keys.next();
     keys.all(|key| Some(key) == first)
 }

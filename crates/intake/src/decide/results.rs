@@ -3,11 +3,10 @@
 use crate::analyze::refused;
 use crate::decide::copies::Copies;
 use crate::decide::evaluate::evaluate;
-use crate::decide::exceptions::held_rows;
 use crate::decide::fingerprint::Fingerprint;
 use crate::decide::identity::BatchEvidence;
 use crate::decide::intern::Interner;
-use crate::decide::likeness::Likeness;
+use crate::decide::older::variants::held_part;
 use crate::decide::possible_copy::{Assumed, Relation};
 use crate::decide::publishes::{EqualPayloads, Publishes};
 use crate::decide::question::GateState;
@@ -114,7 +113,7 @@ impl Results {
         };
         let mut copies = Copies::find(&fingerprints);
         let without_terms = if self.held_sets.is_empty() { None } else { Some(relate(&copies)) };
-        copies.by_terms = self.held_sets.iter().map(|set| set.rows.clone()).collect();
+        copies.add_held_sets(&self.held_sets, &fingerprints);
         let (contexts, side_effects) = relate(&copies);
 
         let mut in_other_queue = vec![false; self.rows.len()];
@@ -330,15 +329,8 @@ impl<'a> Pass<'a> {
         let [alike, identical] = self.publishes.sets(&fingerprints);
         results.equal_payloads = alike;
         results.held_sets = if rules.blanket.hold_copies_except.is_some() {
-            let likeness = |row| Likeness::of(&results.reread(row, sources, self.settings)?.0);
-            let held_part = |set: &EqualPayloads| {
-                let rows = held_rows(&set.rows, &|row| !self.holds_copies[row], &likeness);
-                // The ledger's send belongs to the first row.
-                let redriven = if rows.first() == set.rows.first() { set.redriven.clone() } else { None };
-                let has_copy = rows.len() > 1 || redriven.is_some();
-                has_copy.then_some(EqualPayloads { rows, redriven })
-            };
-            results.equal_payloads.iter().filter_map(held_part).collect()
+            let is_named = |row: usize| !self.holds_copies[row];
+            results.equal_payloads.iter().filter_map(|set| held_part(set, &is_named)).collect()
         } else {
             identical
         };

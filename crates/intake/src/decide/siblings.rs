@@ -10,7 +10,6 @@ use crate::decide::grouping::{bodies_differ, groups_by};
 use crate::sort::SortByIndex as _;
 use lifecycle::Gate;
 use serde::Serialize;
-use std::collections::BTreeMap;
 
 /// How a message relates to the others with its operation ID.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
@@ -83,15 +82,8 @@ pub(crate) fn compare(messages: &[&Fingerprint], copies: &Copies) -> Vec<BatchCo
 
 /// Marks the messages of one operation as a conflict if their bodies differ, and otherwise all but one as duplicates.
 fn mark_shared_operations(messages: &[&Fingerprint], copies: &Copies, contexts: &mut [BatchContext]) {
-    let mut set_of_message = BTreeMap::new();
-    for (number, set) in copies.by_terms.iter().enumerate() {
-        set_of_message.extend(set.iter().map(|at| (*at, number)));
-    }
-    for group in &copies.at_one_consumer {
-        // If the terms say that all of them are copies, their different bodies are no conflict.
-        let set = set_of_message.get(&group[0]);
-        let is_within_one_set = set.is_some() && group.iter().all(|at| set_of_message.get(at) == set);
-        if is_within_one_set {
+    for (position, group) in copies.at_one_consumer.iter().enumerate() {
+        if copies.left_to_terms.contains(&position) {
             continue;
         }
         if bodies_differ(group, messages) {

@@ -1,10 +1,14 @@
-//! Everything in the decision that exists only for older ledgers and terms. [`compare`] is the one way in.
+//! Everything in the decision that exists only for older ledgers and terms. For one message, [`compare`] is the one way in.
+//! [`variants`] has what applies to a whole set of copies.
 //!
 //! - An older ledger entry has no content hash, only the hash of the exact payload or of the bytes that were sent.
 //! - The term `one-per-payload` holds a message only if another has exactly its payload.
-//! - A rule can release a message that is held as `ledger_same_body`. The newer rule for copies must not hold it again.
+//! - A rule can release a message that is held as `ledger_same_body`. The newer rule for copies must not hold it again,
+//!   so [`compare`] also says whether that rule is applied at all.
 //!
 //! The *exact payload* is an EventBridge event's source, type and detail, an SNS notification's `Message`, or else the body.
+
+pub(super) mod variants;
 
 use crate::decide::identity::{changes_on_redrive, compared_id, is_per_publish};
 use crate::decide::sends::Sends;
