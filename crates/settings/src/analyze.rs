@@ -103,6 +103,8 @@ pub(crate) struct Engine<'a> {
     searches: Searches,
     /// The Lambda handlers of all inputs. A handler's code is in a different unit from the template that deploys it.
     handlers: HandlerIndex,
+    /// The files of other units that may start Sidekiq.
+    sidekiq_deployments: Sources,
     layout: Layout,
     samples: Samples<'a>,
     /// Whether a queue was found outside the tests so far. Test units are checked last.
@@ -134,6 +136,7 @@ impl<'a> Engine<'a> {
             regex,
             searches: Searches::default(),
             handlers: HandlerIndex::default(),
+            sidekiq_deployments: Sources::default(),
             layout: Layout::default(),
             samples: Samples::default(),
             has_queues: false,
@@ -154,7 +157,9 @@ impl<'a> Engine<'a> {
             let inputs = inputs.iter().copied().filter(is_wanted);
             inputs.filter(|it| self.layout.role(it.name) == role).collect::<Vec<_>>()
         });
-        self.handlers = HandlerIndex::find(&groups[..2].concat());
+        let deployed = groups[..2].concat();
+        self.handlers = HandlerIndex::find(&deployed);
+        self.sidekiq_deployments = units::sidekiq_deployments(&deployed);
         groups.into_iter().flat_map(|it| units::partition(it.into_iter())).collect()
     }
 
@@ -168,6 +173,7 @@ impl<'a> Engine<'a> {
             sources: &sources,
             answers: &self.answers,
             handlers: &self.handlers,
+            sidekiq_deployments: &self.sidekiq_deployments,
             bounds: self.bounds,
             regex: self.regex,
         };

@@ -1,6 +1,7 @@
 //! Divides the inputs into units that do not refer to each other. Only one unit is decoded at a time.
 
-use crate::relevance::{FileType, base_name};
+use crate::relevance::{FileType, base_name, mentions_sidekiq};
+use crate::source::Sources;
 use crate::{Input, MAX_FILE_SIZE};
 use scanner::decode;
 use std::collections::BTreeSet;
@@ -38,4 +39,22 @@ pub(crate) fn partition<'a>(inputs: impl Iterator<Item = Input<'a>>) -> Vec<Vec<
     }
     rest.extend(templates.extract_if(.., |it| included.contains(base_name(it.name))));
     templates.into_iter().map(|it| vec![it]).chain([terraform, rest]).filter(|it| !it.is_empty()).collect()
+}
+
+/// The Terraform files and CloudFormation templates that may start Sidekiq. The jobs that they serve are in another unit.
+pub(crate) fn sidekiq_deployments(inputs: &[Input]) -> Sources {
+    let mut deployments = Sources::default();
+    for input in inputs.iter().filter(|it| it.bytes.len() <= MAX_FILE_SIZE) {
+        let file_type = FileType::of(input.name);
+        if !matches!(file_type, Some(FileType::Terraform | FileType::Document)) {
+            continue;
+        }
+        let text = decode(input.bytes).text;
+        let is_infrastructure = file_type == Some(FileType::Terraform) || text.contains("AWS::");
+        if is_infrastructure && mentions_sidekiq(input.name, &text) {
+            // The file's own unit reports why it cannot be decoded.
+            _ = deployments.add(input);
+        }
+    }
+    deployments
 }

@@ -114,6 +114,34 @@ fn an_active_job_app_whose_queues_are_served_passes() {
 }
 
 #[test]
+fn a_sidekiq_worker_that_terraform_or_cloudformation_starts_serves_its_queues() {
+    let terraform = |queue: &str| {
+        let container = format!(r#"[{{ command = ["bundle", "exec", "sidekiq", "-q", {queue}] }}]"#);
+        format!(
+            "resource \"aws_ecs_task_definition\" \"worker\" {{\n  container_definitions = jsonencode({container})\n}}\n"
+        )
+    };
+    let cloudformation = |queue: &str| {
+        let task = "Resources:\n  Worker:\n    Type: AWS::ECS::TaskDefinition\n    Properties:\n      ContainerDefinitions:";
+        format!("{task}\n        - Command: [bundle, exec, sidekiq, -q, {queue}]\n")
+    };
+    for (name, deployment, status) in [
+        ("infra/main.tf", terraform("\"billing\""), 0),
+        ("infra/main.tf", terraform("var.queue"), 0),
+        ("infra/main.tf", terraform("\"mail\""), 1),
+        ("infra/stack.yaml", cloudformation("billing"), 0),
+        ("infra/stack.yaml", cloudformation("!Ref Queue"), 0),
+        ("infra/stack.yaml", cloudformation("mail"), 1),
+    ] {
+        let job = "class InvoiceJob\n  include Sidekiq::Job\n  sidekiq_options queue: 'billing'\nend\n";
+        let files =
+            [("app/jobs/a.rb", job), ("config/sidekiq.yml", ":queues: [default]\n"), (name, &deployment)];
+        let run = Repository::new(&files).run(".");
+        run.assert_prints(status, if status == 1 { &["warning[unserved_queue]"] } else { &[] });
+    }
+}
+
+#[test]
 fn an_add_that_cannot_be_linked_is_checked_but_is_no_queue() {
     case("bullmq-unlinked-add").assert_prints(1, &["warning[ignored_setting]", "Write attempts."]);
     let [module, service] =

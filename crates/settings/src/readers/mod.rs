@@ -77,6 +77,7 @@ pub(crate) struct Context<'a> {
     pub(crate) sources: &'a Sources,
     pub(crate) answers: &'a Answers,
     pub(crate) handlers: &'a crate::aws::HandlerIndex,
+    pub(crate) sidekiq_deployments: &'a Sources,
     pub(crate) bounds: Bounds,
     pub(crate) regex: crate::RegexEngine,
 }

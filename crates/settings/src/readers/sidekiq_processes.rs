@@ -44,7 +44,8 @@ pub(crate) struct Processes {
 }
 
 impl Processes {
-    pub(super) fn read(sources: &Sources) -> Self {
+    /// `deployments` has the Terraform and CloudFormation files, which are not among the `sources`.
+    pub(super) fn read(sources: &Sources, deployments: &Sources) -> Self {
         let (mut all, mut configs) = (Processes::default(), Vec::new());
         for file in sources.files() {
             let is_mentioned = mentions_sidekiq(&file.name, file.text());
@@ -54,6 +55,9 @@ impl Processes {
                 Some(FileType::Document) | None if is_mentioned => all.add_deployment(file),
                 _ => {}
             }
+        }
+        for file in deployments.files() {
+            all.add_deployment(file);
         }
         let names: BTreeSet<_> = configs.iter().map(|it| base_name(&it.name)).collect_tree();
         all.is_incomplete |= all.config_names.iter().any(|it| !names.contains(it.as_str()));
@@ -93,6 +97,8 @@ impl Processes {
     fn add_queue(&mut self, entry: &str, is_production: bool) {
         // A variable, a template, or the wildcard of a plugin.
         self.is_incomplete |= entry.contains(['$', '<', '{', '%', '*', '`']);
+        // A reference in Terraform or CloudFormation.
+        self.is_incomplete |= ["var.", "local.", "each.", "!"].iter().any(|it| entry.starts_with(it));
         let names = if is_production { &mut self.served } else { &mut self.possible };
         names.extend(entry.split(',').next().map(|it| it.trim().trim_start_matches(':').to_owned()));
     }

@@ -88,7 +88,7 @@ pub(super) fn check(model: &mut QueueModel, lineage: &[&Job], application: &Appl
     let (Some(route), Some(file)) = (route(lineage, application), sources.get(model.span.file)) else {
         return;
     };
-    let processes = sources.sidekiq.get_or_init(|| Processes::read(sources));
+    let processes = sources.sidekiq.get_or_init(|| Processes::read(sources, context.sidekiq_deployments));
     let service = |queue: Option<&str>| match queue {
         Some(queue) if route.has_prefix && processes.serves_with_prefix(queue) => Service::Served,
         // `"\0"` stands in for an unknown name, because no process lists it.
