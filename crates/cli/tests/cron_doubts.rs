@@ -134,3 +134,12 @@ fn githubs_own_limits_are_doubts_in_another_services_workflow() {
     }
     assert_prints(&workflow(".gitea/workflows/a.yml", "0 25 * * *"), ".", 1, "error[out_of_range]");
 }
+
+#[test]
+fn a_hash_inside_a_quoted_value_is_a_doubt() {
+    let with_variable = |line: &str| project(&[("crontab", &format!("{line}\n15 3 * * * /srv/sync\n"))]);
+    for line in ["CHANNEL=\"builds #ops\"", "CHANNEL = 'builds #ops' "] {
+        assert_doubt(&with_variable(line), "crontab", "remark_in_value");
+    }
+    assert_prints(&with_variable("CHANNEL=builds # for ops"), ".", 1, "(remark_in_value)");
+}

@@ -2,7 +2,7 @@
 
 use super::cron::Cron;
 use super::diagnostic::{Certainty, Diagnostic, Severity};
-use super::entry::{Entry, empty_variable, text, word};
+use super::entry::{Entry, empty_variable, text, variable, word};
 use super::fault::Field;
 use super::invisible;
 use super::table::Crontab;
@@ -267,6 +267,9 @@ impl Crontab {
 
     /// Makes a finding's diagnostic a doubt, unless the file establishes its facts.
     fn doubt_if_guessed(&self, code: FindingCode, diagnostic: Diagnostic) -> Diagnostic {
+        if code == FindingCode::RemarkInValue && self.has_quoted_value(diagnostic.line) {
+            return diagnostic.doubt();
+        }
         let Ok(index) = self.entries.binary_search_by_key(&diagnostic.line, |it| it.line) else {
             return diagnostic;
         };
@@ -284,6 +287,13 @@ impl Crontab {
             }
             _ => diagnostic,
         }
+    }
+
+    /// Whether a line sets a variable to a value in quotes, where a `#` may well be a part of the text.
+    fn has_quoted_value(&self, line: u32) -> bool {
+        let line = self.text(line);
+        let Some((_, value)) = variable(line.as_bytes(), 0..line.len()) else { return false };
+        matches!(line.as_bytes()[..value.start].last(), Some(b'"' | b'\''))
     }
 
     fn lacks_user(&self, entry: &Entry) -> Option<Certainty> {
