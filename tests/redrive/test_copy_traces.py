@@ -5,7 +5,7 @@ import shutil
 
 from envelopes import new_id, sns
 from publishes import ONE_OPERATION, consume, questions, stamped
-from test_guided import fail
+from test_guided import fail, folder_of
 from test_guided_accounts import run
 
 from brokers import Message
@@ -14,8 +14,8 @@ from operator_shell import EXECUTE
 ID = "body.Records[0].Sns.MessageId"
 
 
-def invocation(step="capture"):
-    notification = sns(json.dumps(stamped("o-1")), "events", {"traceparent": new_id(), "step": step})
+def invocation(step="capture", payload=None):
+    notification = sns(json.dumps(payload or stamped("o-1")), "events", {"traceparent": new_id(), "step": step})
     return Message(json.dumps({"Records": [{"Sns": notification}]}).encode())
 
 
@@ -26,6 +26,13 @@ def test_the_command_asks_and_no_sends_both(shell, sqs):
     assert (len(questions(output)), len(consume(sqs, sqs.source))) == (1, 2), output
     status, output = run(shell, sqs, {ONE_OPERATION: "n"})
     assert (status, len(questions(output)), len(consume(sqs, sqs.source))) == (0, 1, 1), output
+
+
+def test_yes_for_identical_payloads_sets_only_the_narrower_term(shell, sqs):
+    fail(sqs, [invocation(payload={"order_id": "o-1"}) for _ in range(2)])
+    _, output = run(shell, sqs, {"Are these right": ["1", "y"], "Which field has": ID, ONE_OPERATION: "y"})
+    terms = json.loads((folder_of(shell) / "round-1/terms.json").read_bytes())
+    assert ("one-per-payload" in terms, "hold-copies" in terms, sqs.depth(sqs.source)) == (True, False, 1), output
 
 
 def test_the_script_finds_the_earlier_send(shell, sqs):

@@ -137,7 +137,7 @@ fn sets(all: &[Publish], messages: &[&Fingerprint], by_body: bool) -> Vec<EqualP
             operation(set[0]).is_some() && set.iter().all(|it| operation(it) == operation(set[0]));
         // No answer would send one of these.
         let stays_conflict = has_one_id && !are_one_variant(&variants);
-        if redriven.is_some() || has_other_publish && !stays_conflict {
+        if redriven.is_some() || (has_other_publish && !stays_conflict) {
             sets.push(EqualPayloads { rows: set.iter().map(|it| it.row).collect(), redriven, variants });
         }
     }

@@ -44,7 +44,7 @@ impl Incident<'_> {
         let is_identical = |set: &&EqualPayloads| {
             identical
                 .binary_search_by_key(&set.rows[0], |it| it.rows[0])
-                .is_ok_and(|at| identical[at] == **set)
+                .is_ok_and(|at| identical[at].rows == set.rows && identical[at].redriven == set.redriven)
         };
         // An earlier release asked only about identical payloads, and its answer covers no others.
         let (asked, others): (Vec<_>, Vec<_>) = sets.iter().partition(is_identical);
