@@ -86,9 +86,13 @@ fn an_invisible_character_that_is_a_part_of_text_passes() {
 
 #[test]
 fn an_invisible_character_that_may_be_meant_is_a_doubt() {
-    for rest in
-        ["notify \"Rapport\u{a0}: ok\"", "sh -c \"notify '10\u{202f}000'\"", "notify 日次\u{3000}報告"]
-    {
+    for rest in [
+        "notify \"Rapport\u{a0}: ok\"",
+        "sh -c \"notify '10\u{202f}000'\"",
+        "notify 日次\u{3000}報告",
+        "/srv/งาน\u{200e}",
+        "/srv/sync งาน\u{200d} --all",
+    ] {
         assert_doubt(&crontab("crontab", rest), "crontab", "blank_in_command");
     }
 }

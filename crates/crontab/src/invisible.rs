@@ -50,13 +50,15 @@ fn judge_character(word: &[Character], at: usize, is_first: bool) -> Option<Cert
     let is_quoted_argument = is_quoted && !is_program;
     // Emoji, and scripts such as Persian and Devanagari, are spelled with joiners and direction marks.
     let is_spelling = matches!(character, '\u{200c}'..='\u{200f}');
-    if (follows_text || precedes_text) && (is_spelling || is_quoted_argument) {
-        None
-    } else if is_quoted_argument || (follows_text && precedes_text) {
-        Some(Certainty::Doubt)
-    } else {
-        Some(Certainty::Certain)
+    let (touches_text, is_within_text) = (follows_text || precedes_text, follows_text && precedes_text);
+    if (is_quoted_argument && touches_text) || (is_spelling && is_within_text) {
+        return None;
     }
+    // Copying from a chat can leave a direction mark at the end of a word, which then names another file.
+    if is_quoted_argument || is_within_text || (is_spelling && touches_text) {
+        return Some(Certainty::Doubt);
+    }
+    Some(Certainty::Certain)
 }
 
 /// Splits a script at the blanks outside quotes, up to its comment. The quotes are left out.
