@@ -224,3 +224,17 @@ fn a_malformed_template_is_only_incomplete() {
         assert_prints(&chart("at: 0 3 * * *\n", "", &format!("schedule: {action}")), ".", 0, "incomplete");
     }
 }
+
+#[test]
+fn a_named_values_file_whose_schedule_cannot_be_traced_is_a_doubt() {
+    for spec in [
+        r#"schedule: {{ include "common.render" (dict "value" .Values.schedule "context" $) }}"#,
+        r#"schedule: {{ .Values.schedule | replace "H" "0" | quote }}"#,
+    ] {
+        let directory = chart("schedule: 0 3 * * *\n", "", spec);
+        let text = assert_prints(&directory, "values.yaml", 0, "warning[unread_schedule]");
+        assert!(text.contains("The check is incomplete"), "{text}");
+        assert_prints(&directory, "values.yaml --strict", 1, "The check failed");
+    }
+    assert_prints(&chart("replicas: 2\n", "", "schedule: 0 3 * * *"), "values.yaml", 1, "(no_schedule)");
+}

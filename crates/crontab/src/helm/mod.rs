@@ -21,6 +21,8 @@ pub struct HelmChart {
     pub(crate) readers: BTreeMap<Vec<String>, Vec<usize>>,
     /// The keys of the values that another kind of resource gets as a schedule.
     pub(crate) other_schedules: BTreeSet<Vec<String>>,
+    /// Whether no value could be traced to the schedule of some `CronJob`, so that any value may be it.
+    pub(crate) has_untraced_schedule: bool,
     /// Whether the templates declare a resource. Otherwise a library chart may do so.
     has_resources: bool,
     /// The names under which the values have a section for another chart.
@@ -32,7 +34,7 @@ impl HelmChart {
     pub fn read(templates: &[String], manifest: &str) -> Self {
         let mut chart = HelmChart { dependencies: dependencies(manifest), ..HelmChart::default() };
         let Some(outputs) = render::render(templates) else {
-            return HelmChart { has_resources: true, ..chart };
+            return HelmChart { has_resources: true, has_untraced_schedule: true, ..chart };
         };
         for document in outputs.iter().flat_map(|it| documents::read(it)) {
             chart.has_resources = true;
@@ -57,7 +59,9 @@ impl HelmChart {
     fn add(&mut self, cron_job: CronJobTemplate) {
         let pieces = cron_job.fields.iter().filter(|it| it.key == "schedule").flat_map(|it| &it.pieces);
         let paths = pieces.flat_map(|it| it.expression.printed_paths());
-        for keys in paths.map(expression::fixed_keys).collect::<BTreeSet<_>>() {
+        let read_values: BTreeSet<_> = paths.map(expression::fixed_keys).collect();
+        self.has_untraced_schedule |= read_values.is_empty();
+        for keys in read_values {
             self.readers.entry(keys).or_default().push(self.cron_jobs.len());
         }
         self.cron_jobs.push(cron_job);

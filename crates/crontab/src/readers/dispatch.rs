@@ -51,6 +51,8 @@ pub(crate) fn read(text: &str, options: &ReadOptions) -> Output {
         // A crontab without jobs is valid.
         let diagnostic = if out.system == Some(System::Cron) {
             Diagnostic::note("no_schedule")
+        } else if out.diagnostics.iter().any(|it| it.code == "unread_schedule" && it.is_doubt) {
+            Diagnostic::warning("no_schedule").doubt()
         } else {
             Diagnostic::warning("no_schedule")
         };
@@ -153,7 +155,12 @@ fn read_remaining(values: &[Node], out: &mut Output) {
         {
             let warning = Diagnostic::warning("unread_schedule").with("value", line);
             // Beside the file's own schedules, it may be an argument of one of their programs.
-            out.report(node.offset, if claimed.is_empty() { warning } else { warning.doubt() });
+            let may_be_argument = !claimed.is_empty();
+            let may_reach_cron_job = out.chart.as_ref().is_some_and(|it| it.has_untraced_schedule);
+            out.report(
+                node.offset,
+                if may_be_argument || may_reach_cron_job { warning.doubt() } else { warning },
+            );
         }
     }
 }
