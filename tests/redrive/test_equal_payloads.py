@@ -100,7 +100,7 @@ def test_a_copy_in_a_later_fifo_round_blocks_its_group_until_it_is_archived(shel
     fail_orders(fifo, "sns", [*first, "o-0", "o-last"], group="g")
     status, output = run(shell, fifo, {ONE_OPERATION: "y"})
     assert (status, output.count(ONE_OPERATION), processed_orders(fifo)) == (1, 1, first), output
-    assert "blocks its FIFO group until it is archived" in output
+    assert "blocks its FIFO group until it is sent or archived" in output
     shell.run(fifo, ARCHIVE[0], str(folder_of(shell) / "round-2"), *ARCHIVE[2:], "--message", "1")
     assert (run(shell, fifo)[0], processed_orders(fifo)) == (0, ["o-last"])
 

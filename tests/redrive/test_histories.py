@@ -70,9 +70,9 @@ def history(rng, operation):
 def is_sent_by_script(identity, operation, live):
     names = {"key": "", "number": 1, "message_id": None, "operation_id": operation, "source": "work"}
     unset = dict.fromkeys(["fingerprint", "fifo_group", "cause", "origin", "destination"])
-    payload = {"payload_sha256": None, "likeness": Likeness(None, None, None)}
+    payload = {"payload_sha256": None, "likeness": Likeness.from_json({})}
     payload |= dict.fromkeys(["one_per_payload", "hold_copies"], False)
-    flags = dict.fromkeys(["is_unanswered", "independent_queues", "idempotent_consumer"], False)
+    flags = dict.fromkeys(["is_unanswered", "may_be_copy", "independent_queues", "idempotent_consumer"], False)
     try:
         identity.check(
             Planned(**names, **unset, **flags, **payload, sha256=live.sha256, deadline=NOW, redrives=9, size=0),
