@@ -283,3 +283,13 @@ test('an export of a few large messages is compared once its group is opened, by
   await page.locator('.group th button').click();
   await expect(page.getByRole('list', { name: words.groups.differs })).toContainText('account.*.refresh (90), account.*.ChargeCard (10)');
 });
+
+test('a message that only the terms hold is called a possible copy', async ({ page, opened }) => {
+  await opened();
+  await drop(page, { 'export.json': fixture('holds/lambda-trace.json'), 'terms.json': fixture('holds/lambda-trace.terms.json') });
+  await expect(page.locator('.outcome small')).toHaveText('Hold 1 · May be a copy: 1');
+  await page.locator('.group').getByRole('button').first().click();
+  await page.getByRole('button', { name: /^#4 / }).click();
+  await expect(page.locator('.gates')).toContainText('or a separate operation. Check at the producer before you archive it.');
+  await expect(page.getByText('Duplicate', { exact: true })).toHaveCount(0);
+});
