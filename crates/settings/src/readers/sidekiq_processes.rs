@@ -152,7 +152,11 @@ impl Processes {
 
     /// Reads a Procfile, a script, a service unit or a manifest.
     fn add_deployment(&mut self, file: &SourceFile) {
-        let text = code_lines(file.text()).collect::<Vec<_>>().join("\n").replace("\\\n", " ");
+        let mut lines: Vec<_> = code_lines(file.text()).collect();
+        if FileType::of(&file.name) == Some(FileType::Terraform) {
+            lines = without_slash_comments(lines);
+        }
+        let text = lines.join("\n").replace("\\\n", " ");
         // A manifest has one argument per line, so flags count anywhere in the file.
         self.add_flags(&text, is_production(file));
         let is_schedule = ["schedul", "cron"].iter().any(|it| base_name(&file.name).contains(it));
@@ -260,6 +264,19 @@ fn is_production(file: &SourceFile) -> bool {
 /// The lines of a script or of YAML, without their comments.
 fn code_lines(text: &str) -> impl Iterator<Item = &str> {
     text.lines().filter(|it| !it.trim_start().starts_with('#')).filter_map(|it| it.split(" # ").next())
+}
+
+/// Drops Terraform's `//` and `/* */` comments. A block counts only at the start of a line, because an ARN can have `/*`.
+fn without_slash_comments(lines: Vec<&str>) -> Vec<&str> {
+    let (mut code, mut is_in_block) = (Vec::new(), false);
+    for line in lines {
+        if is_in_block || line.trim_start().starts_with("/*") {
+            is_in_block = !line.contains("*/");
+        } else if !line.trim_start().starts_with("//") {
+            code.extend(line.split(" // ").next());
+        }
+    }
+    code
 }
 
 fn names(text: &str) -> impl Iterator<Item = &str> {
