@@ -91,6 +91,8 @@ fn an_invisible_character_that_may_be_meant_is_a_doubt() {
         "sh -c \"notify '10\u{202f}000'\"",
         "notify 日次\u{3000}報告",
         "/srv/งาน\u{200e}",
+        "/srv/ง\u{200c}าน",
+        "cd \"/srv/งาน\u{200b}\" && ./sync",
         "/srv/sync งาน\u{200d} --all",
     ] {
         assert_doubt(&crontab("crontab", rest), "crontab", "blank_in_command");

@@ -51,7 +51,10 @@ fn judge_character(word: &[Character], at: usize, is_first: bool) -> Option<Cert
     // Emoji, and scripts such as Persian and Devanagari, are spelled with joiners and direction marks.
     let is_spelling = matches!(character, '\u{200c}'..='\u{200f}');
     let (touches_text, is_within_text) = (follows_text || precedes_text, follows_text && precedes_text);
-    if (is_quoted_argument && touches_text) || (is_spelling && is_within_text) {
+    let is_part_of_text = (is_quoted_argument && touches_text) || (is_spelling && is_within_text);
+    // A path or a program's name must match a file exactly, and nothing shows whether that file's name has the character.
+    let names_file = is_program || matches!(word, [('/', _), ..] | [('.' | '~', _), ('/', _), ..]);
+    if is_part_of_text && !names_file {
         return None;
     }
     // Copying from a chat can leave a direction mark at the end of a word, which then names another file.
