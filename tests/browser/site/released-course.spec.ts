@@ -18,6 +18,7 @@ const BUTTONS: Record<string, Record<string, string>> = {
   af0ff6bf: { ...AT_THE_ENDS, lesson: 'Continue: Your first alert', delivery: 'Continue: Choose an idempotency key' },
   '14914917': AT_THE_ENDS,
   ebef5562: AT_THE_ENDS,
+  '3592d320': AT_THE_ENDS,
 };
 
 test.use({ isNew: true });
