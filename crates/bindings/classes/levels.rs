@@ -1,8 +1,9 @@
 //! The JavaScript class of the lifecycle exercises, which are graded by replay.
 
-use bindings::{NamedLevels, error, from_js};
+use bindings::{NamedLevels, error, from_js, to_js};
 use js_sys::{Array, Error, JSON};
 use levels::custom::{CustomExercise, ExerciseError};
+use levels::internal::{late_redrive, review_note};
 use levels::{Graded, Level, Submission};
 use wasm_bindgen::prelude::*;
 
@@ -43,6 +44,15 @@ fn refusal(refused: &ExerciseError) -> Error {
 #[wasm_bindgen]
 #[derive(Default)]
 pub struct LevelsLab(NamedLevels<Exercise>);
+
+impl LevelsLab {
+    fn built_in(&self, name: &str) -> Option<&Level> {
+        match self.0.find(name)? {
+            Exercise::BuiltIn(level) => Some(level),
+            Exercise::Custom(_) => None,
+        }
+    }
+}
 
 #[wasm_bindgen]
 impl LevelsLab {
@@ -101,6 +111,27 @@ impl LevelsLab {
             };
             (grade.passed, grade)
         })
+    }
+
+    /// Plays a redrive of one of the course's exercises at `tick`, for a consumer with this `ExpiryCheck`. Returns a `LateRedrive`,
+    /// or null if there is no such exercise or tick.
+    ///
+    /// # Errors
+    /// Throws when an argument is malformed.
+    #[wasm_bindgen(js_name = lateRedrive)]
+    pub fn late_redrive(&self, name: &str, tick: JsValue, check: JsValue) -> Result<JsValue, Error> {
+        let (tick, check) = (from_js(tick)?, from_js(check)?);
+        to_js(&self.built_in(name).and_then(|level| late_redrive(level, tick, check)))
+    }
+
+    /// Returns the `NoteReview` of a submission to one of the course's exercises, or null if it does not end on a decision.
+    ///
+    /// # Errors
+    /// Throws when the submission is malformed.
+    #[wasm_bindgen(js_name = reviewNote)]
+    pub fn review_note(&self, name: &str, submission: JsValue) -> Result<JsValue, Error> {
+        let submission = from_js(submission)?;
+        to_js(&self.built_in(name).and_then(|level| review_note(level, &submission)))
     }
 
     /// Extracts the completion codes and the pass codes of coding exercises from a text. Returns them one per line.

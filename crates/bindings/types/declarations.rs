@@ -34,6 +34,7 @@ const FILES: &[(&str, &str)] = &[
     ("types::triage::", "intake"),
     ("types::triage_page::", "intake"),
     ("bindings::named_levels::", "levels"),
+    ("levels::scenes::", "lesson-scenes"),
     ("levels::outside::", "outside"),
     ("levels::crash::", "crash-levels"),
     ("levels::flow::", "flow-levels"),

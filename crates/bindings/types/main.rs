@@ -223,6 +223,9 @@ fn levels(to: &mut Declarations) {
     to.add::<levels::Level>();
     to.add::<levels::NoteForm>();
     to.add::<levels::Row>();
+    to.add::<levels::internal::ExpiryCheck>();
+    to.add::<levels::internal::LateRedrive>();
+    to.add::<levels::internal::NoteReview>();
     to.add::<levels::class::PollResult>();
     to.add::<levels::class::PollView>();
     to.add::<levels::crash::Grade>();

@@ -43,6 +43,7 @@ mod finder;
 mod roster;
 mod outside;
 mod previous;
+mod scenes;
 pub mod cases;
 pub mod class;
 pub mod crash;
@@ -64,3 +65,10 @@ pub use grade::{BrokenView, Grade, Outside};
 pub use level::{Distractor, Kind, Level, LevelFault, Start, Subject, Submission};
 pub use roster::{MAX_ROWS, Row, roster};
 pub use rubric::{NoteForm, RubricName, RubricPoint};
+
+/// For the page. It is not released.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::scenes::late_redrive::{ExpiryCheck, LateOutcome, LateRedrive, late_redrive};
+    pub use crate::scenes::note_review::{NoteReview, review_note};
+}

@@ -11,6 +11,7 @@ mod levels;
 mod poll;
 mod previous_versions;
 mod pattern_exercises;
+mod scenes;
 mod schedule_levels;
 mod shortcuts;
 mod solution_prefixes;
