@@ -2,14 +2,14 @@
 import type { Frame, Page } from '@playwright/test';
 import { words as patternsEn } from '../../web/src/labs/patterns/words.en.ts';
 import { words as patternsThSource } from '../../web/src/labs/patterns/words.th.ts';
-import { lessonExercises, type StopId } from '../../web/src/site/path.ts';
+import type { StopId } from '../../web/src/site/path.ts';
 import { questions } from '../../web/src/site/review/questions.ts';
 import type { Language } from '../../web/src/ui/text/language.ts';
 import { solutionOf } from './code-driver.ts';
 import { DrillPlayer, leaveBrief } from './drill-player.ts';
 import { referenceLink } from './drill-reference.ts';
 import { expect, turnTo } from './lab.ts';
-import { solveLessonExercise } from './lesson.ts';
+import { handOver, RIGHT_NOTE, redriveAt } from './lesson.ts';
 import { expectStopFits } from './stop-window.ts';
 import { displayed } from './words.ts';
 
@@ -21,7 +21,7 @@ interface Answer {
   give(page: Page, language: Language): Promise<void>;
 }
 
-const SECONDS = { decision: 30, run: 60, design: 180, code: 300, shortDrill: 300, drill: 900 };
+const SECONDS = { click: 10, decision: 30, run: 60, design: 180, code: 300, shortDrill: 300, drill: 900 };
 
 const press = (page: Page, action: string): Promise<void> => page.locator(`[data-action=${action}]`).click();
 
@@ -107,9 +107,13 @@ const redriveRate = (position: number): Answer => ({
   },
 });
 
+const moment = (tick: number): Answer => ({ seconds: SECONDS.click, give: (page) => redriveAt(page, tick) });
+
+const holdNote = (asked: typeof RIGHT_NOTE): Answer => ({ seconds: SECONDS.decision, give: (page) => handOver(page, asked) });
+
 export const referenceAnswers: Partial<Record<StopId, Answer[]>> = {
   lifecycle: ['hold', 'unchecked', 'hold', 'hold', 'hold'].map(decision),
-  lesson: lessonExercises.map(() => ({ seconds: SECONDS.run, give: (page: Page) => solveLessonExercise(page) })),
+  lesson: [moment(10), moment(11), holdNote(RIGHT_NOTE)],
   'first-incident-v2': [drill('first-incident-v2-7', SECONDS.shortDrill, passOnReplay, decideFirstDrill)],
   'missing-row': [drill('missing-row-7', SECONDS.shortDrill)],
   handlers: [handler('idempotency-key')],
@@ -138,7 +142,7 @@ const giveUp = (variant: string): Answer[] => [pressing('close-incident', 'confi
 /** The stops without a decision, each with a wrong answer first. Every run is played to its end. */
 export const answersWithMistakes: Partial<Record<StopId, Answer[]>> = {
   lifecycle: ['unchecked', 'hold', 'unchecked', 'unchecked', 'unchecked'].map(decision),
-  lesson: after(pressing('redrive', 'try-again'), 'lesson').toSpliced(2, 0, pressing('check')),
+  lesson: [moment(12), moment(10), moment(11), holdNote([]), holdNote(['unknown_effect']), holdNote(RIGHT_NOTE)],
   'first-incident-v2': giveUp('first-incident-v2-7'),
   'missing-row': giveUp('missing-row-7'),
   handlers: after(pressing('check'), 'handlers'),

@@ -4,10 +4,10 @@ import type { Locator, Page } from '@playwright/test';
 import type { Decision } from '../../web/src/ui/decision/table.ts';
 import { expect, turnTo, whole } from './lab.ts';
 
-const labs = new URL('../../web/src/labs/', import.meta.url);
-const tables = readdirSync(labs, { recursive: true, encoding: 'utf8' }).filter((file) => /[/\\]decisions\.ts$/.test(file));
+const source = new URL('../../web/src/', import.meta.url);
+const tables = readdirSync(source, { recursive: true, encoding: 'utf8' }).filter((file) => /[/\\]decisions\.ts$/.test(file));
 
-export const allDecisions: Decision[] = (await Promise.all(tables.map((file) => import(new URL(file, labs).href)))).flatMap(
+export const allDecisions: Decision[] = (await Promise.all(tables.map((file) => import(new URL(file, source).href)))).flatMap(
   (table: { decisions: Decision[] }) => table.decisions,
 );
 

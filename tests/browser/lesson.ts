@@ -1,26 +1,34 @@
-// The reference answers to the lesson's exercises.
-import { expect, type Locator, type Page } from '@playwright/test';
+// How a learner plays the lesson's two scenes.
+import type { Page } from '@playwright/test';
+import { NOTE_REASONS, type NoteReason } from '../../web/src/site/lesson/scenes/decisions.ts';
 
-const press = (lab: Locator, action: string): Promise<void> => lab.page().locator(`dlq-panel [data-action=${action}]`).click();
+export const RIGHT_NOTE: NoteReason[] = ['unknown_effect', 'expired'];
 
-const answers: Record<string, (lab: Locator) => Promise<void>> = {
-  'last-tick': async (lab) => {
-    await lab.getByRole('slider').fill('11');
-    await press(lab, 'redrive');
-    await lab.getByRole('slider').fill('12');
-    await press(lab, 'consume');
-  },
-  'hold-note': async (lab) => {
-    await lab.locator('.note-form select').selectOption('unknown_effect');
-    for (const index of [2, 3]) await lab.locator('.note-form input').nth(index).check();
-    await press(lab, 'check');
-  },
-};
+export const redriveAt = (page: Page, tick: number): Promise<void> => page.locator(`[data-cause="${tick}"]`).click();
 
-/** Solves the exercise that the forward button is waiting for. */
-export async function solveLessonExercise(page: Page): Promise<void> {
-  const name = (await page.locator('.step[aria-current] > dlq-lab').getAttribute('level')) ?? '';
-  const lab = page.locator(`dlq-lab[level=${name}]`);
-  await answers[name]?.(lab);
-  await expect.poll(() => page.evaluate(() => localStorage.getItem('dlq-lab-levels'))).toContain(`dlq1.${name}.`);
+export const pickOption = (page: Page, option: string): Promise<void> => page.locator(`[data-option=${option}]`).click();
+
+export async function handOver(page: Page, asked: NoteReason[]): Promise<void> {
+  for (const [index, reason] of NOTE_REASONS.entries())
+    await page.locator('.note-items input').nth(index).setChecked(asked.includes(reason));
+  await page.locator('[data-action=hand-over]').click();
+}
+
+export async function solveExpiryScene(page: Page): Promise<void> {
+  await redriveAt(page, 11);
+  await pickOption(page, 'creation_time');
+}
+
+export async function reachNote(page: Page): Promise<void> {
+  await pickOption(page, 'unknown_effect');
+  await page.locator('[data-forward]').click();
+}
+
+/** From the stop's first screen to its list. */
+export async function playScenes(page: Page): Promise<void> {
+  await solveExpiryScene(page);
+  await page.locator('[data-forward]').click();
+  await reachNote(page);
+  await handOver(page, RIGHT_NOTE);
+  await page.locator('[data-forward]').click();
 }

@@ -73,8 +73,7 @@ function card(marked: Marked, part: Part): string {
 function step(marked: Marked, language: Language, part: Part): string {
   const [first] = part;
   if (isExercise(first)) {
-    const lab = `<dlq-lab lab="levels" level="${first.text}" bare><p>{{${language}.labHere}}</p></dlq-lab>`;
-    return `<section class="step" id="${first.text}">${lab}</section>`;
+    return `<section class="step scene" id="${first.text}"><p>{{${language}.labHere}}</p></section>`;
   }
   const [[heading, ...story] = part, ...items] = split(part, (token) => depthOf(token) === 3);
   const start = `<p class="start">${written(cast('message', 36))}${pageWords[language].course.inDlq}</p>`;

@@ -14,6 +14,7 @@ import released from '../../released/level-codes.json' with { type: 'json' };
 import { built, check, dist, expect, leadToSuccess, page as written, test } from '../elsewhere.ts';
 import { solveFirstContact } from '../exercise.ts';
 import { answers, speak, whole } from '../lab.ts';
+import { solveExpiryScene } from '../lesson.ts';
 import { labWords } from '../words.ts';
 
 /** What was asked for over a network. */
@@ -71,12 +72,12 @@ test('the one file, opened from a disk at a link: its moment, every lab and the 
   await openFromLearn(navigationTexts.th.stops.lesson);
   await expect(page.getByRole('article')).toHaveCount(1);
   await whole(page);
-  await expect(page.locator('dlq-lab')).toHaveCount(2);
+  await solveExpiryScene(page);
   await speak(page, 'en');
   await whole(page);
   await expect(page.locator('.gate-icon')).toHaveCount(8);
   await page.locator('[data-forward]').click();
-  await expect(page.getByRole('heading', { name: 'Time to live' })).toBeFocused();
+  await expect(page.getByRole('heading', { name: 'The next engineer' })).toBeFocused();
   expect(overNetwork(elsewhere.asked).filter((url) => !url.startsWith('file:'))).toEqual([]);
   expect(elsewhere.said).toEqual([]);
 });

@@ -1,4 +1,4 @@
-// The lesson: its forward button and exercises, its released anchors, and reading it on paper or without a script.
+// The lesson: its forward button and its list, its released anchors, and reading it on paper or without a script.
 import type { Locator, Page } from '@playwright/test';
 import { lessonExercises } from '../../../web/src/site/path.ts';
 import { lessonPage } from '../../../web/src/site/registry.ts';
@@ -6,7 +6,7 @@ import { type Language, languages } from '../../../web/src/ui/text/language.ts';
 import { faults } from '../axe.ts';
 import { expectSolved, forward } from '../exercise.ts';
 import { expect, listen, speak, test, whole } from '../lab.ts';
-import { solveLessonExercise } from '../lesson.ts';
+import { playScenes } from '../lesson.ts';
 import { windows } from '../stop-window.ts';
 import { briefTexts } from '../words.ts';
 
@@ -14,8 +14,6 @@ test.use({ isNew: true });
 
 async function expectCopyableBrief(page: Page, language: Language): Promise<void> {
   const brief = page.locator('.optional:has(pre)');
-  await expect(brief.locator('pre')).toBeHidden();
-  await brief.locator('summary').press('Enter');
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await brief.getByRole('button', { name: briefTexts[language].copy }).click();
   await expect(brief.getByText(briefTexts[language].copied)).toBeVisible();
@@ -27,28 +25,19 @@ async function expectCopyableBrief(page: Page, language: Language): Promise<void
 
 const current = (page: Page): Locator => page.locator('.lesson .step:visible');
 
-test('the forward button leads through three steps, and the exercises count as solved', async ({ page }) => {
+test('the list follows the two scenes, whose exercises count as solved', async ({ page }) => {
   await page.setViewportSize(windows.phone);
   const heard = listen(page);
   await page.goto(`./${lessonPage('en')}`);
   await whole(page);
   heard.isLoaded = true;
+  await expect(current(page)).toHaveId('last-tick');
+  await expect(page.locator('.optional:visible')).toHaveCount(0);
+  expect(await faults(page)).toEqual([]);
+  await playScenes(page);
   await expect(current(page).getByRole('heading', { level: 1 })).toBeInViewport({ ratio: 1 });
   await expect(page.locator('.checklist summary').last()).toBeInViewport({ ratio: 1 });
   expect(await faults(page)).toEqual([]);
-  let read = '';
-  for (const name of lessonExercises) {
-    await expect(page.locator('.optional:visible')).toHaveCount(0);
-    read += ` ${await current(page).innerText()} ${await page.locator('dlq-panel .messages').innerText()}`;
-    await forward(page).click();
-    await expect(current(page)).toHaveId(name);
-    await expect(current(page).locator('dlq-lab')).toBeFocused();
-    await expect(page.locator('dlq-panel .due')).toBeVisible();
-    await expect(forward(page)).toHaveCount(0);
-    await solveLessonExercise(page);
-    expect(await faults(page)).toEqual([]);
-  }
-  expect(read.match(/\p{L}\S*/gu)?.length).toBeLessThanOrEqual(200);
   await expect(forward(page)).toHaveAttribute('data-action', 'next-page');
   await test.step('the folds follow the last step', async () => {
     const brokerLink = page.getByRole('link', { name: 'StartMessageMoveTask' });
@@ -56,12 +45,14 @@ test('the forward button leads through three steps, and the exercises count as s
     await expect(brokerLink).toBeHidden();
     await page.locator('.optional > summary', { hasText: 'SQS' }).press('Enter');
     await expect(brokerLink).toBeVisible();
-    await expect(page.locator('article a[href^="https://docs.aws.amazon.com/"]')).toHaveCount(3);
+    await expect(page.locator('.folds a[href^="https://docs.aws.amazon.com/"]')).toHaveCount(3);
     await expect(page.locator('article a[href^="https://www.rabbitmq.com/"]')).toHaveCount(2);
     await expect(page.getByRole('link', { name: 'transactional outbox' })).toHaveAttribute(
       'href',
       /delivery\.html.*#1\.patterns\.{4}outbox$/,
     );
+    await expect(page.locator('.optional pre')).toBeHidden();
+    await page.locator('.optional:has(pre) > summary').press('Enter');
     await expectCopyableBrief(page, 'en');
   });
   expect(await faults(page)).toEqual([]);
@@ -71,7 +62,7 @@ test('the forward button leads through three steps, and the exercises count as s
       [...document.querySelectorAll('.lesson :is(h1, h2, h3, li, .story p, details p)')].map((block) => block.checkVisibility()),
     );
     expect(new Set(printed)).toEqual(new Set([true]));
-    await expect(page.locator('dlq-lab:visible, [data-forward]:visible')).toHaveCount(0);
+    await expect(page.locator('.scene:visible, [data-forward]:visible')).toHaveCount(0);
     await expect(page.getByRole('navigation')).toHaveCount(0);
     await page.emulateMedia({ media: 'screen' });
   });
@@ -114,33 +105,13 @@ test('a gate’s released anchor opens its row, with its reason code and its cas
   }
 });
 
-test('the TTL exercise has only its first hint, and pressing its buttons earns nothing', async ({ page }) => {
-  await page.setViewportSize(windows.phone);
-  await page.goto(`./${lessonPage('en')}#last-tick`);
+test('the menu skips the stop for the next drill, which solves nothing', async ({ page }) => {
+  await page.goto(`./${lessonPage('th')}`);
   await whole(page);
-  const panel = page.locator('dlq-panel');
-  const codes = () => page.evaluate(() => localStorage.getItem('dlq-lab-levels') ?? '');
-  await expect(page.getByRole('slider')).toBeInViewport({ ratio: 1 });
-  for (const _ of [1, 2]) await panel.getByRole('button', { name: 'Hint 1/1' }).click();
-  await expect(page.locator('.hints li')).toHaveText(['The age must be less than the TTL.']);
-  await panel.locator('[data-action=redrive]').click();
-  await panel.locator('[data-action=consume]').click();
-  expect(await codes()).not.toContain('last-tick');
-  await panel.locator('[data-action=try-again]').click();
-  await solveLessonExercise(page);
-  await expect(panel.locator('.banner.good')).toContainText('An SQS redrive resets the enqueue time');
-  expect(await codes()).toContain('dlq1.last-tick.1.');
-  expect(await faults(page)).toEqual([]);
-});
-
-test('the steps before the last can be skipped for the next drill, which solves nothing', async ({ page }) => {
-  for (const step of ['', 'last-tick']) {
-    await page.goto(`./${lessonPage('th')}#${step}`);
-    await whole(page);
-    await page.locator('dlq-panel [data-action=skip]').press('Enter');
-    await expect(page).toHaveURL(/incident\.html.*#missing-row/);
-  }
-  expect(await page.evaluate(() => localStorage.getItem('dlq-lab-levels') ?? '')).not.toContain('last-tick');
+  await page.locator('.stop-bar [data-action=menu]').click();
+  await page.locator('.pager [rel=next]').click();
+  await expect(page).toHaveURL(/incident\.html.*#missing-row/);
+  expect(await page.evaluate(() => localStorage.getItem('dlq-lab-levels') ?? '')).toBe('');
 });
 
 test('in Practice, a redrive before the last valid tick is a mistake at once', async ({ page }) => {
@@ -162,11 +133,12 @@ test('in Practice, a redrive before the last valid tick is a mistake at once', a
   await expect(panel.locator('.banner.held')).toHaveCount(0);
 });
 
-test('the picker leads past the exercises, and a released anchor opens its state above the text', async ({ page }) => {
+test('the picker leads past the scenes, and a released anchor opens its state above the text', async ({ page }) => {
   await page.goto(`./${lessonPage('th')}`);
   await whole(page);
-  await page.locator('.stop-bar .picker').selectOption('hold-note');
-  await expect(page).toHaveURL(/#hold-note$/);
+  await page.locator('.stop-bar .picker').selectOption('checklist');
+  await expect(page).toHaveURL(/#checklist$/);
+  await page.locator('.fold-links button').last().click();
   await expectCopyableBrief(page, 'th');
   await Promise.all([page.waitForEvent('load'), page.evaluate(() => location.assign('#1.lifecycle.c~s1-2~a~f~n11'))]);
   await whole(page);

@@ -9,6 +9,7 @@ import { PYTHON_FILES } from '../../../web/src/labs/code/sandbox/python-files.ts
 import { type LabName, lessonPage } from '../../../web/src/site/registry.ts';
 import { overviews, tools } from '../../../web/src/site/structure.ts';
 import { answers, listen, whole } from '../lab.ts';
+import { playScenes } from '../lesson.ts';
 
 const dist = fileURLToPath(new URL('../../../dist', import.meta.url));
 
@@ -89,6 +90,19 @@ test('every page opens without an error; the main lab’s first load is at most 
     await expect(page.locator('.trouble'), file).toHaveCount(0);
   }
   heard.check();
+});
+
+test('a visit to the lesson, with both scenes played, is at most 320 KB', { tag: '@gate' }, async ({ page }) => {
+  const files = new Set<string>();
+  page.on('request', (request) => files.add(new URL(request.url()).pathname));
+  await page.goto(`./${lessonPage('th')}`);
+  await playScenes(page);
+  await whole(page);
+  await expect(page.locator('#checklist')).toBeVisible();
+  expect([...files].some((file) => file.startsWith('/assets/levels_bg'))).toBe(true);
+  const total = sum([...files].map(sizeOf));
+  console.log(`lesson: whole visit ${total} bytes`);
+  expect(total).toBeLessThanOrEqual(320_000);
 });
 
 test('the forms of one file are at most 580 KB by gzip, the whole course 3.9 MB, the loader 3 KB, and the table of sizes names every file', { tag: '@gate' }, () => {

@@ -6,31 +6,23 @@ import type { Dock } from '../ui/shell/dock.ts';
 import { languageFor, texts } from '../ui/text/language.ts';
 import { stopWindow } from './stop-window.ts';
 
-let own: LabAction | undefined;
 let onward: LabAction | undefined;
 let content: Partial<Dock> | undefined;
-let task: string | undefined;
+let leadsOn = true;
 
 function draw(): void {
   const text = texts[languageFor([document.documentElement.lang])];
   const given = content?.controls;
-  // A highlighted action, such as Reset after a mistake, already says what to do.
-  const isAsked = given?.forward || given?.due || given?.actions?.some(({ isPrimary }) => isPrimary);
-  const controls = task ? { ...given, due: isAsked ? given?.due : task } : { ...given, forward: own ?? onward, due: undefined };
+  const controls = leadsOn ? { ...given, forward: given?.forward ?? onward } : given;
   stopWindow.dock.offer(draw, { result: undefined, count: 0, text, ...content, controls });
 }
 
-/**
- * The page's own next action. Without one, the button leads to the next stop.
- * `dock` is the rest of the panel, and `due` asks for an exercise's solution in place of the button.
- */
-export function setForward(action: LabAction | undefined, dock?: Partial<Dock>, due?: string): void {
-  [own, content, task] = [action, dock, due];
+/** Fills the panel. Unless `isAsking`, a dock without a forward button gets the one to the next stop. */
+export function setPanel(dock: Partial<Dock> | undefined, { isAsking }: { isAsking: boolean }): void {
+  content = dock;
+  leadsOn = !isAsking;
   draw();
 }
-
-/** Undefined where no stop follows. */
-export const nextPageAction = (): LabAction | undefined => onward;
 
 export function setNextPage(next: NextPage | undefined): void {
   onward = next && { name: 'next-page', label: next.label, run: () => location.assign(next.href) };

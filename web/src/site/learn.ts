@@ -4,7 +4,7 @@ import { checklist } from './checklist.ts';
 import type { SiteContext } from './context.ts';
 import { type Part, partsOf, stopAt } from './course.ts';
 import { endingScreen } from './endings/ending.ts';
-import { setForward } from './forward-bar.ts';
+import { setPanel } from './forward-bar.ts';
 import { termList } from './glossary.ts';
 import { CourseMap } from './map/map.ts';
 import { positionOf } from './pager.ts';
@@ -44,7 +44,7 @@ export class LearnPage {
     const card = this.#review?.card(site);
     if (!card) return undefined;
     const dock = this.#review?.dock(site);
-    setForward(dock?.controls?.forward, dock, dock?.controls?.due);
+    setPanel(dock, { isAsking: Boolean(dock?.controls?.due) });
     const content = html`<div class="picture"><div class="overview">${card}</div></div><dlq-panel></dlq-panel>`;
     return { layout: 'stop', content, position: positionOf(site, stopAt(site, fragment)) };
   }

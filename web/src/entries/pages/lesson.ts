@@ -1,4 +1,4 @@
-// Starts the lesson, if the page has it: its labs, its forward button and its copyable brief.
+// Starts the lesson, if the page has it: its scenes, its forward button and its copyable brief.
 import '../../site/lesson/whole-lab.ts';
 import './brief.ts';
 import { LessonSteps } from '../../site/lesson/steps.ts';

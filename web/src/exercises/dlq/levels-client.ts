@@ -5,6 +5,7 @@ import type { Verifier } from '../../core/verifier.ts';
 import { compile } from '../../core/core.ts';
 import { LifecycleEngine } from '../../labs/lifecycle/lifecycle-client.ts';
 import { type Named, sorted, type Submission } from '../../core/level-files.ts';
+import type { ExpiryCheck, LateRedrive, NoteReview } from '../../core/types/lesson-scenes.ts';
 import type { Grade, GradeView, Level, Row } from '../../core/types/levels.ts';
 import type { NoteView } from '../../core/view.ts';
 import type { Language } from '../../ui/text/language.ts';
@@ -69,6 +70,16 @@ export class LevelsEngine {
   /** `reason` is the hold reason of a note. */
   grade(name: string, submission: Required<Submission>, reason?: string): GradeView<Grade> {
     return this.#core.grade(name, submission, reason) as GradeView<Grade>;
+  }
+
+  /** The run in which the exercise's message is redriven at `tick`, for a consumer that is one tick behind. */
+  lateRedrive(name: string, tick: number, check: ExpiryCheck): LateRedrive {
+    return this.#core.lateRedrive(name, tick, check) as LateRedrive;
+  }
+
+  /** How a hold note differs from the right one. */
+  reviewNote(name: string, submission: Required<Submission>): NoteReview {
+    return this.#core.reviewNote(name, submission) as NoteReview;
   }
 
   /** A teacher's list, a row for each line. */

@@ -125,8 +125,6 @@ export class LevelsLabElement extends LevelsElement<Level> {
       ...(name === 'last-tick' ? clockTask(this.attempt, words) : { due }),
       judging: isChecked && isIncomplete ? `${words.incomplete} ${due}` : mistake,
       score: this.#custom && grade && customWords[this.language].used(grade.used, level.par),
-      // In the lesson it earns a mark, and its second hint is the solution.
-      maxHints: this.isNested && name === 'last-tick' ? 1 : undefined,
       isDraftUnsaved: draft.isUnsaved,
       hasOwnReset: level.kind !== 'trace',
       refusal: outside === 'not_replayed' ? words.notReplayed : words.notAllowed,

@@ -1,83 +1,113 @@
-// Shows the lesson one step at a time, and leads the forward button, the picker and the address through the steps.
-import { exerciseOf } from '../../core/links.ts';
-import { icons, type LabAction } from '../../ui/shell/control-bar.ts';
-import { LAYOUT_EVENT, type StopLayout } from '../../ui/shell/stop-layout.ts';
-import { languageFor, texts } from '../../ui/text/language.ts';
-import { nextPageAction, setForward } from '../forward-bar.ts';
+// Shows the lesson one step at a time: its scenes, and then the list. The forward button, the picker and the address lead through them.
+import type { LabAction } from '../../ui/shell/control-bar.ts';
+import type { Dock } from '../../ui/shell/dock.ts';
+import { LAYOUT_EVENT } from '../../ui/shell/stop-layout.ts';
+import { type Language, languageFor, texts } from '../../ui/text/language.ts';
+import { setPanel } from '../forward-bar.ts';
+import { exerciseStatus, unverifiedCompletion } from '../status.ts';
 import { stopWindow } from '../stop-window.ts';
-import { ExerciseLayout } from './exercise-layout.ts';
+import { SceneLayout } from './scene-layout.ts';
+import { ExpiryScene } from './scenes/expiry-scene.ts';
+import { NoteScene } from './scenes/note-scene.ts';
+import type { LessonScene } from './scenes/scene.ts';
 import { storyOf, storyTitle } from './story.ts';
 import { lessonTexts } from './texts.ts';
 
-type Lab = HTMLElement & { layout?: StopLayout; noteInput?(): void };
+/** By the exercise whose mark each earns, which is also its anchor. */
+const SCENES: Record<string, new () => LessonScene> = { 'last-tick': ExpiryScene, 'hold-note': NoteScene };
 
 interface Step {
   section: HTMLElement;
-  heading: HTMLElement | null;
-  exercise: { lab: Lab; layout: ExerciseLayout } | undefined;
+  title: string;
+  /** Undefined for the list. */
+  scene: { element: LessonScene; layout: SceneLayout } | undefined;
 }
 
-function stepOf(section: HTMLElement): Step {
-  const lab = section.querySelector<Lab>('dlq-lab[level]');
-  return { section, heading: section.querySelector('h1, h2'), exercise: lab ? { lab, layout: new ExerciseLayout() } : undefined };
+function stepOf(section: HTMLElement, language: Language): Step {
+  const Scene = SCENES[section.id];
+  const titles: Record<string, string> = lessonTexts[language].scenes;
+  const title = titles[section.id] ?? section.querySelector('h1')?.textContent ?? '';
+  return { section, title, scene: Scene && { element: new Scene(), layout: new SceneLayout() } };
 }
-
-const titleOf = ({ heading, exercise }: Step): string => heading?.textContent ?? exercise?.layout.title ?? '';
 
 export class LessonSteps {
   readonly #article: HTMLElement;
+  readonly #language: Language;
   readonly #steps: Step[];
   readonly #folds: HTMLDetailsElement[];
-  readonly #solved = new Set<string>();
   #current = 0;
-  /** The fold that a link in the story column shows in place of the step. */
+  /** The fold that a link in the story column shows in place of the list. */
   #fold: HTMLDetailsElement | undefined;
 
   constructor(article: HTMLElement) {
     this.#article = article;
-    this.#steps = [...article.querySelectorAll<HTMLElement>('.step')].map(stepOf);
+    this.#language = languageFor([article.closest('[lang]')?.getAttribute('lang')]);
+    this.#steps = [...article.querySelectorAll<HTMLElement>('.step')].map((section) => stepOf(section, this.#language));
     this.#folds = [...article.querySelectorAll<HTMLDetailsElement>('.optional')];
+  }
+
+  get #listIndex(): number {
+    return this.#steps.length - 1;
   }
 
   start(): void {
     stopWindow.useColumn();
-    stopWindow.onInput = () => this.#steps[this.#current]?.exercise?.lab.noteInput?.();
-    for (const { exercise } of this.#steps) {
-      if (!exercise) continue;
-      exercise.lab.layout = exercise.layout;
-      exercise.layout.dock.onChange = () => this.#draw();
-    }
-    this.#article.addEventListener('dlq-lab-progress', (event) => {
-      for (const code of (event as CustomEvent<{ codes: string[] }>).detail.codes) this.#solved.add(exerciseOf(code));
-      this.#draw();
-    });
+    for (const [index, step] of this.#steps.entries()) this.#placeScene(step, index);
+    // Without an anchor, a reload would now open the next step.
+    this.#article.addEventListener('dlq-lab-level-passed', () => this.#writeAddress());
     addEventListener(LAYOUT_EVENT, () => this.#show(this.#current));
     addEventListener('hashchange', () => this.#openAddress());
     this.#openAddress();
   }
 
-  /** An anchor names a step, a gate's row in one, or a fold. */
+  #placeScene({ section, title, scene }: Step, index: number): void {
+    if (!scene) return;
+    const language = this.#language;
+    const text = texts[language];
+    const { element, layout } = scene;
+    const following = this.#steps[index + 1];
+    const label = text.actions.next(following?.scene ? following.title : text.takeaway.title);
+    const next = { name: 'next-section', label, run: () => this.#go(index + 1) };
+    Object.assign(element, { exercise: section.id, labName: title, language, text, layout, next });
+    layout.dock.onChange = () => this.#draw();
+    section.replaceChildren(element);
+  }
+
+  /** The first scene that has no mark yet, or else the list. */
+  #firstOpen(): number {
+    const completion = unverifiedCompletion();
+    return this.#steps.findIndex(({ section, scene }) => !scene || exerciseStatus(section.id, completion) === 'open');
+  }
+
+  /** An anchor names a scene, the list, a gate's row or a fold. A link of the main lab opens above the list. */
   #openAddress(): void {
     const target = document.getElementById(location.hash.slice(1));
-    const index = this.#steps.findIndex(({ section }) => section.contains(target));
-    this.#show(
-      Math.max(index, 0),
-      this.#folds.find((fold) => fold === target),
-    );
+    const fold = this.#folds.find((it) => it === target);
+    const named = this.#steps.findIndex(({ section }) => section.contains(target));
+    const hasLab = this.#article.querySelector('dlq-lab') !== null;
+    if (named >= 0) this.#show(named);
+    else if (fold || hasLab) this.#show(this.#listIndex, fold);
+    else this.#show(this.#firstOpen());
     if (!(target instanceof HTMLDetailsElement)) return;
     target.open = true;
     // In the next frame, the panel has its height.
     requestAnimationFrame(() => target.scrollIntoView({ block: 'nearest' }));
   }
 
+  #writeAddress(): void {
+    history.replaceState(history.state, '', `#${this.#steps[this.#current]?.section.id}`);
+  }
+
   #go(index: number): void {
     const step = this.#steps[index];
     if (!step) return;
     this.#show(index);
+    this.#writeAddress();
     stopWindow.showStart();
-    history.replaceState(history.state, '', `#${step.section.id}`);
-    step.heading?.setAttribute('tabindex', '-1');
-    (step.heading ?? step.exercise?.lab)?.focus({ preventScroll: true });
+    const heading = step.section.querySelector('h1');
+    heading?.setAttribute('tabindex', '-1');
+    if (heading) stopWindow.follow(heading, true);
+    (step.scene?.element ?? heading)?.focus({ preventScroll: true });
   }
 
   #toggle(fold: HTMLDetailsElement): void {
@@ -89,48 +119,45 @@ export class LessonSteps {
     if (this.#fold) this.#fold.open = false;
     if (fold) fold.open = true;
     [this.#current, this.#fold] = [current, fold];
-    for (const [index, { section, exercise }] of this.#steps.entries()) {
+    for (const [index, { section, scene }] of this.#steps.entries()) {
       const isShown = index === current && !fold;
       section.ariaCurrent = isShown ? 'step' : null;
-      exercise?.layout.setCurrent(isShown);
-      if (!exercise) stopWindow.follow(section.firstElementChild ?? section, isShown && index > 0);
+      scene?.layout.setCurrent(isShown);
+      const heading = section.querySelector('h1');
+      if (heading) stopWindow.follow(heading, false);
     }
-    for (const other of this.#folds) other.toggleAttribute('data-shown', fold ? other === fold : current === this.#steps.length - 1);
+    // The story column has a link to each fold.
+    const areFoldsListed = current === this.#listIndex && !stopWindow.hasColumn;
+    for (const other of this.#folds) other.toggleAttribute('data-shown', fold ? other === fold : areFoldsListed);
     this.#article.toggleAttribute('data-stepped', true);
     this.#draw();
   }
 
   #draw(): void {
-    const [step, next] = [this.#steps[this.#current], this.#steps[this.#current + 1]];
+    const step = this.#steps[this.#current];
     if (!step) return;
-    const language = languageFor([this.#article.closest('[lang]')?.getAttribute('lang')]);
-    const words = lessonTexts[language];
-    const labels: Record<string, string> = words.exercises;
-    const onward: LabAction | undefined = this.#fold
-      ? { name: 'back', label: words.back, run: () => this.#go(this.#current) }
-      : next && {
-          name: 'next-section',
-          label: labels[next.section.id] ?? texts[language].actions.next(titleOf(next)),
-          run: () => this.#go(this.#current + 1),
-        };
-    const entries = this.#steps.map((it) => ({ id: it.section.id, title: titleOf(it) }));
-    stopWindow.setMenu({
-      kind: 'topic',
-      entries,
-      current: step.section.id,
-      open: (id) => this.#go(entries.findIndex((it) => it.id === id)),
-    });
-    const isSolved = this.#solved.has(step.section.id);
-    const nextStop = next && !isSolved && !this.#fold ? nextPageAction() : undefined;
-    const skip = nextStop ? [{ ...nextStop, name: 'skip', label: words.skip, icon: icons.skip }] : [];
-    if (step.exercise) {
-      const header = stopWindow.hasColumn ? storyTitle(titleOf(step)) : undefined;
-      const { dock } = step.exercise.layout.dock;
-      const help = [...(dock?.controls?.help ?? []), ...skip];
-      setForward(onward, { ...dock, header, controls: { ...dock?.controls, help } }, isSolved ? undefined : words.answer);
-    } else {
-      const story = storyOf(step.section, titleOf(step), { all: this.#folds, shown: this.#fold, toggle: (fold) => this.#toggle(fold) });
-      setForward(onward, { ...story, controls: { help: skip } });
+    const entries = this.#steps.map(({ section, title, scene }) => ({
+      id: section.id,
+      title,
+      status: scene?.element.isSolved ? '✓' : undefined,
+    }));
+    const open = (id: string): void => this.#go(entries.findIndex((entry) => entry.id === id));
+    stopWindow.setMenu({ kind: 'topic', entries, current: step.section.id, open });
+    if (step.scene) {
+      const header = stopWindow.hasColumn ? storyTitle(step.title) : undefined;
+      setPanel({ ...withWayOn(step.scene.layout.dock.dock, step.scene.element), header }, { isAsking: true });
+      return;
     }
+    const back: LabAction = { name: 'back', label: lessonTexts[this.#language].back, run: () => this.#go(this.#current) };
+    const folds = { all: this.#folds, shown: this.#fold, toggle: (fold: HTMLDetailsElement) => this.#toggle(fold) };
+    setPanel({ ...storyOf(step.section, step.title, folds), controls: { forward: this.#fold && back } }, { isAsking: false });
   }
+}
+
+/** A learner who already has a scene's mark can leave it at any point. */
+function withWayOn(dock: Dock | undefined, { wasSolved, next }: LessonScene): Partial<Dock> | undefined {
+  const { forward, actions = [] } = dock?.controls ?? {};
+  const hasWayOn = forward === next || actions.includes(next);
+  if (!wasSolved || hasWayOn) return dock;
+  return { ...dock, controls: { ...dock?.controls, actions: [...actions, next] } };
 }

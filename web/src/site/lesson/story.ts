@@ -1,4 +1,4 @@
-// What the panel shows for a step of the lesson that is read: its title and sentences, and in the story column the links to the folds.
+// What the panel shows for the lesson's list: its title and sentences, and in the story column the links to the folds.
 import { css, html, type TemplateResult } from 'lit';
 import type { DockOptions } from '../../ui/shell/dock.ts';
 import { stopWindow } from '../stop-window.ts';

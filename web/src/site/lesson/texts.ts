@@ -1,4 +1,4 @@
-// The lesson's button labels and prompt in every language.
+// The lesson's scene titles and button label in every language.
 import { byLanguage } from '../../ui/text/language.ts';
 import type words from './words.en.json';
 

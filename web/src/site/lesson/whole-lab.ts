@@ -1,4 +1,4 @@
-// Opens a lesson address that names a state of the main lab: adds that lab above the text, before any element starts.
+// Opens a lesson address that names a state of the main lab: adds that lab above the list, before any element starts.
 const article = document.querySelector('article.lesson');
 
 const needsLab = (): boolean => location.hash.includes('.lifecycle.') && !document.querySelector('dlq-lab[addressed]');
@@ -6,7 +6,7 @@ const needsLab = (): boolean => location.hash.includes('.lifecycle.') && !docume
 if (article && needsLab()) {
   const lab = document.createElement('dlq-lab');
   for (const [name, value] of Object.entries({ lab: 'lifecycle', addressed: '', bare: '', compact: '' })) lab.setAttribute(name, value);
-  article.querySelector('.step')?.prepend(lab);
+  article.querySelector('#checklist')?.prepend(lab);
 }
 
 // A page makes no request once it is ready, so the lab needs a new page load.

@@ -28,7 +28,8 @@ export interface DecisionView<Facts> extends Ending {
   note?: string | undefined;
   /** The forward button after the last decision. */
   onward: LabAction;
-  share: () => void;
+  /** Undefined where a run has no link. */
+  share?: () => void;
   /** Of the lab's `experiment`, if it has one. */
   experiment?: FoldState | undefined;
   /** Reset tries this first: it reopens a host page's `start`, or returns false. */
@@ -144,7 +145,7 @@ export class DecisionStep {
       ...(isAsking ? this.#answerControls(view) : this.#causeControls(view)),
       undo: { isEnabled: linkOf(choice) !== linkOf(startOf(decision)) || this.#history.length > 1, run: () => this.#undo(choice) },
       reset: { run: () => reopenStart?.() || this.restart(this.firstOf(decision)) },
-      share: { run: share },
+      share: share && { run: share },
     };
     const verdict = facts === undefined ? undefined : announcement(choice, words, facts, host.text, points);
     const result = view.note ? { code: '', words: view.note, tone: '' as const } : verdict;

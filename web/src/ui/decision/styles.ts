@@ -54,6 +54,17 @@ export const decisionStyles = css`
     text-decoration: underline;
   }
   @container (width < 560px) {
+    /* A bottom panel has no height for four rows. */
+    :host(:not([column])) .decision-options:has(> :nth-child(4)) {
+      grid-template-columns: 1fr 1fr;
+      & button {
+        flex-wrap: wrap;
+        gap: 0 var(--space-2);
+        align-content: center;
+        padding-inline: var(--space-2);
+        font-size: 0.875rem;
+      }
+    }
     :host(:not([column])) .decision-links[data-optional] {
       display: none;
     }

@@ -6,7 +6,7 @@ export interface Decision {
   /** The run of step 1, in which the learner has not caused the failure yet. Without it, the decision opens on its failure. */
   readonly start?: string;
   readonly failure: string;
-  /** Two or three, in the order shown. `course.spec.ts` checks that neither position nor length gives the answers away. */
+  /** Two to four, in the order shown. `course.spec.ts` checks that neither position nor length gives the answers away. */
   readonly options: Readonly<Record<string, string>>;
   readonly right: string;
   /** The decision that the right option leads to. */

@@ -55,8 +55,6 @@ export interface Standing {
   isUntried?: boolean;
   /** What is said while it is judged. */
   judging?: string | undefined;
-  /** Offers only the first so many hints. */
-  maxHints?: number | undefined;
   /** Whether the lab's own Reset returns to the start of the exercise, so that the frame needs none. */
   hasOwnReset?: boolean;
   /** Whether text that the learner typed could not be stored. */
@@ -107,8 +105,6 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
   /** The learner's ID under a course platform. Learners may share a browser, so its stored progress is then not used. */
   @property({ attribute: false }) learner: string | undefined;
   @property({ attribute: false }) predicting = false;
-  /** One exercise in a page that has its own forward button. */
-  @property({ attribute: false }) isNested = false;
 
   /** The dock of the lab inside, which becomes part of the exercise's. */
   readonly nestedDock = new DockSlot();
@@ -204,7 +200,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
 
   protected override menu(): Menu | undefined {
     const levels = this.#levels;
-    if (!levels || levels.isCustom || this.isNested) return undefined;
+    if (!levels || levels.isCustom) return undefined;
     const entries = levels.all.map(({ name }, index) => ({
       id: name,
       title: levelsTexts[this.language].level(index + 1, levels.stories[this.language][name]?.title ?? name),
@@ -247,7 +243,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     const count = story.hints.length;
     const hint = { name: 'hint', label: words.hint(Math.min(this.hints + 1, count), count), icon: HINT_ICON, run: this.#showHint };
     const skip = { name: 'skip', label: words.skip, icon: icons.skip, run: onward.run };
-    const canSkip = !this.compact && !this.isNested && !this.isRunPlaying && onward.name !== 'again';
+    const canSkip = !this.compact && !this.isRunPlaying && onward.name !== 'again';
     return [...(count > 0 ? [hint] : []), ...(canSkip ? [skip] : [])];
   }
 
@@ -264,12 +260,9 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     const actions = [...(lab.forward ? [{ ...lab.forward, isPrimary: true }] : []), ...(lab.actions ?? []), ...(standing.actions ?? [])];
     const remedy = standing.actions?.find(({ isPrimary }) => isPrimary);
     const controls = {
-      forward: this.isNested ? undefined : isPassed ? onward : check,
+      forward: isPassed ? onward : check,
       due: lab.due ?? dueOf(standing, levelsTexts[this.language]),
-      actions: [
-        ...(this.isNested && check ? [{ ...check, isPrimary: true }] : []),
-        ...actions.map((action) => plain(remedy && action !== remedy ? { ...action, isPrimary: false } : action)),
-      ],
+      actions: actions.map((action) => plain(remedy && action !== remedy ? { ...action, isPrimary: false } : action)),
       play: lab.play && plain(lab.play),
       step: lab.step && plain(lab.step),
       help: isPassed ? [] : this.#help(story, onward),
@@ -278,7 +271,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
       // A course platform's package has no page that a link could open.
       share: this.learner === undefined && this.menu() ? { run: this.share } : undefined,
     };
-    const canHandIn = isPassed && !this.isNested && this.#handIn.isInDock;
+    const canHandIn = isPassed && this.#handIn.isInDock;
     const all = canHandIn ? withHandIn(controls, () => this.renderRoot, levelsTexts[this.language]) : controls;
     return isPassed ? { ...all, actions: all.actions?.filter((action) => !WAYS_BACK.includes(action?.name ?? '')) ?? [] } : all;
   }
@@ -353,7 +346,7 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
     const words = levelsTexts[this.language];
     const { progress } = this.#set;
     // On the course's path, Practice has the codes.
-    if ((this.isNested || this.nextPage?.isOnPath) && !isUnsaved(progress)) return nothing;
+    if (this.nextPage?.isOnPath && !isUnsaved(progress)) return nothing;
     const steps = grade?.passed ? (score ?? words.used(grade.used, Math.min(grade.used, level.par))) : '';
     const own = { codes: this.#set.codes, isOnPlatform: this.learner !== undefined, language: this.language };
     const view = { ...own, code: grade?.code ?? progress?.solved.get(name), note: `${steps} ${words.codeLead}` };
@@ -365,12 +358,11 @@ export abstract class LevelsElement<Level extends { par: number }> extends LabSh
   protected content(): TemplateResult | undefined {
     const { present, language, compact, layout, selfStudy } = this;
     const levels = this.#levels;
-    const whole = levels?.stories[language][present?.name ?? ''];
-    if (!levels || !present || !whole) return undefined;
+    const story = levels?.stories[language][present?.name ?? ''];
+    if (!levels || !present || !story) return undefined;
     const words = levelsTexts[language];
     const entries = this.menu()?.entries;
     const standing = this.standing(present);
-    const story = { ...whole, hints: whole.hints.slice(0, standing.maxHints) };
     const result = feedback(standing, story, words);
     if (result.tone === 'good' && story.handIn && !selfStudy) result.text += ` ${story.handIn}`;
     if (result.tone === 'good' && entries?.every(({ id }) => this.#isSolved(id))) result.text += ` ${words.allSolved}`;

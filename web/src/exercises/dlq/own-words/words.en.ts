@@ -19,7 +19,7 @@ export const words = {
     'hold-note': {
       question: 'Write the note for the next engineer: why is the message held, and what must they check, and where?',
       answer:
-        'Hold video-review-17: unknown_effect. Its last payment call timed out, so the customer may have been charged. Look up this operation ID at the payment provider. If it was charged, finish the order by hand. If not, ask the customer for a new request, because the message has expired (age 14, TTL 12). Do not redrive it.',
+        'Hold video-review-17: unknown_effect. Its last payment call timed out, so the customer may have been charged. Look up this operation ID at the payment provider. The message has expired (age 14, TTL 12), so ask the customer too. If it was charged, finish the order by hand if it is still wanted, and otherwise refund it. If it was not charged, the customer must send a new request. Do not redrive it.',
     },
   },
 };

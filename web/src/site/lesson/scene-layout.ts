@@ -1,20 +1,15 @@
-// The layout of an exercise inside the lesson: it has the panel, and moves the picture, only while it is the current step.
+// The layout of a scene inside the lesson: it has the panel, and moves the picture, only while it is the current step.
 import { DockSlot } from '../../ui/shell/dock.ts';
 import type { StopLayout } from '../../ui/shell/stop-layout.ts';
 import { stopWindow } from '../stop-window.ts';
 
-export class ExerciseLayout implements StopLayout {
+export class SceneLayout implements StopLayout {
   readonly dock = new DockSlot();
-  title = '';
   readonly #followed = new Set<Element>();
   #isCurrent = false;
 
   get hasColumn(): boolean {
     return stopWindow.hasColumn;
-  }
-
-  setHeading(title: string): void {
-    this.title = title;
   }
 
   setCurrent(isCurrent: boolean): void {
@@ -28,7 +23,8 @@ export class ExerciseLayout implements StopLayout {
     stopWindow.follow(element, isFollowed && this.#isCurrent);
   }
 
+  /** A run can end after the learner has left its scene. */
   focusPanel(selector?: string): void {
-    stopWindow.focusPanel(selector);
+    if (this.#isCurrent) stopWindow.focusPanel(selector);
   }
 }

@@ -1,0 +1,40 @@
+// The decisions of the lesson's two scenes. Their runs have no address, so a link here is only a run's name.
+import type { ExpiryCheck } from '../../../core/types/lesson-scenes.ts';
+import type { Decision } from '../../../ui/decision/table.ts';
+
+/** The ticks at which the learner can redrive. */
+export const MOMENTS = [10, 11, 12];
+
+/** The moment that does the harm, at which each fix runs too. */
+export const LAST_TICK = 11;
+
+export const redriveLink = (tick: number, check: ExpiryCheck): string => `${check}@${tick}`;
+
+export const expiredOrder: Decision = {
+  id: 'expired-order',
+  start: 'waiting',
+  failure: redriveLink(LAST_TICK, 'queue_timestamp'),
+  options: { lower_limit: redriveLink(LAST_TICK, 'lower_limit'), creation_time: redriveLink(LAST_TICK, 'creation_time') },
+  right: 'creation_time',
+};
+
+/** The gates that a note can name, by their reason codes. */
+export const NOTE_GATES = {
+  approval_required: 'approval',
+  unfixed: 'remediation',
+  unknown_effect: 'known_effect',
+  expired: 'age',
+} as const;
+
+export type NoteReason = keyof typeof NOTE_GATES;
+
+export const NOTE_REASONS = Object.keys(NOTE_GATES) as NoteReason[];
+
+export const firstGate: Decision = {
+  id: 'first-gate',
+  failure: 'held',
+  options: Object.fromEntries(NOTE_REASONS.map((reason) => [reason, reason])),
+  right: 'unknown_effect',
+};
+
+export const decisions: Decision[] = [expiredOrder, firstGate];

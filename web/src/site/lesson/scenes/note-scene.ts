@@ -1,0 +1,113 @@
+// The second scene: the learner names the gate that holds an order, and then leaves a note for the next engineer.
+import { html, type TemplateResult } from 'lit';
+import { customElement, state } from 'lit/decorators.js';
+import type { NoteView } from '../../../core/view.ts';
+import type { Level } from '../../../exercises/dlq/levels-client.ts';
+import { DecisionStep } from '../../../ui/decision/step.ts';
+import { type DecisionWords, type OptionWords, startOf } from '../../../ui/decision/table.ts';
+import type { SavedAttempt } from '../../../ui/exercise/saved-attempt.ts';
+import { gateNumber } from '../../../ui/picture/gate-number.ts';
+import { sequenceDurations } from '../../../ui/picture/sequence/model.ts';
+import { firstGate, NOTE_GATES, NOTE_REASONS, type NoteReason } from './decisions.ts';
+import { Handover } from './handover.ts';
+import { factsSequence } from './note-sequence.ts';
+import { LessonScene } from './scene.ts';
+import { scenesTexts } from './words.en.ts';
+
+/** The exercise's only step. A saved attempt has it once the learner has reached the note. */
+const HOLD = 'hold';
+
+/** The order's facts, and the reason that the learner chose. */
+interface Checked {
+  note: NoteView;
+  reason: NoteReason | undefined;
+}
+
+const submissionOf = (asked: NoteReason[]): { steps: string; said: string } => ({ steps: HOLD, said: asked.join('~') });
+
+@customElement('dlq-note-scene')
+export class NoteScene extends LessonScene {
+  @state() private reason: NoteReason | undefined;
+  @state() private isWriting = false;
+
+  #note!: NoteView;
+  readonly #decision = new DecisionStep(this, [firstGate], (link) => this.#check(link));
+  readonly #handover = new Handover(this, {
+    review: (asked) => this.engine.reviewNote(this.exercise, submissionOf(asked)),
+    onChange: (asked, isHandedOver) => {
+      this.#save(asked, isHandedOver);
+      if (isHandedOver) this.submit(submissionOf(asked), this.reason);
+    },
+  });
+
+  protected begin(level: Level, saved: Required<SavedAttempt> | undefined): void {
+    const note = this.engine.note(level, this.engine.home(level));
+    if (!note) throw new Error(`${this.exercise} has no note`);
+    this.#note = note;
+    this.reason = NOTE_REASONS.find((reason) => reason === saved?.reason);
+    this.isWriting = saved?.steps === HOLD && this.reason === firstGate.right;
+    if (!saved || !this.isWriting) return;
+    const asked = NOTE_REASONS.filter((reason) => saved.design.split('~').includes(reason));
+    this.#handover.open(asked, saved.isChecked);
+  }
+
+  #save(asked: NoteReason[] = [], isHandedOver = false): void {
+    this.save({ steps: this.isWriting ? HOLD : '', reason: this.reason ?? '', design: asked.join('~'), isChecked: isHandedOver });
+  }
+
+  /** Plays the chosen gate's check, which is the picture's last row. */
+  #check(link: string): void {
+    this.reason = NOTE_REASONS.find((reason) => reason === link);
+    this.isWriting = false;
+    const { rows } = factsSequence(this.#note, this.reason, scenesTexts[this.language]);
+    this.#decision.player.play(this.reason ? sequenceDurations(rows) : [], this.reason ? rows.length - 1 : 0);
+    this.#save();
+  }
+
+  readonly #write = (): void => {
+    // The learner may have tried the other gates since the right one.
+    this.reason = NOTE_REASONS.find((reason) => reason === firstGate.right);
+    this.isWriting = true;
+    this.#handover.open([], false);
+    this.#save();
+    void this.updateComplete.then(() => this.layout?.focusPanel('.due'));
+  };
+
+  #decisionWords(): DecisionWords<Checked> {
+    const words = scenesTexts[this.language].note;
+    const option = (reason: NoteReason): [string, OptionWords<Checked>] => {
+      const gate = NOTE_GATES[reason];
+      const { verdict, why } = words.gates[reason];
+      return [reason, { label: `${gateNumber[gate]}. ${this.text.gates.names[gate]}`, verdict, why: () => why }];
+    };
+    return {
+      unfixed: words.onHold,
+      failure: () => words.opening,
+      question: words.question,
+      result: ({ note, reason }) => (reason && note.evidence_needed.includes(reason) ? words.results.later : words.results.passes),
+      options: Object.fromEntries(NOTE_REASONS.map(option)),
+    };
+  }
+
+  #gateDock(): unknown {
+    const { reason } = this;
+    const choice = reason ? { decision: firstGate, option: reason } : startOf(firstGate);
+    const onward = { name: 'question', label: scenesTexts[this.language].note.write, run: this.#write };
+    return this.#decision.dock({ choice, words: this.#decisionWords(), facts: { note: this.#note, reason }, onward });
+  }
+
+  #noteDock(): unknown {
+    const undo = this.#handover.picture ? this.#write : () => this.#check(firstGate.right);
+    return this.#handover.dock({ undo: { run: undo }, reset: { run: () => this.#decision.restart(firstGate) } });
+  }
+
+  protected scene(): TemplateResult {
+    const words = scenesTexts[this.language];
+    const story = this.isWriting ? this.#handover.picture : undefined;
+    const figure = { label: words.note.headline, value: words.note.unknown, caption: words.note.onHold };
+    const picture = story
+      ? this.picture(story.figure, story.sequence, this.#handover.player)
+      : this.picture(figure, factsSequence(this.#note, this.reason, words), this.#decision.player);
+    return html`${picture} ${this.isWriting ? this.#noteDock() : this.#gateDock()}`;
+  }
+}

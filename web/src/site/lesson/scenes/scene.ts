@@ -1,0 +1,104 @@
+// The base class of a scene of the lesson: it loads the core, restores this tab's attempt, and earns the mark of its exercise.
+import { type CSSResultGroup, html, nothing, type TemplateResult } from 'lit';
+import { state } from 'lit/decorators.js';
+import type { Submission } from '../../../core/level-files.ts';
+import { type Level, LevelsEngine, levels } from '../../../exercises/dlq/levels-client.ts';
+import { storageKey } from '../../../exercises/dlq/manifest.json';
+import { type Headline, headline, headlineStyles } from '../../../ui/decision/headline.ts';
+import { decisionStyles } from '../../../ui/decision/styles.ts';
+import { HandIn, handInStyles } from '../../../ui/exercise/hand-in.ts';
+import { isUnsaved, storageWarning } from '../../../ui/exercise/level.ts';
+import { type SavedAttempt, saveAttempt, savedAttempt } from '../../../ui/exercise/saved-attempt.ts';
+import { SetProgress } from '../../../ui/exercise/set-progress.ts';
+import type { Player } from '../../../ui/picture/player.ts';
+import { sequenceDiagram } from '../../../ui/picture/sequence/diagram.ts';
+import type { Sequence } from '../../../ui/picture/sequence/model.ts';
+import { sequenceStyles } from '../../../ui/picture/sequence/styles.ts';
+import type { LabAction } from '../../../ui/shell/control-bar.ts';
+import { dock } from '../../../ui/shell/dock.ts';
+import { LabShell } from '../../../ui/shell/lab-shell.ts';
+import { shellStyles } from '../../../ui/shell/shell-styles.ts';
+import { levelsTexts } from '../../../ui/text/levels.ts';
+
+export abstract class LessonScene extends LabShell {
+  static override styles: CSSResultGroup = [shellStyles, decisionStyles, headlineStyles, sequenceStyles, handInStyles];
+
+  /** The lesson has no host page or course platform that keeps codes. */
+  readonly solved = '';
+  readonly learner = undefined;
+
+  /** The exercise whose mark it earns. */
+  exercise = '';
+  /** Leads to the lesson's next step. */
+  next!: LabAction;
+  /** Whether the mark was there when the page opened. */
+  wasSolved = false;
+
+  protected engine!: LevelsEngine;
+
+  @state() private hasFailed = false;
+
+  readonly #set = new SetProgress(this);
+  readonly #handIn = new HandIn(this);
+
+  /** Computes the first screen. `saved` is where this tab was, and may be invalid. */
+  protected abstract begin(level: Level, saved: Required<SavedAttempt> | undefined): void;
+
+  /** The picture and the dock. */
+  protected abstract scene(): unknown;
+
+  get isSolved(): boolean {
+    return this.#set.progress?.solved.has(this.exercise) ?? false;
+  }
+
+  override focus(options?: FocusOptions): void {
+    this.renderRoot.querySelector('h1')?.focus(options);
+  }
+
+  protected async boot(): Promise<void> {
+    this.addEventListener('dlq-lab-failed', () => (this.hasFailed = !this.engine));
+    const named = levels.find(({ name }) => name === this.exercise);
+    if (!named) throw new Error(`${this.exercise} is not an exercise`);
+    this.engine = await LevelsEngine.load();
+    await this.#set.load(storageKey, levels.length, this.engine);
+    this.wasSolved = this.isSolved;
+    this.begin(named.level, savedAttempt(this.exercise, this.learner));
+  }
+
+  protected save(attempt: Omit<SavedAttempt, 'exercise'>): void {
+    saveAttempt({ exercise: this.exercise, ...attempt }, this.learner);
+  }
+
+  /** Stores the completion code, if the exercise's verifier gives one. */
+  protected submit(submission: Required<Submission>, reason?: string): void {
+    const { code } = this.engine.grade(this.exercise, submission, reason);
+    if (code) this.#set.pass(this.exercise, code);
+  }
+
+  protected picture(figure: Headline, sequence: Sequence, player: Player): TemplateResult {
+    return html`<h2 class="unseen">${sequence.title}</h2>
+      <div class="card sequence-card">${headline(figure, this.text, player)} ${sequenceDiagram(sequence, this.text, true, player)}</div>`;
+  }
+
+  /** The hand-in screen has only the stored codes. */
+  #unsavedCode(): unknown {
+    const { progress, codes } = this.#set;
+    if (!this.isSolved || !isUnsaved(progress)) return nothing;
+    const words = levelsTexts[this.language];
+    const view = { code: progress?.solved.get(this.exercise), note: words.codeLead, codes, isOnPlatform: false, language: this.language };
+    return html`<div>${storageWarning(progress, { selfStudy: false }, words)}${this.#handIn.render(view, words)}</div>`;
+  }
+
+  protected content(): TemplateResult {
+    return html`<h1 class="unseen" tabindex="-1">${this.labName}</h1>
+      ${this.#unsavedCode()} ${this.scene()}`;
+  }
+
+  /** The rest of the lesson can be read without the core. */
+  protected override render(): TemplateResult | typeof nothing {
+    if (!this.hasFailed) return super.render();
+    const { chrome } = this.text;
+    return html`<div class="card trouble" role="alert"><p class="problem">${chrome.failed}</p><p>${chrome.failedNext}</p></div>
+      ${dock(undefined, 0, { forward: this.next }, this.text)}`;
+  }
+}
