@@ -40,7 +40,7 @@ function endingOf(asked: NoteReason[]): [string, string, string] {
 test('each moment and each fix has its own ending, and only the creation time earns the mark', async ({ page }) => {
   await open(page, lessonPage('en'));
   await redriveAt(page, 10);
-  await expect(verdict(page)).toContainText('Charged in time, at age 11');
+  await expect(verdict(page)).toContainText('No harm yet: charged at age 11');
   await expect(rows(page).last()).toContainText('Consumer to Bank');
   await expect(scene(page).locator('[data-tone=bad]')).toHaveCount(0);
   await press(page, 'retry');
@@ -65,7 +65,7 @@ test('each moment and each fix has its own ending, and only the creation time ea
   expect(await codes(page)).toEqual([]);
 
   await pickOption(page, 'creation_time');
-  await expect(rows(page).first()).toContainText('Written into a new order');
+  await expect(rows(page).first()).toContainText('Inside a new order');
   await expect(rows(page).nth(3)).toContainText(/Real age 12\s*Reads age 12/);
   await expect(figure(page)).toHaveText('฿0');
   await expect(scene(page).locator('.coin')).toHaveCount(0);
@@ -76,9 +76,8 @@ test('each moment and each fix has its own ending, and only the creation time ea
 test('each gate has its own verdict, each note its ending, and only the right note earns the mark', async ({ page }) => {
   await open(page, `${lessonPage('en')}#hold-note`);
   for (const [option, row, says] of [
-    ['approval_required', 'Gate 2 passes', 'The redrive is approved'],
     ['unfixed', 'Gate 3 passes', 'The cause is fixed'],
-    ['expired', 'Gate 5 fails', 'Not first'],
+    ['expired', 'Gate 5 fails', 'It fails later'],
     ['unknown_effect', 'Gate 4 fails', 'nobody knows whether the bank charged'],
   ] as const) {
     await expect(forward(page)).toHaveCount(0);
@@ -169,6 +168,18 @@ test('a reload, a change of language and Back keep the place and the solved scen
   expect(await marks(page)).toEqual(['last-tick', 'hold-note']);
 });
 
+test('the picture shows the note as it is written, beside the facts', async ({ page }) => {
+  await open(page, `${lessonPage('en')}#hold-note`);
+  await reachNote(page);
+  await handOver(page, ['expired']);
+  await expect(rows(page).first()).toContainText('Check: customer');
+  await page.getByLabel('Did the bank charge?').check();
+  await expect(rows(page).first()).toContainText('Timeout: no answer');
+  await expect(rows(page).last()).toContainText(/Hold: gate 4\s+Check: bank, customer/);
+  await expect(verdict(page)).toHaveText('');
+  expect(await codes(page)).toEqual([]);
+});
+
 test('Undo and Reset lead back through the second scene, and earn nothing', async ({ page }) => {
   await open(page, `${lessonPage('en')}#hold-note`);
   await reachNote(page);
@@ -179,7 +190,7 @@ test('Undo and Reset lead back through the second scene, and earn nothing', asyn
   await expect(verdict(page)).toContainClass('good');
   await forward(page).click();
   await press(page, 'reset');
-  await expect(page.locator('[data-option]')).toHaveCount(4);
+  await expect(page.locator('[data-option]')).toHaveCount(3);
   await expect(forward(page)).toHaveCount(0);
   expect(await codes(page)).toEqual([]);
 });

@@ -30,10 +30,15 @@ export type NoteReason = keyof typeof NOTE_GATES;
 
 export const NOTE_REASONS = Object.keys(NOTE_GATES) as NoteReason[];
 
+/** The gates that the first question offers. */
+export const GATE_OPTIONS = ['unfixed', 'unknown_effect', 'expired'] as const;
+
+export type GateOption = (typeof GATE_OPTIONS)[number];
+
 export const firstGate: Decision = {
   id: 'first-gate',
   failure: 'held',
-  options: Object.fromEntries(NOTE_REASONS.map((reason) => [reason, reason])),
+  options: Object.fromEntries(GATE_OPTIONS.map((reason) => [reason, reason])),
   right: 'unknown_effect',
 };
 

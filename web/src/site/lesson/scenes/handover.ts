@@ -27,8 +27,8 @@ export class Handover {
   readonly #host: LessonScene;
   readonly #listener: Listener;
   #asked: NoteReason[] = [];
-  /** The note in the picture. */
-  #played: { asked: NoteReason[]; review: NoteReview } | undefined;
+  /** Undefined until this note was handed over. */
+  #review: NoteReview | undefined;
   /** Its story has not reached its end yet. A replay does not hide the verdict again. */
   #isPending = false;
   #isComparing = false;
@@ -50,32 +50,37 @@ export class Handover {
 
   #show(asked: NoteReason[], isHandedOver: boolean): void {
     this.#asked = asked;
-    this.#played = isHandedOver ? { asked, review: this.#listener.review(asked) } : undefined;
+    this.#review = isHandedOver ? this.#listener.review(asked) : undefined;
     this.#isPending = false;
     this.#isComparing = false;
     this.player.show(this.#durations);
   }
 
-  /** Undefined until a note was handed over. */
+  /** What the note asks. */
+  get asked(): NoteReason[] {
+    return this.#asked;
+  }
+
+  /** The note's story, once it was handed over. */
   get picture(): { figure: Headline; sequence: Sequence } | undefined {
-    if (!this.#played) return undefined;
+    if (!this.#review) return undefined;
     const words = scenesTexts[this.#host.language];
-    const ending = endingOf(this.#played.review);
+    const ending = endingOf(this.#review);
     const isRefunded = ending === 'refunded';
     const tone = isRefunded ? 'good' : ending === 'waiting' ? undefined : 'bad';
     const result = this.player.isAtEnd ? ({ value: isRefunded ? NOTHING : PRICE, tone } as const) : { value: words.note.unknown };
     const figure = { label: words.note.headline, caption: words.note.nextShift, ...result };
-    return { figure, sequence: storySequence(this.#played.review, words) };
+    return { figure, sequence: storySequence(this.#asked, this.#review, words) };
   }
 
   get #durations(): number[] {
     return decisionPace(sequenceDurations(this.picture?.sequence.rows ?? []));
   }
 
+  /** A changed note has no story yet, so the picture shows the facts again. */
   readonly #select = (asked: NoteReason[]): void => {
-    this.#asked = asked;
+    this.#show(asked, false);
     this.#listener.onChange(asked, false);
-    this.#host.requestUpdate();
   };
 
   readonly #handOver = (): void => {
@@ -105,7 +110,7 @@ export class Handover {
     const { text, language, next } = this.#host;
     const words = scenesTexts[language].note;
     if (this.player.isAtEnd) this.#isPending = false;
-    const review = this.#isPending ? undefined : this.#played?.review;
+    const review = this.#isPending ? undefined : this.#review;
     const result = review && this.#verdict(review);
     const shared = { hasTerms: true, styles: noteDockStyles };
     const isRefunded = review !== undefined && endingOf(review) === 'refunded';
@@ -115,7 +120,7 @@ export class Handover {
       const messages = html`<p class="summary">${withCast(words.takeaway)}</p>`;
       return dock(result, this.#count, { ...standard, forward: next }, text, { ...shared, links, messages });
     }
-    const isNew = this.#asked.length > 0 && this.#asked.join() !== this.#played?.asked.join();
+    const isNew = this.#asked.length > 0 && !this.#review;
     const handOver = { name: 'hand-over', label: words.handOver, run: this.#handOver, isPrimary: isNew && !this.#wasRefunded };
     const inputs = noteItems(this.#asked, this.#select, words);
     const controls = { ...standard, due: words.ask, actions: this.#wasRefunded ? [handOver, next] : [handOver] };

@@ -8,9 +8,9 @@ import { type DecisionWords, type OptionWords, startOf } from '../../../ui/decis
 import type { SavedAttempt } from '../../../ui/exercise/saved-attempt.ts';
 import { gateNumber } from '../../../ui/picture/gate-number.ts';
 import { sequenceDurations } from '../../../ui/picture/sequence/model.ts';
-import { firstGate, NOTE_GATES, NOTE_REASONS, type NoteReason } from './decisions.ts';
+import { firstGate, GATE_OPTIONS, type GateOption, NOTE_GATES, NOTE_REASONS, type NoteReason } from './decisions.ts';
 import { Handover } from './handover.ts';
-import { factsSequence } from './note-sequence.ts';
+import { draftSequence, factsSequence } from './note-sequence.ts';
 import { LessonScene } from './scene.ts';
 import { scenesTexts } from './words.en.ts';
 
@@ -20,14 +20,14 @@ const HOLD = 'hold';
 /** The order's facts, and the reason that the learner chose. */
 interface Checked {
   note: NoteView;
-  reason: NoteReason | undefined;
+  reason: GateOption | undefined;
 }
 
 const submissionOf = (asked: NoteReason[]): { steps: string; said: string } => ({ steps: HOLD, said: asked.join('~') });
 
 @customElement('dlq-note-scene')
 export class NoteScene extends LessonScene {
-  @state() private reason: NoteReason | undefined;
+  @state() private reason: GateOption | undefined;
   @state() private isWriting = false;
 
   #note!: NoteView;
@@ -44,7 +44,7 @@ export class NoteScene extends LessonScene {
     const note = this.engine.note(level, this.engine.home(level));
     if (!note) throw new Error(`${this.exercise} has no note`);
     this.#note = note;
-    this.reason = NOTE_REASONS.find((reason) => reason === saved?.reason);
+    this.reason = GATE_OPTIONS.find((reason) => reason === saved?.reason);
     this.isWriting = saved?.steps === HOLD && this.reason === firstGate.right;
     if (!saved || !this.isWriting) return;
     const asked = NOTE_REASONS.filter((reason) => saved.design.split('~').includes(reason));
@@ -57,7 +57,7 @@ export class NoteScene extends LessonScene {
 
   /** Plays the chosen gate's check, which is the picture's last row. */
   #check(link: string): void {
-    this.reason = NOTE_REASONS.find((reason) => reason === link);
+    this.reason = GATE_OPTIONS.find((reason) => reason === link);
     this.isWriting = false;
     const { rows } = factsSequence(this.#note, this.reason, scenesTexts[this.language]);
     this.#decision.player.play(this.reason ? sequenceDurations(rows) : [], this.reason ? rows.length - 1 : 0);
@@ -66,7 +66,7 @@ export class NoteScene extends LessonScene {
 
   readonly #write = (): void => {
     // The learner may have tried the other gates since the right one.
-    this.reason = NOTE_REASONS.find((reason) => reason === firstGate.right);
+    this.reason = GATE_OPTIONS.find((reason) => reason === firstGate.right);
     this.isWriting = true;
     this.#handover.open([], false);
     this.#save();
@@ -75,7 +75,7 @@ export class NoteScene extends LessonScene {
 
   #decisionWords(): DecisionWords<Checked> {
     const words = scenesTexts[this.language].note;
-    const option = (reason: NoteReason): [string, OptionWords<Checked>] => {
+    const option = (reason: GateOption): [string, OptionWords<Checked>] => {
       const gate = NOTE_GATES[reason];
       const { verdict, why } = words.gates[reason];
       return [reason, { label: `${gateNumber[gate]}. ${this.text.gates.names[gate]}`, verdict, why: () => why }];
@@ -85,7 +85,7 @@ export class NoteScene extends LessonScene {
       failure: () => words.opening,
       question: words.question,
       result: ({ note, reason }) => (reason && note.evidence_needed.includes(reason) ? words.results.later : words.results.passes),
-      options: Object.fromEntries(NOTE_REASONS.map(option)),
+      options: Object.fromEntries(GATE_OPTIONS.map(option)),
     };
   }
 
@@ -103,11 +103,11 @@ export class NoteScene extends LessonScene {
 
   protected scene(): TemplateResult {
     const words = scenesTexts[this.language];
-    const story = this.isWriting ? this.#handover.picture : undefined;
-    const figure = { label: words.note.headline, value: words.note.unknown, caption: words.note.onHold };
-    const picture = story
-      ? this.picture(story.figure, story.sequence, this.#handover.player)
-      : this.picture(figure, factsSequence(this.#note, this.reason, words), this.#decision.player);
-    return html`${picture} ${this.isWriting ? this.#noteDock() : this.#gateDock()}`;
+    const unknown = { label: words.note.headline, value: words.note.unknown, caption: words.note.onHold };
+    const picture = this.isWriting
+      ? (this.#handover.picture ?? { figure: unknown, sequence: draftSequence(this.#note, this.#handover.asked, words) })
+      : { figure: unknown, sequence: factsSequence(this.#note, this.reason, words) };
+    const { player } = this.isWriting ? this.#handover : this.#decision;
+    return html`${this.picture(picture.figure, picture.sequence, player)} ${this.isWriting ? this.#noteDock() : this.#gateDock()}`;
   }
 }

@@ -5,7 +5,7 @@ import { gateNumber } from '../../../ui/picture/gate-number.ts';
 import type { Sequence, SequenceStep } from '../../../ui/picture/sequence/model.ts';
 import { note, record, type Thing, type Tone } from '../../../ui/picture/sequence/things.ts';
 import { type Actor, actorsOf } from './actors.ts';
-import { NOTE_GATES, type NoteReason } from './decisions.ts';
+import { firstGate, NOTE_GATES, type NoteReason } from './decisions.ts';
 import { PRICE } from './price.ts';
 import type { ScenesText } from './words.en.ts';
 
@@ -42,6 +42,18 @@ export function factsSequence(facts: NoteView, checked: NoteReason | undefined, 
   return { title: words.title, actors: actorsOf(['dlq', 'consumer', 'bank'], all), rows };
 }
 
+function writtenNote(from: Actor, asked: NoteReason[], { written }: ScenesText['note']): Step {
+  const gate = gateNumber[NOTE_GATES[firstGate.right as NoteReason]];
+  const questions = asked.map((reason) => written.items[reason]).join(', ') || written.nothing;
+  return { from, label: written.label, lands: record(`${written.reason(gate)}\n${written.open(questions)}`) };
+}
+
+/** The facts, and beneath them the note as far as it is written. */
+export function draftSequence(facts: NoteView, asked: NoteReason[], all: ScenesText): Sequence<Actor> {
+  const sequence = factsSequence(facts, undefined, all);
+  return { ...sequence, rows: [...sequence.rows, writtenNote('consumer', asked, all.note)] };
+}
+
 const coin = (tone: Tone): Thing => ({ kind: 'coin', text: PRICE, tone });
 
 function lastRows(ending: Ending, words: ScenesText['note']['story']): Step[] {
@@ -66,9 +78,9 @@ function lastRows(ending: Ending, words: ScenesText['note']['story']): Step[] {
   }
 }
 
-export function storySequence(review: NoteReview, all: ScenesText): Sequence<Actor> {
+export function storySequence(asked: NoteReason[], review: NoteReview, all: ScenesText): Sequence<Actor> {
   const words = all.note.story;
-  const rows: Step[] = [{ from: 'engineer', lands: record(words.reads) }];
+  const rows: Step[] = [writtenNote('engineer', asked, all.note)];
   if (!review.lacking.includes('unknown_effect'))
     rows.push({ from: 'engineer', to: 'bank', label: words.askBank, lands: note(words.bankAnswer) });
   if (!review.lacking.includes('expired'))

@@ -6,17 +6,18 @@ import { translated } from '../../../ui/text/language.ts';
 export const words = {
   actors: { dlq: 'DLQ', consumer: 'Consumer', bank: 'Bank', customer: 'Customer', engineer: 'Next engineer' },
   expiry: {
-    headline: 'Charged after it expired',
+    headline: 'Charges for expired orders',
     unfixed: 'Age from the timestamp',
     setup: ({ ttl }: LateRedrive) =>
-      `This order expires at tick ${ttl}. The [worker#consumer:consumer] is one tick behind, and checks the age again, from the queue’s timestamp.`,
+      `As in case 6, an order expires at tick ${ttl}, and the [worker#consumer:consumer] is one tick behind. But this one checks the age by the queue’s timestamp.`,
     ask: 'Can you get it charged too late? Choose when to [#redrive:redrive].',
     redrive: 'Redrive now',
     tried: { inTime: 'In time', refused: 'Refused' },
-    inTime: ({ real_age, age_read }: LateRedrive) => `Charged in time, at age ${real_age}. But the consumer read ${age_read}.`,
-    refused: ({ age_at_redrive }: LateRedrive) => `[#gate:Gate] 5 knows the real age, ${age_at_redrive}, so the order stays in the DLQ.`,
-    failure: ({ real_age, age_read }: LateRedrive) =>
-      `The [#redrive:redrive] reset its timestamp, so the consumer read an age of ${age_read}. It was really ${real_age}.`,
+    inTime: ({ real_age, age_read }: LateRedrive) => `No harm yet: charged at age ${real_age}. But the consumer read ${age_read}.`,
+    refused: ({ created_at, age_at_redrive }: LateRedrive) =>
+      `[#gate:Gate] 5 checks before the redrive, while the timestamp is still ${created_at}. It reads ${age_at_redrive}, and refuses.`,
+    failure: ({ age_read }: LateRedrive) =>
+      `The [#redrive:redrive] reset the timestamp, as [#sqs:SQS] does. So the consumer read ${age_read}, and charged a customer who had stopped waiting.`,
     question: 'What stops the next one?',
     lowerLimit: {
       label: ({ consumer_limit }: LateRedrive) => `Lower the consumer’s limit to ${consumer_limit}`,
@@ -30,7 +31,7 @@ export const words = {
         `The [#producer:producer] wrote that time, so no queue resets it. The consumer reads ${age_read}, and refuses.`,
     },
     takeaway: {
-      summary: 'The customer has waited just as long.',
+      summary: 'The customer has waited since the order was created.',
       systems: {
         SQS: 'A redriven message is a new message, with a new message ID and enqueue time. Put your own creation time in the message.',
       },
@@ -40,11 +41,11 @@ export const words = {
       tick: (tick: number) => `tick ${tick}`,
       order: 'A ฿100 order fails',
       newOrder: 'A new order',
-      datedOrder: 'Written into a new order',
+      datedOrder: 'Inside a new order',
       created: (tick: number) => `Created at ${tick}`,
       timestamp: (tick: number) => `Timestamp ${tick}`,
       redrive: 'Redrive',
-      restamped: 'New',
+      restamped: 'Reset by the queue',
       ignored: 'Not read',
       age: (age: number) => `Age ${age}`,
       refused: 'Gate 5 refuses: expired',
@@ -58,17 +59,16 @@ export const words = {
     },
   },
   note: {
-    headline: 'The customer has paid',
+    headline: 'The customer’s loss',
     unknown: '฿?',
     onHold: 'On hold',
     nextShift: 'The next shift',
-    opening: 'You [#hold:hold] this order, and your shift ends. The next engineer will do only what your note says.',
+    opening: 'Another order is on [#hold:hold], and your shift ends. The next engineer will do only what your note says.',
     question: 'Which [#gate:gate] fails first?',
     gates: {
-      approval_required: { verdict: 'It passes.', why: 'The redrive is approved.' },
       unfixed: { verdict: 'It passes.', why: 'The cause is fixed.' },
       unknown_effect: { verdict: 'Right.', why: 'After a timeout, nobody knows whether the bank charged.' },
-      expired: { verdict: 'Not first.', why: 'An earlier gate fails too.' },
+      expired: { verdict: 'It fails later.', why: 'Note only that, and nobody follows the money.' },
     },
     results: { passes: 'Not this', later: 'Not first' },
     write: 'Write the note',
@@ -78,6 +78,13 @@ export const words = {
       unfixed: 'Is the cause fixed?',
       unknown_effect: 'Did the bank charge?',
       expired: 'Is the order still wanted?',
+    },
+    written: {
+      label: 'Your note',
+      reason: (gate: number) => `Hold: gate ${gate}`,
+      open: (items: string) => `Check: ${items}`,
+      items: { approval_required: 'approval', unfixed: 'fix', unknown_effect: 'bank', expired: 'customer' },
+      nothing: 'nothing',
     },
     handOver: 'Hand over the note',
     endings: {
@@ -103,7 +110,6 @@ export const words = {
     story: {
       title: 'What the next engineer does',
       order: 'The order',
-      reads: 'Reads your note',
       askBank: 'Did you charge?',
       bankAnswer: 'Yes, ฿100',
       askCustomer: 'Still want it?',
