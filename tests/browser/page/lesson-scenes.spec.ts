@@ -77,7 +77,7 @@ test('each gate has its own verdict, each note its ending, and only the right no
   await open(page, `${lessonPage('en')}#hold-note`);
   for (const [option, row, says] of [
     ['unfixed', 'Gate 3 passes', 'The cause is fixed'],
-    ['expired', 'Gate 5 fails', 'It fails later'],
+    ['expired', 'Gate 5 fails', 'Another fails first'],
     ['unknown_effect', 'Gate 4 fails', 'nobody knows whether the bank charged'],
   ] as const) {
     await expect(forward(page)).toHaveCount(0);

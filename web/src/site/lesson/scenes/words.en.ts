@@ -9,13 +9,13 @@ export const words = {
     headline: 'Charges for expired orders',
     unfixed: 'Age from the timestamp',
     setup: ({ ttl }: LateRedrive) =>
-      `As in case 6, an order expires at tick ${ttl}, and the [worker#consumer:consumer] is one tick behind. But this one checks the age by the queue’s timestamp.`,
+      `An order expires at age ${ttl}. [#gate:Gate] 5 checks that, and so does the [worker#consumer:consumer] one tick later, but from the queue’s timestamp.`,
     ask: 'Can you get it charged too late? Choose when to [#redrive:redrive].',
     redrive: 'Redrive now',
-    tried: { inTime: 'In time', refused: 'Refused' },
+    tried: { inTime: 'No harm', refused: 'Refused' },
     inTime: ({ real_age, age_read }: LateRedrive) => `No harm yet: charged at age ${real_age}. But the consumer read ${age_read}.`,
     refused: ({ created_at, age_at_redrive }: LateRedrive) =>
-      `[#gate:Gate] 5 checks before the redrive, while the timestamp is still ${created_at}. It reads ${age_at_redrive}, and refuses.`,
+      `No harm yet: [#gate:gate] 5 counts from ${created_at}, reads ${age_at_redrive}, and keeps it in the DLQ.`,
     failure: ({ age_read }: LateRedrive) =>
       `The [#redrive:redrive] reset the timestamp, as [#sqs:SQS] does. So the consumer read ${age_read}, and charged a customer who had stopped waiting.`,
     question: 'What stops the next one?',
@@ -68,11 +68,11 @@ export const words = {
     gates: {
       unfixed: { verdict: 'It passes.', why: 'The cause is fixed.' },
       unknown_effect: { verdict: 'Right.', why: 'After a timeout, nobody knows whether the bank charged.' },
-      expired: { verdict: 'It fails later.', why: 'Note only that, and nobody follows the money.' },
+      expired: { verdict: 'Another fails first.', why: 'If your note says only “expired”, nobody asks the bank.' },
     },
     results: { passes: 'Not this', later: 'Not first' },
     write: 'Write the note',
-    ask: 'What must they still find out? Select each one.',
+    ask: 'What must they still find out? Select all that apply.',
     items: {
       approval_required: 'Is it approved?',
       unfixed: 'Is the cause fixed?',
@@ -89,7 +89,7 @@ export const words = {
     handOver: 'Hand over the note',
     endings: {
       dropped: { verdict: 'Paid ฿100 for nothing.', why: 'The order was dropped, but nobody asked the bank, which had charged.' },
-      unwanted: { verdict: 'Delivered, and nobody wants it.', why: 'It had expired, and nobody asked the customer.' },
+      unwanted: { verdict: 'Delivered, and nobody wants it.', why: 'An expired order needs its customer’s word, and nobody asked.' },
       forgotten: { verdict: 'Nothing happens.', why: 'Nobody asks the bank or the customer, who is still out of ฿100.' },
       waiting: { verdict: 'The refund is late.', why: (what: string) => `The engineer waits for ${what} that you already had.` },
       refunded: { verdict: 'The ฿100 is refunded.', why: 'The bank had charged, and the customer had given up.' },
