@@ -19,6 +19,8 @@ export interface Shown {
   says: string | RegExp;
   /** Beside a wrong option. */
   result?: string;
+  /** That result is amber. */
+  isPartial?: boolean;
   /** Checks whatever else the sentence claims. */
   more?(): Promise<void>;
 }
@@ -67,7 +69,10 @@ export async function expectOptions(page: Page, decision: Decision, runs: Record
     await choose(page, option);
     await expectShown(option);
     await expect.poll(linkInAddress).toBe(options[option]);
-    if (option !== right) await expect(page.locator(`[data-option="${option}"] .result`)).toHaveText(`✕ ${runs[option]?.result}`);
+    if (option !== right)
+      await expect(page.locator(`[data-option="${option}"] .result`)).toHaveText(
+        `${runs[option]?.isPartial ? '△' : '✕'} ${runs[option]?.result}`,
+      );
   }
   await expect(page.locator('[data-forward]')).toBeFocused();
   await expect(page.locator('.takeaway')).toHaveCount(decision.followUp ? 0 : 1);

@@ -1,8 +1,11 @@
 // The decisions on the lanes picture: what each option's run shows at its end.
 import type { Page } from '@playwright/test';
 import { consumerLag, hotPartition, poison } from '../../../web/src/labs/flow/decisions.ts';
-import { expectOptions } from '../decision.ts';
-import { expect, testOf } from '../lab.ts';
+import { languages } from '../../../web/src/ui/text/language.ts';
+import { coreModule } from '../core-module.ts';
+import { causeFailure, choose, expectOptions } from '../decision.ts';
+import { expect, speak, testOf } from '../lab.ts';
+import { expectStopFits } from '../stop-window.ts';
 
 const test = testOf('flow');
 
@@ -34,6 +37,17 @@ test('each fix of the poison messages blocks or loses what its sentence says', a
       result: '127 lost',
       more: shows(page, /Lost 127\s+Valid 110\s*Malformed 17/, { '.jammed': 0, '.box': 2 }),
     },
+    inPlace: {
+      figure: '33 s',
+      says: 'Ordering is kept, but the partition waits',
+      result: '33 s wait',
+      isPartial: true,
+      async more() {
+        await shows(page, /DLQ 16/, { '.jammed': 0, '.box': 2 })();
+        await expect(page.locator('.dock .banner')).toContainClass('partial');
+        await expect(page.locator('.headline .figure > b')).toHaveAttribute('data-tone', 'partial');
+      },
+    },
     park: {
       figure: '0',
       says: 'keeps 16 poison messages',
@@ -41,6 +55,31 @@ test('each fix of the poison messages blocks or loses what its sentence says', a
       more: shows(page, /Done 6,144.*Retry queue 1.*DLQ 16/s, { '.jammed': 0, '.box': 3, '.envelopes .aside': 0 }),
     },
   });
+});
+
+test('five retries in place keep every key in order, and a retry queue does not', async () => {
+  const lab = new (await coreModule('flow')).FlowLab();
+  const reordered = (link: string | undefined): number => {
+    lab.open(link);
+    return lab.snapshots(Uint32Array.of(600_000))[0].reordered;
+  };
+  expect(reordered(poison.options['inPlace'])).toBe(0);
+  expect(reordered(poison.options['park'])).toBeGreaterThan(0);
+  lab.free();
+});
+
+test('the four fixes of the poison messages fit a small phone with their picture', async ({ page, opened }) => {
+  await page.setViewportSize({ width: 360, height: 560 });
+  for (const language of languages) {
+    await opened();
+    await speak(page, language);
+    await causeFailure(page);
+    await expectStopFits(page);
+    for (const option of Object.keys(poison.options)) {
+      await choose(page, option);
+      await expectStopFits(page);
+    }
+  }
 });
 
 test('each fix of the hot partition has the wait and the order that its sentence says', async ({ page, opened }) => {

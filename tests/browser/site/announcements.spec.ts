@@ -63,7 +63,7 @@ test.use({ ...moving, viewport: windows.laptop, isNew: true });
 
 test('a flow stop is quiet while it plays, and Next says the new stop', async ({ page }) => {
   await open(page, 'flow.html#poison');
-  await expectSaid(page.locator('[data-cause]'), /orders wait behind them/, /^What should a consumer do/);
+  await expectSaid(page.locator('[data-cause]'), /orders wait behind them/, /^How do you handle a failed order/);
   // The run has about 190 frames.
   expect(await page.evaluate(() => heard.changes)).toBeLessThan(100);
   await expectSaid(page.locator('[data-option]').last(), /^This is a retry queue with a DLQ/);

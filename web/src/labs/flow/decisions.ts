@@ -12,6 +12,7 @@ export const poison: Decision = {
   options: {
     restart: poisonRun(ENDLESS, 'k120000-0~k120000-1~k120000-2~k120000-3'),
     skip: poisonRun(`y1~${ENDLESS}`),
+    inPlace: poisonRun('n6~t1000~j1~p0'),
     park: poisonRun('n6~t1000~j1'),
   },
   right: 'park',

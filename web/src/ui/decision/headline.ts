@@ -69,6 +69,9 @@ export const headlineStyles = css`
   .headline [data-tone='bad'] {
     color: var(--held);
   }
+  .headline [data-tone='partial'] {
+    color: var(--aside);
+  }
   .headline [data-tone='good'] {
     color: var(--pass);
   }
@@ -78,7 +81,7 @@ export interface Figure {
   label: string;
   value: string;
   /** None for a value that is fine by itself, in a run that fails in another way. */
-  tone?: 'good' | 'bad' | undefined;
+  tone?: 'good' | 'partial' | 'bad' | undefined;
 }
 
 export interface Headline extends Figure {

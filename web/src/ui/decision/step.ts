@@ -272,7 +272,8 @@ export class DecisionStep {
     const isSettled = this.#hasRunRight(choice);
     const button = (id: string) => {
       const facts = id === decision.right ? undefined : (this.#runs.get(decision)?.get(id) as Facts | undefined);
-      return { id, label: words.options[id]?.label, result: facts === undefined ? undefined : words.result(facts) };
+      const { label, isPartial } = words.options[id] ?? {};
+      return { id, label, isPartial, result: facts === undefined ? undefined : words.result(facts) };
     };
     const ids = Object.keys(decision.options).filter((id) => !isSettled || !choice.option || id !== decision.right);
     return optionButtons(choice, words.question, ids.map(button), (option) => this.#choose({ decision, option }));

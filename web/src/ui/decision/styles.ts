@@ -36,6 +36,9 @@ export const decisionStyles = css`
     font-size: var(--text-sm);
     color: var(--held-ink);
   }
+  .decision-options .result[data-partial] {
+    color: color-mix(in srgb, var(--aside) 70%, var(--ink));
+  }
   .decision-links {
     display: flex;
     flex-wrap: wrap;

@@ -38,7 +38,7 @@ export interface OptionWords<Facts> {
   readonly label: string;
   /** Such as "Worse." The right option's names the idea: "This is jitter." */
   readonly verdict: string;
-  /** The right option, if it leaves another failure. Its result is not shown as a success. */
+  /** It stops the failure, but leaves another harm. Its verdict is amber, whether or not it is the right option. */
   readonly isPartial?: boolean;
   readonly why: (facts: Facts) => string;
 }

@@ -12,6 +12,9 @@ export interface PoisonFacts {
   /** Lost orders that another attempt could have completed. */
   lostValid: number;
   parked: number;
+  waitSeconds: number;
+  /** Nothing is blocked or lost, but a partition is held up at some point of the run. */
+  isDelayed: boolean;
 }
 
 export const poisonTopic = lanesTopic<PoisonFacts>({
@@ -21,12 +24,21 @@ export const poisonTopic = lanesTopic<PoisonFacts>({
   look: () => ({ isAboutPoison: true }),
   // Slow while the first lane jams, and while the consumers restart.
   times: pacedTimes([15 * SECOND, 40], [2 * MINUTE, 70], [126 * SECOND, 20], [10 * MINUTE, 70]),
-  factsOf: ({ partitions, census, lost }) => ({
-    blocked: partitions.filter(isJammed).reduce((sum, { waiting }) => sum + waiting, 0),
-    lost: census.lost,
-    lostValid: census.lost - lost.poison,
-    parked: census.dead,
-  }),
+  factsOf({ partitions, census, lost, max_latency }, { snapshots }) {
+    const blocked = partitions.filter(isJammed).reduce((sum, { waiting }) => sum + waiting, 0);
+    const hasJam = snapshots.some((frame) => frame.partitions.some(isJammed));
+    return {
+      blocked,
+      lost: census.lost,
+      lostValid: census.lost - lost.poison,
+      parked: census.dead,
+      waitSeconds: Math.round(max_latency / SECOND),
+      isDelayed: hasJam && blocked + census.lost === 0,
+    };
+  },
   words: (text) => text.poison,
-  headline: ({ blocked, lost }, text) => ({ label: text.poison.headline, value: count(blocked + lost), tone: toneOf(blocked + lost > 0) }),
+  headline({ blocked, lost, waitSeconds }, text, end) {
+    if (end.isDelayed) return { label: text.poison.wait, value: text.seconds(waitSeconds), tone: 'partial' };
+    return { label: text.poison.headline, value: count(blocked + lost), tone: toneOf(blocked + lost > 0) };
+  },
 });

@@ -67,7 +67,7 @@ export class Handover {
     const words = scenesTexts[this.#host.language];
     const ending = endingOf(this.#review);
     const isRefunded = ending === 'refunded';
-    const tone = isRefunded ? 'good' : ending === 'waiting' ? undefined : 'bad';
+    const tone = isRefunded ? 'good' : ending === 'waiting' ? 'partial' : 'bad';
     const result = this.player.isAtEnd ? ({ value: isRefunded ? NOTHING : PRICE, tone } as const) : { value: words.note.unknown };
     const figure = { label: words.note.headline, caption: words.note.nextShift, ...result };
     return { figure, sequence: storySequence(this.#asked, this.#review, words) };

@@ -9,7 +9,7 @@ import type { PoisonFacts } from '../../decision/poison.ts';
 import { MINUTE } from '../../decision/topic.ts';
 import { USEFUL_FOR } from '../../decisions.ts';
 
-const poison: DecisionWords<PoisonFacts> & Record<'button' | 'headline', string> = {
+const poison: DecisionWords<PoisonFacts> & Record<'button' | 'headline' | 'wait', string> = {
   cause: {
     setup:
       'Each [worker#consumer:consumer] takes [message:orders] from its [#partition:partition] one at a time, and retries each until it succeeds.',
@@ -17,21 +17,30 @@ const poison: DecisionWords<PoisonFacts> & Record<'button' | 'headline', string>
   },
   button: 'Let a few malformed orders in',
   headline: 'Orders blocked or lost',
+  wait: 'Longest wait of an order',
   unfixed: 'Retrying until it works',
   failure: ({ blocked }) => `Some orders fail briefly, and a few malformed ones always do: ${count(blocked)} orders wait behind them.`,
-  question: 'What should a [#consumer:consumer] do when an order fails?',
-  result: ({ blocked, lost }) => (lost > 0 ? `${count(lost)} lost` : `${count(blocked)} blocked`),
+  question: 'How do you handle a failed order?',
+  result({ blocked, lost, isDelayed, waitSeconds }) {
+    if (isDelayed) return `${waitSeconds} s wait`;
+    return lost > 0 ? `${count(lost)} lost` : `${count(blocked)} blocked`;
+  },
   options: {
     restart: {
-      label: 'Restart, and try it again',
+      label: 'Restart and retry',
       verdict: 'No change.',
-      why: () =>
-        'A restarted [#consumer:consumer] resumes at the last [#offset:offset] that it saved (committed), so it reads the same malformed order again.',
+      why: () => 'It resumes at its last saved (committed) [#offset:offset], so it reads the same malformed order again.',
     },
     skip: {
-      label: 'Log the error, and take the next one',
+      label: 'Log it and skip it',
       verdict: 'Orders are lost.',
       why: ({ lostValid }) => `Nothing is blocked, but ${count(lostValid)} valid orders that only needed a retry are never processed.`,
+    },
+    inPlace: {
+      label: '5 retries, then DLQ',
+      verdict: 'Ordering is kept, but the partition waits.',
+      isPartial: true,
+      why: () => 'Each retry holds up every order behind it.',
     },
     park: {
       label: 'Retry it from another queue',

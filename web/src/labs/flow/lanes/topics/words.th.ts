@@ -14,10 +14,14 @@ export const words: LaneTopicsText = {
     },
     button: 'ปล่อยออเดอร์ผิดรูปแบบเข้ามา',
     headline: 'ออเดอร์ที่ติดค้างหรือหาย',
+    wait: 'ออเดอร์ที่รอนานที่สุด',
     unfixed: 'Retry จนกว่าจะสำเร็จ',
     failure: ({ blocked }) => `บางออเดอร์ล้มเหลวชั่วคราว แต่ที่ผิดรูปแบบล้มเหลวทุกครั้ง\nอีก ${count(blocked)} ออเดอร์เลยติดอยู่ข้างหลัง`,
     question: 'เมื่อออเดอร์ล้มเหลว [#consumer:consumer] ควรทำอะไร?',
-    result: ({ blocked, lost }) => (lost > 0 ? `หาย ${count(lost)}` : `ติดค้าง ${count(blocked)}`),
+    result({ blocked, lost, isDelayed, waitSeconds }) {
+      if (isDelayed) return `รอ ${waitSeconds} วินาที`;
+      return lost > 0 ? `หาย ${count(lost)}` : `ติดค้าง ${count(blocked)}`;
+    },
     options: {
       restart: {
         label: 'Restart แล้วลองใหม่',
@@ -25,9 +29,15 @@ export const words: LaneTopicsText = {
         why: () => 'หลัง restart ตัว [#consumer:consumer] อ่านต่อจาก [#offset:offset] ที่บันทึก (commit) ไว้ จึงติดที่ออเดอร์เดิม',
       },
       skip: {
-        label: 'บันทึก error แล้วทำออเดอร์ถัดไป',
+        label: 'จด error แล้วข้ามไป',
         verdict: 'ออเดอร์หาย:',
         why: ({ lostValid }) => `คิวเดินต่อได้ แต่ออเดอร์ปกติ ${count(lostValid)} รายการที่แค่ retry ก็สำเร็จ ถูกทิ้งไปด้วย`,
+      },
+      inPlace: {
+        label: 'Retry 5 ครั้งก่อน DLQ',
+        verdict: 'ลำดับไม่เสีย แต่ต้องรอ:',
+        isPartial: true,
+        why: () => 'ทั้ง [#partition:partition] หยุดระหว่าง retry ที่เดิม',
       },
       park: {
         label: 'ย้ายไปลองใหม่ในอีกคิวหนึ่ง',
