@@ -22,6 +22,32 @@ test.describe('with motion', () => {
     await expect(lab.picture.locator('.state.current .name')).toHaveText('QUARANTINED');
   });
 
+  test('the counters follow the dots', async ({ lab }) => {
+    await lab.holdTime();
+    await lab.forward.click();
+    const read = async () =>
+      [
+        await lab.picture.locator('.attempt.failed').count(),
+        await lab.counter('cycle').innerText(),
+        await lab.counter('total').innerText(),
+      ].join();
+    expect(await watch(lab, read)).toEqual([0, 1, 2, 3].map((count) => `${count},${count} of 3,${count}`));
+  });
+
+  test('the forward button ends the motion, and leads on only once the verdict has shown', async ({ lab, page }) => {
+    await turnTo(page, 'story-no-effect');
+    await lab.holdTime();
+    await lab.move('unchecked').click();
+    await expect(lab.forward).toHaveText(lab.text.actions.showResult);
+    await lab.forward.press('Enter');
+    await expect(lab.picker).toHaveValue('story-no-effect');
+    await expect(lab.answer).toHaveCSS('opacity', '1');
+    await expect(lab.answer).toContainText('Nothing had been charged');
+    await expect(lab.forward).toBeFocused();
+    await page.keyboard.press('Enter');
+    await expect(lab.picker).toHaveValue('story5');
+  });
+
   test('each evaluated gate gives its verdict in turn, up to the one that refuses', async ({ lab, page }) => {
     await turnTo(page, `${readyLink}~u`);
     await lab.holdTime();

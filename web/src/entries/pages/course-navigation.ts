@@ -1,18 +1,20 @@
 // Connects a teaching page to the course after its first screen: finds its stop, sets where it leads, and records the visit.
 
+import { FIRST_CASE } from '../../labs/lifecycle/menu.ts';
+import { COURSE } from '../../labs/lifecycle/scenario/link.ts';
 import type { SiteContext } from '../../site/context.ts';
-import { stopAt } from '../../site/course.ts';
+import { type Link, stopAt } from '../../site/course.ts';
 import { migratePosition } from '../../site/earlier-position.ts';
 import { onForward, setNextPage } from '../../site/forward-bar.ts';
 import { nextPageOf, positionOf } from '../../site/pager.ts';
 import type { Stop } from '../../site/path.ts';
 import { isExerciseSet } from '../../site/registry.ts';
 import { resumeStop } from '../../site/resume.ts';
-import { unverifiedCompletion } from '../../site/status.ts';
+import { isStarted, unverifiedCompletion } from '../../site/status.ts';
 import type { Position } from '../../site/stop-bar.ts';
 import { stopWindow } from '../../site/stop-window.ts';
 import { navigationTexts } from '../../site/text/navigation.ts';
-import { lastPosition, recordDecision, recordPosition, recordVisit } from '../../site/visits.ts';
+import { recordDecision, recordPosition, recordVisit } from '../../site/visits.ts';
 import type { DlqLab } from '../element/dlq-lab.ts';
 
 export class CourseNavigation {
@@ -48,12 +50,19 @@ export class CourseNavigation {
     const next = nextPageOf(site, stop, this.#entry);
     if (this.#lab) this.#lab.nextPage = next;
     else setNextPage(next);
-    if (site.current === 'lifecycle' && !this.#openingLink) {
-      const resume = lastPosition() ? resumeStop(site, unverifiedCompletion()) : undefined;
-      const last = resume?.id === 'lifecycle' ? undefined : resume;
-      stopWindow.setResume(last && { href: last.href, name: `${navigationTexts[site.language].continue}: ${last.name}` });
-    }
+    if (site.current === 'lifecycle') stopWindow.setResume(this.#resumeLink(site));
     return positionOf(site, stop);
+  }
+
+  /** The home page's offer to a returning learner, while it shows the first case. */
+  #resumeLink(site: SiteContext): Link | undefined {
+    // The first screen writes its link into the address, so a bookmark or a restored tab has it.
+    const isHome = ['', COURSE].includes(this.#openingLink) && this.#lab?.entry === FIRST_CASE;
+    const completion = unverifiedCompletion();
+    const stop = isHome ? resumeStop(site, completion) : undefined;
+    if (!stop) return undefined;
+    const isHere = stop.id === 'lifecycle' && !isStarted(stop, completion);
+    return isHere ? undefined : { href: stop.href, name: `${navigationTexts[site.language].continue}: ${stop.name}` };
   }
 
   #locate(site: SiteContext): Stop | undefined {

@@ -1,5 +1,5 @@
 // What the current case adds to the lab: its task, its forward action, and anything that it shows in place of the run.
-import type { TemplateResult } from 'lit';
+import type { CSSResult, TemplateResult } from 'lit';
 import type { Gate, LabScreen } from '../../core/view.ts';
 import type { Announcement } from '../../ui/answer.ts';
 import type { Staging } from '../../ui/diagram/marks.ts';
@@ -38,8 +38,10 @@ export interface CaseStep extends Staging {
   why?: string;
   /** Replaces the description of the last command. */
   result?: Announcement;
-  /** The document to decide on. It replaces the gates' controls, and `spoken` is announced with the task. */
-  evidence?: { card: TemplateResult; spoken: string } | undefined;
+  /** The learner has yet to decide on `exhibit`. This is its text, which is announced with the task. */
+  evidence?: string | undefined;
+  /** The case's document. The story column has it throughout; elsewhere, it replaces the gates' inputs while it `isNeeded`. */
+  exhibit?: { card: TemplateResult; dockStyles: CSSResult; isNeeded: boolean } | undefined;
   /** The outcome of a redrive without checks. The picture shows it, while the gates keep the inputs of the decision. */
   unchecked?: LabScreen | undefined;
   /** The options that answer `due`. They hide the gates' controls. */

@@ -8,6 +8,7 @@ import type { ToolsText } from '../../ui/text/tools.ts';
 import type { Allows, LabControl } from './allowed.ts';
 import type { GuideWords } from './guide/words.en.ts';
 import type { DialogName, PanelName } from './panels.ts';
+import type { Reveal } from './reveal.ts';
 import type { LabRun } from './run.ts';
 import type { ScenarioForm } from './scenario/form.ts';
 import type { FormWords } from './scenario/texts.ts';
@@ -33,7 +34,9 @@ export interface LabContext {
   /** Whether this is the lab itself, and not a part of an exercise or another view. */
   isFree: boolean;
   isFreePlay: boolean;
-  /** A gate's control has opened Free play, so the controls keep their form until the first move. */
+  /** A gate's control has opened Free play, and not the learner's choice of that mode. */
+  isDetour: boolean;
+  /** In that detour, the controls keep their form until the first move. */
   keepsCaseControls: boolean;
   mode: 'operate' | 'replay';
   /** Nothing has happened yet to the course's message or the agent's call. */
@@ -47,6 +50,8 @@ export interface LabContext {
   /** The anchor of the case that was open last. */
   lastCase: string;
   travel: Travel;
+  /** Undefined where the diagram is whole from the start. */
+  reveal: Reveal | undefined;
   /** False while the next outcome must not be given away. */
   showsNext: boolean;
   /** False in a compact lab that shows only its author's run. */

@@ -119,7 +119,7 @@ export const embeddedStyles = css`
     & .dock .banner code {
       margin: 0;
     }
-    & .task.story span {
+    & .task.story:not(.opening) span {
       display: inline;
     }
     /* Free play has two rows of buttons, which must end within the window. */

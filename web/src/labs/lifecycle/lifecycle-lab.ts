@@ -24,6 +24,7 @@ import { firstStep, mainMode } from './modes/main.ts';
 import { replayMode } from './modes/replay.ts';
 import type { DialogName, PanelName } from './panels.ts';
 import { Replay } from './replay.ts';
+import { Reveal } from './reveal.ts';
 import { type Kept, LabRun } from './run.ts';
 import type { ScenarioForm } from './scenario/form.ts';
 import { COURSE, hasOwnMessage, scenarioOf } from './scenario/link.ts';
@@ -89,6 +90,7 @@ export class LifecycleLabElement extends LabShell {
   readonly #run = new LabRun(this);
   readonly #replay = new Replay(this, this.#run);
   readonly #travel = new Travel(this);
+  readonly #reveal = new Reveal();
   readonly #focus = new FocusReturn(this, NEXT);
   readonly #resized = new ResizeObserver(([entry]) => {
     // A new layout changes the height, which must not happen while sizes are being reported.
@@ -269,12 +271,18 @@ export class LifecycleLabElement extends LabShell {
     this.toggleAttribute('has-bar', this.#hasBar && (Boolean(run.screen) || !this.hasLoaded));
   }
 
+  /** Opens Free play with the changed input. Back then returns to the case. */
+  #takeDetour(): void {
+    const run = this.#run;
+    const left = entryOf(run);
+    run.playFreely(run.last);
+    this.#freePlayByControl = run.opened;
+    if (left && run.address) layoutOf(this)?.onNavigate?.(left, run.address);
+  }
+
   #onResult(): void {
     // A changed input could win the first case without a dead letter.
-    if (this.#showsSiteOpening && changedGate(this.#run.last)) {
-      this.#run.playFreely(this.#run.last);
-      this.#freePlayByControl = this.#run.opened;
-    }
+    if (this.#showsSiteOpening && changedGate(this.#run.last)) this.#takeDetour();
     const { screen, predictions, last, count } = this.#run;
     this.#shown = count;
     this.pointed = undefined;
@@ -344,6 +352,9 @@ export class LifecycleLabElement extends LabShell {
     const showsNext = !options.isPredicting && !options.hidesForecast && this.mode === 'operate';
     const isStart = !screen.can_undo && !run.anchor && !isCustom(run.home) && run.last !== 'not_in_dlq';
     const isOpening = this.#hasCases && showsNext && !isFreePlay && isStart;
+    if (isOpening) this.#reveal.restart(run.opened);
+    const isInFirstCase = !run.anchor && this.#reveal.isFollowing(run.opened);
+    const isDetour = isFreePlay && run.opened === this.#freePlayByControl;
     const context: LabContext = {
       ...{ screen, run, allowed, compact, hasColumns, geometry, goal, way, panel, pointed, isNested },
       text: options.isAgent && scenario ? scenario.text : this.text,
@@ -351,13 +362,15 @@ export class LifecycleLabElement extends LabShell {
       hasCases: this.#hasCases,
       caseName: this.#hasCases ? this.cases?.caseName : undefined,
       isFree: this.#isFree,
-      keepsCaseControls: run.opened === this.#freePlayByControl && screen.path.length === 0,
+      isDetour,
+      keepsCaseControls: isDetour && screen.path.length === 0,
       ...{ isFreePlay, isOpening, showsNext, mode: this.mode },
       isUntouched: isOpening && run.last === 'start' && Boolean(layoutOf(this)),
       entryTitle: this.cases?.title,
       caseNumber: this.cases ? this.cases.number : isOpening && !options.isAgent ? labWords[language].menu.number(1) : undefined,
       lastCase: this.cases?.lastCase ?? FIRST_CASE,
       travel: this.#travel,
+      reveal: isInFirstCase && geometry === narrow ? this.#reveal : undefined,
       hasStoryColumn: Boolean(layoutOf(this)?.hasColumn),
       isNarrow: geometry === narrow && !hasColumns,
       openEntry: this.#openEntry,

@@ -120,10 +120,6 @@ export const taskStyles = css`
       font-weight: 400;
     }
   }
-  /* Its label would tell the verdict before the picture does. */
-  .dock.pending [data-action^='show-'] {
-    opacity: 0;
-  }
   .task p {
     margin: 0;
   }
@@ -163,9 +159,9 @@ export const taskStyles = css`
 /** The live region stays when there is no task, because a new one would not be announced. It takes the focus before any option. */
 export function taskLine(step: CaseStep, words: LabWords): TemplateResult {
   const { task, why, remark, hasTerms, isStory, result, evidence, options } = step;
-  const unseen = evidence?.spoken ?? remark;
+  const unseen = evidence ?? remark;
   const [title, ...sentences] = task ?? [];
-  const kinds = { story: Boolean(isStory), coded: Boolean(isStory && result?.code.includes(':')) };
+  const kinds = { story: Boolean(isStory), opening: Boolean(step.isOpening), coded: Boolean(isStory && result?.code.includes(':')) };
   const format = (words: string) => (hasTerms ? withCast(words) : words);
   const sentence = (words: string | undefined) => (words ? html` <span role="none">${format(words)}</span>` : nothing);
   const line = html`<div class="task ${classMap(kinds)}" role="group" tabindex="-1" ?data-refocus=${options} aria-label=${words.guide.title}>

@@ -13,6 +13,7 @@ export const words = {
   message: 'The message',
   modes: { title: 'Mode', cases: 'Cases', agent: 'Try it with an AI agent', free: 'Free play' },
   freePlay: 'Change any gate’s input, then press any action.',
+  detour: { why: 'The case needs its own inputs, so your change opened Free play.', back: 'Back to the case' },
   menu: {
     number: (number: number) => `Case ${number} of 6`,
     first: 'An order in a new format',

@@ -5,10 +5,11 @@ import type { Gate, StateName, Transition } from '../../core/view.ts';
 import { gateNumber } from '../picture/gate-number.ts';
 import { type GateRowInput, gateRow, moveGateFocus, numberedName, refusalIndex } from './gate-row.ts';
 import { type GateRowName, gateAt, restOf } from './geometry.ts';
-import { arrowsOf, reachesConsumer } from './routes.ts';
+import type { LaterPart } from './parts.ts';
+import { arrowsOf } from './routes.ts';
 import { agent, attempts, background, consumer, type DiagramWords, envelope, stateBoxes, usedLabels } from './scenery.ts';
 import { arrow, centred, label, type Tone } from './shapes.ts';
-import type { Leg } from './travel.ts';
+import { attemptsAhead, type Leg } from './travel.ts';
 
 export interface DiagramInput extends GateRowInput {
   /** The gates are dashed, because nothing runs them. */
@@ -30,6 +31,8 @@ export interface DiagramInput extends GateRowInput {
   isWorried: boolean;
   /** Replaces the line about the gates. It is above `missed`, if there is one. */
   caption: string | undefined;
+  /** These are faint outlines without text. */
+  unreached: LaterPart[] | undefined;
   /** What is to the right of the consumer. */
   downstream: unknown;
 }
@@ -38,10 +41,10 @@ export interface DiagramInput extends GateRowInput {
 function failedAttempts({ screen: { view }, marks, path, leg, sendsCopy }: DiagramInput): number {
   if (!sendsCopy && path.some(({ at, to }) => at === 'redrive' && to !== 'HELD' && !leg?.remaining.some((it) => it.at === at)))
     return Number(marks.hasFailedAgain && !leg);
-  const isFailure = (it: Transition) => it.at === 'receive' && reachesConsumer(it) && it.to !== 'SUCCEEDED';
+  const isFailure = (it: Transition) => it.at === 'receive' && it.to !== 'SUCCEEDED';
   const isExhausted = path.some(({ at, to }) => at === 'receive' && to === 'QUARANTINED');
   const total = isExhausted ? view.policy.receive_budget : view.record.total_receives - path.filter(({ to }) => to === 'SUCCEEDED').length;
-  return total - (leg?.remaining.slice(leg.attempt ? 1 : 0).filter(isFailure).length ?? 0);
+  return total - attemptsAhead(leg).filter(isFailure).length;
 }
 
 /** Where the envelope that is not travelling waits: the original, and then its refused copy. */
@@ -108,16 +111,17 @@ export function diagram(input: DiagramInput, description: string, words: Diagram
   return html`<div class="figure ${layout}" @mouseover=${point} @focusin=${point} @mouseleave=${point} @keydown=${moveGateFocus}><svg
     class="diagram ${layout} ${leg ? '' : ending}"
     viewBox="0 0 ${geometry.size.join(' ')}"
+    data-unreached=${input.unreached?.join(' ') ?? nothing}
     role=${onGate ? 'group' : 'img'}
     aria-label=${description}
   >
     ${guard([geometry, words], () => background(geometry, words))}
-    ${missed || [...path, next].some((it) => it?.refused_by) ? nothing : svg`<g class="possible">${arrow(geometry.refusal, 'idle')}</g>`}
+    ${missed || [...path, next].some((it) => it?.refused_by) ? nothing : svg`<g class="possible" data-part="gates">${arrow(geometry.refusal, 'idle')}</g>`}
     ${path.map((transition) => draw(transition, 'taken'))}${usedLabels(used, geometry, words)}
     ${next ? draw(next, next.refused_by ? 'refusal' : 'ahead') : nothing}
     ${guard([geometry, words, isWorried], () => consumer(geometry, words, isWorried))}${input.downstream}
-    ${gateCaption({ ...input, next }, words)}
-    ${gateRow('redrive', input, budget, reached('redrive'))}${hasFinalGates ? gateRow('consume', input, budget, reached('consume')) : nothing}
+    <g data-part="gates">${gateCaption({ ...input, next }, words)}${gateRow('redrive', input, budget, reached('redrive'))}</g>
+    ${hasFinalGates ? gateRow('consume', input, budget, reached('consume')) : nothing}
     ${hasFinalGates && geometry.name === 'wide' ? finalCaption : nothing}
     ${guard([geometry, words, current, goal, note], () => stateBoxes(geometry, { current, goal, note }, words))}
     ${input.hasAgent ? guard([geometry], () => agent(geometry)) : nothing}

@@ -10,8 +10,6 @@ import { box, label } from './shapes.ts';
 /** The size of a press on a gate. */
 const TARGET = 44;
 
-const CHECK_MARK = svg`<path d="m-4.500 0 3 3.500 6-7" />`;
-
 export interface GateRowInput {
   screen: LabScreen;
   geometry: Geometry;
@@ -40,8 +38,7 @@ export function gateRow(row: GateRowName, input: GateRowInput, budgetName: strin
   const { pitch, radius } = geometry.gates[row];
   const reach = Math.min(Math.abs(pitch) / 2, TARGET / 2);
   const tile = ({ gate }: GateRow, index: number) => {
-    const number = row === 'redrive' || verdicts[index] === 'stopped' ? label([0, 5], String(gateNumber[gate]), 'number') : nothing;
-    const sign = row === 'consume' && verdicts[index] === 'passed' ? CHECK_MARK : number;
+    const number = label([0, row === 'redrive' ? 5 : 4.5], String(gateNumber[gate]), 'number');
     const words = isColumn && gate === 'redrive_budget' ? budgetName : gateNames[gate];
     const name = row === 'redrive' && geometry.name === 'wide' ? label([0, radius + (isColumn ? 16 : 18)], words, 'actor') : nothing;
     return svg`<g
@@ -51,7 +48,7 @@ export function gateRow(row: GateRowName, input: GateRowInput, budgetName: strin
       role=${onGate ? 'img' : nothing}
       aria-label=${onGate ? numberedName(gate, gateNames) : nothing}
       tabindex=${onGate ? (row === 'redrive' && index === 0 ? 0 : -1) : nothing}
-    >${box([-reach, -TARGET / 2, 2 * reach, TARGET], 0, 'target')}${box([-radius, -radius, 2 * radius, 2 * radius], radius / 2, 'tile')}${sign}${name}</g>`;
+    >${box([-reach, -TARGET / 2, 2 * reach, TARGET], 0, 'target')}${box([-radius, -radius, 2 * radius, 2 * radius], radius / 2, 'tile')}${number}${name}</g>`;
   };
   return guard([geometry, missed, onGate, gateNames, ...verdicts], () => svg`<g class="checkpoint ${row}">${gates.map(tile)}</g>`);
 }

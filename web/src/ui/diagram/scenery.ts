@@ -2,6 +2,7 @@
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { StateName } from '../../core/view.ts';
 import { type Box, type EdgeName, type Geometry, type Point, restOf } from './geometry.ts';
+import { PART_OF_EDGE } from './parts.ts';
 import { arrow, arrowHeads, box, centred, label } from './shapes.ts';
 
 export interface DiagramWords {
@@ -33,8 +34,9 @@ export function background(geometry: Geometry, words: DiagramWords): SVGTemplate
   const { name, dlq, edges } = geometry;
   // The narrow diagram has no room for the loop until it is taken.
   const idle = Object.entries(edges).filter(([edge]) => name === 'wide' || edge !== 'retries');
-  return svg`${arrowHeads}${box(dlq[0], 14, 'dlq')}${label(dlq[1], name === 'wide' ? words.diagram.dlq : 'DLQ', 'aside')}
-    ${idle.map(([, [path]]) => arrow(path, 'idle'))}${ALWAYS_LABELLED.map((edge) => edgeLabel(edge, geometry, words))}`;
+  const idleArrow = (edge: EdgeName, path: string) => svg`<g data-part=${PART_OF_EDGE[edge] ?? nothing}>${arrow(path, 'idle')}</g>`;
+  return svg`${arrowHeads}<g data-part="QUARANTINED">${box(dlq[0], 14, 'dlq')}${label(dlq[1], name === 'wide' ? words.diagram.dlq : 'DLQ', 'aside')}</g>
+    ${idle.map(([edge, [path]]) => idleArrow(edge as EdgeName, path))}${ALWAYS_LABELLED.map((edge) => edgeLabel(edge, geometry, words))}`;
 }
 
 export const usedLabels = (edges: (EdgeName | undefined)[], geometry: Geometry, words: DiagramWords): unknown[] =>
@@ -67,7 +69,7 @@ export function stateBoxes(
   };
   return (Object.entries(states) as [StateName, Box][]).map(
     ([name, area]) =>
-      svg`<g class="state ${name === current ? 'current' : ''} ${name === goal ? 'goal' : ''}" data-state=${name}>${box(area, Math.min(12, area[3] / 2))}${labels(name, area)}</g>`,
+      svg`<g class="state ${name === current ? 'current' : ''} ${name === goal ? 'goal' : ''}" data-state=${name} data-part=${name}>${box(area, Math.min(12, area[3] / 2))}${labels(name, area)}</g>`,
   );
 }
 
@@ -78,7 +80,7 @@ export function attempts(budget: number, failed: number, { name, states }: Geome
   const [pitch, radius] = name === 'wide' ? [16, 5.5] : [12, 4.2];
   const dot = (_: unknown, index: number) =>
     svg`<circle class="attempt ${index < failed ? 'failed' : ''}" cx=${x + width - (MAX_ATTEMPT_DOTS - index) * pitch} cy=${y + height / 2} r=${radius} />`;
-  return Array.from({ length: budget }, dot);
+  return svg`<g data-part="RETRY">${Array.from({ length: budget }, dot)}</g>`;
 }
 
 /** The agent stands in READY, beside its call. */

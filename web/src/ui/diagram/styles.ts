@@ -3,6 +3,7 @@ import { css } from 'lit';
 import { castStyles } from '../picture/cast.ts';
 import { COLUMN_SIZES } from './column.ts';
 import { narrow, wide } from './geometry.ts';
+import { partStyles } from './parts.ts';
 
 /** What the drill's diagram shares with it. */
 export const shapeStyles = css`
@@ -37,6 +38,7 @@ export const shapeStyles = css`
 export const diagramStyles = css`
   ${castStyles}
   ${shapeStyles}
+  ${partStyles}
   .figure.wide {
     aspect-ratio: ${wide.size[0]} / ${wide.size[1]};
   }
@@ -162,13 +164,6 @@ export const diagramStyles = css`
   }
   .checkpoint .target {
     fill: transparent;
-  }
-  .checkpoint path {
-    fill: none;
-    stroke: var(--card);
-    stroke-width: 2;
-    stroke-linecap: round;
-    stroke-linejoin: round;
   }
   .checkpoint > :is(.passed, .stopped) {
     --tone: var(--pass);

@@ -20,6 +20,10 @@ export interface Leg {
   attempt?: 'calling' | 'ended' | undefined;
 }
 
+/** The attempts that the envelope has not brought to the consumer yet. */
+export const attemptsAhead = (leg: Leg | undefined): Transition[] =>
+  leg?.remaining.slice(leg.attempt ? 1 : 0).filter(reachesConsumer) ?? [];
+
 type Part = Omit<Leg, 'remaining' | 'from'>;
 
 const MILLISECONDS = { arrow: 420, gate: 190, finalGate: 110, refusal: 550, call: 550, skippedGates: 1200 };

@@ -94,6 +94,8 @@ export interface DockOptions {
   story?: unknown;
   /** The picture is still on its way to the result, which is not shown until then. */
   isPending?: boolean | undefined;
+  /** Ends that motion. While it is given, the forward button does this, so that a press cannot skip the result. */
+  showResult?: (() => void) | undefined;
   /** The result and the question are our own sentences, whose terms are marked. */
   hasTerms?: boolean | undefined;
   /** Paragraphs after the result, such as the task or an exercise's feedback. */
@@ -120,9 +122,15 @@ export interface Dock extends DockOptions {
 export const spokenLine = (kind: 'setup' | 'due', words: string, content: unknown = words): TemplateResult =>
   html`<p class=${kind} tabindex=${kind === 'due' ? -1 : nothing} aria-live="polite"><span ${spoken(words)}>${content}</span></p>`;
 
+function controlsOf({ controls, showResult, text }: Dock): Controls | undefined {
+  if (!controls?.forward || !showResult) return controls;
+  return { ...controls, forward: { name: 'end-motion', label: text.actions.showResult, run: showResult } };
+}
+
 /** In the story column, the options are directly beneath their question, and scroll with it. */
 export function dockTemplate(dock: Dock, setup: unknown = nothing, column?: { takeaway: unknown }): TemplateResult {
-  const { header, footer, story, result, count, controls, text, messages, inputs, links, isPending, hasTerms, onKey } = dock;
+  const { header, footer, story, result, count, text, messages, inputs, links, isPending, hasTerms, onKey } = dock;
+  const controls = controlsOf(dock);
   const due = controls?.due ? spokenLine('due', controls.due, hasTerms ? withCast(controls.due) : undefined) : nothing;
   return html`<div class="dock ${isPending ? 'pending' : ''}" @keydown=${onKey}>
     <div class="messages">${header}${setup}${column && story}${answerLine(result, count, text.answer.title, hasTerms)}${messages}${due}${column && html`<div class="answers">${inputs}</div>${column.takeaway}`}</div>

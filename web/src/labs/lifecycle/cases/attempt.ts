@@ -1,5 +1,5 @@
 // One attempt at a case: the learner reads the evidence, holds or redrives, and sees the outcome without and with the gates.
-import type { LabScreen } from '../../../core/view.ts';
+import type { LabScreen, View } from '../../../core/view.ts';
 import type { Announcement } from '../../../ui/answer.ts';
 import type { LabAction } from '../../../ui/shell/control-bar.ts';
 import type { CaseStep } from '../case-step.ts';
@@ -9,7 +9,7 @@ import { withOptions } from '../link-options.ts';
 import { playback } from '../playback.ts';
 import type { LabRun } from '../run.ts';
 import { type Case, restoredBody, type Stage } from './cases.ts';
-import { exhibit } from './exhibit.ts';
+import { exhibit, exhibitDockStyles } from './exhibit.ts';
 import type { Choice } from './progress.ts';
 import type { CasesText, CaseWords } from './words.en.ts';
 
@@ -25,6 +25,8 @@ export class Attempt {
   readonly #run: LabRun;
   readonly #onChoice: (choice: Choice) => void;
   readonly #evidenceSteps: number;
+  /** The facts when the question was asked, which the document keeps. */
+  readonly #viewAtQuestion: View | undefined;
   /** The stages after the evidence. */
   #stages: Stage[] = [];
   #unchecked: LabScreen | undefined;
@@ -37,6 +39,7 @@ export class Attempt {
     this.#onChoice = onChoice;
     this.#show([]);
     this.#evidenceSteps = run.screen?.moments.length ?? 0;
+    this.#viewAtQuestion = run.screen?.view;
   }
 
   /** Whether the learner has operated the lab since the current stage was shown. */
@@ -103,7 +106,12 @@ export class Attempt {
       if (stage === 'hold' || stage === 'redrive') this.#onChoice(stage);
       this.#show([...this.#stages, stage]);
     };
-    if (this.#stage === 'evidence') {
+    const isAsked = this.#stage === 'evidence';
+    const setting = { sentBody, restored: restoredBody(links.evidence), actor: context.words.diagram.consumer, isAsked };
+    const { card, spoken } = exhibit(anchor ? name : 'timeout', this.#viewAtQuestion ?? screen.view, setting, words);
+    const isWrongChoice = this.#stages.length === 1 && this.#stage !== this.case.correct;
+    const shownExhibit = { card, dockStyles: exhibitDockStyles, isNeeded: isAsked || isWrongChoice };
+    if (isAsked) {
       return {
         task: ['', ...own.setup],
         isStory: true,
@@ -111,12 +119,8 @@ export class Attempt {
         hasNoGates: true,
         isTimeout,
         result,
-        evidence: exhibit(
-          anchor ? name : 'timeout',
-          screen.view,
-          { sentBody, restored: restoredBody(links.evidence), actor: context.words.diagram.consumer },
-          words,
-        ),
+        evidence: spoken,
+        exhibit: shownExhibit,
         due: words.prompt,
         hidesTakeaway: true,
         actions: [
@@ -145,6 +149,7 @@ export class Attempt {
       ...step,
       ...shown,
       ...played,
+      exhibit: shownExhibit,
       task,
       result,
       hasTermsInResult: Boolean(anchor),

@@ -1,8 +1,8 @@
 // What the on-call engineer is looking at in a case: a log, a chat, a record, a comparison or the message's age.
-import { type CSSResult, css, html } from 'lit';
+import { type CSSResult, css, html, type TemplateResult } from 'lit';
 import type { View } from '../../../core/view.ts';
 import { keepInView } from '../../../ui/shell/stop-layout.ts';
-import type { CaseStep } from '../case-step.ts';
+import { taskStyles } from '../task-line.ts';
 import type { CaseName } from './cases.ts';
 import type { CasesText } from './words.en.ts';
 
@@ -57,6 +57,22 @@ export const exhibitStyles: CSSResult = css`
   }
 `;
 
+export const exhibitDockStyles: CSSResult = css`
+  ${taskStyles}
+  ${exhibitStyles}
+  :host([column]) .exhibit {
+    padding-block: var(--space-2);
+    font-size: 0.875rem;
+    border-inline-start: 4px solid var(--aside);
+    & dl {
+      column-gap: var(--space-2);
+    }
+    &.diff dl {
+      display: block;
+    }
+  }
+`;
+
 /** `timeout` is the log of an agent's or an author's message. */
 type ExhibitName = CaseName | 'timeout';
 
@@ -75,6 +91,8 @@ interface Setting {
   restored: string | undefined;
   /** Whose log it is. */
   actor: string;
+  /** The learner has yet to decide. */
+  isAsked: boolean;
 }
 
 function exhibitOf(name: ExhibitName, { record, policy }: View, { sentBody, restored, actor }: Setting, { exhibits }: CasesText): Exhibit {
@@ -113,10 +131,10 @@ function exhibitOf(name: ExhibitName, { record, policy }: View, { sentBody, rest
   }
 }
 
-export function exhibit(name: ExhibitName, view: View, setting: Setting, words: CasesText): CaseStep['evidence'] {
+export function exhibit(name: ExhibitName, view: View, setting: Setting, words: CasesText): { card: TemplateResult; spoken: string } {
   const { kind = '', title, rows } = exhibitOf(name, view, setting, words);
   const card = html`<div class="exhibit-place">
-    <section class="exhibit ${kind}" aria-label=${words.evidence} ${keepInView()}>
+    <section class="exhibit ${kind}" aria-label=${words.evidence} ${keepInView(setting.isAsked)}>
       <h3>${title}</h3>
       <dl>${rows.map(([label, value]) => html`<dt>${label}</dt><dd>${value}</dd>`)}</dl>
     </section>

@@ -63,8 +63,8 @@ export class CaseNavigator {
   readonly #answers = savedAnswers();
   readonly #sentBody = trial(undefined, (engine) => engine.view().record.body.canonical);
   #last: Opened | undefined;
-  /** The anchor that *Cases* returns to from another mode. */
-  lastCase: string = FIRST_CASE;
+  /** The anchor that *Cases* returns to from another mode; at first, the first unanswered case. */
+  lastCase: string = RESUME;
   /** The run that the learner left in Free play. */
   #freeRun = '';
   /** The steps after which the last scenario's message can be redriven, if it ever can. */

@@ -159,10 +159,10 @@ export const words = {
     options: { resend: 'Send it again, unchanged', deploy: 'Add v2 to the consumer', rewrite: 'Rewrite the order as v1' },
     right: { verdict: 'Right: fix the cause.', words: '[#gate:Gate] 2 still needs the owner’s approval.' },
     wrong: {
-      resend: { verdict: '[#gate:Gate] 3 refuses.', why: 'This attempt was approved, but would only fail again.', result: 'Gate 3' },
+      resend: { verdict: '[#gate:Gate] 3 refuses.', why: 'Even with an approval, it would only fail again.', result: 'Gate 3' },
       rewrite: {
         verdict: '[#gate:Gate] 7 refuses.',
-        why: 'This attempt was approved and readable, but is not what the customer sent.',
+        why: 'Even with an approval, it is not what the customer sent.',
         result: 'Gate 7',
       },
     },
@@ -176,10 +176,10 @@ export const words = {
     options: { resend: 'Run the call again, unchanged', deploy: 'Fix the tool, run the stored call', rewrite: 'Ask the model again' },
     right: { verdict: 'Right: fix the tool.', words: 'Gate 2 still needs a person to approve this call.' },
     wrong: {
-      resend: { verdict: 'Gate 3 refuses.', why: 'This attempt was approved, but the tool would reject it again.', result: 'Gate 3' },
+      resend: { verdict: 'Gate 3 refuses.', why: 'Even with an approval, the tool would reject it again.', result: 'Gate 3' },
       rewrite: {
         verdict: 'Gate 7 refuses.',
-        why: 'The model wrote v1, but for ฿1,000. This attempt was approved, but is not the stored call.',
+        why: 'The model wrote v1, but for ฿1,000. Even with an approval, that is not the stored call.',
         result: 'Gate 7',
       },
     },

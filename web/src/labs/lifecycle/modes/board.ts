@@ -82,14 +82,15 @@ export function board(context: LabContext, parts: Parts): TemplateResult {
   const onKeydown = (event: KeyboardEvent) => isOperable && onKey(event, context);
   // In a host page, a list of controls must not come between the picture and the dock.
   const isText = context.isColumn && (step?.options || step?.hasReadings);
-  const isSideInStage = !hasColumns && Boolean(context.hasControlsInPicture || context.isOnSite || step?.evidence || isText);
+  const isSideInStage = !hasColumns && Boolean(context.hasControlsInPicture || context.isOnSite || step?.exhibit?.isNeeded || isText);
   const message = step?.recap || parts.omitsMessage ? nothing : shownMessage(context, step);
   const options = {
     header,
     footer,
     isPending: context.travel.leg !== undefined,
+    showResult: context.travel.leg && context.mode === 'operate' ? context.travel.skip : undefined,
     messages,
-    styles: messages ? taskStyles : undefined,
+    styles: step?.exhibit?.dockStyles ?? (messages ? taskStyles : undefined),
     hasTerms: step?.hasTermsInResult,
     onKey: onKeydown,
     ...step?.options,

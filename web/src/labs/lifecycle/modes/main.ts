@@ -48,7 +48,8 @@ function modes({ run, words, isFreePlay, lastCase, openEntry }: LabContext): Tem
 function heading(context: LabContext, picker: unknown): unknown {
   const { screen, run, text, words, compact, isOnSite, isFreePlay, hasStoryColumn, isOpening } = context;
   const isStart = !screen.can_undo && !run.anchor;
-  const onSite = isFreePlay ? (isStart || hasStoryColumn) && words.freePlay : isStart && !isOpening && words.setup;
+  const aboutFreePlay = context.isDetour ? words.detour.why : (isStart || hasStoryColumn) && words.freePlay;
+  const onSite = isFreePlay ? aboutFreePlay : isStart && !isOpening && words.setup;
   const title = (!isOpening && context.hasCases && context.entryTitle) || words.title;
   const plain = () =>
     compact
@@ -66,14 +67,16 @@ function columnHeader({ entryTitle, words }: LabContext, { isOpening }: CaseStep
   return html`<p class="story-title lab-header ${isOpening ? 'hero' : ''}" aria-hidden="true">${isOpening ? words.title.replace('. ', '.\n') : (entryTitle ?? words.title)}</p>`;
 }
 
-/** What is under the gates. A question has its document there, in a text column its message, or else the gates' values. */
+/** What is under the gates: a case's document, unless the story column has it; in a text column a question's message; or the gates' values. */
 function side(context: LabContext, step: CaseStep): unknown {
-  const { panel, isColumn, later } = context;
+  const { panel, isColumn, hasStoryColumn, later } = context;
+  if (step.exhibit?.isNeeded && !hasStoryColumn) return step.exhibit.card;
   const note = panel === 'note' && !step.copy ? later((tools, loaded) => tools.decisionNote(loaded)) : undefined;
   const place = () => html`<div class="exhibit-place">${isColumn ? shownMessage(context, step) : nothing}</div>`;
   const readings = () => gateList({ ...context, screen: shownScreen(context, step) }, { ...step, hasReadings: true });
   const asked = context.isOnSite && context.hasControlsInPicture ? readings : place;
-  return step.evidence?.card ?? note ?? (step.options ? asked() : gateList(context, step));
+  if (step.evidence) return place();
+  return note ?? (step.options ? asked() : gateList(context, step));
 }
 
 export function mainMode(context: LabContext, given: CaseStep, picker: unknown): TemplateResult {
@@ -91,6 +94,7 @@ export function mainMode(context: LabContext, given: CaseStep, picker: unknown):
   // A phone has room for the message only where a question is about it, or the model has written another.
   const isAboutMessage = step.options && (!step.copy || (run.options.isAgent && step.copy.candidate_fields));
   const hasMessageInDock = !step.recap && (hasStoryColumn || (isStory && isAboutMessage && !isColumn));
+  const exhibitInDock = hasStoryColumn ? step.exhibit?.card : undefined;
   const simulation = html`<p class="small-print">${words.simulation}</p>`;
   // A host page may not say that this is a simulation. After the opening, the bar does, if there is one.
   const isAlone = context.isFree && !isOnSite && !context.isNested;
@@ -104,13 +108,13 @@ export function mainMode(context: LabContext, given: CaseStep, picker: unknown):
       areMovesFirst ? controlBar({ actions: all.actions ?? [] }, text) : nothing,
     ],
     footer: hasStoryColumn ? [step.isOpening ? simulation : nothing, modes(context)] : embeddedFooter,
-    switches: step.isOpening && isOnSite && !hasStoryColumn ? modes(context) : nothing,
+    switches: (step.isOpening || context.isFreePlay) && isOnSite && !hasStoryColumn ? modes(context) : nothing,
     omitsMessage: hasStoryColumn || isStory,
     messages: [
       taskLine(step, words),
       step.outlook ?? nothing,
       hasNoticeInDock ? simulation : nothing,
-      hasMessageInDock ? shownMessage(context, step) : nothing,
+      exhibitInDock ?? (hasMessageInDock ? shownMessage(context, step) : nothing),
     ],
     caption: run.options.isPredicting ? html`<p class="note tally">${text.predict.tally(right, wrong)}</p>` : nothing,
     controls: isCrowded || areMovesFirst ? { ...all, actions: [] } : all,

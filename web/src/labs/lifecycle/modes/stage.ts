@@ -3,6 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Forecast, LabScreen } from '../../../core/view.ts';
 import { type DiagramInput, diagram } from '../../../ui/diagram/diagram.ts';
 import { type Marks, marksOf } from '../../../ui/diagram/marks.ts';
+import { attemptsAhead } from '../../../ui/diagram/travel.ts';
 import { gateNumber } from '../../../ui/picture/gate-number.ts';
 import { keepInView } from '../../../ui/shell/stop-layout.ts';
 import { type Downstream, downstream, type Exchange, exchangeOf } from '../bank.ts';
@@ -82,6 +83,7 @@ function picture(context: LabContext, step: CaseStep | undefined, next: Forecast
     hasAgent: run.options.isAgent && !screen.side_effect,
     isWorried: (facts.isHarm && !screen.is_holding) || facts.exchange === 'unreadable' || facts.exchange === 'timeout',
     caption: caption(context, step),
+    unreached: step?.isStory ? context.reveal?.advance(marks.path, travel.leg) : undefined,
     downstream: downstream(facts, screen, geometry, words),
   };
   return diagram(input, text.lab.picture(state, marks.hasFailedAgain ? words.diagram.failedAgain : text.states[state]), words);
@@ -91,7 +93,8 @@ function picture(context: LabContext, step: CaseStep | undefined, next: Forecast
 function isInView(context: LabContext, step: CaseStep | undefined): boolean {
   const { run, hasColumns, panel } = context;
   if (run.predictions.question || run.options.hidesDiagram) return false;
-  return hasColumns || !(step?.evidence || panel === 'note' || (changedGate(run.last) && !isFolded(context, step)));
+  const hasEvidenceBelow = step?.evidence && !context.hasStoryColumn;
+  return hasColumns || !(hasEvidenceBelow || panel === 'note' || (changedGate(run.last) && !isFolded(context, step)));
 }
 
 /** Where they are not in the picture, Experiment has them. */
@@ -102,13 +105,21 @@ export function showsCounters(context: LabContext, step: CaseStep | undefined): 
   return !isFolded(context, step) && !(context.hasBar && (context.isNarrow ? step?.isStory : step?.isOpening));
 }
 
+/** The receives are counted as the envelope makes them. A redrive restarts the cycle's count, so it has the counts before it. */
+function countersInMotion(context: LabContext, step: CaseStep | undefined): TemplateResult {
+  const { travel, text } = context;
+  const isBeforeRedrive = travel.leg?.remaining.some(({ at }) => at === 'redrive');
+  if (isBeforeRedrive && travel.before) return counters(travel.before, text);
+  return counters(shownScreen(context, step), text, attemptsAhead(travel.leg).length);
+}
+
 /** `below` is inside the card, under the diagram. */
 export function stage(context: LabContext, step: CaseStep | undefined, next: Forecast | undefined, below: unknown): TemplateResult {
   const { text, words, geometry, travel, later } = context;
   const marks = marksOf(shownScreen(context, step), step);
   const facts = downstreamOf(context, step, marks);
   const isWide = geometry.name === 'wide';
-  const counts = showsCounters(context, step) ? counters(travel.before ?? shownScreen(context, step), text) : nothing;
+  const counts = showsCounters(context, step) ? countersInMotion(context, step) : nothing;
   const total = facts.coins ? outcome(facts, words) : nothing;
   return html`<section class="card stage ${geometry.name}-stage" role=${context.sectionRole ?? nothing} aria-label=${text.lab.title}>
     <slot name="task"></slot>

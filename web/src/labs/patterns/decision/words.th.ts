@@ -17,7 +17,7 @@ export const decisions: Shape<typeof english> = {
         ask: 'ลองทำให้ service crash ระหว่างการเขียนสองแห่งนี้',
       },
       failure: () => 'Service บันทึกออเดอร์แล้ว แต่ crash ก่อนส่ง [#event:event]\nร้านเลยไม่ได้จัดส่ง ปัญหานี้เรียกว่า [#dualWrite:dual write]',
-      question: 'ทำอย่างไรให้ส่งครบ และส่งแต่ที่มีออเดอร์?',
+      question: 'ทำอย่างไรให้ส่งครบ และไม่ส่งของถ้าไม่มีออเดอร์?',
       result: ({ orders }) => (orders > 0 ? 'ไม่ได้ส่ง' : 'ไม่มีออเดอร์'),
       options: {
         outbox: {
