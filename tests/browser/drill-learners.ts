@@ -2,6 +2,7 @@
 import type { Action, Screen } from '../../web/src/core/types/drill.ts';
 import type { HoldCause } from '../../web/src/core/types/incident.ts';
 import { openRun } from './drill-reference.ts';
+import { type Pick, seeded } from './seeded.ts';
 
 export interface Move {
   before: Screen;
@@ -13,16 +14,6 @@ export interface Move {
 const QUERY = { split: { provider: true, database: true, segment: false, repeat: false } };
 const HOLD_REASONS: HoldCause[] = ['missing_evidence', 'needs_owner', 'expired', 'no_fix'];
 const MAX_MOVES = 60;
-
-type Pick = <One>(all: readonly One[]) => One;
-
-function seeded(seed: number): Pick {
-  let state = seed * 7919;
-  return <One>(all: readonly One[]) => {
-    state = (state * 48271) % 2147483647;
-    return all[state % all.length] as One;
-  };
-}
 
 function randomAction(screen: Screen, pick: Pick): Action {
   if (screen.progress?.is_running) return { type: pick(['tick', 'tick', 'tick', 'wait', 'stop', 'read_database'] as const) };
