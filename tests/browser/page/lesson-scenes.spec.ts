@@ -168,6 +168,23 @@ test('a reload, a change of language and Back keep the place and the solved scen
   expect(await marks(page)).toEqual(['last-tick', 'hold-note']);
 });
 
+test('a scene whose mark was cleared starts again, and does not look solved', async ({ page }) => {
+  const solutions = {
+    'last-tick': () => solveExpiryScene(page),
+    'hold-note': () => reachNote(page).then(() => handOver(page, RIGHT_NOTE)),
+  };
+  for (const [exercise, solve] of Object.entries(solutions)) {
+    await open(page, `${lessonPage('en')}#${exercise}`);
+    await solve();
+    await page.evaluate(() => localStorage.removeItem('dlq-lab-levels'));
+    await page.reload();
+    await whole(page);
+    await expect(page.locator('[data-action=next-section], dlq-panel .banner.good')).toHaveCount(0);
+    await solve();
+    expect(await marks(page)).toEqual([exercise]);
+  }
+});
+
 test('the picture shows the note as it is written, beside the facts', async ({ page }) => {
   await open(page, `${lessonPage('en')}#hold-note`);
   await reachNote(page);

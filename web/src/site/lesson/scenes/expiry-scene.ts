@@ -63,7 +63,8 @@ export class ExpiryScene extends LessonScene {
     this.#lowerLimit = this.#compute(LAST_TICK, 'lower_limit');
     this.#creationTime = this.#compute(LAST_TICK, 'creation_time');
     const run = this.#runAt(saved?.design ?? '');
-    if (!run?.choice.link) return;
+    const hasLostMark = run === this.#creationTime && !this.isSolved;
+    if (!run?.choice.link || hasLostMark) return;
     this.link = run.choice.link;
     this.#decision.player.show(this.#durations(run));
   }

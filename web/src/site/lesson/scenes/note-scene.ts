@@ -44,11 +44,13 @@ export class NoteScene extends LessonScene {
     const note = this.engine.note(level, this.engine.home(level));
     if (!note) throw new Error(`${this.exercise} has no note`);
     this.#note = note;
-    this.reason = GATE_OPTIONS.find((reason) => reason === saved?.reason);
-    this.isWriting = saved?.steps === HOLD && this.reason === firstGate.right;
-    if (!saved || !this.isWriting) return;
+    if (!saved) return;
     const asked = NOTE_REASONS.filter((reason) => saved.design.split('~').includes(reason));
-    this.#handover.open(asked, saved.isChecked);
+    const wasRight = saved.isChecked && this.engine.grade(this.exercise, submissionOf(asked), saved.reason).passed;
+    if (wasRight && !this.isSolved) return;
+    this.reason = GATE_OPTIONS.find((reason) => reason === saved.reason);
+    this.isWriting = saved.steps === HOLD && this.reason === firstGate.right;
+    if (this.isWriting) this.#handover.open(asked, saved.isChecked);
   }
 
   #save(asked: NoteReason[] = [], isHandedOver = false): void {

@@ -41,7 +41,7 @@ export abstract class LessonScene extends LabShell {
   readonly #set = new SetProgress(this);
   readonly #handIn = new HandIn(this);
 
-  /** Computes the first screen. `saved` is where this tab was, and may be invalid. */
+  /** Computes the first screen. `saved` is where this tab was. It may be invalid, or be the solution of a mark that was cleared since. */
   protected abstract begin(level: Level, saved: Required<SavedAttempt> | undefined): void;
 
   /** The picture and the dock. */
@@ -56,7 +56,15 @@ export abstract class LessonScene extends LabShell {
   }
 
   protected async boot(): Promise<void> {
-    this.addEventListener('dlq-lab-failed', () => (this.hasFailed = !this.engine));
+    try {
+      await this.#load();
+    } catch (error) {
+      this.hasFailed = true;
+      throw error;
+    }
+  }
+
+  async #load(): Promise<void> {
     const named = levels.find(({ name }) => name === this.exercise);
     if (!named) throw new Error(`${this.exercise} is not an exercise`);
     this.engine = await LevelsEngine.load();
