@@ -94,12 +94,13 @@ export function diagram(input: DiagramInput, description: string, words: Diagram
   const isRefusedThere = [...input.path, next].some((it) => it?.at === 'consume' && it.refused_by);
   const [x, y] = gateAt('consume', 2, geometry);
   // A refusal runs below the final gates, so its name is above them; in a text column, clear of the coins.
+  const isBesideCoins = geometry.scale < 1 && marks.coins.length > 0;
   const refusing =
     !leg &&
     refusal?.at === 'consume' &&
     refusal.refused_by &&
     label(
-      [gateAt('consume', geometry.scale < 1 ? 4 : (refusalIndex(refusal, screen) ?? 2), geometry)[0], y - 21 * geometry.scale],
+      [gateAt('consume', isBesideCoins ? 4 : (refusalIndex(refusal, screen) ?? 2), geometry)[0], y - 21 * geometry.scale],
       numberedName(refusal.refused_by, input.gateNames),
       'aside',
     );

@@ -14,7 +14,7 @@ type Words = ScenesText['expiry']['diagram'];
 export const momentStyles = css`
   .seq-grid:has(.cause) {
     --row-height: 5.5rem;
-    --above: minmax(1.5rem, auto);
+    --above: minmax(1.375rem, auto);
     --below: minmax(1.5rem, auto);
   }
   .seq-near > .seq-label:has(.cause, .cause-tried) {
