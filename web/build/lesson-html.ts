@@ -8,7 +8,7 @@ import type { Language } from '../src/ui/text/language.ts';
 import { pageWords } from './words.ts';
 import { escaped, written } from './written.ts';
 
-/** A heading or an exercise, and the blocks after it. */
+/** A heading, and the blocks after it. */
 type Part = [Token, ...Token[]];
 
 const CARD_PICTURES: Record<string, string> = {
@@ -70,11 +70,10 @@ function card(marked: Marked, part: Part): string {
   return `<div><div class="actors">${CARD_PICTURES[pictureOf(part)]}</div><h2>${inline(marked, heading)}</h2>${marked.parser(body)}</div>`;
 }
 
-function step(marked: Marked, language: Language, part: Part): string {
-  const [first] = part;
-  if (isExercise(first)) {
-    return `<section class="step scene" id="${first.text}"><p>{{${language}.labHere}}</p></section>`;
-  }
+const scene = (language: Language, { text: id }: Tokens.Code): string =>
+  `<section class="step scene" id="${id}"><p>{{${language}.labHere}}</p></section>`;
+
+function checklist(marked: Marked, language: Language, part: Part): string {
   const [[heading, ...story] = part, ...items] = split(part, (token) => depthOf(token) === 3);
   const start = `<p class="start">${written(cast('message', 36))}${pageWords[language].course.inDlq}</p>`;
   const picture = `<div class="checklist">${start}${items.map((item) => row(marked, item)).join('')}</div>`;
@@ -91,10 +90,12 @@ function fold(marked: Marked, language: Language, part: Part): string {
 
 export function lessonHtml(markdown: string, language: Language, addresses: Addresses): string {
   const marked = markdownFor(language, addresses);
-  const blocks = marked.lexer(markdown).filter(({ type }) => type !== 'space');
+  const tokens = marked.lexer(markdown);
+  const scenes = tokens.filter(isExercise).map((exercise) => scene(language, exercise));
+  const blocks = tokens.filter((token) => token.type !== 'space' && !isExercise(token));
   const rule = blocks.findIndex(({ type }) => type === 'hr');
-  const parts = (tokens: Token[]): Part[] => split(tokens, (token) => depthOf(token) < 3 || isExercise(token));
-  const steps = parts(blocks.slice(0, rule)).map((part) => step(marked, language, part));
+  const parts = (section: Token[]): Part[] => split(section, (token) => depthOf(token) < 3);
+  const steps = [...scenes, ...parts(blocks.slice(0, rule)).map((part) => checklist(marked, language, part))];
   const folds = parts(blocks.slice(rule + 1)).map((part) => fold(marked, language, part));
   return `${steps.join('\n')}\n<div class="folds">${folds.join('\n')}</div>`;
 }
