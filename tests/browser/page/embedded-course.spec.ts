@@ -32,7 +32,7 @@ for (const [name, first] of [
     await embed(page, { lab: 'lifecycle', ...first });
     await page.locator('[data-forward]').click();
     await page.locator('[data-option=resend]').click();
-    await expect(dock).toContainText('This attempt was approved');
+    await expect(dock).toContainText('Even with an approval');
     await expect(dock).toContainText(cases.first.again);
     await page.locator('[data-option=deploy]').click();
     await expect(dock).toContainText(cases.first.rewound);

@@ -32,7 +32,7 @@ test('Experiment plays the chosen run, and a fault there leaves the decision', a
   await openExperiment(page);
   await expect(page.locator('dlq-lab-lanes')).toHaveCount(1);
   await page.locator('.transport input').fill('60');
-  await expect(page.locator('[data-option]')).toHaveCount(3);
+  await expect(page.locator('[data-option]')).toHaveCount(4);
   await page.getByRole('button', { name: 'Crash consumer C2' }).click();
   await whole(page);
   await expect(page).toHaveURL(/#1\.flow\.k\d+-2\.\.\.poison~1.*~y1~/);

@@ -130,7 +130,7 @@ for (const decision of [deadLetter, toolCall]) {
         total: '฿0',
       });
       expect(picture.result).toContain(`Gate ${run.refusal?.gate} refuses`);
-      expect(picture.result).toContain('This attempt was approved');
+      expect(picture.result).toContain('Even with an approval');
       await expect(page.locator('[data-icon=approval]')).toHaveClass(/\bpassed\b/);
     }
   });

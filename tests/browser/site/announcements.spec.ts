@@ -80,8 +80,8 @@ test('the cases say the result, the task and a renamed button once each', async 
   await expectSaid(forward(page), /Approved/, /Now send it back/, /^Redrive$/);
   await page.locator('select.picker').selectOption('story4');
   await expect(page.locator('.due > :not([aria-hidden])')).toHaveText('What do you do?');
-  await expectSaid(page.locator('[data-action=unchecked]'), /^Charged twice/);
-  await expectSaid(forward(page), /Gate 4 refuses/, /A timeout means/, /^Next case$/);
+  await expectSaid(page.locator('[data-action=unchecked]'), /^Charged twice/, /^Rewind, with the gates on$/);
+  await expectSaid(forward(page), /Gate 4 refuses/, /A timeout means/, /^Show result$/, /^Next case$/);
 });
 
 test('a drill leads the focus to the deploys and into a dialog, and says its verdict after that has closed', async ({ page }) => {

@@ -14,8 +14,8 @@ export const exhibitStyles: CSSResult = css`
     background: var(--paper);
     border: 1px solid var(--line);
     border-radius: var(--radius-control);
-    & h3 {
-      font-size: 1em;
+    & .title {
+      margin: 0;
       font-weight: 600;
     }
     & dl {
@@ -135,7 +135,7 @@ export function exhibit(name: ExhibitName, view: View, setting: Setting, words: 
   const { kind = '', title, rows } = exhibitOf(name, view, setting, words);
   const card = html`<div class="exhibit-place">
     <section class="exhibit ${kind}" aria-label=${words.evidence} ${keepInView(setting.isAsked)}>
-      <h3>${title}</h3>
+      <p class="title">${title}</p>
       <dl>${rows.map(([label, value]) => html`<dt>${label}</dt><dd>${value}</dd>`)}</dl>
     </section>
   </div>`;

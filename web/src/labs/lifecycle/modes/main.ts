@@ -70,13 +70,15 @@ function columnHeader({ entryTitle, words }: LabContext, { isOpening }: CaseStep
 /** What is under the gates: a case's document, unless the story column has it; in a text column a question's message; or the gates' values. */
 function side(context: LabContext, step: CaseStep): unknown {
   const { panel, isColumn, hasStoryColumn, later } = context;
-  if (step.exhibit?.isNeeded && !hasStoryColumn) return step.exhibit.card;
+  const card = step.exhibit?.isNeeded && !hasStoryColumn ? step.exhibit.card : undefined;
+  const hasRoomForBoth = !step.evidence && !context.compact && !context.isNarrow;
+  if (card && !hasRoomForBoth) return card;
   const note = panel === 'note' && !step.copy ? later((tools, loaded) => tools.decisionNote(loaded)) : undefined;
   const place = () => html`<div class="exhibit-place">${isColumn ? shownMessage(context, step) : nothing}</div>`;
   const readings = () => gateList({ ...context, screen: shownScreen(context, step) }, { ...step, hasReadings: true });
   const asked = context.isOnSite && context.hasControlsInPicture ? readings : place;
   if (step.evidence) return place();
-  return note ?? (step.options ? asked() : gateList(context, step));
+  return [note ?? (step.options ? asked() : gateList(context, step)), card ?? nothing];
 }
 
 export function mainMode(context: LabContext, given: CaseStep, picker: unknown): TemplateResult {
@@ -114,7 +116,8 @@ export function mainMode(context: LabContext, given: CaseStep, picker: unknown):
       taskLine(step, words),
       step.outlook ?? nothing,
       hasNoticeInDock ? simulation : nothing,
-      exhibitInDock ?? (hasMessageInDock ? shownMessage(context, step) : nothing),
+      hasMessageInDock ? shownMessage(context, step) : nothing,
+      exhibitInDock ?? nothing,
     ],
     caption: run.options.isPredicting ? html`<p class="note tally">${text.predict.tally(right, wrong)}</p>` : nothing,
     controls: isCrowded || areMovesFirst ? { ...all, actions: [] } : all,
