@@ -43,6 +43,9 @@ export const exhibitStyles: CSSResult = css`
       align-items: baseline;
     }
   }
+  .wide-stage .gates:has(+ .exhibit-place) {
+    min-height: 0;
+  }
   .wide-stage .exhibit-place {
     min-height: var(--controls-height);
     align-content: center;
