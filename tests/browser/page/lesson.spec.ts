@@ -34,7 +34,10 @@ test('the list follows the two scenes, whose exercises count as solved', async (
   await expect(current(page)).toHaveId('last-tick');
   await expect(page.locator('.optional:visible')).toHaveCount(0);
   expect(await faults(page)).toEqual([]);
+  const screenText = async () => `${await current(page).innerText()} ${await page.locator('dlq-panel .messages').innerText()}`;
+  const opening = await screenText();
   await playScenes(page);
+  expect(`${opening} ${await screenText()}`.match(/\p{L}\S*/gu)?.length).toBeLessThanOrEqual(200);
   await expect(current(page).getByRole('heading', { level: 1 })).toBeInViewport({ ratio: 1 });
   await expect(page.locator('.checklist summary').last()).toBeInViewport({ ratio: 1 });
   expect(await faults(page)).toEqual([]);
