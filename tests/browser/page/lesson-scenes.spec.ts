@@ -107,6 +107,8 @@ test('each gate has its own verdict, each note its ending, and only the right no
 for (const [language, viewport] of [
   ['th', { width: 360, height: 560 }],
   ['en', windows.phone],
+  ['en', windows.sideways],
+  ['th', windows.sideways],
   ['th', windows.laptop],
 ] as const) {
   test(`every ending fits ${viewport.width} × ${viewport.height} in ${language}, and axe finds nothing`, async ({ page }) => {

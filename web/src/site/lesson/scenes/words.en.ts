@@ -72,7 +72,7 @@ export const words = {
     },
     results: { passes: 'Not this', later: 'Not first' },
     write: 'Write the note',
-    ask: 'What must they still find out? Select all that apply.',
+    ask: 'What is still unknown? Select all that apply.',
     items: {
       approval_required: 'Is it approved?',
       unfixed: 'Is the cause fixed?',
