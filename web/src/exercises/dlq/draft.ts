@@ -5,9 +5,9 @@
 import { storageKeys } from '../../core/storage.ts';
 import { hasFailedWrite, keepInMemory, keepTexts, keptTexts } from '../../ui/kept-texts.ts';
 import type { Level } from './levels-client.ts';
+import { COMMON_REASONS } from './reasons.ts';
 
-const COMMON = ['approval_required', 'unfixed', 'unknown_effect', 'expired'] as const;
-const ALL = ['not_quarantined', ...COMMON, 'operation_id_changed', 'body_changed', 'replay_limit'] as const;
+const ALL = ['not_quarantined', ...COMMON_REASONS, 'operation_id_changed', 'body_changed', 'replay_limit'] as const;
 
 export type Reason = (typeof ALL)[number];
 
@@ -23,7 +23,7 @@ export class NoteDraft {
   readonly #save: typeof keepTexts;
 
   constructor(name: string, { solution }: Level, learner: string | undefined) {
-    this.options = solution.said?.split('~').every((code) => COMMON.some((common) => common === code)) ? COMMON : ALL;
+    this.options = solution.said?.split('~').every((code) => COMMON_REASONS.some((common) => common === code)) ? COMMON_REASONS : ALL;
     this.#key = storageKeys.note(name, learner);
     // Learners without an ID would share one key.
     this.#save = learner === '' ? keepInMemory : keepTexts;

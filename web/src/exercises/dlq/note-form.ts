@@ -3,11 +3,12 @@ import { css, html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { NoteView } from '../../core/view.ts';
 import { checkbox } from '../../ui/controls.ts';
-import { gateNumber } from '../../ui/picture/gate-number.ts';
+import { numberedName } from '../../ui/picture/gate-number.ts';
 import { keepInView } from '../../ui/shell/stop-layout.ts';
 import type { Text } from '../../ui/text/en.ts';
 import type { LevelsText } from '../../ui/text/levels.ts';
 import type { NoteDraft, Reason } from './draft.ts';
+import { REASON_GATES } from './reasons.ts';
 
 export const noteFormStyles = css`
   .card.note-form {
@@ -62,21 +63,8 @@ export const noteFormStyles = css`
 
 const HASH_DIGITS = 12;
 
-/** The gate that gives each reason. */
-const GATES = {
-  not_quarantined: 'quarantined',
-  approval_required: 'approval',
-  unfixed: 'remediation',
-  unknown_effect: 'known_effect',
-  expired: 'age',
-  operation_id_changed: 'identity',
-  body_changed: 'body',
-  replay_limit: 'redrive_budget',
-} as const;
-
 function reasonLabel(code: Reason, text: Text): string {
-  const gate = GATES[code];
-  return `${gateNumber[gate]}. ${text.gates.names[gate]} (${code})`;
+  return `${numberedName(REASON_GATES[code], text.gates.names)} (${code})`;
 }
 
 /** The side effect is left out: the learner infers it from the story. */

@@ -40,7 +40,7 @@ export interface CaseStep extends Staging {
   result?: Announcement;
   /** The learner has yet to decide on `exhibit`. This is its text, which is announced with the task. */
   evidence?: string | undefined;
-  /** The case's document. The story column has it throughout; elsewhere, it replaces the gates' inputs while it `isNeeded`. */
+  /** The case's document. The story column has it throughout; elsewhere, it is under the gates while it `isNeeded`. */
   exhibit?: { card: TemplateResult; dockStyles: CSSResult; isNeeded: boolean } | undefined;
   /** The outcome of a redrive without checks. The picture shows it, while the gates keep the inputs of the decision. */
   unchecked?: LabScreen | undefined;

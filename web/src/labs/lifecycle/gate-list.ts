@@ -2,9 +2,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
 import type { Gate, GateRow, LiveGate } from '../../core/view.ts';
-import { numberedName } from '../../ui/diagram/gate-row.ts';
 import { marksOf } from '../../ui/diagram/marks.ts';
-import { redriveGateOf } from '../../ui/picture/gate-number.ts';
+import { numberedName, redriveGateOf } from '../../ui/picture/gate-number.ts';
 import { keepInView } from '../../ui/shell/stop-layout.ts';
 import type { CaseStep } from './case-step.ts';
 import type { LabContext } from './context.ts';

@@ -2,8 +2,8 @@
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import type { Gate, StateName, Transition } from '../../core/view.ts';
-import { gateNumber } from '../picture/gate-number.ts';
-import { type GateRowInput, gateRow, moveGateFocus, numberedName, refusalIndex } from './gate-row.ts';
+import { gateNumber, numberedName } from '../picture/gate-number.ts';
+import { type GateRowInput, gateRow, moveGateFocus, refusalIndex } from './gate-row.ts';
 import { type GateRowName, gateAt, restOf } from './geometry.ts';
 import type { LaterPart } from './parts.ts';
 import { arrowsOf } from './routes.ts';

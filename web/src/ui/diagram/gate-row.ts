@@ -2,7 +2,7 @@
 import { nothing, svg } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import type { Gate, GateRow, LabScreen, Transition, Verdict } from '../../core/view.ts';
-import { gateNumber } from '../picture/gate-number.ts';
+import { gateNumber, numberedName } from '../picture/gate-number.ts';
 import { type GateRowName, type Geometry, gateAt } from './geometry.ts';
 import type { Marks } from './marks.ts';
 import { box, label } from './shapes.ts';
@@ -26,8 +26,6 @@ export const gatesOf = (row: GateRowName, { view }: LabScreen): GateRow[] => (ro
 /** The position in its row of the gate that refused. */
 export const refusalIndex = ({ at, refused_by }: Transition, screen: LabScreen): number | undefined =>
   at === 'receive' || !refused_by ? undefined : gatesOf(at, screen).findIndex(({ gate }) => gate === refused_by);
-
-export const numberedName = (gate: Gate, names: Record<Gate, string>): string => `${gateNumber[gate]}. ${names[gate]}`;
 
 /** Only the first `reached` gates show their verdict. */
 export function gateRow(row: GateRowName, input: GateRowInput, budgetName: string, reached = Number.POSITIVE_INFINITY): unknown {

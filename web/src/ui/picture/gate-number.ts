@@ -13,5 +13,7 @@ export const gateNumber: Record<Gate, number> = {
   redrive_budget: 8,
 };
 
+export const numberedName = (gate: Gate, names: Record<Gate, string>): string => `${gateNumber[gate]}. ${names[gate]}`;
+
 /** The final Schema gate is the half of Remediation that can change after a redrive. */
 export const redriveGateOf = (gate: Gate): Exclude<Gate, 'schema'> => (gate === 'schema' ? 'remediation' : gate);

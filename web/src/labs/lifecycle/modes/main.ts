@@ -67,7 +67,10 @@ function columnHeader({ entryTitle, words }: LabContext, { isOpening }: CaseStep
   return html`<p class="story-title lab-header ${isOpening ? 'hero' : ''}" aria-hidden="true">${isOpening ? words.title.replace('. ', '.\n') : (entryTitle ?? words.title)}</p>`;
 }
 
-/** What is under the gates: a case's document, unless the story column has it; in a text column a question's message; or the gates' values. */
+/**
+ * What is under the gates: their values, or in a text column a question's message. Without a story column, a case's document is here too,
+ * in place of the values where both do not fit.
+ */
 function side(context: LabContext, step: CaseStep): unknown {
   const { panel, isColumn, hasStoryColumn, later } = context;
   const card = step.exhibit?.isNeeded && !hasStoryColumn ? step.exhibit.card : undefined;

@@ -1,5 +1,6 @@
 // The decisions of the lesson's two scenes. Their runs have no address, so a link here is only a run's name.
 import type { ExpiryCheck } from '../../../core/types/lesson-scenes.ts';
+import { COMMON_REASONS } from '../../../exercises/dlq/reasons.ts';
 import type { Decision } from '../../../ui/decision/table.ts';
 
 /** The ticks at which the learner can redrive. */
@@ -18,17 +19,10 @@ export const expiredOrder: Decision = {
   right: 'creation_time',
 };
 
-/** The gates that a note can name, by their reason codes. */
-export const NOTE_GATES = {
-  approval_required: 'approval',
-  unfixed: 'remediation',
-  unknown_effect: 'known_effect',
-  expired: 'age',
-} as const;
+export type NoteReason = (typeof COMMON_REASONS)[number];
 
-export type NoteReason = keyof typeof NOTE_GATES;
-
-export const NOTE_REASONS = Object.keys(NOTE_GATES) as NoteReason[];
+/** What the note can ask. */
+export const NOTE_REASONS: NoteReason[] = [...COMMON_REASONS];
 
 /** The gates that the first question offers. */
 export const GATE_OPTIONS = ['unfixed', 'unknown_effect', 'expired'] as const;

@@ -3,12 +3,13 @@ import { html, type TemplateResult } from 'lit';
 import { customElement, state } from 'lit/decorators.js';
 import type { NoteView } from '../../../core/view.ts';
 import type { Level } from '../../../exercises/dlq/levels-client.ts';
+import { REASON_GATES } from '../../../exercises/dlq/reasons.ts';
 import { DecisionStep } from '../../../ui/decision/step.ts';
 import { type DecisionWords, type OptionWords, startOf } from '../../../ui/decision/table.ts';
 import type { SavedAttempt } from '../../../ui/exercise/saved-attempt.ts';
-import { gateNumber } from '../../../ui/picture/gate-number.ts';
+import { numberedName } from '../../../ui/picture/gate-number.ts';
 import { sequenceDurations } from '../../../ui/picture/sequence/model.ts';
-import { firstGate, GATE_OPTIONS, type GateOption, NOTE_GATES, NOTE_REASONS, type NoteReason } from './decisions.ts';
+import { firstGate, GATE_OPTIONS, type GateOption, NOTE_REASONS, type NoteReason } from './decisions.ts';
 import { Handover } from './handover.ts';
 import { draftSequence, factsSequence } from './note-sequence.ts';
 import { LessonScene } from './scene.ts';
@@ -78,9 +79,8 @@ export class NoteScene extends LessonScene {
   #decisionWords(): DecisionWords<Checked> {
     const words = scenesTexts[this.language].note;
     const option = (reason: GateOption): [string, OptionWords<Checked>] => {
-      const gate = NOTE_GATES[reason];
       const { verdict, why } = words.gates[reason];
-      return [reason, { label: `${gateNumber[gate]}. ${this.text.gates.names[gate]}`, verdict, why: () => why }];
+      return [reason, { label: numberedName(REASON_GATES[reason], this.text.gates.names), verdict, why: () => why }];
     };
     return {
       unfixed: words.onHold,

@@ -1,11 +1,12 @@
 // The pictures of the second scene: the held order's facts, and what the next engineer does with a note.
 import type { NoteReview } from '../../../core/types/lesson-scenes.ts';
 import type { NoteView } from '../../../core/view.ts';
+import { REASON_GATES } from '../../../exercises/dlq/reasons.ts';
 import { gateNumber } from '../../../ui/picture/gate-number.ts';
 import type { Sequence, SequenceStep } from '../../../ui/picture/sequence/model.ts';
 import { note, record, type Thing, type Tone } from '../../../ui/picture/sequence/things.ts';
 import { type Actor, actorsOf } from './actors.ts';
-import { firstGate, NOTE_GATES, type NoteReason } from './decisions.ts';
+import { firstGate, type NoteReason } from './decisions.ts';
 import { PRICE } from './price.ts';
 import type { ScenesText } from './words.en.ts';
 
@@ -35,7 +36,7 @@ export function factsSequence(facts: NoteView, checked: NoteReason | undefined, 
     { from: 'dlq', label: words.expiry(facts.policy.ttl), lands: note(words.age(facts.age), toneOf('expired')) },
   ];
   if (checked) {
-    const gate = gateNumber[NOTE_GATES[checked]];
+    const gate = gateNumber[REASON_GATES[checked]];
     const label = (fails ? words.fails : words.passes)(gate);
     rows.push({ from: 'dlq', label, tone: fails ? 'partial' : undefined, lands: { kind: 'message', text: words.order, tone: 'partial' } });
   }
@@ -43,7 +44,7 @@ export function factsSequence(facts: NoteView, checked: NoteReason | undefined, 
 }
 
 function writtenNote(from: Actor, asked: NoteReason[], { written }: ScenesText['note']): Step {
-  const gate = gateNumber[NOTE_GATES[firstGate.right as NoteReason]];
+  const gate = gateNumber[REASON_GATES[firstGate.right as NoteReason]];
   const questions = asked.map((reason) => written.items[reason]).join(', ') || written.nothing;
   return { from, label: written.label, lands: record(`${written.reason(gate)}\n${written.open(questions)}`) };
 }

@@ -106,7 +106,7 @@ export abstract class LessonScene extends LabShell {
   protected override render(): TemplateResult | typeof nothing {
     if (!this.hasFailed) return super.render();
     const { chrome } = this.text;
-    return html`<div class="card trouble" role="alert"><p class="problem">${chrome.failed}</p><p>${chrome.failedNext}</p></div>
+    return html`<div class="card" role="alert"><p class="problem">${chrome.failed}</p><p>${chrome.failedNext}</p></div>
       ${dock(undefined, 0, { forward: this.next }, this.text)}`;
   }
 }
